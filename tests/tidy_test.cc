@@ -87,7 +87,7 @@ const std::vector<Ban> kPureBans = {
     {"throw",
      "return crdt::Error in a crdt::Result, or CHECK",
      {"crdt/base/result.h", "node/core/store.h", "crdt/document/leaf_groups.cc",
-      "crdt/document/mark_set.cc", "crdt/repository/components/document_cache.cc",
+      "crdt/document/marker_set.cc", "crdt/repository/components/document_cache.cc",
       "crdt/repository/components/document_store.cc"}},
     {"ifstream", kEffects},
     {"ofstream", kEffects},
@@ -312,16 +312,16 @@ void print(const Findings& findings) {
 
 // --- The tree keeps the rules ------------------------------------------------------------------
 
-TEST(Tidy, IncludesPointOnlyTheWayTheArchitectureSays) { print(over_tree(wrong_directions)); }
+TEST(Tidy, IncludesFollowTheFolderOrder) { print(over_tree(wrong_directions)); }
 TEST(Tidy, PureFilesMentionNoBannedName) { print(over_tree(banned_names)); }
-TEST(Tidy, EveryHeaderSaysWhatItIsAndIsReadOnce) { print(over_tree(missing_head)); }
-TEST(Tidy, LinesAreShortWithoutTabsAndWithoutPromises) { print(over_tree(wrong_lines)); }
-TEST(Tidy, FilesAndFunctionsCanBeHeldWhole) { print(over_tree(too_long)); }
-TEST(Tidy, WhatIsBroughtInByNameIsUsed) { print(over_tree(unused_usings)); }
+TEST(Tidy, EveryHeaderHasACommentAndPragmaOnce) { print(over_tree(missing_head)); }
+TEST(Tidy, LinesAreShortAndHaveNoTabsOrToDoMarkers) { print(over_tree(wrong_lines)); }
+TEST(Tidy, FilesAndFunctionsAreWithinTheLineLimits) { print(over_tree(too_long)); }
+TEST(Tidy, EveryUsingDeclarationIsUsed) { print(over_tree(unused_usings)); }
 TEST(Tidy, FoldersAreSmall) { print(crowded_folders(tree())); }
 TEST(Tidy, BeastStaysInAFewFiles) { print(beast_users(tree())); }
 
-TEST(Tidy, CodeLiesInTheSixFolders) {
+TEST(Tidy, AllCodeIsInTheSixTopLevelFolders) {
   for (const std::string& path : all_paths()) print(misplaced(path));
 }
 
@@ -343,7 +343,7 @@ TEST(Tidy, SizesArePrinted) {
 
 // --- Each rule catches what it is for ------------------------------------------------------------
 
-TEST(TidyRule, CatchesAnIncludeAgainstTheDirection) {
+TEST(TidyRule, CatchesAnIncludeThatBreaksTheFolderOrder) {
   const std::string gossip = "#include \"gossip/peer/peer.h\"\n";
   EXPECT_THAT(wrong_directions({"crdt/document/dot.h", gossip}),
               ElementsAre(HasSubstr("crdt/document/dot.h:1:")));
@@ -398,7 +398,7 @@ TEST(TidyRule, CatchesEveryBannedNameAndSaysWhatToUseInstead) {
   EXPECT_THAT(banned_names({"node/replica/links.cc", "std::thread t;"}), testing::SizeIs(1));
 }
 
-TEST(TidyRule, ReadsNeitherCommentsNorLiteralsNorPartsOfWords) {
+TEST(TidyRule, IgnoresCommentsLiteralsAndPartsOfWords) {
   const std::string text =
       "// throw it\n/* getenv\n */ f(\"throw \\\" getenv\", R\"(\" throw)\", 'r'); int n = "
       "16'384;\n"
@@ -408,13 +408,13 @@ TEST(TidyRule, ReadsNeitherCommentsNorLiteralsNorPartsOfWords) {
               ElementsAre(HasSubstr(":5:")));
 }
 
-TEST(TidyRule, CatchesAHeaderWithoutHeadOrPragma) {
+TEST(TidyRule, CatchesAHeaderWithoutACommentOrPragmaOnce) {
   EXPECT_THAT(missing_head({"crdt/document/dot.h", "#pragma once\n"}), testing::SizeIs(1));
   EXPECT_THAT(missing_head({"crdt/document/dot.h", "// Dot: #pragma once\n"}), testing::SizeIs(1));
   EXPECT_THAT(missing_head({"crdt/document/dot.h", "// Dot: a name.\n#pragma once\n"}), IsEmpty());
 }
 
-TEST(TidyRule, CatchesLongLinesTabsAndPromises) {
+TEST(TidyRule, CatchesLongLinesTabsAndToDoMarkers) {
   const std::string accents = "//" + [] {
     std::string text;
     for (int i = 0; i < 98; ++i) text += "\xC3\xA9";
@@ -438,7 +438,7 @@ TEST(TidyRule, CatchesAFileOfMoreThanFiveHundredLines) {
   EXPECT_THAT(too_long({"a.cc", std::string(501, '\n')}), testing::SizeIs(1));
 }
 
-TEST(TidyRule, CatchesAFunctionOfMoreThanSeventyLinesWhereverItLies) {
+TEST(TidyRule, CatchesAFunctionOfMoreThanSeventyLinesInAnyScope) {
   const std::string body = "{\n" + std::string(69, '\n');
   for (const std::string head :
        {"void f() ", "auto f() -> std::vector<int> ", "A::A() : a_{1}, b_(2) ", "A::A() : a_{1} ",

@@ -33,7 +33,7 @@ class ByteWriter {
     out_ += big_endian(value);
     return *this;
   }
-  ByteWriter& run(BytesView data) {
+  ByteWriter& length_prefixed64(BytesView data) {
     number(data.size());
     out_ += data;
     return *this;
@@ -43,7 +43,7 @@ class ByteWriter {
     out_.push_back(static_cast<char>(value));
     return *this;
   }
-  ByteWriter& short_run(BytesView data) { return varint(data.size()).bytes(data); }
+  ByteWriter& length_prefixed(BytesView data) { return varint(data.size()).bytes(data); }
   ByteWriter& byte(std::uint8_t value) {
     out_.push_back(static_cast<char>(value));
     return *this;
@@ -67,10 +67,10 @@ class ByteReader {
     const BytesView eight = bytes(8);
     return eight.size() == 8 ? from_big_endian(eight) : 0;
   }
-  [[nodiscard]] BytesView run() { return bytes(number()); }
-  [[nodiscard]] BytesView short_run() { return bytes(varint()); }
+  [[nodiscard]] BytesView length_prefixed64() { return bytes(number()); }
+  [[nodiscard]] BytesView length_prefixed() { return bytes(varint()); }
   // One that is longer than `size_max` makes the reader bad().
-  [[nodiscard]] BytesView short_run(std::size_t size_max) {
+  [[nodiscard]] BytesView length_prefixed(std::size_t size_max) {
     const std::uint64_t size = varint();
     if (size > size_max) fail();
     return bytes(size);

@@ -60,11 +60,11 @@ Result<std::vector<CodedSymbol>> decode_symbols(BytesView bytes, SymbolForm form
   return {boost::system::in_place_value, std::move(symbols)};
 }
 
-SymbolChoice::SymbolChoice(std::uint64_t item) : random_(mix64(item) | 1) {}
+SymbolIndices::SymbolIndices(std::uint64_t item) : random_(mix64(item) | 1) {}
 
 // The distance to the next symbol, by the inverse of its distribution. Every operation is one that
 // IEEE 754 rounds exactly, so that all machines agree.
-void SymbolChoice::advance() {
+void SymbolIndices::advance() {
   random_ *= 0xda942042e4dd58b5;
   const double root = std::sqrt(static_cast<double>(random_) + 1);
   const double stretch = 4294967296.0 / root - 1;
@@ -77,18 +77,18 @@ SymbolSource::SymbolSource(std::vector<std::uint64_t> items) {
   std::sort(items.begin(), items.end());
   items.erase(std::unique(items.begin(), items.end()), items.end());
   items_.reserve(items.size());
-  for (const std::uint64_t item : items) items_.push_back({item, SymbolChoice(item)});
+  for (const std::uint64_t item : items) items_.push_back({item, SymbolIndices(item)});
 }
 
 std::vector<CodedSymbol> SymbolSource::next(std::size_t count) {
   std::vector<CodedSymbol> symbols(count);
-  const std::uint64_t end = made_ + count;
+  const std::uint64_t end = generated_ + count;
   for (Item& item : items_) {
-    for (; item.choice.symbol() < end; item.choice.advance()) {
-      add(symbols[item.choice.symbol() - made_], item.item, 1);
+    for (; item.indices.symbol() < end; item.indices.advance()) {
+      add(symbols[item.indices.symbol() - generated_], item.item, 1);
     }
   }
-  made_ = end;
+  generated_ = end;
   return symbols;
 }
 
@@ -109,15 +109,15 @@ bool SetDecoder::is_theirs(const CodedSymbol& pure) const {
   return form_ == SymbolForm::kBare ? !ours_.holds(pure.items) : pure.count == kOne;
 }
 
-void SetDecoder::take_off(Found& found, std::vector<std::size_t>& pure) {
-  for (; found.choice.symbol() < symbols_.size(); found.choice.advance()) {
-    CodedSymbol& symbol = symbols_[found.choice.symbol()];
+void SetDecoder::subtract(Found& found, std::vector<std::size_t>& pure) {
+  for (; found.indices.symbol() < symbols_.size(); found.indices.advance()) {
+    CodedSymbol& symbol = symbols_[found.indices.symbol()];
     if (form_ == SymbolForm::kBare) {
       symbol.items ^= found.item;
     } else {
       add(symbol, found.item, static_cast<std::uint8_t>(-found.count));
     }
-    if (is_pure(symbol)) pure.push_back(found.choice.symbol());
+    if (is_pure(symbol)) pure.push_back(found.indices.symbol());
   }
 }
 
@@ -131,7 +131,7 @@ void SetDecoder::take(const std::vector<CodedSymbol>& theirs) {
     symbols_.back().check = theirs[i].check ^ ours[i].check;
     symbols_.back().count = static_cast<std::uint8_t>(theirs[i].count - ours[i].count);
   }
-  for (Found& found : found_) take_off(found, pure);
+  for (Found& found : found_) subtract(found, pure);
   for (std::size_t i = first; i < symbols_.size(); ++i) {
     if (is_pure(symbols_[i])) pure.push_back(i);
   }
@@ -142,8 +142,8 @@ void SetDecoder::take(const std::vector<CodedSymbol>& theirs) {
     if (!is_pure(symbol)) continue;  // It was found elsewhere meanwhile.
     auto& side = is_theirs(symbol) ? only_theirs_ : only_ours_;
     if (!side.insert(symbol.items).second) continue;  // A liar's symbols may say it for ever.
-    found_.push_back({symbol.items, symbol.count, SymbolChoice(symbol.items)});
-    take_off(found_.back(), pure);
+    found_.push_back({symbol.items, symbol.count, SymbolIndices(symbol.items)});
+    subtract(found_.back(), pure);
   }
 }
 

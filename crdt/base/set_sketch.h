@@ -50,9 +50,9 @@ enum class SymbolForm {
     BytesView bytes, SymbolForm form = SymbolForm::kCounted);
 
 // The symbols that hold one item, in order; the first is symbol 0.
-class SymbolChoice {
+class SymbolIndices {
  public:
-  explicit SymbolChoice(std::uint64_t item);
+  explicit SymbolIndices(std::uint64_t item);
 
   [[nodiscard]] std::uint64_t symbol() const { return symbol_; }
   void advance();
@@ -68,16 +68,16 @@ class SymbolSource {
   explicit SymbolSource(std::vector<std::uint64_t> items);  // In any order, doubles allowed.
 
   [[nodiscard]] std::vector<CodedSymbol> next(std::size_t count);
-  [[nodiscard]] std::uint64_t made() const { return made_; }
+  [[nodiscard]] std::uint64_t made() const { return generated_; }
   [[nodiscard]] bool holds(std::uint64_t item) const;
 
  private:
   struct Item {
     std::uint64_t item;
-    SymbolChoice choice;
+    SymbolIndices indices;
   };
   std::vector<Item> items_;  // Ascending.
-  std::uint64_t made_ = 0;
+  std::uint64_t generated_ = 0;
 };
 
 class SetDecoder {
@@ -100,9 +100,9 @@ class SetDecoder {
   struct Found {
     std::uint64_t item;
     std::uint8_t count;  // 1 or, modulo 256, -1.
-    SymbolChoice choice;
+    SymbolIndices indices;
   };
-  void take_off(Found& found, std::vector<std::size_t>& pure);
+  void subtract(Found& found, std::vector<std::size_t>& pure);
   [[nodiscard]] bool is_pure(const CodedSymbol& symbol) const;
   [[nodiscard]] bool is_theirs(const CodedSymbol& pure) const;
 

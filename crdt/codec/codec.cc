@@ -8,7 +8,7 @@
 #include <cstring>
 #include <utility>
 
-#include "crdt/base/shared_size.h"
+#include "crdt/base/common_prefix.h"
 #include "crdt/codec/document.capnp.h"
 #include "crdt/codec/names.h"
 #include "crdt/document/document.h"
@@ -73,29 +73,29 @@ Result<T> decode_with(BytesView bytes, const Read& read) {
 void fill_vector(DotsBuilder out, const VersionVector& vector, const NameTable& names) {
   unsigned i = 0;
   for (const auto& [replica, counter] : vector.entries()) {
-    out.set(i++, names.place_of(Dot{replica, counter}));
+    out.set(i++, names.index_of(Dot{replica, counter}));
   }
 }
 
 void fill_dots(DotsBuilder out, const std::vector<Dot>& dots, const NameTable& names) {
-  for (unsigned i = 0; i < out.size(); ++i) out.set(i, names.place_of(dots[i]));
+  for (unsigned i = 0; i < out.size(); ++i) out.set(i, names.index_of(dots[i]));
 }
 
 void fill_leaves(LeavesBuilder out, const std::vector<Leaf>& leaves, const NameTable& names) {
   for (unsigned i = 0; i < out.size(); ++i) {
     const Leaf& leaf = leaves[i];
     auto to = out[i];
-    to.setDot(names.place_of(leaf.dot));
-    to.setRank(leaf.rank.micros);
-    to.setStamp(names.place_of(leaf.stamp));
+    to.setDot(names.index_of(leaf.dot));
+    to.setRank(leaf.timestamp.micros);
+    to.setStamp(names.index_of(leaf.origin));
     to.setPath(to_data(leaf.path));
     if (!leaf.value.empty()) to.setValue(to_data(leaf.value));
   }
 }
 
 // Whether one replica wrote both for one request, at one rank.
-bool alike_written(const Leaf& a, const Leaf& b) {
-  return a.dot.replica == b.dot.replica && a.rank == b.rank && a.stamp == b.stamp;
+bool same_write(const Leaf& a, const Leaf& b) {
+  return a.dot.replica == b.dot.replica && a.timestamp == b.timestamp && a.origin == b.origin;
 }
 
 bool ascend(const std::vector<Leaf>& leaves) {
@@ -114,7 +114,7 @@ bool any_dot_twice(const std::vector<Leaf>& leaves) {
 const char* fault_of(const Leaf& leaf) {
   if (leaf.path.empty() || leaf.path.size() > kPathBytesMax) return "path is empty or too long";
   if (leaf.value.size() > kValueBytesMax) return "value is too long";
-  if (leaf.stamp.author.size() > kAuthorBytesMax) return "author is too long";
+  if (leaf.origin.author.size() > kAuthorBytesMax) return "author is too long";
   if (leaf.dot.replica == ReplicaId{}) return "replica id is zero";
   if (leaf.dot.counter == 0 || leaf.dot.counter > kCounterMax) return "counter is out of range";
   return nullptr;
@@ -123,12 +123,12 @@ const char* fault_of(const Leaf& leaf) {
 const char* fault_of(const Fragment& fragment) {
   if (!ascend(fragment.fresh)) return "fresh leaves do not ascend";
   for (const Leaf& leaf : fragment.fresh) {
-    if (!fragment.context.covers(leaf.dot) || fragment.asker.covers(leaf.dot)) {
+    if (!fragment.version.covers(leaf.dot) || fragment.requester.covers(leaf.dot)) {
       return "fresh dot lies outside what the fragment brings";
     }
   }
   for (const Dot& dot : fragment.kept) {
-    if (!fragment.context.covers(dot) || !fragment.asker.covers(dot)) {
+    if (!fragment.version.covers(dot) || !fragment.requester.covers(dot)) {
       return "kept dot is not covered by both sides";
     }
   }
@@ -160,7 +160,7 @@ const char* fault_of(const Delta& delta) {
 Bytes encode(const VersionVector& vector) {
   NameTable names;
   names.add(vector);
-  names.seal();
+  names.finish();
   return encode_with<wire::VersionVector>([&](wire::VersionVector::Builder out) {
     names.write(out.initNames());
     fill_vector(out.initEntries(size_of(vector.entries())), vector, names);
@@ -173,7 +173,7 @@ Bytes encode(const Delta& delta) {
   names.add(delta.advance);
   names.add(delta.written);
   names.add(delta.killed);
-  names.seal();
+  names.finish();
   return encode_with<wire::Delta>([&](wire::Delta::Builder out) {
     names.write(out.initNames());
     fill_vector(out.initAfter(size_of(delta.after.entries())), delta.after, names);
@@ -185,15 +185,15 @@ Bytes encode(const Delta& delta) {
 
 Bytes encode(const Fragment& fragment) {
   NameTable names;
-  names.add(fragment.asker);
-  names.add(fragment.context);
+  names.add(fragment.requester);
+  names.add(fragment.version);
   names.add(fragment.fresh);
   names.add(fragment.kept);
-  names.seal();
+  names.finish();
   return encode_with<wire::Fragment>([&](wire::Fragment::Builder out) {
     names.write(out.initNames());
-    fill_vector(out.initAsker(size_of(fragment.asker.entries())), fragment.asker, names);
-    fill_vector(out.initContext(size_of(fragment.context.entries())), fragment.context, names);
+    fill_vector(out.initAsker(size_of(fragment.requester.entries())), fragment.requester, names);
+    fill_vector(out.initContext(size_of(fragment.version.entries())), fragment.version, names);
     fill_leaves(out.initFresh(size_of(fragment.fresh)), fragment.fresh, names);
     fill_dots(out.initKept(size_of(fragment.kept)), fragment.kept, names);
   });
@@ -214,17 +214,17 @@ Bytes encode_leaves(std::span<const Leaf> group) {
   out.reserve(group.size() * kStoredLeafBytes).varint(0).varint(group.size());
   const Leaf* before = nullptr;
   for (const Leaf& leaf : group) {
-    const std::size_t shared = before == nullptr ? 0 : shared_size(before->path, leaf.path);
-    const bool alike = before != nullptr && alike_written(*before, leaf);
-    out.varint(2 * shared + (alike ? 1 : 0)).short_run(BytesView(leaf.path).substr(shared));
-    if (!alike) out.number(leaf.dot.replica.value);
+    const std::size_t shared = before == nullptr ? 0 : common_prefix_size(before->path, leaf.path);
+    const bool same = before != nullptr && same_write(*before, leaf);
+    out.varint(2 * shared + (same ? 1 : 0)).length_prefixed(BytesView(leaf.path).substr(shared));
+    if (!same) out.number(leaf.dot.replica.value);
     out.varint(leaf.dot.counter);
-    if (!alike) {
-      out.number(static_cast<std::uint64_t>(leaf.rank.micros));
-      out.number(leaf.stamp.request.high).number(leaf.stamp.request.low);
-      out.short_run(leaf.stamp.author);
+    if (!same) {
+      out.number(static_cast<std::uint64_t>(leaf.timestamp.micros));
+      out.number(leaf.origin.request.high).number(leaf.origin.request.low);
+      out.length_prefixed(leaf.origin.author);
     }
-    out.short_run(leaf.value);
+    out.length_prefixed(leaf.value);
     before = &leaf;
   }
   return out.take();
@@ -259,8 +259,8 @@ Result<Fragment> decode_fragment(BytesView bytes) {
   const auto read = [](wire::Fragment::Reader in) -> Result<Fragment> {
     NameReader names(in.getNames());
     Fragment fragment;
-    fragment.asker = names.vector(in.getAsker());
-    fragment.context = names.vector(in.getContext());
+    fragment.requester = names.vector(in.getAsker());
+    fragment.version = names.vector(in.getContext());
     fragment.fresh = names.leaves(in.getFresh());
     fragment.kept = names.dots(in.getKept());
     if (names.fault() != nullptr) return Error(names.fault());
@@ -284,31 +284,31 @@ Result<Record> decode_record(BytesView bytes) {
 }
 
 // No group is empty, so one that begins with its number of leaves is of a store of format 4.
-LeafReader::LeafReader(BytesView group) : in_(group), left_(in_.varint()), whole_(left_ != 0) {
-  if (!whole_) left_ = in_.varint();
+LeafReader::LeafReader(BytesView group) : in_(group), left_(in_.varint()), format4_(left_ != 0) {
+  if (!format4_) left_ = in_.varint();
 }
 
 bool LeafReader::next(Leaf& leaf) {
   if (left_ == 0 && in_.at_end()) return false;
-  const std::uint64_t said = in_.varint();
+  const std::uint64_t prefix_and_flag = in_.varint();
   if (left_ == 0 || in_.bad()) return fail("leaf group is truncated or has trailing bytes");
-  const bool alike = !whole_ && said % 2 != 0;
-  const std::uint64_t shared = whole_ ? said : said / 2;
-  if (alike && leaf.path.empty()) return fail("first leaf refers to one before it");
+  const bool same = !format4_ && prefix_and_flag % 2 != 0;
+  const std::uint64_t shared = format4_ ? prefix_and_flag : prefix_and_flag / 2;
+  if (same && leaf.path.empty()) return fail("first leaf refers to one before it");
   if (shared > leaf.path.size())
     return fail("leaf's shared prefix is longer than the previous path");
   --left_;
   leaf.path.resize(shared);
-  leaf.path += in_.short_run();
-  if (!alike) leaf.dot.replica.value = in_.number();
+  leaf.path += in_.length_prefixed();
+  if (!same) leaf.dot.replica.value = in_.number();
   leaf.dot.counter = in_.varint();
-  if (!alike) {
-    leaf.rank.micros = static_cast<std::int64_t>(in_.number());
-    leaf.stamp.request.high = in_.number();
-    leaf.stamp.request.low = in_.number();
-    leaf.stamp.author = in_.short_run();
+  if (!same) {
+    leaf.timestamp.micros = static_cast<std::int64_t>(in_.number());
+    leaf.origin.request.high = in_.number();
+    leaf.origin.request.low = in_.number();
+    leaf.origin.author = in_.length_prefixed();
   }
-  leaf.value = in_.short_run();
+  leaf.value = in_.length_prefixed();
   if (in_.bad()) return fail("leaf group is truncated or has trailing bytes");
   const char* fault = fault_of(leaf);
   return fault == nullptr || fail(fault);

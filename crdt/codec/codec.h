@@ -79,7 +79,7 @@ class LeafReader {
 
   ByteReader in_;
   std::uint64_t left_;
-  bool whole_;  // Each leaf says all of itself: so a store of format 4 holds it.
+  bool format4_;  // Each leaf says all of itself: so a store of format 4 holds it.
   const char* fault_ = nullptr;
 };
 

@@ -7,7 +7,7 @@
 
 #include "crdt/base/check.h"
 #include "crdt/codec/codec.h"
-#include "crdt/document/handled_mark.h"
+#include "crdt/document/idempotency_marker.h"
 
 namespace crdt {
 namespace {
@@ -17,10 +17,10 @@ using Replicas = boost::container::small_vector<ReplicaId, 16>;
 
 // The byte that begins a leaf. Others are refused: they would be of another wire version.
 enum LeafFlags : std::uint8_t {
-  kNextDot = 1,      // The dot is one after that of the leaf before.
-  kSameStamp = 2,    // As the leaf before.
-  kSameRank = 4,     // As the leaf before.
-  kHandledPath = 8,  // The path is the handled mark of the stamp's request.
+  kNextDot = 1,        // The dot is one after that of the leaf before.
+  kSameOrigin = 2,     // As the leaf before.
+  kSameTimestamp = 4,  // As the leaf before.
+  kMarkerPath = 8,     // The path is the handled mark of the stamp's request.
   kAllFlags = 15,
 };
 
@@ -85,38 +85,38 @@ class Writer {
     }
   }
 
-  std::uint64_t place_of(ReplicaId replica) const {
+  std::uint64_t index_of(ReplicaId replica) const {
     const auto found = std::lower_bound(replicas_.begin(), replicas_.end(), replica);
     CHECK(replica == ReplicaId{} || (found != replicas_.end() && *found == replica));
     return static_cast<std::uint64_t>(found - replicas_.begin());
   }
 
   void dot(const Dot& before, const Dot& dot) {
-    out_.varint(place_of(dot.replica) - place_of(before.replica));
+    out_.varint(index_of(dot.replica) - index_of(before.replica));
     out_.varint(dot.replica == before.replica ? dot.counter - before.counter : dot.counter);
   }
 
   void leaf(const Leaf& before, const Leaf& leaf) {
     const bool next = leaf.dot == Dot{before.dot.replica, before.dot.counter + 1};
-    const bool same_stamp = leaf.stamp == before.stamp;
-    const bool same_rank = leaf.rank == before.rank;
-    const bool handled = handled_request(leaf.path) == leaf.stamp.request;
-    out_.bytes(
-        Bytes(1, static_cast<char>((next ? kNextDot : 0) | (same_stamp ? kSameStamp : 0) |
-                                   (same_rank ? kSameRank : 0) | (handled ? kHandledPath : 0))));
+    const bool same_origin = leaf.origin == before.origin;
+    const bool same_timestamp = leaf.timestamp == before.timestamp;
+    const bool is_marker = marker_request(leaf.path) == leaf.origin.request;
+    out_.bytes(Bytes(1, static_cast<char>((next ? kNextDot : 0) | (same_origin ? kSameOrigin : 0) |
+                                          (same_timestamp ? kSameTimestamp : 0) |
+                                          (is_marker ? kMarkerPath : 0))));
     if (!next) dot(before.dot, leaf.dot);
-    if (!same_stamp) {
-      out_.number(leaf.stamp.request.high).number(leaf.stamp.request.low);
-      names_.refer(out_, leaf.stamp.author);
+    if (!same_origin) {
+      out_.number(leaf.origin.request.high).number(leaf.origin.request.low);
+      names_.refer(out_, leaf.origin.author);
     }
-    if (!handled) {
+    if (!is_marker) {
       const BytesView path = leaf.path;
       names_.refer(out_, path.substr(0, group_size(path)));
       names_.refer(out_, path.substr(group_size(path)));
     }
-    if (!same_rank) {
-      out_.varint(zigzag(static_cast<std::uint64_t>(leaf.rank.micros) -
-                         static_cast<std::uint64_t>(before.rank.micros)));
+    if (!same_timestamp) {
+      out_.varint(zigzag(static_cast<std::uint64_t>(leaf.timestamp.micros) -
+                         static_cast<std::uint64_t>(before.timestamp.micros)));
     }
     out_.varint(leaf.value.size()).bytes(leaf.value);
   }
@@ -131,7 +131,7 @@ class Writer {
 
 class Reader {
  public:
-  Reader(ByteReader& in, const HeardNames& names) : in_(in), names_(names) {}
+  Reader(ByteReader& in, const ReceivedNames& names) : in_(in), names_(names) {}
 
   Delta read() {
     Delta delta;
@@ -200,12 +200,12 @@ class Reader {
     return dot;
   }
 
-  Stamp stamp() {
+  Origin origin() {
     const std::uint64_t high = in_.number();
     const std::uint64_t low = in_.number();
     const BytesView author = names_.name(in_);
     if (author.size() > kAuthorBytesMax) in_.fail();
-    return in_.bad() ? Stamp{} : Stamp{{high, low}, Bytes(author)};
+    return in_.bad() ? Origin{} : Origin{{high, low}, Bytes(author)};
   }
 
   std::string path() {
@@ -222,11 +222,11 @@ class Reader {
     Leaf leaf;
     leaf.dot =
         (flags & kNextDot) != 0 ? Dot{before.dot.replica, before.dot.counter + 1} : dot(before.dot);
-    leaf.stamp = (flags & kSameStamp) != 0 ? before.stamp : stamp();
-    leaf.path = (flags & kHandledPath) != 0 ? handled_path(leaf.stamp.request) : path();
-    const std::uint64_t rise = (flags & kSameRank) != 0 ? 0 : unzigzag(in_.varint());
-    leaf.rank.micros =
-        static_cast<std::int64_t>(static_cast<std::uint64_t>(before.rank.micros) + rise);
+    leaf.origin = (flags & kSameOrigin) != 0 ? before.origin : origin();
+    leaf.path = (flags & kMarkerPath) != 0 ? marker_path(leaf.origin.request) : path();
+    const std::uint64_t rise = (flags & kSameTimestamp) != 0 ? 0 : unzigzag(in_.varint());
+    leaf.timestamp.micros =
+        static_cast<std::int64_t>(static_cast<std::uint64_t>(before.timestamp.micros) + rise);
     const std::uint64_t size = in_.varint();
     if (size > kValueBytesMax) in_.fail();
     leaf.value = in_.bytes(size);
@@ -234,7 +234,7 @@ class Reader {
   }
 
   ByteReader& in_;
-  const HeardNames& names_;
+  const ReceivedNames& names_;
   Replicas replicas_;
 };
 
@@ -244,7 +244,7 @@ void write_compact(ByteWriter& out, const Delta& delta, SentNames& names) {
   Writer(out, delta, names).write();
 }
 
-Result<Delta> read_compact(ByteReader& in, const HeardNames& names) {
+Result<Delta> read_compact(ByteReader& in, const ReceivedNames& names) {
   Delta delta = Reader(in, names).read();
   if (in.bad()) return Error("compact delta is malformed or exceeds a limit");
   if (const char* fault = fault_of(delta); fault != nullptr) return Error(fault);

@@ -34,6 +34,6 @@ namespace crdt {
 void write_compact(ByteWriter& out, const Delta& delta, SentNames& names);
 
 // Takes one delta from the front of `in`.
-[[nodiscard]] Result<Delta> read_compact(ByteReader& in, const HeardNames& names);
+[[nodiscard]] Result<Delta> read_compact(ByteReader& in, const ReceivedNames& names);
 
 }  // namespace crdt

@@ -1,6 +1,6 @@
 #include "crdt/codec/compact_names.h"
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 
 namespace crdt {
 
@@ -21,8 +21,8 @@ SentNames::Names::iterator SentNames::define(BytesView name) {
   }
   const auto made = names_.begin();
   made->bytes = name;
-  const bool told = planted(Bug::kNameKeepsVersion) && made->version != 0;
-  if (!told) made->version = ++versions_;
+  const bool keeps_version = injected(Bug::kNameKeepsVersion) && made->version != 0;
+  if (!keeps_version) made->version = ++versions_;
   by_bytes_.emplace(made->bytes, made);
   return made;
 }
@@ -45,7 +45,7 @@ void SentNames::refer(ByteWriter& out, BytesView name) {
   out.varint(2 * std::uint64_t{known->slot} + 1);
 }
 
-Bytes ToldNames::tell(const SentNames& sent) {
+Bytes DefinedNames::take_definitions(const SentNames& sent) {
   ByteWriter out;
   for (const auto& name : sent.used_) {
     if (name->slot >= versions_.size()) versions_.resize(name->slot + 1);
@@ -56,7 +56,7 @@ Bytes ToldNames::tell(const SentNames& sent) {
   return out.take();
 }
 
-bool HeardNames::define(BytesView definitions) {
+bool ReceivedNames::define(BytesView definitions) {
   ByteReader in(definitions);
   while (!in.at_end()) {
     const std::uint64_t slot = in.varint();
@@ -69,7 +69,7 @@ bool HeardNames::define(BytesView definitions) {
   return true;
 }
 
-BytesView HeardNames::name(ByteReader& in) const {
+BytesView ReceivedNames::name(ByteReader& in) const {
   const std::uint64_t reference = in.varint();
   const std::uint64_t half = reference / 2;
   if (reference % 2 == 0) return in.bytes(half);

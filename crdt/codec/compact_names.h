@@ -1,10 +1,11 @@
-// SentNames, ToldNames, HeardNames: names that a link carries once and only refers to afterwards.
+// SentNames, DefinedNames, ReceivedNames: names that a link carries once and only refers to
+// afterwards.
 //
 // Shape    a name is any run of bytes that comes again: a replica id, an author, a document's key,
 //          a half of a path. A message refers to it by slot. The sender has one SentNames for all
-//          its links, so that one encoding of a message serves them all; ToldNames is what one link
-//          still has to be told before that message, HeardNames what its other end was told. Both
-//          are forgotten with the link.
+//          its links, so that one encoding of a message serves them all; DefinedNames is what one
+//          link still has to be told before that message, ReceivedNames what its other end was
+//          told. Both are forgotten with the link.
 //            reference    varint: 2 * slot + 1; or 2 * length, and the bytes: spelt out
 //            definitions  slot, length (varints), bytes; one after another
 // Size     kNameSlots slots of at most kNameBytesMax bytes. The name used longest ago makes room,
@@ -49,7 +50,7 @@ class SentNames {
   void refer(ByteWriter& out, BytesView name);
 
  private:
-  friend class ToldNames;
+  friend class DefinedNames;
 
   struct Name {
     Bytes bytes;
@@ -69,17 +70,17 @@ class SentNames {
   std::uint64_t message_ = 1;
 };
 
-class ToldNames {
+class DefinedNames {
  public:
   // Definitions of what the message at hand refers to and this link has not been told; empty where
   // it has been told all. The caller sends them, before that message.
-  [[nodiscard]] Bytes tell(const SentNames& sent);
+  [[nodiscard]] Bytes take_definitions(const SentNames& sent);
 
  private:
   std::vector<std::uint64_t> versions_;  // By slot; 0: nothing was told.
 };
 
-class HeardNames {
+class ReceivedNames {
  public:
   // False where they are malformed or break a bound; those before the fault count.
   [[nodiscard]] bool define(BytesView definitions);

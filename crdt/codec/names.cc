@@ -11,7 +11,7 @@ namespace {
 constexpr int kCounterBits = 48;
 static_assert(kCounterMax == (std::uint64_t{1} << kCounterBits) - 1);
 
-bool stamp_before(const Stamp* a, const Stamp* b) { return *a < *b; }
+bool origin_before(const Origin* a, const Origin* b) { return *a < *b; }
 
 }  // namespace
 
@@ -34,49 +34,49 @@ void NameTable::add(const std::vector<Leaf>& leaves) {
     if (replicas_.empty() || replicas_.back() != leaf.dot.replica) {
       replicas_.push_back(leaf.dot.replica);
     }
-    if (stamps_.empty() || *stamps_.back() != leaf.stamp) stamps_.push_back(&leaf.stamp);
+    if (origins_.empty() || *origins_.back() != leaf.origin) origins_.push_back(&leaf.origin);
   }
 }
 
-void NameTable::seal() {
+void NameTable::finish() {
   std::sort(replicas_.begin(), replicas_.end());
   replicas_.erase(std::unique(replicas_.begin(), replicas_.end()), replicas_.end());
   CHECK(replicas_.size() <= kReplicasMax);
-  std::sort(stamps_.begin(), stamps_.end(), stamp_before);
-  const auto same = [](const Stamp* a, const Stamp* b) { return *a == *b; };
-  stamps_.erase(std::unique(stamps_.begin(), stamps_.end(), same), stamps_.end());
+  std::sort(origins_.begin(), origins_.end(), origin_before);
+  const auto same = [](const Origin* a, const Origin* b) { return *a == *b; };
+  origins_.erase(std::unique(origins_.begin(), origins_.end(), same), origins_.end());
 }
 
-std::uint64_t NameTable::place_of(const Dot& dot) const {
+std::uint64_t NameTable::index_of(const Dot& dot) const {
   CHECK(dot.counter <= kCounterMax);
   const auto found = std::lower_bound(replicas_.begin(), replicas_.end(), dot.replica);
   CHECK(found != replicas_.end() && *found == dot.replica);
   return static_cast<std::uint64_t>(found - replicas_.begin()) << kCounterBits | dot.counter;
 }
 
-std::uint32_t NameTable::place_of(const Stamp& stamp) const {
-  const auto found = std::lower_bound(stamps_.begin(), stamps_.end(), &stamp, stamp_before);
-  CHECK(found != stamps_.end() && **found == stamp);
-  return static_cast<std::uint32_t>(found - stamps_.begin());
+std::uint32_t NameTable::index_of(const Origin& origin) const {
+  const auto found = std::lower_bound(origins_.begin(), origins_.end(), &origin, origin_before);
+  CHECK(found != origins_.end() && **found == origin);
+  return static_cast<std::uint32_t>(found - origins_.begin());
 }
 
 void NameTable::write(wire::Names::Builder out) const {
   auto replicas = out.initReplicas(static_cast<unsigned>(replicas_.size()));
   for (unsigned i = 0; i < replicas.size(); ++i) replicas.set(i, replicas_[i].value);
-  if (stamps_.empty()) return;
-  auto stamps = out.initStamps(static_cast<unsigned>(stamps_.size()));
-  for (unsigned i = 0; i < stamps.size(); ++i) {
-    const Stamp& stamp = *stamps_[i];
-    stamps[i].setRequestHigh(stamp.request.high);
-    stamps[i].setRequestLow(stamp.request.low);
-    stamps[i].setAuthor(capnp::Data::Reader(reinterpret_cast<const kj::byte*>(stamp.author.data()),
-                                            stamp.author.size()));
+  if (origins_.empty()) return;
+  auto origins = out.initStamps(static_cast<unsigned>(origins_.size()));
+  for (unsigned i = 0; i < origins.size(); ++i) {
+    const Origin& origin = *origins_[i];
+    origins[i].setRequestHigh(origin.request.high);
+    origins[i].setRequestLow(origin.request.low);
+    origins[i].setAuthor(capnp::Data::Reader(
+        reinterpret_cast<const kj::byte*>(origin.author.data()), origin.author.size()));
   }
 }
 
 NameReader::NameReader(wire::Names::Reader names) {
   read_replicas(names.getReplicas());
-  read_stamps(names.getStamps());
+  read_origins(names.getStamps());
 }
 
 void NameReader::read_replicas(capnp::List<std::uint64_t>::Reader list) {
@@ -88,33 +88,33 @@ void NameReader::read_replicas(capnp::List<std::uint64_t>::Reader list) {
   }
 }
 
-void NameReader::read_stamps(capnp::List<wire::Stamp>::Reader list) {
+void NameReader::read_origins(capnp::List<wire::Stamp>::Reader list) {
   if (list.size() > kLeavesMax) return fail("message names too many stamps");
   for (const auto in : list) {
     const auto author = in.getAuthor();
     if (author.size() > kAuthorBytesMax) return fail("author is too long");
-    Stamp stamp{{in.getRequestHigh(), in.getRequestLow()}, to_bytes(author)};
-    if (!stamps_.empty() && stamp <= stamps_.back()) return fail("stamps do not ascend");
-    stamps_.push_back(std::move(stamp));
+    Origin origin{{in.getRequestHigh(), in.getRequestLow()}, to_bytes(author)};
+    if (!origins_.empty() && origin <= origins_.back()) return fail("stamps do not ascend");
+    origins_.push_back(std::move(origin));
   }
 }
 
 Dot NameReader::dot(std::uint64_t packed) {
-  const std::uint64_t place = packed >> kCounterBits;
+  const std::uint64_t index = packed >> kCounterBits;
   const std::uint64_t counter = packed & kCounterMax;
   if (counter == 0) fail("counter is zero");
-  if (place >= replicas_.size()) fail("dot refers past the table of replicas");
-  return Dot{place < replicas_.size() ? replicas_[place] : ReplicaId{}, counter};
+  if (index >= replicas_.size()) fail("dot refers past the table of replicas");
+  return Dot{index < replicas_.size() ? replicas_[index] : ReplicaId{}, counter};
 }
 
 VersionVector NameReader::vector(capnp::List<std::uint64_t>::Reader list) {
   VersionVector vector;
-  std::size_t next_place = 0;
+  std::size_t next_index = 0;
   for (const std::uint64_t packed : list) {
     const Dot entry = dot(packed);
-    if (packed >> kCounterBits < next_place) fail("vector names a replica twice or out of order");
+    if (packed >> kCounterBits < next_index) fail("vector names a replica twice or out of order");
     if (fault() != nullptr) break;
-    next_place = (packed >> kCounterBits) + 1;
+    next_index = (packed >> kCounterBits) + 1;
     vector.advance(entry.replica, entry.counter);
   }
   return vector;
@@ -136,8 +136,8 @@ std::vector<Leaf> NameReader::leaves(capnp::List<wire::Leaf>::Reader list) {
   std::vector<Leaf> leaves;
   if (list.size() > kLeavesMax) fail("message has too many leaves");
   // A list can claim more elements than it has bytes for; memory is spent as leaves prove real.
-  constexpr unsigned kFirstRoom = 64;
-  leaves.reserve(std::min(list.size(), kFirstRoom));
+  constexpr unsigned kInitialCapacity = 64;
+  leaves.reserve(std::min(list.size(), kInitialCapacity));
   for (const auto in : list) {
     if (fault() != nullptr) break;
     leaves.push_back(leaf(in));
@@ -150,10 +150,11 @@ Leaf NameReader::leaf(wire::Leaf::Reader in) {
   const auto value = in.getValue();
   if (path.size() == 0 || path.size() > kPathBytesMax) fail("path is empty or too long");
   if (value.size() > kValueBytesMax) fail("value is too long");
-  if (in.getStamp() >= stamps_.size()) fail("leaf refers past the table of stamps");
+  if (in.getStamp() >= origins_.size()) fail("leaf refers past the table of stamps");
   const Dot dot = this->dot(in.getDot());
   if (fault() != nullptr) return {};
-  return Leaf{to_bytes(path), dot, Rank{in.getRank()}, stamps_[in.getStamp()], to_bytes(value)};
+  return Leaf{to_bytes(path), dot, LwwTimestamp{in.getRank()}, origins_[in.getStamp()],
+              to_bytes(value)};
 }
 
 }  // namespace crdt

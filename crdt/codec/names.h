@@ -28,17 +28,17 @@ class NameTable {
   void add(const std::vector<Leaf>& leaves);
 
   // Sorts; nothing may be added after it, nothing looked up before.
-  void seal();
+  void finish();
 
-  [[nodiscard]] std::uint64_t place_of(const Dot& dot) const;
-  [[nodiscard]] std::uint32_t place_of(const Stamp& stamp) const;
+  [[nodiscard]] std::uint64_t index_of(const Dot& dot) const;
+  [[nodiscard]] std::uint32_t index_of(const Origin& origin) const;
   void write(wire::Names::Builder out) const;
 
  private:
   // Inline room for what one request touches: three peers, a few restarts each; its stamp and those
   // that a restore rewrites.
   boost::container::small_vector<ReplicaId, 16> replicas_;
-  boost::container::small_vector<const Stamp*, 16> stamps_;
+  boost::container::small_vector<const Origin*, 16> origins_;
 };
 
 class NameReader {
@@ -56,12 +56,12 @@ class NameReader {
 
  private:
   void read_replicas(capnp::List<std::uint64_t>::Reader list);
-  void read_stamps(capnp::List<wire::Stamp>::Reader list);
+  void read_origins(capnp::List<wire::Stamp>::Reader list);
   [[nodiscard]] Dot dot(std::uint64_t packed);
   [[nodiscard]] Leaf leaf(wire::Leaf::Reader in);
 
   std::vector<ReplicaId> replicas_;
-  std::vector<Stamp> stamps_;
+  std::vector<Origin> origins_;
   const char* fault_ = nullptr;
 };
 

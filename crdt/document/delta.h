@@ -12,9 +12,9 @@
 //                    killed   the dots at or below the whole `after` that died in it.
 //          Fragment  asker    the context that was asked with; merged only where it is covered.
 //                    context  the sender's whole context.
-//                    fresh    the sender's live leaves that `asker` does not cover.
-//                    kept     the sender's live dots that `asker` covers; every other dot under
-//                             `context` is dead.
+//                    fresh    the sender's live leaves that `requester` does not cover.
+//                    kept     the sender's live dots that `requester` covers; every other dot under
+//                             `version` is dead.
 //          All four lists are in the order of dots, without doubles. A dot in (after, advance] that
 //          is not in `written` is dead.
 // Laws     applying is associative, commutative where both orders apply, and idempotent:
@@ -40,8 +40,8 @@ struct Delta {
 };
 
 struct Fragment {
-  VersionVector asker;
-  VersionVector context;
+  VersionVector requester;
+  VersionVector version;
   std::vector<Leaf> fresh;
   std::vector<Dot> kept;
 

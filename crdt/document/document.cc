@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "crdt/base/check.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 
 namespace crdt {
 namespace {
@@ -20,8 +20,8 @@ bool holds(const std::vector<Leaf>& leaves, const Dot& dot) {
 }
 
 // Dots that die in `delta` are its own past: one that is not covered here means a gap.
-bool covers_all(const VersionVector& context, const std::vector<Dot>& dots) {
-  return std::all_of(dots.begin(), dots.end(), [&](const Dot& dot) { return context.covers(dot); });
+bool covers_all(const VersionVector& version, const std::vector<Dot>& dots) {
+  return std::all_of(dots.begin(), dots.end(), [&](const Dot& dot) { return version.covers(dot); });
 }
 
 // What planted bugs take for the same thing: a path, and an event.
@@ -29,27 +29,27 @@ bool holds_path(const std::vector<Leaf>& leaves, std::string_view path) {
   return std::any_of(leaves.begin(), leaves.end(), [&](const Leaf& l) { return l.path == path; });
 }
 bool ends_with_event_of(const std::vector<Leaf>& leaves, const Leaf& leaf) {
-  return !leaves.empty() && leaves.back().stamp == leaf.stamp;
+  return !leaves.empty() && leaves.back().origin == leaf.origin;
 }
 
 template <class T>
-void sort_once_each(std::vector<T>& values) {
+void sort_unique(std::vector<T>& values) {
   std::sort(values.begin(), values.end());
   values.erase(std::unique(values.begin(), values.end()), values.end());
 }
 
 }  // namespace
 
-Document::Document(VersionVector context, std::vector<Leaf> leaves,
-                   const std::vector<HandledMark>& marks)
-    : context_(std::move(context)) {
-  for (const Leaf& leaf : leaves) CHECK(context_.covers(leaf.dot));
+Document::Document(VersionVector version, std::vector<Leaf> leaves,
+                   const std::vector<IdempotencyMarker>& markers)
+    : version_(std::move(version)) {
+  for (const Leaf& leaf : leaves) CHECK(version_.covers(leaf.dot));
   Touched touched;
   insert(std::move(leaves), touched);
-  for (const HandledMark& mark : marks) {
-    CHECK(context_.covers(mark.dot) && !groups_.is_loaded(mark.dot));
+  for (const IdempotencyMarker& marker : markers) {
+    CHECK(version_.covers(marker.dot) && !groups_.is_loaded(marker.dot));
   }
-  marks_.insert(marks);
+  markers_.insert(markers);
 }
 
 Document& Document::operator=(const Document& other) {
@@ -71,7 +71,7 @@ Document::Siblings Document::at(std::string_view path) const {
 const Leaf* Document::winner(std::string_view path) const {
   const Siblings siblings = at(path);
   const auto less = [](const Leaf& a, const Leaf& b) {
-    return std::tie(a.rank, a.value, a.dot) < std::tie(b.rank, b.value, b.dot);
+    return std::tie(a.timestamp, a.value, a.dot) < std::tie(b.timestamp, b.value, b.dot);
   };
   const auto greatest = std::max_element(siblings.begin(), siblings.end(), less);
   return greatest == siblings.end() ? nullptr : &*greatest;
@@ -79,7 +79,7 @@ const Leaf* Document::winner(std::string_view path) const {
 
 std::size_t Document::estimated_size() const {
   return leaf_count() * kLeafBytes + groups_.content_bytes() +
-         context_.entries().size() * kEntryBytes;
+         version_.entries().size() * kEntryBytes;
 }
 
 std::size_t Document::estimated_size_of(const Delta& delta) {
@@ -90,12 +90,12 @@ std::size_t Document::estimated_size_of(const Delta& delta) {
 
 // Tries the cheaper places first. The last one loads every group.
 bool Document::is_live(const Dot& dot) const {
-  return groups_.is_loaded(dot) || marks_.dots().find(dot) != nullptr ||
+  return groups_.is_loaded(dot) || markers_.dots().find(dot) != nullptr ||
          groups_.dots().find(dot) != nullptr;
 }
 
 Leaf Document::leaf_at(const Dot& dot) const {
-  if (const auto mark = marks_.find(dot)) return unpack(*mark);
+  if (const auto marker = markers_.find(dot)) return unpack(*marker);
   const Group& group = (*groups_.dots().find(dot))->second;
   return *std::find_if(group.begin(), group.end(),
                        [&](const Leaf& leaf) { return leaf.dot == dot; });
@@ -106,7 +106,7 @@ std::vector<Dot> Document::dots() const {
   all.reserve(leaf_count());
   groups_.dots().append_dots(all);
   const auto leaves = static_cast<std::ptrdiff_t>(all.size());
-  marks_.dots().append_dots(all);
+  markers_.dots().append_dots(all);
   std::inplace_merge(all.begin(), all.begin() + leaves, all.end());
   return all;
 }
@@ -120,11 +120,11 @@ std::vector<Leaf> Document::leaves() const {
 
 void Document::insert(std::vector<Leaf> leaves, Touched& touched) {
   std::erase_if(leaves, [&](const Leaf& leaf) {
-    CHECK(!groups_.is_loaded(leaf.dot) && !marks_.is_loaded(leaf.dot));
-    const auto mark = pack(leaf);
-    if (!mark) return false;
-    marks_.insert(*mark);
-    touched.marks.push_back(mark->dot);
+    CHECK(!groups_.is_loaded(leaf.dot) && !markers_.is_loaded(leaf.dot));
+    const auto marker = pack(leaf);
+    if (!marker) return false;
+    markers_.insert(*marker);
+    touched.markers.push_back(marker->dot);
     return true;
   });
   groups_.insert(std::move(leaves), touched.groups);
@@ -133,11 +133,11 @@ void Document::insert(std::vector<Leaf> leaves, Touched& touched) {
 // Requires the result of killed_by(), which has loaded those leaves.
 void Document::erase(const std::vector<Dot>& dots, Touched& touched) {
   std::vector<Dot> leaves;
-  std::vector<Dot> marks;
-  for (const Dot& dot : dots) (groups_.is_loaded(dot) ? leaves : marks).push_back(dot);
+  std::vector<Dot> markers;
+  for (const Dot& dot : dots) (groups_.is_loaded(dot) ? leaves : markers).push_back(dot);
   groups_.erase(leaves, touched.groups);
-  marks_.erase(marks);
-  touched.marks.insert(touched.marks.end(), marks.begin(), marks.end());
+  markers_.erase(markers);
+  touched.markers.insert(touched.markers.end(), markers.begin(), markers.end());
 }
 
 std::vector<Dot> Document::killed_by(const Delta& delta) const {
@@ -153,22 +153,22 @@ std::vector<Dot> Document::killed_by(const Delta& delta) const {
   // They are live here only where a part of the interval came by another way.
   for (const auto& [replica, counter] : delta.advance.entries()) {
     const std::uint64_t after = delta.after.of(replica);
-    if (planted(Bug::kAkka22648) || context_.of(replica) <= after) continue;
+    if (injected(Bug::kAkka22648) || version_.of(replica) <= after) continue;
     std::vector<Dot> own;
     groups_.dots().append_dots(replica, after + 1, counter, own);
-    marks_.dots().append_dots(replica, after + 1, counter, own);
+    markers_.dots().append_dots(replica, after + 1, counter, own);
     std::copy_if(own.begin(), own.end(), std::back_inserter(killed),
                  [&](const Dot& dot) { return !holds(delta.written, dot); });
   }
-  sort_once_each(killed);
+  sort_unique(killed);
   return killed;
 }
 
 std::vector<Leaf> Document::group(std::string_view name) const {
   std::vector<Leaf> leaves;
   if (const NamedGroup* found = groups_.find(name)) leaves = found->second;
-  if (const auto request = handled_request(name)) {
-    for (const HandledMark& mark : marks_.of(*request)) leaves.push_back(unpack(mark));
+  if (const auto request = marker_request(name)) {
+    for (const IdempotencyMarker& marker : markers_.of(*request)) leaves.push_back(unpack(marker));
     std::sort(leaves.begin(), leaves.end(), [](const Leaf& a, const Leaf& b) {
       return std::tie(a.path, a.dot) < std::tie(b.path, b.dot);
     });
@@ -177,35 +177,35 @@ std::vector<Leaf> Document::group(std::string_view name) const {
 }
 
 bool Document::follows(const Delta& delta) const {
-  return planted(Bug::kDeltaPastGap) ||
-         (context_.covers(delta.after) && covers_all(context_, delta.killed));
+  return injected(Bug::kDeltaPastGap) ||
+         (version_.covers(delta.after) && covers_all(version_, delta.killed));
 }
 
 Applied Document::apply(const Delta& delta, Touched* touched) {
-  if (context_.covers(delta.advance)) return Applied::kDuplicate;
+  if (version_.covers(delta.advance)) return Applied::kDuplicate;
   if (!follows(delta)) return Applied::kGap;
   Touched changed;
   erase(killed_by(delta), changed);
-  std::vector<Leaf> born;
-  born.reserve(delta.written.size());
+  std::vector<Leaf> inserted;
+  inserted.reserve(delta.written.size());
   for (const Leaf& leaf : delta.written) {
-    const Leaf* rival = planted(Bug::kCrSqlite299) ? winner(leaf.path) : nullptr;
-    if (rival != nullptr && rival->rank > leaf.rank) continue;
-    const bool revived = planted(Bug::kDeadLeafRevived) && !is_live(leaf.dot);
-    if (!context_.covers(leaf.dot) || revived) born.push_back(leaf);
+    const Leaf* rival = injected(Bug::kCrSqlite299) ? winner(leaf.path) : nullptr;
+    if (rival != nullptr && rival->timestamp > leaf.timestamp) continue;
+    const bool revived = injected(Bug::kDeadLeafRevived) && !is_live(leaf.dot);
+    if (!version_.covers(leaf.dot) || revived) inserted.push_back(leaf);
   }
-  insert(std::move(born), changed);
-  context_.join(delta.advance);
+  insert(std::move(inserted), changed);
+  version_.join(delta.advance);
   if (touched == nullptr) return Applied::kApplied;
-  sort_once_each(changed.groups);
-  sort_once_each(changed.marks);
+  sort_unique(changed.groups);
+  sort_unique(changed.markers);
   *touched = std::move(changed);
   return Applied::kApplied;
 }
 
-Fragment Document::fragment(const VersionVector& asker) const {
-  Fragment fragment{asker, context_, {}, dots()};
-  const auto is_fresh = [&](const Dot& dot) { return !asker.covers(dot); };
+Fragment Document::fragment(const VersionVector& requester) const {
+  Fragment fragment{requester, version_, {}, dots()};
+  const auto is_fresh = [&](const Dot& dot) { return !requester.covers(dot); };
   fragment.fresh.reserve(std::ranges::count_if(fragment.kept, is_fresh));
   for (const Dot& dot : fragment.kept) {
     if (is_fresh(dot)) fragment.fresh.push_back(leaf_at(dot));
@@ -214,41 +214,42 @@ Fragment Document::fragment(const VersionVector& asker) const {
   return fragment;
 }
 
-std::optional<Delta> Document::brought_by(const Fragment& fragment) const {
-  if (!context_.covers(fragment.asker) && !planted(Bug::kFragmentWithoutAsker)) return std::nullopt;
-  Delta brought{context_, fragment.context.ahead_of(context_), {}, {}};
-  if (planted(Bug::kIntervalFromAsker)) brought.after = fragment.asker;
+std::optional<Delta> Document::delta_from(const Fragment& fragment) const {
+  if (!version_.covers(fragment.requester) && !injected(Bug::kFragmentWithoutAsker))
+    return std::nullopt;
+  Delta delta{version_, fragment.version.ahead_of(version_), {}, {}};
+  if (injected(Bug::kIntervalFromAsker)) delta.after = fragment.requester;
   for (const Dot& dot : dots()) {
-    const bool alive = !fragment.context.covers(dot) ||
+    const bool alive = !fragment.version.covers(dot) ||
                        std::binary_search(fragment.kept.begin(), fragment.kept.end(), dot) ||
                        holds(fragment.fresh, dot) ||
-                       (planted(Bug::kRiakDt82) && holds_path(fragment.fresh, leaf_at(dot).path));
-    if (!alive) brought.killed.push_back(dot);
+                       (injected(Bug::kRiakDt82) && holds_path(fragment.fresh, leaf_at(dot).path));
+    if (!alive) delta.killed.push_back(dot);
   }
-  brought.written.reserve(fragment.fresh.size());
+  delta.written.reserve(fragment.fresh.size());
   for (const Leaf& leaf : fragment.fresh) {
-    if (planted(Bug::kRiakDt90) && ends_with_event_of(brought.written, leaf)) continue;
-    if (!context_.covers(leaf.dot)) brought.written.push_back(leaf);
+    if (injected(Bug::kRiakDt90) && ends_with_event_of(delta.written, leaf)) continue;
+    if (!version_.covers(leaf.dot)) delta.written.push_back(leaf);
   }
-  return brought;
+  return delta;
 }
 
 std::optional<Delta> Document::merge(const Fragment& fragment) {
-  std::optional<Delta> brought = brought_by(fragment);
-  if (brought) apply(*brought);
-  return brought;
+  std::optional<Delta> delta = delta_from(fragment);
+  if (delta) apply(*delta);
+  return delta;
 }
 
 void Document::unload(RowSource& source) {
   groups_.unload(source);
-  marks_.unload(source);
+  markers_.unload(source);
 }
 
-bool Document::fully_loaded() const { return groups_.fully_loaded() && marks_.fully_loaded(); }
+bool Document::fully_loaded() const { return groups_.fully_loaded() && markers_.fully_loaded(); }
 
 std::size_t Document::memory_bytes() const {
-  return groups_.memory_bytes() + marks_.memory_bytes() +
-         context_.entries().capacity() * sizeof(VersionVector::Entry);
+  return groups_.memory_bytes() + markers_.memory_bytes() +
+         version_.entries().capacity() * sizeof(VersionVector::Entry);
 }
 
 }  // namespace crdt

@@ -21,10 +21,10 @@
 #include <vector>
 
 #include "crdt/document/delta.h"
-#include "crdt/document/handled_mark.h"
+#include "crdt/document/idempotency_marker.h"
 #include "crdt/document/leaf.h"
 #include "crdt/document/leaf_groups.h"
-#include "crdt/document/mark_set.h"
+#include "crdt/document/marker_set.h"
 #include "crdt/document/row_source.h"
 #include "crdt/document/version_vector.h"
 
@@ -33,7 +33,7 @@ namespace crdt {
 // The stored rows that a change has altered. Both lists are sorted and have no duplicates.
 struct Touched {
   std::vector<std::string> groups;
-  std::vector<Dot> marks;
+  std::vector<Dot> markers;
 };
 
 enum class Applied {
@@ -59,9 +59,9 @@ class Document {
   using NamedGroup = LeafGroups::Entry;
 
   Document() = default;
-  // Requires distinct dots that `context` covers.
-  Document(VersionVector context, std::vector<Leaf> leaves,
-           const std::vector<HandledMark>& marks = {});
+  // Requires distinct dots that `version` covers.
+  Document(VersionVector version, std::vector<Leaf> leaves,
+           const std::vector<IdempotencyMarker>& markers = {});
 
   // A copy is fully loaded.
   Document(const Document& other) = default;
@@ -72,13 +72,13 @@ class Document {
 
   // --- Summary. These methods never read from the RowSource. ---
 
-  [[nodiscard]] const VersionVector& context() const { return context_; }
-  [[nodiscard]] bool empty() const { return context_.empty(); }
-  // Returns true if a group has a core leaf (crdt/types/core_leaf.h).
+  [[nodiscard]] const VersionVector& version() const { return version_; }
+  [[nodiscard]] bool empty() const { return version_.empty(); }
+  // Returns true if a group has a core leaf (crdt/types/entity.h).
   [[nodiscard]] bool has_entities() const { return groups_.has_entities(); }
-  [[nodiscard]] std::size_t leaf_count() const { return groups_.leaf_count() + marks_.size(); }
+  [[nodiscard]] std::size_t leaf_count() const { return groups_.leaf_count() + markers_.size(); }
   // The sum of the hashes of all live leaves, modulo 2^64.
-  [[nodiscard]] std::uint64_t leaf_sum() const { return groups_.hash_sum() + marks_.hash_sum(); }
+  [[nodiscard]] std::uint64_t leaf_sum() const { return groups_.hash_sum() + markers_.hash_sum(); }
   // An upper bound on the size of a message that holds the whole document.
   [[nodiscard]] std::size_t estimated_size() const;
   // An upper bound on how much `delta` adds to estimated_size().
@@ -106,23 +106,23 @@ class Document {
                                                                  std::uint32_t last) const {
     return groups_.entities_numbered(first, last);
   }
-  [[nodiscard]] const MarkSet& marks() const { return marks_; }
+  [[nodiscard]] const MarkerSet& markers() const { return markers_; }
 
   // --- The whole document ---
 
-  // Every live leaf is in exactly one of groups() and marks().
+  // Every live leaf is in exactly one of groups() and markers().
   [[nodiscard]] const Groups& groups() const { return groups_.all(); }
   // Returns every live leaf, including marks, ordered by dot.
   [[nodiscard]] std::vector<Leaf> leaves() const;
-  // Returns what a document with the vector `asker` needs to reach this state.
-  [[nodiscard]] Fragment fragment(const VersionVector& asker) const;
+  // Returns what a document with the vector `requester` needs to reach this state.
+  [[nodiscard]] Fragment fragment(const VersionVector& requester) const;
   // Returns the delta that `fragment` brings; its `advance` is empty if it brings nothing. Returns
   // nullopt if this document does not cover `fragment.asker`, and the caller must ask again.
-  [[nodiscard]] std::optional<Delta> brought_by(const Fragment& fragment) const;
+  [[nodiscard]] std::optional<Delta> delta_from(const Fragment& fragment) const;
 
   bool operator==(const Document& other) const {
-    return context_ == other.context_ && groups() == other.groups() &&
-           marks_.all() == other.marks_.all();
+    return version_ == other.version_ && groups() == other.groups() &&
+           markers_.all() == other.markers_.all();
   }
 
   // --- Changes ---
@@ -132,7 +132,7 @@ class Document {
   // Applies a delta of any origin. If the vector already covers part of its interval, a covered
   // leaf that is not live here stays removed, and a live one that the delta omits is removed.
   Applied apply(const Delta& delta, Touched* touched = nullptr);
-  // Applies brought_by(fragment) and returns it.
+  // Applies delta_from(fragment) and returns it.
   std::optional<Delta> merge(const Fragment& fragment);
 
   // --- Memory ---
@@ -157,8 +157,8 @@ class Document {
   [[nodiscard]] Leaf leaf_at(const Dot& dot) const;
 
   LeafGroups groups_;
-  MarkSet marks_;
-  VersionVector context_;
+  MarkerSet markers_;
+  VersionVector version_;
 };
 
 }  // namespace crdt

@@ -24,23 +24,24 @@ class Edit {
  public:
   // `previous`: the document's context after this replica's previous event in it; only entries that
   // moved since then travel. Pass an empty vector to send the whole context (always safe).
-  Edit(const Document& document, ReplicaId self, Stamp stamp, Rank time,
+  Edit(const Document& document, ReplicaId self, Origin origin, LwwTimestamp time,
        VersionVector previous = {});
 
   // Replaces every live leaf of `path`. Rank = max(time, 1 + the greatest rank replaced).
   // REQUIRES path and value within kPathBytesMax and kValueBytesMax, as do the next two.
   void write(std::string_view path, Bytes value);
 
-  // As write, with a rank and author of the caller's choice: a create (kLowestRank), or a restore
-  // that must keep the old ones.
-  void write_ranked(std::string_view path, Bytes value, Rank rank, Stamp stamp);
+  // As write, with a rank and author of the caller's choice: a create (kCreationTimestamp), or a
+  // restore that must keep the old ones.
+  void write_with_timestamp(std::string_view path, Bytes value, LwwTimestamp timestamp,
+                            Origin origin);
 
   // Kills every live leaf of `path`; mints a dot even where there is none.
   void remove(std::string_view path);
 
   // The same for a packed mark that is alone under its path. REQUIRES it to be the document's, and
   // nothing to be written to its path.
-  void remove(const HandledMark& mark);
+  void remove(const IdempotencyMarker& marker);
 
   // Lets a leaf that an earlier operation of this Edit has replaced live on as a sibling.
   void keep(const Dot& dot) { std::erase(killed_, dot); }
@@ -48,10 +49,10 @@ class Edit {
   // What this Edit has written to `path` so far, or nullptr: for values that build on themselves.
   [[nodiscard]] const Leaf* written(std::string_view path) const;
 
-  [[nodiscard]] bool empty() const { return minted_ == 0; }
+  [[nodiscard]] bool empty() const { return dots_used_ == 0; }
   [[nodiscard]] const Document& document() const { return document_; }
-  [[nodiscard]] const Stamp& stamp() const { return stamp_; }
-  [[nodiscard]] Rank time() const { return time_; }
+  [[nodiscard]] const Origin& origin() const { return origin_; }
+  [[nodiscard]] LwwTimestamp time() const { return time_; }
   [[nodiscard]] ReplicaId self() const { return self_; }
 
   // `after` carries this replica's own earlier entry whatever `previous` says: a receiver must know
@@ -60,14 +61,14 @@ class Edit {
 
  private:
   // The dot of the next operation, after killing what is live at `path`.
-  Dot mint(std::string_view path);
+  Dot next_dot(std::string_view path);
 
   const Document& document_;
   ReplicaId self_;
-  Stamp stamp_;
-  Rank time_;
+  Origin origin_;
+  LwwTimestamp time_;
   VersionVector previous_;
-  std::uint64_t minted_ = 0;
+  std::uint64_t dots_used_ = 0;
   std::map<std::string, Leaf, std::less<>> written_;
   std::vector<Dot> killed_;
 };

@@ -5,18 +5,18 @@
 #include <utility>
 
 #include "crdt/base/check.h"
+#include "crdt/base/common_prefix.h"
 #include "crdt/base/hash64.h"
-#include "crdt/base/shared_size.h"
 
 namespace crdt {
 namespace {
 
-constexpr std::string_view kCoreSuffix = "/core";
-static_assert(kPathBytesMax - kCoreSuffix.size() <= UINT8_MAX);
+constexpr std::string_view kExistenceSuffix = "/core";
+static_assert(kPathBytesMax - kExistenceSuffix.size() <= UINT8_MAX);
 
-std::uint32_t entity_number(const Leaf& core) {
+std::uint32_t entity_number(const Leaf& marker) {
   std::uint32_t number = 0;
-  std::from_chars(core.value.data(), core.value.data() + core.value.size(), number);
+  std::from_chars(marker.value.data(), marker.value.data() + marker.value.size(), number);
   return number;
 }
 
@@ -39,17 +39,19 @@ auto first_with_key(Entries& entries, std::uint32_t key) {
 
 }  // namespace
 
-bool is_core(const Leaf& leaf) {
-  return leaf.path.ends_with(kCoreSuffix) &&
-         leaf.path.size() == group_of(leaf.path).size() + kCoreSuffix.size();
+bool is_existence_marker(const Leaf& leaf) {
+  return leaf.path.ends_with(kExistenceSuffix) &&
+         leaf.path.size() == group_of(leaf.path).size() + kExistenceSuffix.size();
 }
 
-void EntityIndex::insert(const Leaf& core) { insert(group_of(core.path), entity_number(core)); }
+void EntityIndex::insert(const Leaf& marker) {
+  insert(group_of(marker.path), entity_number(marker));
+}
 
 void EntityIndex::insert(std::string_view group, std::uint32_t number) {
   CHECK(group.size() <= UINT8_MAX);
   if (empty()) common_prefix_ = group;
-  common_prefix_.resize(shared_size(common_prefix_, group));
+  common_prefix_.resize(common_prefix_size(common_prefix_, group));
   const auto offset = static_cast<std::uint32_t>(names_.size());
   reserve_more(names_, 1 + group.size());
   names_.push_back(static_cast<char>(group.size()));
@@ -62,10 +64,10 @@ void EntityIndex::insert(std::string_view group, std::uint32_t number) {
   add(by_name_, name_hash(group));
 }
 
-void EntityIndex::erase(const Leaf& core) {
-  const std::string_view group = group_of(core.path);
+void EntityIndex::erase(const Leaf& marker) {
+  const std::string_view group = group_of(marker.path);
   const auto numbered =
-      std::find_if(first_with_key(by_number_, entity_number(core)), by_number_.end(),
+      std::find_if(first_with_key(by_number_, entity_number(marker)), by_number_.end(),
                    [&](const Entry& entry) { return name_of(entry) == group; });
   CHECK(numbered != by_number_.end());
   by_name_.erase(

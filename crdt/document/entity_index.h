@@ -1,6 +1,6 @@
 // Finds a document's entities by group name or by number, in about 40 bytes per entity.
 //
-// An entity is a group that has a core leaf (crdt/types/core_leaf.h). Its number is the decimal
+// An entity is a group that has a core leaf (crdt/types/entity.h). Its number is the decimal
 // number at the start of that leaf's value, or 0 if there is none. The index has one entry for each
 // core leaf, so an entity whose core leaf has siblings is listed several times.
 #pragma once
@@ -15,15 +15,15 @@
 
 namespace crdt {
 
-[[nodiscard]] bool is_core(const Leaf& leaf);
+[[nodiscard]] bool is_existence_marker(const Leaf& leaf);
 
 // Returned names are valid until the index changes.
 class EntityIndex {
  public:
-  // Requires is_core(core).
-  void insert(const Leaf& core);
+  // Requires is_existence_marker(core).
+  void insert(const Leaf& marker);
   // Requires an earlier insert(core).
-  void erase(const Leaf& core);
+  void erase(const Leaf& marker);
 
   [[nodiscard]] bool empty() const { return by_number_.empty(); }
   [[nodiscard]] bool contains(std::string_view group) const;

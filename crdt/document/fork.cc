@@ -6,20 +6,20 @@
 #include <vector>
 
 #include "crdt/base/check.h"
-#include "crdt/document/handled_mark.h"
+#include "crdt/document/idempotency_marker.h"
 
 namespace crdt {
 namespace {
 
 using Written = std::map<std::uint64_t, const Leaf*>;
 
-// Live leaves of `run` in (after, to], by counter.
-Written written(const std::vector<Leaf>& leaves, ReplicaId run, std::uint64_t after,
+// Live leaves of `epoch` in (after, to], by counter.
+Written written(const std::vector<Leaf>& leaves, ReplicaId epoch, std::uint64_t after,
                 std::uint64_t to) {
   Written found;
   for (const Leaf& leaf : leaves) {
     const bool within = leaf.dot.counter > after && leaf.dot.counter <= to;
-    if (leaf.dot.replica == run && within) found.emplace(leaf.dot.counter, &leaf);
+    if (leaf.dot.replica == epoch && within) found.emplace(leaf.dot.counter, &leaf);
   }
   return found;
 }
@@ -28,44 +28,45 @@ Written written(const std::vector<Leaf>& leaves, ReplicaId run, std::uint64_t af
 bool holds_other(const Written& some, const Written& others) {
   return std::any_of(some.begin(), some.end(), [&](const auto& entry) {
     const auto other = others.find(entry.first);
-    if (other == others.end()) return handled_request(entry.second->path).has_value();
+    if (other == others.end()) return marker_request(entry.second->path).has_value();
     return !(*other->second == *entry.second);
   });
 }
 
 }  // namespace
 
-VersionVector cut_back(const VersionVector& context, ReplicaId run, std::uint64_t after) {
+VersionVector truncate_version(const VersionVector& version, ReplicaId epoch, std::uint64_t after) {
   VersionVector cut;
-  for (const auto& [replica, counter] : context.entries()) {
-    const std::uint64_t kept = replica == run ? std::min(counter, after) : counter;
+  for (const auto& [replica, counter] : version.entries()) {
+    const std::uint64_t kept = replica == epoch ? std::min(counter, after) : counter;
     if (kept > 0) cut.advance(replica, kept);
   }
   return cut;
 }
 
-bool forked(const Document& ours, const Fragment& theirs, ReplicaId run, std::uint64_t after) {
-  const std::uint64_t known = theirs.context.of(run);
-  if (known > ours.context().of(run)) return true;
+bool forked(const Document& ours, const Fragment& theirs, ReplicaId epoch, std::uint64_t after) {
+  const std::uint64_t known = theirs.version.of(epoch);
+  if (known > ours.version().of(epoch)) return true;
   if (known <= after) return false;
   const std::vector<Leaf> leaves = ours.leaves();
-  const Written here = written(leaves, run, after, known);
-  const Written there = written(theirs.fresh, run, after, known);
+  const Written here = written(leaves, epoch, after, known);
+  const Written there = written(theirs.fresh, epoch, after, known);
   return holds_other(here, there) || holds_other(there, here);
 }
 
-Document ascribed(const Document& document, ReplicaId run, std::uint64_t after, ReplicaId anew) {
-  CHECK(document.context().of(anew) == 0);
-  const std::uint64_t last = document.context().of(run);
+Document reassign_dots(const Document& document, ReplicaId epoch, std::uint64_t after,
+                       ReplicaId new_id) {
+  CHECK(document.version().of(new_id) == 0);
+  const std::uint64_t last = document.version().of(epoch);
   if (last <= after) return document;
-  VersionVector context = cut_back(document.context(), run, after);
-  context.advance(anew, last - after);
+  VersionVector version = truncate_version(document.version(), epoch, after);
+  version.advance(new_id, last - after);
   std::vector<Leaf> leaves = document.leaves();
   for (Leaf& leaf : leaves) {
-    if (leaf.dot.replica != run || leaf.dot.counter <= after) continue;
-    leaf.dot = {anew, leaf.dot.counter - after};
+    if (leaf.dot.replica != epoch || leaf.dot.counter <= after) continue;
+    leaf.dot = {new_id, leaf.dot.counter - after};
   }
-  return {std::move(context), std::move(leaves)};
+  return {std::move(version), std::move(leaves)};
 }
 
 }  // namespace crdt

@@ -14,19 +14,19 @@
 
 namespace crdt {
 
-// `context` without the dots of `run` behind `after`.
-[[nodiscard]] VersionVector cut_back(const VersionVector& context, ReplicaId run,
-                                     std::uint64_t after);
+// `version` without the dots of `epoch` behind `after`.
+[[nodiscard]] VersionVector truncate_version(const VersionVector& version, ReplicaId epoch,
+                                             std::uint64_t after);
 
-// Whether `theirs`, of a peer, is of another history than `ours`: under a dot of `run` behind
-// `after` it holds another value, or marks another request as handled; or it knows dots of `run`
+// Whether `theirs`, of a peer, is of another history than `ours`: under a dot of `epoch` behind
+// `after` it holds another value, or marks another request as handled; or it knows dots of `epoch`
 // that `ours`, which is that run's own, does not. REQUIRES theirs.asker not to cover those dots.
-[[nodiscard]] bool forked(const Document& ours, const Fragment& theirs, ReplicaId run,
+[[nodiscard]] bool forked(const Document& ours, const Fragment& theirs, ReplicaId epoch,
                           std::uint64_t after);
 
-// `document` as if `anew` had written what `run` did behind `after`: each of its dots there, live
-// or dead, is one of `anew`. REQUIRES an `anew` that `document` does not know.
-[[nodiscard]] Document ascribed(const Document& document, ReplicaId run, std::uint64_t after,
-                                ReplicaId anew);
+// `document` as if `new_id` had written what `epoch` did behind `after`: each of its dots there,
+// live or dead, is one of `new_id`. REQUIRES an `new_id` that `document` does not know.
+[[nodiscard]] Document reassign_dots(const Document& document, ReplicaId epoch, std::uint64_t after,
+                                     ReplicaId new_id);
 
 }  // namespace crdt

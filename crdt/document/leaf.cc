@@ -8,9 +8,9 @@ namespace crdt {
 
 std::uint64_t hash_of(const Leaf& leaf) {
   std::uint64_t hash = mix64(leaf.dot.replica.value + leaf.dot.counter);
-  hash = mix64(hash ^ std::bit_cast<std::uint64_t>(leaf.rank.micros));
-  hash = mix64(hash ^ leaf.stamp.request.high) ^ leaf.stamp.request.low;
-  hash = mix64(hash ^ hash64(leaf.stamp.author));
+  hash = mix64(hash ^ std::bit_cast<std::uint64_t>(leaf.timestamp.micros));
+  hash = mix64(hash ^ leaf.origin.request.high) ^ leaf.origin.request.low;
+  hash = mix64(hash ^ hash64(leaf.origin.author));
   hash = mix64(hash ^ hash64(leaf.path));
   return mix64(hash ^ hash64(leaf.value));
 }

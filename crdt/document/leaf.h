@@ -26,27 +26,27 @@ inline constexpr std::size_t kPathBytesMax = 256;      // Three ids and a field 
 inline constexpr std::size_t kAuthorBytesMax = 64;     // Slack ids have 9 to 11 characters today.
 inline constexpr std::size_t kValueBytesMax = 16'384;  // A task's text is at most 3,000 characters.
 
-struct Rank {
+struct LwwTimestamp {
   std::int64_t micros = 0;
 
-  auto operator<=>(const Rank&) const = default;
+  auto operator<=>(const LwwTimestamp&) const = default;
 };
 
 // The rank of what a create writes: any edit beats it, whatever the clocks said.
-inline constexpr Rank kLowestRank{0};
+inline constexpr LwwTimestamp kCreationTimestamp{0};
 
-struct Stamp {
+struct Origin {
   RequestId request;
   std::string author;  // Slack user id; empty for what a machine wrote.
 
-  auto operator<=>(const Stamp&) const = default;
+  auto operator<=>(const Origin&) const = default;
 };
 
 struct Leaf {
   std::string path;
   Dot dot;
-  Rank rank;
-  Stamp stamp;
+  LwwTimestamp timestamp;
+  Origin origin;
   Bytes value;
 
   bool operator==(const Leaf&) const = default;

@@ -89,7 +89,7 @@ void LeafGroups::insert(std::vector<Leaf> leaves, std::vector<std::string>& touc
     loaded_content_bytes_ += content_size(leaf);
     totals_ = {totals_.leaves + 1, totals_.content_bytes + content_size(leaf),
                totals_.hash_sum + hash_of(leaf)};
-    if (is_core(leaf)) entities_.insert(leaf);
+    if (is_existence_marker(leaf)) entities_.insert(leaf);
     group->second.push_back(std::move(leaf));
   }
   std::sort(grown.begin(), grown.end(), std::less<>());
@@ -114,7 +114,7 @@ void LeafGroups::erase(const std::vector<Dot>& dots, std::vector<std::string>& t
       loaded_content_bytes_ -= content_size(leaf);
       totals_ = {totals_.leaves - 1, totals_.content_bytes - content_size(leaf),
                  totals_.hash_sum - hash_of(leaf)};
-      if (is_core(leaf)) entities_.erase(leaf);
+      if (is_existence_marker(leaf)) entities_.erase(leaf);
       return true;
     });
     if (group->second.empty()) loaded_.erase(group);
@@ -124,7 +124,7 @@ void LeafGroups::erase(const std::vector<Dot>& dots, std::vector<std::string>& t
 void LeafGroups::unload(RowSource& source) {
   source_ = &source;
   const auto is_entity = [](const Entry& group) {
-    return std::ranges::any_of(group.second, is_core);
+    return std::ranges::any_of(group.second, is_existence_marker);
   };
   if (std::erase_if(loaded_, is_entity) > 0) rebuild_index();
 }
@@ -133,7 +133,8 @@ LeafGroups::Map::iterator LeafGroups::load(std::string_view name) const {
   const auto found = loaded_.find(name);
   if (found != loaded_.end() || fully_loaded() || !entities_.contains(name)) return found;
   Group leaves = source_->read_group(name);
-  if (std::ranges::none_of(leaves, is_core)) throw UnreadableRow(source_->document_key());
+  if (std::ranges::none_of(leaves, is_existence_marker))
+    throw UnreadableRow(source_->document_key());
   std::sort(leaves.begin(), leaves.end(), in_group_order);
   const auto group = loaded_.emplace(name, std::move(leaves)).first;
   if (!add_to_index(group)) throw UnreadableRow(source_->document_key());

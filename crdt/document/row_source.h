@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "crdt/document/handled_mark.h"
+#include "crdt/document/idempotency_marker.h"
 #include "crdt/document/leaf.h"
 
 namespace crdt {
@@ -29,7 +29,7 @@ class RowSource {
   // Returns the leaves of a group, in any order.
   [[nodiscard]] virtual std::vector<Leaf> read_group(std::string_view name) = 0;
   // Returns all packed marks, in any order.
-  [[nodiscard]] virtual std::vector<HandledMark> read_marks() = 0;
+  [[nodiscard]] virtual std::vector<IdempotencyMarker> read_markers() = 0;
 };
 
 }  // namespace crdt

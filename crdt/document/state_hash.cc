@@ -20,18 +20,18 @@ void put(Bytes& out, BytesView bytes) {
 void put(Bytes& out, const Leaf& leaf) {
   put(out, leaf.dot.replica.value);
   put(out, leaf.dot.counter);
-  put(out, std::bit_cast<std::uint64_t>(leaf.rank.micros));
-  put(out, leaf.stamp.request.high);
-  put(out, leaf.stamp.request.low);
-  put(out, leaf.stamp.author);
+  put(out, std::bit_cast<std::uint64_t>(leaf.timestamp.micros));
+  put(out, leaf.origin.request.high);
+  put(out, leaf.origin.request.low);
+  put(out, leaf.origin.author);
   put(out, leaf.path);
   put(out, leaf.value);
 }
 
 Bytes canonical_form(const Document& document) {
   Bytes form;
-  put(form, std::uint64_t{document.context().entries().size()});
-  for (const auto& [replica, counter] : document.context().entries()) {
+  put(form, std::uint64_t{document.version().entries().size()});
+  for (const auto& [replica, counter] : document.version().entries()) {
     put(form, replica.value);
     put(form, counter);
   }

@@ -95,7 +95,7 @@ class GroupBy {
 
   void write(ByteWriter& out) const {
     out.varint(groups_.size());
-    for (const auto& [key, value] : groups_) value.write(out.short_run(key));
+    for (const auto& [key, value] : groups_) value.write(out.length_prefixed(key));
     out.byte(overflow_ ? 1 : 0);
     if (overflow_) overflow_->write(out);
   }
@@ -103,7 +103,7 @@ class GroupBy {
   [[nodiscard]] static GroupBy read(ByteReader& in) {
     GroupBy result;
     for (std::uint64_t left = in.varint(); left > 0 && !in.bad(); --left) {
-      M& value = result.at(in.short_run());
+      M& value = result.at(in.length_prefixed());
       value.combine(M::read(in));
     }
     if (in.byte() != 0) result.spill().combine(M::read(in));

@@ -23,7 +23,7 @@ namespace crdt {
 
 struct DocumentHeader {
   std::uint64_t seq = 0;  // The log row that last changed the document.
-  VersionVector context;
+  VersionVector version;
 
   bool operator==(const DocumentHeader&) const = default;
 };
@@ -48,8 +48,8 @@ struct LoadedDocument {
 [[nodiscard]] Result<std::vector<Leaf>> read_document_group(Transaction& txn,
                                                             const std::string& key,
                                                             std::string_view group);
-[[nodiscard]] Result<std::vector<HandledMark>> read_document_marks(Transaction& txn,
-                                                                   const std::string& key);
+[[nodiscard]] Result<std::vector<IdempotencyMarker>> read_document_markers(Transaction& txn,
+                                                                           const std::string& key);
 
 // The readable part of a corrupt document.
 struct DocumentRemains {
@@ -72,7 +72,7 @@ void replace_document(Transaction& txn, const std::string& key, const Document& 
 [[nodiscard]] Result<std::optional<Bytes>> export_document(Transaction& txn,
                                                            const std::string& key);
 // Writes the rows of `stored`. Returns false, and writes nothing, if the document exists.
-// REQUIRES stored.as_here().
+// REQUIRES stored.has_local_layout().
 [[nodiscard]] bool import_document(Transaction& txn, const std::string& key,
                                    const StoredDocument& stored, std::uint64_t seq);
 

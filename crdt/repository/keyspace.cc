@@ -6,7 +6,7 @@ namespace crdt::keyspace {
 namespace {
 
 constexpr std::size_t kDotBytes = 16;
-constexpr std::string_view kMarkPrefix = "h//";  // No group has two slashes.
+constexpr std::string_view kMarkerPrefix = "h//";  // No group has two slashes.
 
 Bytes join(char kind, BytesView body) {
   Bytes key;
@@ -42,19 +42,19 @@ Bytes document_group(std::string_view key, std::string_view group) {
 }
 
 Bytes documents() { return "d"; }
-Bytes document_mark(std::string_view key, const Dot& dot) {
-  Bytes row = document_prefix(key, '\0', kMarkPrefix);
+Bytes document_marker(std::string_view key, const Dot& dot) {
+  Bytes row = document_prefix(key, '\0', kMarkerPrefix);
   return row.append(big_endian(dot.replica.value)).append(big_endian(dot.counter));
 }
 
-bool is_mark(BytesView row) {
+bool is_marker(BytesView row) {
   const std::size_t end = row.find('\0');
-  return end != BytesView::npos && row.substr(end + 1).starts_with(kMarkPrefix);
+  return end != BytesView::npos && row.substr(end + 1).starts_with(kMarkerPrefix);
 }
 
-bool is_mark_of(BytesView row, const Dot& dot) {
-  const std::size_t begin = row.find('\0') + 1 + kMarkPrefix.size();
-  return is_mark(row) && row.size() == begin + kDotBytes &&
+bool is_marker_of(BytesView row, const Dot& dot) {
+  const std::size_t begin = row.find('\0') + 1 + kMarkerPrefix.size();
+  return is_marker(row) && row.size() == begin + kDotBytes &&
          from_big_endian(row.substr(begin, 8)) == dot.replica.value &&
          from_big_endian(row.substr(begin + 8)) == dot.counter;
 }
@@ -70,18 +70,18 @@ Bytes cursor(BytesView peer) { return join('c', peer); }
 Bytes feature_cursor(std::string_view feature) { return join('f', feature); }
 Bytes local_rows(std::string_view owner) { return join('m', owner).append(1, '\0'); }
 Bytes cursors_end() { return "d"; }
-Bytes run(std::uint64_t ordinal, std::uint64_t first_seq, std::uint64_t run) {
-  return join('u', big_endian(ordinal) + big_endian(first_seq) + big_endian(run));
+Bytes epoch(std::uint64_t ordinal, std::uint64_t first_seq, std::uint64_t epoch) {
+  return join('u', big_endian(ordinal) + big_endian(first_seq) + big_endian(epoch));
 }
-Bytes runs() { return "u"; }
-Bytes runs_end() { return "v"; }
+Bytes epochs() { return "u"; }
+Bytes epochs_end() { return "v"; }
 Bytes catching_up() { return "k"; }
-Bytes put_back() { return "w"; }
-Bytes basis() { return "j"; }
-Bytes uncounted() { return "q"; }
-Bytes damage(std::string_view document) { return join('x', document); }
-Bytes damages() { return "x"; }
-Bytes damages_end() { return "y"; }
+Bytes rollback_witness() { return "w"; }
+Bytes validation_basis() { return "j"; }
+Bytes digest_invalid() { return "q"; }
+Bytes corruption_flag(std::string_view document) { return join('x', document); }
+Bytes corruption_flags() { return "x"; }
+Bytes corruption_flags_end() { return "y"; }
 
 std::string_view document_of(BytesView row) {
   const BytesView tail = tail_of(row);
@@ -93,7 +93,7 @@ std::string_view group_of_row(BytesView row) {
   return end == BytesView::npos ? BytesView{} : row.substr(end + 1);
 }
 
-bool travels(BytesView key) {
+bool is_backed_up(BytesView key) {
   static constexpr BytesView kKinds = "dlru";
   return !key.empty() && kKinds.find(key.front()) != BytesView::npos;
 }

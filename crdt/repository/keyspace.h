@@ -1,6 +1,6 @@
 // Keyspace: which ordered keys of a store hold what. One letter names the kind of row.
 //
-//   d <document key> 00 h// <dot: 8 each>  one packed mark (crdt/document/handled_mark.h)
+//   d <document key> 00 h// <dot: 8 each>  one packed mark (crdt/document/idempotency_marker.h)
 //   d <document key> 00 h0//               header: log seq, context; no group has two slashes
 //   d <document key> 00 <group>            the leaves of one group
 //   r <record key>                         one record
@@ -37,9 +37,9 @@ inline constexpr std::size_t kDocumentKeyBytesMax = 200;  // LMDB keys end at 51
 [[nodiscard]] Bytes document_begin(std::string_view key);  // No row of `key` is before it.
 [[nodiscard]] Bytes document_header(std::string_view key);
 [[nodiscard]] Bytes document_group(std::string_view key, std::string_view group);
-[[nodiscard]] Bytes document_mark(std::string_view key, const Dot& dot);
-[[nodiscard]] bool is_mark(BytesView row);  // Of a row of a document.
-[[nodiscard]] bool is_mark_of(BytesView row, const Dot& dot);
+[[nodiscard]] Bytes document_marker(std::string_view key, const Dot& dot);
+[[nodiscard]] bool is_marker(BytesView row);  // Of a row of a document.
+[[nodiscard]] bool is_marker_of(BytesView row, const Dot& dot);
 [[nodiscard]] Bytes documents_end();
 [[nodiscard]] Bytes document_end(std::string_view key);  // Just past the last row of `key`.
 [[nodiscard]] Bytes documents();
@@ -52,19 +52,19 @@ inline constexpr std::size_t kDocumentKeyBytesMax = 200;  // LMDB keys end at 51
 [[nodiscard]] Bytes feature_cursor(std::string_view feature);
 [[nodiscard]] Bytes local_rows(std::string_view owner);
 [[nodiscard]] Bytes cursors_end();
-[[nodiscard]] Bytes run(std::uint64_t ordinal, std::uint64_t first_seq, std::uint64_t run);
-[[nodiscard]] Bytes runs();
-[[nodiscard]] Bytes runs_end();
+[[nodiscard]] Bytes epoch(std::uint64_t ordinal, std::uint64_t first_seq, std::uint64_t epoch);
+[[nodiscard]] Bytes epochs();
+[[nodiscard]] Bytes epochs_end();
 [[nodiscard]] Bytes catching_up();
-[[nodiscard]] Bytes put_back();
-[[nodiscard]] Bytes basis();
-[[nodiscard]] Bytes uncounted();
-[[nodiscard]] Bytes damage(std::string_view document);
-[[nodiscard]] Bytes damages();
-[[nodiscard]] Bytes damages_end();
+[[nodiscard]] Bytes rollback_witness();
+[[nodiscard]] Bytes validation_basis();
+[[nodiscard]] Bytes digest_invalid();
+[[nodiscard]] Bytes corruption_flag(std::string_view document);
+[[nodiscard]] Bytes corruption_flags();
+[[nodiscard]] Bytes corruption_flags_end();
 
 // Whether a row goes into a backup: what this store covers of others, and how it stands, do not.
-[[nodiscard]] bool travels(BytesView key);
+[[nodiscard]] bool is_backed_up(BytesView key);
 
 // The part behind the kind letter.
 [[nodiscard]] inline BytesView tail_of(BytesView key) { return key.substr(1); }

@@ -20,7 +20,7 @@ namespace crdt {
 
 // A place in a store's log. A run is one process start of that store and has its replica id.
 struct Cursor {
-  ReplicaId run;
+  ReplicaId epoch;
   std::uint64_t seq = 0;
 
   auto operator<=>(const Cursor&) const = default;
@@ -45,7 +45,7 @@ struct LogRow {
   StoreDigest digest;          // After this row.
   // Where `source` itself wrote the documents, and nobody else: its counter in each before it did.
   // Whoever covers the log up to here lacks just the dots behind it. Else empty.
-  std::vector<std::uint64_t> behind;
+  std::vector<std::uint64_t> previous_counters;
 
   bool operator==(const LogRow&) const = default;
 };

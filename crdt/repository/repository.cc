@@ -23,12 +23,12 @@ namespace crdt {
 namespace {
 
 bool has_gap(const Document& document, const Delta& delta) {
-  return !document.context().covers(delta.advance) && !document.follows(delta);
+  return !document.version().covers(delta.advance) && !document.follows(delta);
 }
 
 // A delta that does not grow the document is accepted at any size.
 bool exceeds_size_limit(const Document& document, const Delta& delta, ReplicaId self) {
-  const bool own = delta.advance.of(self) > document.context().of(self);
+  const bool own = delta.advance.of(self) > document.version().of(self);
   const std::size_t limit = own ? Repository::kOwnBytesMax : Document::kBytesMax;
   if (document.estimated_size() + Document::estimated_size_of(delta) <= limit) return false;
   Document after = document;  // The estimate above ignores removed and duplicate leaves.
@@ -38,10 +38,10 @@ bool exceeds_size_limit(const Document& document, const Delta& delta, ReplicaId 
 
 }  // namespace
 
-bool minted_by(const Change& change, ReplicaId run) {
+bool is_written_by(const Change& change, ReplicaId epoch) {
   return std::all_of(change.deltas.begin(), change.deltas.end(), [&](const DocumentDelta& part) {
     const auto& entries = part.delta.advance.entries();
-    return entries.size() == 1 && entries.front().first == run;
+    return entries.size() == 1 && entries.front().first == epoch;
   });
 }
 
@@ -66,8 +66,8 @@ void Repository::use(Transaction& txn) {
 
 Result<void> Repository::open() {
   catching_up_.clear();
-  if (const auto sealed = txn_->get(keyspace::catching_up())) {
-    const Result<BytesView> why = open_value(*sealed);
+  if (const auto raw = txn_->get(keyspace::catching_up())) {
+    const Result<BytesView> why = verify_checksum(*raw);
     catching_up_ = why ? std::string(*why) : "the stored catch-up state is damaged";
   }
   digest_->open(*txn_);
@@ -79,22 +79,22 @@ Result<void> Repository::open() {
 
 // --- Epochs ---
 
-void Repository::begin_run(ReplicaId self) {
+void Repository::begin_epoch(ReplicaId self) {
   epochs_->begin(*txn_, self, head());
   corruption_->begin_epoch(*txn_, self);
 }
 
-ReplicaId Repository::run() const { return epochs_->current(); }
-bool Repository::wants_new_run() const { return epochs_->new_requested(); }
-void Repository::want_new_run() { epochs_->request_new(); }
-void Repository::disown_run(BytesView witness) { EpochTable::disown(*txn_, witness); }
+ReplicaId Repository::epoch() const { return epochs_->current(); }
+bool Repository::needs_new_epoch() const { return epochs_->new_requested(); }
+void Repository::request_new_epoch() { epochs_->request_new(); }
+void Repository::record_rollback(BytesView witness) { EpochTable::record_rollback(*txn_, witness); }
 const Bytes& Repository::witness() const { return epochs_->witness(); }
 
-void Repository::ascribe(const std::map<std::string, std::uint64_t>& behind, std::uint64_t since,
-                         ReplicaId anew) {
+void Repository::reassign_writes(const std::map<std::string, std::uint64_t>& common_counters,
+                                 std::uint64_t since, ReplicaId new_id) {
   scrubber_->restart();  // Renamed records can cross its position.
   // The key of an epoch's own record has the replica id after its first byte.
-  const Bytes id = big_endian(run().value);
+  const Bytes id = big_endian(epoch().value);
   std::vector<Bytes> own_records;
   std::ignore = scan_log(since - 1, [&](std::uint64_t, const LogRow& row) {
     for (const Bytes& key : row.records) {
@@ -102,15 +102,15 @@ void Repository::ascribe(const std::map<std::string, std::uint64_t>& behind, std
     }
     return true;
   });
-  for (const auto& [key, counter] : behind) {
+  for (const auto& [key, counter] : common_counters) {
     const Result<CachedDocument*> entry = documents_->load(*txn_, key);
-    if (!entry || (*entry)->document.context().of(run()) <= counter) continue;
-    Document moved = ascribed((*entry)->document, run(), counter, anew);
+    if (!entry || (*entry)->document.version().of(epoch()) <= counter) continue;
+    Document moved = reassign_dots((*entry)->document, epoch(), counter, new_id);
     documents_->replace(*txn_, key, **entry, std::move(moved), head() + 1);
     append(LogRow{{}, {key}, {}, {}, {}});
   }
   for (const Bytes& key : own_records) {
-    const Bytes renamed = Bytes(key).replace(1, id.size(), big_endian(anew.value));
+    const Bytes renamed = Bytes(key).replace(1, id.size(), big_endian(new_id.value));
     if (records_->rename(*txn_, key, renamed)) append(LogRow{{}, {}, {renamed}, {}, {}});
   }
 }
@@ -120,14 +120,14 @@ void Repository::set_catching_up(const std::string& why) {
   if (why.empty()) {
     txn_->erase(keyspace::catching_up());
   } else {
-    txn_->put(keyspace::catching_up(), seal_value(why));
+    txn_->put(keyspace::catching_up(), with_checksum(why));
   }
 }
 
 // --- Writing ---
 
 Result<Repository::Outcome> Repository::apply(const Change& change, Cursor source) {
-  const ReplicaId self = run();
+  const ReplicaId self = epoch();
   for (const DocumentDelta& part : change.deltas) {
     const Result<const Document*> held = document(part.key);
     if (!held) return held.error();
@@ -135,7 +135,7 @@ Result<Repository::Outcome> Repository::apply(const Change& change, Cursor sourc
     if (exceeds_size_limit(**held, part.delta, self)) return Outcome{Applied::kTooLarge, 0};
   }
   LogRow row{source, {}, {}, {}, {}};
-  const bool own = source == Cursor{} && !change.deltas.empty() && minted_by(change, self);
+  const bool own = source == Cursor{} && !change.deltas.empty() && is_written_by(change, self);
   if (own) row.source = {self, 0};
   row.documents.reserve(change.deltas.size());
   row.records.reserve(change.records.size());
@@ -143,10 +143,10 @@ Result<Repository::Outcome> Repository::apply(const Change& change, Cursor sourc
     const Result<CachedDocument*> loaded = documents_->load(*txn_, part.key);
     if (!loaded) return loaded.error();
     CachedDocument& entry = **loaded;
-    const std::uint64_t own_before = entry.document.context().of(self);
+    const std::uint64_t own_before = entry.document.version().of(self);
     if (!documents_->apply(*txn_, part.key, entry, part.delta, self, head() + 1)) continue;
     row.documents.push_back(part.key);
-    if (own) row.behind.push_back(own_before);
+    if (own) row.previous_counters.push_back(own_before);
     // The digest includes the records that have just expired.
     if (expiry_->follow(part.key, entry.document)) digest_->invalidate(*txn_);
   }
@@ -162,8 +162,8 @@ Result<Repository::Merged> Repository::merge(const std::string& key, const Fragm
   const bool was_cached = documents_->cached(key) != nullptr;
   const Result<const Document*> held = document(key);
   if (!held) return held.error();
-  const bool covers_all = fragment.context.covers((*held)->context());
-  std::optional<Delta> brought = (*held)->brought_by(fragment);
+  const bool covers_all = fragment.version.covers((*held)->version());
+  std::optional<Delta> brought = (*held)->delta_from(fragment);
   if (!brought) return Merged{true, false, {}, 0};
   if (brought->advance.empty()) return Merged{};
   Merged merged{false, false, Change{{DocumentDelta{key, std::move(*brought)}}, {}}, 0};
@@ -178,7 +178,7 @@ Result<Repository::Merged> Repository::merge(const std::string& key, const Fragm
 
 std::uint64_t Repository::adopt(const std::string& key, const StoredDocument& stored,
                                 ReplicaId holder) {
-  if (key == kHorizonKey || !documents_->import_rows(*txn_, key, stored, head() + 1)) return 0;
+  if (key == kCutoffKey || !documents_->import_rows(*txn_, key, stored, head() + 1)) return 0;
   return append(LogRow{{holder, 0}, {key}, {}, {}, {}});
 }
 
@@ -199,17 +199,17 @@ Result<Document> Repository::copy_of(const std::string& key) {
   return documents_->copy(*txn_, key);
 }
 
-Result<VersionVector> Repository::context(const std::string& key) {
+Result<VersionVector> Repository::version(const std::string& key) {
   return documents_->version(*txn_, key);
 }
 
-VersionVector Repository::previous_context(const std::string& key) {
+VersionVector Repository::previous_version(const std::string& key) {
   const CachedDocument* entry = documents_->cached(key);
   return entry == nullptr ? VersionVector{} : entry->previous;
 }
 
-Result<Fragment> Repository::fragment(const std::string& key, const VersionVector& asker) {
-  return documents_->fragment(*txn_, key, asker);
+Result<Fragment> Repository::fragment(const std::string& key, const VersionVector& requester) {
+  return documents_->fragment(*txn_, key, requester);
 }
 
 Result<std::optional<Bytes>> Repository::stored(const std::string& key) {
@@ -233,8 +233,8 @@ Result<void> Repository::scan_records(BytesView prefix, const RecordStore::Visit
   return records_->scan(*txn_, prefix, first, visit);
 }
 
-Bytes Repository::holdings(Bytes from, BytesView until, std::size_t count_max,
-                           const OnHolding& visit) {
+Bytes Repository::list_items(Bytes from, BytesView until, std::size_t count_max,
+                             const ItemVisitor& visit) {
   const Bytes end = until.empty() ? keyspace::records_end() : Bytes(until);
   from = std::max(from, keyspace::documents());
   const std::size_t count = documents_->list(*txn_, from, end, count_max, visit);
@@ -264,12 +264,14 @@ std::uint64_t Repository::usable(const Cursor& cursor) {
 }
 
 bool Repository::lost(const Cursor& cursor) {
-  return cursor.run != ReplicaId{} && cursor.run != run() && cursor.seq > usable(cursor);
+  return cursor.epoch != ReplicaId{} && cursor.epoch != epoch() && cursor.seq > usable(cursor);
 }
 
 Cursor Repository::cursor(BytesView peer) { return read_peer_cursor(*txn_, peer); }
 std::map<Bytes, Cursor> Repository::cursors() { return read_peer_cursors(*txn_); }
-bool Repository::judged_by(BytesView basis) { return set_validation_basis(*txn_, basis); }
+bool Repository::set_validation_basis(BytesView basis) {
+  return write_validation_basis(*txn_, basis);
+}
 
 void Repository::set_cursor(BytesView peer, const Cursor& cursor) {
   write_peer_cursor(*txn_, peer, cursor);
@@ -287,49 +289,49 @@ void Repository::set_feature_cursor(std::string_view feature, std::uint64_t seq)
 // --- The digest, retention and the scrub ---
 
 const StoreDigest& Repository::digest() const { return digest_->digest(); }
-bool Repository::counted() const { return digest_->counted() && !walk_due(); }
+bool Repository::counted() const { return digest_->counted() && !scrub_due(); }
 const Repository::Parts& Repository::parts() const { return digest_->parts(); }
 
 bool Repository::digest_known() const {
-  return digest_->valid() && !walk_due() && corruption_->documents().empty() &&
+  return digest_->valid() && !scrub_due() && corruption_->documents().empty() &&
          corruption_->records().empty() && corruption_->log_rows().empty();
 }
 
-const Horizon& Repository::horizon() const { return expiry_->cutoff(); }
+const RetentionCutoff& Repository::cutoff() const { return expiry_->cutoff(); }
 std::optional<WallTime> Repository::oldest_record() const { return expiry_->oldest(); }
 std::uint64_t Repository::purged_records() const { return expiry_->purged(); }
 
-bool Repository::walk(std::size_t rows_max, const OnItem& on_item) {
+bool Repository::scrub(std::size_t rows_max, const OnItem& on_item) {
   return scrubber_->step(*txn_, rows_max, on_item);
 }
 
-void Repository::begin_walk_anew() { scrubber_->restart(); }
-bool Repository::walk_due() const { return scrubber_->due(); }
+void Repository::restart_scrub() { scrubber_->restart(); }
+bool Repository::scrub_due() const { return scrubber_->due(); }
 
 // --- Repair ---
 
-const CorruptDocuments& Repository::damages() const { return corruption_->documents(); }
-const CorruptRecords& Repository::damaged_records() const { return corruption_->records(); }
-const CorruptionCounts& Repository::damage_counts() const { return corruption_->counts(); }
+const CorruptDocuments& Repository::corrupt_documents() const { return corruption_->documents(); }
+const CorruptRecords& Repository::corrupt_records() const { return corruption_->records(); }
+const CorruptionCounts& Repository::corruption_counts() const { return corruption_->counts(); }
 std::size_t Repository::unreadable() const { return corruption_->unreadable_documents(); }
-std::vector<std::string> Repository::take_news() { return corruption_->take_messages(); }
+std::vector<std::string> Repository::take_messages() { return corruption_->take_messages(); }
 
-Result<void> Repository::heal(const std::string& key, const Bytes& peer,
-                              const std::set<Bytes>& peers, const Fragment* fragment) {
+Result<void> Repository::repair_document(const std::string& key, const Bytes& peer,
+                                         const std::set<Bytes>& peers, const Fragment* fragment) {
   repairer_->receive_document(*txn_, key, peer, peers, fragment);
   return {};
 }
 
-void Repository::owe(const std::string& key, const Bytes& peer) {
+void Repository::ask_again(const std::string& key, const Bytes& peer) {
   corruption_->remove_answer(*txn_, key, peer);
 }
 
-void Repository::heal_record_without(const Bytes& key, const Bytes& peer,
+void Repository::note_missing_record(const Bytes& key, const Bytes& peer,
                                      const std::set<Bytes>& peers) {
   repairer_->receive_record_miss(*txn_, key, peer, peers);
 }
 
-void Repository::judge_damages(const std::set<Bytes>& peers) {
+void Repository::reconsider_repairs(const std::set<Bytes>& peers) {
   repairer_->reconsider(*txn_, peers);
 }
 

@@ -23,9 +23,9 @@
 #include "crdt/document/document.h"
 #include "crdt/document/record.h"
 #include "crdt/repository/cache_limits.h"
-#include "crdt/repository/damage.h"
-#include "crdt/repository/horizon.h"
+#include "crdt/repository/corruption.h"
 #include "crdt/repository/log_row.h"
+#include "crdt/repository/retention_cutoff.h"
 #include "crdt/repository/store_digest.h"
 #include "crdt/repository/stored_document.h"
 #include "crdt/repository/transaction.h"
@@ -57,8 +57,8 @@ struct Change {
   bool operator==(const Change&) const = default;
 };
 
-// Returns true if every new dot in `change` belongs to the epoch `run`, or if it has no deltas.
-[[nodiscard]] bool minted_by(const Change& change, ReplicaId run);
+// Returns true if every new dot in `change` belongs to the epoch `epoch`, or if it has no deltas.
+[[nodiscard]] bool is_written_by(const Change& change, ReplicaId epoch);
 
 class Repository {
  public:
@@ -69,7 +69,7 @@ class Repository {
   // Called once for each new record key.
   using OnInsert = std::function<void(const Record&)>;
   // Returns nothing for a record that never expires. If the function is empty, none expires.
-  using OriginOf = std::function<std::optional<Origin>(BytesView key, BytesView value)>;
+  using OriginOf = std::function<std::optional<RecordOrigin>(BytesView key, BytesView value)>;
 
   explicit Repository(OnInsert on_insert = {}, OriginOf origin_of = {}, CacheLimits cache = {});
   Repository(const Repository&) = delete;
@@ -84,19 +84,19 @@ class Repository {
 
   // --- Epochs ---
   // Starts the epoch `self`. The repository is read-only before this call.
-  void begin_run(ReplicaId self);
-  [[nodiscard]] ReplicaId run() const;
+  void begin_epoch(ReplicaId self);
+  [[nodiscard]] ReplicaId epoch() const;
   // True if the owner must restart with a new epoch, because dots of this one could be reused.
-  [[nodiscard]] bool wants_new_run() const;
-  void want_new_run();
+  [[nodiscard]] bool needs_new_epoch() const;
+  void request_new_epoch();
   // After a VM snapshot rollback (crdt/document/fork.h), moves this epoch's writes to the replica
-  // id `anew`: in each readable document of `behind`, the dots above its counter, and the epoch's
-  // own records in log rows from `since` on.
-  void ascribe(const std::map<std::string, std::uint64_t>& behind, std::uint64_t since,
-               ReplicaId anew);
+  // id `new_id`: in each readable document of `common_counters`, the dots above its counter, and
+  // the epoch's own records in log rows from `since` on.
+  void reassign_writes(const std::map<std::string, std::uint64_t>& common_counters,
+                       std::uint64_t since, ReplicaId new_id);
   // Voids this store's peer cursors and all cursors into this epoch when the next epoch begins.
   // `witness` is the peer that detected the rollback.
-  void disown_run(BytesView witness);
+  void record_rollback(BytesView witness);
   // The witness against the previous epoch, or empty if it was not disowned.
   [[nodiscard]] const Bytes& witness() const;
   // The reason why this store is catching up, such as a restore, or empty. While it is set, the
@@ -113,7 +113,7 @@ class Repository {
   [[nodiscard]] Result<Outcome> apply(const Change& change, Cursor source = {});
 
   struct Merged {
-    bool refused = false;    // The document does not cover the fragment's `asker`.
+    bool refused = false;    // The document does not cover the fragment's `requester`.
     bool too_large = false;  // The document would exceed its size limit, and is unchanged.
     Change brought;          // The delta that was applied, if any.
     std::uint64_t seq = 0;   // The new log row, or 0 if nothing changed.
@@ -133,11 +133,11 @@ class Repository {
   // Earlier results of document() stay valid.
   [[nodiscard]] Result<Document> copy_of(const std::string& key);
   // Returns the version vector, and reads only one row.
-  [[nodiscard]] Result<VersionVector> context(const std::string& key);
+  [[nodiscard]] Result<VersionVector> version(const std::string& key);
   // Returns the version after this epoch's last write to `key`, or an empty one if it is unknown.
-  [[nodiscard]] VersionVector previous_context(const std::string& key);
-  // Returns what a peer at the version `asker` lacks.
-  [[nodiscard]] Result<Fragment> fragment(const std::string& key, const VersionVector& asker);
+  [[nodiscard]] VersionVector previous_version(const std::string& key);
+  // Returns what a peer at the version `requester` lacks.
+  [[nodiscard]] Result<Fragment> fragment(const std::string& key, const VersionVector& requester);
   // Returns the document in the format of StoredDocument, or nothing if it has no intact rows.
   [[nodiscard]] Result<std::optional<Bytes>> stored(const std::string& key);
   // Returns up to `count` document keys that start with `prefix` and sort after `after`.
@@ -156,12 +156,12 @@ class Repository {
       BytesView prefix, const std::function<bool(BytesView key, BytesView value)>& visit,
       BytesView first = {});
 
-  // `context` is a document's version vector, or nullptr for a record.
-  using OnHolding = std::function<void(BytesView key, const VersionVector* context)>;
+  // `version` is a document's version vector, or nullptr for a record.
+  using ItemVisitor = std::function<void(BytesView key, const VersionVector* version)>;
   // Reads up to `count_max` documents and records in the row range [from, until), and visits the
   // intact ones. An empty `until` is the end. Returns the next `from`, or an empty one at the end.
-  [[nodiscard]] Bytes holdings(Bytes from, BytesView until, std::size_t count_max,
-                               const OnHolding& visit);
+  [[nodiscard]] Bytes list_items(Bytes from, BytesView until, std::size_t count_max,
+                                 const ItemVisitor& visit);
 
   // --- The log ---
   [[nodiscard]] std::uint64_t head() const;
@@ -185,7 +185,7 @@ class Repository {
   void set_cursor(BytesView peer, const Cursor& cursor);
   // Stores `basis`, which identifies the rules for validating peers' changes. If it has changed,
   // erases the peer cursors, so that rejected changes are offered again, and returns true.
-  bool judged_by(BytesView basis);
+  bool set_validation_basis(BytesView basis);
   // A local reader's saved position in this log. Returns nothing if it is absent or corrupt.
   [[nodiscard]] std::optional<std::uint64_t> feature_cursor(std::string_view feature);
   void set_feature_cursor(std::string_view feature, std::uint64_t seq);
@@ -209,8 +209,8 @@ class Repository {
   [[nodiscard]] const Parts& parts() const;
 
   // --- Retention ---
-  // The cutoff in the document kHorizonKey. Older records are rejected and treated as absent.
-  [[nodiscard]] const Horizon& horizon() const;
+  // The cutoff in the document kCutoffKey. Older records are rejected and treated as absent.
+  [[nodiscard]] const RetentionCutoff& cutoff() const;
   // The time of the oldest record that can expire. Nothing if there is none, or before a scrub.
   [[nodiscard]] std::optional<WallTime> oldest_record() const;
   // The number of expired records that this instance has erased.
@@ -221,32 +221,33 @@ class Repository {
   using OnItem = DigestItemVisitor;
   // Scrubs about `rows_max` more rows, and calls `on_item` for each intact document and record.
   // Returns true at the end of the store; the next call starts another pass.
-  [[nodiscard]] bool walk(std::size_t rows_max, const OnItem& on_item = {});
-  // Makes the next walk() start at the first row.
-  void begin_walk_anew();
+  [[nodiscard]] bool scrub(std::size_t rows_max, const OnItem& on_item = {});
+  // Makes the next scrub() start at the first row.
+  void restart_scrub();
   // True if a pass should start now, because the digest may be wrong or a log row is corrupt.
-  [[nodiscard]] bool walk_due() const;
+  [[nodiscard]] bool scrub_due() const;
 
   // --- Repair (components/repairer.h). `peers` is the set of all other members. ---
   using DamageCounts = CorruptionCounts;
   // A corrupt document stays listed until it is repaired and every peer has answered.
-  [[nodiscard]] const CorruptDocuments& damages() const;
-  [[nodiscard]] const CorruptRecords& damaged_records() const;
-  [[nodiscard]] const DamageCounts& damage_counts() const;
+  [[nodiscard]] const CorruptDocuments& corrupt_documents() const;
+  [[nodiscard]] const CorruptRecords& corrupt_records() const;
+  [[nodiscard]] const DamageCounts& corruption_counts() const;
   // The number of corrupt documents that are not yet repaired.
   [[nodiscard]] std::size_t unreadable() const;
   // Returns the messages for the operator since the last call.
-  [[nodiscard]] std::vector<std::string> take_news();
+  [[nodiscard]] std::vector<std::string> take_messages();
   // Handles the answer of `peer` for a corrupt document. `fragment` is its whole copy, or nullptr
   // if it has none. If the document is already repaired, the caller must have merged the fragment.
-  [[nodiscard]] Result<void> heal(const std::string& key, const Bytes& peer,
-                                  const std::set<Bytes>& peers, const Fragment* fragment);
+  [[nodiscard]] Result<void> repair_document(const std::string& key, const Bytes& peer,
+                                             const std::set<Bytes>& peers,
+                                             const Fragment* fragment);
   // Notes that a change from `peer` to a corrupt document was skipped, so it must be asked again.
-  void owe(const std::string& key, const Bytes& peer);
+  void ask_again(const std::string& key, const Bytes& peer);
   // Notes that `peer` has no intact copy of a corrupt record. Erases the record if no peer has one.
-  void heal_record_without(const Bytes& key, const Bytes& peer, const std::set<Bytes>& peers);
+  void note_missing_record(const Bytes& key, const Bytes& peer, const std::set<Bytes>& peers);
   // Finishes the repairs that were waiting only for peers that have left.
-  void judge_damages(const std::set<Bytes>& peers);
+  void reconsider_repairs(const std::set<Bytes>& peers);
 
  private:
   std::uint64_t append(LogRow row);

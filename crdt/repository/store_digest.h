@@ -15,7 +15,7 @@ namespace crdt {
 
 // Return the amount that one document or record adds to StoreDigest::hash.
 [[nodiscard]] std::uint64_t document_hash(const std::string& key, const Document& document);
-[[nodiscard]] std::uint64_t document_hash(const std::string& key, const VersionVector& context,
+[[nodiscard]] std::uint64_t document_hash(const std::string& key, const VersionVector& version,
                                           std::uint64_t leaf_sum);
 [[nodiscard]] std::uint64_t record_hash(BytesView key, BytesView value);
 

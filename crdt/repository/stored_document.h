@@ -4,8 +4,9 @@
 // Shape    the header (crdt/repository/document_rows.h), then each other row in their order: what
 //          stands behind the document's key, from the 00 byte on (crdt/repository/keyspace.h), and
 //          the value.
-// Laws     where as_here(), the rows hold what a Repository here would store of fragment(), by the
-//          same names. Another release may lay them out otherwise: then fragment() is merged.
+// Laws     where has_local_layout(), the rows hold what a Repository here would store of
+//          fragment(), by the same names. Another release may lay them out otherwise: then
+//          fragment() is merged.
 // Errors   what no document can be is an Error, with a sentence.
 #pragma once
 
@@ -31,25 +32,25 @@ class StoredDocument {
   // `bytes` must outlive what is returned.
   [[nodiscard]] static Result<StoredDocument> read(BytesView bytes);
 
-  [[nodiscard]] const VersionVector& context() const { return context_; }
+  [[nodiscard]] const VersionVector& version() const { return version_; }
   [[nodiscard]] const std::vector<Row>& rows() const { return rows_; }
   // As Document::leaf_sum().
   [[nodiscard]] std::uint64_t leaf_sum() const { return leaf_sum_; }
 
   // Whether the rows are laid out as here.
-  [[nodiscard]] bool as_here() const { return as_here_; }
+  [[nodiscard]] bool has_local_layout() const { return has_local_layout_; }
 
   // What whoever holds something of it merges.
   [[nodiscard]] Fragment fragment() const;
 
  private:
-  struct Judged;  // What the rows so far held.
-  [[nodiscard]] const char* judge(const Row& row, Judged& judged);
+  struct Validation;  // What the rows so far held.
+  [[nodiscard]] const char* validate_row(const Row& row, Validation& validation);
 
-  VersionVector context_;
+  VersionVector version_;
   std::vector<Row> rows_;
   std::uint64_t leaf_sum_ = 0;
-  bool as_here_ = true;
+  bool has_local_layout_ = true;
 };
 
 }  // namespace crdt

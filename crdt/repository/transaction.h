@@ -25,7 +25,7 @@ class Transaction {
   virtual void erase(BytesView key) = 0;
 
   // As put(), of what is new and lies side by side with more of it: it may go to its place at once.
-  virtual void fill(BytesView key, BytesView value) { put(key, value); }
+  virtual void put_bulk(BytesView key, BytesView value) { put(key, value); }
 
   // Calls `visit(key, value)` for keys in [from, to) in order, until it returns false. `visit` must
   // not write. An empty `to` means "to the end".

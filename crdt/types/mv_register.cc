@@ -9,7 +9,7 @@ namespace {
 // The zero request is nobody's: machine writes that name no request are told apart by value.
 bool one_value(const Leaf& a, const Leaf& b) {
   return a.value == b.value ||
-         (a.stamp.request == b.stamp.request && a.stamp.request != RequestId{});
+         (a.origin.request == b.origin.request && a.origin.request != RequestId{});
 }
 
 }  // namespace
@@ -18,7 +18,7 @@ std::vector<const Leaf*> MvRegister::values(const Document& document) const {
   std::vector<const Leaf*> ordered;
   for (const Leaf& leaf : document.at(path_)) ordered.push_back(&leaf);
   std::sort(ordered.begin(), ordered.end(), [](const Leaf* a, const Leaf* b) {
-    return std::tie(a->rank, a->value, a->dot) > std::tie(b->rank, b->value, b->dot);
+    return std::tie(a->timestamp, a->value, a->dot) > std::tie(b->timestamp, b->value, b->dot);
   });
   std::vector<const Leaf*> different;
   for (const Leaf* leaf : ordered) {

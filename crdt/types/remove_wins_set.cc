@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 
 namespace crdt {
 namespace {
@@ -37,7 +37,7 @@ void RemoveWinsSet::grant(Edit& edit, BytesView element) const {
 }
 
 void RemoveWinsSet::revoke(Edit& edit, BytesView element) const {
-  if (planted(Bug::kRevocationPurged)) return edit.remove(path(element));
+  if (injected(Bug::kRevocationPurged)) return edit.remove(path(element));
   edit.write(path(element), Bytes(kOut));
 }
 

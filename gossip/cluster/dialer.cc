@@ -40,7 +40,7 @@ void Dialer::on_neighbors_changed(Instant now, const std::vector<PublicKey>& add
     State& state = states_.at(key);
     if (peers_.find(key)->link != nullptr || state.dialling) continue;
     state.backoff.reset();
-    state.dial_at = state.initiates ? now : now + PeerLimits::kFirstKnockAfter;
+    state.dial_at = state.initiates ? now : now + PeerLimits::kFirstFallbackDialAfter;
     // If it failed together with all its old neighbors, no other peer would notice.
     state.newly_lost = true;
   }
@@ -125,7 +125,7 @@ void Dialer::stagger(Instant now) {
   Instant at = now;
   for (auto& [key, state] : states_) {
     if (!state.dial_at) continue;
-    state.dial_at = state.initiates ? at : at + PeerLimits::kFirstKnockAfter;
+    state.dial_at = state.initiates ? at : at + PeerLimits::kFirstFallbackDialAfter;
     at += kStagger;
   }
 }
@@ -155,7 +155,8 @@ void Dialer::dial(const RemotePeer& peer) {
 // The jitter keeps nodes that lost a peer at the same time from dialling it at the same time.
 void Dialer::schedule(Instant now, State& state) {
   const auto backoff = state.backoff ? state.backoff->delay() : std::chrono::milliseconds(0);
-  const std::chrono::milliseconds pause = state.initiates ? backoff : PeerLimits::kKnockEvery;
+  const std::chrono::milliseconds pause =
+      state.initiates ? backoff : PeerLimits::kFallbackDialEvery;
   state.dial_at = now + pause - std::chrono::milliseconds(rng_.below(pause.count() / 4 + 1));
 }
 

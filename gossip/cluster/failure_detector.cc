@@ -36,7 +36,7 @@ void FailureDetector::on_unreachable(Instant now, const PublicKey& key) {
 
 void FailureDetector::on_swim(Instant now, const Link& link, const Swim& message) {
   clocks_.add(now, member_of(link.key()), message.clock_ms);
-  swim_.heard(now, member_of(link.key()), message);
+  swim_.on_message(now, member_of(link.key()), message);
 }
 
 std::optional<Instant> FailureDetector::wake_at() const {
@@ -49,10 +49,10 @@ std::vector<MemberId> FailureDetector::flush(crdt::WallTime wall) {
     send.message.clock_ms = PeerClocks::encode(wall);
     if (Link* link = link_to(send.to)) link->send(send.message);
   }
-  for (const MemberId id : pending.doubted) {
+  for (const MemberId id : pending.to_ping) {
     if (Link* link = link_to(id)) link->ping();
   }
-  for (const MemberId id : pending.lied) {
+  for (const MemberId id : pending.violators) {
     const RemotePeer* peer = peers_.find(id);
     if (peer == nullptr) continue;
     refusals_.record_violation(peer->config, "it sent an impossible incarnation number");

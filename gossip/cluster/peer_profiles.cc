@@ -3,7 +3,7 @@
 #include <string>
 #include <utility>
 
-#include "gossip/crypto/secret_mark.h"
+#include "gossip/crypto/secret_fingerprint.h"
 
 namespace gossip {
 
@@ -12,7 +12,7 @@ using crdt::Instant;
 Hello PeerProfiles::hello(std::uint64_t head) const {
   const Config& config = self_.config;
   return {kWireVersion,  self_.epoch,      head,          self_.name,
-          config.letter, config.keep_days, own_secrets(), config.features};
+          config.suffix, config.keep_days, own_secrets(), config.features};
 }
 
 bool PeerProfiles::set_signing_fingerprint(std::uint64_t fingerprint) {
@@ -22,33 +22,33 @@ bool PeerProfiles::set_signing_fingerprint(std::uint64_t fingerprint) {
 }
 
 void PeerProfiles::describe(Instant now, const PublicKey& peer, Linked& linked) const {
-  linked.doubled = duplicated(now, peer);
-  if (signing_fingerprint_changed_) linked.signing_mark = signing_fingerprint_;
+  linked.duplicate_identity = duplicated(now, peer);
+  if (signing_fingerprint_changed_) linked.signing_fingerprint = signing_fingerprint_;
 }
 
 void PeerProfiles::on_hello(Instant now, const PeerConfig& peer, const Hello& hello) {
   Profile& profile = peers_[peer.public_key];
   profile.keep_days = hello.keep_days;
   profile.secrets = hello.secrets;
-  if (hello.run == profile.epoch) return;
+  if (hello.epoch == profile.epoch) return;
   // An epoch that has ended never returns. If one does, both processes are still running.
-  if (hello.run == profile.previous_epoch) {
+  if (hello.epoch == profile.previous_epoch) {
     if (!profile.duplicated_at) {
       output_.warn("two processes have the key of " + peer.name +
                    " and keep replacing each other; stop the copy");
     }
     profile.duplicated_at = now;
   }
-  profile.previous_epoch = std::exchange(profile.epoch, hello.run);
+  profile.previous_epoch = std::exchange(profile.epoch, hello.epoch);
 }
 
 void PeerProfiles::warn_about_mismatches(const Link& link, bool in_roster) {
   const Hello& theirs = *link.hello;
-  if (!in_roster && theirs.letter != 0 && theirs.letter == self_.config.letter) {
+  if (!in_roster && theirs.suffix != 0 && theirs.suffix == self_.config.suffix) {
     output_.warn(link.name + " has the same task-number suffix as this peer, " +
-                 std::string(1, theirs.letter) + "; change `letter` on one of them");
+                 std::string(1, theirs.suffix) + "; change `letter` on one of them");
   }
-  const SecretMarks own = own_secrets();
+  const SecretFingerprints own = own_secrets();
   if (differ(theirs.secrets.signing, own.signing)) {
     output_.warn(link.name +
                  " has a different Slack signing secret; either it or this peer "
@@ -63,8 +63,9 @@ void PeerProfiles::warn_about_mismatches(const Link& link, bool in_roster) {
 
 void PeerProfiles::on_linked(Instant now, const Link& link, const Linked& linked) {
   // Only the status reports a difference: during a rotation, one peer always changes first.
-  if (linked.signing_mark != 0) peers_[link.key()].secrets.signing = linked.signing_mark;
-  if (!linked.doubled) return;
+  if (linked.signing_fingerprint != 0)
+    peers_[link.key()].secrets.signing = linked.signing_fingerprint;
+  if (!linked.duplicate_identity) return;
   if (!self_duplicated(now)) {
     output_.warn("another process has this peer's key, according to " + link.name +
                  "; the two disconnect each other, so stop the copy");
@@ -72,9 +73,9 @@ void PeerProfiles::on_linked(Instant now, const Link& link, const Linked& linked
   self_duplicated_at_ = now;
 }
 
-SecretMarks PeerProfiles::own_secrets() const {
+SecretFingerprints PeerProfiles::own_secrets() const {
   const auto& cluster = self_.config.cluster_secret;
-  return {signing_fingerprint_, cluster ? secret_mark(view_of(cluster->bytes)) : 0};
+  return {signing_fingerprint_, cluster ? secret_fingerprint(view_of(cluster->bytes)) : 0};
 }
 
 bool PeerProfiles::duplicated(Instant now, const PublicKey& peer) const {

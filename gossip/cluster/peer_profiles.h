@@ -21,7 +21,7 @@ class PeerProfiles {
   static constexpr std::chrono::minutes kDuplicateFor{1};
 
   PeerProfiles(const LocalNode& self, Output& output)
-      : self_(self), output_(output), signing_fingerprint_(self.config.signing_mark) {}
+      : self_(self), output_(output), signing_fingerprint_(self.config.signing_fingerprint) {}
 
   // This node's own Hello. `head` is the head of its log.
   [[nodiscard]] Hello hello(std::uint64_t head) const;
@@ -35,8 +35,8 @@ class PeerProfiles {
   void warn_about_mismatches(const Link& link, bool in_roster);
   void on_linked(crdt::Instant now, const Link& link, const Linked& linked);
 
-  [[nodiscard]] SecretMarks own_secrets() const;
-  [[nodiscard]] SecretMarks secrets(const PublicKey& peer) const {
+  [[nodiscard]] SecretFingerprints own_secrets() const;
+  [[nodiscard]] SecretFingerprints secrets(const PublicKey& peer) const {
     return peers_.get(peer).secrets;
   }
   [[nodiscard]] std::uint16_t keep_days(const PublicKey& peer) const {
@@ -50,7 +50,7 @@ class PeerProfiles {
  private:
   struct Profile {
     std::uint16_t keep_days = 0;
-    SecretMarks secrets;
+    SecretFingerprints secrets;
     crdt::ReplicaId epoch;
     crdt::ReplicaId previous_epoch;
     std::optional<crdt::Instant> duplicated_at;

@@ -11,7 +11,7 @@
 #include "gossip/cluster/seed_schedule.h"
 #include "gossip/link/link.h"
 #include "gossip/link/local_node.h"
-#include "gossip/link/repeats.h"
+#include "gossip/link/log_throttle.h"
 #include "gossip/protocol/output.h"
 
 namespace gossip {
@@ -46,7 +46,7 @@ class SeedFinder {
   Output& output_;
   AddressBook addresses_;
   SeedSchedule schedule_;
-  Repeats failures_;
+  LogThrottle failures_;
 };
 
 }  // namespace gossip

@@ -6,7 +6,7 @@ namespace gossip {
 
 void UnknownPeers::log_drop(crdt::Instant now, const std::string& from, const std::string& reason) {
   const std::string host = from.substr(0, from.rfind(':'));  // Each attempt has a new port.
-  const std::uint64_t times = repeats_.due(now, host + " " + reason);
+  const std::uint64_t times = throttle_.due(now, host + " " + reason);
   if (times == 0) return;
   std::string text = "dropped a connection with an unknown peer";
   if (!from.empty()) text += " from " + from;
@@ -17,7 +17,7 @@ void UnknownPeers::log_drop(crdt::Instant now, const std::string& from, const st
 
 void UnknownPeers::log_removal_notice(crdt::Instant now, const std::string& name) {
   const std::string text = "told " + name + " that an operator removed it";
-  if (repeats_.due(now, text) > 0) output_.info(text + " while it was unreachable");
+  if (throttle_.due(now, text) > 0) output_.info(text + " while it was unreachable");
 }
 
 std::optional<PublicKey> UnknownPeers::last_rejected(crdt::Instant now) const {

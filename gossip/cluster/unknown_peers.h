@@ -8,7 +8,7 @@
 
 #include "crdt/base/instant.h"
 #include "gossip/crypto/noise_keys.h"
-#include "gossip/link/repeats.h"
+#include "gossip/link/log_throttle.h"
 #include "gossip/protocol/output.h"
 
 namespace gossip {
@@ -29,7 +29,7 @@ class UnknownPeers {
 
  private:
   Output& output_;
-  Repeats repeats_;
+  LogThrottle throttle_;
   std::optional<std::pair<crdt::Instant, PublicKey>> last_;
 };
 

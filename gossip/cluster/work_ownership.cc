@@ -4,14 +4,14 @@
 #include <utility>
 #include <vector>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 
 namespace gossip {
 
 bool WorkOwnership::update(crdt::Instant now, bool eligible) {
   const bool synchronized = peers_.synchronized();
   const bool announced = readiness_.announced();
-  readiness_.update(now, {willing_ && eligible, synchronized || caught_up(), synchronized});
+  readiness_.update(now, {may_own_work_ && eligible, synchronized || caught_up(), synchronized});
   if (readiness_.announced() && !announced) {
     if (std::exchange(was_ready_, true) || self_.config.starts > 1) ++takeovers_;
   }
@@ -34,7 +34,7 @@ bool WorkOwnership::owns(std::string_view key, const Requirement& required) cons
 OwnerRank WorkOwnership::owner_rank(std::string_view key, const Requirement& required) const {
   const std::vector<MemberId> members = candidates(required);
   // The others do not count a peer that has stepped aside, so any place among them would be taken.
-  if (!willing_) return {members.size(), members.size(), false};
+  if (!may_own_work_) return {members.size(), members.size(), false};
   return {members_before(key, members, member_of(self_.key)), members.size(), working()};
 }
 
@@ -59,9 +59,11 @@ bool WorkOwnership::has_substitute() const {
   const Membership& membership = detector_.membership();
   return std::ranges::any_of(membership.members(), [&](const auto& entry) {
     const FeatureVersions& theirs = membership.features().of(entry.first);
-    const auto runs = [&](const auto& own) { return version_of(theirs, own.first) >= own.second; };
+    const auto supports = [&](const auto& own) {
+      return version_of(theirs, own.first) >= own.second;
+    };
     return entry.second.state == Liveness::kAlive && entry.second.ready &&
-           std::ranges::all_of(self_.config.features, runs);
+           std::ranges::all_of(self_.config.features, supports);
   });
 }
 
@@ -83,7 +85,7 @@ bool WorkOwnership::knows_older(std::string_view feature, std::uint16_t version)
 bool WorkOwnership::caught_up() const {
   return std::ranges::all_of(peers_.neighbors(), [&](const RemotePeer* peer) {
     return (peer->link != nullptr && peer->link->receiver.live()) ||
-           (!detector_.alive(peer->key()) && !crdt::planted(crdt::Bug::kDeadPeerAwaited));
+           (!detector_.alive(peer->key()) && !crdt::injected(crdt::Bug::kDeadPeerAwaited));
   });
 }
 

@@ -11,7 +11,7 @@
 #include "gossip/cluster/failure_detector.h"
 #include "gossip/cluster/peer_table.h"
 #include "gossip/link/local_node.h"
-#include "gossip/swim/duty.h"
+#include "gossip/swim/owner_selection.h"
 #include "gossip/swim/readiness.h"
 
 namespace gossip {
@@ -21,14 +21,14 @@ class WorkOwnership {
   WorkOwnership(const LocalNode& self, const PeerTable& peers, const FailureDetector& detector)
       : self_(self), peers_(peers), detector_(detector) {}
 
-  void set_willing(bool willing) { willing_ = willing; }
+  void set_may_own_work(bool may_own_work) { may_own_work_ = may_own_work; }
 
   // `eligible` means that this node is a full member and its store is not catching up. Returns
   // whether the node should announce that it is ready.
   [[nodiscard]] bool update(crdt::Instant now, bool eligible);
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const { return readiness_.wake_at(); }
 
-  // See the methods on_duty(), owner_rank(), has_substitute(), all_support(), knows_older() and
+  // See the methods owns(), owner_rank(), has_substitute(), all_support(), knows_older() and
   // takeovers() of Peer.
   [[nodiscard]] bool owns(std::string_view key, const Requirement& required) const;
   [[nodiscard]] OwnerRank owner_rank(std::string_view key, const Requirement& required) const;
@@ -49,7 +49,7 @@ class WorkOwnership {
   const LocalNode& self_;
   const PeerTable& peers_;
   const FailureDetector& detector_;
-  bool willing_ = true;
+  bool may_own_work_ = true;
   Readiness readiness_;
   bool was_ready_ = false;         // At any time since this node started.
   std::set<MemberId> candidates_;  // The other ones, at the previous update().

@@ -85,7 +85,7 @@ Signature sign(const PrivateKey& identity, std::string_view purpose, crdt::Bytes
   return signature;
 }
 
-bool are_of_one_node(const VerifyKey& signing_key, const PublicKey& node_key) {
+bool keys_match(const VerifyKey& signing_key, const PublicKey& node_key) {
   PublicKey other;
   return (signing_key.bytes.back() & kSignBit) == 0 &&
          crypto_sign_ed25519_pk_to_curve25519(other.bytes.data(), signing_key.bytes.data()) == 0 &&

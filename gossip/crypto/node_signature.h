@@ -23,6 +23,6 @@ namespace gossip {
                              crdt::BytesView bytes);
 
 // Whether both are of one PrivateKey.
-[[nodiscard]] bool are_of_one_node(const VerifyKey& signing_key, const PublicKey& node_key);
+[[nodiscard]] bool keys_match(const VerifyKey& signing_key, const PublicKey& node_key);
 
 }  // namespace gossip

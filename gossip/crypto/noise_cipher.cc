@@ -33,7 +33,8 @@ Nonce nonce_bytes(std::uint64_t counter) {
   return nonce;
 }
 
-Bytes seal(const CipherKey& key, std::uint64_t counter, BytesView associated, BytesView plaintext) {
+Bytes encrypt_with(const CipherKey& key, std::uint64_t counter, BytesView associated,
+                   BytesView plaintext) {
   const Nonce nonce = nonce_bytes(counter);
   Bytes result(plaintext.size() + kTagBytes, '\0');
   auto* out = reinterpret_cast<unsigned char*>(result.data());
@@ -48,7 +49,7 @@ Bytes seal(const CipherKey& key, std::uint64_t counter, BytesView associated, By
 
 Result<Bytes> CipherState::encrypt(BytesView associated, BytesView plaintext) {
   if (nonce_ == kRekeyNonce) return Error{"the cipher has used all its nonces"};
-  return {boost::system::in_place_value, seal(key_, nonce_++, associated, plaintext)};
+  return {boost::system::in_place_value, encrypt_with(key_, nonce_++, associated, plaintext)};
 }
 
 Result<Bytes> CipherState::decrypt(BytesView associated, BytesView ciphertext) {
@@ -69,7 +70,7 @@ Result<Bytes> CipherState::decrypt(BytesView associated, BytesView ciphertext) {
 
 void CipherState::rekey() {
   const Bytes zeros(kKeyBytes, '\0');
-  Bytes next = seal(key_, kRekeyNonce, {}, zeros);
+  Bytes next = encrypt_with(key_, kRekeyNonce, {}, zeros);
   std::copy_n(next.begin(), kKeyBytes, key_.bytes.begin());
   sodium_memzero(next.data(), next.size());
 }

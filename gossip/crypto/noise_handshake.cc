@@ -60,16 +60,16 @@ std::span<const Handshake::Token> Handshake::tokens() const {
 Result<Bytes> Handshake::write(BytesView payload) {
   if (failure_) return *failure_;
   CHECK(my_turn());
-  return settle(write_message(payload));
+  return record_outcome(write_message(payload));
 }
 
 Result<Bytes> Handshake::read(BytesView message) {
   if (failure_) return *failure_;
   CHECK(!my_turn() && !done());
-  return settle(read_message(message));
+  return record_outcome(read_message(message));
 }
 
-Result<Bytes> Handshake::settle(Result<Bytes> outcome) {
+Result<Bytes> Handshake::record_outcome(Result<Bytes> outcome) {
   if (outcome) {
     ++messages_;
   } else {
@@ -109,8 +109,8 @@ Result<Bytes> Handshake::read_message(BytesView message) {
 }
 
 Result<void> Handshake::read_key(Token token, BytesView& rest) {
-  const bool sealed = token == Token::kS && symmetric_.has_key();
-  const std::size_t size = kKeyBytes + (sealed ? kTagBytes : 0);
+  const bool encrypted = token == Token::kS && symmetric_.has_key();
+  const std::size_t size = kKeyBytes + (encrypted ? kTagBytes : 0);
   if (rest.size() < size) return Error{"a handshake message is too short"};
   const BytesView bytes = rest.substr(0, size);
   rest.remove_prefix(size);

@@ -77,7 +77,7 @@ class Handshake {
   [[nodiscard]] crdt::Result<void> mix_shared(const PrivateKey& mine,
                                               const std::optional<PublicKey>& theirs);
   void mix_ephemeral(const PublicKey& ephemeral);
-  [[nodiscard]] crdt::Result<crdt::Bytes> settle(crdt::Result<crdt::Bytes> outcome);
+  [[nodiscard]] crdt::Result<crdt::Bytes> record_outcome(crdt::Result<crdt::Bytes> outcome);
 
   Role role_;
   PrivateKey static_key_;

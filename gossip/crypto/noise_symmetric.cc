@@ -45,9 +45,9 @@ void SymmetricState::mix_key_and_hash(BytesView input) {
 Bytes SymmetricState::encrypt_and_hash(BytesView plaintext) {
   Bytes ciphertext(plaintext);
   if (cipher_) {
-    Result<Bytes> sealed = cipher_->encrypt(view_of(hash_), plaintext);
-    CHECK(sealed.has_value());  // A handshake draws a handful of nonces.
-    ciphertext = std::move(*sealed);
+    Result<Bytes> encrypted = cipher_->encrypt(view_of(hash_), plaintext);
+    CHECK(encrypted.has_value());  // A handshake draws a handful of nonces.
+    ciphertext = std::move(*encrypted);
   }
   mix_hash(ciphertext);
   return ciphertext;
@@ -56,9 +56,9 @@ Bytes SymmetricState::encrypt_and_hash(BytesView plaintext) {
 Result<Bytes> SymmetricState::decrypt_and_hash(BytesView ciphertext) {
   Bytes plaintext(ciphertext);
   if (cipher_) {
-    Result<Bytes> opened = cipher_->decrypt(view_of(hash_), ciphertext);
-    if (!opened) return opened.error();
-    plaintext = std::move(*opened);
+    Result<Bytes> decrypted = cipher_->decrypt(view_of(hash_), ciphertext);
+    if (!decrypted) return decrypted.error();
+    plaintext = std::move(*decrypted);
   }
   mix_hash(ciphertext);
   return {boost::system::in_place_value, std::move(plaintext)};

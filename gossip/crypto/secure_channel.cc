@@ -109,7 +109,7 @@ void SecureChannel::take(BytesView& bytes, std::size_t size) {
 Result<void> SecureChannel::on_handshake(BytesView message, Received& received) {
   Result<Bytes> payload = handshake_->read(message);
   // No key of the other side was used yet: only the prologue or a pre-shared key can differ.
-  if (!payload && role_ == Role::kInitiator) return Error{std::string(kOtherPrologue)};
+  if (!payload && role_ == Role::kInitiator) return Error{std::string(kPrologueMismatch)};
   if (!payload) return payload.error();
   if (handshake_->remote_static()) {
     const Result<void> admitted = admit(std::move(*payload));
@@ -165,7 +165,7 @@ Result<void> SecureChannel::on_transport(BytesView message, Received& received) 
   return {};
 }
 
-Bytes SecureChannel::seal(BytesView frame) {
+Bytes SecureChannel::encrypt(BytesView frame) {
   CHECK(established());
   CHECK(frame.size() <= kFrameBytesMax);
   const std::size_t parts = frame.size() / kPartBytesMax + 1;
@@ -176,7 +176,7 @@ Bytes SecureChannel::seal(BytesView frame) {
     last = frame.size() <= kPartBytesMax;
     plaintext.assign(1, last ? kLast : kMore);
     plaintext += frame.substr(0, kPartBytesMax);
-    append_sealed(plaintext, out);
+    append_encrypted(plaintext, out);
   }
   return out;
 }
@@ -184,12 +184,12 @@ Bytes SecureChannel::seal(BytesView frame) {
 Bytes SecureChannel::rekey() {
   CHECK(established());
   Bytes out;
-  append_sealed({&kRekey, 1}, out);
+  append_encrypted({&kRekey, 1}, out);
   send_->rekey();
   return out;
 }
 
-void SecureChannel::append_sealed(BytesView plaintext, Bytes& out) {
+void SecureChannel::append_encrypted(BytesView plaintext, Bytes& out) {
   const Result<Bytes> message = send_->encrypt(plaintext);
   CHECK(message.has_value());  // Fails after 2^64 messages: 500,000 years at a million a second.
   append_message(*message, out);

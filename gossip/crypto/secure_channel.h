@@ -49,7 +49,7 @@ inline constexpr std::size_t kHandshakePayloadBytesMax = 3'840;
 inline constexpr std::size_t kPartBytesMax = kNoiseMessageBytesMax - kTagBytes - 1;
 
 // Why an initiator gives up at the first answer. The prologue holds cluster id and wire version.
-inline constexpr std::string_view kOtherPrologue =
+inline constexpr std::string_view kPrologueMismatch =
     "the remote end has a different cluster name or protocol version, or is not a Muster peer";
 
 struct SecureChannelConfig {
@@ -66,7 +66,7 @@ struct SecureChannelConfig {
 struct Received {
   crdt::Bytes to_send;              // For the stream, before anything that is sealed later.
   std::vector<crdt::Bytes> frames;  // Completed by these bytes, in order.
-  bool established_now = false;     // seal() may be called from now on.
+  bool established_now = false;     // encrypt() may be called from now on.
 };
 
 class SecureChannel {
@@ -81,7 +81,7 @@ class SecureChannel {
   [[nodiscard]] crdt::Result<Received> receive(crdt::BytesView bytes);
 
   // The bytes that carry one frame. REQUIRES established() and frame.size() <= kFrameBytesMax.
-  [[nodiscard]] crdt::Bytes seal(crdt::BytesView frame);
+  [[nodiscard]] crdt::Bytes encrypt(crdt::BytesView frame);
 
   // The bytes that tell the peer of a new key for this direction; what is sealed later is under it.
   // The owner calls this when the key is old enough. REQUIRES established().
@@ -102,7 +102,7 @@ class SecureChannel {
   [[nodiscard]] crdt::Result<void> on_handshake(crdt::BytesView message, Received& received);
   [[nodiscard]] crdt::Result<void> on_transport(crdt::BytesView message, Received& received);
   [[nodiscard]] crdt::Result<void> admit(crdt::Bytes payload);
-  void append_sealed(crdt::BytesView plaintext, crdt::Bytes& out);
+  void append_encrypted(crdt::BytesView plaintext, crdt::Bytes& out);
   void close(crdt::Error why);
 
   State state_ = State::kIdle;

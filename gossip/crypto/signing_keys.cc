@@ -47,7 +47,7 @@ SigningSeed draw_signing_seed(crdt::Rng& rng) {
 VerifyKey verify_key_of(const SigningSeed& seed) { return pair_of(seed).verify; }
 
 Bytes text_to_sign(std::string_view purpose, BytesView bytes) {
-  return crdt::ByteWriter().run(purpose).bytes(bytes).take();
+  return crdt::ByteWriter().length_prefixed64(purpose).bytes(bytes).take();
 }
 
 Signature sign(const SigningSeed& seed, std::string_view purpose, BytesView bytes) {
@@ -86,7 +86,8 @@ crdt::Result<SigningSeed> signing_seed_from_hex(std::string_view text) {
 
 PreSharedKey derive_key(const PreSharedKey& secret, std::string_view purpose, BytesView subject) {
   PreSharedKey key;
-  derive(key.bytes, secret.bytes, crdt::ByteWriter().run(purpose).bytes(subject).take());
+  derive(key.bytes, secret.bytes,
+         crdt::ByteWriter().length_prefixed64(purpose).bytes(subject).take());
   return key;
 }
 

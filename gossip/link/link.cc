@@ -28,8 +28,8 @@ void Link::request(Want want) {
     send(std::exchange(part, empty));
     bytes = 0;
   };
-  for (DocumentContext& document : want.documents) {
-    const std::size_t size = document.key.size() + 16 * document.context.entries().size();
+  for (DocumentVersion& document : want.documents) {
+    const std::size_t size = document.key.size() + 16 * document.version.entries().size();
     part.documents.push_back(std::move(document));
     send_if_full(size);
   }
@@ -50,7 +50,7 @@ void Link::flush(crdt::Instant now, Output& output) {
   const Outbox::Batch batch = outbox.take();
   if (batch.frames.empty()) return;
   crdt::Bytes encrypted;
-  for (const crdt::Bytes& frame : batch.frames) encrypted += channel.seal(frame);
+  for (const crdt::Bytes& frame : batch.frames) encrypted += channel.encrypt(frame);
   timers.on_sent(now, batch.expects_reply);
   output.sends.push_back({id, std::move(encrypted)});
 }

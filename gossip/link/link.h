@@ -60,7 +60,7 @@ struct Link {
 
   Outbox outbox;
   LinkTimers timers;
-  crdt::HeardNames received_names;  // The dictionary for decoding the peer's pushes.
+  crdt::ReceivedNames received_names;  // The dictionary for decoding the peer's pushes.
   std::uint64_t pings_sent = 0;
 
   std::optional<Hello> hello;             // The link is established once this has arrived.

@@ -29,7 +29,9 @@ bool LinkTimers::unresponsive(crdt::Instant now) const {
   return unanswered_since_ && *unanswered_since_ + 2 * ping_after_ <= now;
 }
 
-void LinkTimers::expect_progress(crdt::Instant now) { stalled_at_ = now + PeerLimits::kStuckAfter; }
+void LinkTimers::expect_progress(crdt::Instant now) {
+  stalled_at_ = now + PeerLimits::kStallTimeout;
+}
 
 crdt::Instant LinkTimers::wake_at() const {
   crdt::Instant earliest = rekeyed_at_ + kRekeyAfter;

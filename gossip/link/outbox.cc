@@ -33,7 +33,7 @@ Outbox::Delayed Outbox::take_delayed(crdt::Instant now, std::chrono::millisecond
   if (!delayed_.state_changed && !has_acknowledgements()) return {};
   if (!delayed_until_) delayed_until_ = now + delay;
   const bool may_wait =
-      now < *delayed_until_ && delayed_.acknowledgements.size() < PeerLimits::kLingeringMax;
+      now < *delayed_until_ && delayed_.acknowledgements.size() < PeerLimits::kDelayedAcksMax;
   if (messages_.empty() && may_wait) return {};
   delayed_until_.reset();
   return std::exchange(delayed_, {});

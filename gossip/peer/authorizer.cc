@@ -1,6 +1,6 @@
 #include "gossip/peer/authorizer.h"
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "gossip/protocol/seed_dial.h"
 #include "gossip/roster/introduction.h"
 
@@ -16,7 +16,7 @@ bool Authorizer::allows(const Connection& connection, const PublicKey& key,
   if (peers_.find(key) == nullptr && roster_.admit(key, records_in(payload), wall_)) {
     follower_.apply_additions(now_);
   }
-  if (roster_.roster().removed(key)) return !crdt::planted(crdt::Bug::kRemovedNotTold);
+  if (roster_.roster().removed(key)) return !crdt::injected(crdt::Bug::kRemovedNotTold);
   if (peers_.find(key) != nullptr) return true;
   // This peer was removed, and tells a member that has missed the entry.
   if (roster_.self_removed() && roster_.roster().find(key) != nullptr) return true;

@@ -36,7 +36,7 @@ void Departure::end_batch(crdt::Instant now) {
     return;
   }
   Link& link = links_.at(attempt_->link);
-  if (!link.sender.live() || !link.sender.settled(repository_.head())) {
+  if (!link.sender.live() || !link.sender.has_confirmed(repository_.head())) {
     return offers_.expedite_up_to(repository_.head());
   }
   if (attempt_->entry) return commit(link);

@@ -44,10 +44,10 @@ LinkResult FrameRouter::on_message(Instant now, Link& link, const Message& messa
 
 LinkResult FrameRouter::validate(const Link& link, const Hello& hello) const {
   if (link.hello) return LinkError{"it sent Hello twice"};
-  if (hello.run == self_.epoch) return LinkError{"it announces this process's own replica id"};
+  if (hello.epoch == self_.epoch) return LinkError{"it announces this process's own replica id"};
   for (const auto& [id, other] : links_) {
     // The changes and cursors of the two peers would be indistinguishable.
-    if (other.hello && other.hello->run == hello.run && other.key() != link.key()) {
+    if (other.hello && other.hello->epoch == hello.epoch && other.key() != link.key()) {
       return LinkError{"it announces another peer's replica id"};
     }
   }

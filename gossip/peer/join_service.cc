@@ -23,7 +23,7 @@ void JoinService::on_bytes(LinkId id, crdt::BytesView bytes, crdt::WallTime wall
   const crdt::Result<void> admitted = admit(received->frames.front(), node, wall);
   JoinAnswer answer = admitted ? welcome(node) : JoinAnswer{};
   if (!admitted) answer.refusal = admitted.error().message;
-  output_.sends.push_back({id, session.channel->seal(encode(answer))});
+  output_.sends.push_back({id, session.channel->encrypt(encode(answer))});
   if (!admitted) return reject(id, answer.refusal);
   close(id);
 }
@@ -46,11 +46,11 @@ std::optional<crdt::Instant> JoinService::wake_at() const {
 // Consumes the preamble from `bytes`, and creates the channel when it is complete.
 crdt::Result<void> JoinService::read_preamble(Session& session, crdt::BytesView& bytes) {
   const Config& config = self_.config;
-  const std::size_t size = std::min(kJoinHailBytes - session.preamble.size(), bytes.size());
+  const std::size_t size = std::min(kJoinPreambleBytes - session.preamble.size(), bytes.size());
   session.preamble += bytes.substr(0, size);
   bytes.remove_prefix(size);
-  if (session.preamble.size() < kJoinHailBytes) return {};
-  const auto token = read_hail(session.preamble);
+  if (session.preamble.size() < kJoinPreambleBytes) return {};
+  const auto token = read_join_preamble(session.preamble);
   if (!token) return token.error();
   if (!config.cluster_secret || config.operators.empty()) {
     return crdt::Error("this cluster has no operator key; its members are listed in peers.list");
@@ -64,7 +64,7 @@ crdt::Result<void> JoinService::read_preamble(Session& session, crdt::BytesView&
 
 crdt::Result<void> JoinService::admit(const crdt::Bytes& encoded, const PublicKey& node,
                                       crdt::WallTime wall) {
-  const Standing* own = roster_.own_status();
+  const RosterStatus* own = roster_.own_status();
   if (own == nullptr ||
       (own->member.state != RosterState::kActive && own->member.state != RosterState::kDraining)) {
     return crdt::Error(std::string("this peer is not an active member").append(kAskAnother));
@@ -75,7 +75,7 @@ crdt::Result<void> JoinService::admit(const crdt::Bytes& encoded, const PublicKe
   }
   const auto request = decode_join_request(encoded);
   if (!request) return request.error();
-  const auto entry = judge_join(roster_.roster(), *request, node, wall, self_.config.identity);
+  const auto entry = validate_join(roster_.roster(), *request, node, wall, self_.config.identity);
   if (!entry) return entry.error();
   const auto published = roster_.publish(to_record(self_.config.cluster, *entry));
   if (!published) return published.error();

@@ -47,7 +47,7 @@ Link* LinkOpener::route(LinkId id, crdt::BytesView& bytes, crdt::WallTime wall) 
   link.first_bytes += bytes;
   if (link.first_bytes.size() < 2) return nullptr;
   bytes = link.first_bytes;
-  link.classified = !begins_hail(bytes.substr(0, 2));
+  link.classified = !begins_join_preamble(bytes.substr(0, 2));
   if (link.classified) return &link;
   // No other component knows this link yet, so it can be erased directly.
   joins_.adopt(id, link.opened);
@@ -85,7 +85,8 @@ bool LinkOpener::too_many_handshakes() const {
   const auto accepted = std::ranges::count_if(links_, [](const auto& entry) {
     return !entry.second.hello && entry.second.address.empty();
   });
-  return static_cast<std::size_t>(accepted) + joins_.connections() >= PeerLimits::kUnprovenMax;
+  return static_cast<std::size_t>(accepted) + joins_.connections() >=
+         PeerLimits::kPendingHandshakesMax;
 }
 
 SecureChannel LinkOpener::make_channel(Authorizer::Connection connection) {

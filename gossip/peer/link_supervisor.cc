@@ -19,7 +19,7 @@ void LinkSupervisor::drop(Instant now, Link& link, const std::string& reason) {
   } else if (link.address.empty()) {
     unknown_.log_drop(now, link.from, reason);
   } else if (seed_of_dial(link.address)) {
-    if (reason == kOtherPrologue) seeds_.log_failure(now, link.address, reason);
+    if (reason == kPrologueMismatch) seeds_.log_failure(now, link.address, reason);
   } else {
     dialer_.on_handshake_failed(link.address, reason);
   }

@@ -125,7 +125,7 @@ void Peer::batch_end(Instant now) {
   update_topology(now);
   parts_->seeds.end_batch(now);
   parts_->replicator.send(now);
-  for (std::string& text : parts_->repository.take_news()) parts_->output.warn(std::move(text));
+  for (std::string& text : parts_->repository.take_messages()) parts_->output.warn(std::move(text));
   parts_->follower.apply_removals(now);
 }
 
@@ -164,9 +164,9 @@ void Peer::relay(std::uint64_t seq, const crdt::Change& change) {
   parts_->replicator.pushes().relay(seq, change);
 }
 
-void Peer::set_secrets(std::uint64_t signing_mark, crdt::Bytes member_secrets) {
+void Peer::set_secrets(std::uint64_t signing_fingerprint, crdt::Bytes member_secrets) {
   parts_->joins.set_member_secrets(std::move(member_secrets));
-  if (parts_->profiles.set_signing_fingerprint(signing_mark)) {
+  if (parts_->profiles.set_signing_fingerprint(signing_fingerprint)) {
     parts_->replicator.announcer().announce_later();
   }
 }
@@ -207,7 +207,7 @@ std::optional<std::chrono::milliseconds> Peer::clock_ahead(const crdt::Now& now,
   return parts_->detector.clocks().ahead(now, member_of(key));
 }
 
-std::optional<PublicKey> Peer::stranger() const {
+std::optional<PublicKey> Peer::unknown_peer() const {
   const std::optional<PublicKey> key = parts_->unknown.last_rejected(last_event_);
   const bool joined_since = key && parts_->peers.find(*key) != nullptr;
   return joined_since ? std::nullopt : key;
@@ -223,11 +223,11 @@ crdt::Result<void> Peer::submit(const crdt::Record& entry) {
 }
 Output Peer::take_output() { return std::exchange(parts_->output, {}); }
 
-void Peer::tell_wall(crdt::WallTime now) { wall_ = now; }
-void Peer::limit_horizon(const crdt::HorizonLimit& limit) {
+void Peer::set_wall_time(crdt::WallTime now) { wall_ = now; }
+void Peer::limit_retention_cutoff(const crdt::CutoffLimit& limit) {
   parts_->replicator.retention().set_limit(limit);
 }
-void Peer::set_willing(bool willing) { parts_->ownership.set_willing(willing); }
+void Peer::set_may_own_work(bool may_own_work) { parts_->ownership.set_may_own_work(may_own_work); }
 
 bool Peer::awaited(std::uint64_t seq) const { return parts_->writes.awaited(seq); }
 std::vector<Holder> Peer::holders(std::uint64_t seq) const { return parts_->writes.holders(seq); }
@@ -238,10 +238,10 @@ void Peer::cancel_removal() { parts_->replicator.removal().cancel(); }
 RemovalProgress Peer::removal_progress() const { return parts_->replicator.removal().progress(); }
 bool Peer::leaving() const { return parts_->replicator.departure().leaving(); }
 bool Peer::complete() const { return parts_->writes.complete(); }
-bool Peer::has_heard_all() const { return parts_->peers.synchronized(); }
+bool Peer::synchronized() const { return parts_->peers.synchronized(); }
 bool Peer::pushes_to_all() const { return parts_->writes.pushes_to_all(); }
 
-bool Peer::on_duty(std::string_view key, const Requirement& required) const {
+bool Peer::owns(std::string_view key, const Requirement& required) const {
   return parts_->ownership.owns(key, required);
 }
 OwnerRank Peer::owner_rank(std::string_view key, const Requirement& required) const {
@@ -258,17 +258,21 @@ std::uint64_t Peer::takeovers() const { return parts_->ownership.takeovers(); }
 
 std::vector<PeerStatus> Peer::status() const { return parts_->status.build(last_event_); }
 const Roster& Peer::roster() const { return parts_->roster; }
-const Standing* Peer::self() const { return parts_->roster_sync.own_status(); }
+const RosterStatus* Peer::self() const { return parts_->roster_sync.own_status(); }
 std::uint64_t Peer::incarnation() const { return parts_->detector.membership().incarnation(); }
-bool Peer::doubled() const { return parts_->profiles.self_duplicated(last_event_); }
+bool Peer::duplicate_identity() const { return parts_->profiles.self_duplicated(last_event_); }
 std::uint64_t Peer::rollbacks_found() const {
   return parts_->replicator.catch_up().rollbacks_found();
 }
-std::uint64_t Peer::roster_refusals() const { return parts_->refusals.count(); }
+std::uint64_t Peer::refusal_count() const { return parts_->refusals.count(); }
 const std::deque<std::string>& Peer::last_refusals() const { return parts_->refusals.recent(); }
 std::uint64_t Peer::violations() const { return parts_->refusals.violations(); }
-const Comparer& Peer::comparer() const { return parts_->replicator.anti_entropy().comparer(); }
+const AntiEntropyChecker& Peer::anti_entropy_checker() const {
+  return parts_->replicator.anti_entropy().checker();
+}
 std::uint64_t Peer::compare_bytes() const { return parts_->replicator.comparison_bytes(); }
-std::uint64_t Peer::united() const { return parts_->replicator.anti_entropy().documents_united(); }
+std::uint64_t Peer::documents_united() const {
+  return parts_->replicator.anti_entropy().documents_united();
+}
 
 }  // namespace gossip

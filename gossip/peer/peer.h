@@ -29,8 +29,8 @@
 #include "gossip/protocol/peer_limits.h"
 #include "gossip/protocol/prologue.h"
 #include "gossip/roster/roster.h"
-#include "gossip/swim/duty.h"
-#include "gossip/sync/comparer.h"
+#include "gossip/swim/owner_selection.h"
+#include "gossip/sync/anti_entropy_checker.h"
 
 namespace gossip {
 
@@ -67,7 +67,7 @@ class Peer : public PeerLimits {
   // --- Settings ---
 
   // Sets the wall time, which is sent to other peers and decides whether tokens have expired.
-  void tell_wall(crdt::WallTime now);
+  void set_wall_time(crdt::WallTime now);
   // See PeerClocks::own_error() and PeerClocks::ahead().
   [[nodiscard]] std::chrono::milliseconds clock_error(const crdt::Now& now) const;
   // The wall clock, less its error.
@@ -77,11 +77,11 @@ class Peer : public PeerLimits {
   [[nodiscard]] std::optional<std::chrono::milliseconds> clock_ahead(const crdt::Now& now,
                                                                      const PublicKey& key) const;
   // A peer that moves the retention cutoff beyond `limit` is refused.
-  void limit_horizon(const crdt::HorizonLimit& limit);
+  void limit_retention_cutoff(const crdt::CutoffLimit& limit);
   // Sets whether this node may own work. True by default.
-  void set_willing(bool willing);
+  void set_may_own_work(bool may_own_work);
   // Replaces these fields of the Config. Linked peers learn a new fingerprint with the next batch.
-  void set_secrets(std::uint64_t signing_mark, crdt::Bytes member_secrets);
+  void set_secrets(std::uint64_t signing_fingerprint, crdt::Bytes member_secrets);
 
   // --- Durability of local writes ---
 
@@ -118,15 +118,15 @@ class Peer : public PeerLimits {
   };
   [[nodiscard]] Reach reach() const;
   // Whether every neighbor is linked and this node has scanned its log to the end.
-  [[nodiscard]] bool has_heard_all() const;
+  [[nodiscard]] bool synchronized() const;
   // Whether every neighbor is linked and has scanned the local log to the end.
   [[nodiscard]] bool pushes_to_all() const;
 
   // --- Ownership of background work ---
 
   // Whether this node owns the work named `key`. If all peers have the same view, exactly one of
-  // those that are alive, ready and caught up does (gossip/swim/duty.h).
-  [[nodiscard]] bool on_duty(std::string_view key, const Requirement& required = {}) const;
+  // those that are alive, ready and caught up does (gossip/swim/owner_selection.h).
+  [[nodiscard]] bool owns(std::string_view key, const Requirement& required = {}) const;
   // This node's position in the line of succession for that work.
   [[nodiscard]] OwnerRank owner_rank(std::string_view key, const Requirement& required) const;
   // Whether every other member, alive or not, is known to run at least this version of `feature`.
@@ -145,27 +145,27 @@ class Peer : public PeerLimits {
   [[nodiscard]] std::vector<PeerStatus> status() const;
   [[nodiscard]] const Roster& roster() const;
   // This node's roster status, or nullptr if it has no entry.
-  [[nodiscard]] const Standing* self() const;
+  [[nodiscard]] const RosterStatus* self() const;
   [[nodiscard]] std::uint64_t incarnation() const;
   // The longest retention period that another peer has announced.
   [[nodiscard]] std::uint16_t keep_days_max() const;
   // Whether other peers see two processes with this node's key.
-  [[nodiscard]] bool doubled() const;
+  [[nodiscard]] bool duplicate_identity() const;
   // The last unknown key that was rejected within ten minutes.
-  [[nodiscard]] std::optional<PublicKey> stranger() const;
+  [[nodiscard]] std::optional<PublicKey> unknown_peer() const;
   // How often a peer's cursor showed that this store has lost log rows.
   [[nodiscard]] std::uint64_t rollbacks_found() const;
   // How often input from other nodes was refused, and the latest reasons.
-  [[nodiscard]] std::uint64_t roster_refusals() const;
+  [[nodiscard]] std::uint64_t refusal_count() const;
   [[nodiscard]] const std::deque<std::string>& last_refusals() const;
   // The protocol violations of all other peers.
   [[nodiscard]] std::uint64_t violations() const;
   // The results of anti-entropy checks.
-  [[nodiscard]] const Comparer& comparer() const;
+  [[nodiscard]] const AntiEntropyChecker& anti_entropy_checker() const;
   // Bytes sent for set reconciliation and anti-entropy checks, without the names that checks found.
   [[nodiscard]] std::uint64_t compare_bytes() const;
   // Documents that had two states under one version vector and were merged here.
-  [[nodiscard]] std::uint64_t united() const;
+  [[nodiscard]] std::uint64_t documents_united() const;
 
  private:
   struct Components;

@@ -28,7 +28,7 @@ Replicator::Replicator(const LocalNode& self, crdt::Repository& repository, Link
       reconciler_(self, repository, links, unacknowledged_, offers_, forks_),
       repairer_(repository, peers, output),
       anti_entropy_(self, repository, links, peers, pushes_, forks_, repairer_, output),
-      buffer_(self.config.park_for),
+      buffer_(self.config.push_buffer_timeout),
       cursors_(repository),
       scans_(repository, buffer_, assembler_, repairer_, anti_entropy_, forks_, reconciler_),
       push_receiver_(repository, links, retention_, roster_sync_, forks_, buffer_, scans_, tree_,
@@ -79,7 +79,7 @@ LinkResult Replicator::on_message(Instant now, Link& link, const Message& messag
   } else if (const auto* expand = std::get_if<Expand>(&message)) {
     return offers_.on_expand(link, *expand);
   } else if (const auto* resolved = std::get_if<Resolved>(&message)) {
-    if (link.sender.resolved(*resolved)) unacknowledged_.shared_up_to(resolved->to);
+    if (link.sender.resolved(*resolved)) unacknowledged_.acknowledge_up_to(resolved->to);
   } else if (const auto* want = std::get_if<Want>(&message)) {
     return forks_.screen_request(now, link, *want);
   } else if (const auto* part = std::get_if<FragmentPart>(&message)) {
@@ -171,14 +171,15 @@ LinkResult Replicator::on_resume(Instant now, Link& link, const Resume& resume) 
   }
   link.resume_received = resume;
   if (check == ForkDetector::ResumeCheck::kConsistent) {
-    link.sender.await_survey();
+    link.sender.await_reconciliation();
     reconciler_.start(now, link);
   }
   return std::nullopt;
 }
 
 void Replicator::on_linked(Instant now, Link& link, const Linked& linked) {
-  const auto previous = std::exchange(link.their_links, {linked.runs.begin(), linked.runs.end()});
+  const auto previous =
+      std::exchange(link.their_links, {linked.epochs.begin(), linked.epochs.end()});
   link.catching_up = linked.catching_up;
   offers_.on_remote_links_changed(now, link, previous);
   profiles_.on_linked(now, link, linked);
@@ -199,7 +200,7 @@ void Replicator::fill_outbox(Instant now, Link& link) {
 // This store may have lost data that its cursors cover. A new epoch is needed too, because peers do
 // not offer back what they received from the current one.
 void Replicator::rescan_all(Instant now) {
-  repository_.want_new_run();
+  repository_.request_new_epoch();
   cursors_.reset(peers_);
   for (auto& [id, link] : links_) {
     if (link.hello) scans_.restart(now, link);

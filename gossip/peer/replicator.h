@@ -38,7 +38,7 @@
 #include "gossip/send/offer_sender.h"
 #include "gossip/send/push_sender.h"
 #include "gossip/send/roster_sync.h"
-#include "gossip/sync/unshared.h"
+#include "gossip/sync/unacknowledged_writes.h"
 
 namespace gossip {
 
@@ -102,7 +102,7 @@ class Replicator {
   Output& output_;
 
   // Each component depends only on those above it.
-  Unshared unacknowledged_;
+  UnacknowledgedWrites unacknowledged_;
   AnswerSender answers_;
   OfferSender offers_;
   BroadcastTree tree_;

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "crdt/base/check.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 
 namespace gossip {
 
@@ -63,7 +63,7 @@ void RosterFollower::close_removed_links(Instant now, bool self_removed) {
   std::vector<LinkId> closing;
   for (const auto& [id, link] : links_) {
     const auto& key = link.channel.remote_static();
-    const bool kept = crdt::planted(crdt::Bug::kRemovedLinkKept);
+    const bool kept = crdt::injected(crdt::Bug::kRemovedLinkKept);
     if (key && roster_.removed(*key) && !kept) closing.push_back(id);
   }
   if (self_removed && !peers_.all().empty()) {

@@ -29,12 +29,12 @@ struct PeerStatus {
   std::string member;                  // "alive", "suspect" or "dead".
   std::chrono::seconds member_for{0};  // How long `member` has had its value.
   std::uint64_t incarnation = 0;       // 0 if nothing was heard of it since this process started.
-  std::string trouble;                 // The last dial error. Empty while it is linked.
+  std::string dial_error;              // The last dial error. Empty while it is linked.
   bool lag_unknown = false;            // There is no usable value for `their_cursor`.
-  std::uint64_t lies = 0;              // Its protocol violations.
+  std::uint64_t violations = 0;        // Its protocol violations.
   std::uint64_t skipped = 0;           // Its messages of kinds that this release does not know.
-  char letter = 0;                     // Its task-number suffix, or 0 if unknown.
-  bool doubled = false;                // Two processes use its key.
+  char suffix = 0;                     // Its task-number suffix, or 0 if unknown.
+  bool duplicate_identity = false;     // Two processes use its key.
   bool other_signing_secret = false;   // Its Slack signing secret differs from this node's.
   bool other_cluster_secret = false;   // Its cluster secret differs from this node's.
   std::uint16_t keep_days = 0;         // Its retention period, or 0 if unknown.
@@ -59,8 +59,8 @@ struct RemovalProgress {
 // The progress of Peer::missing().
 struct Census {
   std::map<PublicKey, std::uint64_t> heads;  // The peers' log heads when the census began.
-  std::optional<std::uint64_t> ours;         // The local log head once all that data had arrived.
-  std::optional<std::uint32_t> asked;        // In a sparse cluster, the number of the first query.
+  std::optional<std::uint64_t> local_head;   // The local log head once all that data had arrived.
+  std::optional<std::uint32_t> first_query;  // In a sparse cluster, the number of the first query.
 };
 
 }  // namespace gossip

@@ -24,11 +24,11 @@ PeerStatus StatusBuilder::status_of(crdt::Instant now, const RemotePeer& peer) c
   status.their_head = peer.last_head;
   status.their_cursor = peer.last_cursor.value_or(0);
   status.our_cursor = cursor_for(peer);
-  status.trouble = dialer_.error(key);
-  status.lies = refusals_.violations(key);
+  status.dial_error = dialer_.error(key);
+  status.violations = refusals_.violations(key);
   status.skipped = peer.skipped_messages;
   status.keep_days = profiles_.keep_days(key);
-  status.doubled = profiles_.duplicated(now, key);
+  status.duplicate_identity = profiles_.duplicated(now, key);
   status.features = detector_.membership().features().of(member_of(key));
   if (const Membership::Member* member = detector_.membership().find(member_of(key))) {
     status.member = name_of(member->state);
@@ -36,7 +36,7 @@ PeerStatus StatusBuilder::status_of(crdt::Instant now, const RemotePeer& peer) c
     status.incarnation = member->incarnation;
   }
   if (peer.link != nullptr) add_link(*peer.link, status);
-  if (const Standing* entry = roster_.find(key)) status.letter = entry->member.letter;
+  if (const RosterStatus* entry = roster_.find(key)) status.suffix = entry->member.suffix;
   const bool resumed = peer.link != nullptr && peer.link->sender.resumed();
   status.lag_unknown = !resumed && (!peer.last_cursor || !peer.neighbor);
   status.lag = repository_.head() - std::min(repository_.head(), status.their_cursor);
@@ -54,10 +54,10 @@ void StatusBuilder::add_link(const Link& link, PeerStatus& status) const {
   if (link.sender.resumed()) status.their_cursor = link.sender.confirmed();
   status.catching_up = link.catching_up;
   status.software = software_in(link.channel.remote_payload());
-  status.letter = link.hello->letter;
+  status.suffix = link.hello->suffix;
   // Secrets are compared only while linked, because the peer may restart with different ones.
-  const SecretMarks own = profiles_.own_secrets();
-  const SecretMarks theirs = profiles_.secrets(link.key());
+  const SecretFingerprints own = profiles_.own_secrets();
+  const SecretFingerprints theirs = profiles_.secrets(link.key());
   status.other_signing_secret = differ(theirs.signing, own.signing);
   status.other_cluster_secret = differ(theirs.cluster, own.cluster);
 }

@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 
 namespace gossip {
 
@@ -22,8 +22,8 @@ std::vector<Holder> WriteTracker::holders(std::uint64_t seq) const {
   std::vector<Holder> all;
   for (const auto& [key, peer] : peers_.all()) {
     if (!counts(peer)) continue;
-    const bool acknowledged = peer.link != nullptr && (peer.link->sender.settled(seq) ||
-                                                       crdt::planted(crdt::Bug::kHeldOnFaith));
+    const bool acknowledged = peer.link != nullptr && (peer.link->sender.has_confirmed(seq) ||
+                                                       crdt::injected(crdt::Bug::kHeldOnFaith));
     const bool confirmed = topology_.sparse() && query_.confirmed(key).seq >= seq;
     all.push_back({peer.config.name, acknowledged || confirmed});
   }
@@ -54,7 +54,7 @@ bool WriteTracker::counts(const RemotePeer& peer) const {
 // First this node receives every peer's log up to its recorded head. Then every peer must store the
 // local log up to the head that it had at that moment.
 std::vector<std::string> WriteTracker::missing_in_mesh(Census& census) const {
-  std::vector<std::string> away;
+  std::vector<std::string> unavailable;
   std::vector<std::string> behind;
   bool all_recorded = true;
   std::map<PublicKey, std::uint64_t> heads;
@@ -62,46 +62,46 @@ std::vector<std::string> WriteTracker::missing_in_mesh(Census& census) const {
     if (!counts(peer)) continue;
     const Link* link = peer.link;
     if (link == nullptr || link->catching_up || !link->sender.live() || !link->receiver.live()) {
-      away.push_back(peer.config.name);
+      unavailable.push_back(peer.config.name);
       continue;
     }
     heads[key] = link->their_head;
     const auto head = census.heads.find(key);
     all_recorded = all_recorded && head != census.heads.end();
     const bool received = head != census.heads.end() && link->receiver.position() >= head->second;
-    if (!received || (census.ours && !link->sender.settled(*census.ours))) {
+    if (!received || (census.local_head && !link->sender.has_confirmed(*census.local_head))) {
       behind.push_back(peer.config.name);
     }
   }
-  if (!away.empty() || !all_recorded) {
-    census = away.empty() ? Census{std::move(heads), {}} : Census{};
-    return away.empty() ? behind : away;
+  if (!unavailable.empty() || !all_recorded) {
+    census = unavailable.empty() ? Census{std::move(heads), {}} : Census{};
+    return unavailable.empty() ? behind : unavailable;
   }
-  if (census.ours || !behind.empty()) return behind;
-  census.ours = repository_.head();
+  if (census.local_head || !behind.empty()) return behind;
+  census.local_head = repository_.head();
   return missing_in_mesh(census);
 }
 
 // The same two phases: a reply to the first query proves that the peer's data has arrived.
 std::vector<std::string> WriteTracker::missing_by_query(crdt::Instant now, Census& census) {
-  std::vector<std::string> away;
+  std::vector<std::string> unavailable;
   std::vector<std::string> behind;
   for (const auto& [key, peer] : peers_.all()) {
     if (!counts(peer)) continue;
-    if (!detector_.alive(key)) away.push_back(peer.config.name);
+    if (!detector_.alive(key)) unavailable.push_back(peer.config.name);
     const HolderQuery::Confirmed& confirmed = query_.confirmed(key);
-    const bool received = census.asked && confirmed.query >= *census.asked;
-    if (!received || (census.ours && confirmed.seq < *census.ours))
+    const bool received = census.first_query && confirmed.query >= *census.first_query;
+    if (!received || (census.local_head && confirmed.seq < *census.local_head))
       behind.push_back(peer.config.name);
   }
-  if (!away.empty()) {
+  if (!unavailable.empty()) {
     census = {};
-    return away;
+    return unavailable;
   }
-  if (behind.empty() && census.ours) return {};
-  if (behind.empty()) census.ours = repository_.head();
+  if (behind.empty() && census.local_head) return {};
+  if (behind.empty()) census.local_head = repository_.head();
   const std::uint32_t number = query_.start(now);
-  if (!census.asked) census.asked = number;
+  if (!census.first_query) census.first_query = number;
   return behind.empty() ? missing_by_query(now, census) : behind;
 }
 

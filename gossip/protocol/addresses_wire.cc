@@ -14,7 +14,7 @@ bool fits_addresses(std::string_view address) {
 crdt::Bytes addresses_body(const Addresses& addresses) {
   crdt::ByteWriter out;
   for (const MemberAddress& entry : addresses.entries) {
-    out.bytes(view_of(entry.key.bytes)).short_run(entry.address);
+    out.bytes(view_of(entry.key.bytes)).length_prefixed(entry.address);
   }
   return out.take();
 }
@@ -24,7 +24,7 @@ crdt::Result<Addresses> decode_addresses(crdt::BytesView body) {
   crdt::ByteReader in(body);
   while (!in.at_end()) {
     MemberAddress& entry = addresses.entries.emplace_back();
-    entry.address = in.fill(entry.key.bytes).short_run();
+    entry.address = in.fill(entry.key.bytes).length_prefixed();
     if (in.bad() || !fits_addresses(entry.address) || addresses.entries.size() > kListMax) {
       return crdt::Error("malformed address list");
     }

@@ -37,7 +37,7 @@ Bytes push_body(std::uint64_t seq, bool firsthand, const crdt::Change& change,
   return out.take();
 }
 
-Result<Push> decode_push(BytesView body, const crdt::HeardNames& names) {
+Result<Push> decode_push(BytesView body, const crdt::ReceivedNames& names) {
   ByteReader in(body);
   Push push;
   push.seq = in.varint();
@@ -94,10 +94,10 @@ Result<Pushed> decode_pushed(BytesView body) {
 }
 
 bool fits_offer(const crdt::Change& change) {
-  constexpr std::size_t kBesideKey = 24;  // A hash, a pointer, and what fills up a word.
+  constexpr std::size_t kBytesPerName = 24;  // A hash, a pointer, and what fills up a word.
   std::size_t bytes = 0;
-  for (const crdt::DocumentDelta& part : change.deltas) bytes += part.key.size() + kBesideKey;
-  for (const crdt::Record& record : change.records) bytes += record.key.size() + kBesideKey;
+  for (const crdt::DocumentDelta& part : change.deltas) bytes += part.key.size() + kBytesPerName;
+  for (const crdt::Record& record : change.records) bytes += record.key.size() + kBytesPerName;
   return bytes <= kRowNamesBytesMax;
 }
 

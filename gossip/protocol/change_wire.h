@@ -26,7 +26,8 @@ inline constexpr std::size_t kPushDotsMax = 16'384;
                                     crdt::SentNames& names);
 [[nodiscard]] crdt::Bytes pushed_body(const Pushed& pushed);
 
-[[nodiscard]] crdt::Result<Push> decode_push(crdt::BytesView body, const crdt::HeardNames& names);
+[[nodiscard]] crdt::Result<Push> decode_push(crdt::BytesView body,
+                                             const crdt::ReceivedNames& names);
 [[nodiscard]] crdt::Result<Pushed> decode_pushed(crdt::BytesView body);
 
 // Whether `change` keeps what a Push is held to, but for the frame's size. If not, it is offered by

@@ -23,14 +23,14 @@ void read_list(ByteReader& in, std::size_t max, Read read) {
 }
 
 void read_document(ByteReader& in, Compare& compare) {
-  const BytesView key = in.short_run();
+  const BytesView key = in.length_prefixed();
   const std::uint64_t hash = in.number();
   if (!crdt::keyspace::valid_document_key(key)) in.fail();
   compare.documents.push_back({std::string(key), hash});
 }
 
 void read_record(ByteReader& in, Compare& compare) {
-  const BytesView key = in.short_run();
+  const BytesView key = in.length_prefixed();
   if (key.empty() || key.size() > crdt::kRecordKeyBytesMax) in.fail();
   compare.records.emplace_back(key);
 }
@@ -42,13 +42,13 @@ Bytes compare_body(const Compare& compare) {
   out.varint(static_cast<std::uint64_t>(compare.step)).varint(compare.round);
   out.varint(compare.numbers.size());
   for (const std::uint64_t number : compare.numbers) out.number(number);
-  out.short_run(compare.symbols);
+  out.length_prefixed(compare.symbols);
   out.varint(compare.wanted.size());
   for (const std::uint32_t hash : compare.wanted) out.bytes(crdt::big_endian(hash).substr(4));
   out.varint(compare.documents.size());
-  for (const DocumentHash& one : compare.documents) out.short_run(one.key).number(one.hash);
+  for (const DocumentHash& one : compare.documents) out.length_prefixed(one.key).number(one.hash);
   out.varint(compare.records.size());
-  for (const Bytes& key : compare.records) out.short_run(key);
+  for (const Bytes& key : compare.records) out.length_prefixed(key);
   return out.take();
 }
 
@@ -60,8 +60,8 @@ crdt::Result<std::optional<Compare>> decode_compare(BytesView body) {
   compare.step = static_cast<Compare::Step>(step);
   compare.round = static_cast<std::uint32_t>(in.varint());
   read_list(in, Compare::kNumbersMax, [&] { compare.numbers.push_back(in.number()); });
-  compare.symbols = Bytes(in.short_run());
-  read_list(in, Compare::kDifferMax, [&] {
+  compare.symbols = Bytes(in.length_prefixed());
+  read_list(in, Compare::kDifferencesMax, [&] {
     std::uint32_t hash = 0;
     for (int i = 0; i < 4; ++i) hash = hash << 8 | in.byte();
     compare.wanted.push_back(hash);
@@ -72,12 +72,12 @@ crdt::Result<std::optional<Compare>> decode_compare(BytesView body) {
   return std::optional<Compare>(std::move(compare));
 }
 
-std::uint32_t short_of(std::uint64_t hash) { return static_cast<std::uint32_t>(hash >> 32); }
+std::uint32_t short_hash(std::uint64_t hash) { return static_cast<std::uint32_t>(hash >> 32); }
 
-std::vector<std::uint32_t> shortened(const std::set<std::uint64_t>& hashes) {
+std::vector<std::uint32_t> short_hashes(const std::set<std::uint64_t>& hashes) {
   std::vector<std::uint32_t> all;
   all.reserve(hashes.size());
-  for (const std::uint64_t hash : hashes) all.push_back(short_of(hash));
+  for (const std::uint64_t hash : hashes) all.push_back(short_hash(hash));
   return all;
 }
 

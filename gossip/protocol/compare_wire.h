@@ -1,5 +1,5 @@
-// CompareWire: what peers say while they compare their stores (gossip/sync/comparer.h), to bytes
-// and back.
+// CompareWire: what peers say while they compare their stores (gossip/sync/anti_entropy_checker.h),
+// to bytes and back.
 //
 // Shape    step and round, then five lists, each behind its length (crdt/base/byte_io.h). Of most
 //          messages all but one are empty.
@@ -21,7 +21,7 @@ namespace gossip {
 [[nodiscard]] crdt::Result<std::optional<Compare>> decode_compare(crdt::BytesView body);
 
 // What Compare::wanted says of an item's hash.
-[[nodiscard]] std::uint32_t short_of(std::uint64_t hash);
-[[nodiscard]] std::vector<std::uint32_t> shortened(const std::set<std::uint64_t>& hashes);
+[[nodiscard]] std::uint32_t short_hash(std::uint64_t hash);
+[[nodiscard]] std::vector<std::uint32_t> short_hashes(const std::set<std::uint64_t>& hashes);
 
 }  // namespace gossip

@@ -46,14 +46,14 @@ struct Config {
   std::vector<crdt::Record> roster;
 
   // Of the tasks that this node makes, for peers to compare. Where the roster has one, that counts.
-  char letter = 0;
+  char suffix = 0;
 
   // For how many days this node would keep records, for peers to compare; 0: it does not say.
   std::uint16_t keep_days = 0;
 
-  // Of the secret that Slack signs its requests with (gossip/crypto/secret_mark.h), for peers to
-  // compare; 0: this node does not say.
-  std::uint64_t signing_mark = 0;
+  // Of the secret that Slack signs its requests with (gossip/crypto/secret_fingerprint.h), for
+  // peers to compare; 0: this node does not say.
+  std::uint64_t signing_fingerprint = 0;
 
   // Announced to peers, so that they assign this node only work that it can do.
   FeatureVersions features;
@@ -93,21 +93,21 @@ struct Config {
   std::uint32_t name_slots = crdt::kNameSlots;
 
   // Two peers that each hold so many documents and records find out in what they differ before a
-  // scan names all (gossip/sync/survey.h), which of fewer takes as little. At least 1.
-  std::size_t survey_min = 1'000;
+  // scan names all (gossip/sync/reconciliation.h), which of fewer takes as little. At least 1.
+  std::size_t reconciliation_items_min = 1'000;
   // So many names are compared at a time, each of some 80 bytes in memory: a hundred thousand
   // channels at once, so that their sketch begins once. At least 1.
-  std::size_t survey_part_max = 131'072;
+  std::size_t reconciliation_part_max = 131'072;
 
   // What nobody waits for, acknowledgements of pushes and news of links, may wait this long for a
   // frame that goes to the same peer anyway: where frames are dear, not bytes. Replies that wait
   // for acknowledgements (node::ReplicaConfig) wait with them, so 0 where people are served. Below
   // ping_after, or pings go out meanwhile.
-  std::chrono::milliseconds linger{0};
+  std::chrono::milliseconds ack_delay{0};
 
   // A push that came before what it builds on waits this long for it; then a scan fetches both.
   // Above a link's latency, at its slowest.
-  std::chrono::milliseconds park_for{100};
+  std::chrono::milliseconds push_buffer_timeout{100};
 
   // A link that was silent for this long after something was asked gets a ping; after twice as
   // long it is closed. Links that nothing is asked of stay silent.
@@ -115,17 +115,17 @@ struct Config {
 
   // Everything that is stored is read again, to find what a disk has changed: first so long after
   // the start, when there is time for it, and then this often.
-  std::chrono::milliseconds walk_after{std::chrono::minutes(5)};
-  std::chrono::milliseconds walk_every{std::chrono::hours(24)};
+  std::chrono::milliseconds scrub_after{std::chrono::minutes(5)};
+  std::chrono::milliseconds scrub_every{std::chrono::hours(24)};
 
   // How often this peer compares all it holds with each linked one of a greater key
-  // (gossip/sync/comparer.h), which takes some twenty bytes where nothing differs.
-  std::chrono::milliseconds compare_every{std::chrono::hours(1)};
+  // (gossip/sync/anti_entropy_checker.h), which takes some twenty bytes where nothing differs.
+  std::chrono::milliseconds anti_entropy_every{std::chrono::hours(1)};
 
   // A peer may say that this process wrote what is not here: its memory was put back while it ran,
   // and it begins a new run. Each run adds an entry to the vectors of what it writes, so a younger
   // one does not believe it: a liar costs a run in that time.
-  std::chrono::milliseconds run_min{std::chrono::minutes(1)};
+  std::chrono::milliseconds epoch_age_min{std::chrono::minutes(1)};
 
   // How often this peer probes one of the others: what finds the dead (gossip/swim/membership.h),
   // and nearly all that an idle peer says.

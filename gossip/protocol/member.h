@@ -32,7 +32,7 @@ enum class Liveness : std::uint8_t { kAlive, kSuspect, kDead };
 [[nodiscard]] std::string_view name_of(Liveness state);  // "alive", "suspect", "dead".
 
 // One statement about a member, as it is passed on.
-struct News {
+struct MembershipUpdate {
   MemberId member;
   std::uint64_t incarnation = 0;
   Liveness state = Liveness::kAlive;
@@ -42,7 +42,7 @@ struct News {
   // Relayed in sparse clusters only. Empty if the sender does not know them.
   FeatureVersions features{};
 
-  bool operator==(const News&) const = default;
+  bool operator==(const MembershipUpdate&) const = default;
 };
 
 enum class SwimKind : std::uint8_t {
@@ -50,19 +50,19 @@ enum class SwimKind : std::uint8_t {
   kAck,       // "I am", or, after kProbeFor, "the target is".
   kProbeFor,  // "Probe `target` for me." Answered by kAck or, while there is time, by kNack.
   kNack,      // "I am there, but the target has not answered me."
-  kNews,      // Nothing but news.
+  kUpdates,   // Nothing but news.
   kView,      // All that the sender believes, as news. Answered where the receiver knows better.
 };
 
 // One message between two linked members. Each carries what its sender says of itself.
 struct Swim {
-  SwimKind kind = SwimKind::kNews;
+  SwimKind kind = SwimKind::kUpdates;
   std::uint32_t number = 0;       // Of the probe that it belongs to; the asker's.
   MemberId target;                // Of kProbeFor.
   std::uint64_t incarnation = 0;  // The sender's own.
   bool ready = false;             // The sender takes on duties.
   std::uint32_t view = 0;         // A digest of all that the sender believes.
-  std::vector<News> news;
+  std::vector<MembershipUpdate> updates;
   // Digest of the features that the sender knows of all members. 0 outside sparse clusters.
   std::uint32_t feature_view = 0;
   std::uint64_t clock_ms = 0;  // The sender's wall clock as Unix time. 0 if it was not sent.

@@ -29,27 +29,28 @@ inline constexpr std::uint16_t kWireVersion = 1;
 
 inline constexpr std::size_t kListMax = 16'384;  // Entries of any list in one message.
 
-// By which two peers see that they hold other secrets (gossip/crypto/secret_mark.h); 0: not said.
-struct SecretMarks {
+// By which two peers see that they hold other secrets (gossip/crypto/secret_fingerprint.h); 0: not
+// said.
+struct SecretFingerprints {
   std::uint64_t signing = 0;  // That of Slack's requests.
   std::uint64_t cluster = 0;  // Config::cluster_secret.
 
-  bool operator==(const SecretMarks&) const = default;
+  bool operator==(const SecretFingerprints&) const = default;
 };
 
 // Whether both are said, and are not of one secret.
-[[nodiscard]] constexpr bool differ(std::uint64_t mark, std::uint64_t other) {
-  return mark != 0 && other != 0 && mark != other;
+[[nodiscard]] constexpr bool differ(std::uint64_t fingerprint, std::uint64_t other) {
+  return fingerprint != 0 && other != 0 && fingerprint != other;
 }
 
 struct Hello {
   std::uint16_t version = kWireVersion;
-  crdt::ReplicaId run;     // The sender's replica id and the run of its log: one per process start.
+  crdt::ReplicaId epoch;   // The sender's replica id and the run of its log: one per process start.
   std::uint64_t head = 0;  // Where its log stands.
   std::string name;
-  char letter = 0;              // Of the tasks that it makes; 0 where it does not say.
+  char suffix = 0;              // Of the tasks that it makes; 0 where it does not say.
   std::uint16_t keep_days = 0;  // For how long it would keep records; 0 where it does not say.
-  SecretMarks secrets;
+  SecretFingerprints secrets;
   FeatureVersions features{};
 
   bool operator==(const Hello&) const = default;
@@ -61,9 +62,10 @@ struct Resume {
   std::uint8_t offers_max = 1;  // That the sender of this settles at a time; at least 1.
   // Where there is no cursor: the sum of all that the sender of this holds (crdt::StoreDigest). Who
   // holds the same has nothing to name. 0: not said.
-  std::uint64_t holds = 0;
+  std::uint64_t digest_hash = 0;
   // And how many documents and records that is: who holds about as many finds out in what the two
-  // differ (gossip/sync/survey.h) before it names all. 0: not said, and no survey is understood.
+  // differ (gossip/sync/reconciliation.h) before it names all. 0: not said, and no survey is
+  // understood.
   std::uint32_t items = 0;
   // It understands a survey in bare symbols, which take less.
   bool bare_symbols = false;
@@ -83,11 +85,11 @@ enum class Feed : std::uint8_t {
 // The runs that the sender holds an established link to: what it receives first-hand need not be
 // forwarded to these. None where it pushes to some of them only.
 struct Linked {
-  std::vector<crdt::ReplicaId> runs;
+  std::vector<crdt::ReplicaId> epochs;
   bool catching_up = false;  // The sender's store is: whole sessions with it prove nothing.
   Feed feed = Feed::kAll;
-  bool doubled = false;            // Two processes have the key of whom this is sent to.
-  std::uint64_t signing_mark = 0;  // Replaces the fingerprint in Hello, unless it is 0.
+  bool duplicate_identity = false;        // Two processes have the key of whom this is sent to.
+  std::uint64_t signing_fingerprint = 0;  // Replaces the fingerprint in Hello, unless it is 0.
 
   bool operator==(const Linked&) const = default;
 };
@@ -109,7 +111,7 @@ struct Pushed {
 
 struct DocumentHash {
   std::string key;
-  std::uint64_t hash = 0;  // context_hash() of its version vector.
+  std::uint64_t hash = 0;  // version_hash() of its version vector.
 
   bool operator==(const DocumentHash&) const = default;
 };
@@ -145,15 +147,15 @@ struct Resolved {
   bool operator==(const Resolved&) const = default;
 };
 
-struct DocumentContext {
+struct DocumentVersion {
   std::string key;
-  crdt::VersionVector context;  // The asker's: the fragment is relative to it.
+  crdt::VersionVector version;  // The asker's: the fragment is relative to it.
 
-  bool operator==(const DocumentContext&) const = default;
+  bool operator==(const DocumentVersion&) const = default;
 };
 
 struct Want {
-  std::vector<DocumentContext> documents;
+  std::vector<DocumentVersion> documents;
   std::vector<crdt::Bytes> records;  // Keys.
   bool stored = false;               // Documents without a context may come as they are stored.
 
@@ -189,11 +191,11 @@ struct Lacking {
   bool operator==(const Lacking&) const = default;
 };
 
-// Two peers compare all they hold (gossip/sync/comparer.h).
+// Two peers compare all they hold (gossip/sync/anti_entropy_checker.h).
 struct Compare {
-  static constexpr std::size_t kNumbersMax = 64;    // Sums.
-  static constexpr std::size_t kDifferMax = 2'048;  // Items that one side alone holds.
-  static constexpr std::size_t kNamesMax = 256;     // In one message; as in one Want.
+  static constexpr std::size_t kNumbersMax = 64;         // Sums.
+  static constexpr std::size_t kDifferencesMax = 2'048;  // Items that one side alone holds.
+  static constexpr std::size_t kNamesMax = 256;          // In one message; as in one Want.
 
   enum class Step : std::uint8_t {
     kTotal,    // numbers: the sum of all items.
@@ -208,7 +210,7 @@ struct Compare {
     kFound,    // wanted: what the receiver alone holds, by the upper halves of the hashes.
     kDone,
     kAll,  // Too much differs.
-    // A survey (gossip/sync/survey.h); `symbols` holds what each says.
+    // A survey (gossip/sync/reconciliation.h); `symbols` holds what each says.
     kPart,         // Up to which key, and the first symbols of what lies before it.
     kPartSymbols,  // The next ones.
     kPartMore,     // They were too few.

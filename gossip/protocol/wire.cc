@@ -4,9 +4,9 @@
 
 #include "crdt/base/byte_io.h"
 #include "gossip/protocol/addresses_wire.h"
+#include "gossip/protocol/capnp_wire.h"
 #include "gossip/protocol/change_wire.h"
 #include "gossip/protocol/compare_wire.h"
-#include "gossip/protocol/plain_wire.h"
 
 namespace gossip {
 namespace {
@@ -18,7 +18,7 @@ using crdt::Result;
 
 // The first byte of a message.
 enum Kind : std::uint8_t {
-  kPlain,
+  kUnpacked,
   kPacked,
   kNames,
   kPush,
@@ -36,7 +36,7 @@ Bytes removal_body(const Removal& removal) {
   return crdt::ByteWriter()
       .bytes({&step, 1})
       .varint(removal.attempt)
-      .short_run(removal.entry)
+      .length_prefixed(removal.entry)
       .take();
 }
 
@@ -44,17 +44,17 @@ Decoded decode_removal(BytesView body) {
   crdt::ByteReader in(body);
   const auto step = static_cast<Removal::Step>(in.byte());
   const std::uint64_t attempt = in.varint();
-  const BytesView entry = in.short_run();
+  const BytesView entry = in.length_prefixed();
   if (in.bad() || attempt > UINT32_MAX) return Error("malformed removal message");
   if (step > Removal::Step::kRefuse) return std::optional<Message>();
   return std::optional<Message>(Removal{step, static_cast<std::uint32_t>(attempt), Bytes(entry)});
 }
 
-Decoded decode(std::uint8_t kind, BytesView body, crdt::HeardNames& names) {
+Decoded decode(std::uint8_t kind, BytesView body, crdt::ReceivedNames& names) {
   switch (kind) {
-    case kPlain:
+    case kUnpacked:
     case kPacked:
-      return decode_plain(body, kind == kPacked);
+      return decode_capnp(body, kind == kPacked);
     case kNames:
       if (!names.define(body)) return Error("name definitions exceed a limit");
       return std::optional<Message>();
@@ -93,7 +93,7 @@ Bytes framed(Kind kind, BytesView body) {
 Bytes encode_whole(const Push& push) {
   crdt::SentNames names;
   const Bytes encoded = encode_push(push.seq, push.firsthand, push.change, names);
-  return encode_names(crdt::ToldNames().tell(names)) + encoded;
+  return encode_names(crdt::DefinedNames().take_definitions(names)) + encoded;
 }
 
 }  // namespace
@@ -119,11 +119,11 @@ Bytes encode(const Message& message) {
   if (const auto* removal = std::get_if<Removal>(&message)) {
     return framed(kRemoval, removal_body(*removal));
   }
-  const Plain plain = plain_body(message);
-  return framed(plain.packed ? kPacked : kPlain, plain.body);
+  const CapnpBody encoded = capnp_body(message);
+  return framed(encoded.packed ? kPacked : kUnpacked, encoded.body);
 }
 
-Result<Frame> read_frame(BytesView frame, crdt::HeardNames& names) {
+Result<Frame> read_frame(BytesView frame, crdt::ReceivedNames& names) {
   Frame read;
   crdt::ByteReader in(frame);
   for (std::size_t count = 0; !in.at_end(); ++count) {

@@ -33,7 +33,7 @@ inline constexpr std::size_t kPackedBytesMax = 4'096;
 [[nodiscard]] crdt::Bytes encode(const Message& message);
 
 // One Push, for every link that was told the names it refers to: encode_names() of what
-// ToldNames::tell() gives goes before it.
+// DefinedNames::tell() gives goes before it.
 [[nodiscard]] crdt::Bytes encode_push(std::uint64_t seq, bool firsthand, const crdt::Change& change,
                                       crdt::SentNames& names);
 [[nodiscard]] crdt::Bytes encode_names(crdt::BytesView definitions);
@@ -45,9 +45,9 @@ struct Frame {
 };
 
 // `names`: what came over this link before; what the frame defines is added, even if it is refused.
-[[nodiscard]] crdt::Result<Frame> read_frame(crdt::BytesView frame, crdt::HeardNames& names);
+[[nodiscard]] crdt::Result<Frame> read_frame(crdt::BytesView frame, crdt::ReceivedNames& names);
 [[nodiscard]] inline crdt::Result<std::vector<Message>> decode_frame(crdt::BytesView frame,
-                                                                     crdt::HeardNames& names) {
+                                                                     crdt::ReceivedNames& names) {
   crdt::Result<Frame> read = read_frame(frame, names);
   if (!read) return read.error();
   return std::move(read->messages);

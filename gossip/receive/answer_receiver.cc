@@ -15,9 +15,9 @@ namespace {
 // Whether a store with vector `local` lacks exactly what the fragment contains. This is false if it
 // got a part from another peer, or if either side has a forked history.
 bool lacks_exactly(const crdt::VersionVector& local, const crdt::Fragment& fragment) {
-  const auto& entries = fragment.context.entries();
-  return local.covers(fragment.asker) && std::ranges::all_of(entries, [&](const auto& entry) {
-           const std::uint64_t assumed = fragment.asker.of(entry.first);
+  const auto& entries = fragment.version.entries();
+  return local.covers(fragment.requester) && std::ranges::all_of(entries, [&](const auto& entry) {
+           const std::uint64_t assumed = fragment.requester.of(entry.first);
            return entry.second == assumed || local.of(entry.first) == assumed;
          });
 }
@@ -55,7 +55,7 @@ LinkResult AnswerReceiver::on_records(Instant now, Link& link, const Records& re
   link.timers.expect_progress(now);
   if (auto valid = roster_.strip_invalid(link.name, change)) change = std::move(*valid);
   if (!fits_offer(change)) return LinkError{"it sent too many records at once"};
-  const auto outcome = repository_.apply(change, {link.hello->run, 0});
+  const auto outcome = repository_.apply(change, {link.hello->epoch, 0});
   if (!outcome) {
     return LinkError{"cannot store its records: " + outcome.error().message, /*violation=*/false};
   }
@@ -91,10 +91,10 @@ LinkResult AnswerReceiver::on_stored_document(Instant now, Link& link, const std
                                               const crdt::Bytes& bytes) {
   const auto stored = crdt::StoredDocument::read(bytes);
   if (!stored) return LinkError{"it sent a bad document: " + stored.error().message};
-  const bool has_local_dots = stored->context().of(epoch_) > 0;
+  const bool has_local_dots = stored->version().of(epoch_) > 0;
   std::uint64_t seq = 0;
   if (!requested_outside_scan(link, key) && !has_local_dots && !pushes_.forwards_from(link)) {
-    seq = repository_.adopt(key, *stored, link.hello->run);
+    seq = repository_.adopt(key, *stored, link.hello->epoch);
   }
   if (seq == 0) return on_fragment(now, link, key, stored->fragment());
   link.receiver.got_document(key);
@@ -106,8 +106,8 @@ LinkResult AnswerReceiver::on_stored_document(Instant now, Link& link, const std
 // The peer sent this unrequested, based on the cursor (gossip/sync/missed.h).
 LinkResult AnswerReceiver::on_missed_fragment(Instant now, Link& link, const std::string& key,
                                               const crdt::Fragment& fragment) {
-  const crdt::Result<crdt::VersionVector> local = repository_.context(key);
-  if (local && *local == fragment.context) return std::nullopt;
+  const crdt::Result<crdt::VersionVector> local = repository_.version(key);
+  if (local && *local == fragment.version) return std::nullopt;
   if (local && !requested_outside_scan(link, key) &&
       lacks_exactly(forks_.request_vector(key, *local), fragment)) {
     return on_fragment(now, link, key, fragment);
@@ -132,13 +132,13 @@ LinkResult AnswerReceiver::on_fragment(Instant now, Link& link, const std::strin
 void AnswerReceiver::merge(Instant now, Link& link, const std::string& key,
                            const crdt::Fragment& fragment) {
   if (repairer_.unreadable(key)) return repair(link, key, &fragment);
-  const auto merged = repository_.merge(key, fragment, link.hello->run);
+  const auto merged = repository_.merge(key, fragment, link.hello->epoch);
   if (!merged) return repairer_.on_merge_failed(link, key);
   if (merged->refused) return scans_.restart(now, link);
   if (merged->too_large) {
     refusals_.report(link.name + " has a version of document " + key +
                      " that exceeds the size limit; its changes are not applied here");
-  } else if (anti_entropy_.unite(link, key, fragment)) {
+  } else if (anti_entropy_.merge_diverged(link, key, fragment)) {
     buffer_.on_store_changed();
   }
   if (repairer_.awaits(link, key)) repair(link, key, &fragment);

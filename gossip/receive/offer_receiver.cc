@@ -3,15 +3,15 @@
 #include <algorithm>
 #include <utility>
 
-#include "crdt/base/planted.h"
-#include "crdt/document/context_hash.h"
+#include "crdt/base/injected_bugs.h"
+#include "crdt/document/version_hash.h"
 
 namespace gossip {
 
 void OfferReceiver::on_offer(crdt::Instant now, Link& link, const Offer& offer) {
   if (!link.receiver.current(offer.scan)) return;
   link.their_head = std::max(link.their_head, offer.to);
-  if (link.receiver.passes_over(offer)) return;
+  if (link.receiver.ignores(offer)) return;
   link.resume_sent.takes_missed = false;  // Unrequested data comes only before the first offer.
   if (!link.receiver.open(offer)) return scans_.restart(now, link);
   if (!cursors_.covers(offer.sources)) {
@@ -26,7 +26,7 @@ void OfferReceiver::on_offer(crdt::Instant now, Link& link, const Offer& offer) 
 
 void OfferReceiver::settle(crdt::Instant now, Link& link) {
   // Resolving an offer would move the cursor past the buffered pushes.
-  if (buffer_.empty(link.id) || crdt::planted(crdt::Bug::kParkedVouchedFor)) {
+  if (buffer_.empty(link.id) || crdt::injected(crdt::Bug::kParkedVouchedFor)) {
     while (const auto resolved = link.receiver.settle()) {
       link.timers.expect_progress(now);
       link.send(*resolved);
@@ -40,13 +40,13 @@ void OfferReceiver::request_missing(Link& link, const Offer& offer) {
   Want want;
   want.stored = true;
   for (const DocumentHash& offered : offer.documents) {
-    const crdt::Result<crdt::VersionVector> local = repository_.context(offered.key);
+    const crdt::Result<crdt::VersionVector> local = repository_.version(offered.key);
     if (!local) {
       // The repair will request this document. It must not hold up the rest of the offer.
-      repository_.owe(offered.key, link.store_key());
+      repository_.ask_again(offered.key, link.store_key());
       continue;
     }
-    if (crdt::context_hash(*local) == offered.hash) continue;
+    if (crdt::version_hash(*local) == offered.hash) continue;
     link.receiver.want_document(offered.key);
     want.documents.push_back({offered.key, forks_.request_vector(offered.key, *local)});
   }

@@ -18,7 +18,7 @@ std::size_t memory_of(const Push& push) {
         delta.after.entries().size() + delta.advance.entries().size() + delta.killed.size();
     bytes += sizeof(part) + part.key.size() + dots * sizeof(crdt::Dot);
     for (const crdt::Leaf& leaf : delta.written) {
-      bytes += sizeof(leaf) + leaf.path.size() + leaf.stamp.author.size() + leaf.value.size();
+      bytes += sizeof(leaf) + leaf.path.size() + leaf.origin.author.size() + leaf.value.size();
     }
   }
   for (const crdt::Record& record : push.change.records) {
@@ -32,8 +32,8 @@ std::size_t memory_of(const Push& push) {
 bool PushBuffer::add(crdt::Instant now, LinkId link, const Push& push) {
   Queue& queue = queues_.try_emplace(link, Queue{now + timeout_}).first->second;
   if (queue.pushes.emplace(push.seq, push).second) queue.bytes += memory_of(push);
-  return queue.pushes.size() <= PeerLimits::kParkedMax &&
-         queue.bytes <= PeerLimits::kParkedBytesMax;
+  return queue.pushes.size() <= PeerLimits::kBufferedPushesMax &&
+         queue.bytes <= PeerLimits::kBufferedBytesMax;
 }
 
 void PushBuffer::retry(const Apply& apply) {

@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "gossip/protocol/change_wire.h"
 
 namespace gossip {
@@ -15,7 +15,7 @@ LinkResult PushReceiver::on_push(crdt::Instant now, Link& link, const Push& push
   }
   if (!fits_offer(push.change)) return LinkError{"it pushed a change with too many items"};
   link.their_head = std::max(link.their_head, push.seq);
-  if (push.firsthand && !minted_by(push.change, link.hello->run)) {
+  if (push.firsthand && !is_written_by(push.change, link.hello->epoch)) {
     return LinkError{"it sent its own change under a replica id that it did not announce"};
   }
   for (const crdt::DocumentDelta& part : push.change.deltas) {
@@ -26,8 +26,8 @@ LinkResult PushReceiver::on_push(crdt::Instant now, Link& link, const Push& push
     scans_.restart(now, link);
     return std::nullopt;
   }
-  if (crdt::planted(crdt::Bug::kAckBeforeDurable)) link.outbox.acknowledge(push.seq);
-  if (apply(link, push) || crdt::planted(crdt::Bug::kGapForgotten)) return std::nullopt;
+  if (crdt::injected(crdt::Bug::kAckBeforeDurable)) link.outbox.acknowledge(push.seq);
+  if (apply(link, push) || crdt::injected(crdt::Bug::kGapForgotten)) return std::nullopt;
   if (!buffer_.add(now, link.id, push)) scans_.restart(now, link);
   return std::nullopt;
 }
@@ -38,7 +38,7 @@ void PushReceiver::apply_buffered() {
 
 bool PushReceiver::apply(Link& link, const Push& push) {
   const crdt::Cursor source =
-      push.firsthand ? crdt::Cursor{link.hello->run, push.seq} : crdt::Cursor{};
+      push.firsthand ? crdt::Cursor{link.hello->epoch, push.seq} : crdt::Cursor{};
   const auto outcome = repository_.apply(push.change, source);
   // Local corruption and an oversized document are treated like a gap: the scan resolves them.
   if (!outcome || outcome->applied == crdt::Applied::kGap ||

@@ -24,7 +24,7 @@ void ScanStarter::send_resume(Link& link) {
   resume.takes_missed = link.resume_sent.scan == 0 && cursor.seq != 0;
   if (cursor.seq == 0) {
     const crdt::StoreDigest& digest = repository_.digest();
-    if (repository_.digest_known()) resume.holds = digest.hash;
+    if (repository_.digest_known()) resume.digest_hash = digest.hash;
     const std::uint64_t items = digest.documents + digest.records;
     resume.items = static_cast<std::uint32_t>(std::min<std::uint64_t>(items, UINT32_MAX));
     resume.bare_symbols = true;

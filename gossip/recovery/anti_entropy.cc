@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "crdt/base/deadline.h"
-#include "crdt/document/context_hash.h"
-#include "crdt/document/unite.h"
+#include "crdt/document/merge_diverged.h"
+#include "crdt/document/version_hash.h"
 #include "gossip/protocol/peer_limits.h"
 
 namespace gossip {
@@ -14,16 +14,16 @@ using crdt::Instant;
 
 void AntiEntropy::tick(Instant now) {
   scrub(now);
-  comparer_.tick(now);
+  checker_.tick(now);
   if (!check_at_ || *check_at_ > now) return;
-  check_at_ = now + self_.config.compare_every;
+  check_at_ = now + self_.config.anti_entropy_every;
   // The peer with the smaller key starts. An unfinished scan would show up as a difference.
   std::vector<LinkId> due;
   for (const auto& [key, peer] : peers_.all()) {
     if (peer.link == nullptr || key < self_.key) continue;
     if (peer.link->sender.live() && peer.link->receiver.live()) due.push_back(peer.link->id);
   }
-  comparer_.begin(now, std::move(due));
+  checker_.begin(now, std::move(due));
 }
 
 LinkResult AntiEntropy::on_message(Instant now, Link& link, const Compare& compare) {
@@ -32,25 +32,26 @@ LinkResult AntiEntropy::on_message(Instant now, Link& link, const Compare& compa
   const bool too_soon = now < full_read_at_.get(link.key());
   if (compare.step == Compare::Step::kSums && too_soon) return std::nullopt;
   bool accepted = false;
-  const std::optional<std::string> error = comparer_.take(now, link.id, compare, accepted);
+  const std::optional<std::string> error = checker_.on_message(now, link.id, compare, accepted);
   if (accepted) request_differences(link, compare);
   if (error) return LinkError{*error};
   return std::nullopt;
 }
 
 void AntiEntropy::on_closed(Instant now, LinkId link) {
-  comparer_.lost(now, link);
+  checker_.on_closed(now, link);
   cancel_requests(link);
 }
 
-bool AntiEntropy::unite(const Link& link, const std::string& key, const crdt::Fragment& fragment) {
-  if (requested_[link.id].erase(key) == 0 || !fragment.asker.empty()) return false;
+bool AntiEntropy::merge_diverged(const Link& link, const std::string& key,
+                                 const crdt::Fragment& fragment) {
+  if (requested_[link.id].erase(key) == 0 || !fragment.requester.empty()) return false;
   const auto document = repository_.document(key);
-  if (!document || (*document)->context() != fragment.context) return false;
+  if (!document || (*document)->version() != fragment.version) return false;
   if (!repository_.catching_up().empty()) return false;  // Such a store must not create dots.
   crdt::Document theirs;
   theirs.merge(fragment);
-  std::optional<crdt::Delta> united = crdt::unite(**document, theirs, self_.epoch);
+  std::optional<crdt::Delta> united = crdt::merge_diverged(**document, theirs, self_.epoch);
   if (!united) return false;
   const crdt::Change change{{{key, std::move(*united)}}, {}};
   const auto outcome = repository_.apply(change);
@@ -64,42 +65,42 @@ bool AntiEntropy::unite(const Link& link, const std::string& key, const crdt::Fr
 }
 
 void AntiEntropy::end_batch(Instant now) {
-  if (repository_.walk_due()) {
-    crdt::keep_earliest(scrub_at_, now + PeerLimits::kWalkStep);
+  if (repository_.scrub_due()) {
+    crdt::keep_earliest(scrub_at_, now + PeerLimits::kScrubStep);
   } else if (!scrub_at_) {
-    scrub_at_ = now + self_.config.walk_after;
+    scrub_at_ = now + self_.config.scrub_after;
   }
-  if (const auto initiator = comparer_.asker()) {
-    full_read_at_[links_.at(*initiator).key()] = now + self_.config.compare_every / 2;
+  if (const auto initiator = checker_.remote_initiator()) {
+    full_read_at_[links_.at(*initiator).key()] = now + self_.config.anti_entropy_every / 2;
   }
-  if (comparer_.take_busy() && check_at_) crdt::keep_earliest(check_at_, now + kRetryAfter);
-  for (const auto& [id, message] : comparer_.take_said()) {
+  if (checker_.take_busy() && check_at_) crdt::keep_earliest(check_at_, now + kRetryAfter);
+  for (const auto& [id, message] : checker_.take_messages()) {
     const auto link = links_.find(id);
     if (link == links_.end()) continue;
     const std::size_t size = link->second.send(message);
     if (message.step != Compare::Step::kNames) bytes_sent_ += size;
   }
-  if (!comparer_.take_walk()) return;
-  repository_.begin_walk_anew();
+  if (!checker_.take_scrub_request()) return;
+  repository_.restart_scrub();
   scrub_at_ = now;
 }
 
 std::optional<Instant> AntiEntropy::wake_at() const {
   std::optional<Instant> earliest = scrub_at_;
   crdt::keep_earliest(earliest, check_at_);
-  crdt::keep_earliest(earliest, comparer_.wake_at());
+  crdt::keep_earliest(earliest, checker_.wake_at());
   return earliest;
 }
 
 void AntiEntropy::scrub(Instant now) {
   if (!scrub_at_ || *scrub_at_ > now) return;
-  const bool for_check = comparer_.walks();
-  const auto collect = [this](const crdt::Repository::Item& item) { comparer_.meet(item); };
+  const bool for_check = checker_.scrubbing();
+  const auto collect = [this](const crdt::Repository::Item& item) { checker_.on_item(item); };
   const bool finished =
-      repository_.walk(kScrubRowsMax, for_check ? collect : crdt::Repository::OnItem());
-  scrub_at_ = now + (finished ? self_.config.walk_every : PeerLimits::kWalkStep);
+      repository_.scrub(kScrubRowsMax, for_check ? collect : crdt::Repository::OnItem());
+  scrub_at_ = now + (finished ? self_.config.scrub_every : PeerLimits::kScrubStep);
   if (!finished) return;
-  if (for_check) comparer_.walked(now);
+  if (for_check) checker_.on_scrub_finished(now);
   if (!check_at_) check_at_ = now;
 }
 
@@ -108,13 +109,13 @@ void AntiEntropy::request_differences(Link& link, const Compare& names) {
   Want want;
   for (const DocumentHash& theirs : names.documents) {
     const auto document = repository_.document(theirs.key);
-    if (!document || requested.size() >= 2 * Compare::kDifferMax) continue;
-    const crdt::VersionVector& context = (*document)->context();
+    if (!document || requested.size() >= 2 * Compare::kDifferencesMax) continue;
+    const crdt::VersionVector& version = (*document)->version();
     // If the vectors are equal, the peer with the smaller key fetches the whole document.
-    const bool equal = crdt::context_hash(context) == theirs.hash;
+    const bool equal = crdt::version_hash(version) == theirs.hash;
     if (equal && link.key() < self_.key) continue;
     want.documents.push_back(
-        {theirs.key, equal ? crdt::VersionVector{} : forks_.request_vector(theirs.key, context)});
+        {theirs.key, equal ? crdt::VersionVector{} : forks_.request_vector(theirs.key, version)});
     requested.insert(theirs.key);
   }
   // Stored records are requested too. After a VM snapshot rollback, one key can have two values,

@@ -1,5 +1,5 @@
-// Schedules the periodic anti-entropy check (gossip/sync/comparer.h) and requests what differs. It
-// also paces the background scrub, because the check reads the store through the scrub.
+// Schedules the periodic anti-entropy check (gossip/sync/anti_entropy_checker.h) and requests what
+// differs. It also paces the background scrub, because the check reads the store through the scrub.
 #pragma once
 
 #include <chrono>
@@ -20,7 +20,7 @@
 #include "gossip/recovery/fork_detector.h"
 #include "gossip/recovery/repairer.h"
 #include "gossip/send/push_sender.h"
-#include "gossip/sync/comparer.h"
+#include "gossip/sync/anti_entropy_checker.h"
 
 namespace gossip {
 
@@ -42,7 +42,7 @@ class AntiEntropy {
         forks_(forks),
         repairer_(repairer),
         output_(output),
-        comparer_(repository) {}
+        checker_(repository) {}
 
   // Runs a scrub step and starts a round of checks, if they are due.
   void tick(crdt::Instant now);
@@ -51,7 +51,7 @@ class AntiEntropy {
 
   // Call this after `fragment` was merged. If it shows different contents under an equal version
   // vector, writes the union of both. Returns whether it wrote.
-  bool unite(const Link& link, const std::string& key, const crdt::Fragment& fragment);
+  bool merge_diverged(const Link& link, const std::string& key, const crdt::Fragment& fragment);
   [[nodiscard]] bool awaits(const Link& link, const std::string& key) const {
     return requested_.get(link.id).contains(key);
   }
@@ -59,12 +59,12 @@ class AntiEntropy {
   void cancel_requests(LinkId link) { requested_.erase(link); }
 
   // Returns true once if the stores differed too much to list. The caller must rescan all peers.
-  [[nodiscard]] bool take_rescan_needed() { return !comparer_.take_rescans().empty(); }
+  [[nodiscard]] bool take_rescan_needed() { return !checker_.take_rescans().empty(); }
   // Queues the check's messages and updates the schedules.
   void end_batch(crdt::Instant now);
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 
-  [[nodiscard]] const Comparer& comparer() const { return comparer_; }
+  [[nodiscard]] const AntiEntropyChecker& checker() const { return checker_; }
   // Excludes the names of the items that differ.
   [[nodiscard]] std::uint64_t bytes_sent() const { return bytes_sent_; }
   [[nodiscard]] std::uint64_t documents_united() const { return documents_united_; }
@@ -81,7 +81,7 @@ class AntiEntropy {
   const ForkDetector& forks_;
   Repairer& repairer_;
   Output& output_;
-  Comparer comparer_;
+  AntiEntropyChecker checker_;
   std::optional<crdt::Instant> scrub_at_;
   std::optional<crdt::Instant> check_at_;  // Absent until the first scrub has finished.
   PerLink<std::set<std::string>> requested_;

@@ -17,8 +17,8 @@ constexpr std::size_t kWaitingRequestsMax = 2 * LogSender::kOffersMax;
 // The answer contains the request's version vector, so that must fit in a document.
 bool has_oversized_vector(const Want& want) {
   constexpr std::size_t kEntriesMax = crdt::Document::kBytesMax / crdt::Document::kEntryBytes;
-  return std::ranges::any_of(want.documents, [](const DocumentContext& document) {
-    return document.context.entries().size() > kEntriesMax;
+  return std::ranges::any_of(want.documents, [](const DocumentVersion& document) {
+    return document.version.entries().size() > kEntriesMax;
   });
 }
 
@@ -36,12 +36,12 @@ ForkDetector::ResumeCheck ForkDetector::check_resume(Instant now, Link& link,
   for (auto& [key, suspected] : state.suspects) suspected.requests.clear();
   // The cursor is evidence only until this link has carried local writes.
   const bool first = std::exchange(state.blocks_scan, false) || !link.resume_received;
-  if (resume.cursor.run != self_.epoch || !first || forked_) return ResumeCheck::kConsistent;
+  if (resume.cursor.epoch != self_.epoch || !first || forked_) return ResumeCheck::kConsistent;
   if (resume.cursor.seq > repository_.head()) return ResumeCheck::kForked;
-  const std::string key = unacknowledged_.begun_by(resume.cursor.seq);
+  const std::string key = unacknowledged_.last_started_by(resume.cursor.seq);
   if (key.empty()) return ResumeCheck::kConsistent;
   state.blocks_scan = true;
-  suspect(now, link, key).claimed = unacknowledged_.find(key)->until;
+  suspect(now, link, key).claimed = unacknowledged_.find(key)->first_counter;
   return ResumeCheck::kSuspected;
 }
 
@@ -49,10 +49,12 @@ LinkResult ForkDetector::screen_request(Instant now, Link& link, const Want& wan
   if (has_oversized_vector(want))
     return LinkError{"it sent a version vector with too many entries"};
   Want safe = want;
-  std::erase_if(safe.documents, [&](const DocumentContext& document) {
-    const Unshared::Part* part = forked_ ? nullptr : unacknowledged_.find(document.key);
-    if (part == nullptr || document.context.of(self_.epoch) <= part->behind) return false;
-    std::vector<DocumentContext>& waiting = suspect(now, link, document.key).requests;
+  std::erase_if(safe.documents, [&](const DocumentVersion& document) {
+    const UnacknowledgedWrites::Entry* writes =
+        forked_ ? nullptr : unacknowledged_.find(document.key);
+    if (writes == nullptr || document.version.of(self_.epoch) <= writes->acknowledged_counter)
+      return false;
+    std::vector<DocumentVersion>& waiting = suspect(now, link, document.key).requests;
     if (waiting.size() < kWaitingRequestsMax) waiting.push_back(document);
     return true;
   });
@@ -64,7 +66,7 @@ bool ForkDetector::proves_fork(const crdt::DocumentDelta& pushed) {
   const std::uint64_t claimed = pushed.delta.advance.of(self_.epoch);
   if (forked_ || claimed == 0) return false;
   const auto document = repository_.document(pushed.key);
-  return document && claimed > (*document)->context().of(self_.epoch);
+  return document && claimed > (*document)->version().of(self_.epoch);
 }
 
 bool ForkDetector::proves_fork(const Link& link, const std::string& key,
@@ -75,25 +77,28 @@ bool ForkDetector::proves_fork(const Link& link, const std::string& key,
   const crdt::ReplicaId self = self_.epoch;
   const auto& suspected = states_.get(link.id).suspects;
   const auto found = suspected.find(key);
-  if (found != suspected.end() && fragment.context.of(self) < found->second.claimed) return true;
-  const Unshared::Part* part = unacknowledged_.find(key);
-  const std::uint64_t common = part == nullptr ? (*document)->context().of(self) : part->behind;
-  return crdt::forked(**document, fragment, self, std::max(common, fragment.asker.of(self)));
+  if (found != suspected.end() && fragment.version.of(self) < found->second.claimed) return true;
+  const UnacknowledgedWrites::Entry* writes = unacknowledged_.find(key);
+  const std::uint64_t common =
+      writes == nullptr ? (*document)->version().of(self) : writes->acknowledged_counter;
+  return crdt::forked(**document, fragment, self, std::max(common, fragment.requester.of(self)));
 }
 
 LinkResult ForkDetector::recover(Instant now, const Link& witness) {
   const int factor = witness.store_key() == repository_.witness() ? kSameWitnessFactor : 1;
-  if (!started_at_ || now - *started_at_ < factor * self_.config.run_min) {
+  if (!started_at_ || now - *started_at_ < factor * self_.config.epoch_age_min) {
     return LinkError{"it reported changes that this process never made"};
   }
   forked_ = true;
   std::map<std::string, std::uint64_t> common;
-  for (const auto& [key, part] : unacknowledged_.parts()) common.emplace(key, part.behind);
+  for (const auto& [key, writes] : unacknowledged_.entries())
+    common.emplace(key, writes.acknowledged_counter);
   const crdt::ReplicaId new_author{rng_.next() | 1};
-  if (!common.empty()) repository_.ascribe(common, unacknowledged_.since(), new_author);
+  if (!common.empty())
+    repository_.reassign_writes(common, unacknowledged_.oldest_row(), new_author);
   unacknowledged_ = {};
-  repository_.disown_run(witness.store_key());
-  repository_.want_new_run();
+  repository_.record_rollback(witness.store_key());
+  repository_.request_new_epoch();
   const std::string finding = "this machine was restored from a memory snapshot, or " +
                               witness.name +
                               " is faulty: it has changes by this process that are missing here";
@@ -111,7 +116,7 @@ void ForkDetector::clear(Link& link, const std::string& key) {
   if (!state.suspects.empty()) return;
   state.expires_at.reset();
   if (!std::exchange(state.blocks_scan, false)) return;
-  unacknowledged_.shared_up_to(link.resume_received->cursor.seq);
+  unacknowledged_.acknowledge_up_to(link.resume_received->cursor.seq);
   offers_.start_scan(link);
 }
 
@@ -145,8 +150,9 @@ ForkDetector::Suspect& ForkDetector::suspect(Instant now, Link& link, const std:
 // The vector omits the peer's epoch. Otherwise both peers could suspect a fork and wait.
 void ForkDetector::request(Link& link, const std::string& key) {
   crdt::VersionVector common;
-  const Unshared::Part* part = unacknowledged_.find(key);
-  if (part != nullptr && part->behind > 0) common.advance(self_.epoch, part->behind);
+  const UnacknowledgedWrites::Entry* writes = unacknowledged_.find(key);
+  if (writes != nullptr && writes->acknowledged_counter > 0)
+    common.advance(self_.epoch, writes->acknowledged_counter);
   link.send(Want{{{key, std::move(common)}}, {}});
 }
 

@@ -1,8 +1,9 @@
 // Detects that this process was resumed from a VM snapshot and has reused its dots, and recovers.
 //
-// A peer may claim local writes that no peer has acknowledged (gossip/sync/unshared.h). Either an
-// acknowledgement was lost or there are two histories. The document is then a suspected fork: this
-// node fetches the peer's copy, and sends that peer nothing about the document until it arrives.
+// A peer may claim local writes that no peer has acknowledged
+// (gossip/sync/unacknowledged_writes.h). Either an acknowledgement was lost or there are two
+// histories. The document is then a suspected fork: this node fetches the peer's copy, and sends
+// that peer nothing about the document until it arrives.
 #pragma once
 
 #include <chrono>
@@ -25,7 +26,7 @@
 #include "gossip/send/announcer.h"
 #include "gossip/send/answer_sender.h"
 #include "gossip/send/offer_sender.h"
-#include "gossip/sync/unshared.h"
+#include "gossip/sync/unacknowledged_writes.h"
 
 namespace gossip {
 
@@ -33,7 +34,7 @@ class ForkDetector {
  public:
   // Time to fetch a document over a slow link. Afterwards the suspicion is dropped.
   static constexpr std::chrono::seconds kSuspectFor{5};
-  // The peer whose report began this epoch cannot end it for this many times Config::run_min.
+  // The peer whose report began this epoch cannot end it for this many times Config::epoch_age_min.
   static constexpr int kSameWitnessFactor = 10;
 
   enum class ResumeCheck {
@@ -42,9 +43,9 @@ class ForkDetector {
     kForked,     // The caller must call recover().
   };
 
-  ForkDetector(const LocalNode& self, crdt::Repository& repository, Unshared& unacknowledged,
-               AnswerSender& answers, OfferSender& offers, Announcer& announcer, crdt::Rng& rng,
-               Output& output)
+  ForkDetector(const LocalNode& self, crdt::Repository& repository,
+               UnacknowledgedWrites& unacknowledged, AnswerSender& answers, OfferSender& offers,
+               Announcer& announcer, crdt::Rng& rng, Output& output)
       : self_(self),
         repository_(repository),
         unacknowledged_(unacknowledged),
@@ -89,14 +90,14 @@ class ForkDetector {
   // answer shows the peer's version of them.
   [[nodiscard]] crdt::VersionVector request_vector(const std::string& key,
                                                    const crdt::VersionVector& local) const {
-    return unacknowledged_.shared_context(key, local, self_.epoch);
+    return unacknowledged_.acknowledged_version(key, local, self_.epoch);
   }
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 
  private:
   struct Suspect {
     std::uint64_t claimed = 0;  // The counter of this epoch that the peer's cursor implies.
-    std::vector<DocumentContext> requests;  // The peer's requests that wait for the result.
+    std::vector<DocumentVersion> requests;  // The peer's requests that wait for the result.
   };
   struct State {
     std::map<std::string, Suspect> suspects;
@@ -109,7 +110,7 @@ class ForkDetector {
 
   const LocalNode& self_;
   crdt::Repository& repository_;
-  Unshared& unacknowledged_;
+  UnacknowledgedWrites& unacknowledged_;
   AnswerSender& answers_;
   OfferSender& offers_;
   Announcer& announcer_;

@@ -12,16 +12,17 @@ namespace {
 bool lacks_cursor(const Resume& resume) { return resume.cursor.seq == 0 && resume.items > 0; }
 
 // Returns the items of `from` that `to` does not cover.
-Want difference_of(const Named& from, const Named& to) {
+Want difference_of(const ItemList& from, const ItemList& to) {
   std::map<std::string_view, const crdt::VersionVector*> known;
-  for (const DocumentContext& document : to.documents) known[document.key] = &document.context;
+  for (const DocumentVersion& document : to.documents) known[document.key] = &document.version;
   Want want;
   want.records = from.records;
   want.stored = true;
-  for (const DocumentContext& document : from.documents) {
-    const auto held = known.find(document.key);
-    const crdt::VersionVector context = held == known.end() ? crdt::VersionVector() : *held->second;
-    if (!context.covers(document.context)) want.documents.push_back({document.key, context});
+  for (const DocumentVersion& document : from.documents) {
+    const auto found = known.find(document.key);
+    const crdt::VersionVector version =
+        found == known.end() ? crdt::VersionVector() : *found->second;
+    if (!version.covers(document.version)) want.documents.push_back({document.key, version});
   }
   return want;
 }
@@ -55,7 +56,7 @@ LinkResult Reconciler::on_message(Instant now, Link& link, const Compare& compar
     return LinkError{"it finished a set reconciliation that this peer had abandoned",
                      /*violation=*/false};
   }
-  if (auto error = session->second.take(now, repository_, compare)) return LinkError{*error};
+  if (auto error = session->second.on_message(now, repository_, compare)) return LinkError{*error};
   return flush(now, link);
 }
 
@@ -68,7 +69,7 @@ void Reconciler::end_batch(Instant now) {
 std::optional<Instant> Reconciler::wake_at(Instant now) const {
   std::optional<Instant> earliest;
   if (more_to_read_) earliest = now;
-  for (const auto& [id, session] : sessions_) crdt::keep_earliest(earliest, session.until());
+  for (const auto& [id, session] : sessions_) crdt::keep_earliest(earliest, session.deadline());
   return earliest;
 }
 
@@ -78,7 +79,7 @@ bool Reconciler::worthwhile(const Link& link) const {
   const Resume& theirs = *link.resume_received;
   if (!lacks_cursor(theirs)) return false;
   if (!lacks_cursor(ours) && link.sender.resumed()) return false;  // Its scan has started already.
-  std::uint64_t hash = ours.holds;
+  std::uint64_t hash = ours.digest_hash;
   std::uint64_t items = ours.items;
   if (!lacks_cursor(ours)) {
     const crdt::StoreDigest& digest = repository_.digest();
@@ -87,8 +88,9 @@ bool Reconciler::worthwhile(const Link& link) const {
   }
   const std::uint64_t fewer = std::min<std::uint64_t>(items, theirs.items);
   const std::uint64_t more = std::max<std::uint64_t>(items, theirs.items);
-  const bool equal = hash != 0 && hash == theirs.holds;
-  return !equal && fewer >= self_.config.survey_min && more - fewer <= 2 * Compare::kDifferMax;
+  const bool equal = hash != 0 && hash == theirs.digest_hash;
+  return !equal && fewer >= self_.config.reconciliation_items_min &&
+         more - fewer <= 2 * Compare::kDifferencesMax;
 }
 
 // Both sides derive the same number from their latest scan numbers.
@@ -101,9 +103,10 @@ std::uint32_t Reconciler::round_of(const Link& link) const {
 void Reconciler::open_session(Instant now, const Link& link, bool sends_sketch) {
   const Resume& theirs = *link.resume_received;
   const bool offers = lacks_cursor(theirs) && !link.sender.resumed();
-  const Survey::Terms terms{sends_sketch, round_of(link), offers, self_.config.survey_part_max,
-                            sends_sketch && theirs.bare_symbols};
-  sessions_.try_emplace(link.id, now, terms, unacknowledged_, self_.epoch);
+  const Reconciliation::Options options{sends_sketch, round_of(link), offers,
+                                        self_.config.reconciliation_part_max,
+                                        sends_sketch && theirs.bare_symbols};
+  sessions_.try_emplace(link.id, now, options, unacknowledged_, self_.epoch);
 }
 
 void Reconciler::scan_unless_started(Link& link) {
@@ -116,47 +119,47 @@ void Reconciler::read_names(Instant now, bool sends_sketch) {
   std::optional<LinkId> turn;
   for (auto next = sessions_.begin(); next != sessions_.end();) {
     auto& [id, session] = *next++;  // flush() may erase this entry.
-    if (session.tells() != sends_sketch) continue;
-    if (session.until() <= now) {
+    if (session.sends_sketch() != sends_sketch) continue;
+    if (session.deadline() <= now) {
       session.give_up();
       std::ignore = flush(now, links_.at(id));
-    } else if (session.holds_names() || (!turn && session.collects())) {
+    } else if (session.holds_names() || (!turn && session.collecting())) {
       turn = id;
     }
   }
   if (!turn) return;
-  Survey& session = sessions_.at(*turn);
-  if (!session.collects()) return;
+  Reconciliation& session = sessions_.at(*turn);
+  if (!session.collecting()) return;
   session.collect(now, repository_, kNamesPerBatch);
   // If this session has ended, the next one may be waiting for its turn.
-  more_to_read_ = more_to_read_ || session.collects() || session.ended();
+  more_to_read_ = more_to_read_ || session.collecting() || session.ended();
   std::ignore = flush(now, links_.at(*turn));
 }
 
 // Finishes an ended session at once, because the peer's next message depends on the result.
 LinkResult Reconciler::flush(Instant now, Link& link) {
-  Survey& session = sessions_.at(link.id);
-  for (const Compare& message : session.take_said()) bytes_sent_ += link.send(message);
+  Reconciliation& session = sessions_.at(link.id);
+  for (const Compare& message : session.take_messages()) bytes_sent_ += link.send(message);
   if (!session.ended()) return std::nullopt;
   return finish(now, link, sessions_.extract(link.id).mapped());
 }
 
 // Both sides now know the difference, so each sends what the other lacks without a request.
-LinkResult Reconciler::finish(Instant now, Link& link, const Survey& session) {
-  const Named& ours = session.ours();
-  const Named& theirs = session.theirs();
-  if (session.named() && ours.head != 0) {
+LinkResult Reconciler::finish(Instant now, Link& link, const Reconciliation& session) {
+  const ItemList& ours = session.ours();
+  const ItemList& theirs = session.theirs();
+  if (session.completed() && ours.head != 0) {
     link.sender.resume(link.resume_received->scan, 0, link.resume_received->offers_max);
-    link.sender.surveyed(ours.head);
+    link.sender.on_reconciled(ours.head);
     if (auto error = forks_.screen_request(now, link, difference_of(ours, theirs))) return error;
   } else {
     scan_unless_started(link);
   }
-  if (!session.named() || theirs.head == 0) return std::nullopt;
-  link.receiver.surveyed(theirs.head);
+  if (!session.completed() || theirs.head == 0) return std::nullopt;
+  link.receiver.on_reconciled(theirs.head);
   link.their_head = std::max(link.their_head, theirs.head);
   const Want expected = difference_of(theirs, ours);
-  for (const DocumentContext& document : expected.documents)
+  for (const DocumentVersion& document : expected.documents)
     link.receiver.want_document(document.key);
   for (const crdt::Bytes& key : expected.records) link.receiver.want_record(key);
   if (link.receiver.waiting()) link.timers.expect_progress(now);

@@ -1,5 +1,5 @@
-// Decides how a scan starts, and runs set reconciliation (gossip/sync/survey.h) first if a cursor
-// is missing and both stores are large and of similar size.
+// Decides how a scan starts, and runs set reconciliation (gossip/sync/reconciliation.h) first if a
+// cursor is missing and both stores are large and of similar size.
 #pragma once
 
 #include <cstddef>
@@ -14,8 +14,8 @@
 #include "gossip/link/local_node.h"
 #include "gossip/recovery/fork_detector.h"
 #include "gossip/send/offer_sender.h"
-#include "gossip/sync/survey.h"
-#include "gossip/sync/unshared.h"
+#include "gossip/sync/reconciliation.h"
+#include "gossip/sync/unacknowledged_writes.h"
 
 namespace gossip {
 
@@ -25,7 +25,7 @@ class Reconciler {
   static constexpr std::size_t kNamesPerBatch = 256;
 
   Reconciler(const LocalNode& self, crdt::Repository& repository, LinkTable& links,
-             const Unshared& unacknowledged, OfferSender& offers, ForkDetector& forks)
+             const UnacknowledgedWrites& unacknowledged, OfferSender& offers, ForkDetector& forks)
       : self_(self),
         repository_(repository),
         links_(links),
@@ -52,15 +52,15 @@ class Reconciler {
   void scan_unless_started(Link& link);
   void read_names(crdt::Instant now, bool sends_sketch);
   LinkResult flush(crdt::Instant now, Link& link);
-  LinkResult finish(crdt::Instant now, Link& link, const Survey& session);
+  LinkResult finish(crdt::Instant now, Link& link, const Reconciliation& session);
 
   const LocalNode& self_;
   crdt::Repository& repository_;
   LinkTable& links_;
-  const Unshared& unacknowledged_;
+  const UnacknowledgedWrites& unacknowledged_;
   OfferSender& offers_;
   ForkDetector& forks_;
-  std::map<LinkId, Survey> sessions_;
+  std::map<LinkId, Reconciliation> sessions_;
   bool more_to_read_ = false;
   std::uint64_t bytes_sent_ = 0;
 };

@@ -5,23 +5,23 @@
 namespace gossip {
 
 void Repairer::request(Link& link) {
-  if (repository_.damages().empty() && repository_.damaged_records().empty()) return;
+  if (repository_.corrupt_documents().empty() && repository_.corrupt_records().empty()) return;
   const crdt::Bytes peer = link.store_key();
   Requests& open = states_[link.id];
   Want want;
-  for (const auto& [key, damage] : repository_.damages()) {
+  for (const auto& [key, corruption] : repository_.corrupt_documents()) {
     if (open.documents.size() >= kRequestsMax) break;
-    if (damage.asked.contains(peer) || open.documents.contains(key)) continue;
-    crdt::VersionVector context;  // Empty while nothing of the document can be trusted.
-    if (damage.healed) {
+    if (corruption.answered.contains(peer) || open.documents.contains(key)) continue;
+    crdt::VersionVector version;  // Empty while nothing of the document can be trusted.
+    if (corruption.repaired) {
       const auto document = repository_.document(key);
       if (!document) continue;  // It is corrupt again. The next batch requests it.
-      context = (*document)->context();
+      version = (*document)->version();
     }
-    want.documents.push_back({key, std::move(context)});
+    want.documents.push_back({key, std::move(version)});
     open.documents.insert(key);
   }
-  for (const auto& [key, lacking] : repository_.damaged_records()) {
+  for (const auto& [key, lacking] : repository_.corrupt_records()) {
     if (!lacking.contains(peer) && open.records.insert(key).second) want.records.push_back(key);
   }
   link.request(std::move(want));
@@ -30,13 +30,13 @@ void Repairer::request(Link& link) {
 void Repairer::on_document(const Link& link, const std::string& key,
                            const crdt::Fragment* fragment) {
   states_[link.id].documents.erase(key);
-  const auto repaired = repository_.heal(key, link.store_key(), sources(), fragment);
+  const auto repaired = repository_.repair_document(key, link.store_key(), sources(), fragment);
   if (!repaired) output_.warn("cannot repair document " + key + ": " + repaired.error().message);
 }
 
 void Repairer::on_merge_failed(const Link& link, const std::string& key) {
   states_[link.id].documents.erase(key);
-  repository_.owe(key, link.store_key());
+  repository_.ask_again(key, link.store_key());
 }
 
 bool Repairer::on_record(const Link& link, const crdt::Bytes& key) {
@@ -44,12 +44,12 @@ bool Repairer::on_record(const Link& link, const crdt::Bytes& key) {
 }
 
 void Repairer::on_record_lacking(const Link& link, const crdt::Bytes& key) {
-  if (on_record(link, key)) repository_.heal_record_without(key, link.store_key(), sources());
+  if (on_record(link, key)) repository_.note_missing_record(key, link.store_key(), sources());
 }
 
 bool Repairer::unreadable(const std::string& key) const {
-  const auto damage = repository_.damages().find(key);
-  return damage != repository_.damages().end() && !damage->second.healed;
+  const auto corruption = repository_.corrupt_documents().find(key);
+  return corruption != repository_.corrupt_documents().end() && !corruption->second.repaired;
 }
 
 std::set<crdt::Bytes> Repairer::sources() const {

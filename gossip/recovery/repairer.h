@@ -37,7 +37,7 @@ class Repairer {
   bool on_record(const Link& link, const crdt::Bytes& key);
   void on_record_lacking(const Link& link, const crdt::Bytes& key);
   // Stops waiting for answers from peers that have left the cluster.
-  void on_peers_removed() { repository_.judge_damages(sources()); }
+  void on_peers_removed() { repository_.reconsider_repairs(sources()); }
   // Discards the link's open requests.
   void forget(LinkId link) { states_.erase(link); }
 

@@ -28,16 +28,16 @@ constexpr std::string_view kSponsorPurpose = "muster sponsor 1";
 enum ProofKind : std::uint8_t { kByOperator, kByToken, kBySelf };
 
 std::string read_text(ByteReader& in, std::size_t bytes_max) {
-  const BytesView text = in.short_run(bytes_max);
+  const BytesView text = in.length_prefixed(bytes_max);
   const auto plain = [](char c) { return c > ' ' && c < 0x7f; };
   if (text.empty() || !std::all_of(text.begin(), text.end(), plain)) in.fail();
   return std::string(text);
 }
 
-char read_letter(ByteReader& in) {
-  const char letter = static_cast<char>(in.byte());
-  if (letter < 'a' || letter > 'z') in.fail();
-  return letter;
+char read_suffix(ByteReader& in) {
+  const char suffix = static_cast<char>(in.byte());
+  if (suffix < 'a' || suffix > 'z') in.fail();
+  return suffix;
 }
 
 Member read_member(ByteReader& in) {
@@ -46,7 +46,7 @@ Member read_member(ByteReader& in) {
   in.fill(member.signing_key.bytes);
   member.name = read_text(in, kMemberNameBytesMax);
   member.address = read_text(in, kMemberAddressBytesMax);
-  member.letter = read_letter(in);
+  member.suffix = read_suffix(in);
   const std::uint8_t state = in.byte();
   if (state > static_cast<std::uint8_t>(RosterState::kRemoved)) in.fail();
   member.state = static_cast<RosterState>(state);
@@ -59,7 +59,7 @@ Permit read_permit(ByteReader& in) {
   Permit permit;
   in.fill(permit.id);
   permit.expires = crdt::WallTime(std::chrono::seconds(in.varint() & 0xffff'ffff'ff));
-  permit.letter = read_letter(in);
+  permit.suffix = read_suffix(in);
   in.fill(permit.token_key.bytes);
   in.fill(permit.operator_key.bytes);
   in.fill(permit.signature.bytes);
@@ -68,17 +68,17 @@ Permit read_permit(ByteReader& in) {
 
 Bytes permit_body(const std::string& cluster, const Permit& permit) {
   ByteWriter out;
-  out.short_run(cluster);
+  out.length_prefixed(cluster);
   const auto seconds = std::chrono::floor<std::chrono::seconds>(permit.expires.time_since_epoch());
   out.bytes(view_of(permit.id)).varint(static_cast<std::uint64_t>(seconds.count()));
-  out.byte(static_cast<std::uint8_t>(permit.letter));
+  out.byte(static_cast<std::uint8_t>(permit.suffix));
   out.bytes(view_of(permit.token_key.bytes)).bytes(view_of(permit.operator_key.bytes));
   return out.take();
 }
 
 Bytes member_body(const std::string& cluster, const Member& member) {
   ByteWriter out;
-  out.short_run(cluster);
+  out.length_prefixed(cluster);
   return out.bytes(encode(member)).take();
 }
 
@@ -134,18 +134,18 @@ void read_proof(ByteReader& in, RosterEntry& entry) {
 }
 
 // What is wrong with a proof; nothing where it holds.
-std::optional<std::string> fault(const std::string& cluster, const Member& member,
-                                 const OperatorProof& proof) {
-  if (!are_of_one_node(member.signing_key, member.node_key)) {
+std::optional<std::string> proof_error(const std::string& cluster, const Member& member,
+                                       const OperatorProof& proof) {
+  if (!keys_match(member.signing_key, member.node_key)) {
     return "its signing key does not belong to the peer";
   }
-  const bool holds =
+  const bool valid =
       verifies(proof.key, kEntryPurpose, member_body(cluster, member), proof.signature);
-  return holds ? std::nullopt : std::optional<std::string>("its operator's signature is wrong");
+  return valid ? std::nullopt : std::optional<std::string>("its operator's signature is wrong");
 }
 
-std::optional<std::string> fault(const std::string& cluster, const Member& member,
-                                 const TokenProof& proof) {
+std::optional<std::string> proof_error(const std::string& cluster, const Member& member,
+                                       const TokenProof& proof) {
   if (!permit_verifies(cluster, proof.permit)) return "its token's signature is wrong";
   if (!joiner_verifies(cluster, member, proof.permit, proof.joiner)) {
     return "it was not signed with its token and the peer's key";
@@ -156,19 +156,19 @@ std::optional<std::string> fault(const std::string& cluster, const Member& membe
   }
   // Everything beyond joining once is for operators and the node itself to say.
   if (member.state != RosterState::kJoining || member.version != 1 ||
-      member.letter != proof.permit.letter) {
+      member.suffix != proof.permit.suffix) {
     return "it claims more than its token allows";
   }
   return std::nullopt;
 }
 
-std::optional<std::string> fault(const std::string& cluster, const Member& member,
-                                 const SelfProof& proof) {
+std::optional<std::string> proof_error(const std::string& cluster, const Member& member,
+                                       const SelfProof& proof) {
   if (member.state == RosterState::kRemoved) return "only an operator can remove a peer";
   if (member.version > kSelfVersionMax) return "its version is too high for a self-signed entry";
-  const bool holds =
+  const bool valid =
       verifies(member.signing_key, kEntryPurpose, member_body(cluster, member), proof.signature);
-  return holds ? std::nullopt : std::optional<std::string>("its own signature is wrong");
+  return valid ? std::nullopt : std::optional<std::string>("its own signature is wrong");
 }
 
 Bytes key_of(const Member& member, BytesView value) {
@@ -184,10 +184,10 @@ std::string_view name_of(RosterState state) {
 }
 
 Permit make_permit(const std::string& cluster, const SigningSeed& operator_seed, const TokenId& id,
-                   crdt::WallTime expires, char letter, const VerifyKey& token_key) {
+                   crdt::WallTime expires, char suffix, const VerifyKey& token_key) {
   Permit permit{id,
                 std::chrono::floor<std::chrono::seconds>(expires),
-                letter,
+                suffix,
                 token_key,
                 verify_key_of(operator_seed),
                 {}};
@@ -220,7 +220,7 @@ JoinerProof sign_as_joiner(const std::string& cluster, const Member& member, con
 bool joiner_verifies(const std::string& cluster, const Member& member, const Permit& permit,
                      const JoinerProof& joiner) {
   return verifies(permit.token_key, kJoinerPurpose, member_body(cluster, member), joiner.token) &&
-         are_of_one_node(member.signing_key, member.node_key) &&
+         keys_match(member.signing_key, member.node_key) &&
          verifies(member.signing_key, kJoiningNodePurpose,
                   joining_node_body(cluster, member, permit), joiner.node);
 }
@@ -235,9 +235,9 @@ RosterEntry countersign(const std::string& cluster, const Member& member, const 
 Bytes encode(const Member& member) {
   ByteWriter out;
   out.bytes(view_of(member.node_key.bytes)).bytes(view_of(member.signing_key.bytes));
-  out.short_run(member.name);
-  out.short_run(member.address);
-  out.byte(static_cast<std::uint8_t>(member.letter));
+  out.length_prefixed(member.name);
+  out.length_prefixed(member.address);
+  out.byte(static_cast<std::uint8_t>(member.suffix));
   out.byte(static_cast<std::uint8_t>(member.state));
   return out.varint(member.version).take();
 }
@@ -246,7 +246,7 @@ Bytes encode(const Permit& permit) {
   ByteWriter out;
   const auto seconds = std::chrono::floor<std::chrono::seconds>(permit.expires.time_since_epoch());
   out.bytes(view_of(permit.id)).varint(static_cast<std::uint64_t>(seconds.count()));
-  out.byte(static_cast<std::uint8_t>(permit.letter));
+  out.byte(static_cast<std::uint8_t>(permit.suffix));
   out.bytes(view_of(permit.token_key.bytes)).bytes(view_of(permit.operator_key.bytes));
   return out.bytes(view_of(permit.signature.bytes)).take();
 }
@@ -299,7 +299,7 @@ Result<RosterEntry> read_entry(const std::string& cluster, const crdt::Record& r
   // One entry has one encoding and one key, or its copies would differ between stores.
   if (to_record(cluster, entry) != record) return Error("its encoding is not canonical");
   const auto wrong = std::visit(
-      [&](const auto& proof) { return fault(cluster, entry.member, proof); }, entry.proof);
+      [&](const auto& proof) { return proof_error(cluster, entry.member, proof); }, entry.proof);
   if (wrong) return Error(*wrong);
   return entry;
 }

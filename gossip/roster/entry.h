@@ -47,7 +47,7 @@ struct Member {
   VerifyKey signing_key;  // The same key, as signatures need it (gossip/crypto/node_signature.h).
   std::string name;       // As operators call it.
   std::string address;    // "host:port" to dial.
-  char letter = 'a';      // In task numbers.
+  char suffix = 'a';      // In task numbers.
   RosterState state = RosterState::kJoining;
   std::uint64_t version = 1;
 
@@ -59,7 +59,7 @@ using TokenId = std::array<std::uint8_t, 16>;
 struct Permit {
   TokenId id{};
   crdt::WallTime expires;  // Whole seconds.
-  char letter = 'a';
+  char suffix = 'a';
   VerifyKey token_key;     // Whoever holds its seed may join, once.
   VerifyKey operator_key;  // Whose signature this is.
   Signature signature;
@@ -106,7 +106,7 @@ struct RosterEntry {
 };
 
 [[nodiscard]] Permit make_permit(const std::string& cluster, const SigningSeed& operator_seed,
-                                 const TokenId& id, crdt::WallTime expires, char letter,
+                                 const TokenId& id, crdt::WallTime expires, char suffix,
                                  const VerifyKey& token_key);
 [[nodiscard]] bool permit_verifies(const std::string& cluster, const Permit& permit);
 

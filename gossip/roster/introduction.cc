@@ -18,7 +18,7 @@ crdt::Bytes introduce(const std::string& software, const std::vector<crdt::Recor
   payload.push_back(kRecordsFollow);
   for (const crdt::Record& record : lineage) {
     const crdt::Bytes next =
-        crdt::ByteWriter().short_run(record.key).short_run(record.value).take();
+        crdt::ByteWriter().length_prefixed(record.key).length_prefixed(record.value).take();
     if (payload.size() + next.size() > kHandshakePayloadBytesMax) break;
     payload += next;
   }
@@ -35,8 +35,8 @@ std::vector<crdt::Record> records_in(crdt::BytesView payload) {
   std::vector<crdt::Record> records;
   crdt::ByteReader in(payload.substr(software + 1));
   while (!in.bad() && !in.at_end()) {
-    crdt::Bytes key(in.short_run());
-    records.push_back({std::move(key), crdt::Bytes(in.short_run())});
+    crdt::Bytes key(in.length_prefixed());
+    records.push_back({std::move(key), crdt::Bytes(in.length_prefixed())});
   }
   if (in.bad()) return {};
   return records;

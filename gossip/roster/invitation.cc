@@ -17,11 +17,11 @@ using crdt::Result;
 constexpr std::string_view kWithdrawalPurpose = "muster withdrawal 1";
 
 // Behind the id in a record's key, and the value's first byte.
-constexpr char kPermitMark = 'p';
-constexpr char kWithdrawalMark = 'w';
+constexpr char kPermitTag = 'p';
+constexpr char kWithdrawalTag = 'w';
 
 Bytes withdrawal_body(const std::string& cluster, const TokenId& id) {
-  return ByteWriter().short_run(cluster).bytes(view_of(id)).take();
+  return ByteWriter().length_prefixed(cluster).bytes(view_of(id)).take();
 }
 
 bool withdrawal_verifies(const std::string& cluster, const Withdrawal& withdrawal) {
@@ -29,19 +29,19 @@ bool withdrawal_verifies(const std::string& cluster, const Withdrawal& withdrawa
                   withdrawal_body(cluster, withdrawal.id), withdrawal.signature);
 }
 
-Bytes key_of(const TokenId& id, char mark) {
-  return crdt::record_key(kInvitationKind, view_of(id)) += mark;
+Bytes key_of(const TokenId& id, char tag) {
+  return crdt::record_key(kInvitationKind, view_of(id)) += tag;
 }
 
 Bytes value_of(const std::string& cluster, const Permit& permit) {
   ByteWriter out;
-  out.byte(kPermitMark).short_run(cluster).bytes(encode(permit));
+  out.byte(kPermitTag).length_prefixed(cluster).bytes(encode(permit));
   return out.take();
 }
 
 Bytes value_of(const std::string& cluster, const Withdrawal& withdrawal) {
   ByteWriter out;
-  out.byte(kWithdrawalMark).short_run(cluster).bytes(view_of(withdrawal.id));
+  out.byte(kWithdrawalTag).length_prefixed(cluster).bytes(view_of(withdrawal.id));
   out.bytes(view_of(withdrawal.operator_key.bytes)).bytes(view_of(withdrawal.signature.bytes));
   return out.take();
 }
@@ -54,10 +54,10 @@ struct Read {
 Result<Read> read_value(BytesView value) {
   const Error malformed("the record is not an invitation");
   ByteReader in(value);
-  const char mark = static_cast<char>(in.byte());
-  Read read{std::string(in.short_run(kClusterNameBytesMax)), {}};
+  const char tag = static_cast<char>(in.byte());
+  Read read{std::string(in.length_prefixed(kClusterNameBytesMax)), {}};
   if (in.bad()) return malformed;
-  if (mark == kPermitMark) {
+  if (tag == kPermitTag) {
     const auto permit = decode_permit(in.bytes(in.left()));
     if (!permit) return permit.error();
     read.invitation = *permit;
@@ -65,7 +65,7 @@ Result<Read> read_value(BytesView value) {
   }
   Withdrawal withdrawal;
   in.fill(withdrawal.id).fill(withdrawal.operator_key.bytes).fill(withdrawal.signature.bytes);
-  if (mark != kWithdrawalMark || !in.at_end()) return malformed;
+  if (tag != kWithdrawalTag || !in.at_end()) return malformed;
   read.invitation = withdrawal;
   return read;
 }
@@ -82,7 +82,7 @@ crdt::Record to_record(const std::string& cluster, const Invitation& invitation)
   const bool permits = std::holds_alternative<Permit>(invitation);
   return std::visit(
       [&](const auto& kind) -> crdt::Record {
-        return {key_of(kind.id, permits ? kPermitMark : kWithdrawalMark), value_of(cluster, kind)};
+        return {key_of(kind.id, permits ? kPermitTag : kWithdrawalTag), value_of(cluster, kind)};
       },
       invitation);
 }
@@ -101,10 +101,10 @@ Result<Invitation> read_invitation(const std::string& cluster, const crdt::Recor
     return Error("its encoding is not canonical");
   }
   const auto* permit = std::get_if<Permit>(&read->invitation);
-  const bool holds = permit != nullptr
+  const bool valid = permit != nullptr
                          ? permit_verifies(cluster, *permit)
                          : withdrawal_verifies(cluster, std::get<Withdrawal>(read->invitation));
-  if (!holds) return Error("its operator's signature is wrong");
+  if (!valid) return Error("its operator's signature is wrong");
   return read->invitation;
 }
 

@@ -8,7 +8,7 @@
 #include "gossip/crypto/node_signature.h"
 #include "gossip/protocol/config.h"
 #include "gossip/roster/join_refusal.h"
-#include "gossip/roster/letters.h"
+#include "gossip/roster/suffixes.h"
 
 namespace gossip {
 namespace {
@@ -20,7 +20,7 @@ using crdt::ByteWriter;
 using crdt::Error;
 using crdt::Result;
 
-constexpr std::uint8_t kHailVersion = 1;
+constexpr std::uint8_t kPreambleVersion = 1;
 constexpr std::size_t kOperatorsMax = 64;
 constexpr std::size_t kRefusalBytesMax = 1'024;
 
@@ -34,9 +34,9 @@ std::string ago(crdt::WallTime::duration span) {
 // Why nobody may join as this member; whether its token is good is asked elsewhere.
 std::optional<Error> conflict(const Roster& roster, const Member& member) {
   std::size_t count = 0;
-  for (const auto& [key, standing] : roster.members()) {
+  for (const auto& [key, status] : roster.members()) {
     const bool same = key == member.node_key;
-    if (standing.member.state == RosterState::kRemoved) {
+    if (status.member.state == RosterState::kRemoved) {
       if (same) {
         return Error(std::string(kKeyRemoved) +
                      " from the cluster; join from an empty directory with a new token");
@@ -44,12 +44,12 @@ std::optional<Error> conflict(const Roster& roster, const Member& member) {
       continue;
     }
     ++count;
-    if (same) return Error(std::string(kAlreadyMember) + ", as " + standing.member.name);
-    if (standing.member.name == member.name) {
+    if (same) return Error(std::string(kAlreadyMember) + ", as " + status.member.name);
+    if (status.member.name == member.name) {
       return Error("a member named " + member.name + std::string(kNameTaken));
     }
-    if (standing.member.address == member.address) {
-      return Error(standing.member.name + " already has the address " + member.address +
+    if (status.member.address == member.address) {
+      return Error(status.member.name + " already has the address " + member.address +
                    "; set this peer's address with --address");
     }
   }
@@ -57,8 +57,8 @@ std::optional<Error> conflict(const Roster& roster, const Member& member) {
     return Error("the cluster has " + std::to_string(count) + " members, which is the limit");
   }
   // Two that make tasks under one letter give them one label.
-  if (const auto owner = member_with(roster, member.letter)) {
-    return Error(*owner + " already has the task-number suffix " + member.letter +
+  if (const auto owner = member_with_suffix(roster, member.suffix)) {
+    return Error(*owner + " already has the task-number suffix " + member.suffix +
                  ", which this token also reserves; ask for a new token");
   }
   return std::nullopt;
@@ -66,42 +66,45 @@ std::optional<Error> conflict(const Roster& roster, const Member& member) {
 
 }  // namespace
 
-Bytes join_hail(const TokenId& id) {
-  Bytes hail{'\0', static_cast<char>(kJoinHailBytes - 2), static_cast<char>(kHailVersion)};
-  return hail += view_of(id);
+Bytes join_preamble(const TokenId& id) {
+  Bytes preamble{'\0', static_cast<char>(kJoinPreambleBytes - 2),
+                 static_cast<char>(kPreambleVersion)};
+  return preamble += view_of(id);
 }
 
-bool begins_hail(BytesView first_two) { return first_two == BytesView(join_hail({})).substr(0, 2); }
+bool begins_join_preamble(BytesView first_two) {
+  return first_two == BytesView(join_preamble({})).substr(0, 2);
+}
 
-Result<TokenId> read_hail(BytesView hail) {
-  CHECK(hail.size() == kJoinHailBytes);
-  if (hail[2] != static_cast<char>(kHailVersion)) {
+Result<TokenId> read_join_preamble(BytesView preamble) {
+  CHECK(preamble.size() == kJoinPreambleBytes);
+  if (preamble[2] != static_cast<char>(kPreambleVersion)) {
     return Error("it uses a join protocol that this version does not support");
   }
   TokenId id;
-  std::copy(hail.begin() + 3, hail.end(), id.begin());
+  std::copy(preamble.begin() + 3, preamble.end(), id.begin());
   return id;
 }
 
 JoinRequest request_to_join(const Token& token, const PrivateKey& identity, const std::string& name,
                             const std::string& address) {
   const Member member{public_key_of(identity), verify_key_of(identity), name, address,
-                      token.permit.letter,     RosterState::kJoining,   1};
+                      token.permit.suffix,     RosterState::kJoining,   1};
   return {token.permit, member,
           sign_as_joiner(token.cluster, member, token.permit, token.seed, identity)};
 }
 
 Bytes encode(const JoinRequest& request) {
   ByteWriter out;
-  out.short_run(encode(request.permit));
-  out.short_run(encode(request.member));
+  out.length_prefixed(encode(request.permit));
+  out.length_prefixed(encode(request.member));
   return out.bytes(encode(request.joiner)).take();
 }
 
 Result<JoinRequest> decode_join_request(BytesView bytes) {
   ByteReader in(bytes);
-  const auto permit = decode_permit(in.short_run(kEntryBytesMax));
-  const auto member = decode_member(in.short_run(kEntryBytesMax));
+  const auto permit = decode_permit(in.length_prefixed(kEntryBytesMax));
+  const auto member = decode_member(in.length_prefixed(kEntryBytesMax));
   JoinerProof joiner;
   in.fill(joiner.token.bytes);
   in.fill(joiner.node.bytes);
@@ -111,26 +114,26 @@ Result<JoinRequest> decode_join_request(BytesView bytes) {
 
 Bytes encode(const JoinAnswer& answer) {
   ByteWriter out;
-  out.short_run(answer.refusal);
+  out.length_prefixed(answer.refusal);
   out.varint(answer.entries.size());
   for (const crdt::Record& entry : answer.entries) {
-    out.short_run(entry.key);
-    out.short_run(entry.value);
+    out.length_prefixed(entry.key);
+    out.length_prefixed(entry.value);
   }
   out.varint(answer.operators.size());
   for (const VerifyKey& key : answer.operators) out.bytes(view_of(key.bytes));
   out.bytes(view_of(answer.cluster_secret.bytes));
-  out.short_run(answer.secrets);
+  out.length_prefixed(answer.secrets);
   return out.take();
 }
 
 Result<JoinAnswer> decode_join_answer(BytesView bytes) {
   ByteReader in(bytes);
   JoinAnswer answer;
-  answer.refusal = in.short_run(kRefusalBytesMax);
+  answer.refusal = in.length_prefixed(kRefusalBytesMax);
   for (std::uint64_t left = in.varint(); left > 0 && !in.bad(); --left) {
-    const BytesView key = in.short_run(crdt::kRecordKeyBytesMax);
-    const BytesView value = in.short_run(kEntryBytesMax);
+    const BytesView key = in.length_prefixed(crdt::kRecordKeyBytesMax);
+    const BytesView value = in.length_prefixed(kEntryBytesMax);
     answer.entries.push_back({Bytes(key), Bytes(value)});
   }
   for (std::uint64_t left = in.varint(); left > 0 && !in.bad(); --left) {
@@ -138,21 +141,21 @@ Result<JoinAnswer> decode_join_answer(BytesView bytes) {
     in.fill(answer.operators.emplace_back().bytes);
   }
   in.fill(answer.cluster_secret.bytes);
-  answer.secrets = in.short_run(kJoinSecretsBytesMax);
+  answer.secrets = in.length_prefixed(kJoinSecretsBytesMax);
   if (!in.at_end()) return Error("the sponsor's answer is malformed");
   return answer;
 }
 
-Result<RosterEntry> judge_join(const Roster& roster, const JoinRequest& request,
-                               const PublicKey& node, crdt::WallTime now,
-                               const PrivateKey& sponsor) {
+Result<RosterEntry> validate_join(const Roster& roster, const JoinRequest& request,
+                                  const PublicKey& node, crdt::WallTime now,
+                                  const PrivateKey& sponsor) {
   const Permit& permit = request.permit;
   const Member& member = request.member;
   if (!roster.is_operator(permit.operator_key) || !permit_verifies(roster.cluster(), permit)) {
     return Error("this token was not signed by an operator of this cluster");
   }
   if (member.node_key != node || member.state != RosterState::kJoining || member.version != 1 ||
-      member.letter != permit.letter ||
+      member.suffix != permit.suffix ||
       !joiner_verifies(roster.cluster(), member, permit, request.joiner)) {
     return Error(
         "this request was not signed with its token and the peer's key, or claims more than the "
@@ -226,14 +229,14 @@ Joiner::Joiner(const Token& token, const Sponsor& sponsor, const PrivateKey& ide
       request_(request),
       channel_(joiners_channel(token, sponsor, identity), rng) {}
 
-Bytes Joiner::start() { return join_hail(id_) + channel_.start(); }
+Bytes Joiner::start() { return join_preamble(id_) + channel_.start(); }
 
 Result<Bytes> Joiner::receive(BytesView bytes) {
   Result<Received> received = channel_.receive(bytes);
   if (!received) return received.error();
   Bytes out = std::move(received->to_send);
   if (received->established_now) {
-    out += channel_.seal(encode(request_));
+    out += channel_.encrypt(encode(request_));
     asked_ = true;
   }
   for (const Bytes& frame : received->frames) {

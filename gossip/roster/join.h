@@ -31,12 +31,12 @@ inline constexpr std::size_t kJoinEntriesBytesMax = 512 << 10;  // Half a frame:
 inline constexpr std::size_t kJoinSecretsBytesMax = 64 << 10;
 
 // What the joiner says before the handshake, its length included.
-inline constexpr std::size_t kJoinHailBytes = 2 + 1 + sizeof(TokenId);
-[[nodiscard]] crdt::Bytes join_hail(const TokenId& id);
+inline constexpr std::size_t kJoinPreambleBytes = 2 + 1 + sizeof(TokenId);
+[[nodiscard]] crdt::Bytes join_preamble(const TokenId& id);
 // Whether a stream that begins with these two bytes is a joiner's.
-[[nodiscard]] bool begins_hail(crdt::BytesView first_two);
-// REQUIRES kJoinHailBytes bytes.
-[[nodiscard]] crdt::Result<TokenId> read_hail(crdt::BytesView hail);
+[[nodiscard]] bool begins_join_preamble(crdt::BytesView first_two);
+// REQUIRES kJoinPreambleBytes bytes.
+[[nodiscard]] crdt::Result<TokenId> read_join_preamble(crdt::BytesView preamble);
 
 struct JoinRequest {
   Permit permit;
@@ -69,9 +69,10 @@ struct JoinAnswer {
 [[nodiscard]] std::optional<crdt::Error> fault_of(const Token& token, const JoinAnswer& answer);
 
 // The entry that lets `node` in, as proven by its link; an Error for the joiner where it may not.
-[[nodiscard]] crdt::Result<RosterEntry> judge_join(const Roster& roster, const JoinRequest& request,
-                                                   const PublicKey& node, crdt::WallTime now,
-                                                   const PrivateKey& sponsor);
+[[nodiscard]] crdt::Result<RosterEntry> validate_join(const Roster& roster,
+                                                      const JoinRequest& request,
+                                                      const PublicKey& node, crdt::WallTime now,
+                                                      const PrivateKey& sponsor);
 
 // The channel of a joining link, for either end. `allowed` as in SecureChannelConfig.
 [[nodiscard]] SecureChannelConfig joining_channel(Role role, const std::string& cluster,

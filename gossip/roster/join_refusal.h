@@ -17,7 +17,7 @@ inline constexpr std::string_view kNameTaken = " already exists; choose another 
 
 // Whether the token's next sponsor is to be asked. Any other refusal is the cluster's, and each
 // further sponsor that has not heard why could only let two nodes in with one token.
-[[nodiscard]] inline bool sends_elsewhere(const JoinAnswer& answer) {
+[[nodiscard]] inline bool should_try_next_sponsor(const JoinAnswer& answer) {
   return answer.refusal.ends_with(kAskAnother);
 }
 

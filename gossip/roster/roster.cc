@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "crdt/base/check.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 
 namespace gossip {
 namespace {
@@ -24,13 +24,13 @@ std::string signer_of(const RosterEntry& entry) {
 
 // What a node may not change about itself.
 auto identity_of(const Member& member) {
-  return std::tie(member.node_key, member.signing_key, member.name, member.letter);
+  return std::tie(member.node_key, member.signing_key, member.name, member.suffix);
 }
 
 // `removed` absorbs, whatever the versions.
-auto rank_of(const Member& member) {
-  const bool gone = member.state == RosterState::kRemoved;
-  return std::tuple(gone && !crdt::planted(crdt::Bug::kRemovedReturns), member.version,
+auto precedence_of(const Member& member) {
+  const bool is_removed = member.state == RosterState::kRemoved;
+  return std::tuple(is_removed && !crdt::injected(crdt::Bug::kRemovedReturns), member.version,
                     member.state);
 }
 
@@ -44,19 +44,19 @@ bool Roster::concerns(const crdt::Record& record) {
   return kind == kRosterKind || kind == kInvitationKind;
 }
 
-std::optional<std::string> Roster::judge(const crdt::Record& record) const {
+std::optional<std::string> Roster::validate(const crdt::Record& record) const {
   if (!concerns(record)) return std::nullopt;
   if (crdt::kind_of(record.key) == kInvitationKind) {
     const auto invitation = read_invitation(cluster_, record);
     if (!invitation) return "an invitation was refused: " + invitation.error().message;
-    return judge(*invitation);
+    return validate(*invitation);
   }
   const auto entry = read_entry(cluster_, record);
   if (!entry) return "a roster entry was refused: " + entry.error().message;
-  return judge(*entry);
+  return validate(*entry);
 }
 
-std::optional<std::string> Roster::judge(const RosterEntry& entry) const {
+std::optional<std::string> Roster::validate(const RosterEntry& entry) const {
   const std::string about = "a roster entry about " + entry.member.name + " (" +
                             gossip::short_key(entry.member.node_key) + ") was refused: ";
   const auto* by = std::get_if<OperatorProof>(&entry.proof);
@@ -71,7 +71,7 @@ std::optional<std::string> Roster::judge(const RosterEntry& entry) const {
   return std::nullopt;
 }
 
-std::optional<std::string> Roster::judge(const Invitation& invitation) const {
+std::optional<std::string> Roster::validate(const Invitation& invitation) const {
   return std::visit(
       [&](const auto& kind) -> std::optional<std::string> {
         if (is_operator(kind.operator_key)) return std::nullopt;
@@ -83,7 +83,7 @@ std::optional<std::string> Roster::judge(const Invitation& invitation) const {
 
 void Roster::insert_invitation(const crdt::Record& record) {
   const auto invitation = read_invitation(cluster_, record);
-  if (!invitation || judge(*invitation)) return;
+  if (!invitation || validate(*invitation)) return;
   if (const auto* permit = std::get_if<Permit>(&*invitation)) {
     permits_.insert_or_assign(permit->id, *permit);
   } else {
@@ -95,7 +95,7 @@ void Roster::insert(const crdt::Record& record) {
   if (crdt::kind_of(record.key) == kInvitationKind) return insert_invitation(record);
   const auto entry = read_entry(cluster_, record);
   // Stored under other operators than today's: it no longer counts.
-  if (!entry || judge(*entry)) return;
+  if (!entry || validate(*entry)) return;
   if (!entries_[entry->member.node_key].emplace(record.key, *entry).second) return;
   if (const auto* token = std::get_if<TokenProof>(&entry->proof)) {
     spent_.emplace(entry->member.signing_key, token->permit.id);
@@ -104,19 +104,19 @@ void Roster::insert(const crdt::Record& record) {
   fold();
 }
 
-const Standing* Roster::find(const PublicKey& key) const {
+const RosterStatus* Roster::find(const PublicKey& key) const {
   const auto found = members_.find(key);
   return found == members_.end() ? nullptr : &found->second;
 }
 
 bool Roster::joining(const PublicKey& key) const {
-  const Standing* standing = find(key);
-  return standing != nullptr && standing->member.state == RosterState::kJoining;
+  const RosterStatus* status = find(key);
+  return status != nullptr && status->member.state == RosterState::kJoining;
 }
 
 bool Roster::removed(const PublicKey& key) const {
-  const Standing* standing = find(key);
-  return standing != nullptr && standing->member.state == RosterState::kRemoved;
+  const RosterStatus* status = find(key);
+  return status != nullptr && status->member.state == RosterState::kRemoved;
 }
 
 bool Roster::admits(const RosterEntry& entry) const {
@@ -141,13 +141,13 @@ void Roster::fold() {
   }
   members_.clear();
   for (const auto& [node, entries] : entries_) {
-    if (auto standing = standing_of(entries)) members_.emplace(node, std::move(*standing));
+    if (auto status = status_of(entries)) members_.emplace(node, std::move(*status));
   }
   flag_shared();
 }
 
 // Those that say how the node stands, in the order of hashes.
-std::vector<const RosterEntry*> Roster::counting(const Entries& entries) const {
+std::vector<const RosterEntry*> Roster::effective_entries(const Entries& entries) const {
   std::set<std::uint64_t> versions;
   std::multimap<std::uint64_t, const RosterEntry*> own;
   std::set<const RosterEntry*> counted;
@@ -178,22 +178,24 @@ std::vector<const RosterEntry*> Roster::counting(const Entries& entries) const {
   return ordered;
 }
 
-std::optional<Standing> Roster::standing_of(const Entries& entries) const {
-  const std::vector<const RosterEntry*> counting = this->counting(entries);
+std::optional<RosterStatus> Roster::status_of(const Entries& entries) const {
+  const std::vector<const RosterEntry*> effective_entries = this->effective_entries(entries);
   const RosterEntry* best = nullptr;
-  for (const RosterEntry* entry : counting) {  // Of equals the last wins.
-    if (best == nullptr || rank_of(entry->member) >= rank_of(best->member)) best = entry;
+  for (const RosterEntry* entry : effective_entries) {  // Of equals the last wins.
+    if (best == nullptr || precedence_of(entry->member) >= precedence_of(best->member))
+      best = entry;
   }
   if (best == nullptr) return std::nullopt;
-  const bool contested = std::any_of(counting.begin(), counting.end(), [&](const auto* entry) {
-    return entry->member.version == best->member.version && entry->member != best->member;
-  });
-  Standing standing{best->member, signer_of(*best), {}};
+  const bool contested =
+      std::any_of(effective_entries.begin(), effective_entries.end(), [&](const auto* entry) {
+        return entry->member.version == best->member.version && entry->member != best->member;
+      });
+  RosterStatus status{best->member, signer_of(*best), {}};
   if (contested && best->member.state != RosterState::kRemoved) {
-    standing.flags.push_back("two entries of version " + std::to_string(best->member.version) +
-                             " differ; sign a later one to settle it");
+    status.flags.push_back("two entries of version " + std::to_string(best->member.version) +
+                           " differ; sign a later one to settle it");
   }
-  return standing;
+  return status;
 }
 
 // What two nodes share that each should have for itself.
@@ -201,12 +203,12 @@ void Roster::flag_shared() {
   std::map<TokenId, std::set<PublicKey>> tokens;
   std::map<std::string, std::set<PublicKey>> names;
   std::map<std::string, std::set<PublicKey>> addresses;
-  std::map<char, std::set<PublicKey>> letters;
-  for (const auto& [node, standing] : members_) {
-    if (standing.member.state == RosterState::kRemoved) continue;
-    names[standing.member.name].insert(node);
-    addresses[standing.member.address].insert(node);
-    letters[standing.member.letter].insert(node);
+  std::map<char, std::set<PublicKey>> suffixes;
+  for (const auto& [node, status] : members_) {
+    if (status.member.state == RosterState::kRemoved) continue;
+    names[status.member.name].insert(node);
+    addresses[status.member.address].insert(node);
+    suffixes[status.member.suffix].insert(node);
     for (const auto& [key, entry] : entries_.at(node)) {
       const auto* token = std::get_if<TokenProof>(&entry.proof);
       if (token != nullptr && admits(entry)) tokens[token->permit.id].insert(node);
@@ -218,19 +220,19 @@ void Roster::flag_shared() {
       for (const PublicKey& node : nodes) members_.at(node).flags.push_back(text);
     }
   };
-  if (crdt::planted(crdt::Bug::kSharedTokenUnflagged)) tokens.clear();
+  if (crdt::injected(crdt::Bug::kSharedTokenUnflagged)) tokens.clear();
   flag(tokens, "another key joined with the same token; remove the peer that you do not recognize");
   flag(names, "another peer has the same name; refer to them by key");
   flag(addresses, "another peer has the same address, so one of them is unreachable");
-  flag(letters,
+  flag(suffixes,
        "another peer has the same letter, so task numbers may collide during a network partition; "
        "change one with `muster peers letter`");
 }
 
 Member Roster::successor(const PublicKey& key) const {
-  const Standing* standing = find(key);
-  CHECK(standing != nullptr);
-  Member next = standing->member;
+  const RosterStatus* status = find(key);
+  CHECK(status != nullptr);
+  Member next = status->member;
   ++next.version;
   return next;
 }
@@ -258,22 +260,22 @@ std::vector<crdt::Record> Roster::records(const PublicKey& first) const {
 
 std::vector<crdt::Record> Roster::lineage(const PublicKey& node) const {
   std::vector<crdt::Record> line;
-  std::set<PublicKey> told;
+  std::set<PublicKey> visited;
   // Of all sponsors: one may be its own guest.
   for (std::vector<PublicKey> due{node}; !due.empty();) {
     const auto next = entries_.find(due.back());
     due.pop_back();
-    if (next == entries_.end() || !told.insert(next->first).second) continue;
-    bool vouched = false;  // An operator's word needs no other.
+    if (next == entries_.end() || !visited.insert(next->first).second) continue;
+    bool by_operator = false;  // An operator's word needs no other.
     std::set<VerifyKey> sponsors;
     for (const auto& [key, entry] : next->second) {
       if (!admits(entry)) continue;
       line.push_back(to_record(cluster_, entry));
       const auto* token = std::get_if<TokenProof>(&entry.proof);
-      if (token == nullptr) vouched = true;
+      if (token == nullptr) by_operator = true;
       if (token != nullptr) sponsors.insert(token->sponsor);
     }
-    if (vouched) continue;
+    if (by_operator) continue;
     for (const auto& [other, entries] : entries_) {
       const bool sponsored = std::any_of(entries.begin(), entries.end(), [&](const auto& known) {
         return admits(known.second) && sponsors.contains(known.second.member.signing_key);
@@ -290,7 +292,7 @@ std::vector<crdt::Record> Roster::lineage(const PublicKey& node) const {
   return line;
 }
 
-bool Roster::vouched_for(const PublicKey& node, crdt::WallTime now) const {
+bool Roster::admission_valid(const PublicKey& node, crdt::WallTime now) const {
   const auto is_member = [&](const VerifyKey& key) {
     return std::any_of(members_.begin(), members_.end(), [&](const auto& entry) {
       const Member& member = entry.second.member;

@@ -8,10 +8,10 @@
 // Size     a few entries a node, one for each change of its state or address. Only members write
 //          them: there is no other bound.
 // Laws     the fold depends on the set of entries, not on their order, so peers with the same
-//          records have the same roster. `removed` absorbs for ever. judge() depends on the record
-//          alone, or stores would differ: tests/gossip/roster/roster_test.cc.
-// Errors   a record that judge() names is not to be stored. What is odd but lawful (two keys under
-//          one token, two entries of one version) stays, flagged until an operator decides.
+//          records have the same roster. `removed` absorbs for ever. validate() depends on the
+//          record alone, or stores would differ: tests/gossip/roster/roster_test.cc.
+// Errors   a record that validate() names is not to be stored. What is odd but lawful (two keys
+//          under one token, two entries of one version) stays, flagged until an operator decides.
 #pragma once
 
 #include <map>
@@ -28,12 +28,12 @@
 namespace gossip {
 
 // How one node stands.
-struct Standing {
+struct RosterStatus {
   Member member;
   std::string signed_by;           // For people: "operator 1f2e...", "token ... by ...", "itself".
   std::vector<std::string> flags;  // What an operator should look at.
 
-  bool operator==(const Standing&) const = default;
+  bool operator==(const RosterStatus&) const = default;
 };
 
 class Roster {
@@ -45,7 +45,7 @@ class Roster {
   [[nodiscard]] static bool concerns(const crdt::Record& record);
 
   // Why a record may not be stored; nothing where it may, or does not concern the roster.
-  [[nodiscard]] std::optional<std::string> judge(const crdt::Record& record) const;
+  [[nodiscard]] std::optional<std::string> validate(const crdt::Record& record) const;
 
   // Takes a record that is stored and concerns it.
   void insert(const crdt::Record& record);
@@ -53,8 +53,8 @@ class Roster {
   // Counts up with every insert that brought something.
   [[nodiscard]] std::uint64_t revision() const { return revision_; }
 
-  [[nodiscard]] const std::map<PublicKey, Standing>& members() const { return members_; }
-  [[nodiscard]] const Standing* find(const PublicKey& key) const;
+  [[nodiscard]] const std::map<PublicKey, RosterStatus>& members() const { return members_; }
+  [[nodiscard]] const RosterStatus* find(const PublicKey& key) const;
   [[nodiscard]] bool joining(const PublicKey& key) const;
   [[nodiscard]] bool removed(const PublicKey& key) const;
   // The entry that says so. REQUIRES removed().
@@ -75,7 +75,7 @@ class Roster {
   // Whether whoever let `node` in may still do so: an operator, a member, or, for as long as the
   // token would have lasted, one that was removed since. Its key may be in anybody's hands, and so
   // may a token that it never used. REQUIRES a member.
-  [[nodiscard]] bool vouched_for(const PublicKey& node, crdt::WallTime now) const;
+  [[nodiscard]] bool admission_valid(const PublicKey& node, crdt::WallTime now) const;
 
   // The nodes that joined with this token, and their entries.
   [[nodiscard]] std::vector<RosterEntry> joined_with(const TokenId& token) const;
@@ -95,19 +95,19 @@ class Roster {
   // A node's entries, by their record's key, which ends with the content's hash.
   using Entries = std::map<crdt::Bytes, RosterEntry>;
 
-  [[nodiscard]] std::optional<std::string> judge(const RosterEntry& entry) const;
-  [[nodiscard]] std::optional<std::string> judge(const Invitation& invitation) const;
+  [[nodiscard]] std::optional<std::string> validate(const RosterEntry& entry) const;
+  [[nodiscard]] std::optional<std::string> validate(const Invitation& invitation) const;
   void insert_invitation(const crdt::Record& record);
   void fold();
   [[nodiscard]] bool admits(const RosterEntry& entry) const;
-  [[nodiscard]] std::vector<const RosterEntry*> counting(const Entries& entries) const;
-  [[nodiscard]] std::optional<Standing> standing_of(const Entries& entries) const;
+  [[nodiscard]] std::vector<const RosterEntry*> effective_entries(const Entries& entries) const;
+  [[nodiscard]] std::optional<RosterStatus> status_of(const Entries& entries) const;
   void flag_shared();
 
   std::string cluster_;
   std::set<VerifyKey> operators_;
   std::map<PublicKey, Entries> entries_;
-  std::map<PublicKey, Standing> members_;
+  std::map<PublicKey, RosterStatus> members_;
   std::set<VerifyKey> signers_;
   std::set<std::pair<VerifyKey, TokenId>> spent_;  // Who joined with which token.
   std::map<TokenId, Permit> permits_;

@@ -53,14 +53,14 @@ std::string_view without_space(std::string_view text) {
 Result<Token> read_token(BytesView body) {
   ByteReader in(body);
   Token token;
-  const auto permit = decode_permit(in.short_run());
-  token.cluster = in.short_run(kClusterNameBytesMax);
+  const auto permit = decode_permit(in.length_prefixed());
+  token.cluster = in.length_prefixed(kClusterNameBytesMax);
   in.fill(token.operators).fill(token.seed.bytes);
   in.fill(token.pre_shared_key.bytes);
   const std::uint64_t sponsors = in.varint();
   for (std::uint64_t i = 0; i < std::min<std::uint64_t>(sponsors, kSponsorsMax); ++i) {
     Sponsor sponsor;
-    sponsor.address = in.short_run(kMemberAddressBytesMax);
+    sponsor.address = in.length_prefixed(kMemberAddressBytesMax);
     in.fill(sponsor.key.bytes);
     token.sponsors.push_back(std::move(sponsor));
   }
@@ -88,13 +88,13 @@ std::string exposed_text(const Token& token) {
   CHECK(!token.sponsors.empty() && token.sponsors.size() <= kSponsorsMax);
   ByteWriter out;
   const Bytes permit = encode(token.permit);
-  out.short_run(permit).short_run(token.cluster);
+  out.length_prefixed(permit).length_prefixed(token.cluster);
   out.bytes(view_of(token.operators))
       .bytes(view_of(token.seed.bytes))
       .bytes(view_of(token.pre_shared_key.bytes));
   out.varint(token.sponsors.size());
   for (const Sponsor& sponsor : token.sponsors) {
-    out.short_run(sponsor.address).bytes(view_of(sponsor.key.bytes));
+    out.length_prefixed(sponsor.address).bytes(view_of(sponsor.key.bytes));
   }
   Bytes body = out.take();
   body += crdt::big_endian(crdt::hash64(body));

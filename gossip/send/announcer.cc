@@ -30,7 +30,7 @@ void Announcer::announce_later() {
 }
 
 void Announcer::end_batch(crdt::Instant now, Link& link) {
-  Outbox::Delayed due = link.outbox.take_delayed(now, config_.linger);
+  Outbox::Delayed due = link.outbox.take_delayed(now, config_.ack_delay);
   if (due.state_changed) link.send(state_for(now, link));
   if (!due.acknowledgements.empty()) link.send(Pushed{std::move(due.acknowledgements)});
 }
@@ -42,9 +42,9 @@ Linked Announcer::state_for(crdt::Instant now, const Link& link) const {
   profiles_.describe(now, link.key(), linked);
   if (topology_.sparse()) return linked;
   for (const auto& [id, other] : links_) {
-    if (other.hello) linked.runs.push_back(other.hello->run);
+    if (other.hello) linked.epochs.push_back(other.hello->epoch);
   }
-  std::sort(linked.runs.begin(), linked.runs.end());
+  std::sort(linked.epochs.begin(), linked.epochs.end());
   return linked;
 }
 

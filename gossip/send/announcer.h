@@ -28,7 +28,7 @@ class Announcer {
 
   // Queues the current state on all links, ahead of later messages.
   void announce_now(crdt::Instant now);
-  // The same, but the message may wait for Config::linger.
+  // The same, but the message may wait for Config::ack_delay.
   void announce_later();
   // Queues the link's delayed messages if they are due.
   void end_batch(crdt::Instant now, Link& link);

@@ -30,11 +30,11 @@ class AnswerSender {
   // A user is waiting for a batch with a local write, so that batch sends no answers. Answers are
   // never postponed twice in a row.
   void begin_batch(bool has_local_write) { postponed_ = has_local_write && !postponed_; }
-  // Sends up to PeerLimits::kAnswersABatch bytes.
+  // Sends up to PeerLimits::kAnswerBytesPerBatch bytes.
   void send(Link& link);
 
   [[nodiscard]] bool sending_missed(const Link& link) const {
-    return states_.get(link.id).queue.tells_missed();
+    return states_.get(link.id).queue.sending_missed();
   }
   // Whether any link has queued answers and room in its window.
   [[nodiscard]] bool has_work() const;
@@ -46,7 +46,8 @@ class AnswerSender {
     AnswerQueue queue;
     bool missed_enqueued = false;
     std::size_t bytes_since_ping = 0;
-    // One entry per kAnswersAPing unconfirmed bytes: the number of the Ping that follows them.
+    // One entry per kAnswerBytesPerPing unconfirmed bytes: the number of the Ping that follows
+    // them.
     std::deque<std::uint64_t> window;
     std::uint64_t pongs = 0;
   };

@@ -14,12 +14,13 @@ using crdt::Instant;
 void OfferSender::start_scan(Link& link) {
   const Resume& theirs = *link.resume_received;
   // If the store digests are equal now, or were when both sent Resume, the peer has these rows.
-  std::uint64_t held = 0;
-  if (theirs.holds != 0 && theirs.holds == link.resume_sent.holds) held = link.head_at_resume;
-  const bool equal = repository_.digest_known() && theirs.holds == repository_.digest().hash;
-  if (theirs.holds != 0 && equal) held = repository_.head();
+  std::uint64_t common_head = 0;
+  if (theirs.digest_hash != 0 && theirs.digest_hash == link.resume_sent.digest_hash)
+    common_head = link.head_at_resume;
+  const bool equal = repository_.digest_known() && theirs.digest_hash == repository_.digest().hash;
+  if (theirs.digest_hash != 0 && equal) common_head = repository_.head();
   const std::uint64_t cursor = repository_.usable(theirs.cursor);
-  link.sender.resume(theirs.scan, cursor, theirs.offers_max, held);
+  link.sender.resume(theirs.scan, cursor, theirs.offers_max, common_head);
   if (theirs.takes_missed) answers_.enqueue_missed(link, cursor);
 }
 
@@ -30,8 +31,8 @@ void OfferSender::expedite_if_behind(const Link& link) {
 void OfferSender::on_remote_links_changed(Instant now, const Link& link,
                                           const std::set<crdt::ReplicaId>& previous) {
   for (const auto& [id, other] : links_) {
-    if (!other.hello || !previous.contains(other.hello->run)) continue;
-    if (link.their_links.contains(other.hello->run)) continue;
+    if (!other.hello || !previous.contains(other.hello->epoch)) continue;
+    if (link.their_links.contains(other.hello->epoch)) continue;
     for (const LinkId end : {link.id, id}) {
       std::optional<Instant>& offer_at = states_[end].offer_at;
       if (offer_at) offer_at = now;
@@ -41,7 +42,7 @@ void OfferSender::on_remote_links_changed(Instant now, const Link& link,
 
 LinkResult OfferSender::on_expand(Link& link, const Expand& expand) {
   const crdt::Result<std::optional<Offer>> expanded =
-      link.sender.expand(repository_, link.hello->run, expand);
+      link.sender.expand(repository_, link.hello->epoch, expand);
   if (!expanded) {
     return LinkError{"cannot read the requested log rows: " + expanded.error().message,
                      /*violation=*/false};
@@ -76,7 +77,8 @@ std::optional<Instant> OfferSender::wake_at(Instant now) const {
 }
 
 bool OfferSender::urgent(const Link& link, const State& state) const {
-  const bool more = state.expedited || link.sender.cut() || link.sender.told() < expedited_up_to_;
+  const bool more =
+      state.expedited || link.sender.truncated() || link.sender.sent_through() < expedited_up_to_;
   const bool due = link.sender.scanning() || (link.sender.behind(repository_.head()) && more);
   return due && !state.read_failed && !answers_.sending_missed(link);
 }
@@ -87,9 +89,9 @@ void OfferSender::offer(Instant now, Link& link, State& state) {
   if (answers_.sending_missed(link)) return;
   if (!link.sender.behind(repository_.head()) && !link.sender.scanning()) return;
   const auto naming =
-      topology_.sparse() ? LogSender::Naming::kUnheard : LogSender::Naming::kBySource;
-  const crdt::Result<Offer> next = link.sender.next_offer(repository_, link.hello->run, naming);
-  for (const crdt::Error& error : link.sender.take_damaged()) {
+      topology_.sparse() ? LogSender::Naming::kSkipKnown : LogSender::Naming::kBySource;
+  const crdt::Result<Offer> next = link.sender.next_offer(repository_, link.hello->epoch, naming);
+  for (const crdt::Error& error : link.sender.take_read_errors()) {
     output_.warn("cannot replicate to " + link.name + ": " + error.message);
   }
   state.read_failed = !next;

@@ -10,7 +10,7 @@ namespace gossip {
 
 void PushSender::push(std::uint64_t seq, const crdt::Change& change) {
   local_write_ = true;
-  if (!peers_.all().empty()) unacknowledged_.wrote(seq, change, self_.epoch);
+  if (!peers_.all().empty()) unacknowledged_.record_write(seq, change, self_.epoch);
   broadcast(seq, /*firsthand=*/true, change, nullptr);
 }
 
@@ -20,7 +20,7 @@ void PushSender::relay(std::uint64_t seq, const crdt::Change& change) {
 
 void PushSender::forward(Link& source, std::uint64_t seq, const crdt::Change& change) {
   tree_.on_new_change(source);
-  if (topology_.sparse()) source.sender.brought(seq);
+  if (topology_.sparse()) source.sender.received_from_peer(seq);
   broadcast(seq, /*firsthand=*/false, change, &source);
 }
 
@@ -31,7 +31,7 @@ bool PushSender::forwards_from(const Link& source) const {
 
 void PushSender::on_acknowledged(Link& link, const Pushed& pushed) {
   for (const std::uint64_t seq : pushed.seqs) {
-    if (link.sender.awaits(seq)) unacknowledged_.shared(seq);
+    if (link.sender.awaits(seq)) unacknowledged_.acknowledge(seq);
   }
   link.sender.acknowledged(pushed);
 }
@@ -39,7 +39,7 @@ void PushSender::on_acknowledged(Link& link, const Pushed& pushed) {
 bool PushSender::is_recipient(const Link& link, const Link* source) const {
   if (!link.hello || !tree_.eager(link)) return false;
   return source == nullptr ||
-         (link.id != source->id && !source->their_links.contains(link.hello->run));
+         (link.id != source->id && !source->their_links.contains(link.hello->epoch));
 }
 
 void PushSender::broadcast(std::uint64_t seq, bool firsthand, const crdt::Change& change,
@@ -55,7 +55,7 @@ void PushSender::broadcast(std::uint64_t seq, bool firsthand, const crdt::Change
       continue;
     }
     link.sender.pushed(seq);
-    const crdt::Bytes definitions = sent_names_[id].tell(names_);
+    const crdt::Bytes definitions = sent_names_[id].take_definitions(names_);
     if (!definitions.empty()) link.outbox.add_push(encode_names(definitions));
     link.outbox.add_push(*encoded);
   }

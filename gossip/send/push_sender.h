@@ -17,7 +17,7 @@
 #include "gossip/link/state_map.h"
 #include "gossip/send/broadcast_tree.h"
 #include "gossip/send/offer_sender.h"
-#include "gossip/sync/unshared.h"
+#include "gossip/sync/unacknowledged_writes.h"
 
 namespace gossip {
 
@@ -25,7 +25,7 @@ class PushSender {
  public:
   PushSender(const LocalNode& self, LinkTable& links, const PeerTable& peers,
              const Topology& topology, BroadcastTree& tree, OfferSender& offers,
-             Unshared& unacknowledged)
+             UnacknowledgedWrites& unacknowledged)
       : self_(self),
         links_(links),
         peers_(peers),
@@ -61,9 +61,9 @@ class PushSender {
   const Topology& topology_;
   BroadcastTree& tree_;
   OfferSender& offers_;
-  Unshared& unacknowledged_;
-  crdt::SentNames names_;                // The dictionary that all links share.
-  PerLink<crdt::ToldNames> sent_names_;  // The entries of `names_` that each peer has.
+  UnacknowledgedWrites& unacknowledged_;
+  crdt::SentNames names_;                   // The dictionary that all links share.
+  PerLink<crdt::DefinedNames> sent_names_;  // The entries of `names_` that each peer has.
   bool local_write_ = false;
 };
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "gossip/roster/entry.h"
 #include "gossip/roster/invitation.h"
 #include "gossip/roster/token.h"
@@ -13,11 +13,11 @@ void RosterSync::load() {
   const Config& config = self_.config;
   // This drops all cursors, so that entries refused under the old keys are offered again.
   const OperatorsHash hash = hash_of(config.operators);
-  if (!config.operators.empty() && repository_.judged_by(view_of(hash))) {
+  if (!config.operators.empty() && repository_.set_validation_basis(view_of(hash))) {
     output_.info("the operator keys changed since the last start; rescanning all peers");
   }
   for (const char kind : {kRosterKind, kInvitationKind}) {
-    if (kind == kInvitationKind && crdt::planted(crdt::Bug::kInvitationsForgotten)) continue;
+    if (kind == kInvitationKind && crdt::injected(crdt::Bug::kInvitationsForgotten)) continue;
     const auto scanned = repository_.scan_records(
         crdt::BytesView(&kind, 1), [&](crdt::BytesView key, crdt::BytesView value) {
           roster_.insert({crdt::Bytes(key), crdt::Bytes(value)});
@@ -33,15 +33,15 @@ void RosterSync::load() {
                    published.error().message);
     }
   }
-  const Standing* own = own_status();
-  if (own != nullptr && config.letter != 0 && own->member.letter != config.letter) {
-    output_.info("using the roster's task-number suffix " + std::string(1, own->member.letter) +
+  const RosterStatus* own = own_status();
+  if (own != nullptr && config.suffix != 0 && own->member.suffix != config.suffix) {
+    output_.info("using the roster's task-number suffix " + std::string(1, own->member.suffix) +
                  " instead of the configured one; to change it, run `muster peers letter`");
   }
 }
 
 crdt::Result<void> RosterSync::publish(const crdt::Record& entry) {
-  if (const auto fault = roster_.judge(entry)) return crdt::Error(*fault);
+  if (const auto fault = roster_.validate(entry)) return crdt::Error(*fault);
   const crdt::Change change{{}, {entry}};
   const auto outcome = repository_.apply(change);
   if (!outcome) return outcome.error();
@@ -52,7 +52,7 @@ crdt::Result<void> RosterSync::publish(const crdt::Record& entry) {
 
 crdt::Result<void> RosterSync::submit(const crdt::Record& entry) {
   if (!Roster::concerns(entry)) return crdt::Error("the record is not a roster entry");
-  if (const auto fault = roster_.judge(entry)) {
+  if (const auto fault = roster_.validate(entry)) {
     refusals_.report(*fault);
     return crdt::Error(*fault);
   }
@@ -66,8 +66,8 @@ bool RosterSync::admit(const PublicKey& key, const std::vector<crdt::Record>& li
   if (!std::ranges::all_of(lineage, Roster::concerns)) return false;
   Roster trial = roster_;
   for (const crdt::Record& record : lineage) trial.insert(record);
-  const Standing* status = trial.find(key);
-  if (status == nullptr || !trial.vouched_for(key, wall)) return false;
+  const RosterStatus* status = trial.find(key);
+  if (status == nullptr || !trial.admission_valid(key, wall)) return false;
   for (const crdt::Record& record : lineage) {
     if (const auto published = publish(record); !published) {
       refusals_.report(published.error().message);
@@ -82,7 +82,7 @@ std::optional<crdt::Change> RosterSync::strip_invalid(const std::string& sender,
                                                       const crdt::Change& change) {
   bool any_invalid = false;
   for (const crdt::Record& record : change.records) {
-    if (const auto fault = roster_.judge(record)) {
+    if (const auto fault = roster_.validate(record)) {
       refusals_.report(*fault + "; " + sender + " forwarded it");
       any_invalid = true;
     }
@@ -90,7 +90,7 @@ std::optional<crdt::Change> RosterSync::strip_invalid(const std::string& sender,
   if (!any_invalid) return std::nullopt;
   crdt::Change valid = change;
   std::erase_if(valid.records,
-                [&](const crdt::Record& record) { return roster_.judge(record).has_value(); });
+                [&](const crdt::Record& record) { return roster_.validate(record).has_value(); });
   return valid;
 }
 
@@ -101,15 +101,15 @@ void RosterSync::on_stored(const crdt::Change& change) {
 }
 
 bool RosterSync::awaits_activation() const {
-  const Standing* own = own_status();
+  const RosterStatus* own = own_status();
   if (own == nullptr || !repository_.catching_up().empty()) return false;
   return own->member.state == RosterState::kJoining ||
-         (crdt::planted(crdt::Bug::kDrainUndone) && own->member.state != RosterState::kActive);
+         (crdt::injected(crdt::Bug::kDrainUndone) && own->member.state != RosterState::kActive);
 }
 
 void RosterSync::update_own_entry(crdt::Instant now, bool activate) {
   const Config& config = self_.config;
-  const Standing* own = own_status();
+  const RosterStatus* own = own_status();
   if (own == nullptr || own->member.state == RosterState::kRemoved) return;
   const bool moved = !config.address.empty() && config.address != own->member.address &&
                      now >= correct_address_at_;

@@ -61,7 +61,7 @@ class RosterSync {
   [[nodiscard]] const Roster& roster() const { return roster_; }
   [[nodiscard]] bool self_removed() const { return roster_.removed(self_.key); }
   // Returns nullptr if this node has no entry.
-  [[nodiscard]] const Standing* own_status() const { return roster_.find(self_.key); }
+  [[nodiscard]] const RosterStatus* own_status() const { return roster_.find(self_.key); }
 
  private:
   const LocalNode& self_;

@@ -11,7 +11,7 @@ std::uint32_t hash_features(MemberId member, const FeatureVersions& features) {
   if (features.empty()) return 0;
   crdt::ByteWriter out;
   out.number(member.value);
-  for (const auto& [name, version] : features) out.short_run(name).varint(version);
+  for (const auto& [name, version] : features) out.length_prefixed(name).varint(version);
   return static_cast<std::uint32_t>(crdt::hash64(out.take()));
 }
 

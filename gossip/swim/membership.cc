@@ -79,37 +79,38 @@ Swim Membership::message(SwimKind kind, std::uint32_t number) const {
 Swim Membership::with_news(Swim message, MemberId to, std::size_t most) {
   const auto accused = members_.find(to);
   if (accused != members_.end() && suspicions_.contains(to)) {
-    message.news.push_back(news_of(to, accused->second));
+    message.updates.push_back(news_of(to, accused->second));
   }
   if (news_.empty()) return message;
-  for (const News& news : news_.take(most, members_.size() + 1)) message.news.push_back(news);
+  for (const MembershipUpdate& update : news_.take(most, members_.size() + 1))
+    message.updates.push_back(update);
   return message;
 }
 
 void Membership::send(MemberId to, Swim message) {
   const Member* member = find(to);
   if (member == nullptr || !member->linked) return;
-  std::erase_if(message.news, [&](const News& news) {
-    return news.member != to && leapt_.contains(news.member);
+  std::erase_if(message.updates, [&](const MembershipUpdate& update) {
+    return update.member != to && leapt_.contains(update.member);
   });
-  for (News& news : message.news) {
-    const Member* subject = find(news.member);
-    const bool current = news.incarnation == (subject ? subject->incarnation : incarnation_);
-    news.features = sparse_ && current ? features_.of(news.member) : FeatureVersions{};
+  for (MembershipUpdate& update : message.updates) {
+    const Member* subject = find(update.member);
+    const bool current = update.incarnation == (subject ? subject->incarnation : incarnation_);
+    update.features = sparse_ && current ? features_.of(update.member) : FeatureVersions{};
   }
   output_.sends.push_back({to, std::move(message)});
 }
 
-void Membership::send_all(const std::vector<News>& news) {
-  Swim said = message(SwimKind::kNews);
-  said.news = news;
+void Membership::send_all(const std::vector<MembershipUpdate>& updates) {
+  Swim said = message(SwimKind::kUpdates);
+  said.updates = updates;
   for (const auto& [id, member] : members_) {
     if (member.linked) send(id, said);
   }
 }
 
-void Membership::tell(Instant now, const News& news) {
-  news_.put(news);
+void Membership::tell(Instant now, const MembershipUpdate& update) {
+  news_.put(update);
   if (!round_at_) round_at_ = now + kRoundEvery;
 }
 
@@ -129,9 +130,9 @@ void Membership::link_up(Instant now, MemberId id) {
   if (member == nullptr || std::exchange(member->linked, true)) return;
   member->spoke = false;
   if (++linked_ == 1 && round_at_) round_at_ = now + kRoundEvery;
-  Swim hello = message(SwimKind::kNews);
+  Swim hello = message(SwimKind::kUpdates);
   if (member->incarnation > 0 && member->state != Liveness::kAlive) {
-    hello.news.push_back(news_of(id, *member));
+    hello.updates.push_back(news_of(id, *member));
   }
   send(id, std::move(hello));
 }
@@ -215,7 +216,7 @@ bool Membership::probeable(MemberId id) const {
 }
 
 std::optional<MemberId> Membership::successor() const {
-  const auto place = [&](MemberId id) { return sparse_ ? place_of(id, 0) : id.value; };
+  const auto place = [&](MemberId id) { return sparse_ ? ring_position(id, 0) : id.value; };
   std::optional<MemberId> nearest;
   std::uint64_t least = 0;
   for (const auto& [id, member] : members_) {
@@ -307,7 +308,7 @@ void Membership::run_relays(Instant now) {
     }
     const Relay failed = relay->second;
     relay = relays_.erase(relay);
-    send(failed.asker, message(SwimKind::kNack, failed.asker_number));
+    send(failed.requester, message(SwimKind::kNack, failed.requester_number));
     accuse(now, failed.target, false);
   }
 }
@@ -358,7 +359,7 @@ void Membership::give_up_silent(Instant now) {
 void Membership::run_round(Instant now) {
   if (!round_at_ || *round_at_ > now || linked_ == 0) return;
   for (const MemberId to : draw_linked(kRoundFanout, self_)) {
-    if (!news_.empty()) send(to, with_news(message(SwimKind::kNews), to, kRoundNewsMax));
+    if (!news_.empty()) send(to, with_news(message(SwimKind::kUpdates), to, kRoundNewsMax));
   }
   round_at_.reset();
   if (!news_.empty()) round_at_ = now + kRoundEvery;

@@ -34,8 +34,8 @@
 #include "crdt/base/rng.h"
 #include "gossip/protocol/member.h"
 #include "gossip/swim/feature_directory.h"
-#include "gossip/swim/news_queue.h"
 #include "gossip/swim/suspicion.h"
+#include "gossip/swim/update_queue.h"
 
 namespace gossip {
 
@@ -46,8 +46,8 @@ struct MembershipOutput {
   };
   std::vector<Send> sends;
   std::vector<MemberId> changed;  // State, that is.
-  std::vector<MemberId> doubted;  // Others heard it under an incarnation that its link did not say.
-  std::vector<MemberId> lied;     // Each time a lie was refused.
+  std::vector<MemberId> to_ping;  // Others heard it under an incarnation that its link did not say.
+  std::vector<MemberId> violators;  // Each time a lie was refused.
 };
 
 class Membership {
@@ -110,7 +110,7 @@ class Membership {
   void link_down(crdt::Instant now, MemberId member, bool missed = true);
   // Its link was lost, and the first attempt at another failed.
   void unreachable(crdt::Instant now, MemberId member);
-  void heard(crdt::Instant now, MemberId from, const Swim& message);
+  void on_message(crdt::Instant now, MemberId from, const Swim& message);
   void tick(crdt::Instant now);
   void set_ready(crdt::Instant now, bool ready);  // This member takes on duties, or no longer.
   // Records the features of this member, or those that a linked member announced itself.
@@ -145,8 +145,8 @@ class Membership {
     bool linked = false;  // It could answer by itself.
   };
   struct Relay {  // A probe for another.
-    MemberId asker;
-    std::uint32_t asker_number = 0;
+    MemberId requester;
+    std::uint32_t requester_number = 0;
     MemberId target;
     crdt::Instant until;
   };
@@ -157,9 +157,9 @@ class Membership {
   [[nodiscard]] Swim message(SwimKind kind, std::uint32_t number = 0) const;
   [[nodiscard]] Swim with_news(Swim message, MemberId to, std::size_t most = kNewsMax);
   void send(MemberId to, Swim message);
-  void send_all(const std::vector<News>& news);
-  void tell(crdt::Instant now, const News& news);
-  [[nodiscard]] News news_of(MemberId id, const Member& member) const;
+  void send_all(const std::vector<MembershipUpdate>& updates);
+  void tell(crdt::Instant now, const MembershipUpdate& update);
+  [[nodiscard]] MembershipUpdate news_of(MemberId id, const Member& member) const;
 
   // --- probing ---
   void begin(crdt::Instant now);
@@ -184,19 +184,19 @@ class Membership {
   void set(crdt::Instant now, MemberId id, Member& member, std::uint64_t incarnation,
            Liveness state);
   void accuse(crdt::Instant now, MemberId id, bool certain);
-  void suspect(crdt::Instant now, MemberId id, Member& member, const News& news);
+  void suspect(crdt::Instant now, MemberId id, Member& member, const MembershipUpdate& update);
   [[nodiscard]] bool credible(MemberId from, Member& member, std::uint64_t claimed);
   void hear_claim(crdt::Instant now, MemberId from, Member& member, const Swim& message);
-  void hear_news(crdt::Instant now, MemberId from, const News& news);
-  void learn_features(crdt::Instant now, const Member& member, const News& news);
-  void hear_of_self(crdt::Instant now, MemberId from, const News& news);
+  void hear_news(crdt::Instant now, MemberId from, const MembershipUpdate& update);
+  void learn_features(crdt::Instant now, const Member& member, const MembershipUpdate& update);
+  void hear_of_self(crdt::Instant now, MemberId from, const MembershipUpdate& update);
   void hear_probe_for(crdt::Instant now, MemberId from, const Swim& message);
   void hear_ack(MemberId from, const Swim& message);
   void hear_nack(crdt::Instant now, const Swim& message);
   void answer_view(MemberId from, const Swim& message);
   void compare_views(crdt::Instant now, MemberId from, const Swim& message);
   void refute(crdt::Instant now, std::uint64_t above);
-  [[nodiscard]] News own_news() const;
+  [[nodiscard]] MembershipUpdate own_news() const;
 
   MemberId self_;
   std::uint64_t incarnation_;
@@ -212,7 +212,7 @@ class Membership {
   std::size_t linked_ = 0;
   std::size_t dead_ = 0;
   std::uint64_t digest_ = 0;
-  NewsQueue news_;
+  UpdateQueue news_;
   FeatureDirectory features_;
 
   std::vector<MemberId> order_;  // Of random probes, drawn anew for each time round.

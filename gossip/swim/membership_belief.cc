@@ -29,13 +29,13 @@ std::uint32_t Membership::view() const {
   return static_cast<std::uint32_t>(all ^ (all >> 32));
 }
 
-News Membership::news_of(MemberId id, const Member& member) const {
+MembershipUpdate Membership::news_of(MemberId id, const Member& member) const {
   const auto suspicion = suspicions_.find(id);
   const MemberId by = suspicion == suspicions_.end() ? self_ : suspicion->second.first_accuser();
   return {id, member.incarnation, member.state, by, sparse_ && member.ready};
 }
 
-News Membership::own_news() const {
+MembershipUpdate Membership::own_news() const {
   return {self_, incarnation_, Liveness::kAlive, self_, sparse_ && ready_};
 }
 
@@ -59,37 +59,37 @@ void Membership::set(Instant now, MemberId id, Member& member, std::uint64_t inc
 void Membership::accuse(Instant now, MemberId id, bool certain) {
   Member* member = known(id);
   if (member == nullptr || !probeable(id)) return;
-  const News news{id, member->incarnation, Liveness::kSuspect, self_};
+  const MembershipUpdate update{id, member->incarnation, Liveness::kSuspect, self_};
   const auto suspicion = suspicions_.find(id);
   if (suspicion == suspicions_.end()) {
-    suspect(now, id, *member, news);
-    send_all({news});
+    suspect(now, id, *member, update);
+    send_all({update});
   } else if (suspicion->second.confirm(self_)) {
-    tell(now, news);
-    send_all({news});
+    tell(now, update);
+    send_all({update});
   }
-  if (certain) suspicions_.at(id).be_certain();
+  if (certain) suspicions_.at(id).mark_certain();
 }
 
-// It is suspect from now on, as `news` says.
-void Membership::suspect(Instant now, MemberId id, Member& member, const News& news) {
-  set(now, id, member, news.incarnation, Liveness::kSuspect);
+// It is suspect from now on, as `update` says.
+void Membership::suspect(Instant now, MemberId id, Member& member, const MembershipUpdate& update) {
+  set(now, id, member, update.incarnation, Liveness::kSuspect);
   // Only who is linked can confirm: where no link is left, there is nothing to wait for.
   const auto is_linked = [&](MemberId other) {
     const Member* found = find(other);
     return found != nullptr && found->linked;
   };
-  const std::size_t unfit = (member.linked ? 1u : 0u) + (is_linked(news.by) ? 1u : 0u);
-  suspicions_.insert_or_assign(id, Suspicion(now, news.by, linked_ - std::min(linked_, unfit)));
-  tell(now, news);
+  const std::size_t unfit = (member.linked ? 1u : 0u) + (is_linked(update.by) ? 1u : 0u);
+  suspicions_.insert_or_assign(id, Suspicion(now, update.by, linked_ - std::min(linked_, unfit)));
+  tell(now, update);
 }
 
-void Membership::heard(Instant now, MemberId from, const Swim& message) {
+void Membership::on_message(Instant now, MemberId from, const Swim& message) {
   Member* member = known(from);
   if (member == nullptr || !member->linked || message.incarnation == 0) return;
-  if (!credible(from, *member, message.incarnation)) return output_.lied.push_back(from);
+  if (!credible(from, *member, message.incarnation)) return output_.violators.push_back(from);
   hear_claim(now, from, *member, message);
-  for (const News& news : message.news) hear_news(now, from, news);
+  for (const MembershipUpdate& update : message.updates) hear_news(now, from, update);
   switch (message.kind) {
     case SwimKind::kProbe:
       send(from, with_news(this->message(SwimKind::kAck, message.number), from));
@@ -101,7 +101,7 @@ void Membership::heard(Instant now, MemberId from, const Swim& message) {
       return hear_probe_for(now, from, message);
     case SwimKind::kNack:
       return hear_nack(now, message);
-    case SwimKind::kNews:
+    case SwimKind::kUpdates:
       return;
     case SwimKind::kView:
       return answer_view(from, message);
@@ -129,62 +129,64 @@ void Membership::hear_claim(Instant now, MemberId from, Member& member, const Sw
     return;
   }
   if (claimed == member.incarnation && member.state == Liveness::kAlive) return;
-  Swim answer = this->message(SwimKind::kNews);
-  answer.news.push_back(news_of(from, member));
+  Swim answer = this->message(SwimKind::kUpdates);
+  answer.updates.push_back(news_of(from, member));
   send(from, std::move(answer));
 }
 
-void Membership::hear_news(Instant now, MemberId from, const News& news) {
-  if (news.member == self_) return hear_of_self(now, from, news);
-  Member* member = known(news.member);
-  if (member == nullptr || news.incarnation < member->incarnation) return;
-  if (news.incarnation - member->incarnation > kJumpMax) return output_.lied.push_back(from);
-  learn_features(now, *member, news);
-  const bool newer = news.incarnation > member->incarnation;
-  if (news.state == Liveness::kAlive) {
+void Membership::hear_news(Instant now, MemberId from, const MembershipUpdate& update) {
+  if (update.member == self_) return hear_of_self(now, from, update);
+  Member* member = known(update.member);
+  if (member == nullptr || update.incarnation < member->incarnation) return;
+  if (update.incarnation - member->incarnation > kJumpMax) return output_.violators.push_back(from);
+  learn_features(now, *member, update);
+  const bool newer = update.incarnation > member->incarnation;
+  if (update.state == Liveness::kAlive) {
     if (!newer) return;
-    set(now, news.member, *member, news.incarnation, Liveness::kAlive);
-    if (!member->linked) member->ready = news.ready;
-    tell(now, news);
-    if (member->linked) output_.doubted.push_back(news.member);
+    set(now, update.member, *member, update.incarnation, Liveness::kAlive);
+    if (!member->linked) member->ready = update.ready;
+    tell(now, update);
+    if (member->linked) output_.to_ping.push_back(update.member);
     return;
   }
   if (!newer && member->state == Liveness::kDead) return;
-  const bool dead = news.state == Liveness::kDead;
+  const bool dead = update.state == Liveness::kDead;
   if (dead && !member->linked) {
-    set(now, news.member, *member, news.incarnation, Liveness::kDead);
-    return tell(now, news);
+    set(now, update.member, *member, update.incarnation, Liveness::kDead);
+    return tell(now, update);
   }
-  const auto suspicion = suspicions_.find(news.member);
+  const auto suspicion = suspicions_.find(update.member);
   if (newer || suspicion == suspicions_.end()) {
-    suspect(now, news.member, *member,
-            {news.member, news.incarnation, Liveness::kSuspect, news.by});
+    suspect(now, update.member, *member,
+            {update.member, update.incarnation, Liveness::kSuspect, update.by});
     // Who declared it dead has no link to tell it so; nor has, where they are few, who suspects it.
-    if (dead || sparse_) send(news.member, with_news(this->message(SwimKind::kNews), news.member));
-    if (sparse_ && member->linked) urgent_.push_back(news.member);  // Few can confirm it.
-  } else if (suspicion->second.confirm(news.by) && !dead) {
-    tell(now, news);
+    if (dead || sparse_)
+      send(update.member, with_news(this->message(SwimKind::kUpdates), update.member));
+    if (sparse_ && member->linked) urgent_.push_back(update.member);  // Few can confirm it.
+  } else if (suspicion->second.confirm(update.by) && !dead) {
+    tell(now, update);
   }
-  if (dead) suspicions_.at(news.member).be_certain();
+  if (dead) suspicions_.at(update.member).mark_certain();
 }
 
 // A new incarnation may run another release, so it replaces what was known, even with nothing.
-void Membership::learn_features(Instant now, const Member& member, const News& news) {
+void Membership::learn_features(Instant now, const Member& member, const MembershipUpdate& update) {
   if (!sparse_ || member.linked) return;
-  const bool newer = news.incarnation > member.incarnation;
-  if (!newer && !features_.of(news.member).empty()) return;
-  if (features_.set(news.member, news.features) && !newer) tell(now, news_of(news.member, member));
+  const bool newer = update.incarnation > member.incarnation;
+  if (!newer && !features_.of(update.member).empty()) return;
+  if (features_.set(update.member, update.features) && !newer)
+    tell(now, news_of(update.member, member));
 }
 
-void Membership::hear_of_self(Instant now, MemberId from, const News& news) {
-  if (news.incarnation < incarnation_) {
-    if (news.state != Liveness::kAlive) send(from, message(SwimKind::kNews));
+void Membership::hear_of_self(Instant now, MemberId from, const MembershipUpdate& update) {
+  if (update.incarnation < incarnation_) {
+    if (update.state != Liveness::kAlive) send(from, message(SwimKind::kUpdates));
     return;
   }
-  if (news.incarnation == incarnation_ && news.state == Liveness::kAlive) return;
-  if (news.incarnation - incarnation_ > kJumpMax) return output_.lied.push_back(from);
-  if (news.state != Liveness::kAlive) worsen(1);
-  refute(now, news.incarnation);
+  if (update.incarnation == incarnation_ && update.state == Liveness::kAlive) return;
+  if (update.incarnation - incarnation_ > kJumpMax) return output_.violators.push_back(from);
+  if (update.state != Liveness::kAlive) worsen(1);
+  refute(now, update.incarnation);
 }
 
 void Membership::refute(Instant now, std::uint64_t above) {
@@ -207,7 +209,7 @@ void Membership::hear_probe_for(Instant now, MemberId from, const Swim& message)
 void Membership::hear_ack(MemberId from, const Swim& message) {
   if (const auto relay = relays_.find(message.number); relay != relays_.end()) {
     if (relay->second.target != from) return;
-    send(relay->second.asker, this->message(SwimKind::kAck, relay->second.asker_number));
+    send(relay->second.requester, this->message(SwimKind::kAck, relay->second.requester_number));
     relays_.erase(relay);
     return;
   }
@@ -231,18 +233,18 @@ void Membership::compare_views(Instant now, MemberId from, const Swim& message) 
       message.feature_view == 0 || message.feature_view == features_.digest();
   if ((message.view == view() && same_features) || !news_.empty() || view_at_ > now) return;
   Swim all = this->message(SwimKind::kView);
-  all.news.push_back(own_news());
+  all.updates.push_back(own_news());
   for (const auto& [id, member] : members_) {
-    if (member.incarnation > 0) all.news.push_back(news_of(id, member));
+    if (member.incarnation > 0) all.updates.push_back(news_of(id, member));
   }
   send(from, std::move(all));
   view_at_ = now + view_every_.next();
 }
 
 void Membership::answer_view(MemberId from, const Swim& message) {
-  std::map<MemberId, const News*> theirs;
-  for (const News& news : message.news) theirs[news.member] = &news;
-  Swim answer = this->message(SwimKind::kNews);
+  std::map<MemberId, const MembershipUpdate*> theirs;
+  for (const MembershipUpdate& update : message.updates) theirs[update.member] = &update;
+  Swim answer = this->message(SwimKind::kUpdates);
   for (const auto& [id, member] : members_) {
     if (member.incarnation == 0 || id == from) continue;
     const auto said = theirs.find(id);
@@ -251,9 +253,9 @@ void Membership::answer_view(MemberId from, const Swim& message) {
         (said->second->incarnation == member.incarnation && said->second->state < member.state);
     const bool lacks_features = !better && message.feature_view != 0 &&
                                 said->second->features.empty() && !features_.of(id).empty();
-    if (better || lacks_features) answer.news.push_back(news_of(id, member));
+    if (better || lacks_features) answer.updates.push_back(news_of(id, member));
   }
-  if (!answer.news.empty()) send(from, std::move(answer));
+  if (!answer.updates.empty()) send(from, std::move(answer));
 }
 
 }  // namespace gossip

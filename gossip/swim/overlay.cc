@@ -21,7 +21,7 @@ std::vector<Index> ring_of(const std::vector<MemberId>& members, std::size_t rin
   std::vector<std::pair<std::uint64_t, Index>> placed;
   placed.reserve(members.size());
   for (const MemberId member : members) {
-    placed.emplace_back(place_of(member, ring), placed.size());
+    placed.emplace_back(ring_position(member, ring), placed.size());
   }
   std::sort(placed.begin(), placed.end());
   std::vector<Index> order;
@@ -48,7 +48,7 @@ std::vector<Index> parents_from(Index first, const std::vector<Neighbours>& neig
 
 }  // namespace
 
-std::uint64_t place_of(MemberId member, std::size_t ring) {
+std::uint64_t ring_position(MemberId member, std::size_t ring) {
   return crdt::mix64(member.value + crdt::mix64(ring + 1));
 }
 

@@ -33,7 +33,7 @@ struct Overlay {
 
 // Where a member stands on a ring: each links with whoever has the next greater place, and after
 // the greatest comes the least.
-[[nodiscard]] std::uint64_t place_of(MemberId member, std::size_t ring);
+[[nodiscard]] std::uint64_t ring_position(MemberId member, std::size_t ring);
 
 // As `self`, one of `members`, has it.
 [[nodiscard]] Overlay overlay_of(MemberId self, const std::set<MemberId>& members);

@@ -16,10 +16,10 @@ void PeerClocks::add(crdt::Instant now, MemberId member, std::uint64_t clock_ms)
   constexpr std::uint64_t kClockMax = 253'402'300'800'000;  // The year 10000. Prevents overflow.
   if (clock_ms == 0 || clock_ms > kClockMax) return;
   Samples& samples = members_[member];
-  if (now - samples.last > kKnownFor) samples.less_steady.clear();
-  if (samples.less_steady.size() == kSamplesMax) samples.less_steady.pop_front();
-  samples.less_steady.push_back(milliseconds(clock_ms) -
-                                std::chrono::floor<milliseconds>(now.time_since_epoch()));
+  if (now - samples.last > kKnownFor) samples.offsets.clear();
+  if (samples.offsets.size() == kSamplesMax) samples.offsets.pop_front();
+  samples.offsets.push_back(milliseconds(clock_ms) -
+                            std::chrono::floor<milliseconds>(now.time_since_epoch()));
   samples.last = now;
 }
 
@@ -27,7 +27,7 @@ std::optional<milliseconds> PeerClocks::ahead(const crdt::Now& now, MemberId mem
   const auto found = members_.find(member);
   if (found == members_.end() || now.steady - found->second.last > kKnownFor) return std::nullopt;
   const auto own = now.wall.time_since_epoch() - now.steady.time_since_epoch();
-  return std::ranges::max(found->second.less_steady) - std::chrono::floor<milliseconds>(own);
+  return std::ranges::max(found->second.offsets) - std::chrono::floor<milliseconds>(own);
 }
 
 milliseconds PeerClocks::own_error(const crdt::Now& now, std::size_t cluster_size) const {

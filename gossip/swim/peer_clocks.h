@@ -42,7 +42,7 @@ class PeerClocks {
 
  private:
   struct Samples {
-    std::deque<std::chrono::milliseconds> less_steady;  // Its wall time less our monotonic time.
+    std::deque<std::chrono::milliseconds> offsets;  // Its wall time less our monotonic time.
     crdt::Instant last;
   };
 

@@ -18,7 +18,7 @@ void Readiness::update(crdt::Instant now, const Observation& seen) {
   }
   behind_since_.reset();
   if (!caught_up_since_) caught_up_since_ = now;
-  if (!announced_at_ && (seen.heard_all || reached(*caught_up_since_ + kAbsentWait))) {
+  if (!announced_at_ && (seen.synchronized || reached(*caught_up_since_ + kAbsentWait))) {
     announced_at_ = now;
   }
   working_ = announced_at_ && reached(*announced_at_ + kHandover);

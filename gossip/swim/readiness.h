@@ -24,7 +24,7 @@ class Readiness {
   struct Observation {
     bool eligible = false;   // The peer is a full member, is not stopping, and its store is whole.
     bool caught_up = false;  // It is synchronized with every neighbour that is alive.
-    bool heard_all = false;  // It is synchronized with every neighbour.
+    bool synchronized = false;  // It is synchronized with every neighbour.
   };
 
   void update(crdt::Instant now, const Observation& seen);

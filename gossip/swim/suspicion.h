@@ -32,7 +32,7 @@ class Suspicion {
   // True where `accuser` is new and another confirmation still counts.
   bool confirm(MemberId accuser);
   // Evidence that needs no confirmation.
-  void be_certain() { certain_ = true; }
+  void mark_certain() { certain_ = true; }
 
   [[nodiscard]] bool confirmed() const;  // No further accuser shortens it.
   [[nodiscard]] MemberId first_accuser() const { return first_; }

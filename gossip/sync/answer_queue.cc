@@ -13,9 +13,9 @@ namespace {
 // What an item takes in memory, roughly: also where all of it is short.
 constexpr std::size_t kItemBytes = 64;
 
-std::size_t size_of(const DocumentContext& wanted) {
+std::size_t size_of(const DocumentVersion& wanted) {
   return kItemBytes + wanted.key.size() +
-         wanted.context.entries().size() * sizeof(crdt::VersionVector::Entry);
+         wanted.version.entries().size() * sizeof(crdt::VersionVector::Entry);
 }
 
 std::size_t size_of(const crdt::Bytes& key) { return kItemBytes + key.size(); }
@@ -23,7 +23,7 @@ std::size_t size_of(const crdt::Bytes& key) { return kItemBytes + key.size(); }
 }  // namespace
 
 bool AnswerQueue::add(const Want& want) {
-  for (const DocumentContext& document : want.documents) wanted_bytes_ += size_of(document);
+  for (const DocumentVersion& document : want.documents) wanted_bytes_ += size_of(document);
   for (const crdt::Bytes& key : want.records) wanted_bytes_ += size_of(key);
   if (wanted_bytes_ > kWantedBytesMax) return false;
   stored_ = stored_ || want.stored;
@@ -59,12 +59,12 @@ Records AnswerQueue::next_records(crdt::Repository& repository) {
   std::size_t bytes = 0;
   for (; !records_.empty() && answer.missed == (missed_records_ > 0); records_.pop_front()) {
     const crdt::Bytes& key = records_.front();
-    const auto held = repository.record(key);
-    if (held && *held) {
-      const std::size_t size = key.size() + (*held)->size();
+    const auto stored = repository.record(key);
+    if (stored && *stored) {
+      const std::size_t size = key.size() + (*stored)->size();
       if (bytes + size > kRecordsBytesMax && !answer.records.empty()) break;
       bytes += size;
-      answer.records.push_back({key, **held});
+      answer.records.push_back({key, **stored});
     } else {
       lacking_.records.push_back(key);
     }
@@ -74,11 +74,11 @@ Records AnswerQueue::next_records(crdt::Repository& repository) {
   return answer;
 }
 
-bool AnswerQueue::begin(crdt::Repository& repository, const DocumentContext& wanted) {
+bool AnswerQueue::begin(crdt::Repository& repository, const DocumentVersion& wanted) {
   key_ = wanted.key;
   part_ = 0;
   as_stored_ = false;
-  if (stored_ && wanted.context.empty()) {
+  if (stored_ && wanted.version.empty()) {
     auto stored = repository.stored(wanted.key);
     if (!stored) return false;
     // Rows that make no sense are for fragment() to find, not for the peer.
@@ -87,7 +87,7 @@ bool AnswerQueue::begin(crdt::Repository& repository, const DocumentContext& wan
     if (as_stored_) fragment_ = std::move(**stored);
   }
   if (as_stored_) return true;
-  const auto fragment = repository.fragment(wanted.key, wanted.context);
+  const auto fragment = repository.fragment(wanted.key, wanted.version);
   if (fragment) fragment_ = crdt::encode(*fragment);
   return fragment.has_value();
 }
@@ -95,7 +95,7 @@ bool AnswerQueue::begin(crdt::Repository& repository, const DocumentContext& wan
 Message AnswerQueue::next(crdt::Repository& repository) {
   CHECK(!empty());
   if (fragment_.empty() && !documents_.empty()) {
-    const DocumentContext wanted = std::move(documents_.front());
+    const DocumentVersion wanted = std::move(documents_.front());
     documents_.pop_front();
     wanted_bytes_ -= size_of(wanted);
     if (!begin(repository, wanted)) {

@@ -32,7 +32,7 @@ class AnswerQueue {
   // The same of what nobody has asked for; false leaves nothing of it. REQUIRES an empty queue.
   [[nodiscard]] bool add_missed(const Want& missed);
   // Some of that is still to be sent.
-  [[nodiscard]] bool tells_missed() const { return missed_documents_ + missed_records_ > 0; }
+  [[nodiscard]] bool sending_missed() const { return missed_documents_ + missed_records_ > 0; }
 
   // The peer has begun another scan: what the old one wanted is of no use.
   void clear() { *this = {}; }
@@ -47,10 +47,10 @@ class AnswerQueue {
 
  private:
   FragmentPart next_part();
-  [[nodiscard]] bool begin(crdt::Repository& repository, const DocumentContext& wanted);
+  [[nodiscard]] bool begin(crdt::Repository& repository, const DocumentVersion& wanted);
   Records next_records(crdt::Repository& repository);
 
-  std::deque<DocumentContext> documents_;
+  std::deque<DocumentVersion> documents_;
   std::deque<crdt::Bytes> records_;
   Lacking lacking_;  // Among those records, so far.
   std::size_t wanted_bytes_ = 0;

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "crdt/base/check.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "gossip/sync/log_sender.h"
 
 namespace gossip {
@@ -14,7 +14,7 @@ Resume LogReceiver::resume(const crdt::Cursor& durable) {
   position_ = durable.seq;
   offered_ = durable.seq;
   open_.clear();
-  awaited_.reset();
+  expansion_from_.reset();
   arrived_.clear();
   ahead_.clear();
   return Resume{scan_, durable, LogSender::kOffersMax};
@@ -28,15 +28,16 @@ bool LogReceiver::open(const Offer& offer) {
   if (!live_ && open_.empty()) {
     // What lies above is another run's numbers: to keep them would vouch for rows not written yet.
     offered_ = offer.from;
-    if (!crdt::planted(crdt::Bug::kCursorOfAnotherRun)) position_ = std::min(position_, offer.from);
+    if (!crdt::injected(crdt::Bug::kCursorOfAnotherRun))
+      position_ = std::min(position_, offer.from);
   }
   open_.push_back({offer.to, offer.tail, {}, {}});
-  opened_ = offer.from;
-  awaited_.reset();
+  last_offer_from_ = offer.from;
+  expansion_from_.reset();
   return true;
 }
 
-void LogReceiver::surveyed(std::uint64_t to) {
+void LogReceiver::on_reconciled(std::uint64_t to) {
   open_.clear();
   const bool opened = open({scan_, 0, to, false, {}, {}, {}});
   CHECK(opened);
@@ -44,7 +45,7 @@ void LogReceiver::surveyed(std::uint64_t to) {
 
 void LogReceiver::await_expansion() {
   open_.pop_back();
-  awaited_ = opened_;
+  expansion_from_ = last_offer_from_;
 }
 
 bool LogReceiver::wants_document(const std::string& key) const {
@@ -70,19 +71,19 @@ bool LogReceiver::waiting() const {
 std::optional<Resolved> LogReceiver::settle() {
   if (open_.empty()) return std::nullopt;
   const Open& oldest = open_.front();
-  if (oldest.wanting() && !crdt::planted(crdt::Bug::kChitchat121)) return std::nullopt;
+  if (oldest.wanting() && !crdt::injected(crdt::Bug::kChitchat121)) return std::nullopt;
   offered_ = std::max(offered_, oldest.to);
-  if (oldest.tail || crdt::planted(crdt::Bug::kCursorBeforeTail)) {
+  if (oldest.tail || crdt::injected(crdt::Bug::kCursorBeforeTail)) {
     position_ = std::max(position_, oldest.to);
     live_ = true;
   }
   const Resolved resolved{scan_, oldest.to};
   open_.pop_front();
-  if (live_ && open_.empty()) catch_up();
+  if (live_ && open_.empty()) advance_over_pushes();
   return resolved;
 }
 
-void LogReceiver::catch_up() {
+void LogReceiver::advance_over_pushes() {
   const auto follow = [](std::set<std::uint64_t>& rows, std::uint64_t& end) {
     while (!rows.empty() && *rows.begin() <= end + 1) {
       end = std::max(end, *rows.begin());
@@ -97,15 +98,15 @@ bool LogReceiver::arrived(std::uint64_t seq) {
   if (seq <= offered_) return true;
   if (arrived_.size() == kAheadMax) return false;
   arrived_.insert(seq);
-  if (live_ && open_.empty()) catch_up();
+  if (live_ && open_.empty()) advance_over_pushes();
   return true;
 }
 
 void LogReceiver::cover(std::uint64_t seq) {
   if (seq <= position_ && live_) return;
   if (ahead_.size() < kAheadMax) ahead_.insert(seq);  // Else the next scan moves the position.
-  if (crdt::planted(crdt::Bug::kCursorOverGap)) position_ = std::max(position_, seq);
-  if (live_ && open_.empty()) catch_up();
+  if (crdt::injected(crdt::Bug::kCursorOverGap)) position_ = std::max(position_, seq);
+  if (live_ && open_.empty()) advance_over_pushes();
 }
 
 }  // namespace gossip

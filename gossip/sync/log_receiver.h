@@ -33,15 +33,15 @@ class LogReceiver {
   [[nodiscard]] bool current(std::uint32_t scan) const { return scan == scan_; }
 
   // Whether an offer of the current scan was on its way behind one that comes again: so does this.
-  [[nodiscard]] bool passes_over(const Offer& offer) const {
-    return awaited_ && offer.from > *awaited_;
+  [[nodiscard]] bool ignores(const Offer& offer) const {
+    return expansion_from_ && offer.from > *expansion_from_;
   }
   // Takes an offer of the current scan. False where it skips rows that were never pushed, or too
   // many are not settled: scan anew.
   [[nodiscard]] bool open(const Offer& offer);
   // A survey has named all that is lacking of the rows up to `to`. What earlier ones of this scan
   // did, and the peer never heard of, is among it.
-  void surveyed(std::uint64_t to);
+  void on_reconciled(std::uint64_t to);
   // The last open offer will come again, spelt out.
   void await_expansion();
 
@@ -81,7 +81,7 @@ class LogReceiver {
     [[nodiscard]] bool wanting() const { return !documents.empty() || !records.empty(); }
   };
 
-  void catch_up();
+  void advance_over_pushes();
 
   std::uint32_t scan_ = 0;
   bool live_ = false;
@@ -89,10 +89,10 @@ class LogReceiver {
   std::uint64_t offered_ = 0;   // Where the next offer begins, at the latest: all rows up to here
                                 // were settled or arrived as pushes.
   std::deque<Open> open_;
-  std::optional<std::uint64_t> awaited_;  // Where the offer begins that comes again.
-  std::uint64_t opened_ = 0;              // Where the last open offer began.
-  std::set<std::uint64_t> arrived_;       // Pushes beyond offered_.
-  std::set<std::uint64_t> ahead_;         // Covered pushes beyond position_.
+  std::optional<std::uint64_t> expansion_from_;  // Where the offer begins that comes again.
+  std::uint64_t last_offer_from_ = 0;            // Where the last open offer began.
+  std::set<std::uint64_t> arrived_;              // Pushes beyond offered_.
+  std::set<std::uint64_t> ahead_;                // Covered pushes beyond position_.
 };
 
 }  // namespace gossip

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "crdt/base/check.h"
-#include "crdt/base/planted.h"
-#include "crdt/document/context_hash.h"
+#include "crdt/base/injected_bugs.h"
+#include "crdt/document/version_hash.h"
 
 namespace gossip {
 
@@ -17,13 +17,13 @@ namespace {
 // from a peer is left out or offered by its source, and speaks only for its own change.
 crdt::Result<bool> offered_later(crdt::Repository& repository, const std::string& key,
                                  std::uint64_t seq,
-                                 const std::function<bool(std::uint64_t)>& heard) {
+                                 const std::function<bool(std::uint64_t)>& peer_has) {
   const crdt::Result<std::uint64_t> last = repository.last_touched(key);
   if (!last) return last.error();
   if (*last == seq) return false;
   if (*last == 0) return true;  // Healed to nothing: nobody holds it.
-  if (heard(*last)) return false;
-  if (crdt::planted(crdt::Bug::kStaleRowLeftOut)) return true;
+  if (peer_has(*last)) return false;
+  if (crdt::injected(crdt::Bug::kStaleRowLeftOut)) return true;
   const crdt::Result<crdt::LogRow> row = repository.log_row(*last);
   if (!row) return row.error();
   return row->source.seq == 0;
@@ -31,34 +31,34 @@ crdt::Result<bool> offered_later(crdt::Repository& repository, const std::string
 
 }  // namespace
 
-void LogSender::resume(std::uint32_t scan, std::uint64_t told, std::uint8_t offers_max,
-                       std::uint64_t held) {
+void LogSender::resume(std::uint32_t scan, std::uint64_t sent_through, std::uint8_t offers_max,
+                       std::uint64_t common_head) {
   resumed_ = true;
   live_ = false;
-  spelt_ = false;
+  expanding_ = false;
   offers_max_ = std::min(offers_max, kOffersMax);
   scan_ = scan;
-  told_ = told;
-  held_ = held;
+  sent_through_ = sent_through;
+  common_head_ = common_head;
   open_.clear();
   pushed_.clear();
   unacked_.clear();
-  brought_.clear();
-  sent_.clear();
+  from_peer_.clear();
+  missed_rows_.clear();
 }
 
-void LogSender::brought(std::uint64_t seq) {
-  if (brought_.size() < kUnackedMax) brought_.insert(seq);
+void LogSender::received_from_peer(std::uint64_t seq) {
+  if (from_peer_.size() < kUnackedMax) from_peer_.insert(seq);
 }
 
-void LogSender::surveyed(std::uint64_t to) {
-  CHECK(resumed_ && open_.empty() && told_ == 0);
+void LogSender::on_reconciled(std::uint64_t to) {
+  CHECK(resumed_ && open_.empty() && sent_through_ == 0);
   open_.push_back({scan_, 0, to, false, {}, {}, {}});
 }
 
-void LogSender::catch_up() {
-  while (!pushed_.empty() && *pushed_.begin() <= told_ + 1) {
-    told_ = std::max(told_, *pushed_.begin());
+void LogSender::advance_over_pushes() {
+  while (!pushed_.empty() && *pushed_.begin() <= sent_through_ + 1) {
+    sent_through_ = std::max(sent_through_, *pushed_.begin());
     pushed_.erase(pushed_.begin());
   }
 }
@@ -68,7 +68,7 @@ void LogSender::pushed(std::uint64_t seq) {
   unacked_.insert(seq);
   pushed_.insert(seq);
   // While an offer is open, its end decides: only then are the rows before this one settled.
-  if (open_.empty()) catch_up();
+  if (open_.empty()) advance_over_pushes();
 }
 
 void LogSender::acknowledged(const Pushed& pushed) {
@@ -77,9 +77,11 @@ void LogSender::acknowledged(const Pushed& pushed) {
 
 crdt::Result<Offer> LogSender::build(crdt::Repository& repository, crdt::ReplicaId receiver,
                                      Naming naming) {
-  const auto is_heard = [&](std::uint64_t seq) { return naming == Naming::kUnheard && heard(seq); };
+  const auto is_skipped = [&](std::uint64_t seq) {
+    return naming == Naming::kSkipKnown && peer_has(seq);
+  };
   const std::uint64_t from = offered();
-  Offer offer{scan_, from, std::max(from, held_), false, {}, {}, {}};
+  Offer offer{scan_, from, std::max(from, common_head_), false, {}, {}, {}};
   std::map<crdt::ReplicaId, std::uint64_t> sources;
   std::map<std::string, std::uint64_t> touched;  // Document -> the newest of these rows with it.
   std::size_t rows = 0;
@@ -90,9 +92,10 @@ crdt::Result<Offer> LogSender::build(crdt::Repository& repository, crdt::Replica
                           offer.records.size() + row.records.size() > kOfferRecordsMax;
         if (full && offer.to != from) return false;  // One row always fits, whatever it names.
         offer.to = seq;
-        if (row.source.run == receiver || is_heard(seq) || sent_.contains(seq)) return true;
+        if (row.source.epoch == receiver || is_skipped(seq) || missed_rows_.contains(seq))
+          return true;
         if (row.source.seq != 0 && naming == Naming::kBySource) {
-          sources[row.source.run] = std::max(sources[row.source.run], row.source.seq);
+          sources[row.source.epoch] = std::max(sources[row.source.epoch], row.source.seq);
           return true;
         }
         for (const std::string& key : row.documents) touched[key] = seq;
@@ -101,26 +104,26 @@ crdt::Result<Offer> LogSender::build(crdt::Repository& repository, crdt::Replica
       });
   if (!scanned) return scanned.error();
   for (const auto& [key, seq] : touched) {
-    const crdt::Result<bool> stale = offered_later(repository, key, seq, is_heard);
+    const crdt::Result<bool> stale = offered_later(repository, key, seq, is_skipped);
     if (!stale || *stale) {
-      if (!stale) damaged_.push_back(stale.error());
+      if (!stale) read_errors_.push_back(stale.error());
       continue;
     }
-    const crdt::Result<crdt::VersionVector> context = repository.context(key);
-    if (!context) {
-      damaged_.push_back(context.error());
+    const crdt::Result<crdt::VersionVector> version = repository.version(key);
+    if (!version) {
+      read_errors_.push_back(version.error());
       continue;
     }
-    offer.documents.push_back({key, crdt::context_hash(*context)});
+    offer.documents.push_back({key, crdt::version_hash(*version)});
   }
   std::erase_if(offer.records, [&](const crdt::Bytes& key) {
     const auto record = repository.record(key);
-    if (!record) damaged_.push_back(record.error());
+    if (!record) read_errors_.push_back(record.error());
     return !record || !*record;  // Forgotten, or given up: nobody shall ask for it.
   });
-  for (const auto& [run, seq] : sources) offer.sources.push_back({run, seq});
+  for (const auto& [epoch, seq] : sources) offer.sources.push_back({epoch, seq});
   offer.tail = offer.to == repository.head();
-  cut_ = !offer.tail;
+  truncated_ = !offer.tail;
   open_.push_back({offer.scan, offer.from, offer.to, offer.tail, {}, {}, {}});
   return offer;
 }
@@ -128,20 +131,20 @@ crdt::Result<Offer> LogSender::build(crdt::Repository& repository, crdt::Replica
 crdt::Result<Offer> LogSender::next_offer(crdt::Repository& repository, crdt::ReplicaId receiver,
                                           Naming naming) {
   CHECK(has_room());
-  cut_ = false;
-  return build(repository, receiver, spelt_ ? Naming::kByName : naming);
+  truncated_ = false;
+  return build(repository, receiver, expanding_ ? Naming::kByName : naming);
 }
 
 crdt::Result<std::optional<Offer>> LogSender::expand(crdt::Repository& repository,
                                                      crdt::ReplicaId receiver,
                                                      const Expand& expand) {
-  const auto lacked = offers_max_ == 1
-                          ? open_.begin()
-                          : std::find_if(open_.begin(), open_.end(),
-                                         [&](const Offer& o) { return o.from == expand.from; });
-  if (lacked == open_.end() || expand.scan != scan_) return std::optional<Offer>();
-  open_.erase(lacked, open_.end());
-  spelt_ = !live_;
+  const auto unresolved = offers_max_ == 1
+                              ? open_.begin()
+                              : std::find_if(open_.begin(), open_.end(),
+                                             [&](const Offer& o) { return o.from == expand.from; });
+  if (unresolved == open_.end() || expand.scan != scan_) return std::optional<Offer>();
+  open_.erase(unresolved, open_.end());
+  expanding_ = !live_;
   crdt::Result<Offer> offer = build(repository, receiver, Naming::kByName);
   if (!offer) return offer.error();
   return std::optional<Offer>(std::move(*offer));
@@ -149,12 +152,12 @@ crdt::Result<std::optional<Offer>> LogSender::expand(crdt::Repository& repositor
 
 bool LogSender::resolved(const Resolved& resolved) {
   if (open_.empty() || resolved.scan != scan_ || resolved.to != open_.front().to) return false;
-  told_ = std::max(told_, open_.front().to);
-  brought_.erase(brought_.begin(), brought_.upper_bound(told_));
+  sent_through_ = std::max(sent_through_, open_.front().to);
+  from_peer_.erase(from_peer_.begin(), from_peer_.upper_bound(sent_through_));
   live_ = live_ || open_.front().tail;
-  if (live_) sent_.clear();
+  if (live_) missed_rows_.clear();
   open_.pop_front();
-  if (open_.empty()) catch_up();
+  if (open_.empty()) advance_over_pushes();
   return true;
 }
 

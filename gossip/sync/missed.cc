@@ -18,38 +18,38 @@ struct Written {
 using Documents = std::map<std::string, Written>;
 using Rows = std::vector<std::pair<std::uint64_t, crdt::LogRow>>;
 
-void note(const crdt::LogRow& row, Documents& documents) {
+void add_row(const crdt::LogRow& row, Documents& documents) {
   for (std::size_t i = 0; i < row.documents.size(); ++i) {
     Written& written = documents[row.documents[i]];
-    if (row.behind.empty()) {
+    if (row.previous_counters.empty()) {
       written.by_others = true;
     } else {
-      written.behind.try_emplace(row.source.run, row.behind[i]);
+      written.behind.try_emplace(row.source.epoch, row.previous_counters[i]);
     }
   }
 }
 
-crdt::VersionVector held_before(const crdt::VersionVector& now, const Written& written) {
-  crdt::VersionVector held;
+crdt::VersionVector version_at_cursor(const crdt::VersionVector& now, const Written& written) {
+  crdt::VersionVector version;
   for (const auto& [replica, counter] : now.entries()) {
     const auto behind = written.behind.find(replica);
-    held.advance(replica, behind == written.behind.end() ? counter : behind->second);
+    version.advance(replica, behind == written.behind.end() ? counter : behind->second);
   }
-  return held;
+  return version;
 }
 
 }  // namespace
 
-Missed missed_since(crdt::Repository& repository, std::uint64_t told, crdt::ReplicaId receiver) {
+Missed missed_since(crdt::Repository& repository, std::uint64_t cursor, crdt::ReplicaId receiver) {
   Documents documents;
   Rows own;
-  std::uint64_t last = told;
-  const auto scanned = repository.scan_log(told, [&](std::uint64_t seq, const crdt::LogRow& row) {
-    if (seq != last + 1 || seq > told + Missed::kRowsMax) return false;
+  std::uint64_t last = cursor;
+  const auto scanned = repository.scan_log(cursor, [&](std::uint64_t seq, const crdt::LogRow& row) {
+    if (seq != last + 1 || seq > cursor + Missed::kRowsMax) return false;
     last = seq;
-    if (row.source.run == receiver) return true;
-    note(row, documents);
-    if (!row.behind.empty()) own.emplace_back(seq, row);
+    if (row.source.epoch == receiver) return true;
+    add_row(row, documents);
+    if (!row.previous_counters.empty()) own.emplace_back(seq, row);
     return true;
   });
   // Anybody may have written what was swept, or is too much to read.
@@ -65,8 +65,8 @@ Missed missed_since(crdt::Repository& repository, std::uint64_t told, crdt::Repl
   for (const auto& [key, written] : documents) {
     if (written.by_others) continue;
     // A damaged one is named to nobody, either; healed, it gets a row of its own.
-    const crdt::Result<crdt::VersionVector> context = repository.context(key);
-    if (context) missed.want.documents.push_back({key, held_before(*context, written)});
+    const crdt::Result<crdt::VersionVector> version = repository.version(key);
+    if (version) missed.want.documents.push_back({key, version_at_cursor(*version, written)});
   }
   return missed;
 }

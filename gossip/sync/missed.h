@@ -23,8 +23,8 @@ struct Missed {
   std::set<std::uint64_t> rows;  // That name nothing else.
 };
 
-// `told`: as far as the peer covers the log. `receiver`: its run, which holds what it brought.
-[[nodiscard]] Missed missed_since(crdt::Repository& repository, std::uint64_t told,
+// `cursor`: as far as the peer covers the log. `receiver`: its run, which holds what it brought.
+[[nodiscard]] Missed missed_since(crdt::Repository& repository, std::uint64_t cursor,
                                   crdt::ReplicaId receiver);
 
 }  // namespace gossip

@@ -231,7 +231,7 @@ void refuse(AdminContext& context, const AdminRequest& request, int status, std:
 }
 
 std::string_view why_unwritable(const AdminContext& context) {
-  return context.peer == nullptr ? kReadOnlyRefusal : context.unfit;
+  return context.peer == nullptr ? kReadOnlyRefusal : context.unavailable;
 }
 
 std::string text_in(const nlohmann::json& body, const char* key) {

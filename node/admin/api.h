@@ -22,7 +22,7 @@
 #include "node/core/effects.h"
 #include "node/core/replica_config.h"
 #include "node/state/status.h"
-#include "node/state/wait.h"
+#include "node/state/write_concern.h"
 #include "slack/feature/caller.h"
 #include "slack/feature/context.h"
 #include "slack/feature/route.h"
@@ -50,14 +50,15 @@ struct AdminContext {
   Effects& effects;
   std::function<Status()> status;
   std::optional<crdt::WallTime> slack_now;  // What Slack's stamps say it is, where any came lately.
-  std::string_view unfit;  // Why nothing may be changed through this peer; empty where it may.
+  std::string_view
+      unavailable;  // Why nothing may be changed through this peer; empty where it may.
   // Stores and pushes a change, and returns its log row. For a duplicate, returns the last row.
   std::function<crdt::Result<std::uint64_t>(crdt::Change)> apply;
   // Answers with `body`, and under "wait" who holds row `seq`, once `concern` is met or its time is
   // over.
   std::function<void(const AdminRequest&, std::uint64_t seq, const WriteConcern& concern,
                      nlohmann::json body)>
-      answer_when_held;
+      answer_when_replicated;
   // The routes beyond admin_routes(). One without a handler is passed to serve_feature.
   const std::vector<AdminRoute>& more_routes;
   std::function<void(const AdminRoute&, std::vector<std::string_view> parts, const slack::Caller&)>

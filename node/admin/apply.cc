@@ -184,9 +184,9 @@ void serve_section(AdminContext& context, const AdminRequest& request) {
   nlohmann::json conflicts = nlohmann::json::array();
   for (const auto& [key, one] : chosen) {
     (shared->is_family() ? value[key.substr(shared->key.size())] : value) = one.value;
-    for (nlohmann::json rival : one.rivals) {
-      rival["key"] = key;
-      conflicts.push_back(std::move(rival));
+    for (nlohmann::json sibling : one.siblings) {
+      sibling["key"] = key;
+      conflicts.push_back(std::move(sibling));
     }
   }
   answer(context, request,
@@ -221,7 +221,7 @@ void serve_apply(AdminContext& context, const AdminRequest& request) {
   if (dry_run) return answer(context, request, describe_plan(*plan, dry_run));
   const auto row = store_plan(context, request, *plan);
   if (!row) return refuse_file(503, row.error());
-  context.answer_when_held(request, *row, *concern, describe_plan(*plan, dry_run));
+  context.answer_when_replicated(request, *row, *concern, describe_plan(*plan, dry_run));
 }
 
 }  // namespace node

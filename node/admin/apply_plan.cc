@@ -30,7 +30,7 @@ crdt::Result<void> plan_key(const std::string& key, const std::string& path,
   }
   const auto found = stored.find(key);
   const StoredSetting current = found == stored.end() ? StoredSetting{} : found->second;
-  if (current.value != value || !current.rivals.is_null()) {
+  if (current.value != value || !current.siblings.is_null()) {
     plan.changes.push_back({key, path, current.value, value});
   }
   return {};
@@ -146,7 +146,7 @@ StoredSettings stored_sections(const nlohmann::json& file, const StoredSettings&
 
 std::string settings_version(const StoredSettings& stored) {
   nlohmann::json all = nlohmann::json::object();
-  for (const auto& [key, one] : stored) all[key] = nlohmann::json::array({one.value, one.rivals});
+  for (const auto& [key, one] : stored) all[key] = nlohmann::json::array({one.value, one.siblings});
   return slack::sha256_hex(slack::json_text(all)).substr(0, 32);
 }
 

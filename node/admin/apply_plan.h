@@ -18,7 +18,7 @@ inline constexpr std::size_t kApplyFileBytesMax = 120 << 10;
 
 struct StoredSetting {
   nlohmann::json value;
-  nlohmann::json rivals{};  // The values that were set concurrently, or null.
+  nlohmann::json siblings{};  // The values that were set concurrently, or null.
 };
 
 using StoredSettings = std::map<std::string, StoredSetting>;  // By config key.

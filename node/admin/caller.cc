@@ -68,7 +68,8 @@ bool is_deactivated(AdminContext& context, const slack::Caller& caller) {
 }
 
 bool knows_grants(AdminContext& context) {
-  return context.unfit.empty() && context.repository.document(std::string(kGrantsKey)).has_value();
+  return context.unavailable.empty() &&
+         context.repository.document(std::string(kGrantsKey)).has_value();
 }
 
 std::optional<AdminToken> find_valid_token(AdminContext& context, std::string_view authorization) {

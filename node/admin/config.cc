@@ -78,7 +78,7 @@ void change_config(AdminContext& context, const AdminRequest& request,
   CHECK(changed);
   json body = describe_config(request.rest, **changed);
   if (!warnings.empty()) body["warnings"] = warnings;
-  context.answer_when_held(request, *applied, *concern, std::move(body));
+  context.answer_when_replicated(request, *applied, *concern, std::move(body));
 }
 
 }  // namespace

@@ -31,7 +31,7 @@ crdt::Error config_name_error(const char* start) {
 nlohmann::json describe_config_leaf(const crdt::Leaf& leaf) {
   // A faulty peer can store anything. Invalid JSON is shown as null.
   return {{"value", slack::parse_exact_json(leaf.value).value_or(nlohmann::json())},
-          {"set_by", leaf.stamp.author}};
+          {"set_by", leaf.origin.author}};
 }
 
 }  // namespace
@@ -92,9 +92,10 @@ crdt::DocumentDelta config_delta(AdminContext& context, const AdminRequest& requ
                                  const crdt::Document& document, std::optional<std::string> json) {
   const std::string document_key = config_document_key(key);
   const std::string id = to_string(request.http.uuid);
-  crdt::Edit edit(document, context.repository.run(), {crdt::request_id_of({"admin", id}), author},
+  crdt::Edit edit(document, context.repository.epoch(),
+                  {crdt::request_id_of({"admin", id}), author},
                   {context.now.wall.time_since_epoch().count()},
-                  context.repository.previous_context(document_key));
+                  context.repository.previous_version(document_key));
   if (json) {
     kConfigRegister.write(edit, *std::move(json));
   } else {

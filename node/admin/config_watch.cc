@@ -11,7 +11,7 @@ namespace {
 FeedMessage config_message(std::string_view document_key, const crdt::Document& document) {
   nlohmann::json data =
       describe_config(document_key.substr(kConfigDocumentPrefix.size()), document);
-  for (const auto& [replica, counter] : document.context().entries()) {
+  for (const auto& [replica, counter] : document.version().entries()) {
     data["version_vector"][crdt::to_hex(crdt::big_endian(replica.value))] = counter;
   }
   return {config_value(document) ? kSetMessage : kDeleteMessage, slack::exact_json_text(data)};

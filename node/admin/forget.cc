@@ -30,13 +30,14 @@ std::int64_t seconds_of(WallTime time) {
   return std::chrono::floor<std::chrono::seconds>(time.time_since_epoch()).count();
 }
 
-crdt::Edit edit_of(AdminContext& context, const AdminRequest& request, const std::string& key,
-                   const crdt::Document& document, std::string author) {
+crdt::Edit begin_purge_edit(AdminContext& context, const AdminRequest& request,
+                            const std::string& key, const crdt::Document& document,
+                            std::string author) {
   return {document,
-          context.repository.run(),
+          context.repository.epoch(),
           {crdt::request_id_of({"admin", to_string(request.http.uuid)}), std::move(author)},
           {context.now.wall.time_since_epoch().count()},
-          context.repository.previous_context(key)};
+          context.repository.previous_version(key)};
 }
 
 struct PurgeTarget {
@@ -64,57 +65,58 @@ std::optional<PurgeTarget> read_purge_target(const std::string& text) {
 }
 
 // What is younger than now is nobody's, by more than clocks and stamps differ.
-constexpr std::chrono::minutes kAheadMax{5};
+constexpr std::chrono::minutes kCutoffLeadMax{5};
 
 // Now, as Slack's stamps have it, so that what peers that are away made until now goes, too; just
 // after the newest that this peer holds of the channel, where that is later or nothing came from
 // Slack lately. What claims to be of the future does not move it: it only grows, and what people
 // type tomorrow must not be hidden. Nothing where the peer holds nothing.
-crdt::Result<std::optional<WallTime>> end_of(AdminContext& context, const slack::PurgeRule& rule,
-                                             const std::string& key) {
+crdt::Result<std::optional<WallTime>> purge_cutoff_for(AdminContext& context,
+                                                       const slack::PurgeRule& rule,
+                                                       const std::string& key) {
   crdt::Repository& repository = context.repository;
   std::optional<WallTime> newest;
-  const auto meet = [&](WallTime made) { newest = std::max(newest.value_or(made), made); };
+  const auto observe = [&](WallTime made) { newest = std::max(newest.value_or(made), made); };
   const crdt::Bytes prefix = crdt::record_key(kTimelineKind, key + '\0');
   const auto scanned =
       repository.scan_records(prefix, [&](crdt::BytesView name, crdt::BytesView v) {
-        if (const auto origin = origin_of(name, v)) meet(origin->made);
+        if (const auto origin = origin_of(name, v)) observe(origin->made);
         return true;
       });
   if (!scanned) return scanned.error();
   const auto document = repository.document(key);
   if (!document) return document.error();
-  if (const auto content = rule.newest(**document)) meet(*content);
+  if (const auto content = rule.newest(**document)) observe(*content);
   if (!newest) return std::optional<WallTime>();
   const WallTime now = admin_time(context);
-  if (std::chrono::abs(now - context.now.wall) > kAheadMax) {
+  if (std::chrono::abs(now - context.now.wall) > kCutoffLeadMax) {
     return crdt::Error(
         "cannot choose a safe cutoff, because this peer's clock differs from Slack's by more than "
         "five minutes; correct the clock or try another peer");
   }
-  const WallTime behind = *newest + std::chrono::seconds(1);
-  return std::optional(
-      std::min(std::max(behind, context.slack_now.value_or(behind)), now + kAheadMax));
+  const WallTime after_newest = *newest + std::chrono::seconds(1);
+  return std::optional(std::min(std::max(after_newest, context.slack_now.value_or(after_newest)),
+                                now + kCutoffLeadMax));
 }
 
-struct Forgetting {
+struct PurgePlan {
   std::optional<crdt::Change> change;  // Absent: it was made before, and is to reach more peers.
-  nlohmann::json said;
+  nlohmann::json response;
   slack::AuditEvent audit{};
 };
 
 // An empty document key moves the cutoff of all records.
-crdt::Result<crdt::Delta> horizon_delta(AdminContext& context, const AdminRequest& request,
-                                        const std::map<std::string, WallTime>& cutoffs) {
-  const std::string key(crdt::kHorizonKey);
+crdt::Result<crdt::Delta> cutoff_delta(AdminContext& context, const AdminRequest& request,
+                                       const std::map<std::string, WallTime>& cutoffs) {
+  const std::string key(crdt::kCutoffKey);
   const auto horizon = context.repository.document(key);
   if (!horizon) return horizon.error();
-  crdt::Edit edit = edit_of(context, request, key, **horizon, request.token.name);
+  crdt::Edit edit = begin_purge_edit(context, request, key, **horizon, request.token.name);
   for (const auto& [document_key, before] : cutoffs) {
     if (document_key.empty()) {
-      crdt::move_horizon(edit, before);
+      crdt::advance_cutoff(edit, before);
     } else {
-      crdt::move_horizon_of(edit, document_key, before);
+      crdt::advance_document_cutoff(edit, document_key, before);
     }
   }
   return edit.finish();
@@ -130,92 +132,92 @@ crdt::Result<std::map<std::string, WallTime>> cutoffs_of(AdminContext& context,
         rule.documents(context.repository, name.substr(0, slash), name.substr(slash + 1));
     if (!keys) return keys.error();
     for (const std::string& key : *keys) {
-      const auto before = end_of(context, rule, key);
+      const auto before = purge_cutoff_for(context, rule, key);
       if (!before) return before.error();
       // A cutoff only grows, even if this peer's time is behind that of the last one.
-      if (*before) cutoffs[key] = std::max(**before, context.repository.horizon().of(key));
+      if (*before) cutoffs[key] = std::max(**before, context.repository.cutoff().of(key));
     }
   }
   return cutoffs;
 }
 
-crdt::Result<Forgetting> forget_channel(AdminContext& context, const AdminRequest& request,
-                                        const std::string& channel_key,
-                                        const std::map<std::string, WallTime>& cutoffs) {
-  auto horizon = horizon_delta(context, request, cutoffs);
+crdt::Result<PurgePlan> plan_channel_purge(AdminContext& context, const AdminRequest& request,
+                                           const std::string& channel_key,
+                                           const std::map<std::string, WallTime>& cutoffs) {
+  auto horizon = cutoff_delta(context, request, cutoffs);
   if (!horizon) return horizon.error();
-  Forgetting forgetting;
-  forgetting.change.emplace().deltas.push_back(
-      {std::string(crdt::kHorizonKey), std::move(*horizon)});
+  PurgePlan plan;
+  plan.change.emplace().deltas.push_back({std::string(crdt::kCutoffKey), std::move(*horizon)});
   std::map<std::uint32_t, std::size_t> tasks_by_incident;
   WallTime latest;
   for (const auto& [key, before] : cutoffs) {
     const auto document = context.repository.document(key);
     if (!document) return document.error();
-    crdt::Edit edit = edit_of(context, request, key, **document, "");
+    crdt::Edit edit = begin_purge_edit(context, request, key, **document, "");
     // A merged document's tasks are also in the one that it was merged into.
     std::size_t& count = tasks_by_incident[slack::incident::incident_number_in(key)];
     count = std::max(count, slack::app_hooks().purge_rule(key)->purge(edit, before));
     latest = std::max(latest, before);
-    if (!edit.empty()) forgetting.change->deltas.push_back({key, edit.finish()});
+    if (!edit.empty()) plan.change->deltas.push_back({key, edit.finish()});
   }
   std::size_t tasks = 0;
   for (const auto& [number, count] : tasks_by_incident) tasks += count;
-  forgetting.said = {{"channel", channel_key}, {"before", seconds_of(latest)}, {"tasks", tasks}};
-  forgetting.audit = {
+  plan.response = {{"channel", channel_key}, {"before", seconds_of(latest)}, {"tasks", tasks}};
+  plan.audit = {
       "forget.channel", text_in(request.body, "channel"), {{"tasks", std::to_string(tasks)}}};
-  return forgetting;
+  return plan;
 }
 
-void forget(AdminContext& context, const AdminRequest& request, crdt::Result<Forgetting> what) {
-  if (!what) return refuse(context, request, 503, what.error().message);
+void execute_purge(AdminContext& context, const AdminRequest& request,
+                   crdt::Result<PurgePlan> plan) {
+  if (!plan) return refuse(context, request, 503, plan.error().message);
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
   if (!concern) return refuse(context, request, 400, concern.error().message);
-  const auto seq = what->change
-                       ? apply_audited(context, request, *std::move(what->change), what->audit)
-                       : context.repository.last_touched(std::string(crdt::kHorizonKey));
+  const auto seq = plan->change
+                       ? apply_audited(context, request, *std::move(plan->change), plan->audit)
+                       : context.repository.last_touched(std::string(crdt::kCutoffKey));
   if (!seq) return refuse(context, request, 503, seq.error().message);
-  context.answer_when_held(request, *seq, *concern, std::move(what->said));
+  context.answer_when_replicated(request, *seq, *concern, std::move(plan->response));
 }
 
 // Whoever did not get to all peers the first time asks again.
-Forgetting told_again(AdminContext& context, const std::string& key) {
-  const WallTime before = context.repository.horizon().of(key);
+PurgePlan plan_repeated_purge(AdminContext& context, const std::string& key) {
+  const WallTime before = context.repository.cutoff().of(key);
   return {std::nullopt, {{"channel", key}, {"before", seconds_of(before)}, {"tasks", 0}}};
 }
 
 void serve_before(AdminContext& context, const AdminRequest& request) {
-  const auto& asked = request.body["before"];
+  const auto& argument = request.body["before"];
   constexpr std::uint64_t kSecondsMax = 1ull << 40;
-  if (!asked.is_number_unsigned() || asked.get<std::uint64_t>() > kSecondsMax) {
+  if (!argument.is_number_unsigned() || argument.get<std::uint64_t>() > kSecondsMax) {
     return refuse(context, request, 400,
                   "\"before\" must be a time in seconds since the Unix epoch");
   }
-  const WallTime before(std::chrono::seconds(asked.get<std::int64_t>()));
-  if (before <= context.repository.horizon().before()) {
+  const WallTime before(std::chrono::seconds(argument.get<std::int64_t>()));
+  if (before <= context.repository.cutoff().before()) {
     return refuse(context, request, 409,
-                  "data older than " + date_text(context.repository.horizon().before()) +
+                  "data older than " + date_text(context.repository.cutoff().before()) +
                       " is already purged; nothing was changed");
   }
-  if (before > admin_time(context) - kKeepMin) {
+  if (before > admin_time(context) - kRetentionMin) {
     return refuse(context, request, 400,
-                  "the last " + std::to_string(kKeepMin.count()) +
+                  "the last " + std::to_string(kRetentionMin.count()) +
                       " hours cannot be purged, because Slack may still retry those requests; give "
                       "an earlier time");
   }
-  auto delta = horizon_delta(context, request, {{"", before}});
+  auto delta = cutoff_delta(context, request, {{"", before}});
   if (!delta) return refuse(context, request, 503, delta.error().message);
-  Forgetting forgetting;
-  forgetting.change.emplace().deltas.push_back({std::string(crdt::kHorizonKey), std::move(*delta)});
-  forgetting.said = {{"before", seconds_of(before)}};
-  forgetting.audit = {"forget.before", slack::timestamp_text(before)};
-  forget(context, request, std::move(forgetting));
+  PurgePlan plan;
+  plan.change.emplace().deltas.push_back({std::string(crdt::kCutoffKey), std::move(*delta)});
+  plan.response = {{"before", seconds_of(before)}};
+  plan.audit = {"forget.before", slack::timestamp_text(before)};
+  execute_purge(context, request, std::move(plan));
 }
 
 void serve_channel(AdminContext& context, const AdminRequest& request) {
-  const auto& asked = request.body["channel"];
+  const auto& argument = request.body["channel"];
   const auto target =
-      asked.is_string() ? read_purge_target(asked.get<std::string>()) : std::nullopt;
+      argument.is_string() ? read_purge_target(argument.get<std::string>()) : std::nullopt;
   if (!target) {
     return refuse(context, request, 400,
                   "\"channel\" must be a workspace id, a slash and a channel id, as in "
@@ -232,17 +234,17 @@ void serve_channel(AdminContext& context, const AdminRequest& request) {
                       target->name + "~1 for the first, the id of a later one, or " + target->name +
                       "~all for all of them");
   }
-  const auto& forgotten = context.repository.horizon().documents();
-  if (cutoffs->empty() && forgotten.contains(target->key)) {
-    return forget(context, request, told_again(context, target->key));
+  const auto& purged = context.repository.cutoff().documents();
+  if (cutoffs->empty() && purged.contains(target->key)) {
+    return execute_purge(context, request, plan_repeated_purge(context, target->key));
   }
   if (cutoffs->empty()) {
     return refuse(context, request, 404,
-                  "this peer has no tasks, events or replies for " + asked.get<std::string>() +
+                  "this peer has no tasks, events or replies for " + argument.get<std::string>() +
                       "; nothing was changed. The workspace and channel ids are in the channel's "
                       "URL in Slack");
   }
-  forget(context, request, forget_channel(context, request, target->key, *cutoffs));
+  execute_purge(context, request, plan_channel_purge(context, request, target->key, *cutoffs));
 }
 
 }  // namespace

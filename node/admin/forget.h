@@ -1,5 +1,5 @@
-// What operators have forgotten before its time is over (crdt/repository/horizon.h), over the admin
-// API.
+// What operators have forgotten before its time is over (crdt/repository/retention_cutoff.h), over
+// the admin API.
 #pragma once
 
 #include "node/admin/api.h"

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/base/request_id.h"
 #include "crdt/document/edit.h"
 #include "crdt/document/path.h"
@@ -26,9 +26,9 @@ using nlohmann::json;
 
 constexpr std::string_view kToken = "token";
 
-const crdt::RemoveWinsSet kWho("who");
+const crdt::RemoveWinsSet kGrantedNames("who");
 
-crdt::MvRegister token_of(std::string_view name) {
+crdt::MvRegister token_register(std::string_view name) {
   return crdt::MvRegister(crdt::child_path(kToken, name));
 }
 
@@ -37,7 +37,7 @@ bool is_local_name(std::string_view name) {
   return name == to_string(AdminRole::kReader) || name == to_string(AdminRole::kOperator);
 }
 
-std::optional<TokenHash> hash_in(std::string_view hex) {
+std::optional<TokenHash> parse_token_hash(std::string_view hex) {
   TokenHash hash{};
   const crdt::Bytes bytes = crdt::from_hex(hex);
   if (bytes.size() != hash.size()) return std::nullopt;
@@ -46,10 +46,10 @@ std::optional<TokenHash> hash_in(std::string_view hex) {
 }
 
 // What a value under "token/<name>" says; nothing where a peer wrote what is no such thing.
-std::optional<AdminToken> token_in(std::string_view name, std::string_view value) {
+std::optional<AdminToken> parse_granted_token(std::string_view name, std::string_view value) {
   const std::size_t space = std::min(value.find(' '), value.size());
   const AdminRole role = slack::role_named(value.substr(0, space));
-  const auto hash = hash_in(value.substr(std::min(space + 1, value.size())));
+  const auto hash = parse_token_hash(value.substr(std::min(space + 1, value.size())));
   if (role == AdminRole::kNobody || !hash) return std::nullopt;
   return AdminToken{std::string(name), role, *hash};
 }
@@ -57,105 +57,108 @@ std::optional<AdminToken> token_in(std::string_view name, std::string_view value
 // Two where one name was granted on two sides of a split: each token is worth what it was given.
 std::vector<AdminToken> tokens_of(const crdt::Document& grants, std::string_view name) {
   std::vector<AdminToken> tokens;
-  const crdt::MvRegister granted = token_of(name);
+  const crdt::MvRegister granted = token_register(name);
   for (const crdt::Leaf* leaf : granted.values(grants)) {
-    if (auto token = token_in(name, leaf->value)) tokens.push_back(std::move(*token));
+    if (auto token = parse_granted_token(name, leaf->value)) tokens.push_back(std::move(*token));
   }
   return tokens;
 }
 
 // A member can write any leaf: what nobody could be granted is nobody's.
-std::set<std::string> names_in(const crdt::Document& grants) {
+std::set<std::string> granted_names(const crdt::Document& grants) {
   std::set<std::string> names;
   for_each_below(grants, kToken, [&](const auto&, const auto&, std::string_view rest) {
     std::string name = crdt::unescape_part(rest);
-    if (slack::is_name(name) && token_of(name).winner(grants) != nullptr)
+    if (slack::is_name(name) && token_register(name).winner(grants) != nullptr)
       names.insert(std::move(name));
   });
   return names;
 }
 
-// REQUIRES a name of names_in().
+// REQUIRES a name of granted_names().
 json row_of(const crdt::Document& grants, const std::string& name) {
   AdminRole role = AdminRole::kNobody;
   for (const AdminToken& token : tokens_of(grants, name)) {
     if (role != AdminRole::kOperator) role = token.role;
   }
-  const crdt::MvRegister granted = token_of(name);
+  const crdt::MvRegister granted = token_register(name);
   return {{"name", name},
           {"role", to_string(role)},
-          {"state", kWho.contains(grants, name) ? "granted" : "revoked"},
-          {"granted_by", granted.winner(grants)->stamp.author}};
+          {"state", kGrantedNames.contains(grants, name) ? "granted" : "revoked"},
+          {"granted_by", granted.winner(grants)->origin.author}};
 }
 
-// A token that `by` granted, by the dot of its leaf.
-struct Given {
-  std::string by;
+// A token that `grantor` granted, by the dot of its leaf.
+struct GrantLink {
+  std::string grantor;
   crdt::Dot dot;
 };
 
 // How the token of a leaf came about, back to those beside the stores, which nobody granted and no
 // member can revoke.
-std::vector<Given> ways_to(const crdt::Document& grants, const crdt::Leaf& token) {
-  std::vector<Given> ways;
-  std::set<std::string> known;
-  std::vector<std::string> left;
+std::vector<GrantLink> grant_chain(const crdt::Document& grants, const crdt::Leaf& token) {
+  std::vector<GrantLink> chain;
+  std::set<std::string> visited;
+  std::vector<std::string> pending;
   const auto follow = [&](const crdt::Leaf& leaf) {
-    const std::string& by = leaf.stamp.author;
-    if (is_local_name(by)) return;
-    ways.push_back({by, leaf.dot});
-    if (slack::is_name(by) && known.insert(by).second) left.push_back(by);
+    const std::string& grantor = leaf.origin.author;
+    if (is_local_name(grantor)) return;
+    chain.push_back({grantor, leaf.dot});
+    if (slack::is_name(grantor) && visited.insert(grantor).second) pending.push_back(grantor);
   };
   follow(token);
-  while (!left.empty()) {
-    const crdt::MvRegister tokens = token_of(left.back());
-    left.pop_back();
+  while (!pending.empty()) {
+    const crdt::MvRegister tokens = token_register(pending.back());
+    pending.pop_back();
     for (const crdt::Leaf* leaf : tokens.values(grants)) follow(*leaf);
   }
-  return ways;
+  return chain;
 }
 
 // Whether nobody on those ways had been revoked before.
-bool stands(crdt::Repository& repository, const std::vector<Given>& ways) {
-  return std::all_of(ways.begin(), ways.end(), [&](const Given& given) {
-    return revocations_of(repository, given.by).knew(given.dot);
+bool is_valid_chain(crdt::Repository& repository, const std::vector<GrantLink>& chain) {
+  return std::all_of(chain.begin(), chain.end(), [&](const GrantLink& link) {
+    return revocations_of(repository, link.grantor).all_cover(link.dot);
   });
 }
 
 // A row of the list, and how each token of the name came about.
-struct Granted {
+struct GrantEntry {
   json row;
-  std::vector<std::vector<Given>> ways;
+  std::vector<std::vector<GrantLink>> chains;
 };
 
-std::vector<Granted> read_all(const crdt::Document& grants) {
-  std::vector<Granted> all;
-  for (const std::string& name : names_in(grants)) {
-    Granted one{row_of(grants, name), {}};
-    const crdt::MvRegister tokens = token_of(name);
-    for (const crdt::Leaf* leaf : tokens.values(grants)) one.ways.push_back(ways_to(grants, *leaf));
-    all.push_back(std::move(one));
+std::vector<GrantEntry> read_grant_entries(const crdt::Document& grants) {
+  std::vector<GrantEntry> all;
+  for (const std::string& name : granted_names(grants)) {
+    GrantEntry entry{row_of(grants, name), {}};
+    const crdt::MvRegister tokens = token_register(name);
+    for (const crdt::Leaf* leaf : tokens.values(grants))
+      entry.chains.push_back(grant_chain(grants, *leaf));
+    all.push_back(std::move(entry));
   }
   return all;
 }
 
-std::string_view state_of(crdt::Repository& repository, const Granted& one) {
-  const bool revoked = revocations_of(repository, one.row["name"].get<std::string>()).any();
-  if (revoked || one.row["state"] == "revoked") return "revoked";
-  const bool opens = std::any_of(one.ways.begin(), one.ways.end(),
-                                 [&](const auto& ways) { return stands(repository, ways); });
-  return opens ? "granted" : "void";
+std::string_view state_of(crdt::Repository& repository, const GrantEntry& entry) {
+  const bool revoked = revocations_of(repository, entry.row["name"].get<std::string>()).any();
+  if (revoked || entry.row["state"] == "revoked") return "revoked";
+  const bool valid = std::any_of(entry.chains.begin(), entry.chains.end(), [&](const auto& chain) {
+    return is_valid_chain(repository, chain);
+  });
+  return valid ? "granted" : "void";
 }
 
-// Who has a token from `giver` that still opens something: it may be another way in of the giver's.
-json given_by(crdt::Repository& repository, const std::vector<Granted>& all,
-              const std::string& giver) {
+// Who has a token from `grantor` that still opens something: it may be another way in of the
+// giver's.
+json valid_names_granted_by(crdt::Repository& repository, const std::vector<GrantEntry>& all,
+                            const std::string& grantor) {
   json names = json::array();
-  for (const Granted& one : all) {
-    const bool theirs = std::any_of(one.ways.begin(), one.ways.end(), [&](const auto& ways) {
-      return !ways.empty() && ways.front().by == giver;
-    });
-    if (theirs && state_of(repository, one) == "granted") names.push_back(one.row["name"]);
+  for (const GrantEntry& entry : all) {
+    const bool by_grantor = std::any_of(
+        entry.chains.begin(), entry.chains.end(),
+        [&](const auto& chain) { return !chain.empty() && chain.front().grantor == grantor; });
+    if (by_grantor && state_of(repository, entry) == "granted") names.push_back(entry.row["name"]);
   }
   return names;
 }
@@ -168,54 +171,57 @@ const crdt::Document* read_grants(AdminContext& context, const AdminRequest& req
   return nullptr;
 }
 
-struct Fault {
+struct GrantRefusal {
   int status = 0;
   std::string why;
 };
 
-std::optional<Fault> fault_of_grant(const json& body, const crdt::Document& grants, bool revoked) {
+std::optional<GrantRefusal> validate_grant(const json& body, const crdt::Document& grants,
+                                           bool revoked) {
   const std::string name = text_in(body, "name");
   if (!slack::is_name(name) || is_local_name(name)) {
-    return Fault{
+    return GrantRefusal{
         400,
         "a name must have 1 to 64 letters, digits, dots, dashes and underscores, and cannot be "
         "\"reader\" or \"operator\""};
   }
   if (slack::role_named(text_in(body, "role")) == AdminRole::kNobody) {
-    return Fault{400, R"("role" must be "reader", "responder", "alerts" or "operator")"};
+    return GrantRefusal{400, R"("role" must be "reader", "responder", "alerts" or "operator")"};
   }
-  if (!hash_in(text_in(body, "hash"))) {
-    return Fault{400, "\"hash\" must be the token's hash, as 64 hexadecimal digits"};
+  if (!parse_token_hash(text_in(body, "hash"))) {
+    return GrantRefusal{400, "\"hash\" must be the token's hash, as 64 hexadecimal digits"};
   }
-  if (!revoked && kWho.contains(grants, name)) {
-    return Fault{409, name + " already has a token; revoke it, then grant one under another name"};
+  if (!revoked && kGrantedNames.contains(grants, name)) {
+    return GrantRefusal{
+        409, name + " already has a token; revoke it, then grant one under another name"};
   }
-  const bool again = crdt::planted(crdt::Bug::kRevokedGrantedAgain);
-  if (revoked || (!grants.at(kWho.path(name)).empty() && !again)) {
-    return Fault{409, name +
-                          " was revoked permanently; grant a token under another name, such as " +
-                          name + "-2"};
+  const bool allow_regrant = crdt::injected(crdt::Bug::kRevokedGrantedAgain);
+  if (revoked || (!grants.at(kGrantedNames.path(name)).empty() && !allow_regrant)) {
+    return GrantRefusal{
+        409, name + " was revoked permanently; grant a token under another name, such as " + name +
+                 "-2"};
   }
-  if (names_in(grants).size() >= kGrantsMax) {
-    return Fault{409, "at most " + std::to_string(kGrantsMax) + " names can ever be granted"};
+  if (granted_names(grants).size() >= kGrantsMax) {
+    return GrantRefusal{409,
+                        "at most " + std::to_string(kGrantsMax) + " names can ever be granted"};
   }
   return std::nullopt;
 }
 
-// Stores `records` and the edit that `write` makes, and replies with `said` once the write concern
-// is met. If the document is full, only the records are stored. There is no `event` if the request
-// repeats an earlier one.
+// Stores `records` and the edit that `write` makes, and replies with `response` once the write
+// concern is met. If the document is full, only the records are stored. There is no `event` if the
+// request repeats an earlier one.
 template <class Write>
-void change(AdminContext& context, const AdminRequest& request, const crdt::Document& grants,
-            json said, const std::vector<crdt::Record>& records,
-            const std::optional<slack::AuditEvent>& event, Write write) {
+void change_grants(AdminContext& context, const AdminRequest& request, const crdt::Document& grants,
+                   json response, const std::vector<crdt::Record>& records,
+                   const std::optional<slack::AuditEvent>& event, Write write) {
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
   if (!concern) return refuse(context, request, 400, concern.error().message);
   const std::string key(kGrantsKey);
   const std::string id = to_string(request.http.uuid);
   crdt::Edit edit(
-      grants, context.repository.run(), {crdt::request_id_of({"admin", id}), request.caller.name},
-      {context.now.wall.time_since_epoch().count()}, context.repository.previous_context(key));
+      grants, context.repository.epoch(), {crdt::request_id_of({"admin", id}), request.caller.name},
+      {context.now.wall.time_since_epoch().count()}, context.repository.previous_version(key));
   write(edit);
   crdt::Change whole{{}, records};
   if (!edit.empty()) whole.deltas.push_back({key, edit.finish()});
@@ -226,7 +232,7 @@ void change(AdminContext& context, const AdminRequest& request, const crdt::Docu
   auto seq = store(std::move(whole));
   if (!seq && !records.empty()) seq = store({{}, records});
   if (!seq) return refuse(context, request, 503, seq.error().message);
-  context.answer_when_held(request, *seq, *concern, std::move(said));
+  context.answer_when_replicated(request, *seq, *concern, std::move(response));
 }
 
 // Returns the token of `name` that `matches` accepts, unless it is revoked or void.
@@ -234,36 +240,38 @@ template <class Matches>
 std::optional<AdminToken> find_valid_grant(crdt::Repository& repository, const std::string& name,
                                            Matches matches) {
   const auto grants = repository.document(std::string(kGrantsKey));
-  if (!grants || !slack::is_name(name) || !kWho.contains(**grants, name)) return std::nullopt;
-  const crdt::MvRegister tokens = token_of(name);
+  if (!grants || !slack::is_name(name) || !kGrantedNames.contains(**grants, name))
+    return std::nullopt;
+  const crdt::MvRegister tokens = token_register(name);
   for (const crdt::Leaf* leaf : tokens.values(**grants)) {
-    auto token = token_in(name, leaf->value);
+    auto token = parse_granted_token(name, leaf->value);
     if (!token || !matches(*token)) continue;
-    const std::vector<Given> ways = ways_to(**grants, *leaf);
-    const bool opens = !revocations_of(repository, name).any() && stands(repository, ways);
-    return opens ? std::move(token) : std::nullopt;
+    const std::vector<GrantLink> chain = grant_chain(**grants, *leaf);
+    const bool valid = !revocations_of(repository, name).any() && is_valid_chain(repository, chain);
+    return valid ? std::move(token) : std::nullopt;
   }
   return std::nullopt;
 }
 
-// `said` has further members of the response.
-void grant_token(AdminContext& context, const AdminRequest& request, const json& body, json said) {
+// `response` has further members of the response.
+void grant_token(AdminContext& context, const AdminRequest& request, const json& body,
+                 json response) {
   if (const auto why = why_unwritable(context); !why.empty())
     return refuse(context, request, 503, why);
   const std::string name = text_in(body, "name");
   const bool revoked = revocations_of(context.repository, name).any();
   const crdt::Document* grants = read_grants(context, request);
   if (grants == nullptr) return;
-  if (const auto fault = fault_of_grant(body, *grants, revoked)) {
-    return refuse(context, request, fault->status, fault->why);
+  if (const auto refusal = validate_grant(body, *grants, revoked)) {
+    return refuse(context, request, refusal->status, refusal->why);
   }
   const std::string role = text_in(body, "role");
-  const TokenHash hash = *hash_in(text_in(body, "hash"));
+  const TokenHash hash = *parse_token_hash(text_in(body, "hash"));
   const slack::AuditEvent event{"token.grant", name, {{"role", role}}};
-  said.update({{"name", name}, {"role", role}});
-  change(context, request, *grants, std::move(said), {}, event, [&](crdt::Edit& edit) {
-    kWho.grant(edit, name);
-    token_of(name).write(edit, role + " " + crdt::to_hex(gossip::view_of(hash)));
+  response.update({{"name", name}, {"role", role}});
+  change_grants(context, request, *grants, std::move(response), {}, event, [&](crdt::Edit& edit) {
+    kGrantedNames.grant(edit, name);
+    token_register(name).write(edit, role + " " + crdt::to_hex(gossip::view_of(hash)));
   });
 }
 
@@ -298,8 +306,8 @@ bool is_granted(crdt::Repository& repository, const AdminToken& token) {
 
 std::vector<AdminToken> granted_tokens(const crdt::Document& grants) {
   std::vector<AdminToken> tokens;
-  for (const std::string& name : names_in(grants)) {
-    if (!kWho.contains(grants, name)) continue;
+  for (const std::string& name : granted_names(grants)) {
+    if (!kGrantedNames.contains(grants, name)) continue;
     std::ranges::move(tokens_of(grants, name), std::back_inserter(tokens));
   }
   return tokens;
@@ -318,9 +326,9 @@ void serve_admins(AdminContext& context, const AdminRequest& request) {
   const crdt::Document* grants = read_grants(context, request);
   if (grants == nullptr) return;
   json rows = json::array();
-  for (Granted& one : read_all(*grants)) {
-    one.row["state"] = state_of(context.repository, one);
-    rows.push_back(std::move(one.row));
+  for (GrantEntry& entry : read_grant_entries(*grants)) {
+    entry.row["state"] = state_of(context.repository, entry);
+    rows.push_back(std::move(entry.row));
   }
   answer(context, request, {{"admins", std::move(rows)}});
 }
@@ -348,27 +356,27 @@ void serve_revoke(AdminContext& context, const AdminRequest& request) {
   const std::string name = text_in(request.body, "name");
   const crdt::Document* grants = read_grants(context, request);
   if (grants == nullptr) return;
-  if (!slack::is_name(name) || grants->at(kWho.path(name)).empty()) {
+  if (!slack::is_name(name) || grants->at(kGrantedNames.path(name)).empty()) {
     return refuse(context, request, 404,
                   "this peer knows no token with the name \"" + name +
                       "\"; run `muster admins list` to see the names");
   }
-  const std::vector<Granted> all = read_all(*grants);
-  crdt::Record word = revocation(name, grants->context());
+  const std::vector<GrantEntry> all = read_grant_entries(*grants);
+  crdt::Record record = revocation_record(name, grants->version());
   // Later words knew more, and make nothing good of what the first did not know.
   const Revocations before = revocations_of(context.repository, name);
-  if (!before.words.empty()) word = before.words.front();
-  const json gave = given_by(context.repository, all, name);
+  if (!before.records.empty()) record = before.records.front();
+  const json granted_by_name = valid_names_granted_by(context.repository, all, name);
   grants = read_grants(context, request);
   if (grants == nullptr) return;
-  const bool in = kWho.contains(*grants, name);
+  const bool listed = kGrantedNames.contains(*grants, name);
   std::optional<slack::AuditEvent> event;
-  if (in && !before.any()) event = slack::AuditEvent{"token.revoke", name};
-  change(context, request, *grants,
-         {{"name", name}, {"was", event ? "granted" : "revoked"}, {"gave", gave}}, {word}, event,
-         [&](crdt::Edit& edit) {
-           if (in) kWho.revoke(edit, name);
-         });
+  if (listed && !before.any()) event = slack::AuditEvent{"token.revoke", name};
+  change_grants(context, request, *grants,
+                {{"name", name}, {"was", event ? "granted" : "revoked"}, {"gave", granted_by_name}},
+                {record}, event, [&](crdt::Edit& edit) {
+                  if (listed) kGrantedNames.revoke(edit, name);
+                });
 }
 
 }  // namespace node

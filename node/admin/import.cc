@@ -35,7 +35,7 @@ std::optional<std::deque<ExportLine>> read_import_lines(AdminContext& context,
     if (!read) return reject(400, read.error().message);
     // A file gets the same checks as a peer.
     const auto* record = std::get_if<crdt::Record>(&*read);
-    const auto fault = record == nullptr ? std::nullopt : context.peer->roster().judge(*record);
+    const auto fault = record == nullptr ? std::nullopt : context.peer->roster().validate(*record);
     if (fault) return reject(400, *fault, ". Use --channels-only to import only the channels");
     lines.push_back(std::move(*read));
     return true;
@@ -88,8 +88,8 @@ void serve_import(AdminContext& context, const AdminRequest& request) {
     return refuse(context, request, 409,
                   error + "; the earlier entries were imported, and importing them again is safe");
   }
-  context.answer_when_held(request, context.repository.head(), *concern,
-                           {{"lines", count}, {"changed", changed}});
+  context.answer_when_replicated(request, context.repository.head(), *concern,
+                                 {{"lines", count}, {"changed", changed}});
 }
 
 }  // namespace node

@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "node/admin/streams.h"
 #include "node/feed/event_json.h"
 #include "node/state/parameters.h"
@@ -81,7 +81,7 @@ crdt::Result<Feed> incident_feed(const slack::Form& query) {
     filter.types = *std::move(types);
   }
   if (query.has("since")) {
-    const auto since = crdt::number_in<std::int64_t>(query.at("since"));
+    const auto since = crdt::parse_integer<std::int64_t>(query.at("since"));
     if (!since || *since < 0) return crdt::Error("\"since\" must be a time in Unix seconds");
     filter.since = *since;
   }

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "gossip/roster/join.h"
-#include "gossip/roster/letters.h"
+#include "gossip/roster/suffixes.h"
 #include "gossip/roster/token.h"
 #include "node/admin/audit.h"
 #include "node/admin/removal.h"
@@ -29,13 +29,13 @@ void add_link(json& row, const gossip::PeerStatus* link) {
   row["lag"] = link ? json(link->lag) : json();
 }
 
-json row_of(const gossip::Standing& standing, const gossip::PeerStatus* link, bool self) {
+json row_of(const gossip::RosterStatus& standing, const gossip::PeerStatus* link, bool self) {
   const gossip::Member& member = standing.member;
   json row{{"name", member.name},
            {"key", to_hex(member.node_key)},
            {"signing_key", to_hex(member.signing_key)},
            {"address", member.address},
-           {"letter", std::string(1, member.letter)},
+           {"letter", std::string(1, member.suffix)},
            {"state", gossip::name_of(member.state)},
            {"version", member.version},
            {"signed_by", standing.signed_by},
@@ -61,7 +61,7 @@ json own_row(const ReplicaConfig& config) {
   json row{{"name", config.name},
            {"key", to_hex(gossip::public_key_of(config.gossip.identity))},
            {"address", config.gossip.address},
-           {"letter", std::string(1, config.letter)},
+           {"letter", std::string(1, config.suffix)},
            {"state", "configured"},
            {"self", true}};
   add_link(row, nullptr);
@@ -89,7 +89,7 @@ json rows_of(const gossip::Peer& peer, const ReplicaConfig& config) {
 // This peer first: whoever asks it can reach it.
 json sponsors_of(const gossip::Peer& peer) {
   json sponsors = json::array();
-  const auto add = [&](const gossip::Standing& standing) {
+  const auto add = [&](const gossip::RosterStatus& standing) {
     if (standing.member.state != RosterState::kActive) return;
     if (sponsors.size() == gossip::kSponsorsMax) return;
     sponsors.push_back(
@@ -107,13 +107,13 @@ json invitations_of(const gossip::Roster& roster, crdt::WallTime now) {
   for (const gossip::Permit& permit : roster.outstanding(now)) {
     const auto left = std::chrono::ceil<std::chrono::seconds>(permit.expires - now);
     invitations.push_back({{"token", crdt::to_hex(gossip::view_of(permit.id))},
-                           {"letter", std::string(1, permit.letter)},
+                           {"letter", std::string(1, permit.suffix)},
                            {"expires_in_s", left.count()}});
   }
   return invitations;
 }
 
-bool refused(AdminContext& context, const AdminRequest& request) {
+bool refuse_without_roster(AdminContext& context, const AdminRequest& request) {
   if (context.peer == nullptr) {
     refuse(context, request, 503, kReadOnlyRefusal);
     return true;
@@ -126,21 +126,21 @@ bool refused(AdminContext& context, const AdminRequest& request) {
 }
 
 // Also while this peer joins, is removed or catches up, when it knows too little to be asked.
-bool refused_or_unfit(AdminContext& context, const AdminRequest& request) {
-  if (refused(context, request)) return true;
-  if (context.unfit.empty()) return false;
-  refuse(context, request, 503, context.unfit);
+bool refuse_unless_available(AdminContext& context, const AdminRequest& request) {
+  if (refuse_without_roster(context, request)) return true;
+  if (context.unavailable.empty()) return false;
+  refuse(context, request, 503, context.unavailable);
   return true;
 }
 
 // An operator may say anything about this very peer: that may be the only way out of its state.
 bool concerns_self(const AdminContext& context, const gossip::RosterEntry& entry) {
-  const gossip::Standing* self = context.peer->self();
+  const gossip::RosterStatus* self = context.peer->self();
   return self != nullptr && self->member.node_key == entry.member.node_key;
 }
 
 slack::AuditEvent roster_audit_event(const gossip::Roster& roster, const gossip::Member& member) {
-  const gossip::Standing* before = roster.find(member.node_key);
+  const gossip::RosterStatus* before = roster.find(member.node_key);
   std::string_view action = "peer.update";
   if (before == nullptr || before->member.state != member.state) {
     if (member.state == RosterState::kActive) action = "peer.activate";
@@ -157,7 +157,7 @@ slack::AuditEvent roster_audit_event(const gossip::Roster& roster, const gossip:
 crdt::Result<void> submit_audited(AdminContext& context, const AdminRequest& request,
                                   const crdt::Record& record, const slack::AuditEvent& event) {
   const auto stored = context.repository.record(record.key);
-  const bool valid = gossip::Roster::concerns(record) && !context.peer->roster().judge(record);
+  const bool valid = gossip::Roster::concerns(record) && !context.peer->roster().validate(record);
   if (valid && !(stored && *stored)) record_audit(context, request, event);
   return context.peer->submit(record);
 }
@@ -175,7 +175,7 @@ void serve_peers(AdminContext& context, const AdminRequest& request) {
           {"operators", std::move(operators)},
           {"refused", peer.last_refusals()},
           {"waiting", peer.roster().waiting()},
-          {"free_letter", std::string(1, free_letter(peer.roster(), context.now.wall))},
+          {"free_letter", std::string(1, free_suffix(peer.roster(), context.now.wall))},
           {"invitations", invitations_of(peer.roster(), context.now.wall)},
           {"peers", rows_of(peer, context.config)}});
 }
@@ -196,34 +196,35 @@ void serve_peer_entries(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_peers_entry(AdminContext& context, const AdminRequest& request) {
-  if (refused(context, request)) return;
+  if (refuse_without_roster(context, request)) return;
   const auto record = gossip::to_record(crdt::from_hex(text_in(request.body, "entry")));
   if (!record) return refuse(context, request, 400, record.error().message);
   const auto entry = gossip::read_entry(context.peer->roster().cluster(), *record);
   const bool own = entry && concerns_self(context, *entry);
-  if (!own && refused_or_unfit(context, request)) return;
+  if (!own && refuse_unless_available(context, request)) return;
   // Submitting an unreadable entry fails, and notes the refusal for GET /peers.
-  const auto taken = entry
-                         ? submit_audited(context, request, *record,
-                                          roster_audit_event(context.peer->roster(), entry->member))
-                         : context.peer->submit(*record);
-  if (!taken || !entry) {
-    return refuse(context, request, 400, taken ? entry.error().message : taken.error().message);
+  const auto submitted =
+      entry ? submit_audited(context, request, *record,
+                             roster_audit_event(context.peer->roster(), entry->member))
+            : context.peer->submit(*record);
+  if (!submitted || !entry) {
+    return refuse(context, request, 400,
+                  submitted ? entry.error().message : submitted.error().message);
   }
-  const gossip::Standing* standing = context.peer->roster().find(entry->member.node_key);
+  const gossip::RosterStatus* standing = context.peer->roster().find(entry->member.node_key);
   answer(context, request,
          {{"state", standing ? gossip::name_of(standing->member.state) : "unknown"},
           {"counts", standing && standing->member == entry->member}});
 }
 
 void serve_peers_remove(AdminContext& context, const AdminRequest& request) {
-  if (refused_or_unfit(context, request)) return;
+  if (refuse_unless_available(context, request)) return;
   const gossip::Roster& roster = context.peer->roster();
   const auto timeout = parse_timeout(request.query, PendingRemoval::kTimeout);
   if (!timeout) return refuse(context, request, 400, timeout.error().message);
   const auto record = gossip::to_record(crdt::from_hex(text_in(request.body, "entry")));
   if (!record) return refuse(context, request, 400, record.error().message);
-  if (const auto fault = roster.judge(*record)) return refuse(context, request, 400, *fault);
+  if (const auto fault = roster.validate(*record)) return refuse(context, request, 400, *fault);
   const gossip::Member member = gossip::read_entry(roster.cluster(), *record).value().member;
   if (member.state != RosterState::kRemoved) {
     return refuse(context, request, 400,
@@ -237,7 +238,7 @@ void serve_peers_remove(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_peers_invite(AdminContext& context, const AdminRequest& request) {
-  if (refused_or_unfit(context, request)) return;
+  if (refuse_unless_available(context, request)) return;
   gossip::Peer& peer = *context.peer;
   const auto permit = gossip::decode_permit(crdt::from_hex(text_in(request.body, "permit")));
   if (!permit) {
@@ -252,24 +253,25 @@ void serve_peers_invite(AdminContext& context, const AdminRequest& request) {
     return refuse(context, request, 400,
                   "no active member can admit a new peer; activate one first");
   }
-  if (const auto owner = owner_of(peer.roster(), permit->letter, context.now.wall)) {
+  if (const auto owner = suffix_owner(peer.roster(), permit->suffix, context.now.wall)) {
     return refuse(context, request, 409,
-                  "the letter " + std::string(1, permit->letter) + " belongs to " + *owner +
+                  "the letter " + std::string(1, permit->suffix) + " belongs to " + *owner +
                       "; choose another letter, or omit it");
   }
-  const auto noted = submit_audited(context, request, to_record(peer.roster().cluster(), *permit),
-                                    {"peer.invite",
-                                     crdt::to_hex(gossip::view_of(permit->id)),
-                                     {{"letter", std::string(1, permit->letter)},
-                                      {"expires", slack::timestamp_text(permit->expires)}}});
-  if (!noted) return refuse(context, request, 400, noted.error().message);
+  const auto submitted =
+      submit_audited(context, request, to_record(peer.roster().cluster(), *permit),
+                     {"peer.invite",
+                      crdt::to_hex(gossip::view_of(permit->id)),
+                      {{"letter", std::string(1, permit->suffix)},
+                       {"expires", slack::timestamp_text(permit->expires)}}});
+  if (!submitted) return refuse(context, request, 400, submitted.error().message);
   const auto key = gossip::joining_key(*context.config.gossip.cluster_secret, permit->id);
   answer(context, request,
          {{"key", crdt::to_hex(gossip::view_of(key.bytes))}, {"sponsors", std::move(sponsors)}});
 }
 
 void serve_peers_withdraw(AdminContext& context, const AdminRequest& request) {
-  if (refused_or_unfit(context, request)) return;
+  if (refuse_unless_available(context, request)) return;
   const auto record =
       gossip::invitation_record(crdt::from_hex(text_in(request.body, "withdrawal")));
   if (!record) return refuse(context, request, 400, record.error().message);
@@ -281,9 +283,9 @@ void serve_peers_withdraw(AdminContext& context, const AdminRequest& request) {
                   invitation ? "\"withdrawal\" holds an invitation, not a withdrawal"
                              : "the withdrawal was refused: " + invitation.error().message);
   }
-  const auto taken = submit_audited(
+  const auto submitted = submit_audited(
       context, request, *record, {"peer.withdraw", crdt::to_hex(gossip::view_of(withdrawal->id))});
-  if (!taken) return refuse(context, request, 400, taken.error().message);
+  if (!submitted) return refuse(context, request, 400, submitted.error().message);
   json used_by = json::array();
   for (const auto& entry : roster.joined_with(withdrawal->id)) used_by.push_back(entry.member.name);
   answer(context, request, {{"used_by", std::move(used_by)}});

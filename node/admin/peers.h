@@ -1,7 +1,7 @@
 // What the admin API says and takes about who belongs to the cluster. Operators' keys never come
 // here: an operator's machine signs, and this passes on.
 //
-// Shape    GET  /peers           {name, cluster, operators, refused, waiting, free_letter,
+// Shape    GET  /peers           {name, cluster, operators, refused, waiting, free_suffix,
 //                                 invitations: [{token, letter, expires_in_s}], peers: [...]}
 //          GET  /peers/KEY       {"entries": [hex]}: what was signed about the member of this key
 //                                 and who let it in, for whoever does not take a peer's word

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "crdt/base/hash64.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/codec/codec.h"
 #include "slack/text/typed_text.h"
 
@@ -15,16 +15,16 @@ namespace node {
 static_assert(crdt::Document::kBytesMax / crdt::Document::kEntryBytes * 20 <
               crdt::kRecordValueBytesMax);
 
-crdt::Record revocation(std::string_view name, const crdt::VersionVector& known) {
+crdt::Record revocation_record(std::string_view name, const crdt::VersionVector& known) {
   const crdt::Bytes value = crdt::encode(known);
   const crdt::Bytes hash = crdt::to_hex(crdt::big_endian(crdt::hash64(value)));
   return {crdt::record_key(kRevocationKind, std::string(name) + "/" + hash), value};
 }
 
-bool Revocations::knew(const crdt::Dot& dot) const {
-  return sound && std::all_of(words.begin(), words.end(), [&](const crdt::Record& word) {
-           if (word.key.find('/') == word.key.npos) return true;
-           const auto known = crdt::decode_version_vector(word.value);
+bool Revocations::all_cover(const crdt::Dot& dot) const {
+  return readable && std::all_of(records.begin(), records.end(), [&](const crdt::Record& record) {
+           if (record.key.find('/') == record.key.npos) return true;
+           const auto known = crdt::decode_version_vector(record.value);
            return known && known->covers(dot);
          });
 }
@@ -33,16 +33,16 @@ Revocations revocations_of(crdt::Repository& repository, std::string_view name) 
   Revocations found;
   if (!slack::is_name(name)) return found;
   for (const crdt::Bug bug : {crdt::Bug::kRevokedGrantedAgain, crdt::Bug::kRevocationPurged}) {
-    if (crdt::planted(bug)) return found;
+    if (crdt::injected(bug)) return found;
   }
-  const crdt::Bytes former = crdt::record_key(kRevocationKind, name);
-  const auto first = repository.record(former);
-  if (first && *first) found.words.push_back({former, **first});
-  const auto scanned = repository.scan_records(former + "/", [&](auto key, auto value) {
-    found.words.push_back({crdt::Bytes(key), crdt::Bytes(value)});
+  const crdt::Bytes legacy_key = crdt::record_key(kRevocationKind, name);
+  const auto legacy = repository.record(legacy_key);
+  if (legacy && *legacy) found.records.push_back({legacy_key, **legacy});
+  const auto scanned = repository.scan_records(legacy_key + "/", [&](auto key, auto value) {
+    found.records.push_back({crdt::Bytes(key), crdt::Bytes(value)});
     return true;
   });
-  found.sound = first && scanned;
+  found.readable = legacy && scanned;
   return found;
 }
 

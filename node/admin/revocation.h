@@ -15,17 +15,18 @@ namespace node {
 
 inline constexpr char kRevocationKind = 'x';
 
-[[nodiscard]] crdt::Record revocation(std::string_view name, const crdt::VersionVector& known);
+[[nodiscard]] crdt::Record revocation_record(std::string_view name,
+                                             const crdt::VersionVector& known);
 
 // Of one name.
 struct Revocations {
-  std::vector<crdt::Record> words;
-  bool sound = true;  // None of them is damaged.
+  std::vector<crdt::Record> records;
+  bool readable = true;  // None of them is damaged.
 
-  [[nodiscard]] bool any() const { return !words.empty() || !sound; }
+  [[nodiscard]] bool any() const { return !records.empty() || !readable; }
 
   // Whether whoever is revoked had granted it when that was said, each time.
-  [[nodiscard]] bool knew(const crdt::Dot& dot) const;
+  [[nodiscard]] bool all_cover(const crdt::Dot& dot) const;
 };
 
 [[nodiscard]] Revocations revocations_of(crdt::Repository& repository, std::string_view name);

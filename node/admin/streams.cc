@@ -45,7 +45,7 @@ std::string AdminStreams::why_refused(const AdminContext& context) const {
   if (context.peer == nullptr) {
     return "this peer cannot store changes, so it receives none; try another peer";
   }
-  if (!context.unfit.empty()) return std::string(context.unfit);
+  if (!context.unavailable.empty()) return std::string(context.unavailable);
   if (streams_.size() >= kStreamsMax) {
     return "this peer already serves its limit of " + std::to_string(kStreamsMax) +
            " streams; try another peer";
@@ -77,8 +77,8 @@ void AdminStreams::drained(ExchangeId exchange) {
   ready_.push_back(exchange);
 }
 
-void AdminStreams::tick(crdt::Instant now, std::string_view unfit) {
-  if (!unfit.empty()) return end_all(unfit);
+void AdminStreams::tick(crdt::Instant now, std::string_view unavailable) {
+  if (!unavailable.empty()) return end_all(unavailable);
   const bool keep_alive_due = now >= keep_alive_at_;
   // The periodic check covers grants that have become unreadable, which no log row announces.
   if (scan_new_rows() || keep_alive_due) end_revoked();

@@ -39,8 +39,8 @@ class AdminStreams {
   void set_system(const SystemFacts& facts);
 
   // Call at the end of every batch, after all writes, unless empty(). Does a bounded amount of
-  // work. Ends all streams if `unfit` gives a reason why this peer may not serve them.
-  void tick(crdt::Instant now, std::string_view unfit);
+  // work. Ends all streams if `unavailable` gives a reason why this peer may not serve them.
+  void tick(crdt::Instant now, std::string_view unavailable);
 
   [[nodiscard]] bool empty() const { return streams_.empty(); }
   [[nodiscard]] std::optional<crdt::Instant> wake_at(crdt::Instant now) const;

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/bytes.h"
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/calendar.h"
 
@@ -39,7 +39,8 @@ std::optional<crdt::WallTime> audit_time(std::string_view id) {
   if (id.size() != kAuditIdDigits || id.find_first_not_of("0123456789abcdef") != id.npos) {
     return std::nullopt;
   }
-  const std::uint64_t micros = ~crdt::number_in<std::uint64_t>(id.substr(0, 16), 16).value_or(0);
+  const std::uint64_t micros =
+      ~crdt::parse_integer<std::uint64_t>(id.substr(0, 16), 16).value_or(0);
   if (micros > static_cast<std::uint64_t>(kAuditMicrosMax)) return std::nullopt;
   return crdt::WallTime(std::chrono::microseconds(static_cast<std::int64_t>(micros)));
 }

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
 #include "slack/text/comma_list.h"
@@ -38,7 +38,7 @@ bool selects_entry(const AuditQuery& query, const AuditEntry& entry) {
 
 std::optional<crdt::WallTime> parse_audit_time(std::string_view text) {
   constexpr std::uint64_t kSecondsMax = 253'402'300'799;  // The end of the year 9999.
-  const auto seconds = crdt::number_in<std::uint64_t>(text);
+  const auto seconds = crdt::parse_integer<std::uint64_t>(text);
   if (!seconds) return slack::parse_rfc3339(text);
   if (*seconds > kSecondsMax) return std::nullopt;
   return crdt::WallTime(std::chrono::seconds(static_cast<std::int64_t>(*seconds)));
@@ -55,7 +55,7 @@ crdt::Result<AuditQuery> parse_audit_query(const slack::Form& parameters) {
     query.since = *since;
   }
   if (!text("limit").empty()) {
-    query.limit = crdt::number_in<std::size_t>(text("limit")).value_or(0);
+    query.limit = crdt::parse_integer<std::size_t>(text("limit")).value_or(0);
     if (query.limit == 0 || query.limit > kAuditPageMax) {
       return crdt::Error("\"limit\" must be a number from 1 to " + std::to_string(kAuditPageMax));
     }

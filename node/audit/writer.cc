@@ -32,7 +32,7 @@ AuditWriter::AuditWriter(const std::string& peer_name, const HttpRequest& http,
 AuditEntry AuditWriter::entry(const slack::AuditEvent& event, crdt::WallTime now,
                               const crdt::Repository& repository) const {
   const std::string& user = event.slack_user.empty() ? slack_user_ : event.slack_user;
-  AuditEntry entry{audit_id(now, repository.run(), repository.head() + 1),
+  AuditEntry entry{audit_id(now, repository.epoch(), repository.head() + 1),
                    now,
                    peer_name_,
                    to_string(request_),

@@ -18,23 +18,23 @@ namespace node {
 namespace {
 
 // How often the disk is looked at, and somebody who waits is told.
-constexpr std::uint64_t kLookEveryBytes = 1 << 20;
+constexpr std::uint64_t kCheckEveryBytes = 1 << 20;
 
 // Keeps to a rate, and to the room that the peer needs.
-class Pace {
+class BackupThrottle {
  public:
-  Pace(const BackupOptions& options, int descriptor)
+  BackupThrottle(const BackupOptions& options, int descriptor)
       : rate_(options.bytes_per_second),
         descriptor_(descriptor),
         shared_(same_disk(descriptor, options.dir)),
         began_(read_clock().steady) {}
 
   crdt::Result<void> reached(std::uint64_t bytes) {
-    if (bytes < next_look_) return {};
-    next_look_ = bytes + kLookEveryBytes;
-    if (shared_ && free_bytes() < kBackupLeavesFreeBytes) {
+    if (bytes < next_check_) return {};
+    next_check_ = bytes + kCheckEveryBytes;
+    if (shared_ && free_bytes() < kBackupFreeBytesMin) {
       return crdt::Error(
-          "less than " + std::to_string(kBackupLeavesFreeBytes >> 20) +
+          "less than " + std::to_string(kBackupFreeBytesMin >> 20) +
           " MiB is free on the peer's disk, so the backup was stopped; write it to another disk");
     }
     if (rate_ == 0) return {};
@@ -61,15 +61,15 @@ class Pace {
   int descriptor_;
   bool shared_;
   crdt::Instant began_;
-  std::uint64_t next_look_ = 0;
+  std::uint64_t next_check_ = 0;
 };
 
 // What carries a checksum of its own; the others are the log's runs, or somebody else's to judge.
-bool is_sealed(crdt::BytesView key) {
+bool has_value_checksum(crdt::BytesView key) {
   return key.front() == 'd' || key.front() == 'r' || key.front() == 'l';
 }
 
-crdt::Error unsound(const std::string& reason) {
+crdt::Error incomplete_backup_error(const std::string& reason) {
   return crdt::Error("the backup would be incomplete, because " + reason);
 }
 
@@ -83,18 +83,18 @@ crdt::Result<BackupHeader> header_of(const LmdbSnapshot& snapshot, crdt::Transac
                       repository.head(), repository.digest()};
 }
 
-crdt::Result<void> copy(crdt::Transaction& txn, BackupWriter& writer, Pace& pace,
+crdt::Result<void> copy(crdt::Transaction& txn, BackupWriter& writer, BackupThrottle& throttle,
                         BackupReport& report, const OnProgress& on_progress, std::uint64_t total) {
   std::optional<crdt::Error> error;
-  std::uint64_t told = 0;
+  std::uint64_t next_progress = 0;
   txn.scan("\1", {}, [&](crdt::BytesView key, crdt::BytesView value) {
-    if (!crdt::keyspace::travels(key)) return true;
-    if (is_sealed(key) && !crdt::open_value(value)) ++report.damaged;
+    if (!crdt::keyspace::is_backed_up(key)) return true;
+    if (has_value_checksum(key) && !crdt::verify_checksum(value)) ++report.corrupt_rows;
     auto done = writer.add(key, value);
-    if (done) done = pace.reached(writer.bytes());
+    if (done) done = throttle.reached(writer.bytes());
     if (!done) error = done.error();
-    if (writer.bytes() >= told) {
-      told = writer.bytes() + kLookEveryBytes;
+    if (writer.bytes() >= next_progress) {
+      next_progress = writer.bytes() + kCheckEveryBytes;
       on_progress({writer.rows(), total, writer.bytes()});
     }
     return done.has_value();
@@ -111,9 +111,9 @@ crdt::Result<BackupReport> write_backup(BackupOutput& output, const BackupOption
   if (!reader) return reader.error();
   const LmdbSnapshot& snapshot = (*reader)->snapshot();
   crdt::Transaction& txn = (*reader)->begin();
-  if (options.require_sound) {
-    if (const auto sound = options.require_sound(txn); !sound)
-      return unsound(sound.error().message);
+  if (options.check_integrity) {
+    if (const auto intact = options.check_integrity(txn); !intact)
+      return incomplete_backup_error(intact.error().message);
   }
   BackupReport report;
   auto header = header_of(snapshot, txn);
@@ -123,13 +123,13 @@ crdt::Result<BackupReport> write_backup(BackupOutput& output, const BackupOption
   report.live = snapshot.live();
   BackupWriter writer(output);
   if (const auto begun = writer.begin(*header); !begun) return begun.error();
-  Pace pace(options, output.descriptor());
+  BackupThrottle throttle(options, output.descriptor());
   const std::uint64_t total = snapshot.rows();
-  const auto copied = copy(txn, writer, pace, report, on_progress, total);
+  const auto copied = copy(txn, writer, throttle, report, on_progress, total);
   if (!copied) return copied.error();
   if (const auto read = (*reader)->end(); !read) return read.error();
-  if (options.require_sound && report.damaged > 0) {
-    return unsound("the store has " + plural(report.damaged, "corrupt value"));
+  if (options.check_integrity && report.corrupt_rows > 0) {
+    return incomplete_backup_error("the store has " + plural(report.corrupt_rows, "corrupt value"));
   }
   if (const auto finished = writer.finish(); !finished) return finished.error();
   report.rows = writer.rows();

@@ -30,7 +30,7 @@ struct CopyProgress {
 using OnProgress = std::function<void(const CopyProgress&)>;
 
 // Of a target on the same disk as the store: a backup must not close the peer's write path.
-inline constexpr std::uint64_t kBackupLeavesFreeBytes = std::uint64_t{256} << 20;
+inline constexpr std::uint64_t kBackupFreeBytesMin = std::uint64_t{256} << 20;
 
 // A tenth of what a plain disk writes, so that requests are hardly delayed.
 inline constexpr std::uint64_t kBackupBytesPerSecond = 50'000'000;
@@ -39,16 +39,16 @@ struct BackupOptions {
   std::string dir;                     // The peer's data_dir.
   std::uint64_t bytes_per_second = 0;  // 0: as fast as the disk allows.
   // If set, the backup fails unless this accepts the snapshot and every checksum is right.
-  std::function<crdt::Result<void>(crdt::Transaction&)> require_sound{};
+  std::function<crdt::Result<void>(crdt::Transaction&)> check_integrity{};
 };
 
 struct BackupReport {
   BackupHeader header;
   std::uint64_t rows = 0;
   std::uint64_t bytes = 0;
-  std::uint64_t damaged = 0;  // Rows with a wrong checksum: copied as they are.
-  bool live = false;          // The peer was running.
-  bool catching_up = false;   // Its store was: the copy may be far older than its date.
+  std::uint64_t corrupt_rows = 0;  // Rows with a wrong checksum: copied as they are.
+  bool live = false;               // The peer was running.
+  bool catching_up = false;        // Its store was: the copy may be far older than its date.
 };
 
 // Finishes `output` only if it succeeds.

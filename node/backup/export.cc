@@ -6,8 +6,8 @@
 
 #include "crdt/repository/keyspace.h"
 #include "gossip/roster/roster.h"
+#include "node/backup/export_checksum.h"
 #include "node/backup/export_lines.h"
-#include "node/backup/export_seal.h"
 #include "node/backup/file.h"
 #include "node/config/membership_file.h"
 #include "node/core/display_text.h"
@@ -19,31 +19,32 @@
 #include "node/os/clock.h"
 #include "node/os/entropy.h"
 #include "node/os/new_file.h"
-#include "node/os/rights.h"
+#include "node/os/privileges.h"
 #include "node/state/records.h"
 
 namespace node {
 namespace {
 
 constexpr std::uint64_t kLinesPerCommit = 256;
-constexpr std::uint64_t kFaultsNamed = 5;  // Beyond them the file is something else altogether.
-constexpr std::uint64_t kTellEvery = 1'000;
+constexpr std::uint64_t kErrorsReportedMax =
+    5;  // Beyond them the file is something else altogether.
+constexpr std::uint64_t kProgressEveryLines = 1'000;
 
 // Appends a checksum to each line, and buffers the lines for the output.
-class Sheet {
+class ExportWriter {
  public:
-  explicit Sheet(BackupOutput& output) : output_(output) {}
+  explicit ExportWriter(BackupOutput& output) : output_(output) {}
 
   crdt::Result<void> add(std::string line) {
-    line = seal_.seal(std::move(line)) + '\n';
+    line = checksum_.append_to(std::move(line)) + '\n';
     bytes_ += line.size();
-    held_ += line;
-    return held_.size() < kWriteBytes ? crdt::Result<void>()
-                                      : output_.write(std::exchange(held_, {}));
+    buffer_ += line;
+    return buffer_.size() < kWriteBytes ? crdt::Result<void>()
+                                        : output_.write(std::exchange(buffer_, {}));
   }
 
   crdt::Result<void> finish() {
-    if (const auto written = output_.write(held_); !written) return written;
+    if (const auto written = output_.write(buffer_); !written) return written;
     return output_.finish();
   }
 
@@ -53,12 +54,12 @@ class Sheet {
   static constexpr std::size_t kWriteBytes = 1 << 20;
 
   BackupOutput& output_;
-  std::string held_;
-  ExportSeal seal_;
+  std::string buffer_;
+  ExportChecksum checksum_;
   std::uint64_t bytes_ = 0;
 };
 
-crdt::Result<ExportEnd> export_all(crdt::Transaction& txn, Sheet& sheet, std::uint64_t rows,
+crdt::Result<ExportEnd> export_all(crdt::Transaction& txn, ExportWriter& writer, std::uint64_t rows,
                                    const OnProgress& on_progress) {
   crdt::Repository repository({}, origin_of);
   repository.use(txn);
@@ -66,9 +67,9 @@ crdt::Result<ExportEnd> export_all(crdt::Transaction& txn, Sheet& sheet, std::ui
   ExportEnd counts;
   std::optional<crdt::Error> error;
   const auto add = [&](const std::string& line) {
-    if (const auto added = sheet.add(line); !added && !error) error = added.error();
+    if (const auto added = writer.add(line); !added && !error) error = added.error();
     const std::uint64_t done = counts.documents + counts.records;
-    if (done % kTellEvery == 0) on_progress({done, rows, sheet.bytes()});
+    if (done % kProgressEveryLines == 0) on_progress({done, rows, writer.bytes()});
     return !error;
   };
   const auto documents =
@@ -88,21 +89,24 @@ crdt::Result<ExportEnd> export_all(crdt::Transaction& txn, Sheet& sheet, std::ui
 }
 
 // Gathers what is wrong with a file until it is clear that it cannot be used.
-class Judge {
+class ExportValidator {
  public:
-  Judge(std::string cluster, Edited edited) : cluster_(std::move(cluster)), edited_(edited) {}
+  ExportValidator(std::string cluster, EditedFiles edited)
+      : cluster_(std::move(cluster)), edited_(edited) {}
 
-  void take(std::uint64_t number, const std::string& text) {
+  void add_line(std::uint64_t number, const std::string& text) {
     const bool first = std::exchange(last_, number) == 0;
-    const bool sealed = seal_.holds(text);
+    const bool checksum_ok = checksum_.verify(text);
     auto line = parse_export(std::string_view(text));
-    auto* head = line ? std::get_if<ExportHead>(&*line) : nullptr;
-    if (first && head == nullptr && (line || !text.starts_with('{'))) return no_export(text);
-    if (!line) return fault(number, line.error().message);
-    if (ended_) return fault(number, "data after the end of the export");
-    if (!first && head != nullptr) return fault(number, "a second header");
-    if (!sealed && edited_ == Edited::kRefuse && faults_ == 0) return unsealed(number);
-    if (head != nullptr) return take(std::move(*head));
+    auto* head = line ? std::get_if<ExportHeader>(&*line) : nullptr;
+    if (first && head == nullptr && (line || !text.starts_with('{')))
+      return report_not_an_export(text);
+    if (!line) return add_error(number, line.error().message);
+    if (ended_) return add_error(number, "data after the end of the export");
+    if (!first && head != nullptr) return add_error(number, "a second header");
+    if (!checksum_ok && edited_ == EditedFiles::kRefuse && errors_ == 0)
+      return report_bad_checksum(number);
+    if (head != nullptr) return check_header(std::move(*head));
     if (std::holds_alternative<ExportEnd>(*line)) {
       ended_ = true;
       return;
@@ -110,67 +114,68 @@ class Judge {
     ++(std::holds_alternative<crdt::Record>(*line) ? file.counts.records : file.counts.documents);
   }
 
-  [[nodiscard]] bool hopeless() const { return hopeless_ || faults_ == kFaultsNamed; }
+  [[nodiscard]] bool should_stop() const { return fatal_ || errors_ == kErrorsReportedMax; }
 
   void too_long(std::uint64_t number) {
-    fault(number, "longer than " + size_text(ExportLines::kLineBytesMax));
-    hopeless_ = true;
+    add_error(number, "longer than " + size_text(ExportLines::kLineBytesMax));
+    fatal_ = true;
   }
 
-  crdt::Result<void> verdict(const std::string& name) {
-    if (faults_ == 0 && ended_) return {};
+  crdt::Result<void> result(const std::string& name) {
+    if (errors_ == 0 && ended_) return {};
     const std::string failure = "cannot import " + name + ": ";
-    if (faults_ == 0) {
+    if (errors_ == 0) {
       return crdt::Error(failure + (last_ == 0
                                         ? "it is empty"
                                         : "it is truncated after line " + std::to_string(last_)));
     }
-    const bool cut = !ended_ && !hopeless();
-    return crdt::Error(failure + sentence_ + (cut ? "; the file is also truncated" : ""));
+    const bool cut = !ended_ && !should_stop();
+    return crdt::Error(failure + message_ + (cut ? "; the file is also truncated" : ""));
   }
 
   ExportFile file;
 
  private:
-  void take(ExportHead head) {
+  void check_header(ExportHeader head) {
     if (!cluster_.empty() && head.cluster != cluster_) {
-      fault(last_, "the export is from cluster " + head.cluster + ", but this peer is in " +
-                       cluster_ + "; use --channels-only to import its channels and their events");
+      add_error(last_, "the export is from cluster " + head.cluster + ", but this peer is in " +
+                           cluster_ +
+                           "; use --channels-only to import its channels and their events");
     }
     file.head = std::move(head);
   }
 
-  void no_export(const std::string& first_line) {
+  void report_not_an_export(const std::string& first_line) {
     if (first_line + '\n' == kBackupMagic) {
-      fault(last_, "this is a backup, not an export; use muster restore");
+      add_error(last_, "this is a backup, not an export; use muster restore");
     } else if (first_line.starts_with("\x1f\x8b")) {
-      fault(last_, "the file is compressed; use zcat FILE | muster import -");
+      add_error(last_, "the file is compressed; use zcat FILE | muster import -");
     } else {
-      fault(last_, "expected the header that muster export writes");
+      add_error(last_, "expected the header that muster export writes");
     }
-    hopeless_ = true;
+    fatal_ = true;
   }
 
-  void unsealed(std::uint64_t number) {
-    fault(
+  void report_bad_checksum(std::uint64_t number) {
+    add_error(
         number,
         "wrong checksum; this line was changed, or one before it was removed. To import an edited "
         "file, read about --hand-edited in muster import --help");
-    hopeless_ = true;  // So are all the others, and for the same reason.
+    fatal_ = true;  // So are all the others, and for the same reason.
   }
 
-  void fault(std::uint64_t number, const std::string& what) {
-    sentence_ += (sentence_.empty() ? "line " : "; line ") + std::to_string(number) + ": " + what;
-    ++faults_;
+  void add_error(std::uint64_t number, const std::string& what) {
+    message_ += (message_.empty() ? "line " : "; line ") + std::to_string(number) + ": " + what;
+    ++errors_;
   }
 
   std::string cluster_;
-  Edited edited_;
-  ExportSeal seal_;
-  std::string sentence_;
+  EditedFiles edited_;
+  ExportChecksum checksum_;
+  std::string message_;
   std::uint64_t last_ = 0;  // The number of the last line there is.
-  std::uint64_t faults_ = 0;
-  bool hopeless_ = false;
+  std::uint64_t errors_ = 0;
+  bool fatal_ = false;
   bool ended_ = false;
 };
 
@@ -187,7 +192,7 @@ bool is_of_channel(const std::string& text) {
 }
 
 // Describes the existing store, or else the one to create.
-crdt::Result<LmdbStore::Options> store_options(const StorePlace& place, const NamedFile& file) {
+crdt::Result<LmdbStore::Options> store_options(const StoreLocation& place, const NamedFile& file) {
   // Pages are at least half full, and a row is smaller than its line.
   const auto bytes = std::max<std::streamoff>(file.from_start().seekg(0, std::ios::end).tellg(), 0);
   LmdbStore::Options options;
@@ -196,7 +201,7 @@ crdt::Result<LmdbStore::Options> store_options(const StorePlace& place, const Na
   options.dir = place.data_dir;
   options.cluster = place.cluster;
   options.node = place.node;
-  if (!is_taken(place.data_dir + "/data.mdb")) {
+  if (!path_exists(place.data_dir + "/data.mdb")) {
     if (!place.node.empty()) return options;
     return crdt::Error("there is no store in " + place.data_dir +
                        "; to create one, use --config instead of --data");
@@ -210,7 +215,7 @@ crdt::Result<LmdbStore::Options> store_options(const StorePlace& place, const Na
 
 // Who belongs to a cluster is its operators' word, whatever its name is: a running peer refuses
 // that of others, too.
-crdt::Result<void> judge_members(const NamedFile& file, const StorePlace& place) {
+crdt::Result<void> validate_roster(const NamedFile& file, const StoreLocation& place) {
   Membership membership;
   if (!place.membership_file.empty()) {
     auto loaded = load_membership(place.membership_file, place.cluster);
@@ -218,14 +223,14 @@ crdt::Result<void> judge_members(const NamedFile& file, const StorePlace& place)
     membership = std::move(*loaded);
   }
   const gossip::Roster roster(place.cluster, membership.operators);
-  return scan_export(file, Taken::kAll, [&](std::uint64_t, const std::string& text) {
+  return scan_export(file, ImportScope::kAll, [&](std::uint64_t, const std::string& text) {
     const auto line = parse_export(std::string_view(text));
     const auto* record = line ? std::get_if<crdt::Record>(&*line) : nullptr;
     if (record == nullptr || !gossip::Roster::concerns(*record)) return crdt::Result<void>();
     const auto fault =
         place.cluster.empty()
             ? "roster entries can only be verified with the peer's configuration; use --config"
-            : roster.judge(*record);
+            : roster.validate(*record);
     if (!fault) return crdt::Result<void>();
     return crdt::Result<void>(
         crdt::Error(*fault + "; nothing was imported. Use --channels-only to skip the roster"));
@@ -241,38 +246,39 @@ crdt::Result<ExportReport> write_export(const std::string& dir, BackupOutput& ou
   crdt::Transaction& txn = (*reader)->begin();
   const StoreMarker& marker = (*reader)->snapshot().marker();
   const bool catching_up = txn.get(crdt::keyspace::catching_up()).has_value();
-  Sheet sheet(output);
-  const ExportHead head{marker.cluster, marker.node, utc_text(read_clock().wall)};
-  if (const auto added = sheet.add(to_line(head)); !added) return added.error();
-  const auto counts = export_all(txn, sheet, (*reader)->snapshot().rows(), on_progress);
+  ExportWriter writer(output);
+  const ExportHeader head{marker.cluster, marker.node, utc_text(read_clock().wall)};
+  if (const auto added = writer.add(to_line(head)); !added) return added.error();
+  const auto counts = export_all(txn, writer, (*reader)->snapshot().rows(), on_progress);
   if (!counts) return counts.error();
   if (const auto read = (*reader)->end(); !read) return read.error();
-  if (const auto added = sheet.add(to_line(*counts)); !added) return added.error();
-  if (const auto finished = sheet.finish(); !finished) return finished.error();
-  return ExportReport{*counts, sheet.bytes(), catching_up};
+  if (const auto added = writer.add(to_line(*counts)); !added) return added.error();
+  if (const auto finished = writer.finish(); !finished) return finished.error();
+  return ExportReport{*counts, writer.bytes(), catching_up};
 }
 
 crdt::Result<ExportFile> check_export(const NamedFile& file, const std::string& cluster,
-                                      Edited edited) {
+                                      EditedFiles edited) {
   ExportLines lines(file.from_start());
-  Judge judge(cluster, edited);
-  for (std::string line; !judge.hopeless() && lines.next(line);) judge.take(lines.number(), line);
-  if (lines.too_long()) judge.too_long(lines.number());
-  if (const auto sound = judge.verdict(file.name); !sound) return sound.error();
-  return std::move(judge.file);
+  ExportValidator validator(cluster, edited);
+  for (std::string line; !validator.should_stop() && lines.next(line);)
+    validator.add_line(lines.number(), line);
+  if (lines.too_long()) validator.too_long(lines.number());
+  if (const auto valid = validator.result(file.name); !valid) return valid.error();
+  return std::move(validator.file);
 }
 
-crdt::Result<void> scan_export(const NamedFile& file, Taken taken, const VisitLine& visit) {
+crdt::Result<void> scan_export(const NamedFile& file, ImportScope scope, const VisitLine& visit) {
   ExportLines lines(file.from_start());
-  std::string held;
-  if (!lines.next(held) || !lines.next(held)) {  // Skips the header.
+  std::string previous;
+  if (!lines.next(previous) || !lines.next(previous)) {  // Skips the header.
     return crdt::Error(file.name + " changed while it was being read");
   }
   std::uint64_t number = lines.number();
   // A line is visited when the next one has been read, which leaves out the last.
-  for (std::string line; lines.next(line); held.swap(line), number = lines.number()) {
-    if (taken == Taken::kChannels && !is_of_channel(held)) continue;
-    if (const auto visited = visit(number, held); !visited) {
+  for (std::string line; lines.next(line); previous.swap(line), number = lines.number()) {
+    if (scope == ImportScope::kChannels && !is_of_channel(previous)) continue;
+    if (const auto visited = visit(number, previous); !visited) {
       return crdt::Error("line " + std::to_string(number) + " of " + file.name + ": " +
                          visited.error().message);
     }
@@ -280,15 +286,16 @@ crdt::Result<void> scan_export(const NamedFile& file, Taken taken, const VisitLi
   return {};
 }
 
-crdt::Result<ImportReport> import_into_store(const NamedFile& file, Taken taken,
-                                             const StorePlace& place,
+crdt::Result<ImportReport> import_into_store(const NamedFile& file, ImportScope scope,
+                                             const StoreLocation& place,
                                              const OnProgress& on_progress) {
-  if (taken == Taken::kAll) {
-    if (const auto own = judge_members(file, place); !own) return own.error();
+  if (scope == ImportScope::kAll) {
+    if (const auto own = validate_roster(file, place); !own) return own.error();
   }
   const auto options = store_options(place, file);
   if (!options) return options.error();
-  if (const auto entered = enter_dir(place.data_dir); !entered) return entered.error();
+  if (const auto entered = make_dir_and_drop_privileges(place.data_dir); !entered)
+    return entered.error();
   auto lmdb = LmdbStore::open(*options);
   if (!lmdb) return lmdb.error();
   JournalFile journal(options->dir);
@@ -305,8 +312,8 @@ crdt::Result<ImportReport> import_into_store(const NamedFile& file, Taken taken,
   repository.use(store.begin());
   if (const auto opened = repository.open(); !opened) return opened.error();
   crdt::Rng rng(seed_from_system());
-  repository.begin_run({rng.next() | 1});
-  const auto scanned = scan_export(file, taken, [&](std::uint64_t, const std::string& text) {
+  repository.begin_epoch({rng.next() | 1});
+  const auto scanned = scan_export(file, scope, [&](std::uint64_t, const std::string& text) {
     auto line = parse_export(std::string_view(text));
     if (!line) return crdt::Result<void>(line.error());
     const auto imported = import_line(repository, std::move(*line));

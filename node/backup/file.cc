@@ -76,10 +76,10 @@ class Reader {
     absorb(hash_, bytes_);
     while (true) {
       const crdt::Bytes head(take(kFrameHeadBytes));
-      if (head.size() != kFrameHeadBytes) return cut_short();
+      if (head.size() != kFrameHeadBytes) return truncated();
       const std::uint64_t size = crdt::from_big_endian(crdt::BytesView(head).substr(1));
       if (size > kFrameBytesMax) return crdt::Error("is corrupt: a frame is too long");
-      if (take(size).size() != size) return cut_short();
+      if (take(size).size() != size) return truncated();
       if (head.front() == kEnd) return end();
       absorb(hash_, head);
       absorb(hash_, bytes_);
@@ -88,7 +88,7 @@ class Reader {
   }
 
  private:
-  static crdt::Error cut_short() { return crdt::Error("is truncated"); }
+  static crdt::Error truncated() { return crdt::Error("is truncated"); }
 
   crdt::BytesView take(std::size_t size) {
     bytes_.resize(size);
@@ -99,14 +99,15 @@ class Reader {
   }
 
   crdt::Result<void> frame(char kind) {
-    if (kind == kHeader && !headed_) {
-      headed_ = true;
+    if (kind == kHeader && !has_header_) {
+      has_header_ = true;
       auto header = header_of(bytes_);
       if (!header) return header.error();
       summary_.header = std::move(*header);
       return {};
     }
-    if (kind != kBlock || !headed_) return crdt::Error("is corrupt: its frames are out of order");
+    if (kind != kBlock || !has_header_)
+      return crdt::Error("is corrupt: its frames are out of order");
     return block();
   }
 
@@ -137,7 +138,7 @@ class Reader {
     const std::uint64_t rows = in.number();
     summary_.checksum = checksum_of(hash_);
     const bool same = in.bytes(kChecksumBytes) == summary_.checksum && in.at_end();
-    if (!same || !headed_ || rows != summary_.rows) {
+    if (!same || !has_header_ || rows != summary_.rows) {
       return crdt::Error("is corrupt: its checksum is wrong");
     }
     if (in_.peek() != std::ifstream::traits_type::eof()) {
@@ -152,7 +153,7 @@ class Reader {
   crdt::Bytes bytes_;
   crdt::Bytes last_;
   BackupSummary summary_;
-  bool headed_ = false;
+  bool has_header_ = false;
 };
 
 }  // namespace

@@ -12,7 +12,7 @@
 #include "node/disk/lmdb_create.h"
 #include "node/disk/store_marker.h"
 #include "node/os/dir_lock.h"
-#include "node/os/rights.h"
+#include "node/os/privileges.h"
 #include "node/os/sync_folder.h"
 
 namespace node {
@@ -21,7 +21,7 @@ namespace {
 // These bound the dirty pages of a transaction.
 constexpr std::uint64_t kRowsPerTransaction = 10'000;
 constexpr std::uint64_t kBytesPerTransaction = 16 << 20;
-constexpr std::uint64_t kTellEveryRows = 10'000;
+constexpr std::uint64_t kProgressEveryRows = 10'000;
 
 // A data file under a name that no node opens, until it is published.
 class NewStore {
@@ -91,13 +91,14 @@ crdt::Error failed(const std::string& dir, int code) {
 }
 
 // Who belongs to the cluster that a backup is of, by the word of given operators.
-class Members {
+class BackupRoster {
  public:
-  explicit Members(const RestoreOptions& options) : roster_(options.cluster, options.operators) {}
+  explicit BackupRoster(const RestoreOptions& options)
+      : roster_(options.cluster, options.operators) {}
 
   void read(crdt::BytesView key, crdt::BytesView value) {
     if (!key.starts_with(crdt::keyspace::records())) return;
-    const auto content = crdt::open_value(value);
+    const auto content = crdt::verify_checksum(value);
     if (!content) return;
     const crdt::Record record{crdt::Bytes(crdt::keyspace::tail_of(key)), crdt::Bytes(*content)};
     if (!gossip::Roster::concerns(record)) return;
@@ -106,7 +107,7 @@ class Members {
   }
 
   // There are some, and none by the word of these operators.
-  [[nodiscard]] bool are_others() const { return any_ && roster_.members().empty(); }
+  [[nodiscard]] bool is_foreign() const { return any_ && roster_.members().empty(); }
 
  private:
   gossip::Roster roster_;
@@ -115,11 +116,11 @@ class Members {
 
 crdt::Result<BackupSummary> verify(const NamedFile& file, const RestoreOptions& options,
                                    TokenCheck& tokens) {
-  Members members(options);
+  BackupRoster members(options);
   auto summary = read_backup(file, [&](crdt::BytesView key, crdt::BytesView value) {
     if (!options.operators.empty()) members.read(key, value);
     tokens.read(key, value);
-    if (crdt::keyspace::travels(key)) return crdt::Result<void>();
+    if (crdt::keyspace::is_backed_up(key)) return crdt::Result<void>();
     return crdt::Result<void>(crdt::Error("is corrupt: it has a row that backups never contain"));
   });
   if (!summary) return summary;
@@ -131,7 +132,7 @@ crdt::Result<BackupSummary> verify(const NamedFile& file, const RestoreOptions& 
     return crdt::Error(file.name + " is from cluster " + header.cluster +
                        ", but the configuration is for cluster " + options.cluster);
   }
-  if (members.are_others()) {
+  if (members.is_foreign()) {
     return crdt::Error(
         file.name + " is from another cluster named " + header.cluster +
         ": this cluster's operator keys signed none of its members. To recover that cluster, put "
@@ -156,7 +157,7 @@ crdt::Result<void> build(const NamedFile& file, const RestoreOptions& options,
       return crdt::Result<void>(failed(options.dir, code));
     }
     progress.bytes += key.size() + value.size();
-    if (++progress.rows % kTellEveryRows == 0) on_progress(progress);
+    if (++progress.rows % kProgressEveryRows == 0) on_progress(progress);
     return crdt::Result<void>();
   });
   if (!again) return again.error();
@@ -164,8 +165,9 @@ crdt::Result<void> build(const NamedFile& file, const RestoreOptions& options,
     return crdt::Error(file.name + " changed while it was being read; nothing was restored");
   }
   const crdt::Bytes why = "it was restored from a backup of " + seen.header.made_at;
-  int code =
-      options.accept ? 0 : store.put(crdt::keyspace::catching_up(), crdt::seal_value(why), false);
+  int code = options.accept
+                 ? 0
+                 : store.put(crdt::keyspace::catching_up(), crdt::with_checksum(why), false);
   if (code == 0) code = store.finish(options.dir + "/data.mdb");
   if (code != 0) return failed(options.dir, code);
   on_progress({seen.rows, seen.rows, progress.bytes});
@@ -199,7 +201,8 @@ crdt::Result<RestoreReport> restore_backup(const NamedFile& file, const RestoreO
         "connect again");
   }
   // Nobody looked at a folder that was missing until now.
-  if (const auto entered = enter_dir(options.dir); !entered) return entered.error();
+  if (const auto entered = make_dir_and_drop_privileges(options.dir); !entered)
+    return entered.error();
   const auto lock = DirLock::acquire(options.dir);
   if (!lock) return lock.error();
   std::string node = options.node.empty() ? summary->header.node : options.node;

@@ -14,15 +14,15 @@
 #include "node/demo/harness/serve_process.h"
 #include "node/os/clock.h"
 #include "node/os/entropy.h"
-#include "node/os/rights.h"
+#include "node/os/privileges.h"
 
 namespace node::bench {
 namespace {
 
-constexpr std::chrono::milliseconds kAskEvery{100};  // While nothing is measured.
+constexpr std::chrono::milliseconds kStatusPollEvery{100};  // While nothing is measured.
 
 // "2026-11-20T23:24:13.120Z": the time of a line of a log; nullopt of any other line.
-std::optional<crdt::WallTime> stamp_of(std::string_view line) {
+std::optional<crdt::WallTime> parse_log_time(std::string_view line) {
   const auto number = [&](std::size_t from, std::size_t size) {
     int value = -1;
     if (from + size <= line.size()) {
@@ -89,7 +89,7 @@ crdt::Result<void> BenchCluster::lay_out(const std::filesystem::path& folder, in
     Peer peer;
     peer.folder = folder / ("peer-" + std::to_string(number));
     if (const auto made = make_dir(peer.folder); !made) return made;
-    const auto identity = cli::identity_in(peer.folder);
+    const auto identity = cli::load_or_create_identity(peer.folder);
     if (!identity) return identity.error();
     identities.push_back(*identity);
     const std::string name = "peer-" + std::to_string(number);
@@ -97,7 +97,7 @@ crdt::Result<void> BenchCluster::lay_out(const std::filesystem::path& folder, in
                    verify_key_of(*identity),
                    name,
                    cli::loopback_address((*ports)[peers_.size()]),
-                   cli::default_letter(name),
+                   cli::default_suffix(name),
                    gossip::RosterState::kActive,
                    1};
     files.membership->entries.push_back(
@@ -109,11 +109,11 @@ crdt::Result<void> BenchCluster::lay_out(const std::filesystem::path& folder, in
     peer.slack_port = (*ports)[peers_.size() + i];
     files.dir = peer.folder;
     files.name = peer.member.name;
-    files.letter = peer.member.letter;
+    files.suffix = peer.member.suffix;
     files.address = peer.member.address;
     files.identity = identities[i];
-    files.listens = {peer.member.address, cli::loopback_address(peer.slack_port),
-                     cli::loopback_address((*ports)[2 * peers_.size() + i])};
+    files.listen_addresses = {peer.member.address, cli::loopback_address(peer.slack_port),
+                              cli::loopback_address((*ports)[2 * peers_.size() + i])};
     if (const auto written = write_files(files); !written) return written;
   }
   return {};
@@ -166,40 +166,40 @@ cli::AdminClient& BenchCluster::admin(int peer) {
   return *at(peer).admin;
 }
 
-crdt::Result<void> BenchCluster::await_links(std::chrono::milliseconds patience) {
-  const auto deadline = read_clock().steady + patience;
+crdt::Result<void> BenchCluster::await_links(std::chrono::milliseconds timeout) {
+  const auto deadline = read_clock().steady + timeout;
   const std::size_t others = processes().size() - 1;
   for (int peer = 1; peer <= size(); ++peer) {
     if (!at(peer).process) continue;
     for (;;) {
-      const auto said = status(peer);
-      if (!said) return said.error();
-      if (is_linked(*said, others) && is_settled(*said)) break;
+      const auto peer_status = status(peer);
+      if (!peer_status) return peer_status.error();
+      if (is_linked(*peer_status, others) && is_settled(*peer_status)) break;
       if (read_clock().steady > deadline) {
         return crdt::Error(name_of(peer) + " is not linked with all others after " +
-                           std::to_string(patience.count() / 1000) + " s");
+                           std::to_string(timeout.count() / 1000) + " s");
       }
-      std::this_thread::sleep_for(kAskEvery);
+      std::this_thread::sleep_for(kStatusPollEvery);
     }
   }
   return {};
 }
 
-crdt::Result<void> BenchCluster::await_equal(int peer, int like,
-                                             std::chrono::milliseconds patience) {
-  const auto deadline = read_clock().steady + patience;
+crdt::Result<void> BenchCluster::await_equal(int peer, int reference,
+                                             std::chrono::milliseconds timeout) {
+  const auto deadline = read_clock().steady + timeout;
   for (;;) {
-    const auto wanted = status(like);
+    const auto wanted = status(reference);
     if (!wanted) return wanted.error();
-    const auto held = status(peer);
-    if (!held) return held.error();
-    const bool equal = held->at("state_hash") == wanted->at("state_hash");
-    if (equal && is_linked(*held, processes().size() - 1)) return {};
+    const auto actual = status(peer);
+    if (!actual) return actual.error();
+    const bool equal = actual->at("state_hash") == wanted->at("state_hash");
+    if (equal && is_linked(*actual, processes().size() - 1)) return {};
     if (read_clock().steady > deadline) {
-      return crdt::Error(name_of(peer) + " does not hold what " + name_of(like) + " does after " +
-                         std::to_string(patience.count() / 1000) + " s");
+      return crdt::Error(name_of(peer) + " does not hold what " + name_of(reference) +
+                         " does after " + std::to_string(timeout.count() / 1000) + " s");
     }
-    std::this_thread::sleep_for(kAskEvery / 10);
+    std::this_thread::sleep_for(kStatusPollEvery / 10);
   }
 }
 
@@ -215,17 +215,17 @@ void BenchCluster::read_logs(const OnLine& on_line) {
     Peer& peer = at(number);
     std::error_code none_yet;
     const std::uintmax_t written = std::filesystem::file_size(peer.folder / "output", none_yet);
-    if (none_yet || written == peer.log_read) continue;
-    std::string text(written - peer.log_read, '\0');
+    if (none_yet || written == peer.log_bytes_read) continue;
+    std::string text(written - peer.log_bytes_read, '\0');
     std::ifstream file(peer.folder / "output");
-    file.seekg(static_cast<std::streamoff>(peer.log_read));
+    file.seekg(static_cast<std::streamoff>(peer.log_bytes_read));
     file.read(text.data(), static_cast<std::streamsize>(text.size()));
     const std::size_t whole = text.rfind('\n') + 1;  // 0 where no line is.
-    peer.log_read += whole;
+    peer.log_bytes_read += whole;
     for (std::size_t from = 0; from < whole;) {
       const std::size_t end = text.find('\n', from);
       const std::string_view line = std::string_view(text).substr(from, end - from);
-      if (const auto stamp = stamp_of(line)) on_line(number, *stamp, line.substr(25));
+      if (const auto logged_at = parse_log_time(line)) on_line(number, *logged_at, line.substr(25));
       from = end + 1;
     }
   }

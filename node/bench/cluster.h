@@ -60,17 +60,17 @@ class BenchCluster {
 
   // Until every running peer is linked with all others that run, and each has taken in what the
   // others held.
-  [[nodiscard]] crdt::Result<void> await_links(std::chrono::milliseconds patience);
-  // Until `peer` is linked with all others that run, and holds what peer `like` does.
-  [[nodiscard]] crdt::Result<void> await_equal(int peer, int like,
-                                               std::chrono::milliseconds patience);
+  [[nodiscard]] crdt::Result<void> await_links(std::chrono::milliseconds timeout);
+  // Until `peer` is linked with all others that run, and holds what peer `reference` does.
+  [[nodiscard]] crdt::Result<void> await_equal(int peer, int reference,
+                                               std::chrono::milliseconds timeout);
 
   // The roster entry by which the operator removes a peer for ever.
   [[nodiscard]] crdt::Record removal_of(int peer) const;
 
   // Hands on what the peers have logged since the last call.
   using OnLine =
-      std::function<void(int peer, crdt::WallTime stamp, std::string_view level_and_text)>;
+      std::function<void(int peer, crdt::WallTime logged_at, std::string_view level_and_text)>;
   void read_logs(const OnLine& on_line);
 
  private:
@@ -78,7 +78,7 @@ class BenchCluster {
     gossip::Member member;
     std::filesystem::path folder;
     std::uint16_t slack_port = 0;
-    std::uintmax_t log_read = 0;  // Of its output.
+    std::uintmax_t log_bytes_read = 0;  // Of its output.
     std::optional<ChildProcess> process;
     std::optional<cli::AdminClient> admin;
   };

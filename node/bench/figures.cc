@@ -26,7 +26,7 @@ OrderedJson object(const BenchFigures& figures) {
   out["seconds"] = rounded(figures.seconds);
   out["requests"] = figures.requests;
   out["errors"] = figures.errors;
-  out["non_changes"] = figures.non_changes;
+  out["non_changes"] = figures.requests_without_change;
   if (!figures.first_error.empty()) out["first_error"] = figures.first_error;
   out["batch_mean"] = rounded(figures.batch_mean);
   out["rss_anon_mib"] = rounded(figures.rss_anon_mib);
@@ -35,15 +35,16 @@ OrderedJson object(const BenchFigures& figures) {
   OrderedJson runs = OrderedJson::array();
   for (const double cpu : figures.cpu_us_of_runs) runs.push_back(rounded(cpu));
   out["cpu_us_per_request_of_runs"] = std::move(runs);
-  if (!figures.anchors) return out;
-  const Anchors& anchors = *figures.anchors;
-  out["lmdb_group_commit_writes_per_second"] = rounded(anchors.lmdb_group_commit_writes_per_second);
-  out["lmdb_group_commit_cpu_us_per_write"] = rounded(anchors.lmdb_group_commit_cpu_us_per_write);
+  if (!figures.baselines) return out;
+  const Baselines& baselines = *figures.baselines;
+  out["lmdb_group_commit_writes_per_second"] =
+      rounded(baselines.lmdb_group_commit_writes_per_second);
+  out["lmdb_group_commit_cpu_us_per_write"] = rounded(baselines.lmdb_group_commit_cpu_us_per_write);
   out["lmdb_single_commit_writes_per_second"] =
-      rounded(anchors.lmdb_single_commit_writes_per_second);
-  out["fdatasync_per_second"] = rounded(anchors.fdatasync_per_second);
-  out["rows_per_write"] = rounded(anchors.rows_per_write);
-  out["bytes_per_write"] = rounded(anchors.bytes_per_write);
+      rounded(baselines.lmdb_single_commit_writes_per_second);
+  out["fdatasync_per_second"] = rounded(baselines.fdatasync_per_second);
+  out["rows_per_write"] = rounded(baselines.rows_per_write);
+  out["bytes_per_write"] = rounded(baselines.bytes_per_write);
   return out;
 }
 
@@ -55,29 +56,31 @@ void add_cpu(Table& table, const BenchFigures& figures) {
   std::string limit;
   if (const auto bound = cpu_limit(figures)) {
     limit = "goal <= " + format("%.0f us", bound->goal_us);
-    if (bound->never_above_us > 0) limit += ", never > " + format("%.0f", bound->never_above_us);
+    if (bound->limit_us > 0) limit += ", never > " + format("%.0f", bound->limit_us);
     limit += ": " + verdict(us <= bound->goal_us);
   }
   table.row("server CPU a request", format("%.1f us", us), limit);
 }
 
-void add_anchors(Table& table, const BenchFigures& figures) {
-  const Anchors& anchors = *figures.anchors;
-  const double share = figures.requests_per_second / anchors.lmdb_group_commit_writes_per_second;
-  const double factor = figures.requests_per_second / anchors.lmdb_single_commit_writes_per_second;
+void add_baselines(Table& table, const BenchFigures& figures) {
+  const Baselines& baselines = *figures.baselines;
+  const double share = figures.requests_per_second / baselines.lmdb_group_commit_writes_per_second;
+  const double factor =
+      figures.requests_per_second / baselines.lmdb_single_commit_writes_per_second;
   const bool full_load = figures.connections == 64 && figures.rate == 0;
   table.line("beside it, in the same run and folder");
-  table.row("bare LMDB, same batch", format("%.0f /s", anchors.lmdb_group_commit_writes_per_second),
+  table.row("bare LMDB, same batch",
+            format("%.0f /s", baselines.lmdb_group_commit_writes_per_second),
             "Muster has " + format("%.0f %%", share * 100) + " of it" +
                 (full_load ? ", goal >= 80 %: " + verdict(share >= kDurableShareMin) : ""));
-  table.row("  its CPU a write", format("%.1f us", anchors.lmdb_group_commit_cpu_us_per_write));
+  table.row("  its CPU a write", format("%.1f us", baselines.lmdb_group_commit_cpu_us_per_write));
   table.row("bare LMDB, a commit a write",
-            format("%.0f /s", anchors.lmdb_single_commit_writes_per_second),
+            format("%.0f /s", baselines.lmdb_single_commit_writes_per_second),
             "Muster has " + format("%.1f times", factor) + " that" +
                 (full_load ? ", goal >= 5: " + verdict(factor >= kSingleFactorMin) : ""));
-  table.row("fdatasync of 4 KiB", format("%.0f /s", anchors.fdatasync_per_second));
-  table.row("a write has", format("%.1f rows", anchors.rows_per_write),
-            format("%.0f bytes of keys and values", anchors.bytes_per_write));
+  table.row("fdatasync of 4 KiB", format("%.0f /s", baselines.fdatasync_per_second));
+  table.row("a write has", format("%.1f rows", baselines.rows_per_write),
+            format("%.0f bytes of keys and values", baselines.bytes_per_write));
 }
 
 }  // namespace
@@ -106,12 +109,12 @@ std::string to_table(const BenchFigures& figures) {
   Table table;
   const std::string loop =
       figures.rate > 0 ? format("open loop, %.0f/s", figures.rate) : "closed loop";
-  const std::string whom =
+  const std::string subject =
       figures.target.empty()
           ? std::to_string(figures.peers) + (figures.peers == 1 ? " peer" : " connected peers")
           : figures.target;
-  table.line("requests: " + whom + ", " + std::to_string(figures.connections) + " connections, " +
-             loop + format(", %.1f s", figures.seconds));
+  table.line("requests: " + subject + ", " + std::to_string(figures.connections) +
+             " connections, " + loop + format(", %.1f s", figures.seconds));
   add_cpu(table, figures);
   std::string runs;
   for (const double cpu : figures.cpu_us_of_runs)
@@ -122,9 +125,10 @@ std::string to_table(const BenchFigures& figures) {
   table.row("latency p99", format("%.2f ms", figures.latency.p99_ms));
   table.row("latency p99.9", format("%.2f ms", figures.latency.p99_9_ms));
   table.row("latency max", format("%.2f ms", figures.latency.max_ms));
-  const bool good = figures.errors == 0 && figures.non_changes == 0;
+  const bool good = figures.errors == 0 && figures.requests_without_change == 0;
   table.row("requests", std::to_string(figures.requests),
-            std::to_string(figures.errors) + " errors, " + std::to_string(figures.non_changes) +
+            std::to_string(figures.errors) + " errors, " +
+                std::to_string(figures.requests_without_change) +
                 " without a change: " + verdict(good));
   if (!figures.first_error.empty()) table.line("    first error: " + figures.first_error);
   if (figures.batch_mean) table.row("requests a commit", format("%.1f", *figures.batch_mean));
@@ -137,7 +141,7 @@ std::string to_table(const BenchFigures& figures) {
   table.row("everything else", format("%.0f %%", figures.other_cpu_percent),
             figures.other_cpu_percent > kQuietPercent ? "of one core: NOT QUIET, repeat it"
                                                       : "of one core: quiet");
-  if (figures.anchors) add_anchors(table, figures);
+  if (figures.baselines) add_baselines(table, figures);
   return table.take();
 }
 

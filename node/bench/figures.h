@@ -13,7 +13,7 @@
 namespace node::bench {
 
 // What the same machine does without Muster, in the same run.
-struct Anchors {
+struct Baselines {
   double lmdb_group_commit_writes_per_second = 0;
   double lmdb_group_commit_cpu_us_per_write = 0;
   double lmdb_single_commit_writes_per_second = 0;
@@ -31,7 +31,7 @@ struct BenchFigures {
   std::uint64_t requests = 0;
   std::uint64_t errors = 0;
   std::string first_error;
-  std::uint64_t non_changes = 0;  // Answers that the peer did not count as a change.
+  std::uint64_t requests_without_change = 0;  // Answers that the peer did not count as a change.
   double requests_per_second = 0;
   LatencySummary latency;
   std::optional<double> cpu_us_per_request;
@@ -40,13 +40,13 @@ struct BenchFigures {
   std::optional<double> batch_mean;    // Requests to a commit at the loaded peer.
   double generator_cpu_percent = 0;    // Of one core.
   double other_cpu_percent = 0;        // What else the machine did: above 15, repeat it.
-  std::optional<Anchors> anchors;
+  std::optional<Baselines> baselines;
 };
 
 // The goal for server CPU a request, and what it must never exceed; nothing where there is none.
 struct CpuLimit {
   double goal_us = 0;
-  double never_above_us = 0;
+  double limit_us = 0;
 };
 [[nodiscard]] std::optional<CpuLimit> cpu_limit(const BenchFigures& figures);
 

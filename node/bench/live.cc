@@ -15,7 +15,7 @@ namespace {
 constexpr std::uint64_t kLiveChannels = 1'000;
 constexpr std::size_t kLiveConnections = 8;
 
-bool wait_for_no_core() {
+bool set_realtime_priority() {
   sched_param priority{};
   priority.sched_priority = ::sched_get_priority_min(SCHED_RR);
   return ::pthread_setschedparam(::pthread_self(), SCHED_RR, &priority) == 0;
@@ -36,21 +36,21 @@ crdt::Result<std::unique_ptr<LiveTraffic>> LiveTraffic::start(const BenchCluster
 }
 
 crdt::Result<LatencySummary> LiveTraffic::end() {
-  ends_ = true;
+  stopping_ = true;
   if (thread_.joinable()) thread_.join();
   if (!error_.empty()) return crdt::Error("live traffic: " + error_);
   return latencies_.summary();
 }
 
 void LiveTraffic::run() {
-  at_once_ = wait_for_no_core();
+  realtime_priority_ = set_realtime_priority();
   // Of a team's channels that nobody else writes to.
   const Workload workload({Workload::Kind::kAdds, kLiveChannels, kFilledTasks, "/ir"});
   LoadGenerator::Plan plan;
   plan.rate = kRate;
   plan.duration = std::chrono::milliseconds(500);
   constexpr auto kCount = static_cast<std::uint64_t>(kRate);  // Twice what that takes.
-  for (; !ends_; next_ += kCount) {
+  for (; !stopping_; next_ += kCount) {
     const auto requests = SignedRequests::sign(to_, workload, {next_, kCount, kRate});
     const LoadResult result = generator_->run(requests, plan);
     latencies_.add(result.latencies);

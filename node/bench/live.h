@@ -36,7 +36,7 @@ class LiveTraffic {
   // After the end: the number of the first command that was not sent, and whether the thread waited
   // for no core.
   [[nodiscard]] std::uint64_t sent() const { return next_; }
-  [[nodiscard]] bool at_once() const { return at_once_; }
+  [[nodiscard]] bool realtime_priority() const { return realtime_priority_; }
 
  private:
   LiveTraffic(std::unique_ptr<LoadGenerator> generator, SignedRequests::Destination to,
@@ -53,8 +53,8 @@ class LiveTraffic {
   std::uint64_t next_;
   Latencies latencies_;
   std::string error_;
-  bool at_once_ = false;
-  std::atomic<bool> ends_ = false;
+  bool realtime_priority_ = false;
+  std::atomic<bool> stopping_ = false;
   std::thread thread_;  // Last: it uses all of them.
 };
 

@@ -30,10 +30,10 @@ struct RequestsOptions {
 crdt::Result<void> check(const BenchRequestsOptions& options) {
   if (options.target.empty()) {
     if (!options.secret_file.empty()) return crdt::Error("--secret-file requires --target");
-    const std::uint64_t apart = options.channels * options.tasks;
-    if (apart < Workload::kTurnsApart * options.connections) {
+    const std::uint64_t task_count = options.channels * options.tasks;
+    if (task_count < Workload::kTasksPerConnectionMin * options.connections) {
       return crdt::Error("--channels times --tasks must be at least " +
-                         std::to_string(Workload::kTurnsApart) +
+                         std::to_string(Workload::kTasksPerConnectionMin) +
                          " times --connections, so that no task is changed twice at once");
     }
     return {};
@@ -60,7 +60,7 @@ int run(RequestsOptions& options) {
     options.bench.connections = size;
     auto figures = bench_requests(options.bench);
     if (!figures) return cli::failed(figures.error());
-    good = good && figures->errors == 0 && figures->non_changes == 0;
+    good = good && figures->errors == 0 && figures->requests_without_change == 0;
     points.push_back(std::move(*figures));
     if (!options.json) std::cout << to_table(points.back()) << std::flush;
   }
@@ -113,7 +113,7 @@ void add_requests(CLI::App& bench, cli::Action& action) {
   command->add_option("--rate", to.rate, "Send this many requests per second, in an open loop")
       ->check(CLI::Range(0.1, 1e6));
   command->add_flag("--sweep", options->sweep, "Repeat with 8 connections and with 1");
-  command->add_flag("!--no-anchors", to.anchors, "Skip the LMDB and disk baselines");
+  command->add_flag("!--no-anchors", to.baselines, "Skip the LMDB and disk baselines");
   command->add_option("--dir", to.dir, "The directory for the peers' files (default: /tmp)");
   command->add_flag("--keep", to.keep, "Keep the peers' files");
   command->add_option("--target", to.target, "The URL of a running server to measure instead");
@@ -138,7 +138,7 @@ int run(ReplicationOptions& options) {
   const auto figures = bench_replication(options.bench);
   if (!figures) return cli::failed(figures.error());
   std::cout << (options.json ? to_json(*figures) + "\n" : to_table(*figures));
-  const bool whole = figures->spread.missed == 0 && figures->crash.unseen == 0 &&
+  const bool whole = figures->propagation.missed == 0 && figures->crash.unseen == 0 &&
                      figures->revoke.open == 0 && figures->false_deaths == 0;
   return whole ? cli::kDone : cli::kFailed;
 }
@@ -207,7 +207,7 @@ void add_replication(CLI::App& bench, cli::Action& action) {
       ->check(CLI::Range(std::uint64_t{0}, std::uint64_t{1'000'000}));
   command->add_option("--serf", to.serf, "The path of serf (default: found on PATH)")
       ->check(CLI::ExistingFile);
-  command->add_flag("!--no-serf", to.beside_serf, "Skip the comparison with serf");
+  command->add_flag("!--no-serf", to.compare_with_serf, "Skip the comparison with serf");
   command
       ->add_option("--other-disk", to.other_disk,
                    "Also fill a new peer in this directory, which is on another disk")

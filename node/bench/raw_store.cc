@@ -97,9 +97,9 @@ class Node {
 class Environment {
  public:
   explicit Environment(const std::filesystem::path& folder) {
-    keep(::mdb_env_create(&environment_));
-    if (code_ == 0) keep(::mdb_env_set_mapsize(environment_, kMapBytes));
-    if (code_ == 0) keep(::mdb_env_open(environment_, folder.c_str(), MDB_NOTLS, 0600));
+    record_error(::mdb_env_create(&environment_));
+    if (code_ == 0) record_error(::mdb_env_set_mapsize(environment_, kMapBytes));
+    if (code_ == 0) record_error(::mdb_env_open(environment_, folder.c_str(), MDB_NOTLS, 0600));
   }
   ~Environment() {
     if (environment_ != nullptr) ::mdb_env_close(environment_);
@@ -116,13 +116,13 @@ class Environment {
   void commit(std::span<const RecordedWrites* const> batch) {
     MDB_txn* transaction = nullptr;
     MDB_dbi database = 0;
-    keep(::mdb_txn_begin(environment_, nullptr, 0, &transaction));
+    record_error(::mdb_txn_begin(environment_, nullptr, 0, &transaction));
     if (code_ != 0) return;
-    keep(::mdb_dbi_open(transaction, nullptr, 0, &database));
+    record_error(::mdb_dbi_open(transaction, nullptr, 0, &database));
     for (const RecordedWrites* writes : batch) {
       for (const auto& [key, value] : *writes) write(transaction, database, key, value);
     }
-    keep(::mdb_txn_commit(transaction));
+    record_error(::mdb_txn_commit(transaction));
   }
 
  private:
@@ -133,11 +133,11 @@ class Environment {
       ::mdb_del(transaction, database, &name, nullptr);  // It may be gone since the last round.
       return;
     }
-    MDB_val held{value->size(), const_cast<char*>(value->data())};
-    keep(::mdb_put(transaction, database, &name, &held, 0));
+    MDB_val stored{value->size(), const_cast<char*>(value->data())};
+    record_error(::mdb_put(transaction, database, &name, &stored, 0));
   }
 
-  void keep(int code) {
+  void record_error(int code) {
     if (code_ == 0) code_ = code;
   }
 
@@ -188,10 +188,10 @@ crdt::Result<RawRate> raw_commit_rate(const std::filesystem::path& folder,
   auto now = began;
   std::size_t written = 0;
   std::vector<const RecordedWrites*> group;
-  const auto goes_on = [&] {
+  const auto has_more = [&] {
     return environment.good() && written < recording.requests.size() && now < began + duration;
   };
-  for (; goes_on(); now = read_clock().steady) {
+  for (; has_more(); now = read_clock().steady) {
     group.clear();
     while (group.size() < batch && written < recording.requests.size()) {
       group.push_back(&recording.requests[written++]);

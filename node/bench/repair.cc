@@ -16,7 +16,7 @@
 #include "node/bench/load/system.h"
 #include "node/cli/common/slack_request.h"
 #include "node/os/clock.h"
-#include "node/os/rights.h"
+#include "node/os/privileges.h"
 
 namespace node::bench {
 namespace {
@@ -28,21 +28,24 @@ constexpr std::uint64_t kFills = 3;
 constexpr std::uint64_t kDiffering = 100;
 constexpr std::uint64_t kComparisons = 4;
 constexpr std::uint64_t kTries = 3;  // Of each: probes between peers count, and vary.
-constexpr std::chrono::seconds kLiveAlone{5};
+constexpr std::chrono::seconds kLiveBaselineDuration{5};
 constexpr std::chrono::minutes kEqualWithin{3};
-constexpr std::chrono::milliseconds kLookEvery{50};
-constexpr std::chrono::milliseconds kStored = gossip::Peer::kStoreCursorsAfter + kLookEvery * 10;
+constexpr std::chrono::milliseconds kFillPollEvery{50};
+constexpr std::chrono::milliseconds kCursorStoreWait =
+    gossip::Peer::kStoreCursorsAfter + kFillPollEvery * 10;
 constexpr std::chrono::milliseconds kQuiet{20};  // Much more than an answer takes here.
 
-class Repair {
+class RepairBenchmark {
  public:
-  Repair(const BenchRepairOptions& options, BenchProgress& progress)
+  RepairBenchmark(const BenchRepairOptions& options, BenchProgress& progress)
       : options_(options), progress_(progress) {}
 
   crdt::Result<RepairFigures> measure() {
     figures_.channels = options_.channels;
-    for (const auto part : {&Repair::compare_empty, &Repair::fill, &Repair::restart,
-                            &Repair::fill_peers, &Repair::compare, &Repair::fill_peers_apart}) {
+    for (const auto part :
+         {&RepairBenchmark::compare_empty, &RepairBenchmark::fill, &RepairBenchmark::restart,
+          &RepairBenchmark::fill_peers, &RepairBenchmark::compare,
+          &RepairBenchmark::fill_peers_on_other_disk}) {
       if (const auto done = (this->*part)(); !done) return done.error();
     }
     return figures_;
@@ -52,7 +55,7 @@ class Repair {
   crdt::Result<void> compare_empty();
   crdt::Result<void> fill();
   crdt::Result<void> restart();
-  crdt::Result<void> fill_peers_apart();
+  crdt::Result<void> fill_peers_on_other_disk();
   crdt::Result<void> fill_peers();
   crdt::Result<void> compare();
 
@@ -74,19 +77,19 @@ class Repair {
   std::uint64_t live_sent_ = 0;  // Commands of all live traffic so far.
 };
 
-crdt::Result<void> Repair::begin(const char* folder) {
+crdt::Result<void> RepairBenchmark::begin(const char* folder) {
   auto cluster = BenchCluster::create(options_.folder / folder, options_.binary, 2);
   if (!cluster) return cluster.error();
   cluster_ = std::move(*cluster);
   return {};
 }
 
-void Repair::kill_both() {
+void RepairBenchmark::kill_both() {
   cluster_->kill(1);
   cluster_->kill(2);
 }
 
-crdt::Result<double> Repair::bytes_sent() {
+crdt::Result<double> RepairBenchmark::bytes_sent() {
   double sum = 0;
   for (int peer = 1; peer <= 2; ++peer) {
     const auto status = cluster_->status(peer);
@@ -98,7 +101,7 @@ crdt::Result<double> Repair::bytes_sent() {
 
 // What both send from their start until they hold the same and fall silent. Not until each knows
 // what the other covers: that is said two seconds later, and probes would count as repair.
-crdt::Result<double> Repair::bytes_until_equal() {
+crdt::Result<double> RepairBenchmark::bytes_until_equal() {
   kill_both();
   if (const auto started = cluster_->start_all(); !started) return started.error();
   if (const auto equal = cluster_->await_equal(2, 1, kEqualWithin); !equal) return equal.error();
@@ -110,7 +113,7 @@ crdt::Result<double> Repair::bytes_until_equal() {
   }
 }
 
-crdt::Result<void> Repair::compare_empty() {
+crdt::Result<void> RepairBenchmark::compare_empty() {
   progress_.part("two empty peers");
   if (const auto begun = begin("empty"); !begun) return begun;
   // The first time each tells the other how it stands; the second is what every start costs.
@@ -124,7 +127,7 @@ crdt::Result<void> Repair::compare_empty() {
   return {};
 }
 
-crdt::Result<void> Repair::fill() {
+crdt::Result<void> RepairBenchmark::fill() {
   progress_.part("making a store, channels");
   if (const auto begun = begin("full"); !begun) return begun;
   if (const auto made = make_dir(cluster_->store_of(1)); !made) return made;
@@ -137,7 +140,7 @@ crdt::Result<void> Repair::fill() {
 }
 
 // Seconds from the start of the process until a command is answered.
-crdt::Result<double> Repair::first_answer() {
+crdt::Result<double> RepairBenchmark::first_answer() {
   const crdt::Instant began = read_clock().steady;
   if (const auto started = cluster_->start(1); !started) return started.error();
   cli::SlashCommand command;
@@ -152,7 +155,7 @@ crdt::Result<double> Repair::first_answer() {
   return took.count();
 }
 
-crdt::Result<void> Repair::restart() {
+crdt::Result<void> RepairBenchmark::restart() {
   progress_.part("kill -9 of a peer that holds it");
   std::vector<double> times;
   for (std::uint64_t i = 0; i < kRestarts; ++i) {
@@ -167,7 +170,7 @@ crdt::Result<void> Repair::restart() {
 
 // Each peer has a core of its own, as on a machine of its own: the kernel lets one wait for a core
 // that the other one keeps busy while another core is idle.
-crdt::Result<FillFigures> Repair::fill_peer(const std::filesystem::path& store) {
+crdt::Result<FillFigures> RepairBenchmark::fill_peer(const std::filesystem::path& store) {
   cluster_->kill(2);
   if (const auto made = make_dir(store); !made) return made.error();
   std::error_code error;
@@ -178,10 +181,10 @@ crdt::Result<FillFigures> Repair::fill_peer(const std::filesystem::path& store) 
   if (error) {
     return crdt::Error("cannot give the new peer " + store.string() + ": " + error.message());
   }
-  figures_.own_cores = run_on_core(cluster_->pid_of(1), 0);
+  figures_.own_cores = pin_to_core(cluster_->pid_of(1), 0);
   auto alone = LiveTraffic::start(*cluster_, 1, live_sent_);
   if (!alone) return alone.error();
-  std::this_thread::sleep_for(kLiveAlone);
+  std::this_thread::sleep_for(kLiveBaselineDuration);
   const auto before = (*alone)->end();
   if (!before) return before.error();
   live_sent_ = (*alone)->sent();
@@ -189,9 +192,9 @@ crdt::Result<FillFigures> Repair::fill_peer(const std::filesystem::path& store) 
   if (!live) return live.error();
   const crdt::Instant began = read_clock().steady;
   if (const auto started = cluster_->start(2); !started) return started.error();
-  figures_.own_cores = run_on_core(cluster_->pid_of(2), 1) && figures_.own_cores;
+  figures_.own_cores = pin_to_core(cluster_->pid_of(2), 1) && figures_.own_cores;
   for (bool filled = false; !filled;) {
-    std::this_thread::sleep_for(kLookEvery);
+    std::this_thread::sleep_for(kFillPollEvery);
     const auto status = cluster_->status(2);
     if (!status) return status.error();
     const auto documents = status->at("documents").get<std::uint64_t>();
@@ -204,13 +207,13 @@ crdt::Result<FillFigures> Repair::fill_peer(const std::filesystem::path& store) 
   const auto during = (*live)->end();
   if (!during) return during.error();
   live_sent_ = (*live)->sent();
-  figures_.live_at_once = (*live)->at_once();
+  figures_.live_realtime_priority = (*live)->realtime_priority();
   return FillFigures{took.count(), before->p99_ms, during->p99_ms};
 }
 
 // A disk that is busy for others keeps a few requests waiting, which is a p99 of few seconds: so
 // the middle of several fills.
-crdt::Result<FillFigures> Repair::fill_peers_in(const std::filesystem::path& folder) {
+crdt::Result<FillFigures> RepairBenchmark::fill_peers_in(const std::filesystem::path& folder) {
   std::vector<double> took, alone, during;
   for (std::uint64_t i = 1; i <= kFills; ++i) {
     const std::string number = std::to_string(i);
@@ -226,7 +229,7 @@ crdt::Result<FillFigures> Repair::fill_peers_in(const std::filesystem::path& fol
 }
 
 // On one disk each sync of the first peer waits for what the second one is writing.
-crdt::Result<void> Repair::fill_peers_apart() {
+crdt::Result<void> RepairBenchmark::fill_peers_on_other_disk() {
   if (options_.other_disk.empty()) return {};
   const auto folder = ScratchFolder::make_anywhere(options_.other_disk, false);
   if (!folder) return folder.error();
@@ -238,7 +241,7 @@ crdt::Result<void> Repair::fill_peers_apart() {
   return {};
 }
 
-crdt::Result<void> Repair::fill_peers() {
+crdt::Result<void> RepairBenchmark::fill_peers() {
   const auto filled = fill_peers_in(options_.folder);
   if (!filled) return filled.error();
   figures_.fill = *filled;
@@ -247,15 +250,15 @@ crdt::Result<void> Repair::fill_peers() {
   return {};
 }
 
-crdt::Result<void> Repair::compare() {
+crdt::Result<void> RepairBenchmark::compare() {
   progress_.part("comparing");
   std::uint64_t comparisons = 0;
   std::uint64_t rounds = 0;  // Of changes.
   const auto compare_once = [&](bool cursors, bool differ, double& bytes,
                                 double& payload) -> crdt::Result<void> {
     if (cursors) {
-      if (const auto told = cluster_->await_links(kEqualWithin); !told) return told;
-      std::this_thread::sleep_for(kStored);
+      if (const auto linked = cluster_->await_links(kEqualWithin); !linked) return linked;
+      std::this_thread::sleep_for(kCursorStoreWait);
     }
     progress_.show(++comparisons, kTries * kComparisons);
     kill_both();
@@ -287,10 +290,10 @@ crdt::Result<void> Repair::compare() {
   };
   double none = 0;
   auto done = compare(true, false, figures_.cursor_same_bytes, none);
-  if (done) done = compare(true, true, figures_.cursor_differ_bytes, figures_.differing_bytes);
-  if (done) done = compare(false, false, figures_.bare_same_bytes, none);
+  if (done) done = compare(true, true, figures_.cursor_differ_bytes, figures_.cursor_payload_bytes);
+  if (done) done = compare(false, false, figures_.no_cursor_same_bytes, none);
   if (done) {
-    done = compare(false, true, figures_.bare_differ_bytes, figures_.bare_differing_bytes);
+    done = compare(false, true, figures_.no_cursor_differ_bytes, figures_.no_cursor_payload_bytes);
   }
   kill_both();
   return done;
@@ -300,7 +303,7 @@ crdt::Result<void> Repair::compare() {
 
 crdt::Result<RepairFigures> bench_repair(const BenchRepairOptions& options,
                                          BenchProgress& progress) {
-  return Repair(options, progress).measure();
+  return RepairBenchmark(options, progress).measure();
 }
 
 }  // namespace node::bench

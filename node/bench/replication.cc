@@ -26,7 +26,7 @@ namespace {
 using Seconds = std::chrono::duration<double>;
 using Milliseconds = std::chrono::duration<double, std::milli>;
 
-constexpr std::chrono::milliseconds kAnchorTime{1000};
+constexpr std::chrono::milliseconds kSyncBaselineDuration{1000};
 constexpr std::chrono::seconds kLinkedWithin{60};
 constexpr std::chrono::seconds kSeenWithin{30};
 constexpr std::uint64_t kWarmUpWrites = 5;
@@ -36,24 +36,26 @@ constexpr std::chrono::milliseconds kBetweenWrites{100};
 constexpr std::uint64_t kCopiesWrites = 20;
 constexpr std::size_t kCopiesBytes = 8'192;  // Beside it, what goes with a write is little.
 constexpr std::chrono::milliseconds kQuietAfterWrites{1'000};  // Later offers are over.
-constexpr std::chrono::milliseconds kLookAtFilesEvery{20};     // No peer notices.
+constexpr std::chrono::milliseconds kLogPollEvery{20};         // No peer notices.
 
-class Run {
+class ReplicationBenchmark {
  public:
-  explicit Run(const BenchReplicationOptions& options) : options_(options) {}
+  explicit ReplicationBenchmark(const BenchReplicationOptions& options) : options_(options) {}
 
   crdt::Result<ReplicationFigures> measure() {
     figures_.peers = options_.peers;
     const auto folder = ScratchFolder::make(options_.dir, options_.keep);
     if (!folder) return folder.error();
-    const auto synced = fdatasync_per_second((*folder)->path(), kAnchorTime);
+    const auto synced = fdatasync_per_second((*folder)->path(), kSyncBaselineDuration);
     if (!synced) return synced.error();
     figures_.fdatasync_per_second = *synced;
     if (const auto own = enter_private_network(); !own)
       figures_.shared_network = own.error().message;
     folder_ = (*folder)->path();
-    for (const auto part : {&Run::start, &Run::write, &Run::copy, &Run::idle, &Run::crash,
-                            &Run::revoke, &Run::beside, &Run::repair}) {
+    for (const auto part :
+         {&ReplicationBenchmark::start, &ReplicationBenchmark::write, &ReplicationBenchmark::copy,
+          &ReplicationBenchmark::idle, &ReplicationBenchmark::crash, &ReplicationBenchmark::revoke,
+          &ReplicationBenchmark::compare_with_serf, &ReplicationBenchmark::repair}) {
       if (const auto done = (this->*part)(); !done) return done.error();
     }
     return figures_;
@@ -66,11 +68,11 @@ class Run {
   crdt::Result<void> idle();
   crdt::Result<void> crash();
   crdt::Result<void> revoke();
-  crdt::Result<void> beside();
+  crdt::Result<void> compare_with_serf();
   crdt::Result<void> repair();
 
   crdt::Result<double> write_everywhere(std::size_t bytes);
-  crdt::Result<std::uint64_t> sealed_bytes();
+  crdt::Result<std::uint64_t> encrypted_bytes();
   void watch(const BenchCluster::OnLine& on_line);
   std::map<int, crdt::WallTime> await_line(std::set<int> from, const std::string& text);
 
@@ -84,7 +86,7 @@ class Run {
   BenchProgress progress_{"replication"};
 };
 
-crdt::Result<void> Run::start() {
+crdt::Result<void> ReplicationBenchmark::start() {
   progress_.part("starting peers");
   auto cluster = BenchCluster::create(folder_, options_.binary, static_cast<int>(options_.peers));
   if (!cluster) return cluster.error();
@@ -103,32 +105,33 @@ crdt::Result<void> Run::start() {
 }
 
 // Every look at the logs passes here, so that no death goes unseen.
-void Run::watch(const BenchCluster::OnLine& on_line) {
+void ReplicationBenchmark::watch(const BenchCluster::OnLine& on_line) {
   const std::string crashed =
       crashed_ > 0 ? " " + cluster_->name_of(crashed_) + " is dead:" : std::string("\n");
-  cluster_->read_logs([&](int peer, crdt::WallTime stamp, std::string_view text) {
+  cluster_->read_logs([&](int peer, crdt::WallTime logged_at, std::string_view text) {
     const bool death = text.find(" is dead:") != std::string_view::npos;
     if (death && text.find(crashed) == std::string_view::npos) ++figures_.false_deaths;
-    on_line(peer, stamp, text);
+    on_line(peer, logged_at, text);
   });
 }
 
 // When each of the peers `from` logged a line with `text`; who did not in time is absent.
-std::map<int, crdt::WallTime> Run::await_line(std::set<int> from, const std::string& text) {
+std::map<int, crdt::WallTime> ReplicationBenchmark::await_line(std::set<int> from,
+                                                               const std::string& text) {
   std::map<int, crdt::WallTime> seen;
   const auto deadline = read_clock().steady + kSeenWithin;
   while (!from.empty() && read_clock().steady < deadline) {
-    std::this_thread::sleep_for(kLookAtFilesEvery);
-    watch([&](int peer, crdt::WallTime stamp, std::string_view line) {
+    std::this_thread::sleep_for(kLogPollEvery);
+    watch([&](int peer, crdt::WallTime logged_at, std::string_view line) {
       if (line.find(text) == std::string_view::npos || from.erase(peer) == 0) return;
-      seen[peer] = stamp;
+      seen[peer] = logged_at;
     });
   }
   return seen;
 }
 
 // Milliseconds from the request to the answer that all have it; less than 0 where not all do.
-crdt::Result<double> Run::write_everywhere(std::size_t bytes) {
+crdt::Result<double> ReplicationBenchmark::write_everywhere(std::size_t bytes) {
   std::string value = std::to_string(++written_) + " ";
   value.resize(bytes, 'x');
   const crdt::Instant began = read_clock().steady;
@@ -139,16 +142,16 @@ crdt::Result<double> Run::write_everywhere(std::size_t bytes) {
   return answer->at("wait").value("satisfied", false) ? took.count() : -1;
 }
 
-crdt::Result<void> Run::write() {
+crdt::Result<void> ReplicationBenchmark::write() {
   progress_.part("writes");
   for (std::uint64_t i = 0; i < kWarmUpWrites; ++i) {
     if (const auto done = write_everywhere(kWriteBytes); !done) return done.error();
   }
-  SpreadFigures& spread = figures_.spread;
-  spread.writes = options_.writes;
+  PropagationFigures& propagation = figures_.propagation;
+  propagation.writes = options_.writes;
   Latencies latencies;
   latencies.reserve(options_.writes);
-  auto disk = DiskWatch::start(folder_);
+  auto disk = SyncLatencyMonitor::start(folder_);
   if (!disk) return disk.error();
   const auto busy = busy_time();
   const auto own = cpu_time_of(cluster_->processes());
@@ -159,7 +162,7 @@ crdt::Result<void> Run::write() {
     const auto took = write_everywhere(kWriteBytes);
     if (!took) return took.error();
     if (*took < 0)
-      ++spread.missed;
+      ++propagation.missed;
     else
       latencies.add(std::chrono::duration_cast<std::chrono::microseconds>(Milliseconds(*took)));
   }
@@ -167,9 +170,9 @@ crdt::Result<void> Run::write() {
   const auto slowest = (*disk)->end();
   if (!slowest) return slowest.error();
   figures_.slowest_sync_ms = Milliseconds(*slowest).count();
-  spread.p50_ms = latencies.summary().p50_ms;
-  spread.p90_ms = Milliseconds(latencies.percentile(0.9)).count();
-  spread.max_ms = latencies.summary().max_ms;
+  propagation.p50_ms = latencies.summary().p50_ms;
+  propagation.p90_ms = Milliseconds(latencies.percentile(0.9)).count();
+  propagation.max_ms = latencies.summary().max_ms;
   const auto busy_after = busy_time();
   const auto own_after = cpu_time_of(cluster_->processes());
   if (!own || !own_after) return crdt::Error("a peer exited during the writes");
@@ -184,7 +187,7 @@ crdt::Result<void> Run::write() {
 }
 
 // What all peers together have sent on their links.
-crdt::Result<std::uint64_t> Run::sealed_bytes() {
+crdt::Result<std::uint64_t> ReplicationBenchmark::encrypted_bytes() {
   std::uint64_t sum = 0;
   for (int peer = 1; peer <= cluster_->size(); ++peer) {
     const auto status = cluster_->status(peer);
@@ -194,30 +197,30 @@ crdt::Result<std::uint64_t> Run::sealed_bytes() {
   return sum;
 }
 
-crdt::Result<void> Run::copy() {
+crdt::Result<void> ReplicationBenchmark::copy() {
   progress_.part("copies");
   std::this_thread::sleep_for(kQuietAfterWrites);
-  const auto before = sealed_bytes();
+  const auto before = encrypted_bytes();
   if (!before) return before.error();
   for (std::uint64_t i = 0; i < kCopiesWrites; ++i) {
     if (const auto done = write_everywhere(kCopiesBytes); !done) return done.error();
   }
   std::this_thread::sleep_for(kQuietAfterWrites);
-  const auto after = sealed_bytes();
+  const auto after = encrypted_bytes();
   if (!after) return after.error();
   const double once = static_cast<double>(kCopiesWrites * kCopiesBytes * (options_.peers - 1));
   figures_.copies = {kCopiesWrites, kCopiesBytes, static_cast<double>(*after - *before) / once};
   return {};
 }
 
-crdt::Result<void> Run::idle() {
+crdt::Result<void> ReplicationBenchmark::idle() {
   if (options_.idle_seconds <= 0) return {};
   progress_.part("idle peers, for half a minute and the time that is measured");
   // Lets membership updates and the closing of spare links finish first.
   const auto ready_at = linked_at_ + std::chrono::seconds(35);
   std::this_thread::sleep_for(ready_at - read_clock().steady);
-  const auto sealed = sealed_bytes();
-  if (!sealed) return sealed.error();
+  const auto encrypted = encrypted_bytes();
+  if (!encrypted) return encrypted.error();
   std::this_thread::sleep_for(kQuietAfterWrites);
   const auto cpu = cpu_time_of(cluster_->processes());
   const auto wire = loopback_count();
@@ -226,26 +229,26 @@ crdt::Result<void> Run::idle() {
   const Seconds seconds = read_clock().steady - began;
   const auto wire_after = loopback_count();
   const auto cpu_after = cpu_time_of(cluster_->processes());
-  const auto sealed_after = sealed_bytes();
+  const auto encrypted_after = encrypted_bytes();
   if (!cpu || !cpu_after) return crdt::Error("a peer exited while idle");
-  if (!sealed_after) return sealed_after.error();
+  if (!encrypted_after) return encrypted_after.error();
   const double nodes = static_cast<double>(options_.peers);
-  const auto a_node = [&](std::uint64_t before, std::uint64_t after) {
+  const auto per_node_rate = [&](std::uint64_t before, std::uint64_t after) {
     return static_cast<double>(after - before) / seconds.count() / nodes;
   };
   IdleFigures& idle = figures_.idle.emplace();
   idle.seconds = seconds.count();
-  idle.sealed_bytes_per_second = static_cast<double>(*sealed_after - *sealed) / nodes /
-                                 (seconds + Seconds(kQuietAfterWrites)).count();
+  idle.encrypted_bytes_per_second = static_cast<double>(*encrypted_after - *encrypted) / nodes /
+                                    (seconds + Seconds(kQuietAfterWrites)).count();
   if (wire && wire_after && figures_.shared_network.empty()) {
-    idle.wire_bytes_per_second = a_node(wire->bytes, wire_after->bytes);
-    idle.packets_per_second = a_node(wire->packets, wire_after->packets);
+    idle.wire_bytes_per_second = per_node_rate(wire->bytes, wire_after->bytes);
+    idle.packets_per_second = per_node_rate(wire->packets, wire_after->packets);
   }
   idle.cpu_percent = 100 * Seconds(*cpu_after - *cpu).count() / seconds.count() / nodes;
   return {};
 }
 
-crdt::Result<void> Run::crash() {
+crdt::Result<void> ReplicationBenchmark::crash() {
   progress_.part("kill -9");
   watch([](int, crdt::WallTime, std::string_view) {});
   crashed_ = cluster_->size();
@@ -256,8 +259,8 @@ crdt::Result<void> Run::crash() {
   const auto seen = await_line(others, cluster_->name_of(crashed_) + " is dead:");
   CrashFigures& crash = figures_.crash;
   crash.unseen = others.size() - seen.size();
-  for (const auto& [peer, stamp] : seen) {
-    const double took = std::max(0.0, Seconds(stamp - began).count());
+  for (const auto& [peer, logged_at] : seen) {
+    const double took = std::max(0.0, Seconds(logged_at - began).count());
     crash.first_s = peer == seen.begin()->first ? took : std::min(crash.first_s, took);
     crash.all_s = std::max(crash.all_s, took);
   }
@@ -265,7 +268,7 @@ crdt::Result<void> Run::crash() {
 }
 
 // The crashed peer comes back first: a removal is to reach all.
-crdt::Result<void> Run::revoke() {
+crdt::Result<void> ReplicationBenchmark::revoke() {
   progress_.part("removal");
   if (const auto back = cluster_->start(crashed_); !back) return back;
   if (const auto settled = cluster_->await_links(kLinkedWithin); !settled) return settled;
@@ -289,16 +292,16 @@ crdt::Result<void> Run::revoke() {
   // Either end may be the first to close it.
   const auto closed = await_line(others, "link with " + cluster_->name_of(removed));
   figures_.revoke.open = others.size() - closed.size();
-  for (const auto& [peer, stamp] : closed) {
-    figures_.revoke.all_s = std::max(figures_.revoke.all_s, Seconds(stamp - began).count());
+  for (const auto& [peer, logged_at] : closed) {
+    figures_.revoke.all_s = std::max(figures_.revoke.all_s, Seconds(logged_at - began).count());
   }
   watch([](int, crdt::WallTime, std::string_view) {});
   cluster_.reset();  // What follows has the machine for itself.
   return {};
 }
 
-crdt::Result<void> Run::beside() {
-  if (!options_.beside_serf) return {};
+crdt::Result<void> ReplicationBenchmark::compare_with_serf() {
+  if (!options_.compare_with_serf) return {};
   progress_.part("serf");
   BenchSerfOptions serf;
   serf.program = options_.serf;
@@ -306,12 +309,12 @@ crdt::Result<void> Run::beside() {
   serf.nodes = options_.peers;
   serf.events = std::min(options_.writes, kSerfEvents);
   serf.idle_seconds = options_.idle_seconds;
-  serf.counts_are_ours = figures_.shared_network.empty();
+  serf.private_network = figures_.shared_network.empty();
   figures_.serf = bench_serf(serf);
   return {};
 }
 
-crdt::Result<void> Run::repair() {
+crdt::Result<void> ReplicationBenchmark::repair() {
   if (options_.channels == 0) return {};
   const auto repaired =
       bench_repair({folder_, options_.binary, options_.channels, options_.other_disk}, progress_);
@@ -323,7 +326,7 @@ crdt::Result<void> Run::repair() {
 }  // namespace
 
 crdt::Result<ReplicationFigures> bench_replication(const BenchReplicationOptions& options) {
-  return Run(options).measure();
+  return ReplicationBenchmark(options).measure();
 }
 
 }  // namespace node::bench

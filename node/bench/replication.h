@@ -27,7 +27,7 @@ struct BenchReplicationOptions {
   std::string dir;           // Where the folder of a run is made; empty: where temporary files go.
   bool keep = false;
   std::string serf;  // Its program; empty: the one on PATH.
-  bool beside_serf = true;
+  bool compare_with_serf = true;
   std::uint64_t channels = 0;  // Of the repair part; 0 leaves it out.
 };
 

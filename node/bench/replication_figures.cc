@@ -16,15 +16,15 @@ constexpr double kFillSecondsMax = 10;
 constexpr double kLiveFactorMax = 2;
 // Bytes of anti-entropy above what two empty peers say to each other.
 constexpr double kCursorSameMax = 24;
-constexpr double kBareSameMax = 64;
-constexpr double kBareDigestMax = 6'144;  // And above the changes themselves.
+constexpr double kNoCursorSameMax = 64;
+constexpr double kNoCursorDigestMax = 6'144;  // And above the changes themselves.
 
-OrderedJson object(const SpreadFigures& spread) {
-  return {{"writes", spread.writes},
-          {"missed", spread.missed},
-          {"p50_ms", rounded(spread.p50_ms)},
-          {"p90_ms", rounded(spread.p90_ms)},
-          {"max_ms", rounded(spread.max_ms)}};
+OrderedJson object(const PropagationFigures& propagation) {
+  return {{"writes", propagation.writes},
+          {"missed", propagation.missed},
+          {"p50_ms", rounded(propagation.p50_ms)},
+          {"p90_ms", rounded(propagation.p90_ms)},
+          {"max_ms", rounded(propagation.max_ms)}};
 }
 
 OrderedJson object(const CrashFigures& crash) {
@@ -37,7 +37,7 @@ OrderedJson object(const IdleFigures& idle) {
   return {{"seconds", rounded(idle.seconds)},
           {"wire_octets_per_second", rounded(idle.wire_bytes_per_second)},
           {"packets_per_second", rounded(idle.packets_per_second)},
-          {"sealed_octets_per_second", rounded(idle.sealed_bytes_per_second)},
+          {"sealed_octets_per_second", rounded(idle.encrypted_bytes_per_second)},
           {"cpu_percent", rounded(idle.cpu_percent)}};
 }
 
@@ -58,7 +58,7 @@ OrderedJson object(const RepairFigures& repair) {
           {"live_p99_alone_ms", rounded(repair.fill.live_p99_alone_ms)},
           {"live_p99_during_ms", rounded(repair.fill.live_p99_during_ms)},
           {"other_disk", repair.other_disk ? object(*repair.other_disk) : OrderedJson()},
-          {"live_at_once", repair.live_at_once},
+          {"live_at_once", repair.live_realtime_priority},
           {"own_cores", repair.own_cores},
           {"limit_live_p99_factor", kLiveFactorMax},
           {"rss_anon_mib", rounded(repair.rss_anon_mib)},
@@ -66,42 +66,42 @@ OrderedJson object(const RepairFigures& repair) {
           {"empty_octets", repair.empty_bytes},
           {"cursor_same_octets", repair.cursor_same_bytes},
           {"cursor_differ_octets", repair.cursor_differ_bytes},
-          {"bare_same_octets", repair.bare_same_bytes},
-          {"bare_differ_octets", repair.bare_differ_bytes},
-          {"differing_octets", repair.differing_bytes},
-          {"bare_differing_octets", repair.bare_differing_bytes},
+          {"bare_same_octets", repair.no_cursor_same_bytes},
+          {"bare_differ_octets", repair.no_cursor_differ_bytes},
+          {"differing_octets", repair.cursor_payload_bytes},
+          {"bare_differing_octets", repair.no_cursor_payload_bytes},
           {"limit_cursor_same_octets", kCursorSameMax},
-          {"limit_bare_same_octets", kBareSameMax},
-          {"limit_bare_digest_octets", kBareDigestMax}};
+          {"limit_bare_same_octets", kNoCursorSameMax},
+          {"limit_bare_digest_octets", kNoCursorDigestMax}};
 }
 
 OrderedJson object(const SerfFigures& serf) {
   if (!serf.absent.empty()) return {{"absent", serf.absent}};
   OrderedJson out{{"path", serf.path}};
-  out["write"] = serf.spread ? object(*serf.spread) : OrderedJson(nullptr);
-  if (serf.spread) out["write"]["node_p50_ms"] = rounded(serf.node_p50_ms);
+  out["write"] = serf.propagation ? object(*serf.propagation) : OrderedJson(nullptr);
+  if (serf.propagation) out["write"]["node_p50_ms"] = rounded(serf.node_p50_ms);
   out["crash"] = serf.crash ? object(*serf.crash) : OrderedJson(nullptr);
   out["idle"] = serf.idle ? object(*serf.idle) : OrderedJson(nullptr);
   return out;
 }
 
-std::string held(double figure, double limit, const char* pattern) {
+std::string goal_text(double figure, double limit, const char* pattern) {
   return "goal <= " + format(pattern, limit) + ": " + verdict(figure <= limit);
 }
 
-void add_spread(Table& table, const ReplicationFigures& figures) {
-  const SpreadFigures& spread = figures.spread;
-  const SpreadLimit limit = spread_limit(figures.peers);
-  table.row("write durable on all, p50", format("%.2f ms", spread.p50_ms),
-            held(spread.p50_ms, limit.p50_ms, "%.0f ms"));
-  table.row("  p90", format("%.2f ms", spread.p90_ms));
-  table.row("  max", format("%.2f ms", spread.max_ms),
-            held(spread.max_ms, limit.max_ms, "%.0f ms"));
+void add_propagation(Table& table, const ReplicationFigures& figures) {
+  const PropagationFigures& propagation = figures.propagation;
+  const PropagationLimit limit = propagation_limit(figures.peers);
+  table.row("write durable on all, p50", format("%.2f ms", propagation.p50_ms),
+            goal_text(propagation.p50_ms, limit.p50_ms, "%.0f ms"));
+  table.row("  p90", format("%.2f ms", propagation.p90_ms));
+  table.row("  max", format("%.2f ms", propagation.max_ms),
+            goal_text(propagation.max_ms, limit.max_ms, "%.0f ms"));
   table.row("  slowest sync meanwhile", format("%.2f ms", figures.slowest_sync_ms),
             "of one page on this disk, beside the peers");
-  table.row("  writes", std::to_string(spread.writes),
-            spread.missed == 0 ? "until the answer to wait=all, fsync on each peer included"
-                               : std::to_string(spread.missed) + " NOT ON ALL IN TIME");
+  table.row("  writes", std::to_string(propagation.writes),
+            propagation.missed == 0 ? "until the answer to wait=all, fsync on each peer included"
+                                    : std::to_string(propagation.missed) + " NOT ON ALL IN TIME");
 }
 
 void add_crash(Table& table, const ReplicationFigures& figures) {
@@ -109,7 +109,7 @@ void add_crash(Table& table, const ReplicationFigures& figures) {
   table.row("kill -9 seen by all", format("%.2f s", crash.all_s),
             crash.unseen > 0
                 ? std::to_string(crash.unseen) + " PEERS DID NOT SEE IT"
-                : held(crash.all_s, kCrashSecondsMax, "%.0f s") +
+                : goal_text(crash.all_s, kCrashSecondsMax, "%.0f s") +
                       format("; first %.2f s", crash.first_s) + "; by the stamps of their logs");
   table.row("false deaths", std::to_string(figures.false_deaths),
             "goal none, in the whole run: " + verdict(figures.false_deaths == 0));
@@ -118,12 +118,12 @@ void add_crash(Table& table, const ReplicationFigures& figures) {
 void add_idle(Table& table, const IdleFigures& idle) {
   if (idle.wire_bytes_per_second) {
     table.row("idle, on the wire", format("%.0f B/s", *idle.wire_bytes_per_second),
-              held(*idle.wire_bytes_per_second, kIdleBytesMax, "%.0f") +
+              goal_text(*idle.wire_bytes_per_second, kIdleBytesMax, "%.0f") +
                   format("; a node, TCP and IP headers included, %.1f packets/s",
                          idle.packets_per_second.value_or(0)));
   }
-  if (idle.sealed_bytes_per_second) {
-    table.row("idle, sealed", format("%.0f B/s", *idle.sealed_bytes_per_second),
+  if (idle.encrypted_bytes_per_second) {
+    table.row("idle, sealed", format("%.0f B/s", *idle.encrypted_bytes_per_second),
               "a node; what its link_bytes_sent counts");
   }
   table.row("idle, CPU", format("%.2f %%", idle.cpu_percent), "of one core, a node");
@@ -132,18 +132,18 @@ void add_idle(Table& table, const IdleFigures& idle) {
 void add_serf(Table& table, const SerfFigures& serf, const ReplicationFigures& figures) {
   if (!serf.absent.empty()) return table.line("serf: " + serf.absent);
   table.line("serf beside it, same machine, same run: " + serf.path + " (nothing is durable)");
-  if (serf.spread) {
+  if (serf.propagation) {
     const auto times = [](double theirs, double ours) {
       return ours > 0 ? format("%.1f times Muster's", theirs / ours) : std::string();
     };
-    table.row("event on all, p50", format("%.0f ms", serf.spread->p50_ms),
-              times(serf.spread->p50_ms, figures.spread.p50_ms));
-    table.row("  max", format("%.0f ms", serf.spread->max_ms),
-              times(serf.spread->max_ms, figures.spread.max_ms));
+    table.row("event on all, p50", format("%.0f ms", serf.propagation->p50_ms),
+              times(serf.propagation->p50_ms, figures.propagation.p50_ms));
+    table.row("  max", format("%.0f ms", serf.propagation->max_ms),
+              times(serf.propagation->max_ms, figures.propagation.max_ms));
     table.row("  p50 of single nodes", format("%.0f ms", serf.node_p50_ms));
-    if (serf.spread->missed > 0) {
-      table.row("  events", std::to_string(serf.spread->writes),
-                std::to_string(serf.spread->missed) + " not on all in time");
+    if (serf.propagation->missed > 0) {
+      table.row("  events", std::to_string(serf.propagation->writes),
+                std::to_string(serf.propagation->missed) + " not on all in time");
     }
   }
   if (serf.crash) {
@@ -161,66 +161,66 @@ void add_serf(Table& table, const SerfFigures& serf, const ReplicationFigures& f
 void add_bytes(Table& table, const RepairFigures& repair) {
   const double empty = repair.empty_bytes;
   const auto row = [&](const char* name, double bytes, double limit) {
-    table.row(name, format("%.0f B", bytes - empty), held(bytes - empty, limit, "%.0f"));
+    table.row(name, format("%.0f B", bytes - empty), goal_text(bytes - empty, limit, "%.0f"));
   };
   // What the changes do not take, nor two that are in sync.
   const auto digest = [&](const char* name, double bytes, double changes, double same,
                           double limit) {
     const double above = bytes - changes - same;
     table.row(name, format("%.0f B", bytes - empty),
-              format("%.0f above the changes, ", above) + held(above, limit, "%.0f"));
+              format("%.0f above the changes, ", above) + goal_text(above, limit, "%.0f"));
   };
   table.row("two empty peers, both ways", format("%.0f B", empty),
             "handshake, first words, probes: taken off below");
   row("in sync, with a cursor", repair.cursor_same_bytes, kCursorSameMax);
-  digest("100 differ, with a cursor", repair.cursor_differ_bytes, repair.differing_bytes,
+  digest("100 differ, with a cursor", repair.cursor_differ_bytes, repair.cursor_payload_bytes,
          repair.cursor_same_bytes, 0);
-  row("in sync, without", repair.bare_same_bytes, kBareSameMax);
-  digest("100 differ, without", repair.bare_differ_bytes, repair.bare_differing_bytes,
-         repair.bare_same_bytes, kBareDigestMax);
+  row("in sync, without", repair.no_cursor_same_bytes, kNoCursorSameMax);
+  digest("100 differ, without", repair.no_cursor_differ_bytes, repair.no_cursor_payload_bytes,
+         repair.no_cursor_same_bytes, kNoCursorDigestMax);
 }
 
 void add_fill(Table& table, const char* label, const FillFigures& fill,
               const RepairFigures& repair) {
-  table.row(
-      label, format("%.2f s", fill.took_s),
-      held(fill.took_s, kFillSecondsMax, "%.0f s") + "; under 200 commands/s, the middle of three");
+  table.row(label, format("%.2f s", fill.took_s),
+            goal_text(fill.took_s, kFillSecondsMax, "%.0f s") +
+                "; under 200 commands/s, the middle of three");
   table.row("live p99 alone", format("%.2f ms", fill.live_p99_alone_ms),
-            repair.own_cores && repair.live_at_once
+            repair.own_cores && repair.live_realtime_priority
                 ? "each peer on a core of its own"
                 : "peers and this program wait for cores; with two of them, root need not");
   const double factor = fill.live_p99_during_ms / fill.live_p99_alone_ms;
   table.row("  while it is filled", format("%.2f ms", fill.live_p99_during_ms),
-            format("%.1f times, ", factor) + held(factor, kLiveFactorMax, "%.0f"));
+            format("%.1f times, ", factor) + goal_text(factor, kLiveFactorMax, "%.0f"));
 }
 
 void add_repair(Table& table, const RepairFigures& repair) {
   table.line("repair: " + std::to_string(repair.channels) + " channels" +
              format(", a store of %.0f MiB", repair.store_mib));
   table.row("kill -9 to first answer", format("%.3f s", repair.restart_s),
-            held(repair.restart_s, kRestartSecondsMax, "%.1f s") + "; process start included");
+            goal_text(repair.restart_s, kRestartSecondsMax, "%.1f s") + "; process start included");
   add_fill(table, "new peer filled", repair.fill, repair);
-  if (const auto& apart = repair.other_disk) {
-    add_fill(table, apart->in_memory ? "filled into memory" : "filled on another disk", *apart,
-             repair);
+  if (const auto& other_fill = repair.other_disk) {
+    add_fill(table, other_fill->in_memory ? "filled into memory" : "filled on another disk",
+             *other_fill, repair);
   }
   table.row("anonymous memory", format("%.1f MiB", repair.rss_anon_mib),
-            held(repair.rss_anon_mib, kRssMibMax, "%.0f"));
+            goal_text(repair.rss_anon_mib, kRssMibMax, "%.0f"));
   table.row("  of the filled peer", format("%.1f MiB", repair.rss_anon_filled_mib),
-            held(repair.rss_anon_filled_mib, kRssMibMax, "%.0f"));
+            goal_text(repair.rss_anon_filled_mib, kRssMibMax, "%.0f"));
   add_bytes(table, repair);
 }
 
 }  // namespace
 
-SpreadLimit spread_limit(std::uint64_t peers) {
+PropagationLimit propagation_limit(std::uint64_t peers) {
   if (peers <= 3) return {5, 20};
   if (peers <= 32) return {15, 60};
   return {40, 150};
 }
 
 std::string to_json(const ReplicationFigures& figures) {
-  const SpreadLimit limit = spread_limit(figures.peers);
+  const PropagationLimit limit = propagation_limit(figures.peers);
   OrderedJson out;
   out["peers"] = figures.peers;
   out["private_network"] = figures.shared_network.empty();
@@ -229,7 +229,7 @@ std::string to_json(const ReplicationFigures& figures) {
   out["other_cpu_percent"] = rounded(figures.other_cpu_percent);
   out["start_s"] = rounded(figures.start_s);
   out["rss_anon_mib"] = rounded(figures.rss_anon_mib);
-  out["write"] = object(figures.spread);
+  out["write"] = object(figures.propagation);
   out["write"]["limit_p50_ms"] = limit.p50_ms;
   out["write"]["limit_max_ms"] = limit.max_ms;
   out["crash"] = object(figures.crash);
@@ -256,17 +256,17 @@ std::string to_table(const ReplicationFigures& figures) {
   if (!figures.shared_network.empty()) {
     table.line("  the loopback is shared with whatever else runs: " + figures.shared_network);
   }
-  add_spread(table, figures);
+  add_propagation(table, figures);
   add_crash(table, figures);
   if (figures.idle) add_idle(table, *figures.idle);
   table.row("copies, a node and update", format("%.3f", figures.copies.copies),
-            held(figures.copies.copies, kCopiesMax, "%.1f") + "; encrypted bytes of " +
+            goal_text(figures.copies.copies, kCopiesMax, "%.1f") + "; encrypted bytes of " +
                 std::to_string(figures.copies.writes) + " writes of " +
                 std::to_string(figures.copies.value_bytes) + " bytes, all overhead included");
   table.row("revoked peer cut off by all", format("%.3f s", figures.revoke.all_s),
             figures.revoke.open > 0
                 ? std::to_string(figures.revoke.open) + " PEERS STILL HELD A LINK"
-                : held(figures.revoke.all_s, kRevokeSecondsMax, "%.0f s"));
+                : goal_text(figures.revoke.all_s, kRevokeSecondsMax, "%.0f s"));
   table.row("all started and linked", format("%.1f s", figures.start_s), "one after another");
   table.row("anonymous memory", format("%.1f MiB", figures.rss_anon_mib), "a node");
   table.row("fdatasync of 4 KiB", format("%.0f /s", figures.fdatasync_per_second),

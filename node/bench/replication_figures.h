@@ -13,7 +13,7 @@
 namespace node::bench {
 
 // How long until every peer had a write: of each write the slowest peer.
-struct SpreadFigures {
+struct PropagationFigures {
   std::uint64_t writes = 0;
   std::uint64_t missed = 0;  // Writes that some peer did not have within the time.
   double p50_ms = 0;
@@ -31,7 +31,7 @@ struct IdleFigures {
   double seconds = 0;
   std::optional<double> wire_bytes_per_second;  // A node.
   std::optional<double> packets_per_second;
-  std::optional<double> sealed_bytes_per_second;
+  std::optional<double> encrypted_bytes_per_second;
   double cpu_percent = 0;  // Of one core, a node.
 };
 
@@ -49,7 +49,7 @@ struct RevokeFigures {
 struct SerfFigures {
   std::string path;
   std::string absent;  // Why there are no figures; empty where there are.
-  std::optional<SpreadFigures> spread;
+  std::optional<PropagationFigures> propagation;
   double node_p50_ms = 0;  // Over all nodes and writes.
   std::optional<CrashFigures> crash;
   std::optional<IdleFigures> idle;
@@ -68,19 +68,19 @@ struct RepairFigures {
   double restart_s = 0;  // From the start of a process that was killed until its first answer.
   FillFigures fill;      // Both stores on one disk.
   std::optional<FillFigures> other_disk;
-  bool live_at_once = false;  // Whoever measured it waited for no core,
-  bool own_cores = false;     // and each peer had one to itself.
+  bool live_realtime_priority = false;  // Whoever measured it waited for no core,
+  bool own_cores = false;               // and each peer had one to itself.
   double rss_anon_mib = 0;
   double rss_anon_filled_mib = 0;  // Of the peer that was filled.
   // From the start of two peers until they are equal, both ways.
   double empty_bytes = 0;
   double cursor_same_bytes = 0;
   double cursor_differ_bytes = 0;
-  double bare_same_bytes = 0;  // Without a cursor.
-  double bare_differ_bytes = 0;
+  double no_cursor_same_bytes = 0;  // Without a cursor.
+  double no_cursor_differ_bytes = 0;
   // Of the fragments that 100 changed channels need at the least; more the second time.
-  double differing_bytes = 0;
-  double bare_differing_bytes = 0;
+  double cursor_payload_bytes = 0;
+  double no_cursor_payload_bytes = 0;
 };
 
 struct ReplicationFigures {
@@ -91,7 +91,7 @@ struct ReplicationFigures {
   double other_cpu_percent = 0;  // Of one core, not of this program and its peers.
   double start_s = 0;            // Until all peers were linked.
   double rss_anon_mib = 0;       // A node.
-  SpreadFigures spread;
+  PropagationFigures propagation;
   CrashFigures crash;
   std::uint64_t false_deaths = 0;
   std::optional<IdleFigures> idle;
@@ -102,11 +102,11 @@ struct ReplicationFigures {
 };
 
 // What a write may take until all of so many peers have it.
-struct SpreadLimit {
+struct PropagationLimit {
   double p50_ms;
   double max_ms;
 };
-[[nodiscard]] SpreadLimit spread_limit(std::uint64_t peers);
+[[nodiscard]] PropagationLimit propagation_limit(std::uint64_t peers);
 
 [[nodiscard]] std::string to_json(const ReplicationFigures& figures);
 [[nodiscard]] std::string to_table(const ReplicationFigures& figures);

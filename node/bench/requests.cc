@@ -25,8 +25,8 @@ using std::chrono::microseconds;
 
 constexpr std::chrono::seconds kWarmUp{1};
 constexpr std::uint64_t kWarmUpRequests = 60'000;  // A second of the fastest server seen.
-constexpr double kSpare = 1.5;                     // Of the warm-up's rate: caches still warm.
-constexpr std::chrono::milliseconds kAnchorRun{1500};
+constexpr double kSpareRequestFactor = 1.5;        // Of the warm-up's rate: caches still warm.
+constexpr std::chrono::milliseconds kBaselineDuration{1500};
 constexpr std::chrono::seconds kSettle{30};
 
 struct Measured {
@@ -109,7 +109,7 @@ crdt::Result<Measured> warm_up_and_measure(const BenchRequestsOptions& options,
   const LoadResult warm = generator.run(first, plan);
   if (warm.completed == 0) return crdt::Error("no request succeeded: " + warm.first_error);
   const double rate = options.rate > 0 ? options.rate : warm.requests_per_second();
-  const double spare = options.rate > 0 ? 1 : kSpare;
+  const double spare = options.rate > 0 ? 1 : kSpareRequestFactor;
   const auto count = static_cast<std::uint64_t>(rate * spare * options.seconds) + 1;
   const auto requests = SignedRequests::sign(destination, workload, {warm.sent, count, rate});
   if (auto ready = on_warm(); !ready) return ready.error();
@@ -214,7 +214,7 @@ crdt::Result<BenchFigures> run_own(const BenchRequestsOptions& options) {
   for (const pid_t process : (*own)->processes()) rss += rss_anon_mib(process).value_or(0);
   figures.rss_anon_mib = rss;
   if (auto counted = count(); !counted) return counted.error();
-  figures.non_changes = figures.requests - std::min(changes, figures.requests);
+  figures.requests_without_change = figures.requests - std::min(changes, figures.requests);
   if (commits > 0) {
     figures.batch_mean = static_cast<double>(figures.requests) / static_cast<double>(commits);
   }
@@ -246,7 +246,7 @@ crdt::Result<BenchFigures> run_target(const BenchRequestsOptions& options) {
   return figures;
 }
 
-crdt::Result<Anchors> measure_anchors(const BenchRequestsOptions& options, double batch_mean) {
+crdt::Result<Baselines> measure_baselines(const BenchRequestsOptions& options, double batch_mean) {
   const auto folder = ScratchFolder::make(options.dir, options.keep);
   if (!folder) return folder.error();
   const std::filesystem::path& path = (*folder)->path();
@@ -254,15 +254,15 @@ crdt::Result<Anchors> measure_anchors(const BenchRequestsOptions& options, doubl
   const auto recording = record_writes(workload, kRecordedMax);
   if (!recording) return recording.error();
   const auto batch = static_cast<std::size_t>(std::max(1.0, batch_mean + 0.5));
-  const auto group = raw_commit_rate(path / "group", *recording, batch, kAnchorRun);
+  const auto group = raw_commit_rate(path / "group", *recording, batch, kBaselineDuration);
   if (!group) return group.error();
-  const auto single = raw_commit_rate(path / "single", *recording, 1, kAnchorRun);
+  const auto single = raw_commit_rate(path / "single", *recording, 1, kBaselineDuration);
   if (!single) return single.error();
-  const auto syncs = fdatasync_per_second(path, kAnchorRun);
+  const auto syncs = fdatasync_per_second(path, kBaselineDuration);
   if (!syncs) return syncs.error();
-  return Anchors{group->writes_per_second,    group->cpu_us_per_write,
-                 single->writes_per_second,   *syncs,
-                 recording->rows_per_request, recording->bytes_per_request};
+  return Baselines{group->writes_per_second,    group->cpu_us_per_write,
+                   single->writes_per_second,   *syncs,
+                   recording->rows_per_request, recording->bytes_per_request};
 }
 
 double order_of(const BenchFigures& figures) {
@@ -277,10 +277,10 @@ crdt::Result<BenchFigures> bench_requests(const BenchRequestsOptions& options) {
   for (std::uint64_t i = 0; i < options.runs; ++i) {
     auto figures = own ? run_own(options) : run_target(options);
     if (!figures) return figures.error();
-    if (own && options.anchors) {
-      const auto anchors = measure_anchors(options, figures->batch_mean.value_or(1));
-      if (!anchors) return anchors.error();
-      figures->anchors = *anchors;
+    if (own && options.baselines) {
+      const auto baselines = measure_baselines(options, figures->batch_mean.value_or(1));
+      if (!baselines) return baselines.error();
+      figures->baselines = *baselines;
     }
     runs.push_back(std::move(*figures));
   }

@@ -29,7 +29,7 @@ struct BenchRequestsOptions {
   std::uint64_t runs = 3;
   std::string dir;  // Where the folder of a run is made; empty: where temporary files go.
   bool keep = false;
-  bool anchors = true;
+  bool baselines = true;
 
   std::string target;  // URL of a server that runs; the rest is about that one.
   std::string secret_file;

@@ -23,10 +23,10 @@ using Seconds = std::chrono::duration<double>;
 using Milliseconds = std::chrono::duration<double, std::milli>;
 
 constexpr std::chrono::seconds kStartWithin{90};
-constexpr std::chrono::seconds kToldWithin{15};
+constexpr std::chrono::seconds kDeliveredWithin{15};
 constexpr std::chrono::seconds kEventWithin{60};
-constexpr std::chrono::milliseconds kFirstAlone{500};  // The others join the first agent.
-constexpr std::chrono::seconds kCalm{8};               // Until what the start stirred up is told.
+constexpr std::chrono::milliseconds kFirstAgentLead{500};  // The others join the first agent.
+constexpr std::chrono::seconds kGossipSettleTime{8};  // Until what the start stirred up is told.
 constexpr std::chrono::milliseconds kBetweenEvents{1'000};
 constexpr std::size_t kPayloadBytes = 200;
 
@@ -59,7 +59,7 @@ class Agents {
       auto started = SerfAgent::start(agent);
       if (!started) return started.error();
       agents.all_.push_back(std::move(*started));
-      if (i == 0) std::this_thread::sleep_for(kFirstAlone);
+      if (i == 0) std::this_thread::sleep_for(kFirstAgentLead);
     }
     for (const auto& agent : agents.all_) {
       if (const auto watched = agent->watch(kStartWithin); !watched) return watched.error();
@@ -76,12 +76,12 @@ class Agents {
     return pids;
   }
 
-  // When each of the first `count` agents told of an event that `fits`; who did not is absent.
-  template <class Fits>
-  std::map<std::size_t, crdt::Instant> await(std::size_t count, std::chrono::milliseconds patience,
-                                             Fits fits) {
+  // When each of the first `count` agents told of an event that `matches`; who did not is absent.
+  template <class Matches>
+  std::map<std::size_t, crdt::Instant> await(std::size_t count, std::chrono::milliseconds timeout,
+                                             Matches matches) {
     std::map<std::size_t, crdt::Instant> seen;
-    const auto deadline = read_clock().steady + patience;
+    const auto deadline = read_clock().steady + timeout;
     std::vector<pollfd> entries;
     for (std::size_t i = 0; i < count; ++i) entries.push_back({all_[i]->socket(), POLLIN, 0});
     while (seen.size() < count && read_clock().steady < deadline) {
@@ -89,8 +89,8 @@ class Agents {
       const crdt::Instant now = read_clock().steady;
       for (std::size_t i = 0; i < count; ++i) {
         if (entries[i].revents == 0) continue;
-        for (const auto& event : all_[i]->heard()) {
-          if (fits(event)) seen.try_emplace(i, now);
+        for (const auto& event : all_[i]->take_events()) {
+          if (matches(event)) seen.try_emplace(i, now);
         }
       }
     }
@@ -102,7 +102,7 @@ class Agents {
     const auto deadline = read_clock().steady + kStartWithin;
     for (const auto& agent : all_) {
       for (;;) {
-        const auto alive = agent->alive(kToldWithin);
+        const auto alive = agent->alive(kDeliveredWithin);
         if (!alive) return alive.error();
         if (*alive == all_.size()) break;
         if (read_clock().steady > deadline) {
@@ -142,38 +142,38 @@ IdleFigures idle(Agents& agents, double wanted) {
   return figures;
 }
 
-crdt::Result<void> tell(Agents& agents, std::uint64_t count, SerfFigures& figures) {
+crdt::Result<void> measure_events(Agents& agents, std::uint64_t count, SerfFigures& figures) {
   Latencies all;
   Latencies single;
-  SpreadFigures spread;
-  spread.writes = count;
+  PropagationFigures propagation;
+  propagation.writes = count;
   const auto took = [](crdt::SteadyClock::duration time) {
     return std::chrono::duration_cast<std::chrono::microseconds>(time);
   };
   for (std::uint64_t i = 0; i < count; ++i) {
     const std::string name = "bench-" + std::to_string(i);
     const crdt::Instant began = read_clock().steady;
-    const auto told = agents.at(0).tell(name, std::string(kPayloadBytes, 'x'));
-    if (!told) return told;
-    const auto seen = agents.await(agents.size(), kToldWithin, [&](const nlohmann::json& event) {
-      return event.value("Name", "") == name;
-    });
+    const auto sent = agents.at(0).send_event(name, std::string(kPayloadBytes, 'x'));
+    if (!sent) return sent;
+    const auto seen =
+        agents.await(agents.size(), kDeliveredWithin,
+                     [&](const nlohmann::json& event) { return event.value("Name", "") == name; });
     crdt::Instant last = began;
     for (const auto& [node, at] : seen) {
       single.add(took(at - began));
       last = std::max(last, at);
     }
     if (seen.size() < agents.size()) {
-      ++spread.missed;
+      ++propagation.missed;
     } else {
       all.add(took(last - began));
     }
     std::this_thread::sleep_for(kBetweenEvents);
   }
-  spread.p50_ms = all.summary().p50_ms;
-  spread.p90_ms = Milliseconds(all.percentile(0.9)).count();
-  spread.max_ms = all.summary().max_ms;
-  figures.spread = spread;
+  propagation.p50_ms = all.summary().p50_ms;
+  propagation.p90_ms = Milliseconds(all.percentile(0.9)).count();
+  propagation.max_ms = all.summary().max_ms;
+  figures.propagation = propagation;
   figures.node_p50_ms = single.summary().p50_ms;
   return {};
 }
@@ -203,11 +203,11 @@ CrashFigures crash(Agents& agents) {
 crdt::Result<void> measure(const BenchSerfOptions& options, SerfFigures& figures) {
   auto agents = Agents::start(options, figures.path);
   if (!agents) return agents.error();
-  std::this_thread::sleep_for(kCalm);
-  if (options.idle_seconds > 0 && options.counts_are_ours) {
+  std::this_thread::sleep_for(kGossipSettleTime);
+  if (options.idle_seconds > 0 && options.private_network) {
     figures.idle = idle(*agents, options.idle_seconds);
   }
-  if (const auto told = tell(*agents, options.events, figures); !told) return told;
+  if (const auto sent = measure_events(*agents, options.events, figures); !sent) return sent;
   figures.crash = crash(*agents);
   return {};
 }

@@ -21,7 +21,7 @@ struct BenchSerfOptions {
   std::uint64_t nodes = 3;
   std::uint64_t events = 20;
   double idle_seconds = 20;      // 0 leaves the idle agents out.
-  bool counts_are_ours = false;  // Nobody else is on the loopback.
+  bool private_network = false;  // Nobody else is on the loopback.
 };
 
 [[nodiscard]] SerfFigures bench_serf(const BenchSerfOptions& options);

@@ -62,14 +62,14 @@ bool SerfAgent::connect() {
   return false;
 }
 
-crdt::Result<void> SerfAgent::watch(std::chrono::milliseconds patience) {
-  const auto deadline = read_clock().steady + patience;
+crdt::Result<void> SerfAgent::watch(std::chrono::milliseconds timeout) {
+  const auto deadline = read_clock().steady + timeout;
   while (!connect()) {
     if (!process_.running()) return failed("ended (" + process_.ending() + ")");
     if (read_clock().steady > deadline) return failed("takes no RPC connection");
     std::this_thread::sleep_for(kAgentPollEvery);
   }
-  awaits_ = true;
+  awaiting_response_ = true;
   for (const auto& [command, body] :
        {std::pair("handshake", json{{"Version", 1}}), std::pair("stream", json{{"Type", "*"}})}) {
     if (const auto sent = send(command, body); !sent) return sent;
@@ -77,7 +77,7 @@ crdt::Result<void> SerfAgent::watch(std::chrono::milliseconds patience) {
     if (!accepted) return accepted.error();
   }
   stream_ = sequence_;
-  awaits_ = false;
+  awaiting_response_ = false;
   return {};
 }
 
@@ -103,7 +103,7 @@ void SerfAgent::take_values() {
   bytes_.erase(0, taken);
 }
 
-std::vector<json> SerfAgent::heard() {
+std::vector<json> SerfAgent::take_events() {
   std::array<char, 64 << 10> buffer;
   ssize_t count = 0;
   while ((count = ::recv(socket_, buffer.data(), buffer.size(), MSG_DONTWAIT)) > 0) {
@@ -114,7 +114,7 @@ std::vector<json> SerfAgent::heard() {
   while (!values_.empty()) {
     const bool event = stream_ > 0 && sequence_in(values_.front()) == stream_;
     if (event && values_.size() == 1) break;  // Its body is still to come.
-    if (!event && awaits_) break;
+    if (!event && awaiting_response_) break;
     // What is neither an event nor awaited: answers that nobody reads, and serf gives some twice.
     if (event) events.push_back(std::move(values_[1]));
     values_.erase(values_.begin(), values_.begin() + (event ? 2 : 1));
@@ -123,10 +123,10 @@ std::vector<json> SerfAgent::heard() {
 }
 
 // The header that answers the last request. What is streamed meanwhile is passed over.
-crdt::Result<json> SerfAgent::answer(std::chrono::milliseconds patience) {
-  const auto deadline = read_clock().steady + patience;
+crdt::Result<json> SerfAgent::answer(std::chrono::milliseconds timeout) {
+  const auto deadline = read_clock().steady + timeout;
   for (;;) {
-    static_cast<void>(heard());
+    static_cast<void>(take_events());
     while (!values_.empty() && sequence_in(values_.front()) != sequence_ &&
            (stream_ == 0 || sequence_in(values_.front()) != stream_)) {
       values_.erase(values_.begin());
@@ -144,21 +144,21 @@ crdt::Result<json> SerfAgent::answer(std::chrono::milliseconds patience) {
   }
 }
 
-crdt::Result<std::size_t> SerfAgent::alive(std::chrono::milliseconds patience) {
-  awaits_ = true;
+crdt::Result<std::size_t> SerfAgent::alive(std::chrono::milliseconds timeout) {
+  awaiting_response_ = true;
   if (const auto sent = send("members", json::object()); !sent) return sent.error();
-  const auto header = answer(patience);
+  const auto header = answer(timeout);
   if (!header) return header.error();
-  const auto deadline = read_clock().steady + patience;
+  const auto deadline = read_clock().steady + timeout;
   while (values_.empty()) {
     if (read_clock().steady > deadline) return failed("does not name its members");
     pollfd entry{socket_, POLLIN, 0};
     ::poll(&entry, 1, static_cast<int>(kAgentPollEvery.count()));
-    static_cast<void>(heard());
+    static_cast<void>(take_events());
   }
   const json body = std::move(values_.front());
   values_.erase(values_.begin());
-  awaits_ = false;
+  awaiting_response_ = false;
   std::size_t count = 0;
   for (const json& member : body.value("Members", json::array())) {
     count += member.value("Status", "") == "alive" ? 1 : 0;
@@ -166,7 +166,7 @@ crdt::Result<std::size_t> SerfAgent::alive(std::chrono::milliseconds patience) {
   return count;
 }
 
-crdt::Result<void> SerfAgent::tell(const std::string& event, const std::string& payload) {
+crdt::Result<void> SerfAgent::send_event(const std::string& event, const std::string& payload) {
   return send("event", {{"Name", event}, {"Payload", payload}, {"Coalesce", false}});
 }
 

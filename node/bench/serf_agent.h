@@ -38,14 +38,14 @@ class SerfAgent {
   void kill() { process_.kill(); }
 
   // Connects to its RPC, as often as that takes, and has it tell of all events from then on.
-  [[nodiscard]] crdt::Result<void> watch(std::chrono::milliseconds patience);
+  [[nodiscard]] crdt::Result<void> watch(std::chrono::milliseconds timeout);
   // How many members it believes to be alive.
-  [[nodiscard]] crdt::Result<std::size_t> alive(std::chrono::milliseconds patience);
-  [[nodiscard]] crdt::Result<void> tell(const std::string& event, const std::string& payload);
+  [[nodiscard]] crdt::Result<std::size_t> alive(std::chrono::milliseconds timeout);
+  [[nodiscard]] crdt::Result<void> send_event(const std::string& event, const std::string& payload);
 
   [[nodiscard]] int socket() const { return socket_; }
   // What it told since the last call: the bodies of streamed events. Does not wait.
-  [[nodiscard]] std::vector<nlohmann::json> heard();
+  [[nodiscard]] std::vector<nlohmann::json> take_events();
 
  private:
   SerfAgent(Options options, ChildProcess process)
@@ -53,17 +53,17 @@ class SerfAgent {
 
   [[nodiscard]] bool connect();
   [[nodiscard]] crdt::Result<void> send(const char* command, const nlohmann::json& body);
-  [[nodiscard]] crdt::Result<nlohmann::json> answer(std::chrono::milliseconds patience);
+  [[nodiscard]] crdt::Result<nlohmann::json> answer(std::chrono::milliseconds timeout);
   void take_values();
   [[nodiscard]] crdt::Error failed(const std::string& what) const;
 
   Options options_;
   ChildProcess process_;
   int socket_ = -1;
-  std::uint64_t sequence_ = 0;  // Of the last request.
-  std::uint64_t stream_ = 0;    // Of the one whose answers are events.
-  bool awaits_ = false;         // Somebody waits for an answer.
-  std::string bytes_;           // That came and make no whole value yet.
+  std::uint64_t sequence_ = 0;      // Of the last request.
+  std::uint64_t stream_ = 0;        // Of the one whose answers are events.
+  bool awaiting_response_ = false;  // Somebody waits for an answer.
+  std::string bytes_;               // That came and make no whole value yet.
   std::vector<nlohmann::json> values_;
 };
 

@@ -35,11 +35,11 @@ class Loader {
 
   void load(ConfigCheck depth = ConfigCheck::kKeysAndSecrets) {
     config.replica.name = root_.name("name");
-    const std::string letter = root_.text("letter");
-    if (letter.size() != 1 || letter[0] < 'a' || letter[0] > 'z') {
+    const std::string suffix = root_.text("letter");
+    if (suffix.size() != 1 || suffix[0] < 'a' || suffix[0] > 'z') {
       root_.fail("letter", "expected one letter, a to z, that no other peer of the cluster has");
     } else {
-      config.replica.letter = letter[0];
+      config.replica.suffix = suffix[0];
     }
     config.data_dir = files_.path(root_.text("data_dir"));
     files_.defer([this, file = files_.path(root_.text("identity_file"))] { load_identity(file); });
@@ -94,7 +94,7 @@ class Loader {
 
   void load_retention() {
     // Slack and people may still ask about what is younger; the most is a hundred years.
-    constexpr std::uint64_t kLeast = kKeepMin / std::chrono::hours(24) + 1;
+    constexpr std::uint64_t kLeast = kRetentionMin / std::chrono::hours(24) + 1;
     const auto kept = root_.number_or("retention_days", kRetentionDays, kLeast, kRetentionDaysMax);
     config.replica.retention.keep = std::chrono::hours(24) * kept;
   }
@@ -242,7 +242,7 @@ crdt::Result<void> check_config(std::string_view text, const std::string& path, 
   return {};
 }
 
-crdt::Result<StorePlace> store_place_in(const std::string& path) {
+crdt::Result<StoreLocation> read_store_location(const std::string& path) {
   const auto file = read_text_file(path);
   if (!file) return file.error();
   const auto json = parse_config(file->text, path);
@@ -252,7 +252,7 @@ crdt::Result<StorePlace> store_place_in(const std::string& path) {
   const std::filesystem::path dir = root.text("data_dir");
   slack::ValueReader peers = root.object("peers");
   const std::filesystem::path membership = peers.text_or("membership_file", "");
-  StorePlace place{{}, root.text("name"), peers.text("cluster"), {}};
+  StoreLocation place{{}, root.text("name"), peers.text("cluster"), {}};
   if (error) return crdt::Error(path + ": " + error->message);
   const auto folder = std::filesystem::absolute(path).parent_path();
   place.data_dir = (folder / dir).lexically_normal().string();

@@ -66,12 +66,12 @@ inline constexpr const char* kNoWorkspaceWarning =
 [[nodiscard]] crdt::Result<Config> load_config(const std::string& path, ConfigInputs& inputs);
 
 // Whose store a configuration is about. Its secrets may not be readable for whoever asks.
-struct StorePlace {
+struct StoreLocation {
   std::string data_dir;
   std::string node;
   std::string cluster;
   std::string membership_file;  // Empty where the configuration lists the peers.
 };
-[[nodiscard]] crdt::Result<StorePlace> store_place_in(const std::string& path);
+[[nodiscard]] crdt::Result<StoreLocation> read_store_location(const std::string& path);
 
 }  // namespace node

@@ -2,7 +2,7 @@
 
 #include <cstdlib>
 
-#include "gossip/crypto/secret_mark.h"
+#include "gossip/crypto/secret_fingerprint.h"
 #include "node/os/log.h"
 #include "node/os/secret_text.h"
 #include "node/os/text_file.h"
@@ -69,8 +69,8 @@ void ConfigFiles::watch(std::string_view key, const std::string& file) {
 }
 
 void ConfigFiles::record_contents(std::string_view key, std::string_view text) {
-  const std::uint64_t mark = gossip::secret_mark(without_padding(text));
-  if (mark != 0) root_.record(key, std::to_string(mark));
+  const std::uint64_t fingerprint = gossip::secret_fingerprint(without_padding(text));
+  if (fingerprint != 0) root_.record(key, std::to_string(fingerprint));
 }
 
 std::string ConfigFiles::require(const SecretSource& source, std::string_view hint) {

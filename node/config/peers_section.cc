@@ -52,7 +52,7 @@ std::vector<std::string> read_seeds(slack::ValueReader& section) {
     const auto parsed = parse_host_port(seed);
     if (!parsed) {
       section.fail("seeds", parsed.error().message);
-    } else if (parsed->port == 0 || is_any(*parsed)) {
+    } else if (parsed->port == 0 || is_wildcard(*parsed)) {
       section.fail("seeds", "cannot connect to " + seed + "; use the host and port of a peer");
     }
     if (std::ranges::find(seeds, seed) == seeds.end()) seeds.push_back(std::move(seed));

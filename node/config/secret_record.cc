@@ -1,7 +1,7 @@
 #include "node/config/secret_record.h"
 
 #include "crdt/base/bytes.h"
-#include "gossip/crypto/secret_mark.h"
+#include "gossip/crypto/secret_fingerprint.h"
 #include "node/os/text_file.h"
 
 namespace node {
@@ -12,7 +12,8 @@ std::string secret_record_file(const std::string& data_dir) {
 }
 
 std::string secret_record_text(const gossip::PreSharedKey& secret) {
-  return crdt::to_hex(crdt::big_endian(gossip::secret_mark(gossip::view_of(secret.bytes)))) + "\n";
+  return crdt::to_hex(crdt::big_endian(gossip::secret_fingerprint(gossip::view_of(secret.bytes)))) +
+         "\n";
 }
 
 }  // namespace

@@ -72,7 +72,7 @@ void read_bot_token(const SecretSource& source, ConfigFiles& files, Config& conf
       files.fail(source.key, valid.error().message);
     }
   } else if (!app.oauth() && source.is_set()) {
-    api.lacks = source.absence();
+    api.missing_token_reason = source.absence();
   }
 }
 

@@ -7,7 +7,7 @@ namespace node {
 namespace {
 
 template <class T>
-void move_behind(std::vector<T>& to, std::vector<T>& from) {
+void move_append(std::vector<T>& to, std::vector<T>& from) {
   if (to.empty()) {
     to.swap(from);
     return;
@@ -19,18 +19,18 @@ void move_behind(std::vector<T>& to, std::vector<T>& from) {
 }  // namespace
 
 void Effects::append(Effects&& other) {
-  move_behind(replies, other.replies);
-  move_behind(parts, other.parts);
-  move_behind(sends, other.sends);
-  move_behind(closes, other.closes);
-  move_behind(dials, other.dials);
-  move_behind(calls, other.calls);
-  move_behind(pictures, other.pictures);
-  move_behind(posts, other.posts);
-  move_behind(samples, other.samples);
-  move_behind(notices, other.notices);
+  move_append(replies, other.replies);
+  move_append(parts, other.parts);
+  move_append(sends, other.sends);
+  move_append(closes, other.closes);
+  move_append(dials, other.dials);
+  move_append(calls, other.calls);
+  move_append(pictures, other.pictures);
+  move_append(posts, other.posts);
+  move_append(samples, other.samples);
+  move_append(notices, other.notices);
   if (other.granted) granted = std::move(other.granted);
-  new_run = new_run || other.new_run;
+  new_epoch = new_epoch || other.new_epoch;
   wake_at = other.wake_at;
 }
 

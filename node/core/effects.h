@@ -117,7 +117,7 @@ struct Effects {
   std::vector<Notice> notices;
   // All granted tokens, if they have changed. The admin listener accepts large bodies from them.
   std::optional<std::vector<AdminToken>> granted;
-  bool new_run = false;  // Once these are performed, another Replica is to take over this store.
+  bool new_epoch = false;  // Once these are performed, another Replica is to take over this store.
   std::optional<crdt::Instant> wake_at;  // Of a BatchEnd: the earliest Wake wanted.
 
   // Moves all of `other` behind what is here; its wake_at replaces this one.

@@ -26,12 +26,12 @@ struct RetentionConfig {
   // Between two moves of the horizon: each is a change, and a walk on every peer.
   std::chrono::seconds step{std::chrono::hours(24)};
   // How often it is looked whether every peer is there and holds what the others do.
-  std::chrono::seconds look_every{60};
+  std::chrono::seconds check_interval{60};
 };
 
 struct ReplicaConfig {
   std::string name;   // This node's name, as operators call it.
-  char letter = 'a';  // Shown in task numbers minted during a split; unique in the cluster.
+  char suffix = 'a';  // Shown in task numbers minted during a split; unique in the cluster.
   std::string signing_secret;            // Slack's.
   std::string previous_signing_secret;   // Also accepted, unless it is empty.
   bool draining = false;                 // As after the event Draining.

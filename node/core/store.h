@@ -52,17 +52,17 @@ class Store {
 
   // Nobody waits at the moment: does some of what later commits would have to do besides. What is
   // stored stays the same; an error is that of a commit. REQUIRES no open transaction.
-  [[nodiscard]] virtual boost::system::result<void, CommitError> work_ahead() { return {}; }
+  [[nodiscard]] virtual boost::system::result<void, CommitError> do_idle_work() { return {}; }
 
   [[nodiscard]] virtual StoreSize size() const = 0;
 
   // False where a read of the open transaction failed: what was computed from it is worth nothing,
   // and its commit will fail.
-  [[nodiscard]] virtual bool sound() const = 0;
+  [[nodiscard]] virtual bool reads_ok() const = 0;
 
   // Why a commit that writes anything would be refused now; nullopt where nothing speaks against
   // it.
-  [[nodiscard]] virtual std::optional<CommitError> refusal() const = 0;
+  [[nodiscard]] virtual std::optional<CommitError> why_unwritable() const = 0;
 };
 
 }  // namespace node

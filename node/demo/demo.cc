@@ -93,7 +93,7 @@ void introduce(const DemoFolder& folder, DemoCluster& cluster, const std::string
 }
 
 // One types; a failure is shown and one types on.
-int converse(LineInput& input, DemoSession& session, const DemoCluster& cluster) {
+int run_prompt(LineInput& input, DemoSession& session, const DemoCluster& cluster) {
   std::cout << "Try 1> /ir add disk full on db-3 @ann !red   then   2> /ir list   or help.\n"
                "For personas, try 1> /persona   then   2> status :palm_tree:\n";
   while (!session.chat().quit()) {
@@ -118,7 +118,7 @@ int run_script(LineInput& input, DemoSession& session, DemoCluster& cluster) {
     std::cout << *text << "\n" << std::flush;
     const auto line = parse_demo_line(*text, cluster.size());
     auto done = line ? crdt::Result<void>() : crdt::Result<void>(line.error());
-    const bool idle = line && std::holds_alternative<NothingLine>(*line);
+    const bool idle = line && std::holds_alternative<BlankLine>(*line);
     const bool check = line && std::holds_alternative<ExpectLine>(*line);
     if (done && !idle && !check) done = cluster.settle(pause);
     if (done) done = session.perform(*line);
@@ -142,7 +142,7 @@ int play(const DemoOptions& options, LineInput& input, const DemoWorld& world) {
   DemoSession session(world.cluster, world.slack, world.personas, world.controls, std::cout,
                       ::isatty(STDOUT_FILENO) == 1,
                       [&input](std::chrono::milliseconds time) { return input.pause(time); });
-  const int code = ::isatty(STDIN_FILENO) == 1 ? converse(input, session, world.cluster)
+  const int code = ::isatty(STDIN_FILENO) == 1 ? run_prompt(input, session, world.cluster)
                                                : run_script(input, session, world.cluster);
   bool serving = options.serve && code == kDone && !session.chat().quit();
   while (serving) serving = input.pause(std::chrono::minutes(1));

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "crdt/base/check.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/base/rng.h"
 #include "node/os/disk_full.h"
 #include "node/os/entropy.h"
@@ -30,8 +30,8 @@ constexpr std::size_t kBufferBytes = std::size_t{1} << 20;
 // to write that, too, waits for whatever else the file system has under way. So zeros are written
 // there first: some between commits, where fewer than that are left, and many by the commit that
 // comes to such pages all the same.
-constexpr std::size_t kFilledAhead = 64;
-constexpr std::size_t kFilledLate = 256;
+constexpr std::size_t kZeroAheadPages = 64;
+constexpr std::size_t kZeroOnDemandPages = 256;
 
 constexpr off_t offset_of(std::size_t slot) {
   return static_cast<off_t>(slot * JournalStorage::kPageBytes);
@@ -60,15 +60,15 @@ bool is_deleted(int descriptor, const std::string& path) {
 
 }  // namespace
 
-JournalFile::~JournalFile() { take(-1, 0); }
+JournalFile::~JournalFile() { adopt(-1, 0); }
 
-bool JournalFile::is_called(const std::string& name) { return name.starts_with(kPrefix); }
+bool JournalFile::is_journal_name(const std::string& name) { return name.starts_with(kPrefix); }
 
 std::string JournalFile::path_of(std::uint64_t identity) const {
   return dir_ + "/" + std::string(kPrefix) + crdt::to_hex(crdt::big_endian(identity));
 }
 
-void JournalFile::take(int descriptor, std::uint64_t identity) {
+void JournalFile::adopt(int descriptor, std::uint64_t identity) {
   if (descriptor_ >= 0) ::close(descriptor_);
   if (direct_ >= 0) ::close(direct_);
   descriptor_ = descriptor;
@@ -95,10 +95,10 @@ boost::system::result<std::uint64_t, CommitError> JournalFile::make() {
   const std::uint64_t identity = reuse ? empty_identity_ : rng.next() | 1;  // 0 is nobody's.
   const std::string path = path_of(identity);
   const int made = ::open(path.c_str(), O_CREAT | (reuse ? 0 : O_EXCL) | O_RDWR | O_CLOEXEC, 0600);
-  const int refused = errno;
-  take(made, identity);
-  if (made < 0) return failed("create", refused);
-  pages_ = made_pages_;
+  const int open_error = errno;
+  adopt(made, identity);
+  if (made < 0) return failed("create", open_error);
+  pages_ = new_file_pages_;
   int code = ::posix_fallocate(descriptor_, 0, offset_of(pages_));
   if (code == 0 && ::fsync(descriptor_) != 0) code = errno;
   if (code == 0) code = sync_folder(dir_);
@@ -113,15 +113,15 @@ crdt::Result<void> JournalFile::open(std::uint64_t identity) {
   const std::string path = path_of(identity);
   const bool owner = access_ == Access::kOwner;
   const int opened = ::open(path.c_str(), (owner ? O_RDWR : O_RDONLY) | O_CLOEXEC);
-  const int refused = errno;
-  take(opened, identity);
+  const int open_error = errno;
+  adopt(opened, identity);
   if (opened < 0) {
     return crdt::Error("the journal of the store, " + path +
-                       ", cannot be read: " + std::strerror(refused));
+                       ", cannot be read: " + std::strerror(open_error));
   }
   struct stat status {};
   const bool found = ::fstat(descriptor_, &status) == 0;
-  pages_ = found && status.st_size == offset_of(kSmallPages) ? kSmallPages : made_pages_;
+  pages_ = found && status.st_size == offset_of(kLegacyPages) ? kLegacyPages : new_file_pages_;
   unwritten_ = written_ = pages_;
   if (!found || status.st_size != offset_of(pages_)) {
     return crdt::Error("the journal of the store, " + path + ", is damaged: it has the wrong size");
@@ -140,7 +140,7 @@ void JournalFile::remove_others() {
   std::error_code error;
   for (const auto& entry : std::filesystem::directory_iterator(dir_, error)) {
     const std::filesystem::path& path = entry.path();
-    if (is_called(path.filename().string()) && path != path_) others.push_back(path);
+    if (is_journal_name(path.filename().string()) && path != path_) others.push_back(path);
   }
   for (const std::filesystem::path& path : others) std::filesystem::remove(path, error);
 }
@@ -168,22 +168,23 @@ boost::system::result<void, CommitError> JournalFile::write(std::size_t slot,
   if (identity_ == empty_identity_) empty_identity_ = 0;
   written_ = slot + pages.size() / kPageBytes;
   if (written_ > unwritten_) {
-    if (const auto filled = fill(written_, kFilledLate); !filled) return filled;
+    if (const auto zeroed = write_zeros(written_, kZeroOnDemandPages); !zeroed) return zeroed;
   }
   return write_all(slot, pages);
 }
 
-void JournalFile::fill_ahead() {
-  if (unwritten_ == pages_ || written_ + kFilledAhead < unwritten_) return;
-  if (!fill(unwritten_, kFilledAhead) || !sync()) unwritten_ = pages_;
+void JournalFile::zero_ahead() {
+  if (unwritten_ == pages_ || written_ + kZeroAheadPages < unwritten_) return;
+  if (!write_zeros(unwritten_, kZeroAheadPages) || !sync()) unwritten_ = pages_;
 }
 
-boost::system::result<void, CommitError> JournalFile::fill(std::size_t slot, std::size_t count) {
+boost::system::result<void, CommitError> JournalFile::write_zeros(std::size_t slot,
+                                                                  std::size_t count) {
   count = std::min(count, pages_ - slot);
   const crdt::Bytes zeros(count * kPageBytes, '\0');
-  const auto there = read(slot, count);
+  const auto existing = read(slot, count);
   // A file system that calls written pages a hole is not believed again.
-  const bool unwritten = there && *there == zeros;
+  const bool unwritten = existing && *existing == zeros;
   unwritten_ = unwritten ? slot + count : pages_;
   return unwritten ? write_all(slot, zeros) : boost::system::result<void, CommitError>();
 }
@@ -213,7 +214,7 @@ ssize_t JournalFile::write_some(crdt::BytesView pages, off_t at) {
 }
 
 boost::system::result<void, CommitError> JournalFile::sync() {
-  if (crdt::planted(crdt::Bug::kCommitWithoutSync)) return {};
+  if (crdt::injected(crdt::Bug::kCommitWithoutSync)) return {};
   if (::fdatasync(descriptor_) != 0) return failed("sync", errno);
   return {};
 }

@@ -24,23 +24,23 @@ namespace node {
 class JournalFile final : public JournalStorage {
  public:
   static constexpr std::size_t kPages = 8'192;
-  static constexpr std::size_t kSmallPages = 2'048;  // One that was made when they were smaller.
+  static constexpr std::size_t kLegacyPages = 2'048;  // One that was made when they were smaller.
 
   enum class Access {
     kOwner,
-    kBystander,  // Reads only, while the owner may write.
+    kConcurrentReader,  // Reads only, while the owner may write.
   };
 
   // `pages`: of those that it makes.
   explicit JournalFile(std::string dir, Access access = Access::kOwner, std::size_t pages = kPages)
-      : dir_(std::move(dir)), access_(access), made_pages_(pages) {}
+      : dir_(std::move(dir)), access_(access), new_file_pages_(pages) {}
   ~JournalFile() override;
 
   JournalFile(const JournalFile&) = delete;
   JournalFile& operator=(const JournalFile&) = delete;
 
   // Whether the file of a store's folder that is called so is a journal.
-  [[nodiscard]] static bool is_called(const std::string& name);
+  [[nodiscard]] static bool is_journal_name(const std::string& name);
 
   [[nodiscard]] boost::system::result<std::uint64_t, CommitError> make() override;
   [[nodiscard]] crdt::Result<void> open(std::uint64_t identity) override;
@@ -51,8 +51,8 @@ class JournalFile final : public JournalStorage {
   [[nodiscard]] boost::system::result<void, CommitError> write(std::size_t slot,
                                                                crdt::BytesView pages) override;
   [[nodiscard]] boost::system::result<void, CommitError> sync() override;
-  void fill_ahead() override;
-  [[nodiscard]] bool shared() const override { return access_ == Access::kBystander; }
+  void zero_ahead() override;
+  [[nodiscard]] bool shared() const override { return access_ == Access::kConcurrentReader; }
 
  private:
   struct Free {
@@ -60,10 +60,11 @@ class JournalFile final : public JournalStorage {
   };
 
   [[nodiscard]] std::string path_of(std::uint64_t identity) const;
-  void take(int descriptor, std::uint64_t identity);
+  void adopt(int descriptor, std::uint64_t identity);
   [[nodiscard]] boost::system::result<void, CommitError> write_all(std::size_t slot,
                                                                    crdt::BytesView pages);
-  [[nodiscard]] boost::system::result<void, CommitError> fill(std::size_t slot, std::size_t count);
+  [[nodiscard]] boost::system::result<void, CommitError> write_zeros(std::size_t slot,
+                                                                     std::size_t count);
   [[nodiscard]] ssize_t write_some(crdt::BytesView pages, off_t at);
   [[nodiscard]] CommitError failed(const char* what, int code) const;
 
@@ -73,8 +74,8 @@ class JournalFile final : public JournalStorage {
   std::uint64_t identity_ = 0;        // Of the open file.
   std::uint64_t empty_identity_ = 0;  // Of the file made last, or 0 once it has been written.
   int descriptor_ = -1;
-  std::size_t made_pages_;
-  std::size_t pages_ = made_pages_;
+  std::size_t new_file_pages_;
+  std::size_t pages_ = new_file_pages_;
   std::size_t unwritten_ = pages_;  // The first slot that is only allocated, as all behind it.
   std::size_t written_ = 0;         // The slot behind the last write.
   int direct_ = -1;  // The same file, to be written past the cache; -1 where that cannot be.

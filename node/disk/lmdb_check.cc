@@ -36,9 +36,9 @@ struct Meta {
 };
 static_assert(sizeof(Tree) == 48 && sizeof(Meta) == 136);
 
-class Walk {
+class TreeChecker {
  public:
-  Walk(std::string_view file, std::size_t page_bytes)
+  TreeChecker(std::string_view file, std::size_t page_bytes)
       : file_(file), page_bytes_(page_bytes), pages_(file.size() / page_bytes) {}
 
   bool tree(const Tree& tree) { return tree.root == kNoRoot || page(tree.root, tree.depth); }
@@ -116,24 +116,24 @@ std::optional<Meta> read_meta(std::string_view file, std::size_t offset) {
   return meta;
 }
 
-const char* flaw_in(std::string_view file) {
+const char* find_corruption(std::string_view file) {
   const std::optional<Meta> first = read_meta(file, 0);
   if (!first) return "it is not an LMDB file, or its first page is damaged";
   const std::size_t page_bytes = first->trees[0].page_bytes;
   const std::optional<Meta> second = read_meta(file, page_bytes);
   if (!second || second->trees[0].page_bytes != page_bytes) return "its second page is damaged";
   const Meta& newest = second->transaction > first->transaction ? *second : *first;
-  Walk walk(file, page_bytes);
+  TreeChecker checker(file, page_bytes);
   for (const Tree& tree : newest.trees) {
-    if (!walk.tree(tree)) return "pages are damaged, or the file is truncated";
+    if (!checker.tree(tree)) return "pages are damaged, or the file is truncated";
   }
   return nullptr;
 }
 
 }  // namespace
 
-crdt::Result<std::optional<std::string>> find_lmdb_flaw(const std::string& path) {
-  using Flaw = std::optional<std::string>;
+crdt::Result<std::optional<std::string>> find_lmdb_corruption(const std::string& path) {
+  using Corruption = std::optional<std::string>;
   const int descriptor = ::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC);
   if (descriptor < 0) return crdt::Error("cannot read " + path + ": " + std::strerror(errno));
   struct stat info {};
@@ -144,11 +144,11 @@ crdt::Result<std::optional<std::string>> find_lmdb_flaw(const std::string& path)
   ::close(descriptor);
   if (!known) return crdt::Error(path + " is not a file");
   const std::string unusable = path + " is not a usable store: ";
-  if (size == 0) return Flaw(unusable + "it is empty");
+  if (size == 0) return Corruption(unusable + "it is empty");
   if (map == MAP_FAILED) return crdt::Error("cannot read " + path + ": " + std::strerror(errno));
-  const char* flaw = flaw_in({static_cast<const char*>(map), size});
+  const char* corruption = find_corruption({static_cast<const char*>(map), size});
   ::munmap(map, size);
-  return flaw == nullptr ? Flaw() : Flaw(unusable + flaw);
+  return corruption == nullptr ? Corruption() : Corruption(unusable + corruption);
 }
 
 }  // namespace node

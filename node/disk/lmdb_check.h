@@ -21,6 +21,7 @@ inline constexpr std::size_t kFullCheckBytesMax = 256 << 20;
 
 // Why the file is no usable store; nothing where it is one. An empty file is none: LMDB would make
 // a new store of it, in silence. An Error where that cannot be told, as of one that is missing.
-[[nodiscard]] crdt::Result<std::optional<std::string>> find_lmdb_flaw(const std::string& path);
+[[nodiscard]] crdt::Result<std::optional<std::string>> find_lmdb_corruption(
+    const std::string& path);
 
 }  // namespace node

@@ -37,9 +37,9 @@ crdt::Result<std::unique_ptr<LmdbSnapshot>> LmdbSnapshot::open(const std::string
   snapshot->live_ = is_locked(dir + "/lock");
   // While a node writes, pages change under whoever walks them; it looked when it began.
   if (!snapshot->live_) {
-    const auto flaw = find_lmdb_flaw(data);
-    if (!flaw) return flaw.error();
-    if (*flaw) return crdt::Error(**flaw);
+    const auto corruption = find_lmdb_corruption(data);
+    if (!corruption) return corruption.error();
+    if (*corruption) return crdt::Error(**corruption);
   }
   if (const auto opened = snapshot->open_environment(); !opened) return opened.error();
   if (const auto read = snapshot->read_marker(); !read) return read.error();
@@ -115,7 +115,7 @@ StoreSize LmdbSnapshot::size() const {
   return {(info.me_last_pgno + 1) * stat.ms_psize, 0};
 }
 
-void LmdbSnapshot::remember(int code) {
+void LmdbSnapshot::note_error(int code) {
   if (code != 0 && code != MDB_NOTFOUND && failure_ == 0) failure_ = code;
 }
 
@@ -123,7 +123,7 @@ std::optional<crdt::BytesView> LmdbSnapshot::get(crdt::BytesView key) {
   MDB_val wanted = to_val(key);
   MDB_val value{};
   const int code = mdb_get(transaction_, database_, &wanted, &value);
-  remember(code);
+  note_error(code);
   if (code != 0) return std::nullopt;
   return to_view(value);
 }
@@ -135,19 +135,19 @@ void LmdbSnapshot::scan(crdt::BytesView from, crdt::BytesView to,
                         const std::function<bool(crdt::BytesView, crdt::BytesView)>& visit) {
   MDB_cursor* cursor = nullptr;
   const int code = mdb_cursor_open(transaction_, database_, &cursor);
-  remember(code);
+  note_error(code);
   if (code != 0) return;
-  remember(scan_rows(cursor, from, to, visit));
+  note_error(scan_rows(cursor, from, to, visit));
   mdb_cursor_close(cursor);
 }
 
 std::optional<crdt::Bytes> LmdbSnapshot::last_key(crdt::BytesView from, crdt::BytesView to) {
   MDB_cursor* cursor = nullptr;
   const int code = mdb_cursor_open(transaction_, database_, &cursor);
-  remember(code);
+  note_error(code);
   if (code != 0) return std::nullopt;
   std::optional<crdt::Bytes> found;
-  remember(find_last_key(cursor, from, to, found));
+  note_error(find_last_key(cursor, from, to, found));
   mdb_cursor_close(cursor);
   return found;
 }

@@ -43,9 +43,9 @@ class LmdbSnapshot final : public Store, private crdt::Transaction {
   [[nodiscard]] boost::system::result<void, CommitError> commit() override;
   void abort() override {}
   [[nodiscard]] StoreSize size() const override;
-  [[nodiscard]] bool sound() const override { return failure_ == 0; }
+  [[nodiscard]] bool reads_ok() const override { return failure_ == 0; }
   // It takes no writes at all.
-  [[nodiscard]] std::optional<CommitError> refusal() const override { return std::nullopt; }
+  [[nodiscard]] std::optional<CommitError> why_unwritable() const override { return std::nullopt; }
 
  private:
   explicit LmdbSnapshot(std::string dir) : dir_(std::move(dir)) {}
@@ -60,7 +60,7 @@ class LmdbSnapshot final : public Store, private crdt::Transaction {
   [[nodiscard]] crdt::Result<void> open_environment();
   [[nodiscard]] crdt::Result<void> read_marker();
   [[nodiscard]] crdt::Error explain(int code) const;
-  void remember(int code);
+  void note_error(int code);
 
   std::string dir_;
   StoreMarker marker_;

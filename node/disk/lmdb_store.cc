@@ -13,7 +13,7 @@
 #include "crdt/base/byte_io.h"
 #include "crdt/base/check.h"
 #include "crdt/base/checksum.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/repository/keyspace.h"
 #include "node/core/store_key.h"
 #include "node/disk/journal_file.h"
@@ -37,25 +37,25 @@ constexpr crdt::BytesView kFileKey("\0file", 5);
 crdt::Bytes identity_of(const std::string& path) {
   struct statx info {};
   if (::statx(AT_FDCWD, path.c_str(), 0, STATX_INO | STATX_BTIME, &info) != 0) return {};
-  const bool born = (info.stx_mask & STATX_BTIME) != 0;
+  const bool has_birth_time = (info.stx_mask & STATX_BTIME) != 0;
   return crdt::big_endian(info.stx_ino) +
-         crdt::big_endian(born ? static_cast<std::uint64_t>(info.stx_btime.tv_sec) : 0) +
-         crdt::big_endian(born ? info.stx_btime.tv_nsec : 0);
+         crdt::big_endian(has_birth_time ? static_cast<std::uint64_t>(info.stx_btime.tv_sec) : 0) +
+         crdt::big_endian(has_birth_time ? info.stx_btime.tv_nsec : 0);
 }
 
 // Of a store that was put aside: its last changes may be there alone. Says where they are now.
-std::string put_journals_aside(const std::string& dir, const std::string& aside) {
+std::string quarantine_journals(const std::string& dir, const std::string& quarantine_path) {
   std::vector<std::filesystem::path> journals;
   std::error_code error;
   for (const auto& entry : std::filesystem::directory_iterator(dir, error)) {
     const std::filesystem::path& path = entry.path();
-    if (JournalFile::is_called(path.filename().string())) journals.push_back(path);
+    if (JournalFile::is_journal_name(path.filename().string())) journals.push_back(path);
   }
   std::string text;
   for (const std::filesystem::path& path : journals) {
-    const std::string with_it = aside + "." + path.filename().string();
-    std::filesystem::rename(path, with_it, error);
-    text += " and its journal to " + (error ? path.string() : with_it);
+    const std::string new_path = quarantine_path + "." + path.filename().string();
+    std::filesystem::rename(path, new_path, error);
+    text += " and its journal to " + (error ? path.string() : new_path);
   }
   return text;
 }
@@ -77,41 +77,42 @@ crdt::Result<std::unique_ptr<LmdbStore>> LmdbStore::open(const Options& options)
 // LMDB trusts what it maps, and makes a new store where it finds none or an empty file: neither may
 // happen here.
 crdt::Result<void> LmdbStore::open_file() {
-  const auto flaw = find_lmdb_flaw(data_file());
-  if (flaw && *flaw && options_.on_put_aside) return put_aside(**flaw);
-  if (flaw && !*flaw) return open_environment();
-  return crdt::Error((flaw ? **flaw : flaw.error().message) + "; " + way_out(options_.dir));
+  const auto corruption = find_lmdb_corruption(data_file());
+  if (corruption && *corruption && options_.on_quarantine) return quarantine(**corruption);
+  if (corruption && !*corruption) return open_environment();
+  return crdt::Error((corruption ? **corruption : corruption.error().message) + "; " +
+                     recovery_advice(options_.dir));
 }
 
-crdt::Result<void> LmdbStore::put_aside(const std::string& reason) {
-  CHECK(options_.on_put_aside && transaction_ == nullptr);
+crdt::Result<void> LmdbStore::quarantine(const std::string& reason) {
+  CHECK(options_.on_quarantine && transaction_ == nullptr);
   close_environment();
-  std::string aside;
+  std::string quarantine_path;
   std::error_code error;
-  for (int i = 1; aside.empty() || std::filesystem::exists(aside, error); ++i) {
-    aside = options_.dir + "/data.mdb.damaged-" + std::to_string(i);
+  for (int i = 1; quarantine_path.empty() || std::filesystem::exists(quarantine_path, error); ++i) {
+    quarantine_path = options_.dir + "/data.mdb.damaged-" + std::to_string(i);
   }
-  std::filesystem::rename(data_file(), aside, error);
+  std::filesystem::rename(data_file(), quarantine_path, error);
   if (error) {
     return crdt::Error(reason + ", and the file cannot be moved aside: " + error.message() + "; " +
-                       way_out(options_.dir));
+                       recovery_advice(options_.dir));
   }
   std::filesystem::remove(options_.dir + "/lock.mdb", error);  // LMDB's, of that file.
-  const std::string journals = put_journals_aside(options_.dir, aside);
-  damaged_commits_ = 0;
+  const std::string journals = quarantine_journals(options_.dir, quarantine_path);
+  corrupt_commits_ = 0;
   if (const auto made = create_if_missing(); !made) return made;
   if (const auto opened = open_environment(); !opened) return opened;
   begin().put(crdt::keyspace::catching_up(),
-              crdt::seal_value("its store was damaged and is filled from its peers"));
+              crdt::with_checksum("its store was damaged and is filled from its peers"));
   if (const auto marked = commit(); !marked) return crdt::Error(marked.error().message);
-  options_.on_put_aside(
-      "the store is damaged: " + reason + ". It was moved to " + aside + journals +
+  options_.on_quarantine(
+      "the store is damaged: " + reason + ". It was moved to " + quarantine_path + journals +
       ". This peer starts with an empty store and resyncs from the other peers. " +
       "Unreplicated changes exist only in the old store");
   return {};
 }
 
-std::string LmdbStore::way_out(const std::string& dir) {
+std::string LmdbStore::recovery_advice(const std::string& dir) {
   return "restore a backup, or move " + dir +
          " aside so that the peer resyncs from the other peers";
 }
@@ -135,7 +136,7 @@ crdt::Result<void> LmdbStore::open_environment() {
   int code = mdb_env_create(&environment_);
   if (code == 0) code = mdb_env_set_mapsize(environment_, options_.map_bytes);
   // NOTLS: transactions belong to the store, not to a thread.
-  const bool synced = !crdt::planted(crdt::Bug::kCommitWithoutSync);
+  const bool synced = !crdt::injected(crdt::Bug::kCommitWithoutSync);
   const unsigned flags = MDB_NOTLS | (synced ? 0 : MDB_NOSYNC);
   if (code == 0) code = mdb_env_open(environment_, options_.dir.c_str(), flags, 0600);
   MDB_txn* transaction = nullptr;
@@ -162,13 +163,13 @@ crdt::Error LmdbStore::explain(int code) const {
     case EROFS:
       return crdt::Error(what + "; make the directory and its files writable for this user");
     default:
-      return crdt::Error(what + "; " + way_out(options_.dir));
+      return crdt::Error(what + "; " + recovery_advice(options_.dir));
   }
 }
 
 crdt::Result<void> LmdbStore::check_marker() {
   crdt::Bytes found;
-  const int code = read_own(kMarkerKey, found);
+  const int code = read_metadata(kMarkerKey, found);
   if (code == MDB_NOTFOUND) {
     return crdt::Error("the LMDB files in " + options_.dir +
                        " belong to another program; set data_dir to another directory");
@@ -180,13 +181,13 @@ crdt::Result<void> LmdbStore::check_marker() {
   if (!ours || marker.format == kStoreFormat) return ours;
   // Before anything is written that the program which made it would misread.
   marker.format = kStoreFormat;
-  return write_own(kMarkerKey, encode(marker));
+  return write_metadata(kMarkerKey, encode(marker));
 }
 
-int LmdbStore::read_own(crdt::BytesView own_key, crdt::Bytes& row) const {
+int LmdbStore::read_metadata(crdt::BytesView metadata_key, crdt::Bytes& row) const {
   MDB_txn* transaction = nullptr;
   if (const int code = mdb_txn_begin(environment_, nullptr, MDB_RDONLY, &transaction)) return code;
-  MDB_val key = to_val(own_key);
+  MDB_val key = to_val(metadata_key);
   MDB_val value{};
   const int code = mdb_get(transaction, database_, &key, &value);
   if (code == 0) row = to_view(value);
@@ -194,10 +195,10 @@ int LmdbStore::read_own(crdt::BytesView own_key, crdt::Bytes& row) const {
   return code;
 }
 
-crdt::Result<void> LmdbStore::write_own(crdt::BytesView own_key, crdt::BytesView row) {
+crdt::Result<void> LmdbStore::write_metadata(crdt::BytesView metadata_key, crdt::BytesView row) {
   MDB_txn* transaction = nullptr;
   if (const int code = mdb_txn_begin(environment_, nullptr, 0, &transaction)) return explain(code);
-  MDB_val key = to_val(own_key);
+  MDB_val key = to_val(metadata_key);
   MDB_val value = to_val(row);
   if (const int code = mdb_put(transaction, database_, &key, &value, 0)) {
     mdb_txn_abort(transaction);
@@ -211,7 +212,7 @@ void LmdbStore::check_file() {
   const crdt::Bytes here = identity_of(data_file());
   if (here.empty()) return;
   crdt::Bytes known;
-  const int code = read_own(kFileKey, known);
+  const int code = read_metadata(kFileKey, known);
   copied_ = code == 0 && known != here;
   // Where it cannot be written now, the next start writes it.
   if (code == MDB_NOTFOUND) std::ignore = adopt_file();
@@ -219,7 +220,7 @@ void LmdbStore::check_file() {
 
 crdt::Result<void> LmdbStore::adopt_file() {
   CHECK(transaction_ == nullptr);
-  if (const auto done = write_own(kFileKey, identity_of(data_file())); !done) return done;
+  if (const auto done = write_metadata(kFileKey, identity_of(data_file())); !done) return done;
   copied_ = false;
   return {};
 }
@@ -252,7 +253,7 @@ boost::system::result<void, CommitError> LmdbStore::commit() {
     abort();
     return {};
   }
-  if (auto refused = refusal()) {
+  if (auto refused = why_unwritable()) {
     abort();
     return *std::move(refused);
   }
@@ -261,11 +262,11 @@ boost::system::result<void, CommitError> LmdbStore::commit() {
   // Frees the transaction whether it succeeds or not.
   const int code = mdb_txn_commit(std::exchange(transaction_, nullptr));
   if (code != 0) return recover(code);
-  damaged_commits_ = 0;
+  corrupt_commits_ = 0;
   return {};
 }
 
-std::optional<CommitError> LmdbStore::refusal() const {
+std::optional<CommitError> LmdbStore::why_unwritable() const {
   if (disk_free_bytes() >= options_.disk_reserve_bytes) return std::nullopt;
   return CommitError(CommitFailure::kDiskFull,
                      "less than store.disk_reserve_bytes is free on the disk of " + options_.dir);
@@ -293,8 +294,8 @@ CommitError LmdbStore::recover(int code) {
   const CommitError error(kind, reason);
   close_environment();
   // Opened anew it may be sound: what was read may not be what the disk holds.
-  damaged_commits_ += code == MDB_CORRUPTED || code == MDB_PAGE_NOTFOUND ? 1 : 0;
-  if (damaged_commits_ > 1 && options_.on_put_aside && put_aside(reason)) return error;
+  corrupt_commits_ += code == MDB_CORRUPTED || code == MDB_PAGE_NOTFOUND ? 1 : 0;
+  if (corrupt_commits_ > 1 && options_.on_quarantine && quarantine(reason)) return error;
   // If this fails, begin() tries again and says why.
   std::ignore = open_file();
   return error;
@@ -321,7 +322,7 @@ std::uint64_t LmdbStore::disk_free_bytes() const {
   return std::uint64_t{disk.f_bavail} * disk.f_frsize;
 }
 
-void LmdbStore::remember(int code) {
+void LmdbStore::note_error(int code) {
   if (code != 0 && code != MDB_NOTFOUND && failure_ == 0) failure_ = code;
 }
 
@@ -331,7 +332,7 @@ std::optional<crdt::BytesView> LmdbStore::get(crdt::BytesView key) {
   MDB_val wanted = to_val(key);
   MDB_val value{};
   const int code = mdb_get(transaction_, database_, &wanted, &value);
-  remember(code);
+  note_error(code);
   if (code != 0) return std::nullopt;
   return to_view(value);
 }
@@ -359,23 +360,23 @@ void LmdbStore::change(crdt::BytesView key, const Write& write) {
   check_store_key(key);
   dirty_ = true;
   if (failure_ != 0) return;
-  MDB_cursor* cursor = take_cursor();
+  MDB_cursor* cursor = acquire_cursor();
   if (cursor == nullptr) return;
   MDB_val wanted = to_val(key);
-  remember(write(cursor, wanted));
-  give_cursor(cursor);
+  note_error(write(cursor, wanted));
+  release_cursor(cursor);
 }
 
-MDB_cursor* LmdbStore::take_cursor() {
+MDB_cursor* LmdbStore::acquire_cursor() {
   CHECK(transaction_ != nullptr);
   if (spare_cursor_ != nullptr) return std::exchange(spare_cursor_, nullptr);
   MDB_cursor* cursor = nullptr;
   const int code = mdb_cursor_open(transaction_, database_, &cursor);
-  remember(code);
+  note_error(code);
   return code == 0 ? cursor : nullptr;
 }
 
-void LmdbStore::give_cursor(MDB_cursor* cursor) {
+void LmdbStore::release_cursor(MDB_cursor* cursor) {
   if (spare_cursor_ == nullptr) {
     spare_cursor_ = cursor;
   } else {
@@ -385,18 +386,18 @@ void LmdbStore::give_cursor(MDB_cursor* cursor) {
 
 void LmdbStore::scan(crdt::BytesView from, crdt::BytesView to,
                      const std::function<bool(crdt::BytesView, crdt::BytesView)>& visit) {
-  MDB_cursor* cursor = take_cursor();
+  MDB_cursor* cursor = acquire_cursor();
   if (cursor == nullptr) return;
-  remember(scan_rows(cursor, from, to, visit));
-  give_cursor(cursor);
+  note_error(scan_rows(cursor, from, to, visit));
+  release_cursor(cursor);
 }
 
 std::optional<crdt::Bytes> LmdbStore::last_key(crdt::BytesView from, crdt::BytesView to) {
-  MDB_cursor* cursor = take_cursor();
+  MDB_cursor* cursor = acquire_cursor();
   if (cursor == nullptr) return std::nullopt;
   std::optional<crdt::Bytes> found;
-  remember(find_last_key(cursor, from, to, found));
-  give_cursor(cursor);
+  note_error(find_last_key(cursor, from, to, found));
+  release_cursor(cursor);
   return found;
 }
 

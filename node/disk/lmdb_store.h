@@ -12,7 +12,7 @@
 // Errors   see Store. A put that fails inside LMDB is remembered and makes commit() fail. After a
 //          failed commit the environment is closed, looked over and opened again: LMDB forgives no
 //          I/O error. Where its pages are damaged, it is put aside and an empty one begun, if peers
-//          can fill that (Options::on_put_aside). Where nothing helps, begin() throws.
+//          can fill that (Options::on_quarantine). Where nothing helps, begin() throws.
 // Thread   one. Views are valid until the next write.
 #pragma once
 
@@ -42,7 +42,7 @@ class LmdbStore final : public Store, private crdt::Transaction {
     // Called where LMDB's own pages are damaged: the file has been put aside under another name and
     // an empty store begun, which peers fill again; the text says so. Absent: such a store is
     // refused, because nobody could fill it.
-    std::function<void(const std::string& text)> on_put_aside;
+    std::function<void(const std::string& text)> on_quarantine;
   };
 
   [[nodiscard]] static crdt::Result<std::unique_ptr<LmdbStore>> open(const Options& options);
@@ -52,10 +52,10 @@ class LmdbStore final : public Store, private crdt::Transaction {
   // From now on this file is the store. REQUIRES no open transaction.
   [[nodiscard]] crdt::Result<void> adopt_file();
   // Puts the store aside, for a reason that ends a sentence, and begins an empty one. REQUIRES
-  // Options::on_put_aside, and no open transaction.
-  [[nodiscard]] crdt::Result<void> put_aside(const std::string& reason);
+  // Options::on_quarantine, and no open transaction.
+  [[nodiscard]] crdt::Result<void> quarantine(const std::string& reason);
   // What an operator can do about a damaged store in `dir`, as the end of a sentence.
-  [[nodiscard]] static std::string way_out(const std::string& dir);
+  [[nodiscard]] static std::string recovery_advice(const std::string& dir);
   void set_disk_reserve(std::uint64_t bytes) { options_.disk_reserve_bytes = bytes; }
   ~LmdbStore() override;
 
@@ -66,8 +66,8 @@ class LmdbStore final : public Store, private crdt::Transaction {
   [[nodiscard]] boost::system::result<void, CommitError> commit() override;
   void abort() override;
   [[nodiscard]] StoreSize size() const override;
-  [[nodiscard]] bool sound() const override { return failure_ == 0; }
-  [[nodiscard]] std::optional<CommitError> refusal() const override;
+  [[nodiscard]] bool reads_ok() const override { return failure_ == 0; }
+  [[nodiscard]] std::optional<CommitError> why_unwritable() const override;
 
  private:
   LmdbStore(const Options& options, DirLock lock) : options_(options), lock_(std::move(lock)) {}
@@ -86,8 +86,9 @@ class LmdbStore final : public Store, private crdt::Transaction {
   [[nodiscard]] crdt::Result<void> open_environment();
   [[nodiscard]] crdt::Result<void> check_marker();
   // Rows of the store's own, each in a transaction of its own. What LMDB says of the read.
-  [[nodiscard]] int read_own(crdt::BytesView own_key, crdt::Bytes& row) const;
-  [[nodiscard]] crdt::Result<void> write_own(crdt::BytesView own_key, crdt::BytesView row);
+  [[nodiscard]] int read_metadata(crdt::BytesView metadata_key, crdt::Bytes& row) const;
+  [[nodiscard]] crdt::Result<void> write_metadata(crdt::BytesView metadata_key,
+                                                  crdt::BytesView row);
   void check_file();
   [[nodiscard]] crdt::Error explain(int code) const;
   [[nodiscard]] std::uint64_t disk_free_bytes() const;
@@ -96,9 +97,9 @@ class LmdbStore final : public Store, private crdt::Transaction {
   void end_transaction();
   template <class Write>
   void change(crdt::BytesView key, const Write& write);
-  [[nodiscard]] MDB_cursor* take_cursor();
-  void give_cursor(MDB_cursor* cursor);
-  void remember(int code);
+  [[nodiscard]] MDB_cursor* acquire_cursor();
+  void release_cursor(MDB_cursor* cursor);
+  void note_error(int code);
 
   Options options_;
   DirLock lock_;
@@ -107,7 +108,7 @@ class LmdbStore final : public Store, private crdt::Transaction {
   MDB_txn* transaction_ = nullptr;
   MDB_cursor* spare_cursor_ = nullptr;  // Of the open transaction; nested scans open more.
   int failure_ = 0;                     // The first failed call of the open transaction.
-  int damaged_commits_ = 0;             // In a row: what LMDB read made no sense to it.
+  int corrupt_commits_ = 0;             // In a row: what LMDB read made no sense to it.
   bool dirty_ = false;
   bool copied_ = false;
   std::uint64_t commits_ = 0;

@@ -16,8 +16,8 @@ inline constexpr crdt::BytesView kMarkerKey("\0muster", 7);
 inline constexpr crdt::BytesView kStoreFormat = "muster store 6";
 // Read as well, so that a cluster can be upgraded peer by peer. Rows change as they are written,
 // and some never are: these forms are read for good.
-inline constexpr std::array<crdt::BytesView, 2> kStoreFormatsBefore = {"muster store 4",
-                                                                       "muster store 5"};
+inline constexpr std::array<crdt::BytesView, 2> kOlderStoreFormats = {"muster store 4",
+                                                                      "muster store 5"};
 
 struct StoreMarker {
   std::string format;
@@ -43,9 +43,9 @@ struct StoreMarker {
 // Whether this program reads `what`, a store or a backup of one.
 [[nodiscard]] inline crdt::Result<void> check_store_format(const std::string& what,
                                                            const std::string& format) {
-  if (format == kStoreFormat || std::ranges::count(kStoreFormatsBefore, format) > 0) return {};
+  if (format == kStoreFormat || std::ranges::count(kOlderStoreFormats, format) > 0) return {};
   return crdt::Error(what + " has the format \"" + format + "\", but this program reads \"" +
-                     std::string(kStoreFormatsBefore.front()) + "\" to \"" +
+                     std::string(kOlderStoreFormats.front()) + "\" to \"" +
                      std::string(kStoreFormat) + "\"; run the version of Muster that wrote it");
 }
 

@@ -25,18 +25,18 @@ class StoreReader {
 
   [[nodiscard]] const LmdbSnapshot& snapshot() const { return *snapshot_; }
 
-  [[nodiscard]] crdt::Transaction& begin() { return front_.begin(); }
+  [[nodiscard]] crdt::Transaction& begin() { return store_.begin(); }
   // An Error where any read failed: what was made of it is worth nothing.
   [[nodiscard]] crdt::Result<void> end();
 
  private:
   StoreReader(std::unique_ptr<LmdbSnapshot> snapshot, const std::string& dir);
 
-  [[nodiscard]] crdt::Result<bool> is_whole() const;
+  [[nodiscard]] crdt::Result<bool> is_consistent() const;
 
   std::unique_ptr<LmdbSnapshot> snapshot_;
   JournalFile journal_;
-  WriteBehind front_;  // Nothing can be moved: all of the journal waits.
+  WriteBehind store_;  // Nothing can be moved: all of the journal waits.
 };
 
 }  // namespace node

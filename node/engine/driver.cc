@@ -6,7 +6,7 @@
 
 #include "crdt/base/check.h"
 #include "crdt/base/deadline.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/document/row_source.h"
 #include "slack/inbound/http.h"
 #include "slack/inbound/socket_mode.h"
@@ -116,7 +116,8 @@ void Driver::run_batch(const crdt::Now& now) {
   if (queue_.empty()) return;
   check_clocks(now);
   if (probe_at_ && now.steady >= *probe_at_) probe(now);
-  if (misled_) replace_replica(now, Replica::Mode::kReadOnly);  // It may be readable by now.
+  if (built_from_failed_read_)
+    replace_replica(now, Replica::Mode::kReadOnly);  // It may be readable by now.
   CHECK(batch_.empty());
   take_batch();
   crdt::Transaction& txn = store_.begin();
@@ -124,18 +125,18 @@ void Driver::run_batch(const crdt::Now& now) {
   if (!stepped) return abandon_batch(now);
   Effects effects = *std::move(stepped);
   if (abort_if_behind_slack(now)) return;
-  if (crdt::planted(crdt::Bug::kEffectsBeforeCommit)) {
+  if (crdt::injected(crdt::Bug::kEffectsBeforeCommit)) {
     Effects early = std::exchange(effects, Effects{});
     effects.wake_at = early.wake_at;
     performer_.perform(std::move(early));
   }
   if (read_only()) {
-    const bool sound = believable();
+    const bool reliable = reads_are_reliable();
     store_.abort();
-    if (!sound) return disbelieve(now);
+    if (!reliable) return discard_unreliable_batch(now);
     effects = answers_of(std::move(effects));
   } else if (const auto committed = store_.commit(); !committed) {
-    if (crdt::planted(crdt::Bug::kAnswerOfFailedCommit)) {
+    if (crdt::injected(crdt::Bug::kAnswerOfFailedCommit)) {
       batch_.clear();
       performer_.perform(answers_of(std::move(effects)));
     }
@@ -143,15 +144,15 @@ void Driver::run_batch(const crdt::Now& now) {
     return;
   }
   wake_at_ = effects.wake_at;
-  const bool new_run = effects.new_run;
+  const bool new_epoch = effects.new_epoch;
   performer_.perform(std::move(effects));
   batch_.clear();
   if (read_only()) return;
-  if (new_run || replacement_due(now.steady)) {
+  if (new_epoch || replacement_due(now.steady)) {
     return replace_replica(now, Replica::Mode::kReadWrite);
   }
   if (!queue_.empty()) return;
-  if (const auto worked = store_.work_ahead(); !worked) recover(now, worked.error());
+  if (const auto worked = store_.do_idle_work(); !worked) recover(now, worked.error());
 }
 
 // A snapshot taken after this check is harmless. The batch is deterministic, so the resumed process
@@ -214,7 +215,7 @@ std::optional<Effects> Driver::step_all(const crdt::Now& now, crdt::Transaction&
 // The next Replica has an empty cache, so it reads the whole document and starts its repair.
 void Driver::abandon_batch(const crdt::Now& now) {
   store_.abort();
-  if (read_only()) return disbelieve(now);
+  if (read_only()) return discard_unreliable_batch(now);
   answer_read_only(now);
   resume_writes(now);
 }
@@ -229,7 +230,7 @@ void Driver::build(const crdt::Now& now, Replica::Mode mode) {
   outdated_ = false;
   replace_at_.reset();
   wake_at_ = now.steady;
-  misled_ = !store_.sound();
+  built_from_failed_read_ = !store_.reads_ok();
   if (mode == Replica::Mode::kReadOnly) {
     store_.abort();
     if (!probe_at_) probe_at_ = now.steady + kProbeEvery;
@@ -273,7 +274,7 @@ void Driver::recover(const crdt::Now& now, const CommitError& error) {
   notify(Level::kError, std::string("a commit failed ") +
                             (full ? "and was not stored: " : "and may or may not be stored: ") +
                             error.message);
-  if (crdt::planted(crdt::Bug::kMemoryKept)) return batch_.clear();
+  if (crdt::injected(crdt::Bug::kMemoryKept)) return batch_.clear();
   answer_read_only(now);
   if (!full) resume_writes(now);  // The store was reopened, which may already have helped.
 }
@@ -291,19 +292,20 @@ void Driver::answer_read_only(const crdt::Now& now) {
   replace_replica(now, Replica::Mode::kReadOnly);
   if (batch_.empty()) return;
   std::optional<Effects> effects = step_all(now, store_.begin(), batch_);
-  const bool sound = effects && believable();
+  const bool reliable = effects && reads_are_reliable();
   store_.abort();
-  if (!sound) return disbelieve(now);
+  if (!reliable) return discard_unreliable_batch(now);
   performer_.perform(answers_of(*std::move(effects)));
   batch_.clear();
 }
 
-bool Driver::believable() const {
-  return (store_.sound() && !misled_) || crdt::planted(crdt::Bug::kMisreadBelieved);
+bool Driver::reads_are_reliable() const {
+  return (store_.reads_ok() && !built_from_failed_read_) ||
+         crdt::injected(crdt::Bug::kMisreadBelieved);
 }
 
 // What was read may be wrong, and the Replica may remember it: nobody gets an answer of it.
-void Driver::disbelieve(const crdt::Now& now) {
+void Driver::discard_unreliable_batch(const crdt::Now& now) {
   batch_.clear();
   replace_replica(now, Replica::Mode::kReadOnly);
   wake_at_ = now.steady + kProbeEvery;  // Reads that fail again must not make it run for nothing.

@@ -14,8 +14,8 @@
 //          disk, or a second failure within kProbeEvery, leaves the Replica read-only: links stay
 //          down, and a small write is tried every kProbeEvery until one holds. Exchanges that the
 //          dropped Replica still owed an answer are given up. Where a Replica wants a new run
-//          (Effects::new_run), it is replaced after its effects, in the same way. After a suspected
-//          VM rollback it is replaced before its next commit (guard_against_rollback).
+//          (Effects::new_epoch), it is replaced after its effects, in the same way. After a
+//          suspected VM rollback it is replaced before its next commit (guard_against_rollback).
 // Thread   one.
 #pragma once
 
@@ -120,8 +120,8 @@ class Driver {
   // REQUIRES a read-only Replica. Replaces it, unless another batch failed within kProbeEvery.
   void resume_writes(const crdt::Now& now);
   // Whether what the Replica knows and what this transaction read is what is stored.
-  [[nodiscard]] bool believable() const;
-  void disbelieve(const crdt::Now& now);
+  [[nodiscard]] bool reads_are_reliable() const;
+  void discard_unreliable_batch(const crdt::Now& now);
   void notify(Level level, std::string text);
 
   Store& store_;
@@ -140,7 +140,7 @@ class Driver {
   std::optional<crdt::Instant> failed_at_;  // When a batch last failed, except for a full disk.
   bool outdated_ = false;                   // The Replica has other webhook endpoints than config_.
   std::optional<crdt::Instant> replace_at_;
-  bool misled_ = false;  // A read failed while the Replica was built.
+  bool built_from_failed_read_ = false;  // A read failed while the Replica was built.
 };
 
 }  // namespace node

@@ -6,7 +6,7 @@
 #include "crdt/base/byte_io.h"
 #include "crdt/base/check.h"
 #include "crdt/base/checksum.h"
-#include "crdt/base/shared_size.h"
+#include "crdt/base/common_prefix.h"
 
 namespace node {
 namespace {
@@ -26,12 +26,12 @@ constexpr std::size_t kChangeHeadBytesMax = 1 + 3 * 10;  // Beside its key: its 
 constexpr std::size_t kReadPages = 64;  // At a time.
 
 // Of what a batch was laid out in, for the next one. Usual ones are far smaller.
-constexpr std::size_t kKeptBytes = std::size_t{1} << 20;
+constexpr std::size_t kReusedBufferBytesMax = std::size_t{1} << 20;
 
-crdt::Error damaged() { return crdt::Error("the journal of the store is damaged"); }
+crdt::Error corrupt_journal() { return crdt::Error("the journal of the store is damaged"); }
 
 struct Page {
-  Journal::Place place;
+  Journal::Position position;
   std::uint8_t flags = 0;
   crdt::BytesView payload;
   std::uint64_t checksum = 0;
@@ -42,22 +42,22 @@ struct Page {
 
 // nullopt for what is no page: never written, torn, or damaged.
 std::optional<Page> parse_page(crdt::BytesView bytes) {
-  const auto sound = crdt::open_value(bytes);
-  if (!sound) return std::nullopt;
-  crdt::ByteReader in(*sound);
+  const auto intact = crdt::verify_checksum(bytes);
+  if (!intact) return std::nullopt;
+  crdt::ByteReader in(*intact);
   Page page;
-  page.place = {in.number(), in.number(), in.number()};
+  page.position = {in.number(), in.number(), in.number()};
   page.flags = in.byte();
   const std::size_t high = in.byte();
   page.payload = in.bytes(high << 8 | in.byte());
-  page.checksum = crdt::from_big_endian(bytes.substr(sound->size()));
+  page.checksum = crdt::from_big_endian(bytes.substr(intact->size()));
   if (in.bad()) return std::nullopt;
   return page;
 }
 
 // Whether `page` is the one to be read at `next`, where a batch begins or goes on.
-bool follows(const std::optional<Page>& page, const Journal::Place& next, bool begins) {
-  return page && page->place == next && page->begins() == begins;
+bool follows(const std::optional<Page>& page, const Journal::Position& next, bool begins) {
+  return page && page->position == next && page->begins() == begins;
 }
 
 // False at the first thing in a batch that makes no sense.
@@ -69,9 +69,9 @@ bool follows(const std::optional<Page>& page, const Journal::Place& next, bool b
     const std::uint64_t shared = in.varint();
     if (shared > key.size()) return false;
     key.resize(shared);
-    key += in.short_run();
+    key += in.length_prefixed();
     std::optional<crdt::BytesView> value;
-    if (kind == kPut) value = in.short_run();
+    if (kind == kPut) value = in.length_prefixed();
     if (in.bad() || (kind != kPut && kind != kErased) || key.empty()) return false;
     visit(key, value);
   }
@@ -117,10 +117,10 @@ class PageReader {
 }  // namespace
 
 void Journal::Batch::add(crdt::BytesView key, const std::optional<crdt::BytesView>& value) {
-  const std::size_t shared = crdt::shared_size(key_, key);
+  const std::size_t shared = crdt::common_prefix_size(key_, key);
   crdt::ByteWriter head;
   head.reserve(kChangeHeadBytesMax + key.size());
-  head.byte(value ? kPut : kErased).varint(shared).short_run(key.substr(shared));
+  head.byte(value ? kPut : kErased).varint(shared).length_prefixed(key.substr(shared));
   if (value) head.varint(value->size());
   bytes_ += head.take();
   if (value) bytes_ += *value;
@@ -136,34 +136,34 @@ void Journal::Batch::clear() {
   key_.clear();
 }
 
-void Journal::forget() {
+void Journal::reset() {
   begin_ = end_ = {};
-  fresh_ = former_ = false;
+  file_is_new_ = has_old_file_ = false;
 }
 
-crdt::Result<void> Journal::replay(const Place& begin, const Visit& visit) {
-  forget();
+crdt::Result<void> Journal::replay(const Position& begin, const Visit& visit) {
+  reset();
   begin_ = end_ = begin;
   if (const auto opened = storage_.open(begin.identity); !opened) return opened;
   const auto next = read_batches(visit);
   if (!next) return next.error();
-  const auto behind = is_damaged();
-  if (!behind) return behind.error();
-  if (!*behind) return {};
-  if (!storage_.shared()) return damaged();
+  const auto later_batch = has_batch_after_end();
+  if (!later_batch) return later_batch.error();
+  if (!*later_batch) return {};
+  if (!storage_.shared()) return corrupt_journal();
   // The owner may have appended or repaired the missing page in the meantime.
   const auto page = PageReader(storage_).read(next->seq);
   if (!page) return page.error();
-  if (!follows(*page, *next, *next == end_)) return damaged();
+  if (!follows(*page, *next, *next == end_)) return corrupt_journal();
   const auto rest = read_batches(visit);
   if (!rest) return rest.error();
   return {};
 }
 
-crdt::Result<Journal::Place> Journal::read_batches(const Visit& visit) {
+crdt::Result<Journal::Position> Journal::read_batches(const Visit& visit) {
   PageReader reader(storage_);
   crdt::Bytes batch;
-  Place next = end_;
+  Position next = end_;
   while (next.seq - begin_.seq < storage_.pages()) {
     const auto page = reader.read(next.seq);
     if (!page) return page.error();
@@ -171,14 +171,14 @@ crdt::Result<Journal::Place> Journal::read_batches(const Visit& visit) {
     batch += (*page)->payload;
     next = {next.identity, next.seq + 1, (*page)->checksum};
     if (!(*page)->ends()) continue;
-    if (!visit_batch(std::exchange(batch, {}), visit)) return damaged();
+    if (!visit_batch(std::exchange(batch, {}), visit)) return corrupt_journal();
     end_ = next;
   }
   return next;
 }
 
-crdt::Result<void> Journal::repair(const Place& begin, const Place& end, Memtable& rows) {
-  forget();
+crdt::Result<void> Journal::repair(const Position& begin, const Position& end, Memtable& rows) {
+  reset();
   begin_ = end_ = begin;
   crdt::Result<void> repaired = storage_.open(begin.identity);
   if (repaired) repaired = rewrite_until(end.seq, rows);
@@ -191,19 +191,19 @@ crdt::Result<void> Journal::rewrite_until(std::uint64_t end_seq, Memtable& rows)
   const auto read = read_batches(
       [&](crdt::BytesView key, std::optional<crdt::BytesView> value) { intact.set(key, value); });
   if (!read) return read.error();
-  const auto detectable = is_damaged();
+  const auto detectable = has_batch_after_end();
   if (!detectable) return detectable.error();
-  if (end_.seq >= end_seq) return *detectable ? damaged() : crdt::Result<void>();
+  if (end_.seq >= end_seq) return *detectable ? corrupt_journal() : crdt::Result<void>();
 
   // The batch covers all old pages, so that none of them can be mistaken for a later batch.
   const Batch batch = missing_rows(rows, intact);
   const std::uint64_t count = std::max(batch.pages(), end_seq - end_.seq);
-  if (batch.pages() == 0 || count + (*detectable ? 1 : 0) > room()) return damaged();
+  if (batch.pages() == 0 || count + (*detectable ? 1 : 0) > room()) return corrupt_journal();
   const std::uint64_t first = end_.seq;
-  const crdt::Bytes pages(lay_out(batch, count));
+  const crdt::Bytes pages(encode_pages(batch, count));
   boost::system::result<void, CommitError> written;
   // An empty batch after the new one keeps a partial rewrite from looking like a torn last batch.
-  if (*detectable) written = write(first + count, lay_out(Batch(), 1));
+  if (*detectable) written = write(first + count, encode_pages(Batch(), 1));
   if (*detectable && written) written = storage_.sync();
   // The first page goes last: a concurrent reader that finds it also finds the others.
   if (written) written = write(first + 1, crdt::BytesView(pages).substr(kPageBytes));
@@ -213,37 +213,37 @@ crdt::Result<void> Journal::rewrite_until(std::uint64_t end_seq, Memtable& rows)
   return {};
 }
 
-crdt::Result<bool> Journal::is_sound() const {
+crdt::Result<bool> Journal::verify() const {
   PageReader reader(storage_);
-  Place next = begin_;
+  Position next = begin_;
   while (next.seq < end_.seq) {
     const auto page = reader.read(next.seq);
     if (!page) return page.error();
-    if (!*page || (*page)->place != next) return false;
+    if (!*page || (*page)->position != next) return false;
     next = {next.identity, next.seq + 1, (*page)->checksum};
   }
   return next == end_;
 }
 
 // Whether a batch begins behind the end: it was written when the one at the end was whole.
-crdt::Result<bool> Journal::is_damaged() const {
+crdt::Result<bool> Journal::has_batch_after_end() const {
   PageReader reader(storage_);
   for (std::uint64_t seq = end_.seq + 1; seq < begin_.seq + storage_.pages(); ++seq) {
     const auto page = reader.read(seq);
     if (!page) return page.error();
-    const bool ours = *page && (*page)->place.identity == end_.identity;
-    if (ours && (*page)->place.seq == seq && (*page)->begins()) return true;
+    const bool ours = *page && (*page)->position.identity == end_.identity;
+    if (ours && (*page)->position.seq == seq && (*page)->begins()) return true;
   }
   return false;
 }
 
-crdt::BytesView Journal::lay_out(const Batch& batch, std::uint64_t count) {
-  crdt::Bytes& pages = laid_out_;
-  if (pages.capacity() > kKeptBytes) crdt::Bytes().swap(pages);
+crdt::BytesView Journal::encode_pages(const Batch& batch, std::uint64_t count) {
+  crdt::Bytes& pages = page_buffer_;
+  if (pages.capacity() > kReusedBufferBytesMax) crdt::Bytes().swap(pages);
   pages.clear();
   pages.reserve(count * kPageBytes);
   crdt::BytesView left = batch.bytes_;
-  Place next = end_;
+  Position next = end_;
   for (std::uint64_t page = 0; page < count; ++page) {
     const std::size_t from = pages.size();
     const crdt::BytesView payload = left.substr(0, kPayloadBytesMax);
@@ -268,7 +268,8 @@ crdt::BytesView Journal::lay_out(const Batch& batch, std::uint64_t count) {
 boost::system::result<void, CommitError> Journal::append(const Batch& batch) {
   CHECK(batch.pages() <= room());
   const std::uint64_t first = end_.seq;
-  if (const auto written = write(first, lay_out(batch, batch.pages())); !written) return written;
+  if (const auto written = write(first, encode_pages(batch, batch.pages())); !written)
+    return written;
   return storage_.sync();
 }
 
@@ -281,41 +282,44 @@ boost::system::result<void, CommitError> Journal::write(std::uint64_t seq, crdt:
   return storage_.write(0, pages.substr(before_end));
 }
 
-boost::system::result<void, CommitError> Journal::begin_anew() {
+boost::system::result<void, CommitError> Journal::create_file() {
   const auto made = storage_.make();
   if (!made) return made.error();
-  former_ = begin_.identity != 0;
-  fresh_ = true;
+  has_old_file_ = begin_.identity != 0;
+  file_is_new_ = true;
   begin_ = end_ = {*made, 1, 0};
   return {};
 }
 
-void Journal::end_former() {
-  fresh_ = false;
-  if (std::exchange(former_, false)) storage_.remove_others();
+void Journal::remove_old_files() {
+  file_is_new_ = false;
+  if (std::exchange(has_old_file_, false)) storage_.remove_others();
 }
 
-void Journal::give_up() {
-  if (std::exchange(fresh_, false)) storage_.remove();
+void Journal::remove_new_file() {
+  if (std::exchange(file_is_new_, false)) storage_.remove();
 }
 
-void Journal::move_on() {
+void Journal::advance_position() {
   CHECK(pages() == 0);
   begin_ = end_ = {end_.identity, end_.seq + 1, end_.chain};
 }
 
-crdt::Bytes encode(const Journal::Place& place) {
-  return crdt::seal_value(
-      crdt::ByteWriter().number(place.identity).number(place.seq).number(place.chain).take());
+crdt::Bytes encode(const Journal::Position& position) {
+  return crdt::with_checksum(crdt::ByteWriter()
+                                 .number(position.identity)
+                                 .number(position.seq)
+                                 .number(position.chain)
+                                 .take());
 }
 
-crdt::Result<Journal::Place> decode_place(crdt::BytesView bytes) {
-  const auto sound = crdt::open_value(bytes);
-  if (!sound) return damaged();
-  crdt::ByteReader in(*sound);
-  const Journal::Place place{in.number(), in.number(), in.number()};
-  if (!in.at_end()) return damaged();
-  return place;
+crdt::Result<Journal::Position> decode_position(crdt::BytesView bytes) {
+  const auto intact = crdt::verify_checksum(bytes);
+  if (!intact) return corrupt_journal();
+  crdt::ByteReader in(*intact);
+  const Journal::Position position{in.number(), in.number(), in.number()};
+  if (!in.at_end()) return corrupt_journal();
+  return position;
 }
 
 }  // namespace node

@@ -35,12 +35,12 @@ namespace node {
 
 class Journal {
  public:
-  struct Place {
+  struct Position {
     std::uint64_t identity = 0;  // Of the storage's run.
     std::uint64_t seq = 0;       // Of the next page.
     std::uint64_t chain = 0;     // Of that page.
 
-    bool operator==(const Place&) const = default;
+    bool operator==(const Position&) const = default;
   };
 
   // What a batch consists of: a key, and its new value or that it is gone.
@@ -63,10 +63,10 @@ class Journal {
 
   // Forgets what it knows, reads from `begin` on and calls `visit` for each change of each batch.
   // After an Error, `visit` has seen a part of them.
-  [[nodiscard]] crdt::Result<void> replay(const Place& begin, const Visit& visit);
+  [[nodiscard]] crdt::Result<void> replay(const Position& begin, const Visit& visit);
 
   // Whether every page still is as it was appended.
-  [[nodiscard]] crdt::Result<bool> is_sound() const;
+  [[nodiscard]] crdt::Result<bool> verify() const;
 
   // Rewrites a corrupt journal in place, without new disk space. [begin, end) are the pages that
   // were appended, and `rows` is the result of replaying them. After an error the journal covers
@@ -75,57 +75,59 @@ class Journal {
   // 1. Intact batches before the corruption stay. One batch of missing rows replaces the rest.
   // 2. Nothing is overwritten after a read error, because the pages may be intact.
   // 3. After a crash, replay() has the result that it had before the repair, or returns all rows.
-  [[nodiscard]] crdt::Result<void> repair(const Place& begin, const Place& end, Memtable& rows);
+  [[nodiscard]] crdt::Result<void> repair(const Position& begin, const Position& end,
+                                          Memtable& rows);
 
   // As if nothing was ever read or begun: whose journal it was is none of this store's any more.
-  void forget();
+  void reset();
 
-  // Durable when it returns. After an error nobody knows what of it is: begin_anew(). REQUIRES
+  // Durable when it returns. After an error nobody knows what of it is: create_file(). REQUIRES
   // room for it.
   [[nodiscard]] boost::system::result<void, CommitError> append(const Batch& batch);
 
-  // An empty one in a run of its own. Those before it are still there: end_former(), once the store
-  // says durably where this one begins; give_up(), where it is sure that the store never will.
-  [[nodiscard]] boost::system::result<void, CommitError> begin_anew();
-  void end_former();
-  void give_up();
+  // An empty one in a run of its own. Those before it are still there: remove_old_files(), once the
+  // store says durably where this one begins; remove_new_file(), where it is sure that the store
+  // never will.
+  [[nodiscard]] boost::system::result<void, CommitError> create_file();
+  void remove_old_files();
+  void remove_new_file();
 
-  void fill_ahead() { storage_.fill_ahead(); }
+  void zero_ahead() { storage_.zero_ahead(); }
 
   // What was appended is superfluous, and so is the place: no later one is equal to it. REQUIRES
   // pages() == 0.
-  void move_on();
+  void advance_position();
 
-  // Pages before `place` may be written over. REQUIRES a place at which a batch ended.
-  void trim(const Place& place) { begin_ = place; }
+  // Pages before `position` may be written over. REQUIRES a place at which a batch ended.
+  void trim(const Position& position) { begin_ = position; }
 
-  [[nodiscard]] const Place& begin() const { return begin_; }
-  [[nodiscard]] const Place& end() const { return end_; }
+  [[nodiscard]] const Position& begin() const { return begin_; }
+  [[nodiscard]] const Position& end() const { return end_; }
   [[nodiscard]] std::uint64_t pages() const { return end_.seq - begin_.seq; }
   [[nodiscard]] std::uint64_t room() const { return storage_.pages() - pages(); }
 
  private:
   // Visits the whole batches from end_ on, and advances end_ past them. Returns the place of the
   // first page that does not continue the journal.
-  [[nodiscard]] crdt::Result<Place> read_batches(const Visit& visit);
+  [[nodiscard]] crdt::Result<Position> read_batches(const Visit& visit);
   // Returns the batch as `count` pages that start at end_, and advances end_. The result is valid
   // until the next call. REQUIRES count >= batch.pages().
-  [[nodiscard]] crdt::BytesView lay_out(const Batch& batch, std::uint64_t count);
+  [[nodiscard]] crdt::BytesView encode_pages(const Batch& batch, std::uint64_t count);
   [[nodiscard]] boost::system::result<void, CommitError> write(std::uint64_t seq,
                                                                crdt::BytesView pages);
   [[nodiscard]] crdt::Result<void> rewrite_until(std::uint64_t end_seq, Memtable& rows);
-  [[nodiscard]] crdt::Result<bool> is_damaged() const;
+  [[nodiscard]] crdt::Result<bool> has_batch_after_end() const;
 
   JournalStorage& storage_;
-  Place begin_;
-  Place end_;
-  bool fresh_ = false;    // begin_anew() was the last to say which run it is,
-  bool former_ = false;   // and there was one of this store before.
-  crdt::Bytes laid_out_;  // The last batch; keeps its room.
+  Position begin_;
+  Position end_;
+  bool file_is_new_ = false;   // create_file() was the last to say which run it is,
+  bool has_old_file_ = false;  // and there was one of this store before.
+  crdt::Bytes page_buffer_;    // The last batch; keeps its room.
 };
 
 // As it is kept in the store; the inverse finds damage.
-[[nodiscard]] crdt::Bytes encode(const Journal::Place& place);
-[[nodiscard]] crdt::Result<Journal::Place> decode_place(crdt::BytesView bytes);
+[[nodiscard]] crdt::Bytes encode(const Journal::Position& position);
+[[nodiscard]] crdt::Result<Journal::Position> decode_position(crdt::BytesView bytes);
 
 }  // namespace node

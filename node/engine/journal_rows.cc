@@ -5,7 +5,8 @@
 namespace node {
 
 crdt::Bytes JournalRows::key_of(std::size_t slot) const {
-  return crdt::Bytes(WriteBehind::kFirstKey) + crdt::big_endian(identity_) + crdt::big_endian(slot);
+  return crdt::Bytes(WriteBehind::kReplayPositionKey) + crdt::big_endian(identity_) +
+         crdt::big_endian(slot);
 }
 
 // The store's own transaction is open: the next number will do, and rows of a run that was never

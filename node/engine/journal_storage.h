@@ -42,7 +42,7 @@ class JournalStorage {
   [[nodiscard]] virtual boost::system::result<void, CommitError> sync() = 0;
 
   // Nobody waits: makes pages ready that the next writes will need. Best effort.
-  virtual void fill_ahead() {}
+  virtual void zero_ahead() {}
 
   // Somebody else writes it meanwhile: what is read behind the end may be newer than the end.
   [[nodiscard]] virtual bool shared() const { return false; }

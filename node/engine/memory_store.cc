@@ -21,7 +21,7 @@ boost::system::result<void, CommitError> MemoryStore::commit() {
   std::optional<CommitFailure> failure = std::exchange(fail_next_, std::nullopt);
   if (!failure && fail_reads_) failure = CommitFailure::kIo;
   if (!failure && wrote) {
-    if (auto refused = refusal()) {
+    if (auto refused = why_unwritable()) {
       abort();
       return *std::move(refused);
     }
@@ -42,7 +42,7 @@ boost::system::result<void, CommitError> MemoryStore::commit() {
   return {};
 }
 
-std::optional<CommitError> MemoryStore::refusal() const {
+std::optional<CommitError> MemoryStore::why_unwritable() const {
   if (!disk_full_) return std::nullopt;
   return CommitError(CommitFailure::kDiskFull, "no space left (injected)");
 }
@@ -50,13 +50,13 @@ std::optional<CommitError> MemoryStore::refusal() const {
 void MemoryStore::abort() {
   CHECK(open_);
   open_ = false;
-  take_back(open_undo_);
+  roll_back(open_undo_);
 }
 
 void MemoryStore::crash(std::uint64_t kept_percent) {
   if (open_) abort();
   const std::size_t kept = unsynced_.size() * kept_percent / 100;
-  for (; unsynced_.size() > kept; unsynced_.pop_back()) take_back(unsynced_.back());
+  for (; unsynced_.size() > kept; unsynced_.pop_back()) roll_back(unsynced_.back());
   sync();
 }
 
@@ -79,7 +79,7 @@ StoreSize MemoryStore::size() const {
   return {bytes_, disk_full_ ? 0 : std::numeric_limits<std::uint64_t>::max()};
 }
 
-void MemoryStore::take_back(Undo& undo) {
+void MemoryStore::roll_back(Undo& undo) {
   for (auto entry = undo.rbegin(); entry != undo.rend(); ++entry) {
     auto& [key, old] = *entry;
     const auto found = map_.find(key);

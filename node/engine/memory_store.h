@@ -24,8 +24,8 @@ class MemoryStore final : public Store, private crdt::Transaction {
   [[nodiscard]] boost::system::result<void, CommitError> commit() override;
   void abort() override;
   [[nodiscard]] StoreSize size() const override;
-  [[nodiscard]] bool sound() const override { return !fail_reads_; }
-  [[nodiscard]] std::optional<CommitError> refusal() const override;
+  [[nodiscard]] bool reads_ok() const override { return !fail_reads_; }
+  [[nodiscard]] std::optional<CommitError> why_unwritable() const override;
 
   // A failed commit stores nothing.
   void fail_next_commit(CommitFailure failure) { fail_next_ = failure; }
@@ -60,7 +60,7 @@ class MemoryStore final : public Store, private crdt::Transaction {
             const std::function<bool(crdt::BytesView, crdt::BytesView)>& visit) override;
   std::optional<crdt::Bytes> last_key(crdt::BytesView from, crdt::BytesView to) override;
 
-  void take_back(Undo& undo);
+  void roll_back(Undo& undo);
 
   Contents map_;
   Undo open_undo_;

@@ -8,8 +8,8 @@
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/check.h"
+#include "crdt/base/common_prefix.h"
 #include "crdt/base/hash64.h"
-#include "crdt/base/shared_size.h"
 
 namespace node {
 namespace {
@@ -30,7 +30,7 @@ std::uint16_t kind_of(crdt::BytesView key) {
 constexpr std::size_t align(std::size_t size) { return (size + kAlign - 1) / kAlign * kAlign; }
 
 // The row of `key` among `rows`, which are in order; nullptr where there is none.
-Memtable::Row* find_rising(const std::vector<Memtable::Row*>& rows, crdt::BytesView key) {
+Memtable::Row* find_sorted(const std::vector<Memtable::Row*>& rows, crdt::BytesView key) {
   if (rows.empty() || rows.back()->key() < key) return nullptr;
   const auto at = std::lower_bound(rows.begin(), rows.end(), key, Memtable::Order());
   return (*at)->key() == key ? *at : nullptr;
@@ -40,7 +40,7 @@ Memtable::Row* find_rising(const std::vector<Memtable::Row*>& rows, crdt::BytesV
 std::size_t common_size(const std::vector<Memtable::Row*>& rows) {
   crdt::BytesView common = rows.front()->key();
   for (const Memtable::Row* row : rows) {
-    common = common.substr(0, crdt::shared_size(common, row->key()));
+    common = common.substr(0, crdt::common_prefix_size(common, row->key()));
   }
   return common.size();
 }
@@ -71,15 +71,15 @@ std::size_t Memtable::Hash::operator()(crdt::BytesView key) const { return crdt:
 const Memtable::Row* Memtable::find(crdt::BytesView key) const {
   const auto at = kinds_.find(kind_of(key));
   if (at == kinds_.end()) return nullptr;
-  const auto& [rises, rows, ordered] = at->second;
-  if (rises) return find_rising(rows, key);
+  const auto& [ascending, rows, ordered] = at->second;
+  if (ascending) return find_sorted(rows, key);
   const auto found = index_.find(key);
   return found == index_.end() ? nullptr : *found;
 }
 
-bool Memtable::rises(crdt::BytesView key) const {
+bool Memtable::ascending(crdt::BytesView key) const {
   const auto at = kinds_.find(kind_of(key));
-  return at != kinds_.end() && at->second.rises;
+  return at != kinds_.end() && at->second.ascending;
 }
 
 Memtable::Row& Memtable::set(crdt::BytesView key, const std::optional<crdt::BytesView>& value) {
@@ -91,47 +91,47 @@ Memtable::Row& Memtable::set(crdt::BytesView key, const std::optional<crdt::Byte
 void Memtable::assign(Row& row, const std::optional<crdt::BytesView>& value) {
   const std::size_t size = value ? value->size() : 0;
   CHECK(size <= UINT32_MAX - kAlign);
-  if (size > row.value_room_) {
-    row.value_ = take(align(size));
-    row.value_room_ = static_cast<std::uint32_t>(align(size));
+  if (size > row.value_capacity_) {
+    row.value_ = allocate(align(size));
+    row.value_capacity_ = static_cast<std::uint32_t>(align(size));
   }
   if (size > 0) std::memmove(row.value_, value->data(), size);
   row.value_size_ = static_cast<std::uint32_t>(size);
-  row.gone_ = !value;
+  row.erased_ = !value;
 }
 
 Memtable::Row& Memtable::find_or_add(crdt::BytesView key, std::size_t value_bytes) {
-  const std::size_t value_room = align(value_bytes);
+  const std::size_t value_capacity = align(value_bytes);
   Kind& kind = kinds_[kind_of(key)];
-  if (kind.rises) {
-    if (Row* row = find_rising(kind.rows, key)) return *row;
+  if (kind.ascending) {
+    if (Row* row = find_sorted(kind.rows, key)) return *row;
     if (kind.rows.empty() || kind.rows.back()->key() < key) {
-      return *kind.rows.emplace_back(make_row(key, value_room));
+      return *kind.rows.emplace_back(make_row(key, value_capacity));
     }
-    kind.rises = false;
+    kind.ascending = false;
     index_.insert(kind.rows.begin(), kind.rows.end());
     kind.rows.erase(kind.rows.begin(),
                     kind.rows.begin() + static_cast<std::ptrdiff_t>(kind.ordered));
     kind.ordered = 0;
   }
   return **index_.lazy_emplace(
-      key, [&](const auto& make) { make(kind.rows.emplace_back(make_row(key, value_room))); });
+      key, [&](const auto& make) { make(kind.rows.emplace_back(make_row(key, value_capacity))); });
 }
 
-Memtable::Row* Memtable::make_row(crdt::BytesView key, std::size_t value_room) {
+Memtable::Row* Memtable::make_row(crdt::BytesView key, std::size_t value_capacity) {
   CHECK(key.size() <= UINT16_MAX);
-  char* place = take(align(sizeof(Row) + key.size()) + value_room);
-  Row* row = new (place) Row;
+  char* memory = allocate(align(sizeof(Row) + key.size()) + value_capacity);
+  Row* row = new (memory) Row;
   row->key_size_ = static_cast<std::uint16_t>(key.size());
-  key.copy(place + sizeof(Row), key.size());
-  row->value_ = place + align(sizeof(Row) + key.size());
-  row->value_room_ = static_cast<std::uint32_t>(value_room);
+  key.copy(memory + sizeof(Row), key.size());
+  row->value_ = memory + align(sizeof(Row) + key.size());
+  row->value_capacity_ = static_cast<std::uint32_t>(value_capacity);
   bytes_ += kRowBytes - sizeof(Row);
   ++rows_;
   return row;
 }
 
-char* Memtable::take(std::size_t size) {
+char* Memtable::allocate(std::size_t size) {
   bytes_ += size;
   if (size > free_size_) {
     // What is large gets a block of its own, and rows go on sharing the one before it.
@@ -154,7 +154,7 @@ std::vector<Memtable::Row*> Memtable::list() {
     return all;
   }
   for (auto& [bytes, kind] : kinds_) {
-    if (!kind.rises) sort(kind.rows);
+    if (!kind.ascending) sort(kind.rows);
     all.insert(all.end(), kind.rows.begin(), kind.rows.end());
   }
   return all;
@@ -163,11 +163,11 @@ std::vector<Memtable::Row*> Memtable::list() {
 const Memtable::Rows& Memtable::in_order() {
   if (order_.size() == rows_) return order_;
   for (auto& [bytes, kind] : kinds_) {
-    if (!kind.rises) sort(kind.rows);
+    if (!kind.ascending) sort(kind.rows);
     for (; kind.ordered < kind.rows.size(); ++kind.ordered) {
       order_.insert(order_.end(), kind.rows[kind.ordered]);
     }
-    if (kind.rises) continue;
+    if (kind.ascending) continue;
     kind.rows.clear();
     kind.ordered = 0;
   }

@@ -35,7 +35,7 @@ class Memtable {
     }
     // Absent: the key is gone. Valid until it is set anew.
     [[nodiscard]] std::optional<crdt::BytesView> value() const {
-      if (gone_) return std::nullopt;
+      if (erased_) return std::nullopt;
       return crdt::BytesView(value_, value_size_);
     }
 
@@ -44,10 +44,10 @@ class Memtable {
    private:
     friend class Memtable;
 
-    bool gone_ = true;
+    bool erased_ = true;
     std::uint16_t key_size_ = 0;
     std::uint32_t value_size_ = 0;
-    std::uint32_t value_room_ = 0;
+    std::uint32_t value_capacity_ = 0;
     char* value_ = nullptr;
   };
   static_assert(sizeof(Row) == 24);
@@ -69,12 +69,12 @@ class Memtable {
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
 
   // Room in the index for as many rows as that of `other` has, so that it need not grow by halves.
-  void reserve_as(const Memtable& other) { index_.reserve(other.index_.size()); }
+  void reserve_like(const Memtable& other) { index_.reserve(other.index_.size()); }
 
   [[nodiscard]] const Row* find(crdt::BytesView key) const;
 
   // Whether keys of this one's kind rose so far.
-  [[nodiscard]] bool rises(crdt::BytesView key) const;
+  [[nodiscard]] bool ascending(crdt::BytesView key) const;
 
   // `value` may be a view of what it replaces. REQUIRES a key of 65,535 bytes at most.
   Row& set(crdt::BytesView key, const std::optional<crdt::BytesView>& value);
@@ -105,13 +105,13 @@ class Memtable {
 
   // Rows of one kind. All of them while they rise; then those that are not in order_ yet.
   struct Kind {
-    bool rises = true;
+    bool ascending = true;
     std::vector<Row*> rows;
     std::size_t ordered = 0;  // So many of rows are in order_.
   };
 
-  [[nodiscard]] Row* make_row(crdt::BytesView key, std::size_t value_room);
-  [[nodiscard]] char* take(std::size_t size);
+  [[nodiscard]] Row* make_row(crdt::BytesView key, std::size_t value_capacity);
+  [[nodiscard]] char* allocate(std::size_t size);
 
   std::vector<std::unique_ptr<char[]>> blocks_;
   char* free_ = nullptr;  // In the last block that rows share.

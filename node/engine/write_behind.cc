@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "crdt/base/check.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "node/core/store_key.h"
 
 namespace node {
@@ -16,23 +16,25 @@ namespace {
 // At two thirds a table begins to move, and while three bytes of it move for each that is added,
 // what gathers beside it comes to two ninths: both stay within the limit, and there is room for a
 // batch.
-constexpr std::size_t kMovedPerAdded = 3;
-constexpr std::size_t gathered_max(std::size_t waiting_bytes) { return waiting_bytes / 3 * 2; }
+constexpr std::size_t kFlushedPerAdded = 3;
+constexpr std::size_t active_bytes_max(std::size_t memtable_bytes) {
+  return memtable_bytes / 3 * 2;
+}
 
 // The same for pages of the journal: half of the limit, and an eighth while the table moves.
-constexpr std::uint64_t kPagesPart = 2;
-constexpr std::uint64_t kMovingPagesPart = 8;
+constexpr std::uint64_t kJournalFlushDivisor = 2;
+constexpr std::uint64_t kJournalDuringFlushDivisor = 8;
 
 // A step costs two syncs and the pages above the leaves, however little moves. Between commits few
 // commands meet one; a commit that finds much undone takes several milliseconds.
-constexpr std::size_t kMovedAhead = 256 << 10;
-constexpr std::size_t kMovedLate = 512 << 10;
-constexpr std::size_t kMovedAheadPart = 16;  // Of the limit, where that is small.
-constexpr std::size_t kMovedLatePart = 8;
+constexpr std::size_t kIdleFlushBytes = 256 << 10;
+constexpr std::size_t kCommitFlushBytes = 512 << 10;
+constexpr std::size_t kIdleFlushDivisor = 16;  // Of the limit, where that is small.
+constexpr std::size_t kCommitFlushDivisor = 8;
 
 // What fills a store leaves the journal out, which would only have it written twice, and takes what
 // waits along. With more than this beside it, that would lose its time to gather.
-constexpr std::size_t kBesideFilledPart = 20;  // Of the limit.
+constexpr std::size_t kBulkLoadDivisor = 20;  // Of the limit.
 
 constexpr std::size_t kAll = std::numeric_limits<std::size_t>::max();
 
@@ -42,7 +44,8 @@ std::size_t bytes_of(const Memtable::Row& row) {
 
 // The journal is no part of any range.
 crdt::BytesView end_of(crdt::BytesView to) {
-  return to.empty() ? WriteBehind::kFirstKey : std::min(to, WriteBehind::kFirstKey);
+  return to.empty() ? WriteBehind::kReplayPositionKey
+                    : std::min(to, WriteBehind::kReplayPositionKey);
 }
 
 // Of rows in the order of their keys, the first at or behind `key`.
@@ -52,10 +55,10 @@ auto first_from(const std::vector<Memtable::Row*>& rows, crdt::BytesView key) {
 }
 
 // The rows of two tables in the order of their keys: of two with one key, the newer one.
-class RowsFrom {
+class MergedRows {
  public:
-  RowsFrom(const Memtable::Rows& newer, const std::vector<Memtable::Row*>& older,
-           crdt::BytesView from)
+  MergedRows(const Memtable::Rows& newer, const std::vector<Memtable::Row*>& older,
+             crdt::BytesView from)
       : newer_(first_from(newer, from)),
         newer_end_(newer.end()),
         older_(first_from(older, from)),
@@ -111,8 +114,8 @@ crdt::Result<void> WriteBehind::open() {
 bool WriteBehind::check_journal() {
   CHECK(opened_ && txn_ == nullptr);
   if (loaded_ || load()) {
-    const auto sound = journal_.is_sound();
-    if (!sound || !*sound) replace_journal();
+    const auto intact = journal_.verify();
+    if (!intact || !*intact) replace_journal();
   }
   return !std::exchange(corruption_found_, false);
 }
@@ -120,38 +123,38 @@ bool WriteBehind::check_journal() {
 // A flush is atomic and leaves the bad file behind, so a repair in place is the second choice.
 void WriteBehind::replace_journal() {
   corruption_found_ = true;
-  if (!store_.refusal()) {
-    const bool anew = std::exchange(anew_, true);
+  if (!store_.why_unwritable()) {
+    const bool needed_new_journal = std::exchange(needs_new_journal_, true);
     txn_ = &store_.begin();
     const auto flushed = commit_directly();
     if (flushed) return;
-    direct_ = true;
+    bypass_journal_ = true;
     // Later commits must not depend on space for a second journal.
-    if (flushed.error().kind == CommitFailure::kDiskFull) anew_ = anew;
+    if (flushed.error().kind == CommitFailure::kDiskFull) needs_new_journal_ = needed_new_journal;
   }
   std::ignore = load();  // If this fails, begin() tries again.
 }
 
 crdt::Result<void> WriteBehind::load() {
-  retire_moved();
-  committed_.retain(std::exchange(gathers_, Memtable()));
+  retire_immutable();
+  committed_.retain(std::exchange(active_, Memtable()));
   touched_.clear();
-  void_end_.clear();
+  gap_end_.clear();
   loaded_ = false;
-  const auto place = read_place();
-  if (!place) return place.error();
-  if (*place) {
-    if (const auto replayed = replay_or_repair(**place); !replayed) return replayed;
+  const auto position = read_replay_position();
+  if (!position) return position.error();
+  if (*position) {
+    if (const auto replayed = replay_or_repair(**position); !replayed) return replayed;
   } else {
-    journal_.forget();
-    direct_ = anew_ = true;
+    journal_.reset();
+    bypass_journal_ = needs_new_journal_ = true;
   }
   note_committed();
   loaded_ = true;
   return {};
 }
 
-crdt::Result<void> WriteBehind::replay_or_repair(const Journal::Place& begin) {
+crdt::Result<void> WriteBehind::replay_or_repair(const Journal::Position& begin) {
   Memtable rows;
   const auto replayed =
       journal_.replay(begin, [&](crdt::BytesView key, const std::optional<crdt::BytesView>& value) {
@@ -161,13 +164,13 @@ crdt::Result<void> WriteBehind::replay_or_repair(const Journal::Place& begin) {
   const bool in_memory =
       begin.identity == committed_end_.identity && begin.seq <= committed_end_.seq;
   if (!in_memory || (replayed && journal_.end().seq >= committed_end_.seq)) {
-    if (replayed) gathers_ = std::move(rows);
+    if (replayed) active_ = std::move(rows);
     return replayed;
   }
   corruption_found_ = true;
   rows = {};
-  gathers_ = committed_.rebuild();
-  if (!journal_.repair(begin, committed_end_, gathers_)) direct_ = anew_ = true;
+  active_ = committed_.rebuild();
+  if (!journal_.repair(begin, committed_end_, active_)) bypass_journal_ = needs_new_journal_ = true;
   return {};
 }
 
@@ -177,15 +180,15 @@ void WriteBehind::note_committed() {
 }
 
 // A commit ends it although nothing was written: it alone tells whether a read failed.
-crdt::Result<std::optional<Journal::Place>> WriteBehind::read_place() {
+crdt::Result<std::optional<Journal::Position>> WriteBehind::read_replay_position() {
   txn_ = &store_.begin();
-  const auto stored = txn_->get(kFirstKey);
-  std::optional<crdt::Result<Journal::Place>> place;
-  if (stored) place = decode_place(*stored);
+  const auto stored = txn_->get(kReplayPositionKey);
+  std::optional<crdt::Result<Journal::Position>> position;
+  if (stored) position = decode_position(*stored);
   if (const auto read = end_transaction(); !read) return crdt::Error(read.error().message);
-  if (!place) return std::optional<Journal::Place>();
-  if (!*place) return place->error();
-  return std::optional(**place);
+  if (!position) return std::optional<Journal::Position>();
+  if (!*position) return position->error();
+  return std::optional(**position);
 }
 
 boost::system::result<void, CommitError> WriteBehind::end_transaction() {
@@ -199,19 +202,19 @@ crdt::Transaction& WriteBehind::begin() {
     if (const auto read = load(); !read) throw std::runtime_error(read.error().message);
   }
   // Only what is durable may move, so not between here and the commit.
-  if (moves_.empty() && enough_waits()) begin_moving();
+  if (immutable_.empty() && should_flush()) begin_flush();
   txn_ = &store_.begin();
-  fills_ = false;
+  bulk_loading_ = false;
   return *this;
 }
 
 boost::system::result<void, CommitError> WriteBehind::commit() {
   CHECK(txn_ != nullptr);
-  const bool writes = fills_ || !touched_.empty();
+  const bool writes = bulk_loading_ || !touched_.empty();
   auto committed = writes ? commit_touched() : end_transaction();
   loaded_ = committed.has_value();
   if (writes && committed) ++commits_;
-  direct_ = direct_ || !committed;
+  bypass_journal_ = bypass_journal_ || !committed;
   return committed;
 }
 
@@ -222,52 +225,52 @@ void WriteBehind::abort() {
   store_.abort();
 }
 
-boost::system::result<void, CommitError> WriteBehind::work_ahead() {
+boost::system::result<void, CommitError> WriteBehind::do_idle_work() {
   CHECK(txn_ == nullptr);
-  const std::size_t enough = std::min(kMovedAhead, limits_.waiting_bytes / kMovedAheadPart);
-  const bool due = loaded_ && !direct_ && !moves_.empty() && move_due_ >= enough;
-  if (due && !store_.refusal()) {
+  const std::size_t enough = std::min(kIdleFlushBytes, limits_.memtable_bytes / kIdleFlushDivisor);
+  const bool due = loaded_ && !bypass_journal_ && !immutable_.empty() && flush_debt_ >= enough;
+  if (due && !store_.why_unwritable()) {
     txn_ = &store_.begin();
-    move_rows(std::exchange(move_due_, 0));
-    auto moved = end_transaction();
-    loaded_ = moved.has_value();
-    direct_ = !loaded_;
-    if (!moved) return moved;
+    flush_rows(std::exchange(flush_debt_, 0));
+    auto flushed = end_transaction();
+    loaded_ = flushed.has_value();
+    bypass_journal_ = !loaded_;
+    if (!flushed) return flushed;
     committed_.release_tables();
   }
-  journal_.fill_ahead();
+  journal_.zero_ahead();
   return {};
 }
 
 boost::system::result<void, CommitError> WriteBehind::commit_touched() {
-  if (auto refused = store_.refusal()) {
+  if (auto refused = store_.why_unwritable()) {
     txn_ = nullptr;
     store_.abort();
     return *std::move(refused);
   }
-  if (direct_ || fills_) {
+  if (bypass_journal_ || bulk_loading_) {
     touched_.clear();
     return commit_directly();
   }
   const std::size_t bytes = collect_batch();
   if (!fits(batch_.pages())) return commit_directly();
-  move_due(bytes, batch_.pages());
+  flush_if_due(bytes, batch_.pages());
   if (!fits(batch_.pages())) return commit_directly();
-  if (auto moved = end_transaction(); !moved) return moved;
+  if (auto flushed = end_transaction(); !flushed) return flushed;
   committed_.release_tables();
   auto appended = journal_.append(batch_);
-  anew_ = !appended;
+  needs_new_journal_ = !appended;
   if (appended) note_committed();
   return appended;
 }
 
 // Everything goes to its place, and what the journal holds is superfluous.
 boost::system::result<void, CommitError> WriteBehind::commit_directly() {
-  if (!moves_.empty()) move_rows(kAll);
-  begin_moving();
-  move_rows(kAll);
-  if (anew_) {
-    const auto begun = journal_.begin_anew();
+  if (!immutable_.empty()) flush_rows(kAll);
+  begin_flush();
+  flush_rows(kAll);
+  if (needs_new_journal_) {
+    const auto begun = journal_.create_file();
     if (!begun) {
       txn_ = nullptr;
       store_.abort();
@@ -276,17 +279,17 @@ boost::system::result<void, CommitError> WriteBehind::commit_directly() {
   } else {
     // Who reads beside this one sees by the place that there was a commit
     // (node/disk/store_reader.h).
-    journal_.move_on();
+    journal_.advance_position();
   }
-  txn_->put(kFirstKey, encode(journal_.begin()));
+  txn_->put(kReplayPositionKey, encode(journal_.begin()));
   auto committed = end_transaction();
   if (!committed) {
     // Without room nothing was written. After any other failure the store may say so later.
-    if (committed.error().kind == CommitFailure::kDiskFull) journal_.give_up();
+    if (committed.error().kind == CommitFailure::kDiskFull) journal_.remove_new_file();
     return committed;
   }
-  direct_ = anew_ = false;
-  journal_.end_former();
+  bypass_journal_ = needs_new_journal_ = false;
+  journal_.remove_old_files();
   note_committed();
   return committed;
 }
@@ -304,97 +307,100 @@ std::size_t WriteBehind::collect_batch() {
 }
 
 bool WriteBehind::fits(std::uint64_t more_pages) const {
-  return waiting_bytes() <= limits_.waiting_bytes &&
+  return memtable_bytes() <= limits_.memtable_bytes &&
          journal_.pages() + more_pages <= journal_pages_max();
 }
 
-bool WriteBehind::enough_waits() const {
-  return gathers_.bytes() > gathered_max(limits_.waiting_bytes) ||
-         journal_.pages() > journal_pages_max() / kPagesPart;
+bool WriteBehind::should_flush() const {
+  return active_.bytes() > active_bytes_max(limits_.memtable_bytes) ||
+         journal_.pages() > journal_pages_max() / kJournalFlushDivisor;
 }
 
-void WriteBehind::begin_moving() {
-  CHECK(moves_.empty());
-  moves_ = std::exchange(gathers_, Memtable());
+void WriteBehind::begin_flush() {
+  CHECK(immutable_.empty());
+  immutable_ = std::exchange(active_, Memtable());
   // About as many rows will come as came. Of what was too large to wait, not.
-  if (moves_.bytes() <= limits_.waiting_bytes) gathers_.reserve_as(moves_);
-  moving_ = moves_.list();
-  moved_ = 0;
-  moves_end_ = journal_.end();
+  if (immutable_.bytes() <= limits_.memtable_bytes) active_.reserve_like(immutable_);
+  flush_order_ = immutable_.list();
+  flushed_rows_ = 0;
+  immutable_end_ = journal_.end();
 }
 
-void WriteBehind::move_due(std::size_t bytes_added, std::uint64_t pages_added) {
-  if (moves_.empty()) return;
-  move_due_ += kMovedPerAdded * bytes_added +
-               pages_added * (moves_.bytes() * kMovingPagesPart / journal_pages_max() + 1);
-  if (move_due_ < std::min(kMovedLate, limits_.waiting_bytes / kMovedLatePart)) return;
-  move_rows(std::exchange(move_due_, 0));
+void WriteBehind::flush_if_due(std::size_t bytes_added, std::uint64_t pages_added) {
+  if (immutable_.empty()) return;
+  flush_debt_ +=
+      kFlushedPerAdded * bytes_added +
+      pages_added * (immutable_.bytes() * kJournalDuringFlushDivisor / journal_pages_max() + 1);
+  if (flush_debt_ < std::min(kCommitFlushBytes, limits_.memtable_bytes / kCommitFlushDivisor))
+    return;
+  flush_rows(std::exchange(flush_debt_, 0));
 }
 
-void WriteBehind::move_rows(std::size_t bytes) {
-  void_end_.clear();
-  if (moves_.empty()) return end_moving();
-  for (std::size_t moved = 0; moved_ < moving_.size() && moved < bytes; ++moved_) {
-    const Memtable::Row& row = *moving_[moved_];
+void WriteBehind::flush_rows(std::size_t bytes) {
+  gap_end_.clear();
+  if (immutable_.empty()) return end_flush();
+  for (std::size_t flushed = 0; flushed_rows_ < flush_order_.size() && flushed < bytes;
+       ++flushed_rows_) {
+    const Memtable::Row& row = *flush_order_[flushed_rows_];
     if (const auto value = row.value()) {
       txn_->put(row.key(), *value);
     } else {
       txn_->erase(row.key());
     }
-    moved += bytes_of(row);
+    flushed += bytes_of(row);
   }
-  if (moved_ == moving_.size()) end_moving();
+  if (flushed_rows_ == flush_order_.size()) end_flush();
 }
 
 // All that waited when it began to move is in its place.
-void WriteBehind::end_moving() {
-  const bool early = crdt::planted(crdt::Bug::kJournalTrimmedEarly);
-  journal_.trim(early ? journal_.end() : moves_end_);
-  txn_->put(kFirstKey, encode(journal_.begin()));
-  retire_moved();
+void WriteBehind::end_flush() {
+  const bool early = crdt::injected(crdt::Bug::kJournalTrimmedEarly);
+  journal_.trim(early ? journal_.end() : immutable_end_);
+  txn_->put(kReplayPositionKey, encode(journal_.begin()));
+  retire_immutable();
 }
 
-void WriteBehind::retire_moved() {
-  moving_ = std::vector<Memtable::Row*>();  // Gives its room back, which {} would not.
-  committed_.retain(std::exchange(moves_, Memtable()));
-  move_due_ = 0;
+void WriteBehind::retire_immutable() {
+  flush_order_ = std::vector<Memtable::Row*>();  // Gives its room back, which {} would not.
+  committed_.retain(std::exchange(immutable_, Memtable()));
+  flush_debt_ = 0;
 }
 
 void WriteBehind::check_key(crdt::BytesView key) const {
-  CHECK(txn_ != nullptr && key < kFirstKey);
+  CHECK(txn_ != nullptr && key < kReplayPositionKey);
   check_store_key(key);
 }
 
 void WriteBehind::set(crdt::BytesView key, const std::optional<crdt::BytesView>& value) {
-  const std::size_t rows_before = gathers_.rows();
-  Memtable::Row& row = gathers_.find_or_add(key, value ? value->size() : 0);
+  const std::size_t rows_before = active_.rows();
+  Memtable::Row& row = active_.find_or_add(key, value ? value->size() : 0);
   if (!std::exchange(row.touched, true)) {
     touched_.push_back(&row);
-    committed_.save(row, gathers_.rows() > rows_before);
+    committed_.save(row, active_.rows() > rows_before);
   }
-  gathers_.assign(row, value);
+  active_.assign(row, value);
 }
 
 std::optional<crdt::BytesView> WriteBehind::get(crdt::BytesView key) {
   check_key(key);
-  const Memtable::Row* row = gathers_.find(key);
-  if (row == nullptr) row = moves_.find(key);
-  return row == nullptr ? placed(key) : row->value();
+  const Memtable::Row* row = active_.find(key);
+  if (row == nullptr) row = immutable_.find(key);
+  return row == nullptr ? get_from_store(key) : row->value();
 }
 
 // What lies in the store behind. Whoever numbers rows asks for one new key after another: what is
 // known to hold none of them need not be searched again.
-std::optional<crdt::BytesView> WriteBehind::placed(crdt::BytesView key) {
-  if (void_begin_ <= key && key < void_end_) return std::nullopt;
+std::optional<crdt::BytesView> WriteBehind::get_from_store(crdt::BytesView key) {
+  if (gap_begin_ <= key && key < gap_end_) return std::nullopt;
   const auto value = txn_->get(key);
-  if (value || !gathers_.rises(key)) return value;
-  void_begin_ = key;
-  void_end_ = kFirstKey;
-  txn_->scan(key, kFirstKey, [&](crdt::BytesView next, crdt::BytesView) {
-    void_end_ = next;
+  if (value || !active_.ascending(key)) return value;
+  gap_begin_ = key;
+  gap_end_ = kReplayPositionKey;
+  txn_->scan(key, kReplayPositionKey, [&](crdt::BytesView next, crdt::BytesView) {
+    gap_end_ = next;
     return false;
   });
-  if (!store_.sound()) void_end_.clear();
+  if (!store_.reads_ok()) gap_end_.clear();
   return std::nullopt;
 }
 
@@ -403,14 +409,14 @@ void WriteBehind::put(crdt::BytesView key, crdt::BytesView value) {
   set(key, value);
 }
 
-void WriteBehind::fill(crdt::BytesView key, crdt::BytesView value) {
+void WriteBehind::put_bulk(crdt::BytesView key, crdt::BytesView value) {
   check_key(key);
-  fills_ = fills_ || waiting_bytes() <= limits_.waiting_bytes / kBesideFilledPart;
+  bulk_loading_ = bulk_loading_ || memtable_bytes() <= limits_.memtable_bytes / kBulkLoadDivisor;
   // What waits is newer than what lies in its place.
-  if (!fills_ || gathers_.find(key) != nullptr || moves_.find(key) != nullptr) {
+  if (!bulk_loading_ || active_.find(key) != nullptr || immutable_.find(key) != nullptr) {
     return set(key, value);
   }
-  if (void_begin_ <= key && key < void_end_) void_end_.clear();
+  if (gap_begin_ <= key && key < gap_end_) gap_end_.clear();
   txn_->put(key, value);
 }
 
@@ -423,22 +429,22 @@ void WriteBehind::scan(crdt::BytesView from, crdt::BytesView to,
                        const std::function<bool(crdt::BytesView, crdt::BytesView)>& visit) {
   CHECK(txn_ != nullptr);
   to = end_of(to);
-  RowsFrom rows(gathers_.in_order(), moving_, from);
+  MergedRows rows(active_.in_order(), flush_order_, from);
   bool wanted = true;
   // Visits what waits before `key`.
-  const auto visit_waiting = [&](crdt::BytesView key) {
+  const auto visit_memtables = [&](crdt::BytesView key) {
     for (; wanted && rows.row() != nullptr && rows.row()->key() < key; rows.next()) {
       if (const auto value = rows.row()->value()) wanted = visit(rows.row()->key(), *value);
     }
     return wanted;
   };
   txn_->scan(from, to, [&](crdt::BytesView key, crdt::BytesView value) {
-    if (!visit_waiting(key)) return false;
+    if (!visit_memtables(key)) return false;
     // Replaced or gone: the change is visited before the next key.
     if (rows.row() != nullptr && rows.row()->key() == key) return true;
     return wanted = visit(key, value);
   });
-  if (wanted) visit_waiting(to);
+  if (wanted) visit_memtables(to);
 }
 
 std::optional<crdt::Bytes> WriteBehind::last_key(crdt::BytesView from, crdt::BytesView to) {
@@ -446,8 +452,8 @@ std::optional<crdt::Bytes> WriteBehind::last_key(crdt::BytesView from, crdt::Byt
   crdt::BytesView end = end_of(to);
   std::optional<crdt::Bytes> stored = txn_->last_key(from, end);
   while (true) {
-    const Memtable::Row* row = last_before(gathers_.in_order(), end);
-    const Memtable::Row* older = last_before(moving_, end);
+    const Memtable::Row* row = last_before(active_.in_order(), end);
+    const Memtable::Row* older = last_before(flush_order_, end);
     if (row == nullptr || (older != nullptr && older->key() > row->key())) row = older;
     if (row == nullptr || row->key() < from || (stored && crdt::BytesView(*stored) > row->key()))
       return stored;

@@ -20,7 +20,7 @@ void append_message(std::string& out, const FeedMessage& message, std::string_vi
 FeedReader::FeedReader(Feed feed, crdt::Repository& repository,
                        const std::optional<StreamId>& resume)
     : feed_(std::move(feed)),
-      run_(repository.run()),
+      epoch_(repository.epoch()),
       scope_(static_cast<std::uint32_t>(crdt::hash64(feed_.prefix + '\n' + feed_.filters))),
       resumed_(resume.has_value()) {
   if (resume && resume->scope == scope_ && resume->cursor.seq != 0 &&
@@ -33,7 +33,7 @@ FeedReader::FeedReader(Feed feed, crdt::Repository& repository,
 }
 
 std::string FeedReader::id_at(std::uint64_t seq) const {
-  return to_string(StreamId{{run_, snapshot_after_ ? 0 : seq}, scope_});
+  return to_string(StreamId{{epoch_, snapshot_after_ ? 0 : seq}, scope_});
 }
 
 crdt::Result<bool> FeedReader::fill(FeedSource& source, FeedSlice& slice) {

@@ -52,7 +52,7 @@ class FeedReader {
   [[nodiscard]] crdt::Result<void> read_pending(FeedSource& source, FeedSlice& slice);
 
   Feed feed_;
-  crdt::ReplicaId run_;
+  crdt::ReplicaId epoch_;
   std::uint32_t scope_;
   bool resumed_;
   // The last log row that was loaded. During the snapshot, the end of the log when it began.

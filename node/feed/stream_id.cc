@@ -3,13 +3,14 @@
 #include <array>
 #include <charconv>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 
 namespace node {
 
 std::string to_string(const StreamId& id) {
   std::string text;
-  for (const std::uint64_t number : {id.cursor.run.value, id.cursor.seq, std::uint64_t{id.scope}}) {
+  for (const std::uint64_t number :
+       {id.cursor.epoch.value, id.cursor.seq, std::uint64_t{id.scope}}) {
     std::array<char, 16> digits{};
     if (!text.empty()) text += '-';
     text.append(digits.data(),
@@ -22,11 +23,11 @@ std::optional<StreamId> parse_stream_id(std::string_view text) {
   const std::size_t first = text.find('-');
   const std::size_t last = text.rfind('-');
   if (first == last) return std::nullopt;
-  const auto run = crdt::number_in<std::uint64_t>(text.substr(0, first), 16);
-  const auto seq = crdt::number_in<std::uint64_t>(text.substr(first + 1, last - first - 1), 16);
-  const auto scope = crdt::number_in<std::uint32_t>(text.substr(last + 1), 16);
-  if (!run || !seq || !scope) return std::nullopt;
-  return StreamId{{{*run}, *seq}, *scope};
+  const auto epoch = crdt::parse_integer<std::uint64_t>(text.substr(0, first), 16);
+  const auto seq = crdt::parse_integer<std::uint64_t>(text.substr(first + 1, last - first - 1), 16);
+  const auto scope = crdt::parse_integer<std::uint32_t>(text.substr(last + 1), 16);
+  if (!epoch || !seq || !scope) return std::nullopt;
+  return StreamId{{{*epoch}, *seq}, *scope};
 }
 
 }  // namespace node

@@ -91,24 +91,24 @@ void add_clock_skew(const nlohmann::json& status, Findings& findings) {
        "The peer needs no restart"});
 }
 
-Finding shared_letter(const std::string& letter, const fields::Names& names, bool roster) {
+Finding shared_suffix(const std::string& suffix, const fields::Names& names, bool roster) {
   return {"equal-letters",
-          "Peers " + fields::comma_list(names) + " share the task-number suffix " + letter +
-              ". Tasks that they create at the same time get long labels such as 7" + letter +
+          "Peers " + fields::comma_list(names) + " share the task-number suffix " + suffix +
+              ". Tasks that they create at the same time get long labels such as 7" + suffix +
               "-3f2a",
           roster ? "Give each a different letter with `muster peers letter PEER LETTER`"
                  : "Give each a different \"letter\" in its configuration, and restart it"};
 }
 
-void add_shared_letters(const nlohmann::json& status, Findings& findings) {
-  std::map<std::string, fields::Names> by_letter;
-  by_letter[fields::text_at(status, "letter")].push_back(fields::text_at(status, "name"));
+void add_shared_suffixes(const nlohmann::json& status, Findings& findings) {
+  std::map<std::string, fields::Names> by_suffix;
+  by_suffix[fields::text_at(status, "letter")].push_back(fields::text_at(status, "name"));
   for (const nlohmann::json& peer : fields::child(status, "peers")) {
-    by_letter[fields::text_at(peer, "letter")].push_back(fields::text_at(peer, "name"));
+    by_suffix[fields::text_at(peer, "letter")].push_back(fields::text_at(peer, "name"));
   }
-  for (const auto& [letter, names] : by_letter) {
-    if (letter.empty() || names.size() < 2) continue;
-    findings.push_back(shared_letter(letter, names, fields::has_roster(status)));
+  for (const auto& [suffix, names] : by_suffix) {
+    if (suffix.empty() || names.size() < 2) continue;
+    findings.push_back(shared_suffix(suffix, names, fields::has_roster(status)));
   }
 }
 
@@ -126,7 +126,7 @@ Findings check_peers(const nlohmann::json& status, const std::string& software) 
   for (const nlohmann::json& peer : fields::child(status, "peers")) {
     add_other_peer(peer, running, findings);
   }
-  add_shared_letters(status, findings);
+  add_shared_suffixes(status, findings);
   add_clock_skew(status, findings);
   return findings;
 }

@@ -13,7 +13,7 @@ namespace {
 // A busy day can fill less than this: a channel with 24 tasks takes about 100 KB.
 constexpr std::uint64_t kDiskFreeMin = std::uint64_t{1} << 30;
 // For the store, the log, the listeners, links to 128 peers, and retries.
-constexpr std::uint64_t kDescriptorsBeside = 256;
+constexpr std::uint64_t kDescriptorsOverhead = 256;
 constexpr std::uint64_t kDescriptorsLeftMin = 64;
 // A backup is overdue after two intervals and this much time for the upload.
 constexpr std::uint64_t kBackupGraceSeconds = 300;
@@ -126,12 +126,12 @@ Findings check_descriptors(std::uint64_t used, std::uint64_t allowed,
                            std::uint64_t connections_max) {
   if (allowed == 0) return {};
   const bool scarce = allowed < used + kDescriptorsLeftMin;
-  if (!scarce && allowed >= connections_max + kDescriptorsBeside) return {};
+  if (!scarce && allowed >= connections_max + kDescriptorsOverhead) return {};
   return {{"few-descriptors",
            "The peer may open only " + std::to_string(allowed) + " files and sockets" +
                (used > 0 ? " and has " + std::to_string(used) + " open" : "") +
                ", while limits.connections is " + std::to_string(connections_max),
-           "Raise the limit above " + std::to_string(connections_max + kDescriptorsBeside) +
+           "Raise the limit above " + std::to_string(connections_max + kDescriptorsOverhead) +
                " (LimitNOFILE= in the systemd unit, or ulimit -Hn), or lower limits.connections"}};
 }
 

@@ -1,6 +1,6 @@
 #include "node/net/host_port.h"
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 
 namespace node {
 
@@ -16,7 +16,7 @@ crdt::Result<HostPort> parse_host_port(std::string_view text) {
   } else if (host.find(':') != std::string_view::npos) {
     return wrong;  // IPv6 without brackets: where does the port begin?
   }
-  const auto number = crdt::number_in<std::uint16_t>(port);
+  const auto number = crdt::parse_integer<std::uint16_t>(port);
   if (host.empty() || host.find_first_of(" \t\r\n/") != std::string_view::npos || !number) {
     return wrong;
   }
@@ -27,7 +27,7 @@ bool collide(const HostPort& one, const HostPort& other) {
   // "::" takes the addresses of both families.
   const auto holds = [](const HostPort& any, const HostPort& address) {
     const bool same_family = any.host == "::" || address.host.find(':') == std::string::npos;
-    return any.host == address.host || (is_any(any) && same_family);
+    return any.host == address.host || (is_wildcard(any) && same_family);
   };
   return one.port != 0 && one.port == other.port && (holds(one, other) || holds(other, one));
 }

@@ -19,7 +19,7 @@ struct HostPort {
 [[nodiscard]] crdt::Result<HostPort> parse_host_port(std::string_view text);
 
 // Whether who listens there listens at all addresses of the machine.
-[[nodiscard]] inline bool is_any(const HostPort& address) {
+[[nodiscard]] inline bool is_wildcard(const HostPort& address) {
   return address.host == "0.0.0.0" || address.host == "::";
 }
 

@@ -3,7 +3,7 @@
 #include <optional>
 #include <utility>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "node/net/host_port.h"
 #include "node/net/web_client.h"
 
@@ -39,7 +39,7 @@ crdt::Result<Url> parse_url(std::string_view text) {
   std::string_view authority = text.substr(0, slash);
   const std::size_t colon = authority.rfind(':');
   if (colon != std::string_view::npos && !authority.ends_with(']')) {
-    const auto port = crdt::number_in<std::uint16_t>(authority.substr(colon + 1));
+    const auto port = crdt::parse_integer<std::uint16_t>(authority.substr(colon + 1));
     if (!port || *port == 0) {
       return crdt::Error("\"" + std::string(authority.substr(colon + 1)) +
                          "\" is not a valid port");

@@ -21,7 +21,7 @@ namespace {
 
 constexpr std::size_t kOutBytesKept = 64 << 10;  // Larger answers are rare: give their buffer back.
 constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
-constexpr std::string_view kGiveUp =
+constexpr std::string_view kAbandonedBody =
     "{\"error\":\"the peer restarted before it could respond; try again\"}";
 // The admin route whose answer waits for a change.
 constexpr std::string_view kLongPollPath = "/api/v1/changes";
@@ -46,14 +46,14 @@ HttpConnection::HttpConnection(HttpHost& host, std::size_t body_bytes_max, FindB
 void HttpConnection::open(TcpSocket socket) {
   CHECK(stage_ == Stage::kClosed && handlers_ == 0);
   socket_ = std::move(socket);
-  tune(socket_);
+  set_socket_options(socket_);
   parser_.reset();
   in_begin_ = in_end_ = lingered_ = out_sent_ = 0;
   out_.clear();
-  writing_ = report_drained_ = watching_ = more_waits_ = false;
+  writing_ = report_drained_ = watching_ = has_pipelined_input_ = false;
   keep_alive_ = true;
   stage_ = Stage::kIdle;
-  deadline_ = host_.deadline(HttpHost::Patience::kHead);
+  deadline_ = host_.deadline(HttpHost::TimeoutKind::kHead);
   read();
 }
 
@@ -71,7 +71,7 @@ void HttpConnection::read() {
 
 void HttpConnection::on_read(error_code error, std::size_t count) {
   --handlers_;
-  if (stage_ == Stage::kClosed) return retire_if_quiet();
+  if (stage_ == Stage::kClosed) return retire_if_no_handlers();
   if (error) return close();
   if (stage_ == Stage::kLinger) return on_linger(count);
   in_end_ += count;
@@ -84,7 +84,7 @@ void HttpConnection::on_linger(std::size_t count) {
   in_begin_ = in_end_ = 0;
   if (lingered_ > kLingerBytesMax) return close();
   if (!host_.draining())
-    deadline_ = std::min(host_.deadline(HttpHost::Patience::kLinger), linger_until_);
+    deadline_ = std::min(host_.deadline(HttpHost::TimeoutKind::kLinger), linger_until_);
   read();
 }
 
@@ -115,10 +115,10 @@ void HttpConnection::parse() {
 // Each stage has one deadline from its beginning: bytes that trickle in do not move it.
 void HttpConnection::mark_progress() {
   if (parser_.head_done()) {
-    if (stage_ != Stage::kBody) deadline_ = host_.deadline(HttpHost::Patience::kBody);
+    if (stage_ != Stage::kBody) deadline_ = host_.deadline(HttpHost::TimeoutKind::kBody);
     stage_ = Stage::kBody;
   } else if (!parser_.untouched()) {
-    if (stage_ != Stage::kHead) deadline_ = host_.deadline(HttpHost::Patience::kHead);
+    if (stage_ != Stage::kHead) deadline_ = host_.deadline(HttpHost::TimeoutKind::kHead);
     stage_ = Stage::kHead;
   }
 }
@@ -138,7 +138,7 @@ void HttpConnection::begin_exchange() {
   stage_ = Stage::kExchange;
   deadline_ = 0;
   began_ = host_.tick();
-  more_waits_ = in_begin_ != in_end_;
+  has_pipelined_input_ = in_begin_ != in_end_;
   host_.exchange_began(exchange_, *this);
   if (!host_.intake().submit(std::move(request))) {
     end_exchange();
@@ -156,7 +156,7 @@ HttpHead HttpConnection::head_of(int status, std::string_view content_type) cons
   head.content_type = content_type;
   head.date = host_.date();
   head.uuid = uuid_;
-  head.wants_token = status == 401 && host_.listener() == Listener::kAdmin;
+  head.bearer_challenge = status == 401 && host_.listener() == Listener::kAdmin;
   if (!keep_alive_) {
     head.connection = "close";
   } else if (!may_stream_) {
@@ -208,13 +208,13 @@ void HttpConnection::part(const StreamPart& part) {
   flush();
 }
 
-void HttpConnection::give_up() {
+void HttpConnection::abandon_exchange() {
   if (stage_ == Stage::kStream) return end_stream();
-  HttpReply sorry;
-  sorry.exchange = exchange_;
-  sorry.status = 503;
-  sorry.body = kGiveUp;
-  reply(std::move(sorry));
+  HttpReply unavailable;
+  unavailable.exchange = exchange_;
+  unavailable.status = 503;
+  unavailable.body = kAbandonedBody;
+  reply(std::move(unavailable));
 }
 
 void HttpConnection::refuse(int status, std::string_view text) {
@@ -251,14 +251,14 @@ void HttpConnection::flush() {
 // Waits instead of writing asynchronously, because a stream's next part can reallocate out_.
 void HttpConnection::write_later() {
   writing_ = true;
-  deadline_ = host_.deadline(HttpHost::Patience::kWrite);
+  deadline_ = host_.deadline(HttpHost::TimeoutKind::kWrite);
   ++handlers_;
   socket_.async_wait(TcpSocket::wait_write, [this](error_code error) { on_writable(error); });
 }
 
 void HttpConnection::on_writable(error_code error) {
   --handlers_;
-  if (stage_ == Stage::kClosed) return retire_if_quiet();
+  if (stage_ == Stage::kClosed) return retire_if_no_handlers();
   if (error) return close();
   writing_ = false;
   flush();
@@ -279,7 +279,7 @@ void HttpConnection::flushed() {
 
 void HttpConnection::next_request() {
   stage_ = Stage::kIdle;
-  deadline_ = host_.deadline(HttpHost::Patience::kIdle);
+  deadline_ = host_.deadline(HttpHost::TimeoutKind::kIdle);
   if (in_begin_ == in_end_) return read_soon();
   parse();
 }
@@ -290,7 +290,7 @@ void HttpConnection::read_soon() {
   ++handlers_;
   asio::post(socket_.get_executor(), [this] {
     --handlers_;
-    if (stage_ == Stage::kClosed) return retire_if_quiet();
+    if (stage_ == Stage::kClosed) return retire_if_no_handlers();
     if (stage_ == Stage::kIdle) read();
   });
 }
@@ -299,8 +299,8 @@ void HttpConnection::begin_linger() {
   error_code ignored;
   socket_.shutdown(TcpSocket::shutdown_send, ignored);
   stage_ = Stage::kLinger;
-  deadline_ = host_.deadline(HttpHost::Patience::kLinger);
-  linger_until_ = std::max(deadline_, host_.deadline(HttpHost::Patience::kBody));
+  deadline_ = host_.deadline(HttpHost::TimeoutKind::kLinger);
+  linger_until_ = std::max(deadline_, host_.deadline(HttpHost::TimeoutKind::kBody));
   in_begin_ = in_end_ = 0;
   // A refused connection was already reading when it was opened.
   if (handlers_ == 0 || watching_) read();
@@ -312,11 +312,11 @@ void HttpConnection::sweep() {
     return refuse(408, "the request did not arrive in time");
   }
   const bool open = exchange_ != ExchangeId{};
-  if (open && !watching_ && !more_waits_ && host_.tick() > began_) watch();
+  if (open && !watching_ && !has_pipelined_input_ && host_.tick() > began_) watch_for_disconnect();
 }
 
 // Costs a system call, so only exchanges that outlast a sweep get it.
-void HttpConnection::watch() {
+void HttpConnection::watch_for_disconnect() {
   watching_ = true;
   ++handlers_;
   socket_.async_wait(TcpSocket::wait_read, [this, exchange = exchange_](error_code error) {
@@ -327,14 +327,14 @@ void HttpConnection::watch() {
 void HttpConnection::on_watched(ExchangeId exchange, error_code error) {
   --handlers_;
   watching_ = false;
-  if (stage_ == Stage::kClosed) return retire_if_quiet();
+  if (stage_ == Stage::kClosed) return retire_if_no_handlers();
   if (error || exchange != exchange_) return;
   char byte;
   error_code peeked;
   socket_.receive(asio::buffer(&byte, 1), TcpSocket::message_peek, peeked);
   if (peeked == asio::error::would_block) return;
   if (peeked) return close();
-  more_waits_ = true;
+  has_pipelined_input_ = true;
 }
 
 void HttpConnection::stop() {
@@ -343,7 +343,7 @@ void HttpConnection::stop() {
   const bool polling = stage_ == Stage::kExchange && exchange_ != ExchangeId{} && long_poll_;
   if (stage_ != Stage::kStream && !polling) return;
   static_cast<void>(host_.intake().submit(HttpGone{exchange_}));
-  give_up();
+  abandon_exchange();
 }
 
 // Ends the response properly, unless that would mean waiting for a client that does not read.
@@ -363,10 +363,10 @@ void HttpConnection::close() {
   }
   error_code ignored;
   socket_.close(ignored);
-  retire_if_quiet();
+  retire_if_no_handlers();
 }
 
-void HttpConnection::retire_if_quiet() {
+void HttpConnection::retire_if_no_handlers() {
   if (handlers_ == 0) host_.retired(*this);
 }
 

@@ -37,8 +37,8 @@ class HttpHost {
   [[nodiscard]] virtual std::uint64_t tick() const = 0;  // Counts sweeps.
 
   // The tick by which something that begins now must be over.
-  enum class Patience { kIdle, kHead, kBody, kWrite, kLinger };
-  [[nodiscard]] virtual std::uint64_t deadline(Patience patience) const = 0;
+  enum class TimeoutKind { kIdle, kHead, kBody, kWrite, kLinger };
+  [[nodiscard]] virtual std::uint64_t deadline(TimeoutKind timeout_kind) const = 0;
 
   virtual void exchange_began(ExchangeId exchange, HttpConnection& connection) = 0;
   virtual void exchange_ended(ExchangeId exchange) = 0;
@@ -68,14 +68,14 @@ class HttpConnection {
   // Of the exchange that this connection carries.
   void reply(HttpReply&& reply);
   void part(const StreamPart& part);
-  void give_up();  // No Replica will answer it.
+  void abandon_exchange();  // No Replica will answer it.
 
   void sweep();  // Once a tick.
   // Closes an idle connection now, and any other after its answer. Ends streams and long polls.
   void stop();
   void close();
 
-  std::size_t place = 0;  // In the server's list.
+  std::size_t index = 0;  // In the server's list.
 
  private:
   enum class Stage { kIdle, kHead, kBody, kExchange, kStream, kLinger, kClosed };
@@ -96,9 +96,9 @@ class HttpConnection {
   void write_later();
   void on_writable(boost::system::error_code error);
   void flushed();
-  void watch();
+  void watch_for_disconnect();
   void on_watched(ExchangeId exchange, boost::system::error_code error);
-  void retire_if_quiet();
+  void retire_if_no_handlers();
   void log_answer(int status, std::size_t bytes);
 
   HttpHost& host_;
@@ -129,7 +129,7 @@ class HttpConnection {
   bool keep_alive_ = false;
   bool chunked_ = false;
   bool watching_ = false;
-  bool more_waits_ = false;  // Pipelined bytes hide whether the client is still there.
+  bool has_pipelined_input_ = false;  // Pipelined bytes hide whether the client is still there.
 };
 
 }  // namespace node

@@ -86,7 +86,7 @@ void append_head(std::string& out, const HttpHead& head) {
     out += "\r\nX-Request-Id: ";
     out += to_string(head.uuid);
   }
-  if (head.wants_token) out += "\r\nWWW-Authenticate: Bearer realm=\"muster\"";
+  if (head.bearer_challenge) out += "\r\nWWW-Authenticate: Bearer realm=\"muster\"";
   out += "\r\nDate: ";
   out += head.date;
   // Answers show what is true now, and to one person.

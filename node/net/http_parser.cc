@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "crdt/base/check.h"
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 
 namespace node {
 namespace {
@@ -77,7 +77,7 @@ class Sink final : public http::basic_parser<true> {
       } else if (iequals(name, "X-Slack-Request-Timestamp")) {
         keep(request.timestamps, value);
       } else if (iequals(name, "X-Slack-Retry-Num")) {
-        request.retry = crdt::number_in<std::uint64_t>(value).value_or(0) > 0;
+        request.retry = crdt::parse_integer<std::uint64_t>(value).value_or(0) > 0;
       } else if (iequals(name, "X-Muster-Balanced")) {
         request.balanced = true;
       } else if (iequals(name, "X-Muster-CSRF")) {

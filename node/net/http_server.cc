@@ -39,8 +39,8 @@ class HttpServer::Impl final : public HttpHost {
   [[nodiscard]] std::string_view date() const override { return date_; }
   [[nodiscard]] std::uint64_t tick() const override { return tick_; }
 
-  [[nodiscard]] std::uint64_t deadline(Patience patience) const override {
-    return tick_ + ticks_[static_cast<std::size_t>(patience)];
+  [[nodiscard]] std::uint64_t deadline(TimeoutKind timeout_kind) const override {
+    return tick_ + ticks_[static_cast<std::size_t>(timeout_kind)];
   }
 
   void exchange_began(ExchangeId exchange, HttpConnection& connection) override {
@@ -49,14 +49,14 @@ class HttpServer::Impl final : public HttpHost {
   void exchange_ended(ExchangeId exchange) override { exchanges_.erase(exchange.value); }
 
   void retired(HttpConnection& connection) override {
-    std::unique_ptr<HttpConnection> gone = std::move(connections_[connection.place]);
-    if (connection.place + 1 != connections_.size()) {
-      connections_[connection.place] = std::move(connections_.back());
-      connections_[connection.place]->place = connection.place;
+    std::unique_ptr<HttpConnection> gone = std::move(connections_[connection.index]);
+    if (connection.index + 1 != connections_.size()) {
+      connections_[connection.index] = std::move(connections_.back());
+      connections_[connection.index]->index = connection.index;
     }
     connections_.pop_back();
     retired_.push_back(std::move(gone));
-    tell_when_empty();
+    notify_if_empty();
   }
 
   HttpConnection* find(ExchangeId exchange) {
@@ -69,7 +69,7 @@ class HttpServer::Impl final : public HttpHost {
     for (const auto& [exchange, connection] : exchanges_) {
       if (exchange < first_kept.value) dropped.push_back(connection);
     }
-    for (HttpConnection* connection : dropped) connection->give_up();
+    for (HttpConnection* connection : dropped) connection->abandon_exchange();
   }
 
   void set_limits(std::size_t body_bytes_max, std::size_t connections_max) {
@@ -89,7 +89,7 @@ class HttpServer::Impl final : public HttpHost {
     error_code ignored;
     acceptor_.close(ignored);
     for (HttpConnection* connection : snapshot()) connection->stop();
-    tell_when_empty();
+    notify_if_empty();
   }
 
   [[nodiscard]] const std::string& address() const { return address_; }
@@ -131,7 +131,7 @@ class HttpServer::Impl final : public HttpHost {
       pool_.pop_back();
     }
     HttpConnection& open = *connection;
-    open.place = connections_.size();
+    open.index = connections_.size();
     connections_.push_back(std::move(connection));
     open.open(std::move(socket));
     if (connections_.size() > options_.connections_max) {
@@ -158,7 +158,7 @@ class HttpServer::Impl final : public HttpHost {
     wait_for_sweep();
   }
 
-  void tell_when_empty() {
+  void notify_if_empty() {
     if (connections_.empty() && done_) std::exchange(done_, nullptr)();
   }
 

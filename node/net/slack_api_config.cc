@@ -14,7 +14,7 @@ bool is_this_machine(std::string_view host) {
 }
 
 // Of a header: what could end it would begin another one.
-bool fits_a_line(std::string_view text) {
+bool is_visible_ascii(std::string_view text) {
   return std::all_of(text.begin(), text.end(), [](char c) { return c > ' ' && c < 0x7f; });
 }
 
@@ -38,21 +38,21 @@ crdt::Result<ApiUrl> parse_api_url(std::string_view text) {
   const auto refuse = [&](const std::string& why) {
     return crdt::Error("\"" + std::string(text) + "\" " + why);
   };
-  if (!fits_a_line(text)) return refuse("contains characters that are not allowed in a URL");
+  if (!is_visible_ascii(text)) return refuse("contains characters that are not allowed in a URL");
   ApiUrl url;
   std::string_view rest = text;
-  constexpr std::string_view kSafe = "https://";
-  constexpr std::string_view kPlain = "http://";
-  url.tls = rest.starts_with(kSafe);
-  if (!url.tls && !rest.starts_with(kPlain)) return refuse("does not begin with https://");
-  rest.remove_prefix(url.tls ? kSafe.size() : kPlain.size());
+  constexpr std::string_view kHttpsScheme = "https://";
+  constexpr std::string_view kHttpScheme = "http://";
+  url.tls = rest.starts_with(kHttpsScheme);
+  if (!url.tls && !rest.starts_with(kHttpScheme)) return refuse("does not begin with https://");
+  rest.remove_prefix(url.tls ? kHttpsScheme.size() : kHttpScheme.size());
   const std::size_t slash = std::min(rest.find('/'), rest.size());
-  std::string place(rest.substr(0, slash));
+  std::string authority(rest.substr(0, slash));
   url.path = slash == rest.size() ? "/" : rest.substr(slash);
   if (url.path.back() != '/') url.path += '/';
-  const bool has_port = place.rfind(':') != std::string::npos && !place.ends_with(']');
-  if (!has_port) place += url.tls ? ":443" : ":80";
-  auto parsed = parse_host_port(place);
+  const bool has_port = authority.rfind(':') != std::string::npos && !authority.ends_with(']');
+  if (!has_port) authority += url.tls ? ":443" : ":80";
+  auto parsed = parse_host_port(authority);
   if (!parsed) return refuse("has an invalid host: " + parsed.error().message);
   url.host = std::move(parsed->host);
   url.port = parsed->port;
@@ -65,14 +65,14 @@ crdt::Result<ApiUrl> parse_api_url(std::string_view text) {
 crdt::Result<void> check_token(std::string_view token) {
   // One that expires begins with the second.
   const bool bot = token.starts_with("xoxb-") || token.starts_with("xoxe.xoxb-");
-  if (bot && fits_a_line(token)) return {};
+  if (bot && is_visible_ascii(token)) return {};
   return crdt::Error(
       std::string("expected a Slack bot token on one line, as in xoxb-...") +
       (token.starts_with("xapp-") ? "; an app-level token belongs in slack.app_token_file" : ""));
 }
 
 crdt::Result<void> check_app_token(std::string_view token) {
-  if (token.starts_with("xapp-") && fits_a_line(token)) return {};
+  if (token.starts_with("xapp-") && is_visible_ascii(token)) return {};
   return crdt::Error(std::string("expected an app-level token on one line, as in xapp-...") +
                      (token.starts_with("xox") ? ", but found a bot or user token" : ""));
 }

@@ -13,10 +13,10 @@ namespace node {
 
 struct SlackApiConfig {
   std::string url = "https://slack.com/api/";
-  std::string proxy;        // "host:port", where this network has no other way out; empty: none.
-  std::string token;        // Of the app's bot user, "xoxb-...". Empty if none is configured.
-  std::string lacks;        // Why there is no token where one was to be; a sentence.
-  std::string app_token{};  // "xapp-...". If set, the peer uses Socket Mode.
+  std::string proxy;  // "host:port", where this network has no other way out; empty: none.
+  std::string token;  // Of the app's bot user, "xoxb-...". Empty if none is configured.
+  std::string missing_token_reason;  // Why there is no token where one was to be; a sentence.
+  std::string app_token{};           // "xapp-...". If set, the peer uses Socket Mode.
 };
 
 // Without TLS only on this machine, as for a pretend Slack: else whoever is on the way could read

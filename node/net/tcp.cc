@@ -33,7 +33,7 @@ std::string to_string(const tcp::endpoint& endpoint) {
   return to_string(HostPort{endpoint.address().to_string(), endpoint.port()});
 }
 
-void tune(TcpSocket& socket) {
+void set_socket_options(TcpSocket& socket) {
   // Failures show at the next read or write.
   error_code ignored;
   socket.set_option(tcp::no_delay(true), ignored);

@@ -28,6 +28,6 @@ using Timer = boost::asio::basic_waitable_timer<
 [[nodiscard]] std::string to_string(const boost::asio::ip::tcp::endpoint& endpoint);
 
 // What accepted and dialled sockets have in common: no delay of small writes, no blocking calls.
-void tune(TcpSocket& socket);
+void set_socket_options(TcpSocket& socket);
 
 }  // namespace node

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 
 namespace node {
 namespace {
@@ -68,7 +68,7 @@ std::string_view HttpAnswer::header(std::string_view name) const {
 std::chrono::seconds retry_after_of(const HttpAnswer& answer, crdt::WallTime now) {
   constexpr std::int64_t kDaySeconds = 86'400;
   const std::string text(answer.header("retry-after"));
-  auto seconds = crdt::number_in<std::int64_t>(text);
+  auto seconds = crdt::parse_integer<std::int64_t>(text);
   if (!seconds) {
     const auto unix_now = std::chrono::floor<std::chrono::seconds>(now.time_since_epoch());
     seconds = curl_getdate(text.c_str(), nullptr) - unix_now.count();  // Negative if invalid.

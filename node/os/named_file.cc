@@ -11,7 +11,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "node/os/rights.h"
+#include "node/os/privileges.h"
 #include "node/os/secret_text.h"
 #include "node/os/text_file.h"
 #include "slack/json/json_file.h"
@@ -28,7 +28,7 @@ std::string temporary_dir() {
 }
 
 crdt::Result<NamedFile> open_in_place(const std::string& path) {
-  const RightsAt rights(path);
+  const ScopedOwnerPrivileges privileges(path);
   NamedFile file{path, std::make_unique<std::ifstream>(path, std::ios::binary)};
   if (!*file.in) return crdt::Error("cannot read " + path + ": " + std::strerror(errno));
   return file;

@@ -1,7 +1,7 @@
 // Input files that a command line names. The name "-" means standard input.
 //
 // A file is opened with the privileges of the owner of its directory, and stays readable after the
-// process drops its own (node/os/rights.h).
+// process drops its own (node/os/privileges.h).
 #pragma once
 
 #include <fstream>

@@ -16,7 +16,7 @@
 #include <thread>
 
 #include "node/os/disk_full.h"
-#include "node/os/rights.h"
+#include "node/os/privileges.h"
 #include "node/os/sync_folder.h"
 #include "node/os/text_file.h"
 
@@ -28,11 +28,11 @@ using namespace std::chrono_literals;
 // Small enough that a node's own fsync on the same disk never waits for much of this.
 constexpr std::uint64_t kSyncEvery = 4 << 20;
 
-constexpr std::chrono::milliseconds kLookEvery{10};
-constexpr std::chrono::seconds kLeavesWithin{2};
+constexpr std::chrono::milliseconds kLockPollInterval{10};
+constexpr std::chrono::seconds kLockWaitMax{2};
 
 // 0 where `path` names the open file. Whoever tries again at once may have another one there.
-int compare(const std::string& path, int descriptor) {
+int check_same_file(const std::string& path, int descriptor) {
   struct stat there {};
   struct stat same {};
   if (::lstat(path.c_str(), &there) != 0 || ::fstat(descriptor, &same) != 0) return errno;
@@ -40,25 +40,25 @@ int compare(const std::string& path, int descriptor) {
 }
 
 int remove_if_same(const std::string& path, int descriptor) {
-  if (const int code = compare(path, descriptor)) return code;
+  if (const int code = check_same_file(path, descriptor)) return code;
   return ::unlink(path.c_str()) == 0 ? 0 : errno;
 }
 
 // Whether somebody writes it, or is about to remove it: not where they were killed a moment ago.
-bool is_held(int file) {
-  for (auto waited = 0ms; waited < kLeavesWithin; waited += kLookEvery) {
+bool is_locked_by_writer(int file) {
+  for (auto waited = 0ms; waited < kLockWaitMax; waited += kLockPollInterval) {
     if (::flock(file, LOCK_EX | LOCK_NB) == 0) return false;
     if (errno != EWOULDBLOCK) return false;  // Its disk knows no locks.
-    std::this_thread::sleep_for(kLookEvery);
+    std::this_thread::sleep_for(kLockPollInterval);
   }
   return true;
 }
 
 // Removes what an earlier attempt left. 0, or why not.
-int clear(const std::string& unfinished) {
+int remove_leftover(const std::string& unfinished) {
   const int left = ::open(unfinished.c_str(), O_RDWR | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
   if (left < 0) return ::unlink(unfinished.c_str()) == 0 || errno == ENOENT ? 0 : errno;
-  const int code = is_held(left) ? EBUSY : remove_if_same(unfinished, left);
+  const int code = is_locked_by_writer(left) ? EBUSY : remove_if_same(unfinished, left);
   ::close(left);
   return code == ENOENT ? 0 : code;
 }
@@ -67,11 +67,11 @@ int clear(const std::string& unfinished) {
 
 NewFile::~NewFile() {
   if (descriptor_ >= 0) ::close(descriptor_);
-  if (keeper_ <= 0) return;
+  if (helper_ <= 0) return;
   // Not only closed: a later child of this process may hold it open, too.
-  ::shutdown(orders_, SHUT_RDWR);
-  ::close(orders_);
-  ::waitpid(keeper_, nullptr, 0);
+  ::shutdown(socket_, SHUT_RDWR);
+  ::close(socket_);
+  ::waitpid(helper_, nullptr, 0);
 }
 
 crdt::Error NewFile::failed(const char* doing) const {
@@ -87,11 +87,11 @@ crdt::Result<void> NewFile::open(const std::string& path) {
   path_ = path;
   unfinished_ = path + ".unfinished";
   {
-    const RightsAt rights(path);
-    if (is_taken(path)) {
+    const ScopedOwnerPrivileges privileges(path);
+    if (path_exists(path)) {
       return crdt::Error(path + " already exists; choose another name");
     }
-    if (const int code = clear(unfinished_)) {
+    if (const int code = remove_leftover(unfinished_)) {
       errno = code;
       return failed("replace the unfinished copy of");
     }
@@ -99,27 +99,27 @@ crdt::Result<void> NewFile::open(const std::string& path) {
     if (descriptor_ < 0) return failed("make");
     static_cast<void>(::flock(descriptor_, LOCK_EX | LOCK_NB));  // The keeper's, too.
   }
-  return start_keeper() ? crdt::Result<void>() : failed("make");
+  return start_helper() ? crdt::Result<void>() : failed("make");
 }
 
-bool NewFile::start_keeper() {
+bool NewFile::start_helper() {
   std::array<int, 2> ends{};
   if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) return false;
-  orders_ = ends[0];
-  keeper_ = ::fork();
-  if (keeper_ == 0) {
-    ::close(orders_);
-    keep(ends[1]);
+  socket_ = ends[0];
+  helper_ = ::fork();
+  if (helper_ == 0) {
+    ::close(socket_);
+    run_helper(ends[1]);
   }
   ::close(ends[1]);
   int code = ECHILD;
-  if (keeper_ > 0) static_cast<void>(::recv(orders_, &code, sizeof code, MSG_WAITALL));
+  if (helper_ > 0) static_cast<void>(::recv(socket_, &code, sizeof code, MSG_WAITALL));
   errno = code;
   return code == 0;
 }
 
 // Nothing that the peer can reach tells this process more than an Order.
-void NewFile::keep(int orders) const noexcept {
+void NewFile::run_helper(int commands) const noexcept {
   sigset_t all{};
   ::sigfillset(&all);
   ::sigprocmask(SIG_SETMASK, &all, nullptr);  // Ctrl-C is for the writer.
@@ -129,13 +129,13 @@ void NewFile::keep(int orders) const noexcept {
   } catch (const std::exception&) {
     code = EPERM;
   }
-  Order order{};
-  while (::write(orders, &code, sizeof code) == sizeof code && code != EPERM &&
-         ::read(orders, &order, sizeof order) == sizeof order) {
-    if (order == Order::kRemove) {
+  Command command{};
+  while (::write(commands, &code, sizeof code) == sizeof code && code != EPERM &&
+         ::read(commands, &command, sizeof command) == sizeof command) {
+    if (command == Command::kRemove) {
       code = remove_if_same(path_, descriptor_);
     } else {
-      code = compare(unfinished_, descriptor_);
+      code = check_same_file(unfinished_, descriptor_);
       if (code == 0) code = publish_file(unfinished_, path_);
     }
   }
@@ -143,10 +143,10 @@ void NewFile::keep(int orders) const noexcept {
   ::_exit(0);
 }
 
-int NewFile::ask_keeper(Order order) const {
+int NewFile::send_to_helper(Command command) const {
   int code = 0;
-  const bool answered = ::send(orders_, &order, sizeof order, MSG_NOSIGNAL) == sizeof order &&
-                        ::recv(orders_, &code, sizeof code, MSG_WAITALL) == sizeof code;
+  const bool answered = ::send(socket_, &command, sizeof command, MSG_NOSIGNAL) == sizeof command &&
+                        ::recv(socket_, &code, sizeof code, MSG_WAITALL) == sizeof code;
   return answered ? code : ECHILD;
 }
 
@@ -160,16 +160,16 @@ crdt::Result<void> NewFile::write(std::string_view bytes) {
 
 crdt::Result<void> NewFile::finish() {
   if (::fsync(descriptor_) != 0) return failed("write");
-  if (const int code = ask_keeper(Order::kPublish)) {
+  if (const int code = send_to_helper(Command::kPublish)) {
     errno = code;
     return failed("make");
   }
   return {};
 }
 
-void NewFile::take_back() { static_cast<void>(ask_keeper(Order::kRemove)); }
+void NewFile::unpublish() { static_cast<void>(send_to_helper(Command::kRemove)); }
 
-bool is_taken(const std::string& path) {
+bool path_exists(const std::string& path) {
   std::error_code ignored;
   return std::filesystem::exists(std::filesystem::symlink_status(path, ignored));
 }

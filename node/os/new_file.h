@@ -4,8 +4,8 @@
 // Shape    written beside it, as PATH.unfinished, for its owner alone (mode 0600): what a peer
 //          holds is theirs to read whose peer it is. What an earlier attempt left is replaced, but
 //          not under the hands of whoever writes it still.
-//          A process of its own keeps the rights that the names need (node/os/rights.h): the writer
-//          may give its own up, and what it left unfinished goes, however it ends.
+//          A process of its own keeps the rights that the names need (node/os/privileges.h): the
+//          writer may give its own up, and what it left unfinished goes, however it ends.
 // Errors   one sentence that names the file; nothing is left of it.
 #pragma once
 
@@ -30,27 +30,27 @@ class NewFile {
   [[nodiscard]] crdt::Result<void> open(const std::string& path);
   [[nodiscard]] crdt::Result<void> write(std::string_view bytes);
   [[nodiscard]] crdt::Result<void> finish();
-  void take_back();  // After finish().
+  void unpublish();  // After finish().
 
   [[nodiscard]] int descriptor() const { return descriptor_; }
 
  private:
-  enum class Order : char { kPublish, kRemove };
+  enum class Command : char { kPublish, kRemove };
 
   [[nodiscard]] crdt::Error failed(const char* doing) const;
-  [[nodiscard]] bool start_keeper();
-  [[noreturn]] void keep(int orders) const noexcept;
-  [[nodiscard]] int ask_keeper(Order order) const;
+  [[nodiscard]] bool start_helper();
+  [[noreturn]] void run_helper(int commands) const noexcept;
+  [[nodiscard]] int send_to_helper(Command command) const;
 
   std::string path_;
   std::string unfinished_;
   int descriptor_ = -1;
-  int orders_ = -1;
-  pid_t keeper_ = -1;
+  int socket_ = -1;
+  pid_t helper_ = -1;
   std::uint64_t unsynced_ = 0;
 };
 
 // Whether something has this name already, be it a link to nowhere.
-[[nodiscard]] bool is_taken(const std::string& path);
+[[nodiscard]] bool path_exists(const std::string& path);
 
 }  // namespace node

@@ -19,7 +19,7 @@ class ServiceManager {
   [[nodiscard]] static ServiceManager from_environment();
 
   // "READY=1", "STOPPING=1", "WATCHDOG=1".
-  void tell(std::string_view fact) const;
+  void notify(std::string_view state) const;
 
   // How often to tell it "WATCHDOG=1": twice in the time after which it would kill the process.
   [[nodiscard]] std::optional<std::chrono::microseconds> watchdog_every() const {

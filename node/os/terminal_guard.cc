@@ -10,7 +10,7 @@
 
 namespace node {
 
-void forbid_typing() {
+void forbid_terminal_injection() {
   const std::unique_ptr<void, decltype(&::seccomp_release)> rules(::seccomp_init(SCMP_ACT_ALLOW),
                                                                   &::seccomp_release);
   int error = rules != nullptr ? 0 : -ENOMEM;

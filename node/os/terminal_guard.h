@@ -9,6 +9,6 @@
 
 namespace node {
 
-void forbid_typing();
+void forbid_terminal_injection();
 
 }  // namespace node

@@ -55,7 +55,7 @@ crdt::Error truncated_picture(const std::string& format) {
   return crdt::Error("the " + format + " file is truncated");
 }
 
-crdt::Error damaged_picture(const std::string& format, const std::string& detail) {
+crdt::Error corrupt_picture(const std::string& format, const std::string& detail) {
   return crdt::Error("the " + format + " file cannot be decoded: " + detail);
 }
 

@@ -41,7 +41,7 @@ void load_picture_decoder(std::string_view file);
 
 // Shared by the decoders.
 [[nodiscard]] crdt::Error truncated_picture(const std::string& format);
-[[nodiscard]] crdt::Error damaged_picture(const std::string& format, const std::string& detail);
+[[nodiscard]] crdt::Error corrupt_picture(const std::string& format, const std::string& detail);
 [[nodiscard]] std::size_t big_endian_field(std::string_view bytes);
 
 }  // namespace node

@@ -26,7 +26,7 @@ crdt::Error gif_failure(int code) {
     return truncated_picture("GIF");
   }
   const char* const detail = GifErrorString(code);
-  return damaged_picture("GIF", detail != nullptr ? detail : "invalid data");
+  return corrupt_picture("GIF", detail != nullptr ? detail : "invalid data");
 }
 
 // Reads up to the pixels of the first frame and returns the index of its transparent color.
@@ -34,7 +34,7 @@ crdt::Result<int> seek_gif_frame(GifFileType* gif) {
   GraphicsControlBlock control{.TransparentColor = NO_TRANSPARENT_COLOR};
   GifRecordType record = UNDEFINED_RECORD_TYPE;
   while (DGifGetRecordType(gif, &record) == GIF_OK) {
-    if (record == TERMINATE_RECORD_TYPE) return damaged_picture("GIF", "no frame");
+    if (record == TERMINATE_RECORD_TYPE) return corrupt_picture("GIF", "no frame");
     if (record == IMAGE_DESC_RECORD_TYPE) {
       if (DGifGetImageDesc(gif) != GIF_OK) break;
       return control.TransparentColor;
@@ -72,13 +72,13 @@ crdt::Result<DecodedPicture> decode_gif(std::string_view file) {
   const auto transparent = seek_gif_frame(gif.get());
   if (!transparent) return transparent.error();
   const GifImageDesc& frame = gif->Image;
-  if (frame.Width <= 0 || frame.Height <= 0) return damaged_picture("GIF", "empty frame");
+  if (frame.Width <= 0 || frame.Height <= 0) return corrupt_picture("GIF", "empty frame");
   // Like browsers, enlarge a screen that is too small for its frame.
   const std::size_t width = std::max(gif->SWidth, frame.Left + frame.Width);
   const std::size_t height = std::max(gif->SHeight, frame.Top + frame.Height);
   if (const auto valid = check_dimensions(width, height); !valid) return valid.error();
   const ColorMapObject* colors = frame.ColorMap != nullptr ? frame.ColorMap : gif->SColorMap;
-  if (colors == nullptr) return damaged_picture("GIF", "no color table");
+  if (colors == nullptr) return corrupt_picture("GIF", "no color table");
 
   SquareCanvas canvas(width, height);
   std::vector<GifPixelType> indexes(frame.Width);

@@ -29,9 +29,9 @@ bool ends_inside_a_box(std::string_view file) {
   return !file.empty();
 }
 
-crdt::Error damaged_heif(std::string_view file, const std::string& detail) {
+crdt::Error corrupt_heif(std::string_view file, const std::string& detail) {
   const std::string format(heif_format(file));
-  return ends_inside_a_box(file) ? truncated_picture(format) : damaged_picture(format, detail);
+  return ends_inside_a_box(file) ? truncated_picture(format) : corrupt_picture(format, detail);
 }
 
 crdt::Error heif_failure(std::string_view file, const heif_error& error) {
@@ -40,11 +40,11 @@ crdt::Error heif_failure(std::string_view file, const heif_error& error) {
     return crdt::Error(kPictureNeedsTooMuchMemory);
   }
   if (error.code == heif_error_Decoder_plugin_error) {
-    return damaged_heif(file, "invalid compressed data");
+    return corrupt_heif(file, "invalid compressed data");
   }
   std::string detail = error.message;  // It can quote bytes of the file.
   std::erase_if(detail, [](char c) { return c < ' ' || c > '~'; });
-  return damaged_heif(file, detail);
+  return corrupt_heif(file, detail);
 }
 
 // Newer versions of libheif leave a tile blank if they cannot decode it, and only warn. Their
@@ -175,14 +175,14 @@ crdt::Result<DecodedPicture> decode_heif_item(const HeifLibrary& heif, std::stri
   if (error.code != heif_error_Ok) return heif_failure(file, error);
   const std::unique_ptr<heif_image, decltype(heif.image_release)> image(decoded,
                                                                         heif.image_release);
-  if (has_blank_tile(heif, image.get())) return damaged_heif(file, "invalid tile");
+  if (has_blank_tile(heif, image.get())) return corrupt_heif(file, "invalid tile");
   std::vector<HeifPlane> planes;
   for (const auto channel : {heif_channel_R, heif_channel_G, heif_channel_B, heif_channel_Alpha}) {
     const auto plane = HeifPlane::of(heif, image.get(), channel);
     if (!plane) break;
     planes.push_back(*plane);
   }
-  if (planes.size() < 3) return damaged_heif(file, "no colors");
+  if (planes.size() < 3) return corrupt_heif(file, "no colors");
   // The compressed data can have another size than the header declares.
   if (const auto valid = check_dimensions(planes[0].width, planes[0].height); !valid) {
     return valid.error();

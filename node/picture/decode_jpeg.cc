@@ -114,7 +114,7 @@ Rgba cmyk_to_rgba(const Rgba& cmyk) {
 crdt::Result<DecodedPicture> decode_jpeg(std::string_view file) {
   JpegSegments segments = scan_jpeg_segments(file);
   if (segments.frame.size() < 6) {
-    return segments.complete ? damaged_picture("JPEG", "no supported frame header")
+    return segments.complete ? corrupt_picture("JPEG", "no supported frame header")
                              : truncated_picture("JPEG");
   }
   std::size_t height = big_endian_field(segments.frame.substr(1, 2));
@@ -138,7 +138,7 @@ crdt::Result<DecodedPicture> decode_jpeg(std::string_view file) {
                     static_cast<int>(height), cmyk ? TJPF_CMYK : TJPF_RGBA,
                     TJFLAG_ACCURATEDCT | TJFLAG_LIMITSCANS) != 0) {
     const std::string message = tjGetErrorStr2(jpeg.get());
-    if (!is_harmless_jpeg_warning(message)) return damaged_picture("JPEG", message);
+    if (!is_harmless_jpeg_warning(message)) return corrupt_picture("JPEG", message);
     conforming = false;
   }
   if (cmyk) std::ranges::transform(pixels, pixels.begin(), cmyk_to_rgba);

@@ -55,7 +55,7 @@ int draw_png_rows(spng_ctx* png, const spng_ihdr& header, SquareCanvas& canvas) 
 
 crdt::Error png_failure(int code) {
   if (code == SPNG_IO_EOF) return truncated_picture("PNG");
-  return damaged_picture("PNG", spng_strerror(code));
+  return corrupt_picture("PNG", spng_strerror(code));
 }
 
 }  // namespace

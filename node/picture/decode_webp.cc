@@ -49,7 +49,7 @@ crdt::Result<DecodedPicture> decode_webp(std::string_view file) {
   WebPDemuxState state = WEBP_DEMUX_PARSE_ERROR;
   const std::unique_ptr<WebPDemuxer, decltype(&WebPDemuxDelete)> webp(
       WebPDemuxPartial(&data, &state), &WebPDemuxDelete);
-  if (state == WEBP_DEMUX_PARSE_ERROR) return damaged_picture("WebP", "invalid container");
+  if (state == WEBP_DEMUX_PARSE_ERROR) return corrupt_picture("WebP", "invalid container");
   if (webp == nullptr || state != WEBP_DEMUX_DONE) return truncated_picture("WebP");
   const std::size_t width = WebPDemuxGetI(webp.get(), WEBP_FF_CANVAS_WIDTH);
   const std::size_t height = WebPDemuxGetI(webp.get(), WEBP_FF_CANVAS_HEIGHT);
@@ -59,10 +59,10 @@ crdt::Result<DecodedPicture> decode_webp(std::string_view file) {
   const std::size_t factor = std::max<std::size_t>(std::min(width, height) / kPhotoSideMax, 1);
   SquareCanvas canvas(width / factor, height / factor);
   WebPIterator frame{};
-  if (WebPDemuxGetFrame(webp.get(), 1, &frame) == 0) return damaged_picture("WebP", "no frame");
+  if (WebPDemuxGetFrame(webp.get(), 1, &frame) == 0) return corrupt_picture("WebP", "no frame");
   const bool drawn = draw_webp_frame(frame, factor, canvas);
   WebPDemuxReleaseIterator(&frame);
-  if (!drawn) return damaged_picture("WebP", "invalid frame");
+  if (!drawn) return corrupt_picture("WebP", "invalid frame");
   return DecodedPicture{.square = canvas.image(),
                         .exif = webp_chunk(webp.get(), "EXIF"),
                         .icc_profile = webp_chunk(webp.get(), "ICCP")};

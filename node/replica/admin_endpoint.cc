@@ -25,7 +25,8 @@ AdminEndpoint::AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes, HeldRepli
 }
 
 crdt::Result<std::uint64_t> AdminEndpoint::apply(const crdt::Change& change) {
-  if (const auto unfit = core_.why_unfit(); !unfit.empty()) return crdt::Error(std::string(unfit));
+  if (const auto unavailable = core_.why_unavailable(); !unavailable.empty())
+    return crdt::Error(std::string(unavailable));
   if (core_.read_only()) return crdt::Error(std::string(kReadOnlyRefusal));
   const auto outcome = core_.commit(change);
   if (!outcome) return outcome.error();
@@ -40,8 +41,9 @@ crdt::Result<std::uint64_t> AdminEndpoint::apply(const crdt::Change& change) {
 
 void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
                           std::function<Status()> status, std::function<SlackState()> slack_state) {
-  const auto answer_when_held = [this, &now](const AdminRequest& request, std::uint64_t seq,
-                                             const WriteConcern& concern, nlohmann::json body) {
+  const auto answer_when_replicated = [this, &now](const AdminRequest& request, std::uint64_t seq,
+                                                   const WriteConcern& concern,
+                                                   nlohmann::json body) {
     const bool waits = pending_.size() < kPendingMax;
     const crdt::Instant until = waits ? now.steady + concern.timeout : now.steady;
     if (core_.peer && concern.peers > 1) core_.peer->inquire(now.steady, seq);
@@ -55,9 +57,9 @@ void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
       core_.effects,
       std::move(status),
       slack_time(core_.slack_clock, now),
-      core_.why_unfit(),
+      core_.why_unavailable(),
       [this](const crdt::Change& change) { return apply(change); },
-      answer_when_held,
+      answer_when_replicated,
       more_routes_,
       [&](const AdminRoute& route, std::vector<std::string_view> parts,
           const slack::Caller& caller) {
@@ -82,7 +84,7 @@ void AdminEndpoint::publish_grants() {
   crdt::Repository& repository = core_.repository;
   if (std::exchange(grants_checked_at_, repository.head()) == repository.head()) return;
   const std::string key(kGrantsKey);
-  const auto context = repository.context(key);
+  const auto context = repository.version(key);
   if (!context || *context == grants_published_) return;
   const auto grants = repository.copy_of(key);
   if (!grants) return;
@@ -92,10 +94,10 @@ void AdminEndpoint::publish_grants() {
 
 void AdminEndpoint::release(crdt::Instant now) {
   publish_grants();
-  if (!streams_.empty()) streams_.tick(now, core_.why_unfit());
+  if (!streams_.empty()) streams_.tick(now, core_.why_unavailable());
   std::erase_if(pending_, [&](Pending& pending) {
     const std::vector<gossip::Holder> others = core_.peer->holders(pending.seq);
-    if (holders(others) < pending.concern.peers && pending.until > now) {
+    if (count_durable_peers(others) < pending.concern.peers && pending.until > now) {
       core_.peer->inquire(now, pending.seq);
       return false;
     }

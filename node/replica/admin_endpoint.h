@@ -11,7 +11,7 @@
 #include "node/admin/streams.h"
 #include "node/replica/core.h"
 #include "node/replica/feature_routes.h"
-#include "node/state/wait.h"
+#include "node/state/write_concern.h"
 
 namespace node {
 

@@ -5,11 +5,11 @@
 
 #include "crdt/base/byte_io.h"
 #include "crdt/base/check.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/base/seed.h"
 #include "crdt/repository/keyspace.h"
 #include "gossip/crypto/noise_keys.h"
-#include "gossip/crypto/secret_mark.h"
+#include "gossip/crypto/secret_fingerprint.h"
 #include "node/state/records.h"
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/timeline.h"
@@ -23,26 +23,27 @@ ReplicaCore::ReplicaCore(ReplicaConfig settings, crdt::Rng& rng, crdt::Transacti
                  config.cache) {
   crdt::Rng(rng).fill(secret_key_);
   while (self.value == 0) self.value = rng.next();
-  if (crdt::planted(crdt::Bug::kIdPerStore)) self.value = config.letter;
+  if (crdt::injected(crdt::Bug::kIdPerStore)) self.value = config.suffix;
   repository.use(txn);
   if (const auto opened = repository.open(); !opened)
     note(Level::kError, {}, opened.error().message);
 }
 
 void ReplicaCore::start_replication(crdt::Rng& rng, crdt::Transaction& txn) {
-  repository.begin_run(self);
-  const auto run = txn.last_key(crdt::keyspace::runs(), crdt::keyspace::runs_end());
-  config.gossip.letter = config.letter;
+  repository.begin_epoch(self);
+  const auto epoch = txn.last_key(crdt::keyspace::epochs(), crdt::keyspace::epochs_end());
+  config.gossip.suffix = config.suffix;
   config.gossip.keep_days = static_cast<std::uint16_t>(
       std::min<std::int64_t>(config.retention.keep / std::chrono::hours(24), 65'535));
-  config.gossip.signing_mark = gossip::secret_mark(config.signing_secret);
+  config.gossip.signing_fingerprint = gossip::secret_fingerprint(config.signing_secret);
   // Absent only if the store is unreadable, in which case this transaction is never committed.
-  if (run) config.gossip.starts = crdt::ByteReader(crdt::keyspace::tail_of(*run)).number();
+  if (epoch) config.gossip.starts = crdt::ByteReader(crdt::keyspace::tail_of(*epoch)).number();
   peer.emplace(config.gossip, config.name, crdt::draw_seed(rng), self, repository);
 }
 
 void ReplicaCore::reconfigure(ReplicaConfig next) {
-  if (peer) peer->set_secrets(gossip::secret_mark(next.signing_secret), next.gossip.member_secrets);
+  if (peer)
+    peer->set_secrets(gossip::secret_fingerprint(next.signing_secret), next.gossip.member_secrets);
   next.gossip = std::move(config.gossip);  // It holds what was derived at construction.
   config = std::move(next);
 }
@@ -77,11 +78,11 @@ void ReplicaCore::on_insert(const crdt::Record& record) {
 }
 
 std::optional<gossip::RosterState> ReplicaCore::member_state() const {
-  const gossip::Standing* standing = peer ? peer->self() : nullptr;
+  const gossip::RosterStatus* standing = peer ? peer->self() : nullptr;
   return standing ? std::optional(standing->member.state) : std::nullopt;
 }
 
-std::string_view ReplicaCore::why_unfit() const {
+std::string_view ReplicaCore::why_unavailable() const {
   if (!repository.catching_up().empty()) {
     return "this peer is catching up with the others; use another peer, or restart this one with "
            "--accept-restored if no other is left";
@@ -98,9 +99,9 @@ std::string_view ReplicaCore::why_unfit() const {
   return {};
 }
 
-char ReplicaCore::letter() const {
-  const gossip::Standing* standing = peer ? peer->self() : nullptr;
-  return standing ? standing->member.letter : config.letter;
+char ReplicaCore::suffix() const {
+  const gossip::RosterStatus* standing = peer ? peer->self() : nullptr;
+  return standing ? standing->member.suffix : config.suffix;
 }
 
 void ReplicaCore::note(Level level, const Uuid& request, std::string text) {

@@ -32,9 +32,9 @@ struct ReplicaCore {
   // Returns nothing if this node is not in the roster.
   [[nodiscard]] std::optional<gossip::RosterState> member_state() const;
   // This node's task-number suffix.
-  [[nodiscard]] char letter() const;
+  [[nodiscard]] char suffix() const;
   // Returns why operators and background work may not make changes here, or "" if they may.
-  [[nodiscard]] std::string_view why_unfit() const;
+  [[nodiscard]] std::string_view why_unavailable() const;
 
   // Returns 64 hexadecimal digits that nobody can guess.
   [[nodiscard]] std::string draw_secret();

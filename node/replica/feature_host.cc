@@ -4,10 +4,10 @@
 
 #include "crdt/base/check.h"
 #include "crdt/base/deadline.h"
-#include "crdt/base/planted.h"
-#include "crdt/document/context_hash.h"
+#include "crdt/base/injected_bugs.h"
+#include "crdt/document/version_hash.h"
 #include "node/state/retention.h"
-#include "node/state/wait.h"
+#include "node/state/write_concern.h"
 #include "slack/features.h"
 
 namespace node {
@@ -93,8 +93,8 @@ crdt::WallTime FeatureHost::cluster_time() const {
 }
 
 crdt::WallTime FeatureHost::slack_time() const {
-  const auto stamped = node::slack_time(core_.slack_clock, core_.now);
-  return stamped ? *stamped : cluster_time();
+  const auto timestamp = node::slack_time(core_.slack_clock, core_.now);
+  return timestamp ? *timestamp : cluster_time();
 }
 
 crdt::Result<const crdt::Document*> FeatureHost::document(const std::string& key) {
@@ -111,9 +111,9 @@ std::vector<std::string> FeatureHost::document_keys(std::string_view prefix, std
 }
 
 crdt::Result<std::uint64_t> FeatureHost::version(const std::string& key) {
-  const auto context = core_.repository.context(key);
+  const auto context = core_.repository.version(key);
   if (!context) return context.error();
-  return crdt::context_hash(*context);
+  return crdt::version_hash(*context);
 }
 
 crdt::Result<std::optional<crdt::Bytes>> FeatureHost::record(crdt::BytesView key) {
@@ -125,9 +125,9 @@ crdt::Result<crdt::Edit> FeatureHost::edit(const std::string& key,
   const auto current = document(key);
   if (!current) return current.error();
   const auto time =
-      crdt::planted(crdt::Bug::kRankFromLocalClock) ? core_.now.wall : origin.signed_at;
+      crdt::injected(crdt::Bug::kRankFromLocalClock) ? core_.now.wall : origin.signed_at;
   return crdt::Edit(**current, core_.self, {origin.id, std::string(origin.user)},
-                    {time.time_since_epoch().count()}, core_.repository.previous_context(key));
+                    {time.time_since_epoch().count()}, core_.repository.previous_version(key));
 }
 
 bool FeatureHost::commit(const crdt::Change& change) {
@@ -165,7 +165,7 @@ void FeatureHost::convert_picture(const std::string& installation, slack::Pictur
 }
 
 bool FeatureHost::owns(std::string_view key) const {
-  return core_.peer && core_.peer->on_duty(key, requirement_of(manifest_, core_.config));
+  return core_.peer && core_.peer->owns(key, requirement_of(manifest_, core_.config));
 }
 
 slack::OwnerRank FeatureHost::owner_rank(std::string_view key) const {
@@ -186,7 +186,7 @@ bool FeatureHost::has_older_peer(std::uint16_t version) const {
 bool FeatureHost::all_peers_hold(std::uint64_t row) {
   if (!core_.peer) return false;
   const std::vector<gossip::Holder> others = core_.peer->holders(row);
-  if (holders(others) > others.size()) return true;
+  if (count_durable_peers(others) > others.size()) return true;
   core_.peer->inquire(core_.now.steady, row);
   return false;
 }

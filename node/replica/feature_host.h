@@ -53,7 +53,7 @@ class FeatureHost final : private slack::FeatureContext {
   crdt::Result<void> scan_log(std::uint64_t row, const slack::LogVisitor& visit) override {
     return core_.repository.scan_log(row, visit);
   }
-  const crdt::Horizon& horizon() const override { return core_.repository.horizon(); }
+  const crdt::RetentionCutoff& cutoff() const override { return core_.repository.cutoff(); }
   crdt::LocalRows local_rows() override { return {*core_.transaction, manifest_.name}; }
   bool read_only() const override { return core_.read_only(); }
   crdt::Result<crdt::Edit> edit(const std::string& key,

@@ -51,8 +51,8 @@ void FeatureRoutes::dispatch(std::size_t feature_route, const HttpRequest& http,
     held_.send_after(head, {exchange, response.status, response.content_type,
                             std::move(response.body), false, std::move(response.headers)});
   };
-  if (const auto unfit = core_.why_unfit(); !unfit.empty()) {
-    return respond(slack::error_response(503, unfit));
+  if (const auto unavailable = core_.why_unavailable(); !unavailable.empty()) {
+    return respond(slack::error_response(503, unavailable));
   }
   const bool only_reads = route.method == "GET" && route.access != slack::Access::kPublic;
   if (core_.read_only() && !only_reads)

@@ -30,7 +30,7 @@ bool Health::serve(const crdt::Now& now, const HttpRequest& http) {
 
 std::string_view Health::why_not_ready(const crdt::Now& now) {
   started_ =
-      started_ || !core_.peer || core_.peer->has_heard_all() || now.steady - began_ >= kStartMax;
+      started_ || !core_.peer || core_.peer->synchronized() || now.steady - began_ >= kStartMax;
   if (core_.config.draining) return "draining";
   if (const auto state = core_.member_state(); state && *state != gossip::RosterState::kActive) {
     return gossip::name_of(*state);

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 
 namespace node {
 
@@ -22,7 +22,7 @@ void HeldReplies::cancel(ExchangeId exchange) {
 
 void HeldReplies::release(crdt::Instant now) {
   for (auto held = held_.begin(); held != held_.end();) {
-    const bool waits = !crdt::planted(crdt::Bug::kReplyDoesNotWait);
+    const bool waits = !crdt::injected(crdt::Bug::kReplyDoesNotWait);
     const bool awaited = waits && core_.peer->awaited(held->seq);
     if (awaited && held->until > now) {
       ++held;

@@ -20,7 +20,7 @@ using crdt::Now;
 
 // The shortest life of a Replica that corruption ends. Each rebuild drops all links, so one rebuild
 // should cover all documents found in this time.
-constexpr std::chrono::seconds kRunMin{5};
+constexpr std::chrono::seconds kEpochMin{5};
 
 }  // namespace
 
@@ -39,7 +39,7 @@ class Replica::Impl {
     core_.now = now;
     core_.transaction = &txn;
     core_.repository.use(txn);
-    if (core_.peer) core_.peer->tell_wall(now.wall);
+    if (core_.peer) core_.peer->set_wall_time(now.wall);
     std::visit([&](const auto& kind) { on(now, kind); }, event);
     refusals_.collect();
     collect_gossip();
@@ -137,10 +137,10 @@ class Replica::Impl {
     admin_.tick(now);
     for (const auto& host : features_) keep_earliest(wake_at, host->calls().flush());
     if (core_.peer) {
-      if (core_.why_unfit().empty()) {
+      if (core_.why_unavailable().empty()) {
         for (const auto& host : features_) keep_earliest(wake_at, host->tick(now));
       }
-      core_.peer->set_willing(!core_.config.draining && !calls_.steps_aside(now.steady));
+      core_.peer->set_may_own_work(!core_.config.draining && !calls_.yields_ownership(now.steady));
       core_.peer->batch_end(now.steady);
     }
     held_.release(now.steady);
@@ -154,9 +154,9 @@ class Replica::Impl {
       keep_earliest(wake_at, core_.peer->wake_at());
       keep_earliest(wake_at, retention_.wake_at());
     }
-    if (core_.repository.wants_new_run() && held_.empty() && admin_.idle()) {
-      core_.effects.new_run = now.steady >= began_ + kRunMin;
-      keep_earliest(wake_at, began_ + kRunMin);
+    if (core_.repository.needs_new_epoch() && held_.empty() && admin_.idle()) {
+      core_.effects.new_epoch = now.steady >= began_ + kEpochMin;
+      keep_earliest(wake_at, began_ + kEpochMin);
     }
   }
 

@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "crdt/base/check.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/repository/keyspace.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "node/state/records.h"
 #include "slack/outbound/reply.h"
 
@@ -31,7 +31,7 @@ constexpr const char* kLeavingText =
 constexpr const char* kJoiningText =
     "This peer is joining its cluster and does not hold all of it yet, so nothing was changed. "
     "Please try again: the next attempt may reach another peer.";
-constexpr const char* kDamagedText =
+constexpr const char* kCorruptText =
     "This peer's copy of the channel is damaged, so nothing was changed. It is being fetched from "
     "the other peers: please try again in a moment.";
 constexpr const char* kFullText =
@@ -100,7 +100,7 @@ bool RequestRouter::dispatch(const crdt::Now& now, const Delivery& delivery, boo
   const std::uint64_t head = core_.repository.head();
   slack::Outcome outcome = host->handle(delivery.uuid, delivery.request, key);
   if (outcome.defer && may_defer) return false;
-  if (retry || !outcome.changes() || crdt::planted(crdt::Bug::kCanary)) {
+  if (retry || !outcome.changes() || crdt::injected(crdt::Bug::kCanary)) {
     held_.send_after(head, respond_with(delivery, outcome));
   } else if (core_.read_only()) {
     decline(delivery, kReadOnlyText);
@@ -124,7 +124,7 @@ const crdt::Document* RequestRouter::admit(const Delivery& delivery, const std::
     return *document;
   } else {
     core_.note(Level::kError, delivery.uuid, document.error().message);
-    decline(delivery, kDamagedText);
+    decline(delivery, kCorruptText);
   }
   return nullptr;
 }
@@ -132,9 +132,9 @@ const crdt::Document* RequestRouter::admit(const Delivery& delivery, const std::
 bool RequestRouter::replay(const Delivery& delivery, const crdt::Document& document) {
   HttpReply reply = empty_reply(delivery);
   if (const auto* command = std::get_if<slack::SlashCommand>(&delivery.request)) {
-    const auto handling = find_handling(core_.repository, document, command->id);
-    if (!handling || !*handling) return false;
-    auto body = slack::reply_again((*handling)->answer);
+    const auto handled = find_handled_request(core_.repository, document, command->id);
+    if (!handled || !*handled) return false;
+    auto body = slack::reply_again((*handled)->answer);
     if (!body) return false;
     reply = {delivery.exchange, 200, kJson, *std::move(body)};
   }
@@ -148,27 +148,28 @@ void RequestRouter::store(const crdt::Now& now, const Delivery& delivery, const 
   const slack::RequestOrigin origin = slack::request_origin(delivery.request);
   const std::uint64_t row = core_.repository.head() + 1;
   slack::FinishedChange finished = slack::finish_change(outcome, row, now.wall);
-  if (crdt::planted(crdt::Bug::kCoreMissing) && !core_.peer->complete()) {
+  if (crdt::injected(crdt::Bug::kCoreMissing) && !core_.peer->complete()) {
     std::erase_if(finished.delta.written,
                   [](const crdt::Leaf& leaf) { return leaf.path.ends_with("/core"); });
   }
   crdt::Change change;
   change.records = std::move(outcome.records);
   if (!outcome.timeline_entry.empty()) {
-    const auto time = crdt::planted(crdt::Bug::kTimelineByLocalClock) ? now.wall : origin.signed_at;
+    const auto time =
+        crdt::injected(crdt::Bug::kTimelineByLocalClock) ? now.wall : origin.signed_at;
     change.records.push_back(
         timeline_record(key, time, origin.id, std::move(outcome.timeline_entry)));
   }
-  const Handling handling{std::move(finished.answer),
-                          std::move(finished.detail),
-                          {origin.signed_at, crdt::document_id(key)}};
-  change.records.push_back(request_record(core_.self, row, handling));
+  const HandledRequest handled{std::move(finished.answer),
+                               std::move(finished.detail),
+                               {origin.signed_at, crdt::document_id(key)}};
+  change.records.push_back(request_record(core_.self, row, handled));
   change.deltas.push_back({key, std::move(finished.delta)});
 
   const auto committed = core_.commit(change);
   if (!committed) {
     core_.note(Level::kError, delivery.uuid, committed.error().message);
-    return decline(delivery, kDamagedText);
+    return decline(delivery, kCorruptText);
   }
   if (committed->applied == crdt::Applied::kTooLarge) {
     return send(respond(delivery, slack::plain_message(kFullText)));

@@ -5,7 +5,7 @@
 
 #include "crdt/base/request_id.h"
 #include "crdt/document/edit.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "node/state/retention.h"
 #include "slack/features.h"
 
@@ -16,9 +16,9 @@ using namespace std::chrono_literals;
 // Returns a lower bound on Slack's time. Replicated records supply it if no request reaches this
 // peer. Purging is irreversible and a timestamp can be wrong, so the local clock caps the result.
 std::optional<crdt::WallTime> Retention::slack_now(const crdt::Now& now) const {
-  const crdt::WallTime said = slack_time(core_.slack_clock, now).value_or(core_.newest_record);
-  if (said == crdt::WallTime{}) return std::nullopt;
-  return std::min(said, now.wall);
+  const crdt::WallTime estimate = slack_time(core_.slack_clock, now).value_or(core_.newest_record);
+  if (estimate == crdt::WallTime{}) return std::nullopt;
+  return std::min(estimate, now.wall);
 }
 
 // No correct peer purges what Slack may still retry. Without recent Slack timestamps the limit is
@@ -29,29 +29,29 @@ void Retention::limit_cutoff(const crdt::Now& now) {
   // of Slack's time back by most of the retention period.
   const std::chrono::seconds youngest =
       std::min<std::chrono::seconds>(std::chrono::hours(1), core_.config.retention.keep / 8);
-  const auto stamped = slack_time(core_.slack_clock, now);
-  const crdt::WallTime time = stamped.value_or(now.wall + kDay);
-  core_.peer->limit_horizon({time - youngest, time + kDay});
+  const auto timestamp = slack_time(core_.slack_clock, now);
+  const crdt::WallTime time = timestamp.value_or(now.wall + kDay);
+  core_.peer->limit_retention_cutoff({time - youngest, time + kDay});
 }
 
 void Retention::tick(const crdt::Now& now) {
   if (!core_.peer || now.steady < check_at_) return;
-  check_at_ = now.steady + core_.config.retention.look_every;
+  check_at_ = now.steady + core_.config.retention.check_interval;
   limit_cutoff(now);
   repeat_purges(now);
-  const auto slack_says = slack_now(now);
+  const auto slack_estimate = slack_now(now);
   // A slip in one configuration must not take from all peers what the others keep.
   const std::chrono::seconds keep = std::max<std::chrono::seconds>(
       core_.config.retention.keep, 24h * core_.peer->keep_days_max());
-  const crdt::WallTime before = slack_says.value_or(now.wall) - keep;
+  const crdt::WallTime before = slack_estimate.value_or(now.wall) - keep;
   const auto oldest = core_.repository.oldest_record();
   const auto is_due = [&](crdt::WallTime until) {
     return oldest && *oldest < until &&
-           core_.repository.horizon().before() + core_.config.retention.step <= until;
+           core_.repository.cutoff().before() + core_.config.retention.step <= until;
   };
   const bool due = is_due(before);
   // Two steps late: what one look or a quiet night delays is nothing to tell of.
-  waits_for_slack_ = !slack_time(core_.slack_clock, now) && (!due || !slack_says) &&
+  waits_for_slack_ = !slack_time(core_.slack_clock, now) && (!due || !slack_estimate) &&
                      is_due(now.wall - keep - 2 * core_.config.retention.step);
   std::vector<std::string> missing =
       due ? core_.peer->missing(census_) : std::vector<std::string>();
@@ -63,7 +63,7 @@ void Retention::tick(const crdt::Now& now) {
   missing_ = std::move(missing);
   if (!due || !missing_.empty()) return;
   census_ = {};
-  if (slack_says && core_.why_unfit().empty() && core_.peer->on_duty(crdt::kHorizonKey)) {
+  if (slack_estimate && core_.why_unavailable().empty() && core_.peer->owns(crdt::kCutoffKey)) {
     move_cutoff(now, before, keep);
   }
 }
@@ -71,18 +71,17 @@ void Retention::tick(const crdt::Now& now) {
 // Purges data that arrived after its channel was purged, from an absent peer or a concurrent write.
 void Retention::repeat_purges(const crdt::Now& now) {
   constexpr int kPurgesMax = 8;  // At one look: each may write a document.
-  if (!core_.why_unfit().empty()) return;
-  int looks = 0;
-  const auto& documents = core_.repository.horizon().documents();
+  if (!core_.why_unavailable().empty()) return;
+  int checked = 0;
+  const auto& documents = core_.repository.cutoff().documents();
   // On from where the last look ended: what is never done with must not keep others waiting.
   auto next = documents.upper_bound(purged_last_);
-  for (std::size_t seen = 0; seen < documents.size() && looks < kPurgesMax; ++seen) {
+  for (std::size_t seen = 0; seen < documents.size() && checked < kPurgesMax; ++seen) {
     if (next == documents.end()) next = documents.begin();
     const auto& [key, before] = *next++;
     const auto touched = core_.repository.last_touched(key);
-    if (!touched || *touched == 0 || purged_[key] == *touched || !core_.peer->on_duty(key))
-      continue;
-    ++looks;
+    if (!touched || *touched == 0 || purged_[key] == *touched || !core_.peer->owns(key)) continue;
+    ++checked;
     purged_last_ = key;
     if (!purge(now, key, before)) continue;
     if (const auto last = core_.repository.last_touched(key)) purged_[key] = *last;
@@ -94,7 +93,7 @@ bool Retention::update(const crdt::Now& now, const std::string& key, const crdt:
   const auto document = core_.repository.document(key);
   if (!document) return false;
   crdt::Edit edit(**document, core_.self, {id, ""}, {now.wall.time_since_epoch().count()},
-                  core_.repository.previous_context(key));
+                  core_.repository.previous_version(key));
   write(edit);
   if (edit.empty()) return true;
   const auto outcome = core_.commit({{{key, edit.finish()}}, {}});
@@ -103,21 +102,21 @@ bool Retention::update(const crdt::Now& now, const std::string& key, const crdt:
 
 // Returns whether nothing is left to purge in the document.
 bool Retention::purge(const crdt::Now& now, const std::string& key, crdt::WallTime before) {
-  const auto slack_says = slack_now(now).value_or(crdt::WallTime{});
+  const auto slack_estimate = slack_now(now).value_or(crdt::WallTime{});
   const auto id = crdt::request_id_of({"purge", key, std::to_string(core_.repository.head())});
-  std::size_t marks = 0;
+  std::size_t markers = 0;
   const bool stored = update(now, key, id, [&](crdt::Edit& edit) {
     if (const auto* rule = slack::app_hooks().purge_rule(key)) rule->purge(edit, before);
-    marks = crdt::expire_all_handled(edit, {slack_says.time_since_epoch().count()});
+    markers = crdt::expire_all_markers(edit, {slack_estimate.time_since_epoch().count()});
   });
-  return stored && marks == 0;
+  return stored && markers == 0;
 }
 
 void Retention::move_cutoff(const crdt::Now& now, crdt::WallTime before,
                             std::chrono::seconds keep) {
   const std::string since = std::to_string(before.time_since_epoch().count());
-  const auto move = [before](crdt::Edit& edit) { crdt::move_horizon(edit, before); };
-  if (!update(now, std::string(crdt::kHorizonKey), crdt::request_id_of({"horizon", since}), move)) {
+  const auto move = [before](crdt::Edit& edit) { crdt::advance_cutoff(edit, before); };
+  if (!update(now, std::string(crdt::kCutoffKey), crdt::request_id_of({"horizon", since}), move)) {
     return;
   }
   core_.note(Level::kInfo, {},
@@ -127,7 +126,7 @@ void Retention::move_cutoff(const crdt::Now& now, crdt::WallTime before,
 }
 
 RetentionStatus Retention::status() const {
-  const crdt::Horizon& horizon = core_.repository.horizon();
+  const crdt::RetentionCutoff& horizon = core_.repository.cutoff();
   return {core_.config.retention.keep,      horizon.before(), horizon.documents().size(),
           core_.repository.oldest_record(), waits_for_,       waits_for_slack_};
 }

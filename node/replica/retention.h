@@ -15,7 +15,7 @@ namespace node {
 class Retention {
  public:
   Retention(ReplicaCore& core, crdt::Instant now)
-      : core_(core), check_at_(now + core.config.retention.look_every) {}
+      : core_(core), check_at_(now + core.config.retention.check_interval) {}
 
   // Tells gossip the newest cutoff to accept from other peers. REQUIRES a writable replica.
   void limit_cutoff(const crdt::Now& now);

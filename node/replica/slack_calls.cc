@@ -9,11 +9,11 @@
 namespace node {
 namespace {
 
-constexpr int kFailuresToStepAside = 3;
+constexpr int kFailuresToYield = 3;
 // Long enough for peers that stepped aside earlier to see that none is left, and to return.
-constexpr std::chrono::seconds kAsideMin{1};
+constexpr std::chrono::seconds kYieldMin{1};
 // Each return of a peer that still fails delays work by a few seconds.
-constexpr std::chrono::minutes kAsideMax{10};
+constexpr std::chrono::minutes kYieldMax{10};
 constexpr int kUnansweredForOutage = 2;
 constexpr std::chrono::seconds kSlackProbeEvery{5};  // While a console is open.
 
@@ -33,10 +33,10 @@ std::string view_failure_text(const slack::CallTarget& target, const slack::ApiO
 }  // namespace
 
 slack::ClusterView cluster_view(const ReplicaCore& core) {
-  if (!core.peer) return {.letter = core.letter()};
+  if (!core.peer) return {.suffix = core.suffix()};
   const gossip::Peer::Reach reach = core.peer->reach();
   const bool complete = reach.linked == reach.others || core.peer->complete();
-  return {1 + reach.others, 1 + (complete ? reach.others : reach.linked), core.letter()};
+  return {1 + reach.others, 1 + (complete ? reach.others : reach.linked), core.suffix()};
 }
 
 // The previous owner of the work may have just used the burst.
@@ -105,8 +105,8 @@ void SlackCalls::complete(const crdt::Now& now, const ApiAnswer& answer) {
   // All peers share the tokens from OAuth. not_authed means that the workspace has no token.
   const bool own_fault = bad_token && configured_token && outcome.error != "not_authed";
   failures_in_a_row_ = bad_transport || own_fault ? failures_in_a_row_ + 1 : 0;
-  if (failures_in_a_row_ >= kFailuresToStepAside && core_.peer->reach().linked > 0) {
-    aside_since_ = now.steady;
+  if (failures_in_a_row_ >= kFailuresToYield && core_.peer->reach().linked > 0) {
+    yielded_at_ = now.steady;
   }
   if (unanswered) {
     ++unanswered_;
@@ -146,12 +146,12 @@ bool SlackCalls::is_unreachable(crdt::Instant now) {
   return unanswered_in_a_row_ == kUnansweredForOutage;
 }
 
-bool SlackCalls::steps_aside(crdt::Instant now) {
-  if (aside_since_ && now >= *aside_since_ + kAsideMin &&
-      (now >= *aside_since_ + kAsideMax || !core_.peer->has_substitute())) {
-    aside_since_.reset();
+bool SlackCalls::yields_ownership(crdt::Instant now) {
+  if (yielded_at_ && now >= *yielded_at_ + kYieldMin &&
+      (now >= *yielded_at_ + kYieldMax || !core_.peer->has_substitute())) {
+    yielded_at_.reset();
   }
-  return aside_since_.has_value();
+  return yielded_at_.has_value();
 }
 
 void SlackCalls::add_to(Status& status) const {

@@ -40,7 +40,7 @@ class SlackCalls {
 
   // Whether this peer should leave owned work to others because its own calls keep failing, for
   // example through a broken proxy or with an outdated token. Call it once per batch.
-  [[nodiscard]] bool steps_aside(crdt::Instant now);
+  [[nodiscard]] bool yields_ownership(crdt::Instant now);
 
   // Whether the latest calls got no answer. Only the owner of some work calls Slack, so this sends
   // a probe if this peer has no recent result.
@@ -78,7 +78,7 @@ class SlackCalls {
   std::uint64_t takeovers_ = 0;  // At the end of the previous batch.
   std::map<OutageKey, Outage> outages_;
   int failures_in_a_row_ = 0;  // Of the transport or the configured bot token.
-  std::optional<crdt::Instant> aside_since_;
+  std::optional<crdt::Instant> yielded_at_;
   int unanswered_in_a_row_ = 0;
   crdt::Instant probe_at_ = crdt::Instant::min();
   std::optional<ApiCallId> probe_;  // In flight.

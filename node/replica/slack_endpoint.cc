@@ -70,7 +70,7 @@ void SlackEndpoint::serve_probe(const crdt::Now& now, const HttpRequest& http,
 crdt::WallTime SlackEndpoint::observe_socket_time(const crdt::Now& now, const HttpRequest& http) {
   const auto seconds = slack::parse_timestamp(slack::header_of(http.timestamps).value);
   if (!seconds) return std::chrono::floor<std::chrono::seconds>(now.wall);
-  core_.slack_clock.take(now, crdt::WallTime(*seconds));
+  core_.slack_clock.observe(now, crdt::WallTime(*seconds));
   newest_timestamp_ = std::max(newest_timestamp_, {crdt::WallTime(*seconds)});
   return crdt::WallTime(*seconds);
 }
@@ -84,17 +84,17 @@ void SlackEndpoint::observe_signature(const crdt::Now& now, const slack::HttpReq
     if (verdict == Verdict::kGenuine) ++since_secret_change_->genuine;
   }
   const bool untimely = verdict == Verdict::kStale || verdict == Verdict::kFuture;
-  const auto stamp = slack::parse_timestamp(request.timestamp.value);
-  if (!stamp || !(verdict == Verdict::kGenuine || untimely)) return;
-  const crdt::WallTime stamped(*stamp);
+  const auto seconds = slack::parse_timestamp(request.timestamp.value);
+  if (!seconds || !(verdict == Verdict::kGenuine || untimely)) return;
+  const crdt::WallTime timestamp(*seconds);
   if (untimely) {
     ++core_.counters.slack_untimely;
     const Verdict then =
-        verifier_.check(request.timestamp, request.signature, request.body, stamped);
+        verifier_.check(request.timestamp, request.signature, request.body, timestamp);
     if (then != Verdict::kGenuine) return;
   }
-  core_.slack_clock.take(now, stamped);
-  if (!untimely) newest_timestamp_ = std::max(newest_timestamp_, {stamped});
+  core_.slack_clock.observe(now, timestamp);
+  if (!untimely) newest_timestamp_ = std::max(newest_timestamp_, {timestamp});
 }
 
 }  // namespace node

@@ -31,7 +31,7 @@ std::optional<std::uint64_t> StatusReporter::count_conflicts() {
 
 void StatusReporter::tick(crdt::Instant now) {
   if (!began_) began_ = now;
-  log_history_.take(now, core_.repository.head());
+  log_history_.observe(now, core_.repository.head());
 }
 
 Status StatusReporter::status(const crdt::Now& now) {
@@ -40,10 +40,10 @@ Status StatusReporter::status(const crdt::Now& now) {
   status.time = now.wall;
   status.uptime =
       std::chrono::floor<std::chrono::seconds>(now.steady - began_.value_or(now.steady));
-  status.run = core_.self;
+  status.epoch = core_.self;
   status.read_only = core_.read_only();
   status.complete = core_.peer && core_.peer->complete();
-  status.damage = core_.repository.damage_counts();
+  status.corruption = core_.repository.corruption_counts();
   status.unreadable = core_.repository.unreadable();
   status.log_head = core_.repository.head();
   status.digest = core_.repository.digest();
@@ -55,19 +55,19 @@ Status StatusReporter::status(const crdt::Now& now) {
     status.roster_refused = {core_.peer->last_refusals().begin(),
                              core_.peer->last_refusals().end()};
   }
-  status.letter = core_.letter();
-  if (const gossip::Standing* self = core_.peer ? core_.peer->self() : nullptr) {
+  status.suffix = core_.suffix();
+  if (const gossip::RosterStatus* self = core_.peer ? core_.peer->self() : nullptr) {
     status.member_state = gossip::name_of(self->member.state);
     if (self->member.name != core_.config.name) status.member_name = self->member.name;
   }
   if (core_.peer) status.rollbacks_found = core_.peer->rollbacks_found();
-  status.doubled = core_.peer && core_.peer->doubled();
-  const auto stranger = core_.peer ? core_.peer->stranger() : std::nullopt;
-  if (stranger) status.stranger = gossip::to_hex(*stranger);
+  status.duplicate_identity = core_.peer && core_.peer->duplicate_identity();
+  const auto unknown_peer = core_.peer ? core_.peer->unknown_peer() : std::nullopt;
+  if (unknown_peer) status.unknown_peer = gossip::to_hex(*unknown_peer);
   for (gossip::PeerStatus& peer : status.peers) {
-    if (peer.lag > 0) peer.lag_age = log_history_.age_beyond(peer.their_cursor, now.steady);
+    if (peer.lag > 0) peer.lag_age = log_history_.age_of_row_after(peer.their_cursor, now.steady);
     peer.clock_ahead = core_.peer->clock_ahead(now, peer.public_key);
-    if (const gossip::Standing* standing = core_.peer->roster().find(peer.public_key)) {
+    if (const gossip::RosterStatus* standing = core_.peer->roster().find(peer.public_key)) {
       status.member_states.emplace(peer.public_key, gossip::name_of(standing->member.state));
     }
   }
@@ -76,13 +76,14 @@ Status StatusReporter::status(const crdt::Now& now) {
   status.system = system_;
   status.counters = core_.counters.by_name();
   status.counters["records_purged"] = core_.repository.purged_records();
-  status.counters["roster_refused"] = core_.peer ? core_.peer->roster_refusals() : 0;
+  status.counters["roster_refused"] = core_.peer ? core_.peer->refusal_count() : 0;
   if (core_.peer) {
-    const gossip::Comparer::Counts& compared = core_.peer->comparer().counts();
+    const gossip::AntiEntropyChecker::Counts& compared =
+        core_.peer->anti_entropy_checker().counts();
     status.counters["compared_same"] = compared.same;
     status.counters["compared_differed"] = compared.differed;
     status.counters["compared_octets"] = core_.peer->compare_bytes();
-    status.counters["states_united"] = core_.peer->united();
+    status.counters["states_united"] = core_.peer->documents_united();
   }
   return status;
 }

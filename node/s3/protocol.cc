@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "crdt/base/bytes.h"
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/text/ascii.h"
 #include "slack/text/form.h"
 #include "slack/text/sha256.h"
@@ -81,7 +81,7 @@ char xml_entity(std::string_view name) {
   if (name == "apos") return '\'';
   if (!name.starts_with('#')) return 0;
   const bool hex = name.starts_with("#x");
-  const auto code = crdt::number_in<unsigned>(name.substr(hex ? 2 : 1), hex ? 16 : 10);
+  const auto code = crdt::parse_integer<unsigned>(name.substr(hex ? 2 : 1), hex ? 16 : 10);
   return code && *code < 0x80 ? static_cast<char>(*code) : '\0';
 }
 
@@ -199,7 +199,7 @@ S3Result<S3Page> parse_listing(std::string_view xml) {
     if (page.next.empty()) return invalid;
   }
   while (const auto entry = take_xml_element(xml, "Contents")) {
-    const auto bytes = crdt::number_in<std::uint64_t>(xml_element(*entry, "Size"));
+    const auto bytes = crdt::parse_integer<std::uint64_t>(xml_element(*entry, "Size"));
     std::string key = xml_text(*entry, "Key");
     if (!bytes || key.empty()) return invalid;
     page.entries.push_back({std::move(key), *bytes, xml_text(*entry, "ETag")});

@@ -55,7 +55,7 @@ bool lost_data_file(const std::string& dir) {
   if (std::filesystem::exists(dir + "/data.mdb", error) || error) return false;
   const std::filesystem::directory_iterator files(dir, error);
   return std::any_of(begin(files), end(files), [](const auto& file) {
-    return JournalFile::is_called(file.path().filename().string());
+    return JournalFile::is_journal_name(file.path().filename().string());
   });
 }
 
@@ -70,12 +70,12 @@ crdt::Result<LocalStore> open_local_store(const Config& config, Log& log) {
   options.disk_reserve_bytes = config.disk_reserve_bytes;
   const bool refillable = knows_others(config.replica.gossip);
   if (refillable) {
-    options.on_put_aside = [&log](const std::string& text) { log.write(Level::kError, text); };
+    options.on_quarantine = [&log](const std::string& text) { log.write(Level::kError, text); };
   }
   if (lost_data_file(config.data_dir)) {
     const std::string what = config.data_dir + " has a journal, but data.mdb is missing";
     if (!refillable) {
-      return crdt::Error(what + "; put it back, or " + LmdbStore::way_out(config.data_dir));
+      return crdt::Error(what + "; put it back, or " + LmdbStore::recovery_advice(config.data_dir));
     }
     log.write(Level::kError, what + "; starting with an empty store, which other peers will fill");
   }
@@ -85,13 +85,13 @@ crdt::Result<LocalStore> open_local_store(const Config& config, Log& log) {
   store.front = std::make_unique<WriteBehind>(*store.lmdb, *store.journal, WriteBehind::Limits{});
   auto replayed = store.front->open();
   if (!replayed && refillable) {
-    if (const auto moved = store.lmdb->put_aside(replayed.error().message); !moved) {
+    if (const auto moved = store.lmdb->quarantine(replayed.error().message); !moved) {
       return moved.error();
     }
     replayed = store.front->open();
   }
   if (replayed) return store;
-  return crdt::Error(replayed.error().message + "; " + LmdbStore::way_out(config.data_dir));
+  return crdt::Error(replayed.error().message + "; " + LmdbStore::recovery_advice(config.data_dir));
 }
 
 bool store_may_open_later(const Config& config) {

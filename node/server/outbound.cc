@@ -52,9 +52,9 @@ crdt::Result<std::unique_ptr<OutboundServices>> OutboundServices::open(boost::as
 
 crdt::Result<void> OutboundServices::open_slack(boost::asio::io_context& io, const Config& config) {
   const SlackApiConfig& api = config.slack_api;
-  if (!api.lacks.empty()) {
+  if (!api.missing_token_reason.empty()) {
     log_.write(Level::kWarning,
-               api.lacks + ": channels have no boards without the app's bot token");
+               api.missing_token_reason + ": channels have no boards without the app's bot token");
   }
   if (config.admits_no_workspace()) log_.write(Level::kWarning, kNoWorkspaceWarning);
   if (!config.replica.slack_calls) return {};

@@ -22,7 +22,7 @@ namespace asio = boost::asio;
 namespace {
 
 constexpr std::size_t kGatherMax = 16;  // Buffers of one write; Asio passes on 64 at most.
-constexpr std::chrono::milliseconds kLastWordsTimeout{3000};
+constexpr std::chrono::milliseconds kCloseFlushTimeout{3000};
 constexpr std::chrono::milliseconds kAcceptPause{500};  // After running out of descriptors.
 
 using Resolver = asio::ip::basic_resolver<tcp, TcpExecutor>;
@@ -44,8 +44,8 @@ struct Link {
   bool closed = false;
 };
 
-struct Dialling {
-  Dialling(std::string to, TcpExecutor executor)
+struct PendingDial {
+  PendingDial(std::string to, TcpExecutor executor)
       : address(std::move(to)), resolver(executor), socket(executor), timer(executor) {}
 
   const std::string address;
@@ -54,11 +54,11 @@ struct Dialling {
   Timer timer;
   std::optional<tcp::endpoint> seed_endpoint;  // Set for a connection attempt to a seed.
   bool timed_out = false;
-  bool over = false;
+  bool finished = false;
 };
 
 using LinkPtr = std::shared_ptr<Link>;
-using DiallingPtr = std::shared_ptr<Dialling>;
+using PendingDialPtr = std::shared_ptr<PendingDial>;
 
 std::vector<asio::const_buffer> gather(const Link& link) {
   std::vector<asio::const_buffer> buffers;
@@ -108,11 +108,11 @@ class PeerTransport::Impl {
     const auto found = links_.find(id);
     if (found == links_.end()) return;
     const LinkPtr link = found->second;
-    if (link->out.empty()) return forget(link);
+    if (link->out.empty()) return remove_link(link);
     link->closing = true;
-    link->timer.expires_after(kLastWordsTimeout);
+    link->timer.expires_after(kCloseFlushTimeout);
     link->timer.async_wait([this, link](error_code) {
-      if (!link->closed) forget(link);
+      if (!link->closed) remove_link(link);
     });
   }
 
@@ -123,14 +123,14 @@ class PeerTransport::Impl {
     error_code not_numeric;
     const tcp::endpoint numeric(asio::ip::make_address(target->host, not_numeric), target->port);
     if (seed) return not_numeric ? resolve_seed(address, *target) : queue_seed(address, {numeric});
-    const DiallingPtr dialling = begin_dial(address);
+    const PendingDialPtr dialling = begin_dial(address);
     if (!dialling) return;
     limit_time(dialling);
     if (!not_numeric) return connect(dialling, {numeric});
     dialling->resolver.async_resolve(
         target->host, std::to_string(target->port),
         [this, dialling](error_code error, const tcp::resolver::results_type& found) {
-          if (dialling->over) return;
+          if (dialling->finished) return;
           if (error) return end_dial(dialling, error);
           connect(dialling, std::vector<tcp::endpoint>(found.begin(), found.end()));
         });
@@ -142,7 +142,7 @@ class PeerTransport::Impl {
     seed_endpoints_.clear();
     for (const auto& [id, link] : std::exchange(links_, {})) shut(*link);
     for (const auto& dialling : std::exchange(dials_, {})) {
-      dialling->over = true;
+      dialling->finished = true;
       cancel(*dialling);
     }
   }
@@ -178,17 +178,17 @@ class PeerTransport::Impl {
   }
 
   void open(TcpSocket socket, const std::string& address) {
-    tune(socket);
+    set_socket_options(socket);
     const auto link = std::make_shared<Link>(intake_.next_link(), std::move(socket));
     links_.emplace(link->id, link);
     const bool unknown_end = address.empty() || gossip::seed_of_dial(address);
-    const std::string from = unknown_end ? origin_of(link->socket) : std::string();
+    const std::string from = unknown_end ? remote_address_of(link->socket) : std::string();
     static_cast<void>(intake_.submit(LinkOpened{link->id, address, from}));
     read(link);
   }
 
   // "10.0.0.7:40112"; empty where it is gone already.
-  static std::string origin_of(const TcpSocket& socket) {
+  static std::string remote_address_of(const TcpSocket& socket) {
     error_code gone;
     const tcp::endpoint origin = socket.remote_endpoint(gone);
     if (gone) return {};
@@ -222,7 +222,7 @@ class PeerTransport::Impl {
       bytes_sent_ += sent;
       consume(*link, sent);
     }
-    if (link->closing) forget(link);
+    if (link->closing) remove_link(link);
   }
 
   void write_later(const LinkPtr& link) {
@@ -238,18 +238,18 @@ class PeerTransport::Impl {
   }
 
   // Reports a failure and returns null if there is no room.
-  DiallingPtr begin_dial(const std::string& address) {
+  PendingDialPtr begin_dial(const std::string& address) {
     if (links_.size() + dials_.size() >= kLinksMax) {
       dial_failed(address, "too many links");
       return nullptr;
     }
-    return *dials_.insert(std::make_shared<Dialling>(address, io_.get_executor())).first;
+    return *dials_.insert(std::make_shared<PendingDial>(address, io_.get_executor())).first;
   }
 
-  static void limit_time(const DiallingPtr& dialling) {
+  static void limit_time(const PendingDialPtr& dialling) {
     dialling->timer.expires_after(kConnectTimeout);
     dialling->timer.async_wait([dialling](error_code error) {
-      if (error || dialling->over) return;
+      if (error || dialling->finished) return;
       dialling->timed_out = true;
       cancel(*dialling);
     });
@@ -259,13 +259,13 @@ class PeerTransport::Impl {
   // pile up while DNS is slow.
   void resolve_seed(const std::string& address, const HostPort& target) {
     if (seed_lookups_.contains(address)) return;
-    const DiallingPtr lookup = begin_dial(address);
+    const PendingDialPtr lookup = begin_dial(address);
     if (!lookup) return;
     seed_lookups_.insert(address);
     lookup->resolver.async_resolve(
         target.host, std::to_string(target.port),
         [this, lookup](error_code error, const tcp::resolver::results_type& found) {
-          if (lookup->over) return;
+          if (lookup->finished) return;
           dials_.erase(lookup);
           seed_lookups_.erase(lookup->address);
           if (error) return dial_failed(lookup->address, error.message());
@@ -286,7 +286,7 @@ class PeerTransport::Impl {
     while (!seeds_waiting_.empty() && connecting() < kSeedDialsMax) {
       const auto [address, endpoint] = std::move(seeds_waiting_.front());
       seeds_waiting_.pop_front();
-      if (const DiallingPtr dialling = begin_dial(address)) {
+      if (const PendingDialPtr dialling = begin_dial(address)) {
         dialling->seed_endpoint = endpoint;
         limit_time(dialling);
         connect(dialling, {endpoint});
@@ -296,15 +296,15 @@ class PeerTransport::Impl {
     }
   }
 
-  void connect(const DiallingPtr& dialling, const std::vector<tcp::endpoint>& endpoints) {
+  void connect(const PendingDialPtr& dialling, const std::vector<tcp::endpoint>& endpoints) {
     asio::async_connect(dialling->socket, endpoints,
                         [this, dialling](error_code error, const tcp::endpoint&) {
-                          if (!dialling->over) end_dial(dialling, error);
+                          if (!dialling->finished) end_dial(dialling, error);
                         });
   }
 
-  void end_dial(const DiallingPtr& dialling, const error_code& error) {
-    dialling->over = true;
+  void end_dial(const PendingDialPtr& dialling, const error_code& error) {
+    dialling->finished = true;
     dialling->timer.cancel();
     dials_.erase(dialling);
     if (dialling->timed_out) {
@@ -323,7 +323,7 @@ class PeerTransport::Impl {
     static_cast<void>(intake_.submit(DialFailed{address, reason}));
   }
 
-  static void cancel(Dialling& dialling) {
+  static void cancel(PendingDial& dialling) {
     error_code ignored;
     dialling.resolver.cancel();
     dialling.timer.cancel();
@@ -337,7 +337,7 @@ class PeerTransport::Impl {
     link.socket.close(ignored);
   }
 
-  void forget(const LinkPtr& link) {
+  void remove_link(const LinkPtr& link) {
     links_.erase(link->id);
     shut(*link);
   }
@@ -345,7 +345,7 @@ class PeerTransport::Impl {
   // A link that was already being closed has no reader for its reason.
   void fail(const LinkPtr& link, const std::string& reason) {
     const bool wanted = !link->closing;
-    forget(link);
+    remove_link(link);
     if (wanted) static_cast<void>(intake_.submit(LinkClosed{link->id, reason}));
   }
 
@@ -355,7 +355,7 @@ class PeerTransport::Impl {
   Timer accept_timer_;
   std::string address_;
   std::map<gossip::LinkId, LinkPtr> links_;
-  std::set<DiallingPtr> dials_;
+  std::set<PendingDialPtr> dials_;
   std::set<std::string> seed_lookups_;      // Seed dials whose names are being resolved.
   std::set<tcp::endpoint> seed_endpoints_;  // Waiting or connecting.
   std::deque<std::pair<std::string, tcp::endpoint>> seeds_waiting_;  // With their seed dials.

@@ -64,7 +64,7 @@ boost::system::result<std::unique_ptr<Server>, StartFailure> Server::open(const 
   if (const auto opened = server->open_socket_mode(config); !opened) {
     return StartFailure{opened.error()};
   }
-  server->tokens_ = server->open_access(config.data_dir);
+  server->tokens_ = server->open_admin_access(config.data_dir);
   server->start_driver(config);
   if (const auto saved = record_cluster_secret(config.data_dir, config.replica.gossip); !saved) {
     log.write(Level::kWarning,
@@ -85,7 +85,7 @@ void Server::start_driver(const Config& config) {
 }
 
 // A peer that operators cannot ask still serves: a full disk is the likely reason.
-std::vector<AdminToken> Server::open_access(const std::string& data_dir) {
+std::vector<AdminToken> Server::open_admin_access(const std::string& data_dir) {
   std::vector<std::string> warnings;
   const auto warn = [&warnings](const crdt::Error& error) {
     warnings.push_back("the admin API is unavailable until the next start: " + error.message);
@@ -172,9 +172,9 @@ void Server::poll_config() {
 }
 
 void Server::run() {
-  service_manager_.tell("READY=1");
+  service_manager_.notify("READY=1");
   journal_due_ = read_clock().steady + kCheckJournalEvery;  // Opening the store has read it.
-  keep_watchdog_calm();
+  ping_watchdog();
   wait_for_signal();
   poll_config();
   arm_wake();
@@ -208,8 +208,8 @@ SystemFacts Server::measure(const HttpRequest& request) {
 
 bool Server::submit(Event event) {
   const auto* request = std::get_if<HttpRequest>(&event);
-  const bool asked = request != nullptr && request->listener == Listener::kAdmin;
-  if (asked) static_cast<void>(driver_->submit(measure(*request)));  // Never refused.
+  const bool is_admin = request != nullptr && request->listener == Listener::kAdmin;
+  if (is_admin) static_cast<void>(driver_->submit(measure(*request)));  // Never refused.
   if (!driver_->submit(std::move(event))) return false;
   schedule_turn();
   return true;
@@ -233,11 +233,11 @@ void Server::schedule_turn() {
 
 void Server::turn() {
   // What has come in the meantime joins the batch: a commit costs nearly the same for more.
-  if (driver_->queued() > looked_at_) {
-    looked_at_ = driver_->queued();
+  if (driver_->queued() > queued_at_last_check_) {
+    queued_at_last_check_ = driver_->queued();
     return boost::asio::post(io_, [this] { turn(); });
   }
-  looked_at_ = 0;
+  queued_at_last_check_ = 0;
   turn_posted_ = false;
   const crdt::Now now = read_clock();
   driver_->run_batch(now);
@@ -301,12 +301,12 @@ void Server::drop_exchanges(ExchangeId first_kept) {
 }
 
 // From the event loop, so that a loop that hangs is noticed.
-void Server::keep_watchdog_calm() {
+void Server::ping_watchdog() {
   if (!service_manager_.watchdog_every()) return;
-  service_manager_.tell("WATCHDOG=1");
+  service_manager_.notify("WATCHDOG=1");
   watchdog_timer_.expires_after(*service_manager_.watchdog_every());
   watchdog_timer_.async_wait([this](error_code error) {
-    if (!error) keep_watchdog_calm();
+    if (!error) ping_watchdog();
   });
 }
 
@@ -321,7 +321,7 @@ void Server::on_signal(int number) {
   if (number == SIGUSR1) return reopen_log();
   switch (stage_) {
     case Stage::kServing:
-      service_manager_.tell("STOPPING=1");
+      service_manager_.notify("STOPPING=1");
       if (number != SIGINT && reloader_.running().drain.count() > 0) return begin_drain();
       return begin_stop();
     case Stage::kDraining:
@@ -364,10 +364,10 @@ void Server::begin_stop() {
   if (socket_mode_) socket_mode_->stop(closed);
 }
 
-void Server::wait_then(std::chrono::milliseconds time, std::function<void()> go_on) {
+void Server::wait_then(std::chrono::milliseconds time, std::function<void()> then) {
   stop_timer_.expires_after(time);
-  stop_timer_.async_wait([go_on = std::move(go_on)](error_code error) {
-    if (!error) go_on();
+  stop_timer_.async_wait([then = std::move(then)](error_code error) {
+    if (!error) then();
   });
 }
 

@@ -38,7 +38,8 @@ namespace node {
 // What keeps a node from starting.
 struct StartFailure {
   crdt::Error error;
-  bool lasts = false;  // The store is damaged or another peer's: another start will not mend it.
+  bool permanent =
+      false;  // The store is damaged or another peer's: another start will not mend it.
 };
 
 class Server final : private Performer, private Intake {
@@ -83,7 +84,7 @@ class Server final : private Performer, private Intake {
   void poll_config();
   [[nodiscard]] SystemFacts measure(const HttpRequest& request);
   // REQUIRES the store is open and all listen.
-  [[nodiscard]] std::vector<AdminToken> open_access(const std::string& data_dir);
+  [[nodiscard]] std::vector<AdminToken> open_admin_access(const std::string& data_dir);
   void check_journal(crdt::Instant now);
   void start_driver(const Config& config);
   void schedule_turn();
@@ -95,8 +96,8 @@ class Server final : private Performer, private Intake {
   void reopen_log();
   void begin_drain();
   void begin_stop();
-  void wait_then(std::chrono::milliseconds time, std::function<void()> go_on);
-  void keep_watchdog_calm();
+  void wait_then(std::chrono::milliseconds time, std::function<void()> then);
+  void ping_watchdog();
 
   Log& log_;
   boost::asio::io_context io_{1};  // One thread: no need to wake others.
@@ -121,8 +122,8 @@ class Server final : private Performer, private Intake {
   std::uint64_t exchanges_ = 0;
   std::uint64_t links_ = 0;
   bool turn_posted_ = false;
-  crdt::Instant journal_due_{};  // To be looked at.
-  std::size_t looked_at_ = 0;    // How much was queued when the turn at hand last looked.
+  crdt::Instant journal_due_{};           // To be looked at.
+  std::size_t queued_at_last_check_ = 0;  // How much was queued when the turn at hand last looked.
   enum class Stage { kServing, kDraining, kStopping };
   Stage stage_ = Stage::kServing;
   ServiceManager service_manager_;

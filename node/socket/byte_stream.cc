@@ -46,7 +46,7 @@ class ByteStream::Impl {
   void connect(const Resolver::results_type& found, const OnDialled& done) {
     boost::asio::async_connect(socket, found, [this, done](ErrorCode error, const auto&) {
       if (failed(error, done)) return;
-      tune(socket);
+      set_socket_options(socket);
       proxied_ ? request_tunnel(done) : start_tls(done);
     });
   }

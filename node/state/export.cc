@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "crdt/base/bytes.h"
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "crdt/codec/codec.h"
 #include "crdt/repository/keyspace.h"
 #include "slack/json/json_reader.h"
@@ -31,11 +31,11 @@ ordered_json text_of(crdt::BytesView bytes) {
   return {{"base64", std::move(base64)}};
 }
 
-// Reads one line. The first thing that is wrong stays in fault(); what is read after it means
+// Reads one line. The first thing that is wrong stays in error(); what is read after it means
 // nothing.
 class LineReader {
  public:
-  [[nodiscard]] const std::string& fault() const { return fault_; }
+  [[nodiscard]] const std::string& error() const { return error_; }
 
   ExportLine read(const json& line) {
     if (!line.is_object()) fail("not a JSON object");
@@ -52,7 +52,7 @@ class LineReader {
 
  private:
   void fail(std::string what) {
-    if (fault_.empty()) fault_ = std::move(what);
+    if (error_.empty()) error_ = std::move(what);
   }
 
   const json& field(const json& object, const std::string& name) {
@@ -74,10 +74,10 @@ class LineReader {
     const std::string base64 = text(field(value, "base64"), name);
     crdt::Bytes out(base64.size(), '\0');
     std::size_t size = 0;
-    const bool sound =
+    const bool valid =
         sodium_base642bin(reinterpret_cast<unsigned char*>(out.data()), out.size(), base64.data(),
                           base64.size(), nullptr, &size, nullptr, kBase64) == 0;
-    if (!sound) fail("\"" + name + "\" is not valid base64");
+    if (!valid) fail("\"" + name + "\" is not valid base64");
     out.resize(size);
     return out;
   }
@@ -97,7 +97,7 @@ class LineReader {
   }
 
   std::uint64_t hex(std::string_view digits, const std::string& name) {
-    const auto value = crdt::number_in<std::uint64_t>(digits, 16);
+    const auto value = crdt::parse_integer<std::uint64_t>(digits, 16);
     if (digits.size() != 16 || !value) {
       fail("an id in \"" + name + "\" is not 16 hexadecimal digits");
     }
@@ -119,15 +119,15 @@ class LineReader {
       return leaf;
     }
     leaf.dot = {replica(text(dot[0], "dot"), "dot"), counter(dot[1], "dot")};
-    const json& rank = field(value, "rank");
-    if (!rank.is_number_integer()) fail("\"rank\" is not an integer");
-    leaf.rank.micros = rank.is_number_integer() ? rank.get<std::int64_t>() : 0;
+    const json& timestamp = field(value, "rank");
+    if (!timestamp.is_number_integer()) fail("\"rank\" is not an integer");
+    leaf.timestamp.micros = timestamp.is_number_integer() ? timestamp.get<std::int64_t>() : 0;
     std::string request = text(field(value, "request"), "request");
     if (request.size() != 32) fail("\"request\" is not 32 hexadecimal digits");
     request.resize(32);
-    leaf.stamp.request = {hex(std::string_view(request).substr(0, 16), "request"),
-                          hex(std::string_view(request).substr(16), "request")};
-    leaf.stamp.author = bytes(value, "author");
+    leaf.origin.request = {hex(std::string_view(request).substr(0, 16), "request"),
+                           hex(std::string_view(request).substr(16), "request")};
+    leaf.origin.author = bytes(value, "author");
     leaf.value = bytes(value, "value");
     return leaf;
   }
@@ -135,12 +135,12 @@ class LineReader {
   crdt::VersionVector context(const json& value) {
     crdt::VersionVector context;
     if (!value.is_object()) fail("\"context\" is not an object");
-    if (!value.is_object() || !fault_.empty()) return context;
+    if (!value.is_object() || !error_.empty()) return context;
     for (const auto& [name, count] : value.items()) {
       const crdt::ReplicaId id = replica(name, "context");
       const std::uint64_t covered = counter(count, "context");
       if (context.of(id) != 0) fail("\"context\" names a replica twice");
-      if (!fault_.empty()) return context;
+      if (!error_.empty()) return context;
       context.advance(id, covered);
     }
     return context;
@@ -151,24 +151,24 @@ class LineReader {
     document.key = bytes(line, "document");
     if (!crdt::keyspace::valid_document_key(document.key)) fail("\"document\" is not a valid key");
     crdt::Fragment whole;
-    whole.context = context(field(line, "context"));
+    whole.version = context(field(line, "context"));
     const json& leaves = field(line, "leaves");
     if (!leaves.is_array() || leaves.size() > crdt::kLeavesMax) {
       fail("\"leaves\" is not a list, or is too long");
     }
-    if (!fault_.empty()) return document;
+    if (!error_.empty()) return document;
     for (const json& value : leaves) {
       whole.fresh.push_back(leaf(value));
-      if (!whole.context.covers(whole.fresh.back().dot))
+      if (!whole.version.covers(whole.fresh.back().dot))
         fail("a dot is not covered by \"context\"");
-      if (!fault_.empty()) return document;
+      if (!error_.empty()) return document;
     }
     std::sort(whole.fresh.begin(), whole.fresh.end(),
               [](const crdt::Leaf& a, const crdt::Leaf& b) { return a.dot < b.dot; });
     // The judgement that a peer's words meet.
-    auto judged = crdt::decode_fragment(crdt::encode(whole));
-    if (judged) document.fragment = std::move(*judged);
-    if (!judged) fail(judged.error().message);
+    auto decoded = crdt::decode_fragment(crdt::encode(whole));
+    if (decoded) document.fragment = std::move(*decoded);
+    if (!decoded) fail(decoded.error().message);
     return document;
   }
 
@@ -180,19 +180,19 @@ class LineReader {
     return record;
   }
 
-  ExportHead head(const json& line) {
+  ExportHeader head(const json& line) {
     if (field(line, "muster_export") != kFormat)
       fail("the export is from another version of Muster");
     return {text(field(line, "cluster"), "cluster"), text(field(line, "node"), "node"),
             text(field(line, "made_at"), "made_at")};
   }
 
-  std::string fault_;
+  std::string error_;
 };
 
 }  // namespace
 
-std::string to_line(const ExportHead& head) {
+std::string to_line(const ExportHeader& head) {
   return ordered_json{{"muster_export", kFormat},
                       {"cluster", head.cluster},
                       {"node", head.node},
@@ -202,7 +202,7 @@ std::string to_line(const ExportHead& head) {
 
 std::string to_line(const std::string& key, const crdt::Document& document) {
   ordered_json context = ordered_json::object();
-  for (const auto& [replica, counter] : document.context().entries()) {
+  for (const auto& [replica, counter] : document.version().entries()) {
     context[crdt::to_hex(crdt::big_endian(replica.value))] = counter;
   }
   ordered_json leaves = ordered_json::array();
@@ -210,9 +210,9 @@ std::string to_line(const std::string& key, const crdt::Document& document) {
     const std::string replica = crdt::to_hex(crdt::big_endian(leaf.dot.replica.value));
     leaves.push_back({{"path", text_of(leaf.path)},
                       {"dot", {replica, leaf.dot.counter}},
-                      {"rank", leaf.rank.micros},
-                      {"request", crdt::to_string(leaf.stamp.request)},
-                      {"author", text_of(leaf.stamp.author)},
+                      {"rank", leaf.timestamp.micros},
+                      {"request", crdt::to_string(leaf.origin.request)},
+                      {"author", text_of(leaf.origin.author)},
                       {"value", text_of(leaf.value)}});
   }
   return ordered_json{
@@ -231,7 +231,7 @@ std::string to_line(const ExportEnd& end) {
 crdt::Result<ExportLine> parse_export(const json& line) {
   LineReader reader;
   ExportLine read = reader.read(line);
-  if (!reader.fault().empty()) return crdt::Error(reader.fault());
+  if (!reader.error().empty()) return crdt::Error(reader.error());
   return read;
 }
 
@@ -246,8 +246,8 @@ crdt::Result<Imported> import_line(crdt::Repository& repository, ExportLine line
     const auto held = repository.document(document->key);
     if (!held) return held.error();
     // Dots that this process has yet to mint: nobody else can know them.
-    const crdt::ReplicaId self = repository.run();
-    if (document->fragment.context.of(self) > (*held)->context().of(self)) {
+    const crdt::ReplicaId self = repository.epoch();
+    if (document->fragment.version.of(self) > (*held)->version().of(self)) {
       return crdt::Error("the document claims changes by this peer that it never made");
     }
     auto merged = repository.merge(document->key, document->fragment);

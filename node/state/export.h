@@ -5,7 +5,7 @@
 //          [replica, counter], "rank", "request", "author", "value"}]} and records {"record": key,
 //          "value"}, at the end {"end": true, "documents": n, "records": n}. Text that is not UTF-8
 //          stands as {"base64": "..."}. Replica and request ids are hexadecimal. In a file each
-//          line ends with a "sum" (node/backup/export_seal.h), which is not looked at here.
+//          line ends with a "sum" (node/backup/export_checksum.h), which is not looked at here.
 // Laws     an import is a join: a document is merged as a peer's would be, a record is added. So
 //          importing twice is importing once, and an old file undoes nothing that is newer.
 // Errors   what a peer could not have sent is refused (crdt/codec/codec.h): one sentence that names
@@ -23,7 +23,7 @@
 
 namespace node {
 
-struct ExportHead {
+struct ExportHeader {
   std::string cluster;
   std::string node;
   std::string made_at;
@@ -34,7 +34,7 @@ struct ExportEnd {
   std::uint64_t records = 0;
 };
 
-[[nodiscard]] std::string to_line(const ExportHead& head);
+[[nodiscard]] std::string to_line(const ExportHeader& head);
 [[nodiscard]] std::string to_line(const std::string& key, const crdt::Document& document);
 [[nodiscard]] std::string to_line(const crdt::Record& record);
 [[nodiscard]] std::string to_line(const ExportEnd& end);
@@ -43,7 +43,7 @@ struct DocumentImport {
   std::string key;
   crdt::Fragment fragment;  // Of the whole document: it was asked for with nothing.
 };
-using ExportLine = std::variant<ExportHead, DocumentImport, crdt::Record, ExportEnd>;
+using ExportLine = std::variant<ExportHeader, DocumentImport, crdt::Record, ExportEnd>;
 
 [[nodiscard]] crdt::Result<ExportLine> parse_export(const nlohmann::json& line);
 [[nodiscard]] crdt::Result<ExportLine> parse_export(std::string_view line);

@@ -89,9 +89,10 @@ void add_store(Exposition& out, const Status& status) {
             "Tasks with conflicting values that a user must resolve.");
   }
   out.add("unreadable", status.unreadable, "Corrupt documents that await repair.");
-  out.add("damage_found_total", status.damage.found, "Stored values that failed their checksum.");
-  out.add("damage_healed_total", status.damage.healed, "Corrupt values that were repaired.");
-  out.add("damage_lost_total", status.damage.lost, "Corrupt values that no peer could repair.");
+  out.add("damage_found_total", status.corruption.found,
+          "Stored values that failed their checksum.");
+  out.add("damage_healed_total", status.corruption.repaired, "Corrupt values that were repaired.");
+  out.add("damage_lost_total", status.corruption.lost, "Corrupt values that no peer could repair.");
   out.add("rollbacks_found_total", status.rollbacks_found,
           "Times that another peer revealed a rollback of this store.");
 }
@@ -181,7 +182,7 @@ void add_peers(Exposition& out, const Status& status) {
                "Messages from the named peer that were skipped because they need a newer version.",
                [](const PeerStatus& peer) { return peer.skipped; });
   out.add_each(peers, "peer_lies", "Protocol violations by the named peer.",
-               [](const PeerStatus& peer) { return peer.lies; });
+               [](const PeerStatus& peer) { return peer.violations; });
   out.begin("peer_clock_ahead_seconds", "How far the named peer's clock is ahead of this one's.");
   for (const PeerStatus& peer : peers) {
     if (peer.clock_ahead) out.add_line({{"peer", peer.name}}, in_seconds(*peer.clock_ahead));

@@ -1,4 +1,4 @@
-// Retention: when the cluster forgets its records (crdt/repository/horizon.h).
+// Retention: when the cluster forgets its records (crdt/repository/retention_cutoff.h).
 //
 // Shape    the peer on duty moves the horizon to the longest RetentionConfig::keep of any peer
 //          before now, a step at a time, and only after it has seen that every peer of the roster
@@ -25,7 +25,7 @@
 namespace node {
 
 // Slack sends again within the hour; the rest is for people, who may ask what was answered today.
-inline constexpr std::chrono::hours kKeepMin{25};
+inline constexpr std::chrono::hours kRetentionMin{25};
 
 // What Slack's stamps say it is now; nothing where none came lately.
 [[nodiscard]] std::optional<crdt::WallTime> slack_time(const SlackClock& clock,

@@ -88,14 +88,14 @@ void write(slack::JsonWriter& json, const gossip::PeerStatus& peer, std::string_
   json.key("member_for_s").number(static_cast<std::int64_t>(peer.member_for.count()));
   json.key("incarnation").number(static_cast<std::int64_t>(peer.incarnation));
   if (peer.clock_ahead) json.key("clock_ahead_ms").number(peer.clock_ahead->count());
-  if (!peer.trouble.empty()) json.field("trouble", peer.trouble);
-  if (peer.lies > 0) json.key("lies").number(static_cast<std::int64_t>(peer.lies));
-  if (peer.doubled) json.key("doubled").boolean(true);
+  if (!peer.dial_error.empty()) json.field("trouble", peer.dial_error);
+  if (peer.violations > 0) json.key("lies").number(static_cast<std::int64_t>(peer.violations));
+  if (peer.duplicate_identity) json.key("doubled").boolean(true);
   if (peer.other_signing_secret) json.key("other_signing_secret").boolean(true);
   if (peer.other_cluster_secret) json.key("other_cluster_secret").boolean(true);
   if (peer.skipped > 0) count(json, "skipped_messages", peer.skipped);
   json.key("catching_up").boolean(peer.catching_up);
-  if (peer.letter != 0) json.field("letter", std::string_view(&peer.letter, 1));
+  if (peer.suffix != 0) json.field("letter", std::string_view(&peer.suffix, 1));
   if (!peer.software.empty()) json.field("software", peer.software);
   if (peer.keep_days > 0) json.key("retention_days").number(peer.keep_days);
   write_features(json, peer.features);
@@ -205,7 +205,7 @@ std::string to_json(const Status& status) {
   json.key("uptime_seconds").number(status.uptime.count());
   json.key("ready").boolean(status.not_ready.empty());
   if (!status.not_ready.empty()) json.field("not_ready", status.not_ready);
-  json.field("replica", hex(status.run.value)).field("run", hex(status.run.value));
+  json.field("replica", hex(status.epoch.value)).field("run", hex(status.epoch.value));
   json.key("log_head").number(static_cast<std::int64_t>(status.log_head));
   json.key("documents").number(static_cast<std::int64_t>(status.digest.documents));
   json.key("records").number(static_cast<std::int64_t>(status.digest.records));
@@ -214,17 +214,17 @@ std::string to_json(const Status& status) {
   json.key("complete").boolean(status.complete);
   json.field("catching_up", status.catching_up);
   json.key("rollbacks_found").number(static_cast<std::int64_t>(status.rollbacks_found));
-  if (status.doubled) json.key("doubled").boolean(true);
-  if (!status.stranger.empty()) json.field("stranger", status.stranger);
-  json.key("damage_found").number(static_cast<std::int64_t>(status.damage.found));
-  json.key("damage_healed").number(static_cast<std::int64_t>(status.damage.healed));
-  json.key("damage_lost").number(static_cast<std::int64_t>(status.damage.lost));
+  if (status.duplicate_identity) json.key("doubled").boolean(true);
+  if (!status.unknown_peer.empty()) json.field("stranger", status.unknown_peer);
+  json.key("damage_found").number(static_cast<std::int64_t>(status.corruption.found));
+  json.key("damage_healed").number(static_cast<std::int64_t>(status.corruption.repaired));
+  json.key("damage_lost").number(static_cast<std::int64_t>(status.corruption.lost));
   json.key("unreadable").number(static_cast<std::int64_t>(status.unreadable));
   if (status.conflicts) {
     json.key("conflicts").number(static_cast<std::int64_t>(*status.conflicts));
   }
   if (status.clock_ahead) json.key("clock_ahead_ms").number(status.clock_ahead->count());
-  json.field("letter", std::string_view(&status.letter, 1));
+  json.field("letter", std::string_view(&status.suffix, 1));
   if (!status.member_state.empty()) json.field("member_state", status.member_state);
   if (!status.member_name.empty()) json.field("member_name", status.member_name);
   json.key("peers").begin_array();

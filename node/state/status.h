@@ -75,16 +75,16 @@ struct Status {
   std::string name;
   crdt::WallTime time{};           // This peer's clock.
   std::chrono::seconds uptime{0};  // Since the replica was built.
-  crdt::ReplicaId run;
+  crdt::ReplicaId epoch;
   bool read_only = false;
   bool complete = false;              // Every configured peer is linked.
   std::string catching_up;            // Why it serves nothing yet; empty where it does.
   std::uint64_t rollbacks_found = 0;  // Peers that knew more of former runs than this store.
-  bool doubled = false;               // Others see two processes that have its key.
-  std::string stranger;               // The key of who was turned away lately; empty: of nobody.
-  crdt::Repository::DamageCounts damage;
+  bool duplicate_identity = false;    // Others see two processes that have its key.
+  std::string unknown_peer;           // The key of who was turned away lately; empty: of nobody.
+  crdt::Repository::DamageCounts corruption;
   std::uint64_t unreadable = 0;  // Damaged documents that are not healed yet.
-  char letter = 'a';             // Of the tasks that it makes.
+  char suffix = 'a';             // Of the tasks that it makes.
   std::string member_state;      // As the roster has it; empty where this node is not in it.
   std::string member_name;       // The same, where the configuration has another.
   std::vector<std::string> roster_refused;  // The last entries and joiners that were, and why.

@@ -6,73 +6,78 @@ namespace node {
 
 using std::chrono::milliseconds;
 
-void SlackClock::take(const crdt::Now& now, crdt::WallTime stamp) {
-  const auto is_it = [stamp](const Stamp& other) { return other.stamp == stamp; };
-  if (std::any_of(stamps_.rbegin(), stamps_.rend(), is_it)) return;
-  if (stamps_.size() == kStampsMax) stamps_.pop_front();
-  stamps_.push_back({stamp, now.steady});
-  std::erase_if(stamps_,
-                [&](const Stamp& other) { return now.steady - other.heard > kStampAgeMax; });
-  agreed_.reset();
-  const auto own = Stamp{now.wall, now.steady}.less_steady();
-  const auto is_better = [own](const Agreed& some, const Agreed& other) {
-    if (some.stamps != other.stamps) return some.stamps > other.stamps;
-    return std::chrono::abs(own - some.less_steady) < std::chrono::abs(own - other.less_steady);
+void SlackClock::observe(const crdt::Now& now, crdt::WallTime timestamp) {
+  const auto is_duplicate = [timestamp](const Sample& other) {
+    return other.timestamp == timestamp;
   };
-  for (const Stamp& least_late : stamps_) {
-    const Agreed agreed = agreeing_with(least_late);
-    if (!agreed_ || is_better(agreed, *agreed_)) agreed_ = agreed;
+  if (std::any_of(samples_.rbegin(), samples_.rend(), is_duplicate)) return;
+  if (samples_.size() == kSamplesMax) samples_.pop_front();
+  samples_.push_back({timestamp, now.steady});
+  std::erase_if(samples_, [&](const Sample& other) {
+    return now.steady - other.received_at > kSampleAgeMax;
+  });
+  estimate_.reset();
+  const auto own = Sample{now.wall, now.steady}.steady_offset();
+  const auto is_better = [own](const Estimate& some, const Estimate& other) {
+    if (some.samples != other.samples) return some.samples > other.samples;
+    return std::chrono::abs(own - some.steady_offset) < std::chrono::abs(own - other.steady_offset);
+  };
+  for (const Sample& fastest : samples_) {
+    const Estimate estimate = estimate_from(fastest);
+    if (!estimate_ || is_better(estimate, *estimate_)) estimate_ = estimate;
   }
 }
 
-SlackClock::Agreed SlackClock::agreeing_with(const Stamp& least_late) const {
-  Agreed agreed{least_late.less_steady(), 0, least_late.heard};
-  for (const Stamp& other : stamps_) {
-    const auto later = agreed.less_steady - other.less_steady();
+SlackClock::Estimate SlackClock::estimate_from(const Sample& fastest) const {
+  Estimate estimate{fastest.steady_offset(), 0, fastest.received_at};
+  for (const Sample& other : samples_) {
+    const auto later = estimate.steady_offset - other.steady_offset();
     if (later < later.zero() || later > kAgreeWithin) continue;
-    ++agreed.stamps;
-    agreed.heard_last = std::max(agreed.heard_last, other.heard);
+    ++estimate.samples;
+    estimate.last_received_at = std::max(estimate.last_received_at, other.received_at);
   }
-  return agreed;
+  return estimate;
 }
 
 std::optional<milliseconds> SlackClock::ahead(const crdt::Now& now) const {
-  if (!agreed_ || now.steady - agreed_->heard_last > kKnownFor) return std::nullopt;
-  const auto own = Stamp{now.wall, now.steady}.less_steady();
-  return std::chrono::duration_cast<milliseconds>(own - agreed_->less_steady);
+  if (!estimate_ || now.steady - estimate_->last_received_at > kEstimateExpiry) return std::nullopt;
+  const auto own = Sample{now.wall, now.steady}.steady_offset();
+  return std::chrono::duration_cast<milliseconds>(own - estimate_->steady_offset);
 }
 
-bool SlackClock::is_off(const crdt::Now& now, milliseconds most) const {
+bool SlackClock::is_off(const crdt::Now& now, milliseconds tolerance) const {
   const auto offset = ahead(now);
-  if (!offset || agreed_->stamps < kAgreeMin) return false;
-  if (*offset < -most) return true;
-  return *offset > most && now.steady - agreed_->heard_last <= kLaggingAgeMax;
+  if (!offset || estimate_->samples < kAgreeMin) return false;
+  if (*offset < -tolerance) return true;
+  return *offset > tolerance && now.steady - estimate_->last_received_at <= kFastClockExpiry;
 }
 
-void LogHistory::take(crdt::Instant now, std::uint64_t head) {
-  if (!marks_.empty()) {
-    Mark& last = marks_.back();
+void LogHistory::observe(crdt::Instant now, std::uint64_t head) {
+  if (!checkpoints_.empty()) {
+    Checkpoint& last = checkpoints_.back();
     if (head == last.head) return;
     // What came within a second of a mark is told as if it had come with it.
-    if (now - last.at < kMarkEvery) {
+    if (now - last.at < kCheckpointInterval) {
       last.head = head;
       return;
     }
   }
-  marks_.push_back({now, head});
-  if (marks_.size() <= kMarksMax) return;
+  checkpoints_.push_back({now, head});
+  if (checkpoints_.size() <= kCheckpointsMax) return;
   // Two become one: a row is told as older than it is, by what lay between them at most.
-  std::deque<Mark> thinned;
-  for (std::size_t i = 0; i < marks_.size(); i += 2) {
-    thinned.push_back({marks_[i].at, marks_[std::min(i + 1, marks_.size() - 1)].head});
+  std::deque<Checkpoint> thinned;
+  for (std::size_t i = 0; i < checkpoints_.size(); i += 2) {
+    thinned.push_back(
+        {checkpoints_[i].at, checkpoints_[std::min(i + 1, checkpoints_.size() - 1)].head});
   }
-  marks_ = std::move(thinned);
+  checkpoints_ = std::move(thinned);
 }
 
-std::chrono::seconds LogHistory::age_beyond(std::uint64_t covered, crdt::Instant now) const {
-  const auto found = std::find_if(marks_.begin(), marks_.end(),
-                                  [&](const Mark& mark) { return mark.head > covered; });
-  if (found == marks_.end()) return std::chrono::seconds(0);
+std::chrono::seconds LogHistory::age_of_row_after(std::uint64_t covered, crdt::Instant now) const {
+  const auto found =
+      std::find_if(checkpoints_.begin(), checkpoints_.end(),
+                   [&](const Checkpoint& checkpoint) { return checkpoint.head > covered; });
+  if (found == checkpoints_.end()) return std::chrono::seconds(0);
   return std::chrono::duration_cast<std::chrono::seconds>(now - found->at);
 }
 

@@ -21,75 +21,76 @@ namespace node {
 // this peer's clock; and of those the least late. Stamps are kept against the steady clock: a
 // wall clock that is set right is right at once.
 //
-// Size     kStampsMax, none older than kStampAgeMax.
+// Size     kSamplesMax, none older than kSampleAgeMax.
 class SlackClock {
  public:
-  static constexpr std::size_t kStampsMax = 8;
-  static constexpr std::chrono::hours kStampAgeMax{1};  // No clock drifts a second meanwhile.
-  static constexpr std::chrono::minutes kKnownFor{10};  // Since the last of them.
+  static constexpr std::size_t kSamplesMax = 8;
+  static constexpr std::chrono::hours kSampleAgeMax{1};       // No clock drifts a second meanwhile.
+  static constexpr std::chrono::minutes kEstimateExpiry{10};  // Since the last of them.
   // Slack waits three seconds for an answer, and stamps drop up to one.
   static constexpr std::chrono::seconds kAgreeWithin{5};
 
   static constexpr std::size_t kAgreeMin = 3;
   // Where nobody is sent to this peer because stamps lag, none come that could prove them wrong.
-  static constexpr std::chrono::minutes kLaggingAgeMax{1};
+  static constexpr std::chrono::minutes kFastClockExpiry{1};
 
   // REQUIRES a stamp whose signature is Slack's. One that comes again says nothing.
-  void take(const crdt::Now& now, crdt::WallTime stamp);
+  void observe(const crdt::Now& now, crdt::WallTime timestamp);
 
   // nullopt while no request has come lately.
   [[nodiscard]] std::optional<std::chrono::milliseconds> ahead(const crdt::Now& now) const;
 
   // Whether kAgreeMin stamps say that it is further off than this. Of a fast clock nothing is known
   // after a quiet minute.
-  [[nodiscard]] bool is_off(const crdt::Now& now, std::chrono::milliseconds most) const;
+  [[nodiscard]] bool is_off(const crdt::Now& now, std::chrono::milliseconds tolerance) const;
 
  private:
-  struct Stamp {
-    crdt::WallTime stamp;
-    crdt::Instant heard;
+  struct Sample {
+    crdt::WallTime timestamp;
+    crdt::Instant received_at;
 
-    [[nodiscard]] std::chrono::microseconds less_steady() const {
-      return stamp.time_since_epoch() - heard.time_since_epoch();
+    [[nodiscard]] std::chrono::microseconds steady_offset() const {
+      return timestamp.time_since_epoch() - received_at.time_since_epoch();
     }
   };
 
   // What most agree on.
-  struct Agreed {
-    std::chrono::microseconds less_steady{0};
-    std::size_t stamps = 0;
-    crdt::Instant heard_last;
+  struct Estimate {
+    std::chrono::microseconds steady_offset{0};
+    std::size_t samples = 0;
+    crdt::Instant last_received_at;
   };
 
-  [[nodiscard]] Agreed agreeing_with(const Stamp& least_late) const;
+  [[nodiscard]] Estimate estimate_from(const Sample& fastest) const;
 
-  std::deque<Stamp> stamps_;
-  std::optional<Agreed> agreed_;
+  std::deque<Sample> samples_;
+  std::optional<Estimate> estimate_;
 };
 
 // Where the log stood at which time, so that a lag in rows can be told in seconds.
 //
-// Size     kMarksMax; beyond it every other one goes, so that an hour is told to some seconds and a
-//          week to some minutes.
+// Size     kCheckpointsMax; beyond it every other one goes, so that an hour is told to some seconds
+//          and a week to some minutes.
 class LogHistory {
  public:
-  static constexpr std::size_t kMarksMax = 512;
-  static constexpr std::chrono::seconds kMarkEvery{1};
+  static constexpr std::size_t kCheckpointsMax = 512;
+  static constexpr std::chrono::seconds kCheckpointInterval{1};
 
   // `head` is where the log stands now. Called often; mostly it costs a comparison.
-  void take(crdt::Instant now, std::uint64_t head);
+  void observe(crdt::Instant now, std::uint64_t head);
 
   // For how long the row behind `covered` has been there; zero where all is covered. No more than
   // since the process began.
-  [[nodiscard]] std::chrono::seconds age_beyond(std::uint64_t covered, crdt::Instant now) const;
+  [[nodiscard]] std::chrono::seconds age_of_row_after(std::uint64_t covered,
+                                                      crdt::Instant now) const;
 
  private:
-  struct Mark {
+  struct Checkpoint {
     crdt::Instant at;
     std::uint64_t head = 0;
   };
 
-  std::deque<Mark> marks_;
+  std::deque<Checkpoint> checkpoints_;
 };
 
 }  // namespace node

@@ -30,9 +30,9 @@ crdt::Result<std::uint64_t> edit_sign_ins(AdminContext& context, const AdminRequ
   const auto document = context.repository.document(key);
   if (!document) return document.error();
   crdt::Edit edit(
-      **document, context.repository.run(),
+      **document, context.repository.epoch(),
       {crdt::request_id_of({"admin", to_string(request.http.uuid)}), request.caller.name},
-      {admin_time(context).time_since_epoch().count()}, context.repository.previous_context(key));
+      {admin_time(context).time_since_epoch().count()}, context.repository.previous_version(key));
   write(edit);
   if (edit.empty()) return context.repository.head();
   crdt::Change change{{{key, edit.finish()}}, {}};
@@ -222,7 +222,7 @@ void serve_revoke_sign_ins(AdminContext& context, const AdminRequest& request) {
   };
   const auto row = edit_sign_ins(context, request, named->key(), revoke, &event);
   if (!row) return refuse(context, request, 503, row.error().message);
-  context.answer_when_held(request, *row, *concern, {{"subject", subject}, {"ended", ended}});
+  context.answer_when_replicated(request, *row, *concern, {{"subject", subject}, {"ended", ended}});
 }
 
 }  // namespace node

@@ -46,9 +46,9 @@ std::vector<node::AuditEntry> audit_entries_of(node::Store& store) {
 }
 
 void AuditLedger::sent(const node::HttpRequest& request, NodeIndex peer,
-                       std::uint64_t incarnation) {
+                       std::uint64_t store_generation) {
   if (request.method == "GET") return;
-  Request noted{request.method + ' ' + request.target, {}, peer, incarnation, Expected::kNone};
+  Request noted{request.method + ' ' + request.target, {}, peer, store_generation, Expected::kNone};
   for (const auto& [start, action] : kAuditedRoutes) {
     if (!noted.line.starts_with(start)) continue;
     noted.action = action;
@@ -95,7 +95,7 @@ std::optional<std::string> AuditLedger::violation(
   }
   for (const auto& [uuid, request] : requests_) {
     const auto survivor = survivors.find(request.peer);
-    const bool kept = survivor != survivors.end() && survivor->second == request.incarnation;
+    const bool kept = survivor != survivors.end() && survivor->second == request.store_generation;
     if (request.expected == Expected::kOne && kept && !recorded.contains(uuid)) {
       return request.line + ", acknowledged by " + letter_of(request.peer) + ", has no entry";
     }
@@ -107,7 +107,7 @@ std::optional<std::string> AuditLedger::check(Cluster& cluster, const std::vecto
                                               bool durable) const {
   std::map<NodeIndex, std::uint64_t> survivors;
   for (const NodeIndex peer : peers) {
-    if (durable) survivors[peer] = cluster.incarnation(peer);
+    if (durable) survivors[peer] = cluster.store_generation(peer);
   }
   const std::vector<node::AuditEntry> first = audit_entries_of(cluster.store(peers.front()));
   for (const NodeIndex peer : peers) {

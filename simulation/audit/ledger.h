@@ -18,8 +18,8 @@ namespace simulation {
 
 class AuditLedger {
  public:
-  // `incarnation` is that of the peer that gets the request.
-  void sent(const node::HttpRequest& request, NodeIndex peer, std::uint64_t incarnation);
+  // `store_generation` is that of the peer that gets the request.
+  void sent(const node::HttpRequest& request, NodeIndex peer, std::uint64_t store_generation);
   void answered(const node::Uuid& request, int status, const nlohmann::json& body);
 
   // Describes the first violation in one peer's log:
@@ -44,7 +44,7 @@ class AuditLedger {
     std::string line;    // "POST /apply".
     std::string action;  // The start of the action. Empty if the route is not audited.
     NodeIndex peer = 0;
-    std::uint64_t incarnation = 0;
+    std::uint64_t store_generation = 0;
     Expected expected = Expected::kOptional;
   };
 

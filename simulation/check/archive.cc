@@ -10,7 +10,7 @@
 #include "crdt/repository/repository.h"
 #include "node/state/records.h"
 #include "simulation/cluster/store_view.h"
-#include "simulation/disk/store_front.h"
+#include "simulation/disk/forwarding_store.h"
 #include "slack/feature/timeline_key.h"
 
 namespace simulation {
@@ -24,9 +24,9 @@ bool is_cursor(crdt::BytesView row) {
   return row >= crdt::keyspace::cursor("") && row < crdt::keyspace::cursors_end();
 }
 
-bool is_horizon(crdt::BytesView row) {
-  return row >= crdt::keyspace::document_begin(crdt::kHorizonKey) &&
-         row < crdt::keyspace::document_end(crdt::kHorizonKey);
+bool is_cutoff_row(crdt::BytesView row) {
+  return row >= crdt::keyspace::document_begin(crdt::kCutoffKey) &&
+         row < crdt::keyspace::document_end(crdt::kCutoffKey);
 }
 
 using Visit = std::function<void(const crdt::Bytes& key, const crdt::Bytes& value)>;
@@ -34,8 +34,8 @@ using Visit = std::function<void(const crdt::Bytes& key, const crdt::Bytes& valu
 // Records that can be read, hidden ones, too.
 void scan_rows(node::Store& store, const Visit& visit) {
   store.begin().scan(crdt::keyspace::records(), crdt::keyspace::records_end(),
-                     [&](crdt::BytesView row, crdt::BytesView sealed) {
-                       const auto value = crdt::open_value(sealed);
+                     [&](crdt::BytesView row, crdt::BytesView checksummed) {
+                       const auto value = crdt::verify_checksum(checksummed);
                        const crdt::BytesView key = crdt::keyspace::tail_of(row);
                        if (value) visit(crdt::Bytes(key), crdt::Bytes(*value));
                        return true;
@@ -43,15 +43,16 @@ void scan_rows(node::Store& store, const Visit& visit) {
   store.abort();
 }
 
-bool hides(const crdt::Horizon& horizon, const crdt::Bytes& key, const crdt::Bytes& value) {
+bool has_expired(const crdt::RetentionCutoff& cutoff, const crdt::Bytes& key,
+                 const crdt::Bytes& value) {
   const auto origin = node::origin_of(key, value);
-  return origin && horizon.hides(*origin);
+  return origin && cutoff.has_expired(*origin);
 }
 
-class WatchedStore final : public StoreFront, private crdt::Transaction {
+class WatchedStore final : public ForwardingStore, private crdt::Transaction {
  public:
   WatchedStore(std::unique_ptr<node::Store> inner, const Disk& disk, Archive& archive)
-      : StoreFront(*inner), inner_(std::move(inner)), disk_(disk), archive_(archive) {
+      : ForwardingStore(*inner), inner_(std::move(inner)), disk_(disk), archive_(archive) {
     read_all();
   }
 
@@ -59,7 +60,7 @@ class WatchedStore final : public StoreFront, private crdt::Transaction {
     txn_ = &inner_->begin();
     batch_ = {};
     cursors_.clear();
-    moves_ = false;
+    cutoff_changed_ = false;
     return *this;
   }
 
@@ -70,10 +71,10 @@ class WatchedStore final : public StoreFront, private crdt::Transaction {
       return committed;
     }
     for (const crdt::Bytes& peer : cursors_) archive_.cursor_stored(disk_, peer);
-    if (batch_.put.empty() && batch_.erased.empty() && !moves_) return committed;
-    const crdt::Horizon before = horizon_;
-    if (moves_) horizon_ = horizon_of(*inner_);
-    archive_.committed(disk_, batch_, before, horizon_);
+    if (batch_.put.empty() && batch_.erased.empty() && !cutoff_changed_) return committed;
+    const crdt::RetentionCutoff before = cutoff_;
+    if (cutoff_changed_) cutoff_ = cutoff_of(*inner_);
+    archive_.committed(disk_, batch_, before, cutoff_);
     return committed;
   }
 
@@ -81,9 +82,9 @@ class WatchedStore final : public StoreFront, private crdt::Transaction {
   std::optional<crdt::BytesView> get(crdt::BytesView key) override { return txn_->get(key); }
 
   void put(crdt::BytesView key, crdt::BytesView value) override {
-    moves_ = moves_ || is_horizon(key);
+    cutoff_changed_ = cutoff_changed_ || is_cutoff_row(key);
     if (is_record(key)) {
-      const auto opened = crdt::open_value(value);
+      const auto opened = crdt::verify_checksum(value);
       if (opened) batch_.put[crdt::Bytes(crdt::keyspace::tail_of(key))] = crdt::Bytes(*opened);
     }
     if (is_cursor(key)) cursors_.emplace_back(crdt::keyspace::tail_of(key));
@@ -91,13 +92,13 @@ class WatchedStore final : public StoreFront, private crdt::Transaction {
   }
 
   void erase(crdt::BytesView key) override {
-    moves_ = moves_ || is_horizon(key);
+    cutoff_changed_ = cutoff_changed_ || is_cutoff_row(key);
     if (is_record(key)) note_erased(key);
     txn_->erase(key);
   }
 
   // Rows of documents alone, of which nothing is noted.
-  void fill(crdt::BytesView key, crdt::BytesView value) override { txn_->fill(key, value); }
+  void put_bulk(crdt::BytesView key, crdt::BytesView value) override { txn_->put_bulk(key, value); }
 
   void scan(crdt::BytesView from, crdt::BytesView to,
             const std::function<bool(crdt::BytesView, crdt::BytesView)>& visit) override {
@@ -109,16 +110,16 @@ class WatchedStore final : public StoreFront, private crdt::Transaction {
   }
 
   void note_erased(crdt::BytesView row) {
-    const auto sealed = txn_->get(row);
-    if (!sealed) return;
-    const auto value = crdt::open_value(*sealed);
+    const auto checksummed = txn_->get(row);
+    if (!checksummed) return;
+    const auto value = crdt::verify_checksum(*checksummed);
     crdt::Bytes key(crdt::keyspace::tail_of(row));
     batch_.put.erase(key);
     if (value) batch_.erased[std::move(key)] = crdt::Bytes(*value);
   }
 
   void read_all() {
-    horizon_ = horizon_of(*inner_);
+    cutoff_ = cutoff_of(*inner_);
     scan_rows(*inner_,
               [&](const auto& key, const auto& value) { archive_.holds(disk_, key, value); });
   }
@@ -127,28 +128,29 @@ class WatchedStore final : public StoreFront, private crdt::Transaction {
   const Disk& disk_;
   Archive& archive_;
   crdt::Transaction* txn_ = nullptr;
-  crdt::Horizon horizon_;
+  crdt::RetentionCutoff cutoff_;
   Archive::Batch batch_;
   std::vector<crdt::Bytes> cursors_;
-  bool moves_ = false;
+  bool cutoff_changed_ = false;
 };
 
 }  // namespace
 
-crdt::Horizon horizon_of(node::Store& store) {
+crdt::RetentionCutoff cutoff_of(node::Store& store) {
   crdt::Repository repository({}, node::origin_of);
   repository.use(store.begin());
-  const auto document = repository.document(std::string(crdt::kHorizonKey));
-  crdt::Horizon horizon = document ? crdt::Horizon(**document) : crdt::Horizon{};
+  const auto document = repository.document(std::string(crdt::kCutoffKey));
+  crdt::RetentionCutoff cutoff =
+      document ? crdt::RetentionCutoff(**document) : crdt::RetentionCutoff{};
   store.abort();
-  return horizon;
+  return cutoff;
 }
 
-std::size_t hidden_rows(node::Store& store) {
-  const crdt::Horizon horizon = horizon_of(store);
+std::size_t unpurged_rows(node::Store& store) {
+  const crdt::RetentionCutoff cutoff = cutoff_of(store);
   std::size_t count = 0;
   scan_rows(store, [&](const auto& key, const auto& value) {
-    count += hides(horizon, key, value) ? 1 : 0;
+    count += has_expired(cutoff, key, value) ? 1 : 0;
   });
   return count;
 }
@@ -160,7 +162,7 @@ std::unique_ptr<node::Store> Archive::watch(std::unique_ptr<node::Store> store, 
 void Archive::holds(const Disk& disk, crdt::BytesView key, crdt::BytesView value) {
   Entry& entry = records_[crdt::Bytes(key)];
   entry.value = crdt::Bytes(value);
-  entry.had.insert(&disk);
+  entry.holders.insert(&disk);
 }
 
 void Archive::cursor_stored(const Disk& disk, crdt::BytesView peer) {
@@ -169,17 +171,17 @@ void Archive::cursor_stored(const Disk& disk, crdt::BytesView peer) {
   cursors_.push_back({static_cast<NodeIndex>(holder - nodes_.begin()), crdt::Bytes(peer)});
 }
 
-void Archive::committed(const Disk& disk, const Batch& batch, const crdt::Horizon& before,
-                        const crdt::Horizon& after) {
+void Archive::committed(const Disk& disk, const Batch& batch, const crdt::RetentionCutoff& before,
+                        const crdt::RetentionCutoff& after) {
   if (!(before == after)) {
-    moved_at_ = scheduler_.now();
-    coverage_.reach(Mark::kHorizonMoved);
+    cutoff_moved_at_ = scheduler_.now();
+    coverage_.reach(Mark::kCutoffAdvanced);
   }
   for (const auto& [key, value] : batch.put) {
-    if (hides(before, key, value)) fail("nothing that is forgotten comes back", key);
+    if (has_expired(before, key, value)) fail("nothing that is forgotten comes back", key);
     holds(disk, key, value);
   }
-  // Under another name it is still there (crdt::Repository::ascribe).
+  // Under another name it is still there (crdt::Repository::reassign_writes).
   const auto renamed = [&](const crdt::Bytes& value) {
     return std::any_of(batch.put.begin(), batch.put.end(),
                        [&](const auto& put) { return put.second == value; });
@@ -187,19 +189,19 @@ void Archive::committed(const Disk& disk, const Batch& batch, const crdt::Horizo
   for (const auto& [key, value] : batch.erased) {
     if (renamed(value)) continue;
     holds(disk, key, value);
-    forget(key, value, after);
+    purge(key, value, after);
   }
 }
 
-void Archive::forget(const crdt::Bytes& key, const crdt::Bytes& value,
-                     const crdt::Horizon& horizon) {
+void Archive::purge(const crdt::Bytes& key, const crdt::Bytes& value,
+                    const crdt::RetentionCutoff& cutoff) {
   Entry& entry = records_.at(key);
-  if (!hides(horizon, key, value)) fail("only what is below the horizon is forgotten", key);
-  if (std::exchange(entry.forgotten, true)) return;
-  coverage_.reach(Mark::kRecordForgotten);
+  if (!has_expired(cutoff, key, value)) fail("only what is below the horizon is forgotten", key);
+  if (std::exchange(entry.purged, true)) return;
+  coverage_.reach(Mark::kRecordPurged);
   if (is_receipt(key)) return;
   const bool seen = std::all_of(nodes_.begin(), nodes_.end(),
-                                [&](const Disk* node) { return entry.had.contains(node); });
+                                [&](const Disk* node) { return entry.holders.contains(node); });
   if (!seen) fail("nothing is forgotten that somebody never had", key);
 }
 
@@ -208,9 +210,9 @@ void Archive::fail(std::string property, const crdt::Bytes& key) {
       {"safety", std::move(property), "the record " + crdt::to_hex(key), scheduler_.now()});
 }
 
-StoreView Archive::with_forgotten(StoreView view) const {
+StoreView Archive::with_purged(StoreView view) const {
   for (const auto& [key, entry] : records_) {
-    if (!entry.forgotten) continue;
+    if (!entry.purged) continue;
     const char kind = crdt::kind_of(key);
     if (kind == node::kTimelineKind) view.timeline.emplace(key, entry.value);
     if (kind == node::kRequestKind) view.requests.emplace(key, entry.value);
@@ -219,24 +221,24 @@ StoreView Archive::with_forgotten(StoreView view) const {
 }
 
 std::optional<std::string> Archive::lacking(const StoreView& view,
-                                            const crdt::Horizon& horizon) const {
+                                            const crdt::RetentionCutoff& cutoff) const {
   for (const auto& [key, entry] : records_) {
     if (view.timeline.contains(key) || view.requests.contains(key)) continue;
     const char kind = crdt::kind_of(key);
     if (kind != node::kTimelineKind && kind != node::kRequestKind) continue;
-    if (!hides(horizon, key, entry.value)) return "the record " + crdt::to_hex(key);
+    if (!has_expired(cutoff, key, entry.value)) return "the record " + crdt::to_hex(key);
   }
   return std::nullopt;
 }
 
 void Archive::check_kept(const StoreView& view, Cluster& cluster,
                          const std::vector<NodeIndex>& nodes, bool nothing_lost) {
-  const auto lacks = lacking(view, horizon_of(cluster.store(nodes.front())));
+  const auto lacks = lacking(view, cutoff_of(cluster.store(nodes.front())));
   if (lacks && nothing_lost) {
     verdict_.fail({"safety", "nothing young is forgotten", *lacks, scheduler_.now()});
   }
   for (const NodeIndex node : nodes) {
-    const std::size_t hidden = hidden_rows(cluster.store(node));
+    const std::size_t hidden = unpurged_rows(cluster.store(node));
     if (hidden == 0) continue;
     verdict_.fail({"liveness", "what is forgotten is erased",
                    std::to_string(hidden) + " records are left on " + letter_of(node),

@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-#include "crdt/repository/horizon.h"
+#include "crdt/repository/retention_cutoff.h"
 #include "simulation/cluster/cluster.h"
 #include "simulation/cluster/store_view.h"
 #include "simulation/core/coverage.h"
@@ -41,8 +41,8 @@ class Archive {
     std::map<crdt::Bytes, crdt::Bytes> erased;
   };
   // `disk`'s store has committed this; its horizon was and is this.
-  void committed(const Disk& disk, const Batch& batch, const crdt::Horizon& before,
-                 const crdt::Horizon& after);
+  void committed(const Disk& disk, const Batch& batch, const crdt::RetentionCutoff& before,
+                 const crdt::RetentionCutoff& after);
   // It is held, however it came there.
   void holds(const Disk& disk, crdt::BytesView key, crdt::BytesView value);
 
@@ -57,12 +57,12 @@ class Archive {
   // Since the last call.
   [[nodiscard]] std::vector<StoredCursor> take_cursors() { return std::exchange(cursors_, {}); }
   // When a store's horizon was last another than before; long ago where none was.
-  [[nodiscard]] Time moved_at() const { return moved_at_; }
+  [[nodiscard]] Time cutoff_moved_at() const { return cutoff_moved_at_; }
   // `view` together with what was forgotten.
-  [[nodiscard]] StoreView with_forgotten(StoreView view) const;
-  // A record that is neither in `view` nor hidden by `horizon`; nothing where there is none.
+  [[nodiscard]] StoreView with_purged(StoreView view) const;
+  // A record that is neither in `view` nor hidden by `cutoff`; nothing where there is none.
   [[nodiscard]] std::optional<std::string> lacking(const StoreView& view,
-                                                   const crdt::Horizon& horizon) const;
+                                                   const crdt::RetentionCutoff& cutoff) const;
   // Checks that `nodes`, whose stores equal `view`, have erased what is below the horizon. If
   // `nothing_lost`, also checks that they have every record above it.
   void check_kept(const StoreView& view, Cluster& cluster, const std::vector<NodeIndex>& nodes,
@@ -71,11 +71,11 @@ class Archive {
  private:
   struct Entry {
     crdt::Bytes value;
-    std::set<const Disk*> had;
-    bool forgotten = false;
+    std::set<const Disk*> holders;
+    bool purged = false;
   };
 
-  void forget(const crdt::Bytes& key, const crdt::Bytes& value, const crdt::Horizon& horizon);
+  void purge(const crdt::Bytes& key, const crdt::Bytes& value, const crdt::RetentionCutoff& cutoff);
   void fail(std::string property, const crdt::Bytes& key);
 
   const Scheduler& scheduler_;
@@ -84,13 +84,13 @@ class Archive {
   std::vector<const Disk*> nodes_;
   std::map<crdt::Bytes, Entry> records_;  // By key.
   std::vector<StoredCursor> cursors_;
-  Time moved_at_ = Time::min() / 2;
+  Time cutoff_moved_at_ = Time::min() / 2;
 };
 
 // What the store's own document says. REQUIRES no open transaction.
-[[nodiscard]] crdt::Horizon horizon_of(node::Store& store);
+[[nodiscard]] crdt::RetentionCutoff cutoff_of(node::Store& store);
 
 // How many of its rows hold records that its horizon hides. REQUIRES no open transaction.
-[[nodiscard]] std::size_t hidden_rows(node::Store& store);
+[[nodiscard]] std::size_t unpurged_rows(node::Store& store);
 
 }  // namespace simulation

@@ -29,7 +29,7 @@ std::uint32_t number_of(const slack::fake::ChannelMessage& board) {
 }
 
 // Everything but when it was drawn, and by whom where the cluster is not whole.
-json lasting(const std::string& blocks, bool whole) {
+json stable_content(const std::string& blocks, bool whole) {
   json all = json::parse(blocks);
   json& foot = all.back();
   if (!whole) {
@@ -42,21 +42,22 @@ json lasting(const std::string& blocks, bool whole) {
 }
 
 // What is wrong with one board; empty where nothing is.
-std::string judge(const slack::fake::ChannelMessage& board, const crdt::Document& document,
-                  std::size_t peers) {
+std::string board_error(const slack::fake::ChannelMessage& board, const crdt::Document& document,
+                        std::size_t peers) {
   slack::incident::Outlook outlook;
   outlook.peers = outlook.seen = peers;
   const auto drawn =
       slack::incident::draw_board(document, slack::incident::ChannelId().numbered(number_of(board)),
                                   slack::incident::Settings::standard(), outlook);
-  const json shown = lasting(board.blocks, peers > 0);
-  const json wanted = lasting(drawn.text.blocks, peers > 0);
+  const json shown = stable_content(board.blocks, peers > 0);
+  const json wanted = stable_content(drawn.text.blocks, peers > 0);
   if (shown == wanted) return "";
   return "shows " + shown.dump() + " instead of " + wanted.dump();
 }
 
-std::string judge(const std::vector<const slack::fake::ChannelMessage*>& boards,
-                  const crdt::Document& document, bool followed, const BoardsWanted& wanted) {
+std::string board_error(const std::vector<const slack::fake::ChannelMessage*>& boards,
+                        const crdt::Document& document, bool followed,
+                        const ExpectedBoards& wanted) {
   const std::size_t tasks = slack::incident::read_tasks(document).tasks.size();
   const bool declared = slack::incident::read_incident(document, {}).declared;
   if (boards.empty()) return tasks == 0 && !declared ? "" : "has no board";
@@ -69,9 +70,9 @@ std::string judge(const std::vector<const slack::fake::ChannelMessage*>& boards,
       wrong = followed ? "keeps an earlier board pinned" : "has a board that is not pinned";
       continue;
     }
-    wrong = judge(*board, document, wanted.peers);
+    wrong = board_error(*board, document, wanted.peers);
     for (std::size_t peers = 1; peers <= wanted.earlier_peers_max && !wrong.empty(); ++peers) {
-      if (judge(*board, document, peers).empty()) wrong.clear();
+      if (board_error(*board, document, peers).empty()) wrong.clear();
     }
     if (wrong.empty()) break;
   }
@@ -90,7 +91,7 @@ std::string post_id(std::string_view metadata) {
 
 std::set<std::string, std::less<>> channels_after_loss(const Plan& plan) {
   std::set<std::string, std::less<>> channels;
-  const bool silent = std::any_of(plan.faults.begin(), plan.faults.end(), falls_silent);
+  const bool silent = std::any_of(plan.faults.begin(), plan.faults.end(), stops_nodes_permanently);
   for (const Command& command : plan.commands) {
     if (silent && command.at > plan.options.length) channels.insert(command.channel);
   }
@@ -98,7 +99,7 @@ std::set<std::string, std::less<>> channels_after_loss(const Plan& plan) {
 }
 
 std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& store,
-                        const BoardsWanted& wanted) {
+                        const ExpectedBoards& wanted) {
   const std::string prefix = std::string("channel/") + slack::fake::SlackWebApi::kTeam + "/";
   std::string wrong;
   crdt::Repository repository;
@@ -119,15 +120,15 @@ std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& stor
           if (number == id.number()) boards.push_back(&message);
           followed = followed || number == id.number() + 1;
         }
-        const std::string found = judge(boards, document, followed, wanted);
+        const std::string found = board_error(boards, document, followed, wanted);
         if (!found.empty()) wrong.append(channel).append(" ").append(found);
       });
   store.abort();
   return read ? wrong : read.error().message;
 }
 
-std::string block_beside(const slack::fake::SlackWebApi& slack, std::string_view channel,
-                         std::string_view value) {
+std::string block_id_of_button(const slack::fake::SlackWebApi& slack, std::string_view channel,
+                               std::string_view value) {
   for (const slack::fake::ChannelMessage& message : slack.messages(channel)) {
     if (!is_board(message) || message.blocks.empty()) continue;
     for (const json& block : json::parse(message.blocks)) {
@@ -140,8 +141,8 @@ std::string block_beside(const slack::fake::SlackWebApi& slack, std::string_view
   return "";
 }
 
-std::size_t told_alone(const slack::fake::SlackWebApi& slack, std::string_view channel,
-                       std::string_view user) {
+std::size_t ephemeral_count(const slack::fake::SlackWebApi& slack, std::string_view channel,
+                            std::string_view user) {
   const auto& messages = slack.messages(channel);
   return static_cast<std::size_t>(std::count_if(
       messages.begin(), messages.end(),

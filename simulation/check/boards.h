@@ -13,7 +13,7 @@
 
 namespace simulation {
 
-struct BoardsWanted {
+struct ExpectedBoards {
   std::size_t peers = 0;  // That a whole cluster has; 0 where it is not whole.
   // These alone, and a second board beside a right one may be left: who posted it may be gone for
   // good, and nobody else have heard of it. Absent: all of them, and one board each.
@@ -32,15 +32,15 @@ struct BoardsWanted {
 // The first channel whose board is not the one that its document asks for, and how; empty where all
 // are right. REQUIRES no open transaction.
 [[nodiscard]] std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& store,
-                                      const BoardsWanted& wanted);
+                                      const ExpectedBoards& wanted);
 
 // The id of the block in which the channel's board has a button that says `value`; empty where it
 // has none.
-[[nodiscard]] std::string block_beside(const slack::fake::SlackWebApi& slack,
-                                       std::string_view channel, std::string_view value);
+[[nodiscard]] std::string block_id_of_button(const slack::fake::SlackWebApi& slack,
+                                             std::string_view channel, std::string_view value);
 // How many messages of the channel only this person sees.
-[[nodiscard]] std::size_t told_alone(const slack::fake::SlackWebApi& slack,
-                                     std::string_view channel, std::string_view user);
+[[nodiscard]] std::size_t ephemeral_count(const slack::fake::SlackWebApi& slack,
+                                          std::string_view channel, std::string_view user);
 
 // A message that was posted twice for one cause; empty where none was.
 [[nodiscard]] std::string posted_twice(const slack::fake::SlackWebApi& slack);

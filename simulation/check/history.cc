@@ -36,7 +36,7 @@ const std::set<crdt::Dot>& History::replacements_of(const std::string& document,
   return found == replaced_.end() ? kNone : found->second;
 }
 
-std::vector<crdt::Dot> History::standing(const std::string& document) const {
+std::vector<crdt::Dot> History::live_dots(const std::string& document) const {
   std::vector<crdt::Dot> dots;
   const auto values = values_.find(document);
   if (values == values_.end()) return dots;

@@ -30,7 +30,7 @@ class History {
   // By whom it was replaced; empty where it stands.
   [[nodiscard]] const std::set<crdt::Dot>& replacements_of(const std::string& document,
                                                            const crdt::Dot& dot) const;
-  [[nodiscard]] std::vector<crdt::Dot> standing(const std::string& document) const;
+  [[nodiscard]] std::vector<crdt::Dot> live_dots(const std::string& document) const;
 
   // A command of which one handling replaced, at however many removes, what another had written:
   // it saw itself, and was handled again all the same.

@@ -1,8 +1,8 @@
 // Oracle's half that knows what every store must hold in the end.
 #include <algorithm>
 
-#include "simulation/check/effects_asked.h"
 #include "simulation/check/oracle.h"
+#include "simulation/check/requested_writes.h"
 #include "simulation/check/task_paths.h"
 #include "simulation/plan/incidents.h"
 #include "slack/fake/workspace.h"
@@ -14,54 +14,55 @@ using slack::incident::Detail;
 
 namespace {
 
-bool bears(const DocumentView& document, std::string_view id, const std::string& label) {
-  const auto leaves = document.leaves.find(slack::incident::core_path(id));
+bool has_label(const DocumentView& document, std::string_view id, const std::string& label) {
+  const auto leaves = document.leaves.find(slack::incident::existence_path(id));
   if (leaves == document.leaves.end()) return false;
   return std::any_of(leaves->second.begin(), leaves->second.end(), [&](const crdt::Leaf& leaf) {
-    const auto core = slack::incident::decode_core(leaf.value);
-    if (!core || number_in(label) != core->number) return false;
-    return label.back() < 'a' || label.back() == core->letter;
+    const auto header = slack::incident::decode_task_header(leaf.value);
+    if (!header || label_number(label) != header->number) return false;
+    return label.back() < 'a' || label.back() == header->suffix;
   });
 }
 
 }  // namespace
 
-void Oracle::check_converged(Time at, const StoreView& core, const Shown& shown,
+void Oracle::check_converged(Time at, const StoreView& converged, const VisibleValues& shown,
                              const std::vector<StoreView>& rest) {
-  const auto details = core.details();
+  const auto details = converged.details();
   const History history(plan_, details);
-  check_acknowledged(at, core, details, rest);
-  check_tasks_kept(at, core, rest);
-  if (reminted_) return;
-  out_of_reach(core, details, rest);
-  healed(core, details);
+  check_acknowledged(at, converged, details, rest);
+  check_tasks_kept(at, converged, rest);
+  if (dots_reused_) return;
+  excuse_unreachable(converged, details, rest);
+  excuse_repaired(converged, details);
   check_presses(at, details);
-  check_model(at, core, history);
+  check_model(at, converged, history);
   check_history(at, history);
-  check_shown(at, core, shown, history, details);
-  check_labels(at, core, rest);
+  check_shown(at, converged, shown, history, details);
+  check_labels(at, converged, rest);
 }
 
-void Oracle::check_tasks_kept(Time at, const StoreView& core, const std::vector<StoreView>& rest) {
+void Oracle::check_tasks_kept(Time at, const StoreView& converged,
+                              const std::vector<StoreView>& rest) {
   for (const auto& [index, label] : labels_) {
     const Command& command = plan_.commands[index];
     const crdt::RequestId request = slack::fake::SlackWorkspace::request_id(command.trigger);
     if (excused_.contains(request) || is_forgotten(index)) continue;
-    const std::string path = slack::incident::core_path(slack::incident::task_id(request));
+    const std::string path = slack::incident::existence_path(slack::incident::task_id(request));
     const auto holds = [&](const StoreView& view) {
-      if (!view.damage.empty()) return true;  // Nobody can tell.
+      if (!view.corruption.empty()) return true;  // Nobody can tell.
       const auto found =
           view.documents.find(slack::fake::SlackWorkspace::document_key(command.channel));
       return found != view.documents.end() && found->second.leaves.contains(path);
     };
-    if (holds(core) || std::any_of(rest.begin(), rest.end(), holds)) continue;
-    fail(at, "no acknowledged change is lost", "there is no task of: " + words_of(command));
+    if (holds(converged) || std::any_of(rest.begin(), rest.end(), holds)) continue;
+    fail(at, "no acknowledged change is lost", "there is no task of: " + description_of(command));
   }
 }
 
 // What a person was shown as "#7b" has that number, and if a letter was shown that one, in the
 // core or at a node that never came back.
-void Oracle::check_labels(Time at, const StoreView& core, const std::vector<StoreView>& rest) {
+void Oracle::check_labels(Time at, const StoreView& converged, const std::vector<StoreView>& rest) {
   if (any_loss_) return;
   for (const auto& [index, label] : labels_) {
     if (is_forgotten(index)) continue;
@@ -71,41 +72,43 @@ void Oracle::check_labels(Time at, const StoreView& core, const std::vector<Stor
         slack::fake::SlackWorkspace::document_key(plan_.commands[index].channel);
     const auto means = [&, &shown = label](const StoreView& view) {
       const auto document = view.documents.find(key);
-      return document != view.documents.end() && bears(document->second, id, shown);
+      return document != view.documents.end() && has_label(document->second, id, shown);
     };
-    if (means(core) || std::any_of(rest.begin(), rest.end(), means)) continue;
-    fail(at, "a reference that was shown keeps its meaning",
-         "#" + label + " is no name of what was added by: " + words_of(plan_.commands[index]));
+    if (means(converged) || std::any_of(rest.begin(), rest.end(), means)) continue;
+    fail(
+        at, "a reference that was shown keeps its meaning",
+        "#" + label + " is no name of what was added by: " + description_of(plan_.commands[index]));
   }
 }
 
-Oracle::Said Oracle::said_in(const History::Details& details) const {
-  Said said;
+Oracle::WrittenValues Oracle::written_values(const History::Details& details) const {
+  WrittenValues written_anywhere;
   for (const auto& [request, handlings] : details) {
     each_change(request, handlings, [&](const std::string& key, const auto& change) {
-      said.emplace(key, change.path, change.value);
+      written_anywhere.emplace(key, change.path, change.value);
     });
   }
-  return said;
+  return written_anywhere;
 }
 
-void Oracle::check_acknowledged(Time at, const StoreView& core, const History::Details& details,
+void Oracle::check_acknowledged(Time at, const StoreView& converged,
+                                const History::Details& details,
                                 const std::vector<StoreView>& rest) {
-  const auto told = core.told();
-  const Said said = any_loss_ ? Said{} : said_in(details);
+  const auto recorded = converged.timeline_counts();
+  const WrittenValues written_anywhere = any_loss_ ? WrittenValues{} : written_values(details);
   std::set<crdt::RequestId> behind;  // Known to nodes that never came back alone.
   for (const StoreView& other : rest) {
-    for (const auto& [request, count] : other.told()) behind.insert(request);
+    for (const auto& [request, count] : other.timeline_counts()) behind.insert(request);
   }
   for (const auto& [index, answer] : acknowledged_) {
     if (is_forgotten(index)) continue;
     const Command& command = plan_.commands[index];
     const crdt::RequestId request = slack::fake::SlackWorkspace::request_id(command.trigger);
     const bool excused = excused_.contains(request) || behind.contains(request);
-    if (!told.contains(request)) {
+    if (!recorded.contains(request)) {
       if (excused) continue;
       fail(at, "no acknowledged change is lost",
-           words_of(command) + ", acknowledged by " + letter_of(answer.second) + " at " +
+           description_of(command) + ", acknowledged by " + letter_of(answer.second) + " at " +
                to_text(answer.first) + ", has left no timeline record");
       continue;
     }
@@ -113,13 +116,15 @@ void Oracle::check_acknowledged(Time at, const StoreView& core, const History::D
     if (found != details.end()) {
       if (found->second.size() > 1) coverage_.reach(Mark::kHandledTwice);
       check_effect(at, index, found->second);
-      const auto otherwise = answered_otherwise_.find(index);
-      if (otherwise != answered_otherwise_.end() && found->second.size() == 1) {
-        fail(at, "a retry gets the answer that was given", words_of(command) + otherwise->second);
+      const auto otherwise = changed_answers_.find(index);
+      if (otherwise != changed_answers_.end() && found->second.size() == 1) {
+        fail(at, "a retry gets the answer that was given",
+             description_of(command) + otherwise->second);
       }
-      if (!any_loss_) check_all_done(at, index, found->second, said);
-    } else if (!unrecorded_.contains(request) && !excused && !reminted_) {
-      fail(at, "no acknowledged change is lost", words_of(command) + " has left no request record");
+      if (!any_loss_) check_all_done(at, index, found->second, written_anywhere);
+    } else if (!unrecorded_.contains(request) && !excused && !dots_reused_) {
+      fail(at, "no acknowledged change is lost",
+           description_of(command) + " has left no request record");
     }
   }
 }
@@ -127,16 +132,16 @@ void Oracle::check_acknowledged(Time at, const StoreView& core, const History::D
 // What the request records say was written is what was asked for.
 void Oracle::check_effect(Time at, std::size_t index, const std::vector<Detail>& details) {
   const Command& command = plan_.commands[index];
-  const std::vector<FieldAsked> asked = effects_asked(command);
+  const std::vector<RequestedWrite> asked = requested_writes(command);
   for (const Detail& detail : details) {
     for (const slack::incident::FieldChange& change : detail.changes) {
-      const bool wanted = std::any_of(asked.begin(), asked.end(), [&](const FieldAsked& field) {
+      const bool wanted = std::any_of(asked.begin(), asked.end(), [&](const RequestedWrite& field) {
         return change.path.ends_with(field.path_end) &&
                (field.value.empty() || field.value == change.value);
       });
       if (wanted) continue;
       fail(at, "a command does what it says",
-           words_of(command) + " wrote " + change.path + " = " + change.value);
+           description_of(command) + " wrote " + change.path + " = " + change.value);
     }
   }
 }
@@ -144,7 +149,7 @@ void Oracle::check_effect(Time at, std::size_t index, const std::vector<Detail>&
 // Of each task that it changed: what was asked for and not written was so already, because nobody
 // had said otherwise, or somebody the same.
 void Oracle::check_all_done(Time at, std::size_t index, const std::vector<Detail>& details,
-                            const Said& said) {
+                            const WrittenValues& written_anywhere) {
   const Command& command = plan_.commands[index];
   const std::string key = slack::fake::SlackWorkspace::document_key(command.channel);
   std::set<std::string, std::less<>> written;
@@ -155,16 +160,17 @@ void Oracle::check_all_done(Time at, std::size_t index, const std::vector<Detail
       tasks.insert(std::string(kTaskPaths) + std::string(task_in(change.path)));
     }
   }
-  const std::vector<FieldAsked> asked = effects_asked(command);
+  const std::vector<RequestedWrite> asked = requested_writes(command);
   for (const std::string& task : tasks) {
-    for (const FieldAsked& field : asked) {
+    for (const RequestedWrite& field : asked) {
       const bool whole = field.path_end.starts_with(kTaskPaths);
       const std::string path = whole ? field.path_end : task + field.path_end;
-      if (written.contains(path) || field.at_first || said.contains({key, path, field.value})) {
+      if (written.contains(path) || field.is_default ||
+          written_anywhere.contains({key, path, field.value})) {
         continue;
       }
       fail(at, "a command does all that it says",
-           words_of(command) + " did not write " + path + " = " + field.value);
+           description_of(command) + " did not write " + path + " = " + field.value);
     }
   }
 }
@@ -183,20 +189,20 @@ void Oracle::check_presses(Time at, const History::Details& details) {
       for (const slack::incident::FieldChange& change : detail.changes) {
         if (task_in(change.path) != seen.task) {
           fail(at, "a button means the task that it stands beside",
-               words_of(command) + " wrote " + change.path);
+               description_of(command) + " wrote " + change.path);
         }
         const bool status = change.path == slack::incident::status_path(seen.task);
         const auto& olds = change.old_values;
         if (!status || std::all_of(olds.begin(), olds.end(), was_shown)) continue;
         fail(at, "a button changes no status that it never showed",
-             words_of(command) + " wrote " + change.path + " = " + change.value);
+             description_of(command) + " wrote " + change.path + " = " + change.value);
       }
     }
   }
 }
 
-void Oracle::check_model(Time at, const StoreView& core, const History& history) {
-  for (const auto& [key, document] : core.documents) {
+void Oracle::check_model(Time at, const StoreView& converged, const History& history) {
+  for (const auto& [key, document] : converged.documents) {
     if (is_forgotten(key) || is_of_incident_workload(key)) continue;
     std::set<crdt::Dot> live;
     for (const auto& [path, siblings] : document.leaves) {
@@ -209,38 +215,40 @@ void Oracle::check_model(Time at, const StoreView& core, const History& history)
             std::any_of(later.begin(), later.end(),
                         [&name = key, this](const crdt::Dot& dot) { return !is_gone(name, dot); });
         if (replaced) {
-          fail(at, "nothing replaced comes back", value_words(path, leaf.value, key));
-        } else if (!unwritten_.contains({key, leaf.dot}) && !history.written(key, leaf.dot)) {
-          fail(at, "every value was asked for", value_words(path, leaf.value, key));
+          fail(at, "nothing replaced comes back", describe_value(path, leaf.value, key));
+        } else if (!values_without_record_.contains({key, leaf.dot}) &&
+                   !history.written(key, leaf.dot)) {
+          fail(at, "every value was asked for", describe_value(path, leaf.value, key));
         }
       }
     }
-    for (const crdt::Dot& dot : history.standing(key)) {
+    for (const crdt::Dot& dot : history.live_dots(key)) {
       if (is_gone(key, dot) || live.contains(dot)) continue;
-      fail(at, "no change is lost unless a later one saw it",
-           "what " + words_of(plan_.commands[*history.writer(key, dot)]) + " wrote in " + key);
+      fail(
+          at, "no change is lost unless a later one saw it",
+          "what " + description_of(plan_.commands[*history.writer(key, dot)]) + " wrote in " + key);
     }
   }
 }
 
 // A second handling of a request, elsewhere, does not hide a change that had seen the first.
-void Oracle::check_shown(Time at, const StoreView& core, const Shown& shown, const History& history,
-                         const History::Details& details) {
+void Oracle::check_shown(Time at, const StoreView& converged, const VisibleValues& shown,
+                         const History& history, const History::Details& details) {
   for (const auto& [place, dot] : shown) {
     const auto& [key, path] = place;
     if (is_forgotten(key)) continue;
     const auto author = history.writer(key, dot);
     if (!author) continue;
-    const std::vector<crdt::Leaf>& leaves = core.documents.at(key).leaves.at(path);
+    const std::vector<crdt::Leaf>& leaves = converged.documents.at(key).leaves.at(path);
     const auto seen = std::find_if(leaves.begin(), leaves.end(),
                                    [&at = dot](const crdt::Leaf& leaf) { return leaf.dot == at; });
     for (const crdt::Leaf& rival : leaves) {
       if (seen != leaves.end() && rival.value == seen->value) continue;  // They are one value.
-      const auto found = details.find(rival.stamp.request);
+      const auto found = details.find(rival.origin.request);
       const bool once = found != details.end() && found->second.size() == 1;
       if (!once || !history.saw(key, rival.dot, *author)) continue;
       fail(at, "a late retry hides no change that saw the original",
-           words_of(plan_.commands[*author]) + " is shown, not " + rival.value);
+           description_of(plan_.commands[*author]) + " is shown, not " + rival.value);
     }
   }
 }
@@ -249,19 +257,20 @@ void Oracle::check_shown(Time at, const StoreView& core, const Shown& shown, con
 // after it came too late for that.
 void Oracle::check_history(Time at, const History& history) {
   if (const auto twice = history.done_twice(); twice && !is_forgotten(*twice)) {
-    fail(at, "nothing is done twice", words_of(plan_.commands[*twice]) + " has seen itself");
+    fail(at, "nothing is done twice", description_of(plan_.commands[*twice]) + " has seen itself");
   }
-  const auto stamps = [&](std::size_t command) -> const std::set<std::int64_t>& {
-    return stamps_[slack::fake::SlackWorkspace::request_id(plan_.commands[command].trigger)];
+  const auto signed_at = [&](std::size_t command) -> const std::set<std::int64_t>& {
+    return signed_at_[slack::fake::SlackWorkspace::request_id(plan_.commands[command].trigger)];
   };
   for (const auto& [late, early] : history.replacements()) {
     if (is_forgotten(late)) continue;
     if (plan_.commands[early].text.starts_with("add ")) continue;  // Any edit beats a create.
-    const auto& own = stamps(late);
-    const auto& others = stamps(early);
+    const auto& own = signed_at(late);
+    const auto& others = signed_at(early);
     if (own.empty() || others.empty() || *own.rbegin() >= *others.begin()) continue;
     fail(at, "what was asked for later stands",
-         words_of(plan_.commands[late]) + " replaced: " + words_of(plan_.commands[early]));
+         description_of(plan_.commands[late]) +
+             " replaced: " + description_of(plan_.commands[early]));
   }
 }
 

@@ -12,23 +12,25 @@ using slack::incident::Detail;
 namespace {
 
 bool covered(const Outline& other, const std::pair<std::string, crdt::Dot>& value) {
-  const auto context = other.contexts.find(value.first);
-  return context != other.contexts.end() &&
-         context->second.of(value.second.replica) >= value.second.counter;
+  const auto version = other.versions.find(value.first);
+  return version != other.versions.end() &&
+         version->second.of(value.second.replica) >= value.second.counter;
 }
 
 }  // namespace
 
 void Oracle::lost(const StoreView& node, const std::vector<Outline>& others) {
   any_loss_ = true;
-  bool unshared = false;
-  for (const auto& [request, count] : node.told()) {
-    const auto tells = [&id = request](const Outline& other) { return other.told.contains(id); };
-    if (std::any_of(others.begin(), others.end(), tells)) continue;
+  bool unreplicated = false;
+  for (const auto& [request, count] : node.timeline_counts()) {
+    const auto has_record = [&id = request](const Outline& other) {
+      return other.timeline_requests.contains(id);
+    };
+    if (std::any_of(others.begin(), others.end(), has_record)) continue;
     excused_.insert(request);
-    unshared = true;
+    unreplicated = true;
   }
-  if (unshared) coverage_.reach(Mark::kWipedWithUnsharedChanges);
+  if (unreplicated) coverage_.reach(Mark::kWipedWithUnreplicatedChanges);
   lost_tasks(node, others);
   lost_records(node, others);
   lost_values(node, others);
@@ -42,8 +44,8 @@ void Oracle::lost_tasks(const StoreView& node, const std::vector<Outline>& other
     const crdt::RequestId request = slack::fake::SlackWorkspace::request_id(command.trigger);
     const auto document = node.documents.find(key);
     if (document == node.documents.end()) continue;
-    const auto core =
-        document->second.leaves.find(slack::incident::core_path(slack::incident::task_id(request)));
+    const auto core = document->second.leaves.find(
+        slack::incident::existence_path(slack::incident::task_id(request)));
     if (core == document->second.leaves.end()) continue;
     const bool elsewhere = std::any_of(others.begin(), others.end(), [&](const Outline& other) {
       return covered(other, {key, core->second.front().dot});
@@ -53,81 +55,83 @@ void Oracle::lost_tasks(const StoreView& node, const std::vector<Outline>& other
 }
 
 void Oracle::lost_records(const StoreView& node, const std::vector<Outline>& others) {
-  recorded_alone(node, [&](const crdt::Bytes& key) {
+  excuse_lost_records(node, [&](const crdt::Bytes& key) {
     return std::any_of(others.begin(), others.end(),
                        [&](const Outline& other) { return other.requests.contains(key); });
   });
 }
 
-void Oracle::recorded_alone(const StoreView& node,
-                            const std::function<bool(const crdt::Bytes&)>& elsewhere) {
+void Oracle::excuse_lost_records(const StoreView& node,
+                                 const std::function<bool(const crdt::Bytes&)>& elsewhere) {
   StoreView alone;
   for (const auto& [key, value] : node.requests) {
     if (!elsewhere(key)) alone.requests.emplace(key, value);
   }
   for (const auto& [request, details] : alone.details()) {
     unrecorded_.insert(request);
-    for (const auto& value : values_of(request, details)) unwritten_.insert(value);
+    for (const auto& value : values_of(request, details)) values_without_record_.insert(value);
     // Its document may be elsewhere already: nobody else can say what these gave way to.
-    for (const auto& value : replaced_by(request, details)) unshared_.insert(value);
+    for (const auto& value : replaced_by(request, details)) lost_values_.insert(value);
   }
 }
 
 // By documents, not by what records say of them: who had a value may never have had its record.
 void Oracle::lost_values(const StoreView& node, const std::vector<Outline>& others) {
   for (const auto& [key, document] : node.documents) {
-    for (const auto& [replica, counter] : document.context.entries()) {
+    for (const auto& [replica, counter] : document.version.entries()) {
       std::uint64_t elsewhere = 0;
       for (const Outline& other : others) {
-        const auto context = other.contexts.find(key);
-        if (context == other.contexts.end()) continue;
-        elsewhere = std::max(elsewhere, context->second.of(replica));
+        const auto version = other.versions.find(key);
+        if (version == other.versions.end()) continue;
+        elsewhere = std::max(elsewhere, version->second.of(replica));
       }
-      if (elsewhere < counter) gone_[{key, replica}].push_back({elsewhere + 1, counter});
+      if (elsewhere < counter) lost_ranges_[{key, replica}].push_back({elsewhere + 1, counter});
     }
   }
 }
 
 bool Oracle::is_gone(const std::string& key, const crdt::Dot& dot) const {
-  if (unshared_.contains({key, dot})) return true;
-  const auto ranges = gone_.find({key, dot.replica});
-  return ranges != gone_.end() &&
+  if (lost_values_.contains({key, dot})) return true;
+  const auto ranges = lost_ranges_.find({key, dot.replica});
+  return ranges != lost_ranges_.end() &&
          std::any_of(ranges->second.begin(), ranges->second.end(), [&](const auto& range) {
            return range.first <= dot.counter && dot.counter <= range.second;
          });
 }
 
-void Oracle::out_of_reach(const StoreView& core, const History::Details& details,
-                          const std::vector<StoreView>& rest) {
+void Oracle::excuse_unreachable(const StoreView& converged, const History::Details& details,
+                                const std::vector<StoreView>& rest) {
   for (const StoreView& view : rest)
-    recorded_alone(view, [&](const crdt::Bytes& key) { return core.requests.contains(key); });
-  for (const auto& [request, said] : details) {
-    for (const auto& value : values_of(request, said)) {
+    excuse_lost_records(view,
+                        [&](const crdt::Bytes& key) { return converged.requests.contains(key); });
+  for (const auto& [request, handlings] : details) {
+    for (const auto& value : values_of(request, handlings)) {
       const auto covers = [&value](const StoreView& view) {
         const auto document = view.documents.find(value.first);
-        return document != view.documents.end() && document->second.context.covers(value.second);
+        return document != view.documents.end() && document->second.version.covers(value.second);
       };
-      if (!covers(core) && std::any_of(rest.begin(), rest.end(), covers)) unshared_.insert(value);
+      if (!covers(converged) && std::any_of(rest.begin(), rest.end(), covers))
+        lost_values_.insert(value);
     }
   }
 }
 
 // A healed document's vector does not know the dots that went: what it knows must be there.
-void Oracle::healed(const StoreView& core, const History::Details& details) {
-  const bool turned = std::any_of(plan_.faults.begin(), plan_.faults.end(), [](const Fault& fault) {
-    return fault.kind == FaultKind::kFlipStored;
-  });
-  if (!turned) return;
-  for (const auto& [request, said] : details) {
-    each_change(request, said, [&, &by = request](const std::string& key, const auto& change) {
-      const auto document = core.documents.find(key);
-      if (document == core.documents.end()) return;
-      if (!document->second.context.covers(change.dot)) unshared_.emplace(key, change.dot);
+void Oracle::excuse_repaired(const StoreView& converged, const History::Details& details) {
+  const bool corrupted =
+      std::any_of(plan_.faults.begin(), plan_.faults.end(),
+                  [](const Fault& fault) { return fault.kind == FaultKind::kCorruptStore; });
+  if (!corrupted) return;
+  for (const auto& [request, handlings] : details) {
+    each_change(request, handlings, [&, &by = request](const std::string& key, const auto& change) {
+      const auto document = converged.documents.find(key);
+      if (document == converged.documents.end()) return;
+      if (!document->second.version.covers(change.dot)) lost_values_.emplace(key, change.dot);
       const auto leaves = document->second.leaves.find(change.path);
       if (leaves == document->second.leaves.end()) return;
       for (const crdt::Leaf& leaf : leaves->second) {
-        const bool same = leaf.stamp.request == by && leaf.value == change.value;
-        if (same) unwritten_.emplace(key, leaf.dot);
+        const bool same = leaf.origin.request == by && leaf.value == change.value;
+        if (same) values_without_record_.emplace(key, leaf.dot);
       }
     });
   }

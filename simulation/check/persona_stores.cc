@@ -75,16 +75,16 @@ std::string remaining_user_data(const StoreView& view) {
   return "";
 }
 
-std::set<std::string> unshared_persona_data(const Outline& node,
-                                            const std::vector<Outline>& others) {
+std::set<std::string> unreplicated_persona_data(const Outline& node,
+                                                const std::vector<Outline>& others) {
   std::set<std::string> subjects;
-  for (const auto& [key, context] : node.contexts) {
+  for (const auto& [key, version] : node.versions) {
     if (!key.starts_with(kUserKeyPrefix) && !key.starts_with(slack::kTokenKeyPrefix)) continue;
-    for (const auto& [replica, counter] : context.entries()) {
+    for (const auto& [replica, counter] : version.entries()) {
       bool shared = false;
       for (const Outline& other : others) {
-        const auto theirs = other.contexts.find(key);
-        shared |= theirs != other.contexts.end() && theirs->second.of(replica) >= counter;
+        const auto theirs = other.versions.find(key);
+        shared |= theirs != other.versions.end() && theirs->second.of(replica) >= counter;
       }
       if (!shared) subjects.insert(key.substr(key.rfind('/') + 1));
     }

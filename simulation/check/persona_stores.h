@@ -27,7 +27,7 @@ namespace simulation {
 
 // Returns the ids of the users for whom `node` has changes that none
 // of `others` has.
-[[nodiscard]] std::set<std::string> unshared_persona_data(const Outline& node,
-                                                          const std::vector<Outline>& others);
+[[nodiscard]] std::set<std::string> unreplicated_persona_data(const Outline& node,
+                                                              const std::vector<Outline>& others);
 
 }  // namespace simulation

@@ -27,7 +27,7 @@ class ProfileOracle {
   // Muster may write 5 s after a read, and the read's response may take 10 s.
   static constexpr Duration kRaceWindow = 15s;
 
-  using Caller = std::pair<NodeIndex, std::uint64_t>;  // A node and its Cluster::mind().
+  using Caller = std::pair<NodeIndex, std::uint64_t>;  // A node and its Cluster::epoch().
   // For each half, which of the user's choices the profile shows, if any.
   using Choices = std::array<std::optional<std::size_t>, 2>;
 

@@ -19,14 +19,14 @@ inline constexpr std::string_view kPastTaskPaths = "t0";
 }
 
 // 7 of "7b".
-[[nodiscard]] inline std::optional<std::uint32_t> number_in(std::string_view label) {
+[[nodiscard]] inline std::optional<std::uint32_t> label_number(std::string_view label) {
   std::uint32_t number = 0;
   const auto [end, error] = std::from_chars(label.data(), label.data() + label.size(), number);
   return error == std::errc{} ? std::optional(number) : std::nullopt;
 }
 
-[[nodiscard]] inline std::string value_words(std::string_view path, std::string_view value,
-                                             std::string_view document) {
+[[nodiscard]] inline std::string describe_value(std::string_view path, std::string_view value,
+                                                std::string_view document) {
   std::string words(path);
   return words.append(" = ").append(value).append(" in ").append(document);
 }

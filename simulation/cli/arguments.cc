@@ -10,20 +10,20 @@
 #include <string_view>
 #include <vector>
 
-#include "simulation/plan/planted.h"
+#include "simulation/plan/injected_bugs.h"
 
 namespace simulation {
 namespace {
 
 // Two options of which one would have to be ignored.
-struct Clash {
+struct Conflict {
   std::string_view option;
   std::vector<std::string_view> others;
   std::string_view why;
 };
 
-const std::vector<Clash>& clashes() {
-  static const std::vector<Clash> kClashes{
+const std::vector<Conflict>& conflicts() {
+  static const std::vector<Conflict> kConflicts{
       {"--replay",
        {"--seed", "--seeds", "--for", "--minutes", "--hours", "--nodes", "--members", "--faults",
         "--store", "--personas", "--incidents", "--models", "--alerts", "--pages"},
@@ -54,7 +54,7 @@ const std::vector<Clash>& clashes() {
         "--marks", "--every-mark", "--json"},
        "it runs seeds until each bug is found, and thins what found it"},
   };
-  return kClashes;
+  return kConflicts;
 }
 
 // Leaves no empty file behind where there was none.
@@ -75,14 +75,14 @@ crdt::Result<std::string> read_file(const std::string& path) {
 
 }  // namespace
 
-std::optional<std::string> why_not(const Arguments& arguments) {
-  for (const Clash& clash : clashes()) {
-    if (!arguments.named.contains(std::string(clash.option))) continue;
-    if (clash.option == "--alerts" && arguments.alerts == 0U) continue;
-    for (const std::string_view other : clash.others) {
+std::optional<std::string> validate_arguments(const Arguments& arguments) {
+  for (const Conflict& conflict : conflicts()) {
+    if (!arguments.named.contains(std::string(conflict.option))) continue;
+    if (conflict.option == "--alerts" && arguments.alerts == 0U) continue;
+    for (const std::string_view other : conflict.others) {
       if (!arguments.named.contains(std::string(other))) continue;
-      return std::string(other) + " says nothing beside " + std::string(clash.option) + ": " +
-             std::string(clash.why) + ". Leave one of them out.";
+      return std::string(other) + " says nothing beside " + std::string(conflict.option) + ": " +
+             std::string(conflict.why) + ". Leave one of them out.";
     }
   }
   if (!arguments.test.empty() && !arguments.shrink) {
@@ -91,7 +91,7 @@ std::optional<std::string> why_not(const Arguments& arguments) {
   for (const std::string& path : {arguments.html, arguments.test}) {
     if (!path.empty() && !can_write(path)) return "cannot write " + path;
   }
-  if (const auto planted = plant(arguments.plant); !planted) return planted.error().message;
+  if (const auto enabled = inject(arguments.injected_bug); !enabled) return enabled.error().message;
   return std::nullopt;
 }
 
@@ -112,7 +112,7 @@ crdt::Result<WorkerRequest> request_of(const Arguments& arguments) {
   const double minutes = arguments.hours > 0 ? arguments.hours * 60 : arguments.minutes;
   options.length = Duration(static_cast<std::int64_t>(minutes * 60e6));
   request.html = arguments.html;
-  request.planted = arguments.plant;
+  request.injected_bug = arguments.injected_bug;
   auto faults = parse_faults(arguments.faults);
   if (!faults) return faults.error();
   options.faults = std::move(*faults);
@@ -129,8 +129,8 @@ crdt::Result<WorkerRequest> request_of(const Arguments& arguments) {
   options.alerts = arguments.alerts.value_or(0);
   options.pages = arguments.pages;
   // Runs skip these workloads if the injected bug needs none. The table selects them for each bug.
-  const PlantedBug* bug = find_planted_bug(arguments.plant);
-  const bool wanted = !arguments.planted_table && (bug == nullptr || bug->scenario.has_workload());
+  const InjectedBug* bug = find_injected_bug(arguments.injected_bug);
+  const bool wanted = !arguments.bug_table && (bug == nullptr || bug->scenario.has_workload());
   const bool by_chance = wanted && !request.exactly && options.alerts + options.pages == 0;
   request.personas_by_chance = by_chance && !arguments.personas && options.incidents == 0;
   request.incidents_by_chance = by_chance && !arguments.incidents && options.personas == 0;
@@ -172,7 +172,7 @@ std::string replay_line(const Arguments& arguments, std::uint64_t seed) {
   }
   if (arguments.faults != usual.faults) line += " --faults=" + arguments.faults;
   if (arguments.store != usual.store) line += " --store " + arguments.store;
-  if (!arguments.plant.empty()) line += " --plant " + arguments.plant;
+  if (!arguments.injected_bug.empty()) line += " --plant " + arguments.injected_bug;
   if (arguments.twice) line += " --twice";
   if (!arguments.against.empty()) line += " --against " + arguments.against;
   return line;

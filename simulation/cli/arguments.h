@@ -37,7 +37,7 @@ struct Arguments {
   std::string replay;
   std::string html;
   std::string test;
-  std::string plant;
+  std::string injected_bug;
   std::string against;
   std::size_t jobs = 1;
   bool twice = false;
@@ -47,15 +47,15 @@ struct Arguments {
   bool shrink = false;
   bool marks = false;
   bool every_mark = false;
-  bool list_planted = false;
-  bool planted_table = false;
+  bool list_injected_bugs = false;
+  bool bug_table = false;
   bool worker = false;
 
   [[nodiscard]] bool one_run() const { return seeds == 1 && wall_clock.empty(); }
 };
 
 // Why this cannot be done, and what to do instead.
-[[nodiscard]] std::optional<std::string> why_not(const Arguments& arguments);
+[[nodiscard]] std::optional<std::string> validate_arguments(const Arguments& arguments);
 
 [[nodiscard]] crdt::Result<WorkerRequest> request_of(const Arguments& arguments);
 

@@ -79,7 +79,7 @@ class Campaign {
   [[nodiscard]] bool stopped() const { return options_.stopped && options_.stopped(); }
 
   [[nodiscard]] bool wanted() const {
-    if (totals_.unknown > 0 || (totals_.failed > 0 && !options_.go_on)) return false;
+    if (totals_.unknown > 0 || (totals_.failed > 0 && !options_.keep_going)) return false;
     if (!options_.wall_clock) return begun_ < options_.seeds;
     return std::chrono::steady_clock::now() - began_ < *options_.wall_clock;
   }
@@ -161,9 +161,9 @@ Report report_of(const WorkerRequest& request, const crdt::Result<std::string>& 
     auto parsed = parse_report(*answer);
     if (parsed) return std::move(*parsed);
     const auto json = nlohmann::json::parse(*answer, nullptr, false);
-    const bool told = json.is_object() && json.contains("error");
+    const bool has_error = json.is_object() && json.contains("error");
     report.failure = Failure{kUnknown, "a run can be made",
-                             told ? json["error"].get<std::string>() : *answer, Time{}};
+                             has_error ? json["error"].get<std::string>() : *answer, Time{}};
   } else {
     report.failure = Failure{"crash", "no check fails", answer.error().message, Time{}};
   }

@@ -13,14 +13,14 @@
 #include <thread>
 
 #include "simulation/cli/arguments.h"
-#include "simulation/cli/attempts.h"
+#include "simulation/cli/bug_table.h"
 #include "simulation/cli/campaign.h"
 #include "simulation/cli/commit.h"
 #include "simulation/cli/console.h"
-#include "simulation/cli/planted_table.h"
+#include "simulation/cli/plan_runner.h"
 #include "simulation/cli/worker.h"
 #include "simulation/cli/worker_process.h"
-#include "simulation/plan/planted.h"
+#include "simulation/plan/injected_bugs.h"
 #include "simulation/report/report.h"
 #include "simulation/report/shrink.h"
 #include "simulation/report/shrunk_case.h"
@@ -36,7 +36,7 @@ constexpr int kUnknown = 2;
 
 constexpr std::uint64_t kTableSeeds = 1'000;  // For each bug, where --seeds does not say.
 
-constexpr std::uint64_t kTriesTold = 25;  // Some seconds; people wonder then.
+constexpr std::uint64_t kTriesPerProgressLine = 25;  // Some seconds; people wonder then.
 
 constexpr const char* kFooter = R"(Description
   Runs the code of `muster serve` with simulated clocks, disks and networks and a fake Slack, and
@@ -106,13 +106,13 @@ Exit code: 0 if all checks passed, 1 if one failed, 2 if a run could not be comp
 of --seeds were run.)";
 
 // Set by SIGINT and SIGTERM.
-volatile sig_atomic_t stop_asked = 0;
+volatile sig_atomic_t stop_requested = 0;
 
-void ask_to_stop(int) { stop_asked = 1; }
+void request_stop(int) { stop_requested = 1; }
 
 void stop_on_signals() {
   struct sigaction on_signal {};
-  on_signal.sa_handler = ask_to_stop;
+  on_signal.sa_handler = request_stop;
   ::sigaction(SIGINT, &on_signal, nullptr);
   ::sigaction(SIGTERM, &on_signal, nullptr);
 }
@@ -159,7 +159,7 @@ int write_shrunk(const Arguments& arguments, WorkerProcess& worker, const Shrunk
     drawn.options = shrunk.plan.options;
     drawn.plan = to_text(shrunk.plan);
     drawn.html = arguments.html;
-    drawn.planted = arguments.plant;
+    drawn.injected_bug = arguments.injected_bug;
     static_cast<void>(run_in(worker, drawn));
   }
   return kInvalid;
@@ -170,7 +170,7 @@ int shrink_failing(const Arguments& arguments, WorkerRequest request) {
   request.html.clear();  // The shrunk run is drawn.
   stop_on_signals();
   const Report report = run_in(worker, request);
-  if (stop_asked) return refuse("stopped before there was anything to shrink");
+  if (stop_requested) return refuse("stopped before there was anything to shrink");
   if (!report.failure) {
     std::cout << summary_of(report) << "\nThere is nothing to shrink.\n";
     return kValid;
@@ -178,12 +178,13 @@ int shrink_failing(const Arguments& arguments, WorkerRequest request) {
   const auto plan = request.make_plan();
   if (!plan) return refuse(plan.error().message);
   std::uint64_t tries = 0;
-  std::uint64_t told = 0;
-  Attempts attempts(program_path(), arguments.jobs, request.planted);
+  std::uint64_t progress_lines = 0;
+  PlanRunner attempts(program_path(), arguments.jobs, request.injected_bug);
   const Try attempt = [&](const std::vector<Plan>& plans) -> Failures {
-    if (stop_asked) return {};  // What was found by now is told.
+    if (stop_requested) return {};  // What was found by now is told.
     tries += plans.size();
-    if (tries / kTriesTold > std::exchange(told, tries / kTriesTold)) {
+    if (tries / kTriesPerProgressLine >
+        std::exchange(progress_lines, tries / kTriesPerProgressLine)) {
       const Plan& last = plans.back();
       std::cerr << tries << " tries; this one has " << plural(last.commands.size(), "command")
                 << " and " << plural(last.faults.size(), "fault") << "\n";
@@ -194,18 +195,19 @@ int shrink_failing(const Arguments& arguments, WorkerRequest request) {
   std::cout << "# From " << plural(plan->commands.size(), "command") << " and "
             << plural(plan->faults.size(), "fault") << " to " << shrunk.plan.commands.size()
             << " and " << shrunk.plan.faults.size() << ", in " << tries
-            << (stop_asked ? " tries, then stopped. "
+            << (stop_requested ? " tries, then stopped. "
                 : shrunk.tries >= kTriesMax
                     ? " tries, which are all: another failing seed may shrink better. "
                     : " tries. ")
             << "Below the story is the plan, for --replay"
-            << (arguments.plant.empty() ? "" : " with --plant " + arguments.plant) << ".\n";
-  std::string remarks;
+            << (arguments.injected_bug.empty() ? "" : " with --plant " + arguments.injected_bug)
+            << ".\n";
+  std::string comments;
   for (const char c : story_of(shrunk.plan)) {
-    if (remarks.empty() || remarks.back() == '\n') remarks += "# ";
-    remarks += c;
+    if (comments.empty() || comments.back() == '\n') comments += "# ";
+    comments += c;
   }
-  std::cout << remarks << "# " << line_of(shrunk.failure, report.seed, kCommit) << "\n"
+  std::cout << comments << "# " << line_of(shrunk.failure, report.seed, kCommit) << "\n"
             << to_text(shrunk.plan) << std::flush;
   return write_shrunk(arguments, worker, shrunk);
 }
@@ -219,8 +221,8 @@ CampaignOptions campaign_of(const Arguments& arguments, const WorkerRequest& req
   campaign.twice = arguments.twice || !arguments.against.empty();
   campaign.second = arguments.against;
   campaign.first.commit = kCommit;
-  campaign.go_on = arguments.all;
-  campaign.stopped = [] { return stop_asked != 0; };
+  campaign.keep_going = arguments.all;
+  campaign.stopped = [] { return stop_requested != 0; };
   return campaign;
 }
 
@@ -247,12 +249,12 @@ int run_seeds(const Arguments& arguments, const WorkerRequest& request) {
   if (totals.seeds == 0 || totals.unknown > 0) return kUnknown;
   if (totals.failed > 0) return kInvalid;
   // Whoever asked for so many seeds must not take fewer for all of them.
-  if (stop_asked != 0 && arguments.wall_clock.empty()) return kUnknown;
+  if (stop_requested != 0 && arguments.wall_clock.empty()) return kUnknown;
   return arguments.every_mark && !console.show_missing(totals.coverage) ? kInvalid : kValid;
 }
 
-int list_planted() {
-  for (const PlantedBug& bug : planted_bugs()) {
+int list_injected_bugs() {
+  for (const InjectedBug& bug : injected_bugs()) {
     std::cout << bug.name << " (" << bug.folder << "): " << bug.description;
     if (!bug.needs.empty()) std::cout << " [shows only with " << bug.needs << "]";
     std::cout << "\n";
@@ -260,18 +262,18 @@ int list_planted() {
   return kValid;
 }
 
-int print_planted_table(const Arguments& arguments, const WorkerRequest& request) {
-  if (const auto planted = plant(planted_bugs().front().name); !planted) {
-    return refuse(planted.error().message);
+int print_bug_table(const Arguments& arguments, const WorkerRequest& request) {
+  if (const auto enabled = inject(injected_bugs().front().name); !enabled) {
+    return refuse(enabled.error().message);
   }
   CampaignOptions campaign = campaign_of(arguments, request);
   if (!arguments.named.contains("--seeds")) campaign.seeds = kTableSeeds;
   stop_on_signals();
   std::cout << table_head() << std::flush;
-  for (const PlantedBug& bug : planted_bugs()) {
-    if (!arguments.plant.empty() && arguments.plant != bug.name) continue;
+  for (const InjectedBug& bug : injected_bugs()) {
+    if (!arguments.injected_bug.empty() && arguments.injected_bug != bug.name) continue;
     const TableRow row = table_row(bug, campaign);
-    if (stop_asked != 0) return kUnknown;
+    if (stop_requested != 0) return kUnknown;
     std::cout << line_of(row) << std::endl;
   }
   return kValid;
@@ -318,9 +320,9 @@ void add_options(CLI::App& app, Arguments& to) {
   app.add_flag("--marks", to.marks, "print how often each rare path was reached");
   app.add_flag("--every-mark", to.every_mark, "fail if a rare path was never reached");
   app.add_flag("--json", to.json, "print a JSON object for each seed");
-  app.add_option("--plant", to.plant, "enable this injected bug (needs the preset planted)");
-  app.add_flag("--list-planted", to.list_planted, "describe the injected bugs");
-  app.add_flag("--planted-table", to.planted_table, "run seeds until each injected bug is found");
+  app.add_option("--plant", to.injected_bug, "enable this injected bug (needs the preset planted)");
+  app.add_flag("--list-planted", to.list_injected_bugs, "describe the injected bugs");
+  app.add_flag("--planted-table", to.bug_table, "run seeds until each injected bug is found");
   app.add_flag("--worker", to.worker)->group("");
   app.footer(kFooter);
 }
@@ -340,14 +342,14 @@ int run(int argc, char** argv) {
     if (option->count() > 0) arguments.named.insert(option->get_name());
   }
   if (arguments.worker) return serve_requests(std::cin, std::cout, kCommit);
-  if (const auto why = why_not(arguments)) return refuse(*why);
+  if (const auto why = validate_arguments(arguments)) return refuse(*why);
   if (!arguments.against.empty() && ::access(arguments.against.c_str(), X_OK) != 0) {
     return refuse(arguments.against + " is no program that can be run");
   }
-  if (arguments.list_planted) return list_planted();
+  if (arguments.list_injected_bugs) return list_injected_bugs();
   const auto request = request_of(arguments);
   if (!request) return refuse(request.error().message);
-  if (arguments.planted_table) return print_planted_table(arguments, *request);
+  if (arguments.bug_table) return print_bug_table(arguments, *request);
   if (arguments.plan) {
     const auto plan = request->make_plan();
     if (!plan) return refuse(plan.error().message);

@@ -9,11 +9,11 @@
 
 #include "simulation/plan/alerts.h"
 #include "simulation/plan/incidents.h"
+#include "simulation/plan/injected_bugs.h"
 #include "simulation/plan/models.h"
 #include "simulation/plan/personas.h"
-#include "simulation/plan/planted.h"
+#include "simulation/report/crash_page.h"
 #include "simulation/report/diagram_page.h"
-#include "simulation/report/last_page.h"
 #include "simulation/report/report.h"
 
 namespace simulation {
@@ -45,7 +45,7 @@ crdt::Result<WorkerRequest> parse_request(const std::string& line) {
   request.plan = in.value("plan", "");
   request.keep_digests = in.value("keep", false);
   request.html = in.value("html", "");
-  request.planted = in.value("planted", "");
+  request.injected_bug = in.value("planted", "");
   request.commit = in.value("commit", "");
   if (in.contains("describe")) request.describe = in["describe"].get<std::uint64_t>();
   return request;
@@ -59,12 +59,12 @@ std::string answer(const WorkerRequest& request, std::string_view commit) {
   }
   const auto plan = request.make_plan();
   if (!plan) return json{{"error", plan.error().message}}.dump();
-  const auto planted = plant(request.planted);
-  if (!planted) return json{{"error", planted.error().message}}.dump();
+  const auto enabled = inject(request.injected_bug);
+  if (!enabled) return json{{"error", enabled.error().message}}.dump();
   const Duration before = cpu_used();
   Diagram diagram;
   Diagram* const draws = request.html.empty() ? nullptr : &diagram;
-  std::optional<LastPage> last;
+  std::optional<CrashPage> last;
   if (draws != nullptr) last.emplace(diagram, *plan, request.html);
   Report report = run(*plan, {.keep_digests = request.keep_digests,
                               .describe = request.describe,
@@ -72,7 +72,7 @@ std::string answer(const WorkerRequest& request, std::string_view commit) {
                               .diagram = draws});
   last.reset();
   report.cpu = cpu_used() - before;
-  if (draws != nullptr && !LastPage::write(request.html, page_of(diagram, *plan, report))) {
+  if (draws != nullptr && !CrashPage::write(request.html, page_of(diagram, *plan, report))) {
     return json{{"error", "cannot write " + request.html}}.dump();
   }
   std::string line = to_json(report);
@@ -106,7 +106,7 @@ std::string to_json(const WorkerRequest& request) {
   if (request.alerts_by_chance) out["alerts_by_chance"] = true;
   if (request.keep_digests) out["keep"] = true;
   if (!request.html.empty()) out["html"] = request.html;
-  if (!request.planted.empty()) out["planted"] = request.planted;
+  if (!request.injected_bug.empty()) out["planted"] = request.injected_bug;
   if (!request.commit.empty()) out["commit"] = request.commit;
   if (request.describe) out["describe"] = *request.describe;
   return out.dump();

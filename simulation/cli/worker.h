@@ -22,8 +22,8 @@ struct WorkerRequest {
   bool keep_digests = false;  // The answer has them, for finding the first difference.
   std::optional<std::uint64_t> describe;
   std::string commit;  // Of which the worker must be; any where empty.
-  std::string
-      planted;  // The planted bug to run with (simulation/plan/planted.h); none where empty.
+  // The planted bug to run with (simulation/plan/injected_bugs.h); none where empty.
+  std::string injected_bug;
   std::string
       html;  // Where not empty: the run is drawn into this file (simulation/core/diagram.h).
 

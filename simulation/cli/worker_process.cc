@@ -15,7 +15,7 @@
 namespace simulation {
 namespace {
 
-constexpr std::size_t kLastWordsMax = 4'000;
+constexpr std::size_t kStderrTailMax = 4'000;
 
 void close_fd(int& fd) {
   if (fd >= 0) ::close(fd);
@@ -65,10 +65,10 @@ void WorkerProcess::ask(const WorkerRequest& request) {
   static_cast<void>(write_all(to_, to_json(request) + "\n"));
 }
 
-std::string WorkerProcess::last_words() {
-  std::string words(kLastWordsMax, '\0');
+std::string WorkerProcess::stderr_tail() {
+  std::string words(kStderrTailMax, '\0');
   const off_t size = ::lseek(errors_, 0, SEEK_END);
-  const off_t from = std::max<off_t>(0, size - static_cast<off_t>(kLastWordsMax));
+  const off_t from = std::max<off_t>(0, size - static_cast<off_t>(kStderrTailMax));
   const ssize_t count = ::pread(errors_, words.data(), words.size(), from);
   words.resize(count < 0 ? 0 : static_cast<std::size_t>(count));
   while (!words.empty() && words.back() == '\n') words.pop_back();
@@ -82,7 +82,7 @@ crdt::Result<std::string> WorkerProcess::answer() {
     const ssize_t count = ::read(from_, buffer.data(), buffer.size());
     if (count < 0 && errno == EINTR) continue;
     if (count <= 0) {
-      const crdt::Error died(last_words());
+      const crdt::Error died(stderr_tail());
       stop();
       return died;
     }

@@ -30,7 +30,7 @@ class WorkerProcess {
  private:
   void start();
   void stop();
-  [[nodiscard]] std::string last_words();
+  [[nodiscard]] std::string stderr_tail();
 
   std::string program_;
   std::optional<node::ChildProcess> child_;

@@ -24,11 +24,11 @@ void Cluster::move(NodeIndex index) {
 // others it resolves to one member. That member must be reachable, which kBroken could prevent.
 std::vector<NodeIndex> Cluster::resolve_seed() const {
   const bool single = !options_.faults.contains(FaultKind::kBroken) &&
-                      Dice(options_.seed, "seed name").chance(1, 2);
+                      RandomStream(options_.seed, "seed name").chance(1, 2);
   std::vector<NodeIndex> found;
   for (NodeIndex node = 0; node < size(); ++node) {
     if (!running(node)) continue;
-    if (single && belongs(node)) return {node};
+    if (single && is_member(node)) return {node};
     found.push_back(node);
   }
   return found;
@@ -44,9 +44,11 @@ void Cluster::dial(Node& node, const std::string& address) {
   }
   const auto to = static_cast<NodeIndex>(target.front() - 'a');
   if (target == address_of(to)) return network_.dial(node.index, to, address);
-  scheduler_.after(Network::kConnectTimeout, [this, &node, address, life = node.life] {
-    if (node.life == life) dial_failed(node.index, address, "connection timed out");
-  });
+  scheduler_.after(Network::kConnectTimeout,
+                   [this, &node, address, process_generation = node.process_generation] {
+                     if (node.process_generation == process_generation)
+                       dial_failed(node.index, address, "connection timed out");
+                   });
 }
 
 }  // namespace simulation

@@ -13,12 +13,12 @@
 namespace simulation {
 namespace {
 
-constexpr Duration kWayMin = 20ms;   // One way, over the Internet.
-constexpr Duration kWayMean = 60ms;  // On top, and Slack's work.
-constexpr Duration kWayMax = 4s;     // Longer ones would meet the timeout by themselves.
+constexpr Duration kLatencyMin = 20ms;   // One way, over the Internet.
+constexpr Duration kLatencyMean = 60ms;  // On top, and Slack's work.
+constexpr Duration kLatencyMax = 4s;     // Longer ones would meet the timeout by themselves.
 constexpr std::uint64_t kHundredPercent = 100;
 constexpr std::uint64_t kRetryAfterMax = 30;
-constexpr Duration kDecided = 100ms;  // A response may wait this long behind other events.
+constexpr Duration kBackoffGrace = 100ms;  // A response may wait this long behind other events.
 
 // Picks one of the errors that Slack documents for `method`.
 std::string_view pick_error(std::string_view method, std::uint64_t choice) {
@@ -37,29 +37,29 @@ std::string_view pick_error(std::string_view method, std::uint64_t choice) {
 }  // namespace
 
 ApiNetwork::ApiNetwork(const Options& options, Scheduler& scheduler, Coverage& coverage)
-    : scheduler_(scheduler), coverage_(coverage), weather_(options.nodes) {
+    : scheduler_(scheduler), coverage_(coverage), conditions_(options.nodes) {
   slack_.setup().record_payloads = false;  // A long run would keep every version of every board.
   for (NodeIndex node = 0; node < options.nodes; ++node) {
-    dice_.emplace_back(options.seed, "slack calls", node);
+    random_.emplace_back(options.seed, "slack calls", node);
   }
 }
 
-void ApiNetwork::clear_weather() { weather_.assign(weather_.size(), {}); }
+void ApiNetwork::reset_conditions() { conditions_.assign(conditions_.size(), {}); }
 
-ApiNetwork::Fate ApiNetwork::draw_fate(NodeIndex from) {
-  const SlackWeather& weather = weather_[from];
-  Dice& dice = dice_[from];
-  if (weather.down) return dice.chance(1, 2) ? Fate::kLost : Fate::kRefused;
-  if (dice.chance(weather.error_percent, kHundredPercent)) return Fate::kError;
-  if (dice.chance(weather.limited_percent, kHundredPercent)) return Fate::kLimited;
-  if (dice.chance(weather.failed_percent, kHundredPercent)) {
-    return dice.chance(1, 4) ? Fate::kFailedDone : Fate::kFailed;
+ApiNetwork::Outcome ApiNetwork::draw_outcome(NodeIndex from) {
+  const SlackConditions& conditions = conditions_[from];
+  RandomStream& random = random_[from];
+  if (conditions.down) return random.chance(1, 2) ? Outcome::kLost : Outcome::kRefused;
+  if (random.chance(conditions.error_percent, kHundredPercent)) return Outcome::kError;
+  if (random.chance(conditions.limited_percent, kHundredPercent)) return Outcome::kLimited;
+  if (random.chance(conditions.failed_percent, kHundredPercent)) {
+    return random.chance(1, 4) ? Outcome::kFailedDone : Outcome::kFailed;
   }
-  if (!dice.chance(weather.lost_percent, kHundredPercent)) return Fate::kReached;
-  return dice.chance(1, 2) ? Fate::kLostDone : Fate::kLost;
+  if (!random.chance(conditions.lost_percent, kHundredPercent)) return Outcome::kReached;
+  return random.chance(1, 2) ? Outcome::kLostDone : Outcome::kLost;
 }
 
-std::string ApiNetwork::limited_by(const node::ApiCall& call) {
+std::string ApiNetwork::rate_limit_scope(const node::ApiCall& call) {
   std::string text(call.method);
   // Limits are per workspace, and the workspace of an OAuth code is unknown until it is exchanged.
   if (call.method == "oauth.v2.access" && call.body.find("refresh_token") == std::string::npos) {
@@ -70,68 +70,70 @@ std::string ApiNetwork::limited_by(const node::ApiCall& call) {
   return arguments ? text + " in " + slack::string_at(*arguments, "channel") : text;
 }
 
-void ApiNetwork::call(NodeIndex from, std::uint64_t mind, node::ApiCall call, OnAnswer tell,
-                      Duration held) {
+void ApiNetwork::call(NodeIndex from, std::uint64_t epoch, node::ApiCall call, OnAnswer deliver,
+                      Duration commit_wait) {
   ++calls_;
-  const Limited limited{from, mind, limited_by(call)};
-  const auto hushed = hushed_.find(limited);
+  const RateLimitKey key{from, epoch, rate_limit_scope(call)};
+  const auto backoff = backoffs_.find(key);
   const Time now = scheduler_.now();
-  const bool early =
-      hushed != hushed_.end() && now - held > hushed->second.from && now < hushed->second.until;
-  if (early && impatient_.empty()) {
-    impatient_ = std::string(1, letter_of(from)) + " calls " + std::get<2>(limited) + " " +
-                 to_text(hushed->second.until - now) + " too early";
+  const bool early = backoff != backoffs_.end() && now - commit_wait > backoff->second.from &&
+                     now < backoff->second.until;
+  if (early && early_call_.empty()) {
+    early_call_ = std::string(1, letter_of(from)) + " calls " + std::get<2>(key) + " " +
+                  to_text(backoff->second.until - now) + " too early";
   }
-  const OnAnswer on_answer = [this, limited, tell = std::move(tell)](node::ApiAnswer answer) {
+  const OnAnswer on_answer = [this, key, deliver = std::move(deliver)](node::ApiAnswer answer) {
     // A node's clock may be a hundredth too fast.
     if (answer.status == 429) {
-      const Time heard = scheduler_.now();
-      hushed_[limited] = {heard + kDecided, heard + answer.retry_after * 98 / 100};
+      const Time received_at = scheduler_.now();
+      backoffs_[key] = {received_at + kBackoffGrace, received_at + answer.retry_after * 98 / 100};
     }
-    tell(std::move(answer));
+    deliver(std::move(answer));
   };
-  Dice& dice = dice_[from];
-  const Fate fate = draw_fate(from);
-  if (on_sending_) on_sending_(from, call, fate == Fate::kError);
-  Duration out = std::min(kWayMin + dice.exponential(kWayMean), kWayMax);
-  const Duration back = std::min(kWayMin + dice.exponential(kWayMean), kWayMax);
-  if (fate == Fate::kLost || fate == Fate::kLostDone) {
-    coverage_.reach(fate == Fate::kLost ? Mark::kCallLost : Mark::kCallDoneUnanswered);
+  RandomStream& random = random_[from];
+  const Outcome outcome = draw_outcome(from);
+  if (on_sending_) on_sending_(from, call, outcome == Outcome::kError);
+  Duration out = std::min(kLatencyMin + random.exponential(kLatencyMean), kLatencyMax);
+  const Duration back = std::min(kLatencyMin + random.exponential(kLatencyMean), kLatencyMax);
+  if (outcome == Outcome::kLost || outcome == Outcome::kLostDone) {
+    coverage_.reach(outcome == Outcome::kLost ? Mark::kCallLost : Mark::kCallDoneUnanswered);
     scheduler_.after(kTimeout, [on_answer, id = call.call] { on_answer({id}); });
-    if (fate == Fate::kLost) return;
-    out += dice.between(0us, kDoneWithin - kWayMax);  // It lay somewhere on the way.
+    if (outcome == Outcome::kLost) return;
+    out += random.between(0us, kDoneWithin - kLatencyMax);  // It lay somewhere on the way.
   }
-  scheduler_.after(out, [this, sent = ExecutedCall{from, mind, now, std::move(call)}, fate, back,
-                         on_answer]() mutable { arrive(std::move(sent), fate, back, on_answer); });
+  scheduler_.after(out,
+                   [this, sent = ExecutedCall{from, epoch, now, std::move(call)}, outcome, back,
+                    on_answer]() mutable { arrive(std::move(sent), outcome, back, on_answer); });
 }
 
-void ApiNetwork::arrive(ExecutedCall sent, Fate fate, Duration back, const OnAnswer& on_answer) {
+void ApiNetwork::arrive(ExecutedCall sent, Outcome outcome, Duration back,
+                        const OnAnswer& on_answer) {
   slack::fake::WebReply reply;
-  switch (fate) {
-    case Fate::kLimited: {
+  switch (outcome) {
+    case Outcome::kLimited: {
       coverage_.reach(Mark::kCallLimited);
       const auto wait = 1 + static_cast<std::uint64_t>(back.count()) % kRetryAfterMax;
       reply = {429, std::chrono::seconds(wait), R"({"ok":false,"error":"ratelimited"})"};
       break;
     }
-    case Fate::kFailedDone:
+    case Outcome::kFailedDone:
       static_cast<void>(perform(sent));
       [[fallthrough]];
-    case Fate::kFailed:
+    case Outcome::kFailed:
       coverage_.reach(Mark::kCallFailed);
       reply = {503, {}, "<html>Server Error</html>"};
       break;
-    case Fate::kError: {
+    case Outcome::kError: {
       coverage_.reach(Mark::kCallRefused);
       const auto error = pick_error(sent.call.method, static_cast<std::uint64_t>(back.count()));
       reply.body = nlohmann::json{{"ok", false}, {"error", error}}.dump();
       if (!sent.call.url.empty()) reply = {404, {}, "expired_url"};
       break;
     }
-    case Fate::kRefused:
+    case Outcome::kRefused:
       reply.status = 0;
       break;
-    case Fate::kLostDone:
+    case Outcome::kLostDone:
       static_cast<void>(perform(sent));
       return;  // Its end is on its way already.
     default:
@@ -160,35 +162,37 @@ slack::fake::WebReply ApiNetwork::perform(ExecutedCall& sent) {
 void ApiNetwork::fetch(NodeIndex from, node::PictureCall call,
                        std::function<void(node::PictureAnswer)> on_answer) {
   const bool local = call.job.origin == slack::PictureOrigin::kUpload;
-  const Fate fate = local ? Fate::kReached : draw_fate(from);
+  const Outcome outcome = local ? Outcome::kReached : draw_outcome(from);
   node::PictureAnswer answer{call.call, {.error = "the download failed", .temporary = true}};
-  if (fate == Fate::kReached && call.job.source.starts_with("s3://")) {
+  if (outcome == Outcome::kReached && call.job.source.starts_with("s3://")) {
     answer.outcome = bucket_.fetch_picture(call.job.source);
-  } else if (fate == Fate::kReached) {
+  } else if (outcome == Outcome::kReached) {
     answer.outcome =
         slack::fake::fetch_picture(slack_, kRunBegins + scheduler_.now(), call.job, call.token);
   }
-  const Duration takes =
-      fate == Fate::kLost ? kTimeout : 2 * (kWayMin + dice_[from].exponential(kWayMean));
+  const Duration takes = outcome == Outcome::kLost
+                             ? kTimeout
+                             : 2 * (kLatencyMin + random_[from].exponential(kLatencyMean));
   scheduler_.after(takes, [on_answer = std::move(on_answer), answer] { on_answer(answer); });
 }
 
 void ApiNetwork::read(NodeIndex from, const node::PostCall& call,
                       std::function<void(node::PostAnswer)> on_answer) {
-  const Fate fate = draw_fate(from);
+  const Outcome outcome = draw_outcome(from);
   node::PostAnswer answer{call.call, {.error = "the request failed"}};
-  if (fate == Fate::kReached) answer.result = bucket_.read(call.request);
-  const Duration takes =
-      fate == Fate::kLost ? kTimeout : 2 * (kWayMin + dice_[from].exponential(kWayMean));
+  if (outcome == Outcome::kReached) answer.result = bucket_.read(call.request);
+  const Duration takes = outcome == Outcome::kLost
+                             ? kTimeout
+                             : 2 * (kLatencyMin + random_[from].exponential(kLatencyMean));
   scheduler_.after(takes, [on_answer = std::move(on_answer), answer] { on_answer(answer); });
 }
 
-void ApiNetwork::check_manners(Duration length, Verdict& verdict) const {
+void ApiNetwork::check_rate_limits(Duration length, Verdict& verdict) const {
   // Both sides of a cut call, and whoever takes over does not know what others have called.
   constexpr std::uint64_t kLimitedMax = 10;
   const Time now = scheduler_.now();
-  if (!impatient_.empty()) {
-    verdict.fail({"safety", "nobody calls before Slack allows it", impatient_, now});
+  if (!early_call_.empty()) {
+    verdict.fail({"safety", "nobody calls before Slack allows it", early_call_, now});
   }
   std::uint64_t refused = 0;
   std::string methods;

@@ -15,8 +15,8 @@
 
 #include "node/core/effects.h"
 #include "simulation/core/coverage.h"
-#include "simulation/core/dice.h"
 #include "simulation/core/failure.h"
+#include "simulation/core/random_stream.h"
 #include "simulation/core/scheduler.h"
 #include "simulation/plan/plan.h"
 #include "slack/fake/bucket.h"
@@ -25,7 +25,7 @@
 namespace simulation {
 
 // What Slack does to one node's calls, and what the way there does.
-struct SlackWeather {
+struct SlackConditions {
   std::uint64_t limited_percent = 0;  // Told to come back later.
   std::uint64_t failed_percent = 0;   // Told that something failed; some are done nevertheless.
   std::uint64_t lost_percent = 0;     // No answer; half of them are done.
@@ -36,7 +36,7 @@ struct SlackWeather {
 // A call that Slack has executed.
 struct ExecutedCall {
   NodeIndex from = 0;
-  std::uint64_t mind = 0;
+  std::uint64_t epoch = 0;
   Time sent{};
   node::ApiCall call;
   std::string response{};
@@ -53,10 +53,10 @@ class ApiNetwork {
 
   ApiNetwork(const Options& options, Scheduler& scheduler, Coverage& coverage);
 
-  // `mind` tells what the node knows now from what it knew before it was started anew.
-  // `held` is how long the call waited for its commit. A 429 in that time cannot stop it.
-  void call(NodeIndex from, std::uint64_t mind, node::ApiCall call, OnAnswer on_answer,
-            Duration held = {});
+  // `epoch` tells what the node knows now from what it knew before it was started anew.
+  // `commit_wait` is how long the call waited for its commit. A 429 in that time cannot stop it.
+  void call(NodeIndex from, std::uint64_t epoch, node::ApiCall call, OnAnswer on_answer,
+            Duration commit_wait = {});
   // Downloads and converts a picture. Downloads fail in the same weather as calls.
   void fetch(NodeIndex from, node::PictureCall call,
              std::function<void(node::PictureAnswer)> on_answer);
@@ -72,42 +72,51 @@ class ApiNetwork {
 
   [[nodiscard]] slack::fake::SlackWebApi& slack() { return slack_; }
   [[nodiscard]] slack::fake::Bucket& bucket() { return bucket_; }
-  [[nodiscard]] SlackWeather& weather(NodeIndex node) { return weather_[node]; }
-  void clear_weather();
+  [[nodiscard]] SlackConditions& conditions(NodeIndex node) { return conditions_[node]; }
+  void reset_conditions();
 
   [[nodiscard]] std::uint64_t calls() const { return calls_; }
   // A call that Slack had told this very node to make later; empty where there was none.
-  [[nodiscard]] const std::string& impatient() const { return impatient_; }
+  [[nodiscard]] const std::string& early_call() const { return early_call_; }
   // Both, after a run of this length.
-  void check_manners(Duration length, Verdict& verdict) const;
+  void check_rate_limits(Duration length, Verdict& verdict) const;
 
  private:
-  enum class Fate { kReached, kLimited, kFailed, kFailedDone, kLost, kLostDone, kRefused, kError };
+  enum class Outcome {
+    kReached,
+    kLimited,
+    kFailed,
+    kFailedDone,
+    kLost,
+    kLostDone,
+    kRefused,
+    kError
+  };
 
-  [[nodiscard]] Fate draw_fate(NodeIndex from);
-  void arrive(ExecutedCall sent, Fate fate, Duration back, const OnAnswer& on_answer);
+  [[nodiscard]] Outcome draw_outcome(NodeIndex from);
+  void arrive(ExecutedCall sent, Outcome outcome, Duration back, const OnAnswer& on_answer);
   // What Slack limits: a method, or messages in a channel.
-  using Limited = std::tuple<NodeIndex, std::uint64_t, std::string>;
-  [[nodiscard]] static std::string limited_by(const node::ApiCall& call);
+  using RateLimitKey = std::tuple<NodeIndex, std::uint64_t, std::string>;
+  [[nodiscard]] static std::string rate_limit_scope(const node::ApiCall& call);
   [[nodiscard]] slack::fake::WebReply perform(ExecutedCall& sent);
 
   Scheduler& scheduler_;
   Coverage& coverage_;
   slack::fake::SlackWebApi slack_{kToken};
   slack::fake::Bucket bucket_;
-  std::vector<SlackWeather> weather_;
-  std::vector<Dice> dice_;
+  std::vector<SlackConditions> conditions_;
+  std::vector<RandomStream> random_;
   std::vector<std::function<void(const ExecutedCall&)>> observers_;
   OnSending on_sending_;
   std::uint64_t calls_ = 0;
   // Calls that Slack refused because they came too often, by method.
   std::map<std::string, std::uint64_t> rate_limited_;
-  struct Hush {
+  struct Backoff {
     Time from{};
     Time until{};
   };
-  std::map<Limited, Hush> hushed_;
-  std::string impatient_;
+  std::map<RateLimitKey, Backoff> backoffs_;
+  std::string early_call_;
 };
 
 }  // namespace simulation

@@ -8,7 +8,7 @@
 #include "crdt/base/check.h"
 #include "crdt/base/seed.h"
 #include "simulation/cluster/cluster_node.h"
-#include "simulation/core/event_words.h"
+#include "simulation/core/event_trace.h"
 
 namespace simulation {
 namespace {
@@ -16,8 +16,9 @@ namespace {
 constexpr Duration kReadOnlyBatch = 20us;  // A batch that stored nothing.
 constexpr Duration kTurnMin = 1us;         // So that time goes on whatever a node asks for.
 constexpr std::size_t kNoticesMax = 40;
-constexpr std::size_t kWokenMax = 100;  // For one moment: once is enough, or twice in a race.
-constexpr Duration kStartedAgain = 5s;  // A process that ended, by whoever looks after it.
+constexpr std::size_t kRepeatedWakesMax =
+    100;                                // For one moment: once is enough, or twice in a race.
+constexpr Duration kRestartDelay = 5s;  // A process that ended, by whoever looks after it.
 
 }  // namespace
 
@@ -30,13 +31,13 @@ Cluster::Cluster(const Options& options, Scheduler& scheduler, Trace& trace, Cov
       storage_(std::move(storage)),
       network_(scheduler, *this, coverage, options),
       api_(options, scheduler, coverage) {
-  if (trace.diagram() != nullptr) network_.draw(*trace.diagram());
+  if (trace.diagram() != nullptr) network_.set_diagram(*trace.diagram());
   const std::vector<std::optional<Setup>> setups = first_setups(options);
   for (NodeIndex i = 0; i < options.nodes; ++i) {
     nodes_.push_back(std::make_unique<Node>(options, i));
     nodes_.back()->disk = storage_.make_disk(i, false);
     Node& node = *nodes_.back();
-    const auto drift = static_cast<std::int64_t>(node.dice.between(0, 2 * options_.drift_ppm));
+    const auto drift = static_cast<std::int64_t>(node.random.between(0, 2 * options_.drift_ppm));
     node.clock = NodeClock(drift - static_cast<std::int64_t>(options_.drift_ppm));
     node.commit_mean = options_.commit_mean;
     if (setups[i]) set_up(i, *setups[i]);
@@ -50,23 +51,23 @@ void Cluster::set_up(NodeIndex index, const Setup& setup) {
   Node& node = *nodes_[index];
   CHECK(node.driver == nullptr);
   node.config = config_of(options_, index, setup);
-  node.retired = false;
+  node.stopped_permanently = false;
   node.moves = 0;
-  node.place = Place::kServes;
+  node.role = MachineRole::kServing;
 }
 
-Place Cluster::place(NodeIndex node) const { return nodes_[node]->place; }
+MachineRole Cluster::role(NodeIndex node) const { return nodes_[node]->role; }
 std::size_t Cluster::members() const {
   return std::count_if(nodes_.begin(), nodes_.end(),
-                       [&](auto& node) { return belongs(node->index); });
+                       [&](auto& node) { return is_member(node->index); });
 }
 
-void Cluster::set_place(NodeIndex node, Place place) { nodes_[node]->place = place; }
+void Cluster::set_role(NodeIndex node, MachineRole role) { nodes_[node]->role = role; }
 
-NodeIndex Cluster::balance(NodeIndex wanted) const {
+NodeIndex Cluster::route(NodeIndex wanted) const {
   for (NodeIndex i = 0; i < size(); ++i) {
     const NodeIndex node = (wanted + i) % size();
-    if (place(node) == Place::kServes) return node;
+    if (role(node) == MachineRole::kServing) return node;
   }
   return wanted;
 }
@@ -107,10 +108,10 @@ bool Cluster::busy(NodeIndex node) const {
   return paused(node) || nodes_[node]->busy_until > scheduler_.now() || nodes_[node]->turn_due;
 }
 
-std::uint64_t Cluster::incarnation(NodeIndex node) const { return nodes_[node]->losses; }
+std::uint64_t Cluster::store_generation(NodeIndex node) const { return nodes_[node]->data_losses; }
 
-std::uint64_t Cluster::mind(NodeIndex node) const {
-  return nodes_[node]->life + nodes_[node]->rebuilds;
+std::uint64_t Cluster::epoch(NodeIndex node) const {
+  return nodes_[node]->process_generation + nodes_[node]->rebuilds;
 }
 
 std::uint64_t Cluster::replicas() const {
@@ -119,7 +120,7 @@ std::uint64_t Cluster::replicas() const {
   return sum;
 }
 
-void Cluster::note(Node& node, std::string_view what, std::string_view bytes) {
+void Cluster::trace_step(Node& node, std::string_view what, std::string_view bytes) {
   trace_.add(scheduler_.now(), node.index, what, bytes);
 }
 
@@ -127,17 +128,18 @@ void Cluster::note(Node& node, std::string_view what, std::string_view bytes) {
 
 void Cluster::start(NodeIndex index) {
   Node& node = *nodes_[index];
-  if (node.driver != nullptr || node.retired || node.place == Place::kEmpty) return;
-  node.config.gossip.run_min = gossip::Config{}.run_min;
+  if (node.driver != nullptr || node.stopped_permanently || node.role == MachineRole::kEmpty)
+    return;
+  node.config.gossip.epoch_age_min = gossip::Config{}.epoch_age_min;
   const std::uint64_t stream = index << 32 | ++node.starts;
-  node.memory = {Dice(options_.seed, "process", stream).seed(),
-                 crdt::Rng(Dice(options_.seed, "kernel", stream).seed()),
+  node.memory = {RandomStream(options_.seed, "process", stream).seed(),
+                 crdt::Rng(RandomStream(options_.seed, "kernel", stream).seed()),
                  node::RollbackDetector(node.clock.at(scheduler_.now()))};
   launch(node);
 }
 
-std::optional<std::uint64_t> Cluster::life(NodeIndex index) const {
-  return running(index) ? std::optional(mind(index)) : std::nullopt;
+std::optional<std::uint64_t> Cluster::running_epoch(NodeIndex index) const {
+  return running(index) ? std::optional(epoch(index)) : std::nullopt;
 }
 
 std::optional<ProcessMemory> Cluster::memory(NodeIndex index) const {
@@ -146,23 +148,23 @@ std::optional<ProcessMemory> Cluster::memory(NodeIndex index) const {
 
 void Cluster::restore(NodeIndex index, const ProcessMemory& memory) {
   Node& node = *nodes_[index];
-  if (node.retired) return;
-  node.config.gossip.run_min = {};  // It runs since before.
+  if (node.stopped_permanently) return;
+  node.config.gossip.epoch_age_min = {};  // It runs since before.
   node.memory = memory;
   launch(node);
 }
 
 void Cluster::launch(Node& node) {
   CHECK(node.driver == nullptr);
-  ++node.life;
+  ++node.process_generation;
   node.host_up = true;
   node.turn_due = false;
   node.wake_due.reset();
   node.queued = 0;
   node.paused_until = Time{};
-  note(node, "starts", "");
+  trace_step(node, "starts", "");
   node.store.reset();
-  node.disk->live(true);
+  node.disk->set_node_active(true);
   try {
     node.store = node.disk->open();
     if (storage_.watch) node.store = storage_.watch(std::move(node.store), *node.disk);
@@ -176,33 +178,33 @@ void Cluster::launch(Node& node) {
     });
   } catch (const Disk::PowerLoss&) {
     coverage_.reach(Mark::kCrashWhileStarting);
-    return died_within(node);
+    return on_power_loss(node);
   } catch (const std::runtime_error& error) {
-    return cannot_read(node, error.what());
+    return on_unreadable_store(node, error.what());
   }
-  node.disk->live(false);
+  node.disk->set_node_active(false);
   node.unreadable = false;
   perform(node, std::exchange(node.work, {}));
   arm_wake(node);
 }
 
-void Cluster::crash(NodeIndex index, Death death) {
+void Cluster::crash(NodeIndex index, CrashKind crash_kind) {
   Node& node = *nodes_[index];
   node.driver.reset();
   node.store.reset();
-  death == Death::kProcess ? node.disk->end_process() : node.disk->recover();
+  crash_kind == CrashKind::kProcess ? node.disk->end_process() : node.disk->recover();
   node.work.clear();
-  ++node.life;
+  ++node.process_generation;
   node.dies_before_effects = false;
-  node.host_up = death == Death::kProcess;
-  note(node, "dies", "");
-  if (death == Death::kProcess) {
+  node.host_up = crash_kind == CrashKind::kProcess;
+  trace_step(node, "dies", "");
+  if (crash_kind == CrashKind::kProcess) {
     network_.drop_links(index);
   } else {
-    network_.forget_links(index);
+    network_.drop_links_silently(index);
   }
   for (const auto& [exchange, on_reply] : std::exchange(node.waiting, {})) {
-    if (death == Death::kProcess) on_reply(std::nullopt);
+    if (crash_kind == CrashKind::kProcess) on_reply(std::nullopt);
   }
 }
 
@@ -221,30 +223,30 @@ void Cluster::cancel_crash(NodeIndex node) {
   nodes_[node]->dies_before_effects = false;
 }
 
-void Cluster::retire(NodeIndex node) {
-  nodes_[node]->retired = true;
-  if (running(node)) crash(node, Death::kHost);
+void Cluster::stop_permanently(NodeIndex node) {
+  nodes_[node]->stopped_permanently = true;
+  if (running(node)) crash(node, CrashKind::kHost);
 }
 
-void Cluster::retire_at(NodeIndex node, std::uint64_t count) {
-  nodes_[node]->retires = true;
+void Cluster::stop_permanently_at(NodeIndex node, std::uint64_t count) {
+  nodes_[node]->stops_at_next_crash = true;
   nodes_[node]->disk->lose_power_at(Disk::Moment::kOperation, count);
 }
 
 // The power went inside a batch or a start.
-void Cluster::died_within(Node& node) {
-  if (node.retires) return retire(node.index);
-  crash(node.index, Death::kProcess);
+void Cluster::on_power_loss(Node& node) {
+  if (node.stops_at_next_crash) return stop_permanently(node.index);
+  crash(node.index, CrashKind::kProcess);
   scheduler_.after(node.down_for, [this, index = node.index] { start(index); });
 }
 
 // Its store cannot be read: the process ends with a word. Whoever starts it again meets the same,
 // unless it was the disk's mistake.
-void Cluster::cannot_read(Node& node, std::string_view why) {
-  note(node, "cannot read its store", why);
-  crash(node.index, Death::kProcess);
+void Cluster::on_unreadable_store(Node& node, std::string_view why) {
+  trace_step(node, "cannot read its store", why);
+  crash(node.index, CrashKind::kProcess);
   node.unreadable = true;
-  scheduler_.after(kStartedAgain, [this, index = node.index] { start(index); });
+  scheduler_.after(kRestartDelay, [this, index = node.index] { start(index); });
 }
 
 void Cluster::pause(NodeIndex node, Time until) {
@@ -263,15 +265,15 @@ void Cluster::resume(NodeIndex index) {
 
 void Cluster::set_commit_mean(NodeIndex node, Duration mean) { nodes_[node]->commit_mean = mean; }
 
-void Cluster::lose_contents(NodeIndex index, Disk::Contents contents) {
+void Cluster::replace_contents(NodeIndex index, Disk::Contents contents) {
   Node& node = *nodes_[index];
   CHECK(node.driver == nullptr);
-  ++node.losses;
+  ++node.data_losses;
   node.store.reset();
   node.disk->replace(std::move(contents));
 }
 
-void Cluster::count_loss(NodeIndex node) { ++nodes_[node]->losses; }
+void Cluster::record_data_loss(NodeIndex node) { ++nodes_[node]->data_losses; }
 
 bool Cluster::unreadable(NodeIndex node) const { return nodes_[node]->unreadable; }
 bool Cluster::lost_record(NodeIndex node) const { return nodes_[node]->lost_record; }
@@ -285,7 +287,7 @@ bool Cluster::submit(Node& node, node::Event event) {
     return true;
   }
   if (node.driver == nullptr) return false;
-  note(node, kind_of(event), bytes_of(event));
+  trace_step(node, kind_of(event), bytes_of(event));
   if (!node.driver->submit(std::move(event))) return false;
   queue_max_ = std::max(queue_max_, ++node.queued);
   schedule_turn(node);
@@ -295,8 +297,9 @@ bool Cluster::submit(Node& node, node::Event event) {
 void Cluster::schedule_turn(Node& node) {
   if (std::exchange(node.turn_due, true)) return;
   const Time at = std::max(node.busy_until, node.paused_until);
-  scheduler_.at(at, [this, &node, life = node.life] {
-    if (node.life == life && std::exchange(node.turn_due, false)) turn(node);
+  scheduler_.at(at, [this, &node, process_generation = node.process_generation] {
+    if (node.process_generation == process_generation && std::exchange(node.turn_due, false))
+      turn(node);
   });
 }
 
@@ -312,20 +315,20 @@ void Cluster::turn(Node& node) {
     coverage_.reach(loss.moment == Disk::Moment::kBeforeCommit  ? Mark::kCrashBeforeCommit
                     : loss.moment == Disk::Moment::kAfterCommit ? Mark::kCrashAfterCommit
                                                                 : Mark::kCrashWithinBatch);
-    return died_within(node);
+    return on_power_loss(node);
   } catch (const std::runtime_error& error) {
-    return cannot_read(node, error.what());
+    return on_unreadable_store(node, error.what());
   }
   const bool wrote = node.disk->writes() != writes;
   if (wrote && node.dies_before_effects) {
     coverage_.reach(Mark::kCrashBeforeEffects);
-    return died_within(node);
+    return on_power_loss(node);
   }
-  const Duration took = wrote ? node.dice.exponential(node.commit_mean) : kReadOnlyBatch;
+  const Duration took = wrote ? node.random.exponential(node.commit_mean) : kReadOnlyBatch;
   node.busy_until = scheduler_.now() + std::max(took, kTurnMin);
-  scheduler_.at(node.busy_until, [this, &node, took, life = node.life,
+  scheduler_.at(node.busy_until, [this, &node, took, process_generation = node.process_generation,
                                   work = std::exchange(node.work, {})]() mutable {
-    if (node.life != life) return;  // Stored, and never said.
+    if (node.process_generation != process_generation) return;  // Stored, and never said.
     node.commit_took = took;
     perform(node, std::move(work));
     node.memory->detector.end_batch(node.clock.at(scheduler_.now()), node.driver->wake_at());
@@ -336,9 +339,9 @@ void Cluster::turn(Node& node) {
 
 void Cluster::run_batch(Node& node) {
   ++batches_;
-  node.disk->live(true);
+  node.disk->set_node_active(true);
   node.driver->run_batch(node.clock.at(scheduler_.now()));
-  node.disk->live(false);
+  node.disk->set_node_active(false);
   node.queued =
       node.driver->idle() ? 0 : node.queued - std::min(node.queued, node::Driver::kBatchEventsMax);
 }
@@ -349,8 +352,8 @@ void Cluster::arm_wake(Node& node) {
   const Time at = std::max(node.clock.when(*wanted), scheduler_.now());
   if (node.wake_due && *node.wake_due <= at) return;
   node.wake_due = at;
-  scheduler_.at(at, [this, &node, at, life = node.life] {
-    if (node.life == life && node.wake_due == at) on_wake(node);
+  scheduler_.at(at, [this, &node, at, process_generation = node.process_generation] {
+    if (node.process_generation == process_generation && node.wake_due == at) on_wake(node);
   });
 }
 
@@ -358,8 +361,9 @@ void Cluster::on_wake(Node& node) {
   node.wake_due.reset();
   const std::optional<crdt::Instant> wanted = node.driver->wake_at();
   if (wanted && *wanted <= node.clock.at(scheduler_.now()).steady) {
-    node.woken = *wanted == std::exchange(node.woken_for, *wanted) ? node.woken + 1 : 0;
-    if (node.woken == kWokenMax) restless_ = node.config.name;
+    node.repeated_wakes =
+        *wanted == std::exchange(node.woken_for, *wanted) ? node.repeated_wakes + 1 : 0;
+    if (node.repeated_wakes == kRepeatedWakesMax) spinning_node_ = node.config.name;
     submit(node, node::Wake{});  // Arms the wake again when it was performed.
   } else {
     arm_wake(node);
@@ -383,35 +387,35 @@ void Cluster::perform(Node& node, std::vector<Work>&& all) {
 void Cluster::perform(Node& node, node::Effects&& effects) {
   for (node::HttpReply& reply : effects.replies) answer(node, std::move(reply));
   for (node::LinkSend& send : effects.sends) {
-    note(node, "sends", send.bytes);
+    trace_step(node, "sends", send.bytes);
     network_.send(node.index, send.link, std::move(send.bytes));
   }
   for (const node::LinkClose& close : effects.closes) {
-    note(node, "closes a link", "");
+    trace_step(node, "closes a link", "");
     network_.close(node.index, close.link);
   }
   for (const node::Dial& wanted : effects.dials) {
-    note(node, "dials", wanted.address);
+    trace_step(node, "dials", wanted.address);
     dial(node, wanted.address);
   }
-  const auto on_answer = [this, &node, life = node.life](auto answer) {
-    if (node.life == life) submit(node, std::move(answer));
+  const auto on_answer = [this, &node, process_generation = node.process_generation](auto answer) {
+    if (node.process_generation == process_generation) submit(node, std::move(answer));
   };
   for (node::ApiCall& call : effects.calls) {
-    note(node, "calls Slack", call.body);
-    api_.call(node.index, mind(node.index), std::move(call), on_answer, node.commit_took);
+    trace_step(node, "calls Slack", call.body);
+    api_.call(node.index, epoch(node.index), std::move(call), on_answer, node.commit_took);
   }
   for (node::PictureCall& call : effects.pictures) {
-    note(node, "fetches a picture", call.job.source);
+    trace_step(node, "fetches a picture", call.job.source);
     api_.fetch(node.index, std::move(call), on_answer);
   }
   for (node::PostCall& call : effects.posts) {
     if (call.request.read) {
-      note(node, "reads a bucket", call.request.read->key);
+      trace_step(node, "reads a bucket", call.request.read->key);
       api_.read(node.index, call, on_answer);
       continue;
     }
-    note(node, "posts a webhook", call.request.body);
+    trace_step(node, "posts a webhook", call.request.body);
     if (call.request.url != kPagerUrl) {
       webhooks_.post(node.index, std::move(call), on_answer);
       continue;
@@ -421,14 +425,14 @@ void Cluster::perform(Node& node, node::Effects&& effects) {
     });
   }
   for (node::Notice& notice : effects.notices) {
-    note(node, "notes", notice.text);
+    trace_step(node, "notes", notice.text);
     if (notice.text.starts_with("caught up")) coverage_.reach(Mark::kCaughtUp);
     if (notice.text.ends_with("is lost: no peer has an intact copy")) node.lost_record = true;
     if (notice.text.find("under the same version vector") != std::string::npos) {
-      united_ = node.config.name + ": " + notice.text;
+      divergence_notice_ = node.config.name + ": " + notice.text;
     }
     if (notice.text.starts_with("this machine was restored from a memory snapshot")) {
-      went_back_ = node.config.name + ": " + notice.text;
+      rollback_notice_ = node.config.name + ": " + notice.text;
     }
     if (notice.level == node::Level::kDebug) continue;
     if (notices_.size() == kNoticesMax) notices_.pop_front();
@@ -437,7 +441,7 @@ void Cluster::perform(Node& node, node::Effects&& effects) {
 }
 
 void Cluster::answer(Node& node, node::HttpReply&& reply) {
-  note(node, "answers", reply.body);
+  trace_step(node, "answers", reply.body);
   const auto found = node.waiting.find(reply.exchange);
   CHECK(found != node.waiting.end());  // One answer to each exchange.
   const OnReply on_reply = std::move(found->second);

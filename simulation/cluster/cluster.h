@@ -32,17 +32,17 @@
 namespace simulation {
 
 // How a process ends.
-enum class Death {
+enum class CrashKind {
   kProcess,  // Its host resets its connections.
   kHost,     // Nobody is told.
 };
 
 // How a machine stands with the cluster, as its operators and the load balancer see it.
-enum class Place {
-  kEmpty,   // No node was set up there.
-  kServes,  // Slack's requests go there.
-  kDrains,  // It belongs to the cluster, and no requests go there.
-  kLeft,    // It was removed. Its process may go on all the same.
+enum class MachineRole {
+  kEmpty,     // No node was set up there.
+  kServing,   // Slack's requests go there.
+  kDraining,  // It belongs to the cluster, and no requests go there.
+  kRemoved,   // It was removed. Its process may go on all the same.
 };
 
 // The parts of a machine's memory that determine its replica ids.
@@ -80,21 +80,21 @@ class Cluster final : private NetworkUser {
   [[nodiscard]] bool busy(NodeIndex node) const;
   // Grows with each loss of its store's contents: what was seen on a node in one incarnation can be
   // relied on in the same one.
-  [[nodiscard]] std::uint64_t incarnation(NodeIndex node) const;
+  [[nodiscard]] std::uint64_t store_generation(NodeIndex node) const;
   // Grows whenever the node loses its memory: with a crash, or a Replica that is rebuilt.
-  [[nodiscard]] std::uint64_t mind(NodeIndex node) const;
+  [[nodiscard]] std::uint64_t epoch(NodeIndex node) const;
 
   // --- who belongs to it ---
   // A node with an empty disk's keys and configuration. REQUIRES that the machine is down.
   void set_up(NodeIndex node, const Setup& setup);
-  [[nodiscard]] Place place(NodeIndex node) const;
-  void set_place(NodeIndex node, Place place);
-  [[nodiscard]] bool belongs(NodeIndex node) const {
-    return place(node) == Place::kServes || place(node) == Place::kDrains;
+  [[nodiscard]] MachineRole role(NodeIndex node) const;
+  void set_role(NodeIndex node, MachineRole role);
+  [[nodiscard]] bool is_member(NodeIndex node) const {
+    return role(node) == MachineRole::kServing || role(node) == MachineRole::kDraining;
   }
   [[nodiscard]] std::size_t members() const;  // How many do.
   // Where a request for this node goes: there, or to the next one that serves.
-  [[nodiscard]] NodeIndex balance(NodeIndex wanted) const;
+  [[nodiscard]] NodeIndex route(NodeIndex wanted) const;
   // Another program on the machine, which may dial: it is told what becomes of its links. REQUIRES
   // that no node runs there.
   using Program = std::function<void(const node::Event&)>;
@@ -110,7 +110,7 @@ class Cluster final : private NetworkUser {
 
   // --- what happens to it ---
   void start(NodeIndex node);
-  void crash(NodeIndex node, Death death);
+  void crash(NodeIndex node, CrashKind crash_kind);
   // Dies at the `count`th such moment of its work from now, and starts again `down` later.
   void crash_at(NodeIndex node, Disk::Moment moment, std::uint64_t count, Duration down);
   // Dies when its next commit is over, before anybody hears of it.
@@ -121,17 +121,17 @@ class Cluster final : private NetworkUser {
   void pause(NodeIndex node, Time until);
   void resume(NodeIndex node);
   void set_commit_mean(NodeIndex node, Duration mean);
-  void retire(NodeIndex node);  // Dies, host and all, and never starts again.
+  void stop_permanently(NodeIndex node);  // Dies, host and all, and never starts again.
   // The same at the `count`th operation of its store from now: in the middle of what it does.
-  void retire_at(NodeIndex node, std::uint64_t count);
-  void lose_contents(NodeIndex node, Disk::Contents contents);  // REQUIRES that it is down.
-  void count_loss(NodeIndex node);  // What it promised is void: a new incarnation().
+  void stop_permanently_at(NodeIndex node, std::uint64_t count);
+  void replace_contents(NodeIndex node, Disk::Contents contents);  // REQUIRES that it is down.
+  void record_data_loss(NodeIndex node);  // What it promised is void: a new store_generation().
   // It is down because it could not read its store.
   [[nodiscard]] bool unreadable(NodeIndex node) const;
   // Whether it has reported a corrupt record that no peer could repair.
   [[nodiscard]] bool lost_record(NodeIndex node) const;
-  // Returns mind(), or nothing if the node is down.
-  [[nodiscard]] std::optional<std::uint64_t> life(NodeIndex node) const;
+  // Returns epoch(), or nothing if the node is down.
+  [[nodiscard]] std::optional<std::uint64_t> running_epoch(NodeIndex node) const;
   // Returns what a VM snapshot would keep of the process, or nothing if the node is down.
   [[nodiscard]] std::optional<ProcessMemory> memory(NodeIndex node) const;
   // Continues that process, with its replica id and without its links. REQUIRES that it is down.
@@ -147,11 +147,11 @@ class Cluster final : private NetworkUser {
   // What the nodes noted last, oldest first.
   [[nodiscard]] const std::deque<std::string>& notices() const { return notices_; }
   // What a node said of two states that it found under one vector; empty where none did.
-  [[nodiscard]] const std::string& united() const { return united_; }
+  [[nodiscard]] const std::string& divergence_notice() const { return divergence_notice_; }
   // What one said that took its machine's memory for put back; empty where none did.
-  [[nodiscard]] const std::string& went_back() const { return went_back_; }
+  [[nodiscard]] const std::string& rollback_notice() const { return rollback_notice_; }
   // A node that wants to be woken for a moment that has passed, whatever it does then; else empty.
-  [[nodiscard]] const std::string& restless() const { return restless_; }
+  [[nodiscard]] const std::string& spinning_node() const { return spinning_node_; }
   [[nodiscard]] gossip::PublicKey public_key(NodeIndex node) const;
 
  private:
@@ -185,9 +185,9 @@ class Cluster final : private NetworkUser {
   [[nodiscard]] std::vector<NodeIndex> resolve_seed() const;
   void answer(Node& node, node::HttpReply&& reply);
   void drop_exchanges(Node& node, node::ExchangeId first_kept);
-  void died_within(Node& node);
-  void cannot_read(Node& node, std::string_view why);
-  void note(Node& node, std::string_view what, std::string_view bytes);
+  void on_power_loss(Node& node);
+  void on_unreadable_store(Node& node, std::string_view why);
+  void trace_step(Node& node, std::string_view what, std::string_view bytes);
 
   Options options_;
   Scheduler& scheduler_;
@@ -204,9 +204,9 @@ class Cluster final : private NetworkUser {
   std::uint64_t batches_ = 0;
   std::optional<Time> rebuilt_at_;
   std::deque<std::string> notices_;
-  std::string united_;
-  std::string went_back_;
-  std::string restless_;
+  std::string divergence_notice_;
+  std::string rollback_notice_;
+  std::string spinning_node_;
 };
 
 }  // namespace simulation

@@ -23,7 +23,7 @@ struct Cluster::Node final : node::Performer {
   std::unique_ptr<Disk> disk;
   std::unique_ptr<Disk> copy;  // Made when it is first read while the node is down.
   NodeClock clock;
-  Dice dice;
+  RandomStream random;
   std::unique_ptr<node::Store> store;   // Of its process; over the copy where there is none.
   std::optional<ProcessMemory> memory;  // Set from the first start on.
   std::unique_ptr<node::Driver> driver;
@@ -32,14 +32,15 @@ struct Cluster::Node final : node::Performer {
   Duration commit_mean{};
   std::uint64_t starts = 0;
   std::uint64_t rebuilds = 0;  // Of its Replica, by its driver.
-  std::uint64_t losses = 0;
+  std::uint64_t data_losses = 0;
   std::uint64_t moves = 0;  // Address changes.
-  std::uint64_t life = 0;   // Tells what an earlier life scheduled from what this one did.
+  std::uint64_t process_generation =
+      0;  // Tells what an earlier life scheduled from what this one did.
   bool host_up = true;
-  bool retired = false;
-  Place place = Place::kEmpty;
+  bool stopped_permanently = false;
+  MachineRole role = MachineRole::kEmpty;
   Program program;
-  bool retires = false;  // With the next death within a batch.
+  bool stops_at_next_crash = false;  // With the next death within a batch.
   bool unreadable = false;
   bool lost_record = false;
   bool turn_due = false;
@@ -48,12 +49,12 @@ struct Cluster::Node final : node::Performer {
   Time paused_until{};
   std::optional<Time> wake_due;
   crdt::Instant woken_for{};
-  std::size_t woken = 0;  // For that moment, one time after another.
+  std::size_t repeated_wakes = 0;  // For that moment, one time after another.
   std::size_t queued = 0;
   bool dies_before_effects = false;
   Duration down_for{};  // After a planned death.
 
-  explicit Node(const Options& options, NodeIndex i) : index(i), dice(options.seed, "node", i) {}
+  explicit Node(const Options& options, NodeIndex i) : index(i), random(options.seed, "node", i) {}
 };
 
 }  // namespace simulation

@@ -52,12 +52,12 @@ LinkTap::Out LinkTap::bytes(bool from_dialler, crdt::BytesView bytes) {
 }
 
 crdt::Bytes LinkTap::deliver(End& end) {
-  crdt::Bytes sealed;
-  if (!end.channel.established()) return sealed;
+  crdt::Bytes encrypted;
+  if (!end.channel.established()) return encrypted;
   for (const crdt::Bytes& frame : std::exchange(end.waiting, {})) {
-    sealed += end.channel.seal(frame);
+    encrypted += end.channel.encrypt(frame);
   }
-  return sealed;
+  return encrypted;
 }
 
 }  // namespace simulation

@@ -12,7 +12,7 @@ constexpr std::uint64_t kStepMax = 20'000;     // Between two of them, in micros
 constexpr std::uint64_t kOperationsMax = 400;  // Of a batch or two: where a crash may strike.
 constexpr Duration kFlapPeriod = 1'500ms;
 constexpr std::size_t kReplaysMax = 5;
-constexpr Duration kPartsWithin = 20s;  // A dozen changes of each node.
+constexpr Duration kIsolatedWithin = 20s;  // A dozen changes of each node.
 // In microseconds: what breaks for ever does so while others still catch up from it.
 constexpr std::uint64_t kBreaksWithin = 4'000'000;
 // docs/design/consistency.md promises that a peer with correct clocks notices a rollback this long.
@@ -24,14 +24,14 @@ void Nemesis::schedule(const std::vector<Fault>& faults) {
   snapshots_.resize(cluster_.size());
   for (const Fault& fault : faults) {
     if (fault.kind == FaultKind::kBroken) {
-      forever_.push_back(fault);
-      if (fault.amount % kBrokenModes == kGoneWhileTelling) part(fault);
+      permanent_faults_.push_back(fault);
+      if (fault.amount % kBrokenModes == kBrokenGoneWhileSending) isolate_gradually(fault);
     } else {
       scheduler_.at(fault.at, [this, fault] {
-        if (healed_ == 0) begin(fault);
+        if (heal_count_ == 0) begin(fault);
       });
     }
-    if (fault.kind != FaultKind::kRollback && !restores_memory(fault.kind)) continue;
+    if (fault.kind != FaultKind::kStoreRollback && !restores_memory(fault.kind)) continue;
     // Its copy is as old as the fault is long: taken that much before.
     scheduler_.at(std::max(Time{}, fault.at - fault.lasts), [this, fault] {
       for (const NodeIndex node : fault.nodes) {
@@ -43,8 +43,8 @@ void Nemesis::schedule(const std::vector<Fault>& faults) {
 }
 
 void Nemesis::later(Duration delay, std::function<void()> action) {
-  scheduler_.after(delay, [this, healed = healed_, action = std::move(action)] {
-    if (healed_ == healed) action();
+  scheduler_.after(delay, [this, heal_count = heal_count_, action = std::move(action)] {
+    if (heal_count_ == heal_count) action();
   });
 }
 
@@ -53,13 +53,13 @@ void Nemesis::begin(const Fault& fault) {
   if (is_about_slack(fault.kind)) return begin_slack_fault(fault);
   busy_until_ = std::max(busy_until_, fault.at + 2 * fault.lasts);  // Some cut again at half.
   if (fault.kind == FaultKind::kDuringJoin) {
-    for (const NodeIndex node : fault.nodes) at_joins_[node] = {fault, fault.salt % kJoinSteps};
+    for (const NodeIndex node : fault.nodes) join_faults_[node] = {fault, fault.salt % kJoinSteps};
     return;
   }
-  if (fault.kind <= FaultKind::kSwizzle) return begin_cut(fault);
+  if (fault.kind <= FaultKind::kSwizzle) return begin_partition(fault);
   if (fault.kind <= FaultKind::kReplay) return begin_link_fault(fault);
   for (const NodeIndex node : fault.nodes) {
-    if (fault.kind <= FaultKind::kPutBack) {
+    if (fault.kind <= FaultKind::kVmRollback) {
       begin_node_fault(fault, node);
     } else {
       begin_disk_fault(fault, node);
@@ -94,7 +94,7 @@ Nemesis::Pairs Nemesis::ring_gaps() const {
   return pairs;
 }
 
-void Nemesis::begin_cut(const Fault& fault) {
+void Nemesis::begin_partition(const Fault& fault) {
   const std::set<NodeIndex> side(fault.nodes.begin(), fault.nodes.end());
   const bool reset = fault.amount % 2 == 1;  // Else connections stand, and nothing comes through.
   Pairs pairs = across(side);
@@ -140,13 +140,13 @@ void Nemesis::flap(const Pairs& pairs, Time until, Duration period) {
 }
 
 // One link after the other fails, until everybody is alone: no two know the same of a third.
-void Nemesis::part(const Fault& fault) {
-  Dice dice(fault.salt, "part");
+void Nemesis::isolate_gradually(const Fault& fault) {
+  RandomStream random(fault.salt, "part");
   for (NodeIndex a = 0; a < cluster_.size(); ++a) {
     for (NodeIndex b = a + 1; b < cluster_.size(); ++b) {
-      const Time at = std::max(Time{}, fault.at - dice.between(0us, kPartsWithin));
+      const Time at = std::max(Time{}, fault.at - random.between(0us, kIsolatedWithin));
       scheduler_.at(at, [this, a, b, until = fault.at] {
-        if (healed_ > 0) return;
+        if (heal_count_ > 0) return;
         busy_until_ = std::max(busy_until_, until);
         cut({{a, b}, {b, a}}, until - scheduler_.now() + 1s, false);
       });
@@ -156,22 +156,23 @@ void Nemesis::part(const Fault& fault) {
 
 // Each of the nodes is cut off in the first half and let back in the second.
 void Nemesis::swizzle(const Fault& fault) {
-  Dice dice(fault.salt, "swizzle");
+  RandomStream random(fault.salt, "swizzle");
   const Duration half = fault.lasts / 2;
   for (const NodeIndex node : fault.nodes) {
-    const Duration from = dice.between(0us, half);
-    const Duration until = half + dice.between(0us, half);
+    const Duration from = random.between(0us, half);
+    const Duration until = half + random.between(0us, half);
     later(from, [this, node, lasts = until - from] { cut(across({node}), lasts, false); });
   }
 }
 
 // --- links ---
 
-void Nemesis::weather_of(NodeIndex node, const std::function<void(Weather&)>& change) {
+void Nemesis::change_conditions(NodeIndex node,
+                                const std::function<void(LinkConditions&)>& change) {
   for (NodeIndex other = 0; other < cluster_.size(); ++other) {
     if (other == node) continue;
-    change(cluster_.network().weather(node, other));
-    change(cluster_.network().weather(other, node));
+    change(cluster_.network().conditions(node, other));
+    change(cluster_.network().conditions(other, node));
   }
 }
 
@@ -180,11 +181,11 @@ void Nemesis::begin_link_fault(const Fault& fault) {
     if (fault.kind == FaultKind::kHalfOpen) {
       // It was gone for so short a time that nobody missed it.
       if (!cluster_.running(node)) continue;
-      kill(node, Death::kHost);
+      kill(node, CrashKind::kHost);
       cluster_.start(node);
       continue;
     }
-    if (fault.kind == FaultKind::kLies) {
+    if (fault.kind == FaultKind::kProtocolViolation) {
       cluster_.network().reset_links(node);  // Those that follow lead through Liars.
       continue;
     }
@@ -193,38 +194,42 @@ void Nemesis::begin_link_fault(const Fault& fault) {
       continue;
     }
     if (fault.kind == FaultKind::kSlowLink && fault.salt % 2 == 1) {
-      slow_way(fault, node);
+      slow_one_direction(fault, node);
       continue;
     }
-    weather_of(node, [&](Weather& weather) {
+    change_conditions(node, [&](LinkConditions& conditions) {
       // From one piece in a hundred thousand to one in ten.
       const std::uint64_t per_million = 10 + fault.amount * fault.amount / 10;
-      if (fault.kind == FaultKind::kResets) weather.reset_per_million = per_million;
-      if (fault.kind == FaultKind::kFlips) weather.flip_per_million = per_million;
-      if (fault.kind == FaultKind::kDrips) weather.piece_max = 1 + fault.amount % 16;
-      if (fault.kind == FaultKind::kSlowLink) weather.delay_mean = Duration(fault.amount * 2'000);
+      if (fault.kind == FaultKind::kResets) conditions.reset_per_million = per_million;
+      if (fault.kind == FaultKind::kFlips) conditions.flip_per_million = per_million;
+      if (fault.kind == FaultKind::kDrips) conditions.read_bytes_max = 1 + fault.amount % 16;
+      if (fault.kind == FaultKind::kSlowLink)
+        conditions.delay_mean = Duration(fault.amount * 2'000);
     });
     later(fault.lasts, [this, node] {
-      weather_of(node, [this](Weather& weather) { weather = cluster_.network().calm(); });
+      change_conditions(node, [this](LinkConditions& conditions) {
+        conditions = cluster_.network().default_conditions();
+      });
     });
   }
 }
 
 // From one other alone: what the rest say of its changes comes before them.
-void Nemesis::slow_way(const Fault& fault, NodeIndex node) {
+void Nemesis::slow_one_direction(const Fault& fault, NodeIndex node) {
   const std::uint64_t others = std::max<std::uint64_t>(cluster_.size() - 1, 1);
   const NodeIndex from = (node + 1 + fault.salt / 2 % others) % cluster_.size();
   Network& network = cluster_.network();
-  network.weather(from, node).delay_mean = Duration(fault.amount * 2'000);
-  later(fault.lasts, [&network, from, node] { network.weather(from, node) = network.calm(); });
+  network.conditions(from, node).delay_mean = Duration(fault.amount * 2'000);
+  later(fault.lasts,
+        [&network, from, node] { network.conditions(from, node) = network.default_conditions(); });
 }
 
 void Nemesis::replay(const Fault& fault, NodeIndex node) {
   for (std::uint64_t i = 0; i <= fault.amount % kReplaysMax; ++i) {
     const Duration delay = fault.lasts * static_cast<int>(i) / static_cast<int>(kReplaysMax);
     later(delay, [this, node, salt = fault.salt + i] {
-      Dice dice(salt, "replay");
-      cluster_.network().replay(node, dice);
+      RandomStream random(salt, "replay");
+      cluster_.network().replay(node, random);
     });
   }
 }
@@ -232,14 +237,14 @@ void Nemesis::replay(const Fault& fault, NodeIndex node) {
 // Nobody who types waits for these calls: no promise to people is off.
 void Nemesis::begin_slack_fault(const Fault& fault) {
   for (const NodeIndex node : fault.nodes) {
-    SlackWeather& weather = cluster_.api().weather(node);
+    SlackConditions& conditions = cluster_.api().conditions(node);
     const std::uint64_t percent = 1 + fault.amount / 10;
-    if (fault.kind == FaultKind::kSlackLimited) weather.limited_percent = percent;
-    if (fault.kind == FaultKind::kSlackFailing) weather.failed_percent = percent;
-    if (fault.kind == FaultKind::kSlackSilent) weather.lost_percent = percent;
-    if (fault.kind == FaultKind::kSlackRefusing) weather.error_percent = percent;
-    if (fault.kind == FaultKind::kSlackDown) weather.down = true;
-    later(fault.lasts, [this, node] { cluster_.api().weather(node) = {}; });
+    if (fault.kind == FaultKind::kSlackLimited) conditions.limited_percent = percent;
+    if (fault.kind == FaultKind::kSlackFailing) conditions.failed_percent = percent;
+    if (fault.kind == FaultKind::kSlackSilent) conditions.lost_percent = percent;
+    if (fault.kind == FaultKind::kSlackRefusing) conditions.error_percent = percent;
+    if (fault.kind == FaultKind::kSlackDown) conditions.down = true;
+    later(fault.lasts, [this, node] { cluster_.api().conditions(node) = {}; });
   }
 }
 
@@ -247,18 +252,18 @@ void Nemesis::begin_slack_fault(const Fault& fault) {
 
 // A host that goes takes with it what a lying disk did not store; and a process whose journal was
 // altered cannot read it when it starts again.
-void Nemesis::kill(NodeIndex node, Death death) {
-  if ((death == Death::kHost && lying_.contains(node)) || damaged_.contains(node)) {
+void Nemesis::kill(NodeIndex node, CrashKind crash_kind) {
+  if ((crash_kind == CrashKind::kHost && lying_.contains(node)) || corrupted_.contains(node)) {
     on_loss_(node);
-    cluster_.count_loss(node);
+    cluster_.record_data_loss(node);
   }
-  cluster_.crash(node, death);
+  cluster_.crash(node, crash_kind);
 }
 
-void Nemesis::take_down(NodeIndex node, Death death, Duration lasts) {
+void Nemesis::take_down(NodeIndex node, CrashKind crash_kind, Duration lasts) {
   if (!cluster_.running(node)) return;
   coverage_.reach(Mark::kCrashBetweenBatches);
-  kill(node, death);
+  kill(node, crash_kind);
   later(std::max(lasts, kDownMin), [this, node] { cluster_.start(node); });
 }
 
@@ -267,12 +272,12 @@ void Nemesis::crash(const Fault& fault, NodeIndex node) {
   if (!cluster_.running(node)) return;
   const std::uint64_t count = 1 + fault.salt % kOperationsMax;
   const Duration down = std::max(fault.lasts / 4, kDownMin);
-  if (damaged_.contains(node)) return take_down(node, Death::kProcess, down);
+  if (corrupted_.contains(node)) return take_down(node, CrashKind::kProcess, down);
   switch (fault.amount % 6) {
     case 0:
-      return take_down(node, Death::kProcess, down);
+      return take_down(node, CrashKind::kProcess, down);
     case 5:  // And again, while it starts.
-      cluster_.crash(node, Death::kProcess);
+      cluster_.crash(node, CrashKind::kProcess);
       return later(down, [this, node, count, down] {
         cluster_.crash_at(node, Disk::Moment::kOperation, 1 + count % 4, down);
         cluster_.start(node);
@@ -299,15 +304,15 @@ void Nemesis::replace_store(const Fault& fault, NodeIndex node) {
   if (cut_off) cut(across({node}), half, false);
   later(cut_off ? half : 0us, [this, fault, node, half] {
     if (!cluster_.running(node)) return;
-    if (restores_memory(fault.kind)) return put_back(fault, node);
+    if (restores_memory(fault.kind)) return roll_back_vm(fault, node);
     on_loss_(node);
-    cluster_.crash(node, Death::kHost);
+    cluster_.crash(node, CrashKind::kHost);
     Disk::Contents contents;
-    if (fault.kind == FaultKind::kRollback) contents = snapshots_[node].contents;
+    if (fault.kind == FaultKind::kStoreRollback) contents = snapshots_[node].contents;
     if (fault.kind == FaultKind::kClone) {
       contents = cluster_.disk((node + 1) % cluster_.size()).contents();
     }
-    cluster_.lose_contents(node, std::move(contents));
+    cluster_.replace_contents(node, std::move(contents));
     // Cut off afterwards, it works with what it came back with before anybody tells it more.
     if (fault.amount % 4 >= 2) cut(across({node}), fault.lasts, false);
     later(std::max(half, kDownMin), [this, node] { cluster_.start(node); });
@@ -316,16 +321,16 @@ void Nemesis::replace_store(const Fault& fault, NodeIndex node) {
 
 // The node gets no notification. Depending on the hypervisor, both clocks show the time that has
 // passed, or only the wall clock does, or neither does until NTP corrects the wall clock.
-void Nemesis::put_back(const Fault& fault, NodeIndex node) {
+void Nemesis::roll_back_vm(const Fault& fault, NodeIndex node) {
   const Snapshot& then = snapshots_[node];
   if (!then.memory) return;
   const Time now = scheduler_.now();
-  const bool stale = fault.kind == FaultKind::kPutBackStale;
+  const bool stale = fault.kind == FaultKind::kVmRollbackStale;
   if (stale || now - then.taken < kVisibleRollbackMin) ++hidden_rollbacks_;
   on_loss_(node);
-  coverage_.reach(Mark::kPutBack);
-  cluster_.crash(node, Death::kHost);
-  cluster_.lose_contents(node, then.contents);
+  coverage_.reach(Mark::kVmRollback);
+  cluster_.crash(node, CrashKind::kHost);
+  cluster_.replace_contents(node, then.contents);
   if (fault.amount % 4 >= 2) cut(across({node}), fault.lasts, false);
   NodeClock& clock = cluster_.clock(node);
   const bool steady_counts = !stale && fault.salt % 2 == 0;
@@ -343,10 +348,10 @@ void Nemesis::begin_node_fault(const Fault& fault, NodeIndex node) {
       return crash(fault, node);
     case FaultKind::kPowerLoss:
     case FaultKind::kAllDown:
-      return take_down(node, Death::kHost, fault.lasts);
+      return take_down(node, CrashKind::kHost, fault.lasts);
     case FaultKind::kMove:
       if (!cluster_.running(node)) return;
-      take_down(node, Death::kProcess, fault.lasts);
+      take_down(node, CrashKind::kProcess, fault.lasts);
       return cluster_.move(node);
     case FaultKind::kPause:
       coverage_.reach(Mark::kNodePaused);
@@ -359,17 +364,17 @@ void Nemesis::begin_node_fault(const Fault& fault, NodeIndex node) {
 // --- joins ---
 
 void Nemesis::on_join_step(NodeIndex joiner, NodeIndex sponsor) {
-  const auto armed = at_joins_.find(joiner);
-  if (armed == at_joins_.end() || healed_ > 0 || armed->second.second-- > 0) return;
+  const auto armed = join_faults_.find(joiner);
+  if (armed == join_faults_.end() || heal_count_ > 0 || armed->second.second-- > 0) return;
   const Fault fault = armed->second.first;
-  at_joins_.erase(armed);
-  coverage_.reach(Mark::kJoinStruck);
+  join_faults_.erase(armed);
+  coverage_.reach(Mark::kFaultDuringJoin);
   busy_until_ = std::max(busy_until_, scheduler_.now() + 2 * fault.lasts);
   const Duration delay(fault.salt / kJoinSteps % kStepMax);
-  later(delay, [this, fault, joiner, sponsor] { strike_join(fault, joiner, sponsor); });
+  later(delay, [this, fault, joiner, sponsor] { disrupt_join(fault, joiner, sponsor); });
 }
 
-void Nemesis::strike_join(const Fault& fault, NodeIndex joiner, NodeIndex sponsor) {
+void Nemesis::disrupt_join(const Fault& fault, NodeIndex joiner, NodeIndex sponsor) {
   const Duration down = std::max(fault.lasts / 4, kDownMin);
   switch (fault.amount % 6) {
     case 0:
@@ -377,7 +382,7 @@ void Nemesis::strike_join(const Fault& fault, NodeIndex joiner, NodeIndex sponso
     case 1:
       return cluster_.network().reset_links(joiner);
     case 2:
-      return take_down(sponsor, Death::kHost, down);
+      return take_down(sponsor, CrashKind::kHost, down);
     case 3:
       if (!cluster_.running(sponsor)) return;
       cluster_.crash_at(sponsor, Disk::Moment::kOperation, 1 + fault.salt % kOperationsMax, down);
@@ -391,39 +396,39 @@ void Nemesis::strike_join(const Fault& fault, NodeIndex joiner, NodeIndex sponso
 
 // --- the end ---
 
-void Nemesis::break_for_ever(const Fault& fault) {
-  coverage_.reach(Mark::kBrokenRemainder);
+void Nemesis::break_permanently(const Fault& fault) {
+  coverage_.reach(Mark::kMinorityBroken);
   const std::set<NodeIndex> side(fault.nodes.begin(), fault.nodes.end());
   Pairs outwards = across(side);
   std::erase_if(outwards, [&](const auto& pair) { return !side.contains(pair.first); });
-  const Time for_ever = Time::max() / 2;
+  const Time never = Time::max() / 2;
   switch (fault.amount % kBrokenModes) {
-    case kGone:
-      for (const NodeIndex node : side) cluster_.retire(node);
+    case kBrokenGone:
+      for (const NodeIndex node : side) cluster_.stop_permanently(node);
       break;
-    case kHung:
-      for (const NodeIndex node : side) cluster_.pause(node, for_ever);
+    case kBrokenHung:
+      for (const NodeIndex node : side) cluster_.pause(node, never);
       break;
-    case kGoneWhileTelling:
+    case kBrokenGoneWhileSending:
       for (const NodeIndex node : side) {
-        cluster_.retire_at(node, 1 + fault.salt % kOperationsMax);
+        cluster_.stop_permanently_at(node, 1 + fault.salt % kOperationsMax);
       }
       break;
     case 2:  // They hear and are not heard.
       for (const auto& [from, to] : outwards) cluster_.network().block(from, to);
       break;
     default:  // Their links come and go.
-      flap(across(side), for_ever, kFlapPeriod);
+      flap(across(side), never, kFlapPeriod);
   }
 }
 
 void Nemesis::heal() {
   coverage_.reach(Mark::kHealed);
-  ++healed_;
+  ++heal_count_;
   Network& network = cluster_.network();
   network.unblock_all();
-  network.clear_weather();
-  cluster_.api().clear_weather();
+  network.reset_conditions();
+  cluster_.api().reset_conditions();
   lying_.clear();
   for (NodeIndex node = 0; node < cluster_.size(); ++node) {
     cluster_.cancel_crash(node);
@@ -431,20 +436,21 @@ void Nemesis::heal() {
     disk.set_full(false);
     disk.set_lying(false);
     disk.fail_reads(0);
-    disk.fail_commits(0, Disk::Remains::kNothing);
+    disk.fail_commits(0, Disk::CommitOutcome::kNothing);
     cluster_.set_commit_mean(node, commit_mean_);
     cluster_.clock(node).correct();
     cluster_.resume(node);
     // Whoever runs it has it refilled by the others.
-    if (cluster_.unreadable(node) && damaged_.erase(node) > 0) cluster_.lose_contents(node, {});
+    if (cluster_.unreadable(node) && corrupted_.erase(node) > 0)
+      cluster_.replace_contents(node, {});
     cluster_.start(node);
   }
-  for (const Fault& fault : forever_) {
+  for (const Fault& fault : permanent_faults_) {
     broken_.insert(fault.nodes.begin(), fault.nodes.end());
     // Links are dialled again within two seconds, and a scan takes a moment.
-    const bool telling = fault.amount % kBrokenModes == kGoneWhileTelling;
-    const std::uint64_t within = telling ? kBreaksWithin / 2 : kBreaksWithin;
-    later(Duration(fault.salt % within), [this, fault] { break_for_ever(fault); });
+    const bool sending = fault.amount % kBrokenModes == kBrokenGoneWhileSending;
+    const std::uint64_t within = sending ? kBreaksWithin / 2 : kBreaksWithin;
+    later(Duration(fault.salt % within), [this, fault] { break_permanently(fault); });
   }
 }
 

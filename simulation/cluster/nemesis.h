@@ -21,7 +21,7 @@ class Nemesis {
  public:
   // A dead link is missed after 6 s and dialled again after 2 s; a scan that hangs is given up
   // after 30 s.
-  static constexpr Duration kRecoversIn = 40s;
+  static constexpr Duration kRecoveryTime = 40s;
 
   // Before the store of this node is replaced, or a lying disk forgets.
   using OnLoss = std::function<void(NodeIndex node)>;
@@ -44,8 +44,8 @@ class Nemesis {
 
   [[nodiscard]] std::uint64_t injected() const { return injected_; }
   // Nothing has been broken for so long that nobody should still be busy with it.
-  [[nodiscard]] bool calm() const {
-    return healed_ == 0 && damaged_.empty() && scheduler_.now() > busy_until_ + kRecoversIn;
+  [[nodiscard]] bool fault_free() const {
+    return heal_count_ == 0 && corrupted_.empty() && scheduler_.now() > busy_until_ + kRecoveryTime;
   }
   // The nodes that never come back right.
   [[nodiscard]] const std::set<NodeIndex>& broken() const { return broken_; }
@@ -53,11 +53,11 @@ class Nemesis {
   // values. All other VM rollbacks are checked as strictly as a disk rollback.
   [[nodiscard]] std::uint64_t hidden_rollbacks() const { return hidden_rollbacks_; }
   // Values in these nodes' stores were altered, and may not be healed by the end of a run.
-  [[nodiscard]] const std::set<NodeIndex>& damaged() const { return damaged_; }
+  [[nodiscard]] const std::set<NodeIndex>& corrupted() const { return corrupted_; }
   // Whether a member's disk keeps what it holds: an altered store may be lost as soon as its
   // process reads it anew.
-  [[nodiscard]] bool keeps(NodeIndex node) const {
-    return cluster_.belongs(node) && !damaged_.contains(node);
+  [[nodiscard]] bool retains_data(NodeIndex node) const {
+    return cluster_.is_member(node) && !corrupted_.contains(node);
   }
 
  private:
@@ -66,27 +66,27 @@ class Nemesis {
   using Pairs = std::vector<std::pair<NodeIndex, NodeIndex>>;
 
   void begin(const Fault& fault);
-  [[nodiscard]] bool may_damage(NodeIndex node) const;
-  void begin_cut(const Fault& fault);
+  [[nodiscard]] bool may_corrupt(NodeIndex node) const;
+  void begin_partition(const Fault& fault);
   void begin_link_fault(const Fault& fault);
   void begin_slack_fault(const Fault& fault);
   void begin_node_fault(const Fault& fault, NodeIndex node);
   void begin_disk_fault(const Fault& fault, NodeIndex node);
-  void strike_join(const Fault& fault, NodeIndex joiner, NodeIndex sponsor);
-  void break_for_ever(const Fault& fault);
+  void disrupt_join(const Fault& fault, NodeIndex joiner, NodeIndex sponsor);
+  void break_permanently(const Fault& fault);
 
   void cut(const Pairs& pairs, Duration lasts, bool reset);
   void flap(const Pairs& pairs, Time until, Duration period);
   void swizzle(const Fault& fault);
-  void part(const Fault& fault);
-  void slow_way(const Fault& fault, NodeIndex node);
+  void isolate_gradually(const Fault& fault);
+  void slow_one_direction(const Fault& fault, NodeIndex node);
   void replay(const Fault& fault, NodeIndex node);
   void crash(const Fault& fault, NodeIndex node);
-  void kill(NodeIndex node, Death death);
-  void take_down(NodeIndex node, Death death, Duration lasts);
+  void kill(NodeIndex node, CrashKind crash_kind);
+  void take_down(NodeIndex node, CrashKind crash_kind, Duration lasts);
   void replace_store(const Fault& fault, NodeIndex node);
-  void put_back(const Fault& fault, NodeIndex node);
-  void weather_of(NodeIndex node, const std::function<void(Weather&)>& change);
+  void roll_back_vm(const Fault& fault, NodeIndex node);
+  void change_conditions(NodeIndex node, const std::function<void(LinkConditions&)>& change);
   // Runs `action` unless all is healed by then: healing undoes everything itself.
   void later(Duration delay, std::function<void()> action);
   [[nodiscard]] Pairs across(const std::set<NodeIndex>& side) const;
@@ -97,8 +97,9 @@ class Nemesis {
   Scheduler& scheduler_;
   Coverage& coverage_;
   OnLoss on_loss_;
-  std::vector<Fault> forever_;
-  std::map<NodeIndex, std::pair<Fault, std::uint64_t>> at_joins_;  // By joiner, and its steps left.
+  std::vector<Fault> permanent_faults_;
+  std::map<NodeIndex, std::pair<Fault, std::uint64_t>>
+      join_faults_;  // By joiner, and its steps left.
   struct Snapshot {
     Disk::Contents contents;
     std::optional<ProcessMemory> memory;  // Absent if the node was down.
@@ -107,12 +108,12 @@ class Nemesis {
   };
   std::vector<Snapshot> snapshots_;  // By node: what a rollback or a put-back returns to.
   std::set<NodeIndex> broken_;
-  std::set<NodeIndex> damaged_;
+  std::set<NodeIndex> corrupted_;
   std::set<NodeIndex> lying_;  // Their disks say that they stored what they did not.
   std::uint64_t injected_ = 0;
   std::uint64_t hidden_rollbacks_ = 0;
   Time busy_until_{};
-  std::uint64_t healed_ = 0;  // How often.
+  std::uint64_t heal_count_ = 0;  // How often.
 };
 
 }  // namespace simulation

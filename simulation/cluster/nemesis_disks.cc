@@ -16,24 +16,25 @@ constexpr std::array<std::uint64_t, 3> kMisreadEvery{5, 30, 300};  // A batch re
 }  // namespace
 
 // Somebody must be left to compare with: a core of damaged nodes alone would pass whatever it held.
-bool Nemesis::may_damage(NodeIndex node) const {
-  std::set<NodeIndex> unsound = damaged_;
-  unsound.insert(node);
-  for (const Fault& fault : forever_) unsound.insert(fault.nodes.begin(), fault.nodes.end());
-  return unsound.size() < cluster_.size();
+bool Nemesis::may_corrupt(NodeIndex node) const {
+  std::set<NodeIndex> unusable = corrupted_;
+  unusable.insert(node);
+  for (const Fault& fault : permanent_faults_)
+    unusable.insert(fault.nodes.begin(), fault.nodes.end());
+  return unusable.size() < cluster_.size();
 }
 
 void Nemesis::begin_disk_fault(const Fault& fault, NodeIndex node) {
   Disk& disk = cluster_.disk(node);
-  Dice dice(fault.salt, "disk");
+  RandomStream random(fault.salt, "disk");
   // Its process reads its store anew after such a fault, and may not be able to.
-  if (damaged_.contains(node)) on_loss_(node);
+  if (corrupted_.contains(node)) on_loss_(node);
   switch (fault.kind) {
     case FaultKind::kDiskError: {
       const bool kept = fault.amount % 2 == 1;
       coverage_.reach(kept ? Mark::kCommitFailedButKept : Mark::kCommitFailed);
-      return disk.fail_commits(1 + fault.amount % 3,
-                               kept ? Disk::Remains::kEverything : Disk::Remains::kNothing);
+      return disk.fail_commits(1 + fault.amount % 3, kept ? Disk::CommitOutcome::kEverything
+                                                          : Disk::CommitOutcome::kNothing);
     }
     case FaultKind::kReadError: {
       coverage_.reach(Mark::kReadsFailed);
@@ -52,25 +53,25 @@ void Nemesis::begin_disk_fault(const Fault& fault, NodeIndex node) {
     case FaultKind::kSlowDisk:
       cluster_.set_commit_mean(node, kSlowCommit * static_cast<int>(fault.amount % kPercent) / 100);
       return later(fault.lasts, [this, node] { cluster_.set_commit_mean(node, commit_mean_); });
-    case FaultKind::kFlipStored:
-      if (!may_damage(node)) return;
+    case FaultKind::kCorruptStore:
+      if (!may_corrupt(node)) return;
       on_loss_(node);  // What it alone holds may be in the value that is lost.
-      if (disk.flip_bit(dice.rng())) damaged_.insert(node);
+      if (disk.flip_bit(random.rng())) corrupted_.insert(node);
       return;
     case FaultKind::kLyingDisk:
       lying_.insert(node);
       disk.set_lying(true, fault.amount % 2 == 1 ? fault.salt % kPercent : 0);
       return later(fault.lasts, [this, node] {
-        take_down(node, Death::kHost, kDownMin);
+        take_down(node, CrashKind::kHost, kDownMin);
         cluster_.disk(node).set_lying(false);
         lying_.erase(node);
       });
     case FaultKind::kClockStep:
     case FaultKind::kFarClock: {
       coverage_.reach(Mark::kClockStepped);
-      const Duration step = dice.between(1s, 10min);
-      const Duration either_way = fault.amount % 2 == 1 ? -step : step;
-      cluster_.clock(node).jump(fault.kind == FaultKind::kFarClock ? kTenYears : either_way);
+      const Duration step = random.between(1s, 10min);
+      const Duration signed_step = fault.amount % 2 == 1 ? -step : step;
+      cluster_.clock(node).jump(fault.kind == FaultKind::kFarClock ? kTenYears : signed_step);
       return later(fault.lasts, [this, node] { cluster_.clock(node).correct(); });
     }
     default:

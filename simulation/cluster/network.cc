@@ -20,22 +20,25 @@ Network::Network(Scheduler& scheduler, NetworkUser& user, Coverage& coverage,
       user_(user),
       coverage_(coverage),
       nodes_(options.nodes),
-      calm_{options.delay_min, options.delay_mean, 0, 0, Weather{}.piece_max},
-      weather_(nodes_ * nodes_, calm_),
+      default_conditions_{options.delay_min, options.delay_mean, 0, 0,
+                          LinkConditions{}.read_bytes_max},
+      conditions_(nodes_ * nodes_, default_conditions_),
       blocks_(nodes_ * nodes_, 0),
-      records_(options.faults.contains(FaultKind::kReplay)),
+      records_traffic_(options.faults.contains(FaultKind::kReplay)),
       recorded_(nodes_) {
   for (std::uint64_t i = 0; i < nodes_ * nodes_; ++i) {
-    dice_.emplace_back(options.seed, "network", i);
+    random_.emplace_back(options.seed, "network", i);
   }
 }
 
 Duration Network::draw_delay(NodeIndex from, NodeIndex to) {
-  const Weather& now = weather(from, to);
-  return now.delay_min + dice(from, to).exponential(now.delay_mean);
+  const LinkConditions& link_conditions = conditions(from, to);
+  return link_conditions.delay_min + random_of(from, to).exponential(link_conditions.delay_mean);
 }
 
-void Network::clear_weather() { std::fill(weather_.begin(), weather_.end(), calm_); }
+void Network::reset_conditions() {
+  std::fill(conditions_.begin(), conditions_.end(), default_conditions_);
+}
 
 // --- connecting ---
 
@@ -70,11 +73,11 @@ void Network::open(NodeIndex from, NodeIndex to, const std::string& address) {
   }
   const gossip::LinkId accepted = connection.ends[1].link;
   const gossip::LinkId dialled = connection.ends[0].link;
-  Middle::Out first;
-  if (middle_ != nullptr) first = middle_->opened(id, from, to);
+  Interceptor::Out first;
+  if (interceptor_ != nullptr) first = interceptor_->opened(id, from, to);
   user_.link_opened(to, accepted, "");
   user_.link_opened(from, dialled, address);
-  carry(id, std::move(first));
+  transmit(id, std::move(first));
 }
 
 bool Network::linked(NodeIndex a, NodeIndex b) const {
@@ -86,13 +89,13 @@ bool Network::linked(NodeIndex a, NodeIndex b) const {
   });
 }
 
-std::uint64_t Network::said(NodeIndex from, NodeIndex to) const {
+std::uint64_t Network::bytes_sent_between(NodeIndex from, NodeIndex to) const {
   std::uint64_t most = 0;
   for (const auto& [id, connection] : connections_) {
     for (const std::size_t end : {0, 1}) {
-      const End& speaker = connection.ends[end];
-      const bool between = speaker.node == from && connection.ends[1 - end].node == to;
-      if (between && speaker.open) most = std::max(most, speaker.said);
+      const End& sender = connection.ends[end];
+      const bool between = sender.node == from && connection.ends[1 - end].node == to;
+      if (between && sender.open) most = std::max(most, sender.bytes_sent);
     }
   }
   return most;
@@ -115,57 +118,59 @@ void Network::send(NodeIndex node, gossip::LinkId link, crdt::Bytes bytes) {
   const auto found = by_link_.find({node, link});
   if (found == by_link_.end()) return;
   const auto [id, end] = found->second;
-  if (middle_ == nullptr) return carry(id, end, std::move(bytes));
-  carry(id, middle_->bytes(id, end == 0, std::move(bytes)));
+  if (interceptor_ == nullptr) return transmit(id, end, std::move(bytes));
+  transmit(id, interceptor_->bytes(id, end == 0, std::move(bytes)));
 }
 
-void Network::carry(ConnectionId id, Middle::Out out) {
-  carry(id, 0, std::move(out.to_accepter));
-  carry(id, 1, std::move(out.to_dialler));
+void Network::transmit(ConnectionId id, Interceptor::Out out) {
+  transmit(id, 0, std::move(out.to_accepter));
+  transmit(id, 1, std::move(out.to_dialler));
 }
 
 // From this end to the other one.
-void Network::carry(ConnectionId id, std::size_t end, crdt::Bytes bytes) {
+void Network::transmit(ConnectionId id, std::size_t end, crdt::Bytes bytes) {
   if (bytes.empty() || !connections_.contains(id)) return;
   const NodeIndex node = connections_.at(id).ends[end].node;
   const gossip::LinkId link = connections_.at(id).ends[end].link;
   const std::size_t to = 1 - end;
   End& receiver = connections_.at(id).ends[to];
   bytes_sent_ += bytes.size();
-  connections_.at(id).ends[end].said += bytes.size();
+  connections_.at(id).ends[end].bytes_sent += bytes.size();
   if (receiver.incoming_bytes + bytes.size() > kBacklogBytesMax) {
-    leave(id, end, PieceKind::kReset, "reset by peer");
+    close_end(id, end, SegmentKind::kReset, "reset by peer");
     return user_.link_closed(node, link, "the peer does not read what it is sent");
   }
-  const std::uint64_t drawn =
+  const std::uint64_t diagram_id =
       diagram_ == nullptr ? 0
                           : diagram_->on_send(scheduler_.now(), node, receiver.node, bytes.size());
-  const Weather& now = weather(node, receiver.node);
-  Dice& draws = dice(node, receiver.node);
-  if (now.reset_per_million > 0 && draws.chance(now.reset_per_million, kMillion)) {
+  const LinkConditions& link_conditions = conditions(node, receiver.node);
+  RandomStream& random = random_of(node, receiver.node);
+  if (link_conditions.reset_per_million > 0 &&
+      random.chance(link_conditions.reset_per_million, kMillion)) {
     coverage_.reach(Mark::kFrameBroken);
-    bytes.resize(draws.below(bytes.size()));
+    bytes.resize(random.below(bytes.size()));
     const Time due = scheduler_.now() + draw_delay(node, receiver.node);
-    if (!bytes.empty()) put(id, to, {due, PieceKind::kBytes, std::move(bytes), ""});
-    return break_off(id, "connection reset");
+    if (!bytes.empty()) put(id, to, {due, SegmentKind::kBytes, std::move(bytes), ""});
+    return reset_connection(id, "connection reset");
   }
-  if (now.flip_per_million > 0 && draws.chance(now.flip_per_million, kMillion)) {
-    coverage_.reach(Mark::kBitFlippedOnTheWay);
-    const std::uint64_t bit = draws.below(bytes.size() * 8);
+  if (link_conditions.flip_per_million > 0 &&
+      random.chance(link_conditions.flip_per_million, kMillion)) {
+    coverage_.reach(Mark::kBitFlippedInTransit);
+    const std::uint64_t bit = random.below(bytes.size() * 8);
     bytes[bit / 8] = static_cast<char>(bytes[bit / 8] ^ 1 << bit % 8);
   }
-  if (records_) record(receiver.node, bytes);
+  if (records_traffic_) record(receiver.node, bytes);
   put(id, to,
-      {scheduler_.now() + draw_delay(node, receiver.node), PieceKind::kBytes, std::move(bytes), "",
-       0, drawn});
+      {scheduler_.now() + draw_delay(node, receiver.node), SegmentKind::kBytes, std::move(bytes),
+       "", 0, diagram_id});
 }
 
-void Network::put(ConnectionId id, std::size_t to, Piece piece) {
+void Network::put(ConnectionId id, std::size_t to, Segment segment) {
   End& end = connections_.at(id).ends[to];
-  piece.due = std::max(piece.due, end.last);  // In order.
-  end.last = piece.due;
-  end.incoming_bytes += piece.bytes.size();
-  end.incoming.push_back(std::move(piece));
+  segment.due = std::max(segment.due, end.last);  // In order.
+  end.last = segment.due;
+  end.incoming_bytes += segment.bytes.size();
+  end.incoming.push_back(std::move(segment));
   schedule(id, to);
 }
 
@@ -185,62 +190,64 @@ void Network::arrive(ConnectionId id, std::size_t to, std::uint64_t arrival) {
   end.due = false;
   const NodeIndex from = found->second.ends[1 - to].node;
   if (blocked(from, end.node)) return coverage_.reach(Mark::kBytesHeldBack);  // unblock() goes on.
-  Piece piece = std::move(end.incoming.front());
+  Segment segment = std::move(end.incoming.front());
   end.incoming.pop_front();
-  end.incoming_bytes -= piece.bytes.size();
-  const std::size_t piece_max = weather(from, end.node).piece_max;
-  if (piece.bytes.size() > piece_max && piece.drips < kDripsMax) {
-    Piece rest = piece;
-    rest.bytes.erase(0, piece_max);
+  end.incoming_bytes -= segment.bytes.size();
+  const std::size_t read_bytes_max = conditions(from, end.node).read_bytes_max;
+  if (segment.bytes.size() > read_bytes_max && segment.drips < kDripsMax) {
+    Segment rest = segment;
+    rest.bytes.erase(0, read_bytes_max);
     ++rest.drips;
-    piece.bytes.resize(piece_max);
+    segment.bytes.resize(read_bytes_max);
     end.incoming_bytes += rest.bytes.size();
     end.incoming.push_front(std::move(rest));
   }
   schedule(id, to);
-  deliver(id, to, std::move(piece));
+  deliver(id, to, std::move(segment));
 }
 
-void Network::deliver(ConnectionId id, std::size_t to, Piece piece) {
+void Network::deliver(ConnectionId id, std::size_t to, Segment segment) {
   End& end = connections_.at(id).ends[to];
-  if (piece.kind != PieceKind::kBytes) return end_at(id, to, piece.reason);
-  if (end.open && piece.drawn != 0) diagram_->on_arrival(scheduler_.now(), piece.drawn);
-  if (end.open) return user_.link_bytes(end.node, end.link, std::move(piece.bytes));
+  if (segment.kind != SegmentKind::kBytes) return on_remote_close(id, to, segment.reason);
+  if (end.open && segment.diagram_id != 0)
+    diagram_->on_arrival(scheduler_.now(), segment.diagram_id);
+  if (end.open) return user_.link_bytes(end.node, end.link, std::move(segment.bytes));
   // Its end is gone. A host that runs says so; one without power says nothing.
   if (!user_.powered(end.node)) return;
   End& sender = connections_.at(id).ends[1 - to];
-  if (!sender.open) return forget_if_over(id);
+  if (!sender.open) return erase_if_closed(id);
   put(id, 1 - to,
       {scheduler_.now() + draw_delay(end.node, sender.node),
-       PieceKind::kReset,
+       SegmentKind::kReset,
        {},
        "reset by peer"});
 }
 
 // The other side closed or reset the connection, and this end hears of it.
-void Network::end_at(ConnectionId id, std::size_t end, const std::string& reason) {
+void Network::on_remote_close(ConnectionId id, std::size_t end, const std::string& reason) {
   End& here = connections_.at(id).ends[end];
-  if (!here.open) return forget_if_over(id);
+  if (!here.open) return erase_if_closed(id);
   here.open = false;
   const NodeIndex node = here.node;
   const gossip::LinkId link = here.link;
   by_link_.erase({node, link});
-  forget_if_over(id);
+  erase_if_closed(id);
   if (user_.dials(node)) user_.link_closed(node, link, reason);
 }
 
 // This end is given up by its own side; what it sent before still arrives.
-void Network::leave(ConnectionId id, std::size_t end, PieceKind kind, const std::string& reason) {
+void Network::close_end(ConnectionId id, std::size_t end, SegmentKind kind,
+                        const std::string& reason) {
   Connection& connection = connections_.at(id);
   End& here = connection.ends[end];
   here.open = false;
   by_link_.erase({here.node, here.link});
   End& other = connection.ends[1 - end];
-  if (!other.open) return forget_if_over(id);
+  if (!other.open) return erase_if_closed(id);
   put(id, 1 - end, {scheduler_.now() + draw_delay(here.node, other.node), kind, {}, reason});
 }
 
-void Network::forget_if_over(ConnectionId id) {
+void Network::erase_if_closed(ConnectionId id) {
   const auto found = connections_.find(id);
   if (found == connections_.end()) return;
   if (!found->second.ends[0].open && !found->second.ends[1].open) connections_.erase(found);
@@ -250,7 +257,7 @@ void Network::close(NodeIndex node, gossip::LinkId link) {
   const auto found = by_link_.find({node, link});
   if (found == by_link_.end()) return;
   const auto [id, end] = found->second;
-  leave(id, end, PieceKind::kClose, "the peer closed the connection");
+  close_end(id, end, SegmentKind::kClose, "the peer closed the connection");
 }
 
 // --- what happens to connections ---
@@ -258,40 +265,40 @@ void Network::close(NodeIndex node, gossip::LinkId link) {
 void Network::drop_links(NodeIndex node) {
   for (const ConnectionId id : connections_of(node)) {
     const std::size_t end = connections_.at(id).ends[0].node == node ? 0 : 1;
-    leave(id, end, PieceKind::kReset, "reset by peer");
+    close_end(id, end, SegmentKind::kReset, "reset by peer");
   }
 }
 
-void Network::forget_links(NodeIndex node) {
+void Network::drop_links_silently(NodeIndex node) {
   for (const ConnectionId id : connections_of(node)) {
     Connection& connection = connections_.at(id);
     End& end = connection.ends[connection.ends[0].node == node ? 0 : 1];
     end.open = false;
     by_link_.erase({node, end.link});
     coverage_.reach(Mark::kHalfOpenLink);
-    forget_if_over(id);
+    erase_if_closed(id);
   }
 }
 
 // Something between the two ends breaks it: both learn of it, each when what is on its way came.
-void Network::break_off(ConnectionId id, const std::string& reason) {
+void Network::reset_connection(ConnectionId id, const std::string& reason) {
   coverage_.reach(Mark::kLinkReset);
   for (const std::size_t to : {0, 1}) {
     const Connection& connection = connections_.at(id);
     const NodeIndex from = connection.ends[1 - to].node;
     const Duration delay = draw_delay(from, connection.ends[to].node);
-    put(id, to, {scheduler_.now() + delay, PieceKind::kReset, {}, reason});
+    put(id, to, {scheduler_.now() + delay, SegmentKind::kReset, {}, reason});
   }
 }
 
 void Network::reset_links(NodeIndex node) {
-  for (const ConnectionId id : connections_of(node)) break_off(id, "connection reset");
+  for (const ConnectionId id : connections_of(node)) reset_connection(id, "connection reset");
 }
 
 void Network::reset_between(NodeIndex a, NodeIndex b) {
   for (const ConnectionId id : connections_of(a)) {
     const auto& ends = connections_.at(id).ends;
-    if (ends[0].node == b || ends[1].node == b) break_off(id, "connection reset");
+    if (ends[0].node == b || ends[1].node == b) reset_connection(id, "connection reset");
   }
 }
 
@@ -330,17 +337,17 @@ void Network::record(NodeIndex to, const crdt::Bytes& bytes) {
   kept.push_back(bytes.substr(0, kRecordedBytesMax));
 }
 
-void Network::replay(NodeIndex node, Dice& dice) {
+void Network::replay(NodeIndex node, RandomStream& random) {
   if (recorded_[node].empty() || !user_.listens(node)) return;
-  const crdt::Bytes bytes = recorded_[node][dice.below(recorded_[node].size())];
+  const crdt::Bytes bytes = recorded_[node][random.below(recorded_[node].size())];
   const std::vector<ConnectionId> live = connections_of(node);
-  if (!live.empty() && dice.chance(1, 2)) {
+  if (!live.empty() && random.chance(1, 2)) {
     coverage_.reach(Mark::kBytesReplayed);
-    const ConnectionId id = dice.pick(live);
+    const ConnectionId id = random.pick(live);
     const std::size_t to = connections_.at(id).ends[0].node == node ? 0 : 1;
-    return put(id, to, {scheduler_.now(), PieceKind::kBytes, bytes, ""});
+    return put(id, to, {scheduler_.now(), SegmentKind::kBytes, bytes, ""});
   }
-  coverage_.reach(Mark::kStrangerReplayed);
+  coverage_.reach(Mark::kReplayedOnNewConnection);
   const ConnectionId id = next_connection_++;
   Connection& connection = connections_[id];
   connection.ends.resize(2);
@@ -351,7 +358,7 @@ void Network::replay(NodeIndex node, Dice& dice) {
   const gossip::LinkId link = connection.ends[1].link;
   by_link_[{node, link}] = {id, 1};
   user_.link_opened(node, link, "");
-  put(id, 1, {scheduler_.now(), PieceKind::kBytes, bytes, ""});
+  put(id, 1, {scheduler_.now(), SegmentKind::kBytes, bytes, ""});
 }
 
 }  // namespace simulation

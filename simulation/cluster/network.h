@@ -20,19 +20,19 @@
 #include "gossip/protocol/link_id.h"
 #include "simulation/cluster/link_tap.h"
 #include "simulation/core/coverage.h"
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 #include "simulation/core/scheduler.h"
 #include "simulation/plan/plan.h"
 
 namespace simulation {
 
 // What one direction between two nodes does to what passes.
-struct Weather {
+struct LinkConditions {
   Duration delay_min{};
   Duration delay_mean{};                // On top, exponential.
   std::uint64_t reset_per_million = 0;  // Of pieces: the connection breaks, perhaps within it.
   std::uint64_t flip_per_million = 0;   // Of pieces: one bit turns.
-  std::size_t piece_max = 65'536;       // Of the first kDripsMax reads of what one send brings.
+  std::size_t read_bytes_max = 65'536;  // Of the first kDripsMax reads of what one send brings.
 };
 
 // Who is told. A node that is down hears nothing; the network asks first.
@@ -51,15 +51,15 @@ class NetworkUser {
 
 // Who stands between the two ends of every connection and passes on what is said, or says it in
 // other words: liars and older releases speak so. It has the keys, for links are sealed.
-class Middle {
+class Interceptor {
  public:
   using Out = LinkTap::Out;
 
-  [[nodiscard]] static Out untouched(bool from_dialler, crdt::Bytes bytes) {
+  [[nodiscard]] static Out unchanged(bool from_dialler, crdt::Bytes bytes) {
     return from_dialler ? Out{{}, std::move(bytes)} : Out{std::move(bytes), {}};
   }
 
-  virtual ~Middle() = default;
+  virtual ~Interceptor() = default;
   // What it says first.
   [[nodiscard]] virtual Out opened(std::uint64_t connection, NodeIndex dialler,
                                    NodeIndex accepter) = 0;
@@ -86,7 +86,7 @@ class Network {
   void drop_links(NodeIndex node);  // As its process does: the others are told.
 
   // --- what happens to them ---
-  void forget_links(NodeIndex node);         // Nobody is told.
+  void drop_links_silently(NodeIndex node);  // Nobody is told.
   void reset_links(NodeIndex node);          // Both ends learn of it.
   void block(NodeIndex from, NodeIndex to);  // Counted: as many unblocks free it.
   void unblock(NodeIndex from, NodeIndex to);
@@ -96,42 +96,42 @@ class Network {
   }
   // Breaks every connection between them.
   void reset_between(NodeIndex a, NodeIndex b);
-  [[nodiscard]] Weather& weather(NodeIndex from, NodeIndex to) {
-    return weather_[from * nodes_ + to];
+  [[nodiscard]] LinkConditions& conditions(NodeIndex from, NodeIndex to) {
+    return conditions_[from * nodes_ + to];
   }
-  [[nodiscard]] const Weather& calm() const { return calm_; }
-  void clear_weather();
+  [[nodiscard]] const LinkConditions& default_conditions() const { return default_conditions_; }
+  void reset_conditions();
   // Sends what was recorded on the way to `node` again: within a live connection, or in a new one.
-  void replay(NodeIndex node, Dice& dice);
+  void replay(NodeIndex node, RandomStream& random);
 
-  // All connections lead through `middle`, which outlives it.
-  void lead_through(Middle& middle) { middle_ = &middle; }
+  // All connections lead through `interceptor`, which outlives it.
+  void set_interceptor(Interceptor& interceptor) { interceptor_ = &interceptor; }
 
   // Tells `diagram`, which outlives it, what is sent and when it arrives.
-  void draw(Diagram& diagram) { diagram_ = &diagram; }
+  void set_diagram(Diagram& diagram) { diagram_ = &diagram; }
 
   [[nodiscard]] std::uint64_t bytes_sent() const { return bytes_sent_; }
   [[nodiscard]] std::size_t connections() const { return connections_.size(); }
   [[nodiscard]] bool linked(NodeIndex a, NodeIndex b) const;
   // The most bytes that `from` has said to `to` in a connection whose end it still holds.
-  [[nodiscard]] std::uint64_t said(NodeIndex from, NodeIndex to) const;
+  [[nodiscard]] std::uint64_t bytes_sent_between(NodeIndex from, NodeIndex to) const;
 
  private:
-  enum class PieceKind { kBytes, kClose, kReset };
-  struct Piece {
+  enum class SegmentKind { kBytes, kClose, kReset };
+  struct Segment {
     Time due{};
-    PieceKind kind = PieceKind::kBytes;
+    SegmentKind kind = SegmentKind::kBytes;
     crdt::Bytes bytes;
-    std::string reason;       // Of kClose and kReset.
-    std::size_t drips = 0;    // How often a part of it was taken off.
-    std::uint64_t drawn = 0;  // Its name in the Diagram, if there is one.
+    std::string reason;            // Of kClose and kReset.
+    std::size_t drips = 0;         // How often a part of it was taken off.
+    std::uint64_t diagram_id = 0;  // Its name in the Diagram, if there is one.
   };
   struct End {
     NodeIndex node = 0;
     gossip::LinkId link;
-    bool open = true;            // The node holds this end.
-    std::uint64_t said = 0;      // Bytes, by the node.
-    std::deque<Piece> incoming;  // Towards it.
+    bool open = true;              // The node holds this end.
+    std::uint64_t bytes_sent = 0;  // Bytes, by the node.
+    std::deque<Segment> incoming;  // Towards it.
     std::size_t incoming_bytes = 0;
     bool due = false;            // An arrival is scheduled.
     Time last{};                 // The newest piece's due time.
@@ -142,19 +142,21 @@ class Network {
   };
   using ConnectionId = std::uint64_t;
 
-  void carry(ConnectionId id, std::size_t end, crdt::Bytes bytes);
-  void carry(ConnectionId id, Middle::Out out);
+  void transmit(ConnectionId id, std::size_t end, crdt::Bytes bytes);
+  void transmit(ConnectionId id, Interceptor::Out out);
   void open(NodeIndex from, NodeIndex to, const std::string& address);
-  void put(ConnectionId id, std::size_t to, Piece piece);
+  void put(ConnectionId id, std::size_t to, Segment segment);
   void schedule(ConnectionId id, std::size_t to);
   void arrive(ConnectionId id, std::size_t to, std::uint64_t arrival);
-  void deliver(ConnectionId id, std::size_t to, Piece piece);
-  void end_at(ConnectionId id, std::size_t end, const std::string& reason);
-  void leave(ConnectionId id, std::size_t end, PieceKind kind, const std::string& reason);
-  void forget_if_over(ConnectionId id);
-  void break_off(ConnectionId id, const std::string& reason);
+  void deliver(ConnectionId id, std::size_t to, Segment segment);
+  void on_remote_close(ConnectionId id, std::size_t end, const std::string& reason);
+  void close_end(ConnectionId id, std::size_t end, SegmentKind kind, const std::string& reason);
+  void erase_if_closed(ConnectionId id);
+  void reset_connection(ConnectionId id, const std::string& reason);
   Duration draw_delay(NodeIndex from, NodeIndex to);
-  [[nodiscard]] Dice& dice(NodeIndex from, NodeIndex to) { return dice_[from * nodes_ + to]; }
+  [[nodiscard]] RandomStream& random_of(NodeIndex from, NodeIndex to) {
+    return random_[from * nodes_ + to];
+  }
   void record(NodeIndex to, const crdt::Bytes& bytes);
   [[nodiscard]] std::vector<ConnectionId> connections_of(NodeIndex node) const;
 
@@ -162,15 +164,15 @@ class Network {
   NetworkUser& user_;
   Coverage& coverage_;
   std::uint64_t nodes_;
-  Weather calm_;
-  std::vector<Weather> weather_;
-  std::vector<Dice> dice_;
+  LinkConditions default_conditions_;
+  std::vector<LinkConditions> conditions_;
+  std::vector<RandomStream> random_;
   std::vector<std::uint32_t> blocks_;
   std::map<ConnectionId, Connection> connections_;
   std::map<std::pair<NodeIndex, gossip::LinkId>, std::pair<ConnectionId, std::size_t>> by_link_;
   Diagram* diagram_ = nullptr;
-  Middle* middle_ = nullptr;
-  bool records_;
+  Interceptor* interceptor_ = nullptr;
+  bool records_traffic_;
   std::vector<std::deque<crdt::Bytes>> recorded_;  // By receiver, newest last.
   ConnectionId next_connection_ = 1;
   std::uint64_t next_link_ = 1;

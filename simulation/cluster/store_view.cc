@@ -25,22 +25,22 @@ namespace {
 constexpr std::uint64_t kOdd =
     0x9E3779B97F4A7C15;  // So that a row and its value do not cancel out.
 
-void complain(const crdt::Result<void>& done, StoreView& view) {
-  if (!done && view.damage.empty()) view.damage = done.error().message;
+void note_error(const crdt::Result<void>& done, StoreView& view) {
+  if (!done && view.corruption.empty()) view.corruption = done.error().message;
 }
 
 void read_documents(crdt::Repository& repository, StoreView& view) {
   const auto read =
       repository.scan_documents([&](const std::string& key, const crdt::Document& document) {
         DocumentView& seen = view.documents[key];
-        seen.context = document.context();
+        seen.version = document.version();
         // Everything that one who has nothing would be sent.
         for (crdt::Leaf& leaf : document.fragment({}).fresh) {
           std::vector<crdt::Leaf>& siblings = seen.leaves[leaf.path];
           siblings.push_back(std::move(leaf));
         }
       });
-  complain(read, view);
+  note_error(read, view);
 }
 
 void read_records(crdt::Repository& repository, StoreView& view) {
@@ -50,10 +50,10 @@ void read_records(crdt::Repository& repository, StoreView& view) {
       return true;
     };
   };
-  complain(repository.scan_records(std::string(1, node::kTimelineKind), collect(view.timeline)),
-           view);
-  complain(repository.scan_records(std::string(1, node::kRequestKind), collect(view.requests)),
-           view);
+  note_error(repository.scan_records(std::string(1, node::kTimelineKind), collect(view.timeline)),
+             view);
+  note_error(repository.scan_records(std::string(1, node::kRequestKind), collect(view.requests)),
+             view);
 }
 
 using Read = std::function<void(crdt::Repository& repository, StoreView& view)>;
@@ -62,7 +62,7 @@ StoreView read(node::Store& store, const Read& read_rows) {
   StoreView view;
   crdt::Repository repository({}, node::origin_of);
   repository.use(store.begin());
-  complain(repository.open(), view);
+  note_error(repository.open(), view);
   read_rows(repository, view);
   view.digest = repository.digest();
   store.abort();
@@ -77,7 +77,7 @@ std::optional<crdt::RequestId> request_of(crdt::BytesView timeline_key) {
   return ksuid ? std::optional(ksuid->payload) : std::nullopt;
 }
 
-crdt::Bytes records_behind(char kind) {
+crdt::Bytes records_end_of(char kind) {
   crdt::Bytes row = crdt::keyspace::record(crdt::Bytes(1, kind));
   ++row.back();
   return row;
@@ -85,22 +85,22 @@ crdt::Bytes records_behind(char kind) {
 
 // Whether a field of the document may have several values. Of its rows it reads those behind the
 // handled marks, which are most of them.
-bool may_be_contested(node::Store& store, const std::string& key) {
+bool may_have_siblings(node::Store& store, const std::string& key) {
   const crdt::Bytes header = crdt::keyspace::document_header(key);
   bool found = false;
-  store.begin().scan(
-      header, crdt::keyspace::document_end(key), [&](crdt::BytesView row, crdt::BytesView sealed) {
-        if (row == header) return true;
-        const auto value = crdt::open_value(sealed);
-        if (!value) return true;
-        const auto group = crdt::decode_leaves(*value);
-        const auto of_one_path = [](const crdt::Leaf& a, const crdt::Leaf& b) {
-          return a.path == b.path;
-        };
-        found =
-            group && std::adjacent_find(group->begin(), group->end(), of_one_path) != group->end();
-        return !found;
-      });
+  store.begin().scan(header, crdt::keyspace::document_end(key),
+                     [&](crdt::BytesView row, crdt::BytesView checksummed) {
+                       if (row == header) return true;
+                       const auto value = crdt::verify_checksum(checksummed);
+                       if (!value) return true;
+                       const auto group = crdt::decode_leaves(*value);
+                       const auto of_one_path = [](const crdt::Leaf& a, const crdt::Leaf& b) {
+                         return a.path == b.path;
+                       };
+                       found = group && std::adjacent_find(group->begin(), group->end(),
+                                                           of_one_path) != group->end();
+                       return !found;
+                     });
   store.abort();
   return found;
 }
@@ -120,9 +120,9 @@ Outline outline_of(node::Store& store) {
   Outline outline;
   crdt::Transaction& txn = store.begin();
   const auto records = [&](char kind, const auto& visit) {
-    txn.scan(crdt::keyspace::record(crdt::Bytes(1, kind)), records_behind(kind),
-             [&](crdt::BytesView row, crdt::BytesView sealed) {
-               const auto value = crdt::open_value(sealed);
+    txn.scan(crdt::keyspace::record(crdt::Bytes(1, kind)), records_end_of(kind),
+             [&](crdt::BytesView row, crdt::BytesView checksummed) {
+               const auto value = crdt::verify_checksum(checksummed);
                if (value) visit(crdt::keyspace::tail_of(row), *value);
                return true;
              });
@@ -131,26 +131,26 @@ Outline outline_of(node::Store& store) {
     if (slack::incident::is_activity(value)) {
       outline.activities.emplace(key);
     } else if (const auto request = request_of(key)) {
-      outline.told.insert(*request);
+      outline.timeline_requests.insert(*request);
     }
   });
   records(node::kRequestKind,
           [&](crdt::BytesView key, crdt::BytesView) { outline.requests.emplace(key); });
   txn.scan(crdt::keyspace::documents(), crdt::keyspace::documents_end(),
-           [&](crdt::BytesView row, crdt::BytesView sealed) {
+           [&](crdt::BytesView row, crdt::BytesView checksummed) {
              const std::string_view key = crdt::keyspace::document_of(row);
-             if (outline.contexts.contains(key)) return true;
+             if (outline.versions.contains(key)) return true;
              if (row != crdt::keyspace::document_header(key)) return true;
-             const auto value = crdt::open_value(sealed);
+             const auto value = crdt::verify_checksum(checksummed);
              auto decoded = value ? crdt::decode_header(*value) : value.error();
-             if (decoded) outline.contexts.emplace(key, std::move(decoded->context));
+             if (decoded) outline.versions.emplace(key, std::move(decoded->version));
              return true;
            });
   store.abort();
   return outline;
 }
 
-std::map<crdt::RequestId, std::size_t> StoreView::told(std::string_view except) const {
+std::map<crdt::RequestId, std::size_t> StoreView::timeline_counts(std::string_view except) const {
   std::map<crdt::RequestId, std::size_t> counts;
   std::map<std::pair<crdt::RequestId, std::uint32_t>, std::size_t> by_incident;
   for (const auto& [key, value] : timeline) {
@@ -170,15 +170,15 @@ std::map<crdt::RequestId, std::vector<slack::incident::Detail>> StoreView::detai
   std::map<crdt::RequestId, std::vector<slack::incident::Detail>> all;
   for (const auto& [key, value] : requests) {
     crdt::ByteReader in(value);
-    static_cast<void>(in.short_run());  // The answer.
-    auto detail = slack::incident::decode_detail(in.short_run());
+    static_cast<void>(in.length_prefixed());  // The answer.
+    auto detail = slack::incident::decode_detail(in.length_prefixed());
     if (detail) all[detail->request].push_back(std::move(*detail));
   }
   return all;
 }
 
-Shown shown_in(node::Store& store) {
-  Shown shown;
+VisibleValues visible_values(node::Store& store) {
+  VisibleValues shown;
   crdt::Repository repository;
   repository.use(store.begin());
   const auto read =
@@ -194,13 +194,13 @@ Shown shown_in(node::Store& store) {
         }
       });
   store.abort();
-  return read ? shown : Shown{};
+  return read ? shown : VisibleValues{};
 }
 
 std::optional<std::uint64_t> rows_hash(node::Store& store) {
   std::optional<std::uint64_t> sum = 0;
-  const auto add = [&](crdt::BytesView row, crdt::BytesView sealed) {
-    const auto value = crdt::open_value(sealed);
+  const auto add = [&](crdt::BytesView row, crdt::BytesView checksummed) {
+    const auto value = crdt::verify_checksum(checksummed);
     if (!value) sum.reset();
     if (!value) return false;
     const bool document = row.starts_with(crdt::keyspace::documents());
@@ -247,12 +247,12 @@ std::size_t tasks_numbered(node::Store& store, const std::string& document_key,
   return count;
 }
 
-std::set<crdt::Dot> contested_status(node::Store& store, const std::string& document_key,
-                                     const std::string& text, crdt::WallTime asked) {
+std::set<crdt::Dot> conflicting_status_dots(node::Store& store, const std::string& document_key,
+                                            const std::string& text, crdt::WallTime asked) {
   namespace incident = slack::incident;
   const auto command = incident::parse(text).front();
   const auto* update = std::get_if<incident::Update>(&command);
-  if (update == nullptr || !update->status || !may_be_contested(store, document_key)) return {};
+  if (update == nullptr || !update->status || !may_have_siblings(store, document_key)) return {};
   crdt::Repository repository;
   repository.use(store.begin());
   std::set<crdt::Dot> dots;
@@ -264,7 +264,7 @@ std::set<crdt::Dot> contested_status(node::Store& store, const std::string& docu
     if (named.size() == 1 && named.front()->status.in_conflict()) {
       for (const crdt::Leaf& leaf : (*document)->at(incident::status_path(named.front()->id))) {
         dots.insert(leaf.dot);
-        later = later || slack::second_of(leaf.rank) > asked.time_since_epoch();
+        later = later || slack::second_of(leaf.timestamp) > asked.time_since_epoch();
       }
     }
   }
@@ -278,7 +278,7 @@ std::optional<crdt::StoreDigest> digest_of(node::Store& store) {
   const auto last = txn.last_key(crdt::keyspace::log(0), crdt::keyspace::log_end());
   if (!last) {
     digest = crdt::StoreDigest{};
-  } else if (const auto row = crdt::open_value(*txn.get(*last)); row) {
+  } else if (const auto row = crdt::verify_checksum(*txn.get(*last)); row) {
     const auto decoded = crdt::decode_log_row(*row);
     if (decoded) digest = decoded->digest;
   }

@@ -20,7 +20,7 @@ namespace simulation {
 
 // One document, its leaves by path and in the order of their dots.
 struct DocumentView {
-  crdt::VersionVector context;
+  crdt::VersionVector version;
   std::map<std::string, std::vector<crdt::Leaf>, std::less<>> leaves;
 
   bool operator==(const DocumentView&) const = default;
@@ -31,13 +31,14 @@ struct StoreView {
   std::map<std::string, DocumentView> documents;  // By key.
   std::map<crdt::Bytes, crdt::Bytes> timeline;    // By record key.
   std::map<crdt::Bytes, crdt::Bytes> requests;
-  std::string damage;  // What could not be read, and why; empty where all could.
+  std::string corruption;  // What could not be read, and why; empty where all could.
 
   bool operator==(const StoreView&) const = default;
 
   // How many timeline records each request has, in whichever of a channel's successive incidents
   // has most. Omits keys that start with `except`.
-  [[nodiscard]] std::map<crdt::RequestId, std::size_t> told(std::string_view except = {}) const;
+  [[nodiscard]] std::map<crdt::RequestId, std::size_t> timeline_counts(
+      std::string_view except = {}) const;
   // What replicas did about each request.
   [[nodiscard]] std::map<crdt::RequestId, std::vector<slack::incident::Detail>> details() const;
 };
@@ -57,9 +58,9 @@ struct StoreView {
 
 // What a store is known to have, without the values.
 struct Outline {
-  std::set<crdt::RequestId> told;  // Requests with a timeline record.
-  std::set<crdt::Bytes> requests;  // Record keys.
-  std::map<std::string, crdt::VersionVector, std::less<>> contexts;  // Of documents, by key.
+  std::set<crdt::RequestId> timeline_requests;  // Requests with a timeline record.
+  std::set<crdt::Bytes> requests;               // Record keys.
+  std::map<std::string, crdt::VersionVector, std::less<>> versions;  // Of documents, by key.
   std::set<crdt::Bytes> activities{};                                // Record keys.
 };
 // Of what can be read of it. REQUIRES no open transaction.
@@ -67,8 +68,8 @@ struct Outline {
 
 // What people are shown of each register of a task: by document and path, the value's dot. REQUIRES
 // no open transaction.
-using Shown = std::map<std::pair<std::string, std::string>, crdt::Dot>;
-[[nodiscard]] Shown shown_in(node::Store& store);
+using VisibleValues = std::map<std::pair<std::string, std::string>, crdt::Dot>;
+[[nodiscard]] VisibleValues visible_values(node::Store& store);
 
 // A hash of the rows of all documents and records, without reading what is in them: equal rows are
 // equal documents and records, other rows may be. Nothing where one is damaged. REQUIRES no open
@@ -85,9 +86,10 @@ using Shown = std::map<std::pair<std::string, std::string>, crdt::Dot>;
                                          std::uint32_t number);
 // The values of the status that the command `text` sets, where they are several and none was asked
 // for later than `asked`.
-[[nodiscard]] std::set<crdt::Dot> contested_status(node::Store& store,
-                                                   const std::string& document_key,
-                                                   const std::string& text, crdt::WallTime asked);
+[[nodiscard]] std::set<crdt::Dot> conflicting_status_dots(node::Store& store,
+                                                          const std::string& document_key,
+                                                          const std::string& text,
+                                                          crdt::WallTime asked);
 
 // The digest of its newest log row, or of an empty store; absent where the row is damaged.
 [[nodiscard]] std::optional<crdt::StoreDigest> digest_of(node::Store& store);

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "node/core/effects.h"
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 #include "simulation/core/scheduler.h"
 #include "simulation/plan/options.h"
 
@@ -30,7 +30,7 @@ class WebhookReceiver {
         seed_(options.seed),
         nodes_(options.nodes),
         faults_until_(options.length),
-        dice_(options.seed, "webhooks") {}
+        random_(options.seed, "webhooks") {}
 
   void post(std::size_t sender, node::PostCall call,
             std::function<void(node::PostAnswer)> on_answer);
@@ -47,7 +47,7 @@ class WebhookReceiver {
   std::uint64_t nodes_;
   Time faults_until_;
   Time down_until_{};
-  Dice dice_;
+  RandomStream random_;
   std::vector<WebhookRequest> requests_;
 };
 

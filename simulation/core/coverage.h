@@ -14,26 +14,26 @@ namespace simulation {
 enum class Mark {
   kCommandAnswered,
   kCommandRetried,
-  kRetryResigned,
-  kDeliveryDoubled,
+  kRetrySignedAgain,
+  kDeliveryDuplicated,
   kDeliveredLate,
   kAnswerRefused,
-  kNobodyAnswered,
+  kCommandUnanswered,
   kButtonPressed,
-  kPressedInVain,  // It changed nothing, and whoever pressed it was told why.
+  kPressWithoutEffect,  // It changed nothing, and whoever pressed it was told why.
   kSignatureRefused,
-  kTaskAsked,  // Muster asked which task was meant.
+  kClarificationAsked,  // Muster asked which task was meant.
   kConflictShown,
-  kLetteredTask,
+  kTaskShownWithSuffix,
   kDialRefused,
   kDialTimedOut,
   kLinkReset,
   kFrameBroken,
-  kBitFlippedOnTheWay,
+  kBitFlippedInTransit,
   kBytesReplayed,
-  kStrangerReplayed,
-  kLieTold,
-  kLiarNamed,  // To operators, by a peer.
+  kReplayedOnNewConnection,
+  kViolationSent,
+  kFaultyPeerReported,  // To operators, by a peer.
   kBytesHeldBack,
   kHalfOpenLink,
   kCrashBetweenBatches,
@@ -47,31 +47,32 @@ enum class Mark {
   kReadsFailed,
   kDiskWasFull,
   kReadOnlyAnswer,
-  kWipedWithUnsharedChanges,
+  kWipedWithUnreplicatedChanges,
   kNodePaused,
   kClockStepped,
   kHandledTwice,  // One request on two peers that did not know of each other.
-  kBareNumberMeantTwo,
-  kAllHadIt,           // A change was answered because every peer had it, and that was looked up.
-  kSpreadLookedUp,     // Whether all peers had a change soon, in calm, was looked up.
-  kSharedNumberMeant,  // A command named a number that two tasks had.
-  kHorizonMoved,       // Of one node's store.
-  kRecordForgotten,    // By the first node.
-  kPutBack,            // A machine went on with an older memory and an older disk.
-  kCaughtUp,           // A store that went back in time, or was new, was whole again.
+  kBareNumberChangedTwoTasks,
+  // A change was answered because every peer had it, and that was looked up.
+  kReplicatedReplyChecked,
+  kPropagationChecked,   // Whether all peers had a change soon, in calm, was looked up.
+  kAmbiguousNumberUsed,  // A command named a number that two tasks had.
+  kCutoffAdvanced,       // Of one node's store.
+  kRecordPurged,         // By the first node.
+  kVmRollback,           // A machine went on with an older memory and an older disk.
+  kCaughtUp,             // A store that went back in time, or was new, was whole again.
   kHealed,
-  kBrokenRemainder,
+  kMinorityBroken,
   kNodeJoined,
   kNodeRemoved,
-  kNodeReplaced,    // By one with another key, on the same machine.
-  kJoinStruck,      // Something broke at a moment of a join.
-  kJoinRunAgain,    // And ended whole.
-  kTokenUsedTwice,  // By two keys, on two sides of a cut.
-  kOrderRetried,    // At another peer.
-  kAdminRefused,    // With a token that had been granted.
+  kNodeReplaced,         // By one with another key, on the same machine.
+  kFaultDuringJoin,      // Something broke at a moment of a join.
+  kJoinResumed,          // And ended whole.
+  kTokenUsedTwice,       // By two keys, on two sides of a cut.
+  kOperatorStepRetried,  // At another peer.
+  kAdminRefused,         // With a token that had been granted.
   kFileImported,
-  kHeldElsewhere,  // Than on the peer that says so.
-  kCallAnswered,   // Of Slack's Web API.
+  kDurableOnOtherPeer,  // Than on the peer that says so.
+  kCallAnswered,        // Of Slack's Web API.
   kCallLimited,
   kCallFailed,
   kCallRefused,

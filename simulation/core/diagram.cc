@@ -32,34 +32,34 @@ void collect_texts(const json& value, std::string& to) {
   }
 }
 
-std::string words_of_request(std::string_view body) {
+std::string request_text(std::string_view body) {
   const auto form = slack::Form::parse(body);
   if (!form || form->at("user_id").empty()) return body.empty() ? "something" : std::string(body);
   return std::string(form->at("user_id")) + " in " + std::string(form->at("channel_id")) + ": " +
          std::string(form->at("command")) + " " + std::string(form->at("text"));
 }
 
-std::string words_of_answer(std::string_view body) {
+std::string response_text(std::string_view body) {
   const json answer = json::parse(body, nullptr, false);
-  std::string words;
-  if (!answer.is_discarded()) collect_texts(answer, words);
-  return words.empty() ? std::string(body) : words;
+  std::string text;
+  if (!answer.is_discarded()) collect_texts(answer, text);
+  return text.empty() ? std::string(body) : text;
 }
 
 // What is not worth an event of its own: links' traffic is drawn as messages.
-bool drawn_otherwise(std::string_view what) {
+bool is_omitted(std::string_view what) {
   return what == "sends" || what == "gets bytes" || what == "wakes" || what == "ends a batch";
 }
 
 }  // namespace
 
 void Diagram::on_step(Time time, std::size_t node, std::string_view what, std::string_view bytes) {
-  if (drawn_otherwise(what)) return;
-  std::string words(bytes);
-  if (what == "is asked") words = words_of_request(bytes);
-  if (what == "answers") words = words_of_answer(bytes);
-  if (words.size() > kWordsMax) words = words.substr(0, kWordsMax) + " ...";
-  events_.push_back({time, node, std::string(what), std::move(words)});
+  if (is_omitted(what)) return;
+  std::string text(bytes);
+  if (what == "is asked") text = request_text(bytes);
+  if (what == "answers") text = response_text(bytes);
+  if (text.size() > kTextBytesMax) text = text.substr(0, kTextBytesMax) + " ...";
+  events_.push_back({time, node, std::string(what), std::move(text)});
   events_left_out_ += trim(events_, kEventsMax);
 }
 

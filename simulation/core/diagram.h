@@ -1,6 +1,6 @@
 // Diagram: what a run did, kept so that it can be drawn.
 //
-// Shape    a value that Trace, Network and DiagramWatch write into while the run goes on: what
+// Shape    a value that Trace, Network and DiagramRecorder write into while the run goes on: what
 //          nodes did, what was sent and when it came, what stores held, what clocks said. Plans
 //          have the rest: what was typed and what broke.
 // Size     each list has a bound, and a count of what was left out: the oldest go first, because a
@@ -24,8 +24,8 @@ namespace simulation {
 struct DiagramEvent {
   Time at{};
   std::size_t node = 0;
-  std::string what;   // As Trace names it.
-  std::string words;  // What was said, in words; empty where there is nothing to say.
+  std::string what;  // As Trace names it.
+  std::string text;  // What was said, in words; empty where there is nothing to say.
 };
 
 // One send on a link, which is sealed: its size is all that an onlooker knows.
@@ -43,8 +43,8 @@ struct DiagramChange {
   std::size_t node = 0;
   std::string field;  // "<document key> <path>"
   std::string before;
-  std::string after;       // Empty: it holds nothing there.
-  bool went_back = false;  // The node came back from a stop with another value.
+  std::string after;           // Empty: it holds nothing there.
+  bool after_restart = false;  // The node came back from a stop with another value.
 };
 
 // All stores and clocks at one moment.
@@ -61,7 +61,7 @@ class Diagram {
   static constexpr std::size_t kMessagesMax = 80'000;  // what a browser still opens at once.
   static constexpr std::size_t kChangesMax = 40'000;
   static constexpr std::size_t kSamplesMax = 20'000;
-  static constexpr std::size_t kWordsMax = 600;  // Bytes of one event's words.
+  static constexpr std::size_t kTextBytesMax = 600;  // Bytes of one event's words.
 
   // --- what Trace and Network tell ---
   void on_step(Time time, std::size_t node, std::string_view what, std::string_view bytes);
@@ -69,7 +69,7 @@ class Diagram {
   [[nodiscard]] std::uint64_t on_send(Time time, std::size_t from, std::size_t to, std::size_t raw);
   void on_arrival(Time time, std::uint64_t message);
 
-  // --- what DiagramWatch tells ---
+  // --- what DiagramRecorder tells ---
   void add(DiagramChange change);
   void add(DiagramSample sample);
 

@@ -18,14 +18,14 @@ void Trace::add(Time time, std::size_t node, std::string_view what, std::string_
   mix(node);
   mix(what);
   mix(bytes);
-  if (wanted_ && *wanted_ == steps_) {
+  if (step_to_describe_ && *step_to_describe_ == steps_) {
     description_ = to_text(time) + " node " + static_cast<char>('a' + node) + " " +
                    std::string(what) + ", " + std::to_string(bytes.size()) +
                    " bytes: " + crdt::to_hex(bytes.substr(0, kBytesShown));
   }
   if (diagram_ != nullptr) diagram_->on_step(time, node, what, bytes);
   ++steps_;
-  if (keeps_) kept_.push_back(digest_);
+  if (keeps_digests_) digests_.push_back(digest_);
 }
 
 void Trace::mix(std::uint64_t word) {

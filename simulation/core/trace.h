@@ -21,18 +21,18 @@ class Diagram;
 class Trace {
  public:
   // Keeps the digest after each step.
-  void keep() { keeps_ = true; }
+  void keep_digests() { keeps_digests_ = true; }
   // Describes the `index`th step, from 0.
-  void describe(std::uint64_t index) { wanted_ = index; }
+  void describe(std::uint64_t index) { step_to_describe_ = index; }
   // Tells `diagram`, which outlives it, of every step from now on; or nobody.
-  void draw(Diagram* diagram) { diagram_ = diagram; }
+  void set_diagram(Diagram* diagram) { diagram_ = diagram; }
   [[nodiscard]] Diagram* diagram() const { return diagram_; }
 
   void add(Time time, std::size_t node, std::string_view what, std::string_view bytes);
 
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   [[nodiscard]] std::uint64_t steps() const { return steps_; }
-  [[nodiscard]] const std::vector<std::uint64_t>& kept() const { return kept_; }
+  [[nodiscard]] const std::vector<std::uint64_t>& digests() const { return digests_; }
   [[nodiscard]] const std::string& description() const { return description_; }
 
  private:
@@ -41,10 +41,10 @@ class Trace {
 
   std::uint64_t digest_ = 0;
   std::uint64_t steps_ = 0;
-  bool keeps_ = false;
+  bool keeps_digests_ = false;
   Diagram* diagram_ = nullptr;
-  std::vector<std::uint64_t> kept_;
-  std::optional<std::uint64_t> wanted_;
+  std::vector<std::uint64_t> digests_;
+  std::optional<std::uint64_t> step_to_describe_;
   std::string description_;
 };
 

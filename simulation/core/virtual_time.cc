@@ -4,7 +4,7 @@
 #include <cinttypes>
 #include <cstdio>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 
 namespace simulation {
 namespace {
@@ -14,7 +14,7 @@ constexpr std::int64_t kMinute = 60 * kSecond;
 constexpr std::size_t kFractionDigits = 6;
 
 std::optional<std::int64_t> count_in(std::string_view digits) {
-  const auto count = crdt::number_in<std::int64_t>(digits);
+  const auto count = crdt::parse_integer<std::int64_t>(digits);
   return count && *count >= 0 ? count : std::nullopt;
 }
 

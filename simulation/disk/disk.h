@@ -34,7 +34,7 @@ class Disk {
   enum class Moment { kOperation, kBeforeCommit, kAfterCommit };
 
   // What a failed commit left behind: an I/O error does not say.
-  enum class Remains { kNothing, kEverything };
+  enum class CommitOutcome { kNothing, kEverything };
 
   struct PowerLoss {
     Moment moment;
@@ -46,7 +46,7 @@ class Disk {
   // be read. REQUIRES that the store of the process before is gone.
   [[nodiscard]] virtual std::unique_ptr<node::Store> open() = 0;
 
-  void live(bool live) { live_ = live; }
+  void set_node_active(bool active) { node_active_ = active; }
   // The power goes at the `count`th such moment from now, the next one being the first.
   void lose_power_at(Moment moment, std::uint64_t count) { loss_ = {moment, count}; }
   void keep_power() { loss_.reset(); }
@@ -56,7 +56,7 @@ class Disk {
   virtual void recover() = 0;
 
   // The next `count` commits that write fail.
-  void fail_commits(std::uint64_t count, Remains remains) { failing_ = {count, remains}; }
+  void fail_commits(std::uint64_t count, CommitOutcome outcome) { failing_ = {count, outcome}; }
   // Of the node's reads every `nth` finds nothing, and its store knows of it (node::Store::sound);
   // 0: none.
   void fail_reads(std::uint64_t nth) { misread_every_ = nth; }
@@ -80,19 +80,19 @@ class Disk {
   static constexpr std::uint64_t kFreeBytes = 1'000'000'000;  // Of a disk that is not full.
 
   // Counts this moment; whether the power goes at it.
-  [[nodiscard]] bool strikes(Moment moment);
+  [[nodiscard]] bool loses_power_at(Moment moment);
   [[nodiscard]] bool full() const { return full_; }
   // Whether the commit at hand fails and leaves that; counts it, if so.
-  [[nodiscard]] bool fails(Remains remains);
+  [[nodiscard]] bool fails(CommitOutcome outcome);
   // Whether the node's read at hand fails; counts it.
-  [[nodiscard]] bool misreads();
+  [[nodiscard]] bool read_fails_now();
   void count_write() { ++writes_; }
 
  private:
-  bool live_ = false;
+  bool node_active_ = false;
   bool full_ = false;
   std::optional<std::pair<Moment, std::uint64_t>> loss_;
-  std::pair<std::uint64_t, Remains> failing_{0, Remains::kNothing};
+  std::pair<std::uint64_t, CommitOutcome> failing_{0, CommitOutcome::kNothing};
   std::uint64_t misread_every_ = 0;
   std::uint64_t reads_ = 0;
   std::uint64_t writes_ = 0;

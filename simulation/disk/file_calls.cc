@@ -52,7 +52,7 @@ Watched watched(int descriptor) {
 
 // The C library's.
 template <class Call>
-Call next_called(const char* name) {
+Call next_symbol(const char* name) {
   void* const call = ::dlsym(RTLD_NEXT, name);
   CHECK(call != nullptr);
   return reinterpret_cast<Call>(call);
@@ -99,7 +99,7 @@ int fsync(int descriptor) { return simulation::synced(descriptor, SYS_fsync); }
 
 int posix_fallocate(int descriptor, off_t offset, off_t size) {
   using Call = int (*)(int, off_t, off_t);
-  static const auto kNext = simulation::next_called<Call>("posix_fallocate");
+  static const auto kNext = simulation::next_symbol<Call>("posix_fallocate");
   const auto file = simulation::watched(descriptor);
   if (file.files == nullptr) return kNext(descriptor, offset, size);
   return file.files->allocate(descriptor, file.name, offset + size);
@@ -113,7 +113,7 @@ int unlink(const char* path) noexcept {
 
 int statvfs(const char* path, struct statvfs* disk) noexcept {
   using Call = int (*)(const char*, struct statvfs*);
-  static const auto kNext = simulation::next_called<Call>("statvfs");
+  static const auto kNext = simulation::next_symbol<Call>("statvfs");
   const int code = kNext(path, disk);
   const auto found = simulation::watched_folders().find(std::string_view(path));
   if (code != 0 || found == simulation::watched_folders().end()) return code;

@@ -8,12 +8,12 @@
 #pragma once
 
 #include "node/engine/write_behind.h"
+#include "simulation/disk/forwarding_store.h"
 #include "simulation/disk/storage.h"
-#include "simulation/disk/store_front.h"
 
 namespace simulation {
 
-class JournaledDisk final : private Journaled, public StoreFront {
+class JournaledDisk final : private Journaled, public ForwardingStore {
  public:
   JournaledDisk(MemoryDisk& disk, const node::WriteBehind::Limits& limits);
 };

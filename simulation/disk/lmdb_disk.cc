@@ -23,7 +23,7 @@ constexpr std::uint64_t kMapBytes = std::uint64_t{1} << 30;  // Address space: o
 constexpr const char* kDataFile = "data.mdb";
 
 bool is_kept(const std::string& name) {
-  return name == kDataFile || node::JournalFile::is_called(name);
+  return name == kDataFile || node::JournalFile::is_journal_name(name);
 }
 
 }  // namespace
@@ -36,8 +36,8 @@ class LmdbDisk::Process final : public node::Store, private crdt::Transaction {
         lmdb_(open_lmdb(disk)),
         journal_(disk.folder_, node::JournalFile::Access::kOwner, disk.limits_.journal_pages),
         behind_(*lmdb_, journal_, disk.limits_) {
-    tried([this] { behind_.open().value(); });
-    disk_.throw_if_dark();
+    call_stripping_paths([this] { behind_.open().value(); });
+    disk_.throw_if_power_lost();
     disk_.process_ = this;
   }
   ~Process() override { disk_.process_ = nullptr; }
@@ -48,8 +48,8 @@ class LmdbDisk::Process final : public node::Store, private crdt::Transaction {
   crdt::Transaction& begin() override {
     tick();
     sound_ = true;
-    txn_ = tried([this] { return &behind_.begin(); });
-    disk_.throw_if_dark();
+    txn_ = call_stripping_paths([this] { return &behind_.begin(); });
+    disk_.throw_if_power_lost();
     return *this;
   }
 
@@ -62,14 +62,14 @@ class LmdbDisk::Process final : public node::Store, private crdt::Transaction {
   }
 
   void abort() override { behind_.abort(); }
-  boost::system::result<void, node::CommitError> work_ahead() override {
-    return ended(tried([this] { return behind_.work_ahead(); }));
+  boost::system::result<void, node::CommitError> do_idle_work() override {
+    return ended(call_stripping_paths([this] { return behind_.do_idle_work(); }));
   }
   [[nodiscard]] node::StoreSize size() const override { return behind_.size(); }
-  [[nodiscard]] bool sound() const override { return sound_ && behind_.sound(); }
-  [[nodiscard]] std::optional<node::CommitError> refusal() const override {
-    auto refused = behind_.refusal();
-    if (refused) refused->message = disk_.without_names(refused->message);
+  [[nodiscard]] bool reads_ok() const override { return sound_ && behind_.reads_ok(); }
+  [[nodiscard]] std::optional<node::CommitError> why_unwritable() const override {
+    auto refused = behind_.why_unwritable();
+    if (refused) refused->message = disk_.strip_paths(refused->message);
     return refused;
   }
 
@@ -78,10 +78,9 @@ class LmdbDisk::Process final : public node::Store, private crdt::Transaction {
  private:
   boost::system::result<void, node::CommitError> ended(
       boost::system::result<void, node::CommitError> committed) {
-    disk_.throw_if_dark();
+    disk_.throw_if_power_lost();
     if (committed) return committed;
-    return node::CommitError(committed.error().kind,
-                             disk_.without_names(committed.error().message));
+    return node::CommitError(committed.error().kind, disk_.strip_paths(committed.error().message));
   }
 
   static std::unique_ptr<node::LmdbStore> open_lmdb(LmdbDisk& disk) {
@@ -91,9 +90,9 @@ class LmdbDisk::Process final : public node::Store, private crdt::Transaction {
     options.node = "node";
     options.map_bytes = kMapBytes;
     auto opened = node::LmdbStore::open(options);
-    disk.throw_if_dark();
+    disk.throw_if_power_lost();
     if (opened) return std::move(*opened);
-    throw std::runtime_error(disk.without_names(opened.error().message));
+    throw std::runtime_error(disk.strip_paths(opened.error().message));
   }
 
   std::optional<crdt::BytesView> get(crdt::BytesView key) override {
@@ -103,9 +102,9 @@ class LmdbDisk::Process final : public node::Store, private crdt::Transaction {
     tick();
     txn_->put(key, value);
   }
-  void fill(crdt::BytesView key, crdt::BytesView value) override {
+  void put_bulk(crdt::BytesView key, crdt::BytesView value) override {
     tick();
-    txn_->fill(key, value);
+    txn_->put_bulk(key, value);
   }
   void erase(crdt::BytesView key) override {
     tick();
@@ -122,23 +121,23 @@ class LmdbDisk::Process final : public node::Store, private crdt::Transaction {
   // Of one key or of many.
   [[nodiscard]] bool read_fails() {
     tick();
-    if (!disk_.misreads()) return false;
+    if (!disk_.read_fails_now()) return false;
     sound_ = false;
     return true;
   }
 
   void tick() {
-    if (disk_.goes_dark(Moment::kOperation)) disk_.throw_if_dark();
+    if (disk_.check_power(Moment::kOperation)) disk_.throw_if_power_lost();
   }
 
   // Without names in what is thrown.
   template <class Call>
-  std::invoke_result_t<Call> tried(const Call& call) {
+  std::invoke_result_t<Call> call_stripping_paths(const Call& call) {
     try {
       return call();
     } catch (const std::runtime_error& error) {
-      disk_.throw_if_dark();
-      throw std::runtime_error(disk_.without_names(error.what()));
+      disk_.throw_if_power_lost();
+      throw std::runtime_error(disk_.strip_paths(error.what()));
     }
   }
 
@@ -150,8 +149,9 @@ class LmdbDisk::Process final : public node::Store, private crdt::Transaction {
   bool sound_ = true;  // No read of the open transaction has failed.
 };
 
-LmdbDisk::LmdbDisk(const std::string& folder, const node::WriteBehind::Limits& limits, Dice dice)
-    : folder_(folder), limits_(limits), dice_(dice), files_(folder, *this) {
+LmdbDisk::LmdbDisk(const std::string& folder, const node::WriteBehind::Limits& limits,
+                   RandomStream random)
+    : folder_(folder), limits_(limits), random_(random), files_(folder, *this) {
   std::filesystem::create_directories(folder);
 }
 
@@ -159,24 +159,24 @@ std::unique_ptr<node::Store> LmdbDisk::open() { return std::make_unique<Process>
 
 // --- the power ---
 
-bool LmdbDisk::goes_dark(Moment moment) {
-  if (!dark_ && strikes(moment)) dark_ = moment;
-  return dark_.has_value();
+bool LmdbDisk::check_power(Moment moment) {
+  if (!power_lost_at_ && loses_power_at(moment)) power_lost_at_ = moment;
+  return power_lost_at_.has_value();
 }
 
-void LmdbDisk::throw_if_dark() const {
-  if (dark_) throw PowerLoss{*dark_};
+void LmdbDisk::throw_if_power_lost() const {
+  if (power_lost_at_) throw PowerLoss{*power_lost_at_};
 }
 
 // Where the power went within its work, it lost what was not synced.
 void LmdbDisk::end_process() {
-  if (std::exchange(dark_, std::nullopt)) files_.lose_power(dice_, false);
+  if (std::exchange(power_lost_at_, std::nullopt)) files_.lose_power(random_, false);
   Disk::end_process();
 }
 
 void LmdbDisk::recover() {
-  dark_.reset();
-  files_.lose_power(dice_, true);
+  power_lost_at_.reset();
+  files_.lose_power(random_, true);
   Disk::end_process();
 }
 
@@ -186,40 +186,41 @@ void LmdbDisk::set_lying(bool lying, std::uint64_t kept_percent) {
 
 // --- calls of the store ---
 
-UnsyncedFiles::Rules::Fate LmdbDisk::on_write() {
-  if (checked_by_hand_) return {};
-  if (dark_) return {EIO, false};
-  if (goes_dark(Moment::kOperation)) return {EIO, true};  // It may be on the disk by half.
-  if (fails(Remains::kNothing)) return {dice_.chance(1, 3) ? ENOSPC : EIO, false};
+UnsyncedFiles::FaultPolicy::Outcome LmdbDisk::on_write() {
+  if (faults_suspended_) return {};
+  if (power_lost_at_) return {EIO, false};
+  if (check_power(Moment::kOperation)) return {EIO, true};  // It may be on the disk by half.
+  if (fails(CommitOutcome::kNothing)) return {random_.chance(1, 3) ? ENOSPC : EIO, false};
   return {};
 }
 
-UnsyncedFiles::Rules::Fate LmdbDisk::on_sync() {
-  if (checked_by_hand_) return {};
-  if (goes_dark(Moment::kBeforeCommit) || fails(Remains::kEverything)) return {EIO, false};
+UnsyncedFiles::FaultPolicy::Outcome LmdbDisk::on_sync() {
+  if (faults_suspended_) return {};
+  if (check_power(Moment::kBeforeCommit) || fails(CommitOutcome::kEverything)) return {EIO, false};
   return {};
 }
 
 void LmdbDisk::on_synced() {
-  if (checked_by_hand_) return;
+  if (faults_suspended_) return;
   count_write();
-  static_cast<void>(goes_dark(Moment::kAfterCommit));
+  static_cast<void>(check_power(Moment::kAfterCommit));
 }
 
-std::uint64_t LmdbDisk::free_bytes() const { return full() && !checked_by_hand_ ? 0 : kFreeBytes; }
+std::uint64_t LmdbDisk::free_bytes() const { return full() && !faults_suspended_ ? 0 : kFreeBytes; }
 
 // --- what lies there ---
 
 bool LmdbDisk::flip_bit(crdt::Rng& rng) {
   std::unique_ptr<node::Store> opened;
-  checked_by_hand_ = true;
+  faults_suspended_ = true;
   if (process_ == nullptr) opened = open();
   crdt::Transaction& txn = process_->lmdb().begin();
   std::vector<std::pair<crdt::Bytes, crdt::Bytes>> rows;
-  txn.scan({}, node::WriteBehind::kFirstKey, [&](crdt::BytesView key, crdt::BytesView value) {
-    if (!value.empty()) rows.emplace_back(key, value);
-    return true;
-  });
+  txn.scan({}, node::WriteBehind::kReplayPositionKey,
+           [&](crdt::BytesView key, crdt::BytesView value) {
+             if (!value.empty()) rows.emplace_back(key, value);
+             return true;
+           });
   if (!rows.empty()) {
     auto& [key, value] = rows[rng.below(rows.size())];
     const std::uint64_t bit = rng.below(value.size() * 8);
@@ -227,7 +228,7 @@ bool LmdbDisk::flip_bit(crdt::Rng& rng) {
     txn.put(key, value);
   }
   const bool flipped = process_->lmdb().commit().has_value() && !rows.empty();
-  checked_by_hand_ = false;
+  faults_suspended_ = false;
   return flipped;
 }
 
@@ -244,7 +245,7 @@ Disk::Contents LmdbDisk::contents() const {
 
 void LmdbDisk::replace(Contents contents) {
   CHECK(process_ == nullptr);
-  checked_by_hand_ = true;
+  faults_suspended_ = true;
   std::filesystem::remove_all(folder_);
   std::filesystem::create_directory(folder_);
   for (const auto& [name, bytes] : contents) {
@@ -252,8 +253,8 @@ void LmdbDisk::replace(Contents contents) {
     file << bytes << std::flush;
     CHECK(file.good());
   }
-  files_.forget();
-  checked_by_hand_ = false;
+  files_.reset();
+  faults_suspended_ = false;
 }
 
 std::uint64_t LmdbDisk::bytes() const {
@@ -262,7 +263,7 @@ std::uint64_t LmdbDisk::bytes() const {
   return error ? 0 : size;
 }
 
-std::string LmdbDisk::without_names(std::string text) const {
+std::string LmdbDisk::strip_paths(std::string text) const {
   for (std::size_t at = 0; (at = text.find(folder_, at)) != std::string::npos;) {
     text.replace(at, folder_.size(), "its folder");
   }
@@ -278,8 +279,8 @@ Storage lmdb_storage(std::uint64_t seed) {
   const auto folder = std::make_shared<RunFolder>();
   const auto make = [folder, seed, limits = journal_limits(seed)](NodeIndex node, bool copy) {
     const std::string name = std::string(1, letter_of(node)) + (copy ? "-copy" : "");
-    Dice dice(seed, copy ? "lmdb copy" : "lmdb", node);
-    return std::make_unique<LmdbDisk>(folder->path() + "/" + name, limits, dice);
+    RandomStream random(seed, copy ? "lmdb copy" : "lmdb", node);
+    return std::make_unique<LmdbDisk>(folder->path() + "/" + name, limits, random);
   };
   return {make, {}};
 }

@@ -19,17 +19,17 @@
 #include <string>
 
 #include "node/engine/write_behind.h"
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 #include "simulation/disk/disk.h"
 #include "simulation/disk/storage.h"
 #include "simulation/disk/unsynced_files.h"
 
 namespace simulation {
 
-class LmdbDisk final : public Disk, private UnsyncedFiles::Rules {
+class LmdbDisk final : public Disk, private UnsyncedFiles::FaultPolicy {
  public:
   // In `folder`, which is made if it is not there: a path without links in it.
-  LmdbDisk(const std::string& folder, const node::WriteBehind::Limits& limits, Dice dice);
+  LmdbDisk(const std::string& folder, const node::WriteBehind::Limits& limits, RandomStream random);
 
   [[nodiscard]] std::unique_ptr<node::Store> open() override;
   void end_process() override;
@@ -44,22 +44,22 @@ class LmdbDisk final : public Disk, private UnsyncedFiles::Rules {
  private:
   class Process;
 
-  Fate on_write() override;
-  Fate on_sync() override;
+  Outcome on_write() override;
+  Outcome on_sync() override;
   void on_synced() override;
   [[nodiscard]] std::uint64_t free_bytes() const override;
 
   // Whether the power goes at this moment.
-  bool goes_dark(Moment moment);
-  void throw_if_dark() const;
-  [[nodiscard]] std::string without_names(std::string text) const;
+  bool check_power(Moment moment);
+  void throw_if_power_lost() const;
+  [[nodiscard]] std::string strip_paths(std::string text) const;
 
   std::string folder_;
   node::WriteBehind::Limits limits_;
-  Dice dice_;
-  Process* process_ = nullptr;    // The one that is open.
-  std::optional<Moment> dark_;    // When the power went.
-  bool checked_by_hand_ = false;  // What happens now is no work of the node's: nothing fails.
+  RandomStream random_;
+  Process* process_ = nullptr;           // The one that is open.
+  std::optional<Moment> power_lost_at_;  // When the power went.
+  bool faults_suspended_ = false;  // What happens now is no work of the node's: nothing fails.
   UnsyncedFiles files_;
 };
 

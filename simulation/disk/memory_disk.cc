@@ -5,16 +5,16 @@
 
 #include "crdt/base/check.h"
 #include "node/engine/write_behind.h"
-#include "simulation/disk/store_front.h"
+#include "simulation/disk/forwarding_store.h"
 
 namespace simulation {
 
 std::unique_ptr<node::Store> MemoryDisk::open() {
-  return wrap_ ? wrap_(*this) : std::make_unique<StoreFront>(*this);
+  return wrap_ ? wrap_(*this) : std::make_unique<ForwardingStore>(*this);
 }
 
 void MemoryDisk::tick(Moment moment) {
-  if (strikes(moment)) throw PowerLoss{moment};
+  if (loses_power_at(moment)) throw PowerLoss{moment};
 }
 
 crdt::Transaction& MemoryDisk::begin() {
@@ -31,12 +31,12 @@ boost::system::result<void, node::CommitError> MemoryDisk::commit() {
   }
   const bool wrote = rows_.transaction_wrote();
   if (wrote) tick(Moment::kBeforeCommit);
-  if (auto refused = refusal(); wrote && refused) {
+  if (auto refused = why_unwritable(); wrote && refused) {
     abort();
     return *std::move(refused);
   }
-  const bool kept = wrote && fails(Remains::kEverything);
-  if (kept || (wrote && fails(Remains::kNothing))) {
+  const bool kept = wrote && fails(CommitOutcome::kEverything);
+  if (kept || (wrote && fails(CommitOutcome::kNothing))) {
     kept ? keep_writes() : abort();
     return node::CommitError(node::CommitFailure::kIo, "I/O error (simulated)");
   }
@@ -45,7 +45,7 @@ boost::system::result<void, node::CommitError> MemoryDisk::commit() {
   return {};
 }
 
-std::optional<node::CommitError> MemoryDisk::refusal() const {
+std::optional<node::CommitError> MemoryDisk::why_unwritable() const {
   if (!full()) return std::nullopt;
   return node::CommitError(node::CommitFailure::kDiskFull, "no space left (simulated)");
 }
@@ -65,7 +65,8 @@ node::StoreSize MemoryDisk::size() const {
 std::uint64_t MemoryDisk::bytes() const {
   const Contents& all = rows_.contents();
   std::uint64_t total = rows_.size().used_bytes;
-  for (auto page = all.lower_bound(node::WriteBehind::kFirstKey); page != all.end(); ++page) {
+  for (auto page = all.lower_bound(node::WriteBehind::kReplayPositionKey); page != all.end();
+       ++page) {
     total -= page->first.size() + page->second.size();
   }
   return total;
@@ -89,7 +90,7 @@ void MemoryDisk::recover() {
 
 bool MemoryDisk::flip_bit(crdt::Rng& rng) {
   const Contents& all = rows_.contents();
-  const auto journal = all.lower_bound(node::WriteBehind::kFirstKey);
+  const auto journal = all.lower_bound(node::WriteBehind::kReplayPositionKey);
   const auto rows = static_cast<std::uint64_t>(std::distance(all.begin(), journal));
   if (rows == 0) return false;
   const auto& [key, value] = *std::next(all.begin(), static_cast<std::ptrdiff_t>(rng.below(rows)));
@@ -100,7 +101,7 @@ bool MemoryDisk::flip_bit(crdt::Rng& rng) {
 
 bool MemoryDisk::read_fails() {
   tick(Moment::kOperation);
-  if (!misreads()) return false;
+  if (!read_fails_now()) return false;
   sound_ = false;
   return true;
 }

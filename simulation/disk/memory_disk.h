@@ -26,9 +26,9 @@ class MemoryDisk final : public Disk, public node::Store, private crdt::Transact
   [[nodiscard]] boost::system::result<void, node::CommitError> commit() override;
   void abort() override;
   [[nodiscard]] node::StoreSize size() const override;
-  [[nodiscard]] std::optional<node::CommitError> refusal() const override;
+  [[nodiscard]] std::optional<node::CommitError> why_unwritable() const override;
 
-  [[nodiscard]] bool sound() const override { return sound_; }
+  [[nodiscard]] bool reads_ok() const override { return sound_; }
 
   [[nodiscard]] std::unique_ptr<node::Store> open() override;
   void end_process() override;

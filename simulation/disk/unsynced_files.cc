@@ -70,16 +70,16 @@ class UnsyncedFiles::Descriptor {
   int descriptor_ = -1;
 };
 
-UnsyncedFiles::UnsyncedFiles(std::string folder, Rules& rules)
-    : folder_(std::move(folder)), rules_(rules) {
+UnsyncedFiles::UnsyncedFiles(std::string folder, FaultPolicy& policy)
+    : folder_(std::move(folder)), policy_(policy) {
   CHECK(watched_folders().emplace(folder_, this).second);
 }
 
 UnsyncedFiles::~UnsyncedFiles() { watched_folders().erase(folder_); }
 
-void UnsyncedFiles::forget() {
+void UnsyncedFiles::reset() {
   files_.clear();
-  lies_.clear();
+  false_syncs_.clear();
   removed_.clear();
 }
 
@@ -87,7 +87,7 @@ void UnsyncedFiles::set_lying(bool lying, std::uint64_t kept_percent) {
   lying_ = lying;
   kept_percent_ = kept_percent;
   if (lying) return;
-  lies_.clear();
+  false_syncs_.clear();
   for (const std::string& name : std::exchange(removed_, {})) {
     ::syscall(SYS_unlinkat, AT_FDCWD, (folder_ + "/" + name).c_str(), 0);
   }
@@ -112,14 +112,14 @@ void UnsyncedFiles::keep_pages(int descriptor, const std::string& name, off_t of
 
 ssize_t UnsyncedFiles::write(int descriptor, const std::string& name, off_t offset,
                              std::size_t size, const std::function<ssize_t()>& write) {
-  const Rules::Fate fate = rules_.on_write();
+  const FaultPolicy::Outcome outcome = policy_.on_write();
   ssize_t written = 0;
-  if (fate.happens) {
+  if (outcome.happens) {
     keep_pages(descriptor, name, offset, size);
     written = write();
     if (written < 0) return written;
   }
-  int error = fate.error;
+  int error = outcome.error;
   const bool at_once = (::fcntl(descriptor, F_GETFL) & O_DSYNC) != 0;
   if (error == 0 && at_once && written > 0) {
     const std::uint64_t last = static_cast<std::uint64_t>(offset + written - 1) / kPageBytes;
@@ -137,8 +137,8 @@ int UnsyncedFiles::sync(const std::string& name) {
 int UnsyncedFiles::sync_pages(const std::string& name, std::uint64_t first, std::uint64_t last) {
   const auto found = files_.find(name);
   if (found == files_.end()) return 0;
-  const Rules::Fate fate = rules_.on_sync();
-  if (fate.happens) {
+  const FaultPolicy::Outcome outcome = policy_.on_sync();
+  if (outcome.happens) {
     File& file = found->second;
     File synced{file.own, file.size, {}};
     const auto end = file.pages.upper_bound(last);
@@ -151,10 +151,10 @@ int UnsyncedFiles::sync_pages(const std::string& name, std::uint64_t first, std:
       const off_t reached = synced.pages.empty() ? 0 : offset_of(synced.pages.rbegin()->first + 1);
       file.size = std::max(file.size, std::min(reached, file.own->size()));
     }
-    if (lying_) lies_.push_back(std::move(synced));
-    rules_.on_synced();
+    if (lying_) false_syncs_.push_back(std::move(synced));
+    policy_.on_synced();
   }
-  return fate.error;
+  return outcome.error;
 }
 
 int UnsyncedFiles::allocate(int descriptor, const std::string& name, off_t end) {
@@ -172,7 +172,7 @@ bool UnsyncedFiles::removes(const std::string& name) {
 
 // --- the power goes ---
 
-void UnsyncedFiles::put_back(const File& file) {
+void UnsyncedFiles::restore_pages(const File& file) {
   for (const auto& [page, old] : file.pages) {
     std::string whole = old;
     whole.resize(kPageBytes, '\0');
@@ -181,56 +181,57 @@ void UnsyncedFiles::put_back(const File& file) {
 }
 
 // As it was, or not there.
-void UnsyncedFiles::take_back(const File& file) {
-  put_back(file);
+void UnsyncedFiles::restore_file(const File& file) {
+  restore_pages(file);
   file.own->cut(file.size);
   if (file.size == 0) file.own->remove();
 }
 
-void UnsyncedFiles::lose_some(Dice& dice) {
+void UnsyncedFiles::lose_unsynced_pages(RandomStream& random) {
   enum Left : std::uint64_t { kNothing, kEverything, kBeginning, kAnyPages, kTornPages, kCount };
-  const std::uint64_t left = dice.below(kCount);
+  const std::uint64_t left = random.below(kCount);
   std::size_t pages = 0;
   for (const auto& [name, file] : files_) pages += file.pages.size();
-  std::size_t before = left == kBeginning ? dice.below(pages + 1) : 0;
+  std::size_t before = left == kBeginning ? random.below(pages + 1) : 0;
   for (auto& [name, file] : files_) {
     off_t size = file.size;
     const off_t now = file.own->size();
     for (auto at = file.pages.begin(); at != file.pages.end();) {
       const bool begins = before > 0;
       if (begins) --before;
-      const bool kept = left == kEverything || begins || (left >= kAnyPages && dice.chance(1, 2));
-      const bool torn = left == kTornPages && dice.chance(1, 2);
+      const bool kept = left == kEverything || begins || (left >= kAnyPages && random.chance(1, 2));
+      const bool torn = left == kTornPages && random.chance(1, 2);
       if (kept || torn) size = std::max(size, std::min(now, offset_of(at->first + 1)));
       if (torn) {
         std::string old = at->second;
         old.resize(kPageBytes, '\0');
-        const std::size_t cut = kSectorBytes * dice.between(1, kPageBytes / kSectorBytes - 1);
+        const std::size_t cut = kSectorBytes * random.between(1, kPageBytes / kSectorBytes - 1);
         file.own->write(offset_of(at->first) + static_cast<off_t>(cut), old.substr(cut));
       }
       at = kept || torn ? file.pages.erase(at) : std::next(at);
     }
-    put_back(file);
+    restore_pages(file);
     file.own->cut(size);
   }
 }
 
-void UnsyncedFiles::lose_power(Dice& dice, bool lies_too) {
-  const std::size_t kept = lies_too ? lies_.size() * kept_percent_ / 100 : lies_.size();
+void UnsyncedFiles::lose_power(RandomStream& random, bool undo_false_syncs) {
+  const std::size_t kept =
+      undo_false_syncs ? false_syncs_.size() * kept_percent_ / 100 : false_syncs_.size();
   std::vector<File> left;  // What is on the disk by chance goes with the lies before it.
-  if (lying_ && !lies_too) {
+  if (lying_ && !undo_false_syncs) {
     for (const auto& [name, file] : files_) left.push_back(file);
   }
-  if (kept < lies_.size()) {  // What is behind them is gone all the more.
-    for (const auto& [name, file] : files_) take_back(file);
+  if (kept < false_syncs_.size()) {  // What is behind them is gone all the more.
+    for (const auto& [name, file] : files_) restore_file(file);
   } else if (!files_.empty()) {
-    lose_some(dice);
+    lose_unsynced_pages(random);
   }
   files_.clear();
-  if (kept < lies_.size()) removed_.clear();  // They are still there.
-  for (; lies_.size() > kept; lies_.pop_back()) take_back(lies_.back());
-  if (lies_too) lies_.clear();
-  lies_.insert(lies_.end(), left.begin(), left.end());
+  if (kept < false_syncs_.size()) removed_.clear();  // They are still there.
+  for (; false_syncs_.size() > kept; false_syncs_.pop_back()) restore_file(false_syncs_.back());
+  if (undo_false_syncs) false_syncs_.clear();
+  false_syncs_.insert(false_syncs_.end(), left.begin(), left.end());
 }
 
 }  // namespace simulation

@@ -22,7 +22,7 @@
 #include <string>
 #include <vector>
 
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 
 namespace simulation {
 
@@ -32,23 +32,23 @@ class UnsyncedFiles {
   static constexpr std::size_t kSectorBytes = 512;  // What a disk writes whole.
 
   // What becomes of a call.
-  class Rules {
+  class FaultPolicy {
    public:
     // An `error` is returned, whether the call takes place or not.
-    struct Fate {
+    struct Outcome {
       int error = 0;
       bool happens = true;
     };
 
-    virtual ~Rules() = default;
-    [[nodiscard]] virtual Fate on_write() = 0;
-    [[nodiscard]] virtual Fate on_sync() = 0;  // Of what there is to sync.
+    virtual ~FaultPolicy() = default;
+    [[nodiscard]] virtual Outcome on_write() = 0;
+    [[nodiscard]] virtual Outcome on_sync() = 0;  // Of what there is to sync.
     virtual void on_synced() = 0;
     [[nodiscard]] virtual std::uint64_t free_bytes() const = 0;
   };
 
-  // Watches `folder`, a path without links in it. `rules` outlive this.
-  UnsyncedFiles(std::string folder, Rules& rules);
+  // Watches `folder`, a path without links in it. `policy` outlive this.
+  UnsyncedFiles(std::string folder, FaultPolicy& policy);
   ~UnsyncedFiles();
 
   UnsyncedFiles(const UnsyncedFiles&) = delete;
@@ -59,11 +59,11 @@ class UnsyncedFiles {
   void set_lying(bool lying, std::uint64_t kept_percent);
 
   // The power goes: unsynced pages are kept or not, or torn, as the dice fall; and syncs that do
-  // not hold are taken back, if `lies_too`. REQUIRES that nobody has the files open.
-  void lose_power(Dice& dice, bool lies_too);
+  // not hold are taken back, if `undo_false_syncs`. REQUIRES that nobody has the files open.
+  void lose_power(RandomStream& random, bool undo_false_syncs);
 
   // The files are others now.
-  void forget();
+  void reset();
 
   // --- the calls ---
   // `write` returns what the kernel said.
@@ -73,7 +73,7 @@ class UnsyncedFiles {
   [[nodiscard]] int allocate(int descriptor, const std::string& name, off_t end);
   // Whether a file is to be removed: not yet, where that may have to be taken back.
   [[nodiscard]] bool removes(const std::string& name);
-  [[nodiscard]] std::uint64_t free_bytes() const { return rules_.free_bytes(); }
+  [[nodiscard]] std::uint64_t free_bytes() const { return policy_.free_bytes(); }
 
  private:
   class Descriptor;
@@ -86,14 +86,14 @@ class UnsyncedFiles {
 
   void keep_pages(int descriptor, const std::string& name, off_t offset, std::size_t size);
   [[nodiscard]] int sync_pages(const std::string& name, std::uint64_t first, std::uint64_t last);
-  static void put_back(const File& file);
-  static void take_back(const File& file);
-  void lose_some(Dice& dice);
+  static void restore_pages(const File& file);
+  static void restore_file(const File& file);
+  void lose_unsynced_pages(RandomStream& random);
 
   std::string folder_;
-  Rules& rules_;
+  FaultPolicy& policy_;
   std::map<std::string, File> files_;  // With unsynced pages, by name.
-  std::vector<File> lies_;             // What each sync that does not hold would have to put back.
+  std::vector<File> false_syncs_;      // What each sync that does not hold would have to put back.
   std::vector<std::string> removed_;   // Meanwhile, by name.
   bool lying_ = false;
   std::uint64_t kept_percent_ = 0;

@@ -22,7 +22,7 @@ std::string file_user(std::uint64_t index) { return "UF" + std::to_string(index 
 }  // namespace
 
 bool FollowWorkload::runs_in(const Options& options) {
-  return options.personas > 0 && Dice(options.seed, "follows a file").chance(1, 2);
+  return options.personas > 0 && RandomStream(options.seed, "follows a file").chance(1, 2);
 }
 
 void FollowWorkload::schedule() {
@@ -36,17 +36,17 @@ void FollowWorkload::schedule() {
     const nlohmann::json own = {{kKeptUser, {{kOwnEmoji, {{"name", "own"}}}}}};
     operate("POST", "/onboard", own.dump(), {});
   });
-  for (Time at = 2s; at < options_.length; at += 1ms + dice_.exponential(kFileEditEvery))
+  for (Time at = 2s; at < options_.length; at += 1ms + random_.exponential(kFileEditEvery))
     scheduler_.at(at, [this] { edit(); });
 }
 
 void FollowWorkload::edit() {
-  const std::string user = file_user(dice_.below(kFileUsers));
-  const std::string emoji = dice_.chance(1, 2) ? ":house:" : ":fire:";
-  const std::string key = user + '/' + std::to_string(dice_.below(2)) + ".png";
-  const std::uint64_t percent = dice_.below(100);
+  const std::string user = file_user(random_.below(kFileUsers));
+  const std::string emoji = random_.chance(1, 2) ? ":house:" : ":fire:";
+  const std::string key = user + '/' + std::to_string(random_.below(2)) + ".png";
+  const std::uint64_t percent = random_.below(100);
   if (percent < 30) {
-    file_[user][emoji][0] = "name-" + std::to_string(dice_.below(3));
+    file_[user][emoji][0] = "name-" + std::to_string(random_.below(3));
   } else if (percent < 55) {
     file_[user][emoji][1] = key;
     if (!picture_labels_.contains(key)) replace_picture(key);
@@ -59,7 +59,7 @@ void FollowWorkload::edit() {
   } else if (user != kKeptUser) {
     file_.erase(user);
   }
-  publish(dice_.chance(1, 8));
+  publish(random_.chance(1, 8));
 }
 
 void FollowWorkload::replace_picture(const std::string& key) {
@@ -98,7 +98,7 @@ void FollowWorkload::operate(const std::string& method, const std::string& targe
       };
   scheduler_.after(2min, [ended] { ended(std::nullopt); });  // Longer than a node is paused.
   constexpr std::uint64_t kUuidHigh = 0xF0110;
-  cluster_.request(cluster_.balance(dice_.below(cluster_.size())),
+  cluster_.request(cluster_.route(random_.below(cluster_.size())),
                    {.uuid = {kUuidHigh, ++drawn_},
                     .listener = node::Listener::kAdmin,
                     .method = method,

@@ -11,8 +11,8 @@
 
 #include "simulation/check/persona_listing.h"
 #include "simulation/cluster/cluster.h"
-#include "simulation/core/dice.h"
 #include "simulation/core/failure.h"
+#include "simulation/core/random_stream.h"
 
 namespace simulation {
 
@@ -49,7 +49,7 @@ class FollowWorkload {
   const Options& options_;
   Cluster& cluster_;
   Scheduler& scheduler_;
-  Dice dice_{options_.seed, "followed file"};
+  RandomStream random_{options_.seed, "followed file"};
   File file_;
   std::map<std::string, std::string> picture_labels_;  // By key.
   PictureLabels labels_;

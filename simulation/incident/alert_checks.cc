@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "crdt/repository/repository.h"
 #include "simulation/core/node_clock.h"
 #include "slack/alerts/recorder.h"
@@ -27,7 +27,7 @@ std::string text_between(const std::string& text, std::string_view before, char 
 // Whether the product has taken a repeat of an ended alert for a new firing.
 bool is_resumed(const std::string& subject, const std::string& name) {
   const auto id = slack::alerts::FiringId::from_text(subject);
-  const auto start = crdt::number_in<std::int64_t>(name.substr(name.find('@') + 1));
+  const auto start = crdt::parse_integer<std::int64_t>(name.substr(name.find('@') + 1));
   return id && start && id->start != kRunBegins + std::chrono::seconds(*start);
 }
 
@@ -72,7 +72,7 @@ AlertIncident read_alert_incident(crdt::Repository& repository,
   out.resolved = incident.resolved();
   out.severity = incident.severity.value();
   out.title_conflicts_with_alert = std::ranges::any_of(incident.title.rivals, [](const auto* leaf) {
-    return slack::incident::is_alert_source(leaf->stamp.author);
+    return slack::incident::is_alert_source(leaf->origin.author);
   });
   std::vector<slack::incident::ChannelId> parts = slack::incident::sources_of(document);
   parts.push_back(id);
@@ -131,7 +131,7 @@ bool may_be_forgotten(const AlertIncident& incident, const std::vector<AlertInci
   constexpr Duration kReplicatedWithin = 1min;
   if (!incident.first_resolved) return false;
   const auto had_begun = [&](const std::string& firing) {
-    const auto start = crdt::number_in<std::int64_t>(firing.substr(firing.find('@') + 1));
+    const auto start = crdt::parse_integer<std::int64_t>(firing.substr(firing.find('@') + 1));
     return start <= (at + kReplicatedWithin) / 1s;
   };
   std::size_t openings = 0;  // Includes those of `incident`. A merged incident has several.
@@ -171,7 +171,8 @@ std::optional<Failure> check_acknowledged_step(const AcknowledgedAlertStep& done
   if (step.action == AlertAction::kDeliver) {
     const std::string missing = missing_of_delivery(step, incidents, remembered);
     if (missing.empty()) return std::nullopt;
-    return Failure{"safety", "no acknowledged alert is lost", missing + ": " + words_of(step)};
+    return Failure{"safety", "no acknowledged alert is lost",
+                   missing + ": " + description_of(step)};
   }
   const auto kept = [&](const AlertIncident& incident) {
     if (!incident.names.contains(done.incident)) return false;
@@ -181,7 +182,7 @@ std::optional<Failure> check_acknowledged_step(const AcknowledgedAlertStep& done
   };
   if (std::ranges::any_of(incidents, kept)) return std::nullopt;
   return Failure{"safety", "an alert undoes nothing that people set",
-                 done.incident + ": " + words_of(step)};
+                 done.incident + ": " + description_of(step)};
 }
 
 // Returns the names of the firings and the summarized groups that a resolver may have seen.
@@ -283,7 +284,7 @@ std::optional<Failure> check_firing_alerts(const std::vector<AlertIncident>& inc
     const auto accounts_for_it = [&](const AlertIncident& incident) {
       if (!incident.fired.contains(name) && !incident.fired.contains(group)) return false;
       if (incident.resolved) return may_be_forgotten(incident, incidents, kEndOfRun, remembered);
-      return crdt::number_in<int>(incident.severity).value_or(9) <= entry.second.second;
+      return crdt::parse_integer<int>(incident.severity).value_or(9) <= entry.second.second;
     };
     if (std::ranges::any_of(incidents, accounts_for_it)) continue;
     if (was_shown_unended(name, shown, incidents)) continue;

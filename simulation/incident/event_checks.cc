@@ -58,7 +58,7 @@ class EventChecker {
 
   [[nodiscard]] std::string words(const crdt::RequestId& id) const {
     const Command& step = evidence_.requests.at(id).step;
-    return to_text(step.at) + ' ' + words_of_incident_step(step);
+    return to_text(step.at) + ' ' + description_of_incident_step(step);
   }
 
   void check_handling(const StoredIncident& incident, const Activity& activity) {
@@ -126,7 +126,7 @@ class EventChecker {
     for (const crdt::Leaf& leaf : incident.document.leaves()) {
       if (!slack::incident::FieldId::from_path(leaf.path) || expected.contains(leaf.path)) continue;
       fail("replaying the events gives the stored fields",
-           "no event sets " + value_words(leaf.path, leaf.value, incident.key));
+           "no event sets " + describe_value(leaf.path, leaf.value, incident.key));
     }
     for (const auto& [path, value] : expected) {
       const auto is_stored = [&, &at = path](const std::string& wanted) {
@@ -139,7 +139,7 @@ class EventChecker {
         continue;
       }
       fail("replaying the events gives the stored fields",
-           "the store lacks " + value_words(path, value, incident.key));
+           "the store lacks " + describe_value(path, value, incident.key));
     }
   }
 

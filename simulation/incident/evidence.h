@@ -50,7 +50,7 @@ struct NoticePost {
   std::string id;  // In the message's metadata.
   std::string to;  // A channel or a user.
   Time sent{};
-  bool calm = false;  // No fault was active or recent.
+  bool fault_free = false;  // No fault was active or recent.
   // The rest is from the sender's store, and is empty if that was unreadable.
   std::string document{};
   std::vector<std::uint64_t> notices{};

@@ -106,7 +106,7 @@ class MessageChecker {
 
   void check_duplicate(const NoticePost& first, const NoticePost& second) {
     duplicated_.insert(second.to);
-    if (!second.known.covers(first.intent) && !(first.calm && second.calm)) {
+    if (!second.known.covers(first.intent) && !(first.fault_free && second.fault_free)) {
       const bool reminder = second.id.starts_with("reminder-");
       return coverage_.reach(reminder ? Mark::kReminderFromTwoOwners : Mark::kNoticeFromTwoOwners);
     }
@@ -154,16 +154,16 @@ class MessageChecker {
   [[nodiscard]] bool was_reminded_before_edit(const StoredIncident& stored,
                                               const slack::incident::Task& task) const {
     const crdt::Leaf* edit = task.text.shown;
-    if (edit == nullptr || edit->rank == crdt::kLowestRank) return false;
-    std::chrono::seconds others = task.core.created;
+    if (edit == nullptr || edit->timestamp == crdt::kCreationTimestamp) return false;
+    std::chrono::seconds others = task.header.created;
     crdt::for_each_below(stored.document, "t/" + std::string(task.id),
                          [&](const auto&, auto leaves, auto) {
                            for (const crdt::Leaf& leaf : leaves) {
-                             if (leaf.stamp.request == edit->stamp.request) continue;
-                             others = std::max(others, slack::second_of(leaf.rank));
+                             if (leaf.origin.request == edit->origin.request) continue;
+                             others = std::max(others, slack::second_of(leaf.timestamp));
                            }
                          });
-    return slack::second_of(edit->rank) <= others &&
+    return slack::second_of(edit->timestamp) <= others &&
            std::ranges::any_of(evidence_.posts, [&](const NoticePost& post) {
              return post.id.starts_with("reminder-") && post.to == stored.channel &&
                     kRunBegins + post.sent >= crdt::WallTime(others) &&

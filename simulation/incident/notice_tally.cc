@@ -15,7 +15,7 @@ namespace {
 
 using NoticeCounts = std::map<NoticeKey, std::size_t>;
 
-bool is_told_to_channel(std::string_view event) {
+bool is_announced_in_channel(std::string_view event) {
   if (event == "incident.declared_elsewhere" || event.ends_with("_corrected")) return false;
   return event.starts_with("incident.") || event.starts_with("update.") ||
          event == "task.finished" || event == "task.reopened" || event == "playbook.applied" ||
@@ -26,7 +26,7 @@ NoticeCounts notices_for(const slack::incident::Activity& activity, const std::s
   NoticeCounts counts;
   for (const slack::incident::Event& event : activity.events) {
     const std::string_view name = name_of(event.type);
-    if (is_told_to_channel(name)) {
+    if (is_announced_in_channel(name)) {
       counts[{NoticeKind::kChange, channel, channel, activity.actor}] = 1;
     }
     const bool is_role = name == "incident.lead_changed" || name == "incident.role_changed";
@@ -90,7 +90,7 @@ void tally_section_conflicts(const IncidentEvidence& evidence, const StoredIncid
                              std::map<NoticeKey, NoticeCount>& tally) {
   for (const std::string_view section : slack::incident::sections_in_conflict(incident.document)) {
     const auto versions = slack::incident::section_versions(incident.document, section);
-    const std::string& author = versions.back()->stamp.author;
+    const std::string& author = versions.back()->origin.author;
     const std::string link = '/' + incident.id().name() + "/postmortem|";
     const std::string what = "edited the " + std::string(section);
     const bool asked =
@@ -114,7 +114,7 @@ std::map<NoticeKey, NoticeCount> tally_notices(const IncidentEvidence& evidence,
     tally_section_conflicts(evidence, *incident, tally);
     for (const auto& conflict : slack::incident::find_conflicts(incident->document)) {
       for (const crdt::Leaf* rival : conflict.field.rivals) {
-        ++tally[{NoticeKind::kConflict, rival->stamp.author, channel}].least;
+        ++tally[{NoticeKind::kConflict, rival->origin.author, channel}].least;
       }
     }
   }

@@ -37,7 +37,7 @@ std::optional<Failure> check_people(const IncidentEvidence& evidence) {
       if (person.name == stored.name && person.time_zone == stored.time_zone) continue;
       return Failure{"safety", "the directory holds what Slack said", user + ": " + person.name};
     }
-    for (const auto& [replica, writes] : stored.document.context().entries()) {
+    for (const auto& [replica, writes] : stored.document.version().entries()) {
       if (writes <= kPersonWritesMax || evidence.far_clocks) continue;
       return Failure{"safety", "the directory is written only for a change", user};
     }

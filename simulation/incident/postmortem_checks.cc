@@ -43,7 +43,7 @@ std::optional<Failure> check_postmortems(const IncidentEvidence& evidence, Cover
         // A merge may still be under way.
         return Failure{incident.merged ? "liveness" : "safety",
                        "a postmortem keeps every paragraph",
-                       remaining->key + " lacks " + words_of_incident_step(step)};
+                       remaining->key + " lacks " + description_of_incident_step(step)};
       }
       const auto versions = slack::incident::section_versions(document, paragraph->section);
       coverage.reach(versions.size() > 1 ? Mark::kParagraphInConflict : Mark::kParagraphKept);

@@ -83,9 +83,9 @@ bool names_holder(std::string_view type) {
   return is_among(type, {"incident.lead_changed", "incident.role_changed"});
 }
 
-class ReferenceWalk {
+class ReferenceFold {
  public:
-  ReferenceWalk(const ChannelId& id, const crdt::Document& document, ReferenceFacts& facts)
+  ReferenceFold(const ChannelId& id, const crdt::Document& document, ReferenceFacts& facts)
       : id_(id),
         incident_(slack::incident::read_incident(document, id)),
         tasks_(slack::incident::read_tasks(document).tasks),
@@ -132,8 +132,8 @@ class ReferenceWalk {
     const auto ref = event.task.empty() ? slack::incident::parse_ref(event.label) : std::nullopt;
     const auto found = std::ranges::find_if(tasks_, [&](const auto& task) {
       if (!ref) return task.id == event.task;
-      return task.core.number == ref->number && task.id.starts_with(ref->id) &&
-             (ref->letter == 0 || ref->letter == task.core.letter);
+      return task.header.number == ref->number && task.id.starts_with(ref->id) &&
+             (ref->suffix == 0 || ref->suffix == task.header.suffix);
     });
     return found == tasks_.end() ? nullptr : &*found;
   }
@@ -158,7 +158,7 @@ class ReferenceWalk {
     }
     if (const slack::incident::Task* task = task_of(event)) {
       out.fields["task"] = id_.name() + '#' + task->label();
-      out.measures["task_age"] = std::max<std::int64_t>(0, out.time - task->core.created.count());
+      out.measures["task_age"] = std::max<std::int64_t>(0, out.time - task->header.created.count());
     }
     return out;
   }
@@ -212,7 +212,7 @@ class ReferenceWalk {
   std::optional<std::int64_t> acknowledged_after_;
 };
 
-void walk_incidents(const StoredChannels& channels, const slack::incident::StatusSet& statuses,
+void fold_incidents(const StoredChannels& channels, const slack::incident::StatusSet& statuses,
                     ReferenceFacts& facts) {
   std::map<ChannelId, std::vector<crdt::Bytes>> histories;
   for (const auto& [id, channel] : channels) {
@@ -223,7 +223,7 @@ void walk_incidents(const StoredChannels& channels, const slack::incident::Statu
                    channel.records.end());
   }
   for (const auto& [id, records] : histories) {
-    ReferenceWalk(id, channels.at(id).document, facts).run(first_activities(records), statuses);
+    ReferenceFold(id, channels.at(id).document, facts).run(first_activities(records), statuses);
   }
 }
 
@@ -259,7 +259,7 @@ std::optional<ReferenceFacts> read_reference_facts(node::Store& store) {
   for (const auto& severity : settings.severities) {
     facts.severity_labels[severity.name] = severity.label;
   }
-  walk_incidents(channels, settings.statuses, facts);
+  fold_incidents(channels, settings.statuses, facts);
   return facts;
 }
 

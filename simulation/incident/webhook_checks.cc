@@ -127,7 +127,8 @@ std::optional<Failure> audit_webhooks(const Plan& plan, Cluster& cluster, NodeIn
     for (const auto& [key, document] : store.documents) {
       const auto status = document.leaves.find("status");
       if (failure || !key.starts_with("webhook/") || status == document.leaves.end()) continue;
-      const crdt::Leaf& latest = *std::ranges::max_element(status->second, {}, &crdt::Leaf::rank);
+      const crdt::Leaf& latest =
+          *std::ranges::max_element(status->second, {}, &crdt::Leaf::timestamp);
       using slack::work::DestinationStatus;
       if (slack::unpack<DestinationStatus>(latest.value).waiting == 0) continue;
       failure = Failure{"liveness", "after healing no webhook waits", key};

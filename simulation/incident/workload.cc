@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "simulation/check/boards.h"
 #include "simulation/incident/notice_tally.h"
 #include "simulation/incident/slack_requests.h"
@@ -33,12 +33,12 @@ const std::map<std::string, std::string>& incident_config() {
 
 bool is_held_elsewhere(const std::string& key, const DocumentView& document,
                        const std::vector<Outline>& others) {
-  return std::ranges::all_of(document.context.entries(), [&](const auto& entry) {
+  return std::ranges::all_of(document.version.entries(), [&](const auto& entry) {
     const auto& [replica, counter] = entry;
     const crdt::Dot last{replica, counter};
     return std::ranges::any_of(others, [&](const Outline& other) {
-      const auto context = other.contexts.find(key);
-      return context != other.contexts.end() && context->second.covers(last);
+      const auto version = other.versions.find(key);
+      return version != other.versions.end() && version->second.covers(last);
     });
   });
 }
@@ -46,11 +46,11 @@ bool is_held_elsewhere(const std::string& key, const DocumentView& document,
 }  // namespace
 
 IncidentWorkload::IncidentWorkload(const Plan& plan, Cluster& cluster, Scheduler& scheduler,
-                                   std::function<bool()> calm, OnSent on_sent)
+                                   std::function<bool()> fault_free, OnSent on_sent)
     : plan_(plan),
       cluster_(cluster),
       scheduler_(scheduler),
-      calm_(std::move(calm)),
+      fault_free_(std::move(fault_free)),
       on_sent_(std::move(on_sent)),
       slack_(cluster.api().slack()) {}
 
@@ -74,7 +74,7 @@ void IncidentWorkload::schedule() {
   cluster_.api().observe_sending([this](NodeIndex from, const node::ApiCall& call, bool refused) {
     note_call(from, call, refused);
   });
-  for (const Time at : kConfiguredAt) scheduler_.at(at, [this] { configure(cluster_.balance(0)); });
+  for (const Time at : kConfiguredAt) scheduler_.at(at, [this] { configure(cluster_.route(0)); });
   for (const Command& step : plan_.incidents) {
     scheduler_.at(step.at, [this, &step] { perform(step); });
   }
@@ -105,9 +105,9 @@ void IncidentWorkload::perform(const Command& step) {
   if (has_text(step.text, "declare ")) {
     keys_.insert(slack::incident::ChannelId::placeholder(slack_.setup().team, id).incident_key());
   }
-  open_ += 1 + step.doubles.size();
+  open_ += 1 + step.duplicates.size();
   deliver(parcel, step.attempts.front(), 0);
-  for (const Delivery& again : step.doubles) {
+  for (const Delivery& again : step.duplicates) {
     scheduler_.after(again.after, [this, parcel, &again] { deliver(parcel, again, std::nullopt); });
   }
 }
@@ -147,8 +147,8 @@ std::string IncidentWorkload::take_event(std::string_view type) {
 void IncidentWorkload::deliver(const Parcel& parcel, const Delivery& delivery,
                                std::optional<std::size_t> attempt) {
   const slack::fake::SignedRequest sent =
-      delivery.resigned ? signer_.sign_body(parcel.first.body, now()) : parcel.first;
-  const NodeIndex node = cluster_.balance(delivery.node);
+      delivery.signed_again ? signer_.sign_body(parcel.first.body, now()) : parcel.first;
+  const NodeIndex node = cluster_.route(delivery.node);
   note_delivery(parcel.id, node);
   on_sent_(parcel.id, std::stoll(sent.timestamp));
   const auto finish = [this, parcel, attempt, over = std::make_shared<bool>()](
@@ -188,7 +188,7 @@ void IncidentWorkload::note_delivery(const crdt::RequestId& id, NodeIndex node) 
 }
 
 bool IncidentWorkload::accept(const Parcel& parcel, const node::HttpReply& reply) {
-  const auto answer = slack::fake::SlackWorkspace::judge(reply.status, reply.body);
+  const auto answer = slack::fake::SlackWorkspace::classify_reply(reply.status, reply.body);
   if (answer == slack::fake::Answer::kRefused) return false;
   const Command& step = *parcel.step;
   // The response to an event has no body, but adding a task always changes something.
@@ -211,7 +211,7 @@ void IncidentWorkload::note_call(NodeIndex from, const node::ApiCall& call, bool
   if (refused)
     return observed_.refusals.push_back({std::string(call.method), to, scheduler_.now()});
   NoticePost post{post_id(slack::child(arguments, "metadata").dump()), to, scheduler_.now(),
-                  calm_()};
+                  fault_free_()};
   if (!has_text(post.id, "-") || !(channels_.contains(to) || to.starts_with("UI"))) return;
   for (const std::string& key : keys_) {
     const auto document = stored_document(cluster_.store(from), notice_key_of(key));
@@ -220,9 +220,9 @@ void IncidentWorkload::note_call(NodeIndex from, const node::ApiCall& call, bool
     post.document = key;
     post.notices = slack::incident::read_notice_record(*document).intents.at(post.id).notice_ids();
     post.intent = intent->dot;
-    post.known = document->context();
+    post.known = document->version();
     if (const auto incident = stored_document(cluster_.store(from), key))
-      post.incident_known = incident->context();
+      post.incident_known = incident->version();
     break;
   }
   observed_.posts.push_back(std::move(post));

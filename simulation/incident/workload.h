@@ -20,9 +20,9 @@ class IncidentWorkload {
   // Told about each delivery, with the second in which it was signed.
   using OnSent = std::function<void(const crdt::RequestId&, std::int64_t second)>;
 
-  // `calm` returns whether no fault is active or recent.
+  // `fault_free` returns whether no fault is active or recent.
   IncidentWorkload(const Plan& plan, Cluster& cluster, Scheduler& scheduler,
-                   std::function<bool()> calm, OnSent on_sent);
+                   std::function<bool()> fault_free, OnSent on_sent);
 
   void schedule();
   // Stores the settings and playbooks that `node` lacks.
@@ -58,7 +58,7 @@ class IncidentWorkload {
   const Plan& plan_;
   Cluster& cluster_;
   Scheduler& scheduler_;
-  std::function<bool()> calm_;
+  std::function<bool()> fault_free_;
   OnSent on_sent_;
   slack::fake::SlackWebApi& slack_;
   slack::fake::SlackWorkspace signer_{kSigningSecret};

@@ -39,8 +39,8 @@ gossip::Config gossip_config(const std::string& self, const std::set<std::string
   // 200 ms, offers take 46 of 59 messages for each operation: under steady load
   // no cursor is ever as far as the rows that are offered by their source.
   config.offer_after = 30s;
-  config.linger = 3s;  // Without: 15 messages more.
-  config.park_for = 2s;
+  config.ack_delay = 3s;  // Without: 15 messages more.
+  config.push_buffer_timeout = 2s;
   // A loss shows with the next message. Half of the 10 s: the rest is for dialling and repair.
   config.ping_after = 5s;
   config.probe_every = 4s;  // Of whom nothing is asked: each probe is two messages.
@@ -74,14 +74,15 @@ void MaelstromNode::start(Instant now, const Envelope& init) {
     out_.push_back(refusal(init, ErrorCode::kNotSupported, "this is for " + most + " nodes"));
     return;
   }
-  crdt::ReplicaId run;
-  while (run.value == 0) run.value = rng_.next();
-  repository_.begin_run(run);
+  crdt::ReplicaId replica_id;
+  while (replica_id.value == 0) replica_id.value = rng_.next();
+  repository_.begin_epoch(replica_id);
   // JSON's numbers are exact up to 2^53 wherever they pass.
   const std::uint64_t first_stream = rng_.below(std::uint64_t{1} << 52);
-  running_.emplace(repository_, run, config, *self, crdt::draw_seed(rng_), first_stream, workload_);
+  running_.emplace(repository_, replica_id, config, *self, crdt::draw_seed(rng_), first_stream,
+                   workload_);
   dial_at_ = now + kDialAfter;
-  init_ = Held{init, now + kInitMax};
+  init_ = PendingInit{init, now + kInitMax};
 }
 
 std::vector<std::string> MaelstromNode::step(Instant now, std::span<const std::string> lines) {
@@ -89,7 +90,7 @@ std::vector<std::string> MaelstromNode::step(Instant now, std::span<const std::s
   if (!running_) CHECK(repository_.open());
   for (const std::string& line : lines) take_line(now, line);
   if (running_) {
-    tell_peer(now, running_->streams.wake(now));
+    deliver_to_peer(now, running_->streams.wake(now));
     if (dial_at_ && *dial_at_ <= now) dial_at_.reset();
     gossip(now);
   }
@@ -112,7 +113,7 @@ void MaelstromNode::take_line(Instant now, const std::string& line) {
   if (type == "init") return start(now, *envelope);
   if (type == kStreamType || type == kResetType) {
     // Before init the message is dropped. Its sender times out and dials again.
-    if (running_) tell_peer(now, running_->streams.receive(now, *envelope));
+    if (running_) deliver_to_peer(now, running_->streams.receive(now, *envelope));
     return;
   }
   if (running_) return answer(*envelope);
@@ -121,7 +122,8 @@ void MaelstromNode::take_line(Instant now, const std::string& line) {
 
 void MaelstromNode::answer(const Envelope& request) {
   out_.push_back(running_->service.answer(request));
-  for (const auto& [seq, change] : running_->service.take_made()) running_->peer.push(seq, change);
+  for (const auto& [seq, change] : running_->service.take_changes())
+    running_->peer.push(seq, change);
 }
 
 void MaelstromNode::answer_init(Instant now) {
@@ -130,7 +132,7 @@ void MaelstromNode::answer_init(Instant now) {
   init_.reset();
 }
 
-void MaelstromNode::tell_peer(Instant now, const std::vector<StreamEvent>& events) {
+void MaelstromNode::deliver_to_peer(Instant now, const std::vector<StreamEvent>& events) {
   gossip::Peer& peer = running_->peer;
   for (const StreamEvent& event : events) {
     switch (event.kind) {

@@ -69,7 +69,7 @@ class MaelstromNode {
     gossip::Peer peer;
     Streams streams;
   };
-  struct Held {
+  struct PendingInit {
     Envelope request;
     crdt::Instant until;
   };
@@ -78,7 +78,7 @@ class MaelstromNode {
   void start(crdt::Instant now, const Envelope& init);
   void answer(const Envelope& request);
   void answer_init(crdt::Instant now);
-  void tell_peer(crdt::Instant now, const std::vector<StreamEvent>& events);
+  void deliver_to_peer(crdt::Instant now, const std::vector<StreamEvent>& events);
   void gossip(crdt::Instant now);
 
   node::Store& store_;
@@ -87,7 +87,7 @@ class MaelstromNode {
   crdt::Repository repository_;
   std::optional<Running> running_;
   std::optional<crdt::Instant> dial_at_;
-  std::optional<Held> init_;  // Not answered yet.
+  std::optional<PendingInit> init_;  // Not answered yet.
   std::vector<Envelope> out_;
   std::vector<std::string> notices_;
 };

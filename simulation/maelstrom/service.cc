@@ -40,13 +40,13 @@ const crdt::Document& Service::document(const std::string& key) {
 template <class Operate>
 void Service::change(const std::string& key, Operate operate) {
   const crdt::RequestId request{self_.value, ++requests_};
-  crdt::Edit edit(document(key), self_, {request, {}}, crdt::kLowestRank,
-                  repository_.previous_context(key));
+  crdt::Edit edit(document(key), self_, {request, {}}, crdt::kCreationTimestamp,
+                  repository_.previous_version(key));
   operate(edit);
   crdt::Change change{{{key, edit.finish()}}, {}};
   const auto outcome = repository_.apply(change);
   CHECK(outcome && outcome->applied == crdt::Applied::kApplied);
-  made_.emplace_back(outcome->seq, std::move(change));
+  changes_.emplace_back(outcome->seq, std::move(change));
 }
 
 Envelope Service::answer(const Envelope& request) {
@@ -55,9 +55,9 @@ Envelope Service::answer(const Envelope& request) {
     return reply(request, {{"type", "echo_ok"}, {"echo", request.body.value("echo", Json())}});
   }
   if (type == "generate") {
-    const std::string run = crdt::to_hex(crdt::big_endian(self_.value));
+    const std::string replica_id = crdt::to_hex(crdt::big_endian(self_.value));
     return reply(request,
-                 {{"type", "generate_ok"}, {"id", run + "-" + std::to_string(++requests_)}});
+                 {{"type", "generate_ok"}, {"id", replica_id + "-" + std::to_string(++requests_)}});
   }
   if (type == "topology") {
     read_key_ = kBroadcastKey;

@@ -27,14 +27,14 @@ class Service {
   static constexpr std::size_t kElementBytesMax = 80;
 
   // A change that was made here, and the row that logs it.
-  using Made = std::pair<std::uint64_t, crdt::Change>;
+  using LocalChange = std::pair<std::uint64_t, crdt::Change>;
 
   // `workload`: "broadcast", "g-set", "g-counter", "pn-counter"; or empty.
   Service(crdt::Repository& repository, crdt::ReplicaId self, const std::string& workload);
 
   [[nodiscard]] Envelope answer(const Envelope& request);
 
-  [[nodiscard]] std::vector<Made> take_made() { return std::exchange(made_, {}); }
+  [[nodiscard]] std::vector<LocalChange> take_changes() { return std::exchange(changes_, {}); }
 
  private:
   Envelope add_element(const Envelope& request, const std::string& key, const char* field);
@@ -49,7 +49,7 @@ class Service {
   crdt::ReplicaId self_;
   std::uint64_t requests_ = 0;  // That changed something or drew an id.
   std::string read_key_;        // The document that a read reads; empty while that is unknown.
-  std::vector<Made> made_;
+  std::vector<LocalChange> changes_;
 };
 
 }  // namespace simulation::maelstrom

@@ -24,7 +24,7 @@ LinkId Streams::dial(Instant now, const std::string& peer) {
   return stream.link;
 }
 
-void Streams::say(const Name& name, const char* type, Json body) {
+void Streams::send_message(const Name& name, const char* type, Json body) {
   const auto& [peer, number, dialled] = name;
   body["type"] = type;
   body["number"] = number;
@@ -36,7 +36,8 @@ void Streams::send(LinkId link, crdt::BytesView bytes) {
   const auto name = names_.find(link);
   if (name == names_.end()) return;  // Reset meanwhile; whoever sends learns of it next.
   Stream& stream = streams_.at(name->second);
-  say(name->second, kStreamType, {{"place", stream.sent++}, {"bytes", crdt::to_hex(bytes)}});
+  send_message(name->second, kStreamType,
+               {{"place", stream.sent++}, {"bytes", crdt::to_hex(bytes)}});
 }
 
 void Streams::close(LinkId link) {
@@ -44,11 +45,11 @@ void Streams::close(LinkId link) {
   if (name != names_.end()) (void)drop(Name(name->second), "closed here", true);
 }
 
-StreamEvent Streams::drop(const Name& name, const std::string& reason, bool tell) {
+StreamEvent Streams::drop(const Name& name, const std::string& reason, bool notify_peer) {
   const auto found = streams_.find(name);
   CHECK(found != streams_.end());
   const LinkId link = found->second.link;
-  if (tell) say(name, kResetType, Json::object());
+  if (notify_peer) send_message(name, kResetType, Json::object());
   names_.erase(link);
   streams_.erase(found);
   return {StreamEvent::Kind::kClosed, link, {}, reason};
@@ -69,33 +70,33 @@ std::vector<StreamEvent> Streams::receive(Instant now, const Envelope& envelope)
     if (!known) return {};
     return {drop(name, "a message between them was lost", false)};
   }
-  const auto place = body.find("place");
+  const auto sequence = body.find("place");
   const auto bytes = body.find("bytes");
-  if (place == body.end() || !place->is_number_unsigned() || bytes == body.end() ||
+  if (sequence == body.end() || !sequence->is_number_unsigned() || bytes == body.end() ||
       !bytes->is_string()) {
     return {};
   }
   std::vector<StreamEvent> events;
   if (!known) {
     // Place 1 cannot overtake place 0 here: the handshake waits for an answer between them.
-    if (!theirs || *place != 0) {
-      say(name, kResetType, Json::object());
+    if (!theirs || *sequence != 0) {
+      send_message(name, kResetType, Json::object());
       return {};
     }
     events.push_back({StreamEvent::Kind::kOpened, open(name).link, {}, {}});
   }
   std::vector<StreamEvent> taken =
-      take(now, name, place->get<std::uint64_t>(), crdt::from_hex(bytes->get<std::string>()));
+      take(now, name, sequence->get<std::uint64_t>(), crdt::from_hex(bytes->get<std::string>()));
   std::move(taken.begin(), taken.end(), std::back_inserter(events));
   return events;
 }
 
-std::vector<StreamEvent> Streams::take(Instant now, const Name& name, std::uint64_t place,
+std::vector<StreamEvent> Streams::take(Instant now, const Name& name, std::uint64_t sequence,
                                        Bytes bytes) {
   Stream& stream = streams_.at(name);
-  if (place < stream.received) return {};
+  if (sequence < stream.received) return {};
   const bool waited = !stream.early.empty();
-  stream.early.emplace(place, std::move(bytes));
+  stream.early.emplace(sequence, std::move(bytes));
   StreamEvent event{StreamEvent::Kind::kBytes, stream.link, {}, {}};
   while (!stream.early.empty() && stream.early.begin()->first == stream.received) {
     event.bytes += stream.early.begin()->second;

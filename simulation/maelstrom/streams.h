@@ -84,10 +84,10 @@ class Streams {
   };
 
   Stream& open(const Name& name);
-  void say(const Name& name, const char* type, Json body);
-  std::vector<StreamEvent> take(crdt::Instant now, const Name& name, std::uint64_t place,
+  void send_message(const Name& name, const char* type, Json body);
+  std::vector<StreamEvent> take(crdt::Instant now, const Name& name, std::uint64_t sequence,
                                 crdt::Bytes bytes);
-  StreamEvent drop(const Name& name, const std::string& reason, bool tell);
+  StreamEvent drop(const Name& name, const std::string& reason, bool notify_peer);
 
   std::string self_;
   std::uint64_t next_number_;

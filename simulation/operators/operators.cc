@@ -17,101 +17,104 @@ constexpr Duration kPauseMax = 4s;
 }  // namespace
 
 Operators::Operators(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Coverage& coverage,
-                     Gatekeeper& gatekeeper, Hooks hooks)
+                     OperatorChecker& checker, Hooks hooks)
     : plan_(plan),
       cluster_(cluster),
       scheduler_(scheduler),
       coverage_(coverage),
-      gatekeeper_(gatekeeper),
+      operator_checker_(checker),
       hooks_(std::move(hooks)),
-      dice_(plan.options.seed, "operators"),
+      random_(plan.options.seed, "operators"),
       seed_(operator_seed(plan.options.seed)),
-      states_(plan.orders.size()) {
+      states_(plan.operator_steps.size()) {
   for (NodeIndex node = 0; node < plan.options.members; ++node) {
-    letters_[letter_of(node)] = public_key_of(identity_of(plan.options.seed, node, 0));
+    suffixes_[letter_of(node)] = public_key_of(identity_of(plan.options.seed, node, 0));
   }
 }
 
 void Operators::schedule() {
-  for (std::size_t i = 0; i < plan_.orders.size(); ++i) {
+  for (std::size_t i = 0; i < plan_.operator_steps.size(); ++i) {
     ++open_;
-    scheduler_.at(plan_.orders[i].at, [this, i] { give(i); });
+    scheduler_.at(plan_.operator_steps[i].at, [this, i] { execute(i); });
   }
 }
 
-bool Operators::calm() const { return scheduler_.now() > busy_until_; }
+bool Operators::fault_free() const { return scheduler_.now() > busy_until_; }
 
-bool Operators::all_told() const { return hurried_ && scheduler_.now() > *hurried_ + kRecoversIn; }
+bool Operators::fully_propagated() const {
+  return expedited_ && scheduler_.now() > *expedited_ + kRecoveryTime;
+}
 
-NodeIndex Operators::machine_of(std::size_t order) const {
-  return static_cast<NodeIndex>(plan_.orders[order].about.front() - 'a');
+NodeIndex Operators::machine_of(std::size_t step) const {
+  return static_cast<NodeIndex>(plan_.operator_steps[step].subject.front() - 'a');
 }
 
 // Load balancers and people ask those that serve.
-NodeIndex Operators::peer_for(std::size_t order) const {
-  const std::vector<NodeIndex>& peers = plan_.orders[order].peers;
+NodeIndex Operators::peer_for(std::size_t step) const {
+  const std::vector<NodeIndex>& peers = plan_.operator_steps[step].peers;
   for (std::size_t i = 0; i < peers.size(); ++i) {
-    const NodeIndex peer = peers[(states_[order].tries + i) % peers.size()];
-    if (cluster_.place(peer) == Place::kServes) return peer;
+    const NodeIndex peer = peers[(states_[step].tries + i) % peers.size()];
+    if (cluster_.role(peer) == MachineRole::kServing) return peer;
   }
-  return cluster_.balance(peers.front());
+  return cluster_.route(peers.front());
 }
 
-void Operators::give(std::size_t order) {
-  const OrderKind kind = plan_.orders[order].kind;
-  if (is_about_machine(kind)) busy_until_ = scheduler_.now() + kRecoversIn;
+void Operators::execute(std::size_t step) {
+  const OperatorAction kind = plan_.operator_steps[step].kind;
+  if (is_about_machine(kind)) busy_until_ = scheduler_.now() + kRecoveryTime;
   switch (kind) {
-    case OrderKind::kInvite:
-      return invite(order);
-    case OrderKind::kJoin:
-      return join(order);
-    case OrderKind::kDrain:
-      return change(order, gossip::RosterState::kDraining);
-    case OrderKind::kActivate:
-      return change(order, gossip::RosterState::kActive);
-    case OrderKind::kRemove:
-    case OrderKind::kForceOut:
-      return change(order, gossip::RosterState::kRemoved);
-    case OrderKind::kGrant:
-      return grant(order);
-    case OrderKind::kRevoke:
-      return revoke(order);
-    case OrderKind::kKnock:
-      return knock(order);
-    case OrderKind::kForget:
-      return forget(order);
-    case OrderKind::kExport:
-      return write_file(order);
-    case OrderKind::kImport:
-      return import_file(order);
+    case OperatorAction::kInvite:
+      return invite(step);
+    case OperatorAction::kJoin:
+      return join(step);
+    case OperatorAction::kDrain:
+      return change_state(step, gossip::RosterState::kDraining);
+    case OperatorAction::kActivate:
+      return change_state(step, gossip::RosterState::kActive);
+    case OperatorAction::kRemove:
+    case OperatorAction::kForceRemove:
+      return change_state(step, gossip::RosterState::kRemoved);
+    case OperatorAction::kGrant:
+      return grant(step);
+    case OperatorAction::kRevoke:
+      return revoke(step);
+    case OperatorAction::kUseToken:
+      return use_token(step);
+    case OperatorAction::kForget:
+      return forget(step);
+    case OperatorAction::kExport:
+      return write_file(step);
+    case OperatorAction::kImport:
+      return import_file(step);
   }
 }
 
-void Operators::done(std::size_t order) {
-  if (!std::exchange(states_[order].done, true)) --open_;
+void Operators::done(std::size_t step) {
+  if (!std::exchange(states_[step].done, true)) --open_;
 }
 
-void Operators::again(std::size_t order, const std::string& why) {
-  State& state = states_[order];
-  state.trouble = why;
-  coverage_.reach(Mark::kOrderRetried);
+void Operators::retry(std::size_t step, const std::string& why) {
+  State& state = states_[step];
+  state.last_error = why;
+  coverage_.reach(Mark::kOperatorStepRetried);
   ++state.tries;
-  const Duration pause = hurried_ ? kPauseHurried : dice_.between(kPauseMin, kPauseMax);
-  scheduler_.after(pause, [this, order] {
-    if (!states_[order].done) give(order);
+  const Duration pause = expedited_ ? kExpeditedPause : random_.between(kPauseMin, kPauseMax);
+  scheduler_.after(pause, [this, step] {
+    if (!states_[step].done) execute(step);
   });
 }
 
-std::string Operators::open_orders() const {
+std::string Operators::unfinished_steps() const {
   std::string text;
   for (std::size_t i = 0; i < states_.size(); ++i) {
     if (states_[i].done) continue;
-    text += (text.empty() ? "" : "; ") + words_of(plan_.orders[i]) + ": " + states_[i].trouble;
+    text += (text.empty() ? "" : "; ") + description_of(plan_.operator_steps[i]) + ": " +
+            states_[i].last_error;
   }
   return text;
 }
 
-void Operators::ask(NodeIndex peer, const Question& question, Then then) {
+void Operators::ask(NodeIndex peer, const Question& question, OnAnswer then) {
   node::HttpRequest request;
   request.listener = node::Listener::kAdmin;
   request.method = question.method;
@@ -120,14 +123,14 @@ void Operators::ask(NodeIndex peer, const Question& question, Then then) {
   request.cookie = question.cookie;
   request.csrf = true;
   request.idempotency_key = question.idempotency_key;
-  request.uuid = {0, ++asked_};
+  request.uuid = {0, ++requests_sent_};
   if (!question.body.is_null()) request.body = question.body.dump();
   const auto over = std::make_shared<bool>(false);
   const auto once = [over, then = std::move(then)](const Answer& answer) {
     if (!std::exchange(*over, true)) then(answer);
   };
   scheduler_.after(kAnswerWithin, [once] { once({}); });
-  audit_ledger_.sent(request, peer, cluster_.incarnation(peer));
+  audit_ledger_.sent(request, peer, cluster_.store_generation(peer));
   const node::Uuid uuid = request.uuid;
   cluster_.request(peer, std::move(request), [this, uuid, once](const auto& reply) {
     if (!reply) return once({});
@@ -140,7 +143,7 @@ void Operators::ask(NodeIndex peer, const Question& question, Then then) {
   });
 }
 
-std::string Operators::Answer::trouble() const {
+std::string Operators::Answer::error_text() const {
   if (status == 0) return "no answer";
   return body.is_object() ? body.value("error", "") : "";
 }
@@ -150,87 +153,89 @@ std::string Operators::Answer::trouble() const {
 namespace {
 
 // Another peer, or this one a little later, may say something else.
-bool refused_for_now(const Operators::Answer& answer) {
+bool is_temporary_failure(const Operators::Answer& answer) {
   return answer.status == 0 || answer.status == 503;
 }
 
 }  // namespace
 
-void Operators::grant(std::size_t order) {
-  const std::string& name = plan_.orders[order].about;
-  Dice dice(plan_.options.seed, "admin token", order << 16 | states_[order].tries);
-  const std::string token = node::draw_token(dice.rng(), name);
+void Operators::grant(std::size_t step) {
+  const std::string& name = plan_.operator_steps[step].subject;
+  RandomStream random(plan_.options.seed, "admin token", step << 16 | states_[step].tries);
+  const std::string token = node::draw_token(random.rng(), name);
   // Whoever gets no answer may have been heard: the token counts as given.
-  gatekeeper_.granted(name, token);
+  operator_checker_.granted(name, token);
   const json body{{"name", name},
                   {"role", "reader"},
                   {"hash", crdt::to_hex(gossip::view_of(node::hash_token(token)))}};
-  ask(peer_for(order), {"POST", "/admins/grant", body}, [this, order](const Answer& answer) {
-    if (refused_for_now(answer)) return again(order, answer.trouble());
-    done(order);  // Or somebody else did it, or the name was revoked.
+  ask(peer_for(step), {"POST", "/admins/grant", body}, [this, step](const Answer& answer) {
+    if (is_temporary_failure(answer)) return retry(step, answer.error_text());
+    done(step);  // Or somebody else did it, or the name was revoked.
   });
 }
 
-void Operators::revoke(std::size_t order) {
-  const std::string& name = plan_.orders[order].about;
-  ask_and_wait(order, peer_for(order), {"POST", "/admins/revoke", {{"name", name}}},
-               [this, order, name](const Answer& answer, const std::vector<NodeIndex>& holders) {
+void Operators::revoke(std::size_t step) {
+  const std::string& name = plan_.operator_steps[step].subject;
+  ask_and_wait(step, peer_for(step), {"POST", "/admins/revoke", {{"name", name}}},
+               [this, step, name](const Answer& answer, const std::vector<NodeIndex>& holders) {
                  // It may not have heard yet that anything was granted; in the end, whoever had is
                  // gone.
-                 if (answer.status == 404 && all_told()) return done(order);
-                 if (answer.status != 200) return again(order, answer.trouble());
-                 for (const NodeIndex holder : holders) gatekeeper_.revoked(name, holder);
-                 done(order);
+                 if (answer.status == 404 && fully_propagated()) return done(step);
+                 if (answer.status != 200) return retry(step, answer.error_text());
+                 for (const NodeIndex holder : holders) operator_checker_.revoked(name, holder);
+                 done(step);
                });
 }
 
-void Operators::knock(std::size_t order) {
-  const std::string& name = plan_.orders[order].about;
-  const NodeIndex peer = peer_for(order);
-  done(order);
-  const auto tokens = gatekeeper_.tokens().find(name);
-  if (tokens == gatekeeper_.tokens().end()) return;
-  const bool known = gatekeeper_.knows_revoked(name, peer);
-  const std::uint64_t incarnation = cluster_.incarnation(peer);
+void Operators::use_token(std::size_t step) {
+  const std::string& name = plan_.operator_steps[step].subject;
+  const NodeIndex peer = peer_for(step);
+  done(step);
+  const auto tokens = operator_checker_.tokens().find(name);
+  if (tokens == operator_checker_.tokens().end()) return;
+  const bool known = operator_checker_.knows_revoked(name, peer);
+  const std::uint64_t store_generation = cluster_.store_generation(peer);
   for (const std::string& token : tokens->second) {
-    ask(peer, {"GET", "/", {}, token}, [this, name, peer, known, incarnation](const Answer& said) {
-      if (!known || cluster_.incarnation(peer) != incarnation) return;
-      if (said.status == 401) coverage_.reach(Mark::kAdminRefused);
-      if (said.status == 200) gatekeeper_.let_in(name, peer);
-    });
+    ask(peer, {"GET", "/", {}, token},
+        [this, name, peer, known, store_generation](const Answer& response) {
+          if (!known || cluster_.store_generation(peer) != store_generation) return;
+          if (response.status == 401) coverage_.reach(Mark::kAdminRefused);
+          if (response.status == 200) operator_checker_.revoked_token_accepted(name, peer);
+        });
   }
 }
 
 void Operators::inspect(const std::vector<NodeIndex>& nodes) {
   const auto rosters = std::make_shared<std::map<NodeIndex, json>>();
   for (const NodeIndex node : nodes) {
-    ask(node, {"GET", "/peers", {}}, [this, node, rosters, all = nodes.size()](const Answer& said) {
-      if (said.status != 200) return gatekeeper_.silent(node);
-      (*rosters)[node] = said.body;
-      if (rosters->size() == all) gatekeeper_.check_rosters(*rosters);
-    });
-    for (const auto& granted : gatekeeper_.tokens()) {
+    ask(node, {"GET", "/peers", {}},
+        [this, node, rosters, all = nodes.size()](const Answer& response) {
+          if (response.status != 200) return operator_checker_.roster_unanswered(node);
+          (*rosters)[node] = response.body;
+          if (rosters->size() == all) operator_checker_.check_rosters(*rosters);
+        });
+    for (const auto& granted : operator_checker_.tokens()) {
       const std::string& name = granted.first;
       const bool revoked = std::any_of(nodes.begin(), nodes.end(), [&](NodeIndex by) {
-        return gatekeeper_.knows_revoked(name, by);
+        return operator_checker_.knows_revoked(name, by);
       });
       for (const std::string& token : revoked ? granted.second : std::vector<std::string>{}) {
-        ask(node, {"GET", "/", {}, token}, [this, name, node](const Answer& said) {
-          if (said.status == 200) gatekeeper_.let_in(name, node);
+        ask(node, {"GET", "/", {}, token}, [this, name, node](const Answer& response) {
+          if (response.status == 200) operator_checker_.revoked_token_accepted(name, node);
         });
       }
     }
   }
 }
 
-void Operators::forget(std::size_t order) {
-  const std::string& channel = plan_.orders[order].about;
+void Operators::forget(std::size_t step) {
+  const std::string& channel = plan_.operator_steps[step].subject;
   hooks_.on_forget(channel);
   const std::string key = slack::fake::SlackWorkspace::document_key(channel);
   const json body{{"channel", key.substr(key.find('/') + 1)}};
-  ask(peer_for(order), {"POST", "/forget", body}, [this, order](const Answer& answer) {
-    if (refused_for_now(answer)) return again(order, answer.trouble());
-    done(order);  // Or there was nothing to forget.
+  ask(peer_for(step), {"POST", "/forget", body}, [this, step](const Answer& answer) {
+    if (is_temporary_failure(answer)) return retry(step, answer.error_text());
+    done(step);  // Or there was nothing to forget.
   });
 }
 

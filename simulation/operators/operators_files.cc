@@ -33,69 +33,72 @@ std::optional<json> lines_of(node::Store& store) {
 
 // The first document of which `held` lacks something that is in `file`; empty where there is none.
 std::string lacking(const Outline& held, const Outline& file) {
-  for (const auto& [key, context] : file.contexts) {
-    const auto found = held.contexts.find(key);
-    if (found == held.contexts.end() || !found->second.covers(context)) return key;
+  for (const auto& [key, version] : file.versions) {
+    const auto found = held.versions.find(key);
+    if (found == held.versions.end() || !found->second.covers(version)) return key;
   }
   return "";
 }
 
 }  // namespace
 
-void Operators::write_file(std::size_t order) {
-  node::Store& store = cluster_.store(peer_for(order));
+void Operators::write_file(std::size_t step) {
+  node::Store& store = cluster_.store(peer_for(step));
   auto lines = lines_of(store);
-  if (!lines) return again(order, "its store cannot be read");
-  files_[plan_.orders[order].about] = {std::move(*lines), outline_of(store)};
-  done(order);
+  if (!lines) return retry(step, "its store cannot be read");
+  files_[plan_.operator_steps[step].subject] = {std::move(*lines), outline_of(store)};
+  done(step);
 }
 
 std::vector<Outline> Operators::files_to_import() const {
   std::vector<Outline> outlines;
   for (std::size_t i = 0; i < states_.size(); ++i) {
-    const auto file = files_.find(plan_.orders[i].about);
-    const bool open = plan_.orders[i].kind == OrderKind::kImport && !states_[i].done;
+    const auto file = files_.find(plan_.operator_steps[i].subject);
+    const bool open = plan_.operator_steps[i].kind == OperatorAction::kImport && !states_[i].done;
     if (open && file != files_.end()) outlines.push_back(file->second.outline);
   }
   return outlines;
 }
 
-void Operators::import_file(std::size_t order) {
-  const auto file = files_.find(plan_.orders[order].about);
-  if (file == files_.end()) return done(order);
-  const NodeIndex peer = peer_for(order);
-  const std::uint64_t incarnation = cluster_.incarnation(peer);
-  const auto then = [this, order, peer, incarnation, outline = file->second.outline](
+void Operators::import_file(std::size_t step) {
+  const auto file = files_.find(plan_.operator_steps[step].subject);
+  if (file == files_.end()) return done(step);
+  const NodeIndex peer = peer_for(step);
+  const std::uint64_t store_generation = cluster_.store_generation(peer);
+  const auto then = [this, step, peer, store_generation, outline = file->second.outline](
                         const Answer& answer, const std::vector<NodeIndex>& holders) {
-    if (answer.status != 200) return again(order, answer.trouble());
-    if (cluster_.incarnation(peer) != incarnation) return again(order, "its disk was lost");
+    if (answer.status != 200) return retry(step, answer.error_text());
+    if (cluster_.store_generation(peer) != store_generation)
+      return retry(step, "its disk was lost");
     coverage_.reach(Mark::kFileImported);
     for (const NodeIndex holder : holders) {
       const std::string key = lacking(outline_of(cluster_.store(holder)), outline);
-      if (!key.empty()) gatekeeper_.lacks(holder, key + " of an imported file");
+      if (!key.empty())
+        operator_checker_.missing_durable_change(holder, key + " of an imported file");
     }
-    done(order);
+    done(step);
   };
-  ask_and_wait(order, peer, {"POST", "/import", {{"lines", file->second.lines}}}, then);
+  ask_and_wait(step, peer, {"POST", "/import", {{"lines", file->second.lines}}}, then);
 }
 
-void Operators::ask_and_wait(std::size_t order, NodeIndex peer, Question question,
-                             const ThenHeld& then) {
-  Dice dice(plan_.options.seed, "write concern", order << 16 | states_[order].tries);
-  question.target += "?wait=" + dice.pick(std::vector<std::string>{"local", "2", "all"});
+void Operators::ask_and_wait(std::size_t step, NodeIndex peer, Question question,
+                             const OnDurable& then) {
+  RandomStream random(plan_.options.seed, "write concern", step << 16 | states_[step].tries);
+  question.target += "?wait=" + random.pick(std::vector<std::string>{"local", "2", "all"});
   const Time asked = scheduler_.now();
-  const std::uint64_t incarnation = cluster_.incarnation(peer);
-  ask(peer, question, [this, peer, asked, incarnation, then](const Answer& answer) {
+  const std::uint64_t store_generation = cluster_.store_generation(peer);
+  ask(peer, question, [this, peer, asked, store_generation, then](const Answer& answer) {
     std::vector<NodeIndex> holders;
     if (answer.status != 200) return then(answer, holders);
     const json& wait = answer.body.at("wait");
     for (const json& name : wait.at("durable_on")) {
       const auto node = static_cast<NodeIndex>(name.get<std::string>().front() - 'a');
       // That another's disk was lost is known a little later.
-      const bool whole = node == peer ? cluster_.incarnation(peer) == incarnation
-                                      : gatekeeper_.whole_since(node) + kRecoversIn < asked;
-      if (whole) holders.push_back(node);
-      if (node != peer) coverage_.reach(Mark::kHeldElsewhere);
+      const bool intact = node == peer
+                              ? cluster_.store_generation(peer) == store_generation
+                              : operator_checker_.intact_since(node) + kRecoveryTime < asked;
+      if (intact) holders.push_back(node);
+      if (node != peer) coverage_.reach(Mark::kDurableOnOtherPeer);
     }
     then(answer, holders);
   });

@@ -11,7 +11,7 @@ using nlohmann::json;
 
 namespace {
 
-constexpr std::chrono::hours kGoodFor{24};
+constexpr std::chrono::hours kTokenLifetime{24};
 
 std::optional<gossip::Token> complete(gossip::Token token, const json& given) {
   const auto key = gossip::private_key_from_hex(given.value("key", ""));
@@ -27,16 +27,16 @@ std::optional<gossip::Token> complete(gossip::Token token, const json& given) {
 }  // namespace
 
 // As node/cli/cluster/invite.cc does, and what the peer is told of it.
-std::pair<gossip::Token, json> Operators::draw_token(std::size_t order, const json& roster) {
-  Dice dice(plan_.options.seed, "invitation", order << 16 | states_[order].tries);
+std::pair<gossip::Token, json> Operators::draw_token(std::size_t step, const json& roster) {
+  RandomStream random(plan_.options.seed, "invitation", step << 16 | states_[step].tries);
   gossip::Token token;
   token.cluster = kClusterName;
-  token.seed = gossip::draw_signing_seed(dice.rng());
+  token.seed = gossip::draw_signing_seed(random.rng());
   token.operators = gossip::hash_of({verify_key_of(seed_)});
   gossip::TokenId id{};
-  dice.rng().fill(id);
+  random.rng().fill(id);
   const crdt::WallTime now = kRunBegins + scheduler_.now();
-  const auto expires = std::chrono::floor<std::chrono::seconds>(now) + kGoodFor;
+  const auto expires = std::chrono::floor<std::chrono::seconds>(now) + kTokenLifetime;
   token.permit =
       make_permit(token.cluster, seed_, id, expires,
                   roster.at("free_letter").get<std::string>().front(), verify_key_of(token.seed));
@@ -44,79 +44,80 @@ std::pair<gossip::Token, json> Operators::draw_token(std::size_t order, const js
   return {std::move(token), std::move(body)};
 }
 
-void Operators::make_token(std::size_t order, const OnToken& then) {
-  const NodeIndex peer = peer_for(order);
+void Operators::make_token(std::size_t step, const OnToken& then) {
+  const NodeIndex peer = peer_for(step);
   ask(peer, {"GET", "/peers", {}}, [=, this](const Answer& roster) {
-    if (roster.status != 200) return again(order, "no roster");
-    auto [token, body] = draw_token(order, roster.body);
+    if (roster.status != 200) return retry(step, "no roster");
+    auto [token, body] = draw_token(step, roster.body);
     ask(peer, {"POST", "/peers/invite", body},
-        [this, order, then, token = std::move(token)](const Answer& answer) {
-          if (answer.status != 200) return again(order, "no token: " + answer.trouble());
+        [this, step, then, token = std::move(token)](const Answer& answer) {
+          if (answer.status != 200) return retry(step, "no token: " + answer.error_text());
           const auto made = complete(token, answer.body);
-          if (!made) return again(order, "no whole token");
+          if (!made) return retry(step, "no whole token");
           then(*made);
         });
   });
 }
 
-void Operators::invite(std::size_t order) {
-  make_token(order, [this, order](const gossip::Token& token) {
-    tokens_.insert_or_assign(plan_.orders[order].about, token);
-    done(order);
+void Operators::invite(std::size_t step) {
+  make_token(step, [this, step](const gossip::Token& token) {
+    tokens_.insert_or_assign(plan_.operator_steps[step].subject, token);
+    done(step);
   });
 }
 
-void Operators::join(std::size_t order) {
-  const NodeIndex machine = machine_of(order);
-  State& state = states_[order];
-  if (state.clears_up) return change(order, gossip::RosterState::kRemoved);
+void Operators::join(std::size_t step) {
+  const NodeIndex machine = machine_of(step);
+  State& state = states_[step];
+  if (state.removes_previous_node) return change_state(step, gossip::RosterState::kRemoved);
   // An earlier order was late, and its node is there.
-  if (cluster_.belongs(machine) && hurried_) return done(order);
+  if (cluster_.is_member(machine) && expedited_) return done(step);
   // Its node is to be removed first, or another one joins there at this moment.
-  if (cluster_.belongs(machine) || joining_.contains(machine) || leaving_.contains(machine)) {
-    return again(order, "the machine is a member's");
+  if (cluster_.is_member(machine) || joining_.contains(machine) || leaving_.contains(machine)) {
+    return retry(step, "the machine is a member's");
   }
   if (state.folder == 0) state.folder = ++folders_;
-  const auto promised = tokens_.find(plan_.orders[order].token);
-  if (state.tokens.empty() && promised != tokens_.end()) state.tokens.push_back(promised->second);
+  const auto invited = tokens_.find(plan_.operator_steps[step].token);
+  if (state.tokens.empty() && invited != tokens_.end()) state.tokens.push_back(invited->second);
   if (state.next_token < state.tokens.size()) {
-    return join_with(order, state.tokens[state.next_token]);
+    return join_with(step, state.tokens[state.next_token]);
   }
-  make_token(order, [this, order](const gossip::Token& token) {
-    states_[order].tokens.push_back(token);
-    join(order);
+  make_token(step, [this, step](const gossip::Token& token) {
+    states_[step].tokens.push_back(token);
+    join(step);
   });
 }
 
 // Whoever sets a machine up again ends what ran there.
-void Operators::empty(NodeIndex machine) {
-  if (forced_out_.erase(machine) > 0 || cluster_.belongs(machine)) hooks_.on_loss(machine);
-  if (cluster_.running(machine)) cluster_.crash(machine, Death::kProcess);
-  cluster_.lose_contents(machine, {});
-  cluster_.set_place(machine, Place::kEmpty);
+void Operators::wipe(NodeIndex machine) {
+  if (force_removed_.erase(machine) > 0 || cluster_.is_member(machine)) hooks_.on_loss(machine);
+  if (cluster_.running(machine)) cluster_.crash(machine, CrashKind::kProcess);
+  cluster_.replace_contents(machine, {});
+  cluster_.set_role(machine, MachineRole::kEmpty);
   drained_.erase(machine);
   versions_.erase(machine);
-  gatekeeper_.replaced(machine);
+  operator_checker_.replaced(machine);
 }
 
-void Operators::join_with(std::size_t order, const gossip::Token& token) {
-  const NodeIndex machine = machine_of(order);
-  if (cluster_.place(machine) == Place::kLeft) {
-    empty(machine);
+void Operators::join_with(std::size_t step, const gossip::Token& token) {
+  const NodeIndex machine = machine_of(step);
+  if (cluster_.role(machine) == MachineRole::kRemoved) {
+    wipe(machine);
     coverage_.reach(Mark::kNodeReplaced);
   }
-  const State& state = states_[order];
+  const State& state = states_[step];
   const gossip::PrivateKey identity = identity_of(plan_.options.seed, machine, state.folder);
-  const crdt::Rng::Seed seed = Dice(plan_.options.seed, "join", order << 16 | state.tries).seed();
-  const auto joining = std::make_shared<Joining>(
+  const crdt::Rng::Seed seed =
+      RandomStream(plan_.options.seed, "join", step << 16 | state.tries).seed();
+  const auto joining = std::make_shared<JoinClient>(
       cluster_, scheduler_, machine,
-      Joining::Asked{token, request_to_join(token, identity, name_of(machine), name_of(machine)),
-                     identity},
+      JoinClient::Parameters{
+          token, request_to_join(token, identity, name_of(machine), name_of(machine)), identity},
       seed, [this, machine](NodeIndex sponsor) { hooks_.on_join_step(machine, sponsor); },
-      [this, order, machine, token](const crdt::Result<gossip::JoinAnswer>& answer) {
+      [this, step, machine, token](const crdt::Result<gossip::JoinAnswer>& answer) {
         joining_.erase(machine);
-        if (!answer) return refused(order, answer.error().message);
-        set_up(order, token, *answer);
+        if (!answer) return refused(step, answer.error().message);
+        set_up(step, token, *answer);
       });
   joining_.insert(machine);
   joining->start();
@@ -124,47 +125,50 @@ void Operators::join_with(std::size_t order, const gossip::Token& token) {
 
 // A token that was tried may have let it in although no answer came; so each is tried once more
 // before there is a new one.
-void Operators::refused(std::size_t order, const std::string& why) {
-  State& state = states_[order];
-  state.broken_off = why;
-  const auto says = [&](std::string_view words) { return why.find(words) != std::string::npos; };
+void Operators::refused(std::size_t step, const std::string& why) {
+  State& state = states_[step];
+  state.interruption = why;
+  const auto mentions = [&](std::string_view words) {
+    return why.find(words) != std::string::npos;
+  };
   // Its removal went with a disk: whoever clears up removes it, and leaves it at that.
-  state.clears_up = hurried_ && says(gossip::kNameTaken);
-  if (state.clears_up) return change(order, gossip::RosterState::kRemoved);
-  if (says(gossip::kAlreadyMember)) {
+  state.removes_previous_node = expedited_ && mentions(gossip::kNameTaken);
+  if (state.removes_previous_node) return change_state(step, gossip::RosterState::kRemoved);
+  if (mentions(gossip::kAlreadyMember)) {
     state.next_token = (state.next_token + 1) % state.tokens.size();
-  } else if (says(gossip::kKeyRemoved)) {  // It was admitted, never learned so, and was removed.
+  } else if (mentions(
+                 gossip::kKeyRemoved)) {  // It was admitted, never learned so, and was removed.
     state.folder = 0;
     state.next_token = state.tokens.size();
-  } else if (!why.starts_with(Joining::kUnanswered)) {
+  } else if (!why.starts_with(JoinClient::kUnanswered)) {
     state.next_token = state.tokens.size();
   }
-  again(order, why);
+  retry(step, why);
 }
 
-void Operators::set_up(std::size_t order, const gossip::Token& token,
+void Operators::set_up(std::size_t step, const gossip::Token& token,
                        const gossip::JoinAnswer& answer) {
-  const NodeIndex machine = machine_of(order);
-  State& state = states_[order];
-  if (!state.broken_off.empty()) coverage_.reach(Mark::kJoinRunAgain);
+  const NodeIndex machine = machine_of(step);
+  State& state = states_[step];
+  if (!state.interruption.empty()) coverage_.reach(Mark::kJoinResumed);
   Setup setup;
   setup.identity = identity_of(plan_.options.seed, machine, state.folder);
-  setup.letter = token.permit.letter;
+  setup.suffix = token.permit.suffix;
   setup.operators = {answer.operators.begin(), answer.operators.end()};
   setup.roster = answer.entries;
   setup.cluster_secret = answer.cluster_secret;
   const gossip::PublicKey key = public_key_of(setup.identity);
-  gatekeeper_.joined(gossip::short_id(token.permit.id), machine, key);
-  const auto [owner, fresh] = letters_.try_emplace(setup.letter, key);
-  if (!fresh && owner->second != key) hooks_.on_shared_letter();
+  operator_checker_.joined(gossip::short_id(token.permit.id), machine, key);
+  const auto [owner, fresh] = suffixes_.try_emplace(setup.suffix, key);
+  if (!fresh && owner->second != key) hooks_.on_shared_suffix();
   cluster_.set_up(machine, setup);
-  if (gatekeeper_.was_removed(key)) {  // While the answer was on its way.
-    cluster_.set_place(machine, Place::kLeft);
+  if (operator_checker_.was_removed(key)) {  // While the answer was on its way.
+    cluster_.set_role(machine, MachineRole::kRemoved);
   } else {
-    entries_[machine] = {answer.entries.front().key, order};
+    entries_[machine] = {answer.entries.front().key, step};
   }
   cluster_.start(machine);
-  done(order);
+  done(step);
 }
 
 }  // namespace simulation

@@ -22,7 +22,7 @@ gossip::Member member_in(const json& row, RosterState state) {
           row.at("version").get<std::uint64_t>() + 1};
 }
 
-constexpr Duration kHeardWithin = 2s;  // Where nothing is in the way.
+constexpr Duration kDrainNoticedWithin = 2s;  // Where nothing is in the way.
 constexpr const char* kNotANeighbor = "the peer that is asked has no link to it";
 constexpr const char* kEntriesTarget = "/peers/entries";
 // The timeout is below that of ask().
@@ -32,25 +32,25 @@ constexpr const char* kRemoveTarget = "/peers/remove?timeout=4s";
 
 // Not where it was let in and knows nothing yet, nor where another one has taken its place and the
 // peer that was asked has not heard of that.
-bool Operators::stands_at(NodeIndex machine, const gossip::PublicKey& node) const {
-  return cluster_.belongs(machine) && cluster_.public_key(machine) == node;
+bool Operators::runs_on(NodeIndex machine, const gossip::PublicKey& node) const {
+  return cluster_.is_member(machine) && cluster_.public_key(machine) == node;
 }
 
-void Operators::change(std::size_t order, RosterState state) {
-  const NodeIndex machine = machine_of(order);
+void Operators::change_state(std::size_t step, RosterState state) {
+  const NodeIndex machine = machine_of(step);
   // As `muster peers remove` advises, the operator looks for a peer that is linked to the machine.
-  const NodeIndex other = states_[order].tries % cluster_.size();
-  const bool looks_around =
-      states_[order].trouble == kNotANeighbor && other != machine && cluster_.belongs(other);
-  const NodeIndex peer = looks_around ? other : peer_for(order);
-  if (peer == machine) return again(order, "the peer that is asked cannot speak for itself");
-  const bool drains_first = state == RosterState::kRemoved && !states_[order].forced &&
-                            plan_.orders[order].kind == OrderKind::kRemove;
+  const NodeIndex other = states_[step].tries % cluster_.size();
+  const bool tries_other_peer =
+      states_[step].last_error == kNotANeighbor && other != machine && cluster_.is_member(other);
+  const NodeIndex peer = tries_other_peer ? other : peer_for(step);
+  if (peer == machine) return retry(step, "the peer that is asked cannot speak for itself");
+  const bool drains_first = state == RosterState::kRemoved && !states_[step].forced &&
+                            plan_.operator_steps[step].kind == OperatorAction::kRemove;
   ask(peer, {"GET", "/peers", {}}, [=, this](const Answer& answer) {
-    if (answer.status != 200) return again(order, "no roster");
+    if (answer.status != 200) return retry(step, "no roster");
     const auto leaving = leaving_.find(machine);
     // What was signed may not have been taken, and who did take it may have told nobody yet.
-    bool gone = leaving == leaving_.end() || all_told();
+    bool gone = leaving == leaving_.end() || fully_propagated();
     for (const json& row : answer.body.at("peers")) {
       if (row.value("name", "") != name_of(machine)) continue;
       if (row.value("state", "") == "removed") {
@@ -59,88 +59,89 @@ void Operators::change(std::size_t order, RosterState state) {
       }
       // Who was let in and never heard of it has nothing to drain. If it serves, it is drained.
       const gossip::PublicKey key = member_in(row, state).node_key;
-      const bool serves = stands_at(machine, key);
+      const bool serves = runs_on(machine, key);
       if (drains_first && serves && !drained_.contains(machine)) {
-        return sign(order, peer, row, RosterState::kDraining, kEntriesTarget);
+        return sign(step, peer, row, RosterState::kDraining, kEntriesTarget);
       }
       if (!drains_first || !(serves || handing_over_.contains(key))) {
-        return sign(order, peer, row, state, kEntriesTarget);
+        return sign(step, peer, row, state, kEntriesTarget);
       }
-      if (row["link"] == "relayed") return again(order, kNotANeighbor);
-      if (row["link"] != "linked") return again(order, "it is unreachable");
+      if (row["link"] == "relayed") return retry(step, kNotANeighbor);
+      if (row["link"] != "linked") return retry(step, "it is unreachable");
       handing_over_.insert(key);
-      return sign(order, peer, row, state, kRemoveTarget);
+      return sign(step, peer, row, state, kRemoveTarget);
     }
     // Removed by then, or not heard of yet.
-    if (cluster_.belongs(machine) || !gone) return again(order, "nobody is called so");
+    if (cluster_.is_member(machine) || !gone) return retry(step, "nobody is called so");
     leaving_.erase(machine);
     drained_.erase(machine);
-    done(order);
+    done(step);
   });
 }
 
-void Operators::sign(std::size_t order, NodeIndex peer, const json& row, RosterState state,
+void Operators::sign(std::size_t step, NodeIndex peer, const json& row, RosterState state,
                      const char* target) {
-  const NodeIndex machine = machine_of(order);
+  const NodeIndex machine = machine_of(step);
   const gossip::Member member = member_in(row, state);
   const crdt::Record entry = to_record(kClusterName, sign_as_operator(kClusterName, member, seed_));
   // The load balancer's next look finds it so, whether this is answered or not.
   const bool removes = state == RosterState::kRemoved;
-  const bool stands_there = stands_at(machine, member.node_key);
-  if (state == RosterState::kDraining && stands_there) {
-    cluster_.set_place(machine, Place::kDrains);
+  const bool runs_there = runs_on(machine, member.node_key);
+  if (state == RosterState::kDraining && runs_there) {
+    cluster_.set_role(machine, MachineRole::kDraining);
     drained_.insert(machine);
   }
   if (state == RosterState::kActive) drained_.erase(machine);
-  if (stands_there) versions_[machine] = std::max(versions_[machine], member.version);
+  if (runs_there) versions_[machine] = std::max(versions_[machine], member.version);
   if (removes) {
-    if (plan_.orders[order].kind == OrderKind::kForceOut) forced_out_.insert(machine);
-    if (stands_there) cluster_.set_place(machine, Place::kLeft);
+    if (plan_.operator_steps[step].kind == OperatorAction::kForceRemove)
+      force_removed_.insert(machine);
+    if (runs_there) cluster_.set_role(machine, MachineRole::kRemoved);
     leaving_.insert_or_assign(machine, member.node_key);
-    gatekeeper_.removed(machine, member.node_key, entry.key);
+    operator_checker_.removed(machine, member.node_key, entry.key);
   }
   ask(peer, {"POST", target, {{"entry", crdt::to_hex(entry.value)}}},
-      [this, order, machine, member, key = entry.key](const Answer& answer) {
-        if (answer.status != 200) return again(order, "not taken: " + answer.trouble());
+      [this, step, machine, member, key = entry.key](const Answer& answer) {
+        if (answer.status != 200) return retry(step, "not taken: " + answer.error_text());
         if (answer.body.value("state", "") != gossip::name_of(member.state)) {
-          return again(order, "a later entry counts");
+          return retry(step, "a later entry counts");
         }
         // Who was asked may not have heard yet that another node stands there now.
         const bool drains = member.state == RosterState::kDraining;
-        if (drains && stands_at(machine, member.node_key)) {
+        if (drains && runs_on(machine, member.node_key)) {
           watch_drained(machine, key, member.version);
         }
         if (member.state == RosterState::kRemoved) handing_over_.erase(member.node_key);
-        stands(order, member.state, key);
+        on_entry_accepted(step, member.state, key);
       });
 }
 
-void Operators::stands(std::size_t order, RosterState state, const crdt::Bytes& entry) {
-  const NodeIndex machine = machine_of(order);
-  if (state == RosterState::kActive && cluster_.belongs(machine)) {
-    cluster_.set_place(machine, Place::kServes);
+void Operators::on_entry_accepted(std::size_t step, RosterState state, const crdt::Bytes& entry) {
+  const NodeIndex machine = machine_of(step);
+  if (state == RosterState::kActive && cluster_.is_member(machine)) {
+    cluster_.set_role(machine, MachineRole::kServing);
   }
   if (state == RosterState::kRemoved) {
-    entries_[machine] = {entry, order};
+    entries_[machine] = {entry, step};
     leaving_.erase(machine);
     drained_.erase(machine);
   }
   const bool only_drained =
-      state == RosterState::kDraining && plan_.orders[order].kind == OrderKind::kRemove;
-  if (only_drained) return again(order, "it drains first");
-  done(order);
+      state == RosterState::kDraining && plan_.operator_steps[step].kind == OperatorAction::kRemove;
+  if (only_drained) return retry(step, "it drains first");
+  done(step);
 }
 
 // Whoever knows that it is drained tells load balancers so.
 void Operators::watch_drained(NodeIndex machine, const crdt::Bytes& entry, std::uint64_t version) {
-  scheduler_.after(kHeardWithin, [this, machine, entry, version] {
+  scheduler_.after(kDrainNoticedWithin, [this, machine, entry, version] {
     // Others may have decided otherwise since, or before, and the peer that was asked not know it.
     if (version != versions_[machine]) return;
     const bool able = cluster_.running(machine) && !cluster_.busy(machine);
     if (!able || !holds_record(cluster_.store(machine), entry)) return;
     ask(machine, {"GET", "/status", {}}, [this, machine](const Answer& answer) {
       if (answer.status != 200 || !drained_.contains(machine)) return;
-      if (answer.body.value("ready", false)) gatekeeper_.not_drained(machine);
+      if (answer.body.value("ready", false)) operator_checker_.ready_although_drained(machine);
     });
   });
 }
@@ -148,26 +149,26 @@ void Operators::watch_drained(NodeIndex machine, const crdt::Bytes& entry, std::
 // Whether any other member still has what was decided about this machine.
 bool Operators::known_elsewhere(NodeIndex machine, const crdt::Bytes& entry) {
   for (NodeIndex node = 0; node < cluster_.size(); ++node) {
-    if (node == machine || !cluster_.belongs(node)) continue;
+    if (node == machine || !cluster_.is_member(node)) continue;
     if (holds_record(cluster_.store(node), entry)) return true;
   }
   return false;
 }
 
 // It was told to one peer, whose disk was lost before it told others.
-void Operators::order_anew(std::size_t order, NodeIndex machine) {
+void Operators::repeat_step(std::size_t step, NodeIndex machine) {
   ++open_;
-  states_[order] = {};
-  states_[order].forced = true;
-  if (plan_.orders[order].kind == OrderKind::kJoin) empty(machine);
-  scheduler_.after(kPauseHurried, [this, order] { give(order); });
+  states_[step] = {};
+  states_[step].forced = true;
+  if (plan_.operator_steps[step].kind == OperatorAction::kJoin) wipe(machine);
+  scheduler_.after(kExpeditedPause, [this, step] { execute(step); });
 }
 
-void Operators::hurry() {
-  hurried_ = scheduler_.now();
+void Operators::expedite() {
+  expedited_ = scheduler_.now();
   for (const auto& [machine, decided] : entries_) {
-    const auto& [entry, order] = decided;
-    if (states_[order].done && !known_elsewhere(machine, entry)) order_anew(order, machine);
+    const auto& [entry, step] = decided;
+    if (states_[step].done && !known_elsewhere(machine, entry)) repeat_step(step, machine);
   }
 }
 

@@ -22,8 +22,8 @@ void HeartbeatChecks::accepted(const std::string& name, Time sent) {
   streak->second.last = std::max(streak->second.last, sent);
 }
 
-void HeartbeatChecks::sample_cluster(bool calm, Duration spread) {
-  if (!calm) troubled_at_ = scheduler_.now();
+void HeartbeatChecks::sample_cluster(bool fault_free, Duration spread) {
+  if (!fault_free) troubled_at_ = scheduler_.now();
   gap_max_ = kBeatSilenceMax - kBeatSpreadsWithin - spread;
 }
 

@@ -21,7 +21,7 @@ class HeartbeatChecks {
   // A peer has accepted a beat that was sent at `sent`.
   void accepted(const std::string& name, Time sent);
   // Call these every second, in this order. `spread` is that of the peers' clocks.
-  void sample_cluster(bool calm, Duration spread);
+  void sample_cluster(bool fault_free, Duration spread);
   void sample(const PeerSample& sample);
 
  private:

@@ -77,7 +77,7 @@ std::optional<Failure> check_windows(const std::vector<PagingAttempt>& attempts,
         (!ends || window->end <= attempt.clock.high + kEventClockError)) {
       continue;
     }
-    return Failure{"safety", "a window lasts as long as was asked", words_of(attempt.step)};
+    return Failure{"safety", "a window lasts as long as was asked", description_of(attempt.step)};
   }
   return std::nullopt;
 }

@@ -74,7 +74,7 @@ void PagingSenders::answered(PagingAttempt attempt, NodeIndex peer,
   attempt.accepted = answer.status / 100 == 2;
   if (!attempt.accepted && !is_valid_refusal(attempt, answer.status)) {
     return verdict_.fail({"safety", "a valid request about paging is served",
-                          words_of(step) + ": " + answer.trouble(), scheduler_.now()});
+                          description_of(step) + ": " + answer.error_text(), scheduler_.now()});
   }
   if (step.action == PagingAction::kBeat) {
     if (attempt.accepted) heartbeats_.accepted(step.name, attempt.sent);

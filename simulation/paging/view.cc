@@ -78,7 +78,7 @@ void read_stored_beats(crdt::Repository& repository, PagingView& view) {
     const crdt::Document beat =
         repository.copy_of(std::string(slack::alerts::kBeatKeyPrefix) + name).value();
     for (const crdt::Leaf& leaf : declared.leaves())
-      beats[name] += std::to_string(leaf.rank.micros);
+      beats[name] += std::to_string(leaf.timestamp.micros);
     crdt::WallTime last;
     for (const crdt::Leaf& leaf : beat.at("at")) {
       beats[name] += leaf.value;
@@ -157,7 +157,7 @@ std::optional<crdt::VersionVector> read_key_version(node::Store& store, const st
   return try_reading(store, [&](crdt::Repository& repository) {
     const std::string actor = slack::alerts::event_actor("generic");
     return crdt::VersionVector(
-        repository.copy_of(slack::alerts::key_state_key(actor, "operator", key)).value().context());
+        repository.copy_of(slack::alerts::key_state_key(actor, "operator", key)).value().version());
   });
 }
 

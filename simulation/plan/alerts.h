@@ -42,6 +42,6 @@ void focus_on_alerts(Options& options);
 [[nodiscard]] std::vector<AlertStep> draw_alert_steps(const Options& options,
                                                       const std::vector<Fault>& faults);
 
-[[nodiscard]] std::string words_of(const AlertStep& step);
+[[nodiscard]] std::string description_of(const AlertStep& step);
 
 }  // namespace simulation

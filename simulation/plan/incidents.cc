@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 #include "slack/fake/workspace.h"
 
 namespace simulation {
@@ -95,20 +95,21 @@ class Responders {
 
   std::vector<Command> draw() {
     for (Time at = kIncidentStepsBegin; at < options_.length;
-         at += dice_.exponential(kIncidentStepEvery)) {
+         at += random_.exponential(kIncidentStepEvery)) {
       const std::string channel = draw_channel();
-      const IncidentVerb& verb = *dice_.pick(verbs_);
-      const std::uint64_t task = 1 + dice_.below(std::clamp<std::uint64_t>(added_[channel], 1, 4));
+      const IncidentVerb& verb = *random_.pick(verbs_);
+      const std::uint64_t task =
+          1 + random_.below(std::clamp<std::uint64_t>(added_[channel], 1, 4));
       add(at, channel, verb, task);
-      if (verb.pattern == "reopen" && dice_.chance(2, 3)) {
+      if (verb.pattern == "reopen" && random_.chance(2, 3)) {
         at = undo_last();
         continue;
       }
       // A second user changes the same thing at almost the same time.
-      if (dice_.chance(1, 6)) add(at += dice_.between(0ms, 20ms), channel, verb, task);
+      if (random_.chance(1, 6)) add(at += random_.between(0ms, 20ms), channel, verb, task);
     }
-    for (Time at = kIncidentStepsBegin + dice_.exponential(kSectionBurstEvery);
-         at < options_.length; at += dice_.exponential(kSectionBurstEvery)) {
+    for (Time at = kIncidentStepsBegin + random_.exponential(kSectionBurstEvery);
+         at < options_.length; at += random_.exponential(kSectionBurstEvery)) {
       add_section_burst(at);
     }
     std::erase_if(steps_, [&](const Command& step) { return step.at >= options_.length; });
@@ -118,14 +119,14 @@ class Responders {
 
  private:
   std::string draw_channel() {
-    return dice_.chance(1, 6) ? "CNEW" + std::to_string(1 + dice_.below(kCreatedChannels))
-                              : incident_channel(dice_.below(options_.incidents));
+    return random_.chance(1, 6) ? "CNEW" + std::to_string(1 + random_.below(kCreatedChannels))
+                                : incident_channel(random_.below(options_.incidents));
   }
 
   // The user of the last step undoes it. Returns when.
   Time undo_last() {
     const Command last = steps_.back();
-    add(last.at + dice_.between(1s, 3s), last.channel, kUndo, 1);
+    add(last.at + random_.between(1s, 3s), last.channel, kUndo, 1);
     steps_.back().user = last.user;
     return steps_.back().at;
   }
@@ -133,32 +134,32 @@ class Responders {
   // Several users write one section, often before their peers have heard from each other.
   void add_section_burst(Time at) {
     const std::string channel = draw_channel();
-    const IncidentVerb& verb = dice_.chance(2, 3) ? kImpact : kCause;
-    for (std::uint64_t left = dice_.between(2, 5); left > 0; --left) {
+    const IncidentVerb& verb = random_.chance(2, 3) ? kImpact : kCause;
+    for (std::uint64_t left = random_.between(2, 5); left > 0; --left) {
       add(at, channel, verb, 1);
-      if (dice_.chance(1, 6)) undo_last();
-      at += dice_.between(0us, dice_.pick(std::vector<Duration>{5ms, 5ms, 2s, 10s}));
+      if (random_.chance(1, 6)) undo_last();
+      at += random_.between(0us, random_.pick(std::vector<Duration>{5ms, 5ms, 2s, 10s}));
     }
   }
 
   void add(Time at, const std::string& channel, const IncidentVerb& verb, std::uint64_t task) {
-    Command step{at, steps_.size() + 1, responder(dice_.below(kResponders)), channel};
+    Command step{at, steps_.size() + 1, responder(random_.below(kResponders)), channel};
     step.text = verb.pattern;
     fill(step.text, "{key}", 'k' + std::to_string(step.trigger) + 'x');
     fill(step.text, "{task}", std::to_string(task));
-    fill(step.text, "{user}", "<@" + responder(dice_.below(kResponders)) + '>');
+    fill(step.text, "{user}", "<@" + responder(random_.below(kResponders)) + '>');
     if (step.text.starts_with("add ")) ++added_[channel];
     const bool typed = !step.text.starts_with("press") && !verb.prefix().ends_with("pin ");
-    if (typed) step.text.insert(0, dice_.chance(1, 4) ? "@app " : "/ir ");
-    NodeIndex node = dice_.below(options_.nodes);
+    if (typed) step.text.insert(0, random_.chance(1, 4) ? "@app " : "/ir ");
+    NodeIndex node = random_.below(options_.nodes);
     for (std::size_t i = 0; i < slack::fake::kAttemptsMax; ++i) {
-      step.attempts.push_back({0us, (node + i) % options_.nodes, i > 0 && resigned()});
+      step.attempts.push_back({0us, (node + i) % options_.nodes, i > 0 && signed_again()});
     }
-    for (std::uint64_t left = dice_.between(1, 2); left > 0; --left) {
+    for (std::uint64_t left = random_.between(1, 2); left > 0; --left) {
       node = (node + 1) % options_.nodes;
-      const Duration longest = dice_.pick(std::vector<Duration>{10ms, 2s, 2s, 90s});
-      const Duration after = std::min(dice_.between(0us, longest), options_.length - at);
-      step.doubles.push_back({std::max(after, 0us), node, resigned()});
+      const Duration longest = random_.pick(std::vector<Duration>{10ms, 2s, 2s, 90s});
+      const Duration after = std::min(random_.between(0us, longest), options_.length - at);
+      step.duplicates.push_back({std::max(after, 0us), node, signed_again()});
     }
     steps_.push_back(std::move(step));
   }
@@ -169,10 +170,10 @@ class Responders {
     }
   }
 
-  bool resigned() { return dice_.chance(options_.resigned_percent, 100); }
+  bool signed_again() { return random_.chance(options_.signed_again_percent, 100); }
 
   const Options& options_;
-  Dice dice_{options_.seed, "incident steps"};
+  RandomStream random_{options_.seed, "incident steps"};
   std::vector<const IncidentVerb*> verbs_;  // Each as often as its weight says.
   std::map<std::string, std::uint64_t> added_;
   std::vector<Command> steps_;
@@ -181,20 +182,20 @@ class Responders {
 }  // namespace
 
 bool suits_incidents(FaultKind kind) {
-  return kind != FaultKind::kBroken && !restores_memory(kind) && kind != FaultKind::kFlipStored &&
+  return kind != FaultKind::kBroken && !restores_memory(kind) && kind != FaultKind::kCorruptStore &&
          kind != FaultKind::kFarClock;
 }
 
 void add_incidents_by_chance(Options& options) {
   const bool suitable = std::ranges::all_of(options.faults, suits_incidents);
-  if (!suitable || options.slack_calls == 0 || options.keep > 0us) return;
-  options.incidents = Dice(options.seed, "incidents").between(2, 4);
+  if (!suitable || options.slack_calls == 0 || options.retention > 0us) return;
+  options.incidents = RandomStream(options.seed, "incidents").between(2, 4);
 }
 
 void focus_on_incidents(Options& options) {
   std::erase_if(options.faults, [](FaultKind kind) { return !suits_incidents(kind); });
   options.slack_calls = 1;
-  options.keep = 0us;
+  options.retention = 0us;
   options.command_every = 10s;
 }
 
@@ -234,10 +235,10 @@ bool is_of_incident_workload(std::string_view name) {
   return name.starts_with("CI") || name.starts_with("CNEW") || name.starts_with("new");
 }
 
-std::string words_of_incident_step(const Command& step) {
+std::string description_of_incident_step(const Command& step) {
   std::string text = step.user + " in " + step.channel + ": \"" + step.text + "\", sent to ";
   text += letter_of(step.attempts.front().node);
-  for (const Delivery& again : step.doubles) {
+  for (const Delivery& again : step.duplicates) {
     text.append(" and after ").append(to_text(again.after)).append(" to ");
     text += letter_of(again.node);
   }

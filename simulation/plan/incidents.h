@@ -60,6 +60,6 @@ struct SectionParagraph {
 // Whether a channel id or a document key belongs to this workload.
 [[nodiscard]] bool is_of_incident_workload(std::string_view name);
 
-[[nodiscard]] std::string words_of_incident_step(const Command& step);
+[[nodiscard]] std::string description_of_incident_step(const Command& step);
 
 }  // namespace simulation

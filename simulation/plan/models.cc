@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 
 namespace simulation {
 namespace {
@@ -45,12 +45,12 @@ class ModelOperators {
     using enum ModelAction;
     const std::vector<ModelAction> actions{kApply, kApply, kApply, kDelete, kReplay,
                                            kShow,  kShow,  kShow,  kShow,   kShow};
-    for (Time at = dice_.exponential(kModelStepEvery); at < options_.length;
-         at += dice_.exponential(kModelStepEvery)) {
-      const ModelAction action = dice_.pick(actions);
-      const bool built_in = (action == kShow || action == kReplay) && dice_.chance(1, 5);
+    for (Time at = random_.exponential(kModelStepEvery); at < options_.length;
+         at += random_.exponential(kModelStepEvery)) {
+      const ModelAction action = random_.pick(actions);
+      const bool built_in = (action == kShow || action == kReplay) && random_.chance(1, 5);
       const std::string name = built_in ? "stats" : draw_name();
-      add(action, at, name, dice_.below(options_.nodes));
+      add(action, at, name, random_.below(options_.nodes));
     }
     for (const Fault& fault : faults) aim_at(fault);
     std::erase_if(steps_, [&](const ModelStep& step) { return step.at >= options_.length; });
@@ -62,20 +62,20 @@ class ModelOperators {
   void aim_at(const Fault& fault) {
     if (is_about_slack(fault.kind)) return;
     const std::string name = draw_name();
-    const NodeIndex node = dice_.pick(fault.nodes);
-    const auto during = [&] { return fault.at + dice_.between(0us, fault.lasts); };
+    const NodeIndex node = random_.pick(fault.nodes);
+    const auto during = [&] { return fault.at + random_.between(0us, fault.lasts); };
     if (crashes_nodes(fault.kind)) {
-      const Time at = std::max(0us, fault.at - dice_.between(0us, kBackFillTakes));
+      const Time at = std::max(0us, fault.at - random_.between(0us, kBackFillTakes));
       add(ModelAction::kApply, at, name, node);
-    } else if (cuts_groups(fault.kind)) {
+    } else if (is_partition(fault.kind)) {
       add(ModelAction::kApply, during(), name, node);
       NodeIndex other = 0;
       while (std::ranges::count(fault.nodes, other) > 0) ++other;
-      if (dice_.chance(1, 2)) add(ModelAction::kApply, during(), name, other);
+      if (random_.chance(1, 2)) add(ModelAction::kApply, during(), name, other);
     }
     add(ModelAction::kShow, during(), name, node);
     // While the node catches up.
-    add(ModelAction::kShow, fault.at + fault.lasts + dice_.between(0s, 3s), name, node);
+    add(ModelAction::kShow, fault.at + fault.lasts + random_.between(0s, 3s), name, node);
   }
 
   void add(ModelAction action, Time at, const std::string& name, NodeIndex node) {
@@ -87,13 +87,15 @@ class ModelOperators {
     steps_.push_back(std::move(step));
   }
 
-  std::string draw_name() { return 'm' + std::to_string(1 + dice_.below(options_.models)); }
+  std::string draw_name() { return 'm' + std::to_string(1 + random_.below(options_.models)); }
 
-  const nlohmann::json& pick(const nlohmann::json& list) { return list[dice_.below(list.size())]; }
+  const nlohmann::json& pick(const nlohmann::json& list) {
+    return list[random_.below(list.size())];
+  }
 
   nlohmann::json draw_definition() {
     static const nlohmann::json kParts = nlohmann::json::parse(kDefinitionParts);
-    const bool of_incidents = options_.incidents > 0 && dice_.chance(2, 3);
+    const bool of_incidents = options_.incidents > 0 && random_.chance(2, 3);
     const nlohmann::json& kind = pick(kParts[of_incidents ? "incident_kinds" : "kinds"]);
     std::set<std::string> aggregates{"count"};
     aggregates.insert("distinct(" + pick(kParts["distinct"]).get<std::string>() + ')');
@@ -103,32 +105,32 @@ class ModelOperators {
     }
     nlohmann::json definition{{"events", kind["events"]}, {"aggregate", aggregates}};
     std::set<std::string> fields;
-    for (std::uint64_t left = dice_.below(3); left > 0; --left) {
+    for (std::uint64_t left = random_.below(3); left > 0; --left) {
       fields.insert(pick(kParts["fields"]).get<std::string>());
     }
     if (!fields.empty()) definition["group_by"] = fields;
-    if (dice_.chance(1, 3)) definition["filter"] = pick(kParts["filters"]);
-    if (dice_.chance(2, 3)) definition["utc_offset"] = pick(kParts["offsets"]);
+    if (random_.chance(1, 3)) definition["filter"] = pick(kParts["filters"]);
+    if (random_.chance(2, 3)) definition["utc_offset"] = pick(kParts["offsets"]);
     return definition;
   }
 
   const Options& options_;
-  Dice dice_{options_.seed, "model steps"};
+  RandomStream random_{options_.seed, "model steps"};
   std::vector<ModelStep> steps_;
 };
 
 }  // namespace
 
 void add_models_by_chance(Options& options) {
-  Dice dice(options.seed, "models");
-  if (dice.chance(1, 3) || options.incidents > 0) options.models = dice.between(1, 4);
+  RandomStream random(options.seed, "models");
+  if (random.chance(1, 3) || options.incidents > 0) options.models = random.between(1, 4);
 }
 
 std::vector<ModelStep> draw_model_steps(const Options& options, const std::vector<Fault>& faults) {
   return options.models == 0 ? std::vector<ModelStep>() : ModelOperators(options).draw(faults);
 }
 
-std::string words_of(const ModelStep& step) {
+std::string description_of(const ModelStep& step) {
   return "an operator asks " + names_of(step.peers) + " to " + std::string(name_of(step.action)) +
          " the model " + step.name + (step.definition.empty() ? "" : ": " + step.definition);
 }

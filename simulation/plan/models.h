@@ -25,6 +25,6 @@ void add_models_by_chance(Options& options);
 [[nodiscard]] std::vector<ModelStep> draw_model_steps(const Options& options,
                                                       const std::vector<Fault>& faults);
 
-[[nodiscard]] std::string words_of(const ModelStep& step);
+[[nodiscard]] std::string description_of(const ModelStep& step);
 
 }  // namespace simulation

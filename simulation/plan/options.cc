@@ -4,8 +4,8 @@
 #include <functional>
 #include <sstream>
 
-#include "crdt/base/number_in.h"
-#include "simulation/core/dice.h"
+#include "crdt/base/parse_integer.h"
+#include "simulation/core/random_stream.h"
 
 namespace simulation {
 namespace {
@@ -23,7 +23,8 @@ const std::vector<FaultInfo> kAll{
     {FaultKind::kSlowLink, "slow-link", "links of {nodes}, or one way of one of them, take seconds",
      true},
     {FaultKind::kHalfOpen, "half-open", "{nodes} forget their connections; nobody is told", true},
-    {FaultKind::kLies, "lies", "{nodes} have the right keys and lie in their frames", false},
+    {FaultKind::kProtocolViolation, "lies", "{nodes} have the right keys and lie in their frames",
+     false},
     {FaultKind::kReplay, "replay", "recorded bytes are sent to {nodes} again", true},
     {FaultKind::kCrash, "crash", "{nodes} crash and start again", true},
     {FaultKind::kPowerLoss, "power-loss", "{nodes} lose power and come back", true},
@@ -31,16 +32,17 @@ const std::vector<FaultInfo> kAll{
     {FaultKind::kMove, "move", "{nodes} restart on new addresses", false},
     {FaultKind::kPause, "pause", "{nodes} stop for a while and go on", true},
     {FaultKind::kWipe, "wipe", "{nodes} come back with an empty disk", true},
-    {FaultKind::kRollback, "rollback", "{nodes} come back with an old copy of their store", true},
+    {FaultKind::kStoreRollback, "rollback", "{nodes} come back with an old copy of their store",
+     true},
     {FaultKind::kClone, "clone", "{nodes} come back with a copy of another's store", true},
-    {FaultKind::kPutBackStale, "put-back-stale",
+    {FaultKind::kVmRollbackStale, "put-back-stale",
      "{nodes} go on as they were some time before, clocks included", false},
-    {FaultKind::kPutBack, "put-back", "{nodes} go on as they were some time before", false},
+    {FaultKind::kVmRollback, "put-back", "{nodes} go on as they were some time before", false},
     {FaultKind::kDiskError, "disk-error", "commits of {nodes} fail", true},
     {FaultKind::kReadError, "read-error", "{nodes} cannot read all that they stored", true},
     {FaultKind::kDiskFull, "disk-full", "the disks of {nodes} are full", true},
     {FaultKind::kSlowDisk, "slow-disk", "commits of {nodes} take up to a second", true},
-    {FaultKind::kFlipStored, "flip-stored", "a bit turns in the store of {nodes}", false},
+    {FaultKind::kCorruptStore, "flip-stored", "a bit turns in the store of {nodes}", false},
     {FaultKind::kLyingDisk, "lying-disk", "{nodes} lose what their disks said was stored", true},
     {FaultKind::kClockStep, "clock-step", "the clocks of {nodes} jump by minutes", true},
     {FaultKind::kFarClock, "far-clock", "the clocks of {nodes} jump ten years ahead", true},
@@ -62,12 +64,12 @@ std::set<FaultKind> default_faults() {
   return kinds;
 }
 
-// Leaves out kMove, which changes all configurations, and kPutBackStale, which can lose data.
+// Leaves out kMove, which changes all configurations, and kVmRollbackStale, which can lose data.
 std::set<FaultKind> every_fault() {
   std::set<FaultKind> kinds;
   for (const FaultInfo& info : kAll) kinds.insert(info.kind);
   kinds.erase(FaultKind::kMove);
-  kinds.erase(FaultKind::kPutBackStale);
+  kinds.erase(FaultKind::kVmRollbackStale);
   return kinds;
 }
 
@@ -99,16 +101,16 @@ void for_each_option(Subject& options, Field field) {
   duration("delay_mean_us", options.delay_mean);
   duration("commit_mean_us", options.commit_mean);
   field("drift_ppm", options.drift_ppm);
-  field("resigned_percent", options.resigned_percent);
-  field("doubled_percent", options.doubled_percent);
+  field("resigned_percent", options.signed_again_percent);
+  field("doubled_percent", options.duplicated_percent);
   duration("offer_after_us", options.offer_after);
   field("offer_rows", options.offer_rows);
-  duration("walk_after_us", options.walk_after);
-  duration("compare_every_us", options.compare_every);
+  duration("walk_after_us", options.scrub_after);
+  duration("compare_every_us", options.anti_entropy_every);
   field("late_percent", options.late_percent);
   field("burst_percent", options.burst_percent);
   field("pressed_percent", options.pressed_percent);
-  duration("keep_us", options.keep);
+  duration("keep_us", options.retention);
   if (!std::is_const_v<Subject> || options.webhooks > 0) field("webhooks", options.webhooks);
   field("mesh_max", options.mesh_max);
   field("slack_calls", options.slack_calls);
@@ -124,28 +126,28 @@ void for_each_option(Subject& options, Field field) {
 }
 
 bool in_range(const Options& options) {
-  const bool founded = options.members == 0 || options.members >= kMembersMin;
+  const bool valid_members = options.members == 0 || options.members >= kMembersMin;
   if (options.webhooks > kWebhooksMax) return false;
-  return options.nodes >= 1 && options.nodes <= kNodesMax && founded &&
+  return options.nodes >= 1 && options.nodes <= kNodesMax && valid_members &&
          options.members <= options.nodes && options.length <= kLengthMax &&
          options.command_every > 0us && options.fault_every > 0us && options.people > 0 &&
          options.channels > 0 && options.mesh_max > 0 && options.offer_after > 0us &&
-         options.offer_rows > 0 && options.walk_after > 0us && options.compare_every > 0us &&
-         (options.keep == 0us || options.keep >= 3min) && options.slack_calls <= 1 &&
+         options.offer_rows > 0 && options.scrub_after > 0us && options.anti_entropy_every > 0us &&
+         (options.retention == 0us || options.retention >= 3min) && options.slack_calls <= 1 &&
          options.personas <= kPersonasMax && options.persona_queue > 0 &&
          options.models <= kModelNamesMax && options.incidents <= kIncidentsMax &&
          options.alerts <= kAlertGroupsMax && options.pages <= kPagesPerMinuteMax &&
-         (options.incidents + options.alerts + options.pages == 0 || options.keep == 0us) &&
+         (options.incidents + options.alerts + options.pages == 0 || options.retention == 0us) &&
          (options.personas + options.incidents == 0 || options.slack_calls == 1);
 }
 
 }  // namespace
 
-Duration delivered_within(const Options& options) {
+Duration redelivery_delay_max(const Options& options) {
   constexpr Duration kSlackGivesUp = 6min;
-  constexpr Duration kStandsStill = 2min;  // A node that gets it may be paused for 40 s.
-  if (options.keep == 0us) return kSlackGivesUp;
-  return std::min(kSlackGivesUp, options.keep - kStandsStill);
+  constexpr Duration kPauseAllowance = 2min;  // A node that gets it may be paused for 40 s.
+  if (options.retention == 0us) return kSlackGivesUp;
+  return std::min(kSlackGivesUp, options.retention - kPauseAllowance);
 }
 
 const std::vector<FaultInfo>& all_faults() { return kAll; }
@@ -208,25 +210,27 @@ namespace {
 // other faults no sense: a remainder that is broken for ever would be removed, and records go on
 // request.
 void draw_members(Options& options, bool exactly) {
-  Dice dice(options.seed, "members");
-  const bool drawn = exactly ? options.faults.contains(FaultKind::kDuringJoin) : dice.chance(1, 4);
+  RandomStream random(options.seed, "members");
+  const bool drawn =
+      exactly ? options.faults.contains(FaultKind::kDuringJoin) : random.chance(1, 4);
   if (drawn && options.nodes > kMembersMin && options.members == 0) {
-    options.members = dice.between(std::max(kMembersMin, options.nodes / 2), options.nodes);
+    options.members = random.between(std::max(kMembersMin, options.nodes / 2), options.nodes);
   }
   if (options.members == 0) {
     options.faults.erase(FaultKind::kDuringJoin);
     return;
   }
-  for (const FaultKind kind : {FaultKind::kBroken, FaultKind::kFlipStored, FaultKind::kLies}) {
+  for (const FaultKind kind :
+       {FaultKind::kBroken, FaultKind::kCorruptStore, FaultKind::kProtocolViolation}) {
     options.faults.erase(kind);
   }
   std::erase_if(options.faults, restores_memory);
-  options.keep = 0us;
+  options.retention = 0us;
 }
 
 // What takes anything back, or breaks for ever, excuses much of what checkers ask for.
 void leave_out_losses(std::set<FaultKind>& faults) {
-  for (const FaultKind kind : {FaultKind::kWipe, FaultKind::kRollback, FaultKind::kClone,
+  for (const FaultKind kind : {FaultKind::kWipe, FaultKind::kStoreRollback, FaultKind::kClone,
                                FaultKind::kLyingDisk, FaultKind::kFarClock, FaultKind::kBroken}) {
     faults.erase(kind);
   }
@@ -234,57 +238,61 @@ void leave_out_losses(std::set<FaultKind>& faults) {
 
 void add_rare_faults(Options& options) {
   const auto add = [&](FaultKind kind, std::uint64_t one_in) {
-    if (Dice(options.seed, info_of(kind).name).chance(1, one_in)) options.faults.insert(kind);
+    if (RandomStream(options.seed, info_of(kind).name).chance(1, one_in))
+      options.faults.insert(kind);
   };
   if (options.members > 0) return add(FaultKind::kDuringJoin, 2);
-  add(FaultKind::kLies, 4);
+  add(FaultKind::kProtocolViolation, 4);
   // After these the checkers ask for less.
-  add(FaultKind::kPutBack, 10);
-  add(FaultKind::kFlipStored, 10);
+  add(FaultKind::kVmRollback, 10);
+  add(FaultKind::kCorruptStore, 10);
 }
 
 }  // namespace
 
 Options draw_options(const Options& asked, bool exactly) {
-  Dice dice(asked.seed, "options");
+  RandomStream random(asked.seed, "options");
   Options options = asked;
-  options.delay_min = dice.between(50us, 2ms);
-  options.delay_mean = dice.chance(1, 4) ? dice.between(20ms, 80ms) : dice.between(200us, 10ms);
-  options.commit_mean = dice.between(50us, 2ms);
-  options.drift_ppm = dice.chance(1, 3) ? 10'000 : 100;
-  options.resigned_percent = dice.pick(std::vector<std::uint64_t>{0, 10, 50});
-  options.doubled_percent = dice.pick(std::vector<std::uint64_t>{0, 5, 20});
+  options.delay_min = random.between(50us, 2ms);
+  options.delay_mean =
+      random.chance(1, 4) ? random.between(20ms, 80ms) : random.between(200us, 10ms);
+  options.commit_mean = random.between(50us, 2ms);
+  options.drift_ppm = random.chance(1, 3) ? 10'000 : 100;
+  options.signed_again_percent = random.pick(std::vector<std::uint64_t>{0, 10, 50});
+  options.duplicated_percent = random.pick(std::vector<std::uint64_t>{0, 5, 20});
   // Calm runs, too: some promises hold only where nothing is broken.
-  options.fault_every = dice.pick(std::vector<Duration>{12s, 25s, 25s, 30s, 10min});
-  options.people = dice.between(2, 12);
+  options.fault_every = random.pick(std::vector<Duration>{12s, 25s, 25s, 30s, 10min});
+  options.people = random.between(2, 12);
   // Where most documents are written a few times, nothing later covers up what one of them missed.
-  options.channels = dice.chance(1, 3) ? dice.between(40, 200) : dice.between(6, 18);
+  options.channels = random.chance(1, 3) ? random.between(40, 200) : random.between(6, 18);
   // Short logs and few changes then reach what takes production long ones and many.
-  options.offer_after = dice.pick(std::vector<Duration>{100ms, 600ms, 2s});
-  options.offer_rows = dice.pick(std::vector<std::uint64_t>{3, 30, 512});
+  options.offer_after = random.pick(std::vector<Duration>{100ms, 600ms, 2s});
+  options.offer_rows = random.pick(std::vector<std::uint64_t>{3, 30, 512});
   // Where whole stores are not compared, nothing hides what the log left out.
-  options.walk_after = dice.pick(std::vector<Duration>{30s, 5min, 24h});
-  options.compare_every = dice.pick(std::vector<Duration>{1min, 1h});
-  options.late_percent = dice.pick(std::vector<std::uint64_t>{0, 5, 20});
-  options.burst_percent = dice.pick(std::vector<std::uint64_t>{12, 12, 60});
+  options.scrub_after = random.pick(std::vector<Duration>{30s, 5min, 24h});
+  options.anti_entropy_every = random.pick(std::vector<Duration>{1min, 1h});
+  options.late_percent = random.pick(std::vector<std::uint64_t>{0, 5, 20});
+  options.burst_percent = random.pick(std::vector<std::uint64_t>{12, 12, 60});
   options.pressed_percent =
-      Dice(asked.seed, "buttons").pick(std::vector<std::uint64_t>{0, 10, 10, 50});
-  options.keep = Dice(asked.seed, "retention").pick(std::vector<Duration>{0us, 0us, 4min, 8min});
-  options.slack_calls = Dice(asked.seed, "slack").chance(2, 3) ? 1 : 0;
+      RandomStream(asked.seed, "buttons").pick(std::vector<std::uint64_t>{0, 10, 10, 50});
+  options.retention =
+      RandomStream(asked.seed, "retention").pick(std::vector<Duration>{0us, 0us, 4min, 8min});
+  options.slack_calls = RandomStream(asked.seed, "slack").chance(2, 3) ? 1 : 0;
   // What clusters of more than 32 do, a few nodes do as well.
-  if (Dice(asked.seed, "mesh").chance(1, 5)) options.mesh_max = 2;
+  if (RandomStream(asked.seed, "mesh").chance(1, 5)) options.mesh_max = 2;
   // What a node forgot before it stopped it counts out when it first reads all that it stores.
-  if (options.keep > 0us) options.walk_after = 30s;
+  if (options.retention > 0us) options.scrub_after = 30s;
   for (const FaultKind kind : asked.faults) {
-    if (!exactly && kind != FaultKind::kMove && dice.chance(1, 2)) options.faults.erase(kind);
+    if (!exactly && kind != FaultKind::kMove && random.chance(1, 2)) options.faults.erase(kind);
   }
-  if (!exactly && Dice(asked.seed, "nothing lost").chance(1, 3)) leave_out_losses(options.faults);
+  if (!exactly && RandomStream(asked.seed, "nothing lost").chance(1, 3))
+    leave_out_losses(options.faults);
   draw_members(options, exactly);
   if (asked.faults == default_faults() && !exactly) add_rare_faults(options);
   // Where first peers know nothing of it, nothing but a comparison finds what was minted twice.
   if (std::ranges::any_of(options.faults, restores_memory)) {
-    options.walk_after = 30s;
-    options.compare_every = 1min;
+    options.scrub_after = 30s;
+    options.anti_entropy_every = 1min;
   }
   return options;
 }
@@ -317,7 +325,7 @@ crdt::Result<Options> parse_options(std::string_view line) {
       options.store = *store;
       continue;
     }
-    const auto number = crdt::number_in<std::uint64_t>(text);
+    const auto number = crdt::parse_integer<std::uint64_t>(text);
     bool known = false;
     if (number) {
       for_each_option(options, [&](std::string_view field, std::uint64_t& value) {

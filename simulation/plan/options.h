@@ -30,26 +30,27 @@ enum class FaultKind {
   kDrips,     // Everything arrives byte by byte.
   kSlowLink,  // Seconds, not milliseconds.
   kHalfOpen,  // One end forgets its connections; the other does not know.
-  kLies,      // A member adds to its words what no honest one says (simulation/run/liars.h).
-  kReplay,    // Recorded bytes are sent again, in the same connection and in a new one.
+  // A member adds to its words what no honest one says (simulation/run/faulty_peers.h).
+  kProtocolViolation,
+  kReplay,  // Recorded bytes are sent again, in the same connection and in a new one.
   // Nodes.
-  kCrash,         // The process dies at some store operation; its host says so to the others.
-  kPowerLoss,     // The whole host goes: nobody is told.
-  kAllDown,       // All at once.
-  kMove,          // It restarts on a new address. Only runs that name this fault have seeds.
-  kPause,         // It stops, and goes on as if nothing had been.
-  kWipe,          // It comes back under its name with an empty disk.
-  kRollback,      // It comes back with an older copy of its store.
-  kClone,         // It comes back with a copy of another node's store.
-  kPutBackStale,  // Like kPutBack, but its wall clock is corrected only later. Can lose data.
-  kPutBack,       // Its machine's memory and disk return to a snapshot.
+  kCrash,            // The process dies at some store operation; its host says so to the others.
+  kPowerLoss,        // The whole host goes: nobody is told.
+  kAllDown,          // All at once.
+  kMove,             // It restarts on a new address. Only runs that name this fault have seeds.
+  kPause,            // It stops, and goes on as if nothing had been.
+  kWipe,             // It comes back under its name with an empty disk.
+  kStoreRollback,    // It comes back with an older copy of its store.
+  kClone,            // It comes back with a copy of another node's store.
+  kVmRollbackStale,  // Like kVmRollback, but its wall clock is corrected only later. Can lose data.
+  kVmRollback,       // Its machine's memory and disk return to a snapshot.
   // Disks.
   kDiskError,  // Commits fail, and do not say what they left.
   kReadError,  // Reads fail, and the store knows of it.
   kDiskFull,
-  kSlowDisk,    // A commit takes up to a second.
-  kFlipStored,  // One bit of one stored value.
-  kLyingDisk,   // Says that it stored what it did not.
+  kSlowDisk,      // A commit takes up to a second.
+  kCorruptStore,  // One bit of one stored value.
+  kLyingDisk,     // Says that it stored what it did not.
   // Clocks.
   kClockStep,  // Some minutes, either way.
   kFarClock,   // Ten years ahead.
@@ -70,7 +71,7 @@ enum class FaultKind {
 }
 
 // Whether it separates its nodes from the others.
-[[nodiscard]] inline bool cuts_groups(FaultKind kind) {
+[[nodiscard]] inline bool is_partition(FaultKind kind) {
   return kind == FaultKind::kPartition || kind == FaultKind::kOneWay ||
          kind == FaultKind::kBridge || kind == FaultKind::kFlapping || kind == FaultKind::kSwizzle;
 }
@@ -82,14 +83,14 @@ enum class FaultKind {
 
 // Whether it resumes its nodes from a VM memory snapshot.
 [[nodiscard]] inline bool restores_memory(FaultKind kind) {
-  return kind == FaultKind::kPutBack || kind == FaultKind::kPutBackStale;
+  return kind == FaultKind::kVmRollback || kind == FaultKind::kVmRollbackStale;
 }
 
 struct FaultInfo {
   FaultKind kind;
-  std::string_view name;   // On the command line and in plans.
-  std::string_view words;  // "{nodes}" stands for the nodes it hits.
-  bool by_default;         // Whether half of all runs have it, unasked.
+  std::string_view name;         // On the command line and in plans.
+  std::string_view description;  // "{nodes}" stands for the nodes it hits.
+  bool by_default;               // Whether half of all runs have it, unasked.
 };
 
 [[nodiscard]] const FaultInfo& info_of(FaultKind kind);
@@ -118,22 +119,22 @@ struct Options {
   Duration fault_every = 25s;
   std::uint64_t people = 8;
   std::uint64_t channels = 12;
-  Duration delay_min = 1ms;             // Of one way of a link.
-  Duration delay_mean = 2ms;            // On top, exponential.
-  Duration commit_mean = 300us;         // How long a disk takes to store for good.
-  std::uint64_t drift_ppm = 100;        // Clocks run up to this much too fast or too slow.
-  std::uint64_t resigned_percent = 10;  // Of retries: with a signature of their own.
-  std::uint64_t doubled_percent = 5;    // Of commands: delivered twice whatever the answer.
-  Duration offer_after = 2s;            // Of changes of third peers (gossip/protocol/config.h).
-  std::uint64_t offer_rows = 512;       // Of a log, in one offer.
-  Duration walk_after = 5min;           // A node first reads all that it stores, and compares it:
-  Duration compare_every =
+  Duration delay_min = 1ms;                 // Of one way of a link.
+  Duration delay_mean = 2ms;                // On top, exponential.
+  Duration commit_mean = 300us;             // How long a disk takes to store for good.
+  std::uint64_t drift_ppm = 100;            // Clocks run up to this much too fast or too slow.
+  std::uint64_t signed_again_percent = 10;  // Of retries: with a signature of their own.
+  std::uint64_t duplicated_percent = 5;     // Of commands: delivered twice whatever the answer.
+  Duration offer_after = 2s;                // Of changes of third peers (gossip/protocol/config.h).
+  std::uint64_t offer_rows = 512;           // Of a log, in one offer.
+  Duration scrub_after = 5min;  // A node first reads all that it stores, and compares it:
+  Duration anti_entropy_every =
       1h;  // what bugs leave differing is then healed (gossip/protocol/config.h).
   std::uint64_t late_percent = 5;      // Of commands: delivered later than they were signed.
   std::uint64_t burst_percent = 12;    // Of moments: several people at one task.
   std::uint64_t pressed_percent = 10;  // Of commands to a task: by a button of the board.
   // For how long records are kept (node/state/retention.h); zero: as long as production does.
-  Duration keep{};
+  Duration retention{};
   std::uint64_t mesh_max = 32;  // Of more nodes, each links with a few (gossip/protocol/config.h).
   std::uint64_t slack_calls = 1;  // Whether nodes have a token for Slack's Web API; 0 or 1.
   std::uint64_t webhooks = 0;     // Endpoints that get the events of the other workloads.
@@ -166,7 +167,7 @@ inline constexpr Duration kLengthMax = 24h;
 
 // Where records are kept for minutes, nobody may send anything again after more than this: in
 // production records are kept for a day at least, and Slack gives up within the hour.
-[[nodiscard]] Duration delivered_within(const Options& options);
+[[nodiscard]] Duration redelivery_delay_max(const Options& options);
 
 // `asked` with everything drawn that a run of this seed varies. Faults that `asked` allows are
 // switched off at random, each with one chance in two, unless `exactly`.

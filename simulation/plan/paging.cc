@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 
 namespace simulation {
 namespace {
@@ -17,17 +17,17 @@ constexpr Duration kPlannedWindowMax = 50s;  // Longer than a fault.
 class PagingPlanner {
  public:
   explicit PagingPlanner(const Options& options)
-      : options_(options), dice_(options.seed, "paging steps") {}
+      : options_(options), random_(options.seed, "paging steps") {}
 
   std::vector<PagingStep> draw(const std::vector<Fault>& faults) {
     const Duration gap = Duration(1min) / options_.pages;
-    for (Time at = kPagingBegins; at < options_.length; at += dice_.exponential(gap))
+    for (Time at = kPagingBegins; at < options_.length; at += random_.exponential(gap))
       draw_group(at);
-    for (Time at = kPagingBegins; at < options_.length; at += dice_.exponential(2 * gap)) {
+    for (Time at = kPagingBegins; at < options_.length; at += random_.exponential(2 * gap)) {
       draw_key(at);
     }
     for (const Fault& fault : faults) {
-      if (cuts_groups(fault.kind) && fault.nodes.size() < options_.nodes) draw_key_during(fault);
+      if (is_partition(fault.kind) && fault.nodes.size() < options_.nodes) draw_key_during(fault);
     }
     draw_beats({});
     draw_beats({"red"});
@@ -40,13 +40,13 @@ class PagingPlanner {
 
   // Half of all alerts are in no zone.
   std::vector<std::string> draw_zone() {
-    if (dice_.chance(1, 2)) return {};
-    return {dice_.chance(1, 2) ? "red" : "blue"};
+    if (random_.chance(1, 2)) return {};
+    return {random_.chance(1, 2) ? "red" : "blue"};
   }
 
   void draw_group(Time at) {
     std::vector<std::string> zones = draw_zone();
-    if (!zones.empty() && dice_.chance(1, 3)) zones = {"blue", "red"};
+    if (!zones.empty() && random_.chance(1, 3)) zones = {"blue", "red"};
     add({PagingAction::kFire, at, next_name('p'), {}, zones});
     for (const std::string& zone : zones) draw_window_near(at, zone);
   }
@@ -56,10 +56,10 @@ class PagingPlanner {
     const std::vector<std::string> zones = draw_zone();
     for (const std::string& zone : zones) draw_window_near(at, zone);
     add({PagingAction::kTrigger, at, key, {}, zones});
-    for (std::uint64_t left = dice_.below(6); left > 0; --left) {
-      at += dice_.chance(1, 4) ? dice_.between(0us, 2ms) : dice_.exponential(kKeyEventEvery);
-      add(dice_.chance(1, 2) ? PagingStep{PagingAction::kResolve, at, key, {}}
-                             : PagingStep{PagingAction::kTrigger, at, key, {}, zones});
+    for (std::uint64_t left = random_.below(6); left > 0; --left) {
+      at += random_.chance(1, 4) ? random_.between(0us, 2ms) : random_.exponential(kKeyEventEvery);
+      add(random_.chance(1, 2) ? PagingStep{PagingAction::kResolve, at, key, {}}
+                               : PagingStep{PagingAction::kTrigger, at, key, {}, zones});
     }
   }
 
@@ -67,13 +67,13 @@ class PagingPlanner {
   void draw_key_during(const Fault& cut) {
     NodeIndex outside = 0;
     while (std::ranges::count(cut.nodes, outside) > 0) ++outside;
-    std::vector<NodeIndex> sides{dice_.pick(cut.nodes), outside};
-    dice_.shuffle(sides);
+    std::vector<NodeIndex> sides{random_.pick(cut.nodes), outside};
+    random_.shuffle(sides);
     std::vector<Time> times{cut.at + cut.lasts / 4, cut.at + cut.lasts * 3 / 4};
-    dice_.shuffle(times);
+    random_.shuffle(times);
     const std::string key = next_name('k');
     const std::vector<std::string> zones = draw_zone();
-    const Time first = std::max(kPagingBegins, cut.at + 2s - dice_.between(0us, 10s));
+    const Time first = std::max(kPagingBegins, cut.at + 2s - random_.between(0us, 10s));
     for (const std::string& zone : zones) draw_window_near(first, zone);
     add({PagingAction::kTrigger, first, key, {}, zones});
     add({PagingAction::kResolve, times[0], key, {}}, sides[0]);
@@ -82,32 +82,32 @@ class PagingPlanner {
 
   // Half of the alerts in a zone get a window, which begins before them or during their escalation.
   void draw_window_near(Time alert, const std::string& zone) {
-    if (dice_.chance(1, 2)) return;
-    const Time begins = dice_.chance(1, 2) ? alert + dice_.between(0us, kEscalationLasts)
-                                           : alert - dice_.between(0us, 10s);
-    const Duration delay = dice_.chance(1, 4) ? dice_.between(1s, 10s) : 0us;
+    if (random_.chance(1, 2)) return;
+    const Time begins = random_.chance(1, 2) ? alert + random_.between(0us, kEscalationLasts)
+                                             : alert - random_.between(0us, 10s);
+    const Duration delay = random_.chance(1, 4) ? random_.between(1s, 10s) : 0us;
     const Time at = std::max(kPagingBegins, begins - delay);
     const Duration lasts =
-        std::chrono::floor<std::chrono::seconds>(dice_.between(2s, kPlannedWindowMax));
+        std::chrono::floor<std::chrono::seconds>(random_.between(2s, kPlannedWindowMax));
     const std::string name = next_name('w');
     add({PagingAction::kStart, at, name, {}, {zone}, lasts, delay});
-    if (dice_.chance(2, 3)) return;
-    add({PagingAction::kEnd, at + dice_.between(1s, delay + lasts), name, {}});
+    if (random_.chance(2, 3)) return;
+    add({PagingAction::kEnd, at + random_.between(1s, delay + lasts), name, {}});
   }
 
   void draw_beats(const std::vector<std::string>& zones) {
     const std::string name = next_name('h');
     for (Time at = kPagingBegins; at < options_.length;) {
-      for (const Time stop = at + dice_.between(5s, 60s); at < stop; at += kBeatEvery) {
+      for (const Time stop = at + random_.between(5s, 60s); at < stop; at += kBeatEvery) {
         add({PagingAction::kBeat, at, name, {}, zones});
       }
-      at += dice_.between(0us, 2 * kBeatSilenceMax);
+      at += random_.between(0us, 2 * kBeatSilenceMax);
     }
   }
 
   void add(PagingStep step, std::optional<NodeIndex> peer = {}) {
     if (step.at >= options_.length) return;
-    const NodeIndex first = peer ? *peer : dice_.below(options_.nodes);
+    const NodeIndex first = peer ? *peer : random_.below(options_.nodes);
     const bool is_group = step.action == PagingAction::kFire;
     for (std::size_t i = 0; i < (is_group ? kGroupAttempts : kPagingAttempts); ++i) {
       step.peers.push_back((first + i) % options_.nodes);
@@ -116,7 +116,7 @@ class PagingPlanner {
   }
 
   const Options& options_;
-  Dice dice_;
+  RandomStream random_;
   std::map<char, int> numbers_;  // The last one used, by the prefix of the name.
   std::vector<PagingStep> steps_;
 };
@@ -136,7 +136,7 @@ std::map<std::string, std::string> zones_by_name(const Plan& plan, PagingAction 
   return zones;
 }
 
-std::string words_of(const PagingStep& step) {
+std::string description_of(const PagingStep& step) {
   constexpr std::array kWords{"Alertmanager sends the group ", "a monitor triggers the key ",
                               "a monitor resolves the key ",   "a job sends the heartbeat ",
                               "an operator adds the window ",  "an operator ends the window "};

@@ -32,6 +32,6 @@ inline constexpr Duration kBeatSilenceMax = 18s;  // The period with its grace.
 [[nodiscard]] std::map<std::string, std::string> zones_by_name(const Plan& plan,
                                                                PagingAction action);
 
-[[nodiscard]] std::string words_of(const PagingStep& step);
+[[nodiscard]] std::string description_of(const PagingStep& step);
 
 }  // namespace simulation

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 
 namespace simulation {
 namespace {
@@ -22,10 +22,10 @@ constexpr PersonaActionInfo kPersonaActions[] = {
 };
 
 void draw_persona_settings(Options& options) {
-  Dice dice(options.seed, "persona settings");
-  options.persona_queue = dice.pick(std::vector<std::uint64_t>{1, 2, 10});
-  options.event_fault_percent = dice.pick(std::vector<std::uint64_t>{0, 10, 40});
-  options.token_lifetime = dice.pick(std::vector<Duration>{0us, 40s, 8min});
+  RandomStream random(options.seed, "persona settings");
+  options.persona_queue = random.pick(std::vector<std::uint64_t>{1, 2, 10});
+  options.event_fault_percent = random.pick(std::vector<std::uint64_t>{0, 10, 40});
+  options.token_lifetime = random.pick(std::vector<Duration>{0us, 40s, 8min});
 }
 
 // Draws the steps of one user. Names and photos are unique, so the checker can tell their origin.
@@ -35,7 +35,7 @@ class UserScript {
   UserScript(const Options& options, std::uint64_t index, std::vector<PersonaStep>& steps)
       : options_(options),
         user_(persona_user(index)),
-        dice_(options.seed, "persona user", index),
+        random_(options.seed, "persona user", index),
         steps_(steps) {}
 
   void draw(const std::vector<Fault>& faults) {
@@ -53,8 +53,8 @@ class UserScript {
   }
 
   PersonaStep& add(PersonaAction action, Duration mean_gap) {
-    at_ += 1ms + dice_.exponential(mean_gap);
-    const NodeIndex node = info_of(action).is_request ? dice_.below(options_.nodes) : 0;
+    at_ += 1ms + random_.exponential(mean_gap);
+    const NodeIndex node = info_of(action).is_request ? random_.below(options_.nodes) : 0;
     steps_.push_back({action, at_, user_, node});
     return steps_.back();
   }
@@ -63,25 +63,25 @@ class UserScript {
 
   std::string pair_emoji() {
     constexpr std::array kEmoji{":palm_tree:", ":house:", ":fire:"};
-    return kEmoji.at(dice_.below(kEmoji.size()));
+    return kEmoji.at(random_.below(kEmoji.size()));
   }
-  std::string pair_key() { return dice_.chance(1, 6) ? "default" : pair_emoji(); }
+  std::string pair_key() { return random_.chance(1, 6) ? "default" : pair_emoji(); }
 
   void fill_pair(PersonaStep& step) {
     step.emoji = pair_key();
-    const std::uint64_t halves = dice_.below(5);
+    const std::uint64_t halves = random_.below(5);
     if (halves != 0) step.name = label("-pair-");
-    if (halves != 1) step.photo = dice_.chance(1, 6) ? "shared" : label("-pair-");
+    if (halves != 1) step.photo = random_.chance(1, 6) ? "shared" : label("-pair-");
   }
 
   void fill_status(PersonaStep& step) {
-    if (dice_.chance(1, 5)) return;
-    step.emoji = dice_.chance(1, 8) ? ":coffee:" : pair_emoji();
-    if (dice_.chance(1, 6)) step.lasts = dice_.between(2s, 1min);
+    if (random_.chance(1, 5)) return;
+    step.emoji = random_.chance(1, 8) ? ":coffee:" : pair_emoji();
+    if (random_.chance(1, 6)) step.lasts = random_.between(2s, 1min);
   }
 
   void join() {
-    const std::uint64_t consent_before = dice_.below(3);
+    const std::uint64_t consent_before = random_.below(3);
     for (std::uint64_t i = 0; i < 3; ++i) {
       if (i == consent_before) add(PersonaAction::kConsent, 4s);
       fill_pair(add(PersonaAction::kOnboard, 4s));
@@ -90,8 +90,8 @@ class UserScript {
 
   void act() {
     // A short gap makes the step race with the calls for the previous one.
-    const Duration gap = dice_.chance(1, 4) ? Duration(300ms) : Duration(30s);
-    const std::uint64_t percent = dice_.below(100);
+    const Duration gap = random_.chance(1, 4) ? Duration(300ms) : Duration(30s);
+    const std::uint64_t percent = random_.below(100);
     if (percent < 12) {
       // Users change their status at the same time, which fills the queues.
       at_ = std::chrono::ceil<std::chrono::minutes>(at_);
@@ -105,7 +105,7 @@ class UserScript {
     } else if (percent < 81) {
       add(PersonaAction::kName, gap).name = label("-own-");
     } else if (percent < 88) {
-      add(PersonaAction::kPhoto, gap).photo = dice_.chance(1, 5) ? "" : label("-own-");
+      add(PersonaAction::kPhoto, gap).photo = random_.chance(1, 5) ? "" : label("-own-");
     } else if (percent < 91) {
       add(PersonaAction::kPause, gap);
     } else if (percent < 96) {
@@ -114,14 +114,14 @@ class UserScript {
       add(PersonaAction::kConsent, gap);
     } else {
       add(PersonaAction::kDisconnect, gap);
-      at_ += dice_.exponential(1min);
-      if (dice_.chance(2, 3)) join();
+      at_ += random_.exponential(1min);
+      if (random_.chance(2, 3)) join();
     }
   }
 
   const Options& options_;
   std::string user_;
-  Dice dice_;
+  RandomStream random_;
   std::vector<PersonaStep>& steps_;
   Time at_{};
   std::uint64_t labels_ = 0;
@@ -132,21 +132,21 @@ void reuse_pictures(const Options& options, const std::vector<Fault>& faults,
                     std::vector<PersonaStep>& steps) {
   constexpr Duration kDeletedAfter = 1min;
   constexpr Duration kUsedFor = 5s;
-  Dice dice(options.seed, "picture reuse");
+  RandomStream random(options.seed, "picture reuse");
   std::uint64_t count = 0;
   for (const Fault& fault : faults) {
-    const auto during = [&] { return fault.at + dice.between(0us, fault.lasts); };
+    const auto during = [&] { return fault.at + random.between(0us, fault.lasts); };
     const Time removed = during() - kDeletedAfter;
-    if (!cuts_groups(fault.kind) || removed < kUsedFor) continue;
+    if (!is_partition(fault.kind) || removed < kUsedFor) continue;
     const std::string photo = "reused-" + std::to_string(++count);
     const auto add = [&](PersonaAction action, Time at, const std::string& user) {
-      steps.push_back({action, at, user, dice.below(options.nodes), ':' + photo + ':'});
+      steps.push_back({action, at, user, random.below(options.nodes), ':' + photo + ':'});
       if (action == PersonaAction::kOnboard) steps.back().photo = photo;
     };
-    const std::string first = persona_user(dice.below(options.personas));
+    const std::string first = persona_user(random.below(options.personas));
     add(PersonaAction::kOnboard, removed - kUsedFor, first);
     add(PersonaAction::kRemove, removed, first);
-    const std::string second = persona_user(dice.below(options.personas));
+    const std::string second = persona_user(random.below(options.personas));
     add(PersonaAction::kOnboard, during(), second);
   }
 }
@@ -154,14 +154,14 @@ void reuse_pictures(const Options& options, const std::vector<Fault>& faults,
 }  // namespace
 
 bool suits_personas(FaultKind kind) {
-  return kind != FaultKind::kBroken && !restores_memory(kind) && kind != FaultKind::kFlipStored;
+  return kind != FaultKind::kBroken && !restores_memory(kind) && kind != FaultKind::kCorruptStore;
 }
 
 void add_personas_by_chance(Options& options) {
-  Dice dice(options.seed, "personas");
+  RandomStream random(options.seed, "personas");
   const bool suitable = std::all_of(options.faults.begin(), options.faults.end(), suits_personas);
-  if (!suitable || options.slack_calls == 0 || !dice.chance(1, 3)) return;
-  options.personas = dice.between(2, 6);
+  if (!suitable || options.slack_calls == 0 || !random.chance(1, 3)) return;
+  options.personas = random.between(2, 6);
   draw_persona_settings(options);
 }
 
@@ -201,9 +201,9 @@ std::string arguments_of(const PersonaStep& step) {
   return text;
 }
 
-std::string words_of(const PersonaStep& step) {
+std::string description_of(const PersonaStep& step) {
   const std::string arguments = arguments_of(step);
-  return step.user + " " + std::string(info_of(step.action).words) + ":" +
+  return step.user + " " + std::string(info_of(step.action).description) + ":" +
          (arguments.empty() ? " none" : arguments);
 }
 

@@ -29,15 +29,15 @@ void focus_on_personas(Options& options);
 
 struct PersonaActionInfo {
   PersonaAction action;
-  std::string_view name;   // In plans.
-  std::string_view words;  // Follows the user's id.
-  bool is_request;         // It goes to a node. Other actions happen within Slack.
+  std::string_view name;         // In plans.
+  std::string_view description;  // Follows the user's id.
+  bool is_request;               // It goes to a node. Other actions happen within Slack.
 };
 [[nodiscard]] std::span<const PersonaActionInfo> all_persona_actions();
 [[nodiscard]] const PersonaActionInfo& info_of(PersonaAction action);
 
 // The fields that are set, as in a plan: " emoji=:x: name=n".
 [[nodiscard]] std::string arguments_of(const PersonaStep& step);
-[[nodiscard]] std::string words_of(const PersonaStep& step);
+[[nodiscard]] std::string description_of(const PersonaStep& step);
 
 }  // namespace simulation

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 #include "simulation/plan/alerts.h"
+#include "simulation/plan/commands.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/plan/models.h"
-#include "simulation/plan/orders.h"
+#include "simulation/plan/operator_steps.h"
 #include "simulation/plan/paging.h"
-#include "simulation/plan/people.h"
 #include "simulation/plan/personas.h"
 
 namespace simulation {
@@ -21,53 +21,55 @@ constexpr Duration kSlackFaultEvery = 2min;
 constexpr Duration kSlackDownMean = 3min;
 constexpr Duration kSlackDownMax = 1h;
 constexpr Duration kMoveEvery = 90s;
-constexpr Duration kAgainMax = 3s;  // Links are dialled again within two.
+constexpr Duration kNextFaultWithin = 3s;  // Links are dialled again within two.
 
-std::vector<NodeIndex> draw_nodes(Dice& dice, std::uint64_t nodes, std::uint64_t count) {
+std::vector<NodeIndex> draw_nodes(RandomStream& random, std::uint64_t nodes, std::uint64_t count) {
   std::vector<NodeIndex> all;
   for (NodeIndex node = 0; node < nodes; ++node) all.push_back(node);
-  dice.shuffle(all);
+  random.shuffle(all);
   all.resize(std::min<std::uint64_t>(count, nodes));
   std::sort(all.begin(), all.end());
   return all;
 }
 
 // How many nodes it hits: a side of a cut, or one or two.
-std::uint64_t draw_count(Dice& dice, FaultKind kind, std::uint64_t nodes) {
+std::uint64_t draw_count(RandomStream& random, FaultKind kind, std::uint64_t nodes) {
   if (kind == FaultKind::kAllDown || kind == FaultKind::kRing) return nodes;
-  if (cuts_groups(kind)) return dice.between(1, std::max<std::uint64_t>(1, nodes - 1));
-  return dice.chance(1, 4) ? 2 : 1;
+  if (is_partition(kind)) return random.between(1, std::max<std::uint64_t>(1, nodes - 1));
+  return random.chance(1, 4) ? 2 : 1;
 }
 
-Fault draw_fault(Dice& dice, const std::vector<FaultKind>& kinds, const Options& options, Time at) {
+Fault draw_fault(RandomStream& random, const std::vector<FaultKind>& kinds, const Options& options,
+                 Time at) {
   Fault fault;
-  fault.kind = dice.pick(kinds);
+  fault.kind = random.pick(kinds);
   fault.at = at;
-  fault.lasts = std::min(dice.between(kFaultMin, kFaultMax), options.length - at);
-  fault.nodes = draw_nodes(dice, options.nodes, draw_count(dice, fault.kind, options.nodes));
-  fault.amount = dice.below(1'000);
-  fault.salt = dice.next() >> 16;
+  fault.lasts = std::min(random.between(kFaultMin, kFaultMax), options.length - at);
+  fault.nodes = draw_nodes(random, options.nodes, draw_count(random, fault.kind, options.nodes));
+  fault.amount = random.below(1'000);
+  fault.salt = random.next() >> 16;
   return fault;
 }
 
 // Dice of their own: what else breaks does not depend on them.
 std::vector<Fault> draw_slack_faults(const Options& options) {
-  Dice dice(options.seed, "slack faults");
+  RandomStream random(options.seed, "slack faults");
   std::vector<FaultKind> kinds(options.faults.begin(), options.faults.end());
   std::erase_if(kinds, [](FaultKind kind) { return !is_about_slack(kind); });
   std::vector<Fault> faults;
   if (kinds.empty() || options.slack_calls == 0) return faults;
-  for (Time at = dice.exponential(kSlackFaultEvery); at < options.length;
-       at += dice.exponential(kSlackFaultEvery)) {
+  for (Time at = random.exponential(kSlackFaultEvery); at < options.length;
+       at += random.exponential(kSlackFaultEvery)) {
     Fault fault;
-    fault.kind = dice.pick(kinds);
+    fault.kind = random.pick(kinds);
     fault.at = at;
     const bool down = fault.kind == FaultKind::kSlackDown;
-    const Duration lasts = dice.exponential(down ? kSlackDownMean : kFaultMax);
+    const Duration lasts = random.exponential(down ? kSlackDownMean : kFaultMax);
     fault.lasts = std::min({lasts, kSlackDownMax, options.length - at});
-    const std::uint64_t count = dice.chance(1, 2) ? options.nodes : dice.between(1, options.nodes);
-    fault.nodes = draw_nodes(dice, options.nodes, count);
-    fault.amount = dice.below(1'000);
+    const std::uint64_t count =
+        random.chance(1, 2) ? options.nodes : random.between(1, options.nodes);
+    fault.nodes = draw_nodes(random, options.nodes, count);
+    fault.amount = random.below(1'000);
     faults.push_back(std::move(fault));
   }
   return faults;
@@ -77,18 +79,18 @@ std::vector<Fault> draw_slack_faults(const Options& options) {
 std::vector<Fault> draw_moves(const Options& options) {
   std::vector<Fault> faults;
   if (!options.faults.contains(FaultKind::kMove)) return faults;
-  Dice dice(options.seed, "moves");
-  for (Time at = dice.between(0us, std::min(kMoveEvery, options.length / 2)); at < options.length;
-       at += dice.exponential(kMoveEvery)) {
-    Fault fault = draw_fault(dice, {FaultKind::kMove}, options, at);
-    if (dice.chance(1, 2)) fault.nodes = draw_nodes(dice, options.nodes, options.nodes);
+  RandomStream random(options.seed, "moves");
+  for (Time at = random.between(0us, std::min(kMoveEvery, options.length / 2)); at < options.length;
+       at += random.exponential(kMoveEvery)) {
+    Fault fault = draw_fault(random, {FaultKind::kMove}, options, at);
+    if (random.chance(1, 2)) fault.nodes = draw_nodes(random, options.nodes, options.nodes);
     faults.push_back(std::move(fault));
   }
   return faults;
 }
 
 std::vector<Fault> draw_faults(const Options& options) {
-  Dice dice(options.seed, "faults");
+  RandomStream random(options.seed, "faults");
   std::vector<FaultKind> kinds(options.faults.begin(), options.faults.end());
   std::erase_if(kinds, is_about_slack);
   const bool may_break = std::erase(kinds, FaultKind::kBroken) > 0;
@@ -96,13 +98,13 @@ std::vector<Fault> draw_faults(const Options& options) {
   std::erase(kinds, FaultKind::kMove);
   std::vector<Fault> faults;
   const Time end = options.length - kFaultTail;
-  for (Time at = dice.exponential(options.fault_every); at < end && !kinds.empty();
-       at += dice.exponential(options.fault_every)) {
-    faults.push_back(draw_fault(dice, kinds, options, at));
-    const Time over = at + faults.back().lasts + dice.between(0us, kAgainMax);
+  for (Time at = random.exponential(options.fault_every); at < end && !kinds.empty();
+       at += random.exponential(options.fault_every)) {
+    faults.push_back(draw_fault(random, kinds, options, at));
+    const Time over = at + faults.back().lasts + random.between(0us, kNextFaultWithin);
     // What comes back breaks again before it is whole: scans do not reach their end.
-    if (over >= end || !dice.chance(1, 4)) continue;
-    faults.push_back(draw_fault(dice, kinds, options, over));
+    if (over >= end || !random.chance(1, 4)) continue;
+    faults.push_back(draw_fault(random, kinds, options, over));
   }
   for (Fault& fault : draw_slack_faults(options)) faults.push_back(std::move(fault));
   for (Fault& fault : draw_moves(options)) faults.push_back(std::move(fault));
@@ -110,17 +112,17 @@ std::vector<Fault> draw_faults(const Options& options) {
                    [](const Fault& a, const Fault& b) { return a.at < b.at; });
   const std::uint64_t minority = (options.nodes - 1) / 2;
   if (may_break && minority > 0) {
-    const std::uint64_t count = dice.between(1, minority);
+    const std::uint64_t count = random.between(1, minority);
     faults.push_back({FaultKind::kBroken, options.length, 0us,
-                      draw_nodes(dice, options.nodes, count), dice.below(kBrokenModes),
-                      dice.next() >> 16});
+                      draw_nodes(random, options.nodes, count), random.below(kBrokenModes),
+                      random.next() >> 16});
   }
   return faults;
 }
 
-std::string with_nodes(std::string_view words, const std::vector<NodeIndex>& nodes) {
+std::string with_nodes(std::string_view description, const std::vector<NodeIndex>& nodes) {
   constexpr std::string_view kPlace = "{nodes}";
-  std::string text(words);
+  std::string text(description);
   const std::size_t at = text.find(kPlace);
   if (at != std::string::npos) text.replace(at, kPlace.size(), names_of(nodes));
   return text;
@@ -132,17 +134,17 @@ Plan draw_plan(const Options& options) {
   Plan plan{options, draw_commands(options), draw_faults(options)};
   plan.personas = draw_persona_steps(options, plan.faults);
   plan.incidents = draw_incident_steps(options);
-  if (options.members > 0) draw_orders(plan);
+  if (options.members > 0) draw_operator_steps(plan);
   plan.models = draw_model_steps(options, plan.faults);
   plan.alerts = draw_alert_steps(options, plan.faults);
   plan.paging = draw_paging_steps(options, plan.faults);
   return plan;
 }
 
-bool falls_silent(const Fault& fault) {
+bool stops_nodes_permanently(const Fault& fault) {
   const std::uint64_t mode = fault.amount % kBrokenModes;
   return fault.kind == FaultKind::kBroken &&
-         (mode == kGone || mode == kHung || mode == kGoneWhileTelling);
+         (mode == kBrokenGone || mode == kBrokenHung || mode == kBrokenGoneWhileSending);
 }
 
 std::string names_of(const std::vector<NodeIndex>& nodes) {
@@ -153,17 +155,17 @@ std::string names_of(const std::vector<NodeIndex>& nodes) {
   return text;
 }
 
-std::string words_of(const Fault& fault) {
-  std::string text = with_nodes(info_of(fault.kind).words, fault.nodes);
+std::string description_of(const Fault& fault) {
+  std::string text = with_nodes(info_of(fault.kind).description, fault.nodes);
   if (fault.kind != FaultKind::kBroken) text += ", for " + to_text(fault.lasts);
   return text;
 }
 
-std::string words_of(const Command& command) {
+std::string description_of(const Command& command) {
   std::string text = command.user + " in " + command.channel;
-  if (command.looked) {
-    text += " presses \"" + command.text + "\" on the board as it was " + to_text(*command.looked) +
-            " before";
+  if (command.board_age) {
+    text += " presses \"" + command.text + "\" on the board as it was " +
+            to_text(*command.board_age) + " before";
   } else {
     text += " types \"/ir " + command.text + '"';
   }
@@ -178,8 +180,8 @@ std::string words_of(const Command& command) {
 std::size_t events_of(const Plan& plan) {
   std::size_t events = 0;
   for_each_step_list([&](auto list) { events += (plan.*list).size(); });
-  for (const Command& command : plan.commands) events += command.doubles.size();
-  for (const Command& step : plan.incidents) events += step.doubles.size();
+  for (const Command& command : plan.commands) events += command.duplicates.size();
+  for (const Command& step : plan.incidents) events += step.duplicates.size();
   return events;
 }
 

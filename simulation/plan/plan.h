@@ -27,7 +27,7 @@ using NodeIndex = std::size_t;
 struct Delivery {
   Duration after{};  // Of the first attempt and of doubles: since the command was typed.
   NodeIndex node = 0;
-  bool resigned = false;  // With a signature of its own moment, not with the first one's.
+  bool signed_again = false;  // With a signature of its own moment, not with the first one's.
 
   bool operator==(const Delivery&) const = default;
 };
@@ -37,11 +37,11 @@ struct Command {
   std::uint64_t trigger = 0;  // Slack's name for it; unique in the plan.
   std::string user;
   std::string channel;
-  std::string text;                // Behind "/ir", or what the button says.
-  std::vector<Delivery> attempts;  // One after the other, while there is no answer.
-  std::vector<Delivery> doubles;   // Whatever is answered.
+  std::string text;                  // Behind "/ir", or what the button says.
+  std::vector<Delivery> attempts;    // One after the other, while there is no answer.
+  std::vector<Delivery> duplicates;  // Whatever is answered.
   // A press of the button `text` of the board, as it was so long before; absent where it was typed.
-  std::optional<Duration> looked = {};
+  std::optional<Duration> board_age = {};
 
   bool operator==(const Command&) const = default;
 };
@@ -57,52 +57,52 @@ struct Fault {
   bool operator==(const Fault&) const = default;
 };
 
-enum class OrderKind {
-  kInvite,    // A token, for `about`.
-  kJoin,      // On the machine `about`, with the token that was made for `token`.
-  kDrain,     // The peer `about`.
-  kActivate,  // The same, to take that back.
-  kRemove,    // For ever, once others have all that it has.
-  kForceOut,  // The same, whatever only it has.
-  kGrant,     // A token for the admin `about`.
-  kRevoke,    // For ever.
-  kKnock,     // With that admin's token, at one peer.
-  kForget,    // What lies in the channel `about`.
-  kExport,    // All that a peer has, into the file `about`.
-  kImport,    // That file, as it was written last.
+enum class OperatorAction {
+  kInvite,       // A token, for `about`.
+  kJoin,         // On the machine `about`, with the token that was made for `token`.
+  kDrain,        // The peer `about`.
+  kActivate,     // The same, to take that back.
+  kRemove,       // For ever, once others have all that it has.
+  kForceRemove,  // The same, whatever only it has.
+  kGrant,        // A token for the admin `about`.
+  kRevoke,       // For ever.
+  kUseToken,     // With that admin's token, at one peer.
+  kForget,       // What lies in the channel `about`.
+  kExport,       // All that a peer has, into the file `about`.
+  kImport,       // That file, as it was written last.
 };
 
-[[nodiscard]] inline bool is_about_machine(OrderKind kind) {
-  return kind >= OrderKind::kJoin && kind <= OrderKind::kForceOut;
+[[nodiscard]] inline bool is_about_machine(OperatorAction kind) {
+  return kind >= OperatorAction::kJoin && kind <= OperatorAction::kForceRemove;
 }
 
 // What an operator types.
-struct Order {
-  OrderKind kind = OrderKind::kInvite;
+struct OperatorStep {
+  OperatorAction kind = OperatorAction::kInvite;
   Time at{};
-  std::string about;
+  std::string subject;
   std::string token;             // Of kJoin; else empty.
   std::vector<NodeIndex> peers;  // Asked one after the other, and over again, until one does it.
 
-  bool operator==(const Order&) const = default;
+  bool operator==(const OperatorStep&) const = default;
 };
 
-struct OrderInfo {
-  OrderKind kind;
-  std::string_view name;   // In plans.
-  std::string_view words;  // "{about}" and "{token}" stand for what they are.
+struct OperatorActionInfo {
+  OperatorAction kind;
+  std::string_view name;         // In plans.
+  std::string_view description;  // "{about}" and "{token}" stand for what they are.
 };
-[[nodiscard]] std::span<const OrderInfo> all_orders();
+[[nodiscard]] std::span<const OperatorActionInfo> all_operator_actions();
 
 // How kBroken breaks: its amount says which (simulation/cluster/nemesis.cc).
 inline constexpr std::uint64_t kBrokenModes = 5;
-inline constexpr std::uint64_t kGone = 0;
-inline constexpr std::uint64_t kHung = 1;
+inline constexpr std::uint64_t kBrokenGone = 0;
+inline constexpr std::uint64_t kBrokenHung = 1;
 // Gone for good in the middle of what they tell the others, all of which were parted before.
-inline constexpr std::uint64_t kGoneWhileTelling = 4;
+inline constexpr std::uint64_t kBrokenGoneWhileSending = 4;
 
 // Whether it takes nodes away for good, and not only what they say or hear.
-[[nodiscard]] bool falls_silent(const Fault& fault);
+[[nodiscard]] bool stops_nodes_permanently(const Fault& fault);
 
 enum class PersonaAction {
   kOnboard,  // An operator sets a pair, with a picture by URL.
@@ -176,7 +176,7 @@ struct Plan {
   Options options;
   std::vector<Command> commands;
   std::vector<Fault> faults;
-  std::vector<Order> orders;
+  std::vector<OperatorStep> operator_steps;
   std::vector<PersonaStep> personas{};
   std::vector<Command> incidents{};  // See simulation/plan/incidents.h.
   std::vector<ModelStep> models{};
@@ -190,7 +190,7 @@ struct Plan {
 template <class Visit>
 void for_each_step_list(Visit visit) {
   visit(&Plan::faults);
-  visit(&Plan::orders);
+  visit(&Plan::operator_steps);
   visit(&Plan::commands);
   visit(&Plan::personas);
   visit(&Plan::incidents);
@@ -205,9 +205,9 @@ void for_each_step_list(Visit visit) {
 [[nodiscard]] std::string names_of(const std::vector<NodeIndex>& nodes);
 
 // What happens, in words, without the time.
-[[nodiscard]] std::string words_of(const Fault& fault);
-[[nodiscard]] std::string words_of(const Command& command);
-[[nodiscard]] std::string words_of(const Order& order);
+[[nodiscard]] std::string description_of(const Fault& fault);
+[[nodiscard]] std::string description_of(const Command& command);
+[[nodiscard]] std::string description_of(const OperatorStep& step);
 
 [[nodiscard]] std::string to_text(const Plan& plan);
 [[nodiscard]] crdt::Result<Plan> parse_plan(std::string_view text);

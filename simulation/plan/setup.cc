@@ -4,7 +4,7 @@
 
 #include "gossip/crypto/node_signature.h"
 #include "gossip/roster/entry.h"
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 #include "simulation/plan/webhooks.h"
 #include "slack/fake/core/setup.h"
 
@@ -12,17 +12,17 @@ namespace simulation {
 namespace {
 
 // Where records are kept for minutes: between two moves nodes erase what is hidden, and are quiet.
-constexpr std::chrono::seconds kHorizonStep{60};
-constexpr std::chrono::seconds kHorizonLook{5};
-constexpr std::size_t kSurveyPartMin = 16;
+constexpr std::chrono::seconds kCutoffStep{60};
+constexpr std::chrono::seconds kCutoffCheckEvery{5};
+constexpr std::size_t kReconciliationPartMin = 16;
 constexpr std::uint32_t kNameSlotsFew = 24;  // A push refers to half a dozen names.
 
 // A command leaves some two names in a store. So a survey of it takes a dozen parts or so, however
 // long the run is: each part is a way there and back, and pairs take turns. With a hundred parts,
 // peers on slow links survey for a minute after all are equal.
-std::size_t survey_part(const Options& options) {
+std::size_t reconciliation_part_size(const Options& options) {
   const auto commands = static_cast<std::size_t>(options.length / options.command_every);
-  return std::max(kSurveyPartMin, commands / 8);
+  return std::max(kReconciliationPartMin, commands / 8);
 }
 
 std::vector<std::optional<Setup>> configured(const Options& options) {
@@ -31,7 +31,7 @@ std::vector<std::optional<Setup>> configured(const Options& options) {
   for (NodeIndex node = 0; node < options.nodes; ++node) {
     Setup& setup = setups[node].emplace();
     setup.identity = identity_of(options.seed, node, 0);
-    setup.letter = letter_of(node);
+    setup.suffix = letter_of(node);
     all.push_back({name_of(node), name_of(node), public_key_of(setup.identity)});
   }
   for (NodeIndex node = 0; node < options.nodes; ++node) {
@@ -41,19 +41,19 @@ std::vector<std::optional<Setup>> configured(const Options& options) {
   return setups;
 }
 
-gossip::Member founder(const Setup& setup, NodeIndex node) {
+gossip::Member initial_member(const Setup& setup, NodeIndex node) {
   return {public_key_of(setup.identity),
           verify_key_of(setup.identity),
           name_of(node),
           name_of(node),
-          setup.letter,
+          setup.suffix,
           gossip::RosterState::kActive,
           1};
 }
 
 gossip::PreSharedKey cluster_secret_of(std::uint64_t seed) {
   gossip::PreSharedKey secret;
-  Dice(seed, "cluster secret").rng().fill(secret.bytes);
+  RandomStream(seed, "cluster secret").rng().fill(secret.bytes);
   return secret;
 }
 
@@ -70,13 +70,13 @@ void enable_personas(const Options& options, node::ReplicaConfig& config) {
 }  // namespace
 
 gossip::PrivateKey identity_of(std::uint64_t seed, NodeIndex node, std::uint64_t folder) {
-  Dice dice(seed, "keys", folder << 32 | node);
-  return gossip::draw_private_key(dice.rng());
+  RandomStream random(seed, "keys", folder << 32 | node);
+  return gossip::draw_private_key(random.rng());
 }
 
 gossip::SigningSeed operator_seed(std::uint64_t seed) {
-  Dice dice(seed, "operator");
-  return gossip::draw_signing_seed(dice.rng());
+  RandomStream random(seed, "operator");
+  return gossip::draw_signing_seed(random.rng());
 }
 
 std::vector<std::optional<Setup>> first_setups(const Options& options) {
@@ -89,9 +89,9 @@ std::vector<std::optional<Setup>> first_setups(const Options& options) {
   for (NodeIndex node = 0; node < options.members; ++node) {
     Setup setup;
     setup.identity = identity_of(options.seed, node, 0);
-    setup.letter = letter_of(node);
+    setup.suffix = letter_of(node);
     shared.roster.push_back(
-        to_record(kClusterName, sign_as_operator(kClusterName, founder(setup, node), by)));
+        to_record(kClusterName, sign_as_operator(kClusterName, initial_member(setup, node), by)));
     setups[node] = std::move(setup);
   }
   for (NodeIndex node = 0; node < options.members; ++node) {
@@ -106,7 +106,7 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
   using std::chrono::duration_cast;
   using std::chrono::milliseconds;
   node::ReplicaConfig config;
-  config.letter = setup.letter;
+  config.suffix = setup.suffix;
   config.name = name_of(node);
   config.signing_secret = kSigningSecret;
   config.slack_calls = options.slack_calls == 1;
@@ -119,13 +119,13 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
   gossip.offer_after = duration_cast<milliseconds>(options.offer_after);
   gossip.offer_rows_max = options.offer_rows;
   if (options.offer_rows < Options().offer_rows) {  // As small as the stores are.
-    gossip.survey_min = 6;
-    gossip.survey_part_max = survey_part(options);
+    gossip.reconciliation_items_min = 6;
+    gossip.reconciliation_part_max = reconciliation_part_size(options);
     gossip.name_slots = kNameSlotsFew;
     config.cache = {.recent_bytes = 0, .unloaded_bytes = 16 << 10};
   }
-  gossip.walk_after = duration_cast<milliseconds>(options.walk_after);
-  gossip.compare_every = duration_cast<milliseconds>(options.compare_every);
+  gossip.scrub_after = duration_cast<milliseconds>(options.scrub_after);
+  gossip.anti_entropy_every = duration_cast<milliseconds>(options.anti_entropy_every);
   gossip.mesh_max = options.mesh_max;
   gossip.peers = setup.peers;
   gossip.operators = setup.operators;
@@ -137,10 +137,10 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
   if (options.personas > 0) enable_personas(options, config);
   config.app.webhooks = webhook_endpoints(options);
   if (options.pages > 0) config.app.paging.webhook.url = kPagerUrl;
-  if (options.keep == 0us) return config;
-  config.retention.keep = duration_cast<std::chrono::seconds>(options.keep);
-  config.retention.step = kHorizonStep;
-  config.retention.look_every = kHorizonLook;
+  if (options.retention == 0us) return config;
+  config.retention.keep = duration_cast<std::chrono::seconds>(options.retention);
+  config.retention.step = kCutoffStep;
+  config.retention.check_interval = kCutoffCheckEvery;
   return config;
 }
 

@@ -36,7 +36,7 @@ inline constexpr const char* kSeedName = "seed.simulation";
 
 struct Setup {
   gossip::PrivateKey identity;
-  char letter = 'a';
+  char suffix = 'a';
   std::vector<gossip::PeerConfig> peers;               // Where configurations say who there is.
   std::set<gossip::VerifyKey> operators;               // Where an operator does: their keys,
   std::vector<crdt::Record> roster;                    // what is known of the members so far,

@@ -18,7 +18,7 @@
 #include <optional>
 #include <set>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "simulation/plan/alerts.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/plan/models.h"
@@ -33,27 +33,27 @@ namespace {
 
 constexpr std::string_view kOptions = "options ";
 constexpr std::string_view kText = "text=";
-constexpr Duration kStay = 1min;  // For last words, once all is healed.
+constexpr Duration kStepsAfterHealing = 1min;  // For last words, once all is healed.
 
-std::string word_of(const Delivery& delivery) {
+std::string text_of(const Delivery& delivery) {
   std::string text(1, letter_of(delivery.node));
   if (delivery.after > 0us) text += '@' + to_text(delivery.after);
-  return text + (delivery.resigned ? "*" : "");
+  return text + (delivery.signed_again ? "*" : "");
 }
 
 std::string list_of(const std::vector<Delivery>& deliveries) {
   std::string text;
   for (const Delivery& delivery : deliveries) {
-    text.append(text.empty() ? "" : ",").append(word_of(delivery));
+    text.append(text.empty() ? "" : ",").append(text_of(delivery));
   }
   return text;
 }
 
 std::string line_of(const Command& command, const char* kind) {
-  const std::string looked = command.looked ? " looked=" + to_text(*command.looked) : "";
+  const std::string board_age = command.board_age ? " looked=" + to_text(*command.board_age) : "";
   return to_text(command.at) + kind + " trigger=" + std::to_string(command.trigger) +
-         " user=" + command.user + " channel=" + command.channel + looked +
-         " to=" + list_of(command.attempts) + " doubles=" + list_of(command.doubles) +
+         " user=" + command.user + " channel=" + command.channel + board_age +
+         " to=" + list_of(command.attempts) + " doubles=" + list_of(command.duplicates) +
          " text=" + command.text;
 }
 
@@ -69,10 +69,10 @@ std::string line_of(const Fault& fault) {
          " amount=" + std::to_string(fault.amount) + " salt=" + std::to_string(fault.salt);
 }
 
-std::string line_of(const Order& order) {
-  std::string text = to_text(order.at) + " order ";
-  text += all_orders()[static_cast<std::size_t>(order.kind)].name;
-  return text + " about=" + order.about + " token=" + order.token + " to=" + list_of(order.peers);
+std::string line_of(const OperatorStep& step) {
+  std::string text = to_text(step.at) + " order ";
+  text += all_operator_actions()[static_cast<std::size_t>(step.kind)].name;
+  return text + " about=" + step.subject + " token=" + step.token + " to=" + list_of(step.peers);
 }
 
 std::string line_of(const PersonaStep& step) {
@@ -118,8 +118,8 @@ std::optional<std::vector<Delivery>> parse_deliveries(std::string_view text, std
   while (!text.empty()) {
     std::string_view one = take(text, ',');
     Delivery delivery;
-    delivery.resigned = one.ends_with('*');
-    if (delivery.resigned) one.remove_suffix(1);
+    delivery.signed_again = one.ends_with('*');
+    if (delivery.signed_again) one.remove_suffix(1);
     const auto node = parse_node(take(one, '@'), nodes);
     const auto after = one.empty() ? Time{} : parse_time(one);
     if (!node || !after) return std::nullopt;
@@ -156,7 +156,7 @@ class Reader {
   std::string_view take(std::string_view name) {
     const auto found = fields_.find(name);
     if (found == fields_.end()) {
-      complain("is missing", name, "");
+      fail("is missing", name, "");
       return {};
     }
     const std::string_view value = found->second;
@@ -168,22 +168,22 @@ class Reader {
   std::uint64_t number(std::string_view name, std::uint64_t otherwise) {
     if (!has(name)) return otherwise;
     const std::string_view text = take(name);
-    const auto number = crdt::number_in<std::uint64_t>(text);
-    if (!number) complain("is no number", name, text);
+    const auto number = crdt::parse_integer<std::uint64_t>(text);
+    if (!number) fail("is no number", name, text);
     return number.value_or(0);
   }
 
   Time time(std::string_view name) {
     const std::string_view text = take(name);
     const auto time = parse_time(text);
-    if (!time) complain("is no time like 0:20.000000", name, text);
+    if (!time) fail("is no time like 0:20.000000", name, text);
     return time.value_or(Time{});
   }
 
   std::vector<Delivery> deliveries(std::string_view name) {
     const std::string_view text = take(name);
     auto deliveries = parse_deliveries(text, nodes_);
-    if (!deliveries) complain("is no list of nodes like a,b*,c@0:01.000000", name, text);
+    if (!deliveries) fail("is no list of nodes like a,b*,c@0:01.000000", name, text);
     return deliveries ? std::move(*deliveries) : std::vector<Delivery>{};
   }
 
@@ -192,19 +192,19 @@ class Reader {
     const std::string_view all = take(name);
     for (std::string_view rest = all; !rest.empty();) {
       const auto node = parse_node(simulation::take(rest, ','), nodes_);
-      if (!node) complain("is no list of nodes like a,c", name, all);
+      if (!node) fail("is no list of nodes like a,c", name, all);
       nodes.push_back(node.value_or(0));
     }
     return nodes;
   }
 
-  void complain(std::string_view what, std::string_view name, std::string_view value) {
+  void fail(std::string_view what, std::string_view name, std::string_view value) {
     if (!error_.empty()) return;
     error_.append(name).append("=").append(value).append(" ").append(what);
   }
 
   [[nodiscard]] crdt::Result<void> end() {
-    if (!fields_.empty()) complain("is not known here", fields_.begin()->first, "");
+    if (!fields_.empty()) fail("is not known here", fields_.begin()->first, "");
     if (!error_.empty()) return crdt::Error(error_);
     return {};
   }
@@ -217,7 +217,7 @@ class Reader {
 
 bool is_channel(std::string_view text, const Options& options) {
   const auto number =
-      crdt::number_in<std::uint64_t>(text.substr(std::min<std::size_t>(1, text.size())));
+      crdt::parse_integer<std::uint64_t>(text.substr(std::min<std::size_t>(1, text.size())));
   return text.starts_with('C') && number && *number >= 1 && *number <= options.channels;
 }
 
@@ -226,23 +226,23 @@ crdt::Result<void> parse_command(Time at, std::string_view line, bool pressed, P
   Reader in(line, plan.options.nodes);
   Command command;
   command.at = at;
-  if (pressed) command.looked = in.time("looked");
+  if (pressed) command.board_age = in.time("looked");
   command.trigger = in.number("trigger", triggers.empty() ? 1 : *triggers.rbegin() + 1);
   command.user = in.take("user");
   command.channel = in.take("channel");
   command.attempts = in.deliveries("to");
-  if (in.has("doubles")) command.doubles = in.deliveries("doubles");
+  if (in.has("doubles")) command.duplicates = in.deliveries("doubles");
   command.text = in.take("text");
   if (!is_channel(command.channel, plan.options)) {
-    in.complain("is no channel of this run: it has C1 to C" + std::to_string(plan.options.channels),
-                "channel", command.channel);
+    in.fail("is no channel of this run: it has C1 to C" + std::to_string(plan.options.channels),
+            "channel", command.channel);
   }
-  if (command.attempts.empty()) in.complain("names no node", "to", "");
+  if (command.attempts.empty()) in.fail("names no node", "to", "");
   if (command.attempts.size() > slack::fake::kAttemptsMax)
-    in.complain("names more than four nodes", "to", "");
+    in.fail("names more than four nodes", "to", "");
   if (!triggers.insert(command.trigger).second) {
-    in.complain("is another command's, too: Slack names each once", "trigger",
-                std::to_string(command.trigger));
+    in.fail("is another command's, too: Slack names each once", "trigger",
+            std::to_string(command.trigger));
   }
   plan.commands.push_back(std::move(command));
   return in.end();
@@ -256,15 +256,15 @@ crdt::Result<void> parse_incident_step(Time at, std::string_view line, Plan& pla
                std::string(in.take("channel")),
                std::string(in.take("text")),
                in.deliveries("to")};
-  if (in.has("doubles")) step.doubles = in.deliveries("doubles");
+  if (in.has("doubles")) step.duplicates = in.deliveries("doubles");
   if (plan.options.incidents == 0 || !is_of_incident_workload(step.channel)) {
-    in.complain("is unknown: the option incidents=N adds CI1 to CIN", "channel", step.channel);
+    in.fail("is unknown: the option incidents=N adds CI1 to CIN", "channel", step.channel);
   }
   bool known = false;
   for (std::uint64_t i = 0; i < kResponders; ++i) known |= step.user == responder(i);
-  if (!known) in.complain("is not one of UI1 to UI4", "user", step.user);
+  if (!known) in.fail("is not one of UI1 to UI4", "user", step.user);
   if (step.attempts.empty() || step.attempts.size() > slack::fake::kAttemptsMax) {
-    in.complain("must name one to four nodes", "to", "");
+    in.fail("must name one to four nodes", "to", "");
   }
   plan.incidents.push_back(std::move(step));
   return in.end();
@@ -284,21 +284,22 @@ crdt::Result<void> parse_fault(Time at, std::string_view line, Plan& plan) {
   return in.end();
 }
 
-crdt::Result<void> parse_order(Time at, std::string_view line, Plan& plan) {
+crdt::Result<void> parse_operator_step(Time at, std::string_view line, Plan& plan) {
   const std::string_view name = take(line, ' ');
-  const auto info = std::find_if(all_orders().begin(), all_orders().end(),
-                                 [&](const OrderInfo& known) { return known.name == name; });
-  if (info == all_orders().end()) {
+  const auto info =
+      std::find_if(all_operator_actions().begin(), all_operator_actions().end(),
+                   [&](const OperatorActionInfo& known) { return known.name == name; });
+  if (info == all_operator_actions().end()) {
     return crdt::Error("operators give no order called \"" + std::string(name) + "\"");
   }
   Reader in(line, plan.options.nodes);
-  Order order{info->kind, at, std::string(in.take("about")), std::string(in.take("token")),
-              in.nodes("to")};
-  if (order.peers.empty()) in.complain("names no node", "to", "");
-  if (is_about_machine(order.kind) && !parse_node(order.about, plan.options.nodes)) {
-    in.complain("is no node", "about", order.about);
+  OperatorStep step{info->kind, at, std::string(in.take("about")), std::string(in.take("token")),
+                    in.nodes("to")};
+  if (step.peers.empty()) in.fail("names no node", "to", "");
+  if (is_about_machine(step.kind) && !parse_node(step.subject, plan.options.nodes)) {
+    in.fail("is no node", "about", step.subject);
   }
-  plan.orders.push_back(std::move(order));
+  plan.operator_steps.push_back(std::move(step));
   return in.end();
 }
 
@@ -314,11 +315,11 @@ crdt::Result<void> parse_persona_step(Time at, std::string_view line, Plan& plan
   PersonaStep step{info->action, at, std::string(in.take("user"))};
   bool known = false;
   for (std::uint64_t i = 0; i < plan.options.personas; ++i) known |= step.user == persona_user(i);
-  if (!known) in.complain("is unknown: the option personas=N adds UP1 to UPN", "user", step.user);
+  if (!known) in.fail("is unknown: the option personas=N adds UP1 to UPN", "user", step.user);
   if (info->is_request) {
     const std::string_view to = in.take("to");
     const auto node = parse_node(to, plan.options.nodes);
-    if (!node) in.complain("is not a node", "to", to);
+    if (!node) in.fail("is not a node", "to", to);
     step.node = node.value_or(0);
   }
   if (in.has("emoji") || step.action <= PersonaAction::kRemove) step.emoji = in.take("emoji");
@@ -339,10 +340,10 @@ crdt::Result<void> parse_model_step(Time at, std::string_view line, Plan& plan) 
   Reader in(line, plan.options.nodes);
   ModelStep step{static_cast<ModelAction>(action - kModelActionNames.begin()), at,
                  std::string(in.take("name")), in.nodes("to")};
-  if (step.peers.empty()) in.complain("names no node", "to", "");
+  if (step.peers.empty()) in.fail("names no node", "to", "");
   if (step.action == ModelAction::kApply) {
     step.definition = in.take("text");
-    if (!slack::parse_json(step.definition)) in.complain("is not JSON", "text", step.definition);
+    if (!slack::parse_json(step.definition)) in.fail("is not JSON", "text", step.definition);
   }
   plan.models.push_back(std::move(step));
   return in.end();
@@ -358,9 +359,9 @@ crdt::Result<void> parse_alert_step(Time at, std::string_view line, Plan& plan) 
   Reader in(line, plan.options.nodes);
   AlertStep step{static_cast<AlertAction>(action - kAlertActionNames.begin()), at,
                  std::string(in.take("group")), in.nodes("to"), std::string(in.take("text"))};
-  if (step.peers.empty()) in.complain("names no node", "to", "");
+  if (step.peers.empty()) in.fail("names no node", "to", "");
   if (step.action == AlertAction::kDeliver && !parse_planned_alerts(step.text)) {
-    in.complain("is no list of alerts like web1@5 web2@3-9", "text", step.text);
+    in.fail("is no list of alerts like web1@5 web2@3-9", "text", step.text);
   }
   plan.alerts.push_back(std::move(step));
   return in.end();
@@ -376,7 +377,7 @@ crdt::Result<void> parse_paging_step(Time at, std::string_view line, Plan& plan)
   Reader in(line, plan.options.nodes);
   PagingStep step{static_cast<PagingAction>(action - kPagingActionNames.begin()), at,
                   std::string(in.take("name")), in.nodes("to")};
-  if (step.peers.empty()) in.complain("names no node", "to", "");
+  if (step.peers.empty()) in.fail("names no node", "to", "");
   const bool starts = step.action == PagingAction::kStart;
   std::string_view zones = starts || in.has("zones") ? in.take("zones") : "";
   while (!zones.empty()) step.zones.emplace_back(take(zones, ','));
@@ -392,7 +393,8 @@ crdt::Result<void> parse_line(std::string_view line, Plan& plan,
   const auto at = parse_time(time);
   if (!at) return crdt::Error("\"" + std::string(time) + "\" is no time like 0:20.000000");
   const std::string_view kind = take(line, ' ');
-  const Time over = plan.options.length + (kind == "fault" || kind == "persona" ? 0s : kStay);
+  const Time over =
+      plan.options.length + (kind == "fault" || kind == "persona" ? 0s : kStepsAfterHealing);
   if (*at > over) {
     return crdt::Error("too late: the run is over at " + to_text(plan.options.length) +
                        ", as its options say (length_us)");
@@ -406,7 +408,7 @@ crdt::Result<void> parse_line(std::string_view line, Plan& plan,
   if (kind == "alert") return parse_alert_step(*at, line, plan);
   if (kind == "paging") return parse_paging_step(*at, line, plan);
   if (kind == "persona") return parse_persona_step(*at, line, plan);
-  if (kind == "order" && plan.options.members > 0) return parse_order(*at, line, plan);
+  if (kind == "order" && plan.options.members > 0) return parse_operator_step(*at, line, plan);
   if (kind == "order") return crdt::Error("only a run with members=2 or more has operators");
   return crdt::Error("\"" + std::string(kind) + "\" is no command, press, order, persona or fault");
 }
@@ -416,9 +418,9 @@ crdt::Result<void> parse_line(std::string_view line, Plan& plan,
 std::string to_text(const Plan& plan) {
   std::vector<std::pair<Time, std::string>> lines;
   for (const Fault& fault : plan.faults) lines.emplace_back(fault.at, line_of(fault));
-  for (const Order& order : plan.orders) lines.emplace_back(order.at, line_of(order));
+  for (const OperatorStep& step : plan.operator_steps) lines.emplace_back(step.at, line_of(step));
   for (const Command& command : plan.commands) {
-    lines.emplace_back(command.at, line_of(command, command.looked ? " press" : " command"));
+    lines.emplace_back(command.at, line_of(command, command.board_age ? " press" : " command"));
   }
   for (const Command& step : plan.incidents) {
     lines.emplace_back(step.at, line_of(step, " incident"));

@@ -51,7 +51,7 @@ json faults_of(const Plan& plan) {
   json rows = json::array();
   for (const Fault& fault : plan.faults) {
     rows.push_back({fault.at.count(), fault.lasts.count(), group_of(fault.kind), fault.nodes,
-                    words_of(fault)});
+                    description_of(fault)});
   }
   return rows;
 }
@@ -59,7 +59,7 @@ json faults_of(const Plan& plan) {
 json commands_of(const Plan& plan) {
   json rows = json::array();
   for (const Command& command : plan.commands) {
-    rows.push_back({command.at.count(), command.attempts.front().node, words_of(command)});
+    rows.push_back({command.at.count(), command.attempts.front().node, description_of(command)});
   }
   return rows;
 }
@@ -67,7 +67,7 @@ json commands_of(const Plan& plan) {
 json events_of(const Diagram& diagram, Names& names) {
   json rows = json::array();
   for (const DiagramEvent& event : diagram.events()) {
-    rows.push_back({event.at.count(), event.node, names.of(event.what), event.words});
+    rows.push_back({event.at.count(), event.node, names.of(event.what), event.text});
   }
   return rows;
 }
@@ -85,7 +85,7 @@ json changes_of(const Diagram& diagram, Names& names) {
   json rows = json::array();
   for (const DiagramChange& change : diagram.changes()) {
     rows.push_back({change.at.count(), change.node, names.of(change.field), change.before,
-                    change.after, change.went_back ? 1 : 0});
+                    change.after, change.after_restart ? 1 : 0});
   }
   return rows;
 }
@@ -97,10 +97,10 @@ json samples_of(const Diagram& diagram) {
   for (const DiagramSample& sample : diagram.samples()) {
     json skew = json::array();
     for (const std::int64_t micros : sample.skew_us) skew.push_back(micros / kMicrosPerMilli);
-    json said{sample.digests, std::move(skew)};
-    if (said == last) continue;
-    rows.push_back({sample.at.count(), said[0], said[1]});
-    last = std::move(said);
+    json row{sample.digests, std::move(skew)};
+    if (row == last) continue;
+    rows.push_back({sample.at.count(), row[0], row[1]});
+    last = std::move(row);
   }
   return rows;
 }

@@ -12,13 +12,13 @@ std::string node_label(std::size_t node) {
 }
 
 // Of a handled request, or of what was told Slack. People see what the request did.
-bool is_mark(const std::string& field) {
+bool is_bookkeeping(const std::string& field) {
   return field.starts_with("board/") || field.starts_with("notice/") ||
          field.find(" h/") != std::string::npos;
 }
 
 bool sooner(const Divergence& a, const Divergence& b) {
-  return std::pair(is_mark(a.field), a.at) < std::pair(is_mark(b.field), b.at);
+  return std::pair(is_bookkeeping(a.field), a.at) < std::pair(is_bookkeeping(b.field), b.at);
 }
 
 // Written before a call to Slack and taken out when it is done, so that it is gone by right.
@@ -75,17 +75,18 @@ std::optional<Divergence> of_field(const Diagram& diagram, const std::string& fi
   return found;
 }
 
-// The first change that took a value away, on nodes that came back if `went_back`, else on others.
-std::optional<Divergence> first_taken_away(const Diagram& diagram, bool went_back) {
+// The first change that took a value away, on nodes that came back if `after_restart`, else on
+// others.
+std::optional<Divergence> first_taken_away(const Diagram& diagram, bool after_restart) {
   const auto& changes = diagram.changes();
   const auto taken = std::find_if(changes.begin(), changes.end(), [&](const DiagramChange& change) {
-    return change.went_back == went_back && change.after.empty() && !is_mark(change.field) &&
-           !is_intent(change.field);
+    return change.after_restart == after_restart && change.after.empty() &&
+           !is_bookkeeping(change.field) && !is_intent(change.field);
   });
   if (taken == changes.end()) return std::nullopt;
   const std::string name = node_label(taken->node);
-  const char* why = went_back ? "The node restarted without this value."
-                              : "This value was removed and not replaced.";
+  const char* why = after_restart ? "The node restarted without this value."
+                                  : "This value was removed and not replaced.";
   return Divergence{taken->at,       why,         taken->field, name + " before", taken->before,
                     name + " after", taken->after};
 }
@@ -96,7 +97,7 @@ std::optional<Divergence> longest_apart(const Diagram& diagram) {
   std::optional<Divergence> longest;
   Duration most{};
   for (const DiagramChange& change : diagram.changes()) {
-    if (is_mark(change.field)) continue;
+    if (is_bookkeeping(change.field)) continue;
     std::vector<std::string>& values = held[change.field];
     values.resize(diagram.stores.size());
     values[change.node] = change.after;

@@ -100,21 +100,22 @@ std::string line_of(const Failure& failure, std::uint64_t seed, std::string_view
 std::string story_of(const Plan& plan) {
   std::vector<std::pair<Time, std::string>> lines;
   for (const Command& command : plan.commands) {
-    lines.emplace_back(command.at, words_of(command));
-    for (const Delivery& twice : command.doubles) {
+    lines.emplace_back(command.at, description_of(command));
+    for (const Delivery& twice : command.duplicates) {
       lines.emplace_back(command.at + twice.after, std::string("the same again, to ") +
                                                        letter_of(twice.node) +
-                                                       (twice.resigned ? ", signed anew" : ""));
+                                                       (twice.signed_again ? ", signed anew" : ""));
     }
   }
-  for (const Fault& fault : plan.faults) lines.emplace_back(fault.at, words_of(fault));
-  for (const Order& order : plan.orders) lines.emplace_back(order.at, words_of(order));
-  for (const PersonaStep& step : plan.personas) lines.emplace_back(step.at, words_of(step));
-  for (const ModelStep& step : plan.models) lines.emplace_back(step.at, words_of(step));
-  for (const AlertStep& step : plan.alerts) lines.emplace_back(step.at, words_of(step));
-  for (const PagingStep& step : plan.paging) lines.emplace_back(step.at, words_of(step));
+  for (const Fault& fault : plan.faults) lines.emplace_back(fault.at, description_of(fault));
+  for (const OperatorStep& step : plan.operator_steps)
+    lines.emplace_back(step.at, description_of(step));
+  for (const PersonaStep& step : plan.personas) lines.emplace_back(step.at, description_of(step));
+  for (const ModelStep& step : plan.models) lines.emplace_back(step.at, description_of(step));
+  for (const AlertStep& step : plan.alerts) lines.emplace_back(step.at, description_of(step));
+  for (const PagingStep& step : plan.paging) lines.emplace_back(step.at, description_of(step));
   for (const Command& step : plan.incidents) {
-    lines.emplace_back(step.at, words_of_incident_step(step));
+    lines.emplace_back(step.at, description_of_incident_step(step));
   }
   lines.emplace_back(plan.options.length, "everything else is healed");
   std::stable_sort(lines.begin(), lines.end(),

@@ -15,9 +15,10 @@ constexpr Duration kGapMax = 4s;     // Where nothing happens for longer, nothin
 
 // What is taken out changes every delay after it, and a race that needs one in a hundred is gone.
 // So a plan has several chances, each with delays of its own: more of them the quicker it runs.
-constexpr std::uint64_t kDrawsMax = 16;
-constexpr std::uint64_t kEventsDrawn = 240;     // In all draws of one plan, about.
-constexpr std::uint64_t kNextDraw = 1'000'003;  // From seed to seed: not one that people try next.
+constexpr std::uint64_t kSeedsPerPlanMax = 16;
+constexpr std::uint64_t kEventsPerPlanBudget = 240;  // In all draws of one plan, about.
+constexpr std::uint64_t kSeedStride =
+    1'000'003;  // From seed to seed: not one that people try next.
 
 // The time until which a run must last for this step.
 template <class Step>
@@ -40,12 +41,12 @@ class Shrinker {
       before = size();
       keep_one_persona_user();
       keep_one_channel();
-      thin_named(&Command::channel);
-      thin_named(&Command::user);
+      reduce_by_name(&Command::channel);
+      reduce_by_name(&Command::user);
       for_each_step_list([this](auto list) {
-        thin(list);
+        reduce(list);
         // Fewer nodes make the remaining, longer lists cheaper to thin.
-        if constexpr (std::is_same_v<decltype(list), decltype(&Plan::orders)>) drop_nodes();
+        if constexpr (std::is_same_v<decltype(list), decltype(&Plan::operator_steps)>) drop_nodes();
       });
       simplify();
     } while (size() < before && best_.tries < kTriesMax);
@@ -59,12 +60,12 @@ class Shrinker {
 
   bool take(Plan plan) {
     if (plan == best_.plan) return false;
-    const std::uint64_t draws =
-        std::clamp<std::uint64_t>(kEventsDrawn / (events_of(plan) + 1), 1, kDrawsMax);
+    const std::uint64_t draws = std::clamp<std::uint64_t>(
+        kEventsPerPlanBudget / (events_of(plan) + 1), 1, kSeedsPerPlanMax);
     for (std::uint64_t drawn = 0; drawn < draws && best_.tries < kTriesMax;) {
       std::vector<Plan> plans;
       const std::uint64_t most = std::min<std::uint64_t>(at_once_, kTriesMax - best_.tries);
-      for (; plans.size() < most && drawn < draws; ++drawn, plan.options.seed += kNextDraw) {
+      for (; plans.size() < most && drawn < draws; ++drawn, plan.options.seed += kSeedStride) {
         plans.push_back(plan);
       }
       const Failures failures = attempt_(plans);
@@ -126,7 +127,7 @@ class Shrinker {
   }
 
   // Takes out all that some people typed, or all in some channels: half of them at first.
-  void thin_named(std::string Command::*name) {
+  void reduce_by_name(std::string Command::*name) {
     std::set<std::string> all;
     for (const Command& command : best_.plan.commands) all.insert(command.*name);
     std::vector<std::string> left(all.begin(), all.end());
@@ -151,7 +152,7 @@ class Shrinker {
 
   // Takes out runs of a list, half of it at first, single ones at last.
   template <class Step>
-  void thin(std::vector<Step> Plan::*steps) {
+  void reduce(std::vector<Step> Plan::*steps) {
     std::size_t count = ((best_.plan.*steps).size() + 1) / 2;
     for (; count > 0; count = smaller(count)) {
       for (std::size_t at = 0; at < (best_.plan.*steps).size();) {
@@ -171,15 +172,15 @@ class Shrinker {
       Plan plan = best_.plan;
       const std::uint64_t nodes = --plan.options.nodes;
       plan.options.members = std::min(plan.options.members, nodes);
-      std::erase_if(plan.orders, [&](Order& order) {
-        std::erase_if(order.peers, [&](NodeIndex peer) { return peer >= nodes; });
-        if (order.peers.empty() || !is_about_machine(order.kind)) return order.peers.empty();
-        return static_cast<NodeIndex>(order.about.front() - 'a') >= nodes;
+      std::erase_if(plan.operator_steps, [&](OperatorStep& step) {
+        std::erase_if(step.peers, [&](NodeIndex peer) { return peer >= nodes; });
+        if (step.peers.empty() || !is_about_machine(step.kind)) return step.peers.empty();
+        return static_cast<NodeIndex>(step.subject.front() - 'a') >= nodes;
       });
       for (std::vector<Command>* commands : {&plan.commands, &plan.incidents}) {
         for (Command& command : *commands) {
           for (Delivery& delivery : command.attempts) delivery.node %= nodes;
-          for (Delivery& delivery : command.doubles) delivery.node %= nodes;
+          for (Delivery& delivery : command.duplicates) delivery.node %= nodes;
         }
       }
       for (PersonaStep& step : plan.personas) step.node %= nodes;
@@ -200,11 +201,11 @@ class Shrinker {
 
   void simplify() {
     Plan plan = best_.plan;
-    for (Command& command : plan.commands) command.doubles.clear();
+    for (Command& command : plan.commands) command.duplicates.clear();
     take(std::move(plan));
     for (std::size_t i = 0; i < best_.plan.commands.size(); ++i) {
       plan = best_.plan;
-      plan.commands[i].doubles.clear();
+      plan.commands[i].duplicates.clear();
       take(std::move(plan));
     }
     plan = best_.plan;
@@ -214,7 +215,7 @@ class Shrinker {
     plan.options.event_fault_percent = 0;
     take(std::move(plan));
     plan = best_.plan;
-    for (Command& step : plan.incidents) step.doubles.clear();
+    for (Command& step : plan.incidents) step.duplicates.clear();
     take(std::move(plan));
     close_gaps();
     end_sooner();

@@ -56,8 +56,8 @@ std::string literals_of(std::string_view text) {
 }
 
 // Each line of `text` behind `head`, cut where a line may not go on.
-std::string remarks_of(std::string_view text, std::string_view head) {
-  std::string remarks;
+std::string comments_of(std::string_view text, std::string_view head) {
+  std::string comments;
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t end = std::min(text.find('\n', at), text.size());
     std::string line(head);
@@ -65,18 +65,18 @@ std::string remarks_of(std::string_view text, std::string_view head) {
     // Neither a line's end nor a '\' may join it with the next.
     if (line.size() > kColumnsMax) line = line.substr(0, kColumnsMax - 4) + " ...";
     if (line.back() == '\\') line += " .";
-    remarks += line + "\n";
+    comments += line + "\n";
     at = end + 1;
   }
-  return remarks;
+  return comments;
 }
 
 }  // namespace
 
 std::string test_of(const Plan& plan, const Failure& failure) {
   return "// A run that failed, shrunk to what the failure needs.\n" +
-         remarks_of(failure.kind + ": " + failure.property + "\n", "// ") + "//\n" +
-         remarks_of(story_of(plan), "//   ") +
+         comments_of(failure.kind + ": " + failure.property + "\n", "// ") + "//\n" +
+         comments_of(story_of(plan), "//   ") +
          "#include <gtest/gtest.h>\n\n"
          "#include \"simulation/plan/plan.h\"\n"
          "#include \"simulation/report/report.h\"\n"

@@ -37,17 +37,17 @@ void AccessWorkload::schedule() {
                            .members = {slack::fake::kBotUserId, kDeclarer}});
     context_.scheduler.at(2s, [this, channel] { declare(channel); });
   }
-  context_.scheduler.at(dice_.between(0us, options.length), [this, &slack] {
+  context_.scheduler.at(random_.between(0us, options.length), [this, &slack] {
     slack.people().convert_to_private(now(), kTurningChannel, kDeclarer);
     deliver_some_events();
   });
-  for (Time at = 3s; at < options.length; at += dice_.exponential(kAccessStepEvery)) {
+  for (Time at = 3s; at < options.length; at += random_.exponential(kAccessStepEvery)) {
     context_.scheduler.at(at, [this] { act(); });
   }
 }
 
 NodeIndex AccessWorkload::any_peer() {
-  return context_.cluster.balance(dice_.below(context_.plan.options.nodes));
+  return context_.cluster.route(random_.below(context_.plan.options.nodes));
 }
 
 crdt::WallTime AccessWorkload::now() const { return kRunBegins + context_.scheduler.now(); }
@@ -69,8 +69,8 @@ void AccessWorkload::declare(const std::string& channel) {
   slack::fake::Client& client = context_.cluster.api().slack().client();
   send(client.command(now(), kDeclarer, "/ir declare Secret", channel), any_peer(),
        [this, channel](const std::string& reply) {
-         const bool refused = reply.empty() || slack::fake::SlackWorkspace::judge(200, reply) ==
-                                                   slack::fake::Answer::kRefused;
+         const bool refused = reply.empty() || slack::fake::SlackWorkspace::classify_reply(
+                                                   200, reply) == slack::fake::Answer::kRefused;
          if (!refused || context_.scheduler.now() >= context_.plan.options.length) return;
          context_.scheduler.after(kAccessStepEvery, [this, channel] { declare(channel); });
        });
@@ -78,16 +78,16 @@ void AccessWorkload::declare(const std::string& channel) {
 
 void AccessWorkload::deliver_some_events() {
   for (const auto& event : context_.cluster.api().slack().events().take()) {
-    if (dice_.chance(1, 3)) continue;
-    const Duration delay = dice_.chance(1, 4) ? dice_.between(0us, 30s) : 0us;
+    if (random_.chance(1, 3)) continue;
+    const Duration delay = random_.chance(1, 4) ? random_.between(0us, 30s) : 0us;
     context_.scheduler.after(delay, [this, body = event.body] { send(body, any_peer()); });
   }
 }
 
 void AccessWorkload::act() {
-  const std::string channel = dice_.chance(2, 3) ? kPrivateChannel : kTurningChannel;
-  const std::string user = kAccessUsers.at(dice_.below(kAccessUsers.size()));
-  const std::uint64_t choice = dice_.below(10);
+  const std::string channel = random_.chance(2, 3) ? kPrivateChannel : kTurningChannel;
+  const std::string user = kAccessUsers.at(random_.below(kAccessUsers.size()));
+  const std::uint64_t choice = random_.below(10);
   if (choice >= 7) return probe(user);
   if (channel == kPrivateChannel) ever_belonged_.insert(user);
   if (choice >= 3) return change_holders(channel, user, choice - 3);
@@ -106,10 +106,10 @@ void AccessWorkload::change_holders(const std::string& channel, const std::strin
   }
   const auto take_back = [this, path, user, choice](const Operators::Answer& answer) {
     const std::string id = slack::string_at(slack::child(answer.body, "task"), "id");
-    if (id.empty() || dice_.chance(1, 6)) return;
+    if (id.empty() || random_.chance(1, 6)) return;
     Operators::Question question{"DELETE", path + "/tasks/" + id, {}};
     if (choice == 1) question = {"PATCH", question.target, {{"unassign", {user}}}};
-    context_.scheduler.after(dice_.exponential(kAccessStepEvery), [this, question] {
+    context_.scheduler.after(random_.exponential(kAccessStepEvery), [this, question] {
       context_.operators.ask(any_peer(), question, [](const auto&) {});
     });
   };
@@ -165,10 +165,10 @@ std::optional<std::set<std::string>> AccessWorkload::expected_audience(
 void AccessWorkload::check_audience(const std::string& channel, const HealedCluster& healed) {
   const auto audience = expected_audience(channel, healed);
   if (!audience) return;
-  std::map<std::string, std::string> askers = cookies_;
-  askers["a reader"] = "";
+  std::map<std::string, std::string> requesters = cookies_;
+  requesters["a reader"] = "";
   for (const NodeIndex peer : healed.peers) {
-    for (const auto& [user, cookie] : askers) {
+    for (const auto& [user, cookie] : requesters) {
       const int expected = audience->contains(user) ? 200 : 404;
       const std::string who =
           std::string(user).append(" in ").append(channel).append(" on ") + letter_of(peer);

@@ -16,7 +16,7 @@
 #include <string>
 #include <utility>
 
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 #include "simulation/plan/setup.h"
 #include "simulation/run/workload.h"
 #include "slack/fake/workspace.h"
@@ -49,7 +49,7 @@ class AccessWorkload final : public Workload {
   void fail(std::string kind, std::string property, std::string detail);
 
   WorkloadContext context_;
-  Dice dice_{context_.plan.options.seed, "access"};
+  RandomStream random_{context_.plan.options.seed, "access"};
   slack::fake::SlackWorkspace signer_{kSigningSecret};
   std::map<std::string, std::string> cookies_;  // By user.
   std::set<std::string> ever_belonged_;         // To the first incident.

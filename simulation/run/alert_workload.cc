@@ -79,7 +79,7 @@ void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
   const std::string incident =
       delivers ? "" : targets_.try_emplace(step.text, newest_[step.group]).first->second;
   if (!delivers && incident.empty()) return;
-  const NodeIndex peer = cluster_.balance(step.peers[attempt]);
+  const NodeIndex peer = cluster_.route(step.peers[attempt]);
   const auto on_answer = [this, &step, attempt, delivers, incident, peer](const auto& answer) {
     if (step.action == AlertAction::kResolve) note_resolution(incident, peer, answer.status);
     // A peer does not find an incident that has not reached it yet.
@@ -90,7 +90,7 @@ void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
     }
     if (answer.status / 100 != 2) {
       return verdict_.fail({"safety", "a valid request about alerts is served",
-                            words_of(step) + ": " + answer.trouble(), scheduler_.now()});
+                            description_of(step) + ": " + answer.error_text(), scheduler_.now()});
     }
     acknowledged_.push_back({step, incident});
     const std::string named = slack::string_at(answer.body, "incident");

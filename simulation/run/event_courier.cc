@@ -6,32 +6,33 @@
 
 namespace simulation {
 
-Dice& EventCourier::dice_of(const std::string& user) {
-  return dice_.try_emplace(user, options_.seed, "events " + user).first->second;
+RandomStream& EventCourier::random_of(const std::string& user) {
+  return random_.try_emplace(user, options_.seed, "events " + user).first->second;
 }
 
 void EventCourier::send(const slack::fake::OutgoingEvent& event,
                         const std::function<void()>& on_accepted) {
-  Dice& dice = dice_of(event.user);
+  RandomStream& random = random_of(event.user);
   const Parcel parcel{event, on_accepted};
-  if (scheduler_.now() >= options_.length || !dice.chance(options_.event_fault_percent, 100)) {
+  if (scheduler_.now() >= options_.length || !random.chance(options_.event_fault_percent, 100)) {
     return dispatch(parcel, 0us);
   }
   const Mark fault =
-      dice.pick(std::vector{Mark::kEventDelayed, Mark::kEventDuplicated, Mark::kEventLost});
+      random.pick(std::vector{Mark::kEventDelayed, Mark::kEventDuplicated, Mark::kEventLost});
   coverage_.reach(fault);
   if (fault == Mark::kEventDuplicated) dispatch(parcel, 0us);
-  if (fault != Mark::kEventLost) dispatch(parcel, dice.between(0s, dice.chance(1, 2) ? 3s : 90s));
+  if (fault != Mark::kEventLost)
+    dispatch(parcel, random.between(0s, random.chance(1, 2) ? 3s : 90s));
 }
 
 void EventCourier::dispatch(const Parcel& parcel, Duration delay) {
   ++open_;
-  const Duration latency = 20ms + dice_of(parcel.event.user).exponential(100ms);
+  const Duration latency = 20ms + random_of(parcel.event.user).exponential(100ms);
   scheduler_.after(delay + latency, [this, parcel] { deliver(parcel); });
 }
 
 void EventCourier::deliver(const Parcel& parcel) {
-  const NodeIndex node = dice_of(parcel.event.user).below(options_.nodes);
+  const NodeIndex node = random_of(parcel.event.user).below(options_.nodes);
   const auto connected = std::make_shared<bool>();
   if (parcel.on_accepted) {
     client_.list(node, [connected, user = parcel.event.user](const node::HttpReply& reply) {

@@ -30,7 +30,7 @@ class EventCourier {
   };
 
   // Each user has a random stream, so that shrinking away one user does not affect the others.
-  [[nodiscard]] Dice& dice_of(const std::string& user);
+  [[nodiscard]] RandomStream& random_of(const std::string& user);
   void dispatch(const Parcel& parcel, Duration delay);
   void deliver(const Parcel& parcel);
   void retry(Parcel parcel, const node::HttpReply& reply);
@@ -39,7 +39,7 @@ class EventCourier {
   PersonaClient& client_;
   Scheduler& scheduler_;
   Coverage& coverage_;
-  std::map<std::string, Dice> dice_;
+  std::map<std::string, RandomStream> random_;
   std::uint64_t open_ = 0;
 };
 

@@ -56,7 +56,7 @@ void ModelWorkload::fail(std::string kind, std::string property, std::string det
 }
 
 void ModelWorkload::perform(const ModelStep& step, std::size_t attempt) {
-  const NodeIndex node = cluster_.balance(step.peers[attempt]);
+  const NodeIndex node = cluster_.route(step.peers[attempt]);
   const auto asked = step.action == ModelAction::kShow ? version_of(node) : std::nullopt;
   const auto on_answer = [this, &step, attempt, node, asked](const Operators::Answer& answer) {
     if (answer.status == 0 || answer.status == 503) {
@@ -67,7 +67,7 @@ void ModelWorkload::perform(const ModelStep& step, std::size_t attempt) {
     }
     if (answer.status != 200 && answer.status != 404) {
       return fail("safety", "a valid request about a model is served",
-                  words_of(step) + ": " + answer.trouble());
+                  description_of(step) + ": " + answer.error_text());
     }
     if (answer.status == 200) note_success(step);
     if (!asked || !is_conclusive(answer) || version_of(node) != asked) return;
@@ -79,14 +79,14 @@ void ModelWorkload::perform(const ModelStep& step, std::size_t attempt) {
 void ModelWorkload::note_success(const ModelStep& step) {
   const Time now = scheduler_.now();
   const bool cut = std::ranges::any_of(plan_.faults, [&](const Fault& fault) {
-    return cuts_groups(fault.kind) && fault.at <= now && now < fault.at + fault.lasts;
+    return is_partition(fault.kind) && fault.at <= now && now < fault.at + fault.lasts;
   });
   if (step.action == ModelAction::kApply && cut) coverage_.reach(Mark::kModelAppliedInPartition);
   if (step.action == ModelAction::kReplay) coverage_.reach(Mark::kModelReplayed);
 }
 
 void ModelWorkload::note_crash(NodeIndex node) {
-  if (cluster_.running(node) || !cluster_.belongs(node)) return;
+  if (cluster_.running(node) || !cluster_.is_member(node)) return;
   try {
     node::Store& store = cluster_.store(node);
     const auto state = crdt::LocalRows(store.begin(), "models").get(slack::models::kStateRow);
@@ -102,7 +102,7 @@ void ModelWorkload::note_crash(NodeIndex node) {
 std::optional<ModelWorkload::Version> ModelWorkload::version_of(NodeIndex node) {
   const auto digest = cluster_.running(node) ? digest_of(cluster_.store(node)) : std::nullopt;
   if (!digest) return std::nullopt;
-  return Version{cluster_.mind(node), *digest};
+  return Version{cluster_.epoch(node), *digest};
 }
 
 std::optional<ReferenceFacts> ModelWorkload::facts_of(NodeIndex node) {
@@ -149,8 +149,8 @@ std::string ModelWorkload::compare(const std::vector<NodeIndex>& peers,
   for (const std::string& name : names) {
     for (const NodeIndex node : peers) {
       operators_.ask(node, model_question(ModelAction::kShow, name),
-                     [answers, name, node](const auto& said) {
-                       (*answers)[{name, node}] = said;
+                     [answers, name, node](const auto& response) {
+                       (*answers)[{name, node}] = response;
                      });
     }
   }
@@ -162,7 +162,7 @@ std::string ModelWorkload::compare(const std::vector<NodeIndex>& peers,
     const auto& [name, node] = question;
     const std::string subject = name + " on " + letter_of(node);
     if (!is_conclusive(answer)) {
-      return subject + ": " + answer.trouble() + slack::string_at(answer.body, "state");
+      return subject + ": " + answer.error_text() + slack::string_at(answer.body, "state");
     }
     const Operators::Answer& first = answers->at({name, peers.front()});
     if (node != peers.front() && answer.body == first.body) continue;

@@ -37,7 +37,7 @@ class ModelWorkload final : public Workload {
  private:
   // Differs after any change to a peer's replicated data, and after a restart.
   struct Version {
-    std::uint64_t mind = 0;
+    std::uint64_t epoch = 0;
     crdt::StoreDigest digest;
 
     bool operator==(const Version&) const = default;

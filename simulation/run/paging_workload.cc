@@ -20,7 +20,7 @@ constexpr Duration kLastBeatsFor = 40s;
 
 PagingWorkload::PagingWorkload(WorkloadContext context)
     : context_(std::move(context)),
-      dice_(context_.plan.options.seed, "paging"),
+      random_(context_.plan.options.seed, "paging"),
       checks_(context_.cluster.size(), context_.scheduler, context_.coverage, context_.verdict),
       heartbeats_(context_.scheduler, context_.coverage, context_.verdict),
       senders_(context_.plan, context_.cluster, context_.scheduler, context_.operators,
@@ -41,9 +41,10 @@ PagingWorkload::Reach PagingWorkload::reach_of(NodeIndex peer) const {
   const Plan& plan = context_.plan;
   const Time now = context_.scheduler.now();
   if (plan.faults.empty() || now >= plan.options.length) return Reach::kWorks;
-  Dice period(plan.options.seed, "provider", static_cast<std::uint64_t>(now / kProviderPeriod));
+  RandomStream period(plan.options.seed, "provider",
+                      static_cast<std::uint64_t>(now / kProviderPeriod));
   if (!period.chance(1, 3)) return Reach::kWorks;
-  return static_cast<Reach>(Dice(period.next(), "peer", peer).below(4));
+  return static_cast<Reach>(RandomStream(period.next(), "peer", peer).below(4));
 }
 
 bool PagingWorkload::has_disk_fault(NodeIndex peer) const {
@@ -86,12 +87,12 @@ void PagingWorkload::receive(NodeIndex sender, const slack::HttpCall& call,
   checks_.attempted(message, view_of_peer(sender), accepted);
   const bool answers = reach == Reach::kWorks || reach == Reach::kRefused;
   const slack::HttpResult result{answers ? (accepted ? 204 : 503) : 0};
-  context_.scheduler.after(answers ? dice_.between(2ms, 900ms) : Duration(call.timeout),
+  context_.scheduler.after(answers ? random_.between(2ms, 900ms) : Duration(call.timeout),
                            [on_result, result] { on_result(result); });
-  if (!accepted || !dice_.chance(1, 4)) return;
+  if (!accepted || !random_.chance(1, 4)) return;
   const std::string link = data.at("acknowledge_url");
-  const NodeIndex peer = dice_.below(peers_.size());
-  context_.scheduler.after(dice_.between(1s, 15s), [this, message, link, peer] {
+  const NodeIndex peer = random_.below(peers_.size());
+  context_.scheduler.after(random_.between(1s, 15s), [this, message, link, peer] {
     for (const PageName& name : message.pages) checks_.answered(name.page);
     context_.operators.ask(peer, {"POST", link.substr(link.find("/paging/")), nullptr},
                            [](const Operators::Answer&) {});
@@ -100,11 +101,11 @@ void PagingWorkload::receive(NodeIndex sender, const slack::HttpCall& call,
 
 void PagingWorkload::sample() {
   const Time now = context_.scheduler.now();
-  const bool calm = context_.calm();
-  heartbeats_.sample_cluster(calm || (settled_at_ && now >= *settled_at_),
+  const bool fault_free = context_.fault_free();
+  heartbeats_.sample_cluster(fault_free || (settled_at_ && now >= *settled_at_),
                              clock_spread(context_.cluster, now));
   for (NodeIndex peer = 0; peer < peers_.size(); ++peer) {
-    if (!calm || reach_of(peer) != Reach::kWorks) checks_.troubled();
+    if (!fault_free || reach_of(peer) != Reach::kWorks) checks_.troubled();
     sample_peer(peer);
   }
   if (!audited_) context_.scheduler.after(1s, [this] { sample(); });
@@ -114,9 +115,9 @@ void PagingWorkload::sample_peer(NodeIndex peer) {
   Cluster& cluster = context_.cluster;
   const Time now = context_.scheduler.now();
   PeerState& state = peers_[peer];
-  const auto life = cluster.life(peer);
-  if (state.life != life || !life || cluster.paused(peer) || has_disk_fault(peer)) {
-    state = {life, now, now};
+  const auto epoch = cluster.running_epoch(peer);
+  if (state.epoch != epoch || !epoch || cluster.paused(peer) || has_disk_fault(peer)) {
+    state = {epoch, now, now};
     return;
   }
   if (reach_of(peer) != Reach::kWorks) state.sends_since = now;
@@ -141,7 +142,7 @@ void PagingWorkload::beat_again(const HealedCluster& healed) {
   for (Duration waited{}; waited < kLastBeatsFor; waited += kBeatEvery) {
     for (const auto& [name, zone] : names) {
       senders_.perform(
-          {PagingAction::kBeat, context_.scheduler.now(), name, {dice_.pick(healed.peers)}});
+          {PagingAction::kBeat, context_.scheduler.now(), name, {random_.pick(healed.peers)}});
     }
     healed.pass(kBeatEvery);
   }

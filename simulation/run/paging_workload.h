@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 #include "simulation/paging/senders.h"
 #include "simulation/run/workload.h"
 
@@ -26,7 +26,7 @@ class PagingWorkload final : public Workload {
   enum class Reach { kWorks, kRefused, kHangs, kLosesAnswers };
 
   struct PeerState {
-    std::optional<std::uint64_t> life{};
+    std::optional<std::uint64_t> epoch{};
     Time works_since{};
     Time sends_since{};
     std::optional<PagingView> view{};
@@ -46,7 +46,7 @@ class PagingWorkload final : public Workload {
   [[nodiscard]] std::optional<Failure> check_healed(NodeIndex peer);
 
   WorkloadContext context_;
-  Dice dice_;
+  RandomStream random_;
   PagingChecks checks_;
   HeartbeatChecks heartbeats_;
   PagingSenders senders_;

@@ -106,7 +106,7 @@ std::optional<Failure> PersonaAudit::inspect_user(const std::string& id, const c
 }
 
 std::optional<Failure> PersonaAudit::inspect_store() {
-  const StoreView view = view_of(cluster_.store(cluster_.balance(0)));
+  const StoreView view = view_of(cluster_.store(cluster_.route(0)));
   const std::string lost = claimed_picture_without_bytes(view, workload_.labels());
   if (!lost.empty()) return Failure{"safety", "a picture in use keeps its bytes", lost};
   const std::string picture = unreferenced_picture(view, workload_.labels());

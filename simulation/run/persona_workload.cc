@@ -91,8 +91,9 @@ void PersonaWorkload::request(const PersonaStep& step) {
 bool PersonaWorkload::is_current(NodeIndex node, const std::string& user) {
   const std::vector<Outline> own{outline_of(cluster_.store(node))};
   for (NodeIndex other = 0; other < cluster_.size(); ++other) {
-    if (other == node || cluster_.place(other) == Place::kEmpty) continue;
-    if (unshared_persona_data(outline_of(cluster_.store(other)), own).contains(user)) return false;
+    if (other == node || cluster_.role(other) == MachineRole::kEmpty) continue;
+    if (unreplicated_persona_data(outline_of(cluster_.store(other)), own).contains(user))
+      return false;
   }
   return true;
 }
@@ -121,7 +122,7 @@ void PersonaWorkload::executed(const ExecutedCall& sent) {
   if (!slack::true_at(response, "ok") || !grant || grant->is_bot()) return forward_events();
   Member& member = members_.at(grant->user);
   const slack::fake::SlackUser& user = slack_.users().at(grant->user);
-  const ProfileOracle::Caller caller{sent.from, sent.mind};
+  const ProfileOracle::Caller caller{sent.from, sent.epoch};
   member.profile.written(caller, sent.sent, {user.name, label_of_picture(user.photo)});
   if (sent.call.method == "users.profile.get" && sent.answered)
     member.profile.read(caller, *sent.answered);
@@ -133,8 +134,8 @@ void PersonaWorkload::executed(const ExecutedCall& sent) {
 // It is also lost if the caller was removed without hearing of it, because members refuse links
 // from a removed peer.
 void PersonaWorkload::watch_refresh(const ExecutedCall& sent, Member& member) {
-  const bool removed = cluster_.place(sent.from) == Place::kLeft;
-  if (!sent.answered || cluster_.mind(sent.from) != sent.mind || removed) {
+  const bool removed = cluster_.role(sent.from) == MachineRole::kRemoved;
+  if (!sent.answered || cluster_.epoch(sent.from) != sent.epoch || removed) {
     coverage_.reach(Mark::kRefreshLost);
     member.token_lost = true;
     member.settings.token_lost();
@@ -147,17 +148,17 @@ void PersonaWorkload::watch_refresh(const ExecutedCall& sent, Member& member) {
 
 void PersonaWorkload::lost(NodeIndex node, const std::vector<Outline>& others) {
   if (members_.empty()) return;
-  const auto unshared = unshared_persona_data(outline_of(cluster_.store(node)), others);
+  const auto unreplicated = unreplicated_persona_data(outline_of(cluster_.store(node)), others);
   for (auto& [id, member] : members_) {
-    if (!unshared.contains(id)) continue;
+    if (!unreplicated.contains(id)) continue;
     coverage_.reach(Mark::kPersonaDataLost);
     member.settings.data_lost();
     member.token_lost = true;
-    const auto forget = [&user = slack_.users().at(id), &profile = member.profile] {
+    const auto note_loss = [&user = slack_.users().at(id), &profile = member.profile] {
       profile.records_lost(user.emoji);
     };
-    forget();
-    scheduler_.after(ApiNetwork::kDoneWithin, forget);  // The node's calls may be on their way.
+    note_loss();
+    scheduler_.after(ApiNetwork::kDoneWithin, note_loss);  // The node's calls may be on their way.
   }
 }
 

@@ -7,19 +7,19 @@
 
 #include "crdt/base/check.h"
 #include "simulation/check/archive.h"
-#include "simulation/check/beliefs.h"
 #include "simulation/check/boards.h"
 #include "simulation/check/bounds.h"
-#include "simulation/check/cursor_watch.h"
+#include "simulation/check/cursor_checker.h"
 #include "simulation/check/equality.h"
 #include "simulation/check/oracle.h"
-#include "simulation/cluster/checked_signatures.h"
+#include "simulation/check/status_checker.h"
 #include "simulation/cluster/nemesis.h"
-#include "simulation/cluster/shared_secrets.h"
+#include "simulation/cluster/shared_secret_cache.h"
+#include "simulation/cluster/signature_cache.h"
 #include "simulation/operators/operators.h"
-#include "simulation/run/diagram_watch.h"
-#include "simulation/run/equipment.h"
-#include "simulation/run/liars.h"
+#include "simulation/run/diagram_recorder.h"
+#include "simulation/run/faulty_peers.h"
+#include "simulation/run/run_settings.h"
 #include "simulation/run/traffic.h"
 #include "simulation/run/workload.h"
 
@@ -35,23 +35,24 @@ class Runner {
         cluster_(plan.options, scheduler_, trace_, coverage_,
                  storage_of(plan.options, settings, archive_)),
         oracle_(plan_, coverage_, verdict_),
-        traffic_(plan_, cluster_, scheduler_, coverage_, oracle_, [this] { return calm(); }),
+        traffic_(plan_, cluster_, scheduler_, coverage_, oracle_, [this] { return fault_free(); }),
         nemesis_(plan.options, cluster_, scheduler_, coverage_,
                  [this](NodeIndex node) { on_loss(node); }),
-        gatekeeper_(cluster_, scheduler_, coverage_, verdict_),
-        operators_(plan_, cluster_, scheduler_, coverage_, gatekeeper_, hooks()),
+        operator_checker_(cluster_, scheduler_, coverage_, verdict_),
+        operators_(plan_, cluster_, scheduler_, coverage_, operator_checker_, hooks()),
         cursors_(plan.options.seed, cluster_, archive_, nemesis_),
-        beliefs_(cluster_, [this](Duration time) { return pass(time), good(); }),
-        liars_(plan, scheduler_, coverage_, verdict_),
-        workloads_(
-            make_workloads({plan, cluster_, scheduler_, coverage_, verdict_, operators_, oracle_,
-                            [this] { return calm(); }, [this](Duration time) { pass(time); }})),
-        looks_(plan.options.seed, "looks") {
+        status_checker_(cluster_, [this](Duration time) { return pass(time), passing(); }),
+        faulty_peers_(plan, scheduler_, coverage_, verdict_),
+        workloads_(make_workloads({plan, cluster_, scheduler_, coverage_, verdict_, operators_,
+                                   oracle_, [this] { return fault_free(); },
+                                   [this](Duration time) { pass(time); }})),
+        check_random_(plan.options.seed, "looks") {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
       archive_.add_node(cluster_.disk(node));
     }
-    cluster_.network().lead_through(settings.middle != nullptr ? *settings.middle : liars_);
-    if (settings.diagram != nullptr) watch_.emplace(*settings.diagram, cluster_);
+    cluster_.network().set_interceptor(settings.interceptor != nullptr ? *settings.interceptor
+                                                                       : faulty_peers_);
+    if (settings.diagram != nullptr) recorder_.emplace(*settings.diagram, cluster_);
   }
 
   Report run() {
@@ -60,7 +61,7 @@ class Runner {
     } catch (const std::runtime_error& error) {  // Of a store that nobody can read.
       fail("safety", "stores stay readable", error.what());
     }
-    if (watch_) watch_->finish(scheduler_.now());
+    if (recorder_) recorder_->finish(scheduler_.now());
     return report();
   }
 
@@ -70,66 +71,67 @@ class Runner {
     nemesis_.schedule(plan_.faults);
     operators_.schedule();
     for (const auto& workload : workloads_) workload->schedule();
-    if (plan_.options.members > 0) gatekeeper_.schedule();
+    if (plan_.options.members > 0) operator_checker_.schedule();
     for (Time at = kCheckEvery; at < plan_.options.length; at += kCheckEvery) {
-      scheduler_.at(at, [this] { look(looks_.below(cluster_.size())); });
+      scheduler_.at(at, [this] { check_node(check_random_.below(cluster_.size())); });
     }
     pass(plan_.options.length);
     nemesis_.heal();
-    traffic_.hurry();
-    operators_.hurry();
-    if (good()) finish_orders();
-    if (good()) finish_traffic();
-    if (good()) converge();
-    for (const NodeIndex node : operators_.forced_out()) on_loss(node);
-    if (good()) check_removed();
+    traffic_.expedite();
+    operators_.expedite();
+    if (passing()) finish_operator_steps();
+    if (passing()) finish_traffic();
+    if (passing()) converge();
+    for (const NodeIndex node : operators_.force_removed()) on_loss(node);
+    if (passing()) check_removed();
     audit_workloads(&Workload::audit);
-    if (good()) show_boards();
-    if (good()) converge();
-    if (good()) be_quiet();
-    if (good()) check_beliefs();
-    if (good() && plan_.options.members > 0) inspect();
-    if (good()) rest_from_moves();
+    if (passing()) check_boards();
+    if (passing()) converge();
+    if (passing()) check_quiescence();
+    if (passing()) check_statuses();
+    if (passing() && plan_.options.members > 0) inspect();
+    if (passing()) wait_for_purge();
     audit_workloads(&Workload::audit_after_expiry);
-    if (good()) check_cursors();
-    if (good()) converge();  // Slack may have answered a node just now, which is then on its way.
-    if (good()) check_all();
-    if (good()) check_audit_log();
-    if (good()) check_calls();
+    if (passing()) check_cursors();
+    if (passing())
+      converge();  // Slack may have answered a node just now, which is then on its way.
+    if (passing()) check_all();
+    if (passing()) check_audit_log();
+    if (passing()) check_calls();
   }
 
   Operators::Hooks hooks() {
     return {[this](NodeIndex node) { on_loss(node); },
             [this](NodeIndex joiner, NodeIndex sponsor) { nemesis_.on_join_step(joiner, sponsor); },
-            [this](const std::string& channel) { oracle_.forgotten(channel); },
-            [this] { oracle_.letter_shared(); }};
+            [this](const std::string& channel) { oracle_.channel_forgotten(channel); },
+            [this] { oracle_.suffix_shared(); }};
   }
 
-  void finish_orders() {
-    const Time until = scheduler_.now() + kOrdersMax;
-    while (good() && !operators_.idle() && scheduler_.now() < until) pass(kPoll);
-    if (!good() || operators_.idle()) return;
-    fail("liveness", "after healing every order is carried out", operators_.open_orders());
+  void finish_operator_steps() {
+    const Time until = scheduler_.now() + kOperatorStepsMax;
+    while (passing() && !operators_.idle() && scheduler_.now() < until) pass(kPoll);
+    if (!passing() || operators_.idle()) return;
+    fail("liveness", "after healing every order is carried out", operators_.unfinished_steps());
   }
 
   // Whoever was removed has been refused for long enough: its machine is switched off.
-  void switch_off() {
+  void stop_removed_nodes() {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
-      if (cluster_.place(node) == Place::kLeft) cluster_.retire(node);
+      if (cluster_.role(node) == MachineRole::kRemoved) cluster_.stop_permanently(node);
     }
   }
 
   void inspect() {
-    operators_.inspect(core());
-    pass(kInspected);
+    operators_.inspect(healthy_members());
+    pass(kInspectionTime);
   }
 
-  [[nodiscard]] bool good() const { return !verdict_.failure(); }
+  [[nodiscard]] bool passing() const { return !verdict_.failure(); }
 
   // Clock drift alone can make a node suspect a VM rollback and replace its Replica.
-  [[nodiscard]] bool calm() const {
-    const Time earliest = scheduler_.now() - Nemesis::kRecoversIn;
-    return nemesis_.calm() && operators_.calm() && cluster_.rebuilt_at() < earliest;
+  [[nodiscard]] bool fault_free() const {
+    const Time earliest = scheduler_.now() - Nemesis::kRecoveryTime;
+    return nemesis_.fault_free() && operators_.fault_free() && cluster_.rebuilt_at() < earliest;
   }
 
   void fail(std::string kind, std::string property, std::string detail) {
@@ -138,33 +140,33 @@ class Runner {
 
   void pass(Duration time) {
     const Time until = scheduler_.now() + time;
-    while (good() && scheduler_.step(until)) {
-      if (watch_) watch_->look(scheduler_.now());
-      vouch(cursors_.lacking_of_stored());
+    while (passing() && scheduler_.step(until)) {
+      if (recorder_) recorder_->poll(scheduler_.now());
+      report_cursor_gap(cursors_.check_stored_cursors());
       if (cluster_.queue_max() > kQueueMax) {
         fail("bounds", "a node's queue stays short", std::to_string(cluster_.queue_max()));
       }
-      if (!cluster_.restless().empty()) {
-        fail("bounds", "nobody is woken again and again for nothing", cluster_.restless());
+      if (!cluster_.spinning_node().empty()) {
+        fail("bounds", "nobody is woken again and again for nothing", cluster_.spinning_node());
       }
       // A comparison heals it, and so hides whatever made it.
-      const bool sound = nemesis_.damaged().empty() && nemesis_.hidden_rollbacks() == 0;
-      if (!cluster_.united().empty() && sound) {
-        fail("safety", "two states have two vectors", cluster_.united());
+      const bool sound = nemesis_.corrupted().empty() && nemesis_.hidden_rollbacks() == 0;
+      if (!cluster_.divergence_notice().empty() && sound) {
+        fail("safety", "two states have two vectors", cluster_.divergence_notice());
       }
-      if (!cluster_.went_back().empty() && nemesis_.hidden_rollbacks() == 0) {
-        fail("safety", "nobody takes itself for put back who was not", cluster_.went_back());
+      if (!cluster_.rollback_notice().empty() && nemesis_.hidden_rollbacks() == 0) {
+        fail("safety", "nobody takes itself for put back who was not", cluster_.rollback_notice());
       }
     }
   }
 
   // Who must agree in the end. A store with altered values is left out: peers heal it as soon as it
   // is read or walked over, which may be after the run, and what it held alone nobody can heal.
-  [[nodiscard]] std::vector<NodeIndex> core() const {
+  [[nodiscard]] std::vector<NodeIndex> healthy_members() const {
     std::vector<NodeIndex> nodes;
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
-      if (nemesis_.broken().contains(node) || nemesis_.damaged().contains(node)) continue;
-      if (!cluster_.belongs(node)) continue;
+      if (nemesis_.broken().contains(node) || nemesis_.corrupted().contains(node)) continue;
+      if (!cluster_.is_member(node)) continue;
       nodes.push_back(node);
     }
     CHECK(!nodes.empty());  // Else anything would pass.
@@ -173,17 +175,19 @@ class Runner {
 
   void finish_traffic() {
     const Time until = scheduler_.now() + kTrafficMax;
-    while (good() && !traffic_.idle() && scheduler_.now() < until) pass(kPoll);
-    if (good() && !traffic_.idle()) fail("liveness", "every command ends", "some are still open");
+    while (passing() && !traffic_.idle() && scheduler_.now() < until) pass(kPoll);
+    if (passing() && !traffic_.idle())
+      fail("liveness", "every command ends", "some are still open");
   }
 
   void converge() {
     const Time begin = scheduler_.now();
     const bool slow = nemesis_.hidden_rollbacks() > 0 || scans_slowly(plan_.options);
-    while (good() && !(unlinked(cluster_, core()).empty() && equal(cluster_, core()))) {
-      if (scheduler_.now() - begin > (slow ? kHealMax : kConvergeMax)) {
+    while (passing() &&
+           !(unlinked(cluster_, healthy_members()).empty() && equal(cluster_, healthy_members()))) {
+      if (scheduler_.now() - begin > (slow ? kSlowConvergeMax : kConvergeMax)) {
         return fail("liveness", "after healing all peers become equal",
-                    differences(cluster_, core()));
+                    differences(cluster_, healthy_members()));
       }
       pass(kPoll);
     }
@@ -192,33 +196,35 @@ class Runner {
 
   void audit_workloads(void (Workload::*audit)(const HealedCluster&)) {
     for (const auto& workload : workloads_) {
-      if (!good()) return;
-      const bool whole = nothing_lost() && operators_.forced_out().empty();
-      (*workload.*audit)({core(), [this](Duration time) { pass(time); }, whole});
+      if (!passing()) return;
+      const bool whole = nothing_lost() && operators_.force_removed().empty();
+      (*workload.*audit)({healthy_members(), [this](Duration time) { pass(time); }, whole});
     }
   }
 
   void check_audit_log() {
-    const auto wrong =
-        operators_.audit_ledger().check(cluster_, core(), nemesis_.hidden_rollbacks() == 0);
+    const auto wrong = operators_.audit_ledger().check(cluster_, healthy_members(),
+                                                       nemesis_.hidden_rollbacks() == 0);
     if (wrong) fail("safety", "every audited change has one entry on every peer", *wrong);
   }
 
   // Every channel soon shows what its document says, in one message.
-  void show_boards() {
+  void check_boards() {
     if (plan_.options.slack_calls == 0) return;
     // After a lost disk, a clock years ahead or a word of who was removed a board may be behind,
     // until its channel changes again.
     const bool far = plan_.options.faults.contains(FaultKind::kFarClock);
-    BoardsWanted wanted{cluster_.members(), {}, plan_.options.members > 0 ? cluster_.size() : 0U};
+    ExpectedBoards wanted{cluster_.members(), {}, plan_.options.members > 0 ? cluster_.size() : 0U};
     if (!nemesis_.broken().empty()) wanted = {0, channels_after_loss(plan_)};
-    const bool known = wanted.channels ? !wanted.channels->empty() && nemesis_.damaged().empty()
-                                       : nothing_lost() && operators_.forced_out().empty();
-    if (far || !known) return rest();
+    const bool known = wanted.channels ? !wanted.channels->empty() && nemesis_.corrupted().empty()
+                                       : nothing_lost() && operators_.force_removed().empty();
+    if (far || !known) return wait_until_idle();
     const slack::fake::SlackWebApi& slack = cluster_.api().slack();
     const Time begin = scheduler_.now();
-    const auto wrong = [&] { return wrong_board(slack, cluster_.store(core().front()), wanted); };
-    for (std::string found = wrong(); good() && !found.empty(); found = wrong()) {
+    const auto wrong = [&] {
+      return wrong_board(slack, cluster_.store(healthy_members().front()), wanted);
+    };
+    for (std::string found = wrong(); passing() && !found.empty(); found = wrong()) {
       if (scheduler_.now() - begin > kBoardsMax) {
         return fail("liveness", "after healing every channel has its board", found);
       }
@@ -227,32 +233,32 @@ class Runner {
   }
 
   // Until nobody has anything left to tell Slack.
-  void rest() {
+  void wait_until_idle() {
     const Time until = scheduler_.now() + kBoardsMax;
-    for (std::uint64_t seen = 0; good() && writes() != seen && scheduler_.now() < until;) {
+    for (std::uint64_t seen = 0; passing() && writes() != seen && scheduler_.now() < until;) {
       seen = writes();
-      pass(kBoardsRest);
+      pass(kBoardsIdleTime);
     }
   }
 
   // What may never happen, whatever Slack does.
   void check_calls() {
-    cluster_.api().check_manners(plan_.options.length, verdict_);
+    cluster_.api().check_rate_limits(plan_.options.length, verdict_);
     const std::string twice = posted_twice(cluster_.api().slack());
     if (!twice.empty() && nothing_lost()) fail("safety", "one cause posts one message", twice);
   }
 
   [[nodiscard]] std::uint64_t writes() {
     std::uint64_t sum = 0;
-    for (const NodeIndex node : core()) sum += cluster_.disk(node).writes();
+    for (const NodeIndex node : healthy_members()) sum += cluster_.disk(node).writes();
     return sum;
   }
 
   // Nothing is left to say: stores rest, and links carry no more than that they live.
-  void be_quiet() {
-    switch_off();
+  void check_quiescence() {
+    stop_removed_nodes();
     pass(kSettle + cluster_.size() * kProbedEvery);
-    if (!nemesis_.broken().empty() || !nemesis_.damaged().empty()) return;  // Those go on trying.
+    if (!nemesis_.broken().empty() || !nemesis_.corrupted().empty()) return;  // Those go on trying.
     std::uint64_t written = 0;
     std::uint64_t sent = 0;
     Time begin{};
@@ -263,15 +269,17 @@ class Runner {
     std::uint64_t calls = 0;
     const Time boards_until = scheduler_.now() + kBoardsMax;
     const ApiNetwork& api = cluster_.api();
-    const auto tells = [&] { return api.calls() != calls && scheduler_.now() < boards_until; };
+    const auto still_calling = [&] {
+      return api.calls() != calls && scheduler_.now() < boards_until;
+    };
     do {
-      rest_from_moves();
+      wait_for_purge();
       begin = scheduler_.now();
       written = writes();
       calls = api.calls();
       sent = cluster_.network().bytes_sent();
       pass(kQuiet);
-    } while (good() && (archive_.moved_at() >= begin || tells() || changed()));
+    } while (passing() && (archive_.cutoff_moved_at() >= begin || still_calling() || changed()));
     if (writes() != written) fail("liveness", "equal peers are quiet", "stores still change");
     const std::uint64_t ends = cluster_.size() * (cluster_.size() - 1);
     const std::uint64_t seconds =
@@ -284,43 +292,47 @@ class Runner {
   }
 
   // Until all have erased what the horizon hid when it last moved. It moves once a minute.
-  void rest_from_moves() {
-    while (good() && scheduler_.now() - archive_.moved_at() < kErased) pass(kPoll);
+  void wait_for_purge() {
+    while (passing() && scheduler_.now() - archive_.cutoff_moved_at() < kPurgeWithin) pass(kPoll);
   }
 
   // Everybody in the core knows of everybody in it that it is alive, and tells operators so.
-  void check_beliefs() {
-    const auto wrong = beliefs_.wrong_after(kBelieveMax, core());
-    if (wrong && good()) {
+  void check_statuses() {
+    const auto wrong = status_checker_.error_after(kStatusCorrectWithin, healthy_members());
+    if (wrong && passing()) {
       fail("liveness", "after healing everybody believes everybody alive", *wrong);
     }
-    for (const NodeIndex node : core()) liars_.check(cluster_.store(node), beliefs_.said_by(node));
+    for (const NodeIndex node : healthy_members())
+      faulty_peers_.check(cluster_.store(node), status_checker_.last_status(node));
   }
 
   // Whoever was removed while it was away hears of it.
   void check_removed() {
-    const auto unaware = beliefs_.unaware_after(kToldMax, [this](NodeIndex node) {
-      return cluster_.place(node) == Place::kLeft && gatekeeper_.knows_removed(node);
-    });
-    if (unaware && good()) fail("liveness", "who was removed sends people elsewhere", *unaware);
+    const auto still_ready =
+        status_checker_.removed_but_ready_after(kRemovalNoticedWithin, [this](NodeIndex node) {
+          return cluster_.role(node) == MachineRole::kRemoved &&
+                 operator_checker_.removal_is_stored(node);
+        });
+    if (still_ready && passing())
+      fail("liveness", "who was removed sends people elsewhere", *still_ready);
   }
 
-  void look(NodeIndex node) {
-    if (nemesis_.damaged().contains(node)) return;
+  void check_node(NodeIndex node) {
+    if (nemesis_.corrupted().contains(node)) return;
     oracle_.check_store(scheduler_.now(), node, view_of(cluster_.store(node)), cluster_.replicas());
     for (const auto& workload : workloads_) workload->check_peer(node);
-    vouch(cursors_.lacking(node, looks_.below(cluster_.size())));
+    report_cursor_gap(cursors_.lacking(node, check_random_.below(cluster_.size())));
   }
 
-  void vouch(const std::optional<std::string>& lacking) {
+  void report_cursor_gap(const std::optional<std::string>& lacking) {
     if (lacking) fail("safety", "a cursor vouches for what is there", *lacking);
   }
 
   // Of those that are gone for good: nobody can ask them again.
   void check_cursors() {
-    for (const NodeIndex holder : core()) {
+    for (const NodeIndex holder : healthy_members()) {
       for (const NodeIndex gone : nemesis_.broken()) {
-        if (good()) vouch(cursors_.lacking(holder, gone));
+        if (passing()) report_cursor_gap(cursors_.lacking(holder, gone));
       }
     }
   }
@@ -331,16 +343,17 @@ class Runner {
     try {
       return read(cluster_.store(node));
     } catch (const std::runtime_error&) {
-      if (good() && !nemesis_.damaged().contains(node)) throw;
+      if (passing() && !nemesis_.corrupted().contains(node)) throw;
       return {};
     }
   }
 
   void on_loss(NodeIndex node) {
-    if (nemesis_.hidden_rollbacks() > 0) oracle_.reminted();
+    if (nemesis_.hidden_rollbacks() > 0) oracle_.dots_reused();
     std::vector<Outline> others = operators_.files_to_import();
     for (NodeIndex other = 0; other < cluster_.size(); ++other) {
-      if (other != node && nemesis_.keeps(other)) others.push_back(readable(other, outline_of));
+      if (other != node && nemesis_.retains_data(other))
+        others.push_back(readable(other, outline_of));
     }
     const StoreView view = readable(node, view_of);
     oracle_.lost(view, others);
@@ -350,19 +363,19 @@ class Runner {
   void check_all() {
     std::optional<StoreView> first;
     std::optional<std::uint64_t> first_rows;
-    Shown shown;
+    VisibleValues shown;
     std::vector<StoreView> rest;
-    for (NodeIndex node = 0; node < cluster_.size() && good(); ++node) {
+    for (NodeIndex node = 0; node < cluster_.size() && passing(); ++node) {
       check_bytes(node);
       const bool broken = nemesis_.broken().contains(node);
-      const bool damaged = nemesis_.damaged().contains(node);
-      if (damaged && broken) rest.push_back(readable(node, view_of));  // What it did alone.
-      if (damaged) continue;
-      if (!broken && !cluster_.belongs(node)) continue;
+      const bool corrupted = nemesis_.corrupted().contains(node);
+      if (corrupted && broken) rest.push_back(readable(node, view_of));  // What it did alone.
+      if (corrupted) continue;
+      if (!broken && !cluster_.is_member(node)) continue;
       const auto rows = rows_hash(cluster_.store(node));
       if (!broken && first && rows && rows == first_rows) continue;  // What was checked already.
       StoreView view = view_of(cluster_.store(node));
-      if (!view.damage.empty()) fail("safety", "stores stay sound", view.damage);
+      if (!view.corruption.empty()) fail("safety", "stores stay sound", view.corruption);
       if (!broken && first) {
         if (view == *first) continue;
         return fail("safety", "equal digests mean equal stores",
@@ -374,23 +387,23 @@ class Runner {
       } else {
         first = std::move(view);
         first_rows = rows;
-        shown = shown_in(cluster_.store(node));
+        shown = visible_values(cluster_.store(node));
       }
     }
-    if (first && good() && plan_.options.keep > 0us) {
-      archive_.check_kept(*first, cluster_, core(), nothing_lost());
+    if (first && passing() && plan_.options.retention > 0us) {
+      archive_.check_kept(*first, cluster_, healthy_members(), nothing_lost());
     }
-    if (first && good()) {
-      const StoreView known = archive_.with_forgotten(std::move(*first));
+    if (first && passing()) {
+      const StoreView known = archive_.with_purged(std::move(*first));
       oracle_.check_converged(scheduler_.now(), known, shown, rest);
     }
   }
 
   // No disk was lost, and nobody has for ever what others lack.
   [[nodiscard]] bool nothing_lost() const {
-    if (!nemesis_.broken().empty() || !nemesis_.damaged().empty()) return false;
+    if (!nemesis_.broken().empty() || !nemesis_.corrupted().empty()) return false;
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
-      if (cluster_.incarnation(node) > 0) return false;
+      if (cluster_.store_generation(node) > 0) return false;
     }
     return true;
   }
@@ -406,7 +419,7 @@ class Runner {
   }
 
   void add_contents() {
-    trace_.draw(nullptr);  // Rows of stores are no steps.
+    trace_.set_diagram(nullptr);  // Rows of stores are no steps.
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
       for (const auto& [key, value] : readable(node, rows_of)) {
         trace_.add(scheduler_.now(), node, key, value);
@@ -421,7 +434,7 @@ class Runner {
     report.failure = verdict_.failure();
     report.digest = trace_.digest();
     report.steps = trace_.steps();
-    report.digests = trace_.kept();
+    report.digests = trace_.digests();
     report.description = trace_.description();
     report.length = scheduler_.now();
     report.nodes = cluster_.size();
@@ -450,22 +463,22 @@ class Runner {
   Oracle oracle_;
   Traffic traffic_;
   Nemesis nemesis_;
-  Gatekeeper gatekeeper_;
+  OperatorChecker operator_checker_;
   Operators operators_;
-  CursorWatch cursors_;
-  Beliefs beliefs_;
-  Liars liars_;
+  CursorChecker cursors_;
+  StatusChecker status_checker_;
+  FaultyPeers faulty_peers_;
   std::vector<std::unique_ptr<Workload>> workloads_;
-  Dice looks_;
-  std::optional<DiagramWatch> watch_;
+  RandomStream check_random_;
+  std::optional<DiagramRecorder> recorder_;
   Duration converged_after_{};
 };
 
 }  // namespace
 
 Report run(const Plan& plan, const RunSettings& settings) {
-  forget_shared_secrets();
-  forget_checked_signatures();
+  clear_shared_secret_cache();
+  clear_signature_cache();
   return Runner(plan, settings).run();
 }
 

@@ -24,9 +24,9 @@ inline constexpr Duration kConvergeMax = 60s;
 struct RunSettings {
   bool keep_digests = false;              // Of every step.
   std::optional<std::uint64_t> describe;  // This step, in words.
-  WrapStore wrap;            // Between nodes and disks in memory; where empty, what the plan says.
-  Middle* middle = nullptr;  // Through which all nodes speak; nobody lies then.
-  Diagram* diagram = nullptr;  // What the run does is recorded here.
+  WrapStore wrap;  // Between nodes and disks in memory; where empty, what the plan says.
+  Interceptor* interceptor = nullptr;  // Through which all nodes speak; nobody lies then.
+  Diagram* diagram = nullptr;          // What the run does is recorded here.
 };
 
 struct Report {

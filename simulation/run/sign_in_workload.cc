@@ -10,9 +10,9 @@ namespace simulation {
 void SignInWorkload::schedule() {
   // Too few steps to reach the limit at which a sign-in ends the oldest session.
   for (std::size_t i = 0; i < slack::kSignInsMax; ++i) {
-    const NodeIndex peer = dice_.below(options_.nodes);
-    const std::uint64_t draw = dice_.next();
-    scheduler_.at(dice_.between(0us, options_.length), [this, peer, draw] {
+    const NodeIndex peer = random_.below(options_.nodes);
+    const std::uint64_t draw = random_.next();
+    scheduler_.at(random_.between(0us, options_.length), [this, peer, draw] {
       const std::uint64_t choice = draw % 8;
       if (choice < 5 || browsers_.empty()) return sign_in(peer, choice < 2);
       choice < 7 ? sign_out(peer, draw / 8 % browsers_.size()) : revoke_operators(peer);
@@ -26,17 +26,18 @@ void SignInWorkload::sign_in(NodeIndex peer, bool as_operator) {
       peer, {"POST", "/api/v1/session", {{"token", as_operator ? kOperatorToken : kReaderToken}}},
       [this, peer, as_operator](const Operators::Answer& answer) {
         if (answer.status != 200) return;
-        browsers_.push_back(
-            {answer.cookie, peer, as_operator, as_operator ? Fate::kEither : Fate::kValid});
+        browsers_.push_back({answer.cookie, peer, as_operator,
+                             as_operator ? SessionState::kEither : SessionState::kValid});
       });
 }
 
 void SignInWorkload::sign_out(NodeIndex peer, std::size_t browser) {
-  if (browsers_[browser].fate == Fate::kValid) browsers_[browser].fate = Fate::kEither;
+  if (browsers_[browser].state == SessionState::kValid)
+    browsers_[browser].state = SessionState::kEither;
   operators_.ask(
       peer, {.method = "DELETE", .target = "/api/v1/session", .cookie = browsers_[browser].cookie},
       [this, browser](const Operators::Answer& answer) {
-        if (answer.status == 200) browsers_[browser].fate = Fate::kEnded;
+        if (answer.status == 200) browsers_[browser].state = SessionState::kEnded;
       });
 }
 
@@ -45,7 +46,7 @@ void SignInWorkload::revoke_operators(NodeIndex peer) {
                  [this, peer, earlier = browsers_.size()](const Operators::Answer& answer) {
                    for (std::size_t i = 0; i < earlier && answer.status == 200; ++i) {
                      if (browsers_[i].is_operator && browsers_[i].peer == peer)
-                       browsers_[i].fate = Fate::kEnded;
+                       browsers_[i].state = SessionState::kEnded;
                    }
                  });
 }
@@ -62,12 +63,12 @@ void SignInWorkload::audit(const std::function<void(Duration)>& pass) {
   pass(5s);
   for (std::size_t i = 0; i < browsers_.size(); ++i) {
     const std::set<int>& seen = (*statuses)[i];
-    const Fate fate = browsers_[i].fate;
-    if ((seen == std::set{200} && fate != Fate::kEnded) ||
-        (seen == std::set{401} && fate != Fate::kValid))
+    const SessionState state = browsers_[i].state;
+    if ((seen == std::set{200} && state != SessionState::kEnded) ||
+        (seen == std::set{401} && state != SessionState::kValid))
       continue;
     std::string detail = "session " + std::to_string(i) +
-                         (fate == Fate::kEnded ? ", which has ended," : "") + " gets";
+                         (state == SessionState::kEnded ? ", which has ended," : "") + " gets";
     for (const int status : seen) detail.append(" ").append(std::to_string(status));
     return verdict_.fail(
         {"safety", "every peer accepts a session until it is ended", detail, scheduler_.now()});

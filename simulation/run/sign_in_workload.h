@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 #include "simulation/operators/operators.h"
 
 namespace simulation {
@@ -24,13 +24,13 @@ class SignInWorkload {
   void audit(const std::function<void(Duration)>& pass);
 
  private:
-  enum class Fate { kValid, kEither, kEnded };
+  enum class SessionState { kValid, kEither, kEnded };
 
   struct Browser {
     std::string cookie;
     NodeIndex peer = 0;  // Where it signed in.
     bool is_operator = false;
-    Fate fate = Fate::kValid;
+    SessionState state = SessionState::kValid;
   };
 
   void sign_in(NodeIndex peer, bool as_operator);
@@ -41,7 +41,7 @@ class SignInWorkload {
   Scheduler& scheduler_;
   Verdict& verdict_;
   Operators& operators_;
-  Dice dice_{options_.seed, "sign-ins"};
+  RandomStream random_{options_.seed, "sign-ins"};
   std::vector<Browser> browsers_;
 };
 

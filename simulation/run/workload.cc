@@ -60,7 +60,7 @@ class AuditedIncidents final : public Workload {
   explicit AuditedIncidents(const WorkloadContext& context)
       : context_(context),
         traffic_(
-            context.plan, context.cluster, context.scheduler, context.calm,
+            context.plan, context.cluster, context.scheduler, context.fault_free,
             [this](const auto& request, auto second) { context_.oracle.sent(request, second); }) {}
 
   void schedule() override { traffic_.schedule(); }

@@ -48,7 +48,7 @@ struct WorkloadContext {
   Verdict& verdict;
   Operators& operators;
   Oracle& oracle;
-  std::function<bool()> calm;          // Whether no fault is active or recent.
+  std::function<bool()> fault_free;    // Whether no fault is active or recent.
   std::function<void(Duration)> pass;  // Runs the cluster for some time.
 };
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/alerts/episodes.h"
 #include "slack/incident/change/channel_request.h"
 #include "slack/incident/change/lifecycle.h"
@@ -14,7 +14,7 @@ namespace {
 
 bool is_set_by_person(const crdt::Document& document, const FieldId& id) {
   return std::ranges::any_of(document.at(id.path()), [](const crdt::Leaf& leaf) {
-    return !is_alert_source(leaf.stamp.author);
+    return !is_alert_source(leaf.origin.author);
   });
 }
 
@@ -23,7 +23,8 @@ void lower_ranks(Draft& draft) {
   for (const Event& event : draft.activity().events) {
     const auto field = event.field();
     if (!field || field->kind <= FieldKind::kDeclared) continue;
-    draft.edit().write_ranked(field->path(), event.after, crdt::kLowestRank, draft.edit().stamp());
+    draft.edit().write_with_timestamp(field->path(), event.after, crdt::kCreationTimestamp,
+                                      draft.edit().origin());
   }
 }
 
@@ -63,7 +64,7 @@ void write_opening(Draft& draft, const std::string& title, const Demand& demand)
   request_channel(draft, rule.is_private,
                   {rule.workspace == kDefaultWorkspace ? "" : rule.workspace});
   add_alert_mark(draft.edit(), kOpeningMark);
-  if (!crdt::planted(crdt::Bug::kOpeningOverwritesEdits)) lower_ranks(draft);
+  if (!crdt::injected(crdt::Bug::kOpeningOverwritesEdits)) lower_ranks(draft);
 }
 
 void write_escalation(Draft& draft, const Demand& demand, bool runs_rule) {
@@ -89,7 +90,8 @@ void settle_severity(crdt::Edit& edit, const Settings& settings, std::string_vie
   }
   const auto differs = [&](const crdt::Leaf& leaf) { return leaf.value != severity; };
   if (!is_more_severe(settings, severity, "") || std::ranges::none_of(stored, differs)) return;
-  edit.write_ranked(id.path(), std::string(severity), crdt::kLowestRank, stored.front().stamp);
+  edit.write_with_timestamp(id.path(), std::string(severity), crdt::kCreationTimestamp,
+                            stored.front().origin);
 }
 
 }  // namespace slack::alerts

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 
 namespace slack::alerts {
 namespace {
@@ -43,7 +43,7 @@ bool has_seen_marks(const Episode& episode) {
 
 bool was_seen(const Episode& episode, const FiringId& id) {
   const bool began_before = id.start < episode.closed_at;
-  if (crdt::planted(crdt::Bug::kUnseenAlertSwallowed) && began_before) return true;
+  if (crdt::injected(crdt::Bug::kUnseenAlertSwallowed) && began_before) return true;
   const auto mark = episode.marks.find(id.text());
   if (mark != episode.marks.end() && mark->second) return true;
   const auto listed = episode.firings.find(id);

@@ -29,7 +29,7 @@ void read_slot(const crdt::Document& document, const std::string& slot, Episode&
     if (!id) return;
     Firing& firing = episode.firings.try_emplace(*id, Firing{crdt::WallTime::max()}).first->second;
     for (const crdt::Leaf& leaf : leaves) {
-      firing.recorded_at = std::min(firing.recorded_at, time_of(leaf.rank));
+      firing.recorded_at = std::min(firing.recorded_at, time_of(leaf.timestamp));
       if (!leaf.value.empty()) firing.demand = Demand::decode(leaf.value);
     }
   });
@@ -65,11 +65,14 @@ void add_opening(Group& group, const Episode& found, const crdt::Document& docum
 
 crdt::Bytes Demand::encode() const {
   crdt::ByteWriter out;
-  out.short_run(severity).short_run(rule.playbook).short_run(rule.lead).short_run(rule.workspace);
+  out.length_prefixed(severity)
+      .length_prefixed(rule.playbook)
+      .length_prefixed(rule.lead)
+      .length_prefixed(rule.workspace);
   out.varint(rule.is_private ? 1 : 0);
   out.varint(rule.roles.size());
-  for (const auto& [role, user] : rule.roles) out.short_run(role).short_run(user);
-  for (const std::string& policy : policies) out.short_run(policy);
+  for (const auto& [role, user] : rule.roles) out.length_prefixed(role).length_prefixed(user);
+  for (const std::string& policy : policies) out.length_prefixed(policy);
   return out.take();
 }
 
@@ -78,14 +81,14 @@ Demand Demand::decode(crdt::BytesView bytes) {
   Demand demand;
   Rule& rule = demand.rule;
   for (std::string* text : {&demand.severity, &rule.playbook, &rule.lead, &rule.workspace}) {
-    *text = in.short_run();
+    *text = in.length_prefixed();
   }
   rule.is_private = in.varint() != 0;
   for (std::uint64_t left = in.varint(); left > 0 && !in.bad(); --left) {
-    const std::string role(in.short_run());
-    rule.roles[role] = in.short_run();
+    const std::string role(in.length_prefixed());
+    rule.roles[role] = in.length_prefixed();
   }
-  while (in.left() > 0 && !in.bad()) demand.policies.emplace(in.short_run());
+  while (in.left() > 0 && !in.bad()) demand.policies.emplace(in.length_prefixed());
   return demand;
 }
 
@@ -120,7 +123,7 @@ crdt::Result<std::optional<Episode>> load_episode(FeatureContext& context, Chann
     return std::optional(Episode{
         .incident = id,
         .record = {},
-        .closed_at = closing_time(*document, incident, context.horizon().of(id.incident_key())),
+        .closed_at = closing_time(*document, incident, context.cutoff().of(id.incident_key())),
         .declared = incident.declared,
         .marks = read_alert_marks(*document)});
   }
@@ -149,12 +152,12 @@ crdt::Result<Group> load_group(FeatureContext& context, const std::string& key) 
 
 void keep_newest_episodes(crdt::Edit& edit, std::size_t count) {
   const crdt::Document& document = edit.document();
-  std::set<std::pair<crdt::Rank, std::string>, std::greater<>> openings;
+  std::set<std::pair<crdt::LwwTimestamp, std::string>, std::greater<>> openings;
   for (const auto& [name, leaves] : document.groups()) {
-    if (name.starts_with("e/")) openings.emplace(leaves.front().rank, name.substr(1));
+    if (name.starts_with("e/")) openings.emplace(leaves.front().timestamp, name.substr(1));
   }
   std::set<std::string, std::less<>> kept;
-  for (const auto& [rank, slot] : openings) {
+  for (const auto& [timestamp, slot] : openings) {
     if (kept.size() < count) kept.insert(slot);
   }
   for (const auto& [name, leaves] : document.groups()) {

@@ -5,7 +5,7 @@
 #include <bit>
 #include <deque>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/alerts/demands.h"
 #include "slack/alerts/episodes.h"
 #include "slack/alerts/storm.h"
@@ -174,7 +174,7 @@ class BatchIntake {
     const std::size_t unlisted = left_out.size() + payload_.truncated;
     const auto level = static_cast<int>(std::bit_width(unlisted));
     const bool noted = std::ranges::any_of(episode.notes, [&](const std::string& note) {
-      return crdt::number_in<int>(note).value_or(0) >= level;
+      return crdt::parse_integer<int>(note).value_or(0) >= level;
     });
     if (unlisted == 0 || noted) return;
     recorder_.note_once(episode, std::to_string(level), EventType::kAlertsCapped,
@@ -302,7 +302,7 @@ std::string_view action_name(IntakeAction action) {
 std::string_view sender_of(std::string_view token) {
   const std::size_t suffix = token.rfind(".v");
   const bool versioned =
-      suffix != token.npos && crdt::number_in<std::uint32_t>(token.substr(suffix + 2));
+      suffix != token.npos && crdt::parse_integer<std::uint32_t>(token.substr(suffix + 2));
   return versioned ? token.substr(0, suffix) : token;
 }
 

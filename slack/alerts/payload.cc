@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/bytes.h"
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "crdt/base/request_id.h"
 #include "slack/json/json_file.h"
 #include "slack/json/json_reader.h"
@@ -44,7 +44,7 @@ bool read_is_resolved(const ValueReader& status, bool otherwise) {
 
 std::uint64_t fingerprint_of(const nlohmann::json& alert, const Labels& labels) {
   const std::string given = scalar_text(child(alert, "fingerprint"));
-  if (const auto number = crdt::number_in<std::uint64_t>(given, 16)) return *number;
+  if (const auto number = crdt::parse_integer<std::uint64_t>(given, 16)) return *number;
   return crdt::request_id_of({given.empty() ? json_text(labels) : given}).high;
 }
 
@@ -99,7 +99,7 @@ std::optional<crdt::WallTime> parse_alert_time(const std::string& raw) {
   if (!time) return std::nullopt;
   std::string_view fraction = text.substr(std::min(text.find('.'), text.size() - 1) + 1);
   fraction = fraction.substr(0, fraction.find_first_not_of("0123456789"));
-  const auto millis = crdt::number_in<int>(std::string(fraction).append("000").substr(0, 3));
+  const auto millis = crdt::parse_integer<int>(std::string(fraction).append("000").substr(0, 3));
   return std::max<crdt::WallTime>(*time + milliseconds(millis.value_or(0)), crdt::WallTime{});
 }
 
@@ -111,8 +111,8 @@ std::string FiringId::text() const {
 std::optional<FiringId> FiringId::from_text(std::string_view text) {
   constexpr std::size_t kMillisDigitsMax = 15;  // Enough for the year 9999, and cannot overflow.
   if (text.size() < 18 || text.size() > 17 + kMillisDigitsMax) return std::nullopt;
-  const auto fingerprint = crdt::number_in<std::uint64_t>(text.substr(0, 16), 16);
-  const auto millis = crdt::number_in<std::int64_t>(text.substr(17));
+  const auto fingerprint = crdt::parse_integer<std::uint64_t>(text.substr(0, 16), 16);
+  const auto millis = crdt::parse_integer<std::int64_t>(text.substr(17));
   if (!fingerprint || !millis) return std::nullopt;
   return FiringId{crdt::WallTime(milliseconds(*millis)), *fingerprint};
 }

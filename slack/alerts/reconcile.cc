@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/alerts/demands.h"
 #include "slack/alerts/episodes.h"
 #include "slack/alerts/unmatched.h"
@@ -76,7 +76,7 @@ void link_channel_to(FeatureContext& context, const std::string& channel, const 
     for (const crdt::Leaf& link : edit.document().leaves()) {
       const std::string path = link.path.substr(0, link.path.find('/') + 1) + target.name();
       if (ChannelId::from_key(link.path) != source || !edit.document().at(path).empty()) continue;
-      edit.write_ranked(path, "", crdt::kLowestRank, edit.stamp());
+      edit.write_with_timestamp(path, "", crdt::kCreationTimestamp, edit.origin());
     }
   });
 }
@@ -84,9 +84,9 @@ void link_channel_to(FeatureContext& context, const std::string& channel, const 
 void forget_sources(FeatureContext& context, const crdt::Document& document,
                     crdt::WallTime before) {
   for (const ChannelId& source : sources_of(document)) {
-    if (context.horizon().of(source.incident_key()) >= before) continue;
-    context.update(std::string(crdt::kHorizonKey), context.now().wall, [&](crdt::Edit& edit) {
-      crdt::move_horizon_of(edit, source.incident_key(), before);
+    if (context.cutoff().of(source.incident_key()) >= before) continue;
+    context.update(std::string(crdt::kCutoffKey), context.now().wall, [&](crdt::Edit& edit) {
+      crdt::advance_document_cutoff(edit, source.incident_key(), before);
     });
   }
 }
@@ -106,7 +106,7 @@ bool reconcile_group(FeatureContext& context, const Settings& settings, const st
   const bool complete = report_unseen_firings(recorder, settings);
   for (const Episode& episode : recorder.group().episodes) {
     recorder.end_in_pages(episode);
-    if (crdt::planted(crdt::Bug::kSeverityNotRaised)) continue;
+    if (crdt::injected(crdt::Bug::kSeverityNotRaised)) continue;
     recorder.escalate(episode, {highest_severity(settings, episode)});
   }
   if (recorder.finish()) return complete;
@@ -117,7 +117,7 @@ bool reconcile_group(FeatureContext& context, const Settings& settings, const st
 void follow_merges(FeatureContext& context, const ChannelId& id) {
   const auto document = context.copy_of(id.incident_key());
   if (!document) return;
-  const auto& forgotten = context.horizon().documents();
+  const auto& forgotten = context.cutoff().documents();
   if (const auto cutoff = forgotten.find(id.incident_key()); cutoff != forgotten.end()) {
     forget_sources(context, *document, cutoff->second);
   }

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/alerts/demands.h"
 #include "slack/alerts/episodes.h"
 #include "slack/feature/packed.h"
@@ -17,13 +17,13 @@ namespace {
 
 // A group forgets its lowest-ranked episodes first. A new one must therefore outrank the others,
 // even if this peer's clock is behind.
-crdt::Rank rank_of_new_episode(const crdt::Edit& edit) {
-  crdt::Rank rank = edit.time();
+crdt::LwwTimestamp rank_of_new_episode(const crdt::Edit& edit) {
+  crdt::LwwTimestamp timestamp = edit.time();
   for (const auto& [name, leaves] : edit.document().groups()) {
     if (!name.starts_with("e/")) continue;
-    rank = std::max(rank, crdt::Rank{leaves.front().rank.micros + 1});
+    timestamp = std::max(timestamp, crdt::LwwTimestamp{leaves.front().timestamp.micros + 1});
   }
-  return rank;
+  return timestamp;
 }
 
 }  // namespace
@@ -57,7 +57,7 @@ Episode& Recorder::open(const Report& first, const std::string& title,
       if (suffices(**stored)) return add_episode(**stored, id, start);
       continue;
     }
-    const crdt::RequestId request = crdt::planted(crdt::Bug::kOpeningOverwritesEdits)
+    const crdt::RequestId request = crdt::injected(crdt::Bug::kOpeningOverwritesEdits)
                                         ? recording_.context.unique_id()
                                         : crdt::request_id_of({"alert opening", id.name()});
     const Demand demand = feasible(first.demand);
@@ -274,7 +274,7 @@ bool Recorder::finish() {
     if (adds_episode_) keep_newest_episodes(edit, kEpisodesKept - 1);
     for (const auto& [path, value] : entries_) {
       if (path.starts_with("e/")) {
-        edit.write_ranked(path, value, rank_of_new_episode(edit), edit.stamp());
+        edit.write_with_timestamp(path, value, rank_of_new_episode(edit), edit.origin());
       } else {
         edit.write(path, value);
       }

@@ -14,7 +14,7 @@ constexpr std::string_view kOpenedKey = "alert/opened";
 // An opening from the future, by a wrong clock, must not count forever.
 bool is_within_period(const crdt::Document::Group& opening, const StormLimit& limit,
                       crdt::WallTime now) {
-  return std::chrono::abs(now - time_of(opening.front().rank)) < limit.period;
+  return std::chrono::abs(now - time_of(opening.front().timestamp)) < limit.period;
 }
 
 // Two groups can have an alert with the same fingerprint and start.

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
 
@@ -10,9 +10,9 @@ namespace slack::alerts {
 namespace {
 
 void drop_oldest_unmatched(crdt::Edit& edit, std::size_t kept) {
-  std::set<std::pair<crdt::Rank, std::string>> entries;
+  std::set<std::pair<crdt::LwwTimestamp, std::string>> entries;
   for (const auto& [path, leaves] : edit.document().groups()) {
-    entries.emplace(leaves.front().rank, path);
+    entries.emplace(leaves.front().timestamp, path);
   }
   while (entries.size() > kept) edit.remove(entries.extract(entries.begin()).value().second);
 }
@@ -21,7 +21,7 @@ void drop_oldest_unmatched(crdt::Edit& edit, std::size_t kept) {
 
 bool keep_unmatched(FeatureContext& context, const std::string& group,
                     const std::vector<Ending>& endings) {
-  if (endings.empty() || crdt::planted(crdt::Bug::kEarlyResolutionDropped)) return true;
+  if (endings.empty() || crdt::injected(crdt::Bug::kEarlyResolutionDropped)) return true;
   const std::string prefix = group.substr(kGroupKeyPrefix.size()) + '/';
   return context.update(std::string(kUnmatchedKey), context.slack_time(), [&](crdt::Edit& edit) {
     std::map<std::string, crdt::WallTime> added;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/inbound/read_id.h"
 #include "slack/incident/grammar/command.h"
 #include "slack/json/json_file.h"
@@ -77,7 +77,8 @@ std::optional<bool> Inputs::flag(const ValueReader& value) {
 
 std::uint32_t Inputs::count(const ValueReader& value, std::uint32_t fallback, std::uint32_t max) {
   if (!value.present()) return fallback;
-  const auto number = crdt::number_in<std::uint32_t>(value.text(1, kInputWordCharsMax)).value_or(0);
+  const auto number =
+      crdt::parse_integer<std::uint32_t>(value.text(1, kInputWordCharsMax)).value_or(0);
   if (number >= 1 && number <= max) return number;
   value.fail("expected a number from 1 to " + std::to_string(max));
   return fallback;

@@ -30,8 +30,8 @@ nlohmann::json sections_of(const ApiRequest& call, const crdt::Document& documen
       const std::string text = render.text(leaf->value);
       texts.push_back({{"text", text},
                        {"html", markdown_to_html(text)},
-                       {"by", render.person(leaf->stamp.author)},
-                       {"at", timestamp_text(time_of(leaf->rank))}});
+                       {"by", render.person(leaf->origin.author)},
+                       {"at", timestamp_text(time_of(leaf->timestamp))}});
     }
     sections[std::string(name)] = {{"text", render.text(section_markup(document, name))},
                                    {"version", encode(section_version(document, name))},
@@ -94,7 +94,7 @@ std::vector<SectionWrite> section_writes_in(const Inputs& in) {
 // Without the version that its author saw, a text replaces the section if that has one version.
 std::optional<RouteResponse> apply_section_write(Draft& draft, const SectionWrite& write) {
   const std::string path = section_field(write.section).path();
-  if (write.seen && judge(draft.document(), path, *write.seen) == Sight::kAhead) {
+  if (write.seen && freshness_of(draft.document(), path, *write.seen) == Freshness::kAhead) {
     return error_response(409, "the version that you name has not reached this peer");
   }
   if (!write.seen && section_versions(draft.document(), write.section).size() > 1) {

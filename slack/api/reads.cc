@@ -108,7 +108,7 @@ RouteResponse get_people(const ApiRequest& call) {
       if (colleague && person.name.empty()) person = entry;
     }
     if (person.name.empty()) continue;
-    if (person.standing == users::Standing::kDeactivated && key != own_key) continue;
+    if (person.account_status == users::AccountStatus::kDeactivated && key != own_key) continue;
     if (casefold(person.name + ' ' + id).find(wanted) == std::string::npos) continue;
     people.push_back({{"id", id}, {"name", person.name}});
     if (people.size() == kPeopleListedMax) break;

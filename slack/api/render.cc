@@ -100,7 +100,7 @@ nlohmann::json Renderer::task(const crdt::Document& document, const Task& task) 
           {"finished", task.finished(settings_.statuses)},
           {"removed", task.removed},
           {"assignees", std::move(assignees)},
-          {"created_at", timestamp_text(crdt::WallTime(task.core.created))},
+          {"created_at", timestamp_text(crdt::WallTime(task.header.created))},
           {"due", text_or_null(task.due)},
           {"versions",
            {{"text", field_version(document, {FieldKind::kText, id})},
@@ -118,8 +118,8 @@ nlohmann::json Renderer::conflict(const crdt::Document& document, const Conflict
                          id.kind == FieldKind::kStatus;
     values.push_back({{"choice", choice_of(*leaf)},
                       {"text", text(literal ? value : value_phrase(id, value, settings_))},
-                      {"by", person(leaf->stamp.author)},
-                      {"at", timestamp_text(time_of(leaf->rank))},
+                      {"by", person(leaf->origin.author)},
+                      {"at", timestamp_text(time_of(leaf->timestamp))},
                       {"shown", leaf == conflict.field.shown}});
   }
   const auto owner = id.task.empty() ? std::nullopt : find_task(document, id.task);
@@ -154,7 +154,7 @@ nlohmann::json Renderer::incident(const LoadedIncident& loaded, std::optional<cr
   out["latest_update"] = nullptr;
   if (!incident.update.value().empty()) {
     out["latest_update"] = {{"text", text(incident.update.value())},
-                            {"by", person(incident.update.shown->stamp.author)},
+                            {"by", person(incident.update.shown->origin.author)},
                             {"at", timestamp_text(incident.update.time())}};
   }
   out["versions"] = {{"title", field_version(document, {FieldKind::kTitle})},
@@ -172,7 +172,8 @@ nlohmann::json Renderer::incident(const LoadedIncident& loaded, std::optional<cr
   }
   const TaskList list = read_tasks(document);
   for (const Task& one : list.tasks) {
-    if (!at || crdt::WallTime(one.core.created) <= *at) out["tasks"].push_back(task(document, one));
+    if (!at || crdt::WallTime(one.header.created) <= *at)
+      out["tasks"].push_back(task(document, one));
   }
   for (const Conflict& one : at ? std::vector<Conflict>() : open_conflicts(document)) {
     out["conflicts"].push_back(conflict(document, one));

@@ -1,6 +1,6 @@
 #include "slack/api/transaction.h"
 
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "slack/api/render.h"
 #include "slack/inbound/signature.h"
 #include "slack/incident/change/apply.h"

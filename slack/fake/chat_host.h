@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "crdt/repository/keyspace.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "slack/chat/feature.h"
 #include "slack/fake/context.h"
 

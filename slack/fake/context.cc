@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "crdt/document/context_hash.h"
+#include "crdt/document/version_hash.h"
 
 namespace slack::fake {
 
@@ -24,7 +24,7 @@ std::vector<std::string> Context::document_keys(std::string_view prefix, std::st
 }
 
 crdt::Result<std::uint64_t> Context::version(const std::string& key) {
-  return crdt::context_hash(document(key).value()->context());
+  return crdt::version_hash(document(key).value()->version());
 }
 
 crdt::Result<std::optional<crdt::Bytes>> Context::record(crdt::BytesView key) {

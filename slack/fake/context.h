@@ -41,7 +41,7 @@ class Context : public FeatureContext {
   crdt::Result<void> scan_records(crdt::BytesView prefix, crdt::BytesView first,
                                   const RecordVisitor& visit) override;
   crdt::Result<void> scan_log(std::uint64_t, const LogVisitor&) override { return {}; }
-  const crdt::Horizon& horizon() const override { return horizon_; }
+  const crdt::RetentionCutoff& cutoff() const override { return cutoff_; }
   crdt::LocalRows local_rows() override;  // Aborts, because there is no transaction.
   bool read_only() const override { return false; }
   crdt::Result<crdt::Edit> edit(const std::string& key, const RequestOrigin& origin) override;
@@ -73,7 +73,7 @@ class Context : public FeatureContext {
  private:
   AppSettings settings_;
   Vault vault_{"fake"};
-  crdt::Horizon horizon_;
+  crdt::RetentionCutoff cutoff_;
   crdt::Document empty_;
   std::uint64_t ids_drawn_ = 0;
 };

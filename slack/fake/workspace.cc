@@ -82,7 +82,7 @@ std::string SlackWorkspace::document_key(std::string_view channel) {
   return "channel/" + std::string(kTeam) + "/" + std::string(channel);
 }
 
-Answer SlackWorkspace::judge(int status, std::string_view body) {
+Answer SlackWorkspace::classify_reply(int status, std::string_view body) {
   if (status != 200 || body.find(kTryAgain) != std::string_view::npos) return Answer::kRefused;
   const bool changed =
       body.find(kAdded) != std::string_view::npos || body.find(kChanged) != std::string_view::npos;

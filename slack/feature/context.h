@@ -51,7 +51,7 @@ struct CallTarget {
 struct ClusterView {
   std::size_t peers = 1;
   std::size_t reachable = 1;  // Includes this peer.
-  char letter = 'a';          // This peer's task-number suffix.
+  char suffix = 'a';          // This peer's task-number suffix.
 
   [[nodiscard]] bool partitioned() const { return reachable < peers; }
 };
@@ -101,7 +101,7 @@ class FeatureContext {
   // Visits the log rows after `row`, in order. `visit` must not use the store.
   [[nodiscard]] virtual crdt::Result<void> scan_log(std::uint64_t row, const LogVisitor& visit) = 0;
   // The cutoffs below which records have expired or been purged.
-  [[nodiscard]] virtual const crdt::Horizon& horizon() const = 0;
+  [[nodiscard]] virtual const crdt::RetentionCutoff& cutoff() const = 0;
   // This feature's unreplicated rows, for data that it can rebuild.
   [[nodiscard]] virtual crdt::LocalRows local_rows() = 0;
   // Whether the store refuses changes, for example because the disk is full.

@@ -12,8 +12,8 @@
 
 namespace slack {
 
-// The first whole second of `rank`'s time.
-[[nodiscard]] std::chrono::seconds second_of(crdt::Rank rank);
+// The first whole second of `timestamp`'s time.
+[[nodiscard]] std::chrono::seconds second_of(crdt::LwwTimestamp timestamp);
 
 // A peer's two estimates of the present. See the methods of FeatureContext with these names.
 struct Clocks {

@@ -24,7 +24,7 @@ inline constexpr bool kIsVector<std::vector<T>> = true;
 template <class T>
 void pack_into(crdt::ByteWriter& out, const T& value) {
   if constexpr (std::is_same_v<T, std::string>) {
-    out.short_run(value);
+    out.length_prefixed(value);
   } else if constexpr (std::is_same_v<T, crdt::WallTime>) {
     pack_into(out, value.time_since_epoch().count());
   } else if constexpr (kIsVector<T>) {
@@ -40,7 +40,7 @@ void pack_into(crdt::ByteWriter& out, const T& value) {
 template <class T>
 void unpack_from(crdt::ByteReader& in, T& value) {
   if constexpr (std::is_same_v<T, std::string>) {
-    value = in.short_run();
+    value = in.length_prefixed();
   } else if constexpr (std::is_same_v<T, crdt::WallTime>) {
     constexpr std::uint64_t kMicrosMax = std::uint64_t{1} << 61;  // Leaves room for arithmetic.
     value = crdt::WallTime(std::chrono::microseconds(std::min(in.varint(), kMicrosMax)));

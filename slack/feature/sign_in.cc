@@ -29,13 +29,13 @@ std::string sign_in_path(SignInKind kind, std::string_view secret) {
                           crdt::to_hex(std::string(hash.begin(), hash.end())));
 }
 
-crdt::WallTime wall_time_of(crdt::Rank rank) {
-  return crdt::WallTime(std::chrono::microseconds(rank.micros));
+crdt::WallTime wall_time_of(crdt::LwwTimestamp timestamp) {
+  return crdt::WallTime(std::chrono::microseconds(timestamp.micros));
 }
 
 crdt::WallTime revoked_until(const crdt::Document& document) {
   const crdt::Leaf* latest = document.winner(kSignInsRevokedPath);
-  return latest == nullptr ? crdt::WallTime{} : wall_time_of(latest->rank);
+  return latest == nullptr ? crdt::WallTime{} : wall_time_of(latest->timestamp);
 }
 
 bool is_valid_sign_in(const SignIn& sign_in, const crdt::Document& document, crdt::WallTime now) {
@@ -113,7 +113,8 @@ void revoke_sign_ins(crdt::Edit& edit) {
       edit.remove(entry.first);
     }
   }
-  edit.write_ranked(kSignInsRevokedPath, "", {until.time_since_epoch().count()}, edit.stamp());
+  edit.write_with_timestamp(kSignInsRevokedPath, "", {until.time_since_epoch().count()},
+                            edit.origin());
 }
 
 bool is_revoked(const crdt::Document& document, crdt::WallTime created) {

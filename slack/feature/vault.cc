@@ -24,8 +24,11 @@ unsigned char* writable(crdt::Bytes& bytes) {
 }  // namespace
 
 crdt::Bytes Vault::derive(std::string_view purpose, crdt::BytesView input) const {
-  const crdt::Bytes message =
-      crdt::ByteWriter().short_run("muster vault 1").short_run(purpose).bytes(input).take();
+  const crdt::Bytes message = crdt::ByteWriter()
+                                  .length_prefixed("muster vault 1")
+                                  .length_prefixed(purpose)
+                                  .bytes(input)
+                                  .take();
   crdt::Bytes hash(crypto_generichash_BYTES, '\0');
   crypto_generichash(writable(hash), hash.size(), crdt::unsigned_data(message), message.size(),
                      crdt::unsigned_data(secret_), secret_.size());

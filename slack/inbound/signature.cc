@@ -46,7 +46,7 @@ std::string_view describe(Verdict verdict) {
       return "genuine signature";
     case Verdict::kMissing:
       return "missing signature or timestamp";
-    case Verdict::kDoubled:
+    case Verdict::kDuplicateHeader:
       return "signature or timestamp sent more than once";
     case Verdict::kMalformed:
       return "malformed signature or timestamp";
@@ -114,7 +114,7 @@ std::string Verifier::sign(std::string_view timestamp, std::string_view body) {
 Verdict Verifier::check(const Header& timestamp, const Header& signature, std::string_view body,
                         crdt::WallTime now) {
   if (timestamp.count == 0 || signature.count == 0) return Verdict::kMissing;
-  if (timestamp.count > 1 || signature.count > 1) return Verdict::kDoubled;
+  if (timestamp.count > 1 || signature.count > 1) return Verdict::kDuplicateHeader;
   const auto sent = parse_timestamp(timestamp.value);
   const auto claimed = digest_of<std::tuple_size_v<Digest>>(signature.value);
   if (!sent || !claimed) return Verdict::kMalformed;

@@ -37,9 +37,9 @@ struct Header {
 
 enum class Verdict {
   kGenuine,
-  kMissing,    // No signature or no timestamp.
-  kDoubled,    // Either header more than once.
-  kMalformed,  // Not "v0=" and 64 lower-case hex digits, or a timestamp that is not a number.
+  kMissing,          // No signature or no timestamp.
+  kDuplicateHeader,  // Either header more than once.
+  kMalformed,        // Not "v0=" and 64 lower-case hex digits, or a timestamp that is not a number.
   kStale,
   kFuture,
   kForged,

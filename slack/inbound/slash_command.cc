@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/text/ascii.h"
 #include "slack/text/typed_text.h"
 
@@ -34,7 +34,7 @@ Request parse_slash_command(const FieldReader& field, crdt::WallTime signed_at,
       text("channel_name")};
   if (!command.command.starts_with('/')) return Rejection{400, "the form has no valid command"};
   if (auto rejection = validate_ids(command)) return *std::move(rejection);
-  const bool unnamed = crdt::planted(crdt::Bug::kNamedBySignature);
+  const bool unnamed = crdt::injected(crdt::Bug::kNamedBySignature);
   const std::string_view trigger = unnamed ? std::string_view() : field("trigger_id");
   command.id = crdt::request_id_of(
       {field("api_app_id"), command.installation(), trigger.empty() ? delivery_id : trigger});

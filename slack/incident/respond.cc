@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/change/corrections.h"
 #include "slack/incident/grammar/help.h"
@@ -24,7 +24,7 @@ MessageBuilder begin_reply(const crdt::Document& document, const Situation& situ
 }
 
 Message finish_reply(MessageBuilder& out, const Situation& situation) {
-  if (situation.split) {
+  if (situation.partitioned) {
     out.footer("Some peers are out of reach, so changes made there don't show here yet.");
   }
   return out.finish();
@@ -130,7 +130,7 @@ Outcome command_outcome(const SlashCommand& sender, const Situation& situation, 
                         const std::vector<Command>& commands) {
   const std::string_view verb = verb_of(commands.front());
   // A retry can read differently from its original, which may have added the task that it names.
-  if (!crdt::is_handled(edit.document(), edit.stamp().request)) {
+  if (!crdt::is_handled(edit.document(), edit.origin().request)) {
     Draft reader(edit, situation);
     MessageBuilder out = begin_reply(edit.document(), situation);
     if (write_answer(out, reader, commands.front(), sender)) {

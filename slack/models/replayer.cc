@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/feature/packed.h"
 #include "slack/feature/timeline_key.h"
 
@@ -44,7 +44,7 @@ Replayer::Replayer(FeatureContext& context) : context_(context) {
   const auto stored = context.local_rows().get(kStateRow);
   // Without a state there are no builds, and the back-fill covers all earlier changes.
   state_ = stored && *stored ? ReplayState::decode(**stored) : ReplayState{context.log_head()};
-  if (crdt::planted(crdt::Bug::kRestartSkipsLog)) state_.log_row = context.log_head();
+  if (crdt::injected(crdt::Bug::kRestartSkipsLog)) state_.log_row = context.log_head();
   counted_ = state_.back_filled;
 }
 
@@ -145,12 +145,12 @@ crdt::Result<Work> Replayer::step_back_fill() {
 
 crdt::Result<Work> Replayer::step_round() {
   if (state_.log_row < round_->target) return queue_changed();
-  if (!round_->horizon) {
-    const auto version = context_.version(std::string(crdt::kHorizonKey));
+  if (!round_->cutoff_version) {
+    const auto version = context_.version(std::string(crdt::kCutoffKey));
     if (!version) return version.error();
-    round_->horizon = *version;
+    round_->cutoff_version = *version;
   }
-  if (state_.horizon != *round_->horizon) return queue_expired();
+  if (state_.cutoff_version != *round_->cutoff_version) return queue_expired();
   std::string next;
   context_.local_rows().scan(kQueueRows, {}, [&](crdt::BytesView key, const auto&) {
     next = key;
@@ -174,7 +174,7 @@ crdt::Result<Work> Replayer::queue_changed() {
   const auto read = context_.scan_log(state_.log_row, [&](std::uint64_t seq, const auto& row) {
     if (seq > round_->target) return false;
     for (const auto* keys : {&row.documents, &row.records}) {
-      if (crdt::planted(crdt::Bug::kLateRecordsNotFolded) && keys == &row.records) continue;
+      if (crdt::injected(crdt::Bug::kLateRecordsNotFolded) && keys == &row.records) continue;
       for (const std::string& key : *keys) {
         const std::string_view name = incident_named_by(key);
         if (!name.empty() && !incidents.contains(name)) incidents.emplace(name);
@@ -201,7 +201,7 @@ Work Replayer::queue_expired() {
     const std::string name(key.substr(kMarkRows.size()));
     const crdt::WallTime oldest = mark ? unpack<FoldMark>(*mark).oldest : crdt::WallTime::min();
     if (oldest != crdt::WallTime{} &&
-        oldest < context_.horizon().of(std::string(kChannelKeyPrefix) + name)) {
+        oldest < context_.cutoff().of(std::string(kChannelKeyPrefix) + name)) {
       stale.push_back(name);
     }
     round_->checked = key;
@@ -209,7 +209,7 @@ Work Replayer::queue_expired() {
   });
   for (const std::string& name : stale) rows.put(row_of(kQueueRows, name), {});
   if (count < kRowsPerStep) {
-    state_.horizon = *round_->horizon;
+    state_.cutoff_version = *round_->cutoff_version;
     save();
   }
   return static_cast<Work>(1 + count + stale.size());

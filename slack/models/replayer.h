@@ -46,7 +46,7 @@ class Replayer {
   struct Round {
     std::uint64_t target = 0;  // The end of the log when the round began.
     std::optional<std::uint64_t>
-        horizon{};          // The version that the marks are being checked against.
+        cutoff_version{};   // The version that the marks are being checked against.
     std::string checked{};  // The last of those marks.
   };
 

@@ -1,6 +1,6 @@
 #include "slack/models/routes.h"
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/comma_list.h"
@@ -72,7 +72,7 @@ Query totals_query(const DeclaredModel& declared, OnTable on_table) {
 void show_model(FeatureContext& context, ReadModels& models, const DeclaredModel& model,
                 const RouteRequest& request, const Respond& respond) {
   const slack::Form& query = request.query;
-  const auto days = crdt::number_in<std::uint16_t>(query.at("days"));
+  const auto days = crdt::parse_integer<std::uint16_t>(query.at("days"));
   if (query.has("days") && (!model.built_in() || days.value_or(0) == 0)) {
     return respond(error_response(400, "days is a number from 1 to 65535, for the model stats"));
   }

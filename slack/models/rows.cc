@@ -12,17 +12,17 @@ bool ReplayState::back_filling() const {
 
 crdt::Bytes ReplayState::encode() const {
   crdt::ByteWriter out;
-  out.short_run(pack(*this));
-  for (const auto& [name, build] : builds) out.short_run(name).short_run(pack(build));
+  out.length_prefixed(pack(*this));
+  for (const auto& [name, build] : builds) out.length_prefixed(name).length_prefixed(pack(build));
   return out.take();
 }
 
 ReplayState ReplayState::decode(crdt::BytesView bytes) {
   crdt::ByteReader in(bytes);
-  auto state = unpack<ReplayState>(in.short_run());
+  auto state = unpack<ReplayState>(in.length_prefixed());
   while (in.left() > 0 && !in.bad()) {
-    const std::string name(in.short_run());
-    state.builds[name] = unpack<ModelBuild>(in.short_run());
+    const std::string name(in.length_prefixed());
+    state.builds[name] = unpack<ModelBuild>(in.length_prefixed());
   }
   return state;
 }

@@ -62,14 +62,14 @@ struct ModelBuild {
 };
 
 struct ReplayState {
-  std::uint64_t log_row = 0;  // All changes up to here have been queued.
-  std::uint64_t horizon = 0;  // The version of the retention cutoff that has been queued.
-  std::string back_filled;    // The key of the last document that the back-fill has folded.
-  std::uint64_t done = 0;     // How many it has folded.
+  std::uint64_t log_row = 0;         // All changes up to here have been queued.
+  std::uint64_t cutoff_version = 0;  // The version of the retention cutoff that has been queued.
+  std::string back_filled;           // The key of the last document that the back-fill has folded.
+  std::uint64_t done = 0;            // How many it has folded.
   std::map<std::string, ModelBuild, std::less<>> builds;  // By model.
 
   static auto fields(auto& self) {
-    return std::tie(self.log_row, self.horizon, self.back_filled, self.done);
+    return std::tie(self.log_row, self.cutoff_version, self.back_filled, self.done);
   }
 
   [[nodiscard]] bool back_filling() const;

@@ -9,7 +9,7 @@
 namespace slack::oncall {
 
 crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user) {
-  using users::Standing;
+  using users::AccountStatus;
   const auto stored = context.copy_of(std::string(users::kPersonKeyPrefix) + user);
   Roster roster(context);
   const bool deactivated = roster.is_deactivated(user);
@@ -18,16 +18,16 @@ crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user
   users::Person best;
   for (const auto& [path, entry] : users::read_person_entries(*stored)) {
     const auto weight = [](const users::Person& one) {
-      return std::tuple(one.standing != Standing::kUnknown,
+      return std::tuple(one.account_status != AccountStatus::kUnknown,
                         one.is_at_home() && !one.installation.empty(), one.asked);
     };
     if (weight(entry) > weight(best)) best = entry;
   }
-  if (deactivated || best.standing == Standing::kDeactivated)
+  if (deactivated || best.account_status == AccountStatus::kDeactivated)
     return crdt::Error("this account is deactivated");
-  const bool member = best.standing == Standing::kUnknown
+  const bool member = best.account_status == AccountStatus::kUnknown
                           ? roster.lists(user)
-                          : best.standing == Standing::kMember && best.is_at_home();
+                          : best.account_status == AccountStatus::kMember && best.is_at_home();
   return Caller{
       Role::kResponder, best.name.empty() ? user : best.name, user, best.team, best.enterprise,
       !member};

@@ -216,7 +216,7 @@ void publish_zone_rules(FeatureContext& context, const std::string& zone) {
   const PeerView peer = view_of(context);
   const auto day = static_cast<std::uint64_t>(
       std::chrono::floor<std::chrono::days>(peer.now.time_since_epoch()).count());
-  const std::string path = crdt::child_path(std::string(1, context.cluster().letter), zone);
+  const std::string path = crdt::child_path(std::string(1, context.cluster().suffix), zone);
   context.update(kZoneRulesKey, peer.now, [&](crdt::Edit& edit) {
     const crdt::Leaf* stored = edit.document().winner(path);
     if (stored != nullptr && unpack<ZoneRules>(stored->value).day == day) return;

@@ -51,7 +51,7 @@ struct OwnContacts {
 // the value in `config`, or the one that an apply would leave.
 bool is_replaced(const crdt::Leaf& own, const crdt::Document& config, std::string_view listed) {
   const crdt::Leaf* applied = config.winner("value");
-  if (listed == config_value(config) && applied != nullptr && applied->rank < own.rank)
+  if (listed == config_value(config) && applied != nullptr && applied->timestamp < own.timestamp)
     return false;
   const std::string basis = unpack<OwnContacts>(own.value).basis;
   const std::string current = listed_contacts(listed);
@@ -198,7 +198,7 @@ std::vector<Contact> chosen_contacts(const crdt::Document& person) {
 std::optional<crdt::WallTime> contacts_chosen_at(const crdt::Document& person) {
   const crdt::Leaf* chosen = person.winner(kOwnContactsPath);
   if (chosen == nullptr) return std::nullopt;
-  return crdt::WallTime(std::chrono::microseconds(chosen->rank.micros));
+  return crdt::WallTime(std::chrono::microseconds(chosen->timestamp.micros));
 }
 
 std::string shift_persona(FeatureContext& context, const std::string& user) {
@@ -227,8 +227,8 @@ bool store_deactivation(FeatureContext& context, const std::string& user, bool d
   const auto person = context.copy_of(person_key(user));
   if (!person) return false;
   const crdt::Leaf* stored = person->winner(kDeactivationPath);
-  const bool outdated =
-      stored != nullptr && time < crdt::WallTime(std::chrono::microseconds(stored->rank.micros));
+  const bool outdated = stored != nullptr &&
+                        time < crdt::WallTime(std::chrono::microseconds(stored->timestamp.micros));
   if (outdated || deactivation_in(*person).has_value() == deactivated) return true;
   const bool has_on_call =
       std::ranges::any_of(std::array{kPeopleKeys, kScheduleKeys, kPolicyKeys}, [&](auto family) {
@@ -246,7 +246,7 @@ bool store_contacts(FeatureContext& context, const std::string& user,
   const auto config = context.copy_of(config_key_of(kPeopleKeys, user));
   if (!config) return false;
   if (const crdt::Leaf* applied = config->winner("value")) {
-    time = std::max(time, crdt::WallTime(std::chrono::microseconds(applied->rank.micros)));
+    time = std::max(time, crdt::WallTime(std::chrono::microseconds(applied->timestamp.micros)));
   }
   return context.update(person_key(user), time, [&](crdt::Edit& edit) {
     edit.write(kOwnContactsPath, pack(OwnContacts{json_text({{"contacts", to_json(contacts)}}),

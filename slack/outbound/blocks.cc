@@ -33,7 +33,8 @@ void write_buttons(JsonWriter& json, const std::vector<Button>& buttons) {
 std::vector<Button> decode_buttons(crdt::ByteReader& in) {
   std::vector<Button> buttons;
   for (std::uint64_t left = in.varint(); left > 0 && !in.bad(); --left) {
-    buttons.push_back({std::string(in.short_run()), std::string(in.short_run()), in.byte() != 0});
+    buttons.push_back(
+        {std::string(in.length_prefixed()), std::string(in.length_prefixed()), in.byte() != 0});
   }
   return buttons;
 }
@@ -88,13 +89,13 @@ std::string encode(const Message& message) {
   std::size_t size = message.fallback.size() + kRunOverhead;
   for (const Block& block : message.blocks) size += block.text.size() + kRunOverhead;
   crdt::ByteWriter out;
-  out.reserve(size).byte(kForm).short_run(message.fallback);
+  out.reserve(size).byte(kForm).length_prefixed(message.fallback);
   for (const Block& block : message.blocks) {
-    out.byte(static_cast<std::uint8_t>(block.kind)).short_run(block.text);
+    out.byte(static_cast<std::uint8_t>(block.kind)).length_prefixed(block.text);
     if (block.kind != BlockKind::kActions) continue;
     out.varint(block.buttons.size());
     for (const Button& button : block.buttons) {
-      out.short_run(button.label).short_run(button.value).byte(button.primary ? 1 : 0);
+      out.length_prefixed(button.label).length_prefixed(button.value).byte(button.primary ? 1 : 0);
     }
   }
   return out.take();
@@ -104,11 +105,11 @@ crdt::Result<Message> decode_message(std::string_view bytes) {
   crdt::ByteReader in(bytes);
   if (in.byte() != kForm) return crdt::Error("the stored reply has an unknown format");
   Message message;
-  message.fallback = in.short_run();
+  message.fallback = in.length_prefixed();
   while (in.left() > 0 && !in.bad()) {
     const std::uint8_t kind = in.byte();
     if (kind > static_cast<std::uint8_t>(BlockKind::kActions)) in.fail();
-    message.blocks.push_back({static_cast<BlockKind>(kind), std::string(in.short_run())});
+    message.blocks.push_back({static_cast<BlockKind>(kind), std::string(in.length_prefixed())});
     Block& block = message.blocks.back();
     if (block.kind == BlockKind::kActions) block.buttons = decode_buttons(in);
     if (message.blocks.size() > kBlocksMax) in.fail();

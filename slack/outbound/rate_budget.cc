@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "crdt/base/check.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/outbound/web_api.h"
 
 namespace slack {
@@ -75,7 +75,7 @@ void RateBudget::spend(Instant now, const std::string& installation, std::string
                        const std::string& channel) {
   forget(now);
   Instant& clock = spent_.try_emplace(name_of(installation, method), now).first->second;
-  if (!crdt::planted(crdt::Bug::kBudgetPilesUp)) clock = std::max(clock, now);
+  if (!crdt::injected(crdt::Bug::kBudgetPilesUp)) clock = std::max(clock, now);
   clock = std::max(clock, forfeited_at_ + interval(method) * (burst_of(method) - 1));
   clock += interval(method);
   if (!channel.empty()) held_[installation + '/' + channel] = now + kChannelPause;

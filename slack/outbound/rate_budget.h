@@ -1,8 +1,8 @@
 // RateBudget: when a method of Slack's Web API may be called next.
 //
 // Slack limits each method for each workspace, and messages to one a second and channel. One peer
-// of the cluster calls for a workspace (gossip/swim/duty.h); during a split, one on each side: a
-// side that sees k of n peers uses k/n of the budget, so that both together keep to it.
+// of the cluster calls for a workspace (gossip/swim/owner_selection.h); during a split, one on each
+// side: a side that sees k of n peers uses k/n of the budget, so that both together keep to it.
 //
 // Shape    a virtual clock for each (installation, method), as the leaky bucket of ATM's GCRA:
 //          a burst of calls at once, normally kBurst, then one for each interval.

@@ -23,7 +23,7 @@ NamesById active_users_where(FeatureContext& context,
   for (const std::string& key : context.document_keys(users::kPersonKeyPrefix, {}, SIZE_MAX)) {
     const std::string id = key.substr(users::kPersonKeyPrefix.size());
     for (const auto& [path, person] : users::find_person_entries(context, id)) {
-      if (person.standing != users::Standing::kDeactivated && matches(person))
+      if (person.account_status != users::AccountStatus::kDeactivated && matches(person))
         found.emplace(id, person.name);
     }
   }

@@ -1,6 +1,6 @@
 #include "slack/text/calendar.h"
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 
 namespace slack {
 namespace {
@@ -30,9 +30,9 @@ std::string timestamp_text(crdt::WallTime time) {
 
 std::optional<std::chrono::sys_days> parse_date(std::string_view text) {
   if (text.size() != 10 || text[4] != '-' || text[7] != '-') return std::nullopt;
-  const auto year = crdt::number_in<std::uint16_t>(text.substr(0, 4));
-  const auto month = crdt::number_in<unsigned>(text.substr(5, 2));
-  const auto day = crdt::number_in<unsigned>(text.substr(8, 2));
+  const auto year = crdt::parse_integer<std::uint16_t>(text.substr(0, 4));
+  const auto month = crdt::parse_integer<unsigned>(text.substr(5, 2));
+  const auto day = crdt::parse_integer<unsigned>(text.substr(8, 2));
   if (!year || !month || !day || *year < 1970) return std::nullopt;
   const auto date = std::chrono::year(*year) / std::chrono::month(*month) / std::chrono::day(*day);
   return date.ok() ? std::optional<std::chrono::sys_days>(date) : std::nullopt;
@@ -43,9 +43,9 @@ std::optional<std::chrono::seconds> parse_clock(std::string_view text) {
   if (colon != 1 && colon != 2) return std::nullopt;
   const std::string_view rest = text.substr(colon + 1);
   if (rest.size() != 2 && (rest.size() != 5 || rest[2] != ':')) return std::nullopt;
-  const auto hour = crdt::number_in<unsigned>(text.substr(0, colon));
-  const auto minute = crdt::number_in<unsigned>(rest.substr(0, 2));
-  const auto second = crdt::number_in<unsigned>(rest.size() == 2 ? "0" : rest.substr(3));
+  const auto hour = crdt::parse_integer<unsigned>(text.substr(0, colon));
+  const auto minute = crdt::parse_integer<unsigned>(rest.substr(0, 2));
+  const auto second = crdt::parse_integer<unsigned>(rest.size() == 2 ? "0" : rest.substr(3));
   if (!hour || !minute || !second || *hour > 23 || *minute > 59 || *second > 59) {
     return std::nullopt;
   }

@@ -95,15 +95,15 @@ std::string encode_labels(const Labels& labels) {
   }
   drop_namesakes(fitting, labels);
   crdt::ByteWriter out;
-  for (const auto& [name, value] : fitting) out.short_run(name).short_run(value);
+  for (const auto& [name, value] : fitting) out.length_prefixed(name).length_prefixed(value);
   return out.take();
 }
 
 Labels decode_labels(std::string_view bytes) {
   Labels labels;
   for (crdt::ByteReader in(bytes); in.left() > 0 && !in.bad();) {
-    const std::string name(in.short_run());
-    labels[name] = in.short_run();
+    const std::string name(in.length_prefixed());
+    labels[name] = in.length_prefixed();
   }
   return labels;
 }

@@ -50,14 +50,14 @@ Membership membership_of(const nlohmann::json& user) {
 Person person_of(const nlohmann::json& user, const std::string& installation,
                  crdt::WallTime asked) {
   const Membership membership = membership_of(user);
-  const Standing standing = true_at(user, "deleted") ? Standing::kDeactivated
-                            : membership.guest       ? Standing::kGuest
-                                                     : Standing::kMember;
+  const AccountStatus account_status = true_at(user, "deleted") ? AccountStatus::kDeactivated
+                                       : membership.guest       ? AccountStatus::kGuest
+                                                                : AccountStatus::kMember;
   return {real_name_of(user),
           installation,
           asked,
           string_at(user, "tz"),
-          standing,
+          account_status,
           membership.workspace,
           membership.enterprise,
           hash_of_mail(string_at(child(user, "profile"), "email"))};
@@ -103,7 +103,8 @@ bool record_user(FeatureContext& context, const std::string& installation,
 bool record_user_event(FeatureContext& context, const std::string& installation,
                        const nlohmann::json& user) {
   const bool known = find_person(context, string_at(user, "id"), installation).has_value();
-  if (!known && person_of(user, installation, {}).standing == Standing::kMember) return true;
+  if (!known && person_of(user, installation, {}).account_status == AccountStatus::kMember)
+    return true;
   return record_user(context, installation, user);
 }
 

@@ -75,7 +75,8 @@ bool store_person(FeatureContext& context, const std::string& user, Person perso
                             &Person::mail_hash}) {
       if ((person.*text).empty()) person.*text = stored.*text;
     }
-    if (person.standing == Standing::kUnknown) person.standing = stored.standing;
+    if (person.account_status == AccountStatus::kUnknown)
+      person.account_status = stored.account_status;
     Person refreshed = stored;
     refreshed.asked = person.asked;
     if (pack(refreshed) != pack(person) || stored.stale_at(person.asked))

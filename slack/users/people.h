@@ -25,7 +25,7 @@ inline constexpr std::string_view kPersonKeyPrefix = "person/";
 inline constexpr std::size_t kPersonEntriesMax = 8;
 
 // What Slack last said about a user's account. Entries store these numbers.
-enum class Standing : std::uint8_t { kUnknown, kMember, kGuest, kDeactivated };
+enum class AccountStatus : std::uint8_t { kUnknown, kMember, kGuest, kDeactivated };
 
 struct Person {
   static constexpr std::chrono::days kFreshFor{7};
@@ -34,13 +34,13 @@ struct Person {
   std::string installation;  // Through which Slack was asked.
   crdt::WallTime asked{};
   std::string time_zone{};  // An IANA name. Empty if it is unknown.
-  Standing standing = Standing::kUnknown;
+  AccountStatus account_status = AccountStatus::kUnknown;
   std::string team{};  // The user's own, which can differ from `installation`.
   std::string enterprise{};
   std::string mail_hash{};  // See hash_of_mail(). Empty without the scope users:read.email.
 
   static auto fields(auto& self) {
-    return std::tie(self.name, self.installation, self.asked, self.time_zone, self.standing,
+    return std::tie(self.name, self.installation, self.asked, self.time_zone, self.account_status,
                     self.team, self.enterprise, self.mail_hash);
   }
 

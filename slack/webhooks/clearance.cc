@@ -29,8 +29,8 @@ bool causes_recheck(FeatureContext& context, const ChannelId& id, const Message&
 Clearance clear(Pipeline& pipeline, const Message& message, crdt::Instant queued_at) {
   FeatureContext& context = pipeline.context;
   const std::string key = message.incident.incident_key();
-  const bool forgotten = message.cause.time < context.horizon().of(key);
-  if (forgotten || !pipeline.subscription.contains(message.type)) return {Verdict::kWithhold};
+  const bool purged = message.cause.time < context.cutoff().of(key);
+  if (purged || !pipeline.subscription.contains(message.type)) return {Verdict::kWithhold};
 
   const auto waited = pipeline.now() - queued_at;
   const auto own = context.document(key);

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 
 namespace slack::work {
 
@@ -33,7 +33,7 @@ void SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t
 bool SenderRole::may_send(crdt::Instant queued_at) const {
   if (owner()) return !awaits_predecessor_ && now_ >= handed_over_at_ + kHandoverPause;
   if (!takeover_after_) return owner_idle_ && now_ >= queued_at + kAdoptAfter;
-  if (crdt::planted(crdt::Bug::kStandbySendsAtOnce)) return true;
+  if (crdt::injected(crdt::Bug::kStandbySendsAtOnce)) return true;
   const auto patience = *takeover_after_ * static_cast<int>(distance() + 1);
   return now_ >= std::max(queued_at, heard_at_) + patience;
 }

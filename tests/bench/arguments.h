@@ -8,7 +8,7 @@
 #include <exception>
 #include <vector>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 
 namespace bench {
 
@@ -18,7 +18,7 @@ using Sizes = std::vector<std::size_t>;
 inline int run_with_sizes(int argc, char** argv, const char* usage, Sizes sizes,
                           void (*measure)(const Sizes&)) {
   for (std::size_t i = 1; i < static_cast<std::size_t>(argc); ++i) {
-    const auto size = crdt::number_in<std::size_t>(argv[i]);
+    const auto size = crdt::parse_integer<std::size_t>(argv[i]);
     if (i > sizes.size() || !size || *size == 0) {
       std::fprintf(stderr, "usage: ./run bench %s\n", usage);
       return 2;

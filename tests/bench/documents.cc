@@ -1,7 +1,7 @@
 // Documents: applying a delta, joining two copies of a channel, what a stored channel takes
 #include "crdt/codec/codec.h"
 #include "crdt/document/edit.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "node/bench/load/channel.h"
 #include "slack/incident/change/purge.h"
 #include "slack/incident/model/tasks.h"
@@ -53,16 +53,16 @@ void two_copies() {
       microseconds_of([&](std::uint64_t) { keep(crdt::Document(left.document())); });
   const double joined = microseconds_of([&](std::uint64_t) {
     crdt::Document document = left.document();
-    keep(document.merge(right.document().fragment(document.context())));
+    keep(document.merge(right.document().fragment(document.version())));
   });
   bench::row("join two copies", joined - copy, "us", 50,
              "fragment and merge; every task changed on both sides; its copy taken off");
-  const crdt::Bytes bytes = crdt::encode(right.document().fragment(left.document().context()));
+  const crdt::Bytes bytes = crdt::encode(right.document().fragment(left.document().version()));
   bench::row("that fragment", static_cast<double>(bytes.size()), "bytes", 0, "encoded");
 }
 
 crdt::Bytes stored(const crdt::Document& document) {
-  return crdt::encode(document.context()) + crdt::encode_leaves(document.leaves());
+  return crdt::encode(document.version()) + crdt::encode_leaves(document.leaves());
 }
 
 void removed_for_good() {
@@ -74,7 +74,7 @@ void removed_for_good() {
     const crdt::WallTime now = node::bench::kChannelNow + std::chrono::hours(2);
     crdt::Edit change(of, channel.self(), {{1, 1}, ""}, {now.time_since_epoch().count()});
     operate(change);
-    crdt::expire_all_handled(change, change.time());
+    crdt::expire_all_markers(change, change.time());
     CHECK(of.apply(change.finish()) == crdt::Applied::kApplied);
   };
   edit(document, [](crdt::Edit& change) {

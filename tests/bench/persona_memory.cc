@@ -30,7 +30,7 @@ constexpr std::chrono::milliseconds kMemorySampleInterval{20};
 std::map<pid_t, double> children_mib() {
   std::map<pid_t, double> sums;
   for (const auto& entry : std::filesystem::directory_iterator("/proc")) {
-    if (!crdt::number_in<pid_t>(entry.path().filename().string())) continue;
+    if (!crdt::parse_integer<pid_t>(entry.path().filename().string())) continue;
     // Until a child has started its program, it shares and reports the peer's memory.
     std::string command;
     std::getline(std::ifstream(entry.path() / "cmdline"), command);

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "crdt/codec/codec.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "gossip/crypto/noise_keys.h"
 #include "node/bench/load/channel.h"
 #include "node/bench/load/signed.h"
@@ -122,12 +122,12 @@ void decide_and_answer() {
              microseconds_of([&](std::uint64_t i) { keep(channel.handle(commands[i % kAhead])); }),
              "us", 6, "the chat feature; nothing is applied");
   constexpr std::uint64_t kChannels = 200;
-  constexpr std::uint64_t kMarks = 300;  // Of the last hour, in each channel.
+  constexpr std::uint64_t kMarkers = 300;  // Of the last hour, in each channel.
   std::vector<node::bench::Channel> channels;
   for (std::uint64_t c = 0; c < kChannels; ++c) {
     node::bench::Channel& one = channels.emplace_back(7);
     one.add_tasks(kTasks, 1'000'000);
-    for (std::uint64_t i = 0; i < kMarks; ++i) one.change(status_of(i), 2'000'000 + i);
+    for (std::uint64_t i = 0; i < kMarkers; ++i) one.change(status_of(i), 2'000'000 + i);
   }
   std::vector<slack::SlashCommand> changes;  // None of them to what a channel has already.
   for (std::uint64_t i = 0; i < kAhead; ++i) {

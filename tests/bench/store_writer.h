@@ -20,7 +20,7 @@ class StoreWriter {
     store_.open().value();
     repository_.use(store_.begin());
     repository_.open().value();
-    repository_.begin_run({1});
+    repository_.begin_epoch({1});
   }
   StoreWriter(const StoreWriter&) = delete;
   StoreWriter& operator=(const StoreWriter&) = delete;
@@ -40,7 +40,7 @@ class StoreWriter {
     const std::string key = host_.key_of(command);
     command.id = crdt::request_id_of({key, std::to_string(repository_.head())});
     host_.context().clock.wall = command.signed_at;
-    host_.context().self = repository_.run();
+    host_.context().self = repository_.epoch();
     const slack::fake::Served result =
         host_.serve(command, *repository_.document(key).value(), repository_.head() + 1);
     const auto activity = slack::incident::decode_activity(result.activity).value();

@@ -16,9 +16,9 @@ using namespace std::chrono_literals;
 
 constexpr std::size_t kPayload = 10'000;
 
-class Grove : public test::Mesh {
+class TreeBenchmark : public test::Mesh {
  public:
-  explicit Grove(std::size_t nodes) : Mesh(nodes, 1) {}
+  explicit TreeBenchmark(std::size_t nodes) : Mesh(nodes, 1) {}
 
   void run() {
     heading("");
@@ -30,7 +30,7 @@ class Grove : public test::Mesh {
     std::set<std::size_t> dead;
     while (dead.size() < size() * 3 / 10) dead.insert(1 + rng().below(size() - 1));
     for (const std::size_t node : dead) isolate(node);
-    report("30 % die: seconds until a change is with all others", until_with_all(dead), 2);
+    report("30 % die: seconds until a change is with all others", until_delivered_to_all(dead), 2);
     pass(20s);
     report("copies a peer, 20 s later", copies(dead), 1.1);
     heal();
@@ -81,7 +81,7 @@ class Grove : public test::Mesh {
            static_cast<double>(2 * kPayload * (size() - dead.size() - 1));
   }
 
-  double until_with_all(const std::set<std::size_t>& dead) {
+  double until_delivered_to_all(const std::set<std::size_t>& dead) {
     const crdt::Instant began = now();
     write(0, "k", "p", "after");
     const auto lacks = [&] {
@@ -115,5 +115,5 @@ int main(int argc, char** argv) {
   std::vector<std::size_t> sizes;
   for (int i = 1; i < argc; ++i) sizes.push_back(std::stoul(argv[i]));
   if (sizes.empty()) sizes = {33, 100, 200};
-  for (const std::size_t nodes : sizes) Grove(nodes).run();
+  for (const std::size_t nodes : sizes) TreeBenchmark(nodes).run();
 }

@@ -17,7 +17,7 @@ using node::bench::Channel;
 constexpr std::uint64_t kTasks = 16;
 
 // Of each part of a frame: its length, its kind and the tag (gossip/crypto/secure_channel.h).
-constexpr double kSealBytes = 2 + 1 + gossip::kTagBytes;
+constexpr double kEncryptionOverheadBytes = 2 + 1 + gossip::kTagBytes;
 
 double size_of(const crdt::Bytes& bytes) { return static_cast<double>(bytes.size()); }
 double size_of(const crdt::Record& record) { return size_of(record.key) + size_of(record.value); }
@@ -30,14 +30,14 @@ double values_of(const crdt::Delta& delta) {
 
 // What says where and what, spelt out: no encoding can do without it the first time. The handled
 // mark's path is the request's id, which the stamp holds.
-double where_of(const std::string& key, const crdt::Delta& delta) {
+double key_and_path_bytes(const std::string& key, const crdt::Delta& delta) {
   return size_of(key) + size_of(delta.written.front().path);
 }
 
 // One direction of a link, as a writer sees it.
 struct Line {
   crdt::SentNames sent;
-  crdt::ToldNames told;
+  crdt::DefinedNames defined_names;
 
   // Names that it had to define, and the delta with the reference to its key.
   double definitions = 0;
@@ -46,20 +46,21 @@ struct Line {
     sent.begin_message();
     sent.refer(out, key);
     crdt::write_compact(out, delta, sent);
-    definitions = size_of(told.tell(sent));
+    definitions = size_of(defined_names.take_definitions(sent));
     return size_of(out.take());
   }
 };
 
 // What stands around the delta in its frame, and the seal.
-double around(const std::string& key, const crdt::Delta& delta, std::uint64_t seq) {
+double framing_bytes(const std::string& key, const crdt::Delta& delta, std::uint64_t seq) {
   crdt::SentNames names;
   crdt::ByteWriter bare;
   names.begin_message();
   names.refer(bare, key);
   crdt::write_compact(bare, delta, names);
   const crdt::Change change{{{key, delta}}, {}};
-  return size_of(gossip::encode_push(seq, true, change, names)) - size_of(bare.take()) + kSealBytes;
+  return size_of(gossip::encode_push(seq, true, change, names)) - size_of(bare.take()) +
+         kEncryptionOverheadBytes;
 }
 
 void status_change() {
@@ -94,20 +95,21 @@ void status_change() {
   };
   Line line;
   const crdt::Delta early = by_second(" !done");
-  const double told_early = line.carry(key, early) + line.definitions;
-  bench::row("the first on a link", told_early, "bytes", 0, "with the definitions of its names");
-  bench::row("of it key, path and values", where_of(key, early) + values_of(early), "bytes", 0,
-             "cannot be done without");
-  bench::row("the first without them", told_early - where_of(key, early) - values_of(early),
-             "bytes", 0, "three replica ids, the author, the request");
+  const double first_bytes = line.carry(key, early) + line.definitions;
+  bench::row("the first on a link", first_bytes, "bytes", 0, "with the definitions of its names");
+  bench::row("of it key, path and values", key_and_path_bytes(key, early) + values_of(early),
+             "bytes", 0, "cannot be done without");
+  bench::row("the first without them",
+             first_bytes - key_and_path_bytes(key, early) - values_of(early), "bytes", 0,
+             "three replica ids, the author, the request");
   const crdt::Delta late = by_second(" !red");
-  const double told_late = line.carry(key, late);
+  const double later_bytes = line.carry(key, late);
   CHECK(line.definitions == 0);
   CHECK(late.after.entries().size() == 3);
-  bench::row("a later one", told_late, "bytes", 0, "all of it, names as references");
-  bench::row("a later one without its values", told_late - values_of(late), "bytes", 64,
+  bench::row("a later one", later_bytes, "bytes", 0, "all of it, names as references");
+  bench::row("a later one without its values", later_bytes - values_of(late), "bytes", 64,
              "Yjs 26, Loro 84, Automerge 129 (without request, author, handled mark)");
-  bench::row("frame and seal around it", around(key, late, 1'000'000), "bytes", 26,
+  bench::row("frame and seal around it", framing_bytes(key, late, 1'000'000), "bytes", 26,
              "as the millionth row of its log");
   bench::row("as it would be stored", size_of(crdt::encode(late)), "bytes", 0,
              "crdt/codec/codec.h");
@@ -125,11 +127,11 @@ void costs() {
     changes.push_back({{{key, writer.change(text, i)}}, {{"t", crdt::Bytes(780, 'x')}}});
   }
   crdt::SentNames names;
-  crdt::ToldNames told[2];
+  crdt::DefinedNames defined_names[2];
   crdt::Bytes encoded;
   const auto push = [&](std::uint64_t i) {
     encoded = gossip::encode_push(i + 1, true, changes[i % changes.size()], names);
-    for (crdt::ToldNames& link : told) bench::keep(link.tell(names));
+    for (crdt::DefinedNames& link : defined_names) bench::keep(link.take_definitions(names));
   };
   bench::row("encode it for two links", bench::microseconds_of(push), "us", 0, "CPU time");
   const auto stored = [&](std::uint64_t i) {
@@ -137,11 +139,13 @@ void costs() {
   };
   bench::row("encode its stored form", bench::microseconds_of(stored), "us", 0,
              "crdt/codec/codec.h");
-  crdt::HeardNames heard;
-  crdt::ToldNames anew;
+  crdt::ReceivedNames received_names;
+  crdt::DefinedNames anew;
   push(0);
-  CHECK(heard.define(anew.tell(names)));
-  const auto decode = [&](std::uint64_t) { bench::keep(gossip::decode_frame(encoded, heard)); };
+  CHECK(received_names.define(anew.take_definitions(names)));
+  const auto decode = [&](std::uint64_t) {
+    bench::keep(gossip::decode_frame(encoded, received_names));
+  };
   bench::row("decode it", bench::microseconds_of(decode), "us", 0, "");
   const crdt::Bytes bytes = crdt::encode(changes.front().deltas.front().delta);
   const auto decode_stored = [&](std::uint64_t) { bench::keep(crdt::decode_delta(bytes)); };

@@ -45,7 +45,7 @@ struct Admins : testing::Test {
   Cluster cluster;
 };
 
-TEST_F(Admins, ATokenOpensEveryPeerUntilItIsRevokedEverywhere) {
+TEST_F(Admins, ATokenWorksOnEveryPeerUntilItIsRevoked) {
   const std::string file = (cluster.peers().folder_of(1) / "alice.token").string();
   EXPECT_THAT(admins(1, {"grant", "alice", "--to", file, "--wait", "all", "--timeout", "60s"}),
               HasSubstr("alice has the role reader"));
@@ -68,7 +68,7 @@ TEST_F(Admins, ATokenOpensEveryPeerUntilItIsRevokedEverywhere) {
   EXPECT_THAT(admins(2, {"list", "--json"}), HasSubstr("\"state\":\"revoked\""));
 }
 
-TEST_F(Admins, ARefusedGrantLeavesNoTokenAndAPrintedOneIsJsonForPrograms) {
+TEST_F(Admins, ARefusedGrantLeavesNoTokenAndATokenCanBePrintedAsJson) {
   const json made =
       json::parse(admins(1, {"grant", "bob", "--role", "operator", "--to", "-", "--json"}));
   EXPECT_EQ(made["name"], "bob");
@@ -79,7 +79,7 @@ TEST_F(Admins, ARefusedGrantLeavesNoTokenAndAPrintedOneIsJsonForPrograms) {
   EXPECT_THAT(admins(1, {"grant", "carol", "--wait", "bogus"}, 2), HasSubstr("wait must be local"));
 }
 
-TEST_F(Admins, WhatCannotBeTriedIsExitCode2AndWaitingForNobodyNamesNobody) {
+TEST_F(Admins, UnusableInputExitsWith2AndAnEmptyWaitNamesNoPeer) {
   const std::string missing = config_of(1) + ".missing";
   EXPECT_THAT(run_muster({"status", "--config", missing}, 2), HasSubstr("missing"));
   const std::string channel = "T0MUSTER/C0NONE";
@@ -91,7 +91,7 @@ TEST_F(Admins, WhatCannotBeTriedIsExitCode2AndWaitingForNobodyNamesNobody) {
               HasSubstr("a workspace id, a slash"));
   EXPECT_THAT(admins(1, {"grant", "no name!"}, 2), HasSubstr("name"));
   EXPECT_THAT(admins(1, {"grant", "dora", "--wait", "5"}, 2), HasSubstr("wait"));
-  cluster.send(1, tests::Said{.text = "add x", .channel = "room"});
+  cluster.send(1, tests::UserCommand{.text = "add x", .channel = "room"});
   const std::string room = "T0MUSTER/" + node::cli::channel_id_of("room");
   EXPECT_THAT(run_muster({"forget", "--channel", room, "--yes", "--config", config_of(1)}),
               AllOf(HasSubstr("Purged 1 task"), Not(HasSubstr("not known to be durable"))));
@@ -110,7 +110,7 @@ TEST(Init, KeepsTheOperatorsKeysOutOfThePeersFolder) {
 }
 
 // Whoever corrects the line and tries again is not stopped by what the first try left.
-TEST(Init, ThatIsRefusedLeavesNoKey) {
+TEST(Init, ARefusedInitLeavesNoKey) {
   tests::TemporaryFolder folder;
   const std::string keys = (folder.path() / "keys").string();
   const auto init = [&](const std::string& name, const std::string& operator_dir, int expected) {

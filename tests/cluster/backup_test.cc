@@ -18,14 +18,14 @@ using testing::HasSubstr;
 using tests::Cluster;
 using tests::Process;
 using tests::run_muster;
-using tests::Said;
+using tests::UserCommand;
 
 std::string load_channel(int peer) { return "load-" + std::to_string(peer); }
 
 // People who add tasks at one peer until they are told to stop, each in the peer's own channel.
-class Adders {
+class TaskWriters {
  public:
-  Adders(Cluster& cluster, int peer)
+  TaskWriters(Cluster& cluster, int peer)
       : thread_([this, &cluster, peer, port = cluster.peers().slack_port(peer)] {
           node::HttpClient client("127.0.0.1", port, Cluster::kPatience);
           while (!stop_) {
@@ -39,9 +39,9 @@ class Adders {
             ++acknowledged_;
           }
         }) {}
-  ~Adders() { stop(); }
-  Adders(const Adders&) = delete;
-  Adders& operator=(const Adders&) = delete;
+  ~TaskWriters() { stop(); }
+  TaskWriters(const TaskWriters&) = delete;
+  TaskWriters& operator=(const TaskWriters&) = delete;
 
   int stop() {
     stop_ = true;
@@ -61,7 +61,7 @@ void expect_all_listed(Cluster& cluster, int channel, int tasks) {
   EXPECT_EQ(tests::count_of(list, "-of-load"), tasks) << "channel of peer " << channel;
 }
 
-TEST(Backup, APeerThatLosesItsDiskIsRestoredAndNothingAcknowledgedIsLost) {
+TEST(Backup, RestoreAfterDiskLossKeepsEveryAcknowledgedChange) {
   Cluster cluster;
   ASSERT_EQ(cluster.problem(), "");
   const fs::path folder = cluster.peers().folder_of(1);
@@ -71,7 +71,7 @@ TEST(Backup, APeerThatLosesItsDiskIsRestoredAndNothingAcknowledgedIsLost) {
 
   int first = 0;
   {
-    Adders load(cluster, 1);
+    TaskWriters load(cluster, 1);
     while (load.acknowledged() < 5) std::this_thread::yield();
     EXPECT_THAT(run_muster({"backup", "--config", config, "--to", file, "--json"}),
                 AllOf(HasSubstr(R"("running":true)"), HasSubstr(R"("damaged":0)")));
@@ -93,7 +93,7 @@ TEST(Backup, APeerThatLosesItsDiskIsRestoredAndNothingAcknowledgedIsLost) {
   fs::remove_all(store);
   int second = 0;
   {
-    Adders load(cluster, 2);
+    TaskWriters load(cluster, 2);
     EXPECT_THAT(run_muster({"restore", file, "--config", config}), HasSubstr("restored "));
     EXPECT_THAT(run_muster({"restore", file, "--config", config}, 2),
                 HasSubstr("there is a store in"));
@@ -105,7 +105,7 @@ TEST(Backup, APeerThatLosesItsDiskIsRestoredAndNothingAcknowledgedIsLost) {
   expect_all_listed(cluster, 2, second);
   EXPECT_THAT(node::read_text_file((folder / "log").string())->text,
               AllOf(HasSubstr("restored from a backup"), HasSubstr("caught up")));
-  EXPECT_THAT(cluster.send(1, Said{.text = "add another"}), HasSubstr("another"));
+  EXPECT_THAT(cluster.send(1, UserCommand{.text = "add another"}), HasSubstr("another"));
 
   // Somebody puts an old copy of the folder in its place and tells nobody.
   ASSERT_EQ(cluster.settle(), "");
@@ -125,11 +125,11 @@ TEST(Backup, ExportsAndImportsAreReadableAndUndoNothing) {
   const fs::path folder = cluster.peers().folder_of(1);
   const std::string config = (folder / "config.json").string();
   const std::string file = (folder / "export").string();
-  cluster.send(1, Said{.text = "add disk full"});
+  cluster.send(1, UserCommand{.text = "add disk full"});
   EXPECT_THAT(run_muster({"export", "--config", config, "--to", file}),
               HasSubstr("exported 1 document and"));
   EXPECT_THAT(node::read_text_file(file)->text, HasSubstr("disk full"));
-  cluster.send(1, Said{.text = "1 !done"});
+  cluster.send(1, UserCommand{.text = "1 !done"});
   ASSERT_EQ(cluster.settle(), "");
   const std::string hash = cluster.hash_of(1);
   EXPECT_THAT(run_muster({"import", file, "--config", config, "--wait", "all", "--json"}),
@@ -162,7 +162,7 @@ TEST(Backup, ExportsAndImportsAreReadableAndUndoNothing) {
 }
 
 // The last copy there is: nobody can vouch for it but the operator.
-TEST(Backup, ARestoredPeerWithoutOthersServesWhenItIsToldTo) {
+TEST(Backup, ALoneRestoredPeerServesOnceTheOperatorAcceptsItsData) {
   tests::TemporaryFolder folder;
   const std::string dir = (folder.path() / "a").string();
   run_muster({"init", "--name", "a", "--cluster", "demo", "--dir", dir, "--listen", "127.0.0.1:0",

@@ -40,7 +40,7 @@ std::string task_of(int number) {
   return name;
 }
 
-struct Behind : testing::Test {
+struct BehindBalancer : testing::Test {
   void SetUp() override {
     if (!Balancer::missing().empty()) GTEST_SKIP() << "left out: " << Balancer::missing();
     // Nobody waits for a drain to be over: a second signal ends it once HAProxy has seen it.
@@ -97,9 +97,9 @@ struct Behind : testing::Test {
       std::string list;
       for (int number = 0; number < typed; ++number) {
         if (number % kTasksPerChannel == 0) {
-          const tests::Said said{.text = "list all", .channel = channel_of(number)};
+          const tests::UserCommand input{.text = "list all", .channel = channel_of(number)};
           const auto answer = backends->send(
-              peer, node::cli::signed_call(tests::slash(said), backends->signing_secret()));
+              peer, node::cli::signed_call(tests::slash(input), backends->signing_secret()));
           ASSERT_TRUE(answer) << answer.error().message;
           list = answer->body;
         }
@@ -123,7 +123,7 @@ class Load {
   ~Load() { finish(); }
 
   // Waits until so many more commands are acknowledged.
-  bool go_on_for(int commands) {
+  bool wait_for_commands(int commands) {
     std::unique_lock lock(mutex_);
     const int wanted = acknowledged_ + commands;
     return changed_.wait_for(lock, tests::Process::kPatience,
@@ -170,8 +170,8 @@ class Load {
   }
 
   void type(node::HttpClient& client, int number) {
-    const tests::Said said{.text = "add " + task_of(number), .channel = channel_of(number)};
-    const node::HttpCall call = node::cli::signed_call(tests::slash(said), secret_);
+    const tests::UserCommand input{.text = "add " + task_of(number), .channel = channel_of(number)};
+    const node::HttpCall call = node::cli::signed_call(tests::slash(input), secret_);
     std::string why;
     for (int attempt = 1; attempt <= kAttemptsMax; ++attempt) {
       const auto answer = client.call(call);
@@ -203,7 +203,7 @@ class Load {
 };
 
 // As peers do that were removed, or whose disk is full, until the next check.
-TEST(BehindWhoDeclines, PeopleReadWhyWhereNoPeerCanChangeAnything) {
+TEST(BehindBalancerWithUnfitPeers, UsersSeeTheReasonIfEveryPeerRefusesChanges) {
   if (!Balancer::missing().empty()) GTEST_SKIP() << "left out: " << Balancer::missing();
   std::atomic<int> asked = 0;
   const tests::LoopbackServer peer([&](int socket, int) {
@@ -229,7 +229,7 @@ TEST(BehindWhoDeclines, PeopleReadWhyWhereNoPeerCanChangeAnything) {
   EXPECT_GT(asked, 1) << "others were to be tried";
 }
 
-TEST_F(Behind, AChannelsCommandsButtonsAndEventsMeetOnOnePeer) {
+TEST_F(BehindBalancer, AllRequestsOfAChannelGoToOnePeer) {
   const char* form = "application/x-www-form-urlencoded";
   std::map<std::string, int> peers;
   for (int i = 0; i < 20; ++i) {
@@ -246,7 +246,7 @@ TEST_F(Behind, AChannelsCommandsButtonsAndEventsMeetOnOnePeer) {
   EXPECT_GT(peers.size(), 1u);
 }
 
-TEST_F(Behind, OnlySlacksPathsAreServed) {
+TEST_F(BehindBalancer, OnlySlacksPathsAreServed) {
   node::HttpClient client("127.0.0.1", proxy->port(), 3s);
   for (const char* target : {"/readyz", "/healthz", "/metrics", "/status", "/"}) {
     const auto answer = client.call({"GET", target, {}, {}});
@@ -257,7 +257,7 @@ TEST_F(Behind, OnlySlacksPathsAreServed) {
 
 // A new one is handed out peer by peer: who has the other one refuses what Slack signs. Where a
 // hash chose the peers, tries took turns between two of them.
-TEST_F(Behind, NoRequestFailsWhereMostPeersHaveAnotherSigningSecret) {
+TEST_F(BehindBalancer, NoRequestFailsIfMostPeersHaveAnotherSigningSecret) {
   for (const int peer : {1, 2, 3}) backends->kill(peer);
   // The shared file stays as it is, because the running peers would reload it.
   const auto other_secret = scratch.path() / "other-secret";
@@ -268,24 +268,24 @@ TEST_F(Behind, NoRequestFailsWhereMostPeersHaveAnotherSigningSecret) {
   const long before = proxy->redispatched();
   node::HttpClient client("127.0.0.1", proxy->port(), 3s);
   for (int i = 0; i < 20; ++i) {
-    const tests::Said said{.text = "list", .channel = "C0ROOM" + std::to_string(i)};
+    const tests::UserCommand input{.text = "list", .channel = "C0ROOM" + std::to_string(i)};
     const auto answer =
-        client.call(node::cli::signed_call(tests::slash(said), backends->signing_secret()));
+        client.call(node::cli::signed_call(tests::slash(input), backends->signing_secret()));
     ASSERT_TRUE(answer) << answer.error().message;
     EXPECT_EQ(answer->status, 200) << answer->body;
   }
   EXPECT_GT(proxy->redispatched(), before);
 }
 
-TEST_F(Behind, NoRequestFailsAndNothingIsLostWhilePeersAreRestartedKilledAndStopped) {
+TEST_F(BehindBalancer, NoRequestFailsOrIsLostWhilePeersAreRestartedKilledAndStopped) {
   constexpr int kAtFirst = 300;
   // Where a channel stays, HAProxy learns from its first answer.
   for (int number = 0; number < kAtFirst; number += kTasksPerChannel) {
-    const tests::Said said{.text = "list", .channel = channel_of(number)};
-    peer_of(node::cli::signed_call(tests::slash(said), backends->signing_secret()));
+    const tests::UserCommand input{.text = "list", .channel = channel_of(number)};
+    peer_of(node::cli::signed_call(tests::slash(input), backends->signing_secret()));
   }
   Load load(*proxy, backends->signing_secret());
-  ASSERT_TRUE(load.go_on_for(kAtFirst));
+  ASSERT_TRUE(load.wait_for_commands(kAtFirst));
   const auto [together, all] = load.answered();
   EXPECT_GE(together * 10, all * 9) << "channels do not stay on one peer";
 
@@ -295,23 +295,23 @@ TEST_F(Behind, NoRequestFailsAndNothingIsLostWhilePeersAreRestartedKilledAndStop
     ASSERT_TRUE(proxy->wait_until(peer, false)) << "a draining peer looks ready";
     EXPECT_TRUE(backends->running(peer)) << "it did not wait for HAProxy to look away";
     EXPECT_TRUE(backends->stop(peer));  // The second signal.
-    ASSERT_TRUE(load.go_on_for(20));
+    ASSERT_TRUE(load.wait_for_commands(20));
     start(peer);
     ASSERT_TRUE(proxy->wait_until_all_up());
   }
   const long rolling = proxy->redispatched() - before;
 
   backends->kill(2);
-  ASSERT_TRUE(load.go_on_for(100));
+  ASSERT_TRUE(load.wait_for_commands(100));
   start(2);
   ASSERT_TRUE(proxy->wait_until_all_up());
 
   ::kill(backends->pid_of(3), SIGSTOP);
-  ASSERT_TRUE(load.go_on_for(100));
+  ASSERT_TRUE(load.wait_for_commands(100));
   ASSERT_TRUE(proxy->wait_until(3, false));
   ::kill(backends->pid_of(3), SIGCONT);
   ASSERT_TRUE(proxy->wait_until_all_up());
-  ASSERT_TRUE(load.go_on_for(50));
+  ASSERT_TRUE(load.wait_for_commands(50));
   load.finish();
 
   std::printf(
@@ -324,13 +324,13 @@ TEST_F(Behind, NoRequestFailsAndNothingIsLostWhilePeersAreRestartedKilledAndStop
 }
 
 // That a channel stays on one peer is a hint: nothing builds on it.
-struct BehindWithoutHint : Behind {
-  BehindWithoutHint() { routing = Balancer::Channels::kScatter; }
+struct BehindBalancerWithoutAffinity : BehindBalancer {
+  BehindBalancerWithoutAffinity() { routing = Balancer::Channels::kScatter; }
 };
 
-TEST_F(BehindWithoutHint, NothingIsLostOrDoubledWhereAChannelsRequestsGoToAllPeers) {
+TEST_F(BehindBalancerWithoutAffinity, NoChangeIsLostOrDuplicated) {
   Load load(*proxy, backends->signing_secret());
-  ASSERT_TRUE(load.go_on_for(200));
+  ASSERT_TRUE(load.wait_for_commands(200));
   load.finish();
   const auto [together, all] = load.answered();
   EXPECT_LT(together * 2, all) << "channels stay on one peer all the same";

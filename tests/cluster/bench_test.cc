@@ -32,14 +32,14 @@ json measured(std::vector<std::string> arguments) {
   if (process.output().find("is in memory") != std::string::npos) return {};
   EXPECT_EQ(code, 0) << process.output();
   EXPECT_TRUE(std::filesystem::is_empty(folder.path()));
-  EXPECT_TRUE(tests::no_process_names(folder.path().string()));
+  EXPECT_TRUE(tests::await_no_process_with(folder.path().string()));
   // Behind what it says while it runs.
   const std::size_t begin = process.output().find('{');
   return json::parse(process.output().substr(std::min(begin, process.output().size())), nullptr,
                      false);
 }
 
-TEST(BenchReplication, EveryFigureOfThreePeersIsThere) {
+TEST(BenchReplication, ReportsEveryFigureForThreePeers) {
   const TemporaryFolder other;
   const json figures =
       measured({"--peers", "3", "--writes", "5", "--idle-seconds", "0", "--no-serf", "--channels",
@@ -70,7 +70,7 @@ TEST(BenchReplication, EveryFigureOfThreePeersIsThere) {
   EXPECT_TRUE(std::filesystem::is_empty(other.path()));
 }
 
-TEST(BenchReplication, ASerfThatIsNoneIsSaidInPlainWords) {
+TEST(BenchReplication, ReportsAnUnusableSerfProgram) {
   const json figures =
       measured({"--peers", "2", "--writes", "2", "--idle-seconds", "0", "--serf", "/bin/false"});
   if (figures.is_null()) GTEST_SKIP() << "there is no disk beneath the temporary folder";
@@ -117,7 +117,7 @@ TEST_F(BenchLauncher, NamesTheProgramThatIsMissing) {
   EXPECT_THAT(output, testing::StartsWith("bench\t"));
 }
 
-TEST_F(BenchLauncher, SaysWhyTheProgramCannotRun) {
+TEST_F(BenchLauncher, ExplainsWhyTheProgramCannotRun) {
   std::ofstream(bench) << "not executable";
   EXPECT_EQ(run({"bench", "--help"}), 2);
   EXPECT_EQ(output, "muster: cannot run " + bench + ": Permission denied\n");

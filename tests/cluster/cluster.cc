@@ -16,14 +16,14 @@ namespace tests {
 
 using node::cli::DemoCluster;
 
-node::cli::SlashCommand slash(const Said& said) {
+node::cli::SlashCommand slash(const UserCommand& input) {
   node::cli::SlashCommand command;
-  command.user_id = node::cli::user_id_of(said.user);
-  command.user_name = said.user;
-  command.channel_id = node::cli::channel_id_of(said.channel);
-  command.channel_name = said.channel;
-  command.text = node::cli::escape_typed(said.text);
-  command.trigger_id = said.trigger.empty() ? node::cli::fresh_trigger_id() : said.trigger;
+  command.user_id = node::cli::user_id_of(input.user);
+  command.user_name = input.user;
+  command.channel_id = node::cli::channel_id_of(input.channel);
+  command.channel_name = input.channel;
+  command.text = node::cli::escape_typed(input.text);
+  command.trigger_id = input.trigger.empty() ? node::cli::fresh_trigger_id() : input.trigger;
   return command;
 }
 
@@ -58,14 +58,15 @@ std::string Cluster::send(int peer, const node::HttpCall& call) {
 }
 
 std::string Cluster::list(int peer, std::string_view channel) {
-  std::string pages = send(peer, Said{.text = "list all", .channel = std::string(channel)});
+  std::string pages = send(peer, UserCommand{.text = "list all", .channel = std::string(channel)});
   constexpr std::string_view kFooter = "Page 1 of ";
   const std::size_t footer = pages.rfind(kFooter);
   const int count =
       footer == std::string::npos ? 1 : std::stoi(pages.substr(footer + kFooter.size()));
   for (int page = 2; page <= count; ++page) {
     const std::string text = "list all page " + std::to_string(page);
-    pages.append("\n").append(send(peer, Said{.text = text, .channel = std::string(channel)}));
+    pages.append("\n").append(
+        send(peer, UserCommand{.text = text, .channel = std::string(channel)}));
   }
   return pages;
 }

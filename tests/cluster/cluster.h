@@ -19,14 +19,14 @@
 namespace tests {
 
 // Who says what, where. A fresh trigger id unless one is given.
-struct Said {
+struct UserCommand {
   std::string user = "ann";
   std::string text;
   std::string channel = "incident";
   std::string trigger = {};
 };
 
-[[nodiscard]] node::cli::SlashCommand slash(const Said& said);
+[[nodiscard]] node::cli::SlashCommand slash(const UserCommand& input);
 
 class Cluster {
  public:
@@ -45,7 +45,7 @@ class Cluster {
 
   // The answer as text. What is not a 200 is text too, beginning with "FAILED".
   std::string send(int peer, const node::HttpCall& call);
-  std::string send(int peer, const Said& said) { return send(peer, sign(slash(said))); }
+  std::string send(int peer, const UserCommand& input) { return send(peer, sign(slash(input))); }
 
   // Every page of `/ir list all` there. Reading changes nothing, whoever asks.
   std::string list(int peer, std::string_view channel = "incident");

@@ -27,13 +27,13 @@ Outcome say(std::vector<std::string> line) {
   return {code, muster.output()};
 }
 
-TEST(CommandLine, NothingAtAllShowsWhatThereIs) {
+TEST(CommandLine, WithoutArgumentsListsTheCommands) {
   const Outcome said = say({});
   EXPECT_EQ(said.code, 2);
   EXPECT_THAT(said.text, HasSubstr("\nTry it:\n  demo "));
 }
 
-TEST(CommandLine, AWrongLineNamesTheCommandWhoseHelpItNeeds) {
+TEST(CommandLine, AUsageErrorNamesTheCommandToAskForHelp) {
   for (const auto& [line, help] : std::vector<std::pair<std::vector<std::string>, std::string>>{
            {{"dmeo"}, "did you mean \"demo\"?"},
            {{"peers", "lst"}, "did you mean \"list\"? (muster peers --help lists them all)\n"},
@@ -87,7 +87,7 @@ void check_help_of(const std::vector<std::string>& command) {
 
 TEST(CommandLine, AllHelpStartsWithASentenceAndFitsAHundredColumns) { check_help_of({}); }
 
-TEST(CommandLine, AFullDiskBehindStandardOutputIsAFailure) {
+TEST(CommandLine, FailsIfStandardOutputIsAFullDisk) {
   Process shell({"/bin/sh", "-c", tests::muster_binary() + " --version >/dev/full"});
   shell.end_input();
   EXPECT_EQ(shell.finish(), 1);

@@ -16,13 +16,13 @@ using testing::HasSubstr;
 using testing::Not;
 using tests::Cluster;
 using tests::count_of;
-using tests::Said;
+using tests::UserCommand;
 
 TEST(Converge, ACommandSentToOnePeerIsListedByTheOthers) {
   Cluster cluster;
   ASSERT_EQ(cluster.problem(), "");
   for (int peer = 1; peer <= 3; ++peer) {
-    cluster.send(peer, Said{.text = "add seen from peer " + std::to_string(peer)});
+    cluster.send(peer, UserCommand{.text = "add seen from peer " + std::to_string(peer)});
   }
   ASSERT_EQ(cluster.settle(), "");
   for (int peer = 1; peer <= 3; ++peer) {
@@ -42,17 +42,17 @@ std::string common_list(Cluster& cluster) {
   return "DIFFERENT:\n" + lists[0] + "\n" + lists[1] + "\n" + lists[2];
 }
 
-TEST(Converge, ConflictingChangesOnBothSidesOfACutAreShownAlikeUntilOneResolvesThem) {
+TEST(Converge, AConflictFromAPartitionShowsOnEveryPeerUntilItIsResolved) {
   Cluster cluster;
   ASSERT_EQ(cluster.problem(), "");
   for (int number = 1; number <= 3; ++number) {
-    cluster.send(1, Said{.text = "add task " + std::to_string(number)});
+    cluster.send(1, UserCommand{.text = "add task " + std::to_string(number)});
   }
   ASSERT_EQ(cluster.settle(), "");
   cluster.isolate(3);
   ASSERT_EQ(cluster.settle(), "");
-  EXPECT_THAT(cluster.send(1, Said{.user = "bob", .text = "3 !red"}), HasSubstr("!red"));
-  EXPECT_THAT(cluster.send(3, Said{.user = "dana", .text = "3 !done"}), HasSubstr("!done"));
+  EXPECT_THAT(cluster.send(1, UserCommand{.user = "bob", .text = "3 !red"}), HasSubstr("!red"));
+  EXPECT_THAT(cluster.send(3, UserCommand{.user = "dana", .text = "3 !done"}), HasSubstr("!done"));
   EXPECT_THAT(cluster.list(2), Not(HasSubstr("!done")));
 
   cluster.rejoin(3);
@@ -62,37 +62,37 @@ TEST(Converge, ConflictingChangesOnBothSidesOfACutAreShownAlikeUntilOneResolvesT
   EXPECT_THAT(both, HasSubstr("!red by @bob"));
   EXPECT_THAT(both, HasSubstr("!done by @dana"));
 
-  cluster.send(2, Said{.user = "lee", .text = "3 !green"});
+  cluster.send(2, UserCommand{.user = "lee", .text = "3 !green"});
   ASSERT_EQ(cluster.settle(), "");
   const std::string one = common_list(cluster);
   EXPECT_THAT(one, HasSubstr("#3 task 3 · !green"));
   EXPECT_THAT(one, Not(HasSubstr("has 2 values")));
 }
 
-TEST(Converge, TasksAddedOnBothSidesOfACutKeepTheirNumbersApart) {
+TEST(Converge, TasksAddedOnBothSidesOfAPartitionGetDistinctLabels) {
   Cluster cluster;
   ASSERT_EQ(cluster.problem(), "");
   cluster.isolate(3);
   ASSERT_EQ(cluster.settle(), "");
-  EXPECT_THAT(cluster.send(1, Said{.text = "add one side"}), HasSubstr("#1a"));
-  EXPECT_THAT(cluster.send(3, Said{.text = "add other side"}), HasSubstr("#1c"));
+  EXPECT_THAT(cluster.send(1, UserCommand{.text = "add one side"}), HasSubstr("#1a"));
+  EXPECT_THAT(cluster.send(3, UserCommand{.text = "add other side"}), HasSubstr("#1c"));
   cluster.rejoin(3);
   ASSERT_EQ(cluster.settle(), "");
   const std::string list = common_list(cluster);
   EXPECT_THAT(list, HasSubstr("#1a one side"));
   EXPECT_THAT(list, HasSubstr("#1c other side"));
   const std::string hash = cluster.hash_of(1);
-  EXPECT_THAT(cluster.send(2, Said{.text = "1 !red"}), HasSubstr("Nothing was changed"));
+  EXPECT_THAT(cluster.send(2, UserCommand{.text = "1 !red"}), HasSubstr("Nothing was changed"));
   ASSERT_EQ(cluster.settle(), "");
   EXPECT_EQ(cluster.hash_of(1), hash) << "a number that two tasks bear asks and changes nothing";
 }
 
-TEST(Converge, OneSignedRequestSentToAllPeersAtOnceIsOneTask) {
+TEST(Converge, OneRequestSentToAllPeersAtOnceAddsOneTask) {
   Cluster cluster;
   ASSERT_EQ(cluster.problem(), "");
   constexpr int kRounds = 20;
   for (int round = 1; round <= kRounds; ++round) {
-    const Said said{.text = "add round " + std::to_string(100 + round)};
+    const UserCommand said{.text = "add round " + std::to_string(100 + round)};
     const node::HttpCall call = cluster.sign(tests::slash(said));
     std::array<std::thread, 3> senders;
     for (int peer = 1; peer <= 3; ++peer) {
@@ -146,7 +146,7 @@ class RetryTest : public testing::TestWithParam<Retry> {
 
   std::string say(int peer, const char* user, const std::string& text, int seconds_ago,
                   const std::string& trigger = {}) {
-    const Said said{.user = user, .text = text, .trigger = trigger};
+    const UserCommand said{.user = user, .text = text, .trigger = trigger};
     return nodes.send(peer, nodes.sign(tests::slash(said), seconds(seconds_ago)));
   }
 
@@ -168,7 +168,7 @@ class RetryTest : public testing::TestWithParam<Retry> {
   Cluster nodes;
 };
 
-TEST_P(RetryTest, OnAnotherPeerAMinuteLaterChangesNothing) {
+TEST_P(RetryTest, ARetryOnAnotherPeerAMinuteLaterChangesNothing) {
   const std::string answer = say(1, "ann", GetParam().first, 120, "1.2.retried");
   ASSERT_THAT(answer, HasSubstr("#1 "));
   ASSERT_EQ(nodes.settle(), "");
@@ -185,19 +185,19 @@ TEST_P(RetryTest, OnAnotherPeerAMinuteLaterChangesNothing) {
 }
 
 // A load balancer sends the same bytes again.
-TEST_P(RetryTest, OfTheSameBytesAcrossACutLetsTheLaterChangeStand) { retry_across_a_cut(120); }
+TEST_P(RetryTest, AnIdenticalRetryAcrossAPartitionKeepsTheLaterChange) { retry_across_a_cut(120); }
 
 // Slack signs its retries anew.
-TEST_P(RetryTest, SignedAnewAcrossACutLetsTheLaterChangeStand) { retry_across_a_cut(60); }
+TEST_P(RetryTest, AReSignedRetryAcrossAPartitionKeepsTheLaterChange) { retry_across_a_cut(60); }
 
 INSTANTIATE_TEST_SUITE_P(EveryVerb, RetryTest, testing::ValuesIn(kRetries),
                          [](const auto& info) { return std::string(info.param.name); });
 
-TEST(Retry, OfAnAddAMinuteLaterIsTheSameTask) {
+TEST(Retry, ARetriedAddCreatesNoSecondTask) {
   Cluster cluster;
   ASSERT_EQ(cluster.problem(), "");
   const auto say = [&](int peer, const char* user, const char* text, int ago, const char* trigger) {
-    const Said said{.user = user, .text = text, .trigger = trigger};
+    const UserCommand said{.user = user, .text = text, .trigger = trigger};
     return cluster.send(peer, cluster.sign(tests::slash(said), seconds(ago)));
   };
   cluster.isolate(3);
@@ -216,7 +216,7 @@ TEST(Retry, OfAnAddAMinuteLaterIsTheSameTask) {
 }
 
 // Never asserts on speed: it prints what this machine did.
-TEST(Visible, OnAllPeersHowSoonAfterSending) {
+TEST(Visibility, PrintsHowSoonAChangeIsVisibleOnAllPeers) {
   Cluster cluster;
   ASSERT_EQ(cluster.problem(), "");
   constexpr int kCommands = 500;

@@ -33,7 +33,7 @@ struct Demo {
   }
 
   bool is_up() { return process.read_until("  peer 3  process "); }
-  bool leaves_nothing() { return tests::no_process_names(folder.path().string()); }
+  bool leaves_nothing() { return tests::await_no_process_with(folder.path().string()); }
 
   TemporaryFolder folder;
   Process process;
@@ -44,7 +44,7 @@ std::string demo_script(const char* name) {
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
-TEST(DemoScript, TheFirstDemoComesOutAsTheReadmePromises) {
+TEST(DemoScript, TheFirstDemoMatchesTheReadme) {
   Demo demo;
   EXPECT_EQ(demo.run(demo_script("first_demo.txt")), 0) << demo.process.output();
   EXPECT_THAT(demo.process.output(),
@@ -92,7 +92,7 @@ TEST(DemoScript, AnAlertDuringAnOutageGetsItsChannelAfterwards) {
   EXPECT_THAT(demo.process.output(), HasSubstr("line 11: 1> /ir list\n  failed: Slack is down"));
 }
 
-TEST(DemoScript, EveryLineSeesWhatTheLineBeforeDidOnAnotherPeer) {
+TEST(DemoScript, EachLineSeesThePreviousChangeFromAnotherPeer) {
   std::string script;
   for (int i = 1; i <= 12; ++i) {
     const std::string text = "job " + std::to_string(i) + " of twelve";
@@ -103,7 +103,7 @@ TEST(DemoScript, EveryLineSeesWhatTheLineBeforeDidOnAnotherPeer) {
   EXPECT_EQ(demo.run(script), 0) << demo.process.output();
 }
 
-TEST(DemoScript, TheFirstFailureEndsItAndIsNamed) {
+TEST(DemoScript, StopsAtTheFirstFailureAndNamesIt) {
   Demo demo;
   EXPECT_EQ(demo.run("1> /ir add disk full\n"
                      "\n"
@@ -117,21 +117,21 @@ TEST(DemoScript, TheFirstFailureEndsItAndIsNamed) {
   EXPECT_TRUE(demo.leaves_nothing());
 }
 
-TEST(DemoScript, AWordItDoesNotKnowIsAFailure) {
+TEST(DemoScript, AnUnknownCommandFails) {
   Demo demo;
   EXPECT_EQ(demo.run("# a comment\n/ir list\n"), 1);
   EXPECT_THAT(demo.process.output(), HasSubstr("line 2: /ir list"));
   EXPECT_THAT(demo.process.output(), HasSubstr("1> /ir list"));
 }
 
-TEST(DemoScript, ADeadPeerCannotBeAsked) {
+TEST(DemoScript, ACommandToADeadPeerFails) {
   Demo demo;
   EXPECT_EQ(demo.run("kill 2\n1> /ir add still here\n2> /ir list\n"), 1);
   EXPECT_THAT(demo.process.output(), HasSubstr("line 3: 2> /ir list"));
   EXPECT_THAT(demo.process.output(), HasSubstr("peer 2 is down"));
 }
 
-TEST(DemoScript, ARetryOnAnotherPeerIsAnsweredAlikeAndDoneOnce) {
+TEST(DemoScript, ARetryOnAnotherPeerGetsTheSameReplyAndAppliesOnce) {
   Demo demo;
   EXPECT_EQ(demo.run("1> /ir add only once\nagain 2\nagain 3\n1> /ir add the second\n"
                      "2> /ir list\nexpect only once\nexpect 2 \nexpect-not 3 \n"),
@@ -139,7 +139,7 @@ TEST(DemoScript, ARetryOnAnotherPeerIsAnsweredAlikeAndDoneOnce) {
       << demo.process.output();
 }
 
-TEST(DemoScript, AFolderUsedAgainGoesOnWhereItEnded) {
+TEST(DemoScript, AReusedFolderKeepsItsState) {
   TemporaryFolder folder;
   for (const char* script : {"1> /ir add lasts\n", "3> /ir list\nexpect lasts\n"}) {
     Process demo({tests::muster_binary(), "demo", "--dir", folder.path().string()});
@@ -150,7 +150,7 @@ TEST(DemoScript, AFolderUsedAgainGoesOnWhereItEnded) {
   }
 }
 
-TEST(DemoScript, AFreshFolderIsNamedAndGoesAtTheEnd) {
+TEST(DemoScript, ATemporaryFolderIsPrintedAndRemovedAtExit) {
   Process demo({tests::muster_binary(), "demo"});
   ASSERT_TRUE(demo.read_until("  peer 3  process ")) << demo.output();
   constexpr std::string_view kBefore = "Their files are in ";
@@ -260,13 +260,13 @@ TEST(DemoPage, SharesTheClusterWithAScriptAndOutlivesIt) {
 
   demo.process.signal(SIGINT);
   EXPECT_NE(demo.process.finish(), Process::kStuck);
-  EXPECT_TRUE(tests::no_process_names(demo.folder.path().string()));
+  EXPECT_TRUE(tests::await_no_process_with(demo.folder.path().string()));
 }
 
 TEST(DemoEnd, NoProcessIsLeftAtTheEndOfInput) {
   Demo demo;
   ASSERT_TRUE(demo.is_up()) << demo.process.output();
-  EXPECT_EQ(tests::processes_naming(demo.folder.path().string()).size(), 4u);
+  EXPECT_EQ(tests::processes_with(demo.folder.path().string()).size(), 4u);
   demo.process.end_input();
   EXPECT_EQ(demo.process.finish(), 0);
   EXPECT_TRUE(demo.leaves_nothing());
@@ -289,7 +289,7 @@ TEST(DemoEnd, NoProcessIsLeftAfterATerminationWhileItSleeps) {
   EXPECT_TRUE(demo.leaves_nothing());
 }
 
-TEST(DemoEnd, NoProcessIsLeftWhereTheDemoItselfIsKilled) {
+TEST(DemoEnd, NoProcessIsLeftIfTheDemoIsKilled) {
   Demo demo;
   ASSERT_TRUE(demo.is_up()) << demo.process.output();
   demo.process.signal(SIGKILL);
@@ -297,7 +297,7 @@ TEST(DemoEnd, NoProcessIsLeftWhereTheDemoItselfIsKilled) {
   EXPECT_TRUE(demo.leaves_nothing());
 }
 
-TEST(DemoTerminal, TeachesAndGoesOnAfterAMistake) {
+TEST(DemoTerminal, ShowsAHintAndContinuesAfterAMistake) {
   Demo demo(Process::Input::kTerminal);
   ASSERT_TRUE(demo.process.read_until("ann #incident")) << demo.process.output();
   demo.process.type("ir list\n");

@@ -152,7 +152,7 @@ class Doctor : public testing::Test {
   std::vector<std::unique_ptr<Process>> running;
 };
 
-TEST_F(Doctor, OfALinkedPairFindsNothing) {
+TEST_F(Doctor, FindsNothingOnAHealthyPair) {
   const Peer a = make("a");
   const Peer b = make("b");
   list(a, b);
@@ -166,7 +166,7 @@ TEST_F(Doctor, OfALinkedPairFindsNothing) {
   EXPECT_THAT(found.text, AllOf(HasSubstr("a: no problems found"), HasSubstr("links with 1 peer")));
 }
 
-TEST_F(Doctor, FindsAKeyThatNoConfigurationHas) {
+TEST_F(Doctor, FindsAnUnknownConfigurationKey) {
   const Peer a = make("a");
   edit(a, "/slack/lisen", "x");
   const Diagnosis found = examine(a);
@@ -176,7 +176,7 @@ TEST_F(Doctor, FindsAKeyThatNoConfigurationHas) {
 }
 
 // A slip in the file stops nobody who has read it.
-TEST_F(Doctor, DoesNotCallAPeerStoppedWhoseConfigurationItCannotRead) {
+TEST_F(Doctor, DoesNotReportAPeerAsStoppedIfItsConfigurationIsInvalid) {
   const Peer a = make("a");
   Process& serving = start(a);
   write(a.config(), "{");
@@ -189,7 +189,7 @@ TEST_F(Doctor, DoesNotCallAPeerStoppedWhoseConfigurationItCannotRead) {
               AllOf(HasSubstr("keeps its old settings"), HasSubstr("invalid JSON")));
 }
 
-TEST_F(Doctor, FindsThatThePeerDoesNotRunAndHasNoStore) {
+TEST_F(Doctor, FindsAStoppedPeerWithoutAStore) {
   const Diagnosis found = examine(make("a"));
   EXPECT_EQ(found.code, 1);
   EXPECT_EQ(found.found["running"], false);
@@ -197,7 +197,7 @@ TEST_F(Doctor, FindsThatThePeerDoesNotRunAndHasNoStore) {
   EXPECT_THAT(found.words("no-store"), HasSubstr("first start creates one"));
 }
 
-TEST_F(Doctor, FindsSecretsThatEverybodyCanRead) {
+TEST_F(Doctor, FindsWorldReadableSecrets) {
   const Peer a = make("a");
   start(a);
   ::chmod((a.dir / "signing-secret").c_str(), 0644);
@@ -222,7 +222,7 @@ TEST_F(Doctor, FindsAStoreThatAnotherProcessHolds) {
   EXPECT_THAT(found.words("locked-store"), AllOf(HasSubstr("process "), HasSubstr("ps -p")));
 }
 
-TEST_F(Doctor, FindsAPortThatAnotherProgramHas) {
+TEST_F(Doctor, FindsAPortInUse) {
   const Peer a = make("a");
   const Peer b = make("b");
   start(a);
@@ -262,7 +262,7 @@ TEST_F(Doctor, FindsThatAPeerHasAnotherSigningSecret) {
   }
 }
 
-TEST_F(Doctor, FindsABotTokenThatIsMissingRefusedOrCannotBeTried) {
+TEST_F(Doctor, FindsAMissingRefusedOrUnverifiableBotToken) {
   const auto slack = node::cli::DemoSlack::open();
   ASSERT_TRUE(slack);
   const Peer a = make("a");
@@ -287,7 +287,7 @@ TEST_F(Doctor, FindsABotTokenThatIsMissingRefusedOrCannotBeTried) {
               AllOf(HasSubstr("refused"), HasSubstr("firewall")));
 }
 
-TEST_F(Doctor, FindsASkewedClockAndTheLoadBalancerIsTold) {
+TEST_F(Doctor, FindsASkewedClockThatFailsReadiness) {
   const Peer a = make("a");
   start(a);
   EXPECT_EQ(say(a, kSecret, std::chrono::seconds(102)).status, 200);
@@ -306,7 +306,7 @@ TEST_F(Doctor, FindsASkewedClockAndTheLoadBalancerIsTold) {
   EXPECT_EQ(ready->body, "clock\n");
 }
 
-TEST_F(Doctor, FindsAPeerThatCannotBeReachedAndSaysWhatWasTried) {
+TEST_F(Doctor, FindsAnUnreachablePeerAndReportsTheDialError) {
   const Peer a = make("a");
   const Peer b = make("b");  // Not started.
   list(a, b);
@@ -317,7 +317,7 @@ TEST_F(Doctor, FindsAPeerThatCannotBeReachedAndSaysWhatWasTried) {
               AllOf(HasSubstr("b at " + at(b.peers)), HasSubstr("refused"), HasSubstr("firewall")));
 }
 
-TEST_F(Doctor, FindsThatNobodyIsWhereOthersAreToldToReachIt) {
+TEST_F(Doctor, FindsAnUnreachableAdvertisedAddress) {
   const Peer a = make("a");
   edit(a, "/peers/address", at(a.peers));
   Process& first = start(a);
@@ -341,7 +341,7 @@ TEST_F(Doctor, FindsAPeerOfAnotherCluster) {
               AllOf(HasSubstr("cluster \"demo\""), HasSubstr("peers.cluster")));
 }
 
-TEST_F(Doctor, FindsThatTheStoreIsOfAnotherClusterWhereThePeerRefusesToStart) {
+TEST_F(Doctor, FindsTheStoreOfAnotherClusterWhenStartupFails) {
   const Peer a = make("a");
   Process& first = start(a);
   first.signal(SIGTERM);
@@ -380,7 +380,7 @@ TEST_F(Doctor, FindsAPeerThatDoesNotListThisOne) {
               AllOf(HasSubstr(to_hex(a.key)), HasSubstr("peers.list")));
 }
 
-TEST_F(Doctor, FindsADiskWithoutRoom) {
+TEST_F(Doctor, FindsLowDiskSpace) {
   const Peer a = make("a");
   Process& first = start(a);
   first.signal(SIGTERM);
@@ -393,7 +393,7 @@ TEST_F(Doctor, FindsADiskWithoutRoom) {
   EXPECT_THAT(found.words("read-only"), HasSubstr("resumes automatically"));
 }
 
-TEST_F(Doctor, FindsThatThereAreTooFewDescriptors) {
+TEST_F(Doctor, FindsALowDescriptorLimit) {
   const Peer a = make("a");
   edit(a, "/limits/connections", 4096);
   start({"/bin/sh", "-c", "ulimit -n 512; exec \"$0\" serve --config \"$1\"",
@@ -416,7 +416,7 @@ TEST_F(Doctor, NamesTheChangedKeysThatNeedARestart) {
               AllOf(HasSubstr("retention_days"), HasSubstr("Restart")));
 }
 
-TEST_F(Doctor, ForgetsAWrongSecretOnceItIsReplaced) {
+TEST_F(Doctor, StopsReportingAWrongSecretOnceItIsReplaced) {
   const Peer a = make("a");
   Process& serving = start(a);
   for (int i = 0; i < 3; ++i) EXPECT_EQ(say(a, "right", std::chrono::seconds(0)).status, 401);
@@ -426,7 +426,7 @@ TEST_F(Doctor, ForgetsAWrongSecretOnceItIsReplaced) {
   EXPECT_EQ(examine(a).code, 0);
 }
 
-TEST_F(Doctor, WhatCannotBeLookedAtIsExitCode2) {
+TEST_F(Doctor, ExitsWith2IfItCannotExamineThePeer) {
   const Peer a = make("a");
   Process no_file({tests::muster_binary(), "doctor", "--config", a.config() + "x"});
   EXPECT_EQ(no_file.finish(), 2);

@@ -17,7 +17,7 @@ using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
 using tests::Cluster;
-using tests::Said;
+using tests::UserCommand;
 
 struct Forget : testing::Test {
   void SetUp() override { ASSERT_EQ(cluster.problem(), ""); }
@@ -58,19 +58,20 @@ struct Forget : testing::Test {
   Cluster cluster;
 };
 
-TEST_F(Forget, APeerThatWasAwayForgetsTooAndWhatItBringsOfTheChannelGoes) {
+TEST_F(Forget, APeerThatWasOfflinePurgesTheChannelAndItsOwnWritesToIt) {
   for (int task = 0; task < 5; ++task) {
     const std::string text = "add secret number " + std::to_string(task);
-    ASSERT_THAT(cluster.send(1 + task % 3, Said{.text = text, .channel = "room"}),
+    ASSERT_THAT(cluster.send(1 + task % 3, UserCommand{.text = text, .channel = "room"}),
                 HasSubstr("secret"));
   }
   for (const char* text : {"declare secret title", "note secret note", "update: secret update"}) {
-    ASSERT_THAT(cluster.send(1, Said{.text = text, .channel = "room"}), HasSubstr("secret"));
+    ASSERT_THAT(cluster.send(1, UserCommand{.text = text, .channel = "room"}), HasSubstr("secret"));
   }
-  ASSERT_THAT(cluster.send(1, Said{.text = "add plain", .channel = "other"}), HasSubstr("plain"));
+  ASSERT_THAT(cluster.send(1, UserCommand{.text = "add plain", .channel = "other"}),
+              HasSubstr("plain"));
   ASSERT_EQ(cluster.settle(), "");
   cluster.isolate(3);
-  ASSERT_THAT(cluster.send(3, Said{.text = "add secret typed apart", .channel = "room"}),
+  ASSERT_THAT(cluster.send(3, UserCommand{.text = "add secret typed apart", .channel = "room"}),
               HasSubstr("secret typed apart"));
   EXPECT_THAT(forget(1, name_of("room"), "all", 3),
               AllOf(HasSubstr("Purged 5 tasks"), HasSubstr("not known to be durable on")));
@@ -86,9 +87,10 @@ TEST_F(Forget, APeerThatWasAwayForgetsTooAndWhatItBringsOfTheChannelGoes) {
   EXPECT_THAT(forget(1, name_of("room"), "all", 0), HasSubstr("durable on"));
   for (int peer = 1; peer <= 3; ++peer) {
     EXPECT_TRUE(eventually([&] {
-      const std::string shown = cluster.list(peer, "room") +
-                                cluster.send(peer, Said{.text = "status", .channel = "room"}) +
-                                cluster.send(peer, Said{.text = "timeline", .channel = "room"});
+      const std::string shown =
+          cluster.list(peer, "room") +
+          cluster.send(peer, UserCommand{.text = "status", .channel = "room"}) +
+          cluster.send(peer, UserCommand{.text = "timeline", .channel = "room"});
       return shown.find("secret") == std::string::npos;
     })) << peer;
     EXPECT_THAT(cluster.list(peer, "other"), HasSubstr("plain"));
@@ -97,11 +99,11 @@ TEST_F(Forget, APeerThatWasAwayForgetsTooAndWhatItBringsOfTheChannelGoes) {
   ASSERT_EQ(cluster.settle(), "");
 }
 
-TEST_F(Forget, APeerThatIsKilledWhileABigChannelGoesShowsNothingOfItWhenItIsBack) {
+TEST_F(Forget, APeerKilledDuringALargePurgeShowsNoneOfItAfterARestart) {
   constexpr int kTasks = 300;
   for (int task = 0; task < kTasks; ++task) {
     const std::string text = "add secret number " + std::to_string(task);
-    ASSERT_THAT(cluster.send(1, Said{.text = text, .channel = "room"}), HasSubstr("secret"));
+    ASSERT_THAT(cluster.send(1, UserCommand{.text = text, .channel = "room"}), HasSubstr("secret"));
   }
   ASSERT_EQ(cluster.settle(), "");
   const auto records = status(1)["records"].get<int>();
@@ -118,7 +120,8 @@ TEST_F(Forget, APeerThatIsKilledWhileABigChannelGoesShowsNothingOfItWhenItIsBack
     EXPECT_THAT(cluster.list(peer, "room"), Not(HasSubstr("secret")));
     EXPECT_EQ(status(peer)["retention"]["forgotten"], 1) << peer;
   }
-  ASSERT_THAT(cluster.send(2, Said{.text = "add fresh", .channel = "room"}), HasSubstr("fresh"));
+  ASSERT_THAT(cluster.send(2, UserCommand{.text = "add fresh", .channel = "room"}),
+              HasSubstr("fresh"));
   ASSERT_EQ(cluster.settle(), "");
   EXPECT_THAT(cluster.list(3, "room"), HasSubstr("#301"));
 }

@@ -26,9 +26,9 @@ namespace {
 namespace fs = std::filesystem;
 using testing::IsEmpty;
 using tests::Balancer;
+using tests::CommandResult;
 using tests::History;
 using tests::People;
-using tests::Ran;
 using tests::RosterCluster;
 using tests::TypedCommand;
 
@@ -36,7 +36,7 @@ constexpr int kPlaces = 5;      // What the balancer knows: addresses, whoever l
 constexpr int kCommands = 100;  // Between two steps: a second of four people.
 
 // The number of a peer is that of its letter, which no other peer gets.
-int number_of(char letter) { return 1 + letter - 'a'; }
+int number_of(char suffix) { return 1 + suffix - 'a'; }
 
 struct Operate : testing::Test {
   void SetUp() override {
@@ -49,8 +49,8 @@ struct Operate : testing::Test {
     auto balancer = Balancer::start(ports, kPlaces - 1, folder.path());
     ASSERT_TRUE(balancer) << balancer.error().message;
     proxy = std::move(*balancer);
-    people.emplace(doors(), history, tests::cluster_seed());
-    people->go_on_for(kCommands);
+    people.emplace(listeners(), history, tests::cluster_seed());
+    people->wait_for_commands(kCommands);
   }
 
   // An answer means here that every peer has the change, however busy the machine is: so a peer
@@ -61,13 +61,13 @@ struct Operate : testing::Test {
   }
 
   void join(const std::string& name) {
-    const Ran joined = cluster.join(name, cluster.invite());
+    const CommandResult joined = cluster.join(name, cluster.invite());
     ASSERT_EQ(joined.code, 0) << joined.output;
     prepare(name);
     ASSERT_TRUE(cluster.serve(name));
   }
 
-  tests::Doors doors() {
+  tests::Listeners listeners() {
     const auto peer = [this](int, const node::HttpAnswer& answer) -> int {
       const int place = Balancer::peer_named(answer.header("x-muster-peer"));
       return place == 0 ? 0 : at_place[static_cast<std::size_t>(place - 1)].load();
@@ -80,7 +80,7 @@ struct Operate : testing::Test {
 
   // A new peer is ready once it has caught up with one other. Replies on the rest wait for it only
   // after it has reached the end of their logs too.
-  void wait_until_level(const std::string& name) {
+  void wait_until_caught_up(const std::string& name) {
     const auto level = [&](const std::string& from, const std::string& to) {
       const auto status = cluster.status(from);
       return status && std::ranges::any_of(status->peers, [&](const auto& link) {
@@ -98,13 +98,13 @@ struct Operate : testing::Test {
   // While people go on.
   void wait_until_served_by(const std::string& name, int place) {
     ASSERT_TRUE(proxy->wait_until(place, true)) << "place " << place;
-    ASSERT_NO_FATAL_FAILURE(wait_until_level(name));
-    people->go_on_for(kCommands);
+    ASSERT_NO_FATAL_FAILURE(wait_until_caught_up(name));
+    people->wait_for_commands(kCommands);
   }
 
   // A new node at the address of one that is gone: what it answers counts as another peer's.
-  void come_in_place_of(const std::string& old, const std::string& name, int place, char letter) {
-    at_place[static_cast<std::size_t>(place - 1)] = number_of(letter);
+  void replace_peer(const std::string& old, const std::string& name, int place, char suffix) {
+    at_place[static_cast<std::size_t>(place - 1)] = number_of(suffix);
     cluster.take_over(name, old);
     history.note(name + " comes in place of " + old);
     ASSERT_NO_FATAL_FAILURE(join(name));
@@ -112,17 +112,17 @@ struct Operate : testing::Test {
   }
 
   void remove(const std::string& name) {
-    const Ran removed = cluster.operate({"peers", "remove", name});
+    const CommandResult removed = cluster.operate({"peers", "remove", name});
     EXPECT_EQ(removed.code, 0) << removed.output;
   }
 
   void drain_and_remove_b() {
     history.note("b is drained and removed");
-    const Ran drained = cluster.operate({"peers", "drain", "b"});
+    const CommandResult drained = cluster.operate({"peers", "drain", "b"});
     EXPECT_EQ(drained.code, 0) << drained.output;
     ASSERT_TRUE(proxy->wait_until(2, false));
     remove("b");
-    people->go_on_for(kCommands);
+    people->wait_for_commands(kCommands);
     cluster.kill("b");
   }
 
@@ -130,9 +130,9 @@ struct Operate : testing::Test {
     history.note("c dies for good");
     cluster.kill("c");
     ASSERT_TRUE(proxy->wait_until(3, false));
-    people->go_on_for(kCommands);
+    people->wait_for_commands(kCommands);
     ASSERT_TRUE(RosterCluster::eventually([&] { return cluster.linked("a") == 3; }));
-    const Ran removed = cluster.operate({"peers", "remove", "c", "--force"});
+    const CommandResult removed = cluster.operate({"peers", "remove", "c", "--force"});
     EXPECT_EQ(removed.code, 0) << removed.output;
     fs::remove_all(cluster.dir("c"));
   }
@@ -140,13 +140,13 @@ struct Operate : testing::Test {
   void restore_d() {
     const std::string config = cluster.dir("d") + "/config.json";
     const std::string file = (folder.path() / "backup").string();
-    const Ran made = cluster.muster({"backup", "--config", config, "--to", file});
+    const CommandResult made = cluster.muster({"backup", "--config", config, "--to", file});
     ASSERT_EQ(made.code, 0) << made.output;
-    people->go_on_for(kCommands);
+    people->wait_for_commands(kCommands);
     history.note("d loses its disk");
     ASSERT_NO_FATAL_FAILURE(stop("d", 4));
     fs::remove_all(cluster.dir("d") + "/store");
-    const Ran restored = cluster.muster({"restore", file, "--config", config});
+    const CommandResult restored = cluster.muster({"restore", file, "--config", config});
     ASSERT_EQ(restored.code, 0) << restored.output;
     history.note("d is restored");
     ASSERT_TRUE(cluster.serve("d"));
@@ -167,7 +167,7 @@ struct Operate : testing::Test {
       ASSERT_TRUE(cluster.serve(name));
       ASSERT_TRUE(proxy->wait_until_all_up());
     }
-    people->go_on_for(kCommands);
+    people->wait_for_commands(kCommands);
   }
 
   // Every command that was not acknowledged, and how many took their author more than one try.
@@ -186,14 +186,14 @@ struct Operate : testing::Test {
     return failed;
   }
 
-  tests::FinalLists lists(const std::vector<std::string>& names, const std::string& letters) {
+  tests::FinalLists lists(const std::vector<std::string>& names, const std::string& suffixes) {
     tests::FinalLists lists;
     for (std::size_t i = 0; i < names.size(); ++i) {
       for (const std::string& room : people->rooms()) {
         const auto list =
             tests::list_of(cluster.slack_port(names[i]), RosterCluster::kSigningSecret, room);
         EXPECT_TRUE(list) << names[i] << ": " << list.error().message;
-        if (list) lists[number_of(letters[i])][room] = *list;
+        if (list) lists[number_of(suffixes[i])][room] = *list;
       }
     }
     return lists;
@@ -207,14 +207,14 @@ struct Operate : testing::Test {
   std::optional<People> people;  // Last: they use all of the above.
 };
 
-TEST_F(Operate, NothingIsLostAndNobodyFailsWhilePeersJoinLeaveDieAreRestoredAndRestarted) {
+TEST_F(Operate, NoCommandFailsOrIsLostWhilePeersJoinLeaveDieAndRestart) {
   history.note("e joins");
   ASSERT_NO_FATAL_FAILURE(join("e"));
   ASSERT_NO_FATAL_FAILURE(wait_until_served_by("e", 5));
   ASSERT_NO_FATAL_FAILURE(drain_and_remove_b());
-  ASSERT_NO_FATAL_FAILURE(come_in_place_of("b", "b-again", 2, 'f'));
+  ASSERT_NO_FATAL_FAILURE(replace_peer("b", "b-again", 2, 'f'));
   ASSERT_NO_FATAL_FAILURE(lose_c());
-  ASSERT_NO_FATAL_FAILURE(come_in_place_of("c", "c-again", 3, 'g'));
+  ASSERT_NO_FATAL_FAILURE(replace_peer("c", "c-again", 3, 'g'));
   ASSERT_NO_FATAL_FAILURE(restore_d());
   const std::vector<std::string> names = {"a", "b-again", "c-again", "d", "e"};
   ASSERT_NO_FATAL_FAILURE(restart_each(names));
@@ -223,7 +223,7 @@ TEST_F(Operate, NothingIsLostAndNobodyFailsWhilePeersJoinLeaveDieAreRestoredAndR
   EXPECT_THAT(failed(), IsEmpty());
   const auto settled = cluster.settle(names);
   ASSERT_TRUE(settled) << settled.error().message;
-  const auto broken = tests::broken_promises(history.commands(), lists(names, "afgde"));
+  const auto broken = tests::find_violations(history.commands(), lists(names, "afgde"));
   EXPECT_THAT(broken, IsEmpty());
   if (!HasFailure()) return;
   const std::string file = folder.keep() / "history";

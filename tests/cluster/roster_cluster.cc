@@ -22,15 +22,16 @@ namespace tests {
 using nlohmann::json;
 
 RosterCluster::RosterCluster() {
-  const Ran made = muster({"init", "--name", "a", "--cluster", "test", "--dir", dir("a"),
-                           "--operator-dir", dir("operator"), "--listen", node("a").peers,
-                           "--slack-listen", node("a").slack, "--admin-listen", node("a").admin});
+  const CommandResult made =
+      muster({"init", "--name", "a", "--cluster", "test", "--dir", dir("a"), "--operator-dir",
+              dir("operator"), "--listen", node("a").peers, "--slack-listen", node("a").slack,
+              "--admin-listen", node("a").admin});
   CHECK(made.code == 0);
   std::ofstream(dir("a") + "/signing-secret") << kSigningSecret << "\n";
   ::chmod((dir("a") + "/signing-secret").c_str(), 0600);
 }
 
-Ran RosterCluster::muster(std::vector<std::string> arguments) {
+CommandResult RosterCluster::muster(std::vector<std::string> arguments) {
   arguments.insert(arguments.begin(), tests::muster_binary());
   Process process(arguments);
   process.end_input();
@@ -38,7 +39,7 @@ Ran RosterCluster::muster(std::vector<std::string> arguments) {
   return {code, process.output()};
 }
 
-Ran RosterCluster::operate(std::vector<std::string> arguments) {
+CommandResult RosterCluster::operate(std::vector<std::string> arguments) {
   const std::vector<std::string> as_operator = {
       "--config", dir("a") + "/config.json", "--operator-key", dir("operator") + "/operator.key"};
   arguments.insert(arguments.end(), as_operator.begin(), as_operator.end());
@@ -46,13 +47,13 @@ Ran RosterCluster::operate(std::vector<std::string> arguments) {
 }
 
 std::string RosterCluster::invite() {
-  const Ran invited = operate({"invite"});
+  const CommandResult invited = operate({"invite"});
   const std::size_t at = invited.output.find("muster-join-1.");
   if (invited.code != 0 || at == std::string::npos) return "FAILED: " + invited.output;
   return invited.output.substr(at, invited.output.find_first_of(" \n", at) - at);
 }
 
-Ran RosterCluster::join(const std::string& name, const std::string& token) {
+CommandResult RosterCluster::join(const std::string& name, const std::string& token) {
   return muster({"join", token, "--dir", dir(name), "--name", name, "--listen", node(name).peers,
                  "--slack-listen", node(name).slack, "--admin-listen", node(name).admin});
 }
@@ -118,7 +119,8 @@ std::string RosterCluster::get(const std::string& name, const std::string& targe
 }
 
 json RosterCluster::peers(const std::string& at) {
-  const Ran listed = muster({"peers", "list", "--json", "--config", dir(at) + "/config.json"});
+  const CommandResult listed =
+      muster({"peers", "list", "--json", "--config", dir(at) + "/config.json"});
   return listed.code == 0 ? json::parse(listed.output, nullptr, false) : json();
 }
 

@@ -21,7 +21,7 @@
 
 namespace tests {
 
-struct Ran {
+struct CommandResult {
   int code = -1;
   std::string output;  // Standard output and error.
 };
@@ -30,13 +30,13 @@ class RosterCluster {
  public:
   RosterCluster();
 
-  Ran muster(std::vector<std::string> arguments);
+  CommandResult muster(std::vector<std::string> arguments);
   // A command about the cluster, at node "a", as its operator.
-  Ran operate(std::vector<std::string> arguments);
+  CommandResult operate(std::vector<std::string> arguments);
 
   // A token, or what `muster invite` said instead.
   std::string invite();
-  Ran join(const std::string& name, const std::string& token);
+  CommandResult join(const std::string& name, const std::string& token);
   // Starts the node; false where it is not ready.
   bool serve(const std::string& name);
   void kill(const std::string& name) { running_.erase(name); }

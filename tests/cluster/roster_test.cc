@@ -14,21 +14,21 @@ namespace {
 
 using testing::HasSubstr;
 using testing::Not;
-using tests::Ran;
+using tests::CommandResult;
 using tests::RosterCluster;
 
 TEST(RosterCluster, PeersJoinByTokenDrainAndAreRemovedWhileItRuns) {
   RosterCluster cluster;
   ASSERT_TRUE(cluster.serve("a"));
   for (const char* name : {"b", "c"}) {
-    const Ran joined = cluster.join(name, cluster.invite());
+    const CommandResult joined = cluster.join(name, cluster.invite());
     ASSERT_EQ(joined.code, 0) << joined.output;
     ASSERT_TRUE(cluster.serve(name));
   }
   EXPECT_THAT(cluster.say("a", "add disk full"), HasSubstr("disk full"));
 
   const std::string token = cluster.invite();
-  const Ran joined = cluster.join("d", token);
+  const CommandResult joined = cluster.join("d", token);
   ASSERT_EQ(joined.code, 0) << joined.output;
   ASSERT_TRUE(cluster.serve("d"));
   for (const char* name : {"a", "b", "c", "d"}) {
@@ -41,14 +41,14 @@ TEST(RosterCluster, PeersJoinByTokenDrainAndAreRemovedWhileItRuns) {
   EXPECT_TRUE(cluster.eventually(
       [&] { return cluster.say("a", "list all").find("from the fourth") != std::string::npos; }));
 
-  const Ran drained = cluster.operate({"peers", "drain", "d"});
+  const CommandResult drained = cluster.operate({"peers", "drain", "d"});
   EXPECT_EQ(drained.code, 0) << drained.output;
   EXPECT_TRUE(cluster.eventually([&] { return cluster.get("d", "/readyz") == "draining\n"; }));
   EXPECT_THAT(cluster.say("d", "add while it drains"), HasSubstr("while it drains"));
   EXPECT_TRUE(cluster.eventually(
       [&] { return cluster.say("a", "list all").find("while it drains") != std::string::npos; }));
 
-  const Ran removed = cluster.operate({"peers", "remove", "d"});
+  const CommandResult removed = cluster.operate({"peers", "remove", "d"});
   EXPECT_EQ(removed.code, 0) << removed.output;
   for (const char* name : {"a", "b", "c"}) {
     EXPECT_TRUE(cluster.eventually([&] { return cluster.linked(name) == 2; })) << name;
@@ -69,12 +69,12 @@ TEST(RosterCluster, PeersJoinByTokenDrainAndAreRemovedWhileItRuns) {
 
 // Its membership file names nobody but itself: it took its empty store for a new cluster, and
 // acknowledged what nobody else ever heard of.
-TEST(RosterCluster, AFounderThatLostItsStoreServesNothingUntilAnotherPeerFillsIt) {
+TEST(RosterCluster, AFounderThatLostItsStoreServesNothingUntilItHasResynced) {
   RosterCluster cluster;
   ASSERT_TRUE(cluster.serve("a"));
   ASSERT_TRUE(cluster.serve("a"));
   EXPECT_EQ(cluster.get("a", "/readyz"), "ready\n") << "it has lost nothing";
-  const Ran joined = cluster.join("b", cluster.invite());
+  const CommandResult joined = cluster.join("b", cluster.invite());
   ASSERT_EQ(joined.code, 0) << joined.output;
   ASSERT_TRUE(cluster.serve("b"));
   ASSERT_TRUE(cluster.eventually([&] { return cluster.get("b", "/readyz") == "ready\n"; }));
@@ -89,10 +89,10 @@ TEST(RosterCluster, AFounderThatLostItsStoreServesNothingUntilAnotherPeerFillsIt
   EXPECT_THAT(cluster.say("a", "list all"), AllOf(HasSubstr("disk full"), Not(HasSubstr("alone"))));
 }
 
-TEST(RosterCluster, AStoreWhosePagesAreDamagedIsPutAsideAndFilledAnew) {
+TEST(RosterCluster, AStoreWithCorruptPagesIsSetAsideAndResynced) {
   RosterCluster cluster;
   ASSERT_TRUE(cluster.serve("a"));
-  const Ran joined = cluster.join("b", cluster.invite());
+  const CommandResult joined = cluster.join("b", cluster.invite());
   ASSERT_EQ(joined.code, 0) << joined.output;
   ASSERT_TRUE(cluster.serve("b"));
   ASSERT_TRUE(cluster.eventually([&] { return cluster.linked("b") == 1; }));
@@ -104,7 +104,8 @@ TEST(RosterCluster, AStoreWhosePagesAreDamagedIsPutAsideAndFilledAnew) {
   ASSERT_TRUE(cluster.serve("b"));
   EXPECT_TRUE(cluster.eventually([&] { return cluster.get("b", "/readyz") == "ready\n"; }));
   EXPECT_THAT(cluster.say("b", "list all"), HasSubstr("disk full"));
-  const Ran doctor = cluster.muster({"doctor", "--config", cluster.dir("b") + "/config.json"});
+  const CommandResult doctor =
+      cluster.muster({"doctor", "--config", cluster.dir("b") + "/config.json"});
   EXPECT_THAT(doctor.output, HasSubstr("put aside"));
 }
 
@@ -131,7 +132,7 @@ TEST(RosterCluster, ACleanRestartSurvivesAJournalThatWasCorruptedSinceTheLastChe
 }
 
 // It held next to nothing, and looked like any other.
-TEST(RosterCluster, NoBackupIsMadeOfAJournalThatItsDiskAlteredWhileThePeerRuns) {
+TEST(RosterCluster, BackupRefusesAJournalThatWasCorruptedWhileThePeerRuns) {
   RosterCluster cluster;
   ASSERT_TRUE(cluster.serve("a"));
   for (int i = 0; i < 5; ++i) cluster.say("a", "add task " + std::to_string(i));
@@ -141,7 +142,7 @@ TEST(RosterCluster, NoBackupIsMadeOfAJournalThatItsDiskAlteredWhileThePeerRuns) 
   ASSERT_EQ(back_up().code, 0);
   std::filesystem::remove(file);
   corrupt_journal(cluster.dir("a"));
-  const Ran refused = back_up();
+  const CommandResult refused = back_up();
   EXPECT_EQ(refused.code, 1);
   EXPECT_THAT(refused.output, HasSubstr("the journal of the store is damaged"));
   EXPECT_FALSE(std::filesystem::exists(file));
@@ -162,7 +163,7 @@ TEST(RosterCluster, ABackupOfAnotherClusterOfTheSameNameIsNotRestored) {
   const auto restore = [&](const std::string& config) {
     return cluster.muster({"restore", file, "--config", config});
   };
-  const Ran refused = restore(cluster.dir("a") + "/config.json");
+  const CommandResult refused = restore(cluster.dir("a") + "/config.json");
   EXPECT_EQ(refused.code, 1);
   EXPECT_THAT(refused.output, HasSubstr("is from another cluster named"));
   EXPECT_FALSE(std::filesystem::exists(cluster.dir("a") + "/store/data.mdb"));
@@ -171,22 +172,22 @@ TEST(RosterCluster, ABackupOfAnotherClusterOfTheSameNameIsNotRestored) {
   EXPECT_EQ(restore(own_config).code, 0);
 }
 
-TEST(RosterCluster, ALetterThatATokenPromisesGoesToNoOtherPeer) {
+TEST(RosterCluster, ASuffixReservedByATokenGoesToNoOtherPeer) {
   RosterCluster cluster;
   ASSERT_TRUE(cluster.serve("a"));
   cluster.invite();
   const std::string promised = cluster.peers("a").at("invitations").at(0).at("letter");
-  const Ran given = cluster.operate({"peers", "letter", "a", promised});
+  const CommandResult given = cluster.operate({"peers", "letter", "a", promised});
   EXPECT_EQ(given.code, 1);
   EXPECT_THAT(given.output, HasSubstr("is reserved by the token"));
 }
 
-TEST(RosterCluster, AJoinerGetsWhatOpensSlackBothWays) {
+TEST(RosterCluster, AJoinerGetsTheSigningSecretAndTheBotToken) {
   RosterCluster cluster;
   ASSERT_TRUE(node::write_new_file(cluster.dir("a") + "/bot-token", "xoxb-test\n"));
   cluster.configure("a", "/slack/api_url", "http://127.0.0.1:1/api/");  // Nobody's port.
   ASSERT_TRUE(cluster.serve("a"));
-  const Ran joined = cluster.join("b", cluster.invite());
+  const CommandResult joined = cluster.join("b", cluster.invite());
   ASSERT_EQ(joined.code, 0) << joined.output;
   for (const char* name : {"signing-secret", "bot-token"}) {
     const auto given = node::read_text_file(cluster.dir("b") + "/" + name);
@@ -202,7 +203,7 @@ TEST(RosterCluster, AJoinerGetsTheSettingsForSingleSignOn) {
   cluster.configure("a", "/oidc", nlohmann::json::parse(R"({"url": "https://id.test",
       "client_id": "muster", "client_secret_file": "sso", "user_claim": "slack_id"})"));
   ASSERT_TRUE(cluster.serve("a"));
-  const Ran joined = cluster.join("b", cluster.invite());
+  const CommandResult joined = cluster.join("b", cluster.invite());
   ASSERT_EQ(joined.code, 0) << joined.output;
   const std::string config = cluster.dir("b") + "/config.json";
   EXPECT_EQ(node::load_config(config).value().replica.app.oidc,
@@ -210,17 +211,17 @@ TEST(RosterCluster, AJoinerGetsTheSettingsForSingleSignOn) {
   EXPECT_THAT(node::read_text_file(config).value().text, Not(HasSubstr("hush")));
 }
 
-TEST(RosterCluster, EveryBadTokenIsRefusedWithASentenceAndLeavesNothingBehind) {
+TEST(RosterCluster, EveryBadTokenIsRefusedWithAReasonAndLeavesNoFiles) {
   RosterCluster cluster;
   ASSERT_TRUE(cluster.serve("a"));
   const std::string token = cluster.invite();
   ASSERT_EQ(cluster.join("b", token).code, 0);
   using namespace std::chrono_literals;
-  gossip::SigningSeed stranger;
-  stranger.bytes.fill(7);
+  gossip::SigningSeed unknown_signer;
+  unknown_signer.bytes.fill(7);
   const auto text = [](const gossip::Token& token) { return exposed_text(token); };
   const gossip::Token expired = cluster.forge("test", cluster.operator_seed(), -7200s);
-  const gossip::Token forged = cluster.forge("test", stranger, 3600s);
+  const gossip::Token forged = cluster.forge("test", unknown_signer, 3600s);
   const gossip::Token foreign = cluster.forge("other", cluster.operator_seed(), 3601s);
   constexpr int kRefused = 1;
   constexpr int kUnusable = 2;  // Nobody was asked.
@@ -235,7 +236,7 @@ TEST(RosterCluster, EveryBadTokenIsRefusedWithASentenceAndLeavesNothingBehind) {
   int number = 0;
   for (const auto& [bad, code, sentence] : cases) {
     const std::string name = "x" + std::to_string(++number);
-    const Ran refused = cluster.join(name, bad);
+    const CommandResult refused = cluster.join(name, bad);
     EXPECT_EQ(refused.code, code) << sentence;
     EXPECT_THAT(refused.output, HasSubstr(sentence));
     EXPECT_FALSE(std::filesystem::exists(cluster.dir(name)));
@@ -246,7 +247,7 @@ TEST(RosterCluster, EveryBadTokenIsRefusedWithASentenceAndLeavesNothingBehind) {
 }
 
 // Given out before anybody joined, both once promised the letter b.
-TEST(RosterCluster, TokensThatWereGivenOutAtOncePromiseDifferentLettersAndOneIsTakenBack) {
+TEST(RosterCluster, ConcurrentInvitationsReserveDistinctSuffixesAndCanBeWithdrawn) {
   RosterCluster cluster;
   ASSERT_TRUE(cluster.serve("a"));
   const std::string first = cluster.invite();
@@ -255,12 +256,12 @@ TEST(RosterCluster, TokensThatWereGivenOutAtOncePromiseDifferentLettersAndOneIsT
   ASSERT_EQ(cluster.peers("a")["invitations"].size(), 3U);
   constexpr int kDay = 86'400;
   EXPECT_NEAR(cluster.peers("a")["invitations"][0]["expires_in_s"].get<int>(), kDay, 300);
-  const Ran withdrawn = cluster.operate({"invite", "--withdraw", third});
+  const CommandResult withdrawn = cluster.operate({"invite", "--withdraw", third});
   EXPECT_EQ(withdrawn.code, 0) << withdrawn.output;
   EXPECT_THAT(cluster.join("d", third).output, HasSubstr("withdrawn by an operator"));
   EXPECT_FALSE(std::filesystem::exists(cluster.dir("d")));
   for (const auto& [name, token] : {std::pair("b", second), std::pair("c", first)}) {
-    const Ran joined = cluster.join(name, token);
+    const CommandResult joined = cluster.join(name, token);
     ASSERT_EQ(joined.code, 0) << joined.output;
     ASSERT_TRUE(cluster.serve(name));
   }
@@ -269,31 +270,31 @@ TEST(RosterCluster, TokensThatWereGivenOutAtOncePromiseDifferentLettersAndOneIsT
   EXPECT_EQ(roster["peers"][2]["letter"], "b");
   EXPECT_EQ(roster["invitations"].size(), 0U);
   EXPECT_THAT(cluster.operate({"peers", "letter", "b", "b"}).output, HasSubstr("belongs to c"));
-  const Ran lettered = cluster.operate({"peers", "letter", "b", "x"});
-  EXPECT_EQ(lettered.code, 0) << lettered.output;
+  const CommandResult set_suffix = cluster.operate({"peers", "letter", "b", "x"});
+  EXPECT_EQ(set_suffix.code, 0) << set_suffix.output;
   EXPECT_EQ(cluster.peers("a")["peers"][1]["letter"], "x");
 }
 
-TEST(RosterCluster, ThePeerThatIsAskedIsNotRemovedWithoutAQuestionNorARemovedOneDrained) {
+TEST(RosterCluster, RemovingTheConnectedPeerNeedsForceAndARemovedPeerCannotDrain) {
   RosterCluster cluster;
   ASSERT_TRUE(cluster.serve("a"));
   ASSERT_EQ(cluster.join("b", cluster.invite()).code, 0);
   ASSERT_TRUE(cluster.serve("b"));
   ASSERT_TRUE(cluster.eventually([&] { return cluster.linked("a") == 1; }));
-  const Ran asked = cluster.operate({"peers", "remove", "a"});
+  const CommandResult asked = cluster.operate({"peers", "remove", "a"});
   EXPECT_EQ(asked.code, 1);
   EXPECT_THAT(asked.output,
               AllOf(HasSubstr("the peer that this command is connected to"), HasSubstr("--force")));
   ASSERT_EQ(cluster.operate({"peers", "remove", "b", "--force"}).code, 0);
-  const Ran drained = cluster.operate({"peers", "drain", "b"});
+  const CommandResult drained = cluster.operate({"peers", "drain", "b"});
   EXPECT_EQ(drained.code, 1);
   EXPECT_THAT(drained.output, HasSubstr("was removed permanently"));
-  const Ran again = cluster.operate({"peers", "remove", "b"});
+  const CommandResult again = cluster.operate({"peers", "remove", "b"});
   EXPECT_EQ(again.code, 0);
   EXPECT_THAT(again.output, HasSubstr("was already removed"));
 }
 
-TEST(RosterCluster, APeerThatIsAwayIsRemovedOnlyByForceWhichSaysWhatMayBeLost) {
+TEST(RosterCluster, RemovingAnOfflinePeerNeedsForceAndWarnsOfDataLoss) {
   RosterCluster cluster;
   ASSERT_TRUE(cluster.serve("a"));
   ASSERT_EQ(cluster.join("b", cluster.invite()).code, 0);
@@ -301,19 +302,19 @@ TEST(RosterCluster, APeerThatIsAwayIsRemovedOnlyByForceWhichSaysWhatMayBeLost) {
   ASSERT_TRUE(cluster.eventually([&] { return cluster.linked("a") == 1; }));
   cluster.kill("b");
   ASSERT_TRUE(cluster.eventually([&] { return cluster.linked("a") == 0; }));
-  const Ran refused = cluster.operate({"peers", "remove", "b"});
+  const CommandResult refused = cluster.operate({"peers", "remove", "b"});
   EXPECT_EQ(refused.code, 1);
   EXPECT_THAT(refused.output, AllOf(HasSubstr("b is unreachable"), HasSubstr("--force")));
   EXPECT_EQ(cluster.peers("a")["peers"][1]["name"], "b");  // It stays visible.
-  const Ran forced = cluster.operate({"peers", "remove", "b", "--force"});
+  const CommandResult forced = cluster.operate({"peers", "remove", "b", "--force"});
   EXPECT_EQ(forced.code, 0) << forced.output;
   EXPECT_THAT(forced.output, HasSubstr("may exist on no other peer"));
   EXPECT_EQ(cluster.peers("a")["peers"][1]["state"], "removed");
 }
 
-TEST(RosterCluster, APeersFolderThatIsTakenForItsDataDirLeadsToItsConfiguration) {
+TEST(RosterCluster, APeerFolderGivenAsDataDirLeadsToItsConfiguration) {
   RosterCluster cluster;
-  const Ran asked = cluster.muster({"status", "--data", cluster.dir("a")});
+  const CommandResult asked = cluster.muster({"status", "--data", cluster.dir("a")});
   EXPECT_EQ(asked.code, 2);
   EXPECT_THAT(asked.output, HasSubstr("use --config " + cluster.dir("a") + "/config.json"));
 }

@@ -19,7 +19,7 @@ elseif(MUSTER_SANITIZE)
   message(FATAL_ERROR "MUSTER_SANITIZE is '${MUSTER_SANITIZE}'; it can be empty, address or thread")
 endif()
 
-# Deliberate bugs that muster-sim must find (crdt/base/planted.h). They are never packaged.
+# Deliberate bugs that muster-sim must find (crdt/base/injected_bugs.h). They are never packaged.
 option(MUSTER_PLANTED "let muster-sim switch planted bugs on" OFF)
 if(MUSTER_PLANTED)
   add_compile_definitions(MUSTER_PLANTED)

@@ -21,6 +21,6 @@ FUZZ_TARGET(config) {
     CHECK(config.error().message.find(path) != std::string::npos);
     CHECK(config.error().message.find('\n') == std::string::npos);
   }
-  static_cast<void>(node::store_place_in(path));
+  static_cast<void>(node::read_store_location(path));
   ::close(file);
 }

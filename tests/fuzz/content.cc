@@ -18,7 +18,7 @@
 
 #include "crdt/base/request_id.h"
 #include "crdt/document/document.h"
-#include "crdt/document/handled_mark.h"
+#include "crdt/document/idempotency_marker.h"
 #include "crdt/repository/repository.h"
 #include "gossip/crypto/noise_keys.h"
 #include "node/core/admin_token.h"
@@ -98,12 +98,12 @@ constexpr std::array<std::string_view, 24> kCommands{
     "done 1 7",  "7 @me !yellow", "help",
     "close 7",   "7 <@U1>",       "add again"};
 
-struct Asked {
+struct AdminRequest {
   std::string_view method;
   std::string_view target;
   std::string_view body;
 };
-constexpr std::array<Asked, 13> kAsked{{
+constexpr std::array<AdminRequest, 13> kAdminRequests{{
     {"GET", "/status", ""},
     {"GET", "/metrics", ""},
     {"GET", "/peers", ""},
@@ -161,7 +161,7 @@ class Content {
       case 0:
       case 1:
       case 2:
-        return bring(node);
+        return import_content(node);
       case 3:
         return ask_in_slack(node, cluster_.command(std::string(take_one(bytes_, kCommands))));
       case 4:
@@ -234,7 +234,7 @@ class Content {
 
   std::string path(BytesView& bytes, std::size_t number) {
     std::string path(take_one(bytes, kPaths));
-    if (path == "h/*") return crdt::handled_path(request_of_trigger(fuzz::take_byte(bytes) % 16));
+    if (path == "h/*") return crdt::marker_path(request_of_trigger(fuzz::take_byte(bytes) % 16));
     return named(bytes, std::move(path), number);
   }
 
@@ -263,7 +263,7 @@ class Content {
     return std::string(take_one(bytes, kValues));
   }
 
-  crdt::Rank rank(BytesView& bytes) {
+  crdt::LwwTimestamp timestamp(BytesView& bytes) {
     const std::int64_t now = cluster_.now().wall.time_since_epoch().count();
     constexpr std::int64_t kHour = 3'600'000'000;
     const std::array<std::int64_t, 8> ranks{now,
@@ -280,7 +280,7 @@ class Content {
   crdt::Leaf leaf(BytesView& bytes, const crdt::Dot& dot, std::size_t number) {
     std::string where = path(bytes, number).substr(0, crdt::kPathBytesMax);
     std::string what = value(bytes);
-    const crdt::Rank when = rank(bytes);
+    const crdt::LwwTimestamp when = timestamp(bytes);
     const std::uint8_t who = fuzz::take_byte(bytes);
     std::string author = who % 4 == 3 ? std::string(take_word(bytes)) : "U" + std::to_string(who);
     author.resize(std::min(author.size(), crdt::kAuthorBytesMax));
@@ -289,7 +289,7 @@ class Content {
   }
 
   // A document by a writer of its own, beside all that is there, and a record of the same writer.
-  void bring(std::size_t node) {
+  void import_content(std::size_t node) {
     const crdt::ReplicaId writer{++writers_};
     const std::string key = named(bytes_, std::string(take_one(bytes_, kKeys)), 0);
     crdt::Delta delta;
@@ -315,7 +315,7 @@ class Content {
   }
 
   crdt::Record record(crdt::ReplicaId writer, const std::string& key) {
-    const crdt::WallTime made(std::chrono::microseconds(rank(bytes_).micros));
+    const crdt::WallTime made(std::chrono::microseconds(timestamp(bytes_).micros));
     switch (fuzz::take_byte(bytes_) % 3) {
       case 0:
         return node::request_record(
@@ -356,7 +356,7 @@ class Content {
   }
 
   void ask_as_operator(std::size_t node) {
-    const Asked& asked = kAsked[fuzz::take_byte(bytes_) % kAsked.size()];
+    const AdminRequest& asked = kAdminRequests[fuzz::take_byte(bytes_) % kAdminRequests.size()];
     node::HttpRequest request = tests::ReplicaCluster::get(std::string(asked.target));
     request.method = asked.method;
     request.body = asked.body;

@@ -27,39 +27,39 @@ void apply(const Delta& delta) {
   CHECK(crdt::fault_of(delta) == nullptr);
   for (Document document : {Document(), some_document()}) {
     const auto outcome = document.apply(delta);
-    const auto context = document.context();
+    const auto context = document.version();
     if (outcome == crdt::Applied::kApplied) {
       CHECK(document.apply(delta) == crdt::Applied::kDuplicate);
     }
-    CHECK(document.context() == context);
+    CHECK(document.version() == context);
   }
 }
 
 void merge(const crdt::Fragment& fragment) {
   for (Document document : {Document(), some_document()}) {
     if (!document.merge(fragment)) continue;
-    const auto context = document.context();
+    const auto context = document.version();
     static_cast<void>(document.merge(fragment));
-    CHECK(document.context() == context);
+    CHECK(document.version() == context);
   }
 }
 
 void read_compact(BytesView bytes) {
-  crdt::HeardNames names;
+  crdt::ReceivedNames names;
   static_cast<void>(names.define(fuzz::take_piece(bytes)));
   crdt::ByteReader in(bytes);
   const auto delta = crdt::read_compact(in, names);
   if (!delta) return;
   apply(*delta);
   crdt::SentNames sent;
-  crdt::ToldNames told;
-  crdt::HeardNames heard;
+  crdt::DefinedNames defined_names;
+  crdt::ReceivedNames received_names;
   crdt::ByteWriter out;
   crdt::write_compact(out, *delta, sent);
-  CHECK(heard.define(told.tell(sent)));
+  CHECK(received_names.define(defined_names.take_definitions(sent)));
   const crdt::Bytes written = out.take();
   crdt::ByteReader again(written);
-  const auto same = crdt::read_compact(again, heard);
+  const auto same = crdt::read_compact(again, received_names);
   CHECK(same && *same == *delta && again.at_end());
 }
 

@@ -3,12 +3,12 @@
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(frames) {
-  crdt::HeardNames names;
+  crdt::ReceivedNames names;
   while (!bytes.empty()) {
     const auto messages = gossip::decode_frame(fuzz::take_piece(bytes), names);
     if (!messages) continue;
     for (const gossip::Message& message : *messages) {
-      crdt::HeardNames fresh;
+      crdt::ReceivedNames fresh;
       const auto again = gossip::decode_frame(gossip::encode(message), fresh);
       CHECK(again && again->size() == 1 && again->front() == message);
     }

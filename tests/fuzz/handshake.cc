@@ -67,12 +67,12 @@ void feed_changed(BytesView plan) {
   const std::size_t long_frame = fuzz::take_byte(plan) >= 0xf0 ? 70'000 : 7;  // Of two messages.
   const Bytes frames[] = {Bytes(fuzz::take_piece(plan)), Bytes(long_frame, 'x'), Bytes()};
   Bytes stream;
-  for (const Bytes& frame : frames) stream += pair.initiator.seal(frame);
+  for (const Bytes& frame : frames) stream += pair.initiator.encrypt(frame);
   stream += pair.initiator.rekey();
-  stream += pair.initiator.seal("last");
-  const bool sound = carry(stream, pair.responder, plan, third, changed);
-  CHECK(sound || changed);
-  if (!sound) return expect_dead(pair.responder);
+  stream += pair.initiator.encrypt("last");
+  const bool intact = carry(stream, pair.responder, plan, third, changed);
+  CHECK(intact || changed);
+  if (!intact) return expect_dead(pair.responder);
   if (changed) return;  // It waits for the rest of a message that will never be right.
   CHECK(third.frames.size() == 4 && third.frames.back() == "last");
   for (std::size_t i = 0; i < 3; ++i) CHECK(third.frames[i] == frames[i]);

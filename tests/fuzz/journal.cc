@@ -11,9 +11,9 @@ FUZZ_TARGET(journal) {
   node::MemoryStore store;
   node::JournalRows rows(store);
   node::Journal journal(rows);
-  CHECK(journal.begin_anew());
-  const node::Journal::Place begin = journal.begin();
-  node::Journal::Place next = begin;
+  CHECK(journal.create_file());
+  const node::Journal::Position begin = journal.begin();
+  node::Journal::Position next = begin;
   while (!bytes.empty() && next.seq < begin.seq + rows.pages()) {
     const std::uint8_t kind = fuzz::take_byte(bytes);
     const crdt::BytesView piece = fuzz::take_piece(bytes);

@@ -10,14 +10,14 @@ FUZZ_TARGET(peer) {
   test::LonePeer victim({test::hostile_config(1, "liar")});
   victim.write("k", "title", "its own");
   const auto before = victim.data();
-  test::HostilePeer liar(victim);
-  introduced ? liar.begin() : liar.shake_hands();
-  while (!bytes.empty() && !liar.dropped()) {
+  test::HostilePeer attacker(victim);
+  introduced ? attacker.begin() : attacker.shake_hands();
+  while (!bytes.empty() && !attacker.dropped()) {
     const crdt::BytesView piece = fuzz::take_piece(bytes);
     if (piece.empty()) {
       victim.pass(std::chrono::seconds(1));
     } else {
-      liar.say_frame(piece);
+      attacker.send_frame(piece);
     }
   }
   victim.pass(std::chrono::seconds(60));

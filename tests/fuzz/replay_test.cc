@@ -23,7 +23,7 @@ crdt::Bytes bytes_of(const fs::path& file) {
   return {std::istreambuf_iterator<char>(in), {}};
 }
 
-TEST(FuzzCorpus, EveryTargetHasOneAndEveryCorpusATarget) {
+TEST(FuzzCorpus, TargetsAndCorpusFoldersMatchOneToOne) {
   for (const auto& [name, target] : fuzz::targets()) {
     EXPECT_TRUE(fs::is_directory(corpus_of(name))) << corpus_of(name);
   }
@@ -34,7 +34,7 @@ TEST(FuzzCorpus, EveryTargetHasOneAndEveryCorpusATarget) {
 
 class FuzzReplay : public testing::TestWithParam<std::string> {};
 
-TEST_P(FuzzReplay, NothingThatWasFoundBreaksItAgain) {
+TEST_P(FuzzReplay, PassesOnEveryCorpusFile) {
   const fuzz::Target target = fuzz::targets().at(GetParam());
   target({});
   for (const auto& entry : fs::directory_iterator(corpus_of(GetParam()))) {

@@ -10,13 +10,13 @@
 
 namespace {
 
-constexpr const char* kStamp = "1790000000";
+constexpr const char* kTimestamp = "1790000000";
 constexpr crdt::WallTime kNow{std::chrono::seconds(1'790'000'000)};
 
 // A document that the commands before this one have made.
 void serve_fuzzed(slack::fake::ChatHost& host, const slack::Request& request,
                   crdt::Document& document, std::uint64_t event) {
-  host.context().previous = document.context();
+  host.context().previous = document.version();
   const slack::fake::Served result = host.serve(request, document, event);
   CHECK(result.reply.empty() || slack::parse_json(result.reply));
   if (!result.delta) return;
@@ -40,12 +40,12 @@ FUZZ_TARGET(slack) {
     } else {
       body = fuzz::take_piece(bytes);
     }
-    const std::string signature = verifier.sign(kStamp, body);
+    const std::string signature = verifier.sign(kTimestamp, body);
     const slack::HttpRequest request{
         "POST",
         kind % 2 == 0 ? slack::kCommandsPath : slack::kEventsPath,
         kind % 4 == 3 ? "application/json" : "application/x-www-form-urlencoded",
-        {kStamp, 1},
+        {kTimestamp, 1},
         {signature, 1},
         body};
     const slack::Request parsed = slack::read_http_request(request, verifier, kNow);

@@ -2,7 +2,7 @@
 //
 // What one side names comes back as it was. A document that lies as it does here is the same
 // whether it is put down or merged.
-#include "gossip/protocol/survey_wire.h"
+#include "gossip/protocol/reconciliation_wire.h"
 
 #include "crdt/repository/repository.h"
 #include "crdt/repository/stored_document.h"
@@ -12,23 +12,23 @@
 namespace {
 
 using crdt::BytesView;
-using gossip::Named;
+using gossip::ItemList;
 
 void read_names(BytesView bytes) {
-  const auto heard = gossip::decode_named(fuzz::take_piece(bytes));
-  const Named before = heard ? *heard : Named();
-  const auto named = gossip::decode_named(bytes, before);
+  const auto incoming = gossip::decode_item_list(fuzz::take_piece(bytes));
+  const ItemList before = incoming ? *incoming : ItemList();
+  const auto named = gossip::decode_item_list(bytes, before);
   if (!named) return;
-  const auto again = gossip::decode_named(gossip::encode(*named, before), before);
+  const auto again = gossip::decode_item_list(gossip::encode(*named, before), before);
   CHECK(again && *again == *named);
 }
 
 // A store that holds nothing yet.
-struct Shelf {
-  Shelf() {
+struct EmptyStore {
+  EmptyStore() {
     repository.use(store.begin());
     CHECK(repository.open());
-    repository.begin_run({2});
+    repository.begin_epoch({2});
   }
 
   const crdt::Document& document() {
@@ -44,10 +44,10 @@ struct Shelf {
 void read_document(BytesView bytes) {
   const auto document = crdt::StoredDocument::read(bytes);
   if (!document) return;
-  Shelf merges;
+  EmptyStore merges;
   const bool merged = merges.repository.merge("k", document->fragment(), {1}).has_value();
-  if (!document->as_here()) return;
-  Shelf adopts;
+  if (!document->has_local_layout()) return;
+  EmptyStore adopts;
   CHECK(merged && adopts.repository.adopt("k", *document, {1}) == 1);
   CHECK(adopts.document() == merges.document());
   CHECK(adopts.repository.digest() == merges.repository.digest());

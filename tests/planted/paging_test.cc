@@ -10,7 +10,7 @@
 #include <ostream>
 
 #include "simulation/cli/worker.h"
-#include "simulation/plan/planted.h"
+#include "simulation/plan/injected_bugs.h"
 #include "simulation/run/run.h"
 
 namespace simulation {
@@ -26,16 +26,16 @@ std::ostream& operator<<(std::ostream& out, const BugAndCheck& bug) { return out
 class PagingBug : public testing::TestWithParam<BugAndCheck> {};
 
 TEST_P(PagingBug, IsFoundWithinTenSeeds) {
-  const PlantedBug* bug = find_planted_bug(GetParam().name);
+  const InjectedBug* bug = find_injected_bug(GetParam().name);
   ASSERT_NE(bug, nullptr);
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
     WorkerRequest request;
     request.options = bug->scenario.applied_to(
         {.seed = seed, .length = 2min, .faults = *parse_faults("default")});
     const Plan plan = request.make_plan().value();
-    crdt::planted_bug = bug->bug;
+    crdt::injected_bug = bug->bug;
     const std::optional<Failure> failure = run(plan, {}).failure;
-    crdt::planted_bug.reset();
+    crdt::injected_bug.reset();
     if (!failure || failure->property != GetParam().property) continue;
     RecordProperty("seed", std::to_string(seed));
     EXPECT_EQ(run(plan, {}).failure.value_or(Failure{}).detail, "") << "seed " << seed;

@@ -20,7 +20,7 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr std::chrono::milliseconds kLookEvery{5};  // Between looks at what has no event.
+constexpr std::chrono::milliseconds kPollInterval{5};  // Between looks at what has no event.
 
 // A command that names no peer must not find a real one on this machine.
 [[maybe_unused]] const int kNoDefaultPeer = ::setenv("MUSTER_CONFIG", "/dev/null/config.json", 1);
@@ -112,7 +112,7 @@ TemporaryFolder::~TemporaryFolder() {
   std::filesystem::remove_all(path_, ignored);
 }
 
-std::vector<pid_t> processes_naming(std::string_view text) {
+std::vector<pid_t> processes_with(std::string_view text) {
   std::vector<pid_t> found;
   for (const auto& entry : std::filesystem::directory_iterator("/proc")) {
     const std::string name = entry.path().filename().string();
@@ -126,11 +126,11 @@ std::vector<pid_t> processes_naming(std::string_view text) {
   return found;
 }
 
-bool no_process_names(std::string_view text) {
+bool await_no_process_with(std::string_view text) {
   const auto deadline = Clock::now() + Process::kPatience;
-  while (!processes_naming(text).empty()) {
+  while (!processes_with(text).empty()) {
     if (Clock::now() >= deadline) return false;
-    std::this_thread::sleep_for(kLookEvery);
+    std::this_thread::sleep_for(kPollInterval);
   }
   return true;
 }

@@ -74,9 +74,9 @@ class TemporaryFolder {
 };
 
 // The processes whose command line holds `text`.
-[[nodiscard]] std::vector<pid_t> processes_naming(std::string_view text);
+[[nodiscard]] std::vector<pid_t> processes_with(std::string_view text);
 
 // Whether there are none, now or before kPatience has passed.
-[[nodiscard]] bool no_process_names(std::string_view text);
+[[nodiscard]] bool await_no_process_with(std::string_view text);
 
 }  // namespace tests

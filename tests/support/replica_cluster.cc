@@ -19,7 +19,7 @@ constexpr const char* kSecret = "secret";
 }  // namespace
 
 crdt::Transaction& LateStore::begin() {
-  if (std::exchange(owed_, false)) {
+  if (std::exchange(sync_pending_, false)) {
     store_.set_lose_syncs(false);
     store_.begin();
     CHECK(store_.commit());  // Covers the commits before it.
@@ -29,7 +29,7 @@ crdt::Transaction& LateStore::begin() {
 
 boost::system::result<void, node::CommitError> LateStore::commit() {
   store_.set_lose_syncs(true);
-  owed_ = true;
+  sync_pending_ = true;
   return store_.commit();
 }
 
@@ -44,15 +44,15 @@ ReplicaCluster::ReplicaCluster(std::size_t nodes, std::uint64_t seed, Options op
     auto node = std::make_unique<Node>();
     node->cluster = this;
     node->index = i;
-    node->config.letter = static_cast<char>('a' + i);
-    node->config.name = std::string(1, node->config.letter);
+    node->config.suffix = static_cast<char>('a' + i);
+    node->config.name = std::string(1, node->config.suffix);
     node->config.signing_secret = kSecret;
     node->config.admin_tokens = admin_tokens();
     node->config.reply_hold_max = options_.reply_hold_max;
     node->config.retention = options_.retention;
     if (i == 0) node->config.retention = options_.retention_of_first.value_or(options_.retention);
-    node->config.gossip.walk_after = options_.walk_after;
-    node->config.gossip.compare_every = options_.compare_every;
+    node->config.gossip.scrub_after = options_.scrub_after;
+    node->config.gossip.anti_entropy_every = options_.anti_entropy_every;
     node->config.slack_calls = static_cast<bool>(options_.slack);
     node->config.gossip.cluster = "test";
     node->config.gossip.identity = keys[i];
@@ -246,7 +246,7 @@ void ReplicaCluster::dial(Node& node, const std::string& address) {
   static_cast<void>(node.driver->submit(node::LinkOpened{here.second, address}));
 }
 
-void ReplicaCluster::close(const End& end, bool tell_both) {
+void ReplicaCluster::close(const End& end, bool notify_both) {
   const auto found = ends_.find(end);
   if (found == ends_.end()) return;
   const End other = found->second;
@@ -254,12 +254,12 @@ void ReplicaCluster::close(const End& end, bool tell_both) {
     ends_.erase(gone);
     inbox_.erase(gone);
   }
-  const auto tell = [this](const End& to) {
+  const auto notify = [this](const End& to) {
     if (!running(to.first)) return;
     static_cast<void>(nodes_[to.first]->driver->submit(node::LinkClosed{to.second, "reset"}));
   };
-  tell(other);
-  if (tell_both) tell(end);
+  notify(other);
+  if (notify_both) notify(end);
 }
 
 void ReplicaCluster::close_all(std::size_t index) {

@@ -22,22 +22,22 @@
 #include "node/engine/journal_rows.h"
 #include "node/engine/memory_store.h"
 #include "node/engine/write_behind.h"
-#include "simulation/disk/store_front.h"
+#include "simulation/disk/forwarding_store.h"
 
 namespace tests {
 
 // A store that lets effects out before they are durable: each commit holds only once the next
 // transaction begins. To the outside this is a driver that performs before it commits.
-class LateStore final : public simulation::StoreFront {
+class LateStore final : public simulation::ForwardingStore {
  public:
-  explicit LateStore(node::MemoryStore& store) : StoreFront(store), store_(store) {}
+  explicit LateStore(node::MemoryStore& store) : ForwardingStore(store), store_(store) {}
 
   crdt::Transaction& begin() override;
   [[nodiscard]] boost::system::result<void, node::CommitError> commit() override;
 
  private:
   node::MemoryStore& store_;
-  bool owed_ = false;
+  bool sync_pending_ = false;
 };
 
 struct SignedCommand {
@@ -54,8 +54,8 @@ class ReplicaCluster {
     std::chrono::milliseconds reply_hold_max{25};
     node::RetentionConfig retention;
     std::optional<node::RetentionConfig> retention_of_first;  // Where node 0 differs.
-    std::chrono::milliseconds walk_after = gossip::Config{}.walk_after;
-    std::chrono::milliseconds compare_every = gossip::Config{}.compare_every;
+    std::chrono::milliseconds scrub_after = gossip::Config{}.scrub_after;
+    std::chrono::milliseconds anti_entropy_every = gossip::Config{}.anti_entropy_every;
     // Takes the calls of all nodes' Web API, which make none without it. Returns what it answers;
     // nothing where the answer is still to come: submit_answer().
     std::function<std::optional<node::ApiAnswer>(std::size_t node, const node::ApiCall& call)>
@@ -140,7 +140,7 @@ class ReplicaCluster {
 
   void perform(Node& node, node::Effects effects);
   void dial(Node& node, const std::string& address);
-  void close(const End& end, bool tell_both);
+  void close(const End& end, bool notify_both);
   void close_all(std::size_t node);
   [[nodiscard]] bool quiet();
 

@@ -14,7 +14,7 @@ void restart_with(ReplicaCluster& cluster, std::size_t peer, Write write) {
   crdt::Repository repository;
   repository.use(cluster.store(peer).begin());
   CHECK(repository.open());
-  repository.begin_run({cluster.rng().next() | 1});
+  repository.begin_epoch({cluster.rng().next() | 1});
   write(repository);
   CHECK(cluster.store(peer).commit());
   cluster.start(peer);

@@ -29,7 +29,7 @@ StoreDigest ChangeLog::open(Transaction& txn) {
 }
 
 std::uint64_t ChangeLog::append(Transaction& txn, LogRow row) {
-  txn.put(keyspace::log(++head_), seal_value(encode(row)));
+  txn.put(keyspace::log(++head_), with_checksum(encode(row)));
   if (row.documents.size() + row.records.size() > kTailNamesMax) {
     tail_.clear();
   } else {
@@ -41,13 +41,13 @@ std::uint64_t ChangeLog::append(Transaction& txn, LogRow row) {
 
 void ChangeLog::overwrite(Transaction& txn, std::uint64_t seq, const LogRow& row) {
   tail_.clear();
-  txn.put(keyspace::log(seq), seal_value(encode(row)));
+  txn.put(keyspace::log(seq), with_checksum(encode(row)));
 }
 
 Result<LogRow> ChangeLog::read(Transaction& txn, std::uint64_t seq) {
-  const auto sealed = txn.get(keyspace::log(seq));
-  if (!sealed) return Error("row " + std::to_string(seq) + " of the replication log is missing");
-  return decode(seq, *sealed);
+  const auto raw = txn.get(keyspace::log(seq));
+  if (!raw) return Error("row " + std::to_string(seq) + " of the replication log is missing");
+  return decode(seq, *raw);
 }
 
 Result<void> ChangeLog::scan(Transaction& txn, std::uint64_t after, const Visitor& visit) {
@@ -59,9 +59,9 @@ Result<void> ChangeLog::scan(Transaction& txn, std::uint64_t after, const Visito
     return {};
   }
   std::optional<Error> error;
-  txn.scan(keyspace::log(after + 1), keyspace::log_end(), [&](BytesView key, BytesView sealed) {
+  txn.scan(keyspace::log(after + 1), keyspace::log_end(), [&](BytesView key, BytesView raw) {
     const std::uint64_t seq = from_big_endian(keyspace::tail_of(key));
-    const Result<LogRow> row = decode(seq, sealed);
+    const Result<LogRow> row = decode(seq, raw);
     if (!row) error = row.error();
     return row && visit(seq, *row);
   });
@@ -69,8 +69,8 @@ Result<void> ChangeLog::scan(Transaction& txn, std::uint64_t after, const Visito
   return {};
 }
 
-Result<LogRow> ChangeLog::decode(std::uint64_t seq, BytesView sealed) {
-  const Result<BytesView> value = open_value(sealed);
+Result<LogRow> ChangeLog::decode(std::uint64_t seq, BytesView raw) {
+  const Result<BytesView> value = verify_checksum(raw);
   Result<LogRow> row = value ? decode_log_row(*value) : value.error();
   if (!row) return corruption_.report_log_row(seq);
   return row;

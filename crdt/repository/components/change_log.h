@@ -37,7 +37,7 @@ class ChangeLog {
   // Visits the rows in (after, head] in order. Stops with an error at a corrupt row.
   [[nodiscard]] Result<void> scan(Transaction& txn, std::uint64_t after, const Visitor& visit);
   // Verifies and decodes the stored value of row `seq`.
-  [[nodiscard]] Result<LogRow> decode(std::uint64_t seq, BytesView sealed);
+  [[nodiscard]] Result<LogRow> decode(std::uint64_t seq, BytesView raw);
 
  private:
   CorruptionTracker& corruption_;

@@ -44,18 +44,21 @@ void CorruptionTracker::begin_epoch(Transaction& txn, ReplicaId epoch) {
   epoch_ = epoch;
   documents_.clear();
   std::vector<std::string> corrupt_states;
-  txn.scan(keyspace::damages(), keyspace::damages_end(), [&](BytesView row, BytesView sealed) {
-    const std::string key(keyspace::tail_of(row));
-    const Result<BytesView> value = open_value(sealed);
-    Result<Damage> damage = value ? decode_damage(*value) : value.error();
-    if (!damage) {
-      corrupt_states.push_back(key);
-      return true;
-    }
-    if (!damage->healed) damage->asked.clear();  // The copies that they sent were not stored.
-    documents_.emplace(key, std::move(*damage));
-    return true;
-  });
+  txn.scan(keyspace::corruption_flags(), keyspace::corruption_flags_end(),
+           [&](BytesView row, BytesView raw) {
+             const std::string key(keyspace::tail_of(row));
+             const Result<BytesView> value = verify_checksum(raw);
+             Result<CorruptDocument> state =
+                 value ? decode_corrupt_document(*value) : value.error();
+             if (!state) {
+               corrupt_states.push_back(key);
+               return true;
+             }
+             if (!state->repaired)
+               state->answered.clear();  // The copies that they sent were not stored.
+             documents_.emplace(key, std::move(*state));
+             return true;
+           });
   for (const std::string& key : corrupt_states) std::ignore = report_document(txn, key);
   scrub_due_ = scrub_due_ || !documents_.empty();
 }
@@ -65,8 +68,8 @@ Error CorruptionTracker::report_document(Transaction& txn, const std::string& ke
   if (epoch_ == ReplicaId{} || is_unreadable(key)) return error;
   ++counts_.found;
   DocumentRemains remains = read_document_remains(txn, key);
-  Damage damage{epoch_, remains.header_lost, false, std::move(remains.known), {}, {}};
-  documents_.insert_or_assign(key, std::move(damage));
+  CorruptDocument state{epoch_, remains.header_lost, false, std::move(remains.known), {}, {}};
+  documents_.insert_or_assign(key, std::move(state));
   save(txn, key);
   messages_.push_back(error.message + "; requesting it from other peers");
   return error;
@@ -94,9 +97,9 @@ Error CorruptionTracker::report_log_row(std::uint64_t seq) {
 
 void CorruptionTracker::add_answer(Transaction& txn, const std::string& key, const Bytes& peer,
                                    const Fragment* copy) {
-  Damage& damage = documents_.at(key);
-  if (!damage.healed && copy != nullptr) damage.gathered.merge(*copy);
-  damage.asked.insert(peer);
+  CorruptDocument& state = documents_.at(key);
+  if (!state.repaired && copy != nullptr) state.gathered.merge(*copy);
+  state.answered.insert(peer);
   save(txn, key);
 }
 
@@ -106,32 +109,32 @@ Document CorruptionTracker::take_gathered(const std::string& key) {
 
 void CorruptionTracker::document_repaired(Transaction& txn, const std::string& key, bool complete,
                                           const std::vector<std::string>& lost_groups) {
-  documents_.at(key).healed = true;
+  documents_.at(key).repaired = true;
   save(txn, key);
-  ++counts_.healed;
+  ++counts_.repaired;
   if (!complete) ++counts_.lost;
   messages_.push_back("document " + key + " was repaired" + repair_outcome(complete, lost_groups));
 }
 
-void CorruptionTracker::forget_document(Transaction& txn, const std::string& key) {
-  txn.erase(keyspace::damage(key));
+void CorruptionTracker::stop_tracking(Transaction& txn, const std::string& key) {
+  txn.erase(keyspace::corruption_flag(key));
   documents_.erase(key);
 }
 
 void CorruptionTracker::remove_answer(Transaction& txn, const std::string& key, const Bytes& peer) {
   const auto found = documents_.find(key);
-  if (found != documents_.end() && found->second.asked.erase(peer) != 0) save(txn, key);
+  if (found != documents_.end() && found->second.answered.erase(peer) != 0) save(txn, key);
 }
 
 void CorruptionTracker::document_restored_from_cache(const std::string& key) {
   ++counts_.found;
-  ++counts_.healed;
+  ++counts_.repaired;
   messages_.push_back("document " + key +
                       " was damaged in this peer's store; it was repaired from memory");
 }
 
 void CorruptionTracker::record_repaired(const Bytes& key) {
-  ++counts_.healed;
+  ++counts_.repaired;
   if (records_.erase(key) == 0) ++counts_.found;
   messages_.push_back("record " + printable_key(key) + " was repaired from another peer");
 }
@@ -144,21 +147,21 @@ void CorruptionTracker::record_lost(const Bytes& key) {
 
 void CorruptionTracker::log_row_repaired(std::uint64_t seq) {
   log_rows_.erase(seq);
-  ++counts_.healed;
+  ++counts_.repaired;
 }
 
 bool CorruptionTracker::is_unreadable(const std::string& key) const {
   const auto found = documents_.find(key);
-  return found != documents_.end() && !found->second.healed;
+  return found != documents_.end() && !found->second.repaired;
 }
 
 std::size_t CorruptionTracker::unreadable_documents() const {
-  const auto unrepaired = [](const auto& entry) { return !entry.second.healed; };
+  const auto unrepaired = [](const auto& entry) { return !entry.second.repaired; };
   return static_cast<std::size_t>(std::count_if(documents_.begin(), documents_.end(), unrepaired));
 }
 
 void CorruptionTracker::save(Transaction& txn, const std::string& key) {
-  txn.put(keyspace::damage(key), seal_value(encode(documents_.at(key))));
+  txn.put(keyspace::corruption_flag(key), with_checksum(encode(documents_.at(key))));
 }
 
 }  // namespace crdt

@@ -16,7 +16,7 @@
 #include "crdt/document/delta.h"
 #include "crdt/document/document.h"
 #include "crdt/document/dot.h"
-#include "crdt/repository/damage.h"
+#include "crdt/repository/corruption.h"
 #include "crdt/repository/transaction.h"
 
 namespace crdt {
@@ -42,7 +42,7 @@ class CorruptionTracker {
   // `complete` is false if no peer had all of the document. `lost_groups` are its corrupt rows.
   void document_repaired(Transaction& txn, const std::string& key, bool complete,
                          const std::vector<std::string>& lost_groups);
-  void forget_document(Transaction& txn, const std::string& key);
+  void stop_tracking(Transaction& txn, const std::string& key);
   // Requires another answer from `peer`, if the document is tracked.
   void remove_answer(Transaction& txn, const std::string& key, const Bytes& peer);
   void document_restored_from_cache(const std::string& key);

@@ -21,7 +21,7 @@ void erase_peer_cursors(Transaction& txn);
 
 // Stores `basis`, which identifies the rules for validating peers' changes. If it replaces another
 // basis, erases the peer cursors and returns true.
-bool set_validation_basis(Transaction& txn, BytesView basis);
+bool write_validation_basis(Transaction& txn, BytesView basis);
 
 [[nodiscard]] std::optional<std::uint64_t> read_feature_cursor(Transaction& txn,
                                                                std::string_view feature);

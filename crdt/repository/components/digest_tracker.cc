@@ -21,7 +21,7 @@ void DigestTracker::Sums::add(BytesView row, bool is_new, std::uint64_t differen
 }
 
 void DigestTracker::open(Transaction& txn) {
-  valid_ = !txn.get(keyspace::uncounted());
+  valid_ = !txn.get(keyspace::digest_invalid());
   recount_due_ = recount_due_ || !valid_;
 }
 
@@ -45,7 +45,7 @@ void DigestTracker::remove_corrupt(Transaction& txn, BytesView row) {
 
 void DigestTracker::invalidate(Transaction& txn) {
   recount_due_ = true;
-  if (std::exchange(valid_, false)) txn.put(keyspace::uncounted(), {});
+  if (std::exchange(valid_, false)) txn.put(keyspace::digest_invalid(), {});
 }
 
 void DigestTracker::begin_recount() {
@@ -74,7 +74,7 @@ bool DigestTracker::finish_recount(Transaction& txn, bool complete) {
   counted_ = complete;
   if (!complete) return false;
   // After an invalidation during this recount, only the next one makes the digest valid.
-  if (!recount_due_ && !std::exchange(valid_, true)) txn.erase(keyspace::uncounted());
+  if (!recount_due_ && !std::exchange(valid_, true)) txn.erase(keyspace::digest_invalid());
   return std::exchange(sums_.digest, result.digest) != result.digest;
 }
 

@@ -28,10 +28,10 @@ std::vector<Leaf> DocumentCache::Slot::read_group(std::string_view name) {
   return *std::move(leaves);
 }
 
-std::vector<HandledMark> DocumentCache::Slot::read_marks() {
-  Result<std::vector<HandledMark>> marks = read_document_marks(*cache.txn_, key);
-  if (!marks) throw UnreadableRow(key);
-  return *std::move(marks);
+std::vector<IdempotencyMarker> DocumentCache::Slot::read_markers() {
+  Result<std::vector<IdempotencyMarker>> markers = read_document_markers(*cache.txn_, key);
+  if (!markers) throw UnreadableRow(key);
+  return *std::move(markers);
 }
 
 DocumentCache::IndexKey DocumentCache::index_key(std::string_view key) {

@@ -61,7 +61,7 @@ class DocumentCache {
 
     std::string_view document_key() const override { return key; }
     std::vector<Leaf> read_group(std::string_view name) override;
-    std::vector<HandledMark> read_marks() override;
+    std::vector<IdempotencyMarker> read_markers() override;
 
     const DocumentCache& cache;
     const std::string key;

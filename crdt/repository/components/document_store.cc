@@ -43,19 +43,19 @@ Result<Document> DocumentStore::copy(Transaction& txn, const std::string& key) {
 }
 
 Result<Fragment> DocumentStore::fragment(Transaction& txn, const std::string& key,
-                                         const VersionVector& asker) {
-  if (const CachedDocument* entry = fully_cached(key)) return entry->document.fragment(asker);
+                                         const VersionVector& requester) {
+  if (const CachedDocument* entry = fully_cached(key)) return entry->document.fragment(requester);
   const Result<LoadedDocument> loaded = read(txn, key);
   if (!loaded) return loaded.error();
-  return loaded->document.fragment(asker);
+  return loaded->document.fragment(requester);
 }
 
 Result<VersionVector> DocumentStore::version(Transaction& txn, const std::string& key) {
-  if (const CachedDocument* entry = cached(key)) return entry->document.context();
+  if (const CachedDocument* entry = cached(key)) return entry->document.version();
   if (corruption_.is_unreadable(key)) return corruption_.report_document(txn, key);
   Result<DocumentHeader> header = read_document_header(txn, key);
   if (!header) return corruption_.report_document(txn, key);
-  return std::move(header->context);
+  return std::move(header->version);
 }
 
 Result<std::uint64_t> DocumentStore::last_seq(Transaction& txn, const std::string& key) {
@@ -117,7 +117,7 @@ std::size_t DocumentStore::list(Transaction& txn, Bytes& from, BytesView until,
     from = keyspace::document_end(first->key);
     ++count;
     if (first->header && !corruption_.is_unreadable(first->key)) {
-      visit(first->key, &first->header->context);
+      visit(first->key, &first->header->version);
     }
   }
   return count;
@@ -126,12 +126,12 @@ std::size_t DocumentStore::list(Transaction& txn, Bytes& from, BytesView until,
 bool DocumentStore::apply(Transaction& txn, const std::string& key, CachedDocument& entry,
                           const Delta& delta, ReplicaId self, std::uint64_t seq) {
   Document& document = entry.document;
-  const bool own = delta.advance.of(self) > document.context().of(self);
+  const bool own = delta.advance.of(self) > document.version().of(self);
   const auto before = document.empty() ? std::nullopt : std::optional(document_hash(key, document));
   Touched touched;
   if (document.apply(delta, &touched) != Applied::kApplied) return false;
   entry.seq = seq;
-  if (own) entry.previous = document.context();
+  if (own) entry.previous = document.version();
   digest_.update(keyspace::document_begin(key), before, document_hash(key, document));
   write_document(txn, key, document, seq, touched);
   return true;
@@ -157,12 +157,12 @@ Result<std::optional<Bytes>> DocumentStore::export_rows(Transaction& txn, const 
 
 bool DocumentStore::import_rows(Transaction& txn, const std::string& key,
                                 const StoredDocument& stored, std::uint64_t seq) {
-  if (!stored.as_here() || cached(key) != nullptr || corruption_.documents().contains(key) ||
-      !import_document(txn, key, stored, seq)) {
+  if (!stored.has_local_layout() || cached(key) != nullptr ||
+      corruption_.documents().contains(key) || !import_document(txn, key, stored, seq)) {
     return false;
   }
   digest_.update(keyspace::document_begin(key), std::nullopt,
-                 document_hash(key, stored.context(), stored.leaf_sum()));
+                 document_hash(key, stored.version(), stored.leaf_sum()));
   return true;
 }
 

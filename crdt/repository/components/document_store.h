@@ -46,7 +46,7 @@ class DocumentStore {
 
   [[nodiscard]] Result<Document> copy(Transaction& txn, const std::string& key);
   [[nodiscard]] Result<Fragment> fragment(Transaction& txn, const std::string& key,
-                                          const VersionVector& asker);
+                                          const VersionVector& requester);
   // These two read only the header.
   [[nodiscard]] Result<VersionVector> version(Transaction& txn, const std::string& key);
   [[nodiscard]] Result<std::uint64_t> last_seq(Transaction& txn, const std::string& key);

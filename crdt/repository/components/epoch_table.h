@@ -26,7 +26,7 @@ class EpochTable {
 
   // Records that the peer `witness` detected a VM snapshot rollback of the current epoch. The next
   // begin() voids all cursors into this epoch and erases this store's peer cursors.
-  static void disown(Transaction& txn, BytesView witness);
+  static void record_rollback(Transaction& txn, BytesView witness);
   // The witness against the previous epoch, or empty if it was not disowned.
   [[nodiscard]] const Bytes& witness() const { return witness_; }
 

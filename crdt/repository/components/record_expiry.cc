@@ -8,18 +8,18 @@
 namespace crdt {
 
 void RecordExpiry::open(Transaction& txn) {
-  const Result<LoadedDocument> loaded = read_document(txn, std::string(kHorizonKey));
-  if (loaded) cutoff_.join(Horizon(loaded->document));
+  const Result<LoadedDocument> loaded = read_document(txn, std::string(kCutoffKey));
+  if (loaded) cutoff_.join(RetentionCutoff(loaded->document));
 }
 
 bool RecordExpiry::follow(const std::string& key, const Document& document) {
-  return key == kHorizonKey && cutoff_.join(Horizon(document));
+  return key == kCutoffKey && cutoff_.join(RetentionCutoff(document));
 }
 
 bool RecordExpiry::expired(BytesView key, BytesView value) const {
   if (cutoff_.empty() || !origin_of_) return false;
-  const std::optional<Origin> origin = origin_of_(key, value);
-  return origin && cutoff_.hides(*origin);
+  const std::optional<RecordOrigin> origin = origin_of_(key, value);
+  return origin && cutoff_.has_expired(*origin);
 }
 
 void RecordExpiry::purge(Transaction& txn, const std::vector<Bytes>& keys) {

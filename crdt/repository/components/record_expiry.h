@@ -1,4 +1,4 @@
-// Applies the retention cutoff (crdt/repository/horizon.h) to records.
+// Applies the retention cutoff (crdt/repository/retention_cutoff.h) to records.
 //
 // A record is expired as soon as the cutoff passes it, on every peer alike. Purging its row later
 // has no visible effect.
@@ -14,7 +14,7 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/instant.h"
 #include "crdt/document/document.h"
-#include "crdt/repository/horizon.h"
+#include "crdt/repository/retention_cutoff.h"
 #include "crdt/repository/transaction.h"
 
 namespace crdt {
@@ -22,7 +22,7 @@ namespace crdt {
 class RecordExpiry {
  public:
   // Returns nothing for a record that never expires.
-  using OriginOf = std::function<std::optional<Origin>(BytesView key, BytesView value)>;
+  using OriginOf = std::function<std::optional<RecordOrigin>(BytesView key, BytesView value)>;
 
   // No record expires if `origin_of` is empty.
   explicit RecordExpiry(OriginOf origin_of) : origin_of_(std::move(origin_of)) {}
@@ -31,7 +31,7 @@ class RecordExpiry {
   void open(Transaction& txn);
   // Must follow every change to a document. Returns true if the change advanced the cutoff.
   [[nodiscard]] bool follow(const std::string& key, const Document& document);
-  [[nodiscard]] const Horizon& cutoff() const { return cutoff_; }
+  [[nodiscard]] const RetentionCutoff& cutoff() const { return cutoff_; }
 
   [[nodiscard]] bool expired(BytesView key, BytesView value) const;
   // Erases the rows of expired records.
@@ -50,7 +50,7 @@ class RecordExpiry {
   void lower(std::optional<WallTime>& oldest, BytesView key, BytesView value) const;
 
   OriginOf origin_of_;
-  Horizon cutoff_;
+  RetentionCutoff cutoff_;
   std::optional<WallTime> oldest_;
   std::optional<WallTime> recounted_oldest_;
   std::uint64_t purged_ = 0;

@@ -14,10 +14,10 @@ bool RecordStore::insert(Transaction& txn, const Record& record) {
   if (expiry_.expired(record.key, record.value)) return false;
   const Bytes row = keyspace::record(record.key);
   std::optional<std::uint64_t> before;
-  if (const auto sealed = txn.get(row)) {
-    const Result<BytesView> held = open_value(*sealed);
+  if (const auto raw = txn.get(row)) {
+    const Result<BytesView> held = verify_checksum(*raw);
     if (!held) {
-      txn.put(row, seal_value(record.value));
+      txn.put(row, with_checksum(record.value));
       digest_.replace_corrupt(txn, row, record_hash(record.key, record.value));
       corruption_.record_repaired(record.key);
       return true;
@@ -27,7 +27,7 @@ bool RecordStore::insert(Transaction& txn, const Record& record) {
   }
   ByteWriter value;
   value.reserve(record.value.size() + kChecksumBytes).bytes(record.value);
-  txn.put(row, seal_value(value.take()));
+  txn.put(row, with_checksum(value.take()));
   digest_.update(row, before, record_hash(record.key, record.value));
   if (digest_.counted()) expiry_.include_in_oldest(record.key, record.value);
   if (digest_.recounting()) expiry_.include_in_recount(record.key, record.value);
@@ -38,7 +38,7 @@ bool RecordStore::insert(Transaction& txn, const Record& record) {
 bool RecordStore::rename(Transaction& txn, const Bytes& key, const Bytes& new_key) {
   const Result<std::optional<Bytes>> value = get(txn, key);
   if (!value || !*value) return false;
-  txn.put(keyspace::record(new_key), seal_value(**value));
+  txn.put(keyspace::record(new_key), with_checksum(**value));
   txn.erase(keyspace::record(key));
   digest_.update(keyspace::record(key), record_hash(key, **value), 0);
   digest_.update(keyspace::record(new_key), 0, record_hash(new_key, **value));
@@ -46,9 +46,9 @@ bool RecordStore::rename(Transaction& txn, const Bytes& key, const Bytes& new_ke
 }
 
 Result<std::optional<Bytes>> RecordStore::get(Transaction& txn, BytesView key) {
-  const auto sealed = txn.get(keyspace::record(key));
-  if (!sealed) return std::optional<Bytes>();
-  const Result<BytesView> value = open_value(*sealed);
+  const auto raw = txn.get(keyspace::record(key));
+  if (!raw) return std::optional<Bytes>();
+  const Result<BytesView> value = verify_checksum(*raw);
   if (!value) return corruption_.report_record(key);
   if (expiry_.expired(key, *value)) return std::optional<Bytes>();
   return std::optional<Bytes>(Bytes(*value));
@@ -58,10 +58,10 @@ Result<void> RecordStore::scan(Transaction& txn, BytesView prefix, BytesView fir
                                const Visitor& visit) {
   std::optional<Error> error;
   const Bytes row_prefix = keyspace::record(prefix);
-  txn.scan(keyspace::record(std::max(prefix, first)), {}, [&](BytesView row, BytesView sealed) {
+  txn.scan(keyspace::record(std::max(prefix, first)), {}, [&](BytesView row, BytesView raw) {
     if (!row.starts_with(row_prefix)) return false;
     const BytesView key = keyspace::tail_of(row);
-    const Result<BytesView> value = open_value(sealed);
+    const Result<BytesView> value = verify_checksum(raw);
     if (!value) error = corruption_.report_record(key);
     return !value || expiry_.expired(key, *value) || visit(key, *value);
   });
@@ -73,13 +73,13 @@ Bytes RecordStore::list(Transaction& txn, BytesView from, BytesView until, std::
                         const std::function<void(BytesView key)>& visit) const {
   Bytes next;
   std::size_t count = 0;
-  txn.scan(from, until, [&](BytesView row, BytesView sealed) {
+  txn.scan(from, until, [&](BytesView row, BytesView raw) {
     if (count++ == count_max) {
       next = row;
       return false;
     }
     const BytesView key = keyspace::tail_of(row);
-    const Result<BytesView> value = open_value(sealed);
+    const Result<BytesView> value = verify_checksum(raw);
     if (value && !expiry_.expired(key, *value)) visit(key);
     return true;
   });

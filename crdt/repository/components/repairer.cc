@@ -18,10 +18,10 @@ bool all_answered(const std::set<Bytes>& peers, const std::set<Bytes>& answered)
 
 // Writes the leaves that `document` does not cover into it, with new dots of `self`.
 void salvage(Document& document, const std::vector<Leaf>& leaves, ReplicaId self) {
-  Delta delta{document.context(), {}, {}, {}};
-  std::uint64_t counter = document.context().of(self);
+  Delta delta{document.version(), {}, {}, {}};
+  std::uint64_t counter = document.version().of(self);
   for (const Leaf& leaf : leaves) {
-    if (document.context().covers(leaf.dot)) continue;
+    if (document.version().covers(leaf.dot)) continue;
     delta.written.push_back(leaf);
     delta.written.back().dot = Dot{self, ++counter};
   }
@@ -36,7 +36,7 @@ void Repairer::receive_document(Transaction& txn, const std::string& key, const 
                                 const std::set<Bytes>& peers, const Fragment* copy) {
   if (!corruption_.documents().contains(key)) return;
   // A partial copy answers a request from before the corruption was detected.
-  if (corruption_.is_unreadable(key) && copy != nullptr && !copy->asker.empty()) return;
+  if (corruption_.is_unreadable(key) && copy != nullptr && !copy->requester.empty()) return;
   corruption_.add_answer(txn, key, peer, copy);
   advance_document(txn, key, peers);
 }
@@ -50,7 +50,7 @@ void Repairer::receive_record_miss(Transaction& txn, const Bytes& key, const Byt
 
 void Repairer::reconsider(Transaction& txn, const std::set<Bytes>& peers) {
   std::vector<std::string> documents;
-  for (const auto& [key, damage] : corruption_.documents()) documents.push_back(key);
+  for (const auto& [key, state] : corruption_.documents()) documents.push_back(key);
   for (const std::string& key : documents) advance_document(txn, key, peers);
   std::vector<Bytes> records;
   for (const auto& [key, answered] : corruption_.records()) {
@@ -61,19 +61,19 @@ void Repairer::reconsider(Transaction& txn, const std::set<Bytes>& peers) {
 
 void Repairer::advance_document(Transaction& txn, const std::string& key,
                                 const std::set<Bytes>& peers) {
-  const Damage& damage = corruption_.documents().at(key);
-  const bool last_answer = all_answered(peers, damage.asked);
-  if (!damage.healed) {
-    const VersionVector& gathered = damage.gathered.context();
-    const bool complete = gathered.covers(damage.known) && !gathered.empty();
+  const CorruptDocument& state = corruption_.documents().at(key);
+  const bool last_answer = all_answered(peers, state.answered);
+  if (!state.repaired) {
+    const VersionVector& gathered = state.gathered.version();
+    const bool complete = gathered.covers(state.known) && !gathered.empty();
     if (!complete && !last_answer) return;
-    if ((!complete || damage.header_lost) && damage.found_in == epochs_.current()) {
+    if ((!complete || state.header_lost) && state.found_in == epochs_.current()) {
       epochs_.request_new();
       return;
     }
     rebuild_document(txn, key, complete);
   }
-  if (last_answer) corruption_.forget_document(txn, key);
+  if (last_answer) corruption_.stop_tracking(txn, key);
 }
 
 void Repairer::rebuild_document(Transaction& txn, const std::string& key, bool complete) {

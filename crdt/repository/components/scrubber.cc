@@ -62,24 +62,24 @@ std::size_t Scrubber::read_log_and_records(Transaction& txn, Pass& pass, std::si
   std::size_t rows = 0;
   const auto scan = [&](const Bytes& begin, const Bytes& end, const auto& read) {
     const Bytes from = std::max(pass.next_row, begin);
-    txn.scan(from, end, [&](BytesView row, BytesView sealed) {
+    txn.scan(from, end, [&](BytesView row, BytesView raw) {
       if (rows == rows_max) return false;
       ++rows;
       pass.next_row.assign(row).append(1, '\0');
-      read(keyspace::tail_of(row), sealed);
+      read(keyspace::tail_of(row), raw);
       return true;
     });
   };
   std::vector<std::pair<std::uint64_t, LogRow>> log_rows;
-  scan(keyspace::log(0), keyspace::log_end(), [&](BytesView key, BytesView sealed) {
-    Result<LogRow> row = log_.decode(from_big_endian(key), sealed);
+  scan(keyspace::log(0), keyspace::log_end(), [&](BytesView key, BytesView raw) {
+    Result<LogRow> row = log_.decode(from_big_endian(key), raw);
     if (!row) return;
     pass.rebuilder.add_log_row(*row);
     log_rows.emplace_back(from_big_endian(key), std::move(*row));
   });
   std::vector<Bytes> expired;
-  const auto read_record = [&](BytesView key, BytesView sealed) {
-    const Result<BytesView> value = open_value(sealed);
+  const auto read_record = [&](BytesView key, BytesView raw) {
+    const Result<BytesView> value = verify_checksum(raw);
     if (!value) {
       std::ignore = corruption_.report_record(key);
     } else if (expiry_.expired(key, *value)) {

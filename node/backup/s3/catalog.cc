@@ -5,7 +5,7 @@
 #include <tuple>
 #include <utility>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "node/os/clock.h"
 #include "slack/text/ascii.h"
 
@@ -20,7 +20,7 @@ constexpr std::size_t kBackupTimeBytes = 16;  // As in 20261120T232413Z.
 crdt::WallTime backup_time_in(std::string_view name) {
   namespace chrono = std::chrono;
   const auto field = [name](std::size_t at, std::size_t size) {
-    return crdt::number_in<std::uint16_t>(name.substr(at, size)).value_or(0);
+    return crdt::parse_integer<std::uint16_t>(name.substr(at, size)).value_or(0);
   };
   const chrono::year_month_day date{chrono::year(std::clamp<int>(field(0, 4), 1970, 2200)),
                                     chrono::month(field(4, 2)), chrono::day(field(6, 2))};

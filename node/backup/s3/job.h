@@ -22,7 +22,7 @@ inline constexpr const char* kBackupMakerFile = "backup.id";
 
 struct BackupJob {
   S3Config s3;
-  StorePlace place;
+  StoreLocation place;
   std::string maker;       // See node/backup/s3/catalog.h.
   bool list_only = false;  // Only finds the time of the newest backup.
 };

@@ -16,7 +16,7 @@
 #include <utility>
 
 #include "node/backup/s3/catalog.h"
-#include "node/backup/soundness.h"
+#include "node/backup/source_check.h"
 
 namespace node {
 namespace {
@@ -110,14 +110,16 @@ crdt::Result<std::vector<StoredBackup>> restorable_backups(BlockingS3Client& s3,
 }  // namespace
 
 crdt::Result<BackupReport> upload_backup(BlockingS3Client& s3, const S3Object& object,
-                                         const StorePlace& place, std::uint64_t bytes_per_second,
+                                         const StoreLocation& place, std::uint64_t bytes_per_second,
                                          S3Upload::Options upload, const OnProgress& on_progress) {
   std::error_code error;
   const std::uint64_t size = std::filesystem::file_size(place.data_dir + "/data.mdb", error);
   upload.part_bytes = S3Upload::part_bytes_for((error ? 0 : size) + kJournalAllowanceBytes);
   S3BackupOutput output(s3, object, std::move(upload));
   BackupOptions options{place.data_dir, bytes_per_second};
-  options.require_sound = [&place](crdt::Transaction& txn) { return check_sound(txn, place); };
+  options.check_integrity = [&place](crdt::Transaction& txn) {
+    return check_backup_source(txn, place);
+  };
   return write_backup(output, options, on_progress);
 }
 

@@ -15,7 +15,7 @@ namespace node {
 //
 // Replaces the handlers of SIGINT and SIGTERM while it runs. The first signal aborts the upload.
 [[nodiscard]] crdt::Result<BackupReport> upload_backup(BlockingS3Client& s3, const S3Object& object,
-                                                       const StorePlace& place,
+                                                       const StoreLocation& place,
                                                        std::uint64_t bytes_per_second,
                                                        S3Upload::Options upload,
                                                        const OnProgress& on_progress);

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "crdt/base/check.h"
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/text/ascii.h"
 
 namespace node::bench {
@@ -38,15 +38,15 @@ void AnswerReader::reset() {
 
 std::string_view AnswerReader::body() const { return std::string_view(bytes_).substr(head_bytes_); }
 
-AnswerReader::State AnswerReader::broken(std::string_view problem) {
+AnswerReader::State AnswerReader::invalid(std::string_view problem) {
   problem_ = problem;
-  return State::kBroken;
+  return State::kInvalid;
 }
 
 AnswerReader::State AnswerReader::put(std::string_view bytes) {
   CHECK(problem_.empty());
   bytes_ += bytes;
-  if (bytes_.size() > kAnswerBytesMax) return broken("an answer above 1 MiB");
+  if (bytes_.size() > kAnswerBytesMax) return invalid("an answer above 1 MiB");
   return read();
 }
 
@@ -62,7 +62,7 @@ AnswerReader::State AnswerReader::read() {
   }
   if (chunked_) return read_chunks();
   const std::size_t whole = head_bytes_ + body_bytes_;
-  if (bytes_.size() > whole) return broken("extra bytes after the response");
+  if (bytes_.size() > whole) return invalid("extra bytes after the response");
   return bytes_.size() == whole ? State::kDone : State::kMore;
 }
 
@@ -70,10 +70,10 @@ AnswerReader::State AnswerReader::read() {
 AnswerReader::State AnswerReader::read_head(std::size_t end) {
   const std::string_view head = std::string_view(bytes_).substr(0, end + kEndOfLine.size());
   if (!head.starts_with(kHttpVersion) || head.size() < kStatusAt + 3) {
-    return broken("not an HTTP/1.1 answer");
+    return invalid("not an HTTP/1.1 answer");
   }
-  const auto status = crdt::number_in<int>(head.substr(kStatusAt, 3));
-  if (!status) return broken("not an HTTP/1.1 answer");
+  const auto status = crdt::parse_integer<int>(head.substr(kStatusAt, 3));
+  if (!status) return invalid("not an HTTP/1.1 answer");
   status_ = *status;
   bool bounded = status_ < 200 || status_ == 204 || status_ == 304;
   std::size_t at = head.find(kEndOfLine) + kEndOfLine.size();
@@ -82,12 +82,12 @@ AnswerReader::State AnswerReader::read_head(std::size_t end) {
     const std::string_view line = head.substr(at, line_end - at);
     at = line_end + kEndOfLine.size();
     const std::size_t colon = line.find(':');
-    if (colon == std::string_view::npos) return broken("a header without a colon");
+    if (colon == std::string_view::npos) return invalid("a header without a colon");
     const std::string_view name = line.substr(0, colon);
     const std::string_view value = trimmed(line.substr(colon + 1));
     if (is_word(name, "content-length")) {
-      const auto length = crdt::number_in<std::size_t>(value);
-      if (!length || *length > kAnswerBytesMax) return broken("an unusable Content-Length");
+      const auto length = crdt::parse_integer<std::size_t>(value);
+      if (!length || *length > kAnswerBytesMax) return invalid("an unusable Content-Length");
       body_bytes_ = *length;
       bounded = true;
     } else if (is_word(name, "transfer-encoding")) {
@@ -96,7 +96,7 @@ AnswerReader::State AnswerReader::read_head(std::size_t end) {
       closes_ = is_word(value, "close");
     }
   }
-  if (!bounded) return broken("an answer without a length");
+  if (!bounded) return invalid("an answer without a length");
   head_bytes_ = chunk_at_ = end + kEndOfHead.size();
   return State::kDone;
 }
@@ -106,14 +106,14 @@ AnswerReader::State AnswerReader::read_chunks() {
     const std::size_t line_end = bytes_.find(kEndOfLine, chunk_at_);
     if (line_end == std::string::npos) return State::kMore;
     const std::string_view line(bytes_.data() + chunk_at_, line_end - chunk_at_);
-    const auto size = crdt::number_in<std::size_t>(trimmed(line.substr(0, line.find(';'))), 16);
-    if (!size || *size > kAnswerBytesMax) return broken("an unusable chunk size");
+    const auto size = crdt::parse_integer<std::size_t>(trimmed(line.substr(0, line.find(';'))), 16);
+    if (!size || *size > kAnswerBytesMax) return invalid("an unusable chunk size");
     if (*size == 0) {
       // Trailers, if any, end with an empty line.
       const std::size_t end = bytes_.find(kEndOfHead, line_end);
       if (end == std::string::npos) return State::kMore;
       const bool whole = end + kEndOfHead.size() == bytes_.size();
-      return whole ? State::kDone : broken("extra bytes after the response");
+      return whole ? State::kDone : invalid("extra bytes after the response");
     }
     const std::size_t next = line_end + kEndOfLine.size() + *size + kEndOfLine.size();
     if (bytes_.size() < next) return State::kMore;

@@ -6,7 +6,7 @@
 // Shape    sans-IO. put() until kDone, then status() and body(), then reset() for the next one.
 //          Content-Length or chunks; interim answers (100) are skipped.
 // Size     an answer of kAnswerBytesMax at most.
-// Errors   kBroken, and problem() says why in one phrase; nothing after it can be trusted.
+// Errors   kInvalid, and problem() says why in one phrase; nothing after it can be trusted.
 // Source   RFC 9112, sections 4, 6 and 7.
 #pragma once
 
@@ -21,7 +21,7 @@ class AnswerReader {
   // Far above any answer of a slash command: Slack takes less than 100 kB.
   static constexpr std::size_t kAnswerBytesMax = 1 << 20;
 
-  enum class State { kMore, kDone, kBroken };
+  enum class State { kMore, kDone, kInvalid };
 
   // REQUIRES the answer is neither done nor broken. Bytes behind its end make it broken: nobody
   // asked for them.
@@ -38,7 +38,7 @@ class AnswerReader {
   State read();
   State read_head(std::size_t end);
   State read_chunks();
-  State broken(std::string_view problem);
+  State invalid(std::string_view problem);
 
   std::string bytes_;
   std::size_t head_bytes_ = 0;  // 0 until the head is whole.

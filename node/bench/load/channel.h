@@ -53,7 +53,7 @@ class Channel {
     slack::fake::Served result = handle(text, trigger);
     CHECK(result.delta.has_value());
     CHECK(document_.apply(*result.delta) == crdt::Applied::kApplied);
-    previous_ = document_.context();
+    previous_ = document_.version();
     return std::move(*result.delta);
   }
 
@@ -67,7 +67,7 @@ class Channel {
 
   void take(const crdt::Delta& delta) { CHECK(document_.apply(delta) != crdt::Applied::kGap); }
   void learn_from(const Channel& other) {
-    CHECK(document_.merge(other.document_.fragment(document_.context())).has_value());
+    CHECK(document_.merge(other.document_.fragment(document_.version())).has_value());
   }
 
  private:

@@ -18,7 +18,7 @@ namespace node::bench {
 namespace {
 
 constexpr std::size_t kPageBytes = 4096;  // What LMDB and the disk write at once.
-constexpr std::chrono::milliseconds kWatchEvery{3};
+constexpr std::chrono::milliseconds kSyncEvery{3};
 
 crdt::Error cannot_write(const std::filesystem::path& path) {
   return crdt::Error("cannot write to " + path.string() + ": " + std::strerror(errno));
@@ -74,30 +74,31 @@ crdt::Result<double> fdatasync_per_second(const std::filesystem::path& folder,
   return static_cast<double>(count) / std::chrono::duration<double>(now - began).count();
 }
 
-DiskWatch::DiskWatch(std::unique_ptr<SyncedPage> page)
+SyncLatencyMonitor::SyncLatencyMonitor(std::unique_ptr<SyncedPage> page)
     : page_(std::move(page)), thread_([this] { run(); }) {}
 
-crdt::Result<std::unique_ptr<DiskWatch>> DiskWatch::start(const std::filesystem::path& folder) {
+crdt::Result<std::unique_ptr<SyncLatencyMonitor>> SyncLatencyMonitor::start(
+    const std::filesystem::path& folder) {
   auto page = SyncedPage::make(folder);
   if (!page) return page.error();
-  return std::unique_ptr<DiskWatch>(new DiskWatch(std::move(*page)));
+  return std::unique_ptr<SyncLatencyMonitor>(new SyncLatencyMonitor(std::move(*page)));
 }
 
-crdt::Result<std::chrono::nanoseconds> DiskWatch::end() {
-  ends_ = true;
+crdt::Result<std::chrono::nanoseconds> SyncLatencyMonitor::end() {
+  stopping_ = true;
   if (thread_.joinable()) thread_.join();
   if (!written_) return written_.error();
   return slowest_;
 }
 
-void DiskWatch::run() {
+void SyncLatencyMonitor::run() {
   do {
     const crdt::Instant began = read_clock().steady;
     written_ = page_->write();
     if (!written_) return;
     slowest_ = std::max<std::chrono::nanoseconds>(slowest_, read_clock().steady - began);
-    std::this_thread::sleep_for(kWatchEvery);
-  } while (!ends_);
+    std::this_thread::sleep_for(kSyncEvery);
+  } while (!stopping_);
 }
 
 }  // namespace node::bench

@@ -42,23 +42,23 @@ class SyncedPage {
 
 // Does it every few milliseconds beside what is measured, from a thread of its own: a disk that
 // others use, too, stands still now and then, whoever asks.
-class DiskWatch {
+class SyncLatencyMonitor {
  public:
-  [[nodiscard]] static crdt::Result<std::unique_ptr<DiskWatch>> start(
+  [[nodiscard]] static crdt::Result<std::unique_ptr<SyncLatencyMonitor>> start(
       const std::filesystem::path& folder);
-  ~DiskWatch() { static_cast<void>(end()); }
+  ~SyncLatencyMonitor() { static_cast<void>(end()); }
 
   // How long the slowest sync since the start took; an Error where one failed.
   crdt::Result<std::chrono::nanoseconds> end();
 
  private:
-  explicit DiskWatch(std::unique_ptr<SyncedPage> page);
+  explicit SyncLatencyMonitor(std::unique_ptr<SyncedPage> page);
   void run();
 
   std::unique_ptr<SyncedPage> page_;
   std::chrono::nanoseconds slowest_{0};
   crdt::Result<void> written_;
-  std::atomic<bool> ends_ = false;
+  std::atomic<bool> stopping_ = false;
   std::thread thread_;  // Last: it uses all of them.
 };
 

@@ -110,7 +110,7 @@ LoadResult LoadGenerator::run(const SignedRequests& requests, const Plan& plan) 
   ends_ = began_ + plan.duration;
   crdt::Instant now = began_;
   for (start_due(now); busy_ > 0 || has_more(now); start_due(now)) {
-    if (unreachable_ || now > ends_ + kDrain) break;
+    if (unreachable_ || now > ends_ + kDrainTimeout) break;
     wait(now);
     now = read_clock().steady;
   }
@@ -159,13 +159,13 @@ void LoadGenerator::send(std::size_t index, crdt::Instant due) {
 }
 
 void LoadGenerator::wait(crdt::Instant now) {
-  crdt::Instant until = ends_ + kDrain;
+  crdt::Instant until = ends_ + kDrainTimeout;
   if (plan_.rate > 0 && !idle_.empty() && has_more(now)) until = due_at(result_.sent);
   const auto left = std::chrono::duration_cast<std::chrono::nanoseconds>(
       std::max(until - now, crdt::Instant::duration::zero()));
-  const timespec patience{left.count() / 1'000'000'000, left.count() % 1'000'000'000};
+  const timespec timeout{left.count() / 1'000'000'000, left.count() % 1'000'000'000};
   std::array<epoll_event, kEventsMax> events;
-  const int count = ::epoll_pwait2(epoll_, events.data(), kEventsMax, &patience, nullptr);
+  const int count = ::epoll_pwait2(epoll_, events.data(), kEventsMax, &timeout, nullptr);
   for (int i = 0; i < count; ++i) {
     on_readable(static_cast<std::size_t>(events.at(static_cast<std::size_t>(i)).data.u64));
   }
@@ -181,7 +181,7 @@ void LoadGenerator::on_readable(std::size_t index) {
   switch (connection.answer.put({buffer_.data(), static_cast<std::size_t>(count)})) {
     case AnswerReader::State::kMore:
       return;
-    case AnswerReader::State::kBroken:
+    case AnswerReader::State::kInvalid:
       return failed(index, std::string(connection.answer.problem()));
     case AnswerReader::State::kDone:
       return answered(index);

@@ -41,8 +41,8 @@ struct LoadResult {
 
 class LoadGenerator {
  public:
-  static constexpr std::size_t kConnectionsMax = 4096;  // As the server's own default.
-  static constexpr std::chrono::seconds kDrain{10};     // Slack gave up long before.
+  static constexpr std::size_t kConnectionsMax = 4096;      // As the server's own default.
+  static constexpr std::chrono::seconds kDrainTimeout{10};  // Slack gave up long before.
 
   struct Plan {
     std::chrono::microseconds duration{std::chrono::seconds(10)};

@@ -11,7 +11,7 @@ namespace node::bench {
 
 class BenchProgress {
  public:
-  static constexpr std::chrono::seconds kSoon{3};
+  static constexpr std::chrono::seconds kSilentPeriod{3};
   static constexpr std::chrono::seconds kLineEvery{5};
 
   // `bench` begins each line.
@@ -24,7 +24,7 @@ class BenchProgress {
   void show(std::uint64_t done, std::uint64_t total);
 
  private:
-  void say(const std::string& text, crdt::Instant now);
+  void print_line(const std::string& text, crdt::Instant now);
 
   std::string bench_;
   std::string part_;

@@ -14,20 +14,20 @@
 namespace node::bench {
 namespace {
 
-constexpr std::string_view kBefore = "muster-bench-";
+constexpr std::string_view kScratchPrefix = "muster-bench-";
 
 // The process in "muster-bench-<process>-XXXXXX"; 0 where the name holds none.
 pid_t owner_in(std::string_view name) {
   pid_t owner = 0;
-  if (!name.starts_with(kBefore)) return 0;
-  name.remove_prefix(kBefore.size());
+  if (!name.starts_with(kScratchPrefix)) return 0;
+  name.remove_prefix(kScratchPrefix.size());
   const auto [end, error] = std::from_chars(name.data(), name.data() + name.size(), owner);
   const bool named = error == std::errc() && end != name.data() + name.size() && *end == '-';
   return named ? owner : 0;
 }
 
 // What a benchmark that was killed has left there: gigabytes, sometimes.
-void sweep(const std::filesystem::path& in) {
+void remove_abandoned_folders(const std::filesystem::path& in) {
   std::error_code ignored;
   for (const auto& entry : std::filesystem::directory_iterator(in, ignored)) {
     const pid_t owner = owner_in(entry.path().filename().string());
@@ -44,9 +44,9 @@ crdt::Result<std::unique_ptr<ScratchFolder>> ScratchFolder::make_anywhere(const 
   std::filesystem::path in = base;
   if (in.empty()) in = std::filesystem::temp_directory_path(error);
   if (!error) std::filesystem::create_directories(in, error);
-  if (!error) sweep(in);
+  if (!error) remove_abandoned_folders(in);
   const std::string owner = keep ? "kept" : std::to_string(::getpid());
-  std::string path = (in / (std::string(kBefore) + owner + "-XXXXXX")).string();
+  std::string path = (in / (std::string(kScratchPrefix) + owner + "-XXXXXX")).string();
   if (error || ::mkdtemp(path.data()) == nullptr) {
     return crdt::Error("cannot create a directory in " + in.string());
   }

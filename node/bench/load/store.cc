@@ -19,8 +19,9 @@
 namespace node::bench {
 namespace {
 
-constexpr std::uint64_t kCommitChannels = 1'000;               // Some megabytes a commit.
-constexpr std::size_t kSealBytes = 2 + 1 + gossip::kTagBytes;  // The length, the kind and the tag.
+constexpr std::uint64_t kCommitChannels = 1'000;  // Some megabytes a commit.
+constexpr std::size_t kFrameOverheadBytes =
+    2 + 1 + gossip::kTagBytes;  // The length, the kind and the tag.
 
 std::string channel_of(std::uint64_t index) {
   const std::string digits = std::to_string(100'000'000 + index);
@@ -76,7 +77,7 @@ crdt::Result<void> fill_store(const BenchStore& store, std::uint64_t channels,
   crdt::Repository repository;
   repository.use((*lmdb)->begin());
   if (const auto opened = repository.open(); !opened) return opened;
-  repository.begin_run(self);
+  repository.begin_epoch(self);
   const slack::fake::ChatHost host;
   for (std::uint64_t i = 0; i < channels; ++i) {
     const std::string key = host.key_of(channel_command("", 0, channel_of(i)));
@@ -100,7 +101,7 @@ crdt::Result<std::uint64_t> change_store(const BenchStore& store, std::uint64_t 
     repository.use(txn);
     if (const auto opened = repository.open(); !opened) return opened;
     const crdt::ReplicaId self = draw_replica();
-    repository.begin_run(self);
+    repository.begin_epoch(self);
     slack::fake::ChatHost host;
     host.context().self = self;
     host.context().clock.wall = kChannelNow;
@@ -111,16 +112,17 @@ crdt::Result<std::uint64_t> change_store(const BenchStore& store, std::uint64_t 
       const std::string key = host.key_of(command);
       const auto document = repository.document(key);
       if (!document) return document.error();
-      const crdt::VersionVector before = (*document)->context();
+      const crdt::VersionVector before = (*document)->version();
       auto handled = host.serve(command, **document);
       CHECK(handled.delta.has_value());
       const auto applied = repository.apply({{{key, std::move(*handled.delta)}}, {}});
       if (!applied) return applied.error();
-      const crdt::Fragment brings = repository.document(key).value()->fragment(before);
-      const gossip::FragmentPart part{key, 0, true, crdt::encode(brings)};
+      const crdt::Fragment changes = repository.document(key).value()->fragment(before);
+      const gossip::FragmentPart part{key, 0, true, crdt::encode(changes)};
       bytes += gossip::encode(gossip::Message(part)).size();
     }
-    bytes += (bytes / gossip::Peer::kAnswersABatch + 1) * kSealBytes;  // Of as many frames.
+    bytes += (bytes / gossip::Peer::kAnswerBytesPerBatch + 1) *
+             kFrameOverheadBytes;  // Of as many frames.
     return {};
   };
   if (const auto done = change(store, body); !done) return done.error();

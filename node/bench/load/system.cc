@@ -12,7 +12,7 @@ namespace node::bench {
 namespace {
 
 // Files of /proc have no size, so they are read to their end.
-std::string slurp(const std::string& path) {
+std::string read_proc_file(const std::string& path) {
   std::ifstream file(path);
   return {std::istreambuf_iterator<char>(file), {}};
 }
@@ -30,7 +30,7 @@ std::vector<std::uint64_t> numbers_in(std::string_view text) {
   }
 }
 
-std::optional<std::uint64_t> number_behind(std::string_view text, std::string_view name) {
+std::optional<std::uint64_t> number_after(std::string_view text, std::string_view name) {
   const std::size_t at = text.find(name);
   if (at == std::string_view::npos) return std::nullopt;
   const auto numbers = numbers_in(text.substr(at + name.size()));
@@ -60,13 +60,13 @@ crdt::Result<std::chrono::nanoseconds> cpu_time_of(const std::vector<pid_t>& pro
 }
 
 std::optional<double> rss_anon_mib_in(std::string_view proc_status) {
-  const auto kib = number_behind(proc_status, "\nRssAnon:");
+  const auto kib = number_after(proc_status, "\nRssAnon:");
   if (!kib) return std::nullopt;
   return static_cast<double>(*kib) / 1024;
 }
 
 std::optional<double> rss_anon_mib(pid_t process) {
-  return rss_anon_mib_in(slurp("/proc/" + std::to_string(process) + "/status"));
+  return rss_anon_mib_in(read_proc_file("/proc/" + std::to_string(process) + "/status"));
 }
 
 std::optional<std::chrono::milliseconds> busy_time_in(std::string_view proc_stat) {
@@ -79,9 +79,11 @@ std::optional<std::chrono::milliseconds> busy_time_in(std::string_view proc_stat
                                    static_cast<std::uint64_t>(::sysconf(_SC_CLK_TCK)));
 }
 
-std::optional<std::chrono::milliseconds> busy_time() { return busy_time_in(slurp("/proc/stat")); }
+std::optional<std::chrono::milliseconds> busy_time() {
+  return busy_time_in(read_proc_file("/proc/stat"));
+}
 
-bool run_on_core(pid_t process, int number) {
+bool pin_to_core(pid_t process, int number) {
   cpu_set_t ours;
   if (::sched_getaffinity(0, sizeof ours, &ours) != 0) return false;
   for (int core = 0; core < CPU_SETSIZE; ++core) {

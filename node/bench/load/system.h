@@ -36,6 +36,6 @@ namespace node::bench {
 
 // From now on a process runs on one core alone: the one so far down the list of those that this
 // program may use. False where there is none, or it is not permitted.
-[[nodiscard]] bool run_on_core(pid_t process, int number);
+[[nodiscard]] bool pin_to_core(pid_t process, int number);
 
 }  // namespace node::bench

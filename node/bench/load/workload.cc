@@ -9,7 +9,7 @@ namespace node::bench {
 namespace {
 
 constexpr std::uint64_t kFillTriggers = std::uint64_t{1} << 48;  // Above every index of a run.
-constexpr std::uint64_t kPerson = 7;  // Whoever is assigned; not among the authors.
+constexpr std::uint64_t kAssignee = 7;  // Whoever is assigned; not among the authors.
 
 // Slack's ids: a letter and eight to ten upper-case characters.
 std::string slack_id(char kind, std::uint64_t number) {
@@ -74,7 +74,7 @@ std::string Workload::update(std::uint64_t task, std::uint64_t visit) const {
   const std::string number = std::to_string(task);
   if (task == options_.tasks) return number + ": " + task_text(visit);
   if (task + 1 == options_.tasks) {
-    return number + (visit % 2 == 0 ? " <@" : " -<@") + slack_id('U', kPerson) + "|sam>";
+    return number + (visit % 2 == 0 ? " <@" : " -<@") + slack_id('U', kAssignee) + "|sam>";
   }
   return number + (visit % 2 == 0 ? " !red" : " !yellow");
 }

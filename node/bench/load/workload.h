@@ -33,7 +33,7 @@ class Workload {
   // The text and the people of a task's kinds need three tasks.
   static constexpr std::uint64_t kTasksMin = 3;
   // Connections are served in turn; four times as many commands between two of one task is ample.
-  static constexpr std::uint64_t kTurnsApart = 4;
+  static constexpr std::uint64_t kTasksPerConnectionMin = 4;
 
   explicit Workload(Options options);
 

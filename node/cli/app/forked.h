@@ -1,5 +1,5 @@
-// Opening a peer's files makes root drop its privileges permanently (node/os/rights.h). A command
-// that needs the operator's files afterwards talks to the peer from a child process.
+// Opening a peer's files makes root drop its privileges permanently (node/os/privileges.h). A
+// command that needs the operator's files afterwards talks to the peer from a child process.
 #pragma once
 
 #include "node/cli/common/command.h"

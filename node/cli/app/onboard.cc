@@ -44,9 +44,9 @@ int onboard_at_peer(const OnboardOptions& options, slack::persona::UsersFile fil
     return unconfirmed(valid.error(), client->failure());
   }
   if (!options.dry_run) {
-    const std::chrono::seconds patience(options.no_wait ? 0 : options.timeout_seconds);
+    const std::chrono::seconds timeout(options.no_wait ? 0 : options.timeout_seconds);
     auto done = onboarding.apply();
-    if (done) done = onboarding.await_pictures(patience);
+    if (done) done = onboarding.await_pictures(timeout);
     if (!done) {
       failed(done.error());
       return failed(crdt::Error("onboarding may be incomplete; run the same command again"));

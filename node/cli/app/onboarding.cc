@@ -45,7 +45,7 @@ crdt::Result<void> Onboarding::apply() {
   return post_batches(file_, /*dry_run=*/false);
 }
 
-crdt::Result<void> Onboarding::await_pictures(std::chrono::seconds patience) {
+crdt::Result<void> Onboarding::await_pictures(std::chrono::seconds timeout) {
   using Clock = std::chrono::steady_clock;
   std::size_t total = 0;
   for (const auto& [user, entry] : file_.users) {
@@ -53,15 +53,15 @@ crdt::Result<void> Onboarding::await_pictures(std::chrono::seconds patience) {
   }
   if (total == 0) return {};
   Progress progress("fetching pictures");
-  auto deadline = Clock::now() + patience;
+  auto deadline = Clock::now() + timeout;
   while (true) {
     const auto started = Clock::now();
     auto states = read_picture_states();
     if (!states) return states.error();
-    if (states->fetching.size() < report_.fetching) deadline = Clock::now() + patience;
+    if (states->fetching.size() < report_.fetching) deadline = Clock::now() + timeout;
     report_.fetching = states->fetching.size();
     report_.failures = std::move(states->failed);
-    if (patience.count() == 0) return {};
+    if (timeout.count() == 0) return {};
     progress.show(total - report_.fetching, total, 0);
     if (report_.fetching == 0 || Clock::now() >= deadline) {
       for (const PairRef& pair : states->fetching) {

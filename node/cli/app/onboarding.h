@@ -30,8 +30,8 @@ class Onboarding {
   [[nodiscard]] crdt::Result<void> apply();
 
   // Waits while the cluster fetches URLs and copies shared pictures. If none finishes for
-  // `patience`, the rest count as failures. Zero patience checks once, without a timeout failure.
-  [[nodiscard]] crdt::Result<void> await_pictures(std::chrono::seconds patience);
+  // `timeout`, the rest count as failures. Zero patience checks once, without a timeout failure.
+  [[nodiscard]] crdt::Result<void> await_pictures(std::chrono::seconds timeout);
 
  private:
   struct PictureStates {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/feature/picture.h"
 #include "slack/persona/input/fields.h"
 #include "slack/text/form.h"
@@ -18,7 +18,7 @@ std::string stored_picture_name(std::string_view bytes) {
 
 crdt::Result<PersonaClient> PersonaClient::open(const AdminOptions& admin, std::string team) {
   // An upload may have to wait for other pictures to be converted.
-  auto client = AdminClient::open(admin, AdminClient::kHeldWithin);
+  auto client = AdminClient::open(admin, AdminClient::kWriteConcernTimeout);
   if (!client) return client.error();
   return PersonaClient(std::move(*client), std::move(team));
 }
@@ -65,7 +65,7 @@ crdt::Result<json> PersonaClient::export_users(bool stored) {
   std::int64_t updated = 0;
   const auto merge = [&](const json& page) {
     file["users"].update(page.at("users"));
-    const auto seconds = crdt::number_in<std::int64_t>(page.value("lastUpdatedAt", ""));
+    const auto seconds = crdt::parse_integer<std::int64_t>(page.value("lastUpdatedAt", ""));
     updated = std::max(updated, seconds.value_or(0));
   };
   const auto read = each_page("/personas/export", {{"stored", stored ? "1" : ""}}, merge);

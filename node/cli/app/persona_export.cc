@@ -12,7 +12,7 @@
 #include "node/core/display_text.h"
 #include "node/os/log.h"
 #include "node/os/new_file.h"
-#include "node/os/rights.h"
+#include "node/os/privileges.h"
 #include "node/os/text_file.h"
 
 namespace node::cli {
@@ -77,7 +77,7 @@ crdt::Result<std::size_t> write_picture_files(Spool& spool, const PairsByPicture
     for (const auto& [user, emoji] : pairs) {
       const auto path = std::filesystem::path(user) / file_name;
       users[user][emoji]["picture"] = path.string();
-      if (is_taken(folder / path)) continue;  // Another pair of this user has the same picture.
+      if (path_exists(folder / path)) continue;  // Another pair of this user has the same picture.
       auto written = make_dir(folder / user);
       if (written) written = write_new_file(folder / path, *bytes);
       if (!written) return written.error();

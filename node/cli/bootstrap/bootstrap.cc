@@ -14,7 +14,7 @@
 #include "node/core/display_text.h"
 #include "node/os/entropy.h"
 #include "node/os/named_file.h"
-#include "node/os/rights.h"
+#include "node/os/privileges.h"
 #include "node/os/text_file.h"
 
 namespace node::cli {
@@ -57,7 +57,7 @@ crdt::Result<void> write_bootstrap_file(const std::string& path, const ClusterKe
     std::cout << cluster_keys_text(keys);
     return {};
   }
-  const RightsAt rights(path);
+  const ScopedOwnerPrivileges rights(path);
   return replace_file(path, cluster_keys_text(keys));
 }
 
@@ -108,7 +108,7 @@ int run_bootstrap_peer(const BootstrapPeerOptions& options) {
   const PeerKeys& peer = keys->peers[*index];
   const auto config = bootstrap_config(*keys, peer, options.settings);
   if (!config) return failed(config.error(), kUnusable);
-  if (const auto entered = enter_dir(options.dir); !entered) {
+  if (const auto entered = make_dir_and_drop_privileges(options.dir); !entered) {
     return failed(entered.error(), kUnusable);
   }
   const auto created = prepare_peer_directory(options.dir, *keys, peer);

@@ -23,7 +23,7 @@ gossip::Member planned_member(const ClusterLayout& layout, std::size_t number) {
   member.address = layout.address;
   boost::replace_all(member.address, "{name}", member.name);
   boost::replace_all(member.address, "{number}", std::to_string(number));
-  member.letter = static_cast<char>('a' + number);
+  member.suffix = static_cast<char>('a' + number);
   member.state = gossip::RosterState::kActive;
   return member;
 }

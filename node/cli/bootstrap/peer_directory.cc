@@ -59,7 +59,7 @@ crdt::Result<std::string> bootstrap_config(const ClusterKeys& keys, const PeerKe
   const auto address = parse_host_port(member.address);
   if (!address) return address.error();
   const nlohmann::json defaults{{"name", member.name},
-                                {"letter", std::string(1, member.letter)},
+                                {"letter", std::string(1, member.suffix)},
                                 {"data_dir", "store"},
                                 {"identity_file", "identity.key"},
                                 {"slack", {{"listen", "0.0.0.0:8080"}}},

@@ -38,14 +38,14 @@ crdt::Result<HttpAnswer> send(const AdminsOptions& options, const char* target, 
   code = kUnusable;
   const auto query = wait_query(options.wait);
   if (!query) return query.error();
-  auto client = AdminClient::open(options.admin, AdminClient::kHeldWithin);
+  auto client = AdminClient::open(options.admin, AdminClient::kWriteConcernTimeout);
   if (!client) return client.error();
   auto answer = client->call("POST", target + *query, body);
   code = client->failure();
   return answer;
 }
 
-int unheard(const AdminsOptions& options, const crdt::Error& error) {
+int report_unknown_outcome(const AdminsOptions& options, const crdt::Error& error) {
   std::string what = error.message + "; run muster admins list to see whether " + options.name +
                      " was granted a token";
   what += options.file.empty() ? ", and revoke it if so" : "; the token is in " + options.file;
@@ -76,10 +76,10 @@ int grant(const AdminsOptions& options) {
                   {"hash", crdt::to_hex(gossip::view_of(hash_token(token)))}};
   int code = kFailed;
   const auto sent = send(options, "/admins/grant", body, code);
-  if (!sent && code == kFailed) return unheard(options, sent.error());
+  if (!sent && code == kFailed) return report_unknown_outcome(options, sent.error());
   auto answer = sent ? body_in(*sent, "the peer") : crdt::Result<json>(sent.error());
   if (!answer) {
-    if (!options.file.empty()) file.take_back();
+    if (!options.file.empty()) file.unpublish();
     return failed(answer.error(), code);
   }
   if (options.json) {

@@ -31,7 +31,7 @@ void print_next_steps(const InitOptions& options, const std::string& public_key)
   std::cout << "  2. Add the other peers to peers.list in config.json, and this one to theirs:\n"
             << "     {\"name\": \"" << options.name << "\", \"address\": \"" << options.address
             << "\", \"public_key\": \"" << public_key << "\"}\n"
-            << "     Its task-number suffix is " << options.letter
+            << "     Its task-number suffix is " << options.suffix
             << ". Each peer needs a different one.\n"
             << "  3. Start the peer: " << start_command(options.dir) << "\n";
 }
@@ -48,7 +48,7 @@ void print_cluster_steps(const InitOptions& options) {
 void print_json(const InitOptions& options, const NodeFiles& files) {
   nlohmann::json made{{"name", options.name},
                       {"cluster", options.cluster},
-                      {"letter", options.letter},
+                      {"letter", options.suffix},
                       {"public_key", gossip::to_hex(gossip::public_key_of(files.identity))},
                       {"config", options.dir + "/config.json"},
                       {"signing_secret", options.dir + "/signing-secret"},
@@ -98,9 +98,9 @@ void add_init(CLI::App& app, Action& action) {
   command->add_option("--operator-dir", options->operator_dir,
                       "Create a cluster that peers can join, and store its operator keys here. "
                       "Without it, each configuration must list the other peers");
-  command->add_option("--letter", options->letter,
+  command->add_option("--letter", options->suffix,
                       "Suffix of task numbers created during a partition (default: from the name)");
-  add_address_options(*command, options->address, options->listens);
+  add_address_options(*command, options->address, options->listen_addresses);
   command->add_flag("--socket-mode", options->socket_mode,
                     "Connect to Slack with an app-level token instead of a public URL");
   command->add_flag("--json", options->json, "Print the public key and file paths as JSON");

@@ -29,7 +29,7 @@ constexpr std::uint64_t kHoursMax = 24 * 30;  // A token is a password: it shoul
 struct InviteOptions {
   AdminOptions peer;
   std::string operator_key;
-  std::string letter;
+  std::string suffix;
   std::string withdraw;
   std::uint64_t hours = 24;
   bool json = false;
@@ -64,8 +64,8 @@ crdt::Result<Json> roster_for(const OperatorKey& key, AdminClient& client) {
 // All but what the peer adds.
 crdt::Result<gossip::Token> draw_token(const InviteOptions& options, const OperatorKey& key,
                                        const Json& roster) {
-  const std::string letter =
-      options.letter.empty() ? roster.at("free_letter").get<std::string>() : options.letter;
+  const std::string suffix =
+      options.suffix.empty() ? roster.at("free_letter").get<std::string>() : options.suffix;
   crdt::Rng rng(seed_from_system());
   gossip::Token token;
   token.cluster = roster.at("cluster").get<std::string>();
@@ -74,7 +74,7 @@ crdt::Result<gossip::Token> draw_token(const InviteOptions& options, const Opera
   gossip::TokenId id;
   rng.fill(id);
   token.permit = make_permit(token.cluster, key.seed, id,
-                             read_clock().wall + std::chrono::hours(options.hours), letter[0],
+                             read_clock().wall + std::chrono::hours(options.hours), suffix[0],
                              verify_key_of(token.seed));
   return token;
 }
@@ -109,7 +109,7 @@ crdt::Result<gossip::Token> make_token(const InviteOptions& options, const Opera
     }
     refusal = refusal_in(*answer);
     // Another invitation took the letter between the question and the answer.
-    const bool again = answer->status == 409 && options.letter.empty();
+    const bool again = answer->status == 409 && options.suffix.empty();
     if (!again) break;
   }
   return refusal;
@@ -186,7 +186,7 @@ int invite(const InviteOptions& options) {
     const Json made{{"token", gossip::exposed_text(*token)},
                     {"id", crdt::to_hex(gossip::view_of(token->permit.id))},
                     {"cluster", token->cluster},
-                    {"letter", std::string(1, token->permit.letter)},
+                    {"letter", std::string(1, token->permit.suffix)},
                     {"expires_in_s", options.hours * 3'600}};
     std::cout << made.dump(2) << "\n";
     return kDone;
@@ -194,7 +194,7 @@ int invite(const InviteOptions& options) {
   std::cout << gossip::exposed_text(*token) << "\n";
   std::cerr << "This token lets one peer join " << token->cluster << " within "
             << plural(options.hours, "hour") << ", with the task-number suffix "
-            << token->permit.letter << ".\n"
+            << token->permit.suffix << ".\n"
             << "Keep it secret. On the new machine, run sudo muster join and paste it.\n"
             << "To withdraw it: muster invite --withdraw " << gossip::short_id(token->permit.id)
             << "\n";
@@ -209,10 +209,10 @@ void add_invite(CLI::App& app, Action& action) {
   add_admin_options(*command, options->peer);
   add_operator_option(*command, options->operator_key);
   command
-      ->add_option("--letter", options->letter,
+      ->add_option("--letter", options->suffix,
                    "Task-number suffix of the new peer (default: an unused letter)")
-      ->check([](const std::string& letter) {
-        const bool one = letter.size() == 1 && letter[0] >= 'a' && letter[0] <= 'z';
+      ->check([](const std::string& suffix) {
+        const bool one = suffix.size() == 1 && suffix[0] >= 'a' && suffix[0] <= 'z';
         return one ? std::string() : "expected one letter, a to z";
       });
   command->add_option("--withdraw", options->withdraw,

@@ -24,14 +24,14 @@
 namespace node::cli {
 namespace {
 
-constexpr std::chrono::seconds kSponsorWaits{5};  // The sponsor gives up after as long.
+constexpr std::chrono::seconds kSponsorTimeout{5};  // The sponsor gives up after as long.
 
 struct JoinOptions {
   std::string token = "-";
   std::string dir;
   std::string name;
   std::string address;
-  Listens listens;
+  ListenAddresses listen_addresses;
   bool json = false;
 };
 
@@ -41,13 +41,15 @@ crdt::Error unreachable(const gossip::Sponsor& sponsor, const std::string& why) 
 
 // One sponsor's answer. An Error where it gave none; `folder` is kept where it may have taken the
 // request all the same.
-crdt::Result<gossip::JoinAnswer> ask(const gossip::Token& token, const gossip::Sponsor& sponsor,
-                                     const gossip::PrivateKey& identity,
-                                     const gossip::JoinRequest& request, JoinFolder& folder) {
+crdt::Result<gossip::JoinAnswer> ask_sponsor(const gossip::Token& token,
+                                             const gossip::Sponsor& sponsor,
+                                             const gossip::PrivateKey& identity,
+                                             const gossip::JoinRequest& request,
+                                             JoinFolder& folder) {
   const auto target = parse_host_port(sponsor.address);
   if (!target) return target.error();
   boost::asio::ip::tcp::iostream stream;
-  stream.expires_after(kSponsorWaits);
+  stream.expires_after(kSponsorTimeout);
   stream.connect(target->host, std::to_string(target->port));
   if (!stream) return unreachable(sponsor, stream.error().message());
   crdt::Rng rng(seed_from_system());
@@ -73,13 +75,14 @@ crdt::Result<gossip::JoinAnswer> ask(const gossip::Token& token, const gossip::S
 }
 
 // The first answer of any sponsor that speaks for the cluster: a refusal is one, too.
-crdt::Result<gossip::JoinAnswer> ask_all(const gossip::Token& token,
-                                         const gossip::PrivateKey& identity,
-                                         const gossip::JoinRequest& request, JoinFolder& folder) {
+crdt::Result<gossip::JoinAnswer> ask_sponsors(const gossip::Token& token,
+                                              const gossip::PrivateKey& identity,
+                                              const gossip::JoinRequest& request,
+                                              JoinFolder& folder) {
   std::string failures;
   for (const gossip::Sponsor& sponsor : token.sponsors) {
-    auto answer = ask(token, sponsor, identity, request, folder);
-    if (answer && !sends_elsewhere(*answer)) return answer;
+    auto answer = ask_sponsor(token, sponsor, identity, request, folder);
+    if (answer && !should_try_next_sponsor(*answer)) return answer;
     failures += failures.empty() ? "" : "; ";
     failures += answer ? sponsor.address + ": " + answer->refusal : answer.error().message;
   }
@@ -98,7 +101,7 @@ crdt::Result<gossip::Token> read_join_token(const std::string& text) {
 }
 
 // Moves the sponsor's answer into `files`. Returns the keys that the operator must copy by hand.
-std::vector<std::string> take(gossip::JoinAnswer answer, NodeFiles& files) {
+std::vector<std::string> apply_join_answer(gossip::JoinAnswer answer, NodeFiles& files) {
   Membership membership;
   membership.operators.insert(answer.operators.begin(), answer.operators.end());
   membership.entries = std::move(answer.entries);
@@ -131,11 +134,11 @@ crdt::Result<NodeFiles> files_of(const JoinOptions& options, const gossip::Token
   files.dir = *dir;
   files.name = options.name.empty() ? default_name() : options.name;
   files.cluster = token.cluster;
-  files.letter = token.permit.letter;
-  files.listens = options.listens;
+  files.suffix = token.permit.suffix;
+  files.listen_addresses = options.listen_addresses;
   files.address =
-      options.address.empty() ? default_address(options.listens.peers) : options.address;
-  const auto good = check_names(files.name, files.cluster, files.listens);
+      options.address.empty() ? default_address(options.listen_addresses.peers) : options.address;
+  const auto good = check_names(files.name, files.cluster, files.listen_addresses);
   if (!good) return good.error();
   if (const auto address = parse_host_port(files.address); !address) return address.error();
   return files;
@@ -144,7 +147,7 @@ crdt::Result<NodeFiles> files_of(const JoinOptions& options, const gossip::Token
 void print_json(const NodeFiles& files, const std::vector<std::string>& not_copied) {
   const nlohmann::json joined{{"name", files.name},
                               {"cluster", files.cluster},
-                              {"letter", std::string(1, files.letter)},
+                              {"letter", std::string(1, files.suffix)},
                               {"address", files.address},
                               {"public_key", gossip::to_hex(gossip::public_key_of(files.identity))},
                               {"config", files.dir + "/config.json"},
@@ -163,15 +166,15 @@ void print_joined(const NodeFiles& files, const std::vector<std::string>& not_co
   std::cout << "\nStart the peer:\n  " << start_command(files.dir) << "\n";
 }
 
-// Returns the result of take().
+// Returns the result of apply_join_answer().
 crdt::Result<std::vector<std::string>> join(const gossip::Token& token, NodeFiles& files,
                                             JoinFolder& folder) {
   const auto request = request_to_join(token, files.identity, files.name, files.address);
-  auto answer = ask_all(token, files.identity, request, folder);
+  auto answer = ask_sponsors(token, files.identity, request, folder);
   if (!answer) return answer.error();
   if (const auto fault = fault_of(token, *answer)) return *fault;
   folder.keep();
-  auto not_copied = take(std::move(*answer), files);
+  auto not_copied = apply_join_answer(std::move(*answer), files);
   if (const auto finished = folder.finish(files); !finished) return finished.error();
   return not_copied;
 }
@@ -205,7 +208,7 @@ void add_join(CLI::App& app, Action& action) {
                       "Token from muster invite (default: ask, or read standard input)");
   add_dir_option(*command, options->dir);
   command->add_option("--name", options->name, "Name of the peer (default: the host name)");
-  add_address_options(*command, options->address, options->listens);
+  add_address_options(*command, options->address, options->listen_addresses);
   command->add_flag("--json", options->json, "Print the result as JSON");
   command->footer(
       "The new peer receives the roster, the cluster secret, and the Slack app's secrets and\n"

@@ -22,7 +22,8 @@ class JoinFolder {
   JoinFolder(const JoinFolder&) = delete;
   JoinFolder& operator=(const JoinFolder&) = delete;
 
-  // Makes and enters it (enter_dir), or goes on with what an interrupted join left. The node's key.
+  // Makes and enters it (make_dir_and_drop_privileges), or goes on with what an interrupted join
+  // left. The node's key.
   [[nodiscard]] crdt::Result<gossip::PrivateKey> open();
 
   // A peer may have let this key in: from here on it stays, whatever comes.
@@ -37,7 +38,7 @@ class JoinFolder {
 
   std::string dir_;
   bool made_dir_ = false;
-  bool made_mark_ = false;
+  bool made_marker_ = false;
   bool made_key_ = false;
   bool opened_ = false;
   bool kept_ = false;

@@ -12,7 +12,7 @@
 #include "node/net/host_port.h"
 #include "node/os/entropy.h"
 #include "node/os/new_file.h"
-#include "node/os/rights.h"
+#include "node/os/privileges.h"
 
 namespace node::cli {
 namespace {
@@ -47,19 +47,20 @@ bool lies_in(const std::string& inner, const std::string& outer) {
 }
 
 crdt::Result<void> complete_new_peer(NewPeer& peer) {
-  if (const auto good = check_names(peer.name, peer.cluster, peer.listens); !good) return good;
-  if (peer.letter.empty()) peer.letter = default_letter(peer.name);
-  if (peer.letter.size() != 1 || peer.letter[0] < 'a' || peer.letter[0] > 'z') {
+  if (const auto good = check_names(peer.name, peer.cluster, peer.listen_addresses); !good)
+    return good;
+  if (peer.suffix.empty()) peer.suffix = default_suffix(peer.name);
+  if (peer.suffix.size() != 1 || peer.suffix[0] < 'a' || peer.suffix[0] > 'z') {
     return crdt::Error("--letter must be one letter, a to z, that no other peer uses");
   }
   if (!peer.operator_dir.empty() && lies_in(peer.operator_dir, peer.dir)) {
     return crdt::Error(peer.operator_dir + " is inside the peer's directory, where a compromised " +
                        "peer could read the operator keys; choose another --operator-dir");
   }
-  if (peer.address.empty()) peer.address = default_address(peer.listens.peers);
+  if (peer.address.empty()) peer.address = default_address(peer.listen_addresses.peers);
   const auto address = parse_host_port(peer.address);
   if (!address) return address.error();
-  if (is_taken(peer.dir + "/identity.key")) {
+  if (path_exists(peer.dir + "/identity.key")) {
     return crdt::Error(peer.dir + "/identity.key already exists; choose another --dir");
   }
   return refuse_existing(peer.dir);
@@ -67,10 +68,10 @@ crdt::Result<void> complete_new_peer(NewPeer& peer) {
 
 crdt::Result<OperatorKey> founding_key(const NewPeer& peer) {
   const std::string file = peer.operator_dir + "/operator.key";
-  if (peer.reuse_operator_key && is_taken(file)) return read_operator_key(file);
+  if (peer.reuse_operator_key && path_exists(file)) return read_operator_key(file);
   const auto keys = make_operator_keys(peer.operator_dir);
   if (!keys) return keys.error();
-  return OperatorKey{keys->daily, {verify_key_of(keys->daily), verify_key_of(keys->recovery)}};
+  return OperatorKey{keys->primary, {verify_key_of(keys->primary), verify_key_of(keys->recovery)}};
 }
 
 // The first member of a new cluster, signed by its operator.
@@ -79,7 +80,7 @@ crdt::Record founder(const NodeFiles& files, const gossip::SigningSeed& operator
                               verify_key_of(files.identity),
                               files.name,
                               files.address,
-                              files.letter,
+                              files.suffix,
                               gossip::RosterState::kActive,
                               1};
   return to_record(files.cluster, sign_as_operator(files.cluster, member, operator_seed));
@@ -95,9 +96,9 @@ void found_cluster(const OperatorKey& key, NodeFiles& files) {
 
 crdt::Result<NodeFiles> create_peer(NewPeer& peer) {
   const DeferredSignals deferred;
-  refuse_shared(peer.dir);  // Every check comes before the first key is written.
+  check_not_writable_by_others(peer.dir);  // Every check comes before the first key is written.
   {
-    const RightsAt rights(peer.dir);
+    const ScopedOwnerPrivileges rights(peer.dir);
     if (const auto good = complete_new_peer(peer); !good) return good.error();
     if (const auto made = make_dir(peer.dir); !made) {
       return crdt::Error(made.error().message + "; use sudo, or choose another --dir");
@@ -110,17 +111,17 @@ crdt::Result<NodeFiles> create_peer(NewPeer& peer) {
     if (!found) return found.error();
     key = std::move(*found);
   }
-  if (const auto entered = enter_dir(peer.dir); !entered) return entered.error();
+  if (const auto entered = make_dir_and_drop_privileges(peer.dir); !entered) return entered.error();
   NodeFiles files;
   files.dir = peer.dir;
   files.name = peer.name;
   files.cluster = peer.cluster;
   files.address = peer.address;
-  files.letter = peer.letter[0];
-  files.listens = peer.listens;
+  files.suffix = peer.suffix[0];
+  files.listen_addresses = peer.listen_addresses;
   files.socket_mode = peer.socket_mode;
   files.slack_settings = peer.slack_settings;
-  const auto identity = identity_in(peer.dir);
+  const auto identity = load_or_create_identity(peer.dir);
   if (!identity) return identity.error();
   files.identity = *identity;
   if (key) found_cluster(*key, files);

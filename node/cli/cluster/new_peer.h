@@ -13,13 +13,13 @@ struct NewPeer {
   std::string name;
   std::string cluster;
   std::string dir;
-  std::string letter;        // Empty selects a default.
+  std::string suffix;        // Empty selects a default.
   std::string address;       // Empty selects a default.
   std::string operator_dir;  // Empty creates a peer without a roster.
   // Uses an operator key that `operator_dir` already holds. REQUIRES a cluster name that the key
   // has never signed for, or the peers of the earlier cluster would be members of this one.
   bool reuse_operator_key = false;
-  Listens listens;
+  ListenAddresses listen_addresses;
   bool socket_mode = false;
   nlohmann::json slack_settings = nlohmann::json::object();  // More keys for the `slack` section.
 };

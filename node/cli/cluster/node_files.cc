@@ -40,11 +40,11 @@ void extract_secrets(const std::string& prefix, nlohmann::json& settings,
 std::string config_text(const NodeFiles& files, const nlohmann::json& sections) {
   nlohmann::ordered_json config;
   config["name"] = files.name;
-  config["letter"] = std::string(1, files.letter);
+  config["letter"] = std::string(1, files.suffix);
   config["data_dir"] = "store";
   config["identity_file"] = "identity.key";
   config["retention_days"] = 365;
-  config["slack"] = {{"listen", files.listens.slack}};
+  config["slack"] = {{"listen", files.listen_addresses.slack}};
   if (!files.socket_mode || !files.signing_secret.empty()) {
     config["slack"]["signing_secret_file"] = "signing-secret";
   }
@@ -52,8 +52,8 @@ std::string config_text(const NodeFiles& files, const nlohmann::json& sections) 
   config["slack"]["bot_token_file"] = "bot-token";
   for (const auto& [key, value] : files.slack_settings.items()) config["slack"][key] = value;
   if (!files.client_secret.empty()) config["slack"]["client_secret_file"] = "client-secret";
-  config["admin"] = {{"listen", files.listens.admin}};
-  config["peers"] = {{"listen", files.listens.peers},
+  config["admin"] = {{"listen", files.listen_addresses.admin}};
+  config["peers"] = {{"listen", files.listen_addresses.peers},
                      {"cluster", files.cluster},
                      {"list", nlohmann::ordered_json::array()}};
   if (files.membership) {
@@ -78,13 +78,14 @@ std::string host_name() {
 }  // namespace
 
 crdt::Result<void> check_names(const std::string& name, const std::string& cluster,
-                               const Listens& listens) {
+                               const ListenAddresses& listen_addresses) {
   if (!slack::is_name(name) || !slack::is_name(cluster)) {
     return crdt::Error(
         "a peer or cluster name must have 1 to 64 letters, digits, dots, dashes or underscores");
   }
   std::vector<HostPort> taken;
-  for (const auto* address : {&listens.peers, &listens.slack, &listens.admin}) {
+  for (const auto* address :
+       {&listen_addresses.peers, &listen_addresses.slack, &listen_addresses.admin}) {
     const auto parsed = parse_host_port(*address);
     if (!parsed) return parsed.error();
     if (std::any_of(taken.begin(), taken.end(),
@@ -100,7 +101,7 @@ crdt::Result<void> check_names(const std::string& name, const std::string& clust
 std::string default_address(const std::string& listen) {
   const auto parsed = parse_host_port(listen);
   if (!parsed) return "";
-  return is_any(*parsed) ? to_string(HostPort{host_name(), parsed->port}) : listen;
+  return is_wildcard(*parsed) ? to_string(HostPort{host_name(), parsed->port}) : listen;
 }
 
 std::string default_name() {
@@ -108,7 +109,7 @@ std::string default_name() {
   return name.substr(0, name.find('.'));
 }
 
-char default_letter(const std::string& name) {
+char default_suffix(const std::string& name) {
   std::size_t digits = name.size();
   while (digits > 0 && name[digits - 1] >= '0' && name[digits - 1] <= '9') --digits;
   if (digits < name.size()) {  // "peer-2" is b.
@@ -152,7 +153,7 @@ crdt::Result<void> refuse_existing(const std::string& dir) {
   return {};
 }
 
-crdt::Result<gossip::PrivateKey> identity_in(const std::string& dir) {
+crdt::Result<gossip::PrivateKey> load_or_create_identity(const std::string& dir) {
   const std::string path = dir + "/identity.key";
   std::error_code ignored;
   if (std::filesystem::exists(path, ignored)) {
@@ -184,8 +185,8 @@ crdt::Result<void> write_files(const NodeFiles& files) {
   extract_secrets("", sections, secrets);
   for (const auto& [name, secret] : secrets) {
     std::error_code ignored;
-    const bool there = std::filesystem::exists(files.dir + "/" + name, ignored);
-    if (secret.empty() || there) continue;  // Whoever put one there before knows why.
+    const bool present = std::filesystem::exists(files.dir + "/" + name, ignored);
+    if (secret.empty() || present) continue;  // Whoever put one there before knows why.
     if (const auto done = write(files, name.c_str(), secret + "\n"); !done) return done;
   }
   return write(files, "config.json",

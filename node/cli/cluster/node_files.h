@@ -15,7 +15,7 @@
 
 namespace node::cli {
 
-struct Listens {
+struct ListenAddresses {
   std::string peers = "0.0.0.0:7100";
   std::string slack = "127.0.0.1:8080";
   std::string admin = "127.0.0.1:8081";
@@ -26,8 +26,8 @@ struct NodeFiles {
   std::string name;
   std::string cluster;
   std::string address;  // Where peers dial it; only of a cluster with operators.
-  char letter = 'a';
-  Listens listens;
+  char suffix = 'a';
+  ListenAddresses listen_addresses;
   gossip::PrivateKey identity;
   std::optional<Membership> membership;
   gossip::PreSharedKey cluster_secret;  // Where there is a membership.
@@ -43,14 +43,14 @@ struct NodeFiles {
 
 // What is wrong with the names and addresses that were asked for.
 [[nodiscard]] crdt::Result<void> check_names(const std::string& name, const std::string& cluster,
-                                             const Listens& listens);
+                                             const ListenAddresses& listen_addresses);
 
 // This machine's name and the port of `listen`: where peers dial unless somebody says otherwise.
 [[nodiscard]] std::string default_address(const std::string& listen);
 [[nodiscard]] std::string default_name();
 
 // The letter of `name` in task numbers: the one its number or its last letter stands for.
-[[nodiscard]] char default_letter(const std::string& name);
+[[nodiscard]] char default_suffix(const std::string& name);
 
 // Returns " --config DIR/config.json", or nothing if that is the default configuration.
 [[nodiscard]] std::string config_argument(const std::string& dir);
@@ -66,7 +66,7 @@ struct NodeFiles {
 
 // The identity in the folder, or a new one that is now there: a joiner that was interrupted goes on
 // with the key that its token may be bound to.
-[[nodiscard]] crdt::Result<gossip::PrivateKey> identity_in(const std::string& dir);
+[[nodiscard]] crdt::Result<gossip::PrivateKey> load_or_create_identity(const std::string& dir);
 
 // All but the identity.
 [[nodiscard]] crdt::Result<void> write_files(const NodeFiles& files);

@@ -7,7 +7,7 @@
 
 #include "node/os/entropy.h"
 #include "node/os/named_file.h"
-#include "node/os/rights.h"
+#include "node/os/privileges.h"
 #include "node/os/text_file.h"
 
 namespace node::cli {
@@ -20,11 +20,11 @@ std::string line_of(const gossip::SigningSeed& seed, const gossip::SigningSeed& 
 }  // namespace
 
 crdt::Result<OperatorKeys> make_operator_keys(const std::string& dir) {
-  const std::string daily = dir + "/operator.key";
+  const std::string primary = dir + "/operator.key";
   const std::string recovery = dir + "/recovery.key";
   if (const auto made = make_dir(dir); !made) return made.error();
-  const RightsAt rights(dir);
-  for (const std::string& path : {daily, recovery}) {
+  const ScopedOwnerPrivileges rights(dir);
+  for (const std::string& path : {primary, recovery}) {
     std::error_code ignored;
     if (std::filesystem::exists(path, ignored)) {
       return crdt::Error(path + " already exists; choose another --operator-dir");
@@ -32,9 +32,9 @@ crdt::Result<OperatorKeys> make_operator_keys(const std::string& dir) {
   }
   crdt::Rng rng(seed_from_system());
   const OperatorKeys keys{gossip::draw_signing_seed(rng), gossip::draw_signing_seed(rng)};
-  const auto first = write_new_file(daily, line_of(keys.daily, keys.recovery));
+  const auto first = write_new_file(primary, line_of(keys.primary, keys.recovery));
   if (!first) return first.error();
-  const auto second = write_new_file(recovery, line_of(keys.recovery, keys.daily));
+  const auto second = write_new_file(recovery, line_of(keys.recovery, keys.primary));
   if (!second) return second.error();
   return keys;
 }

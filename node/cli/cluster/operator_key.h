@@ -15,7 +15,7 @@
 namespace node::cli {
 
 struct OperatorKeys {
-  gossip::SigningSeed daily;     // operator.key
+  gossip::SigningSeed primary;   // operator.key
   gossip::SigningSeed recovery;  // recovery.key
 };
 

@@ -15,18 +15,22 @@ constexpr int kPortOffsetMax = 50'000;  // Keeps every default port below 65536.
 
 }  // namespace
 
-void add_address_options(CLI::App& command, std::string& address, Listens& listens) {
+void add_address_options(CLI::App& command, std::string& address,
+                         ListenAddresses& listen_addresses) {
   command.add_option("--address", address,
                      "Address at which other peers reach this one (default: host name and port)");
   const std::array options{
-      command.add_option("--listen", listens.peers,
-                         "Listen address for peers (default: " + listens.peers + ")"),
-      command.add_option("--slack-listen", listens.slack,
-                         "Listen address for Slack and OAuth (default: " + listens.slack + ")"),
-      command.add_option("--admin-listen", listens.admin,
-                         "Listen address for the admin API (default: " + listens.admin + ")")};
-  const auto shift = [&listens, options](int offset) {
-    const std::array addresses{&listens.peers, &listens.slack, &listens.admin};
+      command.add_option("--listen", listen_addresses.peers,
+                         "Listen address for peers (default: " + listen_addresses.peers + ")"),
+      command.add_option(
+          "--slack-listen", listen_addresses.slack,
+          "Listen address for Slack and OAuth (default: " + listen_addresses.slack + ")"),
+      command.add_option(
+          "--admin-listen", listen_addresses.admin,
+          "Listen address for the admin API (default: " + listen_addresses.admin + ")")};
+  const auto shift = [&listen_addresses, options](int offset) {
+    const std::array addresses{&listen_addresses.peers, &listen_addresses.slack,
+                               &listen_addresses.admin};
     for (std::size_t i = 0; i < options.size(); ++i) {
       if (options[i]->count() > 0) continue;
       HostPort shifted = parse_host_port(*addresses[i]).value();

@@ -10,7 +10,8 @@
 namespace node::cli {
 
 // Adds --address, the three listen options and --port-offset. The arguments outlive `command`.
-void add_address_options(CLI::App& command, std::string& address, Listens& listens);
+void add_address_options(CLI::App& command, std::string& address,
+                         ListenAddresses& listen_addresses);
 
 // Adds an optional --dir. Pass its value to peer_dir_or_default().
 void add_dir_option(CLI::App& command, std::string& dir);

@@ -26,25 +26,25 @@ struct PeersOptions {
   AdminOptions peer;
   std::string operator_key;
   std::string name;
-  std::string letter;
+  std::string suffix;
   bool json = false;
   bool force = false;
 };
 
-std::string left_text(std::uint64_t seconds) {
+std::string time_left_text(std::uint64_t seconds) {
   if (seconds < 120) return plural(seconds, "second");
   return seconds < 7'200 ? plural(seconds / 60, "minute") : plural(seconds / 3'600, "hour");
 }
 
 // Whatever a peer answers goes to a terminal.
-std::string said(const Json& object, const char* key, const char* otherwise = "") {
+std::string escaped_field(const Json& object, const char* key, const char* otherwise = "") {
   return escape_control(object.value(key, otherwise));
 }
 
 std::string link_text(const Json& peer) {
   if (peer.value("self", false)) return "this peer";
   if (!peer["link"].is_string()) return "-";
-  const std::string link = said(peer, "link");
+  const std::string link = escaped_field(peer, "link");
   const std::uint64_t lag = peer["lag"].is_number() ? peer["lag"].get<std::uint64_t>() : 0;
   return link != "linked" || lag == 0 ? link : link + ", " + plural(lag, "change") + " behind";
 }
@@ -61,16 +61,17 @@ int list(const PeersOptions& options) {
   std::vector<std::vector<std::string>> rows{{"name", "state", "letter", "address", "key", "link"}};
   std::string remarks;
   for (const Json& peer : roster->at("peers")) {
-    const std::string name = said(peer, "name");
-    rows.push_back({name, said(peer, "state"), said(peer, "letter", "-"), said(peer, "address"),
-                    said(peer, "key").substr(0, 16), link_text(peer)});
+    const std::string name = escaped_field(peer, "name");
+    rows.push_back({name, escaped_field(peer, "state"), escaped_field(peer, "letter", "-"),
+                    escaped_field(peer, "address"), escaped_field(peer, "key").substr(0, 16),
+                    link_text(peer)});
     for (const Json& flag : peer.value("flags", Json::array())) {
-      remarks += "  Warning for " + name + " (" + said(peer, "key").substr(0, 16) +
+      remarks += "  Warning for " + name + " (" + escaped_field(peer, "key").substr(0, 16) +
                  "): " + escape_control(flag.get<std::string>()) + "\n";
     }
   }
   if (roster->at("operators").empty()) {
-    remarks += "  " + said(*roster, "name") +
+    remarks += "  " + escaped_field(*roster, "name") +
                " answered. This cluster has no operator, so its peers come from peers.list.\n";
   }
   for (const Json& name : roster->at("waiting")) {
@@ -79,12 +80,12 @@ int list(const PeersOptions& options) {
         " joined through a peer that is not known here yet, and cannot connect until it is.\n";
   }
   for (const Json& invitation : roster->value("invitations", Json::array())) {
-    remarks += "  Token " + said(invitation, "token").substr(0, 16) +
-               " is unused. It reserves the letter " + said(invitation, "letter") +
-               " and expires in " + left_text(invitation.value("expires_in_s", std::uint64_t{0})) +
-               "\n";
+    remarks += "  Token " + escaped_field(invitation, "token").substr(0, 16) +
+               " is unused. It reserves the letter " + escaped_field(invitation, "letter") +
+               " and expires in " +
+               time_left_text(invitation.value("expires_in_s", std::uint64_t{0})) + "\n";
   }
-  std::cout << "cluster " << said(*roster, "cluster") << "\n"
+  std::cout << "cluster " << escaped_field(*roster, "cluster") << "\n"
             << draw_rows(rows) << (remarks.empty() ? "" : "\n" + remarks);
   return kDone;
 }
@@ -125,9 +126,9 @@ crdt::Result<gossip::Member> member_of(const Json& peer, const std::string& clus
   const std::string name = peer.value("name", "");
   const auto node = gossip::public_key_from_hex(peer.value("key", ""));
   if (!node) return crdt::Error("the peer's response has no key for " + name);
-  const auto signed_of_it = client.ask("GET", "/peers/" + to_hex(*node));
-  if (!signed_of_it) return signed_of_it.error();
-  auto member = read_member_proof(signed_of_it->at("entries"), cluster, key.operators, *node);
+  const auto proof = client.ask("GET", "/peers/" + to_hex(*node));
+  if (!proof) return proof.error();
+  auto member = read_member_proof(proof->at("entries"), cluster, key.operators, *node);
   if (member && member->name != name) {
     return crdt::Error("the peer's response is inconsistent: " + short_key(*node) +
                        " is the key of " + member->name + ", not of " + name);
@@ -141,7 +142,7 @@ void warn_of_loss(const Json& peer) {
   const auto number = [&](const char* key) {
     return peer[key].is_number() ? peer[key].get<std::uint64_t>() : 0;
   };
-  std::cerr << "With --force, the latest changes of " << said(peer, "name")
+  std::cerr << "With --force, the latest changes of " << escaped_field(peer, "name")
             << " may exist on no other peer";
   if (number("head") > number("covered")) {
     std::cerr << "; it had at least "
@@ -161,17 +162,17 @@ crdt::Result<Json> remove_safely(AdminClient& client, const Json& body) {
                      "it first, or drain the leaving peer and use --force");
 }
 
-crdt::Result<void> refuse_letter(const Json& roster, const gossip::Member& member) {
-  const std::string letter(1, member.letter);
+crdt::Result<void> require_free_suffix(const Json& roster, const gossip::Member& member) {
+  const std::string suffix(1, member.suffix);
   for (const Json& peer : roster.at("peers")) {
     const bool self = peer.value("key", "") == gossip::to_hex(member.node_key);
-    if (self || is_removed(peer) || peer.value("letter", "") != letter) continue;
-    return crdt::Error("the letter " + letter + " belongs to " +
+    if (self || is_removed(peer) || peer.value("letter", "") != suffix) continue;
+    return crdt::Error("the letter " + suffix + " belongs to " +
                        peer.value("name", "another peer") + "; choose another");
   }
   for (const Json& invitation : roster.value("invitations", Json::array())) {
-    if (invitation.value("letter", "") != letter) continue;
-    return crdt::Error("the letter " + letter + " is reserved by the token " +
+    if (invitation.value("letter", "") != suffix) continue;
+    return crdt::Error("the letter " + suffix + " is reserved by the token " +
                        invitation.value("token", "").substr(0, 16) +
                        "; choose another, or withdraw the token with muster invite --withdraw");
   }
@@ -179,18 +180,18 @@ crdt::Result<void> refuse_letter(const Json& roster, const gossip::Member& membe
 }
 
 // What is to become of a peer: its state, or its letter.
-using Turn = std::function<void(gossip::Member&)>;
+using MemberEdit = std::function<void(gossip::Member&)>;
 
-struct Changed {
+struct MemberChange {
   gossip::Member member;
-  bool already = false;      // It was removed before.
-  bool nobody_left = false;  // No other peer is active.
-  bool counts = true;        // Nobody signed a later entry meanwhile.
-  bool last = false;         // All other peers were removed before.
+  bool already_removed = false;  // It was removed before.
+  bool no_other_active = false;  // No other peer is active.
+  bool took_effect = true;       // Nobody signed a later entry meanwhile.
+  bool last = false;             // All other peers were removed before.
 };
 
-crdt::Result<Changed> change(const PeersOptions& options, AdminClient& client,
-                             const OperatorKey& key, const Turn& turn) {
+crdt::Result<MemberChange> change(const PeersOptions& options, AdminClient& client,
+                                  const OperatorKey& key, const MemberEdit& edit) {
   const auto roster = client.ask("GET", "/peers");
   if (!roster) return roster.error();
   const Json& peers = roster->at("peers");
@@ -200,16 +201,16 @@ crdt::Result<Changed> change(const PeersOptions& options, AdminClient& client,
   auto member = member_of(*peer, cluster, key, client);
   if (!member) return member.error();
   const bool gone = member->state == RosterState::kRemoved;  // As operators signed it.
-  turn(*member);
+  edit(*member);
   const bool removes = member->state == RosterState::kRemoved;
   if (gone) {
-    if (removes) return Changed{*member, true};
+    if (removes) return MemberChange{*member, true};
     return crdt::Error(member->name + " (" + short_key(member->node_key) +
                        ") was removed permanently; to add its machine again, join from an empty "
                        "directory with a new token");
   }
-  if (!options.letter.empty()) {
-    if (const auto free = refuse_letter(*roster, *member); !free) return free.error();
+  if (!options.suffix.empty()) {
+    if (const auto free = require_free_suffix(*roster, *member); !free) return free.error();
   }
   if (removes && options.force) warn_of_loss(*peer);
   const auto record = to_record(cluster, sign_as_operator(cluster, *member, key.seed));
@@ -223,23 +224,23 @@ crdt::Result<Changed> change(const PeersOptions& options, AdminClient& client,
   const auto remains = [](const Json& other) { return other.value("state", "") != "removed"; };
   const bool last = std::ranges::count_if(peers, remains) == 1;
   // An older peer tells of the state alone.
-  const bool stands = taken->value("state", "") == gossip::name_of(member->state);
-  return Changed{*member, false, !others, taken->value("counts", stands), last};
+  const bool state_matches = taken->value("state", "") == gossip::name_of(member->state);
+  return MemberChange{*member, false, !others, taken->value("counts", state_matches), last};
 }
 
 // Whoever is changed may itself sign something at the same time, such as that it has joined.
-crdt::Result<Changed> change_for_good(const PeersOptions& options, AdminClient& client,
-                                      const OperatorKey& key, const Turn& turn) {
+crdt::Result<MemberChange> change_with_retries(const PeersOptions& options, AdminClient& client,
+                                               const OperatorKey& key, const MemberEdit& edit) {
   constexpr int kTries = 5;
   for (int tries = 0; tries < kTries; ++tries) {
-    auto changed = change(options, client, key, turn);
-    if (!changed || changed->counts) return changed;
+    auto changed = change(options, client, key, edit);
+    if (!changed || changed->took_effect) return changed;
   }
   return crdt::Error("a concurrent change to " + options.name +
                      " took precedence; check muster peers list and try again");
 }
 
-void say(const Changed& changed, const PeersOptions& options) {
+void print_change(const MemberChange& changed, const PeersOptions& options) {
   const gossip::Member& member = changed.member;
   const std::string name = escape_control(member.name) + " (" + short_key(member.node_key) + ")";
   const bool ended = member.state == RosterState::kRemoved && changed.last;
@@ -247,13 +248,13 @@ void say(const Changed& changed, const PeersOptions& options) {
     std::cout << Json{{"name", member.name},
                       {"key", gossip::to_hex(member.node_key)},
                       {"state", gossip::name_of(member.state)},
-                      {"letter", std::string(1, member.letter)}}
+                      {"letter", std::string(1, member.suffix)}}
                      .dump()
               << "\n";
-  } else if (changed.already) {
+  } else if (changed.already_removed) {
     std::cout << name << " was already removed. Nothing was changed.\n";
-  } else if (!options.letter.empty()) {
-    std::cout << name << " now uses the task-number suffix " << member.letter
+  } else if (!options.suffix.empty()) {
+    std::cout << name << " now uses the task-number suffix " << member.suffix
               << ". Existing tasks keep their numbers.\n";
   } else if (ended) {
     std::cout << name
@@ -270,20 +271,20 @@ void say(const Changed& changed, const PeersOptions& options) {
   } else {
     std::cout << name << " is active.\n";
   }
-  if (changed.nobody_left && member.state != RosterState::kActive && !ended) {
+  if (changed.no_other_active && member.state != RosterState::kActive && !ended) {
     std::cerr << "Warning: no peer is active. Slack's requests will fail until you activate one.\n";
   }
 }
 
-int run_change(const PeersOptions& options, const Turn& turn) {
+int run_change(const PeersOptions& options, const MemberEdit& edit) {
   const auto key = read_operator_key(options.operator_key);
   if (!key) return failed(key.error(), kUnusable);
   auto client =
       AdminClient::open(options.peer, AdminClient::kAnswerWithin + PendingRemoval::kTimeout);
   if (!client) return failed(client.error(), kUnusable);
-  const auto changed = change_for_good(options, *client, *key, turn);
+  const auto changed = change_with_retries(options, *client, *key, edit);
   if (!changed) return failed(changed.error());
-  say(*changed, options);
+  print_change(*changed, options);
   return kDone;
 }
 
@@ -291,7 +292,7 @@ std::string example(const std::string& line) { return "Example:\n  muster peers 
 
 CLI::App* add_change(CLI::App& peers, Action& action, const std::string& verb,
                      const std::string& help, const std::shared_ptr<PeersOptions>& options,
-                     const Turn& turn) {
+                     const MemberEdit& edit) {
   CLI::App* command = peers.add_subcommand(verb, help);
   command->add_option("PEER", options->name, "Name of the peer, or a prefix of its key")
       ->required();
@@ -299,9 +300,9 @@ CLI::App* add_change(CLI::App& peers, Action& action, const std::string& verb,
   add_operator_option(*command, options->operator_key);
   command->add_flag("--json", options->json, "Print the result as JSON");
   command->footer(example(verb + (verb == "letter" ? " b x" : " b")));
-  command->callback([options, turn, &action] {
+  command->callback([options, edit, &action] {
     require_peer(options->peer);
-    action = [options, turn] { return run_change(*options, turn); };
+    action = [options, edit] { return run_change(*options, edit); };
   });
   return command;
 }
@@ -309,22 +310,24 @@ CLI::App* add_change(CLI::App& peers, Action& action, const std::string& verb,
 void add_state(CLI::App& peers, Action& action, const std::string& verb, const std::string& help,
                RosterState state) {
   const auto options = std::make_shared<PeersOptions>();
-  const Turn turn = [state](gossip::Member& member) { member.state = state; };
-  CLI::App* command = add_change(peers, action, verb, help, options, turn);
+  const MemberEdit edit = [state](gossip::Member& member) { member.state = state; };
+  CLI::App* command = add_change(peers, action, verb, help, options, edit);
   if (state != RosterState::kRemoved) return;
   command->add_flag("--force", options->force, "Remove the peer even if changes may be lost");
 }
 
-void add_letter(CLI::App& peers, Action& action) {
+void add_suffix_command(CLI::App& peers, Action& action) {
   const auto options = std::make_shared<PeersOptions>();
-  const Turn turn = [options](gossip::Member& member) { member.letter = options->letter.front(); };
+  const MemberEdit edit = [options](gossip::Member& member) {
+    member.suffix = options->suffix.front();
+  };
   CLI::App* command =
-      add_change(peers, action, "letter", "Change a peer's task-number suffix", options, turn);
-  command->add_option("LETTER", options->letter, "A letter that no other peer uses")
+      add_change(peers, action, "letter", "Change a peer's task-number suffix", options, edit);
+  command->add_option("LETTER", options->suffix, "A letter that no other peer uses")
       ->required()
       ->check([](const std::string& text) {
-        const bool letter = text.size() == 1 && text[0] >= 'a' && text[0] <= 'z';
-        return letter ? std::string() : std::string("expected one letter, a to z");
+        const bool suffix = text.size() == 1 && text[0] >= 'a' && text[0] <= 'z';
+        return suffix ? std::string() : std::string("expected one letter, a to z");
       });
 }
 
@@ -345,7 +348,7 @@ void add_peers(CLI::App& app, Action& action) {
   add_state(*peers, action, "drain", "Take a peer out of service, so that its /readyz returns 503",
             RosterState::kDraining);
   add_state(*peers, action, "activate", "Return a drained peer to service", RosterState::kActive);
-  add_letter(*peers, action);
+  add_suffix_command(*peers, action);
   add_state(*peers, action, "remove",
             "Remove a peer permanently, after it has handed over its data", RosterState::kRemoved);
   peers->footer(example("remove b"));

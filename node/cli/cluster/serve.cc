@@ -13,7 +13,7 @@
 #include "node/cli/common/descriptor_limit.h"
 #include "node/config/config.h"
 #include "node/os/log.h"
-#include "node/os/rights.h"
+#include "node/os/privileges.h"
 #include "node/os/stream/writer.h"
 #include "node/server/server.h"
 
@@ -48,8 +48,8 @@ int serve_failed(const crdt::Error& error, int code) {
 }
 
 // Whoever started the node waits for this line: from here on all listeners answer.
-void say_listening(const ServeOptions& options, const std::string& addresses, bool log_on_terminal,
-                   StreamWriter& output) {
+void announce_listening(const ServeOptions& options, const std::string& addresses,
+                        bool log_on_terminal, StreamWriter& output) {
   const std::string line = "listening " + addresses + "\n";
   if (options.ready_fd == kStdout) {
     const bool logged = log_on_terminal && ::isatty(kStdout) == 1;  // Then it has been read there.
@@ -64,7 +64,7 @@ void say_listening(const ServeOptions& options, const std::string& addresses, bo
 
 // A peer talks to everybody, and the owner of its folder would tell root what to read and write.
 crdt::Result<void> refuse_root(const ServeOptions& options, const std::string& path) {
-  const std::string owner = other_owner_of(path);
+  const std::string owner = non_root_owner_of(path);
   if (owner.empty()) return {};
   return crdt::Error(path + " does not belong to root; run the peer as its owner: sudo -u " +
                      owner + " muster serve --config " + options.config +
@@ -95,7 +95,7 @@ int serve(const ServeOptions& options) {
   if (!server) {
     const StartFailure& failure = server.error();
     if (!config->log.uses_standard_error()) (*log)->write(Level::kError, failure.error.message);
-    return serve_failed(failure.error, failure.lasts ? kUnusable : kFailed);
+    return serve_failed(failure.error, failure.permanent ? kUnusable : kFailed);
   }
   const std::string addresses = "slack=" + (*server)->slack_address() +
                                 " admin=" + (*server)->admin_address() +
@@ -103,8 +103,8 @@ int serve(const ServeOptions& options) {
   (*log)->write(Level::kInfo, "listening: " + config->replica.name + " of " +
                                   config->replica.gossip.cluster + ", " + addresses);
   StreamWriter output(kStdout);
-  say_listening(options, addresses, (*log)->writes(Level::kInfo) && logs_to_terminal(config->log),
-                output);
+  announce_listening(options, addresses,
+                     (*log)->writes(Level::kInfo) && logs_to_terminal(config->log), output);
   try {
     (*server)->run();
   } catch (const std::exception& error) {

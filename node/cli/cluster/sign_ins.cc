@@ -84,7 +84,7 @@ int print_sign_in_link(const SignInOptions& options, AdminClient& client) {
 SignInOptions& configure_sign_in_command(CLI::App& command, Action& action,
                                          int (*run)(const SignInOptions&, AdminClient&)) {
   const auto options = std::make_shared<SignInOptions>();
-  add_peer_action(command, options, action, run, AdminClient::kHeldWithin);
+  add_peer_action(command, options, action, run, AdminClient::kWriteConcernTimeout);
   command.add_flag("--json", options->json, "Print JSON");
   return *options;
 }

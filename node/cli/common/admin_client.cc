@@ -4,7 +4,7 @@
 
 #include "node/cli/common/default_config.h"
 #include "node/cli/common/invoking_user.h"
-#include "node/cli/common/store_place.h"
+#include "node/cli/common/store_location.h"
 #include "node/config/config.h"
 #include "node/config/local_access.h"
 #include "node/net/host_port.h"
@@ -63,7 +63,7 @@ crdt::Result<std::string> data_dir_of(const AdminOptions& options) {
   if (options.config.empty() && options.data.empty()) {
     return {boost::system::in_place_value, std::string()};
   }
-  auto place = enter_place({options.config, options.data});
+  auto place = enter_store_location({options.config, options.data});
   if (!place) return place.error();
   return {boost::system::in_place_value, std::move(place->data_dir)};
 }

@@ -42,7 +42,7 @@ class AdminClient {
  public:
   static constexpr std::chrono::seconds kAnswerWithin{10};  // A person waits at the terminal.
   // For what is answered once others have it: above the longest that can be waited for.
-  static constexpr std::chrono::seconds kHeldWithin{90};
+  static constexpr std::chrono::seconds kWriteConcernTimeout{90};
 
   [[nodiscard]] static crdt::Result<AdminClient> open(
       const AdminOptions& options, std::chrono::milliseconds timeout = kAnswerWithin);

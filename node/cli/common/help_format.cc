@@ -11,12 +11,12 @@ std::string HelpFormat::make_option_opts(const CLI::Option* option) const {
 }
 
 std::string HelpFormat::make_option_desc(const CLI::Option* option) const {
-  return broken(option->get_description());
+  return wrapped(option->get_description());
 }
 
 std::string HelpFormat::make_subcommand(const CLI::App* command) const {
   std::ostringstream out;
-  CLI::detail::format_help(out, command->get_name(), broken(command->get_description()),
+  CLI::detail::format_help(out, command->get_name(), wrapped(command->get_description()),
                            get_column_width());
   return out.str();
 }
@@ -28,7 +28,7 @@ std::string HelpFormat::make_expanded(const CLI::App* group) const {
 }
 
 // Descriptions stand behind the column of names.
-std::string HelpFormat::broken(const std::string& description) const {
+std::string HelpFormat::wrapped(const std::string& description) const {
   const std::size_t room = kColumnsMax - get_column_width();
   std::istringstream words(description);
   std::string out;

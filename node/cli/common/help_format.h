@@ -17,7 +17,7 @@ class HelpFormat final : public CLI::Formatter {
       const CLI::App* group) const override;  // Options of which one is needed.
 
  private:
-  [[nodiscard]] std::string broken(const std::string& description) const;
+  [[nodiscard]] std::string wrapped(const std::string& description) const;
 };
 
 }  // namespace node::cli

@@ -16,8 +16,8 @@ constexpr std::uint64_t kPercent = 100;
 
 }  // namespace
 
-Progress::Progress(std::string doing)
-    : doing_(std::move(doing)), terminal_(::isatty(STDERR_FILENO) == 1) {
+Progress::Progress(std::string label)
+    : label_(std::move(label)), terminal_(::isatty(STDERR_FILENO) == 1) {
   // Whatever is over at once needs no line.
   if (!terminal_) next_ = read_clock().steady + kLineEvery;
 }
@@ -32,7 +32,7 @@ void Progress::show(std::uint64_t done, std::uint64_t total, std::uint64_t bytes
   if (!terminal_ && now < next_) return;
   next_ = now + (terminal_ ? std::chrono::milliseconds(kBarEvery) : kLineEvery);
   const std::uint64_t part = total == 0 ? kPercent : std::min(done * kPercent / total, kPercent);
-  std::string line = doing_ + " " + std::to_string(part) + " %";
+  std::string line = label_ + " " + std::to_string(part) + " %";
   if (bytes > 0) line += ", " + size_text(bytes);
   if (!terminal_) {
     std::cerr << line << "\n";

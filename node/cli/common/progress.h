@@ -15,8 +15,8 @@ class Progress {
   static constexpr std::chrono::milliseconds kBarEvery{100};
   static constexpr std::chrono::seconds kLineEvery{10};
 
-  // `doing` begins each line: "backup".
-  explicit Progress(std::string doing);
+  // `label` begins each line: "backup".
+  explicit Progress(std::string label);
   ~Progress();  // Ends the bar's line.
 
   Progress(const Progress&) = delete;
@@ -26,7 +26,7 @@ class Progress {
   void show(std::uint64_t done, std::uint64_t total, std::uint64_t bytes);
 
  private:
-  std::string doing_;
+  std::string label_;
   bool terminal_;
   bool drawn_ = false;
   crdt::Instant next_;

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "node/audit/query.h"
 #include "slack/text/ascii.h"
 
@@ -18,7 +18,8 @@ crdt::Result<crdt::WallTime> parse_since(std::string_view text, crdt::WallTime n
   const std::size_t unit = text.empty() ? kUnits.npos : kUnits.find(slack::to_lower(text.back()));
   if (unit == kUnits.npos) {
     if (const auto time = parse_audit_time(text)) return *time;
-  } else if (const auto count = crdt::number_in<std::uint16_t>(text.substr(0, text.size() - 1))) {
+  } else if (const auto count =
+                 crdt::parse_integer<std::uint16_t>(text.substr(0, text.size() - 1))) {
     const crdt::WallTime time = now - std::chrono::seconds(*count * kUnitSeconds.at(unit));
     return std::max(time, crdt::WallTime());
   }

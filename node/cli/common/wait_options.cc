@@ -7,7 +7,7 @@
 #include "gossip/protocol/config.h"
 #include "node/cli/common/command.h"
 #include "node/os/log.h"
-#include "node/state/wait.h"
+#include "node/state/write_concern.h"
 #include "slack/text/form.h"
 
 namespace node::cli {
@@ -43,14 +43,14 @@ crdt::Result<std::string> wait_query(const WaitOptions& options) {
   // What the peer will say of it, before anything is done; how many peers there are only it knows.
   const auto form = slack::Form::parse(query);
   if (!form) return form.error();
-  if (const auto judged = parse_write_concern(*form, gossip::Config::kPeersMax + 1); !judged) {
-    return crdt::Error("--" + judged.error().message);
+  if (const auto parsed = parse_write_concern(*form, gossip::Config::kPeersMax + 1); !parsed) {
+    return crdt::Error("--" + parsed.error().message);
   }
   return {boost::system::in_place_value, "?" + query};
 }
 
 void print_wait(const nlohmann::json& wait, const WaitOptions& options, std::ostream& to) {
-  if (!options.for_others()) return;  // Nobody asked, so nobody's silence means anything.
+  if (!options.waits_for_others()) return;  // Nobody asked, so nobody's silence means anything.
   print_names(to, "durable on", wait.at("durable_on"));
   print_names(to, "not known to be durable on", wait.at("not_on"));
 }

@@ -1,5 +1,5 @@
 // WaitOptions: --wait and --timeout of commands that change something through a running peer: how
-// many peers are to have it durably, and how long that is waited for (node/state/wait.h).
+// many peers are to have it durably, and how long that is waited for (node/state/write_concern.h).
 //
 // Errors   a change that too few have in time is made all the same: kTooFew says so to scripts.
 #pragma once
@@ -17,7 +17,7 @@ struct WaitOptions {
   std::string wait = "local";
   std::string timeout = "2s";
 
-  [[nodiscard]] bool for_others() const { return wait != "local" && wait != "1"; }
+  [[nodiscard]] bool waits_for_others() const { return wait != "local" && wait != "1"; }
 };
 
 // `options` outlives `command`.

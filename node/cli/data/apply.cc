@@ -87,7 +87,7 @@ int run_apply(const ApplyOptions& options) {
            {"message", options.message}}) {
     *query += '&' + slack::form_encode(name, value);
   }
-  auto client = AdminClient::open(options.admin, AdminClient::kHeldWithin);
+  auto client = AdminClient::open(options.admin, AdminClient::kWriteConcernTimeout);
   if (!client) return failed(client.error(), kUnusable);
   const auto plan = client->ask("POST", "/apply" + *query, *file);
   if (!plan) return failed(plan.error(), client->failure());

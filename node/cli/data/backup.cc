@@ -18,7 +18,7 @@
 #include "node/backup/s3/transfer.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/status_table.h"
-#include "node/cli/common/store_place.h"
+#include "node/cli/common/store_location.h"
 #include "node/config/backup_settings.h"
 #include "node/core/display_text.h"
 #include "node/os/clock.h"
@@ -30,7 +30,7 @@ constexpr int kNice = 10;  // The peer comes first.
 constexpr std::uint64_t kMegabyte = 1'000'000;
 
 struct BackupOptions {
-  PlaceOptions place;
+  StoreLocationOptions place;
   std::string file;
   std::uint64_t rate = kBackupBytesPerSecond / kMegabyte;
   bool json = false;
@@ -56,7 +56,7 @@ void print(const BackupReport& report, const std::string& destination,
                                   {"log_head", header.head},
                                   {"rows", report.rows},
                                   {"bytes", report.bytes},
-                                  {"damaged", report.damaged}}
+                                  {"damaged", report.corrupt_rows}}
                .dump()
         << "\n";
     return;
@@ -74,8 +74,8 @@ int exit_code_of_backup(const BackupReport& report) {
         crdt::Error("this peer is still catching up, so the backup may be incomplete; "
                     "keep your older backups, and back up another peer"));
   }
-  if (report.damaged == 0) return kDone;
-  return failed(crdt::Error("the backup contains " + plural(report.damaged, "corrupt value") +
+  if (report.corrupt_rows == 0) return kDone;
+  return failed(crdt::Error("the backup contains " + plural(report.corrupt_rows, "corrupt value") +
                             "; keep your older backups, and back up another peer"));
 }
 
@@ -89,7 +89,7 @@ int back_up_to_stream(const BackupOptions& options) {
   if (const auto opened = destination.open(options.file); !opened) {
     return failed(opened.error(), kUnusable);
   }
-  const auto place = enter_place(options.place);
+  const auto place = enter_store_location(options.place);
   if (!place) return failed(place.error(), kUnusable);
   const auto report = [&] {
     Progress progress("backup");
@@ -104,7 +104,7 @@ int back_up_to_stream(const BackupOptions& options) {
 
 int back_up_to_s3(const BackupOptions& options) {
   const AwsVariables variables = read_aws_variables();
-  const auto place = enter_place(options.place);
+  const auto place = enter_store_location(options.place);
   if (!place) return failed(place.error(), kUnusable);
   const auto access = load_s3_access(options.place.config, variables);
   if (!access) return failed(access.error(), kUnusable);
@@ -150,7 +150,7 @@ void add_backup(CLI::App& app, Action& action) {
   auto options = std::make_shared<BackupOptions>();
   CLI::App* command =
       app.add_subcommand("backup", "Back up a running or stopped peer to a file or to S3");
-  add_place_options(*command, options->place);
+  add_store_location_options(*command, options->place);
   command
       ->add_option("--to", options->file,
                    "File to create, s3:// location, or - for standard output")

@@ -102,7 +102,7 @@ int list_keys(const ConfigOptions& options) {
 int change_key(const ConfigOptions& options, std::string_view method, json body) {
   const auto query = wait_query(options.wait);
   if (!query) return failed(query.error(), kUnusable);
-  auto client = AdminClient::open(options.admin, AdminClient::kHeldWithin);
+  auto client = AdminClient::open(options.admin, AdminClient::kWriteConcernTimeout);
   if (!client) return failed(client.error(), kUnusable);
   if (options.if_version) body["if_version"] = *options.if_version;
   const auto answer = client->ask_exact(method, target_of(options.key) + *query, body);

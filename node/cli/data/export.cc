@@ -9,14 +9,14 @@
 #include "node/backup/export.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/status_table.h"
-#include "node/cli/common/store_place.h"
+#include "node/cli/common/store_location.h"
 #include "node/core/display_text.h"
 
 namespace node::cli {
 namespace {
 
 struct ExportOptions {
-  PlaceOptions place;
+  StoreLocationOptions place;
   std::string file = "-";
   bool json = false;
 };
@@ -27,7 +27,7 @@ int run(const ExportOptions& options) {
   if (const auto opened = destination.open(options.file); !opened) {
     return failed(opened.error(), kUnusable);
   }
-  const auto place = enter_place(options.place);
+  const auto place = enter_store_location(options.place);
   if (!place) return failed(place.error(), kUnusable);
   const auto report = [&] {
     Progress progress("export");
@@ -62,7 +62,7 @@ void add_export(CLI::App& app, Action& action) {
   auto options = std::make_shared<ExportOptions>();
   CLI::App* command =
       app.add_subcommand("export", "Write a running or stopped peer's data as JSON Lines");
-  add_place_options(*command, options->place);
+  add_store_location_options(*command, options->place);
   command->add_option("--to", options->file, "File to create, or - for standard output (default)");
   command->add_flag("--json", options->json, "Print the summary as JSON");
   command->footer(

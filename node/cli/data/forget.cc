@@ -91,7 +91,7 @@ int forget(const ForgetOptions& options) {
   }
   const auto query = wait_query(options.wait);
   if (!query) return failed(query.error(), kUnusable);
-  auto client = AdminClient::open(options.admin, AdminClient::kHeldWithin);
+  auto client = AdminClient::open(options.admin, AdminClient::kWriteConcernTimeout);
   if (!client) return failed(client.error(), kUnusable);
   if (const auto sure = confirm(options); !sure) return failed(sure.error(), kUnusable);
   const auto answer = client->ask("POST", "/forget" + *query, body);

@@ -11,7 +11,7 @@
 #include "node/backup/export.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/progress.h"
-#include "node/cli/common/store_place.h"
+#include "node/cli/common/store_location.h"
 #include "node/cli/common/wait_options.h"
 #include "node/core/display_text.h"
 #include "node/disk/lmdb_snapshot.h"
@@ -23,7 +23,7 @@ namespace {
 constexpr std::size_t kRequestBytes = 256 << 10;
 
 struct ImportOptions {
-  PlaceOptions place;
+  StoreLocationOptions place;
   WaitOptions wait;
   std::string file;
   bool channels_only = false;
@@ -63,8 +63,8 @@ void print(const Outcome& outcome, const ImportOptions& options) {
   if (!wait.is_null()) print_wait(wait, options.wait);
 }
 
-Taken taken_by(const ImportOptions& options) {
-  return options.channels_only ? Taken::kChannels : Taken::kAll;
+ImportScope taken_by(const ImportOptions& options) {
+  return options.channels_only ? ImportScope::kChannels : ImportScope::kAll;
 }
 
 // `code` becomes that of what it returns, where this is an Error.
@@ -73,7 +73,7 @@ crdt::Result<Outcome> import_into_peer(const NamedFile& file, const ImportOption
                                        const OnProgress& on_progress, int& code) {
   AdminOptions admin;
   admin.data = data_dir;
-  auto client = AdminClient::open(admin, AdminClient::kHeldWithin);
+  auto client = AdminClient::open(admin, AdminClient::kWriteConcernTimeout);
   if (!client) return client.error();
   Outcome outcome;
   nlohmann::json lines = nlohmann::json::array();
@@ -92,9 +92,9 @@ crdt::Result<Outcome> import_into_peer(const NamedFile& file, const ImportOption
   // Nothing yet, and at once: whether there are as many peers as are to have it.
   WaitOptions none = options.wait;
   none.timeout = "0s";
-  if (const auto sound = send(*wait_query(none)); !sound) {
+  if (const auto checked = send(*wait_query(none)); !checked) {
     code = client->failure();
-    return sound.error();
+    return checked.error();
   }
   const auto sent =
       scan_export(file, taken_by(options), [&](std::uint64_t, const std::string& text) {
@@ -117,8 +117,8 @@ bool is_running(const std::string& data_dir) {
 
 // `query` asks a running peer to wait; empty for one that does not run.
 crdt::Result<Outcome> import(const NamedFile& file, const ImportOptions& options,
-                             const StorePlace& place, const std::string& query, std::uint64_t lines,
-                             int& code) {
+                             const StoreLocation& place, const std::string& query,
+                             std::uint64_t lines, int& code) {
   Progress progress("import");
   const auto show = [&](const CopyProgress& done) { progress.show(done.rows, lines, 0); };
   if (!query.empty()) return import_into_peer(file, options, place.data_dir, query, show, code);
@@ -133,21 +133,22 @@ int run(const ImportOptions& options) {
   }
   const auto file = open_to_read(options.file);
   if (!file) return failed(file.error(), kUnusable);
-  const auto place = enter_place(options.place);
+  const auto place = enter_store_location(options.place);
   if (!place) return failed(place.error(), kUnusable);
   const auto query = wait_query(options.wait);
   if (!query) return failed(query.error(), kUnusable);
-  const auto sound = check_export(*file, options.channels_only ? "" : place->cluster,
-                                  options.hand_edited ? Edited::kTake : Edited::kRefuse);
-  if (!sound) return failed(sound.error(), kFailed);
+  const auto checked =
+      check_export(*file, options.channels_only ? "" : place->cluster,
+                   options.hand_edited ? EditedFiles::kAccept : EditedFiles::kRefuse);
+  if (!checked) return failed(checked.error(), kFailed);
   const bool running = is_running(place->data_dir);
-  if (!running && options.wait.for_others()) {
+  if (!running && options.wait.waits_for_others()) {
     return failed(
         crdt::Error("--wait needs a running peer; start the peer, or omit --wait to replicate the "
                     "import when it next starts"),
         kUnusable);
   }
-  const std::uint64_t lines = sound->counts.documents + sound->counts.records;
+  const std::uint64_t lines = checked->counts.documents + checked->counts.records;
   int code = kFailed;
   const auto outcome = import(*file, options, *place, running ? *query : "", lines, code);
   if (!outcome) return failed(outcome.error(), code);
@@ -161,7 +162,7 @@ void add_import(CLI::App& app, Action& action) {
   auto options = std::make_shared<ImportOptions>();
   CLI::App* command =
       app.add_subcommand("import", "Merge an export file into a running or stopped peer");
-  add_place_options(*command, options->place);
+  add_store_location_options(*command, options->place);
   command->add_option("file", options->file, "File from muster export, or - for standard input")
       ->required();
   add_wait_options(*command, options->wait);

@@ -15,19 +15,19 @@
 #include "node/backup/s3/catalog.h"
 #include "node/backup/s3/transfer.h"
 #include "node/cli/common/progress.h"
-#include "node/cli/common/store_place.h"
+#include "node/cli/common/store_location.h"
 #include "node/config/backup_settings.h"
 #include "node/config/membership_file.h"
 #include "node/core/display_text.h"
 #include "node/os/clock.h"
 #include "node/os/log.h"
-#include "node/os/rights.h"
+#include "node/os/privileges.h"
 
 namespace node::cli {
 namespace {
 
 struct RestoreOptions {
-  PlaceOptions place;
+  StoreLocationOptions place;
   std::string file;
   std::string node;
   bool list = false;
@@ -95,7 +95,7 @@ int list_restorable(const RestoreOptions& options, const AwsVariables& variables
   if (!is_s3_location(options.file)) {
     return failed(crdt::Error("--list needs an s3:// location"), kUnusable);
   }
-  if (!options.place.config.empty()) enter(options.place.config);
+  if (!options.place.config.empty()) drop_privileges_for(options.place.config);
   auto source = open_restore_source(options, variables);
   if (!source) return failed(source.error(), kUnusable);
   S3Object& folder = source->location;
@@ -117,7 +117,7 @@ int list_restorable(const RestoreOptions& options, const AwsVariables& variables
 
 // Returns what the backup must match, according to the configuration if there is one.
 crdt::Result<node::RestoreOptions> restore_target(const RestoreOptions& options) {
-  const auto place = enter_place(options.place);
+  const auto place = enter_store_location(options.place);
   if (!place) return place.error();
   if (const auto vacant = check_no_store(place->data_dir); !vacant) return vacant.error();
   node::RestoreOptions target{place->data_dir, options.node.empty() ? place->node : options.node,
@@ -141,7 +141,8 @@ crdt::Result<node::RestoreOptions> restore_target(const RestoreOptions& options)
 
 crdt::Result<NamedFile> download_for_restore(const RestoreSource& source,
                                              const node::RestoreOptions& target) {
-  if (const auto entered = enter_dir(target.dir); !entered) return entered.error();
+  if (const auto entered = make_dir_and_drop_privileges(target.dir); !entered)
+    return entered.error();
   Progress progress("download");
   return download_backup(
       *source.s3, source.location, target.cluster, target.dir,
@@ -196,7 +197,7 @@ int restore(const RestoreOptions& options) {
 void add_restore(CLI::App& app, Action& action) {
   auto options = std::make_shared<RestoreOptions>();
   CLI::App* command = app.add_subcommand("restore", "Create a peer's store from a backup");
-  add_place_options(*command, options->place);
+  add_store_location_options(*command, options->place);
   command->add_option("file", options->file, "Backup file, s3:// location, or - for standard input")
       ->required();
   command->add_flag("--list", options->list, "List the backups at an s3:// location, newest first");

@@ -14,7 +14,7 @@
 #include <utility>
 
 #include "node/cli/common/admin_client.h"
-#include "node/cli/common/store_place.h"
+#include "node/cli/common/store_location.h"
 #include "node/cli/diagnose/doctor_links.h"
 #include "node/cli/diagnose/doctor_machine.h"
 #include "node/cli/diagnose/doctor_probe.h"
@@ -65,7 +65,7 @@ class Examination {
     data_dir_ = admin_.data;
     const std::string path = admin_.config;
     if (path.empty() && data_dir_.empty()) return {};
-    const auto place = enter_place({path, data_dir_});
+    const auto place = enter_store_location({path, data_dir_});
     if (path.empty()) return {};
     if (const auto file = read_text_file(path); !file) return file.error();
     report_.checked.emplace_back("configuration");
@@ -89,7 +89,7 @@ class Examination {
   void examine_settings(const Config& config) {
     report_.add(check_slack_settings(config));
     report_.add(examine_app_token(config.slack_api, kSlackCheckTimeout));
-    if (!config.slack_api.token.empty() || !config.slack_api.lacks.empty()) {
+    if (!config.slack_api.token.empty() || !config.slack_api.missing_token_reason.empty()) {
       report_.checked.emplace_back("Slack's Web API");
       report_.add(examine_slack_api(config.slack_api, kSlackCheckTimeout));
     }

@@ -89,9 +89,9 @@ crdt::Result<Descriptor> dial(const std::string& address, crdt::Instant deadline
 }
 
 // The handshake as an initiator, up to the responder's key.
-class Handshaking {
+class ProbeHandshake {
  public:
-  Handshaking(const std::string& cluster, const std::optional<gossip::PublicKey>& expected)
+  ProbeHandshake(const std::string& cluster, const std::optional<gossip::PublicKey>& expected)
       : expected_(expected), rng_(seed_from_system()), channel_(config(cluster), rng_) {}
 
   PeerProbe run(int socket, crdt::Instant deadline) {
@@ -137,11 +137,11 @@ class Handshaking {
 
 PeerProbe probe_peer(const std::string& address, const std::string& cluster,
                      const std::optional<gossip::PublicKey>& expected,
-                     std::chrono::milliseconds patience) {
-  const crdt::Instant deadline = read_clock().steady + patience;
+                     std::chrono::milliseconds timeout) {
+  const crdt::Instant deadline = read_clock().steady + timeout;
   const auto socket = dial(address, deadline);
   if (!socket) return {Reached::kNobody, socket.error().message};
-  return Handshaking(cluster, expected).run(socket->number(), deadline);
+  return ProbeHandshake(cluster, expected).run(socket->number(), deadline);
 }
 
 std::string holder_of_store(const std::string& dir) {

@@ -28,7 +28,7 @@ struct PeerProbe {
 
 [[nodiscard]] PeerProbe probe_peer(const std::string& address, const std::string& cluster,
                                    const std::optional<gossip::PublicKey>& expected,
-                                   std::chrono::milliseconds patience);
+                                   std::chrono::milliseconds timeout);
 
 // Returns the holder of the store's lock, such as "process 7", or "" if it is free.
 [[nodiscard]] std::string holder_of_store(const std::string& dir);

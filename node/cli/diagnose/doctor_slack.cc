@@ -23,14 +23,14 @@ Findings unreachable(const std::string& url, const std::string& why) {
 }
 
 Findings check_auth_test(const std::string& url, const ApiAnswer& answer) {
-  const auto said = nlohmann::json::parse(answer.body, nullptr, false);
-  if (!said.is_object() || !said.contains("ok")) {
+  const auto parsed = nlohmann::json::parse(answer.body, nullptr, false);
+  if (!parsed.is_object() || !parsed.contains("ok")) {
     return unreachable(
         url, "the response is not from Slack (HTTP " + std::to_string(answer.status) + ")");
   }
-  const auto error = said.find("error");
-  if (said["ok"] == true || answer.status == 429) return {};
-  const std::string word = error != said.end() && error->is_string() ? *error : "no reason";
+  const auto error = parsed.find("error");
+  if (parsed["ok"] == true || answer.status == 429) return {};
+  const std::string word = error != parsed.end() && error->is_string() ? *error : "no reason";
   return {{"refused-token",
            "Slack refuses this peer's bot token (" + escape_control(word) +
                "), so channels get no board",
@@ -56,9 +56,10 @@ Findings check_slack_settings(const Config& config) {
   return findings;
 }
 
-Findings examine_slack_api(const SlackApiConfig& api, std::chrono::milliseconds patience) {
-  if (!api.lacks.empty()) {
-    return {{"no-bot-token", "Channels get no board without a bot token: " + api.lacks,
+Findings examine_slack_api(const SlackApiConfig& api, std::chrono::milliseconds timeout) {
+  if (!api.missing_token_reason.empty()) {
+    return {{"no-bot-token",
+             "Channels get no board without a bot token: " + api.missing_token_reason,
              std::string("Copy ") + kWhereTokensAre +
                  " to that file or variable, and restart the peer. To run without boards, remove "
                  "slack.bot_token_file or bot_token_env",
@@ -74,7 +75,7 @@ Findings examine_slack_api(const SlackApiConfig& api, std::chrono::milliseconds 
   };
   SlackClient::Options options;
   options.api = api;
-  options.timeout = patience;
+  options.timeout = timeout;
   const auto client = SlackClient::open(io, options, on_answer);
   if (!client) return unreachable(api.url, client.error().message);
   (*client)->call({{1}, "", "auth.test", "{}"});

@@ -11,8 +11,8 @@ namespace node::cli {
 
 [[nodiscard]] Findings check_slack_settings(const Config& config);
 
-// Tests the bot token with auth.test, which changes nothing. Blocks for at most `patience`.
+// Tests the bot token with auth.test, which changes nothing. Blocks for at most `timeout`.
 [[nodiscard]] Findings examine_slack_api(const SlackApiConfig& api,
-                                         std::chrono::milliseconds patience);
+                                         std::chrono::milliseconds timeout);
 
 }  // namespace node::cli

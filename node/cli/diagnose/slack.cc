@@ -23,7 +23,7 @@ struct SlackOptions {
   bool json = false;
 };
 
-constexpr std::chrono::seconds kSlackWaits{3};  // Slack waits no longer.
+constexpr std::chrono::seconds kSlackTimeout{3};  // Slack waits no longer.
 
 // As Slack's ids look. A name is not taken for one: the peer would open a channel of its own.
 bool is_id(const std::string& text) {
@@ -103,7 +103,7 @@ int slack(SlackOptions& options) {
   const auto prepared = prepare(options);
   if (!prepared) return failed(prepared.error(), kUnusable);
   const Url& url = prepared->url;
-  const auto answer = HttpClient(url.host, url.port, kSlackWaits).call(prepared->call);
+  const auto answer = HttpClient(url.host, url.port, kSlackTimeout).call(prepared->call);
   if (!answer)
     return failed(crdt::Error(answer.error().message + "; check that the peer is running"),
                   kFailed);

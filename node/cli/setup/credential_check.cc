@@ -82,7 +82,7 @@ CredentialCheck check_bot_scopes(const HttpAnswer& answer, const nlohmann::json&
                                        escape_control(slack::string_at(body, "team_id")) + ")"};
 }
 
-CredentialCheck judge_credential_error(Credential credential, const std::string& error) {
+CredentialCheck classify_credential_error(Credential credential, const std::string& error) {
   if (credential == Credential::kClientSecret) {
     if (error == "invalid_client_id") {
       return {CheckOutcome::kWrongClientId, "Slack does not know the client ID"};
@@ -124,7 +124,7 @@ CredentialCheck check_credential(const SlackApiConfig& api, Credential credentia
   if (slack::read_answer(answer->status, answer->body).transient()) {
     return {CheckOutcome::kUnreachable, "Slack answered " + error};
   }
-  return judge_credential_error(credential, error);
+  return classify_credential_error(credential, error);
 }
 
 }  // namespace node::cli

@@ -209,7 +209,7 @@ void add_setup(CLI::App& app, Action& action) {
   command->add_option("--cluster", peer.cluster, "Name of the cluster (default: a random name)");
   command->add_option("--operator-dir", peer.operator_dir,
                       "Directory for the operator keys (default: ~/muster-operator)");
-  add_address_options(*command, peer.address, peer.listens);
+  add_address_options(*command, peer.address, peer.listen_addresses);
   command->add_flag("--json", options->json, "Print the result as JSON, and ask nothing");
   command->footer(
       "At a terminal, setup asks for what the options leave open. Run it again to continue after\n"

@@ -5,7 +5,7 @@
 
 #include "node/config/config.h"
 #include "node/os/new_file.h"
-#include "node/os/rights.h"
+#include "node/os/privileges.h"
 #include "node/os/text_file.h"
 #include "slack/json/json_reader.h"
 
@@ -14,9 +14,9 @@ namespace node::cli {
 crdt::Result<SetupDir> SetupDir::open(const std::string& dir) {
   SetupDir opened;
   opened.dir_ = dir;
-  enter(opened.config_file());
+  drop_privileges_for(opened.config_file());
   // This reports a syntax error with its position.
-  if (const auto place = store_place_in(opened.config_file()); !place) return place.error();
+  if (const auto place = read_store_location(opened.config_file()); !place) return place.error();
   const auto file = read_text_file(opened.config_file());
   if (!file) return file.error();
   opened.config_ = nlohmann::ordered_json::parse(file->text, nullptr, false);
@@ -82,7 +82,7 @@ std::string SetupDir::file_of(Credential credential) const {
 }
 
 crdt::Result<std::string> SetupDir::stored(Credential credential) const {
-  if (!is_taken(file_of(credential))) return {boost::system::in_place_value};
+  if (!path_exists(file_of(credential))) return {boost::system::in_place_value};
   auto file = read_text_file(file_of(credential));
   if (!file) return file.error();
   return {boost::system::in_place_value, std::move(file->text)};

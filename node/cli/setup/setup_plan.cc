@@ -14,7 +14,7 @@
 #include "node/net/host_port.h"
 #include "node/os/entropy.h"
 #include "node/os/new_file.h"
-#include "node/os/rights.h"
+#include "node/os/privileges.h"
 #include "slack/feature/feature.h"
 
 namespace node::cli {
@@ -62,7 +62,7 @@ crdt::Result<void> create_first_peer(SetupRequest& request, std::ostream& out) {
   NewPeer& peer = request.peer;
   if (const auto chosen = choose_transport(request, out); !chosen) return chosen;
   if (peer.name.empty()) peer.name = default_name();
-  peer.letter = "a";  // Invitations continue with b.
+  peer.suffix = "a";  // Invitations continue with b.
   peer.reuse_operator_key = peer.cluster.empty();
   if (peer.cluster.empty()) peer.cluster = draw_cluster_name();
   if (peer.operator_dir.empty()) peer.operator_dir = default_operator_dir();
@@ -90,7 +90,7 @@ std::string local_personas_url(const SetupPlan& plan, const SetupDir& dir) {
   const auto api = parse_api_url(plan.api.url);
   auto listen = parse_host_port(dir.setting("/slack/listen"));
   if (!api || api->tls || !listen) return "";
-  if (is_any(*listen)) listen->host = "127.0.0.1";
+  if (is_wildcard(*listen)) listen->host = "127.0.0.1";
   const auto url = parse_app_url("http://" + to_string(*listen));
   return url ? *url : "";
 }
@@ -141,8 +141,8 @@ crdt::Result<void> plan_personas(const SetupRequest& request, SetupPlan& plan, S
 }
 
 bool has_configuration(const std::string& dir) {
-  const RightsAt rights(dir);
-  return is_taken(dir + "/config.json");
+  const ScopedOwnerPrivileges rights(dir);
+  return path_exists(dir + "/config.json");
 }
 
 }  // namespace
@@ -198,7 +198,7 @@ crdt::Result<void> apply_setup(const SetupPlan& plan, SetupDir& dir) {
   if (!plan.socket_mode) {
     dir.set_slack("app_token_file", "");
     dir.set_slack("app_token_env", "");
-  } else if (!is_taken(dir.file_of(Credential::kSigningSecret))) {
+  } else if (!path_exists(dir.file_of(Credential::kSigningSecret))) {
     dir.set_slack("signing_secret_file", "");
   }
   if (plan.api.url != SlackApiConfig().url || !dir.setting("/slack/api_url").empty()) {

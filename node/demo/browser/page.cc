@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/bytes.h"
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "node/demo/browser/state.h"
 #include "node/demo/harness/loopback_port.h"
 #include "node/demo/prompt/people.h"
@@ -128,7 +128,7 @@ HttpAnswer DemoPage::picture(const slack::Form& query) {
 }
 
 HttpAnswer DemoPage::open_console(const slack::Form& query) {
-  const int peer = crdt::number_in<int>(query.at("peer")).value_or(0);
+  const int peer = crdt::parse_integer<int>(query.at("peer")).value_or(0);
   if (peer < 1 || peer > world_.cluster.size()) return page_refusal(400, "there is no such peer");
   const auto cookie = console_.cookie_for(peer);
   if (!cookie) return page_refusal(503, cookie.error().message);

@@ -16,7 +16,7 @@ crdt::Result<HttpAnswer> require_status(const std::string& step, int status,
 
 }  // namespace
 
-crdt::Result<void> walk_consent(const ConsentRoute& route, const AllowConsent& allow) {
+crdt::Result<void> follow_consent_flow(const ConsentRoute& route, const AllowConsent& allow) {
   const auto link =
       require_status(route.link, 302, browser_tab(route.link_port).call({"GET", route.link}));
   if (!link) return link.error();

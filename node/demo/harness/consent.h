@@ -25,6 +25,7 @@ using AllowConsent =
     std::function<crdt::Result<HttpAnswer>(HttpClient& slack, const std::string& target)>;
 
 // An error names the step that failed and quotes its response.
-[[nodiscard]] crdt::Result<void> walk_consent(const ConsentRoute& route, const AllowConsent& allow);
+[[nodiscard]] crdt::Result<void> follow_consent_flow(const ConsentRoute& route,
+                                                     const AllowConsent& allow);
 
 }  // namespace node::cli

@@ -25,12 +25,12 @@ crdt::Result<TextFile> read_or_write(const std::filesystem::path& file, const st
   if (!std::filesystem::exists(file)) {
     if (auto written = write_new_file(file, fresh + "\n"); !written) return written.error();
   }
-  auto held = read_text_file(file);
-  if (held) held->text = std::string(without_padding(held->text));
-  return held;
+  auto contents = read_text_file(file);
+  if (contents) contents->text = std::string(without_padding(contents->text));
+  return contents;
 }
 
-crdt::Result<gossip::PrivateKey> identity_in(const std::filesystem::path& file) {
+crdt::Result<gossip::PrivateKey> load_or_create_identity(const std::filesystem::path& file) {
   crdt::Rng rng(seed_from_system());
   const auto text = read_or_write(file, gossip::exposed_hex(gossip::draw_private_key(rng)));
   if (!text) return text.error();
@@ -84,7 +84,7 @@ crdt::Result<void> DemoCluster::lay_out() {
     peer.folder = options_.folder / peer.name;
     std::filesystem::create_directories(peer.folder, error);
     if (error) return crdt::Error("cannot create " + peer.folder.string() + ": " + error.message());
-    const auto identity = identity_in(peer.folder / "identity.key");
+    const auto identity = load_or_create_identity(peer.folder / "identity.key");
     if (!identity) return identity.error();
     peer.key = gossip::public_key_of(*identity);
     peers_.push_back(std::move(peer));
@@ -116,7 +116,7 @@ crdt::Result<void> DemoCluster::take_ports(int number) {
   peer.peers_port = (*ports)[2];
   for (const Peer& from : peers_) {
     if (&from == &peer || from.lanes.empty()) continue;
-    relay_.lead(from.lanes[static_cast<std::size_t>(number - 1)], peer.peers_port);
+    relay_.retarget(from.lanes[static_cast<std::size_t>(number - 1)], peer.peers_port);
   }
   return {};
 }
@@ -158,7 +158,7 @@ crdt::Result<void> DemoCluster::write_config(int number) const {
 crdt::Result<void> DemoCluster::enable_oauth(nlohmann::json settings) {
   const std::filesystem::path file = options_.folder / "cluster-secret";
   // A cluster secret has the format of a private key.
-  if (const auto secret = identity_in(file); !secret) return secret.error();
+  if (const auto secret = load_or_create_identity(file); !secret) return secret.error();
   settings_ = std::move(settings);
   settings_["peers"]["cluster_secret_file"] = file.string();
   return {};
@@ -289,15 +289,14 @@ crdt::Result<void> DemoCluster::settled_now() {
   return {};
 }
 
-crdt::Result<void> DemoCluster::settle(const Pause& pause, std::chrono::milliseconds patience) {
-  const auto deadline = read_clock().steady + patience;
+crdt::Result<void> DemoCluster::settle(const Pause& pause, std::chrono::milliseconds timeout) {
+  const auto deadline = read_clock().steady + timeout;
   for (;;) {
     auto settled = settled_now();
     if (settled) return {};
     if (read_clock().steady >= deadline) {
       return crdt::Error("the peers did not converge within " +
-                         std::to_string(patience.count() / 1000) +
-                         " s: " + settled.error().message);
+                         std::to_string(timeout.count() / 1000) + " s: " + settled.error().message);
     }
     if (!pause(kSettlePollEvery)) return crdt::Error("interrupted");
   }

@@ -90,7 +90,7 @@ class DemoCluster {
   // over others, hold the same. `pause` sleeps and says false to give up early.
   using Pause = std::function<bool(std::chrono::milliseconds)>;
   [[nodiscard]] crdt::Result<void> settle(const Pause& pause,
-                                          std::chrono::milliseconds patience = kSettleWithin);
+                                          std::chrono::milliseconds timeout = kSettleWithin);
 
   // The running peers in groups that reach one another, if over others.
   [[nodiscard]] std::vector<std::vector<int>> groups();

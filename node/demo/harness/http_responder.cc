@@ -40,7 +40,7 @@ class HttpResponder::Connection : public std::enable_shared_from_this<Connection
  public:
   Connection(TcpSocket socket, const HttpResponder& owner)
       : socket_(std::move(socket)), owner_(owner) {
-    tune(socket_);
+    set_socket_options(socket_);
   }
 
   void read() {

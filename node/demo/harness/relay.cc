@@ -137,7 +137,7 @@ crdt::Result<std::uint16_t> Relay::open(std::uint16_t to_port) {
   return impl_->on_thread([&] { return impl_->open(to_port); });
 }
 
-void Relay::lead(std::uint16_t lane, std::uint16_t to_port) {
+void Relay::retarget(std::uint16_t lane, std::uint16_t to_port) {
   impl_->on_thread([&] { impl_->lane(lane).to_port = to_port; });
 }
 

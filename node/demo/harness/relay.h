@@ -17,7 +17,7 @@
 namespace node::cli {
 
 // The faults of one direction of a lane.
-struct Passage {
+struct LaneFaults {
   std::chrono::milliseconds delay{0};
   std::chrono::milliseconds jitter{0};  // The largest random delay that is added to each read.
   int resets_per_mille = 0;  // The chance that a read resets the connection, as heavy loss would.
@@ -25,8 +25,8 @@ struct Passage {
 };
 
 struct LaneState {
-  Passage forth{};        // From the side that connected.
-  Passage back{};         // To the side that connected.
+  LaneFaults forward{};   // From the side that connected.
+  LaneFaults back{};      // To the side that connected.
   bool cut = false;       // Resets open connections and new ones, as a firewall would.
   bool refusing = false;  // Like `cut`, but connect() fails, so a client knows it sent nothing.
 };
@@ -47,7 +47,7 @@ class Relay {
   [[nodiscard]] crdt::Result<std::uint16_t> open(std::uint16_t to_port);
 
   // Sends the lane's new connections to another port.
-  void lead(std::uint16_t lane, std::uint16_t to_port);
+  void retarget(std::uint16_t lane, std::uint16_t to_port);
 
   // Also applies to the lane's open connections.
   void set(std::uint16_t lane, const LaneState& state);

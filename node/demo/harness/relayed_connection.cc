@@ -15,7 +15,7 @@ RelayedConnection::RelayedConnection(Socket client, const LaneState& lane, Relay
     : client_(std::move(client)),
       target_(client_.get_executor()),
       random_(random),
-      forth_(client_, target_, lane.forth),
+      forward_(client_, target_, lane.forward),
       back_(target_, client_, lane.back) {}
 
 void RelayedConnection::start(std::uint16_t to_port, std::function<void()> on_end) {
@@ -26,14 +26,14 @@ void RelayedConnection::start(std::uint16_t to_port, std::function<void()> on_en
     boost::system::error_code ignored;
     self->client_.set_option(boost::asio::ip::tcp::no_delay(true), ignored);
     self->target_.set_option(boost::asio::ip::tcp::no_delay(true), ignored);
-    self->read(self->forth_);
+    self->read(self->forward_);
     self->read(self->back_);
   });
 }
 
 void RelayedConnection::end() {
   const auto self = shared_from_this();  // on_end_ may drop the last other owner.
-  forth_.timer.cancel();
+  forward_.timer.cancel();
   back_.timer.cancel();
   reset_socket(client_);
   reset_socket(target_);
@@ -41,7 +41,7 @@ void RelayedConnection::end() {
 }
 
 void RelayedConnection::resume() {
-  for (Pump* pump : {&forth_, &back_}) {
+  for (Pump* pump : {&forward_, &back_}) {
     pump->timer.cancel();
     write(*pump);
   }
@@ -63,16 +63,16 @@ void RelayedConnection::read(Pump& pump) {
 }
 
 bool RelayedConnection::draws_reset(const Pump& pump) {
-  if (static_cast<int>(random_.rng.below(1000)) >= pump.passage.resets_per_mille) return false;
+  if (static_cast<int>(random_.rng.below(1000)) >= pump.lane_faults.resets_per_mille) return false;
   ++random_.resets;
   return true;
 }
 
 void RelayedConnection::queue(Pump& pump, std::string bytes) {
-  const auto jitter = static_cast<std::uint64_t>(pump.passage.jitter.count());
+  const auto jitter = static_cast<std::uint64_t>(pump.lane_faults.jitter.count());
   const auto drawn = static_cast<std::int64_t>(random_.rng.below(jitter + 1));
   const auto due =
-      std::chrono::steady_clock::now() + pump.passage.delay + std::chrono::milliseconds(drawn);
+      std::chrono::steady_clock::now() + pump.lane_faults.delay + std::chrono::milliseconds(drawn);
   pump.waiting_bytes += bytes.size();
   pump.waiting.push_back({due, std::move(bytes)});
   write(pump);
@@ -80,7 +80,7 @@ void RelayedConnection::queue(Pump& pump, std::string bytes) {
 
 // Only the first chunk is considered, so a later one with less jitter cannot overtake it.
 void RelayedConnection::write(Pump& pump) {
-  if (pump.writing || pump.waiting.empty() || pump.passage.held || !target_.is_open()) return;
+  if (pump.writing || pump.waiting.empty() || pump.lane_faults.held || !target_.is_open()) return;
   const Chunk& next = pump.waiting.front();
   if (std::chrono::steady_clock::now() < next.due) {
     pump.timer.expires_at(next.due);
@@ -108,7 +108,7 @@ void RelayedConnection::pass_end(Pump& pump) {
   pump.ended = true;
   boost::system::error_code error;
   pump.to.shutdown(Socket::shutdown_send, error);
-  if (error || (forth_.ended && back_.ended)) end();
+  if (error || (forward_.ended && back_.ended)) end();
 }
 
 }  // namespace node::cli

@@ -53,12 +53,12 @@ class RelayedConnection : public std::enable_shared_from_this<RelayedConnection>
 
   // One direction of the connection.
   struct Pump {
-    Pump(Socket& source, Socket& target, const Passage& faults)
-        : from(source), to(target), passage(faults), timer(source.get_executor()) {}
+    Pump(Socket& source, Socket& target, const LaneFaults& faults)
+        : from(source), to(target), lane_faults(faults), timer(source.get_executor()) {}
 
     Socket& from;
     Socket& to;
-    const Passage& passage;
+    const LaneFaults& lane_faults;
     boost::asio::steady_timer timer;
     std::array<char, kReadBytes> buffer{};
     std::deque<Chunk> waiting;
@@ -78,7 +78,7 @@ class RelayedConnection : public std::enable_shared_from_this<RelayedConnection>
   Socket client_;
   Socket target_;
   RelayRandom& random_;
-  Pump forth_;
+  Pump forward_;
   Pump back_;
   std::function<void()> on_end_;
 };

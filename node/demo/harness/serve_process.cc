@@ -16,18 +16,18 @@ namespace {
 constexpr std::chrono::seconds kStopWithin{5};  // Above the server's own grace period.
 
 // The last line of what a peer printed: its reason, if it would not start.
-std::string last_words(const std::filesystem::path& output) {
+std::string last_output_line(const std::filesystem::path& output) {
   const auto file = read_text_file(output);
   const std::string_view text = file ? without_padding(file->text) : std::string_view();
   if (text.empty()) return "it printed nothing";
   return std::string(text.substr(text.rfind('\n') + 1));
 }
 
-// Whether the peer said that it listens, before it ended and within `patience`.
-bool heard_ready(int ready, std::chrono::milliseconds patience) {
-  const auto deadline = read_clock().steady + patience;
-  std::string heard;
-  while (heard.find('\n') == std::string::npos) {
+// Whether the peer said that it listens, before it ended and within `timeout`.
+bool await_ready_line(int ready, std::chrono::milliseconds timeout) {
+  const auto deadline = read_clock().steady + timeout;
+  std::string received;
+  while (received.find('\n') == std::string::npos) {
     const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - read_clock().steady);
     pollfd entry{ready, POLLIN, 0};
     char bytes[256];  // "listening" and a few addresses.
@@ -36,7 +36,7 @@ bool heard_ready(int ready, std::chrono::milliseconds patience) {
       count = ::read(ready, bytes, sizeof bytes);
     }
     if (count <= 0) return false;
-    heard.append(bytes, static_cast<std::size_t>(count));
+    received.append(bytes, static_cast<std::size_t>(count));
   }
   return true;
 }
@@ -46,18 +46,18 @@ bool heard_ready(int ready, std::chrono::milliseconds patience) {
 crdt::Result<ChildProcess> start_serving(const std::filesystem::path& binary,
                                          const std::filesystem::path& config,
                                          const std::filesystem::path& output,
-                                         std::chrono::milliseconds patience) {
+                                         std::chrono::milliseconds timeout) {
   int ready[2];
   if (::pipe2(ready, O_CLOEXEC) != 0) return crdt::Error("cannot create a pipe");
   auto process = ChildProcess::start({binary.string(), "serve", "--config", config.string(),
                                       "--ready-fd", std::to_string(ready[1])},
                                      output, ready[1]);
   ::close(ready[1]);
-  const bool listens = process && heard_ready(ready[0], patience);
+  const bool listens = process && await_ready_line(ready[0], timeout);
   ::close(ready[0]);
   if (!process || listens) return process;
   process->stop(kStopWithin);
-  return crdt::Error("it did not start (" + process->ending() + "): " + last_words(output));
+  return crdt::Error("it did not start (" + process->ending() + "): " + last_output_line(output));
 }
 
 }  // namespace node::cli

@@ -17,6 +17,6 @@ namespace node::cli {
 [[nodiscard]] crdt::Result<ChildProcess> start_serving(const std::filesystem::path& binary,
                                                        const std::filesystem::path& config,
                                                        const std::filesystem::path& output,
-                                                       std::chrono::milliseconds patience);
+                                                       std::chrono::milliseconds timeout);
 
 }  // namespace node::cli

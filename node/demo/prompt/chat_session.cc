@@ -30,7 +30,7 @@ ChatSession::ChatSession(ChatRoute route, DemoSlack& slack, const DemoProfiles& 
 
 void ChatSession::begin_line(const DemoLine& line) {
   const bool keeps =
-      std::holds_alternative<ExpectLine>(line) || std::holds_alternative<NothingLine>(line);
+      std::holds_alternative<ExpectLine>(line) || std::holds_alternative<BlankLine>(line);
   if (!keeps) answers_.stop_watching();
 }
 
@@ -55,7 +55,7 @@ crdt::Result<void> ChatSession::perform(const SleepLine& line) {
 
 crdt::Result<void> ChatSession::perform(const AsLine& line) {
   user_ = line.user;
-  answers_.say("now typing as " + user_ + " (" + user_id_of(user_) + ")");
+  answers_.print_remark("now typing as " + user_ + " (" + user_id_of(user_) + ")");
   return {};
 }
 
@@ -101,7 +101,7 @@ crdt::Result<void> ChatSession::await_result(int peer, const std::string& user,
   for (;;) {
     if (!slack_.modal(user).is_null()) {
       watch_modal(user);
-      answers_.say("fill it in with " + line_prefix(peer) + "submit FIELD=VALUE ...");
+      answers_.print_remark("fill it in with " + line_prefix(peer) + "submit FIELD=VALUE ...");
       return {};
     }
     Messages replies = changed_messages(user, before);
@@ -163,7 +163,7 @@ crdt::Result<void> ChatSession::perform(const SayLine& line) {
   const auto events = client_.say(actor, line.text);
   if (!events) return events.error();
   if (*events > 1) return await_result(line.peer, actor.user, before);  // One is app_mention.
-  answers_.say("posted in #" + channel_);
+  answers_.print_remark("posted in #" + channel_);
   return {};
 }
 
@@ -181,7 +181,7 @@ crdt::Result<void> ChatSession::perform(const PinLine& line) {
     workspace.people().pin(read_clock().wall, actor.channel, actor.user, ts);
   });
   if (!events) return events.error();
-  answers_.say(*events == 0 ? "the message is already pinned" : "the message is pinned");
+  answers_.print_remark(*events == 0 ? "the message is already pinned" : "the message is pinned");
   return {};
 }
 
@@ -189,7 +189,7 @@ crdt::Result<void> ChatSession::perform(const ChannelLine& line) {
   channel_ = line.name;
   std::string id;
   slack_.with([&](DemoSlack::Workspace& workspace) { id = demo_channel_id(workspace, channel_); });
-  answers_.say("switched to #" + channel_ + " (" + id + ")");
+  answers_.print_remark("switched to #" + channel_ + " (" + id + ")");
   return {};
 }
 
@@ -209,7 +209,7 @@ crdt::Result<void> ChatSession::perform(const ChannelsLine&) {
   return {};
 }
 
-crdt::Result<void> ChatSession::perform(const LookLine&) {
+crdt::Result<void> ChatSession::perform(const ShowChannelLine&) {
   answers_.watch([this](const TextStyle& style) {
     Messages all;
     slack_.with([&](DemoSlack::Workspace& workspace) {

@@ -48,7 +48,7 @@ class ChatSession {
   [[nodiscard]] crdt::Result<void> perform(const SleepLine& line);
   [[nodiscard]] crdt::Result<void> perform(const AsLine& line);
   [[nodiscard]] crdt::Result<void> perform(const ChannelLine& line);
-  [[nodiscard]] crdt::Result<void> perform(const LookLine&);
+  [[nodiscard]] crdt::Result<void> perform(const ShowChannelLine&);
   [[nodiscard]] crdt::Result<void> perform(const ExpectLine& line);
   [[nodiscard]] crdt::Result<void> perform(const ProfileLine& line);
   [[nodiscard]] crdt::Result<void> perform(const SubmitLine& line);
@@ -57,7 +57,7 @@ class ChatSession {
   [[nodiscard]] crdt::Result<void> perform(const PinLine& line);
   [[nodiscard]] crdt::Result<void> perform(const DirectLine& line);
   [[nodiscard]] crdt::Result<void> perform(const ChannelsLine&);
-  [[nodiscard]] crdt::Result<void> perform(const NothingLine&) { return {}; }
+  [[nodiscard]] crdt::Result<void> perform(const BlankLine&) { return {}; }
 
   // Adds the line's user to the current channel and closes any open modal.
   [[nodiscard]] ChatActor enter_channel(const AddressedLine& line);

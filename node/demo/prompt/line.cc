@@ -5,7 +5,7 @@
 #include <charconv>
 #include <vector>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "node/demo/prompt/people.h"
 #include "slack/persona/input/emoji.h"
 #include "slack/text/utf8.h"
@@ -43,7 +43,7 @@ Words words_of(std::string_view text) {
 std::string quoted(std::string_view text) { return "\"" + std::string(text) + "\""; }
 
 crdt::Result<int> parse_peer(std::string_view text, int peers) {
-  const auto peer = crdt::number_in<int>(text);
+  const auto peer = crdt::parse_integer<int>(text);
   if (!peer || *peer < 1 || *peer > peers) {
     return crdt::Error(quoted(text) + " is not a peer; use 1 to " + std::to_string(peers));
   }
@@ -205,7 +205,7 @@ crdt::Result<DemoLine> parse_setting(std::string_view verb, std::string_view res
   }
   if (verb == "channel") {
     if (rest.starts_with('#')) rest.remove_prefix(1);
-    if (rest.empty()) return DemoLine(LookLine{});
+    if (rest.empty()) return DemoLine(ShowChannelLine{});
     return parse_channel(rest);
   }
   if (rest.empty()) return crdt::Error("say which text, as in " + std::string(verb) + " disk full");
@@ -217,7 +217,7 @@ crdt::Result<DemoLine> parse_setting(std::string_view verb, std::string_view res
 crdt::Result<DemoLine> parse_demo_line(std::string_view line, int peers) {
   // A remark may stand behind a command: "#3" in a text is none, nor is "a # b".
   line = trim(line.substr(0, line.find("  # ")));
-  if (line.empty() || line.starts_with('#')) return DemoLine(NothingLine{});
+  if (line.empty() || line.starts_with('#')) return DemoLine(BlankLine{});
   std::string_view rest = line;
   const std::string_view verb = take_word(rest);
   if (verb == "expect" || verb == "expect-not" || verb == "sleep" || verb == "as" ||

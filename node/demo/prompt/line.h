@@ -16,7 +16,7 @@
 
 namespace node::cli {
 
-struct NothingLine {};  // Empty, or a comment.
+struct BlankLine {};  // Empty, or a comment.
 
 // What stands before the ">": who acts, and which peer Slack's request reaches.
 struct AddressedLine {
@@ -123,7 +123,7 @@ struct ChannelLine {
 };
 
 // "channel": what people see there.
-struct LookLine {};
+struct ShowChannelLine {};
 
 // Whether the last answer holds this text; after a look, whether the channel soon does.
 struct ExpectLine {
@@ -132,8 +132,8 @@ struct ExpectLine {
 };
 
 using DemoLine =
-    std::variant<NothingLine, SlackLine, AgainLine, CutLine, HealLine, PeerLine, StatusLine,
-                 WaitLine, HelpLine, QuitLine, SleepLine, AsLine, ChannelLine, LookLine, ExpectLine,
+    std::variant<BlankLine, SlackLine, AgainLine, CutLine, HealLine, PeerLine, StatusLine, WaitLine,
+                 HelpLine, QuitLine, SleepLine, AsLine, ChannelLine, ShowChannelLine, ExpectLine,
                  EmojiLine, ConnectLine, SubmitLine, ProfileLine, PressLine, SayLine, PinLine,
                  DirectLine, ChannelsLine, OutageLine, AlertLine>;
 

@@ -18,7 +18,7 @@
 namespace node::cli {
 namespace {
 
-constexpr int kEarlierLinesMax = 500;
+constexpr int kHistoryLinesMax = 500;
 constexpr int kWorkEveryMs = 15;
 
 }  // namespace
@@ -40,15 +40,15 @@ void LineInput::edit() {
     std::setlocale(LC_CTYPE, "C.UTF-8");
   }
   editor_.reset(el_init("muster", stdin, stdout, stderr));
-  earlier_.reset(history_init());
-  if (!editor_ || !earlier_) return editor_.reset();
+  history_.reset(history_init());
+  if (!editor_ || !history_) return editor_.reset();
   HistEvent event{};
-  history(earlier_.get(), &event, H_SETSIZE, kEarlierLinesMax);
-  history(earlier_.get(), &event, H_SETUNIQUE, 1);
+  history(history_.get(), &event, H_SETSIZE, kHistoryLinesMax);
+  history(history_.get(), &event, H_SETUNIQUE, 1);
   el_set(editor_.get(), EL_CLIENTDATA, this);
   el_set(editor_.get(), EL_PROMPT, &prompt_of);
   el_set(editor_.get(), EL_GETCFN, &read_key);
-  el_set(editor_.get(), EL_HIST, history, earlier_.get());
+  el_set(editor_.get(), EL_HIST, history, history_.get());
   el_set(editor_.get(), EL_EDITOR, "emacs");
 }
 
@@ -81,7 +81,7 @@ std::optional<std::string> LineInput::next_edited() {
   const char* line = el_gets(editor_.get(), &size);
   if (interrupted() || line == nullptr || size <= 0) return std::nullopt;
   HistEvent event{};
-  if (line[0] != '\n') history(earlier_.get(), &event, H_ENTER, line);
+  if (line[0] != '\n') history(history_.get(), &event, H_ENTER, line);
   std::string text(line, static_cast<std::size_t>(size));
   if (text.back() == '\n') text.pop_back();
   return text;

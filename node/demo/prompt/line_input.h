@@ -43,7 +43,7 @@ class LineInput {
 
  private:
   using Editor = std::unique_ptr<EditLine, decltype(&el_end)>;
-  using Earlier = std::unique_ptr<History, decltype(&history_end)>;
+  using HistoryPtr = std::unique_ptr<History, decltype(&history_end)>;
 
   bool wait(bool for_input, int timeout_ms);
   void edit();
@@ -52,7 +52,7 @@ class LineInput {
   static int read_key(EditLine* editor, wchar_t* key);
 
   Editor editor_{nullptr, &el_end};  // On a terminal.
-  Earlier earlier_{nullptr, &history_end};
+  HistoryPtr history_{nullptr, &history_end};
   std::function<void()> work_;
   std::string prompt_;
   std::string buffer_;

@@ -42,7 +42,9 @@ void PromptOutput::watch(View view) {
 
 void PromptOutput::print(std::string_view text) { out_ << framed(text, style_) << std::flush; }
 
-void PromptOutput::say(std::string_view text) { print_plain("   " + paint(style_, "2", text)); }
+void PromptOutput::print_remark(std::string_view text) {
+  print_plain("   " + paint(style_, "2", text));
+}
 
 void PromptOutput::print_plain(std::string_view text) { out_ << text << "\n" << std::flush; }
 

@@ -30,8 +30,8 @@ class PromptOutput {
   void forget_answer() { last_answer_.clear(); }
 
   // These leave the last answer as it is.
-  void print(std::string_view text);  // Framed like an answer.
-  void say(std::string_view text);    // A dimmed remark.
+  void print(std::string_view text);         // Framed like an answer.
+  void print_remark(std::string_view text);  // A dimmed remark.
   void print_plain(std::string_view text);
 
   // Fails unless the last answer contains `text`, or lacks it if `wanted` is false.

@@ -18,7 +18,7 @@ DemoSession::DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& p
 crdt::Result<void> DemoSession::perform_one(const ControlLine auto& line) {
   const auto report = controls_.perform(line);
   if (!report) return report.error();
-  chat_.answers().say(*report);
+  chat_.answers().print_remark(*report);
   return {};
 }
 
@@ -111,14 +111,14 @@ crdt::Result<void> DemoSession::perform_one(const EmojiLine& line) {
   chat_.answers().watch(
       [this, user](const TextStyle&) { return "after   " + personas_.draw_profile(user); });
   if (const std::string hint = personas_.hint(line.peer, user); !hint.empty())
-    chat_.answers().say(hint);
+    chat_.answers().print_remark(hint);
   return {};
 }
 
 crdt::Result<void> DemoSession::perform_one(const ConnectLine& line) {
   const std::string user = line.user.value_or(chat_.user());
   if (auto connected = personas_.connect(line.peer, user); !connected) return connected;
-  chat_.answers().say(user + " followed the consent link and pressed Allow");
+  chat_.answers().print_remark(user + " followed the consent link and pressed Allow");
   return {};
 }
 

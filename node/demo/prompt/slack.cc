@@ -157,7 +157,7 @@ void DemoSlack::filter_requests(Filter filter) {
 }
 
 crdt::Result<void> DemoSlack::consent(const std::string& user, const ConsentRoute& route) {
-  return walk_consent(route, [&](HttpClient& tab, const std::string& target) {
+  return follow_consent_flow(route, [&](HttpClient& tab, const std::string& target) {
     return tab.call({"GET", target + "&user=" + user});
   });
 }

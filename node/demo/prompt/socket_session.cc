@@ -146,7 +146,7 @@ crdt::Result<void> SocketSession::perform_one(const ConnectLine& line) {
   const auto route = consent_route_in(blocks);
   if (!route) return route.error();
   if (auto allowed = DemoSlack::consent(id, *route); !allowed) return allowed;
-  chat_.answers().say(user + " followed the consent link and pressed Allow");
+  chat_.answers().print_remark(user + " followed the consent link and pressed Allow");
   return {};
 }
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/json/json_file.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
@@ -45,7 +45,7 @@ void add_tag(Labels& labels, const nlohmann::json& tag) {
 // Returns the UTF-16 code unit of the JSON escape at `at`, or 0.
 unsigned escaped_unit(std::string_view text, std::size_t at) {
   if (at + kUnitEscapeChars > text.size() || text.substr(at, 2) != "\\u") return 0;
-  return crdt::number_in<unsigned>(text.substr(at + 2, 4), 16).value_or(0);
+  return crdt::parse_integer<unsigned>(text.substr(at + 2, 4), 16).value_or(0);
 }
 
 }  // namespace

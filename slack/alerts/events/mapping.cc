@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "crdt/base/request_id.h"
 #include "slack/json/json_reader.h"
 #include "slack/json/value_reader.h"
@@ -117,7 +117,7 @@ class BodyReader {
  private:
   static const nlohmann::json* step(const nlohmann::json& value, std::string_view name) {
     if (value.is_array()) {
-      const auto index = crdt::number_in<std::size_t>(name);
+      const auto index = crdt::parse_integer<std::size_t>(name);
       return index && *index < value.size() ? &value[*index] : nullptr;
     }
     const nlohmann::json* exact = member(value, name);

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/alerts/demands.h"
 #include "slack/alerts/storm.h"
 #include "slack/incident/vocabulary/alert_source.h"
@@ -196,7 +196,7 @@ bool reconcile_key(FeatureContext& context, const Settings& settings, const std:
       });
   if (!noted) return false;
   const bool is_listed = ended.size() < state->listings.size();
-  if (is_listed || !state->firing() || crdt::planted(crdt::Bug::kRepeatLostToResolution))
+  if (is_listed || !state->firing() || crdt::injected(crdt::Bug::kRepeatLostToResolution))
     return complete;
   Listing again = ended.back();
   bool reported = false;

@@ -62,9 +62,9 @@ crdt::Result<HeartbeatState> load_heartbeat(FeatureContext& context, const std::
   const auto config = context.copy_of(std::string(kHeartbeatConfigPrefix) + name);
   const auto beats = context.copy_of(std::string(kBeatKeyPrefix) + name);
   if (!config || !beats) return config ? beats.error() : config.error();
-  state.was_declared = !config->context().entries().empty();
+  state.was_declared = !config->version().entries().empty();
   if (const crdt::Leaf* value = config->winner("value")) {
-    state.declared_at = incident::time_of(value->rank);
+    state.declared_at = incident::time_of(value->timestamp);
     if (auto parsed = parse_heartbeat(value->value)) state.heartbeat = *std::move(parsed);
   }
   for (const crdt::Leaf& leaf : beats->at("at"))

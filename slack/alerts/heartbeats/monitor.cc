@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/alerts/events/receive.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/oncall/values.h"
@@ -85,8 +85,9 @@ void HeartbeatMonitor::examine(const std::string& name) {
   const bool reported = state->missed.contains(state->beat);
   missing_.erase(name);
   if (missing || (reported && state->heartbeat)) missing_.insert(name);
-  const bool raises = missing && !(reported && alert->firing()) &&
-                      !(crdt::planted(crdt::Bug::kHeartbeatAlertsOnce) && !alert->listings.empty());
+  const bool raises =
+      missing && !(reported && alert->firing()) &&
+      !(crdt::injected(crdt::Bug::kHeartbeatAlertsOnce) && !alert->listings.empty());
   const bool resolves = !missing && alert->firing() && !(reported && state->heartbeat);
   std::optional<crdt::Instant>& wrong_since = queue_.at(name).wrong_since;
   if (!raises && !resolves) return wrong_since.reset();

@@ -41,7 +41,7 @@ std::vector<OpenTask> open_tasks_in(const crdt::Document& document, const Status
     tasks.push_back(
         {std::string(task.id), task.label(), excerpt(task.markup(), kIndexedTaskCharsMax),
          std::string(task.status_name(statuses)), join_names({assignees.begin(), assignees.end()}),
-         std::string(task.due), crdt::WallTime(task.core.created)});
+         std::string(task.due), crdt::WallTime(task.header.created)});
   }
   return tasks;
 }
@@ -59,7 +59,7 @@ crdt::Result<IndexedIncident> read_for_index(FeatureContext& context, const Chan
     return indexed;
   }
   // Expired records are deleted some time after the cutoff has moved.
-  const crdt::WallTime cutoff = context.horizon().of(id.incident_key());
+  const crdt::WallTime cutoff = context.cutoff().of(id.incident_key());
   const auto history = load_history(context, id, *document, cutoff);
   if (!history) return history.error();
   indexed.summary.alerts = count_alerts(*history);

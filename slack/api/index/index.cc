@@ -54,7 +54,7 @@ std::uint64_t store_index_rows(const crdt::LocalRows& rows, const std::string& n
                                const std::string& entry_key, const IndexedIncident& indexed) {
   const std::string text = searched_text_of(indexed.passages);
   crdt::ByteWriter entry;
-  entry.short_run(search_filter_of(text)).short_run(pack(indexed.summary));
+  entry.length_prefixed(search_filter_of(text)).length_prefixed(pack(indexed.summary));
   const std::pair<std::string, crdt::Bytes> all[] = {
       {entry_key, entry.take()},
       {std::string(kSearchedTextRows) + name, text},
@@ -91,10 +91,10 @@ crdt::Result<void> IncidentIndex::advance(std::size_t count) {
   } else {
     result = expiring_after_ ? expire_some(count, statuses) : follow_log(count, statuses);
   }
-  const auto horizon = context_.version(std::string(crdt::kHorizonKey));
-  if (!expiring_after_ && horizon && *horizon != state().horizon) {
+  const auto cutoff_version = context_.version(std::string(crdt::kCutoffKey));
+  if (!expiring_after_ && cutoff_version && *cutoff_version != state().cutoff_version) {
     expiring_after_ = "";
-    expiring_to_ = *horizon;
+    expiring_to_ = *cutoff_version;
   }
   context_.local_rows().put(kIndexStateRow, pack(state()));
   return result;
@@ -147,7 +147,7 @@ crdt::Result<void> IncidentIndex::expire_some(std::size_t count, const StatusSet
         const auto id = ChannelId::from_name(key.substr(kIndexMarkRows.size()));
         const crdt::WallTime oldest =
             value ? unpack<IndexMark>(*value).oldest_record : crdt::WallTime::min();
-        if (id && oldest != crdt::WallTime{} && oldest < context_.horizon().of(id->incident_key()))
+        if (id && oldest != crdt::WallTime{} && oldest < context_.cutoff().of(id->incident_key()))
           stale.push_back(*id);
         if (stale.size() + ++marks_read / kMarksPerIncident >= count) last = key;
         return !last;
@@ -156,7 +156,7 @@ crdt::Result<void> IncidentIndex::expire_some(std::size_t count, const StatusSet
     if (const auto indexed = reindex(id, std::nullopt, statuses); !indexed) return indexed.error();
   }
   expiring_after_ = last;
-  if (!last) state().horizon = expiring_to_;
+  if (!last) state().cutoff_version = expiring_to_;
   return {};
 }
 
@@ -198,8 +198,8 @@ void IncidentIndex::scan(Range range, std::string_view after,
       return true;
     }
     crdt::ByteReader in(*value);
-    const std::string_view search_filter = in.short_run();
-    return visit({key, key.substr(kEntryNameOffset), search_filter, in.short_run()});
+    const std::string_view search_filter = in.length_prefixed();
+    return visit({key, key.substr(kEntryNameOffset), search_filter, in.length_prefixed()});
   });
 }
 

@@ -71,13 +71,14 @@ class IncidentIndex {
  private:
   struct State {
     std::uint64_t log_row = 0;
-    std::uint64_t digest = 0;   // The XOR of the hashes of all entries.
-    std::uint64_t basis = 0;    // A hash of the settings on which the entries depend.
-    bool clearing = false;      // The old rows are being erased.
-    std::uint64_t horizon = 0;  // The version of the retention cutoffs that the entries reflect.
+    std::uint64_t digest = 0;  // The XOR of the hashes of all entries.
+    std::uint64_t basis = 0;   // A hash of the settings on which the entries depend.
+    bool clearing = false;     // The old rows are being erased.
+    std::uint64_t cutoff_version =
+        0;  // The version of the retention cutoffs that the entries reflect.
 
     static auto fields(auto& self) {
-      return std::tie(self.log_row, self.digest, self.basis, self.clearing, self.horizon);
+      return std::tie(self.log_row, self.digest, self.basis, self.clearing, self.cutoff_version);
     }
   };
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "slack/incident/model/pages.h"
 #include "slack/incident/model/tasks.h"
 #include "slack/incident/view/phrases.h"
@@ -22,11 +22,11 @@ void summarize_tasks(const crdt::Document& document, const StatusSet& statuses,
     if (task.open(statuses)) ++summary.open_tasks;
     if (const auto due = parse_rfc3339(task.due); due && task.open(statuses))
       summary.due.push_back(*due);
-    if (first == nullptr || task.core < first->core) first = &task;
+    if (first == nullptr || task.header < first->header) first = &task;
   }
   if (first == nullptr) return;
   summary.state = IncidentState::kUndeclared;
-  summary.started = crdt::WallTime(first->core.created);
+  summary.started = crdt::WallTime(first->header.created);
   summary.title = excerpt(first->markup());
 }
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "slack/feature/clock_error.h"
 #include "slack/inbound/signature.h"
 #include "slack/incident/model/incident.h"
@@ -36,10 +36,10 @@ std::string latest_author(const crdt::Document& document) {
   const crdt::Leaf* latest = nullptr;
   const std::vector<crdt::Leaf> leaves = document.leaves();
   for (const crdt::Leaf& leaf : leaves) {
-    if (leaf.stamp.author.empty()) continue;
-    if (latest == nullptr || leaf.rank >= latest->rank) latest = &leaf;
+    if (leaf.origin.author.empty()) continue;
+    if (latest == nullptr || leaf.timestamp >= latest->timestamp) latest = &leaf;
   }
-  return latest == nullptr ? "" : latest->stamp.author;
+  return latest == nullptr ? "" : latest->origin.author;
 }
 
 void clear_absence(FeatureContext& context, const ChannelId& id) {

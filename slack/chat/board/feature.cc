@@ -159,7 +159,7 @@ class BoardFeature final : public Feature {
       if (may_start_or_wait(context, id, record, step))
         return start_step(context, id, *state, step);
     }
-    const bool warns = state->goal.partitioned && record.shown && record.shown->split;
+    const bool warns = state->goal.partitioned && record.shown && record.shown->partitioned;
     // Work that can wait indefinitely must not fill the table and block new changes.
     const bool yields =
         channels_->size() > channels_max_ / 4 * 3 &&

@@ -44,14 +44,15 @@ void remove_if_present(const crdt::AddWinsSet& set, crdt::Edit& edit, std::strin
 }
 
 crdt::WallTime written_at(const crdt::Leaf& leaf) {
-  return crdt::WallTime(std::chrono::microseconds(std::max(leaf.rank, crdt::kLowestRank).micros));
+  return crdt::WallTime(
+      std::chrono::microseconds(std::max(leaf.timestamp, crdt::kCreationTimestamp).micros));
 }
 
 std::optional<BoardFailure> decode_failure(const crdt::Leaf& leaf) {
   crdt::ByteReader in(leaf.value);
   BoardFailure failure;
-  failure.error = in.short_run();
-  failure.scope = in.short_run();
+  failure.error = in.length_prefixed();
+  failure.scope = in.length_prefixed();
   failure.version = in.number();
   failure.since = written_at(leaf);
   return in.bad() ? std::nullopt : std::optional(std::move(failure));
@@ -62,8 +63,8 @@ std::optional<BoardFailure> decode_failure(const crdt::Leaf& leaf) {
 crdt::Bytes encode(const Shown& shown) {
   const std::string_view trouble = std::string_view(shown.trouble).substr(0, kTroubleBytesMax);
   crdt::ByteWriter out;
-  out.byte(kForm).number(shown.version).number(shown.hash).byte(shown.split ? 1 : 0);
-  return out.short_run(shown.ts).short_run(trouble).take();
+  out.byte(kForm).number(shown.version).number(shown.hash).byte(shown.partitioned ? 1 : 0);
+  return out.length_prefixed(shown.ts).length_prefixed(trouble).take();
 }
 
 std::optional<Shown> decode_shown(crdt::BytesView bytes) {
@@ -72,9 +73,9 @@ std::optional<Shown> decode_shown(crdt::BytesView bytes) {
   Shown shown;
   shown.version = in.number();
   shown.hash = in.number();
-  shown.split = in.byte() != 0;
-  shown.ts = in.short_run();
-  shown.trouble = in.short_run();
+  shown.partitioned = in.byte() != 0;
+  shown.ts = in.length_prefixed();
+  shown.trouble = in.length_prefixed();
   return in.at_end() ? std::optional(std::move(shown)) : std::nullopt;
 }
 
@@ -140,8 +141,8 @@ void note_invited(crdt::Edit& edit) {
 
 bool note_failure(crdt::Edit& edit, std::string_view method, const BoardFailure& failure) {
   crdt::Bytes value = crdt::ByteWriter()
-                          .short_run(failure.error.substr(0, kTroubleBytesMax))
-                          .short_run(failure.scope.substr(0, kTroubleBytesMax))
+                          .length_prefixed(failure.error.substr(0, kTroubleBytesMax))
+                          .length_prefixed(failure.scope.substr(0, kTroubleBytesMax))
                           .number(failure.version)
                           .take();
   const crdt::Leaf* recorded = edit.document().winner(kFailed.path(method));

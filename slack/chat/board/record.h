@@ -32,9 +32,9 @@
 namespace slack::chat {
 
 struct Shown {
-  std::uint64_t version = 0;  // Of the channel's document (crdt/document/context_hash.h).
+  std::uint64_t version = 0;  // Of the channel's document (crdt/document/version_hash.h).
   std::uint64_t hash = 0;     // Of what was drawn (DrawnBoard).
-  bool split = false;         // Drawn on one side of a split.
+  bool partitioned = false;   // Drawn on one side of a split.
   std::string ts{};           // Of the message.
   std::string trouble{};      // Written by release 0.1.0 only: the error that prevented drawing.
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/outbound/web_api.h"
 #include "slack/work/backoff.h"
 
@@ -27,7 +27,7 @@ void StepTimers::observe(crdt::Instant now, const std::vector<BoardStep>& steps)
 
 crdt::Instant StepTimers::ready_at(const BoardStep& step) const {
   crdt::Instant at = crdt::Instant::min();
-  if (step.follows_lost_call() && !crdt::planted(crdt::Bug::kBoardSoughtEarly)) {
+  if (step.follows_lost_call() && !crdt::injected(crdt::Bug::kBoardSoughtEarly)) {
     at = lost_since_.at(step.what) + kCallEnds;
   }
   const auto retry = retries_.find(step.method());

@@ -73,7 +73,7 @@ Outcome show_stats(Session& session, const ShowStats& show) {
   write_stats(out, answer.result->stats, show, session.situation().settings);
   if (answer.result->partial) {
     out.footer("⚠️ These figures are partial, because I am still reading the history.");
-  } else if (session.situation().split) {
+  } else if (session.situation().partitioned) {
     out.footer("⚠️ Some peers are out of reach, so changes made there are not counted yet.");
   }
   return {.reply = out.finish(), .verb = "stats"};

@@ -183,13 +183,13 @@ std::vector<std::string> warn_of_stale(
     const Field field = draft.field(set.field);
     const std::string current = draft.value(set.field);
     if (field.shown == nullptr || current == set.value ||
-        judge(draft.document(), set.field.path(), *set.shown) == Sight::kCurrent) {
+        freshness_of(draft.document(), set.field.path(), *set.shown) == Freshness::kCurrent) {
       continue;
     }
     const std::string shown = is_markup_field(set.field)
                                   ? in_quotes(current, 1500)
                                   : value_phrase(set.field, current, draft.settings());
-    std::string warning = "⚠️ " + mention(field.shown->stamp.author);
+    std::string warning = "⚠️ " + mention(field.shown->origin.author);
     warning.append(" changed the ").append(input).append(" to ").append(shown);
     warnings.push_back(warning + " while you were editing. Nothing has been saved yet.");
     state.shown[input].version = draft.version(set.field);

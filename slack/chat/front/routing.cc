@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "crdt/base/planted.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/base/injected_bugs.h"
+#include "crdt/types/idempotency.h"
 #include "slack/chat/notify/message_fetcher.h"
 #include "slack/incident/change/undo.h"
 #include "slack/incident/links/series.h"
@@ -43,9 +43,9 @@ const crdt::Document& IncidentRouter::document_at(std::size_t position) const {
 
 // A request that is late, or is delivered again, must not change an incident that began since.
 std::size_t IncidentRouter::position_when_sent() const {
-  constexpr std::chrono::microseconds kMarkersLast(crdt::kHandledMicros);
+  constexpr std::chrono::microseconds kMarkersLast(crdt::kMarkerLifetimeMicros);
   std::size_t position = current_;
-  if (crdt::planted(crdt::Bug::kRetryReachesNextIncident)) return position;
+  if (crdt::injected(crdt::Bug::kRetryReachesNextIncident)) return position;
   for (std::size_t at = series_.size() - 1; at > 0; --at) {
     const crdt::Document& document = document_at(at);
     if (crdt::is_handled(document, sender_.id)) return at;

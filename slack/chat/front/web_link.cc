@@ -1,6 +1,6 @@
 #include "slack/chat/front/web_link.h"
 
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "slack/feature/sign_in.h"
 #include "slack/incident/respond.h"
 #include "slack/incident/view/phrases.h"
@@ -18,8 +18,8 @@ bool store_link(Session& session, const Credential& link, const Caller& caller) 
   if (!edit || crdt::is_handled(edit->document(), sender.id)) return false;
   add_sign_in(*edit, SignInKind::kLink, link.secret,
               {caller, sender.signed_at, sender.signed_at + kLinkLifetime});
-  crdt::add_handled(*edit);
-  crdt::expire_handled(*edit, edit->time());
+  crdt::add_marker(*edit);
+  crdt::expire_markers(*edit, edit->time());
   return context.commit({{{link.key(), edit->finish()}}, {}});
 }
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/model/incident.h"
@@ -30,7 +30,7 @@ bool remove_if_older(crdt::Edit& edit, std::string_view path, const crdt::Versio
 
 crdt::VersionVector context_of(FeatureContext& context, const std::string& key) {
   const auto document = context.document(key);
-  return document ? (*document)->context() : crdt::VersionVector();
+  return document ? (*document)->version() : crdt::VersionVector();
 }
 
 void set_presence(crdt::Edit& edit, std::string_view path, bool present) {
@@ -136,7 +136,7 @@ void MemberListing::store(FeatureContext& context, bool listed) const {
   context.update(id_.notice_key(), context.slack_time(), [&](crdt::Edit& edit) {
     remove_if_older(edit, kRecheckPath, notices_at_start_);
     const bool was_listed = edit.document().winner(kMembersListedPath) != nullptr;
-    if (!listed || (was_listed && crdt::planted(crdt::Bug::kMembersNotReconciled))) return;
+    if (!listed || (was_listed && crdt::injected(crdt::Bug::kMembersNotReconciled))) return;
     set_presence(edit, kMembersListedPath, true);
     for (const std::string& user : members_) set_presence(edit, member_path(user), true);
     crdt::for_each_below(edit.document(), kMemberPath, [&](const auto& path, auto, auto user) {

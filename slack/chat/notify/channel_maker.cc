@@ -188,7 +188,7 @@ void propose_invitation(Turn& turn, const ChannelRequest& request) {
   std::string users = first;
   for (std::size_t i = 1; i < people.size(); ++i) users.append(",").append(people[i]);
   std::optional<crdt::WallTime> appointed_at;
-  if (appointees.contains(first)) appointed_at = time_of(appointees.at(first)->rank);
+  if (appointees.contains(first)) appointed_at = time_of(appointees.at(first)->timestamp);
   const auto on_result = [handle = turn.handle, request, first,
                           appointed_at](const ApiOutcome& outcome) {
     if (outcome.verdict != ApiVerdict::kDone) return;

@@ -89,7 +89,7 @@ bool may_remind(Turn& turn, const Batch& batch) {
   if (!cluster.partitioned()) return true;
   const crdt::WallTime due = batch.front()->time;
   const auto turn_taken =
-      kCallLifetime + std::chrono::seconds(15) * (1 + (cluster.letter - 'a') % 8);
+      kCallLifetime + std::chrono::seconds(15) * (1 + (cluster.suffix - 'a') % 8);
   if (2 * cluster.reachable <= cluster.peers && !turn.reached(due + turn_taken)) return false;
   if (turn.steady() < turn.handle.memory.reminders_checked_until) return true;
   std::vector<std::pair<crdt::WallTime, NoticeId>> notices;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/model/audience.h"
 #include "slack/users/lookup.h"

@@ -236,11 +236,11 @@ std::set<NoticeId> delivered_notices(const NoticeRecord& record) {
 void collect_section_conflicts(Turn& turn, std::vector<Notice>& notices) {
   for (const std::string_view section : sections_in_conflict(turn.document)) {
     std::vector<const crdt::Leaf*> versions = section_versions(turn.document, section);
-    std::erase_if(versions, [](const crdt::Leaf* one) { return !is_user_id(one->stamp.author); });
+    std::erase_if(versions, [](const crdt::Leaf* one) { return !is_user_id(one->origin.author); });
     if (versions.empty()) continue;
     const crdt::Leaf& latest = *versions.back();
-    const std::string& author = latest.stamp.author;
-    if (time_of(latest.rank) < turn.now - kConflictAgeMax ||
+    const std::string& author = latest.origin.author;
+    if (time_of(latest.timestamp) < turn.now - kConflictAgeMax ||
         is_shut_out(turn.document, turn.incident, turn.notices, author)) {
       continue;
     }
@@ -248,8 +248,8 @@ void collect_section_conflicts(Turn& turn, std::vector<Notice>& notices) {
         "📝 Someone else edited the " + std::string(section) + " of <" +
         escape(postmortem_url(turn.handle.context.settings(), turn.handle.id)) +
         "|a postmortem> at the same time as you. Both versions are kept. Please combine them.";
-    notices.push_back({notice_id({"section", latest.path, to_string(latest.stamp.request)}), author,
-                       time_of(latest.rank), false,
+    notices.push_back({notice_id({"section", latest.path, to_string(latest.origin.request)}),
+                       author, time_of(latest.timestamp), false,
                        [line = std::move(line)](MessageBuilder& out) { return out.line(line); }});
   }
 }
@@ -312,14 +312,14 @@ void collect_conflicts(Turn& turn, std::vector<Notice>& notices) {
     if (conflict.field.time() < turn.now - kConflictAgeMax) continue;
     if (!conflict.id.task.empty() && !find_task(turn.document, conflict.id.task)) continue;
     for (const crdt::Leaf* rival : conflict.field.rivals) {
-      const std::string& author = rival->stamp.author;
+      const std::string& author = rival->origin.author;
       if (!is_user_id(author) || turn.document.winner(left_path(author)) != nullptr) continue;
       if (is_shut_out(turn.document, turn.incident, turn.notices, author)) continue;
       const Collision collision{conflict.id, value_of(turn.document, conflict.id, *rival),
-                                value_of(turn.document, conflict.id, shown), shown.stamp.author,
+                                value_of(turn.document, conflict.id, shown), shown.origin.author,
                                 true};
-      notices.push_back({notice_id({"conflict", rival->path, to_string(rival->stamp.request)}),
-                         rival->stamp.author, time_of(rival->rank), false,
+      notices.push_back({notice_id({"conflict", rival->path, to_string(rival->origin.request)}),
+                         rival->origin.author, time_of(rival->timestamp), false,
                          [&turn, collision](MessageBuilder& out) {
                            return write_collision(out, turn, collision);
                          }});

@@ -38,7 +38,7 @@ std::map<std::string, const crdt::Leaf*> appointments_of(const Turn& turn) {
   const auto add = [&](std::string_view user, const Field& field) {
     if (!is_user_id(user) || field.shown == nullptr) return;
     const crdt::Leaf*& leaf = latest[std::string(user)];
-    if (leaf == nullptr || leaf->rank < field.shown->rank) leaf = field.shown;
+    if (leaf == nullptr || leaf->timestamp < field.shown->timestamp) leaf = field.shown;
   };
   add(turn.incident.lead.value(), turn.incident.lead);
   for (const auto& [role, user] : turn.incident.roles) {
@@ -65,7 +65,7 @@ void propose_invitation_of(Turn& turn, const std::string& user, crdt::WallTime a
 // Tells whoever made the appointment, or else the channel.
 Notice failure_notice(const Turn& turn, const std::string& user, const crdt::Leaf& appointment,
                       const Invitation& invitation) {
-  const std::string& author = appointment.stamp.author;
+  const std::string& author = appointment.origin.author;
   const std::string text = "I couldn't invite " + mention(user) + " to " +
                            channel_mention(turn.address().channel) + " (`" +
                            escaped(invitation.error, 80) + "`). Please invite them yourself.";
@@ -77,14 +77,14 @@ Notice failure_notice(const Turn& turn, const std::string& user, const crdt::Lea
 // Someone who has left the channel stays out until their next appointment.
 void plan_invitations(Turn& turn, std::vector<Notice>& notices) {
   for (const auto& [user, appointment] : appointees_to_invite(turn)) {
-    const crdt::WallTime time = time_of(appointment->rank);
+    const crdt::WallTime time = time_of(appointment->timestamp);
     const crdt::Leaf* stored = turn.notices.winner("invited/" + user);
     const auto last = unpack<Invitation>(stored == nullptr ? "" : stored->value);
     const bool failed = !last.error.empty();
     if (stored == nullptr ||
         (time > last.appointed_at && (failed || is_outside_channel(turn, user)))) {
       propose_invitation_of(turn, user, time);
-    } else if (failed && appointment->stamp.author != user) {
+    } else if (failed && appointment->origin.author != user) {
       notices.push_back(failure_notice(turn, user, *appointment, last));
     }
   }
@@ -134,8 +134,9 @@ std::map<std::string, const crdt::Leaf*> appointees_to_invite(const Turn& turn) 
   std::erase_if(appointees, [&](const auto& entry) {
     const std::string& user = entry.first;
     const crdt::Leaf& appointment = *entry.second;
-    const bool is_there = appointment.stamp.author == user && !is_outside_channel(turn, user);
-    return is_there || std::max(time_of(appointment.rank), created_at) < turn.now - kNoticeLifetime;
+    const bool is_there = appointment.origin.author == user && !is_outside_channel(turn, user);
+    return is_there ||
+           std::max(time_of(appointment.timestamp), created_at) < turn.now - kNoticeLifetime;
   });
   return appointees;
 }

@@ -68,7 +68,7 @@ void remind_of_tasks(Turn& turn, std::vector<Notice>& notices) {
   const TaskList list = read_tasks(turn.document);
   for (const Task& task : list.tasks) {
     if (!task.open(turn.settings.statuses)) continue;
-    const crdt::WallTime since = std::max(task.last_changed, crdt::WallTime(task.core.created));
+    const crdt::WallTime since = std::max(task.last_changed, crdt::WallTime(task.header.created));
     const auto write = [&turn, since, id = std::string(task.id)](MessageBuilder& out) {
       return out.line("⏰ No change for " + duration_text(turn.now - since) + ": " +
                       task_line(*find_task(turn.document, id), turn.settings));

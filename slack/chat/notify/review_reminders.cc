@@ -47,7 +47,7 @@ bool can_read_channel(FeatureContext& context, const crdt::Document& document,
   const auto person =
       users::find_person(context, user, incident.channel.value_or(ChannelId()).installation);
   return privacy_of(document, incident, notices) == Privacy::kPublic && person &&
-         person->standing == users::Standing::kMember && person->is_at_home();
+         person->account_status == users::AccountStatus::kMember && person->is_at_home();
 }
 
 std::string reviewed_incident_phrase(const Incident& incident, bool readable) {
@@ -176,12 +176,13 @@ void ReviewReminders::send(const Account& account, const Digest& digest) {
     if (outcome.verdict == ApiVerdict::kDone) context_.count("notices_posted");
     const crdt::WallTime now = context_.slack_time();
     context_.update(reminded_key(user), now, [&](crdt::Edit& edit) {
-      crdt::for_each_below(
-          edit.document(), "postmortem", [&](const std::string& old, auto leaves, auto) {
-            if (time_of(leaves.front().rank) + kPostmortemDelayMax + kPostmortemRemindedWithin <
-                now)
-              edit.remove(old);
-          });
+      crdt::for_each_below(edit.document(), "postmortem",
+                           [&](const std::string& old, auto leaves, auto) {
+                             if (time_of(leaves.front().timestamp) + kPostmortemDelayMax +
+                                     kPostmortemRemindedWithin <
+                                 now)
+                               edit.remove(old);
+                           });
       for (const std::string& path : paths) edit.write(path, pack(now));
     });
   };

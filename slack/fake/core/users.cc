@@ -7,7 +7,7 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/check.h"
 #include "crdt/base/hash64.h"
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/fake/core/wire.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
@@ -124,7 +124,7 @@ json Users::list(const json& arguments, bool with_email) const {
   const std::string cursor = string_at(arguments, "cursor");
   if (!cursor.empty() && !users_.contains(cursor)) return refusal("invalid_cursor");
   const auto limit =
-      crdt::number_in<std::size_t>(string_at(arguments, "limit")).value_or(kListedUsersMax);
+      crdt::parse_integer<std::size_t>(string_at(arguments, "limit")).value_or(kListedUsersMax);
   json members = json::array();
   auto next = users_.lower_bound(cursor);
   for (; next != users_.end() && members.size() < std::min(limit, kListedUsersMax); ++next) {

@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "crdt/base/planted.h"
-#include "crdt/types/core_leaf.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/base/injected_bugs.h"
+#include "crdt/types/entity.h"
+#include "crdt/types/idempotency.h"
 #include "slack/incident/change/corrections.h"
 #include "slack/incident/change/lifecycle.h"
 #include "slack/incident/change/page_changes.h"
@@ -21,8 +21,8 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
   return {
       .id = std::move(id),
       .now = {context.cluster_time(), context.slack_time()},
-      .letter = cluster.letter,
-      .split = cluster.partitioned(),
+      .suffix = cluster.suffix,
+      .partitioned = cluster.partitioned(),
       .settings = settings,
       .playbooks = [&context] { return read_playbooks(context); },
       .may_page =
@@ -35,7 +35,7 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
 
 bool apply_command(Draft& draft, const Command& command, std::size_t index) {
   if (const auto* add = std::get_if<Add>(&command)) {
-    if (crdt::planted(crdt::Bug::kTaskIdFromPeer)) index = draft.situation().letter;
+    if (crdt::injected(crdt::Bug::kTaskIdFromPeer)) index = draft.situation().suffix;
     add_task(draft, *add, task_id(draft.activity().request, index));
   } else if (const auto* update = std::get_if<Update>(&command)) {
     update_tasks(draft, *update);
@@ -77,7 +77,7 @@ bool apply_command(Draft& draft, const Command& command, std::size_t index) {
 
 bool is_ahead(const crdt::Document& document, const SetField& set) {
   if (!set.field.task.empty() && !crdt::entity_exists(document, kTask, set.field.task)) return true;
-  return set.shown && judge(document, set.field.path(), *set.shown) == Sight::kAhead;
+  return set.shown && freshness_of(document, set.field.path(), *set.shown) == Freshness::kAhead;
 }
 
 void apply_field(Draft& draft, const SetField& set) {
@@ -93,12 +93,12 @@ void apply_field(Draft& draft, const SetField& set) {
   const Field field = draft.field(id);
   const std::string current = draft.value(id);
   const bool stale = set.shown && field.shown != nullptr &&
-                     judge(draft.document(), id.path(), *set.shown) != Sight::kCurrent;
+                     freshness_of(draft.document(), id.path(), *set.shown) != Freshness::kCurrent;
   if (set.shown && !stale) draft.mark_as_seen(id);
   if (!stale || (current == set.value && !field.in_conflict())) {
     return change_field(draft, id, set.value);
   }
-  draft.remark({Remark::Kind::kStale, id, set.value, current, field.shown->stamp.author});
+  draft.remark({Remark::Kind::kStale, id, set.value, current, field.shown->origin.author});
 }
 
 std::optional<Question> commit_draft(FeatureContext& context, const Situation& situation,
@@ -129,8 +129,8 @@ bool commit_writes(FeatureContext& context, const Situation& situation, const Re
 bool commit_changes(FeatureContext& context, Draft& draft) {
   const std::string key = draft.situation().id.incident_key();
   crdt::Edit& edit = draft.edit();
-  crdt::add_handled(edit);
-  crdt::expire_handled(edit, edit.time());
+  crdt::add_marker(edit);
+  crdt::expire_markers(edit, edit.time());
   return context.commit({{{key, edit.finish()}}, {activity_record(key, draft.activity())}});
 }
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/incident/change/lifecycle.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/model/notes.h"
@@ -33,7 +33,7 @@ const RecordedNote* find_note(const std::vector<RecordedNote>& notes, const std:
         name.empty() ? note->author == actor && !note->removed : note->added.subject == name;
     if (named) return &*note;
   }
-  const std::size_t number = crdt::number_in<std::uint32_t>(name).value_or(0);
+  const std::size_t number = crdt::parse_integer<std::uint32_t>(name).value_or(0);
   return number > 0 && number <= notes.size() ? &notes[number - 1] : nullptr;
 }
 

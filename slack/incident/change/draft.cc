@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "crdt/base/check.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/feature/field_write.h"
 #include "slack/incident/change/event_type.h"
 #include "slack/incident/model/alert_marks.h"
@@ -18,7 +18,7 @@ namespace slack::incident {
 Draft::Draft(crdt::Edit& edit, const Situation& situation)
     : edit_(edit),
       situation_(situation),
-      activity_{edit.stamp().request, time_of(edit.time()), edit.stamp().author} {
+      activity_{edit.origin().request, time_of(edit.time()), edit.origin().author} {
   CHECK(edit.empty());
 }
 
@@ -84,7 +84,7 @@ std::vector<const Task*> Draft::find(const TaskRef& ref) {
   TaskList list = read_tasks_called(document(), {&ref, 1});
   for (Task* task : list.find(ref)) found.push_back(&keep(std::move(*task)));
   for (const Task* task : added_) {
-    if (task->core.number == ref.number) found.push_back(task);
+    if (task->header.number == ref.number) found.push_back(task);
   }
   return found;
 }
@@ -106,15 +106,15 @@ bool Draft::set(const FieldId& id, const std::string& value) {
   const std::string old_value = this->value(id);
   const bool later =
       before.shown != nullptr && id != seen_ && asked_later(*before.shown, edit_, situation_.now);
-  const bool settles = before.in_conflict() && !crdt::planted(crdt::Bug::kConflictStays);
+  const bool settles = before.in_conflict() && !crdt::injected(crdt::Bug::kConflictStays);
   const bool repeats = id.kind == FieldKind::kUpdate;  // "No change yet" is a new update each time.
   if (old_value == value && (later || !(settles || repeats))) {
     remark({Remark::Kind::kAlready, id, value});
     return false;
   }
   if (later) {
-    remark({Remark::Kind::kKeptNewer, id, value, old_value, before.shown->stamp.author,
-            second_of(before.shown->rank) - second_of(edit_.time())});
+    remark({Remark::Kind::kKeptNewer, id, value, old_value, before.shown->origin.author,
+            second_of(before.shown->timestamp) - second_of(edit_.time())});
     return false;
   }
   const bool grows = id.kind == FieldKind::kText || (before.shown == nullptr && id.task.empty()) ||
@@ -147,34 +147,37 @@ std::string Draft::remark_on_replaced(const FieldId& id, const Field& before,
   const auto remark_on = [&](Remark::Kind kind, const crdt::Leaf& leaf) {
     std::string theirs = value_of(document(), id, leaf);
     if (theirs == value) return false;
-    remark({kind, id, value, std::move(theirs), leaf.stamp.author,
-            std::chrono::abs(second_of(edit_.time()) - second_of(leaf.rank))});
+    remark({kind, id, value, std::move(theirs), leaf.origin.author,
+            std::chrono::abs(second_of(edit_.time()) - second_of(leaf.timestamp))});
     return true;
   };
   const crdt::Leaf& shown = *before.shown;
-  const bool collides = shown.rank != crdt::kLowestRank && shown.stamp.author != actor() &&
-                        second_of(edit_.time()) - second_of(shown.rank) <= kCollisionWindow;
+  const bool collides = shown.timestamp != crdt::kCreationTimestamp &&
+                        shown.origin.author != actor() &&
+                        second_of(edit_.time()) - second_of(shown.timestamp) <= kCollisionWindow;
   const bool displaced = collides && remark_on(Remark::Kind::kReplaced, shown);
   for (const crdt::Leaf* rival : before.rivals) remark_on(Remark::Kind::kSettled, *rival);
-  return displaced ? shown.stamp.author : "";
+  return displaced ? shown.origin.author : "";
 }
 
 bool Draft::add_task(const std::string& id, const std::string& markup, std::string_view playbook) {
   if (!has_room(markup, true)) return false;
   const std::uint32_t last =
-      added_.empty() ? highest_task_number(document()) : added_.back()->core.number;
+      added_.empty() ? highest_task_number(document()) : added_.back()->header.number;
   if (last >= kTaskNumberMax) {
     refuse({"This channel has no task numbers left."});
     return false;
   }
-  const char letter = crdt::planted(crdt::Bug::kLetterOfNobody) ? 'a' : situation_.letter;
-  const Core core{last + 1, letter, situation_.split, second_of(edit_.time())};
-  edit_.write_ranked(kNumberPath, std::to_string(core.number), crdt::kLowestRank, edit_.stamp());
-  edit_.write_ranked(core_path(id), encode(core), crdt::kLowestRank, edit_.stamp());
+  const char suffix = crdt::injected(crdt::Bug::kLetterOfNobody) ? 'a' : situation_.suffix;
+  const TaskHeader header{last + 1, suffix, situation_.partitioned, second_of(edit_.time())};
+  edit_.write_with_timestamp(kNumberPath, std::to_string(header.number), crdt::kCreationTimestamp,
+                             edit_.origin());
+  edit_.write_with_timestamp(existence_path(id), encode(header), crdt::kCreationTimestamp,
+                             edit_.origin());
   auto& [key, task] = *tasks_.try_emplace(id).first;
   task.id = key;
-  task.core = core;
-  task.lettered = core.split;
+  task.header = header;
+  task.shows_suffix = header.partitioned;
   added_.push_back(&task);
   write({FieldKind::kText, id}, markup);
   record({EventType::kTaskAdded, id, task.label(), std::string(playbook), "", markup});
@@ -197,7 +200,7 @@ void Draft::write(const FieldId& id, const std::string& value) {
   const bool initial = std::ranges::find(added_, id.task, &Task::id) != added_.end();
   const auto put = [&](const std::string& path, std::string bytes) {
     if (!initial) return edit_.write(path, std::move(bytes));
-    edit_.write_ranked(path, std::move(bytes), crdt::kLowestRank, edit_.stamp());
+    edit_.write_with_timestamp(path, std::move(bytes), crdt::kCreationTimestamp, edit_.origin());
   };
   const std::string path = id.path();
   if (id.kind == FieldKind::kText) {

@@ -30,8 +30,8 @@ inline constexpr std::chrono::seconds kCollisionWindow{60};
 struct Situation {
   ChannelId id;  // The document's name.
   Clocks now;
-  char letter = 'a';   // This peer's task-number suffix.
-  bool split = false;  // Some peer is unreachable.
+  char suffix = 'a';         // This peer's task-number suffix.
+  bool partitioned = false;  // Some peer is unreachable.
   const Settings& settings = Settings::standard();
   std::string_view user_name{};  // The sender's, so that a raw "@name" can mean the sender.
   std::function<std::vector<Playbook>()> playbooks = [] { return std::vector<Playbook>(); };

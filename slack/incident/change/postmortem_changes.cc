@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/incident/change/lifecycle.h"
 #include "slack/incident/model/postmortem_parts.h"
 #include "slack/outbound/markup.h"
@@ -46,7 +46,7 @@ std::string with_markdown_fences(std::string_view text) {
 void add_to_postmortem(Draft& draft, const AddToPostmortem& add) {
   if (!require_declared(draft)) return;
   const FieldId id = section_field(add.section);
-  const std::string before = crdt::planted(crdt::Bug::kPostmortemVersionDropped)
+  const std::string before = crdt::injected(crdt::Bug::kPostmortemVersionDropped)
                                  ? std::string(draft.field(id).value())
                                  : draft.value(id);
   set_section(draft, id, before + (before.empty() ? "" : "\n\n") + with_markdown_fences(add.text));

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "crdt/types/core_leaf.h"
+#include "crdt/types/entity.h"
 #include "slack/incident/model/tasks.h"
 
 namespace slack::incident {
@@ -14,10 +14,11 @@ namespace {
 // When the task was made; nothing where its core makes no sense, so that no Muster wrote it.
 std::optional<crdt::WallTime> made_at(const crdt::Document& document, std::string_view id) {
   std::optional<crdt::WallTime> first;
-  for (const crdt::Leaf& leaf : document.at(core_path(id))) {
-    const auto core = decode_core(leaf.value);
-    if (!core) continue;
-    first = std::min(first.value_or(crdt::WallTime(core->created)), crdt::WallTime(core->created));
+  for (const crdt::Leaf& leaf : document.at(existence_path(id))) {
+    const auto header = decode_task_header(leaf.value);
+    if (!header) continue;
+    first =
+        std::min(first.value_or(crdt::WallTime(header->created)), crdt::WallTime(header->created));
   }
   return first;
 }
@@ -28,7 +29,7 @@ void for_each_content_field(const crdt::Document& document, Visit visit) {
   for (const auto& [name, leaves] : document.groups()) {
     if (!name.starts_with("i/") && !name.starts_with("m/")) continue;
     for (const crdt::Leaf& leaf : leaves) {
-      if (&leaf == document.winner(leaf.path)) visit(leaf.path, time_of(leaf.rank));
+      if (&leaf == document.winner(leaf.path)) visit(leaf.path, time_of(leaf.timestamp));
     }
   }
 }
@@ -39,8 +40,9 @@ std::optional<crdt::WallTime> newest_content(const crdt::Document& document) {
   std::optional<crdt::WallTime> newest;
   for (const auto& [name, leaves] : document.groups()) {
     for (const crdt::Leaf& leaf : leaves) {
-      const auto core = crdt::is_core(leaf) ? decode_core(leaf.value) : std::nullopt;
-      if (core) newest = std::max(newest, std::optional(crdt::WallTime(core->created)));
+      const auto header =
+          crdt::is_existence_marker(leaf) ? decode_task_header(leaf.value) : std::nullopt;
+      if (header) newest = std::max(newest, std::optional(crdt::WallTime(header->created)));
     }
   }
   for_each_content_field(document, [&](const std::string&, crdt::WallTime time) {
@@ -64,8 +66,9 @@ std::size_t purge_incident(crdt::Edit& edit, crdt::WallTime before) {
     if (time < before) edit.remove(path);
   });
   const crdt::Document::Siblings numbers = document.at(kNumberPath);
-  const bool named = std::any_of(numbers.begin(), numbers.end(),
-                                 [](const crdt::Leaf& leaf) { return !leaf.stamp.author.empty(); });
+  const bool named = std::any_of(numbers.begin(), numbers.end(), [](const crdt::Leaf& leaf) {
+    return !leaf.origin.author.empty();
+  });
   if (!edit.empty() && (named || numbers.size() > 1)) {
     edit.write(kNumberPath, std::to_string(number_max));
   }

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/incident/change/corrections.h"
 #include "slack/incident/model/incident.h"
 #include "slack/outbound/markup.h"
@@ -125,7 +125,7 @@ std::optional<std::string> require_user(Draft& draft, const std::string& user) {
 
 const Task* resolve_task(Draft& draft, const TaskRef& ref, const Command& command) {
   const std::vector<const Task*> found = draft.find(ref);
-  const bool guess = crdt::planted(crdt::Bug::kGuessInsteadOfAsking) && !found.empty();
+  const bool guess = crdt::injected(crdt::Bug::kGuessInsteadOfAsking) && !found.empty();
   if (found.size() == 1 || guess) return found.front();
   if (found.empty()) {
     draft.refuse({"There is no task #" + to_text(ref) + " in this channel.",

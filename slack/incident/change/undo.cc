@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
 #include "slack/incident/change/lifecycle.h"
 #include "slack/incident/model/notes.h"
@@ -29,7 +29,7 @@ void revert_field(Draft& draft, const FieldId& id, const Event& event) {
   const crdt::Leaf* shown = draft.field(id).shown;
   if (!id.task.empty()) draft.show(id.task);
   draft.remark({Remark::Kind::kStale, id, event.before, current,
-                shown == nullptr ? "" : shown->stamp.author});
+                shown == nullptr ? "" : shown->origin.author});
 }
 
 // The time belongs to the incident's present resolution, which an undo may have made since.
@@ -43,7 +43,7 @@ void revert_reopening(Draft& draft, const Event& event) {
   const FieldId phase{FieldKind::kPhase};
   const bool open = draft.value(phase) != kResolved;
   revert_field(draft, phase, event);
-  if (open && !crdt::planted(crdt::Bug::kUndoMovesResolution))
+  if (open && !crdt::injected(crdt::Bug::kUndoMovesResolution))
     keep_resolution_time(draft, event.at);
 }
 
@@ -68,9 +68,9 @@ std::string later_author(const Draft& draft, const std::string& prefix, crdt::Wa
   std::string author;
   crdt::for_each_below(draft.document(), prefix, [&](const auto&, auto leaves, auto) {
     for (const crdt::Leaf& leaf : leaves) {
-      if (time_of(leaf.rank) >= time && leaf.stamp.author != draft.actor() &&
-          leaf.stamp.author != kPagerActor) {
-        author = leaf.stamp.author;
+      if (time_of(leaf.timestamp) >= time && leaf.origin.author != draft.actor() &&
+          leaf.origin.author != kPagerActor) {
+        author = leaf.origin.author;
       }
     }
   });
@@ -155,7 +155,7 @@ void undo_latest(Draft& draft) {
   const Activity* latest = latest_reversible(*history, draft.actor(), now);
   if (latest == nullptr)
     return draft.refuse({"You have no change from the last 24 hours to undo in this channel."});
-  if (draft.situation().split) return draft.refuse(confirm_undo(*latest));
+  if (draft.situation().partitioned) return draft.refuse(confirm_undo(*latest));
   revert(draft, *history, *latest);
 }
 

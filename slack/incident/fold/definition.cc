@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <span>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/inbound/read_id.h"
 #include "slack/incident/fold/facts.h"
 #include "slack/incident/settings/settings.h"
@@ -110,7 +110,8 @@ Aggregate read_aggregate(const ValueReader& item, const Names& events) {
       open == text.npos ? "" : text.substr(open + 1, text.size() - open - 2);
   constexpr unsigned kNoPercent = 101;
   unsigned percent = name == "median" ? 50 : kNoPercent;
-  if (name.starts_with('p')) percent = crdt::number_in<unsigned>(name.substr(1)).value_or(percent);
+  if (name.starts_with('p'))
+    percent = crdt::parse_integer<unsigned>(name.substr(1)).value_or(percent);
   const bool is_percentile = percent < kNoPercent;
   const auto* function = std::ranges::find(kFunctionNames, name);
   const bool known = is_percentile || (function != kFunctionNames.end() && name != "count");

@@ -79,7 +79,7 @@ void FactFold::add(const Activity& activity) {
     fact.value = fact_value(event);
     fact.task = tasks_.find(event);
     if (fact.task != nullptr) {
-      fact.task_age = std::max<std::int64_t>(0, fact.time - fact.task->core.created.count());
+      fact.task_age = std::max<std::int64_t>(0, fact.time - fact.task->header.created.count());
     }
     on_fact_(fact);
     saw_declaration_ |= incident_.declared && event.type == EventType::kDeclared;

@@ -49,13 +49,15 @@ PastValues find_past_values(const History& history, const TaskIndex& tasks, crdt
 
 void write_past_value(crdt::Edit& edit, const std::string& path, const PastValue& past) {
   const Activity* source = past.source;
-  const crdt::Rank rank =
-      source ? crdt::Rank{source->time.time_since_epoch().count()} : edit.time();
-  const crdt::Stamp stamp = source ? crdt::Stamp{source->request, source->actor} : edit.stamp();
-  if (past.field.kind != FieldKind::kText) return edit.write_ranked(path, past.value, rank, stamp);
+  const crdt::LwwTimestamp timestamp =
+      source ? crdt::LwwTimestamp{source->time.time_since_epoch().count()} : edit.time();
+  const crdt::Origin origin = source ? crdt::Origin{source->request, source->actor} : edit.origin();
+  if (past.field.kind != FieldKind::kText)
+    return edit.write_with_timestamp(path, past.value, timestamp, origin);
   if (past.value.empty()) return;  // Release 0.1.0 did not record it.
-  edit.write_ranked(path, plain_text(past.value).substr(0, crdt::kValueBytesMax), rank, stamp);
-  edit.write_ranked(markup_path(past.field.task), past.value, rank, stamp);
+  edit.write_with_timestamp(path, plain_text(past.value).substr(0, crdt::kValueBytesMax), timestamp,
+                            origin);
+  edit.write_with_timestamp(markup_path(past.field.task), past.value, timestamp, origin);
 }
 
 }  // namespace
@@ -67,7 +69,7 @@ crdt::Document rewind(const crdt::Document& document, const History& history, cr
     if (past.replaced) write_past_value(edit, path, past);
   }
   for (const Task& task : tasks.all()) {
-    if (crdt::WallTime(task.core.created) <= time) continue;
+    if (crdt::WallTime(task.header.created) <= time) continue;
     edit.write(FieldId{FieldKind::kRemoved, std::string(task.id)}.path(), std::string(kOn));
   }
   crdt::Document past = document;

@@ -22,7 +22,7 @@ namespace slack::incident {
 // Returns the time from which on `history`, a result of load_history(), is complete.
 [[nodiscard]] inline crdt::WallTime history_start(const FeatureContext& context,
                                                   const ChannelId& id, const History& history) {
-  const crdt::WallTime cutoff = context.horizon().of(id.incident_key());
+  const crdt::WallTime cutoff = context.cutoff().of(id.incident_key());
   const bool may_be_cut = history.size() >= kHistoryRecordsMax / 2 - 1;
   return may_be_cut ? std::max(cutoff, effective_time(history.front())) : cutoff;
 }

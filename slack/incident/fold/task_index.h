@@ -15,7 +15,7 @@ class TaskIndex {
   explicit TaskIndex(const crdt::Document& document) : list_(read_tasks(document)) {
     for (const Task& task : list_.tasks) {
       by_id_.emplace(task.id, &task);
-      by_number_.emplace(task.core.number, &task);
+      by_number_.emplace(task.header.number, &task);
     }
   }
   TaskIndex(const TaskIndex&) = delete;
@@ -30,7 +30,7 @@ class TaskIndex {
     if (!ref) return nullptr;
     for (auto [at, end] = by_number_.equal_range(ref->number); at != end; ++at) {
       const Task& task = *at->second;
-      if ((ref->letter == 0 || ref->letter == task.core.letter) && task.id.starts_with(ref->id)) {
+      if ((ref->suffix == 0 || ref->suffix == task.header.suffix) && task.id.starts_with(ref->id)) {
         return &task;
       }
     }

@@ -77,7 +77,7 @@ struct VerbNamer {
 
 std::string to_text(const TaskRef& task) {
   std::string out = std::to_string(task.number);
-  if (task.letter != 0) out += task.letter;
+  if (task.suffix != 0) out += task.suffix;
   if (!task.id.empty()) out += '-' + task.id;
   return out;
 }
@@ -93,7 +93,7 @@ std::optional<TaskRef> parse_ref(std::string_view word) {
     if (!is_task_id_prefix(ref.id) || !is_letter(word.back())) return std::nullopt;
   }
   if (is_letter(word.back())) {
-    ref.letter = to_lower(word.back());
+    ref.suffix = to_lower(word.back());
     word.remove_suffix(1);
   }
   if (word.size() > kRefDigitsMax) return std::nullopt;

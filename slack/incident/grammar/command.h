@@ -51,7 +51,7 @@ inline constexpr std::string_view kPostmortemStates[] = {"draft", kInReview, "pu
 // "3", "7b" or "7b-3f2a".
 struct TaskRef {
   std::uint32_t number = 0;
-  char letter = 0;   // Lower case, or 0 if none was given.
+  char suffix = 0;   // Lower case, or 0 if none was given.
   std::string id{};  // The start of the task's id, if number and letter are not unique.
 
   auto operator<=>(const TaskRef&) const = default;

@@ -108,7 +108,7 @@ bool is_note_ref(const Token& token) {
   const auto hex = [](char c) { return is_digit(c) || (c >= 'a' && c <= 'f') || c == '-'; };
   if (key.size() >= kNoteIdChars) return std::ranges::all_of(key, hex);
   const auto number = parse_ref(key);
-  return token.kind == Kind::kWord && number && number->letter == 0;
+  return token.kind == Kind::kWord && number && number->suffix == 0;
 }
 
 // "edit note 2: text", "remove my last note"

@@ -151,7 +151,7 @@ class PhraseScanner {
   bool accept_range(std::string_view from, std::string_view to) {
     const std::optional<TaskRef> first = parse_ref(from);
     const std::optional<TaskRef> last = parse_ref(to);
-    if (!first || !last || first->letter != 0 || last->letter != 0 || *first >= *last) return false;
+    if (!first || !last || first->suffix != 0 || last->suffix != 0 || *first >= *last) return false;
     const auto end = std::min<std::uint32_t>(last->number, first->number + kRefsMax);
     for (std::uint32_t number = first->number; number <= end; ++number) accept_task({number});
     return true;

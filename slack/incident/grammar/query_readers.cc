@@ -34,7 +34,7 @@ std::optional<Scope> scope_of(const Token& token) {
 std::optional<std::uint32_t> page_at(Tokens tokens) {
   if (tokens.size() < 2 || !is(tokens[0], "page")) return std::nullopt;
   const std::optional<TaskRef> number = parse_ref(tokens[1].key);
-  if (!number || number->letter != 0) return std::nullopt;
+  if (!number || number->suffix != 0) return std::nullopt;
   return number->number;
 }
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "crdt/document/context_hash.h"
+#include "crdt/document/version_hash.h"
 #include "slack/feature/token_store.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/links/merge.h"
@@ -16,7 +16,7 @@ namespace {
 struct Link {
   std::string scope;
   ChannelId incident;
-  crdt::Rank rank;
+  crdt::LwwTimestamp timestamp;
 };
 
 std::string link_key(const std::string& channel) { return std::string(kLinkKeyPrefix) + channel; }
@@ -29,7 +29,7 @@ std::set<std::string> link_scopes(const Tenant& tenant) {
 }
 
 bool is_stored(FeatureContext& context, const std::string& key) {
-  static const std::uint64_t kEmpty = crdt::context_hash({});
+  static const std::uint64_t kEmpty = crdt::version_hash({});
   const auto version = context.version(key);
   return !version || *version != kEmpty;
 }
@@ -45,7 +45,8 @@ std::vector<Link> read_links(const crdt::Document& document) {
   for (const crdt::Leaf& leaf : document.leaves()) {
     auto incident = ChannelId::from_key(leaf.path);
     if (!incident) continue;
-    links.push_back({leaf.path.substr(0, leaf.path.find('/')), *std::move(incident), leaf.rank});
+    links.push_back(
+        {leaf.path.substr(0, leaf.path.find('/')), *std::move(incident), leaf.timestamp});
   }
   return links;
 }
@@ -77,12 +78,13 @@ std::vector<ChannelId> incidents_of(FeatureContext& context, const Tenant& tenan
 
 // New links get consecutive ranks from `first`, which keeps the order of `incidents`.
 bool write_links(FeatureContext& context, const Tenant& tenant, const std::string& channel,
-                 const std::vector<ChannelId>& incidents, crdt::Rank first) {
+                 const std::vector<ChannelId>& incidents, crdt::LwwTimestamp first) {
   return context.update(link_key(channel), {}, [&](crdt::Edit& edit) {
     for (const ChannelId& incident : incidents) {
       for (const std::string& scope : link_scopes(tenant)) {
         const std::string path = scope + '/' + incident.name();
-        if (edit.document().at(path).empty()) edit.write_ranked(path, "", first, edit.stamp());
+        if (edit.document().at(path).empty())
+          edit.write_with_timestamp(path, "", first, edit.origin());
       }
       ++first.micros;
     }
@@ -124,10 +126,10 @@ std::vector<ChannelId> linked_incidents(const crdt::Document& document,
       if (found.contains(link.incident)) scopes.insert(link.scope);
     }
   }
-  std::set<std::pair<crdt::Rank, ChannelId>> ranked;
-  for (const Link& link : links) ranked.emplace(link.rank, link.incident);
+  std::set<std::pair<crdt::LwwTimestamp, ChannelId>> ranked;
+  for (const Link& link : links) ranked.emplace(link.timestamp, link.incident);
   std::vector<ChannelId> incidents;
-  for (const auto& [rank, incident] : ranked) {
+  for (const auto& [timestamp, incident] : ranked) {
     if (found.erase(incident) > 0) incidents.push_back(incident);
   }
   return incidents;
@@ -157,7 +159,7 @@ void claim_channel(FeatureContext& context, const Tenant& tenant, const std::str
       if (edit.document().at(tenant.team).empty()) edit.write(tenant.team, "");
     });
   }
-  const crdt::Rank now{context.slack_time().time_since_epoch().count()};
+  const crdt::LwwTimestamp now{context.slack_time().time_since_epoch().count()};
   if (!write_links(context, tenant, channel, incidents, now)) return;
   merge_incidents(context, incidents);
   update_installation(context, series_of(context, incidents.front()).back(), tenant);
@@ -166,7 +168,7 @@ void claim_channel(FeatureContext& context, const Tenant& tenant, const std::str
 bool move_incident(FeatureContext& context, const ChannelId& incident, const Tenant& tenant,
                    const std::string& channel) {
   // The lowest rank puts it before an incident that a command in the channel has begun meanwhile.
-  if (!write_links(context, tenant, channel, {incident.numbered(1)}, crdt::kLowestRank))
+  if (!write_links(context, tenant, channel, {incident.numbered(1)}, crdt::kCreationTimestamp))
     return false;
   for (const ChannelId& id : series_of(context, incident)) {
     if (!write_address(context, id, {tenant.installation(), channel})) return false;

@@ -19,15 +19,17 @@ bool is_merged_path(std::string_view path) {
 
 // The later value wins, except that an incident of alerts begins with its first declaration.
 bool replaces_in_merge(const crdt::Leaf& leaf, const crdt::Leaf& held) {
-  const bool by_alert = is_alert_source(leaf.stamp.author) && leaf.path == "i/declared";
-  return by_alert ? held.value == kOn && leaf.rank < held.rank : leaf.rank > held.rank;
+  const bool by_alert = is_alert_source(leaf.origin.author) && leaf.path == "i/declared";
+  return by_alert ? held.value == kOn && leaf.timestamp < held.timestamp
+                  : leaf.timestamp > held.timestamp;
 }
 
 bool are_rivals(const crdt::Leaf& one, const crdt::Leaf& other) {
   const auto id = FieldId::from_path(one.path);
   return id && id->kind != FieldKind::kText &&
          (shows_conflicts(id->kind) || id->kind == FieldKind::kSection) &&
-         one.value != other.value && std::min(one.rank, other.rank) > crdt::kLowestRank;
+         one.value != other.value &&
+         std::min(one.timestamp, other.timestamp) > crdt::kCreationTimestamp;
 }
 
 // One leaf stands for all versions of a section, if they fit.
@@ -50,7 +52,7 @@ void copy_fields(const crdt::Document& source, crdt::Edit& edit, bool first,
         is_section ? first || replaces : first && differences == Differences::kBecomeConflicts;
     const bool rivals = may_conflict && held != nullptr && are_rivals(*held, leaf);
     if (!rivals && !replaces) return;
-    edit.write_ranked(leaf.path, leaf.value, leaf.rank, leaf.stamp);
+    edit.write_with_timestamp(leaf.path, leaf.value, leaf.timestamp, leaf.origin);
     if (!rivals) return;
     for (const crdt::Leaf& own : target.at(leaf.path)) edit.keep(own.dot);
   };

@@ -27,7 +27,7 @@ AlertMarks read_alert_marks(const crdt::Document& document) {
 void add_alert_mark(crdt::Edit& edit, std::string_view name) {
   const std::string path = alert_mark_path(name);
   if (edit.document().at(path).empty())
-    edit.write_ranked(path, "", crdt::kLowestRank, edit.stamp());
+    edit.write_with_timestamp(path, "", crdt::kCreationTimestamp, edit.origin());
 }
 
 void mark_alerts_seen(crdt::Edit& edit) {

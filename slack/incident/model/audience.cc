@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
 #include "slack/inbound/slash_command.h"
@@ -18,7 +18,7 @@ namespace {
 std::set<std::string> authors_of(const crdt::Document& document) {
   std::set<std::string> authors;
   for (const auto& [name, leaves] : document.groups()) {
-    for (const crdt::Leaf& leaf : leaves) authors.insert(leaf.stamp.author);
+    for (const crdt::Leaf& leaf : leaves) authors.insert(leaf.origin.author);
   }
   return authors;
 }
@@ -37,7 +37,7 @@ std::set<std::string> holders_of(const crdt::Document& document, const Incident&
   for (const auto& [role, user] : incident.roles) add(std::string(user), incident.resolved());
   const TaskList list = read_tasks(document);
   for (const Task& task : list.tasks) {
-    if (task.removed && !crdt::planted(crdt::Bug::kRemovedTaskGrantsAccess)) continue;
+    if (task.removed && !crdt::injected(crdt::Bug::kRemovedTaskGrantsAccess)) continue;
     const bool finished = task.status.value() == kDone || task.status.value() == kCanceled;
     for (std::string& user : task.assignees()) add(std::move(user), finished);
   }
@@ -105,8 +105,8 @@ std::set<std::string> audience_of(const crdt::Document& document, const Incident
   if (!request.user.empty() && !has_left(document, request.user)) audience.insert(request.user);
   // A token cannot join a channel.
   for (const crdt::Leaf& leaf : document.at(FieldId{FieldKind::kDeclared}.path())) {
-    if (leaf.stamp.author.starts_with('@') && !is_alert_source(leaf.stamp.author)) {
-      audience.insert(leaf.stamp.author);
+    if (leaf.origin.author.starts_with('@') && !is_alert_source(leaf.origin.author)) {
+      audience.insert(leaf.origin.author);
     }
   }
   return audience;

@@ -5,8 +5,8 @@
 
 #include "crdt/base/byte_io.h"
 #include "crdt/base/bytes.h"
-#include "crdt/base/number_in.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/incident/model/tasks.h"
 
 namespace slack::incident {
@@ -18,7 +18,7 @@ std::optional<crdt::Dot> decode_dot(std::string_view text) {
   if (text.size() < kReplicaDigits + 2 || text[kReplicaDigits] != '.') return std::nullopt;
   const crdt::Bytes replica = crdt::from_hex(text.substr(0, kReplicaDigits));
   if (replica.size() != sizeof(std::uint64_t)) return std::nullopt;
-  const auto counter = crdt::number_in<std::uint64_t>(text.substr(kReplicaDigits + 1));
+  const auto counter = crdt::parse_integer<std::uint64_t>(text.substr(kReplicaDigits + 1));
   if (!counter) return std::nullopt;
   return crdt::Dot{{crdt::from_big_endian(replica)}, *counter};
 }
@@ -54,13 +54,15 @@ std::optional<FieldVersion> decode_version(std::string_view text) {
   return version;
 }
 
-Sight judge(const crdt::Document& document, std::string_view path, const FieldVersion& shown) {
-  const auto covered = [&](const crdt::Dot& dot) { return document.context().covers(dot); };
-  if (!std::ranges::all_of(shown, covered)) return Sight::kAhead;
+Freshness freshness_of(const crdt::Document& document, std::string_view path,
+                       const FieldVersion& shown) {
+  const auto covered = [&](const crdt::Dot& dot) { return document.version().covers(dot); };
+  if (!std::ranges::all_of(shown, covered)) return Freshness::kAhead;
   const bool current = std::ranges::all_of(document.at(path), [&](const crdt::Leaf& leaf) {
     return std::ranges::find(shown, leaf.dot) != shown.end();
   });
-  return current || crdt::planted(crdt::Bug::kOldButtonObeyed) ? Sight::kCurrent : Sight::kStale;
+  return current || crdt::injected(crdt::Bug::kOldButtonObeyed) ? Freshness::kCurrent
+                                                                : Freshness::kStale;
 }
 
 Seen seen_in(const crdt::Document& document, std::string_view task) {

@@ -21,14 +21,14 @@ using FieldVersion = std::vector<crdt::Dot>;
 [[nodiscard]] std::string encode(const FieldVersion& version);
 [[nodiscard]] std::optional<FieldVersion> decode_version(std::string_view text);
 
-enum class Sight {
+enum class Freshness {
   kCurrent,  // The field has no value that was not shown.
   kStale,    // It has changed since.
   kAhead,    // What was shown has not reached this peer.
 };
 
-[[nodiscard]] Sight judge(const crdt::Document& document, std::string_view path,
-                          const FieldVersion& shown);
+[[nodiscard]] Freshness freshness_of(const crdt::Document& document, std::string_view path,
+                                     const FieldVersion& shown);
 
 // The block_id of a task's buttons on the board: "<task id> <dot> <dot>...". Release 0.1.0 draws
 // and reads the same form.

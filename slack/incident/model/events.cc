@@ -5,7 +5,7 @@
 
 #include "crdt/base/byte_io.h"
 #include "crdt/base/hash64.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "slack/feature/packed.h"
 #include "slack/feature/timeline_key.h"
 
@@ -89,12 +89,12 @@ std::optional<EventType> event_type_named(std::string_view name) {
 
 std::optional<Event> decode_event(std::string_view bytes) {
   crdt::ByteReader in(bytes);
-  const auto type = event_type_named(in.short_run());
+  const auto type = event_type_named(in.length_prefixed());
   if (!type) return std::nullopt;
   Event event{*type};
-  for (std::string* text : texts_of(event)) *text = in.short_run();
-  if (in.left() > 0) event.page = in.short_run();
-  if (in.left() > 0) event.at = in.short_run();
+  for (std::string* text : texts_of(event)) *text = in.length_prefixed();
+  if (in.left() > 0) event.page = in.length_prefixed();
+  if (in.left() > 0) event.at = in.length_prefixed();
   return event;
 }
 
@@ -122,7 +122,7 @@ std::optional<FieldId> Event::field() const {
 CausalOrder order_after(const crdt::Document& document, crdt::WallTime time) {
   const crdt::WallTime latest = std::max(time, time_of(crdt::last_handled(document)));
   CausalOrder order{static_cast<std::uint64_t>(unix_seconds(latest))};
-  for (const auto& [replica, counter] : document.context().entries()) order.clock += counter;
+  for (const auto& [replica, counter] : document.version().entries()) order.clock += counter;
   return order;
 }
 
@@ -130,15 +130,15 @@ crdt::Record activity_record(std::string_view document_key, const Activity& acti
   crdt::ByteWriter out;
   out.reserve(192).byte(kActivityForm).number(activity.request.high).number(activity.request.low);
   pack_into(out, activity.time);
-  out.short_run(activity.actor).varint(activity.order.second).varint(activity.order.clock);
+  out.length_prefixed(activity.actor).varint(activity.order.second).varint(activity.order.clock);
   out.varint(activity.undoes.high).varint(activity.undoes.low).varint(activity.events.size());
   for (const Event& event : activity.events) {
     crdt::ByteWriter one;
-    one.reserve(128).short_run(name_of(event.type));
-    for (const std::string* text : texts_of(event)) one.short_run(*text);
-    if (!event.page.empty() || !event.at.empty()) one.short_run(event.page);
-    if (!event.at.empty()) one.short_run(event.at);
-    out.short_run(one.take());
+    one.reserve(128).length_prefixed(name_of(event.type));
+    for (const std::string* text : texts_of(event)) one.length_prefixed(*text);
+    if (!event.page.empty() || !event.at.empty()) one.length_prefixed(event.page);
+    if (!event.at.empty()) one.length_prefixed(event.at);
+    out.length_prefixed(one.take());
   }
   crdt::Bytes value = out.take();
   const crdt::RequestId name{activity.request.high, crdt::hash64(value)};
@@ -153,11 +153,12 @@ crdt::Result<Activity> decode_activity(std::string_view record_value) {
   Activity activity;
   activity.request = {in.number(), in.number()};
   unpack_from(in, activity.time);
-  activity.actor = in.short_run();
+  activity.actor = in.length_prefixed();
   activity.order = {in.varint(), in.varint()};
   activity.undoes = {in.varint(), in.varint()};
   for (std::uint64_t left = in.varint(); left > 0 && !in.bad(); --left) {
-    if (auto event = decode_event(in.short_run())) activity.events.push_back(*std::move(event));
+    if (auto event = decode_event(in.length_prefixed()))
+      activity.events.push_back(*std::move(event));
   }
   if (in.bad()) return crdt::Error("the activity record is truncated");
   return activity;

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <array>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "crdt/types/mv_register.h"
 #include "slack/incident/grammar/command.h"
 #include "slack/incident/vocabulary/alert_source.h"
@@ -22,14 +22,15 @@ constexpr std::array<std::string_view, 23> kFieldNames{
     "postmortem/", "review", "key/",  "started", "detected", "resolved/", "mark"};
 
 // Whether `leaf` is from a second handling of its request whose first value has been replaced.
-bool is_echo(const crdt::Document& document, crdt::Document::Siblings siblings,
-             const crdt::Leaf& leaf) {
-  if (crdt::planted(crdt::Bug::kEchoShown)) return false;
+bool is_retry_duplicate(const crdt::Document& document, crdt::Document::Siblings siblings,
+                        const crdt::Leaf& leaf) {
+  if (crdt::injected(crdt::Bug::kEchoShown)) return false;
   // A peer can repeat an alert's declaration after the marks below have expired.
-  if (leaf.path == "i/declared" && is_alert_source(leaf.stamp.author)) return true;
-  const auto alive = std::ranges::count_if(
-      siblings, [&](const crdt::Leaf& other) { return other.stamp.request == leaf.stamp.request; });
-  return static_cast<std::size_t>(alive) < crdt::handled_marks(document, leaf.stamp.request).size();
+  if (leaf.path == "i/declared" && is_alert_source(leaf.origin.author)) return true;
+  const auto alive = std::ranges::count_if(siblings, [&](const crdt::Leaf& other) {
+    return other.origin.request == leaf.origin.request;
+  });
+  return static_cast<std::size_t>(alive) < crdt::markers_of(document, leaf.origin.request).size();
 }
 
 }  // namespace
@@ -73,7 +74,7 @@ std::string_view initial_value(FieldKind kind, const StatusSet& statuses) {
 }
 
 crdt::WallTime Field::time() const {
-  return shown == nullptr ? crdt::WallTime{} : time_of(shown->rank);
+  return shown == nullptr ? crdt::WallTime{} : time_of(shown->timestamp);
 }
 
 Field read_field(const crdt::Document& document, std::string_view path) {
@@ -88,13 +89,15 @@ Field read_field(const crdt::Document& document, std::string_view path,
   if (siblings.size() == 1) return field;
   const auto values = crdt::MvRegister(std::string(path)).values(document);
   // A re-signed retry can have a later timestamp than the change that replaced its original.
-  const auto own = std::ranges::find_if(
-      values, [&](const crdt::Leaf* leaf) { return !is_echo(document, siblings, *leaf); });
+  const auto own = std::ranges::find_if(values, [&](const crdt::Leaf* leaf) {
+    return !is_retry_duplicate(document, siblings, *leaf);
+  });
   field.shown = own == values.end() ? values.front() : *own;
   for (const crdt::Leaf* leaf : values) {
     // A task's initial value does not compete with an edit.
-    const bool created = leaf->rank == crdt::kLowestRank && field.shown->rank > leaf->rank;
-    if (leaf == field.shown || created || is_echo(document, siblings, *leaf)) continue;
+    const bool created =
+        leaf->timestamp == crdt::kCreationTimestamp && field.shown->timestamp > leaf->timestamp;
+    if (leaf == field.shown || created || is_retry_duplicate(document, siblings, *leaf)) continue;
     field.rivals.push_back(leaf);
   }
   return field;
@@ -104,7 +107,7 @@ std::string markup_path(std::string_view task) { return "t/" + std::string(task)
 
 std::string markup_of(const crdt::Leaf& text, crdt::Document::Siblings markups) {
   for (const crdt::Leaf& markup : markups) {
-    if (markup.stamp.request == text.stamp.request) return markup.value;
+    if (markup.origin.request == text.origin.request) return markup.value;
   }
   return implied_markup(text.value);
 }

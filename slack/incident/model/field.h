@@ -111,8 +111,8 @@ struct Conflict {
 [[nodiscard]] std::vector<Conflict> find_conflicts(const crdt::Document& document,
                                                    std::string_view prefix = {});
 
-[[nodiscard]] inline crdt::WallTime time_of(crdt::Rank rank) {
-  return crdt::WallTime(std::chrono::microseconds(rank.micros));
+[[nodiscard]] inline crdt::WallTime time_of(crdt::LwwTimestamp timestamp) {
+  return crdt::WallTime(std::chrono::microseconds(timestamp.micros));
 }
 
 [[nodiscard]] inline std::int64_t unix_seconds(crdt::WallTime time) {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "crdt/document/path.h"
 #include "slack/incident/grammar/command.h"
 #include "slack/text/calendar.h"
@@ -18,10 +18,10 @@ void read_declaration(const crdt::Document& document, Incident& incident) {
   // Both sides of a partition can declare. The incident began with the first.
   const crdt::Leaf* first = field.shown;
   for (const crdt::Leaf& leaf : document.at(path)) {
-    if (leaf.value == kOn && leaf.rank < first->rank) first = &leaf;
+    if (leaf.value == kOn && leaf.timestamp < first->timestamp) first = &leaf;
   }
-  incident.declared_at = time_of(first->rank);
-  incident.declared_by = first->stamp.author;
+  incident.declared_at = time_of(first->timestamp);
+  incident.declared_by = first->origin.author;
 }
 
 void read_times(const crdt::Document& document, Incident& incident) {
@@ -35,13 +35,13 @@ void read_times(const crdt::Document& document, Incident& incident) {
               std::min(incident.declared_at, incident.detected_at.value_or(incident.declared_at)));
   if (!incident.resolved()) return;
   incident.resolved_at = incident.phase.time();
-  incident.resolved_in = incident.phase.shown->stamp.request;
+  incident.resolved_in = incident.phase.shown->origin.request;
   // Both sides of a partition can resolve. A correction of either resolution counts.
   for (const crdt::Leaf& leaf : document.at(incident.phase.shown->path)) {
-    const auto corrected = read(resolution_field(leaf.stamp.request));
+    const auto corrected = read(resolution_field(leaf.origin.request));
     if (!corrected) continue;
     incident.resolved_at = *corrected;
-    incident.resolved_in = leaf.stamp.request;
+    incident.resolved_in = leaf.origin.request;
     return;
   }
 }
@@ -89,7 +89,7 @@ Incident read_incident(const crdt::Document& document, const ChannelId& id) {
   incident.update = read(FieldKind::kUpdate);
   incident.mark = Mark::from_value(read(FieldKind::kMark).value());
   read_times(document, incident);
-  const auto until = crdt::number_in<std::uint32_t>(read(FieldKind::kSnooze).value());
+  const auto until = crdt::parse_integer<std::uint32_t>(read(FieldKind::kSnooze).value());
   incident.snoozed_until = crdt::WallTime(std::chrono::seconds(until.value_or(0)));
   crdt::for_each_below(document, "i/role", [&](const auto& path, auto leaves, auto role) {
     const std::string_view user = read_field(document, path, leaves).value();

@@ -1,6 +1,6 @@
 #include "slack/incident/model/messages.h"
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/feature/packed.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/outbound/markup.h"
@@ -41,8 +41,8 @@ MessageContent content_of(const UserMessage& message) {
 crdt::WallTime time_of_ts(std::string_view ts) {
   if (!is_ts(ts)) return {};
   const std::size_t dot = ts.find('.');
-  const auto seconds = crdt::number_in<std::uint32_t>(ts.substr(0, dot));
-  const auto micros = crdt::number_in<std::uint32_t>(ts.substr(dot + 1, 6));
+  const auto seconds = crdt::parse_integer<std::uint32_t>(ts.substr(0, dot));
+  const auto micros = crdt::parse_integer<std::uint32_t>(ts.substr(dot + 1, 6));
   return crdt::WallTime(std::chrono::seconds(seconds.value_or(0))) +
          std::chrono::microseconds(micros.value_or(0));
 }
@@ -60,7 +60,7 @@ std::vector<TrackedMessage> read_messages(const crdt::Document& document) {
     const crdt::Leaf* task = document.winner(task_request_path(ts));
     messages.push_back(
         {ts, read_field(document, FieldId{FieldKind::kPinned, {}, ts}.path()).value() == kOn,
-         read_content(document, ts), task == nullptr ? "" : task->stamp.author});
+         read_content(document, ts), task == nullptr ? "" : task->origin.author});
   }
   return messages;
 }

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
 #include "slack/incident/model/audience.h"
@@ -19,7 +19,7 @@ class PageReader {
       auto start = unpack<PageStart>(leaf.value);
       if (page_.start.target.empty() || start.at < page_.start.at) page_.start = std::move(start);
     } else if (part == "step") {
-      add_step(crdt::number_in<std::size_t>(name).value_or(0), unpack<PageStep>(leaf.value));
+      add_step(crdt::parse_integer<std::size_t>(name).value_or(0), unpack<PageStep>(leaf.value));
     } else if (part == "sent" || part == "failed") {
       PageOutcome& kept = (part == "sent" ? page_.sent : page_.failed)[name];
       auto outcome = unpack<PageOutcome>(leaf.value);

@@ -7,15 +7,15 @@
 #include <utility>
 
 #include "crdt/base/bytes.h"
-#include "crdt/base/number_in.h"
-#include "crdt/types/core_leaf.h"
+#include "crdt/base/parse_integer.h"
+#include "crdt/types/entity.h"
 #include "slack/text/ascii.h"
 
 namespace slack::incident {
 namespace {
 
 constexpr std::string_view kTasksFirst = "t/";  // Every task's group begins with this.
-constexpr std::string_view kCore = "/core";
+constexpr std::string_view kHeaderSuffix = "/core";
 constexpr std::size_t kIdCharsMin =
     4;  // Shorter ones would often need one more with the next task.
 
@@ -36,22 +36,23 @@ bool take_char(std::string_view& text, char c) {
 }
 
 // Reads the cores into `task`; false where there is none.
-bool read_cores(Task& task, crdt::Document::Siblings siblings) {
+bool read_headers(Task& task, crdt::Document::Siblings siblings) {
   if (siblings.size() == 1) {
-    const auto core = decode_core(siblings.front().value);
-    if (core) task.core = *core;
-    return core.has_value();
+    const auto header = decode_task_header(siblings.front().value);
+    if (header) task.header = *header;
+    return header.has_value();
   }
-  std::vector<Core> cores;
+  std::vector<TaskHeader> headers;
   for (const crdt::Leaf& leaf : siblings) {
-    const auto core = decode_core(leaf.value);
-    if (core && std::find(cores.begin(), cores.end(), *core) == cores.end()) cores.push_back(*core);
+    const auto header = decode_task_header(leaf.value);
+    if (header && std::find(headers.begin(), headers.end(), *header) == headers.end())
+      headers.push_back(*header);
   }
-  if (cores.empty()) return false;
-  std::sort(cores.begin(), cores.end());
-  task.core = cores.front();
-  cores.erase(cores.begin());
-  task.aliases = std::move(cores);
+  if (headers.empty()) return false;
+  std::sort(headers.begin(), headers.end());
+  task.header = headers.front();
+  headers.erase(headers.begin());
+  task.aliases = std::move(headers);
   return true;
 }
 
@@ -60,10 +61,10 @@ void read_leaf(const crdt::Document& document, std::string_view path, std::strin
                crdt::Document::Siblings siblings, Task& task, bool& exists) {
   constexpr std::string_view kWho = "who/";
   for (const crdt::Leaf& leaf : siblings) {
-    task.last_changed = std::max(task.last_changed, time_of(leaf.rank));
+    task.last_changed = std::max(task.last_changed, time_of(leaf.timestamp));
   }
   if (field == "core") {
-    exists = read_cores(task, siblings);
+    exists = read_headers(task, siblings);
   } else if (field == "text") {
     task.text = read_field(document, path, siblings);
   } else if (field == "status") {
@@ -76,18 +77,18 @@ void read_leaf(const crdt::Document& document, std::string_view path, std::strin
     task.due = read_field(document, path, siblings).value();
   } else if (field == "top") {
     const std::string_view position = read_field(document, path, siblings).value();
-    task.position = crdt::number_in<std::uint64_t>(position).value_or(0);
+    task.position = crdt::parse_integer<std::uint64_t>(position).value_or(0);
   } else if (field.starts_with(kWho)) {
     task.people.push_back({field.substr(kWho.size()), read_field(document, path, siblings)});
   }
 }
 
 bool is_called(const Task& task, const TaskRef& ref) {
-  const auto called = [&](const Core& core) {
-    return core.number == ref.number && (ref.letter == 0 || core.letter == ref.letter);
+  const auto called = [&](const TaskHeader& header) {
+    return header.number == ref.number && (ref.suffix == 0 || header.suffix == ref.suffix);
   };
   return task.id.starts_with(ref.id) &&
-         (called(task.core) || std::any_of(task.aliases.begin(), task.aliases.end(), called));
+         (called(task.header) || std::any_of(task.aliases.begin(), task.aliases.end(), called));
 }
 
 std::size_t common_chars(std::string_view a, std::string_view b) {
@@ -99,9 +100,10 @@ std::size_t common_chars(std::string_view a, std::string_view b) {
 // apart. Of few: a number is shared by those who were split.
 void mark_ids(std::vector<Task>& tasks) {
   for (Task& task : tasks) {
-    if (!task.lettered) continue;
+    if (!task.shows_suffix) continue;
     for (const Task& other : tasks) {
-      if (&other == &task || !is_called(other, {task.core.number, task.core.letter, {}})) continue;
+      if (&other == &task || !is_called(other, {task.header.number, task.header.suffix, {}}))
+        continue;
       const std::size_t needed = common_chars(task.id, other.id) + 1;
       task.id_chars = std::max({task.id_chars, kIdCharsMin, std::min(needed, task.id.size())});
     }
@@ -109,14 +111,14 @@ void mark_ids(std::vector<Task>& tasks) {
 }
 
 // Marks the tasks whose number another task has too, or that were made during a split.
-void mark_lettered(std::vector<Task>& tasks) {
+void set_shows_suffix(std::vector<Task>& tasks) {
   using Entry = std::pair<std::uint32_t, std::size_t>;  // A number, and the task that has it.
   std::vector<Entry> numbers;
   numbers.reserve(tasks.size());
   for (std::size_t i = 0; i < tasks.size(); ++i) {
-    numbers.emplace_back(tasks[i].core.number, i);
-    for (const Core& alias : tasks[i].aliases) numbers.emplace_back(alias.number, i);
-    tasks[i].lettered = tasks[i].core.split;
+    numbers.emplace_back(tasks[i].header.number, i);
+    for (const TaskHeader& alias : tasks[i].aliases) numbers.emplace_back(alias.number, i);
+    tasks[i].shows_suffix = tasks[i].header.partitioned;
   }
   std::sort(numbers.begin(), numbers.end());
   numbers.erase(std::unique(numbers.begin(), numbers.end()), numbers.end());
@@ -124,7 +126,7 @@ void mark_lettered(std::vector<Task>& tasks) {
     if (numbers[i].first != numbers[i + 1].first) continue;
     for (const Entry& entry : {numbers[i], numbers[i + 1]}) {
       Task& task = tasks[entry.second];
-      if (task.core.number == entry.first) task.lettered = true;
+      if (task.header.number == entry.first) task.shows_suffix = true;
     }
   }
   mark_ids(tasks);
@@ -136,16 +138,16 @@ struct Stored {
   const crdt::Document::Group* leaves = nullptr;
 
   // Empty where it has none.
-  [[nodiscard]] crdt::Document::Siblings cores() const {
+  [[nodiscard]] crdt::Document::Siblings headers() const {
     const auto other = std::find_if_not(leaves->begin(), leaves->end(), [&](const auto& leaf) {
-      return may_be_core(leaf) && leaf.path.ends_with(kCore);
+      return may_be_header(leaf) && leaf.path.ends_with(kHeaderSuffix);
     });
     return {leaves->begin(), other};
   }
 
  private:
-  [[nodiscard]] bool may_be_core(const crdt::Leaf& leaf) const {
-    return leaf.path.size() == kTasksFirst.size() + id.size() + kCore.size();
+  [[nodiscard]] bool may_be_header(const crdt::Leaf& leaf) const {
+    return leaf.path.size() == kTasksFirst.size() + id.size() + kHeaderSuffix.size();
   }
 };
 
@@ -181,8 +183,8 @@ bool read_task(const crdt::Document& document, const Stored& stored, Task& task)
 }
 
 std::uint32_t number_max(const Task& task) {
-  std::uint32_t max = task.core.number;
-  for (const Core& alias : task.aliases) max = std::max(max, alias.number);
+  std::uint32_t max = task.header.number;
+  for (const TaskHeader& alias : task.aliases) max = std::max(max, alias.number);
   return max;
 }
 
@@ -203,8 +205,8 @@ void sort_tasks(std::vector<Task>& tasks) {
   order.reserve(tasks.size());
   for (Task& task : tasks) order.push_back(&task);
   std::sort(order.begin(), order.end(), [](const Task* a, const Task* b) {
-    return std::tie(b->position, a->core.number, a->core.letter, a->id) <
-           std::tie(a->position, b->core.number, b->core.letter, b->id);
+    return std::tie(b->position, a->header.number, a->header.suffix, a->id) <
+           std::tie(a->position, b->header.number, b->header.suffix, b->id);
   });
   std::vector<Task> sorted;
   sorted.reserve(tasks.size());
@@ -220,41 +222,41 @@ std::string task_id(const crdt::RequestId& request, std::size_t index) {
   return id;
 }
 
-std::string core_path(std::string_view id) { return crdt::core_path(kTask, id); }
+std::string existence_path(std::string_view id) { return crdt::existence_path(kTask, id); }
 std::string text_path(std::string_view id) { return crdt::field_path(kTask, id, "text"); }
 std::string status_path(std::string_view id) { return crdt::field_path(kTask, id, "status"); }
 std::string who_path(std::string_view id, std::string_view user) {
   return crdt::field_path(kTask, id, "who/").append(user);
 }
 
-std::string encode(const Core& core) {
-  std::string out = std::to_string(core.number);
-  out.append(1, core.letter).append(core.split ? "! " : " ");
-  return out += std::to_string(core.created.count());
+std::string encode(const TaskHeader& header) {
+  std::string out = std::to_string(header.number);
+  out.append(1, header.suffix).append(header.partitioned ? "! " : " ");
+  return out += std::to_string(header.created.count());
 }
 
-std::optional<Core> decode_core(std::string_view bytes) {
+std::optional<TaskHeader> decode_task_header(std::string_view bytes) {
   constexpr std::int64_t kSecondsMax = 999'999'999'999;  // As slack/inbound/signature.h.
-  Core core;
+  TaskHeader header;
   const auto number = take_number<std::uint32_t>(bytes);
   if (!number || *number == 0 || *number > kTaskNumberMax || bytes.empty() ||
       !is_lower(bytes.front())) {
     return std::nullopt;
   }
-  core.number = *number;
-  core.letter = bytes.front();
+  header.number = *number;
+  header.suffix = bytes.front();
   bytes.remove_prefix(1);
-  core.split = take_char(bytes, '!');
+  header.partitioned = take_char(bytes, '!');
   if (!take_char(bytes, ' ')) return std::nullopt;
   const auto created = take_number<std::int64_t>(bytes);
   if (!created || *created < 0 || *created > kSecondsMax || !bytes.empty()) return std::nullopt;
-  core.created = std::chrono::seconds(*created);
-  return core;
+  header.created = std::chrono::seconds(*created);
+  return header;
 }
 
 std::string Task::label() const {
-  std::string out = std::to_string(core.number);
-  if (lettered) out += core.letter;
+  std::string out = std::to_string(header.number);
+  if (shows_suffix) out += header.suffix;
   if (id_chars > 0) out.append("-").append(id.substr(0, id_chars));
   return out;
 }
@@ -317,7 +319,7 @@ TaskList read_tasks(const crdt::Document& document) {
     list.tasks.push_back(std::move(task));
   }
   sort_tasks(list.tasks);
-  mark_lettered(list.tasks);
+  set_shows_suffix(list.tasks);
   return list;
 }
 
@@ -336,21 +338,21 @@ TaskList read_tasks_called(const crdt::Document& document, std::span<const TaskR
     const Stored stored = stored_in(*group);
     Task& task = list.tasks.emplace_back(Task{.id = stored.id});
     // One task that has this number and no other: what its label needs is in its own core.
-    const bool plain = stored.cores().size() == 1 && read_task(document, stored, task) &&
+    const bool plain = stored.headers().size() == 1 && read_task(document, stored, task) &&
                        std::none_of(list.tasks.begin(), list.tasks.end(), [&](const Task& other) {
-                         return &other != &task && other.core.number == task.core.number;
+                         return &other != &task && other.header.number == task.header.number;
                        });
     if (!plain) return read_tasks(document);
-    task.lettered = task.core.split;
+    task.shows_suffix = task.header.partitioned;
   }
   return list;
 }
 
 std::optional<Task> find_task(const crdt::Document& document, std::string_view id) {
-  for (const crdt::Leaf& leaf : document.at(core_path(id))) {
-    const auto core = decode_core(leaf.value);
-    if (!core) continue;
-    const TaskRef ref{core->number};
+  for (const crdt::Leaf& leaf : document.at(existence_path(id))) {
+    const auto header = decode_task_header(leaf.value);
+    if (!header) continue;
+    const TaskRef ref{header->number};
     TaskList list = read_tasks_called(document, {&ref, 1});
     for (Task& task : list.tasks) {
       if (task.id == id) return std::move(task);
@@ -363,8 +365,9 @@ std::uint32_t highest_task_number(const crdt::Document& document) {
   std::uint32_t highest = noted_max(document);
   for (const auto* group : document.entities_numbered(highest + 1, kTaskNumberMax)) {
     if (!is_task(group->first)) continue;
-    for (const crdt::Leaf& leaf : document.at(group->first + std::string(kCore))) {
-      if (const auto core = decode_core(leaf.value)) highest = std::max(highest, core->number);
+    for (const crdt::Leaf& leaf : document.at(group->first + std::string(kHeaderSuffix))) {
+      if (const auto header = decode_task_header(leaf.value))
+        highest = std::max(highest, header->number);
     }
   }
   return highest;

@@ -30,32 +30,33 @@ namespace slack::incident {
 // --- paths ---
 
 inline constexpr std::string_view kNumberPath = "n";
-inline constexpr std::string_view kTask = "t";  // The kind of entity (crdt/types/core_leaf.h).
+inline constexpr std::string_view kTask = "t";  // The kind of entity (crdt/types/entity.h).
 
 // The id of the `index`th task that `request` creates: 16 hex digits, "-<index>" from the second
 // on.
 [[nodiscard]] std::string task_id(const crdt::RequestId& request, std::size_t index = 0);
 
-[[nodiscard]] std::string core_path(std::string_view id);
+[[nodiscard]] std::string existence_path(std::string_view id);
 [[nodiscard]] std::string text_path(std::string_view id);
 [[nodiscard]] std::string status_path(std::string_view id);
 [[nodiscard]] std::string who_path(std::string_view id, std::string_view user);
 
 // --- core ---
 
-struct Core {
+struct TaskHeader {
   std::uint32_t number = 0;
-  char letter = 0;     // Of the peer that minted the number; 'a' to 'z'.
-  bool split = false;  // Minted while a rostered peer was out of reach: show the letter always.
+  char suffix = 0;  // Of the peer that minted the number; 'a' to 'z'.
+  bool partitioned =
+      false;  // Minted while a rostered peer was out of reach: show the letter always.
   std::chrono::seconds created{0};  // As Slack signed the request: since the Unix epoch.
 
-  auto operator<=>(const Core&) const = default;
+  auto operator<=>(const TaskHeader&) const = default;
 };
 
 // As text, so that records can show it: "7b 1531420618", and "7b! 1531420618" where split.
 // The document indexes tasks by the leading number (crdt/document/entity_index.h).
-[[nodiscard]] std::string encode(const Core& core);
-[[nodiscard]] std::optional<Core> decode_core(std::string_view bytes);
+[[nodiscard]] std::string encode(const TaskHeader& header);
+[[nodiscard]] std::optional<TaskHeader> decode_task_header(std::string_view bytes);
 
 // --- view ---
 
@@ -68,9 +69,9 @@ struct Assignee {
 
 struct Task {
   std::string_view id;
-  Core core;                  // The smallest number it has.
-  std::vector<Core> aliases;  // Further numbers, from retries that two peers handled.
-  bool lettered = false;      // The label needs its letter,
+  TaskHeader header;                // The smallest number it has.
+  std::vector<TaskHeader> aliases;  // Further numbers, from retries that two peers handled.
+  bool shows_suffix = false;        // The label needs its letter,
   std::size_t id_chars = 0;  // and so much of the id, because number and letter are another's, too.
   Field text;
   Field status;

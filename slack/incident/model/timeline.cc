@@ -14,9 +14,9 @@ enum RecordForm : std::uint8_t { kEntry = 1, kDetail = 2 };
 
 constexpr std::size_t kUsualBytes = 192;  // Of either, for a change to one field.
 
-void write_text(ByteWriter& out, std::string_view text) { out.short_run(text); }
+void write_text(ByteWriter& out, std::string_view text) { out.length_prefixed(text); }
 
-std::string_view read_text(ByteReader& in) { return in.short_run(); }
+std::string_view read_text(ByteReader& in) { return in.length_prefixed(); }
 
 void write_request(ByteWriter& out, const crdt::RequestId& request) {
   out.number(request.high).number(request.low);
@@ -42,7 +42,7 @@ crdt::Dot read_dot(ByteReader& in) {
 
 bool is_recorded(const crdt::Leaf& leaf) { return leaf.path.starts_with("t/"); }
 
-std::string_view author_of(const crdt::Leaf& leaf) { return leaf.stamp.author; }
+std::string_view author_of(const crdt::Leaf& leaf) { return leaf.origin.author; }
 std::string_view author_of(const OldValue& old_value) { return old_value.author; }
 
 void write_head(ByteWriter& out, const crdt::RequestId& request, crdt::ReplicaId replica,

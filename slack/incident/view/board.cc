@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "crdt/base/hash64.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/incident/change/press.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
@@ -23,7 +23,7 @@ std::string freshness(const Outlook& outlook) {
   const std::string facts = std::to_string(outlook.seen) + " of " +
                             count_of(outlook.peers, "peer") + " · " +
                             local_time(outlook.now, "{time_secs}");
-  if (!outlook.split()) return facts;
+  if (!outlook.partitioned()) return facts;
   return "⚠️ This side of a split: " + facts +
          ". Changes from the other side appear when it is back.";
 }
@@ -119,7 +119,7 @@ DrawnBoard draw_board(const crdt::Document& document, const ChannelId& id, const
   }
   write_block(json, board_buttons(incident, hidden > 0, number));
   const std::string foot = hidden == 0 ? "" : "… and " + std::to_string(hidden) + " more\n";
-  const bool marked = outlook.split() && !crdt::planted(crdt::Bug::kSplitMarkStays);
+  const bool marked = outlook.partitioned() && !crdt::injected(crdt::Bug::kSplitMarkStays);
   board.hash = crdt::hash64(board.text.blocks + foot + (marked ? "split" : ""));
   write_block(json, {BlockKind::kContext, foot + freshness(outlook)});
   json.end_array();

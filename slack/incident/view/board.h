@@ -22,7 +22,7 @@ struct Outlook {
   std::size_t seen = 1;  // Includes this peer.
   crdt::WallTime now;
 
-  [[nodiscard]] bool split() const { return seen < peers; }
+  [[nodiscard]] bool partitioned() const { return seen < peers; }
 };
 
 struct DrawnBoard {

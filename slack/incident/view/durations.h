@@ -43,7 +43,7 @@ using Duration = crdt::WallClock::duration;
 [[nodiscard]] inline std::optional<crdt::WallTime> finished_at(const Task& task,
                                                                const StatusSet& statuses) {
   if (!task.finished(statuses)) return std::nullopt;
-  return std::max(task.status.time(), crdt::WallTime(task.core.created));
+  return std::max(task.status.time(), crdt::WallTime(task.header.created));
 }
 
 }  // namespace slack::incident

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/vocabulary/alert_source.h"
 #include "slack/outbound/markup.h"
@@ -209,7 +209,7 @@ class DeedWriter {
   std::string other_phrase(const Event& event) {
     using enum EventType;
     const auto text = [&] { return "“" + passage(event.after, narrator_.note_chars_max) + "”"; };
-    const auto until = crdt::number_in<std::uint32_t>(event.after);
+    const auto until = crdt::parse_integer<std::uint32_t>(event.after);
     switch (event.type) {
       case kNoteAdded:
         return (event.task.empty() ? "noted " : "noted on " + task_name(event, false) + ": ") +

@@ -95,7 +95,7 @@ class JsonExporter {
                      {"text", text(task.markup())},
                      {"status", task.status_name(statuses)},
                      {"assignees", assignees},
-                     {"created_at", time(crdt::WallTime(task.core.created))},
+                     {"created_at", time(crdt::WallTime(task.header.created))},
                      {"finished_at", finished ? time(*finished) : Json()},
                      {"due", or_null(task.due)},
                      {"follow_up", incident_.resolved() && !finished}});

@@ -84,7 +84,7 @@ class MarkdownWriter {
          utc_text(incident_.declared_at) + " UTC by " + text(mention(incident_.declared_by)));
     if (incident_.resolved()) {
       fact("Resolved", utc_text(incident_.resolved_at) + " UTC by " +
-                           text(mention(incident_.phase.shown->stamp.author)));
+                           text(mention(incident_.phase.shown->origin.author)));
     }
     const auto durations = phase_durations(incident_, source_.timeline.history, source_.now);
     std::string phases;
@@ -107,7 +107,7 @@ class MarkdownWriter {
       if (!versions.empty()) out_ += "\n## " + capitalized(std::string(section)) + '\n';
       for (const crdt::Leaf* version : versions) {
         if (versions.size() > 1)
-          out_ += "\n*Version by " + text(mention(version->stamp.author)) + ":*\n";
+          out_ += "\n*Version by " + text(mention(version->origin.author)) + ":*\n";
         out_ += '\n' + contained_markdown(to_named_lines(version->value, source_.name_of));
       }
     }
@@ -135,7 +135,7 @@ class MarkdownWriter {
       const auto finished = finished_at(task, statuses);
       row({task.label(), text(task.markup()), text(escape(task.status_name(statuses))),
            assignees(task),
-           finished ? duration_text(*finished - crdt::WallTime(task.core.created)) : ""});
+           finished ? duration_text(*finished - crdt::WallTime(task.header.created)) : ""});
     }
   }
 

@@ -17,7 +17,7 @@ template <class ValueOf>
 std::string conflict_line(const FieldId& id, std::string_view label, const Field& field,
                           const Settings& settings, ValueOf value_of) {
   const auto by = [&](const crdt::Leaf& leaf) {
-    return value_phrase(id, value_of(leaf), settings) + " by " + mention(leaf.stamp.author);
+    return value_phrase(id, value_of(leaf), settings) + " by " + mention(leaf.origin.author);
   };
   std::string line = "⚠️ " + field_phrase(id, label) + " has " +
                      count_of(field.rivals.size() + 1, "value") + ": " + by(*field.shown) +
@@ -123,7 +123,7 @@ std::string update_line(const Incident& incident) {
   for (const char c : passage(incident.update.value(), 500)) {
     c == '\n' ? quotation.append("\n&gt; ") : quotation.append(1, c);
   }
-  return shorten(quotation, 600, 1400) + " — " + mention(incident.update.shown->stamp.author) +
+  return shorten(quotation, 600, 1400) + " — " + mention(incident.update.shown->origin.author) +
          ", " + local_time(incident.update.time());
 }
 

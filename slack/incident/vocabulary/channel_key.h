@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "crdt/base/bytes.h"
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "crdt/base/request_id.h"
 #include "crdt/repository/keyspace.h"
 
@@ -33,7 +33,8 @@ inline constexpr char kNumberMark = '~';
 // Reads the number at the end of a name such as "T1/C1~2". Without one, it is 1.
 [[nodiscard]] inline std::uint32_t incident_number_in(std::string_view name) {
   const std::size_t mark = name.find(kNumberMark);
-  return mark == name.npos ? 1 : crdt::number_in<std::uint32_t>(name.substr(mark + 1)).value_or(1);
+  return mark == name.npos ? 1
+                           : crdt::parse_integer<std::uint32_t>(name.substr(mark + 1)).value_or(1);
 }
 
 struct ChannelId {

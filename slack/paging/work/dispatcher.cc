@@ -4,7 +4,7 @@
 #include <memory>
 #include <utility>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/oncall/roster.h"
 #include "slack/paging/work/steps.h"
 #include "slack/paging/work/transmit.h"
@@ -99,7 +99,7 @@ void Dispatcher::queue_withdrawal(const Page& page, const Recipient& recipient,
 }
 
 bool Dispatcher::add_to(Bundle& bundle, const FoundPage& found, const Recipient& recipient) {
-  const bool waiting = found.waiting() || crdt::planted(crdt::Bug::kPageSentAfterAcknowledgement);
+  const bool waiting = found.waiting() || crdt::injected(crdt::Bug::kPageSentAfterAcknowledgement);
   if (!waiting || !found.page) return false;
   const std::pair owed(PageRef{found.incident, found.page->id},
                        steps_owed(*found.page, recipient, bundle.time));

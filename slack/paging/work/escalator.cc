@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/incident/model/audience.h"
 #include "slack/paging/work/steps.h"
 #include "slack/paging/work/transmit.h"
@@ -128,7 +128,7 @@ bool Escalator::apply_maintenance(const Turn& turn, const Maintenance& maintenan
   for (const auto& [name, labels] : page.firing_alerts) {
     if (maintenance.covering(labels, time, page.ended_windows) == nullptr) uncovered.insert(name);
   }
-  if (uncovered.empty() || crdt::planted(crdt::Bug::kHeldPageNeverReleased)) return true;
+  if (uncovered.empty() || crdt::injected(crdt::Bug::kHeldPageNeverReleased)) return true;
   // The page can reach this peer before its window does.
   const Window* window = maintenance.find(page.hold->window);
   // The new page can reach another peer before the window's early end does.

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/feature/packed.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/change/page_changes.h"
@@ -47,7 +47,7 @@ std::uint32_t steps_owed(const Page& page, const Recipient& recipient, crdt::Wal
   const PageOutcome failed = outcome_at(page.failed, route);
   std::uint32_t done =
       std::max(outcome_at(page.sent, route).steps, failed.final ? failed.steps : 0);
-  if (crdt::planted(crdt::Bug::kFailedPageCountsAsSent)) done = std::max(done, failed.steps);
+  if (crdt::injected(crdt::Bug::kFailedPageCountsAsSent)) done = std::max(done, failed.steps);
   const std::chrono::seconds after = recipient.contact.after;
   for (auto count = static_cast<std::uint32_t>(page.steps.size()); count > done; --count) {
     const PageStep& step = page.steps[count - 1];

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
 #include "slack/incident/change/page_changes.h"
@@ -104,7 +104,7 @@ crdt::WallTime maintenance_time(const Page& page, crdt::WallTime now) {
 std::optional<PageHold> hold_due(const Page& page, const Maintenance& maintenance,
                                  crdt::WallTime now) {
   if (page.hold) return std::nullopt;
-  if (crdt::planted(crdt::Bug::kMaintenanceHoldsFirstStepOnly) && !page.steps.empty())
+  if (crdt::injected(crdt::Bug::kMaintenanceHoldsFirstStepOnly) && !page.steps.empty())
     return std::nullopt;
   const crdt::WallTime time = maintenance_time(page, now);
   const Window* window = maintenance.covering_all(page.firing_alerts, time, page.ended_windows);

@@ -21,7 +21,7 @@ std::vector<std::string> ticket_keys(FeatureContext& context) {
   if (!document) return {};
   const auto stored = document->at(kTicketKeyPath);
   std::vector<crdt::Leaf> leaves(stored.begin(), stored.end());
-  std::ranges::sort(leaves, {}, &crdt::Leaf::rank);
+  std::ranges::sort(leaves, {}, &crdt::Leaf::timestamp);
   std::vector<std::string> keys;
   keys.reserve(leaves.size());
   for (const crdt::Leaf& leaf : leaves) keys.emplace_back(leaf.value);
@@ -47,8 +47,9 @@ std::string issue_token(FeatureContext& context, const Ticket& ticket) {
   if (keys.empty()) return "";
   crdt::ByteWriter out;
   out.varint(static_cast<std::uint64_t>(unix_seconds(context.cluster_time())));
-  out.varint(ticket.sign_in_minutes).short_run(ticket.user);
-  for (const PageRef& ref : ticket.pages) out.short_run(ref.incident.name()).short_run(ref.page);
+  out.varint(ticket.sign_in_minutes).length_prefixed(ticket.user);
+  for (const PageRef& ref : ticket.pages)
+    out.length_prefixed(ref.incident.name()).length_prefixed(ref.page);
   const std::string content = out.take();
   return to_base64url(ticket_signature(keys.front(), content) + content);
 }
@@ -68,11 +69,11 @@ std::optional<Ticket> redeem_token(FeatureContext& context, std::string_view tok
       .id = bytes};
   if (ticket.issued + kTicketLifetime < context.cluster_time()) return std::nullopt;
   ticket.sign_in_minutes = static_cast<std::uint32_t>(in.varint());
-  ticket.user = in.short_run();
+  ticket.user = in.length_prefixed();
   while (in.left() > 0) {
-    const auto incident = ChannelId::from_name(in.short_run());
+    const auto incident = ChannelId::from_name(in.length_prefixed());
     if (!incident) return std::nullopt;
-    ticket.pages.push_back({*incident, std::string(in.short_run())});
+    ticket.pages.push_back({*incident, std::string(in.length_prefixed())});
   }
   return ticket;
 }

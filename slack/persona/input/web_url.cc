@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/text/ascii.h"
 #include "slack/text/typed_text.h"
 
@@ -25,7 +25,7 @@ bool is_loopback_url_host(std::string_view host) {
   for (int part = 0; part < 3; ++part) {
     const std::size_t dot = host.rfind('.');
     if (dot == std::string_view::npos) return false;
-    if (!crdt::number_in<std::uint8_t>(host.substr(dot + 1))) return false;
+    if (!crdt::parse_integer<std::uint8_t>(host.substr(dot + 1))) return false;
     host = host.substr(0, dot);
   }
   return host == "127";
@@ -39,7 +39,7 @@ crdt::Result<void> check_url_authority(std::string_view authority, bool secure) 
   const std::string host = to_lower(authority.substr(0, colon));
   if (!is_url_host(host)) return crdt::Error("the URL has no valid host name");
   if (colon != std::string::npos &&
-      crdt::number_in<std::uint16_t>(authority.substr(colon + 1)).value_or(0) == 0) {
+      crdt::parse_integer<std::uint16_t>(authority.substr(colon + 1)).value_or(0) == 0) {
     return crdt::Error("the URL has an invalid port");
   }
   if (secure || is_loopback_url_host(host)) return {};

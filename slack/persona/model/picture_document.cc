@@ -1,6 +1,6 @@
 #include "slack/persona/model/picture_document.h"
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
 
 namespace slack::persona {
@@ -43,7 +43,7 @@ std::optional<Picture> read_picture(const crdt::Document& document) {
 
 void add_claim(crdt::Edit& edit, const std::string& claim, const Picture& picture) {
   edit.write(crdt::child_path(kClaimsPath, claim), {});
-  if (crdt::planted(crdt::Bug::kPictureNotRewritten) && read_picture(edit.document())) return;
+  if (crdt::injected(crdt::Bug::kPictureNotRewritten) && read_picture(edit.document())) return;
   edit.write(kFingerprintPath, picture.fingerprint);
   for (std::size_t i = 0; i * crdt::kValueBytesMax < picture.bytes.size(); ++i) {
     edit.write(chunk_path(i), picture.bytes.substr(i * crdt::kValueBytesMax, crdt::kValueBytesMax));

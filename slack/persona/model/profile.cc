@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "crdt/base/number_in.h"
+#include "crdt/base/parse_integer.h"
 #include "slack/json/json_reader.h"
 #include "slack/outbound/web_api.h"
 #include "slack/persona/input/emoji.h"
@@ -19,7 +19,7 @@ std::optional<crdt::WallTime> parse_event_ts(const std::string& ts) {
   if (!is_ts(ts)) return std::nullopt;
   const std::size_t dot = ts.find('.');
   const auto micros =
-      crdt::number_in<std::int64_t>(ts.substr(0, dot) + (ts + "00000").substr(dot + 1, 6));
+      crdt::parse_integer<std::int64_t>(ts.substr(0, dot) + (ts + "00000").substr(dot + 1, 6));
   if (!micros) return std::nullopt;
   return crdt::WallTime(std::chrono::microseconds(*micros));
 }

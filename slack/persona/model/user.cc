@@ -196,9 +196,9 @@ User read_user(const crdt::Document& document) {
 }
 
 std::chrono::seconds pairs_updated_at(const crdt::Document& document) {
-  crdt::Rank newest;
+  crdt::LwwTimestamp newest;
   crdt::for_each_below(document, "pair", [&](const auto& path, auto, auto) {
-    newest = std::max(newest, document.winner(path)->rank);
+    newest = std::max(newest, document.winner(path)->timestamp);
   });
   return second_of(newest);
 }

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "crdt/base/planted.h"
+#include "crdt/base/injected_bugs.h"
 #include "slack/json/json_reader.h"
 #include "slack/persona/model/profile.h"
 
@@ -15,8 +15,8 @@ constexpr std::size_t kErrorBytesMax = 100;  // Slack's codes are shorter.
 
 void record_write_result(User& user, const std::string& key, const ApiOutcome& outcome) {
   const auto found = user.history.writes.find(key);
-  const bool may_have_happened =
-      outcome.verdict == ApiVerdict::kUnknown && !crdt::planted(crdt::Bug::kTimedOutWriteForgotten);
+  const bool may_have_happened = outcome.verdict == ApiVerdict::kUnknown &&
+                                 !crdt::injected(crdt::Bug::kTimedOutWriteForgotten);
   if (found == user.history.writes.end() || may_have_happened) return;
   if (outcome.verdict != ApiVerdict::kDone) {
     user.history.writes.erase(found);

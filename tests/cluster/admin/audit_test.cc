@@ -51,11 +51,11 @@ TEST(AuditCommand, RecordsRosterChanges) {
   tests::RosterCluster cluster;
   ASSERT_TRUE(cluster.serve("a"));
   const auto run = [&](const std::vector<std::string>& words) {
-    const tests::Ran ran = cluster.operate(words);
+    const tests::CommandResult ran = cluster.operate(words);
     EXPECT_EQ(ran.code, 0) << ran.output;
   };
   const auto entries = [&] {
-    const tests::Ran ran =
+    const tests::CommandResult ran =
         cluster.muster({"audit", "--json", "--config", cluster.dir("a") + "/config.json"});
     return nlohmann::json::parse(ran.output).at("entries");
   };

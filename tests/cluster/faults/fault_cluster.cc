@@ -114,7 +114,7 @@ std::string why_no_io_errors() {
 
 }  // namespace
 
-std::string lacks(FaultKind kind) {
+std::string missing_support(FaultKind kind) {
   if (kind == FaultKind::kClock) {
     static const std::string kWhy = why_no_fake_clock();
     return kWhy;
@@ -132,10 +132,10 @@ FaultCluster::FaultCluster(int peers, std::uint64_t seed) : relay_(seed_of(seed)
     fs::create_directories(at(number).folder / "store");
   }
   mount_small_disk();
-  if (auto done = lay_out(seed); !done) blame(done.error().message);
+  if (auto done = lay_out(seed); !done) record_problem(done.error().message);
   for (int peer = 1; peer <= size() && problem_.empty(); ++peer) start(peer);
   const auto settled = problem_.empty() ? settle() : crdt::Error(problem_);
-  if (!settled) blame(settled.error().message);
+  if (!settled) record_problem(settled.error().message);
 }
 
 FaultCluster::~FaultCluster() {
@@ -146,7 +146,7 @@ FaultCluster::~FaultCluster() {
   }
 }
 
-void FaultCluster::blame(const std::string& what) {
+void FaultCluster::record_problem(const std::string& what) {
   if (problem_.empty()) problem_ = what;
 }
 
@@ -201,7 +201,7 @@ crdt::Result<void> FaultCluster::take_ports(int number) {
   peer.peers_port = (*ports)[2];
   for (const Peer& from : peers_) {
     if (&from == &peer || from.lanes.empty()) continue;
-    relay_.lead(from.lanes[static_cast<std::size_t>(number - 1)], peer.peers_port);
+    relay_.retarget(from.lanes[static_cast<std::size_t>(number - 1)], peer.peers_port);
   }
   return {};
 }
@@ -280,7 +280,7 @@ crdt::Result<void> FaultCluster::launch(int number) {
 void FaultCluster::start(int number) {
   Peer& peer = at(number);
   if (peer.process && peer.process->running()) return;
-  if (auto launched = launch(number); !launched) blame(launched.error().message);
+  if (auto launched = launch(number); !launched) record_problem(launched.error().message);
 }
 
 void FaultCluster::set_lanes(int a, int b) {
@@ -291,7 +291,7 @@ void FaultCluster::set_lanes(int a, int b) {
   relay_.set(at(b).lanes[ia], {at(b).passages[ia], at(a).passages[ib], cut});
 }
 
-void FaultCluster::set_passage(int from, int to, const node::cli::Passage& passage) {
+void FaultCluster::set_passage(int from, int to, const node::cli::LaneFaults& passage) {
   at(from).passages[static_cast<std::size_t>(to - 1)] = passage;
   set_lanes(from, to);
 }
@@ -315,7 +315,7 @@ void FaultCluster::stop(int peer) {
   if (at(peer).process) at(peer).process->signal(SIGSTOP);
 }
 
-void FaultCluster::go_on(int peer) {
+void FaultCluster::resume(int peer) {
   if (at(peer).process) at(peer).process->signal(SIGCONT);
 }
 
@@ -329,7 +329,7 @@ void FaultCluster::fill_disk(int number) {
   const std::string block(64 << 10, 'x');
   const std::string path = (peer.folder / "store" / "filler").string();
   const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-  if (file < 0) return blame("cannot fill the disk of peer " + std::to_string(number));
+  if (file < 0) return record_problem("cannot fill the disk of peer " + std::to_string(number));
   while (::write(file, block.data(), block.size()) > 0) continue;
   ::close(file);
 }
@@ -351,11 +351,11 @@ void FaultCluster::break_syncs(int number) {
   if (!peer.process->running()) return;
   auto tracer = break_syncs_of(peer.process->pid());
   if (!tracer && !peer.process->running()) return;  // It died meanwhile, as others make it.
-  if (!tracer) return blame(tracer.error().message);
+  if (!tracer) return record_problem(tracer.error().message);
   peer.tracer = std::move(*tracer);
 }
 
-void FaultCluster::mend_syncs(int number) {
+void FaultCluster::restore_syncs(int number) {
   Peer& peer = at(number);
   if (!peer.tracer) return;
   peer.tracer->stop(kPatience);
@@ -365,7 +365,7 @@ void FaultCluster::mend_syncs(int number) {
 bool FaultCluster::has_faked_clock(int peer) const {
   // Whoever preloads something else wants it in every peer.
   if (std::getenv("LD_PRELOAD") != nullptr) return false;
-  return peer % 2 == 0 && lacks(FaultKind::kClock).empty();
+  return peer % 2 == 0 && missing_support(FaultKind::kClock).empty();
 }
 
 void FaultCluster::step_clock(int peer, std::chrono::seconds ahead) {
@@ -381,8 +381,8 @@ void FaultCluster::heal_all() {
       join(a, b);
       set_passage(a, b, {});
     }
-    go_on(a);
-    mend_syncs(a);
+    resume(a);
+    restore_syncs(a);
     free_disk(a);
     step_clock(a, std::chrono::seconds(0));
     start(a);

@@ -2,7 +2,7 @@
 //
 // Shape    each peer has a folder (config.json, identity.key, store/, log, output) and reaches the
 //          others over lanes of node/demo/harness/relay.h. What a fault needs and the machine
-//          lacks is said in one word by lacks(); the fault is then never asked for.
+//          lacks is said in one word by missing_support(); the fault is then never asked for.
 //          The last peer's store lies on a small tmpfs of its own, where one can be mounted; where
 //          none can, a full disk is a disk reserve that is never free, and takes a restart.
 //          Clocks of the peers with even numbers are faked from the start, by nothing, and stepped
@@ -31,7 +31,7 @@ namespace tests {
 enum class FaultKind { kCut, kOneWay, kSlow, kLossy, kKill, kStop, kDiskFull, kIoError, kClock };
 
 // Why this machine cannot do it, such as "no strace"; empty where it can.
-[[nodiscard]] std::string lacks(FaultKind kind);
+[[nodiscard]] std::string missing_support(FaultKind kind);
 
 class FaultCluster {
  public:
@@ -54,18 +54,18 @@ class FaultCluster {
   [[nodiscard]] std::uint64_t resets_drawn() const { return relay_.resets_drawn(); }
 
   // One direction, and both at once.
-  void set_passage(int from, int to, const node::cli::Passage& passage);
+  void set_passage(int from, int to, const node::cli::LaneFaults& passage);
   void cut(int a, int b);
   void join(int a, int b);
 
   void kill(int peer);
   void start(int peer);  // Nothing if it runs.
   void stop(int peer);
-  void go_on(int peer);
+  void resume(int peer);
   void fill_disk(int peer);
   void free_disk(int peer);
-  void break_syncs(int peer);  // Until mend_syncs every fdatasync of its store is an I/O error.
-  void mend_syncs(int peer);
+  void break_syncs(int peer);  // Until restore_syncs every fdatasync of its store is an I/O error.
+  void restore_syncs(int peer);
   void step_clock(int peer, std::chrono::seconds ahead);  // Of an even number, or nothing.
 
   // Ends every fault and starts what does not run.
@@ -86,9 +86,9 @@ class FaultCluster {
     std::atomic<std::uint16_t> slack_port{0};
     std::uint16_t admin_port = 0;
     std::uint16_t peers_port = 0;
-    std::vector<std::uint16_t> lanes;          // By number of the other peer, from 0; its own is 0.
-    std::vector<node::cli::Passage> passages;  // To the others, likewise.
-    std::vector<bool> cut;                     // From the others, likewise.
+    std::vector<std::uint16_t> lanes;  // By number of the other peer, from 0; its own is 0.
+    std::vector<node::cli::LaneFaults> passages;  // To the others, likewise.
+    std::vector<bool> cut;                        // From the others, likewise.
     std::optional<node::ChildProcess> process;
     std::optional<node::ChildProcess> tracer;  // What breaks its syncs.
     bool mounted = false;
@@ -108,7 +108,7 @@ class FaultCluster {
   [[nodiscard]] bool has_faked_clock(int peer) const;
   void mount_small_disk();
   void set_lanes(int a, int b);
-  void blame(const std::string& what);
+  void record_problem(const std::string& what);
 
   std::string problem_;
   TemporaryFolder folder_;

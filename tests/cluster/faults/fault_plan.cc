@@ -63,14 +63,14 @@ std::vector<Fault> draw_faults(const FaultPlanOptions& options) {
     Fault fault = draw_fault(rng, kind, options);
     fault.at = at;
     milliseconds& until = held_until[held_by(fault)];
-    if (at < until || !lacks(kind).empty()) continue;
+    if (at < until || !missing_support(kind).empty()) continue;
     until = at + fault.lasts;
     faults.push_back(fault);
   }
   return faults;
 }
 
-std::string words_of(const Fault& fault) {
+std::string describe_fault(const Fault& fault) {
   const std::string peer = "peer " + std::to_string(fault.peer);
   const std::string other = std::to_string(fault.other);
   const std::string amount = std::to_string(fault.amount);
@@ -133,11 +133,11 @@ void end(FaultCluster& cluster, const Fault& fault) {
     case FaultKind::kKill:
       return cluster.start(fault.peer);
     case FaultKind::kStop:
-      return cluster.go_on(fault.peer);
+      return cluster.resume(fault.peer);
     case FaultKind::kDiskFull:
       return cluster.free_disk(fault.peer);
     case FaultKind::kIoError:
-      cluster.mend_syncs(fault.peer);
+      cluster.restore_syncs(fault.peer);
       return cluster.start(fault.peer);  // It may have given up, as it may.
     case FaultKind::kClock:
       return cluster.step_clock(fault.peer, std::chrono::seconds(0));

@@ -35,7 +35,7 @@ struct FaultPlanOptions {
 [[nodiscard]] std::vector<Fault> draw_faults(const FaultPlanOptions& options);
 
 // "peer 2 killed", without the time.
-[[nodiscard]] std::string words_of(const Fault& fault);
+[[nodiscard]] std::string describe_fault(const Fault& fault);
 
 void begin(FaultCluster& cluster, const Fault& fault);
 void end(FaultCluster& cluster, const Fault& fault);

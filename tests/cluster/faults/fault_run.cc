@@ -23,15 +23,15 @@ constexpr std::size_t kComplaintsShown = 12;
 constexpr std::size_t kHistoriesShown = 3;  // One broken promise often breaks others.
 
 // "job-000012" of "lost: job-000012 v000034, at the end on peer 2".
-std::string subject_of(const std::string& complaint) {
-  const std::size_t start = complaint.find(": ") + 2;
-  const std::string rest = complaint.substr(start, complaint.find_first_of(" ,", start) - start);
-  if (!complaint.starts_with("strayed")) return rest;
-  const std::size_t job = complaint.find("job-");
-  return complaint.substr(job, complaint.find(',', job) - job);
+std::string subject_of(const std::string& violation) {
+  const std::size_t start = violation.find(": ") + 2;
+  const std::string rest = violation.substr(start, violation.find_first_of(" ,", start) - start);
+  if (!violation.starts_with("strayed")) return rest;
+  const std::size_t job = violation.find("job-");
+  return violation.substr(job, violation.find(',', job) - job);
 }
 
-Doors doors_of(const FaultCluster& cluster) {
+Listeners listeners_of(const FaultCluster& cluster) {
   return {.count = cluster.size(),
           .signing_secret = cluster.signing_secret(),
           .port = [&cluster](int peer) { return cluster.slack_port(peer); },
@@ -68,15 +68,15 @@ FaultRun::FaultRun(FaultPlanOptions options, std::vector<Fault> faults)
       faults_(std::move(faults)) {}
 
 // Begins and ends every fault when its time has come.
-void FaultRun::strike() {
+void FaultRun::run_faults() {
   std::multimap<std::chrono::milliseconds, std::function<void()>> agenda;
   for (const Fault& fault : faults_) {
     agenda.emplace(fault.at, [this, &fault] {
-      history_.note(words_of(fault));
+      history_.note(describe_fault(fault));
       begin(cluster_, fault);
     });
     agenda.emplace(fault.at + fault.lasts, [this, &fault] {
-      history_.note("over: " + words_of(fault));
+      history_.note("over: " + describe_fault(fault));
       end(cluster_, fault);
     });
   }
@@ -91,8 +91,8 @@ void FaultRun::strike() {
 
 std::vector<std::string> FaultRun::run() {
   if (!cluster_.problem().empty()) return {"start: " + cluster_.problem()};
-  People people(doors_of(cluster_), history_, options_.seed);
-  strike();
+  People people(listeners_of(cluster_), history_, options_.seed);
+  run_faults();
   history_.note("everything heals");
   cluster_.heal_all();
   people.finish();
@@ -101,7 +101,7 @@ std::vector<std::string> FaultRun::run() {
   if (std::string problem = collect(people.rooms()); !problem.empty()) {
     return {"unequal: " + problem};
   }
-  return broken_promises(history_.commands(), at_the_end_);
+  return find_violations(history_.commands(), at_the_end_);
 }
 
 // What a stopped peer was sent it may still do after it looked equal; so lists count only if the
@@ -140,18 +140,18 @@ void FaultRun::print_figures() const {
       attempts, faults_.size(), by_kind.size(),
       static_cast<unsigned long long>(cluster_.resets_drawn()));
   for (const FaultKind kind : options_.kinds) {
-    if (std::string lack = lacks(kind); !lack.empty()) {
+    if (std::string lack = missing_support(kind); !lack.empty()) {
       std::printf("left out: %s\n", lack.c_str());
     }
   }
 }
 
-std::string FaultRun::story(const std::vector<std::string>& complaints) {
-  std::string out = std::to_string(complaints.size()) + " broken promises:\n";
+std::string FaultRun::failure_report(const std::vector<std::string>& violations) {
+  std::string out = std::to_string(violations.size()) + " broken promises:\n";
   std::vector<std::string> subjects;
-  for (std::size_t i = 0; i < std::min(complaints.size(), kComplaintsShown); ++i) {
-    out += "  " + complaints[i] + "\n";
-    const std::string subject = subject_of(complaints[i]);
+  for (std::size_t i = 0; i < std::min(violations.size(), kComplaintsShown); ++i) {
+    out += "  " + violations[i] + "\n";
+    const std::string subject = subject_of(violations[i]);
     if (std::find(subjects.begin(), subjects.end(), subject) == subjects.end()) {
       subjects.push_back(subject);
     }

@@ -25,10 +25,10 @@ class FaultRun {
   [[nodiscard]] std::vector<std::string> run();
 
   // Everything that somebody needs who looks into what run() returned. Keeps all files.
-  [[nodiscard]] std::string story(const std::vector<std::string>& complaints);
+  [[nodiscard]] std::string failure_report(const std::vector<std::string>& violations);
 
  private:
-  void strike();
+  void run_faults();
   [[nodiscard]] std::string collect(const std::vector<std::string>& rooms);
   void print_figures() const;
 

@@ -39,22 +39,22 @@ constexpr Named kFaults[] = {
 
 class FaultTest : public testing::TestWithParam<Named> {};
 
-TEST_P(FaultTest, BreaksNoPromise) {
-  const std::string lack = tests::lacks(GetParam().kind);
+TEST_P(FaultTest, ViolatesNoInvariant) {
+  const std::string lack = tests::missing_support(GetParam().kind);
   if (!lack.empty()) GTEST_SKIP() << lack;
   FaultRun run({.seed = tests::cluster_seed(),
                 .peers = 3,
                 .length = seconds(2),
                 .every = milliseconds(300),
                 .kinds = {GetParam().kind}});
-  const auto complaints = run.run();
-  EXPECT_TRUE(complaints.empty()) << run.story(complaints);
+  const auto violations = run.run();
+  EXPECT_TRUE(violations.empty()) << run.failure_report(violations);
 }
 
 INSTANTIATE_TEST_SUITE_P(EveryFault, FaultTest, testing::ValuesIn(kFaults),
                          [](const auto& info) { return std::string(info.param.name); });
 
-TEST(Faults, AllTogetherBreakNoPromise) {
+TEST(Faults, AllTogetherViolateNoInvariant) {
   std::vector<FaultKind> kinds;
   for (const Named& fault : kFaults) kinds.push_back(fault.kind);
   FaultRun run({.seed = tests::cluster_seed(),
@@ -62,12 +62,12 @@ TEST(Faults, AllTogetherBreakNoPromise) {
                 .length = tests::cluster_length(seconds(tests::case_count(6, 20))),
                 .every = milliseconds(300),
                 .kinds = kinds});
-  const auto complaints = run.run();
-  EXPECT_TRUE(complaints.empty()) << run.story(complaints);
+  const auto violations = run.run();
+  EXPECT_TRUE(violations.empty()) << run.failure_report(violations);
 }
 
 // The proof that such a run can fail: peers whose disks keep nothing, all killed at once.
-TEST(Faults, AreFoundOutWhereSyncsDoNothing) {
+TEST(Faults, TheCheckerDetectsSyncsThatDoNothing) {
   if (tests::power_loss_shim().empty()) {
     GTEST_SKIP() << "a sanitizer's runtime lets nothing be preloaded before it";
   }
@@ -81,10 +81,10 @@ TEST(Faults, AreFoundOutWhereSyncsDoNothing) {
   ::setenv("MUSTER_POWER_LOSS", "swallow", 1);
   FaultRun run({.seed = tests::cluster_seed(), .peers = kPeers, .length = milliseconds(1500)},
                kills);
-  const auto complaints = run.run();
+  const auto violations = run.run();
   ::unsetenv("LD_PRELOAD");
   ::unsetenv("MUSTER_POWER_LOSS");
-  EXPECT_THAT(complaints, Contains(StartsWith("lost: job-")));
+  EXPECT_THAT(violations, Contains(StartsWith("lost: job-")));
 }
 
 }  // namespace

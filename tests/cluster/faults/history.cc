@@ -48,7 +48,7 @@ bool acknowledges(const TypedCommand& command, std::string_view answer) {
   if (answer.find("Nothing was changed") != std::string_view::npos) return false;
   const auto tasks = tasks_in(answer);
   return std::any_of(tasks.begin(), tasks.end(),
-                     [&](const ShownTask& task) { return task.shows(command.mark); });
+                     [&](const ShownTask& task) { return task.shows(command.marker); });
 }
 
 }  // namespace
@@ -61,15 +61,16 @@ bool TypedCommand::acknowledged() const {
 std::optional<Moment> TypedCommand::done_by() const {
   Moment latest{};
   for (const Attempt& attempt : attempts) {
-    if (!attempt.heard) return std::nullopt;
-    latest = std::max(latest, *attempt.heard);
+    if (!attempt.answered_at) return std::nullopt;
+    latest = std::max(latest, *attempt.answered_at);
   }
   return latest;
 }
 
-bool ShownTask::shows(std::string_view mark) const {
-  for (std::size_t at = text.find(mark); at != std::string::npos; at = text.find(mark, at + 1)) {
-    const std::size_t end = at + mark.size();
+bool ShownTask::shows(std::string_view marker) const {
+  for (std::size_t at = text.find(marker); at != std::string::npos;
+       at = text.find(marker, at + 1)) {
+    const std::size_t end = at + marker.size();
     if (end == text.size() || !is_word_byte(text[end])) return true;
   }
   return false;
@@ -104,22 +105,23 @@ History::Handle History::typed(TypedCommand command) {
 std::size_t History::sent(Handle command, int peer) {
   const std::lock_guard lock(mutex_);
   auto& attempts = commands_[command].attempts;
-  attempts.push_back({.peer = peer, .sent = now(), .heard = {}, .answer = {}});
+  attempts.push_back({.peer = peer, .sent = now(), .answered_at = {}, .answer = {}});
   return attempts.size() - 1;
 }
 
-bool History::heard(Handle command, std::size_t number, const std::optional<std::string>& answer,
-                    const std::string& failure) {
+bool History::record_response(Handle command, std::size_t number,
+                              const std::optional<std::string>& answer,
+                              const std::string& failure) {
   const std::lock_guard lock(mutex_);
   Attempt& attempt = commands_[command].attempts[number];
   attempt.answer = answer ? *answer : failure;
   if (!answer) return false;
-  attempt.heard = now();
+  attempt.answered_at = now();
   attempt.acknowledged = acknowledges(commands_[command], *answer);
   return attempt.acknowledged;
 }
 
-void History::met(Handle command, std::size_t number, int peer) {
+void History::record_peer(Handle command, std::size_t number, int peer) {
   const std::lock_guard lock(mutex_);
   commands_[command].attempts[number].peer = peer;
 }
@@ -136,7 +138,7 @@ TypedCommand History::command(Handle command) const {
 
 std::string History::text(std::string_view about) const {
   const auto named = std::find_if(commands_.begin(), commands_.end(), [&](const auto& command) {
-    return !about.empty() && (command.job == about || command.mark == about);
+    return !about.empty() && (command.job == about || command.marker == about);
   });
   const bool one = named != commands_.end();
   const auto belongs = [&](const TypedCommand& command) {
@@ -154,7 +156,7 @@ std::string History::text(std::string_view about) const {
       const std::string asked = " (" + command.room + ", try " + std::to_string(i + 1) + ")";
       lines.emplace_back(attempt.sent, (where + " <- /ir ").append(command.text).append(asked));
       const char* verdict = attempt.acknowledged ? " -> " : " -> NOT ACKNOWLEDGED: ";
-      lines.emplace_back(attempt.heard.value_or(attempt.sent),
+      lines.emplace_back(attempt.answered_at.value_or(attempt.sent),
                          (where + verdict).append(flat(attempt.answer)).append(asked));
     }
   }

@@ -25,8 +25,8 @@ using Moment = std::chrono::microseconds;
 struct Attempt {
   int peer = 0;
   Moment sent{};
-  std::optional<Moment> heard;  // Absent: nobody knows whether it was done, or will be.
-  std::string answer;           // As text; why there is none, if there is none.
+  std::optional<Moment> answered_at;  // Absent: nobody knows whether it was done, or will be.
+  std::string answer;                 // As text; why there is none, if there is none.
   bool acknowledged = false;
 };
 
@@ -36,9 +36,9 @@ struct TypedCommand {
   Kind kind = Kind::kList;
   std::string room;  // The channel.
   std::string user;
-  std::string text;  // Behind "/ir".
-  std::string job;   // What the task is called, from beginning to end; empty for a list.
-  std::string mark;  // What shows once it is done: the job's name, an assignee, a wording.
+  std::string text;    // Behind "/ir".
+  std::string job;     // What the task is called, from beginning to end; empty for a list.
+  std::string marker;  // What shows once it is done: the job's name, an assignee, a wording.
   std::vector<Attempt> attempts;
 
   [[nodiscard]] bool acknowledged() const;
@@ -53,7 +53,7 @@ struct ShownTask {
   std::string label;  // "3" or "3b"
   std::string text;
 
-  [[nodiscard]] bool shows(std::string_view mark) const;
+  [[nodiscard]] bool shows(std::string_view marker) const;
   bool operator==(const ShownTask&) const = default;
 };
 
@@ -70,10 +70,10 @@ class History {
   Handle typed(TypedCommand command);
   std::size_t sent(Handle command, int peer);  // The number of the attempt.
   // Judges the answer too; nothing of it where `answer` is absent.
-  bool heard(Handle command, std::size_t attempt, const std::optional<std::string>& answer,
-             const std::string& failure);
+  bool record_response(Handle command, std::size_t attempt,
+                       const std::optional<std::string>& answer, const std::string& failure);
   // Whom a balancer gave the attempt to, as its answer says.
-  void met(Handle command, std::size_t attempt, int peer);
+  void record_peer(Handle command, std::size_t attempt, int peer);
   void note(const std::string& what);
 
   [[nodiscard]] Moment now() const;
@@ -98,7 +98,7 @@ class History {
 //   came back     a wording stands although an acknowledged one has replaced it
 //   forgotten     a peer does not show what it acknowledged, or showed, before
 //   unequal       two peers show different things at the end
-[[nodiscard]] std::vector<std::string> broken_promises(const std::vector<TypedCommand>& commands,
+[[nodiscard]] std::vector<std::string> find_violations(const std::vector<TypedCommand>& commands,
                                                        const FinalLists& at_the_end);
 
 }  // namespace tests

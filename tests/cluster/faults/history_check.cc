@@ -39,14 +39,15 @@ bool done_once(const TypedCommand& command) {
 bool surely_saw(const TypedCommand& later, const TypedCommand& earlier) {
   if (!done_once(later) || !done_once(earlier)) return false;
   const Attempt& first = earlier.attempts.front();
-  return first.peer == later.attempts.front().peer && *first.heard < later.attempts.front().sent;
+  return first.peer == later.attempts.front().peer &&
+         *first.answered_at < later.attempts.front().sent;
 }
 
 // Whether the view must show what this command did, had nothing replaced it.
 bool must_show(const View& view, const TypedCommand& command) {
   if (!view.asked) return command.acknowledged();
   return std::any_of(command.attempts.begin(), command.attempts.end(), [&](const Attempt& attempt) {
-    return attempt.acknowledged && attempt.peer == view.peer && *attempt.heard < *view.asked;
+    return attempt.acknowledged && attempt.peer == view.peer && *attempt.answered_at < *view.asked;
   });
 }
 
@@ -61,10 +62,10 @@ class Checker {
       for (const View& view : views_[room]) {
         for (const auto& [name, job] : jobs) check(view, job);
       }
-      forgetting(room);
+      check_monotonic_reads(room);
     }
-    equality();
-    return {complaints_.begin(), complaints_.end()};
+    check_convergence();
+    return {violations_.begin(), violations_.end()};
   }
 
  private:
@@ -95,12 +96,12 @@ class Checker {
       const std::string where = "at " + std::to_string(attempt.sent.count() / 1000) +
                                 " ms on peer " + std::to_string(attempt.peer);
       views_[command.room].push_back(
-          {where, attempt.peer, attempt.sent, *attempt.heard, tasks_in(attempt.answer)});
+          {where, attempt.peer, attempt.sent, *attempt.answered_at, tasks_in(attempt.answer)});
     }
   }
 
-  void complain(const char* promise, const std::string& what, const std::string& where) {
-    complaints_.insert(std::string(promise) + ": " + what + ", " + where);
+  void report(const char* invariant, const std::string& what, const std::string& where) {
+    violations_.insert(std::string(invariant) + ": " + what + ", " + where);
   }
 
   static const char* loss_of(const View& view) { return view.asked ? "forgotten" : "lost"; }
@@ -108,15 +109,15 @@ class Checker {
   void check(const View& view, const Job& job) {
     const auto shows = [&](const ShownTask& task) { return task.shows(job.name); };
     const auto count = std::count_if(view.tasks.begin(), view.tasks.end(), shows);
-    if (count > 1) complain("twice", job.name, view.where);
+    if (count > 1) report("twice", job.name, view.where);
     if (count == 0) {
-      if (must_show(view, *job.add)) complain(loss_of(view), job.name, view.where);
+      if (must_show(view, *job.add)) report(loss_of(view), job.name, view.where);
       return;
     }
     const ShownTask& task = *std::find_if(view.tasks.begin(), view.tasks.end(), shows);
     for (const TypedCommand* assign : job.assigns) {
-      if (!must_show(view, *assign) || task.shows(assign->mark)) continue;
-      complain(loss_of(view), job.name + " " + assign->mark, view.where);
+      if (!must_show(view, *assign) || task.shows(assign->marker)) continue;
+      report(loss_of(view), job.name + " " + assign->marker, view.where);
     }
     check_wordings(view, job, task);
     check_strays(view, job);
@@ -125,20 +126,21 @@ class Checker {
   void check_wordings(const View& view, const Job& job, const ShownTask& task) {
     std::vector<const TypedCommand*> shown;
     for (const TypedCommand* wording : job.rewordings) {
-      if (task.shows(wording->mark)) shown.push_back(wording);
+      if (task.shows(wording->marker)) shown.push_back(wording);
     }
     for (const TypedCommand* wording : job.rewordings) {
-      if (!must_show(view, *wording) || task.shows(wording->mark)) continue;
+      if (!must_show(view, *wording) || task.shows(wording->marker)) continue;
       const bool replaced = std::any_of(shown.begin(), shown.end(), [&](const TypedCommand* other) {
         return !other->done_by() || *other->done_by() > wording->first_sent();
       });
-      if (!replaced) complain(loss_of(view), job.name + " " + wording->mark, view.where);
+      if (!replaced) report(loss_of(view), job.name + " " + wording->marker, view.where);
     }
     for (const TypedCommand* later : job.rewordings) {
       if (!must_show(view, *later)) continue;
       for (const TypedCommand* earlier : shown) {
         if (!surely_saw(*later, *earlier)) continue;
-        complain("came back", job.name + " " + earlier->mark + " after " + later->mark, view.where);
+        report("came back", job.name + " " + earlier->marker + " after " + later->marker,
+               view.where);
       }
     }
   }
@@ -149,15 +151,15 @@ class Checker {
     for (const ShownTask& task : view.tasks) {
       if (task.shows(job.name)) continue;
       for (const TypedCommand* assign : job.assigns) {
-        if (task.shows(assign->mark))
-          complain("strayed", assign->mark + " of " + job.name, view.where);
+        if (task.shows(assign->marker))
+          report("strayed", assign->marker + " of " + job.name, view.where);
       }
     }
   }
 
   // What a peer has shown, it shows again: names and assignees, which nobody takes back. Each view
   // is held against the first that was asked for after it was answered.
-  void forgetting(const std::string& room) {
+  void check_monotonic_reads(const std::string& room) {
     for (const View& earlier : views_[room]) {
       const View* next = nullptr;
       for (const View& later : views_[room]) {
@@ -173,25 +175,24 @@ class Checker {
   }
 
   void compare(const View& earlier, const View& later, const Job& job) {
-    std::vector<std::string> marks = {job.name};
-    for (const TypedCommand* assign : job.assigns) marks.push_back(assign->mark);
-    for (const std::string& mark : marks) {
-      const auto shows = [&](const ShownTask& task) { return task.shows(mark); };
+    std::vector<std::string> markers = {job.name};
+    for (const TypedCommand* assign : job.assigns) markers.push_back(assign->marker);
+    for (const std::string& marker : markers) {
+      const auto shows = [&](const ShownTask& task) { return task.shows(marker); };
       if (std::none_of(earlier.tasks.begin(), earlier.tasks.end(), shows)) continue;
       if (std::any_of(later.tasks.begin(), later.tasks.end(), shows)) continue;
-      complain("forgotten", mark + " shown " + earlier.where, later.where);
+      report("forgotten", marker + " shown " + earlier.where, later.where);
     }
   }
 
-  void equality() {
+  void check_convergence() {
     if (at_the_end_.empty()) return;
     const auto& [first, rooms] = *at_the_end_.begin();
     for (const auto& [peer, others] : at_the_end_) {
       for (const auto& [room, list] : others) {
         const auto found = rooms.find(room);
         if (found != rooms.end() && tasks_in(found->second) == tasks_in(list)) continue;
-        complain("unequal", room,
-                 "peers " + std::to_string(first) + " and " + std::to_string(peer));
+        report("unequal", room, "peers " + std::to_string(first) + " and " + std::to_string(peer));
       }
     }
   }
@@ -200,12 +201,12 @@ class Checker {
   const FinalLists& at_the_end_;
   std::map<std::string, std::map<std::string, Job>> jobs_;  // By room, by name.
   std::map<std::string, std::vector<View>> views_;          // By room.
-  std::set<std::string> complaints_;
+  std::set<std::string> violations_;
 };
 
 }  // namespace
 
-std::vector<std::string> broken_promises(const std::vector<TypedCommand>& commands,
+std::vector<std::string> find_violations(const std::vector<TypedCommand>& commands,
                                          const FinalLists& at_the_end) {
   return Checker(commands, at_the_end).run();
 }

@@ -21,10 +21,11 @@ constexpr const char* kRoom = "room-1";
 // One room, whose commands are answered a millisecond after they were sent.
 class HistoryCheck : public testing::Test {
  protected:
-  TypedCommand& typed(Kind kind, const std::string& mark, int peer, int at_ms, bool acked = true) {
-    TypedCommand command{.kind = kind, .room = kRoom, .job = "job-1", .mark = mark};
+  TypedCommand& typed(Kind kind, const std::string& marker, int peer, int at_ms,
+                      bool acked = true) {
+    TypedCommand command{.kind = kind, .room = kRoom, .job = "job-1", .marker = marker};
     command.attempts = {Attempt{.peer = peer, .sent = milliseconds(at_ms), .acknowledged = acked}};
-    if (acked) command.attempts[0].heard = milliseconds(at_ms + 1);
+    if (acked) command.attempts[0].answered_at = milliseconds(at_ms + 1);
     commands.push_back(command);
     return commands.back();
   }
@@ -42,7 +43,7 @@ class HistoryCheck : public testing::Test {
 
   [[nodiscard]] std::vector<std::string> at_the_end(const std::string& one,
                                                     const std::string& two) const {
-    return tests::broken_promises(commands, FinalLists{{1, {{kRoom, one}}}, {2, {{kRoom, two}}}});
+    return tests::find_violations(commands, FinalLists{{1, {{kRoom, one}}}, {2, {{kRoom, two}}}});
   }
   [[nodiscard]] std::vector<std::string> at_the_end(const std::string& both) const {
     return at_the_end(both, both);
@@ -51,7 +52,7 @@ class HistoryCheck : public testing::Test {
   std::vector<TypedCommand> commands;
 };
 
-TEST_F(HistoryCheck, FindsNothingWhereEverythingIsThere) {
+TEST_F(HistoryCheck, AcceptsACompleteHistory) {
   add(1, 0);
   assign("UA", 2, 10);
   reword("v1", 1, 20);
@@ -61,7 +62,7 @@ TEST_F(HistoryCheck, FindsNothingWhereEverythingIsThere) {
               IsEmpty());
 }
 
-TEST_F(HistoryCheck, FindsATaskThatIsLostOrThereTwice) {
+TEST_F(HistoryCheck, FindsALostOrDuplicateTask) {
   add(1, 0);
   EXPECT_THAT(at_the_end("No tasks yet."), Contains(StartsWith("lost: job-1")));
   EXPECT_THAT(at_the_end("🔵 #1 job-12 · !red"), Contains(StartsWith("lost: job-1")));
@@ -69,13 +70,13 @@ TEST_F(HistoryCheck, FindsATaskThatIsLostOrThereTwice) {
               Contains(StartsWith("twice: job-1")));
 }
 
-TEST_F(HistoryCheck, WhatWasNotAcknowledgedMayBeThereOrNot) {
+TEST_F(HistoryCheck, AnUnacknowledgedChangeMayBePresentOrAbsent) {
   typed(Kind::kAdd, "job-1", 1, 0, false);
   EXPECT_THAT(at_the_end("No tasks yet."), IsEmpty());
   EXPECT_THAT(at_the_end("🔵 #1 job-1 · !red"), IsEmpty());
 }
 
-TEST_F(HistoryCheck, FindsALostAssigneeAndAStrayOne) {
+TEST_F(HistoryCheck, FindsALostOrMisplacedAssignee) {
   add(1, 0);
   assign("UA", 2, 10);
   EXPECT_THAT(at_the_end("🔵 #1 job-1 · !red"), Contains(StartsWith("lost: job-1 UA")));
@@ -83,7 +84,7 @@ TEST_F(HistoryCheck, FindsALostAssigneeAndAStrayOne) {
               Contains(StartsWith("strayed: UA")));
 }
 
-TEST_F(HistoryCheck, AWordingIsLostUnlessOneThatMayHaveSeenItStands) {
+TEST_F(HistoryCheck, AnEditIsLostUnlessAPossiblyLaterEditIsShown) {
   add(1, 0);
   reword("v1", 1, 10);
   EXPECT_THAT(at_the_end("🔵 #1 job-1 · !red"), Contains(StartsWith("lost: job-1 v1")));
@@ -92,14 +93,14 @@ TEST_F(HistoryCheck, AWordingIsLostUnlessOneThatMayHaveSeenItStands) {
   EXPECT_THAT(at_the_end("🔵 #1 job-1 v1 · !red"), Contains(StartsWith("lost: job-1 v2")));
 }
 
-TEST_F(HistoryCheck, AWordingWithoutAnAnswerMayReplaceAnythingLater) {
+TEST_F(HistoryCheck, AnUnansweredEditMayReplaceAnyLaterEdit) {
   add(1, 0);
   reword("v1", 1, 10, false);
   reword("v2", 2, 20);
   EXPECT_THAT(at_the_end("🔵 #1 job-1 v1 · !red"), IsEmpty());
 }
 
-TEST_F(HistoryCheck, BothOfTwoConcurrentWordingsStandInTheConflictsLine) {
+TEST_F(HistoryCheck, AcceptsTwoConcurrentEditsShownAsAConflict) {
   add(1, 0);
   reword("v1", 1, 10);
   reword("v2", 2, 10);
@@ -109,7 +110,7 @@ TEST_F(HistoryCheck, BothOfTwoConcurrentWordingsStandInTheConflictsLine) {
       IsEmpty());
 }
 
-TEST_F(HistoryCheck, FindsAReplacedWordingThatComesBack) {
+TEST_F(HistoryCheck, FindsAReplacedEditThatReappears) {
   add(1, 0);
   reword("v1", 1, 10);
   reword("v2", 1, 20);
@@ -119,7 +120,7 @@ TEST_F(HistoryCheck, FindsAReplacedWordingThatComesBack) {
       Contains(StartsWith("came back: job-1 v1 after v2")));
 }
 
-TEST_F(HistoryCheck, FindsAPeerThatForgetsWhatItAcknowledgedOrShowed) {
+TEST_F(HistoryCheck, FindsAPeerThatLosesAnAcknowledgedOrShownChange) {
   add(1, 0);
   listed("No tasks yet.", 2, 10);
   EXPECT_THAT(at_the_end("🔵 #1 job-1 · !red"), IsEmpty()) << "another peer may be behind";
@@ -131,17 +132,17 @@ TEST_F(HistoryCheck, FindsAPeerThatForgetsWhatItAcknowledgedOrShowed) {
               Contains(StartsWith("forgotten: job-1 shown at 20 ms on peer 2, at 30 ms")));
 }
 
-TEST_F(HistoryCheck, FindsPeersThatShowDifferentThings) {
+TEST_F(HistoryCheck, FindsPeersThatDiverge) {
   add(1, 0);
   EXPECT_THAT(at_the_end("🔵 #1 job-1 · !red", "🔵 #1 job-1 · !green"),
               Contains(StartsWith("unequal: room-1, peers 1 and 2")));
 }
 
-TEST(HistoryAnswers, AChangeIsAcknowledgedByATaskThatShowsItAndByNothingElse) {
+TEST(HistoryAnswers, OnlyAReplyThatShowsTheChangeAcknowledgesIt) {
   const auto acknowledged = [](const std::string& answer) {
     tests::History history;
-    const auto command = history.typed({.kind = Kind::kReword, .mark = "v7"});
-    return history.heard(command, history.sent(command, 1), answer, "");
+    const auto command = history.typed({.kind = Kind::kReword, .marker = "v7"});
+    return history.record_response(command, history.sent(command, 1), answer, "");
   };
   EXPECT_TRUE(acknowledged("🔵 #1 job-1 v7 · unassigned"));
   EXPECT_TRUE(acknowledged("🔵 #1 job-1 v7 · !assigned · @UA"));

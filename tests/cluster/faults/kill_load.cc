@@ -143,20 +143,20 @@ std::string KillLoad::run() {
   return cluster_.settle();
 }
 
-std::vector<std::string> KillLoad::complaints() {
-  std::vector<std::string> complaints;
+std::vector<std::string> KillLoad::violations() {
+  std::vector<std::string> violations;
   for (int peer = 1; peer <= cluster_.peers().size(); ++peer) {
     for (int first = 0; first < kCommands; first += kTasksPerChannel) {
       const std::string list = cluster_.list(peer, channel_of(first));
       for (int number = first; number < first + kTasksPerChannel; ++number) {
         const int count = count_of(list, task_of(number));
         const std::string where = task_of(number) + " on peer " + std::to_string(peer);
-        if (count == 0) complaints.push_back("lost: " + where);
-        if (count > 1) complaints.push_back("twice: " + where);
+        if (count == 0) violations.push_back("lost: " + where);
+        if (count > 1) violations.push_back("twice: " + where);
       }
     }
   }
-  return complaints;
+  return violations;
 }
 
 }  // namespace tests

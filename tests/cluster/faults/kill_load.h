@@ -1,7 +1,7 @@
 // KillLoad: a thousand commands while the peer that receives them is killed again and again, and
 // what must hold afterwards.
 //
-// Shape    run() sends, kills, restarts and waits until the peers are equal; complaints() is the
+// Shape    run() sends, kills, restarts and waits until the peers are equal; violations() is the
 //          checker. Tests with a disk that lies use the same two, so that they prove the checker.
 // Thread   one; the clients that it starts end with run().
 #pragma once
@@ -30,7 +30,7 @@ class KillLoad {
 
   // One sentence for each acknowledged command that some peer does not list, or lists twice. After
   // a run() every command was acknowledged.
-  [[nodiscard]] std::vector<std::string> complaints();
+  [[nodiscard]] std::vector<std::string> violations();
 
  private:
   Options options_;

@@ -9,21 +9,21 @@ namespace {
 using testing::IsEmpty;
 using tests::Cluster;
 using tests::KillLoad;
-using tests::Said;
+using tests::UserCommand;
 
-TEST(Kill, NoAcknowledgedCommandIsLostOrDoubledByFiftyKills) {
+TEST(Kill, FiftyKillsNeitherLoseNorDuplicateAnAcknowledgedCommand) {
   KillLoad load({.all_every = 0});
   ASSERT_EQ(load.run(), "");
-  EXPECT_THAT(load.complaints(), IsEmpty());
+  EXPECT_THAT(load.violations(), IsEmpty());
 }
 
-TEST(Kill, ARestartOfAllKeepsEverything) {
+TEST(Kill, RestartingAllPeersKeepsAllData) {
   constexpr int kTasks = 10;
   const auto name = [](int number) { return "job-" + std::to_string(number); };
   Cluster cluster;
   ASSERT_EQ(cluster.problem(), "");
   for (int number = 0; number < kTasks; ++number) {
-    cluster.send(1 + number % 3, Said{.text = "add " + name(number)});
+    cluster.send(1 + number % 3, UserCommand{.text = "add " + name(number)});
   }
   ASSERT_EQ(cluster.settle(), "");
   const std::string hash = cluster.hash_of(1);

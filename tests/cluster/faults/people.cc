@@ -55,8 +55,8 @@ crdt::Result<std::string> list_of(std::uint16_t port, const std::string& secret,
   return {boost::system::in_place_value, text_of(*answer)};
 }
 
-People::People(Doors doors, History& history, std::uint64_t seed)
-    : doors_(std::move(doors)), history_(history) {
+People::People(Listeners listeners, History& history, std::uint64_t seed)
+    : listeners_(std::move(listeners)), history_(history) {
   crdt::Rng rng(seed_of(seed));
   for (int person = 0; person < kPeople; ++person) {
     threads_.emplace_back([this, own = rng.next()] { work(own); });
@@ -70,9 +70,9 @@ void People::finish() {
   }
 }
 
-void People::go_on_for(int commands) const {
-  const int wanted = said_ + commands;
-  for (int now = said_; now < wanted; now = said_) said_.wait(now);
+void People::wait_for_commands(int commands) const {
+  const int wanted = sent_count_ + commands;
+  for (int now = sent_count_; now < wanted; now = sent_count_) sent_count_.wait(now);
 }
 
 std::vector<std::string> People::rooms() const {
@@ -85,9 +85,9 @@ std::vector<std::string> People::rooms() const {
 void People::work(std::uint64_t seed) {
   crdt::Rng rng(seed_of(seed));
   while (!done_) {
-    say(rng, draw_command(rng));
-    ++said_;
-    said_.notify_all();
+    send_command(rng, draw_command(rng));
+    ++sent_count_;
+    sent_count_.notify_all();
     std::this_thread::sleep_for(
         milliseconds(rng.below(static_cast<std::uint64_t>(kThinkMax.count()))));
   }
@@ -99,7 +99,7 @@ TypedCommand People::draw_command(crdt::Rng& rng) {
   if (tasks_.empty() || dice < 20) return draw_add();
   const std::size_t recent = std::min(kRecentTasks, tasks_.size());
   Task& task = tasks_[tasks_.size() - 1 - rng.below(recent)];
-  TypedCommand command{.room = task.room, .user = numbered("UANN", ++marks_)};
+  TypedCommand command{.room = task.room, .user = numbered("UANN", ++markers_)};
   if (dice < 45) {
     command.text = "list all";
     return command;
@@ -109,61 +109,62 @@ TypedCommand People::draw_command(crdt::Rng& rng) {
   if (++changes > kChangesPerTask) return draw_add();
   if (dice < 75) {
     command.kind = Kind::kReword;
-    command.mark = numbered("v", marks_);
-    command.text = task.label + ": " + task.job + " " + command.mark;
+    command.marker = numbered("v", markers_);
+    command.text = task.label + ": " + task.job + " " + command.marker;
   } else {
     command.kind = Kind::kAssign;
-    command.mark = numbered("UBOB", marks_);
-    command.text = task.label + " <@" + command.mark + ">";
+    command.marker = numbered("UBOB", markers_);
+    command.text = task.label + " <@" + command.marker + ">";
   }
   return command;
 }
 
 // REQUIRES the mutex.
 TypedCommand People::draw_add() {
-  TypedCommand command{.kind = Kind::kAdd, .user = numbered("UANN", ++marks_)};
+  TypedCommand command{.kind = Kind::kAdd, .user = numbered("UANN", ++markers_)};
   ++jobs_;
   command.room = room_of(jobs_);
-  command.job = command.mark = numbered("job-", jobs_);
+  command.job = command.marker = numbered("job-", jobs_);
   command.text = "add " + command.job;
   return command;
 }
 
-void People::say(crdt::Rng& rng, TypedCommand command) {
-  const auto doors = static_cast<std::uint64_t>(doors_.count);
-  const bool doubled = rng.below(100) < 5;  // Slack, or a proxy, delivers it twice.
+void People::send_command(crdt::Rng& rng, TypedCommand command) {
+  const auto listeners = static_cast<std::uint64_t>(listeners_.count);
+  const bool duplicated = rng.below(100) < 5;  // Slack, or a proxy, delivers it twice.
   const bool resigned = rng.below(2) == 0;
   const Kind kind = command.kind;
   // A peer that cannot answer a list has nothing to answer for; a balancer always has.
-  const int tries = kind == Kind::kList && doors > 1 ? 1 : kTriesMax;
+  const int tries = kind == Kind::kList && listeners > 1 ? 1 : kTriesMax;
   const std::string trigger = node::cli::fresh_trigger_id();
-  node::HttpCall call = call_of(command, trigger, doors_.signing_secret);
-  std::uint64_t door = rng.below(doors);
+  node::HttpCall call = call_of(command, trigger, listeners_.signing_secret);
+  std::uint64_t listener = rng.below(listeners);
   const History::Handle handle = history_.typed(command);
   bool acknowledged = false;
   for (int i = 0; i < tries && !acknowledged; ++i) {
-    if (i > 0 && doors > 1) door = (door + 1 + rng.below(doors - 1)) % doors;
-    if (i > 0 && resigned) call = call_of(command, trigger, doors_.signing_secret);
-    acknowledged = try_once(handle, 1 + static_cast<int>(door), call);
+    if (i > 0 && listeners > 1) listener = (listener + 1 + rng.below(listeners - 1)) % listeners;
+    if (i > 0 && resigned) call = call_of(command, trigger, listeners_.signing_secret);
+    acknowledged = try_once(handle, 1 + static_cast<int>(listener), call);
   }
-  if (acknowledged && doubled && kind != Kind::kList) {
-    try_once(handle, 1 + static_cast<int>(rng.below(doors)), call);
+  if (acknowledged && duplicated && kind != Kind::kList) {
+    try_once(handle, 1 + static_cast<int>(rng.below(listeners)), call);
   }
   if (acknowledged && kind == Kind::kAdd) remember(history_.command(handle));
 }
 
-bool People::try_once(History::Handle handle, int door, const node::HttpCall& call) {
-  node::HttpClient client("127.0.0.1", doors_.port(door), kAnswerWithin);
-  const std::size_t attempt = history_.sent(handle, door);
+bool People::try_once(History::Handle handle, int listener, const node::HttpCall& call) {
+  node::HttpClient client("127.0.0.1", listeners_.port(listener), kAnswerWithin);
+  const std::size_t attempt = history_.sent(handle, listener);
   const auto answer = client.call(call);
-  if (!answer) return history_.heard(handle, attempt, std::nullopt, answer.error().message);
-  history_.met(handle, attempt, doors_.peer(door, *answer));
+  if (!answer)
+    return history_.record_response(handle, attempt, std::nullopt, answer.error().message);
+  history_.record_peer(handle, attempt, listeners_.peer(listener, *answer));
   const std::string text = text_of(*answer);
   if (answer->status != 200) {
-    return history_.heard(handle, attempt, std::nullopt,
-                          std::to_string(answer->status) + " " + text);
+    return history_.record_response(handle, attempt, std::nullopt,
+                                    std::to_string(answer->status) + " " + text);
   }
-  return history_.heard(handle, attempt, text, {});
+  return history_.record_response(handle, attempt, text, {});
 }
 
 void People::remember(const TypedCommand& added) {

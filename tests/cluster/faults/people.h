@@ -26,11 +26,11 @@ namespace tests {
 
 // Where people's commands go in: each peer's own door, or the one of a balancer. Doors count from
 // 1, as peers do; a peer's letter in task numbers is that of its number.
-struct Doors {
+struct Listeners {
   int count = 0;
   std::string signing_secret;
-  std::function<std::uint16_t(int door)> port;
-  std::function<int(int door, const node::HttpAnswer&)> peer;  // Who answered there.
+  std::function<std::uint16_t(int listener)> port;
+  std::function<int(int listener, const node::HttpAnswer&)> peer;  // Who answered there.
 };
 
 class People {
@@ -42,7 +42,7 @@ class People {
 
   static constexpr std::chrono::seconds kAnswerWithin{3};  // Slack waits no longer.
 
-  People(Doors doors, History& history, std::uint64_t seed);
+  People(Listeners listeners, History& history, std::uint64_t seed);
   ~People() { finish(); }
 
   People(const People&) = delete;
@@ -53,7 +53,7 @@ class People {
   [[nodiscard]] std::vector<std::string> rooms() const;
 
   // Waits until so many more commands were typed and had their tries.
-  void go_on_for(int commands) const;
+  void wait_for_commands(int commands) const;
 
  private:
   struct Task {
@@ -67,16 +67,16 @@ class People {
   void work(std::uint64_t seed);
   [[nodiscard]] TypedCommand draw_command(crdt::Rng& rng);
   [[nodiscard]] TypedCommand draw_add();
-  void say(crdt::Rng& rng, TypedCommand command);
-  bool try_once(History::Handle handle, int door, const node::HttpCall& call);
+  void send_command(crdt::Rng& rng, TypedCommand command);
+  bool try_once(History::Handle handle, int listener, const node::HttpCall& call);
   void remember(const TypedCommand& added);
 
-  const Doors doors_;
+  const Listeners listeners_;
   History& history_;
   std::atomic<bool> done_{false};
-  std::atomic<int> said_{0};
+  std::atomic<int> sent_count_{0};
   mutable std::mutex mutex_;
-  int marks_ = 0;  // Of the run so far: names, assignees and wordings count on.
+  int markers_ = 0;  // Of the run so far: names, assignees and wordings count on.
   int jobs_ = 0;
   std::vector<Task> tasks_;
   std::vector<std::thread> threads_;  // Last: they use all of the above.

@@ -51,13 +51,14 @@ class PowerLossShim : public testing::Test {
     }
   }
 
-  // A process that does `life` on such a disk, and then loses its power.
-  void live(const char* kind, const std::function<void(const Calls&, int file)>& life) {
+  // A process that does `body` on such a disk, and then loses its power.
+  void run_until_power_loss(const char* kind,
+                            const std::function<void(const Calls&, int file)>& body) {
     const pid_t child = ::fork();
     if (child == 0) {
       ::setenv("MUSTER_POWER_LOSS", kind, 1);
       const Calls calls(::dlopen(tests::power_loss_shim().c_str(), RTLD_NOW | RTLD_LOCAL));
-      life(calls, calls.open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
+      body(calls, calls.open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
       ::kill(::getpid(), SIGKILL);
     }
     int status = 0;
@@ -79,14 +80,14 @@ void expect(bool as_expected) {
   if (!as_expected) ::_exit(kWrong);
 }
 
-TEST_F(PowerLossShim, KeepsWhatWasSyncedAndLosesWhatWasNot) {
-  live("cut:0", [](const Calls& calls, int file) {
+TEST_F(PowerLossShim, KeepsSyncedWritesAndLosesUnsyncedOnes) {
+  run_until_power_loss("cut:0", [](const Calls& calls, int file) {
     calls.pwrite(file, "first", 5, 0);
     calls.fdatasync(file);
     calls.pwrite(file, "FIRST and more", 14, 0);
   });
   EXPECT_EQ(left(), "first");
-  live("cut:0", [](const Calls& calls, int file) {
+  run_until_power_loss("cut:0", [](const Calls& calls, int file) {
     iovec parts[] = {{const_cast<char*>(" or"), 3}, {const_cast<char*>(" last"), 5}};
     ::lseek(file, 5, SEEK_SET);
     calls.writev(file, parts, 2);
@@ -97,8 +98,8 @@ TEST_F(PowerLossShim, KeepsWhatWasSyncedAndLosesWhatWasNot) {
   EXPECT_EQ(left(), "first or last!");
 }
 
-TEST_F(PowerLossShim, WritesOfADurableDescriptorHoldAtOnceAndBringNothingElse) {
-  live("cut:0", [this](const Calls& calls, int file) {
+TEST_F(PowerLossShim, ADsyncWriteIsDurableAtOnceAndSyncsNoOtherWrite) {
+  run_until_power_loss("cut:0", [this](const Calls& calls, int file) {
     const int durable = calls.open(path.c_str(), O_WRONLY | O_DSYNC | O_CLOEXEC);
     calls.pwrite(file, "....", 4, 4);
     calls.pwrite(durable, "meta", 4, 0);
@@ -106,8 +107,8 @@ TEST_F(PowerLossShim, WritesOfADurableDescriptorHoldAtOnceAndBringNothingElse) {
   EXPECT_EQ(left(), "meta");
 }
 
-TEST_F(PowerLossShim, TheProcessReadsAndMapsWhatItWroteAlsoAfterOpeningAnew) {
-  live("cut:0", [this](const Calls& calls, int file) {
+TEST_F(PowerLossShim, ReadsAndMappingsSeeUnsyncedWritesEvenAfterAReopen) {
+  run_until_power_loss("cut:0", [this](const Calls& calls, int file) {
     const auto* map =
         static_cast<const char*>(::mmap(nullptr, 1 << 20, PROT_READ, MAP_SHARED, file, 0));
     calls.pwrite(file, "seen", 4, 8192);
@@ -120,9 +121,9 @@ TEST_F(PowerLossShim, TheProcessReadsAndMapsWhatItWroteAlsoAfterOpeningAnew) {
   EXPECT_EQ(left(), "");
 }
 
-TEST_F(PowerLossShim, TearsAWriteAtSectorsOnly) {
+TEST_F(PowerLossShim, TearsWritesOnlyAtSectorBoundaries) {
   constexpr std::size_t kSector = 512, kSectors = 64;
-  live("cut:2", [](const Calls& calls, int file) {
+  run_until_power_loss("cut:2", [](const Calls& calls, int file) {
     const std::string old(kSectors * kSector, 'o');
     calls.pwrite(file, old.data(), old.size(), 0);
     calls.fdatasync(file);
@@ -142,17 +143,17 @@ TEST_F(PowerLossShim, TearsAWriteAtSectorsOnly) {
   EXPECT_LT(landed, kSectors);
 }
 
-TEST_F(PowerLossShim, ADiskThatLiesKeepsNothingOrKeepsItLater) {
-  const auto life = [](const Calls& calls, int file) {
+TEST_F(PowerLossShim, AFaultyDiskDropsOrDelaysSyncs) {
+  const auto body = [](const Calls& calls, int file) {
     calls.pwrite(file, "acknowledged", 12, 0);
     calls.fdatasync(file);
   };
-  live("swallow", life);
+  run_until_power_loss("swallow", body);
   EXPECT_EQ(left(), "");
-  live("late:60000", life);
+  run_until_power_loss("late:60000", body);
   EXPECT_EQ(left(), "");
-  live("late:1", [&](const Calls& calls, int file) {
-    life(calls, file);
+  run_until_power_loss("late:1", [&](const Calls& calls, int file) {
+    body(calls, file);
     for (int i = 0; i < 60'000 && left().empty(); ++i) ::usleep(1000);
   });
   EXPECT_EQ(left(), "acknowledged");
@@ -160,7 +161,7 @@ TEST_F(PowerLossShim, ADiskThatLiesKeepsNothingOrKeepsItLater) {
 
 TEST_F(PowerLossShim, LeavesOtherFilesAndReusedDescriptorsAlone) {
   const std::string other = (folder.path() / "log").string();
-  live("cut:0", [&](const Calls& calls, int file) {
+  run_until_power_loss("cut:0", [&](const Calls& calls, int file) {
     calls.close(file);
     const int reused = calls.open(other.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     expect(reused == file);

@@ -38,34 +38,34 @@ class PowerLoss : public testing::Test {
     ::setenv("MUSTER_POWER_LOSS", kind, 1);
   }
 
-  static void expect_losses(const std::vector<std::string>& complaints) {
-    EXPECT_THAT(complaints, Contains(StartsWith("lost: ")));
-    std::printf("%zu complaints\n", complaints.size());
+  static void expect_losses(const std::vector<std::string>& violations) {
+    EXPECT_THAT(violations, Contains(StartsWith("lost: ")));
+    std::printf("%zu complaints\n", violations.size());
   }
 };
 
-TEST_F(PowerLoss, NoAcknowledgedCommandIsLostOrDoubledByFiftyCuts) {
+TEST_F(PowerLoss, FiftyPowerCutsNeitherLoseNorDuplicateAnAcknowledgedCommand) {
   give_disks("cut");
   KillLoad load({.all_every = kAllEvery});
   ASSERT_EQ(load.run(), "");
-  EXPECT_THAT(load.complaints(), IsEmpty());
+  EXPECT_THAT(load.violations(), IsEmpty());
 }
 
 // As if the store did not sync.
-TEST_F(PowerLoss, IsFoundOutWhereSyncsDoNothing) {
+TEST_F(PowerLoss, TheCheckerDetectsSyncsThatDoNothing) {
   give_disks("swallow");
   KillLoad load({.all_every = kAllEvery});
   ASSERT_EQ(load.run(), "");
-  expect_losses(load.complaints());
+  expect_losses(load.violations());
 }
 
 // As if effects left before their commit: whatever a peer says is said while its commit can still
 // be lost.
-TEST_F(PowerLoss, IsFoundOutWhereEffectsLeaveBeforeTheirCommitIsDurable) {
+TEST_F(PowerLoss, TheCheckerDetectsEffectsSentBeforeTheCommitIsDurable) {
   give_disks("late:1000");
   KillLoad load({.all_every = kAllEvery});
   ASSERT_EQ(load.run(), "");
-  expect_losses(load.complaints());
+  expect_losses(load.violations());
 }
 
 }  // namespace

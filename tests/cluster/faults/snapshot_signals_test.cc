@@ -16,7 +16,7 @@ class SnapshotSignals : public testing::Test {
  protected:
   void SetUp() override {
     ASSERT_EQ(cluster.problem(), "");
-    cluster.send(1, tests::Said{.text = "add written before"});
+    cluster.send(1, tests::UserCommand{.text = "add written before"});
     first_id = replica_id();
     ASSERT_NE(first_id, "");
   }
@@ -45,7 +45,7 @@ TEST_F(SnapshotSignals, APeerThatWasFrozenStartsANewEpoch) {
   ASSERT_EQ(::kill(pid, SIGSTOP), 0);
   std::this_thread::sleep_for(std::chrono::seconds(4));  // Always detected, even on a busy machine.
   ASSERT_EQ(::kill(pid, SIGCONT), 0);
-  EXPECT_THAT(cluster.send(1, tests::Said{.text = "add written after"}),
+  EXPECT_THAT(cluster.send(1, tests::UserCommand{.text = "add written after"}),
               testing::HasSubstr("written after"));
   expect_new_epoch_and_both_tasks();
 }

@@ -39,7 +39,7 @@ class SafeRemoval : public testing::Test {
            peers[1]["address"] == node::cli::loopback_address(lanes[1]);
   }
 
-  void set_link(const node::cli::Passage& passage) {
+  void set_link(const node::cli::LaneFaults& passage) {
     for (const std::uint16_t lane : lanes) relay.set(lane, {passage, passage});
   }
 
@@ -51,7 +51,7 @@ class SafeRemoval : public testing::Test {
 TEST_F(SafeRemoval, IsRefusedWhileTheLinkHoldsAChangeBack) {
   set_link({.held = true});
   ASSERT_THAT(cluster.say("b", "add only on b"), testing::HasSubstr("only on b"));
-  const tests::Ran refused = cluster.operate({"peers", "remove", "b"});
+  const tests::CommandResult refused = cluster.operate({"peers", "remove", "b"});
   EXPECT_EQ(refused.code, 1) << refused.output;
   EXPECT_THAT(refused.output, testing::HasSubstr("--force"));
   EXPECT_EQ(cluster.peers("a")["peers"][1]["state"], "active");
@@ -66,7 +66,7 @@ TEST_F(SafeRemoval, IsRefusedWhileTheLinkHoldsAChangeBack) {
 TEST_F(SafeRemoval, WaitsForAChangeOnASlowLink) {
   set_link({.delay = std::chrono::milliseconds(200)});
   ASSERT_THAT(cluster.say("b", "add just in time"), testing::HasSubstr("just in time"));
-  const tests::Ran removed = cluster.operate({"peers", "remove", "b"});
+  const tests::CommandResult removed = cluster.operate({"peers", "remove", "b"});
   EXPECT_EQ(removed.code, 0) << removed.output;
   EXPECT_THAT(removed.output, testing::HasSubstr("All its data is kept"));
   EXPECT_THAT(cluster.say("a", "list all"), testing::HasSubstr("just in time"));
@@ -75,7 +75,7 @@ TEST_F(SafeRemoval, WaitsForAChangeOnASlowLink) {
               testing::HasSubstr("peer.remove"));
 }
 
-TEST_F(SafeRemoval, SaysWhenNoActivePeerOrNoPeerRemains) {
+TEST_F(SafeRemoval, ReportsThatNoActivePeerOrNoPeerRemains) {
   ASSERT_EQ(cluster.operate({"peers", "drain", "a"}).code, 0);
   EXPECT_THAT(cluster.operate({"peers", "remove", "b"}).output,
               testing::HasSubstr("Warning: no peer is active"));

@@ -38,7 +38,8 @@ class S3BackupJob : public testing::Test {
   [[nodiscard]] std::string path(const char* name) const { return folder.path() / name; }
 
   // Stores an object that is named like a backup of `hours` ago, and returns its key.
-  std::string plant(int hours, const std::string& maker = "0a0a0a0a", const char* peer = "a/") {
+  std::string store_backup(int hours, const std::string& maker = "0a0a0a0a",
+                           const char* peer = "a/") {
     const crdt::WallTime time = node::read_clock().wall - std::chrono::hours(hours);
     std::string key = job.s3.backup.folder + peer + node::backup_name(time, maker);
     minio->put(key, "muster backup 1\nh");
@@ -82,14 +83,14 @@ class S3BackupJob : public testing::Test {
 };
 
 TEST_F(S3BackupJob, DeletesOnlyItsOwnOldestBackupsAndThenWaitsForTheInterval) {
-  plant(4);
-  plant(3);
-  std::vector<std::string> kept = {plant(2),
-                                   plant(9, "manual"),
-                                   plant(9, "0b0b0b0b"),
-                                   plant(9, job.maker, "a2/"),
-                                   plant(-5),
-                                   plant(9, job.maker, "a/saved/")};
+  store_backup(4);
+  store_backup(3);
+  std::vector<std::string> kept = {store_backup(2),
+                                   store_backup(9, "manual"),
+                                   store_backup(9, "0b0b0b0b"),
+                                   store_backup(9, job.maker, "a2/"),
+                                   store_backup(-5),
+                                   store_backup(9, job.maker, "a/saved/")};
   const node::BackupOutcome first = node::run_backup_job(job);
   ASSERT_EQ(first.error, "");
   EXPECT_EQ(first.deleted, 2U);
@@ -103,10 +104,10 @@ TEST_F(S3BackupJob, DeletesOnlyItsOwnOldestBackupsAndThenWaitsForTheInterval) {
 }
 
 TEST_F(S3BackupJob, AnIncompleteBackupIsNotStoredAndDeletesNothing) {
-  const std::vector<std::string> old = {plant(4), plant(3), plant(2)};
+  const std::vector<std::string> old = {store_backup(4), store_backup(3), store_backup(2)};
   put_row("rdamaged", "no checksum");
   EXPECT_THAT(node::run_backup_job(job).error, HasSubstr("1 corrupt value"));
-  put_row(crdt::keyspace::damage("channel/T/D"), "");
+  put_row(crdt::keyspace::corruption_flag("channel/T/D"), "");
   EXPECT_THAT(node::run_backup_job(job).error, HasSubstr("awaits repair"));
   put_row(crdt::keyspace::catching_up(), "");
   EXPECT_THAT(node::run_backup_job(job).error, HasSubstr("catching up"));
@@ -144,8 +145,11 @@ TEST_F(S3BackupJob, AbortsTheUploadOfARunThatWasKilled) {
   const auto started = s3->call(object, {{"uploads", ""}}, {.method = "POST"});
   const std::string id = node::parse_upload_id(started.value().body).value();
   const std::string note = job.place.data_dir + "/" + node::kOpenUploadFile;
-  const crdt::Bytes text =
-      crdt::ByteWriter().short_run(object.bucket).short_run(object.key).short_run(id).take();
+  const crdt::Bytes text = crdt::ByteWriter()
+                               .length_prefixed(object.bucket)
+                               .length_prefixed(object.key)
+                               .length_prefixed(id)
+                               .take();
   node::replace_file(note, text).value();
   EXPECT_EQ(node::run_backup_job(job).error, "");
   EXPECT_EQ(s3->call(object, {{"uploadId", id}}, {}).error().status, 404);
@@ -161,7 +165,7 @@ TEST_F(S3BackupJob, APeerThatRestartsEmptyNeitherDeletesNorHidesItsEarlierBackup
   config.s3->backup.keep = 1;
   const std::string maker = node::backup_job_of(config).maker;
   EXPECT_EQ(node::backup_job_of(config).maker, maker);
-  const std::string earlier = plant(2, maker);
+  const std::string earlier = store_backup(2, maker);
   minio->put(earlier, std::string(100'000, 'x'));
 
   std::filesystem::remove_all(path("store"));
@@ -179,16 +183,16 @@ TEST_F(S3BackupJob, RestoresAKeyOrTheNewestIntactBackupOfAPrefix) {
   EXPECT_THAT(muster({"restore", url + "key", "--data", path("one")}), HasSubstr("1 document"));
   EXPECT_THAT(muster({"restore", url + "typo", "--data", path("two")}, 1), HasSubstr("NoSuchKey"));
 
-  plant(1);
+  store_backup(1);
   muster({"backup", "--data", path("store"), "--to", url + "backups/test/b/"});
-  const std::string corrupt = plant(-1);
+  const std::string corrupt = store_backup(-1);
   EXPECT_THAT(muster({"restore", url, "--list", "--data", path("two")}),
               testing::ContainsRegex("0a.backup\n.*manual.backup\n.*0a.backup\n"));
   EXPECT_THAT(muster({"restore", url + "backups", "--data", path("two")}),
               AllOf(HasSubstr(corrupt + " is truncated"), HasSubstr("-manual.backup")));
   EXPECT_EQ(tests::DiskStore(path("two"), 9).read("channel/T/C", "text"), "disk full");
 
-  plant(1, job.maker, "backups/other/a/");
+  store_backup(1, job.maker, "backups/other/a/");
   EXPECT_THAT(muster({"restore", url, "--data", path("three")}, 1), HasSubstr("several clusters"));
 }
 

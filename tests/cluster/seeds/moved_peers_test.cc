@@ -24,7 +24,7 @@ class MovedCluster : public testing::Test {
   void SetUp() override {
     ASSERT_TRUE(cluster.serve("a"));
     for (const char* name : {"b", "c"}) {
-      const tests::Ran joined = cluster.join(name, cluster.invite());
+      const tests::CommandResult joined = cluster.join(name, cluster.invite());
       ASSERT_EQ(joined.code, 0) << joined.output;
       ASSERT_TRUE(cluster.serve(name));
     }

@@ -48,10 +48,10 @@ class FirstRun : public testing::Test {
   }
 
   void add_peer(const std::string& name) {
-    const tests::Ran invited = home.run({"invite"});
+    const tests::CommandResult invited = home.run({"invite"});
     ASSERT_EQ(invited.code, 0) << invited.output;
     const std::string token = "muster-join-1." + printed_after(invited.output, "muster-join-1.");
-    const tests::Ran joined = home.run(
+    const tests::CommandResult joined = home.run(
         home.on_free_ports({"join", "--name", name, "--dir", home.path(name)}, name), token + "\n");
     ASSERT_EQ(joined.code, 0) << joined.output;
     // Without the API URL, the new peer would send the tokens to Slack itself.
@@ -104,7 +104,8 @@ TEST(FakeSlackCommand, AScriptEndsAtItsFirstFailure) {
   for (const auto& [line, reason] : {std::pair("/ir list", "line 1: no peer is connected"),
                                      std::pair("kill 1", "works only in muster demo"),
                                      std::pair("@bob press", "as in press Undo")}) {
-    const tests::Ran ran = home.run({"fake-slack", "--port", "0"}, std::string(line) + "\n");
+    const tests::CommandResult ran =
+        home.run({"fake-slack", "--port", "0"}, std::string(line) + "\n");
     EXPECT_EQ(ran.code, 1);
     EXPECT_THAT(ran.output, HasSubstr(reason));
   }

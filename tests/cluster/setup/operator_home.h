@@ -61,7 +61,7 @@ class OperatorHome {
     return std::make_unique<Process>(command, input);
   }
 
-  Ran run(const Words& words, const std::string& input = "") {
+  CommandResult run(const Words& words, const std::string& input = "") {
     const auto process = start(words);
     if (!input.empty()) process->type(input);
     process->end_input();

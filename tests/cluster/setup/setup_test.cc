@@ -22,8 +22,8 @@ using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
 using tests::answer_prompt;
+using tests::CommandResult;
 using tests::Process;
-using tests::Ran;
 
 class SetupCommand : public testing::Test {
  protected:
@@ -33,10 +33,11 @@ class SetupCommand : public testing::Test {
     words.insert(words.begin(), {"setup", "--slack-api-url", slack->url()});
     return home.on_free_ports(words);
   }
-  Ran setup(const Words& words, const std::string& input = "") {
+  CommandResult setup(const Words& words, const std::string& input = "") {
     return home.run(line(words), input);
   }
-  Ran setup_with_tokens(Words words = {}, const std::string& bot = node::cli::kDemoToken) {
+  CommandResult setup_with_tokens(Words words = {},
+                                  const std::string& bot = node::cli::kDemoToken) {
     words.insert(words.end(), {"--app-token-file", "-", "--bot-token-file", "-"});
     return setup(words, std::string(node::cli::kDemoAppToken) + "\n" + bot + "\n");
   }
@@ -68,7 +69,7 @@ class SetupCommand : public testing::Test {
 };
 
 TEST_F(SetupCommand, WithoutATerminalPrintsTheLinkAndNamesTheMissingFlags) {
-  const Ran first = setup({});
+  const CommandResult first = setup({});
   EXPECT_EQ(first.code, 2);
   EXPECT_THAT(first.output, HasSubstr("--app-token-file, --bot-token-file"));
   const std::size_t start = first.output.find("https://api.slack.com/apps?new_app=1&");
@@ -79,7 +80,7 @@ TEST_F(SetupCommand, WithoutATerminalPrintsTheLinkAndNamesTheMissingFlags) {
             nlohmann::json::parse(home.run({"manifest", "--socket-mode"}).output));
 
   const std::string identity = home.text("a/identity.key");
-  const Ran second = setup_with_tokens({"--json"});
+  const CommandResult second = setup_with_tokens({"--json"});
   ASSERT_EQ(second.code, 0) << second.output;
   const auto report = nlohmann::json::parse(second.output);
   EXPECT_EQ(report.at("complete"), true);
@@ -91,8 +92,9 @@ TEST_F(SetupCommand, WithoutATerminalPrintsTheLinkAndNamesTheMissingFlags) {
 
 TEST_F(SetupCommand, APublicUrlSelectsHttpAndSecretsAreCleaned) {
   home.set_variable("BOT", std::string(" ") + node::cli::kDemoToken + "\n");
-  const Ran ran = setup({"--url", "https://muster.example.com/", "--bot-token-env", "BOT",
-                         "--signing-secret-file", home.write("s", "\xEF\xBB\xBFshhh\xC2\xA0\r\n")});
+  const CommandResult ran =
+      setup({"--url", "https://muster.example.com/", "--bot-token-env", "BOT",
+             "--signing-secret-file", home.write("s", "\xEF\xBB\xBFshhh\xC2\xA0\r\n")});
   ASSERT_EQ(ran.code, 0) << ran.output;
   EXPECT_THAT(ran.output, AllOf(HasSubstr("Forward https://muster.example.com to 127.0.0.1:"),
                                 HasSubstr("muster setup --personas"), Not(HasSubstr("shhh"))));
@@ -104,7 +106,7 @@ TEST_F(SetupCommand, APublicUrlSelectsHttpAndSecretsAreCleaned) {
   const Words oauth{"--client-id", node::cli::kDemoClientId, "--client-secret-file", "-"};
   EXPECT_THAT(setup(oauth, "shhh\n").output, HasSubstr("the same value as the signing secret"));
   EXPECT_FALSE(config().replica.app.oauth());
-  const Ran added = setup(oauth, node::cli::kDemoClientSecret);
+  const CommandResult added = setup(oauth, node::cli::kDemoClientSecret);
   EXPECT_THAT(added.output, HasSubstr("only connecting a profile or installing the app confirms"));
   EXPECT_THAT(added.output, HasSubstr("https://muster.example.com/slack/oauth/callback"));
   EXPECT_EQ(config().replica.app.client_secret, node::cli::kDemoClientSecret);
@@ -119,7 +121,7 @@ TEST_F(SetupCommand, InvalidOptionsAreRefusedBeforeAnythingIsCreated) {
            {{"--signing-secret-file", home.write("s", "shhh")}, "add --http and --url"},
            {{"--http"}, "--http needs --url"},
            {{"--operator-dir", home.path("a/keys")}, "inside the peer's directory"}}) {
-    const Ran ran = setup(words);
+    const CommandResult ran = setup(words);
     EXPECT_EQ(ran.code, 2);
     EXPECT_THAT(ran.output, AllOf(HasSubstr(reason), Not(HasSubstr("xoxb-secret"))));
   }
@@ -128,7 +130,7 @@ TEST_F(SetupCommand, InvalidOptionsAreRefusedBeforeAnythingIsCreated) {
 
 TEST_F(SetupCommand, ARefusedTokenNeverReplacesAValidOne) {
   ASSERT_EQ(setup_with_tokens().code, 0);
-  const Ran mistyped = setup_with_tokens({}, "xoxb-typo");
+  const CommandResult mistyped = setup_with_tokens({}, "xoxb-typo");
   EXPECT_EQ(mistyped.code, 1);
   EXPECT_THAT(mistyped.output, HasSubstr("Slack refuses the bot token (invalid_auth)"));
   EXPECT_THAT(setup_with_tokens({}, narrow_bot_token()).output,
@@ -139,10 +141,10 @@ TEST_F(SetupCommand, ARefusedTokenNeverReplacesAValidOne) {
 
 TEST_F(SetupCommand, AnUnreachableSlackFailsUnlessTheCheckIsSkipped) {
   ASSERT_TRUE(slack->set_down(true));
-  const Ran failed = setup_with_tokens();
+  const CommandResult failed = setup_with_tokens();
   EXPECT_EQ(failed.code, 1);
   EXPECT_THAT(failed.output, AllOf(HasSubstr(slack->url()), HasSubstr("--no-check")));
-  const Ran skipped = setup_with_tokens({"--no-check"});
+  const CommandResult skipped = setup_with_tokens({"--no-check"});
   EXPECT_EQ(skipped.code, 0);
   EXPECT_THAT(skipped.output, HasSubstr("The bot token is saved but not checked"));
 }
@@ -203,7 +205,7 @@ TEST_F(SetupCommand, AsRootGivesTheSecretsToTheServiceButNotTheOperatorKey) {
   std::filesystem::create_directory(home.path("a"));
   ASSERT_EQ(::chmod(home.path("").c_str(), 0755), 0);
   ASSERT_EQ(::chown(home.path("a").c_str(), kServiceUser, kServiceUser), 0);
-  const Ran ran = setup_with_tokens();
+  const CommandResult ran = setup_with_tokens();
   ASSERT_EQ(ran.code, 0) << ran.output;
   for (const std::string file :
        {"a/app-token", "a/bot-token", "a/config.json", "muster-operator/operator.key"}) {
@@ -215,8 +217,8 @@ TEST_F(SetupCommand, AsRootGivesTheSecretsToTheServiceButNotTheOperatorKey) {
 }
 
 TEST_F(SetupCommand, APortOffsetMovesOnlyTheDefaultPorts) {
-  const Ran ran = home.run({"setup", "--slack-api-url", slack->url(), "--port-offset", "10",
-                            "--listen", "127.0.0.1:7000"});
+  const CommandResult ran = home.run({"setup", "--slack-api-url", slack->url(), "--port-offset",
+                                      "10", "--listen", "127.0.0.1:7000"});
   EXPECT_THAT(
       home.text("a/config.json"),
       AllOf(HasSubstr("127.0.0.1:8090"), HasSubstr("127.0.0.1:8091"), HasSubstr("127.0.0.1:7000")))

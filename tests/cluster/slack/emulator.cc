@@ -115,7 +115,7 @@ void SlackEmulator::consent(const node::cli::ConsentRoute& route) const {
                      {{"Content-Type", "application/x-www-form-urlencoded"}},
                      query + "&user_id=" + kUser});
   };
-  node::cli::walk_consent(route, allow).value();
+  node::cli::follow_consent_flow(route, allow).value();
 }
 
 void SlackEmulator::subscribe(std::uint16_t port) const {

@@ -114,7 +114,7 @@ TEST_F(Streams, CommandsFailOverWithoutRepeatsUntilTheTokenIsRevoked) {
   EXPECT_EQ(count_of(events.output(), "before"), 1) << events.output();
 }
 
-TEST_F(Streams, CommandsSayWhyTheyCannotStart) {
+TEST_F(Streams, CommandsExplainWhyTheyCannotStart) {
   const auto output = [](const std::vector<std::string>& command, int code) {
     return tests::run_muster({command.begin() + 1, command.end()}, code);
   };

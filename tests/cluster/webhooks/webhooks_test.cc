@@ -64,7 +64,7 @@ struct WebhookPeers : testing::Test {
   tests::TemporaryFolder switches;
 };
 
-TEST_F(WebhookPeers, SignAsTheStandardSaysAndKeepTheIdWhenTheSenderIsKilled) {
+TEST_F(WebhookPeers, SignPerTheStandardAndKeepTheIdWhenTheSenderIsKilled) {
   const auto home =
       std::filesystem::path(tests::muster_binary()).parent_path() / "standardwebhooks";
   tests::Process install(

@@ -12,30 +12,30 @@ using crdt::ByteReader;
 using crdt::Bytes;
 using crdt::ByteWriter;
 
-RC_GTEST_PROP(ByteIo, WhatWasWrittenIsRead,
-              (const std::vector<std::uint64_t>& numbers, const std::string& run)) {
+RC_GTEST_PROP(ByteIo, NumbersAndBytesRoundTrip,
+              (const std::vector<std::uint64_t>& numbers, const std::string& data)) {
   ByteWriter out;
   for (const std::uint64_t number : numbers) out.number(number);
-  const Bytes bytes = out.run(run).take();
+  const Bytes bytes = out.length_prefixed64(data).take();
   ByteReader in(bytes);
   for (const std::uint64_t number : numbers) RC_ASSERT(in.number() == number);
-  RC_ASSERT(in.run() == run);
+  RC_ASSERT(in.length_prefixed64() == data);
   RC_ASSERT(in.at_end());
 }
 
-TEST(ByteIo, ReadingPastTheEndIsBadForGood) {
+TEST(ByteIo, ReadingPastTheEndFailsPermanently) {
   const Bytes bytes = ByteWriter().number(7).take();
   ByteReader in(crdt::BytesView(bytes).substr(0, 7));
   EXPECT_EQ(in.number(), 0u);
   EXPECT_TRUE(in.bad());
   EXPECT_FALSE(in.at_end());
-  EXPECT_EQ(in.run(), "");
+  EXPECT_EQ(in.length_prefixed64(), "");
 }
 
-TEST(ByteIo, ARunThatClaimsMoreThanThereIsYieldsNothing) {
+TEST(ByteIo, ALengthPrefixBeyondTheInputFails) {
   const Bytes bytes = ByteWriter().number(std::numeric_limits<std::uint64_t>::max()).take() + "abc";
   ByteReader in(bytes);
-  EXPECT_EQ(in.run(), "");
+  EXPECT_EQ(in.length_prefixed64(), "");
   EXPECT_TRUE(in.bad());
 }
 
@@ -49,19 +49,19 @@ TEST(ByteIo, BytesLeftOverAreNotTheEnd) {
 
 // --- varints ---
 
-TEST(ByteIo, AShortRunSpendsOneByteOnItsLength) {
-  const Bytes bytes = ByteWriter().short_run("").short_run("abc").take();
+TEST(ByteIo, AShortStringHasAOneByteLengthPrefix) {
+  const Bytes bytes = ByteWriter().length_prefixed("").length_prefixed("abc").take();
   EXPECT_EQ(bytes.size(), 5u);
   ByteReader in(bytes);
-  EXPECT_EQ(in.short_run(), "");
-  EXPECT_EQ(in.short_run(), "abc");
+  EXPECT_EQ(in.length_prefixed(), "");
+  EXPECT_EQ(in.length_prefixed(), "abc");
   EXPECT_TRUE(in.at_end());
   ByteReader cut(crdt::BytesView(bytes).substr(1, 3));
-  EXPECT_EQ(cut.short_run(), "");
+  EXPECT_EQ(cut.length_prefixed(), "");
   EXPECT_TRUE(cut.bad());
 }
 
-RC_GTEST_PROP(ByteIo, EveryVarintComesBackAsItWas, (std::uint64_t number)) {
+RC_GTEST_PROP(ByteIo, VarintsRoundTrip, (std::uint64_t number)) {
   const std::uint64_t shifted = number >> *rc::gen::inRange(0, 64);
   const Bytes bytes = ByteWriter().varint(shifted).take();
   ByteReader in(bytes);
@@ -78,7 +78,7 @@ TEST(ByteIo, AVarintTakesAByteForEverySevenBits) {
   EXPECT_EQ(size(std::numeric_limits<std::uint64_t>::max()), 10u);
 }
 
-TEST(ByteIo, AVarintThatIsCutOrTooLongOrTooLargeIsBad) {
+TEST(ByteIo, RejectsTruncatedOverlongAndOverflowingVarints) {
   for (const Bytes& bytes : {Bytes(), Bytes("\x80"), Bytes("\x80\x00", 2), Bytes(10, '\xff'),
                              Bytes(9, '\xff') + '\x02'}) {
     ByteReader in(bytes);

@@ -17,7 +17,7 @@ using std::chrono::seconds;
 constexpr std::uint64_t kAllOnes = std::numeric_limits<std::uint64_t>::max();
 constexpr Ksuid kGreatest{std::numeric_limits<std::uint32_t>::max(), {kAllOnes, kAllOnes}};
 
-TEST(Ksuid, ReadsAndWritesThePublishedEnds) {
+TEST(Ksuid, MatchesThePublishedMinimumAndMaximum) {
   EXPECT_EQ(crdt::to_string(Ksuid{}), "000000000000000000000000000");
   EXPECT_EQ(crdt::to_string(kGreatest), "aWgEPTl1tmebfsQzFP4bxwgy80V");
   EXPECT_EQ(crdt::parse_ksuid("aWgEPTl1tmebfsQzFP4bxwgy80V").value(), kGreatest);
@@ -30,7 +30,7 @@ TEST(Ksuid, ReadsThePublishedExample) {
   EXPECT_EQ(id.seconds, 107'608'047u);
 }
 
-TEST(Ksuid, RefusesWhatIsNoKsuid) {
+TEST(Ksuid, RejectsInvalidInput) {
   EXPECT_FALSE(crdt::parse_ksuid(""));
   EXPECT_FALSE(crdt::parse_ksuid("00000000000000000000000000"));
   EXPECT_FALSE(crdt::parse_ksuid("00000000000000000000000000-"));
@@ -39,7 +39,7 @@ TEST(Ksuid, RefusesWhatIsNoKsuid) {
   EXPECT_FALSE(crdt::ksuid_from_bytes(crdt::Bytes(19, 'x')));
 }
 
-TEST(Ksuid, MovesTimesOutsideItsRangeToTheNearerEnd) {
+TEST(Ksuid, ClampsTimesToItsRange) {
   EXPECT_EQ(crdt::ksuid_at(WallTime{}, {}).seconds, 0u);
   EXPECT_EQ(crdt::ksuid_at(WallTime(seconds(9'000'000'000)), {}).seconds, kGreatest.seconds);
   const Ksuid id = crdt::ksuid_at(WallTime(microseconds(1'400'000'005'999'999)), {1, 2});
@@ -47,7 +47,7 @@ TEST(Ksuid, MovesTimesOutsideItsRangeToTheNearerEnd) {
   EXPECT_EQ(crdt::time_of(id), WallTime(seconds(1'400'000'005)));
 }
 
-TEST(KsuidLaw, TextAndBytesComeBackAndSortAsTheIdDoes) {
+TEST(KsuidLaw, TextAndBytesRoundTripAndPreserveOrder) {
   Ksuid last;
   for (std::uint64_t seed = 0; seed < kLawCases; ++seed) {
     SeededChoices choices(seed);

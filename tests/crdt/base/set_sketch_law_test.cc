@@ -41,7 +41,7 @@ struct Cost {
 };
 
 // Through the wire, some symbols at a time; what is found must be the difference.
-Cost expect_told_apart(const Sets& sets, std::size_t symbols_at_a_time, SymbolForm form) {
+Cost expect_difference_decoded(const Sets& sets, std::size_t symbols_at_a_time, SymbolForm form) {
   SymbolSource source({sets.theirs.begin(), sets.theirs.end()});
   SetDecoder decoder({sets.ours.begin(), sets.ours.end()}, form);
   Cost cost;
@@ -70,18 +70,18 @@ class SetSketchForms : public testing::TestWithParam<SymbolForm> {};
 INSTANTIATE_TEST_SUITE_P(SetSketch, SetSketchForms,
                          testing::Values(SymbolForm::kCounted, SymbolForm::kBare));
 
-TEST_P(SetSketchForms, TellsAnyTwoSetsApart) {
+TEST_P(SetSketchForms, DecodesTheDifferenceOfRandomSets) {
   crdt::Rng rng(tests::seed_of(1));
   for (int round = 0; round < 500; ++round) {
     const Sets sets = draw_sets(rng, rng.below(60), rng.below(30), rng.below(30));
-    expect_told_apart(sets, 1 + rng.below(8), GetParam());
+    expect_difference_decoded(sets, 1 + rng.below(8), GetParam());
   }
 }
 
-TEST_P(SetSketchForms, EqualSetsAreKnownByTheFirstSymbol) {
+TEST_P(SetSketchForms, EqualSetsNeedOneSymbol) {
   crdt::Rng rng(tests::seed_of(2));
-  EXPECT_EQ(expect_told_apart(draw_sets(rng, 1'000, 0, 0), 1, GetParam()).symbols, 1u);
-  EXPECT_EQ(expect_told_apart(Sets{}, 1, GetParam()).symbols, 1u);
+  EXPECT_EQ(expect_difference_decoded(draw_sets(rng, 1'000, 0, 0), 1, GetParam()).symbols, 1u);
+  EXPECT_EQ(expect_difference_decoded(Sets{}, 1, GetParam()).symbols, 1u);
 }
 
 // A document that differs is an item on either side.
@@ -89,7 +89,7 @@ TEST_P(SetSketchForms, AHundredOfAHundredThousandDifferingDocumentsCostAFewKilob
   crdt::Rng rng(tests::seed_of(3));
   std::size_t most = 0;
   for (int round = 0; round < 5; ++round) {
-    const Cost cost = expect_told_apart(draw_sets(rng, 99'900, 100, 100), 16, GetParam());
+    const Cost cost = expect_difference_decoded(draw_sets(rng, 99'900, 100, 100), 16, GetParam());
     EXPECT_LT(cost.symbols, 400u);  // Two for each item would be 400.
     most = std::max(most, cost.bytes);
   }
@@ -97,13 +97,13 @@ TEST_P(SetSketchForms, AHundredOfAHundredThousandDifferingDocumentsCostAFewKilob
   RecordProperty("octets_most", static_cast<int>(most));
 }
 
-TEST_P(SetSketchForms, AsManyAsASurveyNamesAreToldApart) {
+TEST_P(SetSketchForms, DecodesTheLargestDifferenceOfAReconciliation) {
   crdt::Rng rng(tests::seed_of(5));
   const Sets sets = draw_sets(rng, 20'000, 2'048, 2'048);
-  EXPECT_LT(expect_told_apart(sets, 512, GetParam()).symbols, 9'216u);
+  EXPECT_LT(expect_difference_decoded(sets, 512, GetParam()).symbols, 9'216u);
 }
 
-TEST(SetSketch, SymbolsThatAreCutOffOrTooManyAreRefused) {
+TEST(SetSketch, RejectsTruncatedOrTooManySymbols) {
   const crdt::Bytes bytes = encode(SymbolSource({1, 2, 3}).next(4));
   for (std::size_t size = 1; size < bytes.size(); ++size) {
     const auto symbols = crdt::decode_symbols(bytes.substr(0, size));
@@ -113,7 +113,7 @@ TEST(SetSketch, SymbolsThatAreCutOffOrTooManyAreRefused) {
 }
 
 // Whoever lies gets a wrong difference, never an endless loop.
-TEST_P(SetSketchForms, SymbolsOfALiarEnd) {
+TEST_P(SetSketchForms, DecodingTerminatesOnInvalidSymbols) {
   crdt::Rng rng(tests::seed_of(4));
   for (int round = 0; round < 200; ++round) {
     SetDecoder decoder({1, 2, 3}, GetParam());

@@ -25,7 +25,7 @@ using crdt::Dot;
 using crdt::Edit;
 using crdt::Fragment;
 using crdt::Leaf;
-using crdt::Rank;
+using crdt::LwwTimestamp;
 using crdt::Record;
 using crdt::VersionVector;
 
@@ -33,7 +33,7 @@ const crdt::ReplicaId kA{10};
 const crdt::ReplicaId kB{20};
 
 Leaf leaf(const Dot& dot, const std::string& path = "p") {
-  return Leaf{path, dot, Rank{-5}, {{1, 2}, "U1"}, "value"};
+  return Leaf{path, dot, LwwTimestamp{-5}, {{1, 2}, "U1"}, "value"};
 }
 
 // after {A:1}, advance {A:3, B:2}: something of each kind, all of it valid.
@@ -42,15 +42,15 @@ Delta sample_delta() {
   delta.after = {{kA, 1}};
   delta.advance = {{kA, 3}, {kB, 2}};
   delta.written = {leaf({kA, 2}), leaf({kA, 3}, "q"), leaf({kB, 1})};
-  delta.written[2].stamp.author = "U2";
+  delta.written[2].origin.author = "U2";
   delta.killed = {{kA, 1}, {crdt::ReplicaId{30}, 7}};
   return delta;
 }
 
 Fragment sample_fragment() {
   Fragment fragment;
-  fragment.asker = {{kA, 1}, {crdt::ReplicaId{5}, 4}};
-  fragment.context = {{kA, 3}, {kB, 2}};
+  fragment.requester = {{kA, 1}, {crdt::ReplicaId{5}, 4}};
+  fragment.version = {{kA, 3}, {kB, 2}};
   fragment.fresh = {leaf({kA, 2}), leaf({kB, 1})};
   fragment.kept = {{kA, 1}};
   return fragment;
@@ -66,7 +66,7 @@ std::string refusal(const Fragment& fragment) {
   return decoded ? "" : decoded.error().message;
 }
 
-TEST(Codec, EveryKindComesBackAsItWas) {
+TEST(Codec, EveryMessageTypeRoundTrips) {
   const Delta delta = sample_delta();
   EXPECT_EQ(crdt::decode_delta(crdt::encode(delta)).value(), delta);
   EXPECT_EQ(crdt::decode_delta(crdt::encode(Delta{})).value(), Delta{});
@@ -115,7 +115,7 @@ TEST(Codec, SurvivesEveryChangedByte) {
   EXPECT_GT(refused, encoded.size() * 20);
 }
 
-TEST(CodecLaw, RandomBytesNeverDoMoreThanFail) {
+TEST(CodecLaw, RandomBytesNeverCrashADecoder) {
   EXPECT_EQ(counterexample(kShrinkingCases,
                            [] {
                              const auto raw = *rc::gen::arbitrary<std::vector<std::uint8_t>>();
@@ -130,7 +130,7 @@ TEST(CodecLaw, RandomBytesNeverDoMoreThanFail) {
             "");
 }
 
-TEST(CodecLaw, EveryRecordAndGroupComesBackAsItWas) {
+TEST(CodecLaw, RecordsAndGroupsRoundTrip) {
   for (std::uint64_t seed = 0; seed < kLawCases; ++seed) {
     SeededChoices choices(seed);
     const auto any_bytes = [&](std::size_t most) {
@@ -143,14 +143,15 @@ TEST(CodecLaw, EveryRecordAndGroupComesBackAsItWas) {
     std::vector<Leaf> group;
     for (std::uint64_t i = choices.below(5); i > 0; --i) {
       const Dot dot{{1 + choices.below(3)}, i};
-      const Rank rank{static_cast<std::int64_t>(choices.below(1u << 30)) - (1 << 29)};
-      group.push_back({"p" + any_bytes(9), dot, rank, {{0, i / 2}, any_bytes(3)}, any_bytes(30)});
+      const LwwTimestamp timestamp{static_cast<std::int64_t>(choices.below(1u << 30)) - (1 << 29)};
+      group.push_back(
+          {"p" + any_bytes(9), dot, timestamp, {{0, i / 2}, any_bytes(3)}, any_bytes(30)});
     }
     ASSERT_EQ(crdt::decode_leaves(crdt::encode_leaves(group)).value(), group) << seed;
   }
 }
 
-TEST(Codec, RefusesADeltaThatIsNoInterval) {
+TEST(Codec, RejectsADeltaWithAnInconsistentInterval) {
   ASSERT_EQ(refusal(sample_delta()), "");
   const auto broken = [](const std::function<void(Delta&)>& change) {
     Delta delta = sample_delta();
@@ -184,7 +185,7 @@ TEST(Codec, RefusesAFragmentThatContradictsItself) {
   EXPECT_NE(broken([](Fragment& f) { f.kept = {{crdt::ReplicaId{5}, 1}}; }), "");
 }
 
-TEST(Codec, HoldsEachLeafToItsBounds) {
+TEST(Codec, EnforcesLeafSizeLimits) {
   const auto with = [](const std::function<void(Leaf&)>& change) {
     Delta delta = sample_delta();
     change(delta.written[0]);
@@ -195,13 +196,13 @@ TEST(Codec, HoldsEachLeafToItsBounds) {
   EXPECT_NE(with([](Leaf& l) { l.path.clear(); }), "");
   EXPECT_EQ(with([](Leaf& l) { l.value = Bytes(crdt::kValueBytesMax, 'v'); }), "");
   EXPECT_NE(with([](Leaf& l) { l.value = Bytes(crdt::kValueBytesMax + 1, 'v'); }), "");
-  EXPECT_EQ(with([](Leaf& l) { l.stamp.author = Bytes(crdt::kAuthorBytesMax, 'a'); }), "");
-  EXPECT_NE(with([](Leaf& l) { l.stamp.author = Bytes(crdt::kAuthorBytesMax + 1, 'a'); }), "");
+  EXPECT_EQ(with([](Leaf& l) { l.origin.author = Bytes(crdt::kAuthorBytesMax, 'a'); }), "");
+  EXPECT_NE(with([](Leaf& l) { l.origin.author = Bytes(crdt::kAuthorBytesMax + 1, 'a'); }), "");
 }
 
-TEST(Codec, HoldsEachMessageToItsBounds) {
+TEST(Codec, EnforcesMessageSizeLimits) {
   Fragment fragment;
-  fragment.asker = fragment.context = {{kA, crdt::kLeavesMax + 1}};
+  fragment.requester = fragment.version = {{kA, crdt::kLeavesMax + 1}};
   for (std::uint64_t i = 1; i <= crdt::kLeavesMax; ++i) fragment.kept.push_back({kA, i});
   EXPECT_EQ(refusal(fragment), "");
   fragment.kept.push_back({kA, crdt::kLeavesMax + 1});
@@ -229,7 +230,7 @@ Bytes forged(const std::function<void(typename Root::Builder)>& fill) {
   return Bytes(reinterpret_cast<const char*>(bytes.begin()), bytes.size());
 }
 
-TEST(Codec, RefusesNamesThatDoNotAscendOrAreNobodys) {
+TEST(Codec, RejectsUnsortedOrZeroReplicaIdsAndCounters) {
   using Names = std::vector<std::uint64_t>;
   const auto with = [](const Names& ids, const Names& entries) {
     return crdt::decode_version_vector(
@@ -252,7 +253,7 @@ TEST(Codec, RefusesNamesThatDoNotAscendOrAreNobodys) {
 }
 
 // A list of empty structs costs no bytes an element: the count alone must not cost memory or time.
-TEST(Codec, IsNotImpressedByALongListOfNothing) {
+TEST(Codec, RejectsALongListOfEmptyLeaves) {
   const Bytes bytes = forged<crdt::wire::Fragment>([](crdt::wire::Fragment::Builder out) {
     out.initNames().initReplicas(1).set(0, 1);
     out.initContext(1).set(0, 50'000);
@@ -293,7 +294,7 @@ TEST(Codec, RefusesAMessageThatIsMadeLargeByOverlappingPointers) {
 
 // --- stored leaves ---
 
-TEST(StoredLeaves, WhatIsCutOffOrGoesOnIsRefused) {
+TEST(StoredLeaves, RejectsTruncatedInputAndTrailingBytes) {
   const Bytes encoded = crdt::encode_leaves(std::vector{leaf({kA, 1}), leaf({kB, 300}, "p/q")});
   for (std::size_t size = 0; size < encoded.size(); ++size) {
     EXPECT_FALSE(crdt::decode_leaves(BytesView(encoded).substr(0, size))) << size;
@@ -302,7 +303,7 @@ TEST(StoredLeaves, WhatIsCutOffOrGoesOnIsRefused) {
 }
 
 // Most of a task's leaves come with its creation: it is said once who made it, when and where.
-TEST(StoredLeaves, WhatOneRequestWroteTakesLittleMoreThanItsPathsAndValues) {
+TEST(StoredLeaves, LeavesOfOneRequestShareTheirMetadata) {
   const Leaf first = leaf({kA, 1});
   Leaf second = first;
   second.dot.counter = 2;
@@ -314,18 +315,18 @@ TEST(StoredLeaves, WhatOneRequestWroteTakesLittleMoreThanItsPathsAndValues) {
 }
 
 // Peers are upgraded one by one, each with the store that it has.
-TEST(StoredLeaves, OfAStoreOfFormatFourAreRead) {
+TEST(StoredLeaves, ReadsStoreFormatFour) {
   std::vector<Leaf> group = {leaf({kA, 1}), leaf({kA, 2}, "p/q"), leaf({kB, 300}, "p/r")};
-  group[2].stamp.author = "U2";
+  group[2].origin.author = "U2";
   crdt::ByteWriter out;
   out.varint(group.size());
   std::size_t shared = 0;
   for (const Leaf& one : group) {
-    out.varint(shared).short_run(BytesView(one.path).substr(shared));
+    out.varint(shared).length_prefixed(BytesView(one.path).substr(shared));
     out.number(one.dot.replica.value).varint(one.dot.counter);
-    out.number(static_cast<std::uint64_t>(one.rank.micros));
-    out.number(one.stamp.request.high).number(one.stamp.request.low);
-    out.short_run(one.stamp.author).short_run(one.value);
+    out.number(static_cast<std::uint64_t>(one.timestamp.micros));
+    out.number(one.origin.request.high).number(one.origin.request.low);
+    out.length_prefixed(one.origin.author).length_prefixed(one.value);
     shared = one.path == "p" ? 1 : 2;
   }
   EXPECT_EQ(crdt::decode_leaves(out.take()).value(), group);
@@ -338,7 +339,7 @@ TEST(StoredLeaves, AFirstLeafThatRefersToOneBeforeItIsRefused) {
   EXPECT_FALSE(crdt::decode_leaves(encoded));
 }
 
-TEST(StoredLeaves, LeavesThatNoDocumentHoldsAreRefused) {
+TEST(StoredLeaves, RejectsInvalidLeaves) {
   const auto accepted = [](const Leaf& one) {
     return crdt::decode_leaves(crdt::encode_leaves({&one, 1})).has_value();
   };
@@ -352,11 +353,11 @@ TEST(StoredLeaves, LeavesThatNoDocumentHoldsAreRefused) {
   one.value = Bytes(crdt::kValueBytesMax + 1, 'v');
   EXPECT_FALSE(accepted(one));
   one = leaf({kA, 1});
-  one.stamp.author = Bytes(crdt::kAuthorBytesMax + 1, 'U');
+  one.origin.author = Bytes(crdt::kAuthorBytesMax + 1, 'U');
   EXPECT_FALSE(accepted(one));
 }
 
-TEST(StoredLeaves, AChangedByteNeverDoesMoreThanFailOrChangeOneLeaf) {
+TEST(StoredLeaves, AChangedByteIsRejectedOrYieldsValidLeaves) {
   const Bytes encoded = crdt::encode_leaves(std::vector{leaf({kA, 1}), leaf({kB, 300}, "p/q")});
   for (std::size_t i = 0; i < encoded.size(); ++i) {
     for (int change = 1; change < 256; ++change) {
@@ -369,7 +370,7 @@ TEST(StoredLeaves, AChangedByteNeverDoesMoreThanFailOrChangeOneLeaf) {
   }
 }
 
-TEST(Codec, NamesEachReplicaAndStampOnce) {
+TEST(Codec, EncodesEachReplicaIdAndOriginOnce) {
   CrdtPeer a(0);
   const auto size_of = [&](int fields) {
     const Delta delta = a.edit([&](Edit& edit) {

@@ -6,7 +6,7 @@
 #include <limits>
 
 #include "crdt/codec/codec.h"
-#include "crdt/document/handled_mark.h"
+#include "crdt/document/idempotency_marker.h"
 #include "tests/support/case_count.h"
 #include "tests/support/crdt/choices.h"
 #include "tests/support/property.h"
@@ -20,25 +20,25 @@ using crdt::ByteWriter;
 using crdt::Delta;
 using crdt::Dot;
 using crdt::Leaf;
-using crdt::Rank;
+using crdt::LwwTimestamp;
 using crdt::ReplicaId;
 
 // Both ends of one direction of a link.
-struct Line {
+struct CompactLink {
   crdt::SentNames sent;
-  crdt::ToldNames told;
-  crdt::HeardNames heard;
+  crdt::DefinedNames defined;
+  crdt::ReceivedNames received;
 
   Bytes written(const Delta& delta) {
     ByteWriter out;
     sent.begin_message();
     crdt::write_compact(out, delta, sent);
-    EXPECT_TRUE(heard.define(told.tell(sent)));
+    EXPECT_TRUE(received.define(defined.take_definitions(sent)));
     return out.take();
   }
   crdt::Result<Delta> read(const Bytes& bytes) {
     ByteReader in(bytes);
-    auto delta = crdt::read_compact(in, heard);
+    auto delta = crdt::read_compact(in, received);
     if (delta && !in.at_end()) return crdt::Error("bytes are left over");
     return delta;
   }
@@ -51,43 +51,43 @@ const ReplicaId kPeerC{0xc0c1c2c3c4c5c6c7};
 
 // As one `/ir 5 !done` of three writers makes it.
 Delta status_change(std::uint64_t counter) {
-  const crdt::Stamp stamp{{0x0123456789abcdef, counter}, "U002000000"};
+  const crdt::Origin origin{{0x0123456789abcdef, counter}, "U002000000"};
   Delta delta;
   delta.after = {{kPeerA, 120}, {kPeerB, counter}, {kPeerC, 118}};
   delta.advance = {{kPeerB, counter + 2}};
   delta.written = {
-      {"t/0123456789abcdef0123456789abcdef/status", {kPeerB, counter + 1}, {1}, stamp, "done"},
-      {crdt::handled_path(stamp.request), {kPeerB, counter + 2}, {1}, stamp, "12345678"}};
+      {"t/0123456789abcdef0123456789abcdef/status", {kPeerB, counter + 1}, {1}, origin, "done"},
+      {crdt::marker_path(origin.request), {kPeerB, counter + 2}, {1}, origin, "12345678"}};
   delta.killed = {{kPeerC, 77}};
   return delta;
 }
 
-TEST(CompactDelta, ComesBackAsItWas) {
-  Line line;
-  EXPECT_EQ(line.carry(Delta{}).value(), Delta{});
-  EXPECT_EQ(line.carry(status_change(9)).value(), status_change(9));
+TEST(CompactDelta, RoundTrips) {
+  CompactLink link;
+  EXPECT_EQ(link.carry(Delta{}).value(), Delta{});
+  EXPECT_EQ(link.carry(status_change(9)).value(), status_change(9));
 }
 
-TEST(CompactDelta, OnALinkThatKnowsItsNamesTakesAFewDozenBytesAndItsValues) {
-  Line line;
-  static_cast<void>(line.written(status_change(100)));
-  EXPECT_LE(line.written(status_change(102)).size(), 44 + 4 + 8u);
+TEST(CompactDelta, TakesAFewDozenBytesOnceItsNamesAreDefined) {
+  CompactLink link;
+  static_cast<void>(link.written(status_change(100)));
+  EXPECT_LE(link.written(status_change(102)).size(), 44 + 4 + 8u);
 }
 
 // The receiver derives it; a mark of another request in the same delta is spelt out.
-TEST(CompactDelta, AMarkUnderAnotherRequestsPathKeepsItsPath) {
-  Line line;
+TEST(CompactDelta, AMarkerUnderAnotherRequestsPathKeepsItsPath) {
+  CompactLink link;
   Delta delta = status_change(9);
-  delta.written[1].path = crdt::handled_path({1, 2});
-  EXPECT_EQ(line.carry(delta).value(), delta);
+  delta.written[1].path = crdt::marker_path({1, 2});
+  EXPECT_EQ(link.carry(delta).value(), delta);
 }
 
 // --- any delta that the codec accepts ---
 
-class Maker {
+class DeltaGenerator {
  public:
   // `spread`: from how many replicas, authors and entities names are drawn.
-  Maker(Choices& choices, std::uint64_t spread) : choices_(choices), spread_(spread) {}
+  DeltaGenerator(Choices& choices, std::uint64_t spread) : choices_(choices), spread_(spread) {}
 
   Delta delta() {
     Delta delta;
@@ -149,13 +149,13 @@ class Maker {
     const bool again = !delta.written.empty() && choices_.percent(60);
     Leaf leaf = again ? delta.written.back() : Leaf{};
     leaf.dot = dot;
-    if (!again) leaf.stamp = {{number(), number()}, name(crdt::kAuthorBytesMax)};
-    if (!again || choices_.percent(30)) leaf.rank = rank();
-    leaf.path = path(leaf.stamp);
+    if (!again) leaf.origin = {{number(), number()}, name(crdt::kAuthorBytesMax)};
+    if (!again || choices_.percent(30)) leaf.timestamp = timestamp();
+    leaf.path = path(leaf.origin);
     leaf.value = Bytes(below(20), static_cast<char>(below(256)));
     return leaf;
   }
-  Rank rank() {
+  LwwTimestamp timestamp() {
     switch (below(4)) {
       case 0:
         return {std::numeric_limits<std::int64_t>::min()};
@@ -165,10 +165,10 @@ class Maker {
         return {static_cast<std::int64_t>(number())};
     }
   }
-  std::string path(const crdt::Stamp& stamp) {
+  std::string path(const crdt::Origin& origin) {
     switch (below(5)) {
       case 0:
-        return crdt::handled_path(stamp.request);
+        return crdt::marker_path(origin.request);
       case 1:
         return "n" + name(40);
       case 2:
@@ -185,69 +185,69 @@ class Maker {
 };
 
 // A few ids on one link, and so many on another that its table overflows again and again.
-TEST(CompactDeltaLaw, WhatTheCodecAcceptsComesBackAsItWasHoweverLongTheLinkLives) {
+TEST(CompactDeltaLaw, ValidDeltasRoundTripOnALongLivedLink) {
   for (const std::uint64_t spread : {3, 20, 100'000}) {
-    Line line;
+    CompactLink link;
     for (std::uint64_t seed = 0; seed < kLawCases / 3; ++seed) {
       SeededChoices choices(seed);
-      const Delta delta = Maker(choices, spread).delta();
+      const Delta delta = DeltaGenerator(choices, spread).delta();
       ASSERT_EQ(crdt::fault_of(delta), nullptr) << seed;
-      const auto carried = line.carry(delta);
+      const auto carried = link.carry(delta);
       ASSERT_TRUE(carried) << "seed " << seed << ": " << carried.error().message;
       ASSERT_EQ(*carried, delta) << seed;
     }
   }
 }
 
-TEST(CompactDelta, MoreNamesThanATableHoldsAreSpeltOut) {
-  Line line;
+TEST(CompactDelta, NamesBeyondTheTableSizeAreSentAsLiterals) {
+  CompactLink link;
   Delta delta;
   for (std::uint64_t id = 1; id <= 3 * crdt::kNameSlots; ++id) delta.after.advance({id}, id);
   delta.advance = {{{1}, 2}};
   delta.written = {{"t/1/text", {{1}, 2}, {1}, {{1, 1}, "U1"}, "v"}};
-  for (int round = 0; round < 3; ++round) EXPECT_EQ(line.carry(delta).value(), delta);
-  EXPECT_EQ(line.carry(status_change(9)).value(), status_change(9));
+  for (int round = 0; round < 3; ++round) EXPECT_EQ(link.carry(delta).value(), delta);
+  EXPECT_EQ(link.carry(status_change(9)).value(), status_change(9));
 }
 
 // --- bytes that nobody honest sends ---
 
 // What is read obeys all the Laws of crdt/codec/codec.h: its own decoder takes it unchanged.
-void expect_lawful(const crdt::Result<Delta>& delta) {
+void expect_valid(const crdt::Result<Delta>& delta) {
   if (!delta) return;
-  const auto judged = crdt::decode_delta(crdt::encode(*delta));
-  ASSERT_TRUE(judged) << judged.error().message;
-  ASSERT_EQ(*judged, *delta);
+  const auto decoded = crdt::decode_delta(crdt::encode(*delta));
+  ASSERT_TRUE(decoded) << decoded.error().message;
+  ASSERT_EQ(*decoded, *delta);
 }
 
 TEST(CompactDelta, EveryTruncationIsRefused) {
-  Line line;
-  const Bytes whole = line.written(status_change(9));
+  CompactLink link;
+  const Bytes whole = link.written(status_change(9));
   for (std::size_t size = 0; size < whole.size(); ++size) {
-    EXPECT_FALSE(line.read(whole.substr(0, size))) << size;
+    EXPECT_FALSE(link.read(whole.substr(0, size))) << size;
   }
 }
 
-TEST(CompactDelta, EveryChangedByteIsRefusedOrStillLawful) {
-  Line line;
-  const Bytes whole = line.written(status_change(9));
+TEST(CompactDelta, EveryChangedByteIsRejectedOrStillValid) {
+  CompactLink link;
+  const Bytes whole = link.written(status_change(9));
   std::size_t refused = 0;
   for (std::size_t i = 0; i < whole.size(); ++i) {
     for (int change = 1; change < 256; ++change) {
       Bytes changed = whole;
       changed[i] = static_cast<char>(changed[i] ^ change);
-      const auto delta = line.read(changed);
+      const auto delta = link.read(changed);
       refused += !delta;
-      ASSERT_NO_FATAL_FAILURE(expect_lawful(delta)) << i << " ^ " << change;
+      ASSERT_NO_FATAL_FAILURE(expect_valid(delta)) << i << " ^ " << change;
     }
   }
   EXPECT_GT(refused, whole.size() * 20);
 }
 
-TEST(CompactDeltaLaw, MutationsOfAnyDeltaAreRefusedOrStillLawful) {
-  Line line;
+TEST(CompactDeltaLaw, MutatedDeltasAreRejectedOrStillValid) {
+  CompactLink link;
   for (std::uint64_t seed = 0; seed < kLawCases / 2; ++seed) {
     SeededChoices choices(seed);
-    Bytes bytes = line.written(Maker(choices, 5).delta());
+    Bytes bytes = link.written(DeltaGenerator(choices, 5).delta());
     for (std::uint64_t left = 1 + choices.below(3); left > 0 && !bytes.empty(); --left) {
       const std::size_t at = choices.below(bytes.size());
       switch (choices.below(3)) {
@@ -261,17 +261,17 @@ TEST(CompactDeltaLaw, MutationsOfAnyDeltaAreRefusedOrStillLawful) {
           bytes.insert(at, 1, static_cast<char>(choices.below(256)));
       }
     }
-    ASSERT_NO_FATAL_FAILURE(expect_lawful(line.read(bytes))) << seed;
+    ASSERT_NO_FATAL_FAILURE(expect_valid(link.read(bytes))) << seed;
   }
 }
 
-TEST(CompactDeltaLaw, RandomBytesAreRefusedOrLawful) {
+TEST(CompactDeltaLaw, RandomBytesAreRejectedOrValid) {
   EXPECT_EQ(counterexample(kShrinkingCases,
                            [] {
                              const auto bytes = *rc::gen::arbitrary<std::vector<std::uint8_t>>();
-                             Line line;
-                             static_cast<void>(line.written(status_change(9)));
-                             expect_lawful(line.read(Bytes(bytes.begin(), bytes.end())));
+                             CompactLink link;
+                             static_cast<void>(link.written(status_change(9)));
+                             expect_valid(link.read(Bytes(bytes.begin(), bytes.end())));
                            }),
             "");
 }
@@ -310,10 +310,10 @@ Bytes leaf_by_hand(char flags, const Bytes& author, const Bytes& group, const By
       .take();
 }
 
-TEST(CompactDelta, EachBoundHoldsForTheLastThatPassesAndTheFirstThatDoesNot) {
-  Line line;
+TEST(CompactDelta, EnforcesEachLimitExactly) {
+  CompactLink link;
   const Bytes id = crdt::big_endian(7);
-  const auto taken = [&](const Bytes& bytes) { return line.read(bytes).has_value(); };
+  const auto taken = [&](const Bytes& bytes) { return link.read(bytes).has_value(); };
   const Bytes good = leaf_by_hand(kNextDot, "U1", "t/1/", "text", "v");
   EXPECT_TRUE(taken(by_hand(id, 3, 1, good)));
   EXPECT_FALSE(taken(by_hand(id.substr(1), 3, 1, good)));         // An id of seven bytes,
@@ -335,28 +335,28 @@ TEST(CompactDelta, EachBoundHoldsForTheLastThatPassesAndTheFirstThatDoesNot) {
   EXPECT_FALSE(taken(leaf(0, 1, crdt::kValueBytesMax + 1)));
 }
 
-TEST(CompactDelta, AReferenceToWhatWasNeverToldIsRefused) {
-  Line told;
-  Line other;
-  const Bytes bytes = told.written(status_change(9));
-  EXPECT_TRUE(told.read(bytes));
+TEST(CompactDelta, RejectsAReferenceToAnUndefinedName) {
+  CompactLink defined;
+  CompactLink other;
+  const Bytes bytes = defined.written(status_change(9));
+  EXPECT_TRUE(defined.read(bytes));
   EXPECT_FALSE(other.read(bytes));
 }
 
 // A name that was told as one thing may be used as another, and is judged there.
-TEST(CompactDelta, AnAuthorIsNoReplicaId) {
-  Line line;
-  ASSERT_TRUE(line.heard.define(ByteWriter().varint(0).varint(2).bytes("U1").take()));
+TEST(CompactDelta, RejectsAnAuthorNameAsAReplicaId) {
+  CompactLink link;
+  ASSERT_TRUE(link.received.define(ByteWriter().varint(0).varint(2).bytes("U1").take()));
   const Bytes bytes =
       ByteWriter().varint(1).varint(2 * 0 + 1).varint(3).varint(1).varint(0).varint(0).take();
-  EXPECT_FALSE(line.read(bytes));
+  EXPECT_FALSE(link.read(bytes));
 }
 
-TEST(CompactDelta, CountsThatTheBytesCannotHoldAreRefusedBeforeAnythingIsRead) {
-  Line line;
-  EXPECT_FALSE(line.read(ByteWriter().varint(crdt::kReplicasMax).bytes("abc").take()));
-  EXPECT_FALSE(line.read(ByteWriter().varint(0).varint(crdt::kLeavesMax).take()));
-  EXPECT_FALSE(line.read(ByteWriter().varint(0).varint(0).varint(~std::uint64_t{0}).take()));
+TEST(CompactDelta, RejectsCountsThatExceedTheInput) {
+  CompactLink link;
+  EXPECT_FALSE(link.read(ByteWriter().varint(crdt::kReplicasMax).bytes("abc").take()));
+  EXPECT_FALSE(link.read(ByteWriter().varint(0).varint(crdt::kLeavesMax).take()));
+  EXPECT_FALSE(link.read(ByteWriter().varint(0).varint(0).varint(~std::uint64_t{0}).take()));
 }
 
 }  // namespace

@@ -15,19 +15,19 @@ using crdt::kNameSlots;
 class CompactNames : public testing::Test {
  protected:
   crdt::SentNames sent;
-  crdt::ToldNames told;
-  crdt::HeardNames heard;
+  crdt::DefinedNames defined;
+  crdt::ReceivedNames received;
 
   // One message that refers to `names`; the definitions it needed first.
   Bytes carry(const std::vector<std::string>& names) {
     sent.begin_message();
     ByteWriter out;
     for (const std::string& name : names) sent.refer(out, name);
-    const Bytes definitions = told.tell(sent);
-    EXPECT_TRUE(heard.define(definitions));
+    const Bytes definitions = defined.take_definitions(sent);
+    EXPECT_TRUE(received.define(definitions));
     const Bytes message = out.take();
     ByteReader in(message);
-    for (const std::string& name : names) EXPECT_EQ(heard.name(in), name);
+    for (const std::string& name : names) EXPECT_EQ(received.name(in), name);
     EXPECT_TRUE(in.at_end());
     size = message.size();
     return definitions;
@@ -38,23 +38,23 @@ class CompactNames : public testing::Test {
   std::size_t size = 0;  // Of the last message.
 };
 
-TEST_F(CompactNames, ALinkIsToldANameOnce) {
+TEST_F(CompactNames, ANameIsDefinedOncePerLink) {
   EXPECT_FALSE(carry({"alpha", "beta", "alpha"}).empty());
   EXPECT_TRUE(carry({"beta", "alpha"}).empty());
   EXPECT_EQ(size, 2u);
 }
 
-TEST_F(CompactNames, EachLinkIsToldForItself) {
+TEST_F(CompactNames, EachLinkGetsItsOwnDefinitions) {
   carry({"alpha"});
-  crdt::ToldNames other;
+  crdt::DefinedNames other;
   sent.begin_message();
   ByteWriter out;
   sent.refer(out, "alpha");
-  EXPECT_TRUE(told.tell(sent).empty());
-  EXPECT_FALSE(other.tell(sent).empty());
+  EXPECT_TRUE(defined.take_definitions(sent).empty());
+  EXPECT_FALSE(other.take_definitions(sent).empty());
 }
 
-TEST_F(CompactNames, WhatIsUsedIsKeptAndWhatWasUsedLongestAgoMakesRoom) {
+TEST_F(CompactNames, EvictsTheLeastRecentlyUsedName) {
   carry({"kept"});
   carry({"lost"});
   for (std::uint64_t i = 0; i < kNameSlots - 1; ++i) carry({numbered(i), "kept"});
@@ -62,7 +62,7 @@ TEST_F(CompactNames, WhatIsUsedIsKeptAndWhatWasUsedLongestAgoMakesRoom) {
   EXPECT_FALSE(carry({"lost"}).empty());
 }
 
-TEST_F(CompactNames, NoMessageTakesASlotThatItRefersToItself) {
+TEST_F(CompactNames, NeverEvictsANameOfTheCurrentMessage) {
   std::vector<std::string> names;
   for (std::uint64_t i = 0; i < kNameSlots + 100; ++i) names.push_back(numbered(i));
   carry(names);
@@ -70,13 +70,13 @@ TEST_F(CompactNames, NoMessageTakesASlotThatItRefersToItself) {
   EXPECT_FALSE(carry({names.back()}).empty());
 }
 
-TEST_F(CompactNames, ASlotThatChangedHandsIsToldAgain) {
+TEST_F(CompactNames, AReusedSlotIsDefinedAgain) {
   for (int round = 0; round < 3; ++round) {
     for (std::uint64_t i = 0; i <= kNameSlots; ++i) EXPECT_FALSE(carry({numbered(i)}).empty());
   }
 }
 
-TEST_F(CompactNames, VeryLongAndVeryShortNamesAreSpeltOut) {
+TEST_F(CompactNames, VeryLongAndVeryShortNamesAreSentAsLiterals) {
   EXPECT_FALSE(carry({std::string(kNameBytesMax, 'x')}).empty());
   EXPECT_TRUE(carry({std::string(kNameBytesMax + 1, 'x')}).empty());
   EXPECT_TRUE(carry({"", "x"}).empty());
@@ -89,31 +89,31 @@ Bytes definition(std::uint64_t slot, const Bytes& name) {
 }
 
 TEST_F(CompactNames, ATableNeverGrowsPastItsSlots) {
-  EXPECT_TRUE(heard.define(definition(kNameSlots - 1, "name")));
-  EXPECT_FALSE(heard.define(definition(kNameSlots, "name")));
-  EXPECT_FALSE(heard.define(definition(~std::uint64_t{0}, "name")));
+  EXPECT_TRUE(received.define(definition(kNameSlots - 1, "name")));
+  EXPECT_FALSE(received.define(definition(kNameSlots, "name")));
+  EXPECT_FALSE(received.define(definition(~std::uint64_t{0}, "name")));
 }
 
 TEST_F(CompactNames, NamesOutsideTheirBoundsAreRefused) {
-  EXPECT_TRUE(heard.define(definition(0, Bytes(kNameBytesMax, 'x'))));
-  EXPECT_FALSE(heard.define(definition(0, Bytes(kNameBytesMax + 1, 'x'))));
-  EXPECT_FALSE(heard.define(definition(0, "x")));
-  EXPECT_FALSE(heard.define(definition(0, "")));
+  EXPECT_TRUE(received.define(definition(0, Bytes(kNameBytesMax, 'x'))));
+  EXPECT_FALSE(received.define(definition(0, Bytes(kNameBytesMax + 1, 'x'))));
+  EXPECT_FALSE(received.define(definition(0, "x")));
+  EXPECT_FALSE(received.define(definition(0, "")));
 }
 
-TEST_F(CompactNames, DefinitionsThatAreCutAreRefused) {
+TEST_F(CompactNames, RejectsTruncatedDefinitions) {
   const Bytes whole = definition(300, "alpha");
   for (std::size_t length = 1; length < whole.size(); ++length) {
-    EXPECT_FALSE(heard.define(whole.substr(0, length))) << length;
+    EXPECT_FALSE(received.define(whole.substr(0, length))) << length;
   }
 }
 
 TEST_F(CompactNames, AReferenceToAnEmptySlotMakesTheReaderBad) {
-  ASSERT_TRUE(heard.define(definition(5, "alpha")));
+  ASSERT_TRUE(received.define(definition(5, "alpha")));
   for (const std::uint64_t slot : {std::uint64_t{4}, std::uint64_t{6}, ~std::uint64_t{0} / 2}) {
     const Bytes reference = ByteWriter().varint(2 * slot + 1).take();
     ByteReader in(reference);
-    EXPECT_EQ(heard.name(in), "");
+    EXPECT_EQ(received.name(in), "");
     EXPECT_TRUE(in.bad());
   }
 }

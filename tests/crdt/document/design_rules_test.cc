@@ -5,8 +5,8 @@
 #include <map>
 #include <set>
 
-#include "crdt/types/core_leaf.h"
 #include "crdt/types/counter.h"
+#include "crdt/types/entity.h"
 #include "crdt/types/remove_wins_set.h"
 #include "tests/support/crdt/crdt_peer.h"
 
@@ -39,7 +39,7 @@ struct NaiveReplica {
   std::set<Dot> known;
 };
 
-TEST(DesignRule, ADeltaWaitsForWhatItFollows) {
+TEST(DesignRule, ADeltaWaitsForItsCausalPredecessors) {
   CrdtPeer a(0), b(1);
   const Delta first = a.write("x", "1");
   const Delta second = a.write("x", "2");
@@ -59,23 +59,23 @@ TEST(DesignRule, ADeltaWaitsForWhatItFollows) {
   EXPECT_EQ(naive.live.size(), 2u);
 }
 
-TEST(DesignRule, AFragmentIsMergedOnlyWhereItsAskerIsCovered) {
+TEST(DesignRule, AFragmentIsMergedOnlyIfTheRequestersVersionIsCovered) {
   CrdtPeer a(0), b(1), c(2);
   b.take(a.write("x", "1"));
   a.write("y", "2");
-  const Fragment for_b = a.document.fragment(b.document.context());
+  const Fragment for_b = a.document.fragment(b.document.version());
 
   EXPECT_FALSE(c.document.merge(for_b).has_value());
   EXPECT_EQ(c.document, Document{});
 
   Fragment unchecked = for_b;
-  unchecked.asker = {};
+  unchecked.requester = {};
   ASSERT_TRUE(c.document.merge(unchecked).has_value());
-  EXPECT_EQ(c.document.context(), a.document.context());
+  EXPECT_EQ(c.document.version(), a.document.version());
   EXPECT_NE(c.document, a.document);  // x is lost for good, and no vector ever shows it.
 }
 
-TEST(DesignRule, WhatAFragmentBroughtIsForwardedAsAnInterval) {
+TEST(DesignRule, AMergedFragmentIsForwardedAsAnInterval) {
   CrdtPeer a(0), b(1), c(2), d(3);
   const Delta first = a.write("x", "1");
   c.take(first);
@@ -91,18 +91,18 @@ TEST(DesignRule, WhatAFragmentBroughtIsForwardedAsAnInterval) {
   Delta naive = interval;
   naive.after = {{a.id, 1}};
   EXPECT_EQ(d.take(naive), Applied::kApplied);
-  EXPECT_EQ(d.document.context(), a.document.context());
+  EXPECT_EQ(d.document.version(), a.document.version());
   EXPECT_EQ(d.values("x"), (Values{"1", "2"}));
 }
 
-TEST(DesignRule, AnIntervalDoesNotReviveWhatDiedHere) {
+TEST(DesignRule, AnIntervalDoesNotRestoreALocallyRemovedLeaf) {
   CrdtPeer a(0), b(1), c(2);
   const Delta first = a.write("x", "1");
   const Delta interval = *b.document.merge(a.document.fragment({}));
   c.take(first);
   c.remove("x");
   a.write("y", "2");
-  Delta longer = *b.document.merge(a.document.fragment(b.document.context()));
+  Delta longer = *b.document.merge(a.document.fragment(b.document.version()));
   longer.after = interval.after;  // Both intervals in one, as a batch.
   longer.written.insert(longer.written.begin(), interval.written[0]);
   EXPECT_EQ(c.take(longer), Applied::kApplied);
@@ -114,18 +114,18 @@ TEST(DesignRule, AnIntervalIsAppliedOnlyWhereItsStartIsCovered) {
   CrdtPeer a(0), b(1), c(2), d(3);
   b.take(a.write("x", "1"));
   a.write("y", "2");
-  const Delta interval = *b.document.merge(a.document.fragment(b.document.context()));
+  const Delta interval = *b.document.merge(a.document.fragment(b.document.version()));
   EXPECT_EQ(c.take(interval), Applied::kGap);
   EXPECT_EQ(c.document, Document{});
 
   Delta unchecked = interval;
   unchecked.after = {};
   EXPECT_EQ(d.take(unchecked), Applied::kApplied);
-  EXPECT_EQ(d.document.context(), a.document.context());
+  EXPECT_EQ(d.document.version(), a.document.version());
   EXPECT_TRUE(d.values("x").empty());  // Lost for good.
 }
 
-TEST(DesignRule, ACompressedDeltaNamesItsWritersOwnPast) {
+TEST(DesignRule, ACompressedDeltaKeepsItsWritersPreviousCounter) {
   CrdtPeer a(0), b(1), c(2);
   a.write("x", "1");
   const Delta second = a.write("y", "2");
@@ -135,7 +135,7 @@ TEST(DesignRule, ACompressedDeltaNamesItsWritersOwnPast) {
   Delta nameless = second;
   nameless.after = {};
   EXPECT_EQ(c.take(nameless), Applied::kApplied);
-  EXPECT_EQ(c.document.context(), a.document.context());
+  EXPECT_EQ(c.document.version(), a.document.version());
   EXPECT_NE(c.document, a.document);
 }
 
@@ -147,7 +147,7 @@ TEST(DesignRule, ARestoredStoreWritesUnderANewId) {
   CrdtPeer kept_id(0);
   kept_id.document = backup;
   kept_id.write("x", "after");
-  EXPECT_EQ(kept_id.document.context(), b.document.context());
+  EXPECT_EQ(kept_id.document.version(), b.document.version());
   EXPECT_NE(kept_id.document, b.document);  // One dot, two values: for ever.
 
   CrdtPeer new_id(5);
@@ -200,7 +200,7 @@ TEST(DesignRule, ARevocationIsNeverPurged) {
   EXPECT_TRUE(admins.contains(granting.document, "ann"));
 }
 
-TEST(DesignRule, ATaskExistsOnlyWithItsCoreLeaf) {
+TEST(DesignRule, ATaskExistsOnlyWithItsExistenceMarker) {
   CrdtPeer a(0), b(1);
   a.edit([](Edit& edit) {
     for (const char* field : {"core", "status", "text"}) {

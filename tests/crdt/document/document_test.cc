@@ -17,7 +17,7 @@ using crdt::Delta;
 using crdt::Document;
 using crdt::Dot;
 using crdt::Edit;
-using crdt::Rank;
+using crdt::LwwTimestamp;
 using crdt::VersionVector;
 using Values = std::vector<std::string>;
 
@@ -40,7 +40,7 @@ TEST(Document, KeepsConcurrentWritesAsSiblingsUntilOneSawBoth) {
   EXPECT_EQ(a.values("x"), Values{"green"});
 }
 
-TEST(Document, AnswersDuplicateAndGapWithoutATrace) {
+TEST(Document, ADuplicateOrAGapChangesNothing) {
   CrdtPeer a(0), b(1);
   const Delta first = a.write("x", "1");
   const Delta second = a.write("y", "2");
@@ -64,10 +64,10 @@ TEST(Document, TreatsAKilledDotThatItNeverSawAsAGap) {
   EXPECT_EQ(a.document, before);
 }
 
-TEST(Document, MintsADotForARemoveThatFindsNothing) {
+TEST(Document, RemovingAnAbsentPathUsesADot) {
   CrdtPeer a(0);
   a.remove("nothing");
-  EXPECT_EQ(a.document.context(), (VersionVector{{a.id, 1}}));
+  EXPECT_EQ(a.document.version(), (VersionVector{{a.id, 1}}));
   EXPECT_TRUE(a.document.leaves().empty());
 }
 
@@ -81,7 +81,7 @@ TEST(Document, CountsAVectorThatGrewWithoutAVisibleChangeAsAChange) {
   EXPECT_EQ(b.document, a.document);
 }
 
-TEST(Document, MergeReturnsTheIntervalItBrought) {
+TEST(Document, MergeReturnsTheAppliedInterval) {
   CrdtPeer a(0), b(1), c(2);
   const Delta old = a.write("x", "old");
   b.take(old);
@@ -89,7 +89,7 @@ TEST(Document, MergeReturnsTheIntervalItBrought) {
   a.write("x", "new");
   a.write("y", "short-lived");
   a.remove("y");
-  const VersionVector before = b.document.context();
+  const VersionVector before = b.document.version();
   const auto brought = b.document.merge(a.document.fragment(before));
   ASSERT_TRUE(brought.has_value());
   EXPECT_EQ(brought->after, before);
@@ -101,7 +101,7 @@ TEST(Document, MergeReturnsTheIntervalItBrought) {
   EXPECT_EQ(c.document, a.document);
 }
 
-TEST(Document, BringsNothingTwice) {
+TEST(Document, MergingAFragmentTwiceChangesNothing) {
   CrdtPeer a(0), b(1);
   a.write("x", "1");
   const auto fragment = a.document.fragment({});
@@ -122,10 +122,10 @@ TEST(Document, NamesTheGroupsThatADeltaChanged) {
   crdt::Touched touched;
   EXPECT_EQ(b.document.apply(delta, &touched), Applied::kApplied);
   EXPECT_EQ(touched.groups, (std::vector<std::string>{"n", "t/1"}));
-  EXPECT_EQ(touched.marks, std::vector<crdt::Dot>());
+  EXPECT_EQ(touched.markers, std::vector<crdt::Dot>());
 }
 
-TEST(Document, ShowsTheGreatestRankThenValueThenDot) {
+TEST(Document, TheWinnerHasTheGreatestTimestampThenValueThenDot) {
   CrdtPeer a(0), b(1);
   a.write("x", "late", 2);
   b.write("x", "zzz", 1);
@@ -147,44 +147,44 @@ TEST(Document, CopiesAreIndependent) {
   const Document kept = copy;
   a.write("x", "2");
   EXPECT_EQ(copy, kept);
-  Edit edit(copy, replica_id(1), {}, Rank{1});
+  Edit edit(copy, replica_id(1), {}, LwwTimestamp{1});
   edit.write("x", "3");
   EXPECT_EQ(copy.apply(edit.finish()), Applied::kApplied);
   EXPECT_EQ(copy.at("x").size(), 1u);
   EXPECT_EQ(kept.at("x")[0].value, "1");
 }
 
-TEST(Document, IsWhatItsStoredLeavesSay) {
+TEST(Document, CanBeRebuiltFromItsLeavesInAnyOrder) {
   CrdtPeer a(0), b(1);
   a.write("x", "1");
   b.write("x", "2");
   a.learn_from(b);
   std::vector<crdt::Leaf> leaves = a.document.leaves();
   std::swap(leaves[0], leaves[1]);
-  EXPECT_EQ(Document(a.document.context(), leaves), a.document);
+  EXPECT_EQ(Document(a.document.version(), leaves), a.document);
 }
 
 TEST(DocumentDeathTest, RefusesAStoredLeafThatItsVectorDoesNotCover) {
-  const crdt::Leaf leaf{"x", {replica_id(0), 1}, Rank{}, {}, "1"};
+  const crdt::Leaf leaf{"x", {replica_id(0), 1}, LwwTimestamp{}, {}, "1"};
   EXPECT_DEATH(Document(VersionVector{}, {leaf}), "CHECK");
 }
 
-TEST(Edit, RanksAWriteAboveWhatItReplaces) {
+TEST(Edit, AWriteGetsALaterTimestampThanTheLeafItReplaces) {
   CrdtPeer a(0);
   a.write("x", "1", 5);
   a.write("x", "2", 3);
-  EXPECT_EQ(a.document.at("x")[0].rank.micros, request_time(5) + 1);
+  EXPECT_EQ(a.document.at("x")[0].timestamp.micros, request_time(5) + 1);
   a.write("x", "3", 9);
-  EXPECT_EQ(a.document.at("x")[0].rank.micros, request_time(9));
+  EXPECT_EQ(a.document.at("x")[0].timestamp.micros, request_time(9));
 }
 
-TEST(Edit, ReplacesEvenTheGreatestRankThereIs) {
-  constexpr Rank kGreatest{std::numeric_limits<std::int64_t>::max()};
+TEST(Edit, ReplacesALeafWithTheMaximumTimestamp) {
+  constexpr LwwTimestamp kGreatest{std::numeric_limits<std::int64_t>::max()};
   CrdtPeer a(0);
-  a.edit([&](Edit& edit) { edit.write_ranked("x", "poison", kGreatest, {}); });
+  a.edit([&](Edit& edit) { edit.write_with_timestamp("x", "poison", kGreatest, {}); });
   a.write("x", "cure");
   EXPECT_EQ(a.values("x"), Values{"cure"});
-  EXPECT_EQ(a.document.at("x")[0].rank, kGreatest);
+  EXPECT_EQ(a.document.at("x")[0].timestamp, kGreatest);
 }
 
 TEST(Edit, LaterWritesReplaceEarlierOnesOfTheSameEvent) {
@@ -202,30 +202,30 @@ TEST(Edit, LaterWritesReplaceEarlierOnesOfTheSameEvent) {
   EXPECT_EQ(delta.written.size(), 1u);
 }
 
-TEST(Edit, KeepsTheRankAndAuthorThatARestoreHandsIn) {
+TEST(Edit, ARestoreKeepsTheGivenTimestampAndOrigin) {
   CrdtPeer a(0);
   a.write("x", "1", 5);
   const crdt::Leaf old = a.document.at("x")[0];
   a.remove("x");
-  a.edit([&](Edit& edit) { edit.write_ranked("x", old.value, old.rank, old.stamp); });
+  a.edit([&](Edit& edit) { edit.write_with_timestamp("x", old.value, old.timestamp, old.origin); });
   const crdt::Leaf& restored = a.document.at("x")[0];
-  EXPECT_EQ(restored.rank, old.rank);
-  EXPECT_EQ(restored.stamp, old.stamp);
+  EXPECT_EQ(restored.timestamp, old.timestamp);
+  EXPECT_EQ(restored.origin, old.origin);
   EXPECT_NE(restored.dot, old.dot);
 }
 
-std::vector<std::string> cores_of(const Document& document) {
-  std::vector<std::string> cores;
+std::vector<std::string> existence_markers_of(const Document& document) {
+  std::vector<std::string> markers;
   for (const auto* group : document.entities_numbered(0, 9)) {
-    for (const crdt::Leaf& core : document.at(group->first + "/core")) {
-      cores.push_back(group->first + " " + core.value);
+    for (const crdt::Leaf& marker : document.at(group->first + "/core")) {
+      markers.push_back(group->first + " " + marker.value);
     }
   }
-  std::sort(cores.begin(), cores.end());
-  return cores;
+  std::sort(markers.begin(), markers.end());
+  return markers;
 }
 
-TEST(Document, ListsTheCoreLeavesThatLiveAndNoOthers) {
+TEST(Document, ListsOnlyLiveExistenceMarkers) {
   CrdtPeer a(0), b(1);
   const Delta from_a = a.write("t/1/core", "7a");
   const Delta from_b = b.write("t/1/core", "8b");
@@ -236,26 +236,30 @@ TEST(Document, ListsTheCoreLeavesThatLiveAndNoOthers) {
   a.write("t/3/who/core", "U1");
   a.write("core", "x");
   const Values both{"t/1 7a", "t/1 8b", "t/2 9a"};
-  EXPECT_EQ(cores_of(a.document), both);
-  EXPECT_EQ(cores_of(Document(a.document)), both);
-  EXPECT_EQ(cores_of(Document(a.document.context(), a.document.leaves())), both);
+  EXPECT_EQ(existence_markers_of(a.document), both);
+  EXPECT_EQ(existence_markers_of(Document(a.document)), both);
+  EXPECT_EQ(existence_markers_of(Document(a.document.version(), a.document.leaves())), both);
   a.remove("t/1/core");
-  EXPECT_EQ(cores_of(a.document), Values{"t/2 9a"});
+  EXPECT_EQ(existence_markers_of(a.document), Values{"t/2 9a"});
   b.learn_from(a);
-  EXPECT_EQ(cores_of(b.document), Values{"t/2 9a"});
+  EXPECT_EQ(existence_markers_of(b.document), Values{"t/2 9a"});
 }
 
-TEST(Edit, AnyEditBeatsWhatACreateWrote) {
+TEST(Edit, AnyEditBeatsTheCreationTimestamp) {
   CrdtPeer a(0);
-  a.edit([](Edit& edit) { edit.write_ranked("x", "made", crdt::kLowestRank, edit.stamp()); }, 9);
+  a.edit(
+      [](Edit& edit) {
+        edit.write_with_timestamp("x", "made", crdt::kCreationTimestamp, edit.origin());
+      },
+      9);
   a.write("x", "edited", 1);
-  EXPECT_EQ(a.document.at("x")[0].rank.micros, request_time(1));
+  EXPECT_EQ(a.document.at("x")[0].timestamp.micros, request_time(1));
 }
 
 TEST(Edit, WithoutOperationsIsAnEmptyDelta) {
   CrdtPeer a(0);
   a.write("x", "1");
-  Edit edit(a.document, a.id, {}, Rank{1});
+  Edit edit(a.document, a.id, {}, LwwTimestamp{1});
   EXPECT_TRUE(edit.empty());
   EXPECT_EQ(edit.finish(), Delta{});
 }

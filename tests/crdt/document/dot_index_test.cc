@@ -18,7 +18,7 @@ Dot draw_dot() {
           *rc::gen::inRange<std::uint64_t>(1, 12)};
 }
 
-RC_GTEST_PROP(DotIndexLaw, HoldsWhatAnOrderedMapHolds, ()) {
+RC_GTEST_PROP(DotIndexLaw, BehavesLikeAnOrderedMap, ()) {
   DotIndex<std::uint64_t> index;
   std::map<Dot, std::uint64_t> model;
   const auto steps = *rc::gen::inRange(0, 60);
@@ -28,19 +28,19 @@ RC_GTEST_PROP(DotIndexLaw, HoldsWhatAnOrderedMapHolds, ()) {
       index.erase(dot);
       model.erase(dot);
     } else {
-      const auto place = *rc::gen::arbitrary<std::uint64_t>();
-      RC_ASSERT(index.insert(dot, place) == model.emplace(dot, place).second);
+      const auto location = *rc::gen::arbitrary<std::uint64_t>();
+      RC_ASSERT(index.insert(dot, location) == model.emplace(dot, location).second);
     }
   }
 
   std::vector<Dot> dots;
   index.append_dots(dots);
   std::vector<Dot> expected;
-  for (const auto& [dot, place] : model) {
+  for (const auto& [dot, location] : model) {
     expected.push_back(dot);
     const std::uint64_t* found = index.find(dot);
     RC_ASSERT(found != nullptr);
-    RC_ASSERT(*found == place);
+    RC_ASSERT(*found == location);
   }
   RC_ASSERT(dots == expected);
   RC_ASSERT(index.size() == model.size());

@@ -9,12 +9,12 @@ namespace {
 using crdt::Document;
 using crdt::ReplicaId;
 
-constexpr ReplicaId kRun{1};
-constexpr ReplicaId kAnew{9};
+constexpr ReplicaId kForkedEpoch{1};
+constexpr ReplicaId kReassignedEpoch{9};
 
 void write(Document& document, const std::string& path, const std::string& value,
-           ReplicaId run = kRun) {
-  crdt::Edit edit(document, run, {{0, 1}, "U1"}, {1});
+           ReplicaId epoch = kForkedEpoch) {
+  crdt::Edit edit(document, epoch, {{0, 1}, "U1"}, {1});
   edit.write(path, value);
   document.apply(edit.finish());
 }
@@ -33,22 +33,23 @@ struct Fork : testing::Test {
   Document after;   // what was written since.
 };
 
-TEST_F(Fork, IsSeenWhereOneDotIsTwoValues) {
-  EXPECT_TRUE(crdt::forked(after, before.fragment(shared.context()), kRun, 1));
-  EXPECT_TRUE(crdt::forked(before, after.fragment(shared.context()), kRun, 1));  // It knows more.
+TEST_F(Fork, IsDetectedIfOneDotHasTwoValues) {
+  EXPECT_TRUE(crdt::forked(after, before.fragment(shared.version()), kForkedEpoch, 1));
+  EXPECT_TRUE(
+      crdt::forked(before, after.fragment(shared.version()), kForkedEpoch, 1));  // It knows more.
 }
 
-TEST_F(Fork, IsNoneWhereAPeerHoldsTheSameOrLess) {
-  EXPECT_FALSE(crdt::forked(after, after.fragment(shared.context()), kRun, 1));
-  EXPECT_FALSE(crdt::forked(after, shared.fragment(shared.context()), kRun, 1));
+TEST_F(Fork, IsNotReportedIfThePeerHasTheSameOrOlderState) {
+  EXPECT_FALSE(crdt::forked(after, after.fragment(shared.version()), kForkedEpoch, 1));
+  EXPECT_FALSE(crdt::forked(after, shared.fragment(shared.version()), kForkedEpoch, 1));
 }
 
-TEST_F(Fork, TakenApartMergesWithoutALoss) {
-  Document apart = crdt::ascribed(after, kRun, 1, kAnew);
-  EXPECT_EQ(apart.context().of(kRun), 1u);
-  EXPECT_EQ(apart.context().of(kAnew), 2u);
-  ASSERT_TRUE(apart.merge(before.fragment(apart.context())));
-  ASSERT_TRUE(before.merge(apart.fragment(before.context())));
+TEST_F(Fork, BothHistoriesSurviveAfterReassigningDots) {
+  Document apart = crdt::reassign_dots(after, kForkedEpoch, 1, kReassignedEpoch);
+  EXPECT_EQ(apart.version().of(kForkedEpoch), 1u);
+  EXPECT_EQ(apart.version().of(kReassignedEpoch), 2u);
+  ASSERT_TRUE(apart.merge(before.fragment(apart.version())));
+  ASSERT_TRUE(before.merge(apart.fragment(before.version())));
   EXPECT_EQ(apart, before);
   EXPECT_EQ(apart.winner("t/1/text")->value, "lost");
   EXPECT_EQ(apart.winner("t/2/text")->value, "since");

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "crdt/types/add_wins_set.h"
-#include "crdt/types/core_leaf.h"
+#include "crdt/types/entity.h"
 #include "tests/support/crdt/crdt_peer.h"
 
 namespace tests {
@@ -40,7 +40,7 @@ TEST(HistoricBug, RiakDt82PresentOnBothSidesIsNotPresent) {
 
 // basho/riak_dt #90: many fields of one event shared a dot, and the merge took the dot for the key,
 // so fields of one event were mistaken for each other.
-TEST(HistoricBug, RiakDt90FieldsOfOneEventAreToldApart) {
+TEST(HistoricBug, RiakDt90FieldsOfOneEventHaveDistinctDots) {
   CrdtPeer a(0), b(1);
   const Delta both = a.edit([](Edit& edit) {
     edit.write("f/one", "1");
@@ -112,7 +112,7 @@ TEST(HistoricBug, CrSqlite299DeleteAndReinsertCommuteCellByCell) {
   CrdtPeer a(0), b(1);
   const auto insert = [](const std::string& text) {
     return [text](Edit& edit) {
-      edit.write(crdt::core_path("t", "row"), "core");
+      edit.write(crdt::existence_path("t", "row"), "core");
       edit.write(crdt::field_path("t", "row", "text"), text);
       edit.write(crdt::field_path("t", "row", "status"), "open");
     };
@@ -136,10 +136,10 @@ TEST(HistoricBug, CrSqlite299DeleteAndReinsertCommuteCellByCell) {
 }
 
 // The same report, other half: a delete beside an edit must not depend on who arrives first.
-TEST(HistoricBug, CrSqlite299DeleteBesideAnEditCommutes) {
+TEST(HistoricBug, CrSqlite299ConcurrentDeleteAndEditCommute) {
   CrdtPeer a(0), b(1), c(2), d(3);
   const Delta inserted = a.edit([](Edit& edit) {
-    edit.write(crdt::core_path("t", "row"), "core");
+    edit.write(crdt::existence_path("t", "row"), "core");
     edit.write(crdt::field_path("t", "row", "text"), "x");
   });
   b.take(inserted);
@@ -183,7 +183,7 @@ TEST(HistoricBug, RiakDt99ARemoveThatOvertookItsAddOutlivesTheEntry) {
 
 // basho/riak_dt #53, #92, #93: two replicas agreed that an entry was removed and forgot it, while
 // a third changed it. That brought back what had been removed.
-TEST(HistoricBug, RiakDt53AnUpdateBesideAnAgreedRemoveBringsBackNothingOld) {
+TEST(HistoricBug, RiakDt53AConcurrentUpdateDoesNotUndoARemove) {
   const crdt::AddWinsSet set("s");
   CrdtPeer a(0), b(1), c(2);
   c.take(a.edit([&](Edit& edit) { set.add(edit, "old"); }));
@@ -210,7 +210,7 @@ TEST(HistoricBug, RiakCore613AValueStaysReplacedHoweverManyWritersFollow) {
   all.learn_from(first);
   first.learn_from(all);
   EXPECT_EQ(all.values("x"), Values{"200"});
-  EXPECT_EQ(all.document.context().entries().size(), 200u);
+  EXPECT_EQ(all.document.version().entries().size(), 200u);
   EXPECT_EQ(first.document, all.document);
 }
 
@@ -231,7 +231,7 @@ TEST(HistoricBug, CrSqlite405WritingMuchElsewhereWinsNoField) {
   CrdtPeer busy(0), quiet(1);
   for (int i = 0; i < 100; ++i) busy.write("elsewhere", "v");
   const Delta blind = busy.write("x", "earlier");
-  EXPECT_EQ(blind.written[0].rank, CrdtPeer(2).write("x", "earlier").written[0].rank);
+  EXPECT_EQ(blind.written[0].timestamp, CrdtPeer(2).write("x", "earlier").written[0].timestamp);
   quiet.write("x", "later", 2);
   busy.learn_from(quiet);
   ASSERT_EQ(busy.values("x").size(), 2u);

@@ -31,7 +31,7 @@ TEST_P(ScheduleLaw, HoldsInEveryShrinkableSchedule) {
 INSTANTIATE_TEST_SUITE_P(EveryType, ScheduleLaw,
                          testing::Values(&kDocumentSubject, &kMvRegisterSubject,
                                          &kAddWinsSetSubject, &kRemoveWinsSetSubject,
-                                         &kCounterSubject, &kHandledSetSubject, &kCoreLeafSubject),
+                                         &kCounterSubject, &kIdempotencySubject, &kEntitySubject),
                          [](const auto& info) { return std::string(info.param->name); });
 
 }  // namespace

@@ -29,7 +29,7 @@ class SmallScope : public testing::TestWithParam<const Subject*> {};
 TEST_P(SmallScope, HoldsInEveryState) {
   const Subject& subject = *GetParam();
   for (const Scope& scope : kScopes) {
-    Searched searched;
+    SearchResult searched;
     ASSERT_NO_THROW(searched = search(subject, scope));
     std::printf(
         "%s: 3 replicas, %d operations each, %s, at most %d of 6 fragments in flight at once: "
@@ -46,7 +46,7 @@ TEST_P(SmallScope, HoldsInEveryState) {
 INSTANTIATE_TEST_SUITE_P(EveryType, SmallScope,
                          testing::Values(&kDocumentSubject, &kMvRegisterSubject,
                                          &kAddWinsSetSubject, &kRemoveWinsSetSubject,
-                                         &kCounterSubject, &kHandledSetSubject, &kCoreLeafSubject),
+                                         &kCounterSubject, &kIdempotencySubject, &kEntitySubject),
                          [](const auto& info) { return std::string(info.param->name); });
 
 }  // namespace

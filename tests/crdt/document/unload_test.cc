@@ -9,8 +9,8 @@
 
 #include "crdt/document/document.h"
 #include "crdt/document/path.h"
-#include "crdt/types/core_leaf.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/types/entity.h"
+#include "crdt/types/idempotency.h"
 #include "tests/support/crdt/crdt_peer.h"
 
 namespace tests {
@@ -25,11 +25,11 @@ struct BackedDocument final : crdt::RowSource {
     return groups[std::string(name)];
   }
 
-  std::vector<crdt::HandledMark> read_marks() override {
-    ++mark_reads;
-    std::vector<crdt::HandledMark> all;
-    all.reserve(marks.size());
-    for (const auto& [dot, mark] : marks) all.push_back(mark);
+  std::vector<crdt::IdempotencyMarker> read_markers() override {
+    ++marker_reads;
+    std::vector<crdt::IdempotencyMarker> all;
+    all.reserve(markers.size());
+    for (const auto& [dot, marker] : markers) all.push_back(marker);
     return all;
   }
 
@@ -40,31 +40,31 @@ struct BackedDocument final : crdt::RowSource {
       const auto* group = document.find_group(name);
       groups[name] = group == nullptr ? std::vector<crdt::Leaf>() : group->second;
     }
-    for (const crdt::Dot& dot : touched.marks) {
-      const auto mark = document.marks().find(dot);
-      marks.erase(dot);
-      if (mark) marks.emplace(dot, *mark);
+    for (const crdt::Dot& dot : touched.markers) {
+      const auto marker = document.markers().find(dot);
+      markers.erase(dot);
+      if (marker) markers.emplace(dot, *marker);
     }
     return applied;
   }
 
   void unload() {
     document.unload(*this);
-    group_reads = mark_reads = 0;
+    group_reads = marker_reads = 0;
   }
 
   crdt::Document document;
   std::map<std::string, std::vector<crdt::Leaf>> groups;
-  std::map<crdt::Dot, crdt::HandledMark> marks;
+  std::map<crdt::Dot, crdt::IdempotencyMarker> markers;
   int group_reads = 0;
-  int mark_reads = 0;
+  int marker_reads = 0;
 };
 
 void add_numbered_task(crdt::Edit& edit, int number) {
   const std::string id = std::to_string(number);
-  edit.write(crdt::core_path("t", id), id + "a");
+  edit.write(crdt::existence_path("t", id), id + "a");
   edit.write(crdt::field_path("t", id, "text"), "check the disks");
-  crdt::add_handled(edit);
+  crdt::add_marker(edit);
 }
 
 class UnloadedDocument : public testing::Test {
@@ -96,13 +96,13 @@ TEST_F(UnloadedDocument, TakesLessThanATenthOfTheMemory) {
 
 TEST_F(UnloadedDocument, ReadsNothingToAddATask) {
   crdt::Edit edit = next_edit();
-  EXPECT_FALSE(crdt::is_handled(backed.document, edit.stamp().request));
+  EXPECT_FALSE(crdt::is_handled(backed.document, edit.origin().request));
   EXPECT_EQ(crdt::last_handled(backed.document), crdt::last_handled(peer.document));
   EXPECT_EQ(backed.document.winner("i/title")->value, "Checkout is down");
   add_numbered_task(edit, kTasks + 1);
-  EXPECT_EQ(crdt::expire_handled(edit, edit.time()), 0U);
+  EXPECT_EQ(crdt::expire_markers(edit, edit.time()), 0U);
   EXPECT_EQ(backed.apply(edit.finish()), crdt::Applied::kApplied);
-  EXPECT_EQ(backed.group_reads + backed.mark_reads, 0);
+  EXPECT_EQ(backed.group_reads + backed.marker_reads, 0);
 }
 
 TEST_F(UnloadedDocument, ReadsOneRowToFindATaskByNumber) {
@@ -110,13 +110,13 @@ TEST_F(UnloadedDocument, ReadsOneRowToFindATaskByNumber) {
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(*found.front(), *peer.document.find_group("t/42"));
   EXPECT_EQ(backed.group_reads, 1);
-  EXPECT_EQ(backed.mark_reads, 0);
+  EXPECT_EQ(backed.marker_reads, 0);
 }
 
 TEST_F(UnloadedDocument, ReadsOneRowToApplyAnotherPeersChangeToATask) {
   backed.apply(peer.write("t/7/text", "replace the disks"));
   EXPECT_EQ(backed.group_reads, 1);
-  EXPECT_EQ(backed.mark_reads, 0);
+  EXPECT_EQ(backed.marker_reads, 0);
   EXPECT_EQ(backed.document, peer.document);
 }
 
@@ -134,9 +134,9 @@ TEST_F(UnloadedDocument, ThrowsInsteadOfSendingAFragmentThatLacksALeaf) {
   EXPECT_THROW(std::ignore = backed.document.fragment({}), crdt::UnreadableRow);
 }
 
-TEST_F(UnloadedDocument, ThrowsIfAMarkIsMissing) {
-  backed.marks.erase(backed.marks.begin());
-  EXPECT_THROW(std::ignore = backed.document.marks().all(), crdt::UnreadableRow);
+TEST_F(UnloadedDocument, ThrowsIfAMarkerIsMissing) {
+  backed.markers.erase(backed.markers.begin());
+  EXPECT_THROW(std::ignore = backed.document.markers().all(), crdt::UnreadableRow);
 }
 
 void edit_at_random(crdt::Edit& edit) {
@@ -144,24 +144,24 @@ void edit_at_random(crdt::Edit& edit) {
   const std::string value = std::to_string(*rc::gen::inRange(0, 4));
   switch (*rc::gen::inRange(0, 6)) {
     case 0:
-      edit.write(crdt::core_path("t", id), value);
+      edit.write(crdt::existence_path("t", id), value);
       break;
     case 1:
       edit.write(crdt::field_path("t", id, "text"), value);
       break;
     case 2:
-      edit.remove(crdt::core_path("t", id));
+      edit.remove(crdt::existence_path("t", id));
       break;
     case 3:
       crdt::purge_entity(edit, "t", id);
       break;
     case 4:
-      crdt::expire_handled(edit, {edit.time().micros + crdt::kHandledMicros});
+      crdt::expire_markers(edit, {edit.time().micros + crdt::kMarkerLifetimeMicros});
       break;
     default:
       edit.write("i/" + id, value);
   }
-  crdt::add_handled(edit);
+  crdt::add_marker(edit);
 }
 
 std::vector<crdt::Document::NamedGroup> numbered_groups(const crdt::Document& document,
@@ -201,11 +201,11 @@ RC_GTEST_PROP(Unload, NeverChangesWhatADocumentDoes, ()) {
   backed.unload();
   RC_ASSERT(backed.document == whole.document);
   // The index is the same as one built from scratch.
-  const crdt::Document rebuilt(whole.document.context(), whole.document.leaves());
+  const crdt::Document rebuilt(whole.document.version(), whole.document.leaves());
   for (std::uint32_t number = 0; number < 4; ++number) {
     RC_ASSERT(numbered_groups(rebuilt, number) == numbered_groups(whole.document, number));
   }
-  RC_ASSERT(rebuilt.marks().oldest() == whole.document.marks().oldest());
+  RC_ASSERT(rebuilt.markers().oldest() == whole.document.markers().oldest());
 }
 
 }  // namespace

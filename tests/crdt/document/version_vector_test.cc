@@ -12,9 +12,9 @@ using crdt::Dot;
 using crdt::ReplicaId;
 using crdt::VersionVector;
 
-constexpr ReplicaId kRunA{1};
-constexpr ReplicaId kRunB{2};
-constexpr ReplicaId kRunC{3};
+constexpr ReplicaId kEpochA{1};
+constexpr ReplicaId kEpochB{2};
+constexpr ReplicaId kEpochC{3};
 
 // Counters 0 to 3 of five replicas: small enough that vectors meet.
 VersionVector any_vector() {
@@ -31,28 +31,28 @@ VersionVector joined(VersionVector a, const VersionVector& b) {
 }
 
 TEST(VersionVector, CoversADotOnlyUpToItsCounter) {
-  const VersionVector vector{{kRunB, 2}};
-  EXPECT_TRUE(vector.covers(Dot{kRunB, 2}));
-  EXPECT_FALSE(vector.covers(Dot{kRunB, 3}));
-  EXPECT_FALSE(vector.covers(Dot{kRunA, 1}));
-  EXPECT_EQ(vector.of(kRunC), 0u);
+  const VersionVector vector{{kEpochB, 2}};
+  EXPECT_TRUE(vector.covers(Dot{kEpochB, 2}));
+  EXPECT_FALSE(vector.covers(Dot{kEpochB, 3}));
+  EXPECT_FALSE(vector.covers(Dot{kEpochA, 1}));
+  EXPECT_EQ(vector.of(kEpochC), 0u);
 }
 
 TEST(VersionVector, HoldsNoZeroAndSortsItsEntries) {
-  const VersionVector vector{{kRunC, 1}, {kRunB, 0}, {kRunA, 4}};
-  EXPECT_EQ(vector.entries(), (std::vector<VersionVector::Entry>{{kRunA, 4}, {kRunC, 1}}));
+  const VersionVector vector{{kEpochC, 1}, {kEpochB, 0}, {kEpochA, 4}};
+  EXPECT_EQ(vector.entries(), (std::vector<VersionVector::Entry>{{kEpochA, 4}, {kEpochC, 1}}));
 }
 
-TEST(VersionVector, SaysWhetherAJoinRaisedAnything) {
-  VersionVector vector{{kRunA, 2}};
-  EXPECT_FALSE(vector.join({{kRunA, 1}}));
-  EXPECT_TRUE(vector.join({{kRunA, 1}, {kRunB, 1}}));
-  EXPECT_EQ(vector, (VersionVector{{kRunA, 2}, {kRunB, 1}}));
+TEST(VersionVector, JoinReportsWhetherAnEntryGrew) {
+  VersionVector vector{{kEpochA, 2}};
+  EXPECT_FALSE(vector.join({{kEpochA, 1}}));
+  EXPECT_TRUE(vector.join({{kEpochA, 1}, {kEpochB, 1}}));
+  EXPECT_EQ(vector, (VersionVector{{kEpochA, 2}, {kEpochB, 1}}));
 }
 
 TEST(VersionVectorDeathTest, NeverShrinks) {
-  VersionVector vector{{kRunA, 2}};
-  EXPECT_DEATH(vector.advance(kRunA, 1), "CHECK");
+  VersionVector vector{{kEpochA, 2}};
+  EXPECT_DEATH(vector.advance(kEpochA, 1), "CHECK");
 }
 
 TEST(VersionVectorLaw, JoinIsTheLeastUpperBound) {
@@ -71,7 +71,7 @@ TEST(VersionVectorLaw, JoinIsTheLeastUpperBound) {
             "");
 }
 
-TEST(VersionVectorLaw, WhatIsAheadIsExactlyWhatAJoinLacks) {
+TEST(VersionVectorLaw, AheadOfReturnsExactlyTheEntriesThatAJoinRaises) {
   EXPECT_EQ(counterexample(kShrinkingCases,
                            [] {
                              const VersionVector a = any_vector();

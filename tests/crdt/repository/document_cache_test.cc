@@ -12,7 +12,7 @@
 #include "crdt/document/edit.h"
 #include "crdt/repository/keyspace.h"
 #include "crdt/repository/repository.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "node/engine/memory_store.h"
 
 namespace {
@@ -54,7 +54,7 @@ class DocumentCaching : public testing::Test {
     repository = std::make_unique<crdt::Repository>(nullptr, nullptr, kLimits);
     repository->use(txn);
     EXPECT_TRUE(repository->open());
-    repository->begin_run({++epochs});
+    repository->begin_epoch({++epochs});
   }
 
   const crdt::Document& at(const std::string& key) { return *repository->document(key).value(); }
@@ -62,7 +62,7 @@ class DocumentCaching : public testing::Test {
   void write(const std::string& key, const std::string& path, const std::string& value) {
     crdt::Edit edit(at(key), {epochs}, {{0, ++requests}, "U1"}, {1});
     edit.write(path, value);
-    crdt::add_handled(edit);
+    crdt::add_marker(edit);
     EXPECT_EQ(repository->apply({{{key, edit.finish()}}, {}})->applied, crdt::Applied::kApplied);
   }
 
@@ -79,7 +79,7 @@ class DocumentCaching : public testing::Test {
   }
 
   // Only a cached document remembers the version after its last write.
-  bool is_cached(const std::string& key) { return !repository->previous_context(key).empty(); }
+  bool is_cached(const std::string& key) { return !repository->previous_version(key).empty(); }
 
   node::MemoryStore store;
   RowCounter txn{store.begin()};
@@ -154,7 +154,7 @@ TEST_F(DocumentCaching, ACorruptUnloadedRowThrowsAndANewRepositoryReportsIt) {
   use_other_documents();
   txn.put(crdt::keyspace::document_group("k", "t/3"), "rubbish");
   EXPECT_THROW(std::ignore = repository->fragment("k", {}), crdt::UnreadableRow);
-  EXPECT_THROW(std::ignore = repository->walk(1000), crdt::UnreadableRow);
+  EXPECT_THROW(std::ignore = repository->scrub(1000), crdt::UnreadableRow);
   EXPECT_THROW(std::ignore = at("k").at("t/3/core"), crdt::UnreadableRow);
   reopen();
   EXPECT_FALSE(repository->document("k"));

@@ -11,7 +11,7 @@ namespace {
 
 using namespace crdt::keyspace;
 
-TEST(Keyspace, NoDocumentsRowsReachIntoAnothers) {
+TEST(Keyspace, RowRangesOfDocumentsDoNotOverlap) {
   const std::vector<std::string> keys{"a", "a/b", "a\1", "aa", "b", "channel/T/C", "channel/T/C1"};
   for (const std::string& key : keys) {
     for (const std::string& other : keys) {
@@ -24,7 +24,7 @@ TEST(Keyspace, NoDocumentsRowsReachIntoAnothers) {
   }
 }
 
-TEST(Keyspace, ADocumentsHeaderLiesInsideItAndIsNoGroup) {
+TEST(Keyspace, TheHeaderIsInItsDocumentsRangeAndCollidesWithNoGroup) {
   EXPECT_LT(document_begin("k"), document_header("k"));
   EXPECT_LT(document_header("k"), document_end("k"));
   for (const std::string path : {"h0//", "h0//x", "h0/"}) {
@@ -32,21 +32,21 @@ TEST(Keyspace, ADocumentsHeaderLiesInsideItAndIsNoGroup) {
   }
 }
 
-TEST(Keyspace, ADocumentsHeaderLiesBetweenTheHandledMarksAndTheTasks) {
+TEST(Keyspace, TheHeaderSortsBetweenMarkersAndTasks) {
   EXPECT_LT(document_group("k", "h/ffffffff"), document_header("k"));
   EXPECT_LT(document_header("k"), document_group("k", "n"));
   EXPECT_LT(document_header("k"), document_group("k", "t/0"));
 }
 
-TEST(Keyspace, AMarksRowLiesBeforeTheHeaderInTheOrderOfDotsAndIsNoGroup) {
+TEST(Keyspace, MarkerRowsSortByDotBeforeTheHeaderAndCollideWithNoGroup) {
   const crdt::Dot dot{crdt::ReplicaId{0x2f002f}, 0x2f};
-  EXPECT_LT(document_begin("k"), document_mark("k", {crdt::ReplicaId{1}, 1}));
-  EXPECT_LT(document_mark("k", {dot.replica, 255}), document_mark("k", {dot.replica, 256}));
-  EXPECT_LT(document_mark("k", {crdt::ReplicaId{~std::uint64_t{0}}, 1}), document_header("k"));
-  EXPECT_TRUE(is_mark(document_mark("k", dot)));
-  EXPECT_FALSE(is_mark(document_header("k")));
+  EXPECT_LT(document_begin("k"), document_marker("k", {crdt::ReplicaId{1}, 1}));
+  EXPECT_LT(document_marker("k", {dot.replica, 255}), document_marker("k", {dot.replica, 256}));
+  EXPECT_LT(document_marker("k", {crdt::ReplicaId{~std::uint64_t{0}}, 1}), document_header("k"));
+  EXPECT_TRUE(is_marker(document_marker("k", dot)));
+  EXPECT_FALSE(is_marker(document_header("k")));
   for (const std::string path : {"h//", "h//x", "h/ffffffff", "n"}) {
-    EXPECT_FALSE(is_mark(document_group("k", crdt::group_of(path)))) << path;
+    EXPECT_FALSE(is_marker(document_group("k", crdt::group_of(path)))) << path;
   }
 }
 
@@ -57,13 +57,13 @@ TEST(Keyspace, LogRowsSortAsTheirNumbersDo) {
   EXPECT_LT(log(~std::uint64_t{0}), log_end());
 }
 
-TEST(Keyspace, KindsOfRowsLieApart) {
+TEST(Keyspace, RangesOfRowKindsDoNotOverlap) {
   EXPECT_LT(cursor("\xff\xff"), cursors_end());
   EXPECT_LE(cursors_end(), document_begin("a"));
   EXPECT_LT(document_end(std::string(200, '\xff')), documents_end());
   EXPECT_LE(documents_end(), log(std::uint64_t{0}));
   EXPECT_LE(log_end(), record("a"));
-  EXPECT_LT(record("\xff"), runs());
+  EXPECT_LT(record("\xff"), epochs());
 }
 
 TEST(Keyspace, DocumentKeysAreBoundedAndHoldNoZero) {

@@ -10,17 +10,17 @@ namespace {
 using crdt::Bytes;
 using crdt::LogRow;
 
-RC_GTEST_PROP(LogRow, ComesBackAsItWas,
-              (std::uint64_t run, std::uint64_t seq, const std::vector<std::string>& documents,
+RC_GTEST_PROP(LogRow, RoundTrips,
+              (std::uint64_t epoch, std::uint64_t seq, const std::vector<std::string>& documents,
                const std::vector<std::string>& records, std::uint64_t hash, bool own)) {
-  const std::vector<std::uint64_t> behind(own ? documents.size() : 0, hash);
-  const LogRow row{{{run}, seq}, documents, records, {seq, run, hash}, behind};
+  const std::vector<std::uint64_t> previous_counters(own ? documents.size() : 0, hash);
+  const LogRow row{{{epoch}, seq}, documents, records, {seq, epoch, hash}, previous_counters};
   const auto decoded = crdt::decode_log_row(encode(row));
   RC_ASSERT(decoded.has_value());
   RC_ASSERT(*decoded == row);
 }
 
-TEST(LogRow, CutAnywhereItIsRefused) {
+TEST(LogRow, RejectsEveryTruncation) {
   const Bytes whole = encode(LogRow{{{1}, 2}, {"a", "b"}, {"t1"}, {1, 2, 3}});
   for (std::size_t size = 0; size < whole.size(); ++size) {
     EXPECT_FALSE(crdt::decode_log_row(crdt::BytesView(whole).substr(0, size))) << size;
@@ -28,7 +28,7 @@ TEST(LogRow, CutAnywhereItIsRefused) {
   EXPECT_FALSE(crdt::decode_log_row(whole + "x"));
 }
 
-TEST(LogRow, CutInItsCountersItIsRefused) {
+TEST(LogRow, RejectsTruncatedCounters) {
   const Bytes whole = encode(LogRow{{{1}, 0}, {"a", "b"}, {"t1"}, {1, 2, 3}, {300, 300}});
   const std::size_t without = encode(LogRow{{{1}, 0}, {"a", "b"}, {"t1"}, {1, 2, 3}}).size();
   for (std::size_t size = without + 1; size < whole.size(); ++size) {
@@ -36,7 +36,7 @@ TEST(LogRow, CutInItsCountersItIsRefused) {
   }
 }
 
-TEST(LogRow, ACountThatNoRowCanHoldIsRefusedWithoutWaitingForIt) {
+TEST(LogRow, RejectsAHugeCountQuickly) {
   const Bytes bytes = encode(LogRow{});
   for (std::size_t left : {1, 2}) {  // Before the numbers of documents and of records.
     const Bytes before = bytes.substr(0, bytes.size() - left);

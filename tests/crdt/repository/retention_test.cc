@@ -13,32 +13,32 @@ namespace {
 
 using crdt::Applied;
 using crdt::Bytes;
-using crdt::Origin;
+using crdt::RecordOrigin;
 using crdt::Repository;
 using crdt::WallTime;
 using namespace std::chrono_literals;
 
 // A record says in its value at which second it was made, and to which document it belongs; one
 // that says nothing stays.
-std::optional<Origin> origin_in(crdt::BytesView, crdt::BytesView value) {
+std::optional<RecordOrigin> origin_in(crdt::BytesView, crdt::BytesView value) {
   if (value.empty()) return std::nullopt;
-  return Origin{WallTime(std::chrono::seconds(static_cast<unsigned char>(value.front()))),
-                crdt::document_id(value.substr(1))};
+  return RecordOrigin{WallTime(std::chrono::seconds(static_cast<unsigned char>(value.front()))),
+                      crdt::document_id(value.substr(1))};
 }
 
 struct RepositoryRetention : testing::Test {
   RepositoryRetention() { open({1}); }
 
-  void open(crdt::ReplicaId run) {
+  void open(crdt::ReplicaId epoch) {
     repository = std::make_unique<Repository>(Repository::OnInsert(), origin_in);
     repository->use(store.begin());
     EXPECT_TRUE(repository->open());
-    repository->begin_run(run);
+    repository->begin_epoch(epoch);
   }
 
-  void reopen(crdt::ReplicaId run) {
+  void reopen(crdt::ReplicaId epoch) {
     EXPECT_TRUE(store.commit());
-    open(run);
+    open(epoch);
   }
 
   Applied insert(const std::string& key, char second, const std::string& document = "d") {
@@ -49,28 +49,28 @@ struct RepositoryRetention : testing::Test {
 
   template <class Move>
   crdt::Change moved(Move move) {
-    const std::string key(crdt::kHorizonKey);
+    const std::string key(crdt::kCutoffKey);
     const auto document = repository->document(key);
-    crdt::Edit edit(**document, repository->run(), {{0, ++requests}, "U1"}, {1},
-                    repository->previous_context(key));
+    crdt::Edit edit(**document, repository->epoch(), {{0, ++requests}, "U1"}, {1},
+                    repository->previous_version(key));
     move(edit);
     return {{{key, edit.finish()}}, {}};
   }
 
   void move_to(std::chrono::seconds second) {
-    const auto move = [&](crdt::Edit& edit) { crdt::move_horizon(edit, WallTime(second)); };
+    const auto move = [&](crdt::Edit& edit) { crdt::advance_cutoff(edit, WallTime(second)); };
     EXPECT_TRUE(repository->apply(moved(move)));
   }
 
   void move_of(const std::string& document, std::chrono::seconds second) {
     const auto move = [&](crdt::Edit& edit) {
-      crdt::move_horizon_of(edit, document, WallTime(second));
+      crdt::advance_document_cutoff(edit, document, WallTime(second));
     };
     EXPECT_TRUE(repository->apply(moved(move)));
   }
 
-  void walk(std::size_t rows = 2) {
-    while (!repository->walk(rows)) {
+  void scrub(std::size_t rows = 2) {
+    while (!repository->scrub(rows)) {
     }
   }
 
@@ -90,7 +90,7 @@ struct RepositoryRetention : testing::Test {
   std::uint64_t requests = 0;
 };
 
-TEST_F(RepositoryRetention, WhatIsOlderThanTheHorizonIsNotHeldFromTheMomentItMoves) {
+TEST_F(RepositoryRetention, RecordsExpireAsSoonAsTheCutoffPassesThem) {
   insert("old", 10);
   insert("young", 20);
   ASSERT_TRUE(repository->apply({{}, {{"for ever", ""}}}));
@@ -103,70 +103,70 @@ TEST_F(RepositoryRetention, WhatIsOlderThanTheHorizonIsNotHeldFromTheMomentItMov
 
 // What is hidden was counted in the sums that peers compare until a walk that began five minutes
 // after the start.
-TEST_F(RepositoryRetention, AProcessThatEndsBeforeItsWalkLeavesItDueForTheNextOne) {
+TEST_F(RepositoryRetention, ADueScrubStaysDueAfterARestart) {
   insert("old", 10);
   insert("young", 20);
-  walk();
+  scrub();
   move_to(15s);
   reopen({2});
-  EXPECT_TRUE(repository->walk_due());
+  EXPECT_TRUE(repository->scrub_due());
   EXPECT_FALSE(repository->digest_known());
-  walk();
+  scrub();
   EXPECT_EQ(repository->digest().records, 1U);
   reopen({3});
-  EXPECT_FALSE(repository->walk_due()) << "once is enough";
+  EXPECT_FALSE(repository->scrub_due()) << "once is enough";
   EXPECT_TRUE(repository->digest_known());
 }
 
-TEST_F(RepositoryRetention, WhatMovedDuringAWalkIsCountedByTheNextOneAlsoOfAnotherProcess) {
+TEST_F(RepositoryRetention, ACutoffChangeDuringAScrubIsRecountedAfterARestart) {
   for (const char* key : {"a", "b", "c", "d"}) insert(key, 10);
   move_to(5s);
-  EXPECT_FALSE(repository->walk(2));
+  EXPECT_FALSE(repository->scrub(2));
   move_to(15s);
-  walk();
+  scrub();
   reopen({2});
-  EXPECT_TRUE(repository->walk_due());
-  walk();
+  EXPECT_TRUE(repository->scrub_due());
+  scrub();
   EXPECT_EQ(repository->digest().records, 0U);
 }
 
-TEST_F(RepositoryRetention, KeysThatAreNoDocumentsArePassedOver) {
+TEST_F(RepositoryRetention, IgnoresInvalidDocumentKeys) {
   const auto apply = [&](const std::string& key) {
     EXPECT_TRUE(repository->apply(
-        moved([&](crdt::Edit& edit) { move_horizon_of(edit, key, WallTime(9s)); })));
+        moved([&](crdt::Edit& edit) { advance_document_cutoff(edit, key, WallTime(9s)); })));
   };
   for (const std::string& key : {std::string("a\0b", 3), std::string(), std::string(201, 'k')}) {
     apply(key);
   }
-  EXPECT_TRUE(repository->horizon().documents().empty());
+  EXPECT_TRUE(repository->cutoff().documents().empty());
   apply("d");
-  EXPECT_EQ(repository->horizon().documents().size(), 1U);
+  EXPECT_EQ(repository->cutoff().documents().size(), 1U);
 }
 
-TEST_F(RepositoryRetention, ItIsRefusedWhoeverOffersIt) {
+TEST_F(RepositoryRetention, RejectsAnExpiredRecord) {
   move_to(15s);
   EXPECT_EQ(insert("old", 10), Applied::kDuplicate);
   EXPECT_EQ(insert("edge", 15), Applied::kApplied);
   EXPECT_FALSE(holds("old"));
 }
 
-TEST_F(RepositoryRetention, ItIsRefusedInTheVeryChangeThatMovesTheHorizon) {
-  crdt::Change change = moved([](crdt::Edit& edit) { crdt::move_horizon(edit, WallTime(15s)); });
+TEST_F(RepositoryRetention, RejectsARecordThatItsOwnChangeExpires) {
+  crdt::Change change = moved([](crdt::Edit& edit) { crdt::advance_cutoff(edit, WallTime(15s)); });
   change.records = {{"old", Bytes(1, 10)}, {"young", Bytes(1, 20)}};
   ASSERT_TRUE(repository->apply(change));
   EXPECT_THAT(scanned(), testing::ElementsAre("young"));
 }
 
-TEST_F(RepositoryRetention, TheWalkErasesItsRowsAndCountsThem) {
+TEST_F(RepositoryRetention, AScrubPurgesAndCountsExpiredRecords) {
   insert("old", 10);
   insert("older", 9);
   insert("young", 20);
-  walk();
+  scrub();
   EXPECT_EQ(repository->oldest_record(), WallTime(9s));
   move_to(15s);
   EXPECT_FALSE(repository->counted());
-  EXPECT_TRUE(repository->walk_due());
-  walk();
+  EXPECT_TRUE(repository->scrub_due());
+  scrub();
   EXPECT_EQ(repository->purged_records(), 2u);
   EXPECT_EQ(repository->oldest_record(), WallTime(20s));
   ASSERT_TRUE(store.commit());
@@ -175,105 +175,105 @@ TEST_F(RepositoryRetention, TheWalkErasesItsRowsAndCountsThem) {
   EXPECT_TRUE(store.contents().contains(crdt::keyspace::record("young")));
 }
 
-TEST_F(RepositoryRetention, AWalkErasesNoMoreRowsInOneStepThanItReads) {
+TEST_F(RepositoryRetention, AScrubStepErasesNoMoreRowsThanItReads) {
   constexpr std::size_t kRecords = 100;
   for (std::size_t i = 0; i < kRecords; ++i) insert("old" + std::to_string(i), 10);
   move_to(15s);
   std::uint64_t purged = 0;
-  while (!repository->walk(7)) {
+  while (!repository->scrub(7)) {
     EXPECT_LE(repository->purged_records() - purged, 7u);
     purged = repository->purged_records();
   }
   EXPECT_EQ(repository->purged_records(), kRecords);
 }
 
-TEST_F(RepositoryRetention, AfterTheWalkTheDigestIsThatOfAStoreThatNeverHeldIt) {
+TEST_F(RepositoryRetention, AfterAScrubTheDigestExcludesExpiredRecords) {
   insert("young", 20);
-  const auto move = moved([](crdt::Edit& edit) { crdt::move_horizon(edit, WallTime(15s)); });
+  const auto move = moved([](crdt::Edit& edit) { crdt::advance_cutoff(edit, WallTime(15s)); });
 
   node::MemoryStore other;
   Repository without(Repository::OnInsert(), origin_in);
   without.use(other.begin());
   ASSERT_TRUE(without.open());
-  without.begin_run({7});
+  without.begin_epoch({7});
   ASSERT_TRUE(without.apply({{}, {{"young", Bytes(1, 20) + "d"}}}));
   ASSERT_TRUE(without.apply(move));
 
   insert("old", 10);
-  walk();
+  scrub();
   ASSERT_TRUE(repository->apply(move));
-  walk();
+  scrub();
   EXPECT_TRUE(repository->counted());
   EXPECT_EQ(repository->digest(), without.digest());
   reopen({2});
   EXPECT_EQ(repository->digest(), without.digest());  // The log says so, too.
 }
 
-TEST_F(RepositoryRetention, APowerCutInTheMiddleOfErasingLosesNothingAndEndsTheSame) {
+TEST_F(RepositoryRetention, ARestartDuringAPurgeGivesTheSameResult) {
   for (int i = 0; i < 20; ++i) insert("old" + std::to_string(i), 10);
   insert("young", 20);
   move_to(15s);
-  ASSERT_FALSE(repository->walk(9));  // Some rows are gone, and the digest says nothing of it.
+  ASSERT_FALSE(repository->scrub(9));  // Some rows are gone, and the digest says nothing of it.
   reopen({2});
   EXPECT_THAT(scanned(), testing::ElementsAre("young"));
   EXPECT_EQ(insert("old1", 10), Applied::kDuplicate);
-  walk();
+  scrub();
   const crdt::StoreDigest digest = repository->digest();
   EXPECT_EQ(digest.records, 1u);
   reopen({3});
-  walk();
+  scrub();
   EXPECT_EQ(repository->digest(), digest);
 }
 
-TEST_F(RepositoryRetention, AMoveWhileAWalkIsUnderWayMakesAnotherOneDue) {
+TEST_F(RepositoryRetention, ACutoffChangeDuringAScrubMakesAnotherDue) {
   for (char i = 0; i < 10; ++i) insert("old" + std::to_string(i), 10);
-  walk();
-  ASSERT_FALSE(repository->walk(13));  // Has counted some of them.
+  scrub();
+  ASSERT_FALSE(repository->scrub(13));  // Has counted some of them.
   move_to(15s);
-  walk();
+  scrub();
   EXPECT_FALSE(repository->counted());
-  walk();
+  scrub();
   EXPECT_TRUE(repository->counted());
   EXPECT_EQ(repository->digest().records, 0u);
 }
 
-TEST_F(RepositoryRetention, TheHorizonOnlyGrowsWhateverTheLastWriterSays) {
+TEST_F(RepositoryRetention, TheCutoffNeverDecreases) {
   move_to(15s);
   move_to(5s);
-  EXPECT_EQ(repository->horizon().before(), WallTime(15s));
+  EXPECT_EQ(repository->cutoff().before(), WallTime(15s));
   reopen({2});
   move_to(20s);
-  EXPECT_EQ(repository->horizon().before(), WallTime(20s));
+  EXPECT_EQ(repository->cutoff().before(), WallTime(20s));
 }
 
-TEST_F(RepositoryRetention, OneDocumentsRecordsGoAloneAndLaterOnesStay) {
+TEST_F(RepositoryRetention, ADocumentCutoffExpiresOnlyThatDocumentsOlderRecords) {
   insert("c1 old", 10, "channel/T/C1");
   insert("c1 young", 20, "channel/T/C1");
   insert("c2 old", 10, "channel/T/C2");
   move_of("channel/T/C1", 15s);
   EXPECT_THAT(scanned(), testing::ElementsAre("c1 young", "c2 old"));
-  EXPECT_EQ(repository->horizon().of("channel/T/C1"), WallTime(15s));
-  EXPECT_EQ(repository->horizon().of("channel/T/C2"), WallTime());
+  EXPECT_EQ(repository->cutoff().of("channel/T/C1"), WallTime(15s));
+  EXPECT_EQ(repository->cutoff().of("channel/T/C2"), WallTime());
   reopen({2});
   EXPECT_THAT(scanned(), testing::ElementsAre("c1 young", "c2 old"));
 }
 
-TEST_F(RepositoryRetention, ValuesThatAreNoTimeMoveNothing) {
+TEST_F(RepositoryRetention, IgnoresValuesThatAreNotTimes) {
   insert("old", 10);
   for (const char* value : {"", "soon", "-1", "12x", "99999999999999999999"}) {
     const auto write = [&](crdt::Edit& edit) { edit.write("before", value); };
     ASSERT_TRUE(repository->apply(moved(write)));
   }
-  EXPECT_TRUE(repository->horizon().empty());
+  EXPECT_TRUE(repository->cutoff().empty());
   EXPECT_TRUE(holds("old"));
 }
 
-TEST_F(RepositoryRetention, OfConcurrentMovesTheLatestCounts) {
-  const auto early = moved([](crdt::Edit& edit) { crdt::move_horizon(edit, WallTime(5s)); });
+TEST_F(RepositoryRetention, TheLatestOfConcurrentCutoffsWins) {
+  const auto early = moved([](crdt::Edit& edit) { crdt::advance_cutoff(edit, WallTime(5s)); });
   reopen({2});
   move_to(15s);
   ASSERT_TRUE(repository->apply(early));
-  EXPECT_EQ(repository->horizon().before(), WallTime(15s));
+  EXPECT_EQ(repository->cutoff().before(), WallTime(15s));
 }
 
 }  // namespace

@@ -9,7 +9,7 @@
 #include "crdt/base/byte_io.h"
 #include "crdt/codec/codec.h"
 #include "crdt/document/edit.h"
-#include "crdt/document/handled_mark.h"
+#include "crdt/document/idempotency_marker.h"
 #include "crdt/repository/document_rows.h"
 #include "crdt/repository/keyspace.h"
 #include "crdt/repository/repository.h"
@@ -23,16 +23,16 @@ using crdt::ReplicaId;
 using crdt::Repository;
 using crdt::StoredDocument;
 
-struct StoredShelf {
-  explicit StoredShelf(std::uint64_t run) : self{run} {
+struct RowsRepository {
+  explicit RowsRepository(std::uint64_t epoch) : self{epoch} {
     repository.use(store.begin());
     EXPECT_TRUE(repository.open());
-    repository.begin_run(self);
+    repository.begin_epoch(self);
   }
 
   void write(const std::string& path, const std::string& value, std::uint64_t request) {
     const crdt::Document& held = **repository.document("k");
-    crdt::Edit edit(held, self, {{9, request}, "U1"}, {1}, repository.previous_context("k"));
+    crdt::Edit edit(held, self, {{9, request}, "U1"}, {1}, repository.previous_version("k"));
     edit.write(path, value);
     EXPECT_TRUE(repository.apply({{{"k", edit.finish()}}, {}}));
   }
@@ -53,31 +53,31 @@ struct StoredShelf {
 };
 
 // Some tasks, some marks, something removed.
-void live(StoredShelf& shelf, std::uint64_t seed) {
+void write_sample(RowsRepository& local, std::uint64_t seed) {
   tests::SeededChoices choices(seed);
   for (std::uint64_t i = 1; i < 40; ++i) {
     const std::string task = "t/" + std::to_string(choices.below(6));
     const std::string field = choices.below(2) == 0 ? "/core" : "/text";
-    const bool mark = choices.below(3) == 0;
-    shelf.write(mark ? crdt::handled_path({9, i}) : task + field, mark ? "7" : "value", i);
+    const bool marker = choices.below(3) == 0;
+    local.write(marker ? crdt::marker_path({9, i}) : task + field, marker ? "7" : "value", i);
   }
 }
 
-TEST(StoredDocument, IsTheSameWhetherItIsAdoptedOrMerged) {
+TEST(StoredDocument, ImportingAndMergingGiveTheSameRows) {
   for (std::uint64_t seed = 0; seed < 50; ++seed) {
-    StoredShelf from(1);
-    live(from, seed);
+    RowsRepository from(1);
+    write_sample(from, seed);
     const auto bytes = from.repository.stored("k");
     ASSERT_TRUE(bytes && *bytes);
     const auto stored = StoredDocument::read(**bytes);
     ASSERT_TRUE(stored) << stored.error().message;
-    EXPECT_TRUE(stored->as_here());
+    EXPECT_TRUE(stored->has_local_layout());
     const crdt::Document& document = **from.repository.document("k");
     EXPECT_EQ(stored->fragment(), document.fragment({}));
     EXPECT_EQ(stored->leaf_sum(), document.leaf_sum());
 
-    StoredShelf adopts(2);
-    StoredShelf merges(2);
+    RowsRepository adopts(2);
+    RowsRepository merges(2);
     EXPECT_EQ(adopts.repository.adopt("k", *stored, {1}), 1u);
     EXPECT_TRUE(merges.repository.merge("k", stored->fragment(), {1}));
     EXPECT_EQ(adopts.rows(), merges.rows());
@@ -86,51 +86,53 @@ TEST(StoredDocument, IsTheSameWhetherItIsAdoptedOrMerged) {
   }
 }
 
-TEST(StoredDocument, IsNotAdoptedWhereSomethingOfItIsHeld) {
-  StoredShelf from(1);
-  live(from, 1);
+TEST(StoredDocument, IsNotImportedOverAnExistingDocument) {
+  RowsRepository from(1);
+  write_sample(from, 1);
   const Bytes bytes = **from.repository.stored("k");
   const auto stored = StoredDocument::read(bytes);
-  StoredShelf other(2);
+  RowsRepository other(2);
   other.write("t/1/text", "mine", 1);
   EXPECT_EQ(other.repository.adopt("k", *stored, {1}), 0u);
   EXPECT_EQ(*from.repository.stored("nobody's"), std::nullopt);
 }
 
 // The walk heals such rows from memory; peers would bring a former state of what is written to.
-TEST(StoredDocument, ADamagedRowOfWhatIsInMemoryIsNotAskedOfPeers) {
-  StoredShelf shelf(1);
-  live(shelf, 1);
-  auto [row, value] = *shelf.rows().rbegin();
+TEST(StoredDocument, ACorruptRowOfACachedDocumentIsNotRequestedFromPeers) {
+  RowsRepository local(1);
+  write_sample(local, 1);
+  auto [row, value] = *local.rows().rbegin();
   value.back() = static_cast<char>(value.back() ^ 1);
-  ASSERT_TRUE(shelf.store.commit());
-  crdt::Transaction& txn = shelf.store.begin();
+  ASSERT_TRUE(local.store.commit());
+  crdt::Transaction& txn = local.store.begin();
   txn.put(row, value);
-  shelf.repository.use(txn);
-  EXPECT_EQ(*shelf.repository.stored("k"), std::nullopt);
-  EXPECT_TRUE(shelf.repository.damages().empty());
+  local.repository.use(txn);
+  EXPECT_EQ(*local.repository.stored("k"), std::nullopt);
+  EXPECT_TRUE(local.repository.corrupt_documents().empty());
 }
 
 // A row as a peer might lay it out.
-Bytes document_of(const crdt::VersionVector& context, const Bytes& name,
+Bytes document_of(const crdt::VersionVector& version, const Bytes& name,
                   const std::vector<crdt::Leaf>& leaves) {
   crdt::ByteWriter out;
-  out.short_run(encode(crdt::DocumentHeader{0, context}));
-  return out.short_run(Bytes(1, '\0') + name).short_run(crdt::encode_leaves(leaves)).take();
+  out.length_prefixed(encode(crdt::DocumentHeader{0, version}));
+  return out.length_prefixed(Bytes(1, '\0') + name)
+      .length_prefixed(crdt::encode_leaves(leaves))
+      .take();
 }
 
-TEST(StoredDocument, RowsThatLieOtherwiseThanHereAreMerged) {
+TEST(StoredDocument, RowsWithAnotherLayoutMustBeMerged) {
   const crdt::Leaf leaf{"t/1/text", {{1}, 1}, {1}, {{9, 1}, "U1"}, "value"};
   const Bytes elsewhere = document_of({{{1}, 1}}, "t/2", {leaf});
   const auto stored = StoredDocument::read(elsewhere);
   ASSERT_TRUE(stored);
-  EXPECT_FALSE(stored->as_here());
+  EXPECT_FALSE(stored->has_local_layout());
   EXPECT_EQ(stored->fragment().fresh, std::vector{leaf});
-  StoredShelf shelf(2);
-  EXPECT_EQ(shelf.repository.adopt("k", *stored, {1}), 0u);
+  RowsRepository local(2);
+  EXPECT_EQ(local.repository.adopt("k", *stored, {1}), 0u);
 }
 
-TEST(StoredDocument, WhatNoDocumentCanBeIsRefused) {
+TEST(StoredDocument, RejectsAnInvalidDocument) {
   const crdt::Leaf leaf{"t/1/text", {{1}, 1}, {1}, {{9, 1}, "U1"}, "value"};
   crdt::Leaf again = leaf;
   again.path = "t/1/zone";
@@ -151,17 +153,17 @@ TEST(StoredDocument, WhatNoDocumentCanBeIsRefused) {
 
 // Stored leaves of one path name it once; in messages and in memory each has its own. Whoever took
 // such a document could never pass it on.
-TEST(StoredDocument, IsRefusedWhereItsLeavesAreLargerThanItsRow) {
+TEST(StoredDocument, RejectsRowsThatExpandBeyondTheSizeLimit) {
   const std::string path = "t/1/" + std::string(250, 'x');
   const auto with = [&](std::uint64_t leaves) {
     std::vector<crdt::Leaf> group;
     for (std::uint64_t i = 1; i <= leaves; ++i)
       group.push_back({path, {{1}, i}, {1}, {{9, i}, ""}, ""});
     crdt::DocumentHeader header;
-    header.context.advance({1}, leaves);
+    header.version.advance({1}, leaves);
     crdt::ByteWriter out;
-    out.short_run(crdt::encode(header));
-    out.short_run(Bytes(1, '\0') + "t/1").short_run(crdt::encode_leaves(group));
+    out.length_prefixed(crdt::encode(header));
+    out.length_prefixed(Bytes(1, '\0') + "t/1").length_prefixed(crdt::encode_leaves(group));
     const Bytes bytes = out.take();
     const auto read = StoredDocument::read(bytes);
     return read ? "" : read.error().message;
@@ -171,19 +173,19 @@ TEST(StoredDocument, IsRefusedWhereItsLeavesAreLargerThanItsRow) {
 }
 
 // A damaged record waited for a peer that was removed: only a restart ended that.
-TEST(RepositoryDamage, WhoLeftForGoodIsNotWaitedFor) {
-  StoredShelf shelf(1);
-  EXPECT_TRUE(shelf.repository.apply({{}, {{"t1", "v"}}}));
-  ASSERT_TRUE(shelf.store.commit());
-  crdt::Transaction& txn = shelf.store.begin();
+TEST(RepositoryRepair, DoesNotWaitForARemovedPeer) {
+  RowsRepository local(1);
+  EXPECT_TRUE(local.repository.apply({{}, {{"t1", "v"}}}));
+  ASSERT_TRUE(local.store.commit());
+  crdt::Transaction& txn = local.store.begin();
   txn.put(crdt::keyspace::record("t1"), "rubbish");
-  shelf.repository.use(txn);
-  EXPECT_FALSE(shelf.repository.record("t1"));
-  shelf.repository.heal_record_without("t1", "b", {"b", "c"});
-  EXPECT_FALSE(shelf.repository.damaged_records().empty());
-  shelf.repository.judge_damages({"b"});
-  EXPECT_TRUE(shelf.repository.damaged_records().empty());
-  EXPECT_EQ(shelf.repository.damage_counts().lost, 1u);
+  local.repository.use(txn);
+  EXPECT_FALSE(local.repository.record("t1"));
+  local.repository.note_missing_record("t1", "b", {"b", "c"});
+  EXPECT_FALSE(local.repository.corrupt_records().empty());
+  local.repository.reconsider_repairs({"b"});
+  EXPECT_TRUE(local.repository.corrupt_records().empty());
+  EXPECT_EQ(local.repository.corruption_counts().lost, 1u);
 }
 
 }  // namespace

@@ -45,7 +45,7 @@ TEST(MvRegister, ShowsEachDifferentValueOnceAndItsAuthors) {
   const auto values = field.values(a.document);
   ASSERT_EQ(values.size(), 2u);
   EXPECT_EQ(values[0]->value, "blue");
-  EXPECT_EQ(values[1]->stamp.request, request_id(2));  // The later of the two reds.
+  EXPECT_EQ(values[1]->origin.request, request_id(2));  // The later of the two reds.
 }
 
 TEST(MvRegister, TwoLeavesOfOneRequestAreOneValue) {
@@ -58,7 +58,7 @@ TEST(MvRegister, TwoLeavesOfOneRequestAreOneValue) {
   EXPECT_EQ(field.values(a.document).size(), 1u);
 }
 
-TEST(MvRegister, WritesWithoutARequestAreToldApartByValue) {
+TEST(MvRegister, WritesWithoutARequestAreComparedByValue) {
   const crdt::MvRegister field("x");
   CrdtPeer a(0), b(1);
   a.write("x", "7", 0);
@@ -77,7 +77,7 @@ TEST(MvRegister, SiblingsAreBoundedByConcurrentWriters) {
   EXPECT_EQ(a.document.at("x").size(), 2u);
 }
 
-TEST(AddWinsSet, AnAddBesideARemoveStays) {
+TEST(AddWinsSet, AnAddWinsOverAConcurrentRemove) {
   const crdt::AddWinsSet set("s");
   CrdtPeer a(0), b(1);
   a.edit([&](Edit& edit) { set.add(edit, "x"); });
@@ -106,7 +106,7 @@ TEST(AddWinsSet, AnElementWithASlashIsOneElement) {
   EXPECT_TRUE(set.contains(a.document, ""));
 }
 
-TEST(RemoveWinsSet, ARevocationBesideAGrantStands) {
+TEST(RemoveWinsSet, ARevocationWinsOverAConcurrentGrant) {
   const crdt::RemoveWinsSet set("m");
   CrdtPeer a(0), b(1);
   a.edit([&](Edit& edit) { set.grant(edit, "ann"); });
@@ -143,7 +143,7 @@ TEST(Counter, AddsOfOneEventAddUp) {
   EXPECT_EQ(a.document.leaves().size(), 1u);
 }
 
-TEST(Counter, StopsAtItsEndsRatherThanWrap) {
+TEST(Counter, SaturatesInsteadOfWrapping) {
   constexpr std::int64_t kMost = std::numeric_limits<std::int64_t>::max();
   constexpr std::int64_t kLeast = std::numeric_limits<std::int64_t>::min();
   const crdt::Counter counter("n");
@@ -155,7 +155,7 @@ TEST(Counter, StopsAtItsEndsRatherThanWrap) {
   EXPECT_EQ(counter.total(b.document), -kMost);
 }
 
-TEST(Counter, IgnoresALeafThatIsNoPairOfSums) {
+TEST(Counter, IgnoresAMalformedLeaf) {
   const crdt::Counter counter("n");
   CrdtPeer a(0);
   a.write(counter.path(replica_id(9)), "garbled");

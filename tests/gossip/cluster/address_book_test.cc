@@ -29,7 +29,7 @@ TEST_F(AddressBookTest, AnnouncesOnlyWhileSharingAndOncePerChange) {
   EXPECT_FALSE(book.take_announcement());
 }
 
-TEST_F(AddressBookTest, DoesNotAnnounceHearsayOrLostLinks) {
+TEST_F(AddressBookTest, DoesNotAnnounceSecondHandAddressesOrLostLinks) {
   book.start_sharing();
   book.linked(b, "b:1");
   book.linked(c, "");

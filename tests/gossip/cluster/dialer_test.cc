@@ -47,8 +47,8 @@ TEST_F(DialerTest, BacksOffExponentiallyUpToTheLimit) {
 TEST_F(DialerTest, TheLargerKeyMakesOnlyFallbackDials) {
   start(false);
   EXPECT_THAT(output.dials, IsEmpty());
-  EXPECT_EQ(dialer.wake_at(), now + PeerLimits::kFirstKnockAfter);
-  dialer.tick(now += PeerLimits::kFirstKnockAfter, false);
+  EXPECT_EQ(dialer.wake_at(), now + PeerLimits::kFirstFallbackDialAfter);
+  dialer.tick(now += PeerLimits::kFirstFallbackDialAfter, false);
   EXPECT_GE(fail("refused"), 7500ms);
 }
 

@@ -32,7 +32,7 @@ TEST_F(PeerProfilesTest, AnnouncesAChangedSigningFingerprint) {
   EXPECT_FALSE(profiles.set_signing_fingerprint(5));
   Linked linked;
   profiles.describe(now, peer.public_key, linked);
-  EXPECT_EQ(linked.signing_mark, 5u);
+  EXPECT_EQ(linked.signing_fingerprint, 5u);
   EXPECT_EQ(profiles.hello(0).secrets.signing, 5u);
 }
 

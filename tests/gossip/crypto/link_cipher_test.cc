@@ -18,11 +18,11 @@ struct Ends {
   LinkCipher receiver{CipherState(key())};
 
   void pass(const Bytes& text) {
-    const auto sealed = sender.encrypt(text);
-    ASSERT_TRUE(sealed);
-    const auto opened = receiver.decrypt(*sealed);
-    ASSERT_TRUE(opened) << opened.error().message;
-    ASSERT_EQ(*opened, text);
+    const auto encrypted = sender.encrypt(text);
+    ASSERT_TRUE(encrypted);
+    const auto decrypted = receiver.decrypt(*encrypted);
+    ASSERT_TRUE(decrypted) << decrypted.error().message;
+    ASSERT_EQ(*decrypted, text);
   }
 };
 
@@ -30,17 +30,17 @@ TEST(LinkCipher, RekeysBothEndsAfterTheSameMessage) {
   Ends ends;
   CipherState plain(key());  // The same direction without rekeys.
   for (std::uint64_t i = 0; i < kRekeyMessages; ++i) {
-    const Bytes sealed = ends.sender.encrypt("x").value();
-    ASSERT_EQ(sealed, plain.encrypt({}, "x").value()) << "message " << i;
-    ASSERT_TRUE(ends.receiver.decrypt(sealed));
+    const Bytes encrypted = ends.sender.encrypt("x").value();
+    ASSERT_EQ(encrypted, plain.encrypt({}, "x").value()) << "message " << i;
+    ASSERT_TRUE(ends.receiver.decrypt(encrypted));
   }
   EXPECT_EQ(ends.sender.rekeys(), 1u);
   EXPECT_EQ(ends.receiver.rekeys(), 1u);
-  const Bytes sealed = ends.sender.encrypt("x").value();
-  EXPECT_FALSE(plain.decrypt({}, sealed)) << "the old key still opens what follows";
+  const Bytes encrypted = ends.sender.encrypt("x").value();
+  EXPECT_FALSE(plain.decrypt({}, encrypted)) << "the old key still opens what follows";
   plain.rekey();
-  EXPECT_EQ(plain.decrypt({}, sealed).value(), "x");
-  EXPECT_EQ(ends.receiver.decrypt(sealed).value(), "x");
+  EXPECT_EQ(plain.decrypt({}, encrypted).value(), "x");
+  EXPECT_EQ(ends.receiver.decrypt(encrypted).value(), "x");
 }
 
 TEST(LinkCipher, RekeysBothEndsByVolume) {
@@ -55,7 +55,7 @@ TEST(LinkCipher, RekeysBothEndsByVolume) {
   ends.pass("after");
 }
 
-TEST(LinkCipher, CountsAnewAfterARekeyByTime) {
+TEST(LinkCipher, ResetsTheMessageCountAfterATimedRekey) {
   Ends ends;
   for (std::uint64_t i = 0; i + 1 < kRekeyMessages; ++i) ends.pass("");
   ends.sender.rekey();
@@ -65,13 +65,13 @@ TEST(LinkCipher, CountsAnewAfterARekeyByTime) {
   EXPECT_EQ(ends.receiver.rekeys(), 1u);
 }
 
-TEST(LinkCipher, LosesAnEndThatDidNotRekey) {
+TEST(LinkCipher, DecryptionFailsIfOnlyTheSenderRekeys) {
   Ends ends;
   ends.sender.rekey();
   EXPECT_FALSE(ends.receiver.decrypt(ends.sender.encrypt("x").value()));
 }
 
-TEST(LinkCipher, CountsNothingForAMessageThatDoesNotAuthenticate) {
+TEST(LinkCipher, DoesNotCountMessagesThatFailAuthentication) {
   Ends ends;
   for (std::uint64_t i = 0; i < kRekeyMessages; ++i) {
     ASSERT_FALSE(ends.receiver.decrypt("not a message of this link"));

@@ -15,7 +15,7 @@ std::string signed_by(const std::string& name) {
 }
 
 // Worked out from the specification with another program. One of the two keys has the other sign.
-TEST(NodeSignature, IsWhatXEdDsaSaysWithoutRandomBytes) {
+TEST(NodeSignature, MatchesDeterministicXEdDsa) {
   EXPECT_EQ(signed_by("a"),
             "2bddfdd1cf8db13808235832c86e5cd54c209584b32c08a608d1dead79255503"
             "79ac27d1eca9cd75c45f0b54f45d9f1ffb8f051622966c8582083838709f7003");
@@ -24,7 +24,7 @@ TEST(NodeSignature, IsWhatXEdDsaSaysWithoutRandomBytes) {
             "f746d019377de74ebe69f3d1974ec3ab6ec61f4523ff6bea9df98ae9b1fe8802");
 }
 
-RC_GTEST_PROP(NodeSignature, IsBelievedOfItsNodeAlone,
+RC_GTEST_PROP(NodeSignature, VerifiesOnlyWithItsOwnKeyAndPurpose,
               (std::uint64_t draw, const std::string& text)) {
   crdt::Rng rng(tests::seed_of(draw));
   const PrivateKey mine = draw_private_key(rng);
@@ -33,8 +33,8 @@ RC_GTEST_PROP(NodeSignature, IsBelievedOfItsNodeAlone,
   RC_ASSERT(verifies(verify_key_of(mine), "purpose", text, signature));
   RC_ASSERT(!verifies(verify_key_of(mine), "another purpose", text, signature));
   RC_ASSERT(!verifies(verify_key_of(other), "purpose", text, signature));
-  RC_ASSERT(are_of_one_node(verify_key_of(mine), public_key_of(mine)));
-  RC_ASSERT(!are_of_one_node(verify_key_of(other), public_key_of(mine)));
+  RC_ASSERT(keys_match(verify_key_of(mine), public_key_of(mine)));
+  RC_ASSERT(!keys_match(verify_key_of(other), public_key_of(mine)));
 }
 
 }  // namespace

@@ -47,7 +47,7 @@ struct Pair {
   }
 };
 
-void expect_that_every_bent_message_fails(Pair pair) {
+void expect_every_bit_flip_to_fail(Pair pair) {
   ASSERT_TRUE(pair.run());
   const std::vector<std::size_t> sizes = pair.sizes;
   for (std::size_t index = 0; index < sizes.size(); ++index) {
@@ -63,17 +63,15 @@ void expect_that_every_bent_message_fails(Pair pair) {
   }
 }
 
-TEST(Handshake, FailsWhereAnyByteOfAnyMessageIsFlipped) {
-  expect_that_every_bent_message_fails({});
-}
+TEST(Handshake, FailsIfAnyByteOfAnyMessageIsFlipped) { expect_every_bit_flip_to_fail({}); }
 
-TEST(Handshake, FailsWhereAnyByteIsFlippedUnderAPreSharedKey) {
+TEST(Handshake, FailsIfAnyByteIsFlippedWithAPreSharedKey) {
   Pair pair;
   pair.use_pre_shared_keys(9, 9);
-  expect_that_every_bent_message_fails(pair);
+  expect_every_bit_flip_to_fail(pair);
 }
 
-TEST(Handshake, FailsWhereAnyMessageIsCutOrGrows) {
+TEST(Handshake, FailsIfAnyMessageIsTruncatedOrExtended) {
   Pair pair;
   ASSERT_TRUE(pair.run());
   const std::vector<std::size_t> sizes = pair.sizes;
@@ -88,21 +86,21 @@ TEST(Handshake, FailsWhereAnyMessageIsCutOrGrows) {
   }
 }
 
-TEST(Handshake, FailsUnderAnotherPrologue) {
+TEST(Handshake, FailsIfTheProloguesDiffer) {
   Pair pair;
   pair.responder_config.prologue = "prologuf";
   EXPECT_FALSE(pair.run());
   EXPECT_EQ(pair.sizes.size(), 2u) << "the initiator refuses message 2";
 }
 
-TEST(Handshake, FailsAtTheThirdMessageUnderAnotherPreSharedKey) {
+TEST(Handshake, FailsAtTheThirdMessageIfThePreSharedKeysDiffer) {
   Pair pair;
   pair.use_pre_shared_keys(8, 9);
   EXPECT_FALSE(pair.run());
   EXPECT_EQ(pair.sizes.size(), 3u);
 }
 
-TEST(Handshake, FailsWhereOnlyOneSideHasAPreSharedKey) {
+TEST(Handshake, FailsIfOnlyOneSideHasAPreSharedKey) {
   Pair pair;
   pair.use_pre_shared_keys(9, 9);
   pair.responder_config.pre_shared_key.reset();
@@ -126,7 +124,7 @@ TEST(Handshake, RefusesEphemeralKeysOfLowOrder) {
   EXPECT_EQ(answer.error().message, "the peer's key is a point of low order");
 }
 
-TEST(Handshake, NamesThePeerAsSoonAsItsKeyIsProven) {
+TEST(Handshake, ExposesTheRemoteKeyOnceItIsAuthenticated) {
   const Pair pair;
   Handshake initiator(Role::kInitiator, pair.initiator_config, key_of(3));
   Handshake responder(Role::kResponder, pair.responder_config, key_of(4));
@@ -140,15 +138,15 @@ TEST(Handshake, NamesThePeerAsSoonAsItsKeyIsProven) {
   EXPECT_EQ(responder.remote_static(), public_key_of(key_of(1)));
 }
 
-TEST(Handshake, IsDeadAfterAnErrorAndForgetsAKeyThatWasNotProven) {
+TEST(Handshake, StaysFailedAfterAnErrorAndHidesTheUnauthenticatedKey) {
   const Pair pair;
   Handshake initiator(Role::kInitiator, pair.initiator_config, key_of(3));
   Handshake responder(Role::kResponder, pair.responder_config, key_of(4));
   ASSERT_TRUE(responder.read(initiator.write("").value()));
   const Bytes second = responder.write("payload").value();
-  Bytes bent = second;
-  bent.back() ^= 1;  // The key in it opens, the payload that proves it does not.
-  const Result<Bytes> failed = initiator.read(bent);
+  Bytes altered = second;
+  altered.back() ^= 1;  // The key in it opens, the payload that proves it does not.
+  const Result<Bytes> failed = initiator.read(altered);
   ASSERT_FALSE(failed);
   EXPECT_FALSE(initiator.remote_static());
   EXPECT_EQ(initiator.read(second).error(), failed.error());
@@ -156,7 +154,7 @@ TEST(Handshake, IsDeadAfterAnErrorAndForgetsAKeyThatWasNotProven) {
   EXPECT_FALSE(initiator.done());
 }
 
-TEST(Handshake, StaysDeadAfterAMessageOfWhichItTookNothing) {
+TEST(Handshake, StaysFailedAfterAMessageThatIsTooShort) {
   const Pair pair;
   Handshake initiator(Role::kInitiator, pair.initiator_config, key_of(3));
   Handshake responder(Role::kResponder, pair.responder_config, key_of(4));
@@ -166,7 +164,7 @@ TEST(Handshake, StaysDeadAfterAMessageOfWhichItTookNothing) {
   EXPECT_EQ(responder.write("").error().message, "a handshake message is too short");
 }
 
-TEST(Handshake, DrawsAnotherEphemeralKeyForEachRun) {
+TEST(Handshake, DrawsANewEphemeralKeyForEachHandshake) {
   const Pair pair;
   crdt::Rng rng{crdt::Rng::Seed{}};
   Handshake first(Role::kInitiator, pair.initiator_config, rng);
@@ -174,7 +172,7 @@ TEST(Handshake, DrawsAnotherEphemeralKeyForEachRun) {
   EXPECT_NE(first.write("").value(), second.write("").value());
 }
 
-TEST(HandshakeDeathTest, StopsAtACallOutOfTurn) {
+TEST(HandshakeDeathTest, AbortsOnACallOutOfTurn) {
   const Pair pair;
   Handshake responder(Role::kResponder, pair.responder_config, key_of(4));
   EXPECT_DEATH(static_cast<void>(responder.write("")), "my_turn");

@@ -58,7 +58,7 @@ TEST(NoiseKeys, RoundTripAsHexAndAcceptNothingElse) {
   }
 }
 
-TEST(NoiseKeys, AreDrawnAnewEachTimeAndAlikeFromOneSeed) {
+TEST(NoiseKeys, DifferOnEachDrawAndRepeatForTheSameSeed) {
   crdt::Rng rng{crdt::Rng::Seed{1}};
   crdt::Rng same{crdt::Rng::Seed{1}};
   const PrivateKey first = draw_private_key(rng);
@@ -66,7 +66,7 @@ TEST(NoiseKeys, AreDrawnAnewEachTimeAndAlikeFromOneSeed) {
   EXPECT_FALSE(first == draw_private_key(rng));
 }
 
-TEST(NoiseKeys, WipeASecretWhereItDies) {
+TEST(NoiseKeys, WipeASecretOnDestruction) {
   alignas(PrivateKey) std::array<std::byte, sizeof(PrivateKey)> memory;
   memory.fill(std::byte{0xff});
   PrivateKey* key = std::construct_at(reinterpret_cast<PrivateKey*>(memory.data()));

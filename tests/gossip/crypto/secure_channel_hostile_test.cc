@@ -44,24 +44,24 @@ struct HostilePeer {
     send.emplace(std::move(handshake.split().send));
   }
 
-  Bytes sealed(BytesView plaintext) { return prefixed(send->encrypt(plaintext).value()); }
+  Bytes encrypted(BytesView plaintext) { return prefixed(send->encrypt(plaintext).value()); }
 };
 
-// Runs a handshake in which `bend` may change the stream of message `index` (0 to 2), and reports
+// Runs a handshake in which `alter` may change the stream of message `index` (0 to 2), and reports
 // whether both sides came to believe in the link.
-template <class Bend>
-bool both_established(const Bend& bend) {
+template <class Alter>
+bool both_established(const Alter& alter) {
   ChannelPair pair;
   static_cast<void>(pair.responder.start());
-  const auto second = pair.responder.receive(bend(0, pair.initiator.start()));
+  const auto second = pair.responder.receive(alter(0, pair.initiator.start()));
   if (!second) return false;
-  const auto third = pair.initiator.receive(bend(1, second->to_send));
+  const auto third = pair.initiator.receive(alter(1, second->to_send));
   if (!third) return false;
-  const auto last = pair.responder.receive(bend(2, third->to_send));
+  const auto last = pair.responder.receive(alter(2, third->to_send));
   return last && pair.initiator.established() && pair.responder.established();
 }
 
-TEST(HostileChannel, NeverEstablishesWhereAnyByteOfTheHandshakeStreamIsFlipped) {
+TEST(HostileChannel, NeverEstablishesIfAnyHandshakeByteIsFlipped) {
   std::size_t sizes[3] = {};
   ASSERT_TRUE(both_established([&](std::size_t i, Bytes stream) {
     sizes[i] = stream.size();
@@ -78,7 +78,7 @@ TEST(HostileChannel, NeverEstablishesWhereAnyByteOfTheHandshakeStreamIsFlipped) 
   }
 }
 
-TEST(HostileChannel, NeverEstablishesWhereTheHandshakeStreamIsCutShort) {
+TEST(HostileChannel, NeverEstablishesIfTheHandshakeIsTruncated) {
   for (std::size_t index = 0; index < 3; ++index) {
     const auto cut = [&](std::size_t i, Bytes stream) {
       if (i == index) stream.pop_back();
@@ -100,14 +100,14 @@ TEST(HostileChannel, RefusesAnUnknownResponderBeforeShowingItsOwnKey) {
   EXPECT_EQ(pair.initiator.remote_payload(), "");
 }
 
-TEST(HostileChannel, RefusesAnUnknownInitiatorAndWhatItSentBehindTheHandshake) {
+TEST(HostileChannel, RefusesAnUnknownInitiatorAndItsPipelinedFrame) {
   SecureChannelConfig config = channel_config(Role::kInitiator);
   config.handshake.static_key = test_key(66);
   ChannelPair pair{make_channel(config), make_channel(Role::kResponder)};
   static_cast<void>(pair.responder.start());
   const Received second = pair.responder.receive(pair.initiator.start()).value();
   const Bytes third = pair.initiator.receive(second.to_send).value().to_send;
-  expect_dead(pair.responder, third + pair.initiator.seal("a frame"),
+  expect_dead(pair.responder, third + pair.initiator.encrypt("a frame"),
               "unknown key " + to_hex(public_key_of(test_key(66))));
   EXPECT_FALSE(pair.responder.remote_static());
 }
@@ -115,10 +115,10 @@ TEST(HostileChannel, RefusesAnUnknownInitiatorAndWhatItSentBehindTheHandshake) {
 TEST(HostileChannel, RefusesAnotherPrologueAndAnotherPreSharedKey) {
   SecureChannelConfig config = channel_config(Role::kResponder);
   config.handshake.prologue = "another cluster";
-  ChannelPair strangers{make_channel(Role::kInitiator), make_channel(config)};
-  static_cast<void>(strangers.responder.start());
-  const Received second = strangers.responder.receive(strangers.initiator.start()).value();
-  expect_dead(strangers.initiator, second.to_send, std::string(kOtherPrologue));
+  ChannelPair mismatched{make_channel(Role::kInitiator), make_channel(config)};
+  static_cast<void>(mismatched.responder.start());
+  const Received second = mismatched.responder.receive(mismatched.initiator.start()).value();
+  expect_dead(mismatched.initiator, second.to_send, std::string(kPrologueMismatch));
 
   SecureChannelConfig joiner = channel_config(Role::kInitiator);
   SecureChannelConfig sponsor = channel_config(Role::kResponder);
@@ -137,14 +137,14 @@ TEST(HostileChannel, RefusesALongHandshakeMessageByItsLengthAlone) {
   expect_dead(responder, "\x10\x01", "a handshake message of 4097 bytes is over the limit");
 }
 
-TEST(HostileChannel, HoldsAHandshakeMessageOfTheLimitAndNoLonger) {
+TEST(HostileChannel, BuffersAHandshakeMessageUpToTheSizeLimit) {
   SecureChannel responder = make_channel(Role::kResponder);
   static_cast<void>(responder.start());
   ASSERT_TRUE(responder.receive(Bytes("\x10\x00", 2) + Bytes(kHandshakeMessageBytesMax - 1, 'x')));
   expect_dead(responder, "x", "the first handshake message carries a payload");
 }
 
-TEST(HostileChannel, RefusesMessagesTooShortToBeOne) {
+TEST(HostileChannel, RefusesMessagesThatAreTooShort) {
   SecureChannel responder = make_channel(Role::kResponder);
   static_cast<void>(responder.start());
   expect_dead(responder, BytesView("\x00\x00", 2), "a message of 0 bytes is too short");
@@ -156,12 +156,12 @@ TEST(HostileChannel, RefusesGarbageReplayReorderingAndLoss) {
   const auto expect_refused = [](const std::vector<std::size_t>& order) {
     ChannelPair pair;
     pair.establish();
-    const Bytes sealed[] = {pair.initiator.seal("0"), pair.initiator.seal("1"),
-                            prefixed("some garbage of a length that a message may have")};
+    const Bytes encrypted[] = {pair.initiator.encrypt("0"), pair.initiator.encrypt("1"),
+                               prefixed("some garbage of a length that a message may have")};
     for (std::size_t i = 0; i + 1 < order.size(); ++i) {
-      ASSERT_TRUE(pair.responder.receive(sealed[order[i]]));
+      ASSERT_TRUE(pair.responder.receive(encrypted[order[i]]));
     }
-    expect_dead(pair.responder, sealed[order.back()], "a message does not authenticate");
+    expect_dead(pair.responder, encrypted[order.back()], "a message does not authenticate");
   };
   expect_refused({0, 0});
   expect_refused({0, 1, 0});
@@ -173,19 +173,19 @@ TEST(HostileChannel, RefusesGarbageReplayReorderingAndLoss) {
 TEST(HostileChannel, RefusesItsOwnMessagesReflected) {
   ChannelPair pair;
   pair.establish();
-  expect_dead(pair.initiator, pair.initiator.seal("mine"), "a message does not authenticate");
+  expect_dead(pair.initiator, pair.initiator.encrypt("mine"), "a message does not authenticate");
 }
 
-TEST(HostileChannel, RefusesWhereAnyByteOfATransportMessageIsFlipped) {
+TEST(HostileChannel, RefusesATransportMessageWithAnyByteFlipped) {
   const std::size_t size = [] {
     ChannelPair pair;
     pair.establish();
-    return pair.initiator.seal("a frame").size();
+    return pair.initiator.encrypt("a frame").size();
   }();
   for (std::size_t at = 2; at < size; ++at) {
     ChannelPair pair;
     pair.establish();
-    Bytes stream = pair.initiator.seal("a frame");
+    Bytes stream = pair.initiator.encrypt("a frame");
     stream[at] ^= 0x01;
     expect_dead(pair.responder, stream, "a message does not authenticate");
   }
@@ -195,10 +195,10 @@ TEST(HostileChannel, RefusesAFrameOverTheLimitAtThePartThatCrossesIt) {
   HostilePeer peer;
   const Bytes part = '\x01' + Bytes(kPartBytesMax, 'x');
   for (std::size_t i = 0; i < kFrameBytesMax / kPartBytesMax; ++i) {
-    ASSERT_TRUE(peer.victim.receive(peer.sealed(part)));
+    ASSERT_TRUE(peer.victim.receive(peer.encrypted(part)));
   }
   const Bytes rest(kFrameBytesMax % kPartBytesMax + 1, 'x');
-  expect_dead(peer.victim, peer.sealed('\0' + rest),
+  expect_dead(peer.victim, peer.encrypted('\0' + rest),
               "a frame is over the limit of " + std::to_string(kFrameBytesMax) + " bytes");
 }
 
@@ -206,25 +206,25 @@ TEST(HostileChannel, RefusesAFrameThatNeverEnds) {
   HostilePeer peer;
   const Bytes part = '\x01' + Bytes(kPartBytesMax, 'x');
   std::size_t parts = 0;
-  while (peer.victim.receive(peer.sealed(part))) ASSERT_LT(++parts, 100u);
+  while (peer.victim.receive(peer.encrypted(part))) ASSERT_LT(++parts, 100u);
   EXPECT_EQ(parts, kFrameBytesMax / kPartBytesMax);
 }
 
-TEST(HostileChannel, RefusesPartsThatSayTooLittleAndKindsItDoesNotKnow) {
+TEST(HostileChannel, RefusesShortPartsMalformedRekeysAndUnknownKinds) {
   const Bytes short_part = "\x01 a part that is not full";
   const Bytes full_rekey = "\x02 a rekey with a body";
   const Bytes unknown = "\x03";
   for (const Bytes& plaintext : {short_part, full_rekey, unknown}) {
     HostilePeer peer;
-    expect_dead(peer.victim, peer.sealed(plaintext),
+    expect_dead(peer.victim, peer.encrypted(plaintext),
                 "a message is neither a part of a frame nor a rekey");
   }
 }
 
-TEST(HostileChannel, RefusesAPeerThatRekeyedWithoutSayingSo) {
+TEST(HostileChannel, RefusesAnUnannouncedRekey) {
   HostilePeer peer;
   peer.send->rekey();
-  expect_dead(peer.victim, peer.sealed('\0' + Bytes("x")), "a message does not authenticate");
+  expect_dead(peer.victim, peer.encrypted('\0' + Bytes("x")), "a message does not authenticate");
 }
 
 }  // namespace

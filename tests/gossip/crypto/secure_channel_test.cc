@@ -20,7 +20,7 @@ Bytes pattern(std::size_t size) {
   return bytes;
 }
 
-TEST(SecureChannel, EstablishesBothEndsAndNamesThePeerWithItsPayload) {
+TEST(SecureChannel, HandshakeExchangesKeysAndPayloads) {
   ChannelPair pair;
   EXPECT_EQ(pair.responder.start(), "");
   const Received second = pair.responder.receive(pair.initiator.start()).value();
@@ -37,7 +37,7 @@ TEST(SecureChannel, EstablishesBothEndsAndNamesThePeerWithItsPayload) {
   EXPECT_EQ(pair.responder.remote_payload(), "I am the initiator");
 }
 
-TEST(SecureChannel, CarriesThePayloadsSealedAndTheKeysToo) {
+TEST(SecureChannel, EncryptsHandshakePayloadsAndStaticKeys) {
   ChannelPair pair;
   static_cast<void>(pair.responder.start());
   const Received second = pair.responder.receive(pair.initiator.start()).value();
@@ -51,7 +51,7 @@ TEST(SecureChannel, CarriesThePayloadsSealedAndTheKeysToo) {
   EXPECT_FALSE(shows(third.to_send, view_of(public_key_of(kInitiatorKey).bytes)));
 }
 
-TEST(SecureChannel, TakesThePayloadOfItsFullSize) {
+TEST(SecureChannel, AcceptsAPayloadOfTheMaximumSize) {
   SecureChannelConfig config = channel_config(Role::kInitiator);
   config.payload = pattern(kHandshakePayloadBytesMax);
   config.handshake.pre_shared_key = PreSharedKey{test_key(9).bytes};
@@ -71,50 +71,51 @@ TEST(SecureChannel, CarriesFramesOfEverySizeUpToTheLimit) {
        {std::size_t{0}, std::size_t{1}, kPartBytesMax - 1, kPartBytesMax, kPartBytesMax + 1,
         2 * kPartBytesMax, kFrameBytesMax - 1, kFrameBytesMax}) {
     const Bytes frame = pattern(size);
-    const Bytes there = pair.initiator.seal(frame);
+    const Bytes there = pair.initiator.encrypt(frame);
     EXPECT_EQ(messages_of(there).size(),
               std::max<std::size_t>(1, (size + kPartBytesMax - 1) / kPartBytesMax));
     EXPECT_EQ(pair.responder.receive(there).value().frames, std::vector{frame}) << size;
-    EXPECT_EQ(pair.initiator.receive(pair.responder.seal(frame)).value().frames, std::vector{frame})
+    EXPECT_EQ(pair.initiator.receive(pair.responder.encrypt(frame)).value().frames,
+              std::vector{frame})
         << size;
   }
 }
 
-TEST(SecureChannel, TakesFramesBehindTheLastHandshakeMessageInOnePiece) {
+TEST(SecureChannel, AcceptsFramesPipelinedAfterTheLastHandshakeMessage) {
   ChannelPair pair;
   static_cast<void>(pair.responder.start());
   const Received second = pair.responder.receive(pair.initiator.start()).value();
   Bytes stream = pair.initiator.receive(second.to_send).value().to_send;
-  stream += pair.initiator.seal("first");
-  stream += pair.initiator.seal("second");
+  stream += pair.initiator.encrypt("first");
+  stream += pair.initiator.encrypt("second");
   const Received received = pair.responder.receive(stream).value();
   EXPECT_TRUE(received.established_now);
   EXPECT_EQ(received.frames, (std::vector<Bytes>{"first", "second"}));
 }
 
 // What each side says in the conversation that is cut below.
-struct Heard {
+struct Delivered {
   Bytes handshake;  // What a side answered in the handshake.
   std::vector<Bytes> frames;
   int established = 0;
 
-  bool operator==(const Heard&) const = default;
+  bool operator==(const Delivered&) const = default;
 };
 
 // Feeds `stream` to `channel` in pieces that end at the offsets of `cuts`.
-Heard feed(SecureChannel& channel, BytesView stream, const std::vector<std::size_t>& cuts) {
-  Heard heard;
+Delivered feed(SecureChannel& channel, BytesView stream, const std::vector<std::size_t>& cuts) {
+  Delivered delivered;
   std::size_t from = 0;
   const auto piece = [&](std::size_t to) {
     const Received received = channel.receive(stream.substr(from, to - from)).value();
     from = to;
-    heard.handshake += received.to_send;
-    heard.frames.insert(heard.frames.end(), received.frames.begin(), received.frames.end());
-    heard.established += received.established_now ? 1 : 0;
+    delivered.handshake += received.to_send;
+    delivered.frames.insert(delivered.frames.end(), received.frames.begin(), received.frames.end());
+    delivered.established += received.established_now ? 1 : 0;
   };
   for (const std::size_t cut : cuts) piece(cut);
   piece(stream.size());
-  return heard;
+  return delivered;
 }
 
 // The two streams of one conversation: both handshakes, small frames, a rekey, a frame of two
@@ -131,35 +132,35 @@ struct Streams {
     to_initiator = pair.responder.receive(to_responder).value().to_send;
     const Bytes third = pair.initiator.receive(to_initiator).value().to_send;
     static_cast<void>(pair.responder.receive(third).value());
-    to_responder += third + speech(pair.initiator);
-    to_initiator += speech(pair.responder);
+    to_responder += third + encrypt_frames(pair.initiator);
+    to_initiator += encrypt_frames(pair.responder);
   }
 
-  Bytes speech(SecureChannel& channel) const {
+  Bytes encrypt_frames(SecureChannel& channel) const {
     Bytes stream;  // Statement by statement: the operands of one + may be sealed in any order.
-    for (std::size_t i = 0; i < 3; ++i) stream += channel.seal(frames[i]);
+    for (std::size_t i = 0; i < 3; ++i) stream += channel.encrypt(frames[i]);
     stream += channel.rekey();
-    return stream += channel.seal(frames[3]);
+    return stream += channel.encrypt(frames[3]);
   }
 };
 
-Heard heard_by(Role role, const Streams& streams, const std::vector<std::size_t>& cuts) {
+Delivered delivered_to(Role role, const Streams& streams, const std::vector<std::size_t>& cuts) {
   SecureChannel channel = make_channel(role);
   static_cast<void>(channel.start());
   const bool initiator = role == Role::kInitiator;
   return feed(channel, initiator ? streams.to_initiator : streams.to_responder, cuts);
 }
 
-TEST(SecureChannel, DeliversTheSameWhereverTheStreamIsCutInTwo) {
+TEST(SecureChannel, DeliversTheSameFramesWhereverTheStreamIsSplit) {
   const Streams streams;
   for (const Role role : {Role::kInitiator, Role::kResponder}) {
-    const Heard whole = heard_by(role, streams, {});
+    const Delivered whole = delivered_to(role, streams, {});
     EXPECT_EQ(whole.frames, streams.frames);
     EXPECT_EQ(whole.established, 1);
     const BytesView stream = role == Role::kInitiator ? streams.to_initiator : streams.to_responder;
     std::size_t cut = 0;
     while (cut < stream.size()) {
-      ASSERT_EQ(heard_by(role, streams, {cut}), whole) << "cut at " << cut;
+      ASSERT_EQ(delivered_to(role, streams, {cut}), whole) << "cut at " << cut;
       // Every boundary of the small messages; inside the large one every 977th.
       const bool inside = cut > 500 && cut + 500 < stream.size();
       cut = inside ? std::min(cut + 977, stream.size() - 500) : cut + 1;
@@ -167,27 +168,27 @@ TEST(SecureChannel, DeliversTheSameWhereverTheStreamIsCutInTwo) {
   }
 }
 
-TEST(SecureChannel, DeliversTheSameOneByteAtATime) {
+TEST(SecureChannel, DeliversTheSameFramesOneByteAtATime) {
   const Streams streams;
   for (const Role role : {Role::kInitiator, Role::kResponder}) {
     std::vector<std::size_t> cuts(
         (role == Role::kInitiator ? streams.to_initiator : streams.to_responder).size());
     std::iota(cuts.begin(), cuts.end(), std::size_t{0});
-    EXPECT_EQ(heard_by(role, streams, cuts), heard_by(role, streams, {}));
+    EXPECT_EQ(delivered_to(role, streams, cuts), delivered_to(role, streams, {}));
   }
 }
 
-RC_GTEST_PROP(SecureChannel, DeliversTheSameInAnyPieces, ()) {
+RC_GTEST_PROP(SecureChannel, DeliversTheSameFramesForAnyChunking, ()) {
   static const Streams kStreams;
   const Role role = *rc::gen::element(Role::kInitiator, Role::kResponder);
   const std::size_t size =
       (role == Role::kInitiator ? kStreams.to_initiator : kStreams.to_responder).size();
   auto cuts = *rc::gen::container<std::vector<std::size_t>>(rc::gen::inRange<std::size_t>(0, size));
   std::sort(cuts.begin(), cuts.end());
-  RC_ASSERT(heard_by(role, kStreams, cuts) == heard_by(role, kStreams, {}));
+  RC_ASSERT(delivered_to(role, kStreams, cuts) == delivered_to(role, kStreams, {}));
 }
 
-TEST(SecureChannel, GoesOnUnderTheNextKeyAfterARekeyByTime) {
+TEST(SecureChannel, UsesTheNextKeyAfterATimedRekey) {
   ChannelPair pair;
   pair.establish();
   // A twin that skips the rekey holds the old key: what follows must be closed to it.
@@ -195,11 +196,11 @@ TEST(SecureChannel, GoesOnUnderTheNextKeyAfterARekeyByTime) {
   twin.establish();
   const Bytes rekey = pair.initiator.rekey();
   EXPECT_TRUE(pair.responder.receive(rekey).value().frames.empty());
-  static_cast<void>(twin.responder.receive(twin.initiator.seal("")));  // As many messages.
-  const Bytes sealed = pair.initiator.seal("new key");
-  EXPECT_FALSE(twin.responder.receive(sealed));
-  EXPECT_EQ(pair.responder.receive(sealed).value().frames, std::vector<Bytes>{"new key"});
-  EXPECT_EQ(pair.initiator.receive(pair.responder.seal("old key")).value().frames,
+  static_cast<void>(twin.responder.receive(twin.initiator.encrypt("")));  // As many messages.
+  const Bytes encrypted = pair.initiator.encrypt("new key");
+  EXPECT_FALSE(twin.responder.receive(encrypted));
+  EXPECT_EQ(pair.responder.receive(encrypted).value().frames, std::vector<Bytes>{"new key"});
+  EXPECT_EQ(pair.initiator.receive(pair.responder.encrypt("old key")).value().frames,
             std::vector<Bytes>{"old key"})
       << "the other direction keeps its key";
 }
@@ -208,20 +209,21 @@ TEST(SecureChannel, StaysInStepThroughRekeysByCountAndByVolume) {
   ChannelPair pair;
   pair.establish();
   for (std::uint64_t i = 0; i < kRekeyMessages + 2; ++i) {
-    ASSERT_EQ(pair.responder.receive(pair.initiator.seal("x")).value().frames.size(), 1u) << i;
+    ASSERT_EQ(pair.responder.receive(pair.initiator.encrypt("x")).value().frames.size(), 1u) << i;
   }
   const Bytes frame = pattern(kFrameBytesMax);
   for (std::uint64_t sent = 0; sent < kRekeyBytes + 2 * kFrameBytesMax; sent += frame.size()) {
-    ASSERT_EQ(pair.initiator.receive(pair.responder.seal(frame)).value().frames.size(), 1u) << sent;
+    ASSERT_EQ(pair.initiator.receive(pair.responder.encrypt(frame)).value().frames.size(), 1u)
+        << sent;
   }
 }
 
-TEST(SecureChannelDeathTest, StopsAtWhatItsOwnerMustNotDo) {
+TEST(SecureChannelDeathTest, AbortsOnAViolatedPrecondition) {
   ChannelPair pair;
-  EXPECT_DEATH(static_cast<void>(pair.initiator.seal("too early")), "established");
+  EXPECT_DEATH(static_cast<void>(pair.initiator.encrypt("too early")), "established");
   EXPECT_DEATH(static_cast<void>(pair.initiator.receive("before start")), "kIdle");
   pair.establish();
-  EXPECT_DEATH(static_cast<void>(pair.initiator.seal(Bytes(kFrameBytesMax + 1, 'x'))),
+  EXPECT_DEATH(static_cast<void>(pair.initiator.encrypt(Bytes(kFrameBytesMax + 1, 'x'))),
                "kFrameBytesMax");
 }
 

@@ -81,17 +81,17 @@ void talk(ChannelPair& pair, Transcript& transcript) {
     transcript.received("initiator", pair.initiator, pair.initiator.receive(bytes));
   };
   transcript.title("a frame each way, and an empty one");
-  from_initiator(pair.initiator.seal("hello"));
-  from_responder(pair.responder.seal("hello yourself"));
-  from_responder(pair.responder.seal(""));
+  from_initiator(pair.initiator.encrypt("hello"));
+  from_responder(pair.responder.encrypt("hello yourself"));
+  from_responder(pair.responder.encrypt(""));
   transcript.title("a frame of two messages");
-  from_initiator(pair.initiator.seal(Bytes(70'000, 'x')));
+  from_initiator(pair.initiator.encrypt(Bytes(70'000, 'x')));
   transcript.title("the initiator rekeys");
   from_initiator(pair.initiator.rekey());
-  from_initiator(pair.initiator.seal("under the next key"));
-  from_responder(pair.responder.seal("still under the first"));
+  from_initiator(pair.initiator.encrypt("under the next key"));
+  from_responder(pair.responder.encrypt("still under the first"));
   transcript.title("a message is sent twice");
-  const Bytes twice = pair.responder.seal("twice");
+  const Bytes twice = pair.responder.encrypt("twice");
   from_responder(twice);
   from_responder(twice);
 }
@@ -107,7 +107,7 @@ std::string conversation() {
          transcript.text();
 }
 
-TEST(SecureChannelTranscript, IsAsWritten) {
+TEST(SecureChannelTranscript, MatchesTheRecordedTranscript) {
   const std::string path = tests::source_dir() + "/tests/gossip/recorded/v1/secure_channel.txt";
   const std::string now = conversation();
   std::ifstream file(path);

@@ -39,8 +39,8 @@ TEST(LinkTimers, ProgressExtendsTheDeadlineForRequestedData) {
   LinkTimers timers(start, 2s);
   timers.expect_progress(start);
   timers.expect_progress(start + 1s);
-  EXPECT_FALSE(timers.stalled(start + PeerLimits::kStuckAfter));
-  EXPECT_TRUE(timers.stalled(start + PeerLimits::kStuckAfter + 1s));
+  EXPECT_FALSE(timers.stalled(start + PeerLimits::kStallTimeout));
+  EXPECT_TRUE(timers.stalled(start + PeerLimits::kStallTimeout + 1s));
   timers.stop_expecting_progress();
   EXPECT_FALSE(timers.stalled(start + 1h));
 }

@@ -42,8 +42,8 @@ TEST(Outbox, DelaysAcknowledgementsUntilATimeoutAFrameOrTheLimit) {
   EXPECT_THAT(outbox.take_delayed(now + 1s, 1s).acknowledgements, ElementsAre(1));
   EXPECT_FALSE(outbox.wake_at());
 
-  for (std::size_t seq = 0; seq < PeerLimits::kLingeringMax; ++seq) outbox.acknowledge(seq);
-  EXPECT_THAT(outbox.take_delayed(now, 1s).acknowledgements, SizeIs(PeerLimits::kLingeringMax));
+  for (std::size_t seq = 0; seq < PeerLimits::kDelayedAcksMax; ++seq) outbox.acknowledge(seq);
+  EXPECT_THAT(outbox.take_delayed(now, 1s).acknowledgements, SizeIs(PeerLimits::kDelayedAcksMax));
 
   outbox.mark_state_changed();
   outbox.add(Pong{});

@@ -24,7 +24,7 @@ crdt::Record outage_entry(std::size_t index, RosterState state, std::uint64_t ve
   return to_record(tests::kCluster, tests::Admissions().by_operator(about));
 }
 
-void found_by_three(std::size_t index, Config& config) {
+void configure_three_founders(std::size_t index, Config& config) {
   config.peers.clear();
   config.identity = tests::identity(std::string(1, static_cast<char>('a' + index)));
   config.operators = {verify_key_of(tests::Admissions().operator_seed)};
@@ -41,7 +41,7 @@ std::vector<std::string> others_as_seen_by(Mesh& mesh, std::size_t node) {
 
 // basho/riak_kv #679: a key that was deleted and forgotten counted from one when it was written
 // again. A replica that had been away still knew the delete, which then took the new value.
-TEST(HistoricOutage, RiakKv679AnOldDeleteDoesNotTakeWhatIsWrittenAnew) {
+TEST(HistoricOutage, RiakKv679AnOldDeleteDoesNotRemoveALaterWrite) {
   for (const bool wiped : {false, true}) {
     SCOPED_TRACE(wiped ? "the writer lost its store" : "the writer kept its store");
     Mesh mesh(2, 679);
@@ -61,7 +61,7 @@ TEST(HistoricOutage, RiakKv679AnOldDeleteDoesNotTakeWhatIsWrittenAnew) {
 
 // quickwit-oss/chitchat #110: a node that was catching up after a split took a deleted key from
 // one that had not heard of the delete, and kept it.
-TEST(HistoricOutage, Chitchat110AStalePeerDoesNotHandBackWhatWasDeleted) {
+TEST(HistoricOutage, Chitchat110AStalePeerDoesNotResurrectADeletedValue) {
   Mesh mesh(3, 110);
   mesh.isolate(2);
   mesh.write(0, "k", "p", "deleted");
@@ -81,7 +81,7 @@ TEST(HistoricOutage, Chitchat110AStalePeerDoesNotHandBackWhatWasDeleted) {
 
 // superfly/corrosion #352: two nodes that deleted the same row never came to agree.
 // akkadotnet/akka.net #5022: nodes went on gossiping about what they all had.
-TEST(HistoricOutage, Corrosion352TwoThatDeleteTheSameAgreeAndFallQuiet) {
+TEST(HistoricOutage, Corrosion352ConcurrentDeletesConvergeAndTrafficStops) {
   Mesh mesh(2, 352);
   const auto bytes_of_a_minute = [&] {
     const std::uint64_t before = mesh.bytes_sent();
@@ -102,7 +102,7 @@ TEST(HistoricOutage, Corrosion352TwoThatDeleteTheSameAgreeAndFallQuiet) {
 
 // Corrosion at Fly.io: a certificate expired, all nodes tried again and again, and the traffic
 // that came of it filled the uplinks. Here every connection is taken, and no handshake succeeds.
-TEST(HistoricOutage, CorrosionHandshakesThatFailAreTriedRarelyAndWriteNothing) {
+TEST(HistoricOutage, CorrosionFailedHandshakesBackOffAndWriteNothing) {
   std::vector<PeerConfig> others;
   for (std::uint8_t i = 1; i <= 8; ++i) others.push_back(test::hostile_config(i, "other"));
   const PeerConfig greatest = std::ranges::max(others, {}, &PeerConfig::public_key);
@@ -129,7 +129,7 @@ TEST(HistoricOutage, CorrosionHandshakesThatFailAreTriedRarelyAndWriteNothing) {
 
 // CASSANDRA-10969, scylladb #5164: a guard refused generations far above the known one. They were
 // times of starts, so a node that had run for a year was refused when it started again.
-TEST(HistoricOutage, Cassandra10969TheGuardAgainstLeapsLocksNoLinkedMemberOut) {
+TEST(HistoricOutage, Cassandra10969TheIncarnationGuardAcceptsALinkedMember) {
   MemberWorld world(4, 10'969);
   ASSERT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));
   world.kill_process(3);
@@ -143,7 +143,7 @@ TEST(HistoricOutage, Cassandra10969TheGuardAgainstLeapsLocksNoLinkedMemberOut) {
 }
 
 // quickwit-oss/chitchat #94: a node that had restarted was there twice, once for each generation.
-TEST(HistoricOutage, Chitchat94ARestartLeavesNoFormerSelfBehind) {
+TEST(HistoricOutage, Chitchat94ARestartLeavesNoDuplicateMember) {
   Mesh mesh(2, 94);
   ASSERT_TRUE(mesh.settle());
   Config config = mesh.config(1);
@@ -156,8 +156,8 @@ TEST(HistoricOutage, Chitchat94ARestartLeavesNoFormerSelfBehind) {
 
 // scylladb #14991, quickwit-oss/chitchat #155: each node forgot a removed one at a time of its
 // own, and learnt it anew from those that had not yet. In Scylla it came to own data again.
-TEST(HistoricOutage, Scylla14991WhoMissedARemovalBringsNobodyBackOnDuty) {
-  Mesh mesh(3, 14'991, found_by_three);
+TEST(HistoricOutage, Scylla14991AStalePeerDoesNotRestoreARemovedOwner) {
+  Mesh mesh(3, 14'991, configure_three_founders);
   ASSERT_TRUE(mesh.settle());
   mesh.isolate(0);
   ASSERT_TRUE(mesh.submit(0, outage_entry(2, RosterState::kRemoved, 2)));
@@ -171,8 +171,8 @@ TEST(HistoricOutage, Scylla14991WhoMissedARemovalBringsNobodyBackOnDuty) {
   EXPECT_THAT(others_as_seen_by(mesh, 1), testing::ElementsAre("a alive"));
   for (int i = 0; i < 30; ++i) {
     const std::string key = "k" + std::to_string(i);
-    EXPECT_NE(mesh.peer(0).on_duty(key), mesh.peer(1).on_duty(key)) << key;
-    ASSERT_FALSE(mesh.peer(2).on_duty(key)) << key;
+    EXPECT_NE(mesh.peer(0).owns(key), mesh.peer(1).owns(key)) << key;
+    ASSERT_FALSE(mesh.peer(2).owns(key)) << key;
   }
 }
 

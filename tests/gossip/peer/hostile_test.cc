@@ -36,7 +36,7 @@ class PeerHostile : public testing::Test {
 
   // What the victim's scan asked to begin with.
   std::uint32_t scan() {
-    const auto resume = mallory.hear_a<Resume>();
+    const auto resume = mallory.receive_first<Resume>();
     return resume ? resume->scan : 0;
   }
 
@@ -46,54 +46,55 @@ class PeerHostile : public testing::Test {
   }
 };
 
-TEST_F(PeerHostile, AnHonestOneIsNotDropped) {
+TEST_F(PeerHostile, AnHonestPeerIsNotDropped) {
   mallory.begin();
-  mallory.say(Push{1, true, forged_change(HostilePeer::kRun, 1)});
+  mallory.send(Push{1, true, forged_change(HostilePeer::kEpoch, 1)});
   EXPECT_FALSE(mallory.dropped());
   EXPECT_FALSE(victim.data().empty());
-  EXPECT_TRUE(mallory.hear_a<gossip::Pushed>());
+  EXPECT_TRUE(mallory.receive_first<gossip::Pushed>());
 }
 
-TEST_F(PeerHostile, EveryLieIsCountedWhereOperatorsSeeIt) {
+TEST_F(PeerHostile, EveryViolationIsCountedInTheStatus) {
   mallory.begin();
-  mallory.say(Push{1, true, forged_change({123}, 1)});
-  EXPECT_EQ(victim.status().lies, 1U);
+  mallory.send(Push{1, true, forged_change({123}, 1)});
+  EXPECT_EQ(victim.status().violations, 1U);
   HostilePeer again(victim, 1);
   again.begin();
-  again.say_frame("no frame");
+  again.send_frame("no frame");
   EXPECT_TRUE(again.dropped());
-  EXPECT_EQ(victim.status().lies, 2U);
+  EXPECT_EQ(victim.status().violations, 2U);
 }
 
 // As of a machine that was cloned, and both run.
-TEST_F(PeerHostile, AKeyThatTwoProcessesHaveIsNoticedWhenTheyTakeTurns) {
+TEST_F(PeerHostile, DetectsADuplicateIdentityWhenTwoEpochsAlternate) {
   mallory.begin();
   HostilePeer copy(victim, 1);
   copy.begin({667});
-  EXPECT_FALSE(victim.status().doubled) << "it may have been started anew";
-  EXPECT_FALSE(copy.hear_a<gossip::Linked>()->doubled);
+  EXPECT_FALSE(victim.status().duplicate_identity) << "it may have been started anew";
+  EXPECT_FALSE(copy.receive_first<gossip::Linked>()->duplicate_identity);
   HostilePeer first(victim, 1);
   first.begin();
-  EXPECT_TRUE(victim.status().doubled);
-  EXPECT_TRUE(first.hear_a<gossip::Linked>()->doubled) << "it can see that by no other means";
+  EXPECT_TRUE(victim.status().duplicate_identity);
+  EXPECT_TRUE(first.receive_first<gossip::Linked>()->duplicate_identity)
+      << "it can see that by no other means";
   EXPECT_THAT(victim.notices(), Contains(HasSubstr("two processes have the key of mallory")));
   victim.pass(10min);
-  EXPECT_FALSE(victim.status().doubled) << "the copy was stopped";
+  EXPECT_FALSE(victim.status().duplicate_identity) << "the copy was stopped";
 }
 
-TEST_F(PeerHostile, WhoIsToldThatItsKeyIsInUseElsewhereSaysSo) {
+TEST_F(PeerHostile, ReportsItsOwnDuplicateIdentityWhenNotified) {
   mallory.begin();
-  EXPECT_FALSE(victim.peer().doubled());
-  mallory.say(gossip::Linked{{}, false, gossip::Feed::kAll, true});
-  EXPECT_TRUE(victim.peer().doubled());
+  EXPECT_FALSE(victim.peer().duplicate_identity());
+  mallory.send(gossip::Linked{{}, false, gossip::Feed::kAll, true});
+  EXPECT_TRUE(victim.peer().duplicate_identity());
   EXPECT_THAT(victim.notices(), Contains(HasSubstr("another process has this peer's key")));
   victim.pass(10min);
-  EXPECT_FALSE(victim.peer().doubled());
+  EXPECT_FALSE(victim.peer().duplicate_identity());
 }
 
 // Both may dial at once; the second link is closed, and the log used to ask whether the peer that
 // was linked that very moment knows this one.
-TEST_F(PeerHostile, ASpareLinkThatClosesIsNoTrouble) {
+TEST_F(PeerHostile, ClosingARedundantLinkLogsNoError) {
   victim.pass(0ms);
   victim.pass(1s);
   ASSERT_THAT(victim.take_dials(), Contains("mallory:1"));
@@ -105,7 +106,7 @@ TEST_F(PeerHostile, ASpareLinkThatClosesIsNoTrouble) {
 
 // It was said to be dialled for ever, and was not: where the other side found no way, they stayed
 // apart.
-TEST_F(PeerHostile, ADialThatFailsOnceThePeerHasComeByItselfIsOver) {
+TEST_F(PeerHostile, RedialsAfterADialFailedDuringAnInboundLink) {
   victim.pass(0ms);
   victim.pass(1s);
   ASSERT_THAT(victim.take_dials(), Contains("mallory:1"));
@@ -118,75 +119,75 @@ TEST_F(PeerHostile, ADialThatFailsOnceThePeerHasComeByItselfIsOver) {
   EXPECT_THAT(victim.take_dials(), Contains("mallory:1"));
 }
 
-TEST_F(PeerHostile, AFirstHandChangeUnderAnotherIdIsRefusedAndNothingOfItIsStored) {
+TEST_F(PeerHostile, RefusesAFirstHandChangeWithAnotherReplicaId) {
   mallory.begin();
   const auto before = victim.data();
-  mallory.say(Push{1, true, forged_change({123}, 1)});
+  mallory.send(Push{1, true, forged_change({123}, 1)});
   expect_dropped("its own change under a replica id that it did not announce");
   EXPECT_EQ(victim.data(), before);
 }
 
-TEST_F(PeerHostile, OneForgedDocumentRefusesTheWholeFirstHandChange) {
+TEST_F(PeerHostile, OneForgedDeltaRejectsTheWholeFirstHandChange) {
   mallory.begin();
   const auto before = victim.data();
-  crdt::Change change = forged_change(HostilePeer::kRun, 1, "a");
+  crdt::Change change = forged_change(HostilePeer::kEpoch, 1, "a");
   change.deltas.push_back(forged_change({123}, 1, "b").deltas.front());
-  mallory.say(Push{1, true, change});
+  mallory.send(Push{1, true, change});
   EXPECT_TRUE(mallory.dropped());
   EXPECT_EQ(victim.data(), before);
 }
 
-TEST_F(PeerHostile, ARelayedChangeOfAnybodyIsTaken) {
+TEST_F(PeerHostile, AcceptsARelayedChangeFromAnyReplica) {
   mallory.begin();
-  mallory.say(Push{1, false, forged_change({123}, 1)});
+  mallory.send(Push{1, false, forged_change({123}, 1)});
   EXPECT_FALSE(mallory.dropped());
   EXPECT_FALSE(victim.data().empty());
 }
 
-TEST_F(PeerHostile, NobodyKnowsMoreOfAPeersOwnWritesThanItself) {
+TEST_F(PeerHostile, RefusesAPushThatAdvancesTheReceiversOwnCounter) {
   mallory.begin();
   const auto before = victim.data();
   const std::uint64_t last = (std::uint64_t{1} << 48) - 1;
-  crdt::Change change = forged_change(LonePeer::kRun, 1);
-  change.deltas[0].delta.advance = {{LonePeer::kRun, last}};
-  mallory.say(Push{1, false, change});
+  crdt::Change change = forged_change(LonePeer::kEpoch, 1);
+  change.deltas[0].delta.advance = {{LonePeer::kEpoch, last}};
+  mallory.send(Push{1, false, change});
   expect_dropped("this process");
   EXPECT_EQ(victim.data(), before);
   victim.write("k", "p", "mine");  // Its own counter is still its own.
 }
 
-TEST_F(PeerHostile, AFragmentThatKnowsMoreOfThePeersOwnWritesIsRefused) {
+TEST_F(PeerHostile, RefusesAFragmentThatAdvancesTheReceiversOwnCounter) {
   mallory.begin();
-  mallory.say(Offer{scan(), 0, 1, true, {}, {{"k", 1}}, {}});
+  mallory.send(Offer{scan(), 0, 1, true, {}, {{"k", 1}}, {}});
   const auto before = victim.data();
   crdt::Fragment fragment;
-  fragment.context = {{LonePeer::kRun, 5}};
-  mallory.say(FragmentPart{"k", 0, true, crdt::encode(fragment)});
+  fragment.version = {{LonePeer::kEpoch, 5}};
+  mallory.send(FragmentPart{"k", 0, true, crdt::encode(fragment)});
   expect_dropped("this process");
   EXPECT_EQ(victim.data(), before);
 }
 
-TEST_F(PeerHostile, SayingHelloTwiceCostsTheLink) {
+TEST_F(PeerHostile, ASecondHelloDropsTheLink) {
   mallory.begin();
-  mallory.say(Hello{1, HostilePeer::kRun, 0, "a friend"});
+  mallory.send(Hello{1, HostilePeer::kEpoch, 0, "a friend"});
   expect_dropped("Hello twice");
 }
 
-TEST_F(PeerHostile, BeginningWithoutHelloCostsTheLink) {
+TEST_F(PeerHostile, AMissingHelloDropsTheLink) {
   mallory.shake_hands();
   const auto before = victim.data();
-  mallory.say(Push{1, false, forged_change({123}, 1)});
+  mallory.send(Push{1, false, forged_change({123}, 1)});
   expect_dropped("first message was not Hello");
   EXPECT_EQ(victim.data(), before);
 }
 
-TEST_F(PeerHostile, AnnouncingTheVictimsOwnIdCostsTheLink) {
-  mallory.begin(LonePeer::kRun);
+TEST_F(PeerHostile, AnnouncingTheReceiversReplicaIdDropsTheLink) {
+  mallory.begin(LonePeer::kEpoch);
   expect_dropped("own replica id");
 }
 
 // Otherwise its first-hand changes would pass for the other's, and its cursor for the other's log.
-TEST_F(PeerHostile, AnnouncingAnotherPeersIdCostsTheLink) {
+TEST_F(PeerHostile, AnnouncingAnotherPeersReplicaIdDropsTheLink) {
   HostilePeer trent(victim, 2);
   trent.begin(ReplicaId{42});
   mallory.begin(ReplicaId{42});
@@ -200,74 +201,74 @@ TEST_F(PeerHostile, ANewerLinkOfTheSamePeerReplacesTheOldOne) {
   again.begin();
   EXPECT_TRUE(mallory.dropped());
   EXPECT_FALSE(again.dropped());
-  mallory.say(Push{1, true, forged_change(HostilePeer::kRun, 1)});
+  mallory.send(Push{1, true, forged_change(HostilePeer::kEpoch, 1)});
   EXPECT_TRUE(victim.data().empty());
 }
 
-TEST_F(PeerHostile, PartsOfAFragmentThatComeUnorderedCostTheLink) {
+TEST_F(PeerHostile, OutOfOrderFragmentPartsDropTheLink) {
   mallory.begin();
-  mallory.say(Offer{scan(), 0, 1, true, {}, {{"k", 1}}, {}});
-  ASSERT_TRUE(mallory.hear_a<gossip::Want>());
-  mallory.say(FragmentPart{"k", 1, true, "second half"});
+  mallory.send(Offer{scan(), 0, 1, true, {}, {{"k", 1}}, {}});
+  ASSERT_TRUE(mallory.receive_first<gossip::Want>());
+  mallory.send(FragmentPart{"k", 1, true, "second half"});
   expect_dropped("out of order");
 }
 
-TEST_F(PeerHostile, AFragmentWithoutAnEndCostsTheLink) {
+TEST_F(PeerHostile, AnOversizedFragmentDropsTheLink) {
   mallory.begin();
-  mallory.say(Offer{scan(), 0, 1, true, {}, {{"k", 1}}, {}});
+  mallory.send(Offer{scan(), 0, 1, true, {}, {{"k", 1}}, {}});
   const crdt::Bytes part(gossip::kFragmentPartMax, 'x');
   std::uint32_t index = 0;
   for (std::size_t sent = 0; sent <= Peer::kFragmentBytesMax; sent += part.size()) {
     ASSERT_FALSE(mallory.dropped());
-    mallory.say(FragmentPart{"k", index++, false, part});
+    mallory.send(FragmentPart{"k", index++, false, part});
   }
   expect_dropped("over the size limit");
 }
 
 TEST_F(PeerHostile, SmallPartsCannotKeepAFragmentOpenForEver) {
   mallory.begin();
-  mallory.say(Offer{scan(), 0, 1, true, {}, {{"k", 1}}, {}});
-  mallory.say(FragmentPart{"k", 0, false, ""});
+  mallory.send(Offer{scan(), 0, 1, true, {}, {{"k", 1}}, {}});
+  mallory.send(FragmentPart{"k", 0, false, ""});
   EXPECT_TRUE(mallory.dropped());
 }
 
-TEST_F(PeerHostile, PartsThatNobodyWantedAreIgnored) {
+TEST_F(PeerHostile, IgnoresUnrequestedFragmentParts) {
   mallory.begin();
-  mallory.say(FragmentPart{"k", 7, true, "rubbish"});
+  mallory.send(FragmentPart{"k", 7, true, "rubbish"});
   EXPECT_FALSE(mallory.dropped());
   EXPECT_TRUE(victim.data().empty());
 }
 
-TEST_F(PeerHostile, AFragmentThatIsNoFragmentCostsTheLink) {
+TEST_F(PeerHostile, AMalformedFragmentDropsTheLink) {
   mallory.begin();
-  mallory.say(Offer{scan(), 0, 1, true, {}, {{"k", 1}}, {}});
-  mallory.say(FragmentPart{"k", 0, true, "rubbish!"});
+  mallory.send(Offer{scan(), 0, 1, true, {}, {{"k", 1}}, {}});
+  mallory.send(FragmentPart{"k", 0, true, "rubbish!"});
   expect_dropped("bad fragment");
   EXPECT_TRUE(victim.data().empty());
 }
 
-TEST_F(PeerHostile, RecordsThatNobodyWantedAreNotStored) {
+TEST_F(PeerHostile, DoesNotStoreUnrequestedRecords) {
   mallory.begin();
-  mallory.say(gossip::Records{{{"t1", "unrequested"}}});
+  mallory.send(gossip::Records{{{"t1", "unrequested"}}});
   EXPECT_TRUE(victim.data().empty());
 }
 
-TEST_F(PeerHostile, AnOfferThatSkipsRowsIsAnsweredWithANewScanAndMovesNoCursor) {
+TEST_F(PeerHostile, AnOfferThatSkipsRowsRestartsTheScanAndKeepsTheCursor) {
   mallory.begin();
   const std::uint32_t first = scan();
-  mallory.say(Offer{first, 5, 9, true, {}, {}, {}});
-  const auto resume = mallory.hear_a<Resume>();
+  mallory.send(Offer{first, 5, 9, true, {}, {}, {}});
+  const auto resume = mallory.receive_first<Resume>();
   ASSERT_TRUE(resume);
   EXPECT_GT(resume->scan, first);
   EXPECT_EQ(victim.status().our_cursor, 0u);
 }
 
-TEST_F(PeerHostile, AnOfferWhoseContentNeverComesMovesNoCursorAndEndsTheLink) {
+TEST_F(PeerHostile, AnOfferWhoseDataNeverArrivesKeepsTheCursorAndDropsTheLink) {
   mallory.begin();
-  mallory.say(Offer{scan(), 0, 9, true, {}, {{"k", 1}}, {"t1"}});
+  mallory.send(Offer{scan(), 0, 9, true, {}, {{"k", 1}}, {"t1"}});
   for (int second = 0; second < 40 && !mallory.dropped(); ++second) {
     victim.pass(1s);
-    if (!mallory.dropped()) mallory.say(gossip::Ping{});  // Alive, and yet of no use.
+    if (!mallory.dropped()) mallory.send(gossip::Ping{});  // Alive, and yet of no use.
   }
   expect_dropped("timed out waiting for the data");
   EXPECT_EQ(victim.status().our_cursor, 0u);
@@ -275,100 +276,100 @@ TEST_F(PeerHostile, AnOfferWhoseContentNeverComesMovesNoCursorAndEndsTheLink) {
 
 TEST_F(PeerHostile, AnOfferOfAnOldScanIsIgnored) {
   mallory.begin();
-  mallory.say(Offer{scan() + 5, 0, 9, true, {}, {}, {}});
+  mallory.send(Offer{scan() + 5, 0, 9, true, {}, {}, {}});
   EXPECT_FALSE(mallory.dropped());
   EXPECT_EQ(victim.status().our_cursor, 0u);
 }
 
-TEST_F(PeerHostile, AnswersToNothingAreIgnored) {
+TEST_F(PeerHostile, IgnoresUnsolicitedReplies) {
   mallory.begin();
-  mallory.say_all({gossip::Resolved{3, 99}, gossip::Expand{3}, gossip::Pushed{{1, 2, 3}},
-                   gossip::Pong{}, gossip::Want{{{"nothing", {}}}, {"t-nothing"}}});
+  mallory.send_all({gossip::Resolved{3, 99}, gossip::Expand{3}, gossip::Pushed{{1, 2, 3}},
+                    gossip::Pong{}, gossip::Want{{{"nothing", {}}}, {"t-nothing"}}});
   EXPECT_FALSE(mallory.dropped());
   EXPECT_EQ(victim.status().their_cursor, 0u);
 }
 
 // Else the victim would begin a new run, and another, as often as somebody says so.
-TEST_F(PeerHostile, AYoungRunDoesNotBelieveThatItsLogWasLonger) {
+TEST_F(PeerHostile, AYoungEpochRefusesACursorBeyondItsLog) {
   victim.write("k", "p", "v");
   mallory.begin();
-  mallory.say(Resume{1, {LonePeer::kRun, std::numeric_limits<std::uint64_t>::max()}});
+  mallory.send(Resume{1, {LonePeer::kEpoch, std::numeric_limits<std::uint64_t>::max()}});
   expect_dropped("this process");
 }
 
-TEST_F(PeerHostile, PushesFarAheadMakeItScanAnewInsteadOfRememberingThemAll) {
+TEST_F(PeerHostile, TooManyPushesAheadOfTheCursorRestartTheScan) {
   mallory.begin();
   const std::uint32_t first = scan();
   std::uint32_t last = first;
   for (std::uint64_t row = 0; row < gossip::LogReceiver::kAheadMax + 2; ++row) {
-    mallory.say(Push{10 + 2 * row, false, {}});
-    if (const auto resume = mallory.hear_a<Resume>()) last = resume->scan;
+    mallory.send(Push{10 + 2 * row, false, {}});
+    if (const auto resume = mallory.receive_first<Resume>()) last = resume->scan;
   }
   EXPECT_FALSE(mallory.dropped());
   EXPECT_GT(last, first);
 }
 
-TEST_F(PeerHostile, GapsWithoutEndMakeItScanAnewInsteadOfParkingThemAll) {
+TEST_F(PeerHostile, TooManyBufferedPushesRestartTheScan) {
   mallory.begin();
   const std::uint32_t first = scan();
   std::vector<Message> gaps;
-  for (std::uint64_t row = 1; row <= Peer::kParkedMax + 1; ++row) {
+  for (std::uint64_t row = 1; row <= Peer::kBufferedPushesMax + 1; ++row) {
     gaps.push_back(Push{row, false, forged_change({123}, 1 + row)});
   }
-  mallory.say_all(gaps);
-  const auto resume = mallory.hear_a<Resume>();
+  mallory.send_all(gaps);
+  const auto resume = mallory.receive_first<Resume>();
   ASSERT_TRUE(resume);
   EXPECT_GT(resume->scan, first);
   EXPECT_TRUE(victim.data().empty());
 }
 
-TEST_F(PeerHostile, GapsOfManyMegabytesAreNotParkedEither) {
+TEST_F(PeerHostile, TooManyBufferedBytesRestartTheScan) {
   mallory.begin();
   const std::uint32_t first = scan();
   std::uint32_t last = first;
-  for (std::uint64_t row = 1; row <= 1 + Peer::kParkedBytesMax / 900'000; ++row) {
+  for (std::uint64_t row = 1; row <= 1 + Peer::kBufferedBytesMax / 900'000; ++row) {
     crdt::Change change = forged_change({123}, 1 + row);
     change.records[0].value.resize(900'000);
-    mallory.say(Push{row, false, change});
-    if (const auto resume = mallory.hear_a<Resume>()) last = resume->scan;
+    mallory.send(Push{row, false, change});
+    if (const auto resume = mallory.receive_first<Resume>()) last = resume->scan;
   }
   EXPECT_GT(last, first);
   EXPECT_FALSE(mallory.dropped());
 }
 
-TEST_F(PeerHostile, AGapThatIsNeverFilledIsAskedForByANewScan) {
+TEST_F(PeerHostile, AGapThatIsNeverFilledRestartsTheScan) {
   mallory.begin();
   const std::uint32_t first = scan();
-  mallory.say(Push{1, false, forged_change({123}, 2)});
-  EXPECT_FALSE(mallory.hear_a<Resume>());
-  victim.pass(gossip::Config{}.park_for);
-  const auto resume = mallory.hear_a<Resume>();
+  mallory.send(Push{1, false, forged_change({123}, 2)});
+  EXPECT_FALSE(mallory.receive_first<Resume>());
+  victim.pass(gossip::Config{}.push_buffer_timeout);
+  const auto resume = mallory.receive_first<Resume>();
   ASSERT_TRUE(resume);
   EXPECT_GT(resume->scan, first);
 }
 
 TEST_F(PeerHostile, ATruncatedFrameIsRefusedWhole) {
   mallory.begin();
-  const crdt::Bytes good = encode(Push{1, true, forged_change(HostilePeer::kRun, 1)});
-  mallory.say_frame(good + good.substr(0, good.size() - 8));
+  const crdt::Bytes good = encode(Push{1, true, forged_change(HostilePeer::kEpoch, 1)});
+  mallory.send_frame(good + good.substr(0, good.size() - 8));
   expect_dropped("truncated");
   EXPECT_TRUE(victim.data().empty());
 }
 
-TEST_F(PeerHostile, BytesThatWereChangedOnTheWayCostTheLink) {
+TEST_F(PeerHostile, TamperedCiphertextDropsTheLink) {
   mallory.begin();
-  crdt::Bytes sealed = mallory.channel().seal(encode(gossip::Ping{}));
-  sealed[sealed.size() / 2] = static_cast<char>(sealed[sealed.size() / 2] ^ 1);
-  mallory.say_bytes(sealed);
+  crdt::Bytes encrypted = mallory.channel().encrypt(encode(gossip::Ping{}));
+  encrypted[encrypted.size() / 2] = static_cast<char>(encrypted[encrypted.size() / 2] ^ 1);
+  mallory.send_bytes(encrypted);
   EXPECT_TRUE(mallory.dropped());
 }
 
 // Each context is small; hundreds of them were asked with in one message, larger than a frame.
-TEST_F(PeerHostile, AskingForManyDocumentsWithLongContextsTakesSeveralMessages) {
+TEST_F(PeerHostile, SplitsARequestThatHasManyLongVersionVectors) {
   Offer offer{0, 0, 1, true, {}, {}, {}};
   victim.batch([&](Peer&, crdt::Repository& repository) {
     crdt::Delta delta;
-    for (std::uint64_t run = 1; run <= 400; ++run) delta.advance.advance({run}, 1);
+    for (std::uint64_t epoch = 1; epoch <= 400; ++epoch) delta.advance.advance({epoch}, 1);
     for (int i = 0; i < 250; ++i) {
       const std::string key = "k" + std::to_string(i);
       ASSERT_TRUE(repository.apply({{{key, delta}}, {}}));
@@ -377,9 +378,9 @@ TEST_F(PeerHostile, AskingForManyDocumentsWithLongContextsTakesSeveralMessages) 
   });
   mallory.begin();
   offer.scan = scan();
-  mallory.say(offer);
+  mallory.send(offer);
   std::size_t asked = 0;
-  for (const Message& message : mallory.hear()) {
+  for (const Message& message : mallory.receive()) {
     if (const auto* want = std::get_if<gossip::Want>(&message)) asked += want->documents.size();
   }
   EXPECT_EQ(asked, 250u);
@@ -387,7 +388,7 @@ TEST_F(PeerHostile, AskingForManyDocumentsWithLongContextsTakesSeveralMessages) 
 
 // After some such changes, whoever asked for the document ended the process: a message has places
 // for 65,536 replicas. What they say to kill is dead already, and makes room for nothing.
-TEST_F(PeerHostile, ADocumentTakesNoMoreThanAMessageOfAllOfItCanHold) {
+TEST_F(PeerHostile, ADocumentCannotOutgrowWhatAFragmentCanEncode) {
   mallory.begin();
   for (std::uint64_t push = 1; push <= 5; ++push) {
     const std::uint64_t first = push * 100'000;
@@ -395,28 +396,28 @@ TEST_F(PeerHostile, ADocumentTakesNoMoreThanAMessageOfAllOfItCanHold) {
     crdt::Delta& delta = change.deltas[0].delta;
     for (std::uint64_t i = 1; i < 15'000; ++i) delta.advance.advance({first + i}, 1);
     if (push > 1) delta.killed = {{{100'001}, 1}, {{100'002}, 1}};
-    mallory.say(Push{push, false, change});
+    mallory.send(Push{push, false, change});
   }
   EXPECT_FALSE(mallory.dropped());
-  static_cast<void>(mallory.hear());
-  mallory.say(gossip::Want{{{"k", {}}}, {}});
+  static_cast<void>(mallory.receive());
+  mallory.send(gossip::Want{{{"k", {}}}, {}});
   crdt::Bytes whole;
   for (std::size_t before = 1; before != whole.size(); victim.pass(1ms)) {  // A window at a time.
     before = whole.size();
-    for (const Message& message : mallory.hear()) {
+    for (const Message& message : mallory.receive()) {
       if (const auto* part = std::get_if<FragmentPart>(&message)) whole += part->bytes;
     }
   }
-  const auto told = crdt::decode_fragment(whole);
-  ASSERT_TRUE(told) << told.error().message;
-  EXPECT_EQ(told->context.entries().size(), 15'000U);
+  const auto decoded = crdt::decode_fragment(whole);
+  ASSERT_TRUE(decoded) << decoded.error().message;
+  EXPECT_EQ(decoded->version.entries().size(), 15'000U);
 }
 
 TEST_F(PeerHostile, ASilentPeerIsPingedAndThenDropped) {
   mallory.begin();
-  static_cast<void>(mallory.hear());
+  static_cast<void>(mallory.receive());
   victim.pass(2s);
-  EXPECT_TRUE(mallory.hear_a<gossip::Ping>());
+  EXPECT_TRUE(mallory.receive_first<gossip::Ping>());
   victim.pass(2s);
   EXPECT_FALSE(mallory.dropped());
   victim.pass(2s);
@@ -427,30 +428,30 @@ TEST_F(PeerHostile, APeerThatAnswersPingsIsKept) {
   mallory.begin();
   for (int i = 0; i < 10; ++i) {
     victim.pass(2s);
-    ASSERT_TRUE(mallory.hear_a<gossip::Ping>());
-    mallory.say(gossip::Pong{});
+    ASSERT_TRUE(mallory.receive_first<gossip::Ping>());
+    mallory.send(gossip::Pong{});
   }
   EXPECT_FALSE(mallory.dropped());
 }
 
 // Each of these ended the process of whoever took it, or answered it later, at every start.
-TEST_F(PeerHostile, AContextOfMoreWritersThanADocumentCanHaveIsNoneToAnswer) {
+TEST_F(PeerHostile, RefusesARequestWithAnOversizedVersionVector) {
   victim.write("k", "p", "v");
   mallory.begin();
   crdt::VersionVector invented;
-  for (std::uint64_t run = 1; run <= 65'000; ++run) invented.advance({run << 20}, 1);
-  mallory.say(gossip::Want{{{"k", invented}}, {}});
+  for (std::uint64_t epoch = 1; epoch <= 65'000; ++epoch) invented.advance({epoch << 20}, 1);
+  mallory.send(gossip::Want{{{"k", invented}}, {}});
   expect_dropped("a version vector with too many entries");
 }
 
-TEST_F(PeerHostile, AChangeThatNamesMoreThanAnOfferCanIsNotLogged) {
+TEST_F(PeerHostile, RefusesAChangeThatIsTooLargeToOffer) {
   std::vector<crdt::Record> records;
   for (int i = 0; i < 13'000; ++i) {
     std::string key = "t" + std::to_string(i);
     records.push_back({key.append(60 - key.size(), 'x'), ""});
   }
   mallory.begin();
-  mallory.say(Push{1, false, {{}, records}});
+  mallory.send(Push{1, false, {{}, records}});
   expect_dropped("a change with too many items");
   EXPECT_TRUE(victim.data().empty());
 }

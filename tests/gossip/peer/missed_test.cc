@@ -21,9 +21,9 @@ using test::LonePeer;
 using test::Mesh;
 
 // What is said on all links, until the end of the test.
-class Said {
+class MessageLog {
  public:
-  explicit Said(Mesh& mesh) {
+  explicit MessageLog(Mesh& mesh) {
     mesh.tap([this](std::size_t from, std::size_t, crdt::BytesView frame) {
       const auto read = gossip::read_frame(frame, names_[from]);
       if (read) all_.insert(all_.end(), read->messages.begin(), read->messages.end());
@@ -40,13 +40,13 @@ class Said {
   }
 
  private:
-  std::map<std::size_t, crdt::HeardNames> names_;
+  std::map<std::size_t, crdt::ReceivedNames> names_;
   std::vector<gossip::Message> all_;
 };
 
 std::string channel(int i) { return "channel/T/" + std::to_string(i); }
 
-TEST(PeerMissed, WhatOnePeerWroteMeanwhileComesWithoutANameBeingSaid) {
+TEST(PeerMissed, SendsOneWritersMissedChangesWithoutOffersOrRequests) {
   Mesh mesh(2, 1);
   ASSERT_TRUE(mesh.settle());
   for (int i = 0; i < 40; ++i) mesh.write(0, channel(i), "p", "before");
@@ -56,17 +56,17 @@ TEST(PeerMissed, WhatOnePeerWroteMeanwhileComesWithoutANameBeingSaid) {
   for (int i = 0; i < 30; ++i) mesh.write(0, channel(i), i % 2 == 0 ? "p" : "q", "meanwhile");
   mesh.restart(0);
   mesh.restart(1);
-  const Said said(mesh);
+  const MessageLog sent(mesh);
   mesh.heal();
   ASSERT_TRUE(mesh.settle());
   EXPECT_TRUE(mesh.equal());
   EXPECT_EQ(mesh.read(1, channel(28), "p"), "meanwhile");
-  EXPECT_TRUE(said.of<gossip::Want>().empty());
-  for (const auto& offer : said.of<gossip::Offer>()) EXPECT_TRUE(offer.documents.empty());
+  EXPECT_TRUE(sent.of<gossip::Want>().empty());
+  for (const auto& offer : sent.of<gossip::Offer>()) EXPECT_TRUE(offer.documents.empty());
 }
 
 // Both others hold what it missed, and whoever is linked first may tell of the other's changes.
-TEST(PeerMissed, WhatComesByTwoWaysIsHeldOnceAndIsTheSameEverywhere) {
+TEST(PeerMissed, ChangesThatArriveByTwoRoutesConverge) {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     Mesh mesh(3, seed);
     ASSERT_TRUE(mesh.settle());
@@ -93,40 +93,40 @@ TEST(PeerMissed, AnOfferFollowsAtOnceHoweverMuchWasMissed) {
     for (int i = 0; i <= documents; ++i) victim.write(channel(i), "p", crdt::Bytes(15'000, 'x'));
     HostilePeer mallory(victim, 1);
     mallory.begin();
-    gossip::Resume resume{1, {LonePeer::kRun, 1}};
+    gossip::Resume resume{1, {LonePeer::kEpoch, 1}};
     resume.takes_missed = true;
-    mallory.say(resume);
+    mallory.send(resume);
     for (int i = 0; i < 5; ++i) {  // Until it no longer waits for what it asked first.
-      mallory.say(gossip::Pong{});
+      mallory.send(gossip::Pong{});
       victim.pass(std::chrono::seconds(1));
     }
     while (victim.wake_at() <= victim.now()) victim.pass({});
-    const auto heard = mallory.hear();
-    const auto parts = std::ranges::count_if(heard, [](const gossip::Message& message) {
+    const auto incoming = mallory.receive();
+    const auto parts = std::ranges::count_if(incoming, [](const gossip::Message& message) {
       return std::holds_alternative<gossip::FragmentPart>(message);
     });
     EXPECT_EQ(parts, documents);
-    EXPECT_TRUE(std::holds_alternative<gossip::Offer>(heard.back())) << "of " << documents;
+    EXPECT_TRUE(std::holds_alternative<gossip::Offer>(incoming.back())) << "of " << documents;
   }
 }
 
 // An offer that came two seconds later vouched for what was still to be sent, and the rest was
 // passed over.
-TEST(PeerMissed, AllOfItComesBeforeAnOfferHoweverLongThatTakes) {
+TEST(PeerMissed, SendsAllMissedChangesBeforeTheFirstOffer) {
   LonePeer victim({hostile_config(1, "mallory")});
   constexpr int kDocuments = 200;
   for (int i = 0; i <= kDocuments; ++i) victim.write(channel(i), "p", crdt::Bytes(15'000, 'x'));
   HostilePeer mallory(victim, 1);
   mallory.begin();
-  static_cast<void>(mallory.hear());
-  gossip::Resume resume{1, {LonePeer::kRun, 1}};
+  static_cast<void>(mallory.receive());
+  gossip::Resume resume{1, {LonePeer::kEpoch, 1}};
   resume.takes_missed = true;
-  mallory.say(resume);
+  mallory.send(resume);
   int came = 0;
   std::optional<gossip::Offer> offer;
   for (int i = 0; i < 1'000 && !offer; ++i) {
     std::vector<gossip::Message> answers;
-    for (const gossip::Message& message : mallory.hear()) {
+    for (const gossip::Message& message : mallory.receive()) {
       if (const auto* named = std::get_if<gossip::Offer>(&message)) offer = *named;
       ASSERT_TRUE(!offer || came == kDocuments) << "after " << came;
       if (std::holds_alternative<gossip::Ping>(message)) answers.emplace_back(gossip::Pong{});
@@ -134,31 +134,31 @@ TEST(PeerMissed, AllOfItComesBeforeAnOfferHoweverLongThatTakes) {
       if (part != nullptr && part->missed) ++came;
     }
     victim.pass(std::chrono::milliseconds(i % 100 == 50 ? 2'500 : 1));  // Now and then it is slow.
-    mallory.say_all(answers);
+    mallory.send_all(answers);
   }
   ASSERT_TRUE(offer);
   EXPECT_TRUE(offer->tail && offer->documents.empty());
 }
 
 // Its memory may have been put back, and the peer know of another change by that number.
-TEST(PeerMissed, WhatAPeerSaysOfChangesThatNobodyAcknowledgedIsAskedForByName) {
+TEST(PeerMissed, RescansIfAMissedFragmentCoversUnacknowledgedWrites) {
   LonePeer victim({hostile_config(1, "mallory")});
   {
     HostilePeer mallory(victim, 1);
     mallory.begin();
-    mallory.say_all({gossip::Resume{1, {}}, gossip::Offer{1, 0, 7, true, {}, {}, {}}});
+    mallory.send_all({gossip::Resume{1, {}}, gossip::Offer{1, 0, 7, true, {}, {}, {}}});
     victim.pass(std::chrono::seconds(3));
     victim.ended(mallory.link());
   }
   victim.write("k", "p", "kept");
   HostilePeer mallory(victim, 1);
   mallory.begin();
-  const auto resume = mallory.hear_a<gossip::Resume>();
+  const auto resume = mallory.receive_first<gossip::Resume>();
   ASSERT_TRUE(resume && resume->takes_missed);
   const crdt::Fragment killing{
-      {{LonePeer::kRun, 1}}, {{HostilePeer::kRun, 1}, {LonePeer::kRun, 1}}, {}, {}};
-  mallory.say(gossip::FragmentPart{"k", 0, true, crdt::encode(killing), false, true});
-  const auto again = mallory.hear_a<gossip::Resume>();
+      {{LonePeer::kEpoch, 1}}, {{HostilePeer::kEpoch, 1}, {LonePeer::kEpoch, 1}}, {}, {}};
+  mallory.send(gossip::FragmentPart{"k", 0, true, crdt::encode(killing), false, true});
+  const auto again = mallory.receive_first<gossip::Resume>();
   ASSERT_TRUE(again);
   EXPECT_FALSE(again->takes_missed);
   victim.batch([](gossip::Peer&, crdt::Repository& repository) {

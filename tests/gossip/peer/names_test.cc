@@ -38,7 +38,7 @@ TEST(PeerNames, MoreDocumentsThanALinkHasSlotsConvergeByPushAlone) {
   EXPECT_THAT(mesh.notices(), Not(Contains(HasSubstr("dropped"))));
 }
 
-TEST(PeerNames, ANewLinkKnowsNothingOfTheOld) {
+TEST(PeerNames, ANewLinkStartsWithAnEmptyNameTable) {
   Mesh mesh(3, 2);
   for (int round = 0; round < 20; ++round) {
     ASSERT_TRUE(mesh.settle());
@@ -56,13 +56,13 @@ TEST(PeerNames, ANewLinkKnowsNothingOfTheOld) {
   EXPECT_THAT(mesh.notices(), Not(Contains(HasSubstr("dropped"))));
 }
 
-TEST(PeerNames, ALaterChangeOfADocumentTakesAFractionOfTheFirst) {
+TEST(PeerNames, ALaterPushOfADocumentIsMuchSmallerThanTheFirst) {
   LonePeer peer{{hostile_config(1, "mallory")}};
   HostilePeer other(peer);
   other.begin();
-  other.say(gossip::Resume{1, {}});
-  other.say(gossip::Resolved{1, 0});
-  static_cast<void>(other.hear());
+  other.send(gossip::Resume{1, {}});
+  other.send(gossip::Resolved{1, 0});
+  static_cast<void>(other.receive());
   const auto pushed = [&](const std::string& value) {
     peer.write("channel/T0123456789/C0123456789", "t/0123456789abcdef/text", value);
     return peer.take_sent(other.link()).size();
@@ -83,7 +83,7 @@ class PeerNamesHostile : public testing::Test {
   void expect_dropped_once(const Bytes& frame, const std::string& why) {
     mallory.begin();
     const std::size_t before = victim.notices().size();
-    mallory.say_frame(frame);
+    mallory.send_frame(frame);
     EXPECT_TRUE(mallory.dropped());
     EXPECT_EQ(victim.notices().size(), before + 1);
     EXPECT_THAT(victim.notices().back(), AllOf(HasSubstr("mallory"), HasSubstr(why)));
@@ -91,28 +91,28 @@ class PeerNamesHostile : public testing::Test {
   }
 };
 
-TEST_F(PeerNamesHostile, ReferringToWhatWasNeverToldCostsTheLink) {
-  const auto change = forged_change(HostilePeer::kRun, 1, "channel/T/C");
+TEST_F(PeerNamesHostile, AReferenceToAnUndefinedNameDropsTheLink) {
+  const auto change = forged_change(HostilePeer::kEpoch, 1, "channel/T/C");
   expect_dropped_once(push(change), "a push has an invalid or duplicate document key");
 }
 
-TEST_F(PeerNamesHostile, AnIdThatWasToldAsANameIsStillNotTheSendersOwn) {
+TEST_F(PeerNamesHostile, AReplicaIdSentAsANameIsStillValidated) {
   const Bytes encoded = push(forged_change({123}, 1, "channel/T/C"));
-  const Bytes definitions = crdt::ToldNames().tell(names);
+  const Bytes definitions = crdt::DefinedNames().take_definitions(names);
   ASSERT_NE(definitions.find(crdt::big_endian(123)), Bytes::npos);
   expect_dropped_once(gossip::encode_names(definitions) + encoded,
                       "its own change under a replica id that it did not announce");
 }
 
-TEST_F(PeerNamesHostile, ANamePastTheTableCostsTheLink) {
+TEST_F(PeerNamesHostile, ASlotBeyondTheTableDropsTheLink) {
   const Bytes past = crdt::ByteWriter().varint(crdt::kNameSlots).varint(4).bytes("name").take();
   expect_dropped_once(gossip::encode_names(past), "name definitions exceed a limit");
 }
 
 // A slot is redefined and the old push said again: it now speaks of the new document.
-TEST_F(PeerNamesHostile, ARedefinedSlotMeansTheNewNameAndIsJudgedAnew) {
+TEST_F(PeerNamesHostile, ARedefinedSlotIsValidatedAgain) {
   const Bytes encoded = push({{{"channel/T/C", {}}}, {}});
-  Bytes definitions = crdt::ToldNames().tell(names);
+  Bytes definitions = crdt::DefinedNames().take_definitions(names);
   definitions.replace(definitions.find("channel/T/C"), 11, Bytes("channel\0T/C", 11));
   expect_dropped_once(gossip::encode_names(definitions) + encoded,
                       "a push has an invalid or duplicate document key");

@@ -18,7 +18,7 @@ std::set<std::size_t> owners(test::Mesh& mesh, const Requirement& required, std:
   for (int key = 0; key < 60; ++key) {
     int count = 0;
     for (std::size_t node = first; node < mesh.size(); ++node) {
-      if (!mesh.peer(node).on_duty(std::to_string(key), required)) continue;
+      if (!mesh.peer(node).owns(std::to_string(key), required)) continue;
       found.insert(node);
       ++count;
     }
@@ -46,7 +46,7 @@ TEST(Ownership, IsSettledSoonAfterAStartAndAfterAFailure) {
 
 // `keep` may change each message, and returns false to drop it.
 crdt::Bytes filter_frame(crdt::BytesView frame, bool (*keep)(Message&)) {
-  crdt::HeardNames names;
+  crdt::ReceivedNames names;
   auto read = read_frame(frame, names);
   crdt::Bytes out;
   for (Message& message : read.value().messages) {
@@ -70,7 +70,7 @@ TEST(Ownership, StaysWithALinkedSuspectUntilItIsDeclaredDead) {
   const auto keys_of_node_1 = [&] {
     std::set<int> keys;
     for (int key = 0; key < 60; ++key) {
-      if (mesh.peer(1).on_duty(std::to_string(key))) keys.insert(key);
+      if (mesh.peer(1).owns(std::to_string(key))) keys.insert(key);
     }
     return keys;
   };
@@ -126,7 +126,7 @@ crdt::Bytes without_features(crdt::BytesView frame) {
     if (auto* hello = std::get_if<Hello>(&message)) hello->features.clear();
     if (auto* swim = std::get_if<Swim>(&message)) {
       swim->feature_view = 0;
-      for (News& news : swim->news) news.features.clear();
+      for (MembershipUpdate& update : swim->updates) update.features.clear();
     }
     return true;
   });

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "crdt/repository/keyspace.h"
-#include "gossip/crypto/secret_mark.h"
+#include "gossip/crypto/secret_fingerprint.h"
 #include "gossip/protocol/wire.h"
 #include "tests/support/case_count.h"
 #include "tests/support/gossip/mesh.h"
@@ -27,7 +27,7 @@ TEST(Peer, ThreePeersLinkAndAChangeAtOneIsReadAtTheOthers) {
   EXPECT_TRUE(mesh.equal());
 }
 
-TEST(Peer, APushIsAwaitedUntilEveryLinkedPeerSaysItIsDurableThere) {
+TEST(Peer, APushIsAwaitedUntilEveryLinkedPeerAcknowledgesIt) {
   Mesh mesh(3, 2);
   ASSERT_TRUE(mesh.settle());
   const std::uint64_t seq = mesh.write(0, "k", "p", "v");
@@ -37,7 +37,7 @@ TEST(Peer, APushIsAwaitedUntilEveryLinkedPeerSaysItIsDurableThere) {
   EXPECT_FALSE(mesh.peer(0).awaited(seq));
 }
 
-TEST(Peer, ACutPeerGetsChangesThroughTheOneThatBothAreLinkedTo) {
+TEST(Peer, AChangeIsForwardedAroundABrokenLink) {
   Mesh mesh(3, 3);
   ASSERT_TRUE(mesh.settle());
   mesh.cut(0, 1);
@@ -48,9 +48,10 @@ TEST(Peer, ACutPeerGetsChangesThroughTheOneThatBothAreLinkedTo) {
 }
 
 // A new signing secret is given to one peer after the other, and one is forgotten.
-TEST(Peer, WhoHasAnotherSecretIsNamedByBothAndWhoSaysNoneIsNot) {
+TEST(Peer, BothSidesReportDifferentSecretsButNotAbsentOnes) {
   const auto configure = [](std::size_t node, gossip::Config& config) {
-    if (node < 3) config.signing_mark = gossip::secret_mark(node == 1 ? "old" : "new");
+    if (node < 3)
+      config.signing_fingerprint = gossip::secret_fingerprint(node == 1 ? "old" : "new");
     if (node < 3) config.cluster_secret.emplace().bytes.fill(node == 2 ? 1 : 2);
   };
   Mesh mesh(4, 5, configure);
@@ -71,7 +72,7 @@ TEST(Peer, WhoHasAnotherSecretIsNamedByBothAndWhoSaysNoneIsNot) {
 }
 
 TEST(Peer, AnnouncesANewSigningSecretOverItsLinks) {
-  Mesh mesh(2, 5, [](std::size_t, gossip::Config& config) { config.signing_mark = 1; });
+  Mesh mesh(2, 5, [](std::size_t, gossip::Config& config) { config.signing_fingerprint = 1; });
   ASSERT_TRUE(mesh.settle());
   for (const std::size_t node : {0, 1}) {
     mesh.peer(node).set_secrets(2, "");
@@ -84,10 +85,10 @@ TEST(Peer, AnnouncesANewSigningSecretOverItsLinks) {
 
 // Each Hello used to make the next dial an early one: ten handshakes a second, for as long as both
 // were up.
-TEST(Peer, ALinkThatBreaksRightAfterItsBeginningIsTriedEverMoreRarely) {
+TEST(Peer, BacksOffFromALinkThatBreaksRightAfterHello) {
   Mesh mesh(2, 4);
   mesh.tap([](std::size_t, std::size_t, crdt::BytesView frame) {
-    crdt::HeardNames names;
+    crdt::ReceivedNames names;
     const auto read = gossip::read_frame(frame, names);
     const bool begins = read && !read->messages.empty() &&
                         std::holds_alternative<gossip::Hello>(read->messages.front());
@@ -99,7 +100,7 @@ TEST(Peer, ALinkThatBreaksRightAfterItsBeginningIsTriedEverMoreRarely) {
   EXPECT_LE(linked(), 60);
 }
 
-TEST(Peer, TwoSidesOfASplitHoldBothValuesAfterItHeals) {
+TEST(Peer, BothSidesOfAPartitionConvergeAfterItHeals) {
   Mesh mesh(3, 4);
   ASSERT_TRUE(mesh.settle());
   mesh.cut(0, 1);
@@ -114,7 +115,7 @@ TEST(Peer, TwoSidesOfASplitHoldBothValuesAfterItHeals) {
   EXPECT_EQ(mesh.read(0, "k", "p"), mesh.read(2, "k", "p"));
 }
 
-TEST(Peer, WhatAPeerMissedWhileItWasDownComesFromItsCursorOn) {
+TEST(Peer, ARestartedPeerResumesFromItsCursor) {
   Mesh mesh(3, 5);
   ASSERT_TRUE(mesh.settle());
   for (int i = 0; i < 50; ++i) mesh.write(0, "k" + std::to_string(i), "p", "v");
@@ -133,7 +134,7 @@ TEST(Peer, WhatAPeerMissedWhileItWasDownComesFromItsCursorOn) {
   EXPECT_LT(mesh.bytes_sent() - before, 8'000u);
 }
 
-TEST(Peer, AReplicaIdLearntFromARestartDoesNotHideOlderRows) {
+TEST(Peer, ANewEpochDoesNotHideRowsOfEarlierEpochs) {
   Mesh mesh(2, 6);
   ASSERT_TRUE(mesh.settle());
   mesh.write(0, "k", "p", "1");
@@ -171,36 +172,36 @@ TEST(Peer, InSteadyStateAChangeCrossesEachLinkOnce) {
 
 // --- what the log says ---
 
-std::ptrdiff_t noted(const Mesh& mesh, const std::string& words) {
+std::ptrdiff_t count_notices(const Mesh& mesh, const std::string& words) {
   return std::count_if(
       mesh.notices().begin(), mesh.notices().end(),
       [&](const std::string& notice) { return notice.find(words) != std::string::npos; });
 }
 
-TEST(Peer, NotesOnceWhyAPeerIsNotReachedAndAgainAfterItWasLinked) {
+TEST(Peer, LogsADialErrorOncePerOutage) {
   Mesh mesh(2, 9);
   ASSERT_TRUE(mesh.settle());
   for (std::ptrdiff_t times = 1; times <= 2; ++times) {
     mesh.cut(0, 1);
     for (int i = 0; i < 100; ++i) mesh.pass_time();
-    EXPECT_EQ(noted(mesh, ": refused"), 2 * times) << "each of the two dials";
+    EXPECT_EQ(count_notices(mesh, ": refused"), 2 * times) << "each of the two dials";
     mesh.heal();
     ASSERT_TRUE(mesh.settle());
   }
 }
 
-TEST(Peer, SaysOnceThatTheOtherClustersNameDiffers) {
+TEST(Peer, LogsAClusterNameMismatchOnce) {
   Mesh mesh(2, 11);
   gossip::Config config = mesh.config(1);
   config.cluster = "staging";
   mesh.restart(1, config);
   mesh.pass(std::chrono::seconds(100));
-  EXPECT_EQ(noted(mesh, "a different cluster name"), 2) << "each of the two dials";
+  EXPECT_EQ(count_notices(mesh, "a different cluster name"), 2) << "each of the two dials";
 }
 
 // A damaged document used to fail the whole offer: the link never went live, and no other channel's
 // change was passed on.
-TEST(Peer, ADamagedDocumentHoldsUpNoOtherAndFloodsNoLog) {
+TEST(Peer, ACorruptDocumentDoesNotBlockOthersOrFloodTheLog) {
   Mesh mesh(2, 10);
   ASSERT_TRUE(mesh.settle());
   mesh.cut(0, 1);
@@ -221,28 +222,28 @@ TEST(Peer, ADamagedDocumentHoldsUpNoOtherAndFloodsNoLog) {
   EXPECT_EQ(mesh.read(1, "sound", "p"), "v");
   EXPECT_EQ(mesh.read(1, "busy", "p"), "299");
   EXPECT_EQ(mesh.read(1, "k", "p"), "v");  // Its sound rows are kept.
-  EXPECT_GE(noted(mesh, "k is damaged"), 1);
-  EXPECT_LE(noted(mesh, "k is damaged"), 3);
+  EXPECT_GE(count_notices(mesh, "k is damaged"), 1);
+  EXPECT_LE(count_notices(mesh, "k is damaged"), 3);
 }
 
 // Everything at once, in random schedules: writes, cuts, restarts, heals; then all are equal.
-TEST(Peer, RandomSchedulesEndEqualOnAllPeers) {
+TEST(Peer, RandomSchedulesConverge) {
   for (std::uint64_t seed = 100; seed < 100 + tests::case_count(30u, 300u); ++seed) {
     Mesh mesh(2 + seed % 3, seed);
     for (int step = 0; step < 120; ++step) {
-      const std::uint64_t dice = mesh.rng().below(100);
+      const std::uint64_t roll = mesh.rng().below(100);
       const std::size_t node = mesh.rng().below(mesh.size());
       const std::size_t other = (node + 1 + mesh.rng().below(mesh.size() - 1)) % mesh.size();
-      if (dice < 30) {
+      if (roll < 30) {
         mesh.write(node, "k" + std::to_string(mesh.rng().below(3)),
                    "p" + std::to_string(mesh.rng().below(3)), std::to_string(step));
-      } else if (dice < 80) {
+      } else if (roll < 80) {
         mesh.deliver_one();
-      } else if (dice < 88) {
+      } else if (roll < 88) {
         mesh.pass_time();
-      } else if (dice < 92) {
+      } else if (roll < 92) {
         mesh.cut(node, other);
-      } else if (dice < 97) {
+      } else if (roll < 97) {
         mesh.heal();
       } else {
         mesh.restart(node);

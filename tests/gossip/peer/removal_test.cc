@@ -111,9 +111,9 @@ TEST_F(PeerRemoval, TwoPeersCannotRemoveEachOther) {
   EXPECT_TRUE(mesh.peer(0).removal_progress().refused || mesh.peer(1).removal_progress().refused);
 }
 
-TEST_F(PeerRemoval, ARemovedPeerTellsTheMembersThatMissedItsEntry) {
+TEST_F(PeerRemoval, ARemovedPeerNotifiesTheMembersThatMissedItsEntry) {
   mesh.isolate(1);
-  roster.stand(1, gossip::RosterState::kRemoved, 2, 1);
+  roster.set_state(1, gossip::RosterState::kRemoved, 2, 1);
   mesh.heal();
   mesh.pass(std::chrono::seconds(30));
   EXPECT_TRUE(removed(1, 0));

@@ -45,27 +45,27 @@ class PeerRepair : public testing::Test {
   Mesh mesh{2, 30};
 };
 
-TEST_F(PeerRepair, ADamagedGroupIsHealedFromAPeer) {
-  mesh.damage(0, group("t/1"));
+TEST_F(PeerRepair, RepairsACorruptGroupFromAPeer) {
+  mesh.corrupt(0, group("t/1"));
   mesh.write(0, "other", "p", "v");
   mesh.pass(6min);  // Nobody reads it but the walk.
   ASSERT_TRUE(mesh.settle());
-  EXPECT_EQ(mesh.repository(0).damage_counts().healed, 1u);
-  EXPECT_EQ(mesh.repository(0).damage_counts().lost, 0u);
+  EXPECT_EQ(mesh.repository(0).corruption_counts().repaired, 1u);
+  EXPECT_EQ(mesh.repository(0).corruption_counts().lost, 0u);
   expect_both_hold_all();
 }
 
-TEST_F(PeerRepair, ADocumentInMemoryHealsItsOwnRows) {
+TEST_F(PeerRepair, RepairsCorruptRowsFromTheCachedDocument) {
   const crdt::Document before = mesh.document(0, "k");
   mesh.cut(0, 1);
-  mesh.flip(0, group("t/1"));
+  mesh.flip_bit(0, group("t/1"));
   mesh.pass(6min);
   EXPECT_EQ(mesh.document(0, "k"), before);
   EXPECT_THAT(mesh.notices(), Contains(HasSubstr("repaired from memory")));
 }
 
-TEST_F(PeerRepair, ALostHeaderIsHealedAndNoDotIsMintedTwice) {
-  mesh.damage(0, kHeader);
+TEST_F(PeerRepair, RepairsALostHeaderWithoutReusingADot) {
+  mesh.corrupt(0, kHeader);
   mesh.pass(6min);
   mesh.write(0, "k", "t/3/text", "since");
   ASSERT_TRUE(mesh.settle());
@@ -73,11 +73,11 @@ TEST_F(PeerRepair, ALostHeaderIsHealedAndNoDotIsMintedTwice) {
   EXPECT_EQ(mesh.read(1, "k", "t/3/text"), "since");
 }
 
-TEST_F(PeerRepair, WhatOnlyTheDamagedPeerHeldInSoundRowsIsKept) {
+TEST_F(PeerRepair, KeepsUnreplicatedDataInIntactRows) {
   for (const Bytes& row : {kHeader, group("t/1")}) {
     mesh.cut(0, 1);
     mesh.write(0, "k", "t/9/text", "only here");
-    mesh.damage(0, row);
+    mesh.corrupt(0, row);
     mesh.heal();
     mesh.pass(6min);
     ASSERT_TRUE(mesh.settle());
@@ -86,10 +86,10 @@ TEST_F(PeerRepair, WhatOnlyTheDamagedPeerHeldInSoundRowsIsKept) {
   }
 }
 
-TEST_F(PeerRepair, WhatExistedOnlyInADamagedRowIsLostAndSaidSo) {
+TEST_F(PeerRepair, ReportsUnreplicatedDataInACorruptRowAsLost) {
   mesh.cut(0, 1);
   mesh.write(0, "k", "t/9/text", "only here");
-  mesh.damage(0, group("t/9"));
+  mesh.corrupt(0, group("t/9"));
   mesh.heal();
   mesh.pass(6min);
   ASSERT_TRUE(mesh.settle());
@@ -98,32 +98,32 @@ TEST_F(PeerRepair, WhatExistedOnlyInADamagedRowIsLostAndSaidSo) {
   expect_both_hold_all();
 }
 
-TEST_F(PeerRepair, TwoPeersDamagedInDifferentDocumentsHealEachOther) {
+TEST_F(PeerRepair, TwoPeersWithDifferentCorruptDocumentsRepairEachOther) {
   mesh.write(0, "j", "p", "v");
   ASSERT_TRUE(mesh.settle());
-  mesh.damage(0, group("t/1"));
-  mesh.damage(1, crdt::keyspace::document_header("j"));
+  mesh.corrupt(0, group("t/1"));
+  mesh.corrupt(1, crdt::keyspace::document_header("j"));
   mesh.pass(6min);
   ASSERT_TRUE(mesh.settle());
   EXPECT_EQ(mesh.read(1, "j", "p"), "v");
   expect_both_hold_all();
 }
 
-TEST_F(PeerRepair, TwoPeersDamagedInOneDocumentKeepWhatIsSoundOnEither) {
-  mesh.damage(0, group("t/1"));
-  mesh.damage(1, group("t/2"));
+TEST_F(PeerRepair, TwoPeersWithOneCorruptDocumentCombineTheirIntactRows) {
+  mesh.corrupt(0, group("t/1"));
+  mesh.corrupt(1, group("t/2"));
   mesh.pass(6min);
   ASSERT_TRUE(mesh.settle());
   expect_both_hold_all();
 }
 
-TEST_F(PeerRepair, ADamagedRecordIsHealedAndOneThatNobodyElseHoldsIsGivenUp) {
+TEST_F(PeerRepair, RepairsACorruptRecordOrReportsItLostIfNoPeerHasIt) {
   mesh.insert(1, crdt::Record{"t-shared", "all have it"});
   ASSERT_TRUE(mesh.settle());
   mesh.cut(0, 1);
   mesh.insert(0, crdt::Record{"t-alone", "one has it"});
-  mesh.damage(0, crdt::keyspace::record("t-shared"));
-  mesh.damage(0, crdt::keyspace::record("t-alone"));
+  mesh.corrupt(0, crdt::keyspace::record("t-shared"));
+  mesh.corrupt(0, crdt::keyspace::record("t-alone"));
   mesh.heal();
   mesh.pass(6min);
   ASSERT_TRUE(mesh.settle());
@@ -132,13 +132,13 @@ TEST_F(PeerRepair, ADamagedRecordIsHealedAndOneThatNobodyElseHoldsIsGivenUp) {
   expect_both_hold_all();
 }
 
-TEST_F(PeerRepair, WhereMuchIsDamagedItIsAskedForAFewDocumentsAtATime) {
+TEST_F(PeerRepair, RequestsManyCorruptDocumentsInSmallBatches) {
   constexpr int kDocuments = 40;
   for (int i = 0; i < kDocuments; ++i) mesh.write(0, "d" + std::to_string(i), "p", "v");
   ASSERT_TRUE(mesh.settle());
   std::size_t most = 0;
   mesh.tap([&](std::size_t, std::size_t, crdt::BytesView frame) {
-    crdt::HeardNames names;
+    crdt::ReceivedNames names;
     const auto read = gossip::read_frame(frame, names);
     for (const gossip::Message& message : read ? read->messages : std::vector<gossip::Message>()) {
       const auto* want = std::get_if<gossip::Want>(&message);
@@ -156,17 +156,17 @@ TEST_F(PeerRepair, WhereMuchIsDamagedItIsAskedForAFewDocumentsAtATime) {
   });
   mesh.pass(6min);
   ASSERT_TRUE(mesh.settle());
-  EXPECT_EQ(mesh.repository(0).damage_counts().healed, kDocuments);
+  EXPECT_EQ(mesh.repository(0).corruption_counts().repaired, kDocuments);
   EXPECT_GT(most, 1u);
   EXPECT_LE(most, 16u);
   expect_both_hold_all();
 }
 
-TEST_F(PeerRepair, ADamagedRowOfTheLogIsWrittenAnewAndItsDocumentStillOffered) {
+TEST_F(PeerRepair, RewritesACorruptLogRowAndStillOffersItsDocument) {
   mesh.cut(0, 1);
   const std::uint64_t seq = mesh.write(0, "j", "p", "v");
   mesh.write(0, "other", "p", "v");
-  mesh.damage(0, crdt::keyspace::log(seq));
+  mesh.corrupt(0, crdt::keyspace::log(seq));
   mesh.heal();
   ASSERT_TRUE(mesh.settle());
   EXPECT_EQ(mesh.read(1, "j", "p"), "v");
@@ -174,9 +174,9 @@ TEST_F(PeerRepair, ADamagedRowOfTheLogIsWrittenAnewAndItsDocumentStillOffered) {
   EXPECT_TRUE(mesh.equal());  // The records that it named, too.
 }
 
-TEST_F(PeerRepair, TheNewestRowOfTheLogCanBeLostToo) {
+TEST_F(PeerRepair, SurvivesCorruptionOfTheNewestLogRow) {
   mesh.cut(0, 1);
-  mesh.damage(0, crdt::keyspace::log(mesh.write(0, "j", "p", "v")));
+  mesh.corrupt(0, crdt::keyspace::log(mesh.write(0, "j", "p", "v")));
   mesh.write(0, "k", "p", "after");
   mesh.heal();
   ASSERT_TRUE(mesh.settle());
@@ -185,8 +185,8 @@ TEST_F(PeerRepair, TheNewestRowOfTheLogCanBeLostToo) {
 }
 
 // While it was damaged, cursors moved past changes that could not be merged.
-TEST_F(PeerRepair, ChangesThatCameWhileItWasDamagedAreNotForgotten) {
-  mesh.damage(0, group("t/1"));
+TEST_F(PeerRepair, KeepsChangesThatArrivedWhileTheDocumentWasCorrupt) {
+  mesh.corrupt(0, group("t/1"));
   mesh.write(1, "k", "t/3/text", "meanwhile");
   mesh.pass(6min);
   ASSERT_TRUE(mesh.settle());
@@ -194,7 +194,7 @@ TEST_F(PeerRepair, ChangesThatCameWhileItWasDamagedAreNotForgotten) {
   expect_both_hold_all();
 }
 
-TEST(PeerRepairOfThree, APeerThatIsItselfBehindDoesNotTakeADocumentBack) {
+TEST(PeerRepairOfThree, DoesNotRepairFromAStalePeer) {
   Mesh mesh(3, 31);
   ASSERT_TRUE(mesh.settle());
   mesh.write(0, "k", "t/1/text", "first");
@@ -204,7 +204,7 @@ TEST(PeerRepairOfThree, APeerThatIsItselfBehindDoesNotTakeADocumentBack) {
   mesh.write(2, "k", "t/1/text", "second");
   ASSERT_TRUE(mesh.settle());
   mesh.cut(0, 2);
-  mesh.damage(0, group("t/1"));
+  mesh.corrupt(0, group("t/1"));
   mesh.heal(0, 1);
   mesh.pass(6min);
   EXPECT_EQ(mesh.repository(0).unreadable(), 1u);  // And no answer of yesterday.
@@ -215,7 +215,7 @@ TEST(PeerRepairOfThree, APeerThatIsItselfBehindDoesNotTakeADocumentBack) {
 }
 
 // The cursor for the third peer claims its removal, which the lost header alone knew of.
-TEST(PeerRepairOfThree, AfterALostHeaderEveryPeerIsAskedOnceMore) {
+TEST(PeerRepairOfThree, RequestsTheDocumentFromEveryPeerAfterALostHeader) {
   Mesh mesh(3, 32);
   ASSERT_TRUE(mesh.settle());
   mesh.write(0, "k", "t/1/text", "first");
@@ -225,7 +225,7 @@ TEST(PeerRepairOfThree, AfterALostHeaderEveryPeerIsAskedOnceMore) {
   mesh.remove(2, "k", "t/1/text");
   ASSERT_TRUE(mesh.settle());
   mesh.cut(0, 2);
-  mesh.damage(0, kHeader);
+  mesh.corrupt(0, kHeader);
   mesh.heal(0, 1);
   mesh.pass(6min);
   mesh.heal();
@@ -236,27 +236,27 @@ TEST(PeerRepairOfThree, AfterALostHeaderEveryPeerIsAskedOnceMore) {
 
 // Any stored value but a row of the log, on any peer, between writes, cuts and restarts: all end
 // sound and equal.
-TEST(PeerRepairOfThree, RandomSchedulesWithDamageEndEqualAndSound) {
+TEST(PeerRepairOfThree, RandomSchedulesWithCorruptionConvergeAndAreRepaired) {
   for (std::uint64_t seed = 3'000; seed < 3'000 + tests::case_count(5u, 40u); ++seed) {
     Mesh mesh(3, seed);
     for (int step = 0; step < 100; ++step) {
-      const std::uint64_t dice = mesh.rng().below(100);
+      const std::uint64_t roll = mesh.rng().below(100);
       const std::size_t node = mesh.rng().below(3);
-      if (dice < 30) {
+      if (roll < 30) {
         mesh.write(node, "k" + std::to_string(mesh.rng().below(3)),
                    "t/" + std::to_string(mesh.rng().below(3)) + "/p", std::to_string(step));
-      } else if (dice < 75) {
+      } else if (roll < 75) {
         mesh.deliver_one();
-      } else if (dice < 85) {
+      } else if (roll < 85) {
         mesh.pass_time();
-      } else if (dice < 89) {
+      } else if (roll < 89) {
         mesh.cut(node, (node + 1) % 3);
-      } else if (dice < 94) {
+      } else if (roll < 94) {
         mesh.heal();
-      } else if (dice < 96) {
+      } else if (roll < 96) {
         mesh.restart(node);
       } else {
-        mesh.damage_any(node);
+        mesh.corrupt_random_row(node);
       }
     }
     mesh.heal();

@@ -14,7 +14,7 @@ using testing::SizeIs;
 
 // The test plays peer 2, which owns `document`.
 struct ReplicatorTest : testing::Test, test::ComponentRig {
-  Push next_push() { return {++their_head, true, edit(document, "k", link.hello->run)}; }
+  Push next_push() { return {++their_head, true, edit(document, "k", link.hello->epoch)}; }
   void deliver(const Message& message) { ASSERT_FALSE(replicator.on_message(now, link, message)); }
   std::vector<std::uint64_t> acknowledged() {
     return link.outbox.take_delayed(now, {}).acknowledgements;
@@ -49,8 +49,8 @@ TEST_F(ReplicatorTest, AcknowledgesAnEarlyPushOnlyAfterItsDependency) {
 TEST_F(ReplicatorTest, RestartsTheScanIfADependencyDoesNotArrive) {
   next_push();
   deliver(next_push());
-  ASSERT_EQ(replicator.wake_at(now), now + self.config.park_for);
-  EXPECT_TRUE(replicator.tick(now + self.config.park_for, link));
+  ASSERT_EQ(replicator.wake_at(now), now + self.config.push_buffer_timeout);
+  EXPECT_TRUE(replicator.tick(now + self.config.push_buffer_timeout, link));
   EXPECT_THAT(sent<Resume>(link), SizeIs(1));
 }
 
@@ -75,7 +75,7 @@ TEST_F(ReplicatorTest, KeepsNoDeadlineForAClosedLink) {
   peers.detach(link);
   replicator.on_closed(now, link);
   links.clear();
-  EXPECT_EQ(replicator.wake_at(now), now + self.config.walk_after);
+  EXPECT_EQ(replicator.wake_at(now), now + self.config.scrub_after);
 }
 
 }  // namespace

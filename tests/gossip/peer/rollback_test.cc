@@ -28,7 +28,7 @@ bool session(Mesh& mesh, std::size_t a, std::size_t b) {
   return quiet;
 }
 
-TEST(PeerRollback, WhatTheRestoredStoreLostComesBackAndWhatItWroteSinceIsSeen) {
+TEST(PeerRollback, RecoversLostWritesAndReplicatesNewOnes) {
   Mesh mesh(2, 11);
   ASSERT_TRUE(mesh.settle());
   mesh.write(0, "k", "before", "1");
@@ -49,7 +49,7 @@ TEST(PeerRollback, WhatTheRestoredStoreLostComesBackAndWhatItWroteSinceIsSeen) {
 // Two runs can begin at one row: the first of them wrote only rows that the backup does not know.
 // Their order was that of their random ids, so every other time the dead run's cursor covered the
 // living run's rows.
-TEST(PeerRollback, ACursorOfALostRunNeverCoversRowsOfTheRunThatCameAfterIt) {
+TEST(PeerRollback, ACursorOfALostEpochNeverCoversRowsOfTheNextEpoch) {
   for (std::uint64_t seed = 20; seed < 40; ++seed) {
     Mesh mesh(2, seed);
     const node::MemoryStore backup = mesh.snapshot(0);  // Its run has begun and wrote nothing yet.
@@ -68,7 +68,7 @@ TEST(PeerRollback, ACursorOfALostRunNeverCoversRowsOfTheRunThatCameAfterIt) {
 
 // Found by the property below: the cursor was cut when it was used, and kept its number when the
 // session's end stored it under the new run.
-TEST(PeerRollback, ACursorThatWasCutDoesNotComeBackWithItsOldNumber) {
+TEST(PeerRollback, ATruncatedCursorIsNotStoredWithItsOldPosition) {
   Mesh mesh(2, 25);
   mesh.cut(0, 1);
   const node::MemoryStore backup = mesh.snapshot(0);
@@ -86,22 +86,22 @@ TEST(PeerRollback, ACursorThatWasCutDoesNotComeBackWithItsOldNumber) {
 
 // Sessions between two peers at a time, never a push: whatever was restored in between, one session
 // of every pair in turn makes all equal.
-TEST(PeerRollback, PullsByCursorsAloneMakeAllPeersEqualAfterAnyRollbacks) {
+TEST(PeerRollback, CursorScansAloneConvergeAfterAnyRollbacks) {
   for (std::uint64_t seed = 1'000; seed < 1'000 + tests::case_count(20u, 200u); ++seed) {
     Mesh mesh(3, seed);
     cut_all(mesh);
     std::map<std::size_t, node::MemoryStore> backups;
     for (int step = 0; step < 40; ++step) {
-      const std::uint64_t dice = mesh.rng().below(100);
+      const std::uint64_t roll = mesh.rng().below(100);
       const std::size_t node = mesh.rng().below(3);
-      if (dice < 45) {
+      if (roll < 45) {
         mesh.write(node, "k" + std::to_string(mesh.rng().below(3)),
                    "p" + std::to_string(mesh.rng().below(3)), std::to_string(step));
-      } else if (dice < 70) {
+      } else if (roll < 70) {
         ASSERT_TRUE(session(mesh, node, (node + 1) % 3)) << "seed " << seed;
-      } else if (dice < 80) {
+      } else if (roll < 80) {
         backups.insert_or_assign(node, mesh.snapshot(node));
-      } else if (dice < 92) {
+      } else if (roll < 92) {
         if (backups.contains(node)) mesh.roll_back(node, backups.at(node));
       } else {
         mesh.restart(node);
@@ -114,24 +114,24 @@ TEST(PeerRollback, PullsByCursorsAloneMakeAllPeersEqualAfterAnyRollbacks) {
   }
 }
 
-TEST(PeerRollback, RandomSchedulesWithPushesAndRollbacksEndEqual) {
+TEST(PeerRollback, RandomSchedulesWithPushesAndRollbacksConverge) {
   for (std::uint64_t seed = 2'000; seed < 2'000 + tests::case_count(20u, 200u); ++seed) {
     Mesh mesh(3, seed);
     std::map<std::size_t, node::MemoryStore> backups;
     for (int step = 0; step < 120; ++step) {
-      const std::uint64_t dice = mesh.rng().below(100);
+      const std::uint64_t roll = mesh.rng().below(100);
       const std::size_t node = mesh.rng().below(3);
-      if (dice < 30) {
+      if (roll < 30) {
         mesh.write(node, "k" + std::to_string(mesh.rng().below(3)), "p", std::to_string(step));
-      } else if (dice < 75) {
+      } else if (roll < 75) {
         mesh.deliver_one();
-      } else if (dice < 83) {
+      } else if (roll < 83) {
         mesh.pass_time();
-      } else if (dice < 87) {
+      } else if (roll < 87) {
         mesh.cut(node, (node + 1) % 3);
-      } else if (dice < 92) {
+      } else if (roll < 92) {
         mesh.heal();
-      } else if (dice < 96) {
+      } else if (roll < 96) {
         backups.insert_or_assign(node, mesh.snapshot(node));
       } else if (backups.contains(node)) {
         mesh.roll_back(node, backups.at(node));

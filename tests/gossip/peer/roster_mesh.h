@@ -43,7 +43,8 @@ class RosterMesh {
   [[nodiscard]] crdt::Record by_operator(const gossip::Member& about) const {
     return to_record(tests::kCluster, world.by_operator(about));
   }
-  void stand(std::size_t i, gossip::RosterState state, std::uint64_t version, std::size_t at = 0) {
+  void set_state(std::size_t i, gossip::RosterState state, std::uint64_t version,
+                 std::size_t at = 0) {
     ASSERT_TRUE(mesh.submit(at, by_operator(member(i, state, version))).has_value());
   }
 
@@ -78,9 +79,9 @@ class RosterMesh {
     return mesh.add(config);
   }
   gossip::RosterState state(std::size_t at, const gossip::PublicKey& key) {
-    const gossip::Standing* standing = mesh.peer(at).roster().find(key);
-    EXPECT_NE(standing, nullptr);
-    return standing == nullptr ? gossip::RosterState::kRemoved : standing->member.state;
+    const gossip::RosterStatus* status = mesh.peer(at).roster().find(key);
+    EXPECT_NE(status, nullptr);
+    return status == nullptr ? gossip::RosterState::kRemoved : status->member.state;
   }
   static gossip::PublicKey key(std::size_t i) { return public_key_of(tests::identity(name(i))); }
   std::size_t linked(std::size_t at) {

@@ -23,7 +23,7 @@ using testing::SizeIs;
 using tests::Admissions;
 using tests::kCluster;
 
-TEST(PeerRoster, PeersThatOnlyTheRosterNamesLink) {
+TEST(PeerRoster, PeersLinkUsingOnlyTheRoster) {
   RosterMesh roster(3);
   ASSERT_TRUE(roster.mesh.settle());
   roster.mesh.write(0, "k", "p", "v");
@@ -53,12 +53,12 @@ TEST(PeerRoster, AJoinerIsLinkedByEveryPeerWithoutARestartAndBecomesActive) {
 }
 
 // Its next look for whom it thought dead stayed due: it used up a processor.
-TEST(PeerRoster, WhoeverIsRemovedFromALargeClusterComesToRest) {
+TEST(PeerRoster, APeerRemovedFromASparseClusterBecomesIdle) {
   RosterMesh roster(12, false, 4);
   roster.mesh.pass(std::chrono::seconds(10));
   roster.mesh.isolate(0);
   roster.mesh.pass(std::chrono::seconds(20));
-  roster.stand(0, RosterState::kRemoved, 2);
+  roster.set_state(0, RosterState::kRemoved, 2);
   roster.mesh.pass(std::chrono::seconds(10));
   EXPECT_GT(roster.mesh.peer(0).wake_at().value_or(crdt::Instant::max()), roster.mesh.now());
 }
@@ -68,7 +68,7 @@ TEST(PeerRoster, ARemovedPeerLosesItsLinksEverywhereBeforeAnyTimePasses) {
   ASSERT_TRUE(roster.mesh.settle());
   roster.mesh.write(3, "k", "p", "before");
   ASSERT_TRUE(roster.mesh.settle());
-  roster.stand(3, RosterState::kRemoved, 2);
+  roster.set_state(3, RosterState::kRemoved, 2);
   roster.deliver();
   for (std::size_t i = 0; i < 3; ++i) EXPECT_EQ(roster.linked(i), 2U) << i;
   EXPECT_EQ(roster.linked(3), 0U);
@@ -81,11 +81,11 @@ TEST(PeerRoster, ARemovedPeerLosesItsLinksEverywhereBeforeAnyTimePasses) {
 }
 
 // It would go on alone and acknowledge what nobody else ever hears of.
-TEST(PeerRoster, WhoWasAwayWhenItWasRemovedIsToldWhenItComesBack) {
+TEST(PeerRoster, APeerRemovedWhileOfflineIsNotifiedWhenItReturns) {
   RosterMesh roster(3);
   ASSERT_TRUE(roster.mesh.settle());
   roster.mesh.isolate(2);
-  roster.stand(2, RosterState::kRemoved, 2);
+  roster.set_state(2, RosterState::kRemoved, 2);
   roster.deliver();
   EXPECT_EQ(roster.state(2, RosterMesh::key(2)), RosterState::kActive);
   roster.mesh.heal();
@@ -111,7 +111,7 @@ TEST(PeerRoster, PeersThatStartAtOnceLinkOnceEach) {
 }
 
 // The other one, which should dial, has tried in vain for a while and waits ever longer.
-TEST(PeerRoster, WhoComesBackIsLinkedWithinASecond) {
+TEST(PeerRoster, AReturningPeerIsLinkedWithinASecond) {
   RosterMesh roster(2);
   ASSERT_TRUE(roster.mesh.settle());
   const std::size_t waits = RosterMesh::key(0) < RosterMesh::key(1) ? 1 : 0;
@@ -123,10 +123,10 @@ TEST(PeerRoster, WhoComesBackIsLinkedWithinASecond) {
   EXPECT_EQ(roster.linked(waits), 1U);
 }
 
-TEST(PeerRoster, ARemovedEntryWinsOverALineOfTheConfiguration) {
+TEST(PeerRoster, ARemovalEntryOverridesTheConfiguredPeerList) {
   RosterMesh roster(3, true);
   ASSERT_TRUE(roster.mesh.settle());
-  roster.stand(2, RosterState::kRemoved, 2);
+  roster.set_state(2, RosterState::kRemoved, 2);
   roster.deliver();
   roster.mesh.restart(0);
   static_cast<void>(roster.mesh.settle(10));
@@ -135,33 +135,33 @@ TEST(PeerRoster, ARemovedEntryWinsOverALineOfTheConfiguration) {
 }
 
 // Filtering them would lose what was acknowledged.
-TEST(PeerRoster, ChangesOfARemovedPeerThatOthersRelayAreTaken) {
+TEST(PeerRoster, AcceptsRelayedChangesOfARemovedPeer) {
   RosterMesh roster(3);
   ASSERT_TRUE(roster.mesh.settle());
   roster.mesh.cut(0, 1);
   roster.mesh.cut(2, 1);
   roster.mesh.write(2, "k", "p", "acknowledged");
   roster.deliver();
-  roster.stand(2, RosterState::kRemoved, 2, 1);
-  roster.stand(2, RosterState::kRemoved, 2, 0);
+  roster.set_state(2, RosterState::kRemoved, 2, 1);
+  roster.set_state(2, RosterState::kRemoved, 2, 0);
   roster.deliver();
   roster.mesh.heal();
   static_cast<void>(roster.mesh.settle(10));
   EXPECT_EQ(roster.mesh.read(1, "k", "p"), "acknowledged");
 }
 
-TEST(PeerRoster, AForgedEntryIsRefusedCountedNamedAndNotStored) {
+TEST(PeerRoster, RefusesCountsAndReportsAForgedEntry) {
   RosterMesh roster(2);
   ASSERT_TRUE(roster.mesh.settle());
   ASSERT_TRUE(roster.mesh.settle());
   const std::uint64_t records = roster.mesh.digest(1).records;
-  Admissions stranger;
-  stranger.operator_seed = tests::seed(7);
-  const crdt::Record forged = to_record(kCluster, stranger.founder());
+  Admissions outsider;
+  outsider.operator_seed = tests::seed(7);
+  const crdt::Record forged = to_record(kCluster, outsider.founder());
   roster.mesh.insert(0, {forged, {"t1", "honest"}});
   ASSERT_TRUE(roster.mesh.settle());
   EXPECT_EQ(roster.mesh.digest(1).records, records + 1);
-  EXPECT_EQ(roster.mesh.peer(1).roster_refusals(), 1U);
+  EXPECT_EQ(roster.mesh.peer(1).refusal_count(), 1U);
   EXPECT_THAT(
       roster.mesh.peer(1).last_refusals(),
       Contains(AllOf(HasSubstr("is not an operator of this cluster"), HasSubstr("forwarded it"))));
@@ -171,17 +171,17 @@ TEST(PeerRoster, AForgedEntryIsRefusedCountedNamedAndNotStored) {
   EXPECT_EQ(roster.mesh.digest(1).records, records + 1);
 }
 
-TEST(PeerRoster, WhatAnOperatorHandsInIsJudgedToo) {
+TEST(PeerRoster, ValidatesEntriesThatAnOperatorSubmits) {
   RosterMesh roster(1);
-  Admissions stranger;
-  stranger.operator_seed = tests::seed(7);
-  const auto refused = roster.mesh.submit(0, to_record(kCluster, stranger.founder()));
+  Admissions outsider;
+  outsider.operator_seed = tests::seed(7);
+  const auto refused = roster.mesh.submit(0, to_record(kCluster, outsider.founder()));
   ASSERT_FALSE(refused.has_value());
   EXPECT_THAT(refused.error().message, HasSubstr("is not an operator of this cluster"));
   EXPECT_THAT(roster.mesh.submit(0, {"t1", "v"}).error().message, HasSubstr("not a roster entry"));
 }
 
-TEST(PeerRoster, ATokenIsForOneKeyAndForItsTime) {
+TEST(PeerRoster, ATokenAdmitsOneKeyUntilItExpires) {
   RosterMesh roster(2);
   ASSERT_TRUE(roster.mesh.settle());
   ASSERT_EQ(roster.join(roster.token(1), "x", 2)->refusal, "");
@@ -189,10 +189,10 @@ TEST(PeerRoster, ATokenIsForOneKeyAndForItsTime) {
   roster.deliver();  // To the other peer, which knows it from then on.
   EXPECT_THAT(roster.join(roster.token(1, 1), "y", 2, 1)->refusal, HasSubstr("already used"));
   EXPECT_THAT(roster.join(roster.token(2, 0, 10), "y", 2)->refusal, HasSubstr("expired"));
-  EXPECT_EQ(roster.mesh.peer(0).roster_refusals(), 2U);
+  EXPECT_EQ(roster.mesh.peer(0).refusal_count(), 2U);
 }
 
-TEST(PeerRoster, AnInvitationReachesEveryPeerAndAWithdrawnTokenLetsNobodyInAnywhere) {
+TEST(PeerRoster, InvitationsAndWithdrawalsReachEveryPeer) {
   RosterMesh roster(2);
   ASSERT_TRUE(roster.mesh.settle());
   const gossip::Token token = roster.token(1, 1);
@@ -209,10 +209,10 @@ TEST(PeerRoster, AnInvitationReachesEveryPeerAndAWithdrawnTokenLetsNobodyInAnywh
 }
 
 // Two joiners that hold nothing would otherwise vouch for each other.
-TEST(PeerRoster, AJoinerIsNotMadeActiveByAnotherOne) {
+TEST(PeerRoster, AJoinerIsNotActivatedByAnotherJoiner) {
   RosterMesh roster(1);
   gossip::Token second = roster.token(2);
-  second.permit.letter = 'y';
+  second.permit.suffix = 'y';
   second.permit = make_permit(kCluster, roster.world.operator_seed, second.permit.id,
                               tests::wall(1'000'000), 'y', second.permit.token_key);
   ASSERT_EQ(roster.join(roster.token(1), "x", 1)->refusal, "");
@@ -253,7 +253,7 @@ TEST(PeerRoster, ASessionWithAJoinerDoesNotEndCatchingUp) {
 }
 
 // Its cursor had moved past it, so no peer would have offered it again.
-TEST(PeerRoster, WhatWasRefusedUnderOtherOperatorsIsAskedForAgainOnceTheyAreKnown) {
+TEST(PeerRoster, RefetchesARefusedEntryOnceItsOperatorIsTrusted) {
   RosterMesh roster(2);
   ASSERT_TRUE(roster.mesh.settle());
   Admissions second;
@@ -275,11 +275,11 @@ TEST(PeerRoster, WhatWasRefusedUnderOtherOperatorsIsAskedForAgainOnceTheyAreKnow
   EXPECT_TRUE(roster.mesh.equal());
 }
 
-TEST(PeerRoster, ANodeThatWasRemovedDialsNobodyAnyMore) {
+TEST(PeerRoster, ARemovedNodeStopsDialling) {
   RosterMesh roster(3);
   ASSERT_TRUE(roster.mesh.settle());
   // At the node itself: what others would tell it is lost with the link that they close.
-  roster.stand(2, RosterState::kRemoved, 2, 2);
+  roster.set_state(2, RosterState::kRemoved, 2, 2);
   roster.deliver();
   EXPECT_THAT(roster.mesh.status(2), SizeIs(0));
   roster.mesh.restart(2);
@@ -288,14 +288,14 @@ TEST(PeerRoster, ANodeThatWasRemovedDialsNobodyAnyMore) {
   EXPECT_THAT(roster.mesh.notices(), Contains(HasSubstr("removed this peer from the cluster")));
 }
 
-TEST(PeerRoster, APeerOfAFixedClusterWarnsOfAnothersEqualLetter) {
-  Mesh mesh(2, 5, [](std::size_t, gossip::Config& config) { config.letter = 'b'; });
+TEST(PeerRoster, AStaticClusterWarnsAboutASharedSuffix) {
+  Mesh mesh(2, 5, [](std::size_t, gossip::Config& config) { config.suffix = 'b'; });
   ASSERT_TRUE(mesh.settle());
   EXPECT_THAT(mesh.notices(), Contains(HasSubstr("same task-number suffix as this peer, b")));
-  EXPECT_EQ(mesh.status(0).front().letter, 'b');
+  EXPECT_EQ(mesh.status(0).front().suffix, 'b');
 }
 
-TEST(PeerRoster, APeerThatIsCatchingUpLetsNobodyIn) {
+TEST(PeerRoster, APeerThatIsCatchingUpRefusesJoins) {
   RosterMesh roster(2);
   ASSERT_TRUE(roster.mesh.settle());
   roster.mesh.cut(0, 1);
@@ -304,7 +304,7 @@ TEST(PeerRoster, APeerThatIsCatchingUpLetsNobodyIn) {
   EXPECT_EQ(roster.join(roster.token(1, 1), "x", 2, 1)->refusal, "");
 }
 
-TEST(PeerRoster, TwoKeysUnderOneTokenInASplitBothStayFlaggedEverywhere) {
+TEST(PeerRoster, FlagsBothKeysThatUsedOneTokenDuringAPartition) {
   RosterMesh roster(2);
   ASSERT_TRUE(roster.mesh.settle());
   roster.mesh.cut(0, 1);
@@ -314,16 +314,15 @@ TEST(PeerRoster, TwoKeysUnderOneTokenInASplitBothStayFlaggedEverywhere) {
   static_cast<void>(roster.mesh.settle(10));
   for (std::size_t at = 0; at < 2; ++at) {
     for (const char* name : {"x", "y"}) {
-      const auto* standing =
-          roster.mesh.peer(at).roster().find(public_key_of(tests::identity(name)));
-      ASSERT_NE(standing, nullptr);
-      EXPECT_THAT(standing->flags, Contains(HasSubstr("same token")));
+      const auto* status = roster.mesh.peer(at).roster().find(public_key_of(tests::identity(name)));
+      ASSERT_NE(status, nullptr);
+      EXPECT_THAT(status->flags, Contains(HasSubstr("same token")));
     }
   }
 }
 
 // Its sponsor is gone for good before the other side hears of it: nobody else could tell.
-TEST(PeerRoster, WhoJoinedBehindASplitIntroducesItself) {
+TEST(PeerRoster, ANodeThatJoinedDuringAPartitionIntroducesItself) {
   std::set<bool> first_to_dial;
   for (const std::string name : {"u", "v", "w", "x"}) {
     RosterMesh roster(2);
@@ -338,14 +337,14 @@ TEST(PeerRoster, WhoJoinedBehindASplitIntroducesItself) {
     ASSERT_TRUE(roster.mesh.settle());
     roster.mesh.isolate(1);
     roster.mesh.heal(0, joiner);
-    roster.mesh.pass(2 * gossip::Peer::kKnockEvery);
+    roster.mesh.pass(2 * gossip::Peer::kFallbackDialEvery);
     EXPECT_EQ(roster.mesh.read(0, "k", "p"), "v") << name;
     first_to_dial.insert(public_key_of(tests::identity(name)) < RosterMesh::key(0));
   }
   EXPECT_THAT(first_to_dial, SizeIs(2)) << "either may be the one that dials first";
 }
 
-TEST(PeerRoster, WhoeverHailsForLongAndSaysNoMoreIsClosed) {
+TEST(PeerRoster, RefusesAJoinWithATokenOfAnotherCluster) {
   RosterMesh roster(1);
   gossip::Token token = roster.token(1);
   token.cluster = "other";
@@ -362,7 +361,7 @@ TEST(PeerRoster, APeerThatIsJoiningDoesNotMakeTheClusterIncomplete) {
 }
 
 // Each word stays on every peer for ever.
-TEST(PeerRoster, TwoProcessesWithOneKeyStopSayingInTurnsWhereTheyAre) {
+TEST(PeerRoster, RateLimitsAddressUpdatesOfADuplicateIdentity) {
   RosterMesh roster(2);
   gossip::Config config;
   config.cluster = kCluster;
@@ -374,8 +373,8 @@ TEST(PeerRoster, TwoProcessesWithOneKeyStopSayingInTurnsWhereTheyAre) {
   roster.mesh.restart(1, config);
   ASSERT_TRUE(roster.mesh.settle());
   const auto member = [&] { return roster.mesh.peer(0).roster().find(RosterMesh::key(1))->member; };
-  constexpr std::uint64_t kWords = 20;  // Of the copy.
-  for (std::uint64_t said = 0; said < kWords; ++said) {
+  constexpr std::uint64_t kUpdatesByCopy = 20;  // Of the copy.
+  for (std::uint64_t round = 0; round < kUpdatesByCopy; ++round) {
     Member copy = member();
     ++copy.version;
     copy.address = "9";
@@ -384,13 +383,13 @@ TEST(PeerRoster, TwoProcessesWithOneKeyStopSayingInTurnsWhereTheyAre) {
             .has_value());
     roster.deliver();
   }
-  EXPECT_LE(member().version, 1 + kWords + 1);
+  EXPECT_LE(member().version, 1 + kUpdatesByCopy + 1);
   for (int i = 0; i < 20 && member().address != "1"; ++i) roster.mesh.pass(std::chrono::seconds(1));
   EXPECT_EQ(member().address, "1") << "the copy is gone";
 }
 
 // A node that moved says so itself; the others dial it where it is.
-TEST(PeerRoster, ANodeWithANewAddressTellsTheOthers) {
+TEST(PeerRoster, AnAddressChangeReachesTheOtherPeers) {
   RosterMesh roster(3);
   ASSERT_TRUE(roster.mesh.settle());
   Member moved = RosterMesh::member(1, RosterState::kActive, 2);

@@ -71,7 +71,7 @@ class MovedPeers : public testing::TestWithParam<MemberSource> {
   }
 };
 
-TEST_P(MovedPeers, StaySplitWithoutSeeds) {
+TEST_P(MovedPeers, StayPartitionedWithoutSeeds) {
   Mesh mesh = moved_mesh(GetParam(), 3, {});
   mesh.pass(seconds(60));
   EXPECT_EQ(mesh.peer(0).reach().linked, 0u);
@@ -116,21 +116,21 @@ INSTANTIATE_TEST_SUITE_P(Seeds, MovedPeers,
                            return info.param == MemberSource::kList ? "List" : "Roster";
                          });
 
-TEST(Seeds, NeitherSideReportsAStrangerAndEachSeedIsLoggedOnce) {
+TEST(Seeds, NeitherSideReportsAnUnknownPeerAndEachSeedIsLoggedOnce) {
   Mesh mesh = moved_mesh(MemberSource::kList, 2, {});
-  gossip::Config stranger;
-  stranger.cluster = "test";
-  stranger.identity = tests::identity("x");
-  mesh.add(stranger);
-  stranger.cluster = "other";
-  mesh.add(stranger);
+  gossip::Config outsider;
+  outsider.cluster = "test";
+  outsider.identity = tests::identity("x");
+  mesh.add(outsider);
+  outsider.cluster = "other";
+  mesh.add(outsider);
   gossip::Config config = mesh.config(0);
   config.seeds = {"0", "2", "3", "77"};  // Itself, a stranger, another cluster, nothing.
   mesh.restart(0, config);
   mesh.pass(seconds(300));
   for (std::size_t node = 0; node < mesh.size(); ++node) {
-    EXPECT_FALSE(mesh.peer(node).stranger());
-    EXPECT_EQ(mesh.peer(node).roster_refusals(), 0u);
+    EXPECT_FALSE(mesh.peer(node).unknown_peer());
+    EXPECT_EQ(mesh.peer(node).refusal_count(), 0u);
     EXPECT_EQ(mesh.peer(node).reach().linked, 0u);
   }
   std::vector<std::string> logged = mesh.notices();
@@ -153,12 +153,12 @@ TEST(Seeds, ARemovedPeerAtASeedIsNotLinked) {
   EXPECT_THAT(mesh.notices(), Not(Contains(HasSubstr("dropped"))));
 }
 
-TEST(Seeds, ChangeNoTrafficWhileAllMembersAreReachable) {
+TEST(Seeds, CauseNoTrafficWhileAllMembersAreReachable) {
   const auto traffic = [](const std::vector<std::string>& seeds) {
     Mesh mesh(3, 1, [&](std::size_t, gossip::Config& config) { config.seeds = seeds; });
     std::size_t announcements = 0;
     mesh.tap([&](std::size_t, std::size_t, crdt::BytesView frame) {
-      crdt::HeardNames names;
+      crdt::ReceivedNames names;
       const auto messages = gossip::decode_frame(frame, names);
       for (const gossip::Message& message : messages.value()) {
         announcements += std::holds_alternative<gossip::Addresses>(message) ? 1 : 0;

@@ -26,7 +26,7 @@ void relay(Mesh& mesh, Write write) {
 }
 
 // The interval that a fragment brings was forwarded as one push, whatever its size.
-TEST(PeerSize, ADocumentLargerThanAFrameIsForwardedToAPeerThatIsNotLinkedToItsWriter) {
+TEST(PeerSize, ForwardsADocumentThatIsLargerThanAFrame) {
   Mesh mesh(3, 1);
   relay(mesh, [&] {
     const std::string value(16'000, 'x');
@@ -35,7 +35,7 @@ TEST(PeerSize, ADocumentLargerThanAFrameIsForwardedToAPeerThatIsNotLinkedToItsWr
 }
 
 // A row holds every record of one answer, so a few hundred rows named more than fits a frame.
-TEST(PeerSize, MoreRecordKeysThanFitAFrameAreOfferedInTurn) {
+TEST(PeerSize, SplitsAnOfferWhoseRecordKeysExceedAFrame) {
   Mesh mesh(3, 2);
   ASSERT_TRUE(mesh.settle());
   mesh.cut(0, 1);
@@ -76,14 +76,14 @@ TEST(PeerSize, AChangeOfMoreLeavesThanAPushMayHaveIsOfferedInstead) {
   test::LonePeer writer{{test::hostile_config(1, "reader")}};
   test::HostilePeer reader(writer);
   reader.begin();
-  reader.say(gossip::Resume{1, {}});
-  reader.say(gossip::Resolved{1, 0});
-  static_cast<void>(reader.hear());
+  reader.send(gossip::Resume{1, {}});
+  reader.send(gossip::Resolved{1, 0});
+  static_cast<void>(reader.receive());
   const auto write = [&](const std::string& key, std::uint64_t leaves) {
     crdt::Delta delta;
-    delta.advance = {{test::LonePeer::kRun, leaves}};
+    delta.advance = {{test::LonePeer::kEpoch, leaves}};
     for (std::uint64_t dot = 1; dot <= leaves; ++dot) {
-      delta.written.push_back({"p" + std::to_string(dot), {test::LonePeer::kRun, dot}});
+      delta.written.push_back({"p" + std::to_string(dot), {test::LonePeer::kEpoch, dot}});
     }
     writer.batch([&](gossip::Peer& peer, crdt::Repository& repository) {
       const crdt::Change change{{{key, delta}}, {}};
@@ -91,11 +91,11 @@ TEST(PeerSize, AChangeOfMoreLeavesThanAPushMayHaveIsOfferedInstead) {
     });
   };
   write("small", gossip::kPushDotsMax);
-  EXPECT_TRUE(reader.hear_a<gossip::Push>());
+  EXPECT_TRUE(reader.receive_first<gossip::Push>());
   write("large", gossip::kPushDotsMax + 1);
-  const auto heard = reader.hear();
-  ASSERT_EQ(heard.size(), 1u);
-  const auto* offer = std::get_if<gossip::Offer>(&heard.front());
+  const auto incoming = reader.receive();
+  ASSERT_EQ(incoming.size(), 1u);
+  const auto* offer = std::get_if<gossip::Offer>(&incoming.front());
   ASSERT_TRUE(offer);
   EXPECT_EQ(offer->documents.front().key, "large");
 }

@@ -46,7 +46,7 @@ class PeerWant : public testing::Test {
       }
     });
     mallory.begin();
-    static_cast<void>(mallory.hear());
+    static_cast<void>(mallory.receive());
   }
 
   // What the victim has said since: bytes of fragments, and how many of them came to an end. All
@@ -54,17 +54,17 @@ class PeerWant : public testing::Test {
   void listen() {
     bytes = 0;
     pings = 0;
-    for (std::size_t heard = 1; heard > 0; victim.pass(std::chrono::milliseconds(1))) {
-      heard = 0;
-      for (const Message& message : mallory.hear()) {
+    for (std::size_t batch_bytes = 1; batch_bytes > 0; victim.pass(std::chrono::milliseconds(1))) {
+      batch_bytes = 0;
+      for (const Message& message : mallory.receive()) {
         if (std::holds_alternative<Ping>(message)) ++pings;
         if (const auto* part = std::get_if<FragmentPart>(&message)) {
-          heard += part->bytes.size();
+          batch_bytes += part->bytes.size();
           if (part->last) ++whole;
         }
       }
-      ASSERT_LE(heard, Peer::kAnswersABatch + gossip::kFragmentPartMax);
-      bytes += heard;
+      ASSERT_LE(batch_bytes, Peer::kAnswerBytesPerBatch + gossip::kFragmentPartMax);
+      bytes += batch_bytes;
     }
   }
 
@@ -76,8 +76,8 @@ class PeerWant : public testing::Test {
   std::size_t whole = 0;
 };
 
-TEST_F(PeerWant, AnswersComeAWindowAtATimeAsTheAskerTakesThem) {
-  mallory.say(everything);
+TEST_F(PeerWant, SendsAnswersOneWindowAtATime) {
+  mallory.send(everything);
   std::size_t windows = 0;
   for (listen(); bytes > 0; listen()) {
     ++windows;
@@ -86,54 +86,54 @@ TEST_F(PeerWant, AnswersComeAWindowAtATimeAsTheAskerTakesThem) {
     victim.pass(std::chrono::milliseconds(1));
     listen();
     ASSERT_EQ(bytes, 0u) << "before the window was taken";
-    mallory.say_all(std::vector<Message>(asked, Pong{}));
+    mallory.send_all(std::vector<Message>(asked, Pong{}));
   }
   EXPECT_EQ(whole, kWantedDocuments);
   EXPECT_GE(windows, kWantedDocuments * kDocumentBytes / (Peer::kAnswerWindow + (64 << 10)));
 }
 
-TEST_F(PeerWant, APartOfTheWindowThatWasTakenLetsAsMuchFollow) {
-  mallory.say(everything);
+TEST_F(PeerWant, APongReleasesOnePartOfTheWindow) {
+  mallory.send(everything);
   listen();
-  mallory.say(Pong{});
+  mallory.send(Pong{});
   listen();
-  EXPECT_GE(bytes, Peer::kAnswersAPing);
-  EXPECT_LE(bytes, Peer::kAnswersAPing + gossip::kFragmentPartMax);
+  EXPECT_GE(bytes, Peer::kAnswerBytesPerPing);
+  EXPECT_LE(bytes, Peer::kAnswerBytesPerPing + gossip::kFragmentPartMax);
 }
 
-TEST_F(PeerWant, AnswersGiveWayToABatchThatPeopleWaitForButNotTwiceInARow) {
-  mallory.say(everything);
-  ASSERT_TRUE(mallory.hear_a<FragmentPart>());
+TEST_F(PeerWant, AnswersYieldToALocalWriteButNotTwiceInARow) {
+  mallory.send(everything);
+  ASSERT_TRUE(mallory.receive_first<FragmentPart>());
   for (int i = 0; i < 3; ++i) {
     victim.write("written here", "p", "v" + std::to_string(i));
-    EXPECT_FALSE(mallory.hear_a<FragmentPart>());
+    EXPECT_FALSE(mallory.receive_first<FragmentPart>());
     EXPECT_LE(victim.wake_at(), victim.now());
     victim.write("written here", "p", "w" + std::to_string(i));
-    EXPECT_TRUE(mallory.hear_a<FragmentPart>());
+    EXPECT_TRUE(mallory.receive_first<FragmentPart>());
   }
 }
 
-TEST_F(PeerWant, PongsThatNothingAskedForOpenNoWindow) {
-  mallory.say_all(std::vector<Message>(100, Pong{}));
-  mallory.say(everything);
+TEST_F(PeerWant, UnsolicitedPongsDoNotWidenTheWindow) {
+  mallory.send_all(std::vector<Message>(100, Pong{}));
+  mallory.send(everything);
   listen();
   EXPECT_LE(bytes, Peer::kAnswerWindow + gossip::kFragmentPartMax);
-  EXPECT_LE(pings, Peer::kAnswerWindow / Peer::kAnswersAPing);
+  EXPECT_LE(pings, Peer::kAnswerWindow / Peer::kAnswerBytesPerPing);
 }
 
-TEST_F(PeerWant, ANewScanForgetsWhatTheOldOneWanted) {
-  mallory.say(everything);
+TEST_F(PeerWant, ANewScanCancelsTheRequestsOfTheOldOne) {
+  mallory.send(everything);
   listen();
-  mallory.say_all({gossip::Resume{1, {}}, Pong{}});
+  mallory.send_all({gossip::Resume{1, {}}, Pong{}});
   listen();
   EXPECT_EQ(bytes, 0u);
 }
 
-TEST_F(PeerWant, AskingForMoreThanAnOfferCanNameCostsTheLink) {
-  mallory.say(everything);  // So that what follows has to wait.
+TEST_F(PeerWant, RequestingTooManyItemsDropsTheLink) {
+  mallory.send(everything);  // So that what follows has to wait.
   Want want;
   for (int i = 0; i < 1'000; ++i) want.records.push_back("t" + std::to_string(i));
-  for (int i = 0; i < 1'000 && !mallory.dropped(); ++i) mallory.say(want);
+  for (int i = 0; i < 1'000 && !mallory.dropped(); ++i) mallory.send(want);
   EXPECT_TRUE(mallory.dropped());
   EXPECT_THAT(victim.notices(), Contains(HasSubstr("requested too many items")));
 }
@@ -156,24 +156,24 @@ TEST(PeerWantMesh, ANewPeerLearnsManyWindowsOfDocumentsAndRecords) {
 // Another one knows of what this peer wrote and nobody acknowledged: it is asked first what it
 // holds. Meanwhile it may want the document for several offers, and waits for as many answers.
 // Where only the last was answered, it dropped the link after half a minute, again and again.
-TEST(PeerDoubt, AnswersEveryWantOfADocumentThatItAsksForFirst) {
+TEST(PeerSuspectedFork, AnswersEveryRequestThatWaitedForTheForkCheck) {
   constexpr std::ptrdiff_t kAnsweredMax = 16;  // More offers are never open.
   for (const std::ptrdiff_t wants : {std::ptrdiff_t{3}, kAnsweredMax + 1}) {
     LonePeer victim{{hostile_config(1, "m")}};
     victim.write("k", "p", "v");
     HostilePeer peer(victim);
     peer.begin();
-    crdt::VersionVector context;
-    context.advance(LonePeer::kRun, 1);
-    for (std::ptrdiff_t i = 0; i < wants; ++i) peer.say(Want{{{"k", context}}, {}});
-    ASSERT_TRUE(peer.hear_a<Want>());
+    crdt::VersionVector version;
+    version.advance(LonePeer::kEpoch, 1);
+    for (std::ptrdiff_t i = 0; i < wants; ++i) peer.send(Want{{{"k", version}}, {}});
+    ASSERT_TRUE(peer.receive_first<Want>());
     Bytes held;
     victim.batch([&](Peer&, crdt::Repository& repository) {
       held = crdt::encode(*repository.fragment("k", {}));
     });
-    peer.say(FragmentPart{"k", 0, true, held});
-    const std::vector<Message> said = peer.hear();
-    const auto answers = std::count_if(said.begin(), said.end(), [](const Message& message) {
+    peer.send(FragmentPart{"k", 0, true, held});
+    const std::vector<Message> sent = peer.receive();
+    const auto answers = std::count_if(sent.begin(), sent.end(), [](const Message& message) {
       return std::holds_alternative<FragmentPart>(message);
     });
     EXPECT_EQ(answers, std::min(wants, kAnsweredMax));

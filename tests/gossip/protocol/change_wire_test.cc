@@ -17,17 +17,17 @@ using gossip::Pushed;
 class ChangeWire : public testing::Test {
  protected:
   crdt::SentNames sent;
-  crdt::ToldNames told;
-  crdt::HeardNames heard;
+  crdt::DefinedNames defined_names;
+  crdt::ReceivedNames received_names;
 
   Bytes frame_of(const Push& push) {
     const Bytes encoded = gossip::encode_push(push.seq, push.firsthand, push.change, sent);
-    const Bytes definitions = told.tell(sent);
+    const Bytes definitions = defined_names.take_definitions(sent);
     return definitions.empty() ? encoded : gossip::encode_names(definitions) + encoded;
   }
 
   void expect_carried(const Push& push) {
-    const auto messages = gossip::decode_frame(frame_of(push), heard);
+    const auto messages = gossip::decode_frame(frame_of(push), received_names);
     ASSERT_TRUE(messages) << messages.error().message;
     ASSERT_EQ(messages->size(), 1u);
     EXPECT_EQ(messages->front(), Message(push));
@@ -43,7 +43,7 @@ Push push_of(std::uint64_t seq, const std::string& key, std::uint64_t counter) {
   return {seq, true, {{{key, delta}}, {{"t" + key, "record"}}}};
 }
 
-TEST_F(ChangeWire, APushComesBackAsItWasWhateverTheLinkKnows) {
+TEST_F(ChangeWire, APushRoundTripsWithAnyNameTable) {
   for (std::uint64_t i = 1; i < 20; ++i) expect_carried(push_of(i, "channel/T/C", i));
   // More documents than there are slots, twice over, in one push each time.
   for (std::uint64_t round = 20; round < 22; ++round) {
@@ -58,18 +58,18 @@ TEST_F(ChangeWire, APushComesBackAsItWasWhateverTheLinkKnows) {
 }
 
 TEST_F(ChangeWire, OneEncodingServesLinksThatKnowDifferentNames) {
-  crdt::ToldNames other;
+  crdt::DefinedNames other;
   static_cast<void>(frame_of(push_of(1, "channel/T/C", 1)));
   const Push push = push_of(2, "channel/T/C", 2);
   const Bytes encoded = gossip::encode_push(push.seq, push.firsthand, push.change, sent);
-  EXPECT_TRUE(told.tell(sent).empty());
-  const auto messages =
-      gossip::decode_frame(gossip::encode_names(other.tell(sent)) + encoded, heard);
+  EXPECT_TRUE(defined_names.take_definitions(sent).empty());
+  const auto messages = gossip::decode_frame(
+      gossip::encode_names(other.take_definitions(sent)) + encoded, received_names);
   ASSERT_TRUE(messages);
   EXPECT_EQ(messages->front(), Message(push));
 }
 
-TEST_F(ChangeWire, TheSecondPushOfADocumentTakesAFractionOfTheFirst) {
+TEST_F(ChangeWire, TheSecondPushOfADocumentIsMuchSmallerThanTheFirst) {
   const std::size_t first = frame_of(push_of(1, "channel/T0123456789/C0123456789", 1)).size();
   const std::size_t second = frame_of(push_of(2, "channel/T0123456789/C0123456789", 2)).size();
   EXPECT_LT(second + 60, first);
@@ -96,30 +96,30 @@ TEST_F(ChangeWire, LeavesOfAPushAreBoundedOverAllItsDocuments) {
   expect_carried(push(gossip::kPushDotsMax));
   const Push larger = push(gossip::kPushDotsMax + 2);
   EXPECT_FALSE(gossip::fits_push(larger.change));
-  EXPECT_FALSE(gossip::decode_frame(frame_of(larger), heard));
+  EXPECT_FALSE(gossip::decode_frame(frame_of(larger), received_names));
 }
 
-TEST_F(ChangeWire, AReferenceToAKeyThatWasNeverToldIsRefused) {
+TEST_F(ChangeWire, RefusesAReferenceToAnUndefinedKey) {
   const Bytes body = ByteWriter().varint(1).varint(2).varint(1).take();
-  EXPECT_FALSE(gossip::decode_push(body, heard));
+  EXPECT_FALSE(gossip::decode_push(body, received_names));
 }
 
-TEST_F(ChangeWire, ANameThatIsNoDocumentKeyIsRefusedAsOne) {
-  ASSERT_TRUE(heard.define(ByteWriter().varint(0).varint(3).bytes({"a\0b", 3}).take()));
+TEST_F(ChangeWire, RefusesANameThatIsNotAValidDocumentKey) {
+  ASSERT_TRUE(received_names.define(ByteWriter().varint(0).varint(3).bytes({"a\0b", 3}).take()));
   // seq, one delta, key, and a delta without anything.
   const auto body = [](const Bytes& key) {
     return ByteWriter().varint(1).varint(2).bytes(key).bytes({"\0\0\0", 3}).take();
   };
-  EXPECT_FALSE(gossip::decode_push(body(ByteWriter().varint(1).take()), heard));
-  ASSERT_TRUE(heard.define(ByteWriter().varint(0).varint(3).bytes("a/b").take()));
-  EXPECT_TRUE(gossip::decode_push(body(ByteWriter().varint(1).take()), heard));
+  EXPECT_FALSE(gossip::decode_push(body(ByteWriter().varint(1).take()), received_names));
+  ASSERT_TRUE(received_names.define(ByteWriter().varint(0).varint(3).bytes("a/b").take()));
+  EXPECT_TRUE(gossip::decode_push(body(ByteWriter().varint(1).take()), received_names));
 }
 
-TEST_F(ChangeWire, RubbishBehindTheLastRecordIsRefused) {
+TEST_F(ChangeWire, RefusesTrailingBytesAfterTheLastRecord) {
   const Bytes body = gossip::push_body(1, true, push_of(1, "k", 1).change, sent);
-  ASSERT_TRUE(heard.define(told.tell(sent)));
-  EXPECT_TRUE(gossip::decode_push(body, heard));
-  EXPECT_FALSE(gossip::decode_push(body + "\x05", heard));
+  ASSERT_TRUE(received_names.define(defined_names.take_definitions(sent)));
+  EXPECT_TRUE(gossip::decode_push(body, received_names));
+  EXPECT_FALSE(gossip::decode_push(body + "\x05", received_names));
 }
 
 }  // namespace

@@ -10,13 +10,14 @@ namespace {
 
 // Returns how many of the two messages that carry features decode unchanged.
 int feature_round_trips(const FeatureVersions& features) {
-  const Hello hello{.run = {1}, .features = features};
-  const Swim swim{.incarnation = 1,
-                  .news = {News{.member = {2}, .incarnation = 3, .features = features}},
-                  .feature_view = 4};
+  const Hello hello{.epoch = {1}, .features = features};
+  const Swim swim{
+      .incarnation = 1,
+      .updates = {MembershipUpdate{.member = {2}, .incarnation = 3, .features = features}},
+      .feature_view = 4};
   int count = 0;
   for (const Message& message : {Message(hello), Message(swim)}) {
-    crdt::HeardNames names;
+    crdt::ReceivedNames names;
     const auto read = read_frame(encode(message), names);
     if (read && read->messages == std::vector{message}) ++count;
   }

@@ -37,16 +37,16 @@ class Listener {
   Listener& operator=(const Listener&) = delete;
   virtual ~Listener() = default;
 
-  [[nodiscard]] const std::map<std::string, std::size_t>& said() const { return said_; }
+  [[nodiscard]] const std::map<std::string, std::size_t>& counts() const { return counts_; }
   [[nodiscard]] std::size_t frames() const { return frames_; }
 
  protected:
   // The frame as a peer of version 1 hears it, or says it.
   Bytes through_v1(std::size_t from, std::size_t to, BytesView frame) {
     Bytes bytes;
-    for (const tests::SaidV1& said : ears_[{from, to}].hear(frame)) {
-      ++said_[said.name];
-      bytes += said.bytes;
+    for (const tests::MessageV1& message : decoders_[{from, to}].decode(frame)) {
+      ++counts_[message.name];
+      bytes += message.bytes;
     }
     return bytes;
   }
@@ -59,8 +59,8 @@ class Listener {
  private:
   Mesh& mesh_;
   std::size_t frames_ = 0;
-  std::map<std::string, std::size_t> said_;
-  std::map<std::pair<std::size_t, std::size_t>, tests::EarV1> ears_;
+  std::map<std::string, std::size_t> counts_;
+  std::map<std::pair<std::size_t, std::size_t>, tests::FrameDecoderV1> decoders_;
 };
 
 // Peer 1 is of version 1: it hears and says no more than that. Peer 2 is of a later release.
@@ -69,24 +69,24 @@ class MixedReleases : public Listener {
   using Listener::Listener;
 
   [[nodiscard]] std::size_t added() const { return added_; }  // Messages, to peer 0.
-  [[nodiscard]] std::size_t surveyed() const { return surveyed_; }
+  [[nodiscard]] std::size_t reconciliations() const { return reconciliations_; }
 
  protected:
   Bytes pass(std::size_t from, std::size_t to, BytesView frame) override {
-    Bytes said(frame);
-    if (from == 1) said = through_v1(from, to, said);
-    if (from != 1 && to != 1) surveyed_ += surveys_in(frame);
+    Bytes output(frame);
+    if (from == 1) output = through_v1(from, to, output);
+    if (from != 1 && to != 1) reconciliations_ += reconciliations_in(frame);
     if (from == 2) {
-      said = tests::said_later(said);
-      if (to == 0) added_ += tests::added_later(frame);
+      output = tests::as_future_release(output);
+      if (to == 0) added_ += tests::future_messages_added(frame);
     }
-    if (to == 1) said = through_v1(from, to, said);
-    return said;
+    if (to == 1) output = through_v1(from, to, output);
+    return output;
   }
 
  private:
-  static std::size_t surveys_in(BytesView frame) {
-    crdt::HeardNames names;  // Of what pushes, and such a frame holds no survey.
+  static std::size_t reconciliations_in(BytesView frame) {
+    crdt::ReceivedNames names;  // Of what pushes, and such a frame holds no survey.
     const auto read = gossip::read_frame(frame, names);
     if (!read) return 0;
     return std::count_if(read->messages.begin(), read->messages.end(), [](const auto& message) {
@@ -96,11 +96,11 @@ class MixedReleases : public Listener {
   }
 
   std::size_t added_ = 0;
-  std::size_t surveyed_ = 0;
+  std::size_t reconciliations_ = 0;
 };
 
 // Edits on all sides, cuts, a restart: pushes, parked pushes, scans, fragments, forwarding.
-void live(Mesh& mesh) {
+void run_workload(Mesh& mesh) {
   ASSERT_TRUE(mesh.settle());
   for (int round = 0; round < 4; ++round) {
     for (int i = 0; i < 24; ++i) {
@@ -117,70 +117,71 @@ void live(Mesh& mesh) {
   }
 }
 
-TEST(MixedVersions, PeersOfVersionOneOfTodayAndOfALaterReleaseConverge) {
+TEST(MixedVersions, VersionOneCurrentAndFuturePeersConverge) {
   Mesh mesh(3, 50);
   MixedReleases releases(mesh);
-  ASSERT_NO_FATAL_FAILURE(live(mesh));
+  ASSERT_NO_FATAL_FAILURE(run_workload(mesh));
   EXPECT_TRUE(mesh.equal());
   for (const std::string& notice : mesh.notices()) {
     EXPECT_THAT(notice, testing::Not(HasSubstr("dropped the link"))) << notice;
   }
 }
 
-TEST(MixedVersions, PeersOfVersionOneAndOfALaterReleaseCompareTheirStores) {
+TEST(MixedVersions, VersionOneAndFuturePeersRunAntiEntropy) {
   Mesh mesh(3, 51);
   MixedReleases releases(mesh);
-  ASSERT_NO_FATAL_FAILURE(live(mesh));
+  ASSERT_NO_FATAL_FAILURE(run_workload(mesh));
   mesh.pass(70min);
   EXPECT_TRUE(mesh.equal());
   for (std::size_t node = 0; node < 3; ++node) {
-    EXPECT_EQ(mesh.peer(node).comparer().counts().differed, 0u) << node;
+    EXPECT_EQ(mesh.peer(node).anti_entropy_checker().counts().differed, 0u) << node;
   }
-  EXPECT_GT(mesh.peer(0).comparer().counts().same, 0u);
+  EXPECT_GT(mesh.peer(0).anti_entropy_checker().counts().same, 0u);
 }
 
 TEST(MixedVersions, AMessageThatOnlyALaterReleaseKnowsIsCounted) {
   Mesh mesh(3, 52);
   MixedReleases releases(mesh);
-  ASSERT_NO_FATAL_FAILURE(live(mesh));
+  ASSERT_NO_FATAL_FAILURE(run_workload(mesh));
   for (const gossip::PeerStatus& peer : mesh.status(0)) {
     EXPECT_EQ(peer.skipped, peer.name == "c" ? releases.added() : 0u) << peer.name;
   }
 }
 
 // It would not understand a survey, and is told everything by name, as ever.
-TEST(MixedVersions, APeerOfVersionOneIsNotSurveyed) {
-  Mesh mesh(3, 54, [](std::size_t, gossip::Config& config) { config.survey_min = 1; });
+TEST(MixedVersions, SkipsReconciliationWithAVersionOnePeer) {
+  Mesh mesh(3, 54,
+            [](std::size_t, gossip::Config& config) { config.reconciliation_items_min = 1; });
   MixedReleases releases(mesh);
-  ASSERT_NO_FATAL_FAILURE(live(mesh));
+  ASSERT_NO_FATAL_FAILURE(run_workload(mesh));
   for (std::size_t node = 0; node < 3; ++node) {
     mesh.isolate(node);
     mesh.write(node, "k3", "t/9/text", "w" + std::to_string(node));
-    mesh.forget_cursors(node);
+    mesh.erase_cursors(node);
     mesh.heal();
     ASSERT_TRUE(mesh.settle());
     EXPECT_TRUE(mesh.equal());
   }
-  EXPECT_FALSE(releases.said().contains("compare"));
-  EXPECT_GT(releases.surveyed(), 0u);  // Between the two others.
+  EXPECT_FALSE(releases.counts().contains("compare"));
+  EXPECT_GT(releases.reconciliations(), 0u);  // Between the two others.
   for (const std::string& notice : mesh.notices()) {
     EXPECT_THAT(notice, testing::Not(HasSubstr("dropped the link"))) << notice;
   }
 }
 
 // Every struct has a field more, and every second message is unheard of: no word more is said.
-TEST(MixedVersions, WhatALaterReleaseAddsCausesNoSync) {
+TEST(MixedVersions, FutureFieldsAndMessagesCauseNoExtraTraffic) {
   class Later : public Listener {
    public:
     using Listener::Listener;
 
    protected:
     Bytes pass(std::size_t from, std::size_t to, BytesView frame) override {
-      Bytes said = Listener::pass(from, to, frame);
-      return from == 1 ? tests::said_later(said) : said;
+      Bytes output = Listener::pass(from, to, frame);
+      return from == 1 ? tests::as_future_release(output) : output;
     }
   };
-  const auto words_of = [](auto listen) {
+  const auto message_counts = [](auto listen) {
     Mesh mesh(2, 53);
     const auto listener = listen(mesh);
     for (int i = 0; i < 20; ++i) mesh.write(i % 2, "k" + std::to_string(i % 3), "t/1/text", "v");
@@ -189,13 +190,13 @@ TEST(MixedVersions, WhatALaterReleaseAddsCausesNoSync) {
     EXPECT_TRUE(mesh.settle());
     mesh.pass(1h);
     EXPECT_TRUE(mesh.equal());
-    return listener->said();
+    return listener->counts();
   };
-  const auto today = words_of([](Mesh& mesh) { return std::make_unique<Listener>(mesh); });
-  const auto later = words_of([](Mesh& mesh) { return std::make_unique<Later>(mesh); });
-  EXPECT_EQ(today, later);
-  EXPECT_GT(today.at("fragment"), 0u);
-  EXPECT_GT(today.at("push"), 0u);
+  const auto current = message_counts([](Mesh& mesh) { return std::make_unique<Listener>(mesh); });
+  const auto later = message_counts([](Mesh& mesh) { return std::make_unique<Later>(mesh); });
+  EXPECT_EQ(current, later);
+  EXPECT_GT(current.at("fragment"), 0u);
+  EXPECT_GT(current.at("push"), 0u);
 }
 
 }  // namespace

@@ -103,14 +103,14 @@ Recording repair() {
 // A disk spoils a record between the offer and the answer.
 Recording lacking() {
   Mesh mesh(2, seed_of(2, true, 62), configure_all);
-  tests::EarV1 ear;
-  bool spoilt = false;
+  tests::FrameDecoderV1 decoder;
+  bool corrupted = false;
   Recorder recorder(mesh, "A peer offers a record, and its disk spoils it before it is sent.",
                     [&](std::size_t from, std::size_t, BytesView frame) {
                       if (from == 0) return Bytes(frame);
-                      for (const tests::SaidV1& said : ear.hear(frame)) {
-                        if (said.name != "offer" || std::exchange(spoilt, true)) continue;
-                        mesh.flip(1, crdt::keyspace::record("tspoilt"));
+                      for (const tests::MessageV1& message : decoder.decode(frame)) {
+                        if (message.name != "offer" || std::exchange(corrupted, true)) continue;
+                        mesh.flip_bit(1, crdt::keyspace::record("tspoilt"));
                       }
                       return Bytes(frame);
                     });
@@ -124,14 +124,15 @@ Recording lacking() {
 // Of a release that did not know membership yet: such peers ping each other.
 Recording without_membership() {
   Mesh mesh(2, seed_of(2, true, 63), configure_all);
-  Recorder recorder(mesh, "Two peers that do not speak about who is alive.",
-                    [](std::size_t, std::size_t, BytesView frame) {
-                      Bytes passed;
-                      for (const tests::SaidV1& said : tests::EarV1().hear(frame)) {
-                        if (said.name != "swim") passed += said.bytes;
-                      }
-                      return passed;
-                    });
+  Recorder recorder(
+      mesh, "Two peers that do not speak about who is alive.",
+      [](std::size_t, std::size_t, BytesView frame) {
+        Bytes passed;
+        for (const tests::MessageV1& message : tests::FrameDecoderV1().decode(frame)) {
+          if (message.name != "swim") passed += message.bytes;
+        }
+        return passed;
+      });
   EXPECT_TRUE(mesh.settle());
   mesh.pass(20s);
   return recorder.finish(kKeys);
@@ -202,14 +203,14 @@ std::vector<fs::path> sessions() {
 
 std::set<std::string> names_of(const std::vector<Bytes>& frames) {
   std::set<std::string> names;
-  tests::EarV1 ear;
+  tests::FrameDecoderV1 decoder;
   for (const Bytes& frame : frames) {
-    for (const tests::SaidV1& said : ear.hear(frame)) names.insert(said.name);
+    for (const tests::MessageV1& message : decoder.decode(frame)) names.insert(message.name);
   }
   return names;
 }
 
-std::vector<Bytes> frames_of(const Recording& recording, Recording::What what,
+std::vector<Bytes> frames_of(const Recording& recording, Recording::EventKind what,
                              const std::string& name) {
   std::vector<Bytes> frames;
   for (const auto& event : recording.events) {
@@ -218,13 +219,13 @@ std::vector<Bytes> frames_of(const Recording& recording, Recording::What what,
   return frames;
 }
 
-TEST(RecordedSession, OfVersionOneComesToTheSameEndToday) {
+TEST(RecordedSession, VersionOneReplaysToTheSameState) {
   if (std::getenv("MUSTER_RECORD_WIRE") != nullptr) record_missing();
   ASSERT_GE(sessions().size(), kScenarios.size());
   for (const fs::path& path : sessions()) {
     SCOPED_TRACE(path.filename());
     const Recording recording = recording_of(text_of(path));
-    const Played played = play(recording);
+    const ReplayResult played = play(recording);
     EXPECT_EQ(played.documents, recording.documents);
     EXPECT_EQ(played.digest, recording.digest);
     EXPECT_THAT(played.notices, Not(testing::Contains(HasSubstr("dropped the link"))));
@@ -232,34 +233,34 @@ TEST(RecordedSession, OfVersionOneComesToTheSameEndToday) {
 }
 
 // Who spoke version 1 is answered with the same kinds of messages, all of which it can read.
-TEST(RecordedSession, OfVersionOneIsAnsweredInVersionOne) {
+TEST(RecordedSession, VersionOneIsAnsweredInVersionOne) {
   for (const fs::path& path : sessions()) {
     SCOPED_TRACE(path.filename());
     const Recording recording = recording_of(text_of(path));
     std::set<std::string> before;
     for (const auto& peer : recording.peers) {
-      before.merge(names_of(frames_of(recording, Recording::What::kSaid, peer.name)));
+      before.merge(names_of(frames_of(recording, Recording::EventKind::kSent, peer.name)));
     }
-    EXPECT_THAT(play(recording).said, Not(testing::IsEmpty()));
-    EXPECT_THAT(names_of(play(recording).said), IsSupersetOf(before));
+    EXPECT_THAT(play(recording).sent, Not(testing::IsEmpty()));
+    EXPECT_THAT(names_of(play(recording).sent), IsSupersetOf(before));
   }
 }
 
-TEST(RecordedSession, OfVersionOneHoldEveryKindOfMessage) {
-  std::set<std::string> heard;
+TEST(RecordedSession, VersionOneCoversEveryKindOfMessage) {
+  std::set<std::string> incoming;
   for (const fs::path& path : sessions()) {
     const Recording recording = recording_of(text_of(path));
     for (const auto& peer : recording.peers) {
-      heard.merge(names_of(frames_of(recording, Recording::What::kHeard, peer.name)));
+      incoming.merge(names_of(frames_of(recording, Recording::EventKind::kReceived, peer.name)));
     }
   }
-  EXPECT_THAT(heard, testing::UnorderedElementsAre("hello", "resume", "linked", "names", "push",
-                                                   "pushed", "offer", "expand", "resolved", "want",
-                                                   "fragment", "records", "ping", "pong", "lacking",
-                                                   "swim", "compare"));
+  EXPECT_THAT(incoming, testing::UnorderedElementsAre("hello", "resume", "linked", "names", "push",
+                                                      "pushed", "offer", "expand", "resolved",
+                                                      "want", "fragment", "records", "ping", "pong",
+                                                      "lacking", "swim", "compare"));
 }
 
-TEST(RecordedSession, ReadsBackAsItWasWritten) {
+TEST(RecordedSession, RoundTripsThroughText) {
   const std::string text = text_of(sessions().front());
   EXPECT_EQ(to_text(recording_of(text)), text);
 }

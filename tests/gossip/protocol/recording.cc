@@ -18,9 +18,9 @@ namespace {
 using crdt::Bytes;
 using crdt::BytesView;
 using crdt::Instant;
-using What = Recording::What;
+using EventKind = Recording::EventKind;
 
-constexpr std::array<std::string_view, 5> kWhat{"made", "heard", "said", "lost", "ends"};
+constexpr std::array<std::string_view, 5> kEventNames{"made", "heard", "said", "lost", "ends"};
 
 std::string hex(std::uint64_t value) { return crdt::to_hex(crdt::big_endian(value)); }
 
@@ -49,10 +49,11 @@ Recording::Event event_of(std::istringstream& in) {
   std::string what;
   in >> at >> what;
   event.at = Instant(std::chrono::microseconds(at));
-  const auto* const known = std::find(kWhat.begin(), kWhat.end(), what);
-  if (known == kWhat.end()) throw std::runtime_error("nobody knows what \"" + what + "\" means");
-  event.what = static_cast<What>(known - kWhat.begin());
-  if (event.what != What::kMade && event.what != What::kEnds) in >> event.name;
+  const auto* const known = std::find(kEventNames.begin(), kEventNames.end(), what);
+  if (known == kEventNames.end())
+    throw std::runtime_error("nobody knows what \"" + what + "\" means");
+  event.what = static_cast<EventKind>(known - kEventNames.begin());
+  if (event.what != EventKind::kMade && event.what != EventKind::kEnds) in >> event.name;
   std::string bytes;
   in >> bytes;
   event.bytes = crdt::from_hex(bytes);
@@ -71,16 +72,16 @@ Bytes pushing(const crdt::Change& change) { return encode(Push{1, true, change})
 
 }  // namespace
 
-void configure(Config& config) { config.walk_after = std::chrono::seconds(3); }
+void configure(Config& config) { config.scrub_after = std::chrono::seconds(3); }
 
 std::string to_text(const Recording& recording) {
   std::ostringstream out;
   out << "# " << recording.title << "\n";
-  out << "here " << text_of(recording.here) << " " << hex(recording.run.value) << "\n";
+  out << "here " << text_of(recording.here) << " " << hex(recording.epoch.value) << "\n";
   for (const auto& peer : recording.peers) out << "peer " << text_of(peer) << "\n";
   for (const auto& event : recording.events) {
     out << "at " << event.at.time_since_epoch() / std::chrono::microseconds(1) << " "
-        << kWhat.at(static_cast<std::size_t>(event.what));
+        << kEventNames.at(static_cast<std::size_t>(event.what));
     if (!event.name.empty()) out << " " << event.name;
     if (!event.bytes.empty()) out << " " << crdt::to_hex(event.bytes);
     out << "\n";
@@ -104,7 +105,7 @@ Recording recording_of(const std::string& text) {
     } else if (first == "here") {
       recording.here = member_of(in);
       in >> rest;
-      recording.run.value = crdt::from_big_endian(crdt::from_hex(rest));
+      recording.epoch.value = crdt::from_big_endian(crdt::from_hex(rest));
     } else if (first == "peer") {
       recording.peers.push_back(member_of(in));
     } else if (first == "at") {
@@ -131,37 +132,38 @@ Recorder::Recorder(test::Mesh& mesh, std::string title, Filter filter) : mesh_(m
                              mesh.config(node).identity};
   };
   recording_.here = member(0);
-  recording_.run = mesh.repository(0).run();
+  recording_.epoch = mesh.repository(0).epoch();
   for (std::size_t node = 1; node < mesh.size(); ++node) recording_.peers.push_back(member(node));
   mesh.watch([this](std::size_t node, const crdt::Change& change) {
-    if (node == 0) recording_.events.push_back({mesh_.now(), What::kMade, "", pushing(change)});
+    if (node == 0)
+      recording_.events.push_back({mesh_.now(), EventKind::kMade, "", pushing(change)});
   });
   mesh.tap([this, filter = std::move(filter)](std::size_t from, std::size_t to, BytesView frame) {
     Bytes passed = filter ? filter(from, to, frame) : Bytes(frame);
-    if (from == 0) note(What::kSaid, to, passed);
-    if (to == 0) note(What::kHeard, from, passed);
+    if (from == 0) note(EventKind::kSent, to, passed);
+    if (to == 0) note(EventKind::kReceived, from, passed);
     return passed;
   });
 }
 
-void Recorder::note(What what, std::size_t node, BytesView bytes) {
-  if (bytes.empty() && what != What::kLost) return;
+void Recorder::note(EventKind what, std::size_t node, BytesView bytes) {
+  if (bytes.empty() && what != EventKind::kLost) return;
   recording_.events.push_back(
       {mesh_.now(), what, recording_.peers.at(node - 1).name, Bytes(bytes)});
 }
 
 void Recorder::cut(std::size_t node) {
   mesh_.cut(0, node);
-  note(What::kLost, node, {});
+  note(EventKind::kLost, node, {});
 }
 
 void Recorder::restart(std::size_t node) {
   mesh_.restart(node);
-  note(What::kLost, node, {});
+  note(EventKind::kLost, node, {});
 }
 
 Recording Recorder::finish(const std::vector<std::string>& keys) {
-  recording_.events.push_back({mesh_.now(), What::kEnds, "", {}});
+  recording_.events.push_back({mesh_.now(), EventKind::kEnds, "", {}});
   for (const std::string& key : keys) {
     recording_.documents[key] = state_of(mesh_.document(0, key));
   }
@@ -176,14 +178,14 @@ namespace {
 class Player {
  public:
   explicit Player(const Recording& recording)
-      : recording_(recording), lone_(config_of(recording), recording.here.name, recording.run) {}
+      : recording_(recording), lone_(config_of(recording), recording.here.name, recording.epoch) {}
 
-  Played play() {
+  ReplayResult play() {
     for (const Recording::Event& event : recording_.events) {
       wait_until(event.at);
-      if (event.what == What::kMade) make(event.bytes);
-      if (event.what == What::kHeard) hear(event.name, event.bytes);
-      if (event.what == What::kLost) lose(event.name);
+      if (event.what == EventKind::kMade) make(event.bytes);
+      if (event.what == EventKind::kReceived) replay_received(event.name, event.bytes);
+      if (event.what == EventKind::kLost) lose(event.name);
       listen();
     }
     played_.notices = lone_.notices();
@@ -200,8 +202,8 @@ class Player {
   struct End {
     LinkId link;
     SecureChannel channel;
-    crdt::HeardNames said;
-    crdt::HeardNames heard;
+    crdt::ReceivedNames remote_names;
+    crdt::ReceivedNames local_names;
     std::uint64_t incarnation = 0;  // As it last said.
   };
 
@@ -227,7 +229,7 @@ class Player {
   }
 
   void make(const Bytes& frame) {
-    crdt::HeardNames names;
+    crdt::ReceivedNames names;
     const auto made = decode_frame(frame, names);
     CHECK(made && made->size() == 1);
     const crdt::Change& change = std::get<Push>(made->front()).change;
@@ -265,35 +267,35 @@ class Player {
     CHECK(end->second.channel.established());
   }
 
-  void hear(const std::string& name, const Bytes& frame) {
-    for (const tests::SaidV1& said : ears_[name].hear(frame)) {
-      if (said.name != "hello") continue;
+  void replay_received(const std::string& name, const Bytes& frame) {
+    for (const tests::MessageV1& message : decoders_[name].decode(frame)) {
+      if (message.name != "hello") continue;
       lose(name);
       link(name);
     }
     const auto end = ends_.find(name);
     CHECK(end != ends_.end());
     remember_incarnation(end->second, frame);
-    lone_.bytes(end->second.link, end->second.channel.seal(frame));
+    lone_.bytes(end->second.link, end->second.channel.encrypt(frame));
   }
 
   void remember_incarnation(End& end, const Bytes& frame) {
-    const auto heard = decode_frame(frame, end.said);
-    CHECK(heard);
-    for (const Message& message : *heard) {
+    const auto decoded = decode_frame(frame, end.remote_names);
+    CHECK(decoded);
+    for (const Message& message : *decoded) {
       if (const Swim* swim = std::get_if<Swim>(&message)) end.incarnation = swim->incarnation;
     }
   }
 
   // Who is asked whether it is alive says so. When that is asked, and by which number, was drawn.
   void answer_probes(End& end, const Bytes& frame) {
-    const auto heard = decode_frame(frame, end.heard);
-    CHECK(heard);
-    for (const Message& message : *heard) {
+    const auto decoded = decode_frame(frame, end.local_names);
+    CHECK(decoded);
+    for (const Message& message : *decoded) {
       const Swim* swim = std::get_if<Swim>(&message);
       if (swim == nullptr || swim->kind != SwimKind::kProbe || end.incarnation == 0) continue;
       const Swim ack{SwimKind::kAck, swim->number, {}, end.incarnation, false, 0, {}};
-      lone_.bytes(end.link, end.channel.seal(encode(ack)));
+      lone_.bytes(end.link, end.channel.encrypt(encode(ack)));
     }
   }
 
@@ -311,7 +313,7 @@ class Player {
       if (!received->to_send.empty()) lone_.bytes(end.link, received->to_send);
       for (const Bytes& frame : received->frames) {
         answer_probes(end, frame);
-        played_.said.push_back(frame);
+        played_.sent.push_back(frame);
       }
     }
   }
@@ -320,13 +322,13 @@ class Player {
   test::LonePeer lone_;
   crdt::Rng rng_{crdt::Rng::Seed{5}};
   std::map<std::string, End> ends_;
-  std::map<std::string, tests::EarV1> ears_;
+  std::map<std::string, tests::FrameDecoderV1> decoders_;
   std::vector<std::string> dialled_;
-  Played played_;
+  ReplayResult played_;
 };
 
 }  // namespace
 
-Played play(const Recording& recording) { return Player(recording).play(); }
+ReplayResult play(const Recording& recording) { return Player(recording).play(); }
 
 }  // namespace gossip

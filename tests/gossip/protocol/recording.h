@@ -31,17 +31,17 @@ struct Recording {
     std::string address;
     PrivateKey identity;
   };
-  enum class What : std::uint8_t { kMade, kHeard, kSaid, kLost, kEnds };
+  enum class EventKind : std::uint8_t { kMade, kReceived, kSent, kLost, kEnds };
   struct Event {
     crdt::Instant at;
-    What what = What::kMade;
+    EventKind what = EventKind::kMade;
     std::string name;
     crdt::Bytes bytes;
   };
 
   std::string title;
   Member here;
-  crdt::ReplicaId run;
+  crdt::ReplicaId epoch;
   std::vector<Member> peers;
   std::vector<Event> events;
   std::map<std::string, std::string> documents;  // Hashes of their states, by key.
@@ -68,19 +68,19 @@ class Recorder {
   [[nodiscard]] Recording finish(const std::vector<std::string>& keys);
 
  private:
-  void note(Recording::What what, std::size_t node, crdt::BytesView bytes);
+  void note(Recording::EventKind what, std::size_t node, crdt::BytesView bytes);
 
   test::Mesh& mesh_;
   Recording recording_;
 };
 
 // What today's Peer makes of a recording.
-struct Played {
+struct ReplayResult {
   std::map<std::string, std::string> documents;
   std::string digest;
   std::vector<std::string> notices;
-  std::vector<crdt::Bytes> said;  // Frames.
+  std::vector<crdt::Bytes> sent;  // Frames.
 };
-[[nodiscard]] Played play(const Recording& recording);
+[[nodiscard]] ReplayResult play(const Recording& recording);
 
 }  // namespace gossip

@@ -6,7 +6,7 @@
 
 #include "crdt/base/byte_io.h"
 #include "crdt/codec/codec.h"
-#include "crdt/document/context_hash.h"
+#include "crdt/document/version_hash.h"
 #include "crdt/repository/keyspace.h"
 #include "tests/support/case_count.h"
 #include "tests/support/crdt/choices.h"
@@ -19,9 +19,9 @@ using namespace gossip;
 
 // --- a random message of every kind, within all limits ---
 
-class Maker {
+class MessageGenerator {
  public:
-  explicit Maker(std::uint64_t seed) : choices_(seed) {}
+  explicit MessageGenerator(std::uint64_t seed) : choices_(seed) {}
 
   Message message(std::size_t kind) {
     switch (kind) {
@@ -50,8 +50,8 @@ class Maker {
       case 7:
         return Resolved{static_cast<std::uint32_t>(number()), number()};
       case 8:
-        return Want{list<DocumentContext>([&] {
-                      return DocumentContext{key(), vector()};
+        return Want{list<DocumentVersion>([&] {
+                      return DocumentVersion{key(), vector()};
                     }),
                     keys(), flag()};
       case 9:
@@ -134,17 +134,18 @@ class Maker {
     return change;
   }
   Swim swim() {
-    Swim said{static_cast<SwimKind>(below(6)),
-              static_cast<std::uint32_t>(number()),
-              {number()},
-              number() | 1,
-              flag(),
-              static_cast<std::uint32_t>(number()),
-              {}};
-    said.news = list<News>([&] {
-      return News{{number()}, number() | 1, static_cast<Liveness>(below(3)), {number()}, flag()};
+    Swim sent_message{static_cast<SwimKind>(below(6)),
+                      static_cast<std::uint32_t>(number()),
+                      {number()},
+                      number() | 1,
+                      flag(),
+                      static_cast<std::uint32_t>(number()),
+                      {}};
+    sent_message.updates = list<MembershipUpdate>([&] {
+      return MembershipUpdate{
+          {number()}, number() | 1, static_cast<Liveness>(below(3)), {number()}, flag()};
     });
-    return said;
+    return sent_message;
   }
 
   Offer offer() {
@@ -169,7 +170,7 @@ constexpr std::size_t kKinds = std::variant_size_v<Message>;
 
 // As the first frame of a link.
 crdt::Result<std::vector<Message>> decode_frame(crdt::BytesView frame) {
-  crdt::HeardNames names;
+  crdt::ReceivedNames names;
   return gossip::decode_frame(frame, names);
 }
 
@@ -203,9 +204,9 @@ bool document_keys_within_limits(const List& list) {
 // What a receiver may rely on, whatever bytes came.
 struct WithinLimits {
   bool operator()(const Hello& m) const {
-    return m.run.value != 0 && m.name.size() <= kNameBytesMax;
+    return m.epoch.value != 0 && m.name.size() <= kNameBytesMax;
   }
-  bool operator()(const Linked& m) const { return m.runs.size() <= kListMax; }
+  bool operator()(const Linked& m) const { return m.epochs.size() <= kListMax; }
   bool operator()(const Holding& m) const { return m.members.size() <= kListMax; }
   bool operator()(const Push& m) const {
     for (const crdt::DocumentDelta& part : m.change.deltas) {
@@ -239,12 +240,12 @@ void expect_within_limits(const Bytes& frame) {
   for (const Message& message : *messages) ASSERT_TRUE(std::visit(WithinLimits{}, message));
 }
 
-RC_GTEST_PROP(Wire, EveryKindOfMessageComesBackAsItWas, (std::uint64_t seed)) {
-  Maker maker(seed);
+RC_GTEST_PROP(Wire, EveryKindOfMessageRoundTrips, (std::uint64_t seed)) {
+  MessageGenerator generator(seed);
   std::vector<Message> sent;
   Bytes frame;
   for (std::size_t kind = 0; kind < kKinds; ++kind) {
-    sent.push_back(maker.message(kind));
+    sent.push_back(generator.message(kind));
     frame += encode(sent.back());
   }
   const auto received = decode_frame(frame);
@@ -260,7 +261,7 @@ TEST(Wire, AnEmptyFrameHoldsNothing) {
 
 // --- each limit: the greatest that passes, and the least that does not ---
 
-TEST(Wire, AFrameHoldsNoMoreThanItsMessages) {
+TEST(Wire, MessagesPerFrameAreBounded) {
   const Bytes ping = encode(Ping{});
   Bytes frame;
   for (std::size_t i = 0; i < kMessagesMax; ++i) frame += ping;
@@ -273,13 +274,13 @@ TEST(Wire, NamesAreBounded) {
   EXPECT_FALSE(accepted(Hello{1, {1}, 0, std::string(kNameBytesMax + 1, 'n')}));
 }
 
-TEST(Wire, AByteThatIsNoLetterIsNone) {
+TEST(Wire, AnInvalidSuffixDecodesAsAbsent) {
   const auto messages = decode_frame(encode(Hello{1, {1}, 0, "n", '7'}));
   ASSERT_TRUE(messages.has_value());
-  EXPECT_EQ(std::get<Hello>(messages->front()).letter, '\0');
+  EXPECT_EQ(std::get<Hello>(messages->front()).suffix, '\0');
 }
 
-TEST(Wire, NobodyIsNotARun) { EXPECT_FALSE(accepted(Hello{1, {0}, 0, "n"})); }
+TEST(Wire, RefusesAZeroEpoch) { EXPECT_FALSE(accepted(Hello{1, {0}, 0, "n"})); }
 
 TEST(Wire, ListsAreBounded) {
   const auto lists = [](std::size_t size) -> std::vector<Message> {
@@ -293,7 +294,7 @@ TEST(Wire, ListsAreBounded) {
             Offer{1, 0, 1, true, std::vector<crdt::Cursor>(size), {}, {}},
             Offer{1, 0, 1, true, {}, std::vector<DocumentHash>(size, {"k", 0}), {}},
             Offer{1, 0, 1, true, {}, {}, keys},
-            Want{std::vector<DocumentContext>(size, {"k", {}}), {}},
+            Want{std::vector<DocumentVersion>(size, {"k", {}}), {}},
             Want{{}, keys},
             Records{std::vector<crdt::Record>(size, {"t", ""})}};
   };
@@ -349,9 +350,9 @@ TEST(Wire, OneChangeTouchesADocumentOnce) {
 // --- bytes that nobody honest sends ---
 
 TEST(Wire, AFrameThatIsCutAnywhereButBetweenMessagesIsRefused) {
-  Maker maker(1);
+  MessageGenerator generator(1);
   for (std::size_t kind = 0; kind < kKinds; ++kind) {
-    const Bytes whole = encode(maker.message(kind));
+    const Bytes whole = encode(generator.message(kind));
     for (std::size_t size = 1; size < whole.size(); ++size) {
       const auto cut = decode_frame(whole.substr(0, size));  // A push has its names in front.
       ASSERT_TRUE(!cut || cut->empty()) << "kind " << kind << " cut at " << size;
@@ -363,25 +364,25 @@ TEST(Wire, AnErrorInTheLastMessageRefusesTheWholeFrame) {
   EXPECT_FALSE(decode_frame(encode(Ping{}) + encode(Hello{1, {0}, 0, ""})));
 }
 
-TEST(Wire, MutatedFramesNeverYieldWhatBreaksALimit) {
-  Maker maker(2);
+TEST(Wire, MutatedFramesNeverDecodeBeyondTheLimits) {
+  MessageGenerator generator(2);
   for (int i = 0; i < tests::case_count(20'000, 100'000); ++i) {
-    Bytes frame = encode(maker.message(i % kKinds));
-    if (maker.below(3) == 0) frame += encode(maker.message(maker.below(kKinds)));
-    for (std::uint64_t left = 1 + maker.below(4); left > 0; --left) {
-      const std::size_t at = maker.below(frame.size());
-      switch (maker.below(4)) {
+    Bytes frame = encode(generator.message(i % kKinds));
+    if (generator.below(3) == 0) frame += encode(generator.message(generator.below(kKinds)));
+    for (std::uint64_t left = 1 + generator.below(4); left > 0; --left) {
+      const std::size_t at = generator.below(frame.size());
+      switch (generator.below(4)) {
         case 0:
-          frame[at] = static_cast<char>(frame[at] ^ 1 << maker.below(8));
+          frame[at] = static_cast<char>(frame[at] ^ 1 << generator.below(8));
           break;
         case 1:
-          frame[at] = static_cast<char>(maker.below(256));
+          frame[at] = static_cast<char>(generator.below(256));
           break;
         case 2:
-          frame.erase(at, 1 + maker.below(8));
+          frame.erase(at, 1 + generator.below(8));
           break;
         default:
-          frame.insert(at, 1 + maker.below(8), static_cast<char>(maker.below(256)));
+          frame.insert(at, 1 + generator.below(8), static_cast<char>(generator.below(256)));
       }
       if (frame.empty()) break;
     }
@@ -389,12 +390,12 @@ TEST(Wire, MutatedFramesNeverYieldWhatBreaksALimit) {
   }
 }
 
-TEST(Wire, NoiseNeverCrashes) {
-  Maker maker(3);
+TEST(Wire, RandomBytesNeverCrash) {
+  MessageGenerator generator(3);
   for (int i = 0; i < 10'000; ++i) {
-    Bytes body(maker.below(120), '\0');
-    for (char& byte : body) byte = static_cast<char>(maker.below(256) & maker.below(256));
-    const Bytes head{static_cast<char>(maker.below(6)), static_cast<char>(body.size())};
+    Bytes body(generator.below(120), '\0');
+    for (char& byte : body) byte = static_cast<char>(generator.below(256) & generator.below(256));
+    const Bytes head{static_cast<char>(generator.below(6)), static_cast<char>(body.size())};
     ASSERT_NO_FATAL_FAILURE(expect_within_limits(head + body)) << "noise " << i;
   }
 }
@@ -411,9 +412,9 @@ std::vector<Bytes> unknown_messages() {
   return {unknown, "\x77\x03xyz"};
 }
 
-TEST(Wire, AMessageOfAnUnknownKindIsSkippedAndCountedAndTheRestOfTheFrameCounts) {
+TEST(Wire, SkipsAndCountsAnUnknownMessageAndDecodesTheRest) {
   for (const Bytes& unknown : unknown_messages()) {
-    crdt::HeardNames names;
+    crdt::ReceivedNames names;
     const auto read = read_frame(encode(Expand{1}) + unknown + encode(Expand{2}), names);
     ASSERT_TRUE(read);
     EXPECT_EQ(read->messages, (std::vector<Message>{Expand{1}, Expand{2}}));
@@ -421,31 +422,31 @@ TEST(Wire, AMessageOfAnUnknownKindIsSkippedAndCountedAndTheRestOfTheFrameCounts)
   }
 }
 
-TEST(Wire, NamesAreNoMessageOfALaterRelease) {
-  crdt::HeardNames names;
+TEST(Wire, NameDefinitionsAreNotCountedAsSkipped) {
+  crdt::ReceivedNames names;
   const auto read = read_frame(encode_names({}), names);
   ASSERT_TRUE(read);
   EXPECT_EQ(read->skipped, 0u);
 }
 
-TEST(Wire, SwimOfALaterVersionIsSkippedAndNewsOfUnknownStatesLeftOut) {
-  const News dead{{1}, 2, Liveness::kDead, {3}};
-  const News later{{1}, 2, static_cast<Liveness>(9), {3}};
-  const Swim known{SwimKind::kNews, 0, {}, 1, false, 0, {dead}};
-  Swim said = known;
-  said.news = {later, dead, later};
+TEST(Wire, SkipsUnknownSwimKindsAndUpdatesWithUnknownStates) {
+  const MembershipUpdate dead{{1}, 2, Liveness::kDead, {3}};
+  const MembershipUpdate later{{1}, 2, static_cast<Liveness>(9), {3}};
+  const Swim known{SwimKind::kUpdates, 0, {}, 1, false, 0, {dead}};
+  Swim sent_message = known;
+  sent_message.updates = {later, dead, later};
   Swim unknown = known;
   unknown.kind = static_cast<SwimKind>(99);
-  const auto messages = decode_frame(encode(unknown) + encode(said));
+  const auto messages = decode_frame(encode(unknown) + encode(sent_message));
   ASSERT_TRUE(messages);
   EXPECT_EQ(*messages, std::vector<Message>{known});
 }
 
 // memberlist#178: zeros were passed on, and made the news unreadable for all who came later.
 TEST(Wire, SwimWithoutAnIncarnationIsRefused) {
-  EXPECT_FALSE(decode_frame(encode(Swim{SwimKind::kNews, 0, {}, 0, false, 0, {}})));
-  const News news{{1}, 0, Liveness::kDead, {3}};
-  EXPECT_FALSE(decode_frame(encode(Swim{SwimKind::kNews, 0, {}, 1, false, 0, {news}})));
+  EXPECT_FALSE(decode_frame(encode(Swim{SwimKind::kUpdates, 0, {}, 0, false, 0, {}})));
+  const MembershipUpdate updates{{1}, 0, Liveness::kDead, {3}};
+  EXPECT_FALSE(decode_frame(encode(Swim{SwimKind::kUpdates, 0, {}, 1, false, 0, {updates}})));
 }
 
 TEST(Wire, UnknownMessagesCountAgainstTheFramesLimit) {
@@ -457,7 +458,7 @@ TEST(Wire, UnknownMessagesCountAgainstTheFramesLimit) {
 }
 
 // A run of zeros is two bytes for each 2 KiB: a frame of them must not unpack to a gigabyte.
-TEST(Wire, AMessageThatUnpacksToMoreThanShortOnesTakeIsRefused) {
+TEST(Wire, RefusesAPackedMessageThatUnpacksBeyondTheLimit) {
   const auto claim = [](std::uint32_t words) {  // One segment of so many words, all zero.
     Bytes packed("\x70", 1);
     for (int shift = 0; shift < 24; shift += 8) packed += static_cast<char>(words >> shift);
@@ -471,7 +472,7 @@ TEST(Wire, AMessageThatUnpacksToMoreThanShortOnesTakeIsRefused) {
   EXPECT_NE(refusal(claim(1'000'000)).find("malformed"), std::string::npos);
 }
 
-TEST(Wire, MessagesOfEverySizeAroundThePackingBoundComeBack) {
+TEST(Wire, MessagesOfEverySizeAroundThePackingLimitRoundTrip) {
   for (std::size_t keys = 1; keys < 60; ++keys) {  // 160 bytes each.
     const Want want{{}, std::vector<Bytes>(keys, Bytes(150, 'k'))};
     const auto messages = decode_frame(encode(want));
@@ -489,11 +490,11 @@ TEST(Wire, ShortMessagesArePackedAndLongOnesAreNot) {
   EXPECT_TRUE(accepted(part));
 }
 
-TEST(Wire, ContextHashTellsContextsApart) {
-  EXPECT_EQ(crdt::context_hash({{{1}, 2}}), crdt::context_hash({{{1}, 2}}));
-  EXPECT_NE(crdt::context_hash({}), crdt::context_hash({{{1}, 1}}));
-  EXPECT_NE(crdt::context_hash({{{1}, 2}}), crdt::context_hash({{{2}, 1}}));
-  EXPECT_NE(crdt::context_hash({{{1}, 2}}), crdt::context_hash({{{1}, 2}, {{2}, 1}}));
+TEST(Wire, DifferentVersionVectorsHaveDifferentHashes) {
+  EXPECT_EQ(crdt::version_hash({{{1}, 2}}), crdt::version_hash({{{1}, 2}}));
+  EXPECT_NE(crdt::version_hash({}), crdt::version_hash({{{1}, 1}}));
+  EXPECT_NE(crdt::version_hash({{{1}, 2}}), crdt::version_hash({{{2}, 1}}));
+  EXPECT_NE(crdt::version_hash({{{1}, 2}}), crdt::version_hash({{{1}, 2}, {{2}, 1}}));
 }
 
 }  // namespace

@@ -13,16 +13,16 @@
 #include "crdt/base/hash64.h"
 #include "crdt/base/set_sketch.h"
 #include "crdt/codec/compact_names.h"
-#include "crdt/document/context_hash.h"
-#include "crdt/document/handled_mark.h"
+#include "crdt/document/idempotency_marker.h"
 #include "crdt/document/state_hash.h"
+#include "crdt/document/version_hash.h"
 #include "crdt/repository/keyspace.h"
 #include "gossip/crypto/noise_hash.h"
 #include "gossip/peer/peer.h"
 #include "gossip/protocol/wire.h"
 #include "gossip/roster/invitation.h"
 #include "gossip/roster/join.h"
-#include "gossip/swim/duty.h"
+#include "gossip/swim/owner_selection.h"
 #include "tests/support/gossip/frame_v1.h"
 #include "tests/support/gossip/roster_entries.h"
 #include "tests/support/places.h"
@@ -39,8 +39,8 @@ using testing::SizeIs;
 const std::string kFolder = tests::source_dir() + "/tests/gossip/recorded/v1/";
 const std::string kMessages = kFolder + "messages.txt";
 
-constexpr ReplicaId kRunA{0x0123456789abcdef};
-constexpr ReplicaId kRunB{0xfedcba9876543210};
+constexpr ReplicaId kEpochA{0x0123456789abcdef};
+constexpr ReplicaId kEpochB{0xfedcba9876543210};
 
 crdt::Leaf leaf(const std::string& path, crdt::Dot dot, const std::string& value) {
   return {path, dot, {1'790'000'000'000'000}, {{11, 12}, "U0123"}, value};
@@ -49,16 +49,17 @@ crdt::Leaf leaf(const std::string& path, crdt::Dot dot, const std::string& value
 // Two documents and a record; a handled mark among the leaves, siblings' dots among the dead.
 crdt::Change change() {
   crdt::Delta first;
-  first.after = {{kRunA, 3}, {kRunB, 9}};
-  first.advance = {{kRunA, 6}};
-  first.written = {leaf("t/1/text", {kRunA, 4}, "disk full"), leaf("t/1/state", {kRunA, 5}, "red"),
-                   leaf(crdt::handled_path({11, 12}), {kRunA, 6}, Bytes(8, '\1'))};
-  first.killed = {{kRunA, 2}, {kRunB, 9}};
+  first.after = {{kEpochA, 3}, {kEpochB, 9}};
+  first.advance = {{kEpochA, 6}};
+  first.written = {leaf("t/1/text", {kEpochA, 4}, "disk full"),
+                   leaf("t/1/state", {kEpochA, 5}, "red"),
+                   leaf(crdt::marker_path({11, 12}), {kEpochA, 6}, Bytes(8, '\1'))};
+  first.killed = {{kEpochA, 2}, {kEpochB, 9}};
   crdt::Delta second;
-  second.advance = {{kRunA, 1}, {kRunB, 1}};
-  second.written = {leaf("m/x", {kRunB, 1}, "")};
-  second.written.front().rank = {-5};
-  second.written.front().stamp = {{1, 2}, "U9"};
+  second.advance = {{kEpochA, 1}, {kEpochB, 1}};
+  second.written = {leaf("m/x", {kEpochB, 1}, "")};
+  second.written.front().timestamp = {-5};
+  second.written.front().origin = {{1, 2}, "U9"};
   return {{{"channel/T/C", first}, {"persona/T/U", second}}, {{"tkey", "value"}, {"x", ""}}};
 }
 
@@ -79,19 +80,19 @@ Compare compare(Compare::Step step) {
 
 std::map<std::string, Message> messages() {
   std::map<std::string, Message> all{
-      {"hello", Hello{1, kRunA, 300, "north", 'n'}},
-      {"hello-without-letter", Hello{1, kRunB, 0, ""}},
-      {"resume", Resume{2, {kRunB, 70'000}}},
-      {"linked", Linked{{kRunA, kRunB}, true}},
+      {"hello", Hello{1, kEpochA, 300, "north", 'n'}},
+      {"hello-without-letter", Hello{1, kEpochB, 0, ""}},
+      {"resume", Resume{2, {kEpochB, 70'000}}},
+      {"linked", Linked{{kEpochA, kEpochB}, true}},
       {"push", Push{901, true, change()}},
       {"push-second-hand", Push{902, false, {{}, {{"tkey", "value"}}}}},
       {"pushed", Pushed{{900, 901, 5}}},
-      {"offer", Offer{3, 10, 20, true, {{kRunB, 4}}, {{"channel/T/C", 99}}, {"tkey", "x"}}},
+      {"offer", Offer{3, 10, 20, true, {{kEpochB, 4}}, {{"channel/T/C", 99}}, {"tkey", "x"}}},
       {"offer-of-nothing", Offer{4, 20, 20, false, {}, {}, {}}},
       {"expand", Expand{3}},
       {"resolved", Resolved{3, 20}},
-      {"want", Want{{{"channel/T/C", {{kRunA, 3}, {kRunB, 9}}}, {"k", {}}}, {"tkey"}}},
-      {"fragment", FragmentPart{"k", 0, true, encode(document().fragment({{kRunA, 4}}))}},
+      {"want", Want{{{"channel/T/C", {{kEpochA, 3}, {kEpochB, 9}}}, {"k", {}}}, {"tkey"}}},
+      {"fragment", FragmentPart{"k", 0, true, encode(document().fragment({{kEpochA, 4}}))}},
       {"fragment-second-part", FragmentPart{"k", 1, true, "rest"}},
       {"fragment-unpacked", FragmentPart{"k", 1, false, Bytes(kPackedBytesMax, 'x')}},
       {"records", Records{{{"tkey", "value"}, {"x", ""}}}},
@@ -99,8 +100,8 @@ std::map<std::string, Message> messages() {
       {"pong", Pong{}},
       {"lacking", Lacking{{"channel/T/C"}, {"tkey"}}},
   };
-  const News dead{{1}, 2, Liveness::kDead, {3}};
-  const News suspect{{4}, 5, Liveness::kSuspect, {6}};
+  const MembershipUpdate dead{{1}, 2, Liveness::kDead, {3}};
+  const MembershipUpdate suspect{{4}, 5, Liveness::kSuspect, {6}};
   for (int kind = 0; kind <= static_cast<int>(SwimKind::kView); ++kind) {
     all["swim-" + std::to_string(kind)] =
         Swim{static_cast<SwimKind>(kind), 60'000, {77}, 65'536, kind % 2 == 0, 5, {dead, suspect}};
@@ -120,7 +121,8 @@ std::map<std::string, Bytes> recorded_messages() {
 
 std::string as_version_one_reads(BytesView frame) {
   std::string text;
-  for (const tests::SaidV1& said : tests::EarV1().hear(frame)) text += said.text + "\n";
+  for (const tests::MessageV1& message : tests::FrameDecoderV1().decode(frame))
+    text += message.text + "\n";
   return text;
 }
 
@@ -142,18 +144,18 @@ TEST(WireV1, HasARecordingOfEveryKindOfMessage) {
   EXPECT_THAT(recorded_messages(), SizeIs(messages().size()));
 }
 
-TEST(WireV1, IsReadAsItWasMeant) {
+TEST(WireV1, RecordedMessagesDecodeToTheirOriginals) {
   const auto recorded = recorded_messages();
   for (const auto& [name, message] : messages()) {
     SCOPED_TRACE(name);
-    crdt::HeardNames names;
+    crdt::ReceivedNames names;
     const auto read = decode_frame(recorded.at(name), names);
     ASSERT_TRUE(read) << read.error().message;
     EXPECT_EQ(*read, std::vector<Message>{message});
   }
 }
 
-TEST(WireV1, IsWhatTodaysPeersSayForWhoeverKnowsNothingLater) {
+TEST(WireV1, CurrentMessagesLookUnchangedToAVersionOnePeer) {
   const auto recorded = recorded_messages();
   for (const auto& [name, message] : messages()) {
     EXPECT_EQ(as_version_one_reads(encode(message)), as_version_one_reads(recorded.at(name)))
@@ -162,7 +164,7 @@ TEST(WireV1, IsWhatTodaysPeersSayForWhoeverKnowsNothingLater) {
 }
 
 // BLAKE2b of each file, as it was when version 1 was frozen. New ones may come.
-TEST(WireV1, IsNeverWrittenAgain) {
+TEST(WireV1, RecordingsAreUnchanged) {
   const std::map<std::string, std::string> frozen{
       {"comparison_dialled.session", "7d4b2412a104b453"},
       {"comparison_dialling.session", "ef9c38c479650958"},
@@ -192,21 +194,21 @@ std::string sum_of(BytesView bytes) {
   return crdt::to_hex(view_of(blake2b({bytes})).substr(0, 16));
 }
 
-TEST(WireV1, FixesTheHandshakesPrologue) {
+TEST(WireV1, PinsTheHandshakePrologue) {
   EXPECT_EQ(link_prologue("test"), "muster wire 1 cluster test");
 }
 
-TEST(WireV1, FixesHashesOfDocumentsAndRecords) {
+TEST(WireV1, PinsHashesOfDocumentsAndRecords) {
   const crdt::StateHash state = state_hash(document());
   const std::map<std::string, std::string> hashes{
       {"octets", hex_of(crdt::hash64("octets"))},
-      {"context", hex_of(crdt::context_hash({{kRunA, 3}, {kRunB, 9}}))},
+      {"context", hex_of(crdt::version_hash({{kEpochA, 3}, {kEpochB, 9}}))},
       {"state", hex_of(state.high) + hex_of(state.low)},
       {"leaves", hex_of(document().leaf_sum())},
       {"document", hex_of(crdt::Repository::digest_of("channel/T/C", document()))},
       {"record", hex_of(crdt::Repository::digest_of("tkey", BytesView("value")))},
       {"part", std::to_string(crdt::Repository::part_of("channel/T/C"))},
-      {"handled", crdt::handled_path({11, 12})},
+      {"handled", crdt::marker_path({11, 12})},
   };
   const std::map<std::string, std::string> frozen{
       {"octets", "803fc1a120e2ea40"},
@@ -221,14 +223,14 @@ TEST(WireV1, FixesHashesOfDocumentsAndRecords) {
   EXPECT_EQ(hashes, frozen);
 }
 
-TEST(WireV1, FixesTheSketchOfASet) {
+TEST(WireV1, PinsTheSketchOfASet) {
   crdt::SymbolSource source({1, 2, 0xfedcba9876543210});
   EXPECT_EQ(crdt::to_hex(encode(source.next(4))),
             "fedcba98765432139b00dbef03fedcba98765432127fd9aa9802"
             "0000000000000001e4d9717701fedcba9876543210e8819f4601");
 }
 
-TEST(WireV1, FixesWhoIsOnDuty) {
+TEST(WireV1, PinsTheChoiceOfOwner) {
   const std::vector<MemberId> members{{1}, {2}, {3}, {4}, {5}};
   std::string owners;
   for (const char* key : {"board/1", "board/2", "board/3", "reminder/1", "profile/U1", "x"}) {
@@ -238,7 +240,7 @@ TEST(WireV1, FixesWhoIsOnDuty) {
   EXPECT_EQ(hex_of(member_of(public_key_of(tests::identity("a"))).value), "4049502db92ca234");
 }
 
-TEST(WireV1, FixesRosterEntriesInvitationsAndJoining) {
+TEST(WireV1, PinsRosterEntriesInvitationsAndJoining) {
   const tests::Admissions membership;
   const Member about = tests::member("b", RosterState::kJoining);
   const Permit permit = membership.permit(9);
@@ -253,7 +255,7 @@ TEST(WireV1, FixesRosterEntriesInvitationsAndJoining) {
       {"permit", sum_of(encode(permit))},
       {"invitation", sum_of(to_record(tests::kCluster, Invitation(permit)).value)},
       {"withdrawal", sum_of(to_record(tests::kCluster, withdrawal).value)},
-      {"hail", crdt::to_hex(join_hail(permit.id))},
+      {"hail", crdt::to_hex(join_preamble(permit.id))},
       {"joining key", sum_of(view_of(joining_key(secret, permit.id).bytes))},
       {"request", sum_of(encode(JoinRequest{permit, about, {}}))},
       {"answer", sum_of(encode(JoinAnswer{"", {{"r", "v"}}, {permit.operator_key}, secret, "s"}))},

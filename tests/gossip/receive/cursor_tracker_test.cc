@@ -25,8 +25,8 @@ TEST_F(CursorTrackerTest, StoresANewEpochAtOnceAndBatchesLaterAdvances) {
   EXPECT_EQ(stored(), 1u);
   receive(2);
   EXPECT_EQ(stored(), 1u);
-  EXPECT_TRUE(cursors.covers({{link.hello->run, 2}}));
-  EXPECT_FALSE(cursors.covers({{link.hello->run, 3}}));
+  EXPECT_TRUE(cursors.covers({{link.hello->epoch, 2}}));
+  EXPECT_FALSE(cursors.covers({{link.hello->epoch, 3}}));
   ASSERT_EQ(cursors.wake_at(), now + PeerLimits::kStoreCursorsAfter);
   cursors.advance(*cursors.wake_at(), link);
   EXPECT_EQ(stored(), 2u);
@@ -38,9 +38,9 @@ TEST_F(CursorTrackerTest, StoresTheCursorWithAnAcknowledgedPushAndReloadsIt) {
   receive(2);
   CursorTracker restarted(repository);
   restarted.load();
-  EXPECT_TRUE(restarted.covers({{link.hello->run, 2}}));
+  EXPECT_TRUE(restarted.covers({{link.hello->epoch, 2}}));
   restarted.reset(peers);
-  EXPECT_FALSE(restarted.covers({{link.hello->run, 1}}));
+  EXPECT_FALSE(restarted.covers({{link.hello->epoch, 1}}));
   EXPECT_EQ(stored(), 0u);
 }
 

@@ -42,11 +42,11 @@ TEST(PushBuffer, ExpiresWithItsOldestPush) {
 
 TEST(PushBuffer, OverflowsByCountOrBytesPerLink) {
   PushBuffer buffer(100ms);
-  for (std::uint64_t seq = 1; seq <= PeerLimits::kParkedMax; ++seq)
+  for (std::uint64_t seq = 1; seq <= PeerLimits::kBufferedPushesMax; ++seq)
     ASSERT_TRUE(buffer.add({}, {1}, {seq}));
-  EXPECT_FALSE(buffer.add({}, {1}, {PeerLimits::kParkedMax + 1}));
+  EXPECT_FALSE(buffer.add({}, {1}, {PeerLimits::kBufferedPushesMax + 1}));
   EXPECT_TRUE(buffer.add({}, {2}, {1}));
-  const crdt::Record large{"r", crdt::Bytes(PeerLimits::kParkedBytesMax, 'x')};
+  const crdt::Record large{"r", crdt::Bytes(PeerLimits::kBufferedBytesMax, 'x')};
   EXPECT_FALSE(buffer.add({}, {2}, {2, false, {{}, {large}}}));
 }
 

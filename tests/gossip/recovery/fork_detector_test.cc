@@ -14,11 +14,11 @@ using testing::SizeIs;
 // The local node has made one write to "k", which no peer has acknowledged.
 struct ForkDetectorTest : testing::Test, test::ComponentRig {
   ForkDetectorTest() {
-    unacknowledged.wrote(1, write("k"), self.epoch);
+    unacknowledged.record_write(1, write("k"), self.epoch);
     forks.start(now);
   }
 
-  Unshared unacknowledged;
+  UnacknowledgedWrites unacknowledged;
   PeerProfiles profiles{self, output};
   AnswerSender answers{repository};
   OfferSender offers{self.config, repository, links, topology, answers, rng, output};
@@ -47,7 +47,7 @@ TEST_F(ForkDetectorTest, AnotherValueUnderTheSameDotProvesAFork) {
 }
 
 TEST_F(ForkDetectorTest, WithholdsAnAnswerUntilTheSuspicionExpires) {
-  EXPECT_FALSE(forks.screen_request(now, link, {{{"k", repository.context("k").value()}}, {}}));
+  EXPECT_FALSE(forks.screen_request(now, link, {{{"k", repository.version("k").value()}}, {}}));
   EXPECT_FALSE(answers.has_work());
   EXPECT_EQ(forks.wake_at(), now + ForkDetector::kSuspectFor);
   forks.tick(now + ForkDetector::kSuspectFor, link);
@@ -59,11 +59,11 @@ TEST_F(ForkDetectorTest, EndsTheEpochOnlyWhenItIsOldEnough) {
   ASSERT_EQ(forks.check_resume(now, link, {1, {self.epoch, 2}}),
             ForkDetector::ResumeCheck::kForked);
   EXPECT_TRUE(forks.recover(now, link));
-  EXPECT_FALSE(repository.wants_new_run());
+  EXPECT_FALSE(repository.needs_new_epoch());
 
-  EXPECT_FALSE(forks.recover(now + self.config.run_min, link));
-  EXPECT_TRUE(repository.wants_new_run());
-  EXPECT_EQ(repository.context("k").value().of(self.epoch), 0u);
+  EXPECT_FALSE(forks.recover(now + self.config.epoch_age_min, link));
+  EXPECT_TRUE(repository.needs_new_epoch());
+  EXPECT_EQ(repository.version("k").value().of(self.epoch), 0u);
   const std::vector<Linked> announced = sent<Linked>(link);
   ASSERT_THAT(announced, SizeIs(1));
   EXPECT_TRUE(announced[0].catching_up);

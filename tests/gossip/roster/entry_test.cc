@@ -18,7 +18,7 @@ std::string fault_of(const crdt::Record& record, const std::string& cluster = kC
   return entry ? "" : entry.error().message;
 }
 
-TEST(RosterEntry, ComesBackFromItsRecord) {
+TEST(RosterEntry, RoundTripsThroughItsRecord) {
   const Admissions world;
   for (const RosterEntry& entry : {world.founder(), world.joined("b", 1), world.self("a", 2)}) {
     const auto read = read_entry(kCluster, to_record(kCluster, entry));
@@ -27,7 +27,7 @@ TEST(RosterEntry, ComesBackFromItsRecord) {
   }
 }
 
-TEST(RosterEntry, OfAnotherClusterIsNamedAsSuch) {
+TEST(RosterEntry, RefusesAnEntryOfAnotherClusterAndNamesIt) {
   const Admissions world;
   EXPECT_THAT(fault_of(to_record("other", world.founder())), HasSubstr("another cluster, other"));
 }
@@ -39,7 +39,7 @@ TEST(RosterEntry, WithASignatureOfAnotherKeyIsRefused) {
   EXPECT_THAT(fault_of(to_record(kCluster, entry)), HasSubstr("operator's signature is wrong"));
 }
 
-TEST(RosterEntry, ChangedByWhoeverRelaysItIsRefused) {
+TEST(RosterEntry, RefusesAnEntryThatWasAlteredInTransit) {
   const Admissions world;
   RosterEntry entry = world.joined("b", 1);
   entry.member.address = "evil:7100";
@@ -51,10 +51,10 @@ TEST(RosterEntry, ChangedByWhoeverRelaysItIsRefused) {
 
 // A member that turned hostile holds a token and sponsors itself. Were another node's key taken
 // under a name of its choice, an operator who removes that name would remove the other node.
-TEST(RosterEntry, OfATokenAboutAnotherNodesKeyIsRefused) {
+TEST(RosterEntry, RefusesAJoinEntryThatClaimsAnotherNodesKey) {
   const Admissions world;
   Member member = tests::member("m", RosterState::kJoining);
-  member.letter = 'b';
+  member.suffix = 'b';
   ASSERT_EQ(fault_of(to_record(kCluster, world.joined(member, 1))), "");
   const Member victim = tests::member("b", RosterState::kJoining);
   member.node_key = victim.node_key;
@@ -63,31 +63,31 @@ TEST(RosterEntry, OfATokenAboutAnotherNodesKeyIsRefused) {
   EXPECT_THAT(fault_of(to_record(kCluster, world.joined(member, 1))), HasSubstr("the peer's key"));
 }
 
-TEST(RosterEntry, OfATokenSaysNoMoreThanItsPermit) {
+TEST(RosterEntry, RefusesAJoinEntryThatExceedsItsPermit) {
   const Admissions world;
   Member member = tests::member("b", RosterState::kActive);
   EXPECT_THAT(fault_of(to_record(kCluster, world.joined(member, 1))),
               HasSubstr("more than its token allows"));
   member = tests::member("b", RosterState::kJoining);
-  member.letter = 'x';
+  member.suffix = 'x';
   EXPECT_THAT(fault_of(to_record(kCluster, world.joined(member, 1))),
               HasSubstr("more than its token allows"));
 }
 
-TEST(RosterEntry, OfTheNodeItselfRemovesNobody) {
+TEST(RosterEntry, RefusesASelfSignedRemoval) {
   const Member member = tests::member("a", RosterState::kRemoved);
   EXPECT_THAT(fault_of(to_record(kCluster, sign_as_self(kCluster, member, tests::identity("a")))),
               HasSubstr("only an operator can remove"));
 }
 
-TEST(RosterEntry, UnderAnotherKeyThanItsOwnIsRefused) {
+TEST(RosterEntry, RefusesAnEntryUnderTheWrongRecordKey) {
   const Admissions world;
   crdt::Record record = to_record(kCluster, world.founder());
   record.key.back() = static_cast<char>(record.key.back() ^ 1);
   EXPECT_THAT(fault_of(record), HasSubstr("encoding is not canonical"));
 }
 
-RC_GTEST_PROP(RosterEntryLaw, NoChangedByteIsTakenAndNoneIsFatal, ()) {
+RC_GTEST_PROP(RosterEntryLaw, RefusesAnyAlteredOrTruncatedRecord, ()) {
   const Admissions world;
   crdt::Record record = to_record(kCluster, world.joined("b", 1));
   const auto at = *rc::gen::inRange<std::size_t>(0, record.value.size());

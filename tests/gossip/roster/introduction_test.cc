@@ -14,7 +14,7 @@ using testing::IsEmpty;
 using testing::SizeIs;
 using tests::kCluster;
 
-TEST(Introduction, ComesBackAsItWasHandedIn) {
+TEST(Introduction, RoundTrips) {
   const std::vector<crdt::Record> lineage{{"r1", "entry"}, {"r2", std::string(300, '\0')}};
   const crdt::Bytes payload = introduce("muster 1.2", lineage);
   EXPECT_EQ(software_in(payload), "muster 1.2");
@@ -23,19 +23,19 @@ TEST(Introduction, ComesBackAsItWasHandedIn) {
   EXPECT_THAT(records_in("muster 1.2"), IsEmpty());
 }
 
-TEST(Introduction, OfALongLineOfSponsorsLeavesTheLastOnesOut) {
+TEST(Introduction, TruncatesALongSponsorChain) {
   const std::vector<crdt::Record> lineage(20, {"r", std::string(500, 'x')});
   const crdt::Bytes payload = introduce("muster", lineage);
   EXPECT_LE(payload.size(), kHandshakePayloadBytesMax);
   EXPECT_THAT(records_in(payload), SizeIs(7));
 }
 
-TEST(Introduction, ThatMakesNoSenseIntroducesNobody) {
+TEST(Introduction, AMalformedPayloadYieldsNoRecords) {
   const crdt::Bytes payload = introduce("muster", {{"r1", "entry"}, {"r2", "another"}});
   EXPECT_THAT(records_in(payload.substr(0, payload.size() - 1)), IsEmpty());
 }
 
-TEST(Introduction, NamesSponsorsUpToAnOperatorsWord) {
+TEST(Introduction, ListsSponsorsUpToAnOperatorSignedEntry) {
   const tests::Admissions world;
   Roster roster(kCluster, {verify_key_of(world.operator_seed)});
   const std::vector<crdt::Record> line{to_record(kCluster, world.joined("c", 2, "b")),

@@ -20,7 +20,7 @@ std::vector<Invitation> both() {
   return {permit, withdraw(kCluster, world.operator_seed, permit.id)};
 }
 
-TEST(Invitation, ComesBackFromItsRecordAndFromItsValueAlone) {
+TEST(Invitation, RoundTripsThroughItsRecordAndThroughItsValue) {
   for (const Invitation& invitation : both()) {
     const crdt::Record record = to_record(kCluster, invitation);
     EXPECT_EQ(read_invitation(kCluster, record).value(), invitation);
@@ -28,7 +28,7 @@ TEST(Invitation, ComesBackFromItsRecordAndFromItsValueAlone) {
   }
 }
 
-TEST(Invitation, CutOffOrChangedAnywhereIsRefused) {
+TEST(Invitation, IsRefusedIfTruncatedOrAltered) {
   for (const Invitation& invitation : both()) {
     const crdt::Record record = to_record(kCluster, invitation);
     for (std::size_t at = 0; at < record.value.size(); ++at) {
@@ -47,12 +47,12 @@ TEST(Invitation, OfAnotherClusterOrUnderAnotherIdIsRefused) {
   EXPECT_FALSE(read_invitation(kCluster, record).has_value());
 }
 
-TEST(Invitation, OfNoOperatorIsRefusedByTheRosterAndNotCounted) {
+TEST(Invitation, RosterRefusesAndIgnoresOneFromAnUnknownOperator) {
   const Admissions world;
   Roster roster(kCluster, {verify_key_of(tests::seed(7))});
   for (const Invitation& invitation : both()) {
     const crdt::Record record = to_record(kCluster, invitation);
-    EXPECT_THAT(roster.judge(record), Optional(HasSubstr("is not an operator of this cluster")));
+    EXPECT_THAT(roster.validate(record), Optional(HasSubstr("is not an operator of this cluster")));
     roster.insert(record);
   }
   EXPECT_TRUE(roster.outstanding(tests::wall(0)).empty());

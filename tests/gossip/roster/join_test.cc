@@ -25,7 +25,7 @@ struct JoinWorld {
 
   [[nodiscard]] JoinRequest request(const std::string& name, std::uint8_t token = 1) const {
     Member about = member(name, RosterState::kJoining);
-    about.letter = 'b';
+    about.suffix = 'b';
     return signed_request(name, token, about);
   }
   [[nodiscard]] JoinRequest signed_request(const std::string& name, std::uint8_t token,
@@ -35,7 +35,7 @@ struct JoinWorld {
             sign_as_joiner(kCluster, about, permit, tests::seed(token), identity(name))};
   }
   crdt::Result<RosterEntry> ask(const JoinRequest& request, int now = 500) {
-    auto entry = judge_join(roster, request, request.member.node_key, wall(now), identity("a"));
+    auto entry = validate_join(roster, request, request.member.node_key, wall(now), identity("a"));
     if (entry) roster.insert(to_record(kCluster, *entry));
     return entry;
   }
@@ -45,28 +45,28 @@ struct JoinWorld {
   }
 };
 
-TEST(JudgeJoin, LetsTheHolderOfATokenIn) {
+TEST(ValidateJoin, AdmitsTheHolderOfAToken) {
   JoinWorld world;
   const auto entry = world.ask(world.request("b"));
   ASSERT_TRUE(entry.has_value()) << entry.error().message;
   EXPECT_EQ(world.roster.find(public_key_of(identity("b")))->member.name, "b");
 }
 
-TEST(JudgeJoin, RefusesATokenThatAnotherKeyUsedAndNamesIt) {
+TEST(ValidateJoin, RefusesATokenThatAnotherKeyUsedAndNamesIt) {
   JoinWorld world;
   ASSERT_TRUE(world.ask(world.request("b")).has_value());
   EXPECT_THAT(world.refusal(world.request("c")), HasSubstr("already used by b"));
 }
 
 // Both tasks that two such peers make at once would be called "7b".
-TEST(JudgeJoin, RefusesALetterThatAMemberHasAlready) {
+TEST(ValidateJoin, RefusesASuffixThatAMemberAlreadyHas) {
   JoinWorld world;
   ASSERT_TRUE(world.ask(world.request("b", 1)).has_value());
   EXPECT_THAT(world.refusal(world.request("c", 2)),
               HasSubstr("b already has the task-number suffix b"));
 }
 
-TEST(JudgeJoin, RefusesAnAddressThatIsAnotherMembers) {
+TEST(ValidateJoin, RefusesAnAddressThatIsAnotherMembers) {
   JoinWorld world;
   JoinRequest request = world.request("b");
   request.member.address = "a:7100";
@@ -74,7 +74,7 @@ TEST(JudgeJoin, RefusesAnAddressThatIsAnotherMembers) {
   EXPECT_THAT(world.refusal(request), HasSubstr("a already has the address a:7100"));
 }
 
-TEST(JudgeJoin, RefusesATokenThatAnOperatorWithdrew) {
+TEST(ValidateJoin, RefusesATokenThatAnOperatorWithdrew) {
   JoinWorld world;
   const JoinRequest request = world.request("b");
   world.roster.insert(
@@ -83,7 +83,7 @@ TEST(JudgeJoin, RefusesATokenThatAnOperatorWithdrew) {
 }
 
 // Its answer was lost, and so was the split's other side's.
-TEST(JudgeJoin, GivesBothKeysThatJoinedWithOneTokenInASplitTheirAnswersAgain) {
+TEST(ValidateJoin, AcceptsRetriesOfBothKeysThatUsedOneTokenInAPartition) {
   JoinWorld world;
   world.roster.insert(to_record(kCluster, world.membership.joined("b", 1)));
   world.roster.insert(to_record(kCluster, world.membership.joined("c", 1)));
@@ -91,7 +91,7 @@ TEST(JudgeJoin, GivesBothKeysThatJoinedWithOneTokenInASplitTheirAnswersAgain) {
   EXPECT_THAT(world.refusal(world.request("d", 1)), HasSubstr("already used"));
 }
 
-TEST(JudgeJoin, GivesTheSameKeyTheSameAnswerEvenAfterExpiry) {
+TEST(ValidateJoin, GivesTheSameKeyTheSameAnswerEvenAfterExpiry) {
   JoinWorld world;
   const auto first = world.ask(world.request("b"));
   ASSERT_TRUE(first.has_value());
@@ -101,39 +101,39 @@ TEST(JudgeJoin, GivesTheSameKeyTheSameAnswerEvenAfterExpiry) {
 }
 
 // Whoever may post entries would otherwise get the cluster's secrets with it.
-TEST(JudgeJoin, RefusesAnExpiredTokenAlsoWhereAnEntryThatAdmitsNobodyNamesIt) {
+TEST(ValidateJoin, RefusesAnExpiredTokenDespiteASelfSponsoredEntry) {
   JoinWorld world;
   world.roster.insert(to_record(kCluster, world.membership.joined("b", 1, "b")));
   EXPECT_THAT(world.refusal(world.request("b"), 5'000), HasSubstr("expired"));
 }
 
-TEST(JudgeJoin, RefusesAnExpiredTokenAndSaysHowLongAgo) {
+TEST(ValidateJoin, RefusesAnExpiredTokenAndSaysHowLongAgo) {
   JoinWorld world;
   EXPECT_THAT(world.refusal(world.request("b"), 1'000), HasSubstr("expired 0 s ago"));
   EXPECT_THAT(world.refusal(world.request("b"), 5'000), HasSubstr("expired 66 minutes ago"));
 }
 
-TEST(JudgeJoin, RefusesATokenOfNoOperatorHere) {
+TEST(ValidateJoin, RefusesATokenFromAnUnknownOperator) {
   JoinWorld world;
   JoinRequest request = world.request("b");
-  Admissions stranger;
-  stranger.operator_seed = tests::seed(7);
-  request.permit = stranger.permit(1);
+  Admissions outsider;
+  outsider.operator_seed = tests::seed(7);
+  request.permit = outsider.permit(1);
   EXPECT_THAT(world.refusal(request), HasSubstr("not signed by an operator"));
 }
 
-TEST(JudgeJoin, RefusesAForgedRequest) {
+TEST(ValidateJoin, RefusesAForgedRequest) {
   JoinWorld world;
   JoinRequest request = world.request("b");
   request.member.name = "root";
   EXPECT_THAT(world.refusal(request), HasSubstr("not signed with its token"));
   request = world.request("b");
   const auto other =
-      judge_join(world.roster, request, public_key_of(identity("c")), wall(1), identity("a"));
+      validate_join(world.roster, request, public_key_of(identity("c")), wall(1), identity("a"));
   EXPECT_THAT(other.error().message, HasSubstr("not signed with its token"));
 }
 
-TEST(JudgeJoin, RefusesANameThatIsTakenAndAKeyThatWasRemoved) {
+TEST(ValidateJoin, RefusesANameThatIsTakenAndAKeyThatWasRemoved) {
   JoinWorld world;
   JoinRequest request = world.request("b");
   request.member.name = "a";
@@ -170,15 +170,16 @@ struct JoinLink {
   }
 };
 
-TEST(JoinLink, CarriesTheRequestThereAndTheAnswerBack) {
+TEST(JoinLink, CarriesTheRequestAndTheAnswer) {
   JoinLink link;
   Joiner joiner = link.joiner();
   SecureChannel sponsor = link.sponsor();
   const crdt::Bytes first = joiner.start();
-  ASSERT_TRUE(begins_hail(crdt::BytesView(first).substr(0, 2)));
-  EXPECT_EQ(read_hail(crdt::BytesView(first).substr(0, kJoinHailBytes)).value(),
+  ASSERT_TRUE(begins_join_preamble(crdt::BytesView(first).substr(0, 2)));
+  EXPECT_EQ(read_join_preamble(crdt::BytesView(first).substr(0, kJoinPreambleBytes)).value(),
             link.token.permit.id);
-  const Received second = sponsor.receive(crdt::BytesView(first).substr(kJoinHailBytes)).value();
+  const Received second =
+      sponsor.receive(crdt::BytesView(first).substr(kJoinPreambleBytes)).value();
   EXPECT_FALSE(joiner.asked());
   const crdt::Bytes third = joiner.receive(second.to_send).value();
   EXPECT_TRUE(joiner.asked());  // From here on the token may be spent.
@@ -191,17 +192,17 @@ TEST(JoinLink, CarriesTheRequestThereAndTheAnswerBack) {
   answer.operators = {verify_key_of(link.world.membership.operator_seed)};
   answer.cluster_secret.bytes.fill(3);
   answer.secrets = "shared";
-  ASSERT_TRUE(joiner.receive(sponsor.seal(encode(answer))).has_value());
+  ASSERT_TRUE(joiner.receive(sponsor.encrypt(encode(answer))).has_value());
   ASSERT_TRUE(joiner.answer().has_value());
   EXPECT_EQ(*joiner.answer(), answer);
 }
 
-TEST(JoinLink, OfAnotherClusterFailsBeforeAnyKeyIsShown) {
+TEST(JoinLink, FailsForAnotherClusterBeforeAnyKeyIsRevealed) {
   JoinLink link;
   Joiner joiner = link.joiner();
   SecureChannel sponsor = link.sponsor("other");
   const crdt::Bytes first = joiner.start();
-  EXPECT_FALSE(sponsor.receive(crdt::BytesView(first).substr(kJoinHailBytes)).has_value());
+  EXPECT_FALSE(sponsor.receive(crdt::BytesView(first).substr(kJoinPreambleBytes)).has_value());
 }
 
 TEST(JoinLink, WithoutTheTokensKeyTheSponsorLearnsNothing) {
@@ -210,13 +211,14 @@ TEST(JoinLink, WithoutTheTokensKeyTheSponsorLearnsNothing) {
   Joiner joiner = link.joiner();
   SecureChannel sponsor = link.sponsor();
   const crdt::Bytes first = joiner.start();
-  const Received second = sponsor.receive(crdt::BytesView(first).substr(kJoinHailBytes)).value();
+  const Received second =
+      sponsor.receive(crdt::BytesView(first).substr(kJoinPreambleBytes)).value();
   const auto third = joiner.receive(second.to_send);
   EXPECT_TRUE(!third || !sponsor.receive(*third));
 }
 
 // Its own key among them would make a sponsor an operator on the new node.
-TEST(JoinAnswer, OfASponsorThatPlantsAnOperatorIsNotTrusted) {
+TEST(JoinAnswer, IsRefusedIfTheSponsorAltersTheOperatorKeys) {
   JoinLink link;
   const VerifyKey honest = verify_key_of(link.world.membership.operator_seed);
   link.token.operators = hash_of({honest});
@@ -233,16 +235,16 @@ TEST(JoinAnswer, OfASponsorThatPlantsAnOperatorIsNotTrusted) {
 }
 
 // A token names up to eight sponsors; the first one's being busy must not shut a node out.
-TEST(JoinRefusal, SendsTheJoinerToTheNextSponsorOnlyWhereItIsThisOnesAlone) {
+TEST(JoinRefusal, TriesTheNextSponsorOnlyIfTheRefusalIsLocal) {
   JoinAnswer answer;
-  EXPECT_FALSE(sends_elsewhere(answer));
+  EXPECT_FALSE(should_try_next_sponsor(answer));
   answer.refusal = "this token was already used by b";
-  EXPECT_FALSE(sends_elsewhere(answer));
+  EXPECT_FALSE(should_try_next_sponsor(answer));
   answer.refusal = "this peer is catching up with the others; ask another one";
-  EXPECT_TRUE(sends_elsewhere(answer));
+  EXPECT_TRUE(should_try_next_sponsor(answer));
 }
 
-TEST(JoinMessages, CutOffAnywhereAreRefused) {
+TEST(JoinMessages, AreRefusedIfTruncated) {
   const JoinWorld world;
   const crdt::Bytes request = encode(world.request("b"));
   for (std::size_t size = 0; size < request.size(); ++size) {

@@ -26,19 +26,19 @@ Roster roster_of(const std::vector<RosterEntry>& entries, const Admissions& worl
   Roster roster(kCluster, {verify_key_of(world.operator_seed)});
   for (const RosterEntry& entry : entries) {
     const crdt::Record record = to_record(kCluster, entry);
-    EXPECT_EQ(roster.judge(record), std::nullopt);
+    EXPECT_EQ(roster.validate(record), std::nullopt);
     roster.insert(record);
   }
   return roster;
 }
 
 RosterState state_of(const Roster& roster, const PublicKey& key) {
-  const Standing* standing = roster.find(key);
-  EXPECT_NE(standing, nullptr);
-  return standing == nullptr ? RosterState::kRemoved : standing->member.state;
+  const RosterStatus* status = roster.find(key);
+  EXPECT_NE(status, nullptr);
+  return status == nullptr ? RosterState::kRemoved : status->member.state;
 }
 
-TEST(Roster, AdmitsWhomAnOperatorNamesAndWhomASponsorLetIn) {
+TEST(Roster, AdmitsOperatorSignedAndSponsoredMembers) {
   const Admissions world;
   const Roster roster = roster_of({world.founder(), world.joined("b", 1)});
   EXPECT_EQ(state_of(roster, kA), RosterState::kActive);
@@ -47,18 +47,18 @@ TEST(Roster, AdmitsWhomAnOperatorNamesAndWhomASponsorLetIn) {
   EXPECT_THAT(roster.find(kB)->signed_by, HasSubstr("sponsor"));
 }
 
-TEST(Roster, RefusesAnUnknownOperatorAndSaysWho) {
-  Admissions stranger;
-  stranger.operator_seed = tests::seed(7);
+TEST(Roster, RefusesEntriesOfAnUnknownOperator) {
+  Admissions outsider;
+  outsider.operator_seed = tests::seed(7);
   const Roster roster = roster_of({});
-  EXPECT_THAT(*roster.judge(to_record(kCluster, stranger.founder())),
+  EXPECT_THAT(*roster.validate(to_record(kCluster, outsider.founder())),
               HasSubstr("is not an operator of this cluster"));
-  EXPECT_THAT(*roster.judge(to_record(kCluster, stranger.joined("b", 1))),
+  EXPECT_THAT(*roster.validate(to_record(kCluster, outsider.joined("b", 1))),
               HasSubstr("who is not an operator of this cluster"));
 }
 
 TEST(Roster, LetsEveryOtherKindOfRecordPass) {
-  EXPECT_EQ(roster_of({}).judge(crdt::Record{"tX", "anything"}), std::nullopt);
+  EXPECT_EQ(roster_of({}).validate(crdt::Record{"tX", "anything"}), std::nullopt);
 }
 
 TEST(Roster, WaitsForASponsorThatItDoesNotKnowYet) {
@@ -78,7 +78,7 @@ TEST(Roster, AJoinerIsNotItsOwnSponsor) {
   EXPECT_EQ(roster.find(kB), nullptr);
 }
 
-TEST(Roster, WhoIsLetInOnceMoreByItsGuestStillShowsWhoLetItIn) {
+TEST(Roster, LineageReachesAnOperatorDespiteASponsorCycle) {
   const Admissions world;
   for (const std::uint8_t again : {3, 4, 5, 6}) {  // Whichever of the two is the last.
     const Roster roster = roster_of({world.founder(), world.joined("b", 1),
@@ -102,16 +102,16 @@ TEST(Roster, ANodeMayMoveAndBecomeActiveByItself) {
 }
 
 // An operator could not sign a later version than the greatest there is.
-TEST(Roster, ANodeCannotLeapAheadOfItsOperators) {
+TEST(Roster, ANodeCannotSkipOrExhaustItsEntryVersions) {
   const Admissions world;
   Roster roster = roster_of({world.founder(), world.self("a", 3)});
   EXPECT_EQ(roster.find(kA)->member.version, 1U);
   roster.insert(to_record(kCluster, world.self("a", 2)));
   EXPECT_EQ(roster.find(kA)->member.version, 3U);
-  EXPECT_THAT(roster.judge(to_record(kCluster, world.self("a", kSelfVersionMax + 1))),
+  EXPECT_THAT(roster.validate(to_record(kCluster, world.self("a", kSelfVersionMax + 1))),
               testing::Optional(HasSubstr("version is too high")));
-  EXPECT_EQ(roster.judge(to_record(kCluster, world.by_operator(member("a", RosterState::kActive,
-                                                                      kSelfVersionMax + 1)))),
+  EXPECT_EQ(roster.validate(to_record(kCluster, world.by_operator(member("a", RosterState::kActive,
+                                                                         kSelfVersionMax + 1)))),
             std::nullopt);
 }
 
@@ -123,7 +123,7 @@ TEST(Roster, FlagsAnAddressThatTwoNodesHave) {
   EXPECT_THAT(roster.find(kA)->flags, ElementsAre(HasSubstr("same address")));
 }
 
-TEST(Roster, ANodeMayNotTakeAnotherNameOrLetterByItself) {
+TEST(Roster, ANodeCannotRenameItself) {
   const Admissions world;
   Member renamed = member("a", RosterState::kActive, 2);
   renamed.name = "b";
@@ -141,7 +141,7 @@ TEST(Roster, ANodeMayNotTakeAnotherNameWithItsOwnToken) {
   EXPECT_EQ(roster.find(kB)->member.name, "b");
 }
 
-TEST(Roster, WhoWasRemovedDoesNotLetItselfInAgainUnderAnotherKey) {
+TEST(Roster, ARemovedNodeCannotSponsorANewKeyWithItsOwnToken) {
   const Admissions world;
   Member gone = world.joined("b", 1).member;
   gone.state = RosterState::kRemoved;
@@ -152,7 +152,7 @@ TEST(Roster, WhoWasRemovedDoesNotLetItselfInAgainUnderAnotherKey) {
   EXPECT_NE(roster.find(public_key_of(tests::identity("d"))), nullptr);  // Its guest.
 }
 
-TEST(Roster, AWordAboutOneselfAdmitsNobody) {
+TEST(Roster, ASelfSignedEntryDoesNotAdmitItsNode) {
   const Admissions world;
   EXPECT_EQ(roster_of({world.founder(), world.self("c", 5)}).find(kC), nullptr);
 }
@@ -192,7 +192,7 @@ TEST(Roster, TwoKeysUnderOneTokenBothStayFlaggedUntilOneIsRemoved) {
   EXPECT_THAT(roster.find(kB)->flags, IsEmpty());
 }
 
-TEST(Roster, KeepsThoseWhomARemovedSponsorLetIn) {
+TEST(Roster, KeepsTheMembersThatARemovedSponsorAdmitted) {
   const Admissions world;
   const Roster roster = roster_of({world.founder(), world.joined("b", 1),
                                    world.by_operator(member("a", RosterState::kRemoved, 2))});
@@ -200,17 +200,17 @@ TEST(Roster, KeepsThoseWhomARemovedSponsorLetIn) {
 }
 
 // With its key and a token that was never used, a removed machine came back under another name.
-TEST(Roster, ARemovedSponsorsWordIsWorthNoMoreThanTheToken) {
+TEST(Roster, ARemovedSponsorsSignatureExpiresWithTheToken) {
   const Admissions world;
   Roster roster = roster_of({world.founder(), world.joined("b", 1), world.joined("c", 2, "b")});
-  EXPECT_TRUE(roster.vouched_for(kC, tests::wall(2000))) << "it joined when the token was good";
+  EXPECT_TRUE(roster.admission_valid(kC, tests::wall(2000))) << "it joined when the token was good";
   roster.insert(to_record(kCluster, world.by_operator(member("b", RosterState::kRemoved, 2))));
-  EXPECT_TRUE(roster.vouched_for(kC, tests::wall(999)));
-  EXPECT_FALSE(roster.vouched_for(kC, tests::wall(1000)));
+  EXPECT_TRUE(roster.admission_valid(kC, tests::wall(999)));
+  EXPECT_FALSE(roster.admission_valid(kC, tests::wall(1000)));
 }
 
 // Peers get entries in whatever order gossip brings them.
-RC_GTEST_PROP(RosterLaw, TheFoldDependsOnTheSetOfEntriesAlone, ()) {
+RC_GTEST_PROP(RosterLaw, MembersDoNotDependOnTheOrderOfEntries, ()) {
   const Admissions world;
   std::vector<RosterEntry> entries = {world.founder(), world.joined("b", 1),
                                       world.joined("c", 2, "b"), world.joined("d", 1, "c")};

@@ -31,14 +31,14 @@ std::string fault_of(const std::string& text) {
   return token ? "" : token.error().message;
 }
 
-TEST(Token, ComesBackFromItsTextWhateverSpaceIsAroundIt) {
+TEST(Token, RoundTripsThroughTextAndIgnoresSurroundingSpace) {
   const Token token = make_token(kSponsorsMax);
   const auto read = token_from_text("  " + exposed_text(token) + "\r\n");
   ASSERT_TRUE(read.has_value()) << read.error().message;
   EXPECT_EQ(*read, token);
 }
 
-TEST(Token, ThatIsNoneOrCutOffIsRefusedWithASentence) {
+TEST(Token, RefusesMalformedOrTruncatedTextWithAMessage) {
   const std::string text = exposed_text(make_token());
   EXPECT_THAT(fault_of(""), HasSubstr("begins with muster-join-1."));
   EXPECT_THAT(fault_of("muster-join-1."), HasSubstr("incomplete"));
@@ -46,7 +46,7 @@ TEST(Token, ThatIsNoneOrCutOffIsRefusedWithASentence) {
   EXPECT_THAT(fault_of(text + std::string(kTokenTextBytesMax, 'A')), HasSubstr("too long"));
 }
 
-TEST(Token, WithAByteThatIsNoLetterIsRefusedEvenWhereLibsodiumReadsOneIntoIt) {
+TEST(Token, RefusesANonBase64ByteThatLibsodiumWouldAccept) {
   std::string text = exposed_text(make_token());
   const std::size_t at = text.find('_');
   ASSERT_NE(at, std::string::npos);
@@ -54,9 +54,9 @@ TEST(Token, WithAByteThatIsNoLetterIsRefusedEvenWhereLibsodiumReadsOneIntoIt) {
   EXPECT_THAT(fault_of(text), HasSubstr("incomplete"));
 }
 
-TEST(Token, WithAPermitThatNobodySignedIsForged) {
+TEST(Token, RefusesAForgedPermit) {
   Token token = make_token();
-  token.permit.letter = 'z';
+  token.permit.suffix = 'z';
   EXPECT_THAT(fault_of(exposed_text(token)), HasSubstr("not signed by the operator"));
   token = make_token();
   token.seed = tests::seed(2);
@@ -68,7 +68,7 @@ TEST(Token, EachHasAJoiningKeyOfItsOwn) {
   EXPECT_FALSE(joining_key(secret, TokenId{1}) == joining_key(secret, TokenId{2}));
 }
 
-TEST(Token, HoldsAHashThatAnyOtherSetOfOperatorsChanges) {
+TEST(Token, OperatorHashDependsOnlyOnTheSetOfKeys) {
   const VerifyKey one = verify_key_of(tests::seed(1));
   const VerifyKey two = verify_key_of(tests::seed(2));
   EXPECT_NE(hash_of({one}), hash_of({two}));
@@ -76,7 +76,7 @@ TEST(Token, HoldsAHashThatAnyOtherSetOfOperatorsChanges) {
   EXPECT_EQ(hash_of({one, two}), hash_of({two, one}));
 }
 
-RC_GTEST_PROP(TokenLaw, NoChangedCharacterIsTaken, ()) {
+RC_GTEST_PROP(TokenLaw, RefusesAnyAlteredCharacter, ()) {
   std::string text = exposed_text(make_token());
   const auto at = *rc::gen::inRange<std::size_t>(0, text.size());
   const char other = *rc::gen::arbitrary<char>();

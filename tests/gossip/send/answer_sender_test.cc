@@ -38,7 +38,8 @@ TEST_F(AnswerSenderTest, StopsAtTheWindowUntilAPongArrives) {
   }
   ASSERT_TRUE(answers.enqueue(link, want));
   while (answers.has_work()) answers.send(link);
-  EXPECT_THAT(sent<Ping>(link), SizeIs(PeerLimits::kAnswerWindow / PeerLimits::kAnswersAPing));
+  EXPECT_THAT(sent<Ping>(link),
+              SizeIs(PeerLimits::kAnswerWindow / PeerLimits::kAnswerBytesPerPing));
   answers.on_pong(link);
   EXPECT_TRUE(answers.has_work());
   answers.cancel(link);

@@ -46,7 +46,7 @@ TEST_F(OfferSenderTest, ADelayedOfferBecomesDueWhenThePeerLosesALink) {
   const Link& third = connect_live(3);
   write("k");
   offers.end_batch(now, link);
-  offers.on_remote_links_changed(now, link, {third.hello->run});
+  offers.on_remote_links_changed(now, link, {third.hello->epoch});
   EXPECT_EQ(offers.wake_at(now), now);
 }
 

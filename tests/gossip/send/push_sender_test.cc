@@ -40,7 +40,7 @@ struct PushSenderTest : testing::Test, test::ComponentRig {
     return *lazy;
   }
 
-  Unshared unacknowledged;
+  UnacknowledgedWrites unacknowledged;
   AnswerSender answers{repository};
   OfferSender offers{self.config, repository, links, topology, answers, rng, output};
   BroadcastTree tree{links, peers, topology, offers};
@@ -64,13 +64,13 @@ TEST_F(PushSenderTest, ForwardsOnlyToPeersWithoutALinkToTheSource) {
   Link& source = connect_live(2);
   Link& linked = connect_live(3);
   Link& unlinked = connect_live(4);
-  source.their_links = {linked.hello->run};
+  source.their_links = {linked.hello->epoch};
   const crdt::Change change = write("k");
   pushes.forward(source, 1, change);
   EXPECT_THAT(sent<Push>(source), IsEmpty());
   EXPECT_THAT(sent<Push>(linked), IsEmpty());
   EXPECT_THAT(sent<Push>(unlinked), ElementsAre(Push{1, false, change}));
-  source.their_links.insert(unlinked.hello->run);
+  source.their_links.insert(unlinked.hello->epoch);
   EXPECT_FALSE(pushes.forwards_from(source));
 }
 

@@ -56,7 +56,7 @@ bool each_tenth_is_dead(const MemberWorld& world) {
 }
 
 // No zombie, nobody forgotten: of a thousand that are started again, one in ten does not come back.
-TEST(MembershipLaw, AfterARestartOfAThousandTheRunningAreAliveAndTheOthersDead) {
+TEST(MembershipLaw, AfterAMassRestartOnlyTheAbsentAreDeclaredDead) {
   MemberWorld world(kLargeCluster, 3);
   ASSERT_TRUE(world.run_until(3 * Membership::kPeriod, [&] { return world.all_alive(); }));
   world.run_for(3s);
@@ -68,7 +68,7 @@ TEST(MembershipLaw, AfterARestartOfAThousandTheRunningAreAliveAndTheOthersDead) 
 }
 
 // As a thousand peers do link. News of each must be everywhere before the silent are given up.
-TEST(MembershipLaw, NoneOfAThousandWithAFewLinksEachIsTakenForDeadWhenAllStartAgain) {
+TEST(MembershipLaw, AMassRestartOfASparseClusterCausesNoFalseDeaths) {
   MemberWorld world(kLargeCluster, 3, true);
   ASSERT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));
   restart_nine_in_ten(world);

@@ -13,23 +13,23 @@ using namespace std::chrono_literals;
 using test::MemberWorld;
 
 // All of them have known each other for a while, and their phases drifted apart.
-struct GrownWorld : MemberWorld {
-  GrownWorld(std::size_t nodes, std::uint64_t seed) : MemberWorld(nodes, seed) {
+struct SettledWorld : MemberWorld {
+  SettledWorld(std::size_t nodes, std::uint64_t seed) : MemberWorld(nodes, seed) {
     EXPECT_TRUE(run_until(5s, [&] { return all_alive(); }));
     run_for(10s);
   }
 };
 
-// Of what a member says: itself under `incarnation`, and `news`.
-Swim said(std::uint64_t incarnation, std::vector<News> news) {
-  return {SwimKind::kNews, 0, {}, incarnation, false, 0, std::move(news)};
+// Of what a member says: itself under `incarnation`, and `updates`.
+Swim update_message(std::uint64_t incarnation, std::vector<MembershipUpdate> updates) {
+  return {SwimKind::kUpdates, 0, {}, incarnation, false, 0, std::move(updates)};
 }
 
 class ClusterOf : public testing::TestWithParam<std::size_t> {};
 
-TEST_P(ClusterOf, KnowsOfADeadHostWithinFiveSeconds) {
+TEST_P(ClusterOf, DetectsADeadHostWithinFiveSeconds) {
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
-    GrownWorld world(GetParam(), seed);
+    SettledWorld world(GetParam(), seed);
     world.run_for(std::chrono::milliseconds(137 * seed));
     const std::size_t victim = seed % GetParam();
     world.kill_host(victim);
@@ -39,9 +39,9 @@ TEST_P(ClusterOf, KnowsOfADeadHostWithinFiveSeconds) {
   }
 }
 
-TEST_P(ClusterOf, KnowsOfADeadProcessWithinFourSecondsForItsHostRefusesLinks) {
+TEST_P(ClusterOf, DetectsADeadProcessWithinFourSecondsFromRefusedDials) {
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
-    GrownWorld world(GetParam(), seed);
+    SettledWorld world(GetParam(), seed);
     world.kill_process(0);  // It dialled all others: none of them dials it.
     world.kill_process(1);  // One dialled it, and is dead.
     world.kill_process(2);
@@ -57,8 +57,8 @@ TEST_P(ClusterOf, KnowsOfADeadProcessWithinFourSecondsForItsHostRefusesLinks) {
 
 INSTANTIATE_TEST_SUITE_P(Sizes, ClusterOf, testing::Values(4, 32, 100));
 
-TEST(Membership, AnIdleMemberSaysTwoThingsAPeriod) {
-  GrownWorld world(32, 1);
+TEST(Membership, AnIdleMemberSendsTwoMessagesPerPeriod) {
+  SettledWorld world(32, 1);
   const std::uint64_t before = world.messages();
   world.run_for(80s);
   EXPECT_EQ(world.deaths(), 0u);
@@ -66,10 +66,10 @@ TEST(Membership, AnIdleMemberSaysTwoThingsAPeriod) {
   EXPECT_GE(world.messages() - before, 32u * 2 * 99);
 }
 
-TEST(Membership, WhoeverStandsStillForTwoSecondsMayBeSuspectButRefutes) {
+TEST(Membership, AMemberPausedForTwoSecondsRefutesAnySuspicion) {
   std::uint64_t refuted = 0;
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-    GrownWorld world(32, seed);
+    SettledWorld world(32, seed);
     const std::uint64_t before = world.member(5).incarnation();
     world.pause(5, 2s);
     world.run_for(2s);
@@ -80,8 +80,8 @@ TEST(Membership, WhoeverStandsStillForTwoSecondsMayBeSuspectButRefutes) {
   EXPECT_GE(refuted, 5u);
 }
 
-TEST(Membership, OneThatStoodStillBlamesItselfAndNobodyElse) {
-  GrownWorld world(32, 3);
+TEST(Membership, APausedMemberDoesNotDeclareOthersDead) {
+  SettledWorld world(32, 3);
   world.pause(5, 30s);
   world.run_for(31s);
   for (std::size_t node = 0; node < world.size(); ++node) {
@@ -91,16 +91,16 @@ TEST(Membership, OneThatStoodStillBlamesItselfAndNobodyElse) {
   EXPECT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));
 }
 
-TEST(Membership, ALinkThatBreaksAloneCostsNobodyItsPlace) {
-  GrownWorld world(8, 4);
+TEST(Membership, OneBrokenLinkCausesNoDeath) {
+  SettledWorld world(8, 4);
   world.cut(2, 3);
   world.run_for(60s);
   EXPECT_TRUE(world.all_alive());
   EXPECT_EQ(world.deaths(), 0u);
 }
 
-TEST(Membership, AMemberThatIsSeenThroughOneOtherAloneIsProbedThroughIt) {
-  GrownWorld world(8, 5);
+TEST(Membership, AMemberWithOnlyOneLinkIsProbedIndirectly) {
+  SettledWorld world(8, 5);
   for (std::size_t other = 1; other < 7; ++other) world.cut(other, 7);
   world.run_for(60s);
   EXPECT_TRUE(world.all_alive());
@@ -108,8 +108,8 @@ TEST(Membership, AMemberThatIsSeenThroughOneOtherAloneIsProbedThroughIt) {
   EXPECT_TRUE(world.run_until(20s, [&] { return world.all_believe(7, Liveness::kDead); }));
 }
 
-TEST(Membership, ReadinessIsToldToAllAtOnceAndEndsWithTheLink) {
-  GrownWorld world(4, 6);
+TEST(Membership, ReadinessReachesAllAtOnceAndEndsWithTheLink) {
+  SettledWorld world(4, 6);
   world.member(1).set_ready(world.now(), true);
   world.run_for(2s);
   EXPECT_TRUE(world.member(3).find(MemberWorld::id(1))->ready);
@@ -119,8 +119,8 @@ TEST(Membership, ReadinessIsToldToAllAtOnceAndEndsWithTheLink) {
   EXPECT_TRUE(world.member(2).find(MemberWorld::id(1))->ready);
 }
 
-TEST(Membership, ARemovedMemberIsForgottenAndNewsOfItIgnored) {
-  GrownWorld world(4, 7);
+TEST(Membership, ARemovedMemberIsDroppedAndUpdatesAboutItAreIgnored) {
+  SettledWorld world(4, 7);
   for (std::size_t node = 0; node < 3; ++node) world.member(node).remove(MemberWorld::id(3));
   world.run_for(30s);
   for (std::size_t node = 0; node < 3; ++node) {
@@ -129,12 +129,12 @@ TEST(Membership, ARemovedMemberIsForgottenAndNewsOfItIgnored) {
   }
 }
 
-TEST(Membership, AnAnswerToAProbeOfAnotherClearsNobody) {
-  GrownWorld world(4, 8);
+TEST(Membership, AnAckFromTheWrongMemberDoesNotClearASuspicion) {
+  SettledWorld world(4, 8);
   world.kill_host(3);
   for (int i = 0; i < 200; ++i) {
     for (std::uint32_t number = 0; number < 40; ++number) {
-      world.lie(1, 0, {SwimKind::kAck, number, {}, 1, false, 0, {}});
+      world.inject(1, 0, {SwimKind::kAck, number, {}, 1, false, 0, {}});
     }
     world.run_for(50ms);
   }
@@ -144,8 +144,8 @@ TEST(Membership, AnAnswerToAProbeOfAnotherClearsNobody) {
 // --- bugs that memberlist had, or has ---
 
 // #311: after a restart of all nodes at once, live ones stayed dead until the next push/pull.
-TEST(Memberlist, Bug311AfterARestartOfAllEverybodyIsAliveToEverybody) {
-  GrownWorld world(100, 11);
+TEST(Memberlist, Bug311AllMembersAreAliveAfterAFullRestart) {
+  SettledWorld world(100, 11);
   for (std::size_t node = 0; node < world.size(); ++node) world.restart(node);
   EXPECT_TRUE(world.run_until(2 * Membership::kPeriod, [&] { return world.all_alive(); }));
   const std::size_t deaths = world.deaths();
@@ -155,27 +155,27 @@ TEST(Memberlist, Bug311AfterARestartOfAllEverybodyIsAliveToEverybody) {
 }
 
 // #312: an old view brought a node that was gone back, for hours.
-TEST(Memberlist, Bug312AnOldViewBringsNobodyBack) {
-  GrownWorld world(8, 12);
+TEST(Memberlist, Bug312AStaleViewDoesNotReviveADeadMember) {
+  SettledWorld world(8, 12);
   world.kill_host(7);
   world.pause(6, 60s);  // It believes 7 alive for longest.
   world.run_for(61s);
   EXPECT_TRUE(world.run_until(15s, [&] { return world.all_believe(7, Liveness::kDead); }));
-  Swim view = said(1, {{MemberWorld::id(7), 1, Liveness::kAlive, MemberWorld::id(6)}});
+  Swim view = update_message(1, {{MemberWorld::id(7), 1, Liveness::kAlive, MemberWorld::id(6)}});
   view.kind = SwimKind::kView;
-  for (std::size_t node = 0; node < 6; ++node) world.lie(6, node, view);
+  for (std::size_t node = 0; node < 6; ++node) world.inject(6, node, view);
   world.run_for(1s);
   EXPECT_TRUE(world.all_believe(7, Liveness::kDead));
   // Even under a greater number it is probed, through others, and found dead again.
-  view.news.front().incarnation = 9;
-  for (std::size_t node = 0; node < 6; ++node) world.lie(6, node, view);
+  view.updates.front().incarnation = 9;
+  for (std::size_t node = 0; node < 6; ++node) world.inject(6, node, view);
   world.run_for(30s);
   EXPECT_TRUE(world.all_believe(7, Liveness::kDead));
 }
 
 // #222: a node that was cut off from all others never came back.
 TEST(Memberlist, Bug222ANodeThatWasCutOffForAnHourComesBack) {
-  GrownWorld world(16, 13);
+  SettledWorld world(16, 13);
   for (std::size_t other = 0; other < 15; ++other) world.cut(other, 15);
   world.run_for(1h);
   EXPECT_TRUE(world.all_believe(15, Liveness::kDead));
@@ -187,47 +187,48 @@ TEST(Memberlist, Bug222ANodeThatWasCutOffForAnHourComesBack) {
 }
 
 // #358, #359: one message with the greatest incarnation evicted a node for good.
-TEST(Memberlist, Bug358AnAccusationUnderTheGreatestIncarnationIsRefusedAndCounted) {
-  GrownWorld world(8, 14);
+TEST(Memberlist, Bug358AnUpdateWithAHugeIncarnationIsRefusedAndCounted) {
+  SettledWorld world(8, 14);
   for (const std::uint64_t incarnation : {~std::uint64_t{0}, std::uint64_t{1} << 40}) {
     for (const Liveness state : {Liveness::kDead, Liveness::kSuspect, Liveness::kAlive}) {
-      const News lie{MemberWorld::id(3), incarnation, state, MemberWorld::id(1)};
-      for (std::size_t node = 0; node < 8; ++node) world.lie(1, node, said(1, {lie}));
+      const MembershipUpdate forged{MemberWorld::id(3), incarnation, state, MemberWorld::id(1)};
+      for (std::size_t node = 0; node < 8; ++node)
+        world.inject(1, node, update_message(1, {forged}));
     }
   }
-  EXPECT_EQ(world.lies(), 2u * 3 * 7);
+  EXPECT_EQ(world.violations(), 2u * 3 * 7);
   world.run_for(30s);
   EXPECT_TRUE(world.all_alive());
   EXPECT_EQ(world.deaths(), 0u);
 }
 
 // Whoever passed it on would be called the liar.
-TEST(OwnIncarnation, ThatJumpsIsRefusedAndCountedOnce) {
-  GrownWorld world(8, 14);
-  world.lie(1, 0, said(std::uint64_t{1} << 40, {}));
+TEST(OwnIncarnation, AJumpIsRefusedAndCountedOnce) {
+  SettledWorld world(8, 14);
+  world.inject(1, 0, update_message(std::uint64_t{1} << 40, {}));
   EXPECT_EQ(world.member(0).find(MemberWorld::id(1))->incarnation, world.member(1).incarnation());
   world.run_for(30s);
-  EXPECT_EQ(world.lies(), 1u);
+  EXPECT_EQ(world.violations(), 1u);
   EXPECT_TRUE(world.all_alive());
 }
 
-TEST(OwnIncarnation, ThatIsFarAheadOnANewLinkMakesNoLiarOfWhoHearsIt) {
-  GrownWorld world(8, 14);
+TEST(OwnIncarnation, AJumpOnANewLinkIsNotBlamedOnTheMembersThatRelayIt) {
+  SettledWorld world(8, 14);
   world.cut(1, 2);
   world.roll_back(1, std::uint64_t{1} << 40);
   world.run_for(30s);
   EXPECT_TRUE(world.member(0).alive(MemberWorld::id(1)));
-  EXPECT_EQ(world.lies(), 0u);
+  EXPECT_EQ(world.violations(), 0u);
 }
 
 // The same in many steps, each of which is believed: it is refuted as often.
-TEST(Memberlist, Bug359ALiarThatGoesOnForAnHourEvictsNobodyThatHoldsItsLinks) {
-  GrownWorld world(8, 15);
+TEST(Memberlist, Bug359RepeatedFalseAccusationsDoNotEvictALinkedMember) {
+  SettledWorld world(8, 15);
   for (int minute = 0; minute < 60; ++minute) {
     const std::uint64_t above = world.member(3).incarnation() + Membership::kJumpMax - 1;
-    const News lie{MemberWorld::id(3), above, Liveness::kDead, MemberWorld::id(1)};
+    const MembershipUpdate forged{MemberWorld::id(3), above, Liveness::kDead, MemberWorld::id(1)};
     for (std::size_t node = 0; node < 8; ++node) {
-      if (node != 3) world.lie(1, node, said(1, {lie}));
+      if (node != 3) world.inject(1, node, update_message(1, {forged}));
     }
     world.run_for(60s);
     EXPECT_TRUE(world.all_alive());
@@ -237,18 +238,20 @@ TEST(Memberlist, Bug359ALiarThatGoesOnForAnHourEvictsNobodyThatHoldsItsLinks) {
 
 // #178: a field of zeros was passed on and made the news unreadable for all who joined.
 TEST(Memberlist, Bug178AMessageWithoutAnIncarnationIsIgnored) {
-  GrownWorld world(4, 16);
-  world.lie(1, 0, said(0, {{MemberWorld::id(2), 5, Liveness::kDead, MemberWorld::id(1)}}));
+  SettledWorld world(4, 16);
+  world.inject(1, 0,
+               update_message(0, {{MemberWorld::id(2), 5, Liveness::kDead, MemberWorld::id(1)}}));
   EXPECT_EQ(world.member(0).find(MemberWorld::id(2))->state, Liveness::kAlive);
-  world.lie(1, 0, said(1, {{MemberWorld::id(2), 0, Liveness::kDead, MemberWorld::id(1)}}));
+  world.inject(1, 0,
+               update_message(1, {{MemberWorld::id(2), 0, Liveness::kDead, MemberWorld::id(1)}}));
   EXPECT_EQ(world.member(0).find(MemberWorld::id(2))->state, Liveness::kAlive);
 }
 
 // #345, the other way round: rumours about whom nobody listed were spread.
-TEST(Memberlist, Bug345NewsOfAnUnknownMemberIsNotPassedOn) {
-  GrownWorld world(4, 17);
+TEST(Memberlist, Bug345AnUpdateAboutAnUnknownMemberIsNotForwarded) {
+  SettledWorld world(4, 17);
   const std::uint64_t before = world.messages();
-  world.lie(1, 0, said(1, {{{4'711}, 5, Liveness::kAlive, MemberWorld::id(1)}}));
+  world.inject(1, 0, update_message(1, {{{4'711}, 5, Liveness::kAlive, MemberWorld::id(1)}}));
   EXPECT_EQ(world.member(0).find({4'711}), nullptr);
   EXPECT_EQ(world.messages(), before);
 }
@@ -256,22 +259,23 @@ TEST(Memberlist, Bug345NewsOfAnUnknownMemberIsNotPassedOn) {
 // memberlist#197 in Rust: a dead node's stored incarnation was not raised by later news of its
 // death, so that an old claim to life revived it.
 TEST(Memberlist, Bug197ADeathUnderAGreaterIncarnationOutweighsAnOlderClaim) {
-  GrownWorld world(8, 18);
+  SettledWorld world(8, 18);
   for (std::size_t other = 0; other < 7; ++other) world.cut(other, 7);
   world.kill_host(7);
   world.run_for(30s);
-  const auto tell = [&](std::uint64_t incarnation, Liveness state) {
-    world.lie(1, 0, said(1, {{MemberWorld::id(7), incarnation, state, MemberWorld::id(1)}}));
+  const auto inject_update = [&](std::uint64_t incarnation, Liveness state) {
+    world.inject(1, 0,
+                 update_message(1, {{MemberWorld::id(7), incarnation, state, MemberWorld::id(1)}}));
     return world.member(0).find(MemberWorld::id(7))->state;
   };
-  EXPECT_EQ(tell(10, Liveness::kDead), Liveness::kDead);
-  EXPECT_EQ(tell(2, Liveness::kAlive), Liveness::kDead);
+  EXPECT_EQ(inject_update(10, Liveness::kDead), Liveness::kDead);
+  EXPECT_EQ(inject_update(2, Liveness::kAlive), Liveness::kDead);
   EXPECT_EQ(world.member(0).find(MemberWorld::id(7))->incarnation, 10u);
 }
 
 // A store restored from a backup knows a smaller incarnation than the others.
 TEST(Membership, AMemberWhoseStoreWasRolledBackIsAliveAgainUnderAGreaterIncarnation) {
-  GrownWorld world(8, 19);
+  SettledWorld world(8, 19);
   for (int i = 0; i < 5; ++i) {
     world.restart(3);
     world.run_for(2s);

@@ -81,7 +81,7 @@ TEST(Overlay, AChangeTakesTenStepsAtMostAmongAThousandMembers) {
   EXPECT_LE(deepest, 10u);
 }
 
-TEST(Overlay, WhoeverGoesChangesTheLinksOfItsNeighboursAlone) {
+TEST(Overlay, RemovingAMemberChangesOnlyItsNeighboursLinks) {
   std::set<MemberId> members = draw_members(100, 2);
   const auto before = overlays_of(members);
   const MemberId gone = *std::next(members.begin(), 50);
@@ -92,7 +92,7 @@ TEST(Overlay, WhoeverGoesChangesTheLinksOfItsNeighboursAlone) {
   }
 }
 
-TEST(Overlay, WhatIsLeftHoldsTogetherWhenThirtyOfAHundredGoAtOnce) {
+TEST(Overlay, StaysConnectedWhenThirtyOfAHundredMembersFail) {
   std::size_t apart = 0;
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
     const std::set<MemberId> members = draw_members(100, seed);

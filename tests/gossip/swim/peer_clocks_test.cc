@@ -8,7 +8,7 @@ namespace {
 using namespace std::chrono_literals;
 
 struct ComparedClocks : testing::Test {
-  void hear(std::uint64_t member, std::chrono::milliseconds ahead) {
+  void receive_time(std::uint64_t member, std::chrono::milliseconds ahead) {
     clocks.add(now.steady, {member}, PeerClocks::encode(now.wall + ahead));
   }
 
@@ -17,8 +17,8 @@ struct ComparedClocks : testing::Test {
 };
 
 TEST_F(ComparedClocks, IgnoreALateMessageAndFollowALocalCorrectionAtOnce) {
-  hear(1, 7min);
-  hear(1, 7min - 40s);
+  receive_time(1, 7min);
+  receive_time(1, 7min - 40s);
   EXPECT_EQ(clocks.ahead(now, {1}), 7min);
   now.wall += 7min;
   EXPECT_EQ(clocks.ahead(now, {1}), 0s);
@@ -27,13 +27,13 @@ TEST_F(ComparedClocks, IgnoreALateMessageAndFollowALocalCorrectionAtOnce) {
 }
 
 TEST_F(ComparedClocks, BlameThisPeerOnlyIfAMajorityAgrees) {
-  hear(1, -7min);
+  receive_time(1, -7min);
   EXPECT_EQ(clocks.own_error(now, 2), 0s);
   EXPECT_EQ(clocks.own_error(now, 3), 0s);
-  hear(2, 24h);
+  receive_time(2, 24h);
   EXPECT_EQ(clocks.own_error(now, 3), 0s);
   clocks.remove({2});
-  hear(2, -8min);
+  receive_time(2, -8min);
   EXPECT_EQ(clocks.own_error(now, 3), 7min);
   EXPECT_EQ(clocks.own_error(now, 5), 0s);
 }

@@ -28,7 +28,7 @@ TEST(SparseMembership, ADeadHostIsKnownToAHundredWithinFiveSeconds) {
   }
 }
 
-TEST(SparseMembership, ALinkThatBreaksAloneCostsNobodyItsPlace) {
+TEST(SparseMembership, AFewBrokenLinksCauseNoDeath) {
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
     SparseWorld world(seed);
     const std::size_t node = world.rng().below(100);
@@ -43,7 +43,7 @@ TEST(SparseMembership, ALinkThatBreaksAloneCostsNobodyItsPlace) {
   }
 }
 
-TEST(SparseMembership, WhoeverStandsStillForTwoSecondsRefutes) {
+TEST(SparseMembership, AMemberPausedForTwoSecondsRefutesAnySuspicion) {
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
     SparseWorld world(seed);
     world.pause(5, 2s);
@@ -53,7 +53,7 @@ TEST(SparseMembership, WhoeverStandsStillForTwoSecondsRefutes) {
   }
 }
 
-TEST(SparseMembership, WhoTakesOnDutiesIsKnownToAll) {
+TEST(SparseMembership, ReadinessReachesEveryMember) {
   SparseWorld world(1);
   const auto known = [&](bool ready) {
     for (std::size_t node = 0; node < world.size(); ++node) {
@@ -67,7 +67,7 @@ TEST(SparseMembership, WhoTakesOnDutiesIsKnownToAll) {
   }
 }
 
-TEST(SparseMembership, AfterARestartOfAllEverybodyIsAliveToEverybody) {
+TEST(SparseMembership, AllMembersAreAliveAfterAFullRestart) {
   SparseWorld world(1);
   for (std::size_t node = 0; node < world.size(); ++node) world.restart(node);
   EXPECT_TRUE(world.run_until(10s, [&] { return world.all_alive(); }));
@@ -77,7 +77,7 @@ TEST(SparseMembership, AfterARestartOfAllEverybodyIsAliveToEverybody) {
   EXPECT_EQ(world.deaths(), deaths);
 }
 
-TEST(SparseMembership, WhoeverWasCutOffForAnHourComesBack) {
+TEST(SparseMembership, AMemberIsolatedForAnHourRejoins) {
   SparseWorld world(2);
   for (std::size_t other = 0; other < 100; ++other) {
     if (other != 42 && world.links(42, other)) world.cut(42, other);

@@ -23,7 +23,7 @@ class AnswerQueueTest : public testing::Test {
   AnswerQueueTest() {
     repository.use(store.begin());
     CHECK(repository.open());
-    repository.begin_run({1});
+    repository.begin_epoch({1});
   }
 
   void document(const std::string& key, std::size_t bytes) {
@@ -44,7 +44,7 @@ class AnswerQueueTest : public testing::Test {
   AnswerQueue queue;
 };
 
-TEST_F(AnswerQueueTest, ADocumentComesInPartsThatMakeItsFragment) {
+TEST_F(AnswerQueueTest, SplitsADocumentsFragmentIntoParts) {
   document("k", 3 * gossip::kFragmentPartMax);
   ASSERT_TRUE(queue.add({{{"k", {}}}, {}}));
   Bytes whole;
@@ -57,10 +57,10 @@ TEST_F(AnswerQueueTest, ADocumentComesInPartsThatMakeItsFragment) {
   }
   const auto fragment = crdt::decode_fragment(whole);
   ASSERT_TRUE(fragment);
-  EXPECT_EQ(fragment->context, (*repository.document("k"))->context());
+  EXPECT_EQ(fragment->version, (*repository.document("k"))->version());
 }
 
-TEST_F(AnswerQueueTest, RecordsComeSeveralAtATimeAndALargeOneByItself) {
+TEST_F(AnswerQueueTest, BatchesSmallRecordsAndSendsALargeOneAlone) {
   const std::size_t half = AnswerQueue::kRecordsBytesMax / 2;
   CHECK(repository.apply({{},
                           {{"a", Bytes(half - 100, 'x')},
@@ -73,7 +73,7 @@ TEST_F(AnswerQueueTest, RecordsComeSeveralAtATimeAndALargeOneByItself) {
   EXPECT_TRUE(queue.empty());
 }
 
-TEST_F(AnswerQueueTest, WhatIsDamagedHereIsSaidToBeLacking) {
+TEST_F(AnswerQueueTest, ReportsCorruptItemsAsLacking) {
   document("k", 10);
   CHECK(repository.apply({{}, {{"a", "b"}}}));
   CHECK(store.commit());
@@ -88,7 +88,7 @@ TEST_F(AnswerQueueTest, WhatIsDamagedHereIsSaidToBeLacking) {
   EXPECT_TRUE(queue.empty());
 }
 
-TEST_F(AnswerQueueTest, HoldsNoMoreThanItsBoundAndMakesRoomAsItAnswers) {
+TEST_F(AnswerQueueTest, IsBoundedAndFreesRoomAsItAnswers) {
   Want want;
   for (std::size_t i = 0; i < 1'000; ++i) want.records.push_back("r" + std::to_string(i));
   std::size_t wants = 0;
@@ -103,14 +103,14 @@ TEST_F(AnswerQueueTest, HoldsNoMoreThanItsBoundAndMakesRoomAsItAnswers) {
 }
 
 // The link used to end with the next question, and the next link, too.
-TEST_F(AnswerQueueTest, WhatWasMissedAndIsTooMuchLeavesRoomForQuestions) {
+TEST_F(AnswerQueueTest, RefusesTooManyMissedItemsAndKeepsRoomForRequests) {
   Want much;
   for (std::size_t i = 0; i < AnswerQueue::kWantedBytesMax / 100; ++i) {
     much.records.push_back("t" + std::to_string(i) + Bytes(64, 'k'));
   }
   EXPECT_FALSE(queue.add_missed(much));
   EXPECT_TRUE(queue.empty());
-  EXPECT_FALSE(queue.tells_missed());
+  EXPECT_FALSE(queue.sending_missed());
   EXPECT_TRUE(queue.add({{{"k", {}}}, {}}));
 }
 

@@ -10,11 +10,11 @@ using crdt::Cursor;
 using gossip::LogReceiver;
 using gossip::Offer;
 
-constexpr crdt::ReplicaId kRun{5};
+constexpr crdt::ReplicaId kEpoch{5};
 
 class LogReceiverTest : public testing::Test {
  protected:
-  LogReceiverTest() { scan = receiver.resume({kRun, 10}).scan; }
+  LogReceiverTest() { scan = receiver.resume({kEpoch, 10}).scan; }
 
   bool offer(std::uint64_t from, std::uint64_t to, bool tail) {
     return receiver.open({scan, from, to, tail, {}, {}, {}});
@@ -44,11 +44,11 @@ TEST_F(LogReceiverTest, AScanMovesThePositionOnlyAtTheTail) {
 }
 
 // The peer began anew in the middle of the first, and never heard what that wanted.
-TEST_F(LogReceiverTest, ASurveyTakesThePlaceOfAnEarlierOneOfTheSameScan) {
-  scan = receiver.resume({kRun, 0}).scan;
-  receiver.surveyed(7);
+TEST_F(LogReceiverTest, AReconciliationReplacesAnEarlierOneOfTheSameScan) {
+  scan = receiver.resume({kEpoch, 0}).scan;
+  receiver.on_reconciled(7);
   receiver.want_document("k");
-  receiver.surveyed(8);
+  receiver.on_reconciled(8);
   EXPECT_FALSE(receiver.waiting());
   const auto resolved = receiver.settle();
   ASSERT_TRUE(resolved);
@@ -59,7 +59,7 @@ TEST_F(LogReceiverTest, ASurveyTakesThePlaceOfAnEarlierOneOfTheSameScan) {
   EXPECT_EQ(receiver.position(), 9u);
 }
 
-TEST_F(LogReceiverTest, AnOfferIsSettledOnceNothingOfItIsWanted) {
+TEST_F(LogReceiverTest, AnOfferIsSettledOnceAllItsRequestedItemsArrive) {
   ASSERT_TRUE(offer(10, 20, true));
   receiver.want_document("k");
   receiver.want_record("t1");
@@ -83,7 +83,7 @@ TEST_F(LogReceiverTest, AnOfferMayBeginEarlierThanExpectedButNeverLater) {
 
 // The position stayed at the cut cursor's number, under the new run's name: rows that the new run
 // had yet to write counted as covered.
-TEST_F(LogReceiverTest, AnOfferThatBeginsEarlierTakesThePositionDownWithIt) {
+TEST_F(LogReceiverTest, AnOfferThatBeginsEarlierLowersThePosition) {
   ASSERT_TRUE(offer(3, 5, true));
   ASSERT_TRUE(receiver.settle());
   EXPECT_EQ(receiver.position(), 5u);
@@ -92,14 +92,14 @@ TEST_F(LogReceiverTest, AnOfferThatBeginsEarlierTakesThePositionDownWithIt) {
   EXPECT_EQ(receiver.position(), 6u);
 }
 
-TEST_F(LogReceiverTest, OnceLiveAnOfferOfCoveredRowsTakesNothingBack) {
+TEST_F(LogReceiverTest, OnceLiveAnOfferOfCoveredRowsDoesNotLowerThePosition) {
   reach_the_tail();
   ASSERT_TRUE(offer(10, 15, false));
   ASSERT_TRUE(receiver.settle());
   EXPECT_EQ(receiver.position(), 20u);
 }
 
-TEST_F(LogReceiverTest, OffersAreSettledInTheirOrderWhateverComesFirst) {
+TEST_F(LogReceiverTest, OffersAreSettledInOrder) {
   ASSERT_TRUE(offer(10, 15, false));
   receiver.want_document("k");
   ASSERT_TRUE(offer(15, 20, true));
@@ -115,7 +115,7 @@ TEST_F(LogReceiverTest, OffersAreSettledInTheirOrderWhateverComesFirst) {
 }
 
 // Each offer that wants it asks, and by the later one's time it may have grown.
-TEST_F(LogReceiverTest, WhatTwoOffersWantComesTwice) {
+TEST_F(LogReceiverTest, AnItemRequestedForTwoOffersMustArriveTwice) {
   ASSERT_TRUE(offer(10, 15, false));
   receiver.want_document("k");
   receiver.want_record("t1");
@@ -132,14 +132,14 @@ TEST_F(LogReceiverTest, WhatTwoOffersWantComesTwice) {
   EXPECT_TRUE(receiver.settle());
 }
 
-TEST_F(LogReceiverTest, OffersBehindOneThatComesAgainArePassedOver) {
+TEST_F(LogReceiverTest, SkipsLaterOffersWhileAwaitingAnExpansion) {
   ASSERT_TRUE(offer(10, 15, false));
   receiver.await_expansion();
   const Offer behind{scan, 15, 20, true, {}, {}, {}};
-  EXPECT_TRUE(receiver.passes_over(behind));
-  EXPECT_FALSE(receiver.passes_over({scan, 10, 12, false, {}, {}, {}}));
+  EXPECT_TRUE(receiver.ignores(behind));
+  EXPECT_FALSE(receiver.ignores({scan, 10, 12, false, {}, {}, {}}));
   ASSERT_TRUE(offer(10, 12, false)) << "spelt out, it may be shorter";
-  EXPECT_FALSE(receiver.passes_over(behind));
+  EXPECT_FALSE(receiver.ignores(behind));
   EXPECT_FALSE(receiver.open(behind)) << "now it would skip rows";
   EXPECT_TRUE(offer(12, 20, true));
 }
@@ -193,18 +193,18 @@ TEST_F(LogReceiverTest, AnOpenOfferHoldsPushesBack) {
   EXPECT_EQ(receiver.position(), 21u);  // Rows up to 22 are settled, but this was not the tail.
 }
 
-TEST_F(LogReceiverTest, AfterAPushTheNextOfferMayBeginBehindIt) {
+TEST_F(LogReceiverTest, AnOfferMayBeginAfterTheLastPush) {
   reach_the_tail();
   push(21);
   EXPECT_TRUE(offer(21, 30, true));
 }
 
-TEST_F(LogReceiverTest, ANewScanForgetsTheOldOne) {
+TEST_F(LogReceiverTest, ANewScanDiscardsTheOldOne) {
   ASSERT_TRUE(offer(10, 15, false));
   receiver.want_document("k");
-  const auto resume = receiver.resume({kRun, 12});
+  const auto resume = receiver.resume({kEpoch, 12});
   EXPECT_GT(resume.scan, scan);
-  EXPECT_EQ(resume.cursor, (Cursor{kRun, 12}));
+  EXPECT_EQ(resume.cursor, (Cursor{kEpoch, 12}));
   EXPECT_FALSE(receiver.current(scan));
   EXPECT_FALSE(receiver.waiting());
   EXPECT_FALSE(receiver.wants_document("k"));

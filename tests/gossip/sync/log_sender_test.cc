@@ -21,7 +21,7 @@ class LogSenderTest : public testing::Test {
   LogSenderTest() {
     repository.use(store.begin());
     EXPECT_TRUE(repository.open());
-    repository.begin_run(kSender);
+    repository.begin_epoch(kSender);
   }
 
   // A write by `writer` whose row says that it came from `source`.
@@ -63,26 +63,26 @@ TEST_F(LogSenderTest, OffersItsOwnChangeThoughAThirdPeerTouchedTheDocumentLater)
   EXPECT_EQ(offer->sources, (std::vector<crdt::Cursor>{{kOther, 7}}));
 }
 
-TEST_F(LogSenderTest, WhatASurveyHasNamedIsNotOfferedAgainAndIsToldOnceThePeerHasIt) {
+TEST_F(LogSenderTest, DoesNotOfferReconciledRowsAndCountsThemOnceResolved) {
   write("k", "p", kSender);
   write("l", "p", kSender);
-  sender.await_survey();
+  sender.await_reconciliation();
   EXPECT_FALSE(sender.behind(repository.head()) || sender.scanning());
   sender.resume(3, 0, 8);
-  sender.surveyed(1);
+  sender.on_reconciled(1);
   const auto offer = sender.next_offer(repository, kReceiver);
   ASSERT_TRUE(offer);
   EXPECT_EQ(offer->from, 1u);
   ASSERT_EQ(offer->documents.size(), 1u);
   EXPECT_EQ(offer->documents.front().key, "l");
-  EXPECT_EQ(sender.told(), 0u);
+  EXPECT_EQ(sender.sent_through(), 0u);
   EXPECT_TRUE(sender.resolved({3, 1}));
-  EXPECT_EQ(sender.told(), 1u);
+  EXPECT_EQ(sender.sent_through(), 1u);
   EXPECT_FALSE(sender.live());
 }
 
 // A new peer would otherwise name all that filled it to whoever did.
-TEST_F(LogSenderTest, WhatTheReceiverWasKnownToHoldIsNamedToOthersOnly) {
+TEST_F(LogSenderTest, OffersARowThatTheReceiverHoldsOnlyToOtherPeers) {
   write("k", "p", kOther, {kReceiver, 0});
   sender.resume(1, 0, 1);
   const auto offer = sender.next_offer(repository, kReceiver);
@@ -94,7 +94,7 @@ TEST_F(LogSenderTest, WhatTheReceiverWasKnownToHoldIsNamedToOthersOnly) {
   EXPECT_EQ(other.next_offer(repository, kOther)->documents.size(), 1u);
 }
 
-TEST_F(LogSenderTest, AChangeBeforeWhatTheReceiverHeldIsNotNamedButOneAfterItIs) {
+TEST_F(LogSenderTest, OmitsEarlierChangesOfADocumentThatTheReceiverHeld) {
   write("k", "p", kSender);
   write("k", "q", kOther, {kReceiver, 0});  // It held all of k: the first write, too.
   write("other", "p", kSender);
@@ -105,7 +105,7 @@ TEST_F(LogSenderTest, AChangeBeforeWhatTheReceiverHeldIsNotNamedButOneAfterItIs)
   EXPECT_EQ(offer->documents.front().key, "other");
 }
 
-TEST_F(LogSenderTest, RowsThatTheReceiverHoldsNeedNoNaming) {
+TEST_F(LogSenderTest, OmitsRowsThatTheReceiverHolds) {
   for (int i = 0; i < 3; ++i) write("k" + std::to_string(i), "p", kSender);
   sender.resume(1, 0, 1, 2);
   const auto offer = sender.next_offer(repository, kReceiver);
@@ -126,14 +126,14 @@ TEST_F(LogSenderTest, OffersADocumentOnceHoweverOftenItChanged) {
   EXPECT_EQ(offer->to, 5u);
 }
 
-TEST_F(LogSenderTest, SpellsOutWhatCameFromAThirdPeerWhenAsked) {
+TEST_F(LogSenderTest, ExpandsRowsFromAThirdPeerOnRequest) {
   write("k", "p", kOther, {kOther, 7});
   sender.resume(1, 0, 1);
   ASSERT_TRUE(sender.next_offer(repository, kReceiver)->documents.empty());
-  const auto spelt = sender.expand(repository, kReceiver, {1});
-  ASSERT_TRUE(spelt && *spelt);
-  EXPECT_EQ((*spelt)->documents.size(), 1u);
-  EXPECT_TRUE((*spelt)->sources.empty());
+  const auto expanded = sender.expand(repository, kReceiver, {1});
+  ASSERT_TRUE(expanded && *expanded);
+  EXPECT_EQ((*expanded)->documents.size(), 1u);
+  EXPECT_TRUE((*expanded)->sources.empty());
 }
 
 TEST_F(LogSenderTest, GoesLiveOnlyWhenTheTailIsResolved) {
@@ -171,48 +171,48 @@ TEST_F(LogSenderTest, AScanDoesNotWaitForEachOfferToBeResolved) {
   EXPECT_TRUE(sender.may_push());
 }
 
-TEST_F(LogSenderTest, AScanGoesBackToTheOfferThatIsToBeSpeltOut) {
+TEST_F(LogSenderTest, AScanRewindsToTheOfferThatIsExpanded) {
   for (std::size_t i = 0; i < 3 * kRowsMax; ++i) write("k", "p", kOther, {kOther, i + 1});
   sender.resume(1, 0, 3);
   ASSERT_TRUE(sender.next_offer(repository, kReceiver));
   const Offer lacked = *sender.next_offer(repository, kReceiver);
   ASSERT_TRUE(sender.next_offer(repository, kReceiver)->documents.empty());
-  const auto spelt = sender.expand(repository, kReceiver, {1, lacked.from});
-  ASSERT_TRUE(spelt && *spelt);
-  EXPECT_EQ((*spelt)->from, lacked.from);
-  EXPECT_EQ((*spelt)->documents.size(), 1u);
+  const auto expanded = sender.expand(repository, kReceiver, {1, lacked.from});
+  ASSERT_TRUE(expanded && *expanded);
+  EXPECT_EQ((*expanded)->from, lacked.from);
+  EXPECT_EQ((*expanded)->documents.size(), 1u);
   const Offer next = *sender.next_offer(repository, kReceiver);
-  EXPECT_EQ(next.from, (*spelt)->to);
+  EXPECT_EQ(next.from, (*expanded)->to);
   EXPECT_TRUE(next.sources.empty()) << "whoever lacks one row of a source lacks more";
 }
 
-TEST_F(LogSenderTest, APushOverAGapIsToldOnlyOnceTheGapIsResolved) {
+TEST_F(LogSenderTest, APushAfterAGapCountsOnlyOnceTheGapIsResolved) {
   sender.resume(1, 0, 1);
   ASSERT_TRUE(sender.next_offer(repository, kReceiver));
   ASSERT_TRUE(sender.resolved({1, 0}));
   write("k", "p", kOther, {kOther, 1});
   write("k", "q", kSender);
   sender.pushed(2);
-  EXPECT_EQ(sender.told(), 0u);
+  EXPECT_EQ(sender.sent_through(), 0u);
   const Offer offer = *sender.next_offer(repository, kReceiver);
   EXPECT_TRUE(sender.resolved({1, offer.to}));
-  EXPECT_EQ(sender.told(), 2u);
+  EXPECT_EQ(sender.sent_through(), 2u);
 }
 
 // Where peers link with some of many, what one brought or was pushed is no news to it.
-TEST_F(LogSenderTest, NamesToANeighbourOnlyWhatItIsNotKnownToHold) {
+TEST_F(LogSenderTest, OffersANeighbourOnlyRowsThatItMayLack) {
   sender.resume(1, 0, 1);
   ASSERT_TRUE(sender.next_offer(repository, kReceiver));
   ASSERT_TRUE(sender.resolved({1, 0}));
   write("brought", "p", kOther);
-  sender.brought(1);
+  sender.received_from_peer(1);
   write("pushed", "p", kSender);
   sender.pushed(2);
   sender.acknowledged({{2}});
   write("on its way", "p", kSender);
   sender.pushed(3);
   write("third", "p", kOther, {kOther, 7});
-  const auto offer = sender.next_offer(repository, kReceiver, LogSender::Naming::kUnheard);
+  const auto offer = sender.next_offer(repository, kReceiver, LogSender::Naming::kSkipKnown);
   ASSERT_TRUE(offer);
   EXPECT_EQ(offer->to, 4u);
   EXPECT_TRUE(offer->sources.empty());
@@ -221,14 +221,14 @@ TEST_F(LogSenderTest, NamesToANeighbourOnlyWhatItIsNotKnownToHold) {
   EXPECT_EQ(offer->documents[1].key, "third");
 }
 
-TEST_F(LogSenderTest, NamesADocumentWhoseOlderChangeTheNeighbourMayLack) {
+TEST_F(LogSenderTest, OffersADocumentWhoseOlderChangeTheNeighbourMayLack) {
   sender.resume(1, 0, 1);
   ASSERT_TRUE(sender.next_offer(repository, kReceiver));
   ASSERT_TRUE(sender.resolved({1, 0}));
   write("k", "p", kOther);
   write("k", "q", kReceiver);
-  sender.brought(2);
-  const auto offer = sender.next_offer(repository, kReceiver, LogSender::Naming::kUnheard);
+  sender.received_from_peer(2);
+  const auto offer = sender.next_offer(repository, kReceiver, LogSender::Naming::kSkipKnown);
   ASSERT_TRUE(offer);
   EXPECT_EQ(offer->documents.size(), 1u);
 }

@@ -15,17 +15,17 @@ using gossip::Missed;
 using testing::ElementsAre;
 using testing::IsEmpty;
 
-constexpr ReplicaId kBefore{1};  // A former run of the sender's store,
-constexpr ReplicaId kOwnRun{2};  // and the one of now.
-constexpr ReplicaId kAsking{3};
-constexpr ReplicaId kThirdRun{4};
+constexpr ReplicaId kEarlierEpoch{1};  // A former run of the sender's store,
+constexpr ReplicaId kCurrentEpoch{2};  // and the one of now.
+constexpr ReplicaId kRequester{3};
+constexpr ReplicaId kThirdPeerEpoch{4};
 
 class MissedTest : public testing::Test {
  protected:
   MissedTest() {
     repository.use(txn);
     EXPECT_TRUE(repository.open());
-    repository.begin_run(kBefore);
+    repository.begin_epoch(kEarlierEpoch);
   }
 
   void write(const std::string& key, ReplicaId writer,
@@ -37,8 +37,8 @@ class MissedTest : public testing::Test {
     ASSERT_TRUE(outcome && outcome->applied == crdt::Applied::kApplied);
   }
 
-  Missed missed_since(std::uint64_t told) {
-    return gossip::missed_since(repository, told, kAsking);
+  Missed missed_since(std::uint64_t cursor) {
+    return gossip::missed_since(repository, cursor, kRequester);
   }
 
   node::MemoryStore store;
@@ -47,61 +47,62 @@ class MissedTest : public testing::Test {
   std::uint64_t requests = 0;
 };
 
-TEST_F(MissedTest, IsWhatRunsOfThisStoreWroteBehindTheCursorWithTheContextThatWasHeldThere) {
-  write("k", kBefore);
-  write("k", kThirdRun, {}, {kThirdRun, 5});
-  const std::uint64_t told = repository.head();
-  write("k", kBefore, {{"tone", "1"}});
-  write("new", kBefore);
-  repository.begin_run(kOwnRun);
-  write("k", kOwnRun, {{"ttwo", "2"}});
-  const Missed missed = missed_since(told);
-  EXPECT_THAT(missed.rows, ElementsAre(told + 1, told + 2, told + 3));
+TEST_F(MissedTest, ListsLocalWritesAfterTheCursorWithTheVersionAtTheCursor) {
+  write("k", kEarlierEpoch);
+  write("k", kThirdPeerEpoch, {}, {kThirdPeerEpoch, 5});
+  const std::uint64_t cursor = repository.head();
+  write("k", kEarlierEpoch, {{"tone", "1"}});
+  write("new", kEarlierEpoch);
+  repository.begin_epoch(kCurrentEpoch);
+  write("k", kCurrentEpoch, {{"ttwo", "2"}});
+  const Missed missed = missed_since(cursor);
+  EXPECT_THAT(missed.rows, ElementsAre(cursor + 1, cursor + 2, cursor + 3));
   ASSERT_EQ(missed.want.documents.size(), 2u);
   EXPECT_EQ(missed.want.documents[0].key, "k");
-  EXPECT_EQ(missed.want.documents[0].context, (VersionVector{{kBefore, 1}, {kThirdRun, 1}}));
-  EXPECT_EQ(missed.want.documents[1].context, VersionVector());
+  EXPECT_EQ(missed.want.documents[0].version,
+            (VersionVector{{kEarlierEpoch, 1}, {kThirdPeerEpoch, 1}}));
+  EXPECT_EQ(missed.want.documents[1].version, VersionVector());
   EXPECT_THAT(missed.want.records, ElementsAre("tone", "ttwo"));
 }
 
-TEST_F(MissedTest, LeavesToOffersWhatAnotherPeerHasWrittenAsWell) {
-  write("shared", kBefore);
-  const std::uint64_t told = repository.head();
-  write("shared", kBefore);
-  write("own", kBefore);
-  write("shared", kThirdRun, {}, {kThirdRun, 5});
-  const Missed missed = missed_since(told);
-  EXPECT_THAT(missed.rows, ElementsAre(told + 2));
+TEST_F(MissedTest, ExcludesDocumentsThatAnotherPeerAlsoWrote) {
+  write("shared", kEarlierEpoch);
+  const std::uint64_t cursor = repository.head();
+  write("shared", kEarlierEpoch);
+  write("own", kEarlierEpoch);
+  write("shared", kThirdPeerEpoch, {}, {kThirdPeerEpoch, 5});
+  const Missed missed = missed_since(cursor);
+  EXPECT_THAT(missed.rows, ElementsAre(cursor + 2));
   ASSERT_EQ(missed.want.documents.size(), 1u);
   EXPECT_EQ(missed.want.documents[0].key, "own");
 }
 
-TEST_F(MissedTest, CountsWhatTheReceiverBroughtAsHeldByIt) {
-  write("k", kBefore);
-  const std::uint64_t told = repository.head();
-  write("k", kAsking, {}, {kAsking, 9});
-  write("k", kBefore);
-  const Missed missed = missed_since(told);
+TEST_F(MissedTest, TreatsChangesFromTheReceiverAsHeldByIt) {
+  write("k", kEarlierEpoch);
+  const std::uint64_t cursor = repository.head();
+  write("k", kRequester, {}, {kRequester, 9});
+  write("k", kEarlierEpoch);
+  const Missed missed = missed_since(cursor);
   ASSERT_EQ(missed.want.documents.size(), 1u);
-  EXPECT_EQ(missed.want.documents[0].context, (VersionVector{{kBefore, 1}, {kAsking, 1}}));
+  EXPECT_EQ(missed.want.documents[0].version, (VersionVector{{kEarlierEpoch, 1}, {kRequester, 1}}));
 }
 
-TEST_F(MissedTest, IsNothingWhereARowIsGoneThatMayHaveSaidMore) {
-  write("k", kBefore);
-  const std::uint64_t told = repository.head();
-  write("k", kBefore);
-  write("k", kBefore);
-  txn.erase(crdt::keyspace::log(told + 1));  // As the daily walk sweeps it.
+TEST_F(MissedTest, IsEmptyIfALogRowWasDeleted) {
+  write("k", kEarlierEpoch);
+  const std::uint64_t cursor = repository.head();
+  write("k", kEarlierEpoch);
+  write("k", kEarlierEpoch);
+  txn.erase(crdt::keyspace::log(cursor + 1));  // As the daily walk sweeps it.
   crdt::Repository again;
   again.use(txn);
   ASSERT_TRUE(again.open());
-  const Missed missed = gossip::missed_since(again, told, kAsking);
+  const Missed missed = gossip::missed_since(again, cursor, kRequester);
   EXPECT_THAT(missed.rows, IsEmpty());
   EXPECT_THAT(missed.want.documents, IsEmpty());
 }
 
-TEST_F(MissedTest, IsNothingWhereThatIsMoreThanIsReadAtOnce) {
-  for (std::size_t i = 0; i <= Missed::kRowsMax; ++i) write("k", kBefore);
+TEST_F(MissedTest, IsEmptyBeyondTheRowLimit) {
+  for (std::size_t i = 0; i <= Missed::kRowsMax; ++i) write("k", kEarlierEpoch);
   EXPECT_THAT(missed_since(0).rows, IsEmpty());
   EXPECT_EQ(missed_since(1).rows.size(), Missed::kRowsMax);
 }

@@ -36,7 +36,7 @@ class AdminApi : public testing::Test {
   ReplicaCluster cluster{1, 1};
 };
 
-TEST_F(AdminApi, WithoutAKnownTokenNothingIsSaidNotEvenWhatThereIs) {
+TEST_F(AdminApi, WithoutAValidTokenNotEvenTheRoutesAreRevealed) {
   for (const char* target : {"/", "/status", "/metrics", "/no-such-thing"}) {
     EXPECT_THAT(refusal(ask(target, ""), 401), HasSubstr("Authorization: Bearer"));
     EXPECT_THAT(refusal(ask(target, "Bearer guessed"), 401), HasSubstr("does not know this token"));
@@ -50,12 +50,12 @@ TEST_F(AdminApi, HealthNeedsNoToken) {
   EXPECT_EQ(ask("/readyz", "").status, 200);
 }
 
-TEST_F(AdminApi, AReaderMayLook) {
+TEST_F(AdminApi, AReaderHasReadAccess) {
   EXPECT_EQ(ask("/status", tests::kReader).status, 200);
   EXPECT_EQ(ask("/metrics", tests::kReader).status, 200);
 }
 
-TEST_F(AdminApi, ListsWhatThereIs) {
+TEST_F(AdminApi, ListsItsRoutes) {
   const json routes = json::parse(ask("/").body)["routes"];
   for (const node::AdminRoute& route : node::admin_routes()) {
     EXPECT_THAT(routes.dump(), HasSubstr(json(route.what).dump()));
@@ -85,7 +85,7 @@ TEST_F(AdminApi, TheManualListsExactlyTheAdminRoutes) {
   EXPECT_THAT(listed, testing::ContainerEq(served));
 }
 
-TEST_F(AdminApi, AnUnknownAddressAndAWrongMethodSayWhatToDo) {
+TEST_F(AdminApi, AnUnknownPathOrWrongMethodGetsAdvice) {
   EXPECT_THAT(refusal(ask("/nowhere"), 404), HasSubstr("GET /"));
   EXPECT_THAT(refusal(ask("/status/x"), 404), HasSubstr("GET /"));
   node::HttpRequest post = ReplicaCluster::get("/status");
@@ -93,7 +93,7 @@ TEST_F(AdminApi, AnUnknownAddressAndAWrongMethodSayWhatToDo) {
   EXPECT_THAT(refusal(cluster.ask(0, post), 405), HasSubstr("GET only"));
 }
 
-TEST_F(AdminApi, WhatCannotBeReadIsRefused) {
+TEST_F(AdminApi, MalformedRequestsAreRefused) {
   EXPECT_THAT(refusal(ask("/status?a=%zz"), 400), HasSubstr("%XX"));
   for (const char* body : {"{", "[]", "1", "{} {}", "\"\xff\""}) {
     node::HttpRequest request = ReplicaCluster::get("/status");
@@ -102,7 +102,7 @@ TEST_F(AdminApi, WhatCannotBeReadIsRefused) {
   }
 }
 
-TEST_F(AdminApi, SlacksPortShowsNothingOfIt) {
+TEST_F(AdminApi, IsNotServedOnTheSlackListener) {
   for (const char* target : {"/", "/status", "/metrics"}) {
     node::HttpRequest request = ReplicaCluster::get(target, node::Listener::kPublic);
     EXPECT_EQ(cluster.ask(0, request).status, 404);

@@ -37,7 +37,7 @@ class AdminConfig : public testing::Test {
   ReplicaCluster cluster{2, 1};
 };
 
-TEST_F(AdminConfig, WhatIsSetOnOnePeerIsReadOnAnother) {
+TEST_F(AdminConfig, AValueSetOnOnePeerIsReadOnAnother) {
   EXPECT_EQ(get(0, "colour").status, 404);
   const auto set = put(0, "colour", {{"value", {{"sky", "blue"}}}});
   ASSERT_EQ(set.status, 200) << set.body;

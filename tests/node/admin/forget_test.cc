@@ -19,16 +19,16 @@ using testing::Not;
 using tests::ReplicaCluster;
 using namespace std::chrono_literals;
 
-ReplicaCluster::Options quick_walks() {
+ReplicaCluster::Options frequent_scrubs() {
   ReplicaCluster::Options options;
-  options.retention.look_every = 10s;
-  options.walk_after = 20s;
-  options.compare_every = 1min;
+  options.retention.check_interval = 10s;
+  options.scrub_after = 20s;
+  options.anti_entropy_every = 1min;
   return options;
 }
 
 struct AdminForget : testing::Test {
-  AdminForget() : cluster(3, 41, quick_walks()) { EXPECT_TRUE(cluster.settle()); }
+  AdminForget() : cluster(3, 41, frequent_scrubs()) { EXPECT_TRUE(cluster.settle()); }
 
   node::HttpReply post(std::size_t node, const std::string& target, const json& body,
                        const char* token = tests::kOperator) {
@@ -58,18 +58,18 @@ struct AdminForget : testing::Test {
   std::uint64_t uuid = 0;
 };
 
-TEST_F(AdminForget, AChannelIsGoneEverywhereDownToItsRowsAndOthersAreNot) {
+TEST_F(AdminForget, PurgesAllRowsOfOneChannelOnEveryPeer) {
   cluster.type(0, "add secret of one", "U1", "C1");
   cluster.type(1, "1 !red", "U2", "C1");
   cluster.type(1, "add of another", "U1", "C2");
   ASSERT_TRUE(cluster.settle());
   const auto reply = forget({{"channel", "T1/C1"}});
   ASSERT_EQ(reply.status, 200) << reply.body;
-  const json said = json::parse(reply.body);
-  EXPECT_EQ(said["channel"], "channel/T1/C1");
-  EXPECT_EQ(said["tasks"], 1);
-  EXPECT_EQ(said["wait"]["satisfied"], true);
-  EXPECT_THAT(said["wait"]["durable_on"], ElementsAre("a", "b", "c"));
+  const json response = json::parse(reply.body);
+  EXPECT_EQ(response["channel"], "channel/T1/C1");
+  EXPECT_EQ(response["tasks"], 1);
+  EXPECT_EQ(response["wait"]["satisfied"], true);
+  EXPECT_THAT(response["wait"]["durable_on"], ElementsAre("a", "b", "c"));
   for (std::size_t node = 0; node < 3; ++node) {
     EXPECT_THAT(cluster.type(node, "list all", "U1", "C1"), Not(HasSubstr("secret")));
     EXPECT_THAT(cluster.type(node, "list all", "U1", "C2"), HasSubstr("of another"));
@@ -84,7 +84,7 @@ TEST_F(AdminForget, AChannelIsGoneEverywhereDownToItsRowsAndOthersAreNot) {
   }
 }
 
-TEST_F(AdminForget, APeerThatIsAwayForgetsWhenItComesAndBringsNothingBack) {
+TEST_F(AdminForget, AnOfflinePeerPurgesOnReconnectAndRestoresNothing) {
   cluster.type(2, "add secret of one", "U1", "C1");
   ASSERT_TRUE(cluster.settle());
   for (const std::size_t other : {0, 1}) cluster.cut(2, other);
@@ -105,7 +105,7 @@ TEST_F(AdminForget, APeerThatIsAwayForgetsWhenItComesAndBringsNothingBack) {
   }
 }
 
-TEST_F(AdminForget, WhatAPeerThatIsAwayMadeUntilThenGoesThoughNobodyElseHadIt) {
+TEST_F(AdminForget, PurgesEarlierWritesThatOnlyAnOfflinePeerHas) {
   cluster.type(0, "add secret of one", "U1", "C1");
   ASSERT_TRUE(cluster.settle());
   for (const std::size_t other : {0, 1}) cluster.cut(2, other);
@@ -126,7 +126,7 @@ TEST_F(AdminForget, WhatAPeerThatIsAwayMadeUntilThenGoesThoughNobodyElseHadIt) {
 }
 
 // Whoever read the horizon anew took back what had been forgotten.
-TEST_F(AdminForget, AskedAgainByAPeerThatKnowsNoTimeItForgetsNoLess) {
+TEST_F(AdminForget, ARepeatOnAPeerWithoutTrustedTimeKeepsTheCutoff) {
   cluster.type(2, "add secret of one", "U1", "C1");
   ASSERT_TRUE(cluster.settle());
   for (const std::size_t other : {0, 1}) cluster.cut(2, other);
@@ -144,7 +144,7 @@ TEST_F(AdminForget, AskedAgainByAPeerThatKnowsNoTimeItForgetsNoLess) {
 }
 
 // What people add within the next hour would be hidden, and go.
-TEST_F(AdminForget, APeerThatDoesNotKnowWhatTimeItIsForgetsNoChannel) {
+TEST_F(AdminForget, APeerWithoutTrustedTimePurgesNoChannel) {
   cluster.type(0, "add one", "U1", "C1");
   cluster.set_ahead(0, -1h);
   const auto reply = forget({{"channel", "T1/C1"}});
@@ -153,7 +153,7 @@ TEST_F(AdminForget, APeerThatDoesNotKnowWhatTimeItIsForgetsNoChannel) {
   EXPECT_THAT(cluster.type(1, "list all", "U1", "C1"), HasSubstr("one"));
 }
 
-TEST_F(AdminForget, WhoeverDidNotReachAllPeersAsksAgain) {
+TEST_F(AdminForget, CanBeRepeatedToWaitForPeersThatWereUnreachable) {
   cluster.type(0, "add secret of one", "U1", "C1");
   ASSERT_TRUE(cluster.settle());
   for (const std::size_t other : {0, 1}) cluster.cut(2, other);
@@ -169,7 +169,7 @@ TEST_F(AdminForget, WhoeverDidNotReachAllPeersAsksAgain) {
   EXPECT_EQ(forget({{"channel", "T1/C9"}}).status, 404);
 }
 
-TEST_F(AdminForget, TheChannelIsUsedOnAsIfItWereNewButForItsNumbers) {
+TEST_F(AdminForget, APurgedChannelStartsEmptyButKeepsItsNumbering) {
   cluster.type(0, "add one");
   ASSERT_EQ(forget({{"channel", "T1/C1"}}).status, 200);
   cluster.pass(2s);
@@ -180,7 +180,7 @@ TEST_F(AdminForget, TheChannelIsUsedOnAsIfItWereNewButForItsNumbers) {
   EXPECT_EQ(status(2)["records"], 4) << "one is the audit entry";
 }
 
-TEST_F(AdminForget, AnImportOfWhatWasHeldBeforeBringsNothingBack) {
+TEST_F(AdminForget, ImportingAnEarlierExportRestoresNoPurgedData) {
   cluster.type(0, "add secret of one");
   ASSERT_TRUE(cluster.settle());
   json lines = json::array();
@@ -206,7 +206,7 @@ TEST_F(AdminForget, AnImportOfWhatWasHeldBeforeBringsNothingBack) {
   EXPECT_THAT(cluster.type(1, "list all"), Not(HasSubstr("secret")));
 }
 
-TEST_F(AdminForget, WhatIsOlderThanADayGoesFromAllChannelsAndTasksStay) {
+TEST_F(AdminForget, PurgingByDateCoversAllChannelsAndKeepsTasks) {
   cluster.type(0, "add one", "U1", "C1");
   cluster.pass(1s);
   const auto second =
@@ -226,7 +226,7 @@ TEST_F(AdminForget, WhatIsOlderThanADayGoesFromAllChannelsAndTasksStay) {
   EXPECT_EQ(forget({{"before", second}}).status, 409);
 }
 
-TEST_F(AdminForget, WhatCannotBeMeantIsRefusedAndChangesNothing) {
+TEST_F(AdminForget, InvalidRequestsAreRefusedAndChangeNothing) {
   cluster.type(0, "add one");
   const json before = status(0)["state_hash"];
   for (const json& body :

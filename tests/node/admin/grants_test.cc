@@ -51,8 +51,8 @@ struct AdminGrants : testing::Test {
   }
 
   std::string state_of(std::size_t peer, const std::string& name) {
-    const json told = json::parse(cluster.ask(peer, ReplicaCluster::get("/admins")).body);
-    for (const json& row : told["admins"]) {
+    const json listing = json::parse(cluster.ask(peer, ReplicaCluster::get("/admins")).body);
+    for (const json& row : listing["admins"]) {
       if (row["name"] == name) return row["state"];
     }
     return "nobody";
@@ -64,17 +64,17 @@ struct AdminGrants : testing::Test {
     }
   }
 
-  // Writes leaves straight into what peer 2 stores, as a member does that wants no good. `lie` gets
-  // a function that writes one, and says whether there was room.
-  template <class Lie>
-  void lie_at_peer_2(Lie lie) {
+  // Writes leaves straight into what peer 2 stores, as a member does that wants no good.
+  // `write_leaves` gets a function that writes one, and says whether there was room.
+  template <class WriteLeaves>
+  void forge_at_peer_2(WriteLeaves write_leaves) {
     ASSERT_TRUE(cluster.settle());
     cluster.crash(2);
     crdt::Repository repository;
     repository.use(cluster.store(2).begin());
     ASSERT_TRUE(repository.open());
-    repository.begin_run({99});
-    lie([&](const std::string& path, const std::string& value) {
+    repository.begin_epoch({99});
+    write_leaves([&](const std::string& path, const std::string& value) {
       const std::string key(node::kGrantsKey);
       crdt::Edit edit(*repository.document(key).value(), {99}, {{1, 1}, "U1"}, {1});
       edit.write(path, value);
@@ -92,7 +92,7 @@ struct AdminGrants : testing::Test {
   std::uint64_t uuid_ = 0;
 };
 
-TEST_F(AdminGrants, ATokenThatIsGrantedAtOnePeerOpensAllOfThemAsFarAsItsRoleGoes) {
+TEST_F(AdminGrants, ATokenGrantedOnOnePeerHasItsRoleOnAllPeers) {
   const auto reply = post(0, "/admins/grant?wait=all", granted("alice", "reader", kAlice));
   ASSERT_EQ(reply.status, 200) << reply.body;
   ASSERT_TRUE(cluster.settle());
@@ -113,7 +113,7 @@ TEST_F(AdminGrants, ATokenThatIsGrantedAtOnePeerOpensAllOfThemAsFarAsItsRoleGoes
   EXPECT_EQ(state_of(0, "bob"), "granted");
 }
 
-TEST_F(AdminGrants, NoStoreTellsAToken) {
+TEST_F(AdminGrants, NoStoreContainsAToken) {
   ASSERT_EQ(post(0, "/admins/grant", granted("alice", "operator", kAlice)).status, 200);
   ASSERT_TRUE(cluster.settle());
   for (std::size_t peer = 0; peer < 3; ++peer) {
@@ -125,7 +125,7 @@ TEST_F(AdminGrants, NoStoreTellsAToken) {
 }
 
 // The price of having no leader: whoever has not heard of it lets the token in.
-TEST_F(AdminGrants, WhatWasRevokedIsNotRevivedByAPeerThatWasAwayAndGrantedItAnew) {
+TEST_F(AdminGrants, AGrantOnAPartitionedPeerDoesNotReviveARevokedToken) {
   isolate(2);
   ASSERT_EQ(post(0, "/admins/grant", granted("alice", "operator", kAlice)).status, 200);
   ASSERT_EQ(post(0, "/admins/revoke", {{"name", "alice"}}).status, 200);
@@ -142,7 +142,7 @@ TEST_F(AdminGrants, WhatWasRevokedIsNotRevivedByAPeerThatWasAwayAndGrantedItAnew
               HasSubstr("alice was revoked permanently"));
 }
 
-TEST_F(AdminGrants, APeerThatMissedTheRevocationRefusesTheTokenOnceItHears) {
+TEST_F(AdminGrants, APeerThatMissedARevocationRefusesTheTokenOnceItSyncs) {
   ASSERT_EQ(post(0, "/admins/grant", granted("alice", "operator", kAlice)).status, 200);
   ASSERT_TRUE(cluster.settle());
   cluster.crash(2);
@@ -155,7 +155,7 @@ TEST_F(AdminGrants, APeerThatMissedTheRevocationRefusesTheTokenOnceItHears) {
   EXPECT_EQ(look(2, kAlice), 401) << "it is in its store";
 }
 
-TEST_F(AdminGrants, ARevocationMayBeSaidAgainToWaitForThoseThatWereAway) {
+TEST_F(AdminGrants, ARevocationCanBeRepeatedToWaitForOfflinePeers) {
   ASSERT_EQ(post(0, "/admins/grant", granted("alice", "operator", kAlice)).status, 200);
   ASSERT_TRUE(cluster.settle());
   isolate(2);
@@ -172,7 +172,7 @@ TEST_F(AdminGrants, ARevocationMayBeSaidAgainToWaitForThoseThatWereAway) {
 }
 
 // What it gave meanwhile may be another way in.
-TEST_F(AdminGrants, ARevocationNamesWhomItLeavesWithATokenFromThere) {
+TEST_F(AdminGrants, ARevocationListsTheTokensThatTheRevokedAdminGranted) {
   ASSERT_EQ(post(0, "/admins/grant", granted("mal", "operator", "mal.1")).status, 200);
   for (const char* name : {"back", "door"}) {
     ASSERT_EQ(post(0, "/admins/grant", granted(name, "reader", "x.1"), bearer("mal.1")).status,
@@ -183,7 +183,7 @@ TEST_F(AdminGrants, ARevocationNamesWhomItLeavesWithATokenFromThere) {
             json::array({"door"}));
 }
 
-TEST_F(AdminGrants, WhatIsNoGrantIsRefusedWithASentence) {
+TEST_F(AdminGrants, AnInvalidGrantIsRefusedWithAReason) {
   const auto refusal = [&](const json& body, int status) {
     const auto reply = post(0, "/admins/grant", body);
     EXPECT_EQ(reply.status, status) << body;
@@ -203,7 +203,7 @@ TEST_F(AdminGrants, WhatIsNoGrantIsRefusedWithASentence) {
   EXPECT_THAT(unknown.body, HasSubstr("muster admins list"));
 }
 
-TEST_F(AdminGrants, ACrowdOfNamesEndsWithASentence) {
+TEST_F(AdminGrants, TooManyNamesAreRefusedWithAReason) {
   for (std::size_t i = 0; i < node::kGrantsMax; ++i) {
     const std::string name = "n" + std::to_string(i);
     ASSERT_EQ(post(0, "/admins/grant", granted(name, "reader", name + ".1")).status, 200);
@@ -214,9 +214,9 @@ TEST_F(AdminGrants, ACrowdOfNamesEndsWithASentence) {
 }
 
 // It made every peer that was asked for the list read a leaf that was not there.
-TEST_F(AdminGrants, LeavesThatNobodyIsGrantedByAreNobodysToken) {
+TEST_F(AdminGrants, MalformedGrantLeavesAuthorizeNobody) {
   ASSERT_EQ(post(0, "/admins/grant?wait=all", granted("alice", "reader", kAlice)).status, 200);
-  lie_at_peer_2([](const auto& write) {
+  forge_at_peer_2([](const auto& write) {
     for (const char* path : {"token/x/y", "token/%61lice", "token/", "token/%"}) {
       EXPECT_TRUE(write(path, "operator " + hash_of("x.1")));
     }
@@ -231,7 +231,7 @@ TEST_F(AdminGrants, LeavesThatNobodyIsGrantedByAreNobodysToken) {
 }
 
 // What somebody grants where it is not known yet that they were revoked would be a way back.
-TEST_F(AdminGrants, WhatARevokedOperatorGrantsAtAPeerThatIsAwayOpensNothingOnceThatIsKnown) {
+TEST_F(AdminGrants, ARevokedOperatorsGrantOnAPartitionedPeerIsVoidAfterASync) {
   ASSERT_EQ(post(0, "/admins/grant", granted("mallory", "operator", "mallory.1")).status, 200);
   ASSERT_TRUE(cluster.settle());
   const auto before = granted("bob", "reader", "bob.1");
@@ -260,7 +260,7 @@ TEST_F(AdminGrants, WhatARevokedOperatorGrantsAtAPeerThatIsAwayOpensNothingOnceT
 }
 
 // At the peer that is away she may say herself that she is revoked, after what she granted there.
-TEST_F(AdminGrants, NobodyJudgesWhatTheyGrantedThemselvesAfterTheyWereRevoked) {
+TEST_F(AdminGrants, ARevokedOperatorCannotValidateGrantsByRevokingThemselves) {
   ASSERT_EQ(post(0, "/admins/grant", granted("mallory", "operator", "mallory.1")).status, 200);
   ASSERT_TRUE(cluster.settle());
   isolate(2);
@@ -279,7 +279,7 @@ TEST_F(AdminGrants, NobodyJudgesWhatTheyGrantedThemselvesAfterTheyWereRevoked) {
   }
 }
 
-TEST_F(AdminGrants, WhoeverWasLetInByPeopleWhoWereRevokedOneAfterTheOtherStays) {
+TEST_F(AdminGrants, AGrantSurvivesTheSuccessiveRevocationOfItsGrantors) {
   ASSERT_EQ(post(0, "/admins/grant", granted("ann", "operator", "ann.1")).status, 200);
   ASSERT_EQ(post(0, "/admins/grant", granted("ben", "operator", "ben.1"), bearer("ann.1")).status,
             200);
@@ -294,9 +294,9 @@ TEST_F(AdminGrants, WhoeverWasLetInByPeopleWhoWereRevokedOneAfterTheOtherStays) 
 }
 
 // It kept the tokens of everybody alive: no peer could add to the document any more.
-TEST_F(AdminGrants, ADocumentThatAMemberFilledKeepsNobodyFromBeingRevoked) {
+TEST_F(AdminGrants, RevocationWorksEvenIfAFaultyPeerFilledTheDocument) {
   ASSERT_EQ(post(0, "/admins/grant?wait=all", granted("alice", "reader", kAlice)).status, 200);
-  lie_at_peer_2([](const auto& write) {
+  forge_at_peer_2([](const auto& write) {
     std::size_t leaves = 0;
     for (std::size_t size = crdt::kValueBytesMax; size > 0; size /= 2) {
       while (write("x/" + std::to_string(++leaves), crdt::Bytes(size, 'x'))) continue;

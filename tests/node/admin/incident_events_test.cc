@@ -92,7 +92,7 @@ TEST_F(IncidentEvents, EachRequestAppearsOnceWhateverRecordsItLeft) {
   EXPECT_EQ(events[2]["id"], "T1/C1/00000000000000020000000000000001/1");
 }
 
-TEST_F(IncidentEvents, TheLowestVersionOfARequestIsTheOneThatCounts) {
+TEST_F(IncidentEvents, TheLowestVersionOfARequestWins) {
   std::map<std::string, json> seen;  // What each version added, as a reader collects them.
   for (const crdt::Record& record : {entry(2), activity(2, 9, "retry"), activity(2, 3, "first")}) {
     store({{record}});
@@ -104,7 +104,7 @@ TEST_F(IncidentEvents, TheLowestVersionOfARequestIsTheOneThatCounts) {
   EXPECT_EQ(seen.rbegin()->second, "old");
 }
 
-TEST_F(IncidentEvents, FiltersAndNeverShowsWhatWasForgotten) {
+TEST_F(IncidentEvents, FiltersAndNeverShowsPurgedEvents) {
   cluster.type(0, "add secret");
   cluster.pass(std::chrono::seconds(2));
   const std::string now = std::to_string(slack::incident::unix_seconds(cluster.now().wall));

@@ -61,7 +61,7 @@ TEST(AuditPages, ARareMatchIsFoundOverBoundedPagesAndMalformedRecordsAreSkipped)
   crdt::Repository repository;
   repository.use(store.begin());
   ASSERT_TRUE(repository.open());
-  repository.begin_run({1});
+  repository.begin_epoch({1});
   crdt::Change change{{}, {{"a", "{}"}, {'a' + node::audit_id({}, {2}, 1), "not JSON"}}};
   for (std::uint64_t row = 0; row <= node::kAuditScanMax; ++row) {
     change.records.push_back(node::audit_record({.id = node::audit_id({}, {1}, row),

@@ -15,7 +15,7 @@
 
 #include "gossip/crypto/node_signature.h"
 #include "gossip/roster/entry.h"
-#include "node/backup/soundness.h"
+#include "node/backup/source_check.h"
 #include "node/config/membership_file.h"
 #include "node/disk/lmdb_snapshot.h"
 #include "node/disk/store_marker.h"
@@ -70,7 +70,7 @@ void fill(DiskStore& store, int events, std::size_t value_bytes = 10) {
   }
 }
 
-TEST_F(BackupTest, HoldsWhatWaitsInTheJournalOfARunningPeerAndRestoresToTheSameRows) {
+TEST_F(BackupTest, IncludesTheJournalOfARunningPeerAndRestoresTheSameRows) {
   DiskStore store(path("a"));
   fill(store, 200);
   ASSERT_GT(store.store().journal_pages(), 0U);
@@ -78,7 +78,7 @@ TEST_F(BackupTest, HoldsWhatWaitsInTheJournalOfARunningPeerAndRestoresToTheSameR
   ASSERT_TRUE(made) << made.error().message;
   EXPECT_TRUE(made->live);
   EXPECT_EQ(made->header.digest, store.repository().digest());
-  EXPECT_EQ(made->damaged, 0U);
+  EXPECT_EQ(made->corrupt_rows, 0U);
   const auto restored = restore("b", "c");
   ASSERT_TRUE(restored) << restored.error().message;
   const DiskStore::Rows rows = store.rows();
@@ -89,7 +89,7 @@ TEST_F(BackupTest, HoldsWhatWaitsInTheJournalOfARunningPeerAndRestoresToTheSameR
   EXPECT_EQ(copy.read("channel/T/C0", "t/0/status"), store.read("channel/T/C0", "t/0/status"));
 }
 
-TEST_F(BackupTest, AStoppedPeersFolderIsBackedUpAsWell) {
+TEST_F(BackupTest, BacksUpAStoppedPeer) {
   DiskStore::Rows rows;
   {
     DiskStore store(path("a"));
@@ -118,7 +118,7 @@ TEST_F(BackupTest, IsWrittenNoFasterThanItsRate) {
 }
 
 // Each recorded one holds two tasks, as the last program whose stores had that format stored them.
-TEST_F(BackupTest, OneOfAStoreOfAFormatBeforeIsRestoredAndWrittenOn) {
+TEST_F(BackupTest, ABackupInAnOlderFormatIsRestoredAndWritable) {
   struct Recorded {
     std::string file;
     std::string first;  // Ids of the tasks.
@@ -126,10 +126,10 @@ TEST_F(BackupTest, OneOfAStoreOfAFormatBeforeIsRestoredAndWrittenOn) {
   };
   const std::vector<Recorded> all = {{"store_4.backup", "720ebb52f82c8f63", "b6513f829138c5c3"},
                                      {"store_5.backup", "a0bb7bc0e0c9905f", "3b0540dd30ba168b"}};
-  ASSERT_EQ(all.size(), node::kStoreFormatsBefore.size());
+  ASSERT_EQ(all.size(), node::kOlderStoreFormats.size());
   for (std::size_t i = 0; i < all.size(); ++i) {
     const std::string recorded = tests::source_dir() + "/tests/node/recorded/" + all[i].file;
-    ASSERT_THAT(text_of(recorded), HasSubstr(node::kStoreFormatsBefore.at(i)));
+    ASSERT_THAT(text_of(recorded), HasSubstr(node::kOlderStoreFormats.at(i)));
     const auto restored = restore(recorded, all[i].file);
     ASSERT_TRUE(restored) << restored.error().message;
     DiskStore store(path(all[i].file));
@@ -143,7 +143,7 @@ TEST_F(BackupTest, OneOfAStoreOfAFormatBeforeIsRestoredAndWrittenOn) {
   }
 }
 
-TEST_F(BackupTest, LeavesOutCursorsAndTheMarkOfAStoreThatIsCatchingUp) {
+TEST_F(BackupTest, OmitsCursorsAndTheCatchingUpFlag) {
   {
     DiskStore store(path("a"));
     store.write("k", "p", "v");
@@ -162,7 +162,7 @@ TEST_F(BackupTest, LeavesOutCursorsAndTheMarkOfAStoreThatIsCatchingUp) {
 }
 
 // A cut through a batch would show here as a digest that no commit had.
-TEST_F(BackupTest, ACopyMadeWhileThePeerWritesIsOneOfItsCommits) {
+TEST_F(BackupTest, ABackupDuringWritesMatchesOneCommit) {
   DiskStore store(path("a"));
   fill(store, 20);
   // In a process of its own, as in production: LMDB takes a second opening in one process for the
@@ -195,7 +195,7 @@ TEST_F(BackupTest, ACopyMadeWhileThePeerWritesIsOneOfItsCommits) {
   }
 }
 
-TEST_F(BackupTest, EveryTruncationAndEveryFlippedBitIsRefusedBeforeAnythingIsTouched) {
+TEST_F(BackupTest, TruncationAndBitFlipsAreRefusedBeforeAnythingIsWritten) {
   {
     DiskStore store(path("a"));
     fill(store, 3);
@@ -219,7 +219,7 @@ TEST_F(BackupTest, EveryTruncationAndEveryFlippedBitIsRefusedBeforeAnythingIsTou
   EXPECT_FALSE(fs::exists(path("c")));
 }
 
-TEST_F(BackupTest, NeitherAFileNorAStoreIsEverReplaced) {
+TEST_F(BackupTest, NeverOverwritesAFileOrAStore) {
   auto store = std::make_unique<DiskStore>(path("a"));
   store->write("k", "p", "v");
   std::ofstream(path("there")) << "mine";
@@ -232,13 +232,13 @@ TEST_F(BackupTest, NeitherAFileNorAStoreIsEverReplaced) {
   EXPECT_THAT(restore("b", "a").error().message, HasSubstr("there is a store in"));
 }
 
-TEST_F(BackupTest, SaysWhatIsWrongWithAFolderThatHoldsNoStore) {
+TEST_F(BackupTest, ReportsAFolderWithoutAStore) {
   EXPECT_THAT(backup("nowhere", "b").error().message,
               AllOf(HasSubstr("there is no store in"), HasSubstr("data_dir")));
   EXPECT_FALSE(fs::exists(path("b")));
 }
 
-TEST_F(BackupTest, ABackupOfAnotherClusterIsRefusedWhereAConfigurationNamesOne) {
+TEST_F(BackupTest, RestoreRefusesABackupOfAnotherClusterThanTheConfiguredOne) {
   { DiskStore store(path("a")); }
   ASSERT_TRUE(backup("a", "b"));
   const auto restored = node::restore_backup(node::open_to_read(path("b")).value(),
@@ -247,14 +247,14 @@ TEST_F(BackupTest, ABackupOfAnotherClusterIsRefusedWhereAConfigurationNamesOne) 
   EXPECT_FALSE(fs::exists(path("c")));
 }
 
-TEST_F(BackupTest, ADamagedValueIsCountedAndNoReasonToGoWithoutABackup) {
+TEST_F(BackupTest, ACorruptValueIsCountedAndDoesNotPreventTheBackup) {
   DiskStore store(path("a"));
   store.write("k", "p", "v");
   store.store().begin().put("rdamaged", "no checksum here");
   store.commit();
   const auto made = backup("a", "b");
   ASSERT_TRUE(made);
-  EXPECT_EQ(made->damaged, 1U);
+  EXPECT_EQ(made->corrupt_rows, 1U);
 }
 
 TEST_F(BackupTest, AJoiningOrRemovedPeerIsNotASoundSource) {
@@ -266,8 +266,8 @@ TEST_F(BackupTest, AJoiningOrRemovedPeerIsNotASoundSource) {
   std::ofstream(path("membership")) << node::membership_text({{verify_key_of(seed)}, {entry()}});
   DiskStore store(path("a"));
   const auto refusal = [&] {
-    const auto sound =
-        node::check_sound(store.store().begin(), {path("a"), "a", "test", path("membership")});
+    const auto sound = node::check_backup_source(store.store().begin(),
+                                                 {path("a"), "a", "test", path("membership")});
     store.store().abort();
     return sound ? "" : sound.error().message;
   };
@@ -296,7 +296,7 @@ int in_child(const std::function<int()>& body) {
   return status;
 }
 
-TEST_F(BackupTest, ADiskThatFillsUpLeavesNothingBehindAndSaysSo) {
+TEST_F(BackupTest, AFullDiskIsReportedAndLeavesNoFile) {
   {
     DiskStore store(path("a"));
     fill(store, 300, 1'000);
@@ -331,7 +331,7 @@ TEST_F(BackupTest, ARestoreOntoADiskThatFillsUpLeavesNoStore) {
   EXPECT_TRUE(restore("b", "c"));
 }
 
-TEST_F(BackupTest, KilledInTheMiddleItLeavesNoFileUnderItsNameAndTheNextAttemptWorks) {
+TEST_F(BackupTest, AKilledBackupLeavesNoFileUnderItsNameAndCanBeRepeated) {
   {
     DiskStore store(path("a"));
     fill(store, 500);
@@ -347,7 +347,7 @@ TEST_F(BackupTest, KilledInTheMiddleItLeavesNoFileUnderItsNameAndTheNextAttemptW
   EXPECT_TRUE(restore("b", "c"));
 }
 
-TEST_F(BackupTest, TwoAtOnceUnderOneNameSpoilNothing) {
+TEST_F(BackupTest, ConcurrentBackupsToOneNameCorruptNothing) {
   DiskStore store(path("a"));
   fill(store, 500);
   bool refused = false;
@@ -361,7 +361,7 @@ TEST_F(BackupTest, TwoAtOnceUnderOneNameSpoilNothing) {
   EXPECT_TRUE(restore("b", "c"));
 }
 
-TEST_F(BackupTest, AReaderThatWasKilledIsForgotten) {
+TEST_F(BackupTest, TheSlotOfAKilledReaderIsReleased) {
   DiskStore store(path("a"));
   fill(store, 100);
   const int status = in_child([&] {

@@ -47,7 +47,7 @@ struct ExportTest : testing::Test {
   node::ImportReport import_from(const std::string& file, const std::string& dir) {
     const auto sound = node::check_export(open(file), "test");
     EXPECT_TRUE(sound) << sound.error().message;
-    const auto done = node::import_into_store(open(file), node::Taken::kAll,
+    const auto done = node::import_into_store(open(file), node::ImportScope::kAll,
                                               {path(dir), "a", "test"}, tests::ignore_progress);
     EXPECT_TRUE(done) << done.error().message;
     return done ? *done : node::ImportReport{};
@@ -63,14 +63,14 @@ struct ExportTest : testing::Test {
     for (const std::string& line : all) out << line << "\n";
   }
   std::string refusal(const std::string& file) {
-    const auto judged = node::check_export(open(file), "test");
-    return judged ? "" : judged.error().message;
+    const auto checked = node::check_export(open(file), "test");
+    return checked ? "" : checked.error().message;
   }
 
   tests::TemporaryFolder folder;
 };
 
-TEST_F(ExportTest, AnotherClusterTakesItsChannelsAndNeitherAdminsNorSettings) {
+TEST_F(ExportTest, AnotherClusterImportsChannelsButNoAdminsOrSettings) {
   {
     DiskStore store(path("a"));
     store.write("channel/T/C", "t/1/text", "disk full");
@@ -78,7 +78,7 @@ TEST_F(ExportTest, AnotherClusterTakesItsChannelsAndNeitherAdminsNorSettings) {
   }
   export_to("a", "x");
   ASSERT_TRUE(node::check_export(open("x"), ""));
-  const auto done = node::import_into_store(open("x"), node::Taken::kChannels,
+  const auto done = node::import_into_store(open("x"), node::ImportScope::kChannels,
                                             {path("b"), "b", "other"}, tests::ignore_progress);
   ASSERT_TRUE(done) << done.error().message;
   EXPECT_EQ(done->changed, 3U);  // A channel, and two events.
@@ -89,7 +89,7 @@ TEST_F(ExportTest, AnotherClusterTakesItsChannelsAndNeitherAdminsNorSettings) {
   EXPECT_THAT(all, Each(Not(HasSubstr(R"("document":"cluster/)"))));
 }
 
-TEST_F(ExportTest, ReadsAsLinesOfJsonWithTheValuesInThem) {
+TEST_F(ExportTest, WritesJsonLinesWithReadableValues) {
   {
     DiskStore store(path("a"));
     store.write("channel/T/C", "t/1/text", "disk full");
@@ -107,7 +107,7 @@ TEST_F(ExportTest, ReadsAsLinesOfJsonWithTheValuesInThem) {
   EXPECT_THAT(all[4], StartsWith(R"({"end":true,"documents":1,"records":2,"sum":")"));
 }
 
-TEST_F(ExportTest, AnEmptyStoreBecomesEqualAndAgainChangesNothing) {
+TEST_F(ExportTest, ImportReproducesTheStoreAndIsIdempotent) {
   crdt::StoreDigest digest;
   {
     DiskStore store(path("a"));
@@ -205,7 +205,7 @@ TEST_F(ExportTest, AFileSavedOnWindowsImportsAndIsStillVerified) {
   EXPECT_THAT(refusal("y"), HasSubstr("line 4: wrong checksum"));
 }
 
-TEST_F(ExportTest, ABackupIsNamedAsWhatItIs) {
+TEST_F(ExportTest, ImportIdentifiesABackupFile) {
   { DiskStore store(path("a")); }
   node::NewFile file;
   ASSERT_TRUE(file.open(path("b")));
@@ -243,12 +243,12 @@ TEST_F(ExportTest, AnAlteredMissingOrMovedLineIsNamedAndNothingIsImported) {
   auto counted = sound;
   counted[5].replace(counted[5].find("\"documents\":2"), 13, "\"documents\":3");
   EXPECT_THAT(refusal_of(counted), HasSubstr("line 6: wrong checksum"));
-  auto unsealed = sound;
-  for (std::string& line : unsealed) line = without_sum(line);
-  EXPECT_THAT(refusal_of(unsealed), HasSubstr("line 1: wrong checksum"));
+  auto without_checksums = sound;
+  for (std::string& line : without_checksums) line = without_sum(line);
+  EXPECT_THAT(refusal_of(without_checksums), HasSubstr("line 1: wrong checksum"));
 }
 
-TEST_F(ExportTest, WhoeverSaysThatAFileWasEditedGetsItAsItIs) {
+TEST_F(ExportTest, AFileDeclaredAsEditedSkipsOnlyTheChecksums) {
   {
     DiskStore store(path("a"));
     store.write("k", "p", "before");
@@ -261,22 +261,22 @@ TEST_F(ExportTest, WhoeverSaysThatAFileWasEditedGetsItAsItIs) {
   edited.erase(edited.begin() + 2);
   write_lines("y", edited);
   EXPECT_NE(refusal("y"), "");
-  EXPECT_TRUE(node::check_export(open("y"), "test", node::Edited::kTake));
-  const auto done = node::import_into_store(open("y"), node::Taken::kAll, {path("b"), "a", "test"},
-                                            tests::ignore_progress);
+  EXPECT_TRUE(node::check_export(open("y"), "test", node::EditedFiles::kAccept));
+  const auto done = node::import_into_store(open("y"), node::ImportScope::kAll,
+                                            {path("b"), "a", "test"}, tests::ignore_progress);
   ASSERT_TRUE(done) << done.error().message;
   DiskStore store(path("b"), 9);
   EXPECT_EQ(store.read("k", "p"), "behind");
   // Still not what no peer could have sent, and not without an end.
   edited.back() = "{}";
   write_lines("y", edited);
-  EXPECT_FALSE(node::check_export(open("y"), "test", node::Edited::kTake));
+  EXPECT_FALSE(node::check_export(open("y"), "test", node::EditedFiles::kAccept));
   edited.pop_back();
   write_lines("y", edited);
-  EXPECT_FALSE(node::check_export(open("y"), "test", node::Edited::kTake));
+  EXPECT_FALSE(node::check_export(open("y"), "test", node::EditedFiles::kAccept));
 }
 
-TEST_F(ExportTest, APeerThatNeverRanGetsAStoreWhereTheConfigurationSaysWhose) {
+TEST_F(ExportTest, ImportCreatesTheStoreOfAConfiguredPeerThatNeverRan) {
   crdt::StoreDigest digest;
   {
     DiskStore store(path("a"));
@@ -284,8 +284,8 @@ TEST_F(ExportTest, APeerThatNeverRanGetsAStoreWhereTheConfigurationSaysWhose) {
     digest = store.repository().digest();
   }
   export_to("a", "x");
-  const auto nobody = node::import_into_store(open("x"), node::Taken::kAll, {path("b"), "", ""},
-                                              tests::ignore_progress);
+  const auto nobody = node::import_into_store(open("x"), node::ImportScope::kAll,
+                                              {path("b"), "", ""}, tests::ignore_progress);
   EXPECT_THAT(nobody.error().message, HasSubstr("use --config"));
   EXPECT_FALSE(fs::exists(path("b")));
   EXPECT_EQ(import_from("x", "b").changed, 2U);
@@ -294,7 +294,7 @@ TEST_F(ExportTest, APeerThatNeverRanGetsAStoreWhereTheConfigurationSaysWhose) {
 }
 
 // Its roster and its admins' tokens would rule this cluster.
-TEST_F(ExportTest, TheMembersOfAnotherClusterOfTheSameNameAreNotTaken) {
+TEST_F(ExportTest, DoesNotImportTheRosterOfAnotherClusterWithTheSameName) {
   crdt::Rng rng(node::seed_from_system());
   const gossip::SigningSeed elsewhere = gossip::draw_signing_seed(rng);
   const gossip::Permit permit = gossip::make_permit("test", elsewhere, {}, {}, 'b', {});
@@ -306,9 +306,9 @@ TEST_F(ExportTest, TheMembersOfAnotherClusterOfTheSameNameAreNotTaken) {
     store.commit();
   }
   export_to("a", "x");
-  const auto refused = [&](const node::StorePlace& place) {
+  const auto refused = [&](const node::StoreLocation& place) {
     const auto done =
-        node::import_into_store(open("x"), node::Taken::kAll, place, tests::ignore_progress);
+        node::import_into_store(open("x"), node::ImportScope::kAll, place, tests::ignore_progress);
     return done ? "" : done.error().message;
   };
   EXPECT_THAT(refused({path("b"), "a", "test"}),
@@ -339,7 +339,7 @@ TEST_F(ExportTest, NeitherReplacesAFileNorFollowsALink) {
   EXPECT_EQ(fs::status(path("x")).permissions(), fs::perms::owner_read | fs::perms::owner_write);
 }
 
-TEST_F(ExportTest, LinesThatNoPeerCouldHaveSentAreRefused) {
+TEST_F(ExportTest, RefusesLinesThatViolateTheProtocol) {
   const auto fault = [](const std::string& line) {
     const auto parsed = node::parse_export(std::string_view(line));
     return parsed ? std::string() : parsed.error().message;
@@ -364,7 +364,7 @@ TEST_F(ExportTest, LinesThatNoPeerCouldHaveSentAreRefused) {
   EXPECT_THAT(fault(std::string(100'000, '[')), HasSubstr("not valid JSON"));
 }
 
-RC_GTEST_PROP(ExportLine, AnyTextIsALineOrASentence, (const std::string& text)) {
+RC_GTEST_PROP(ExportLine, AnyTextParsesOrGivesAnError, (const std::string& text)) {
   const auto parsed = node::parse_export(std::string_view(text));
   RC_ASSERT(parsed.has_value() || !parsed.error().message.empty());
 }

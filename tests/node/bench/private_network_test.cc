@@ -12,7 +12,7 @@ constexpr const char* kText =
     "  eth0: 1 2 0 0 0 0 0 0 3 4 0 0 0 0 0 0\n"
     "    lo: 1000 10 0 0 0 0 0 0 2000 20 0 0 0 0 0 0\n";
 
-TEST(PrivateNetwork, WhatLeftThroughTheLoopbackIsReadFromTheKernelsTable) {
+TEST(PrivateNetwork, ReadsLoopbackTrafficFromTheKernelsTable) {
   const auto count = loopback_count_in(kText);
   ASSERT_TRUE(count);
   EXPECT_EQ(count->bytes, 2'000U);

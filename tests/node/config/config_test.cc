@@ -23,7 +23,7 @@ using tests::ConfigTest;
 using tests::key_number;
 using tests::public_hex;
 
-TEST_F(ConfigTest, FillsInWhatIsNotSaidAndFindsFilesBesideItself) {
+TEST_F(ConfigTest, AppliesDefaultsAndResolvesPathsRelativeToTheFile) {
   const auto config = load();
   ASSERT_TRUE(config) << config.error().message;
   EXPECT_EQ(config->replica.name, "a");
@@ -40,7 +40,7 @@ TEST_F(ConfigTest, FillsInWhatIsNotSaidAndFindsFilesBesideItself) {
   EXPECT_THAT(config->warnings, IsEmpty());
 }
 
-TEST_F(ConfigTest, TakesEverySetting) {
+TEST_F(ConfigTest, ReadsEverySetting) {
   config_json["reply_hold_ms"] = 0;
   config_json["drain_ms"] = 700;
   config_json["retention_days"] = 30;
@@ -65,7 +65,7 @@ TEST_F(ConfigTest, TakesEverySetting) {
   EXPECT_EQ(config->disk_reserve_bytes, 0U);
 }
 
-TEST_F(ConfigTest, RefusesARetentionThatForgetsWhatSomebodyMayStillAskFor) {
+TEST_F(ConfigTest, RefusesARetentionBelowTheMinimum) {
   for (const int days : {0, 1}) {
     EXPECT_THAT(refusal_of("/retention_days", days),
                 HasSubstr("retention_days: expected a whole number from 2 to 36500; " +
@@ -76,7 +76,7 @@ TEST_F(ConfigTest, RefusesARetentionThatForgetsWhatSomebodyMayStillAskFor) {
               HasSubstr("expected a whole number from 2 to 36500"));
 }
 
-TEST_F(ConfigTest, RefusesUnknownKeysAndGuessesWhatWasMeant) {
+TEST_F(ConfigTest, RefusesUnknownKeysAndSuggestsTheNearest) {
   EXPECT_THAT(refusal_of("/slack/lisen", "x"),
               AllOf(HasSubstr("slack.lisen: unknown key"), HasSubstr("did you mean \"listen\"?")));
   EXPECT_THAT(refusal_of("/peers/list/0/publickey", "x"),
@@ -85,14 +85,14 @@ TEST_F(ConfigTest, RefusesUnknownKeysAndGuessesWhatWasMeant) {
               AllOf(HasSubstr("zzz: unknown key"), HasSubstr("the keys are name, letter")));
 }
 
-TEST_F(ConfigTest, NamesASectionThatIsMisspeltNotWhatItSeemsToLack) {
+TEST_F(ConfigTest, ReportsAMisspeltSectionInsteadOfItsMissingKeys) {
   config_json["slak"] = config_json["slack"];
   config_json.erase("slack");
   EXPECT_THAT(refusal(),
               AllOf(HasSubstr("slak: unknown key"), HasSubstr("did you mean \"slack\"?")));
 }
 
-TEST_F(ConfigTest, NamesThePlaceOfAWrongType) {
+TEST_F(ConfigTest, NamesTheKeyOfAWrongType) {
   EXPECT_THAT(refusal_of("/slack/listen", 8080), HasSubstr("slack.listen: expected a string"));
   EXPECT_THAT(refusal_of("/admin", "127.0.0.1:1"), HasSubstr("admin: expected an object"));
   EXPECT_THAT(refusal_of("/peers/list", json::object()), HasSubstr("peers.list: expected a list"));
@@ -115,7 +115,7 @@ TEST_F(ConfigTest, RefusesOnePortForTwoListeners) {
   EXPECT_TRUE(load());
 }
 
-TEST_F(ConfigTest, RefusesWhatWouldNotWork) {
+TEST_F(ConfigTest, RefusesUnusableValues) {
   EXPECT_THAT(refusal_of("/letter", "A"), HasSubstr("letter: expected one letter, a to z"));
   EXPECT_THAT(refusal_of("/letter", "ab"), HasSubstr("letter: expected one letter"));
   EXPECT_THAT(refusal_of("/name", "a b"), HasSubstr("name: expected up to 64 letters"));
@@ -128,7 +128,7 @@ TEST_F(ConfigTest, RefusesWhatWouldNotWork) {
               HasSubstr("peers.list[0].public_key: "));
 }
 
-TEST_F(ConfigTest, RefusesToBeItsOwnPeerAndTwins) {
+TEST_F(ConfigTest, RefusesItselfAndDuplicatesInThePeerList) {
   EXPECT_THAT(refusal_of("/peers/list/0/name", "a"), HasSubstr("this is the peer itself"));
   EXPECT_THAT(refusal_of("/peers/list/0/public_key", public_hex(1)),
               HasSubstr("b has this peer's own key"));
@@ -150,7 +150,7 @@ TEST_F(ConfigTest, RefusesMorePeersThanAClusterMayHave) {
   EXPECT_THAT(refusal(), HasSubstr("peers.list: at most 1024 peers"));
 }
 
-TEST_F(ConfigTest, SaysWhichSecretItCannotRead) {
+TEST_F(ConfigTest, NamesAnUnreadableSecret) {
   EXPECT_THAT(refusal_of("/slack/signing_secret_file", "nowhere"),
               AllOf(HasSubstr("slack.signing_secret_file: cannot read " + path("nowhere")),
                     HasSubstr("Slack shows the secret under \"Basic Information\"")));
@@ -219,21 +219,21 @@ TEST_F(ConfigTest, TakesTheBotTokenFromAFileOrFromTheEnvironment) {
   EXPECT_EQ(from_outside->slack_api.token, "xoxb-2");
 }
 
-TEST_F(ConfigTest, WithoutABotTokenNothingIsCalledAndItSaysWhy) {
+TEST_F(ConfigTest, WithoutABotTokenDisablesSlackCallsAndExplainsWhy) {
   const auto unasked = load();
   ASSERT_TRUE(unasked);
   EXPECT_FALSE(unasked->replica.slack_calls);
-  EXPECT_EQ(unasked->slack_api.lacks, "");
+  EXPECT_EQ(unasked->slack_api.missing_token_reason, "");
   config_json["slack"]["bot_token_file"] = "token";
   const auto missing = load();
   ASSERT_TRUE(missing) << missing.error().message;
   EXPECT_FALSE(missing->replica.slack_calls);
-  EXPECT_EQ(missing->slack_api.lacks, path("token") + " is missing");
+  EXPECT_EQ(missing->slack_api.missing_token_reason, path("token") + " is missing");
   write("token", "\n");
-  EXPECT_EQ(load()->slack_api.lacks, path("token") + " is empty");
+  EXPECT_EQ(load()->slack_api.missing_token_reason, path("token") + " is empty");
 }
 
-TEST_F(ConfigTest, RefusesATokenThatFitsNoHeaderAndAnAddressThatWouldShowIt) {
+TEST_F(ConfigTest, RefusesAnInvalidTokenAndAnUnencryptedApiUrl) {
   write("token", "xoxb-1\nX: y");
   EXPECT_THAT(refusal_of("/slack/bot_token_file", "token"),
               AllOf(HasSubstr("slack.bot_token_file"), testing::Not(HasSubstr("xoxb-1\n"))));
@@ -255,7 +255,7 @@ TEST_F(ConfigTest, NeverQuotesASecret) {
   EXPECT_THAT(refusal(), testing::Not(HasSubstr("SECRETSECRET")));
 }
 
-TEST_F(ConfigTest, SaysWhereTheFileIsNotJson) {
+TEST_F(ConfigTest, ReportsThePositionOfInvalidJson) {
   const std::string file = path("config.json");
   const auto refusal_of_text = [&](const std::string& text) {
     write("config.json", text);
@@ -280,19 +280,19 @@ TEST_F(ConfigTest, SaysWhereTheFileIsNotJson) {
 TEST_F(ConfigTest, FindsTheStoreWithoutTheSecrets) {
   config_json["identity_file"] = "nowhere";
   write("config.json", config_json.dump());
-  const auto found = node::store_place_in(path("config.json"));
+  const auto found = node::read_store_location(path("config.json"));
   ASSERT_TRUE(found) << found.error().message;
   EXPECT_EQ(found->data_dir, path("store"));
 }
 
-TEST_F(ConfigTest, OperatorsAreServedOnThisMachineAloneUnlessTheFileSaysOtherwise) {
+TEST_F(ConfigTest, TheAdminListenerDefaultsToLoopback) {
   config_json.erase("admin");
   const auto config = load();
   ASSERT_TRUE(config) << config.error().message;
   EXPECT_EQ(config->admin_listen, "127.0.0.1:8081");
 }
 
-TEST(NearestOf, TakesTheFewestEditsAndNothingTooFarAway) {
+TEST(NearestOf, PicksTheSmallestEditDistanceWithinALimit) {
   EXPECT_EQ(slack::nearest_of("lisen", {"level", "listen", "file"}), "listen");
   EXPECT_EQ(slack::nearest_of("Listen", {"listen"}), "listen");
   EXPECT_EQ(slack::nearest_of("zzz", {"listen", "file"}), "");

@@ -114,7 +114,7 @@ TEST_F(ConfigKeys, NamesTheKeysThatNeedARestartAndAdoptsTheOthers) {
   const node::ConfigUpdate result = update(R"({"letter": "z", "drain_ms": 1})");
   EXPECT_THAT(result.adopted, testing::ElementsAre("drain_ms"));
   EXPECT_THAT(result.restart_needed, testing::ElementsAre("letter", "identity_file", "peers.list"));
-  EXPECT_EQ(result.config.replica.letter, 'a');
+  EXPECT_EQ(result.config.replica.suffix, 'a');
 }
 
 TEST_F(ConfigKeys, ADefaultThatIsWrittenOutOrPaddingAroundASecretIsNoChange) {

@@ -46,7 +46,7 @@ TEST_F(LocalAccess, TheFirstStartMakesTwoTokensThatOnlyTheirOwnerCanRead) {
   EXPECT_THAT(warnings, IsEmpty());
 }
 
-TEST_F(LocalAccess, LaterStartsKeepThemAndADeletedOneIsDrawnAnew) {
+TEST_F(LocalAccess, LaterStartsKeepTheTokensAndRegenerateADeletedOne) {
   const auto first = open();
   EXPECT_EQ(open(), first);
   std::filesystem::remove(node::reader_token_file(dir));
@@ -55,21 +55,21 @@ TEST_F(LocalAccess, LaterStartsKeepThemAndADeletedOneIsDrawnAnew) {
   EXPECT_NE(third[1], first[1]);
 }
 
-TEST_F(LocalAccess, ATokenThatEverybodyCanReadIsWarnedOf) {
+TEST_F(LocalAccess, WarnsOfAWorldReadableToken) {
   open();
   ::chmod(node::operator_token_file(dir).c_str(), 0644);
   open();
   EXPECT_THAT(warnings, ElementsAre(HasSubstr("chmod 600")));
 }
 
-TEST_F(LocalAccess, AnEmptyTokenFileIsAnErrorThatSaysWhatToDo) {
+TEST_F(LocalAccess, AnEmptyTokenFileIsAnErrorWithAdvice) {
   std::ofstream(node::operator_token_file(dir)) << "\n";
   const auto tokens = node::open_local_tokens(dir, rng, warnings);
   ASSERT_FALSE(tokens);
   EXPECT_THAT(tokens.error().message, HasSubstr("delete it"));
 }
 
-TEST_F(LocalAccess, TheAddressIsPublishedAsWhoeverIsOnThisMachineReachesIt) {
+TEST_F(LocalAccess, PublishesAnAddressThatLocalClientsCanReach) {
   const auto published = [this](const std::string& address) {
     EXPECT_TRUE(node::publish_admin_address(dir, address));
     const auto read = node::read_admin_address(dir);
@@ -80,7 +80,7 @@ TEST_F(LocalAccess, TheAddressIsPublishedAsWhoeverIsOnThisMachineReachesIt) {
   EXPECT_EQ(published("[::]:9"), "[::1]:9");
 }
 
-TEST_F(LocalAccess, AFolderThatNoPeerHasServedSaysSo) {
+TEST_F(LocalAccess, ReportsAFolderThatWasNeverServed) {
   const auto address = node::read_admin_address(dir);
   ASSERT_FALSE(address);
   EXPECT_THAT(address.error().message, HasSubstr("muster serve"));

@@ -21,13 +21,13 @@ std::string fault_of(const std::string& text) {
   return read ? "" : read.error().message;
 }
 
-TEST(MembershipFile, ComesBackFromItsText) {
+TEST(MembershipFile, RoundTripsThroughText) {
   const auto read = node::read_membership(membership_text(membership()), kCluster);
   ASSERT_TRUE(read.has_value()) << read.error().message;
   EXPECT_EQ(*read, membership());
 }
 
-TEST(MembershipFile, SaysWhichLineIsWrong) {
+TEST(MembershipFile, NamesTheInvalidLine) {
   const std::string good = membership_text(membership());
   EXPECT_THAT(fault_of("# nothing\n\n"), HasSubstr("lists no operator"));
   EXPECT_THAT(fault_of("operator 12\n"), HasSubstr("line 1: a key must be 64"));

@@ -35,7 +35,7 @@ TEST_F(ConfigSections, OAuthNeedsNeitherABotTokenNorARoster) {
   EXPECT_THAT(app.workspaces, ElementsAre("*", "E1", "T01AB"));
   EXPECT_TRUE(config.replica.slack_calls);
   EXPECT_TRUE(config.replica.gossip.cluster_secret);
-  EXPECT_EQ(config.slack_api.lacks, "");
+  EXPECT_EQ(config.slack_api.missing_token_reason, "");
   EXPECT_FALSE(config.admits_no_workspace());
 }
 

@@ -10,7 +10,7 @@ namespace {
 using node::AdminRole;
 using node::find_token;
 
-TEST(AdminToken, ADrawnTokenOpensWhatItsHashWasGiven) {
+TEST(AdminToken, AGeneratedTokenHasTheRoleOfItsHash) {
   crdt::Rng rng(crdt::Rng::Seed{1});
   const std::string token = node::draw_token(rng, "grafana");
   EXPECT_THAT(token, testing::MatchesRegex("grafana\\.[0-9a-f]{64}"));
@@ -28,7 +28,7 @@ TEST(AdminToken, TheSchemeIsReadInAnyCase) {
   EXPECT_NE(find_token("BEARER operator.0123", known), nullptr);
 }
 
-TEST(AdminToken, WhatIsNoKnownTokenOpensNothing) {
+TEST(AdminToken, AnUnknownTokenHasNoRole) {
   const auto known = tests::admin_tokens();
   for (const char* header : {"", "Bearer", "Bearer ", "operator.0123", "Basic operator.0123",
                              "Bearer operator.012", "Bearer operator.01234", "Bearer reader.0123",

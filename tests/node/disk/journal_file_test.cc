@@ -30,12 +30,12 @@ class JournalFileTest : public testing::Test {
   JournalFile opened_file{folder.path()};
 };
 
-TEST_F(JournalFileTest, HoldsWhatWasWrittenForWhoeverOpensItNext) {
+TEST_F(JournalFileTest, KeepsWrittenPagesAcrossAReopen) {
   const auto identity = opened_file.make();
   ASSERT_TRUE(identity) << identity.error().message;
   ASSERT_TRUE(opened_file.write(3, Bytes(2 * kPage, 'x')));
   ASSERT_TRUE(opened_file.sync());
-  for (const auto access : {JournalFile::Access::kOwner, JournalFile::Access::kBystander}) {
+  for (const auto access : {JournalFile::Access::kOwner, JournalFile::Access::kConcurrentReader}) {
     JournalFile again(folder.path(), access);
     ASSERT_TRUE(again.open(*identity));
     const auto read = again.read(2, 4);
@@ -44,7 +44,7 @@ TEST_F(JournalFileTest, HoldsWhatWasWrittenForWhoeverOpensItNext) {
   }
 }
 
-TEST_F(JournalFileTest, AllOfItIsAllocatedWhenItIsMade) {
+TEST_F(JournalFileTest, IsFullyAllocatedAtCreation) {
   const auto identity = opened_file.make();
   ASSERT_TRUE(identity);
   EXPECT_EQ(std::filesystem::file_size(path_of(*identity)), JournalFile::kPages * kPage);
@@ -59,7 +59,7 @@ std::size_t first_allocated(const std::string& path, std::size_t from) {
 }
 
 // A page that is only allocated costs its sync a commit of the file system's own journal.
-TEST_F(JournalFileTest, AlsoAfterARestartPagesAreFilledAheadOfWhatIsWritten) {
+TEST_F(JournalFileTest, FillsPagesAheadOfWritesEvenAfterARestart) {
   const auto identity = opened_file.make();
   ASSERT_TRUE(identity);
   ASSERT_TRUE(opened_file.write(1, Bytes(kPage, 'x')));
@@ -78,30 +78,30 @@ TEST_F(JournalFileTest, AlsoAfterARestartPagesAreFilledAheadOfWhatIsWritten) {
 TEST_F(JournalFileTest, PagesAreFilledBetweenCommitsBeforeOneNeedsThem) {
   const auto identity = opened_file.make();
   ASSERT_TRUE(identity);
-  opened_file.fill_ahead();
+  opened_file.zero_ahead();
   const std::size_t filled = first_allocated(path_of(*identity), 0);
   if (filled == JournalFile::kPages) GTEST_SKIP() << "this file system tells no holes";
   for (std::size_t slot = 0; slot < 10 * filled; ++slot) {
     ASSERT_TRUE(opened_file.write(slot, Bytes(kPage, 'x')));
     ASSERT_TRUE(opened_file.sync());
     ASSERT_GT(first_allocated(path_of(*identity), 0), slot + 1) << "the next commit would wait";
-    opened_file.fill_ahead();
+    opened_file.zero_ahead();
   }
   EXPECT_LT(first_allocated(path_of(*identity), 0), 16 * filled) << "more than is needed soon";
   EXPECT_EQ(*opened_file.read(10 * filled - 1, 2), Bytes(kPage, 'x') + Bytes(kPage, '\0'));
 }
 
-TEST_F(JournalFileTest, ASmallOneOfBeforeIsUsedOnInItsOwnSize) {
+TEST_F(JournalFileTest, AnExistingSmallerFileKeepsItsSize) {
   const auto identity = opened_file.make();
   ASSERT_TRUE(identity);
-  std::filesystem::resize_file(path_of(*identity), JournalFile::kSmallPages * kPage);
+  std::filesystem::resize_file(path_of(*identity), JournalFile::kLegacyPages * kPage);
   ASSERT_TRUE(opened_file.open(*identity));
-  EXPECT_EQ(opened_file.pages(), JournalFile::kSmallPages);
+  EXPECT_EQ(opened_file.pages(), JournalFile::kLegacyPages);
   ASSERT_TRUE(opened_file.make());
   EXPECT_EQ(opened_file.pages(), JournalFile::kPages);
 }
 
-TEST_F(JournalFileTest, ANewOneLeavesThoseBeforeUntilTheyAreRemoved) {
+TEST_F(JournalFileTest, ANewFileKeepsOlderOnesUntilTheyAreRemoved) {
   const auto first = opened_file.make();
   ASSERT_TRUE(first);
   ASSERT_TRUE(opened_file.write(0, Bytes(kPage, 'x')));
@@ -130,7 +130,7 @@ TEST_F(JournalFileTest, AFileThatTheStoreNeverAdoptedIsReused) {
   EXPECT_NE(opened_file.make().value(), abandoned);
 }
 
-TEST_F(JournalFileTest, OneThatIsMissingOrCutIsAnErrorThatNamesIt) {
+TEST_F(JournalFileTest, AMissingOrTruncatedFileIsNamedInTheError) {
   const auto identity = opened_file.make();
   ASSERT_TRUE(identity);
   std::filesystem::resize_file(path_of(*identity), kPage);
@@ -143,7 +143,7 @@ TEST_F(JournalFileTest, OneThatIsMissingOrCutIsAnErrorThatNamesIt) {
   EXPECT_THAT(missing.error().message, HasSubstr("No such file"));
 }
 
-TEST_F(JournalFileTest, WhereNoFileCanBeMadeTheErrorSaysWhy) {
+TEST_F(JournalFileTest, ReportsWhyAFileCannotBeCreated) {
   JournalFile nowhere(folder.path() / "not there");
   const auto made = nowhere.make();
   ASSERT_FALSE(made);

@@ -17,7 +17,7 @@
 #include "node/disk/journal_file.h"
 #include "node/disk/lmdb_store.h"
 #include "node/engine/write_behind.h"
-#include "simulation/disk/store_front.h"
+#include "simulation/disk/forwarding_store.h"
 #include "tests/node/engine/write_behind_front.h"
 #include "tests/support/process.h"
 
@@ -69,13 +69,13 @@ class WatchedJournal final : public node::JournalStorage {
 };
 
 // Calls a hook before each commit, when a new journal file may already have taken disk space.
-class HookedStore final : public simulation::StoreFront {
+class HookedStore final : public simulation::ForwardingStore {
  public:
-  using StoreFront::StoreFront;
+  using ForwardingStore::ForwardingStore;
 
   boost::system::result<void, node::CommitError> commit() override {
     if (before_commit) before_commit();
-    return StoreFront::commit();
+    return ForwardingStore::commit();
   }
 
   std::function<void()> before_commit;
@@ -122,7 +122,8 @@ class JournalRepair : public testing::Test {
   [[nodiscard]] std::vector<std::filesystem::path> journal_files() const {
     std::vector<std::filesystem::path> files;
     for (const auto& entry : std::filesystem::directory_iterator(folder.path())) {
-      if (node::JournalFile::is_called(entry.path().filename())) files.push_back(entry.path());
+      if (node::JournalFile::is_journal_name(entry.path().filename()))
+        files.push_back(entry.path());
     }
     return files;
   }

@@ -67,7 +67,7 @@ class LmdbStoreTest : public testing::Test {
   }
 
   // As if a program whose stores have another format had written the file.
-  void mark(const std::string& format) const {
+  void set_format(const std::string& format) const {
     std::ifstream file(data(), std::ios::binary);
     const std::string bytes(std::istreambuf_iterator<char>(file), {});
     std::size_t at = bytes.find(node::kStoreFormat);
@@ -79,7 +79,7 @@ class LmdbStoreTest : public testing::Test {
 
   // Points every descriptor of the data file at another file: what is written now fails as it does
   // there.
-  void sabotage(const char* with, int flags) const {
+  void redirect_data_file(const char* with, int flags) const {
     const int other = ::open(with, flags | O_CLOEXEC);
     ASSERT_GE(other, 0);
     std::vector<int> found;
@@ -98,7 +98,7 @@ class LmdbStoreTest : public testing::Test {
   LmdbStore::Options options;
 };
 
-TEST_F(LmdbStoreTest, HoldsWhatWasCommittedWhenItIsOpenedAgain) {
+TEST_F(LmdbStoreTest, KeepsCommitsAcrossAReopen) {
   {
     const auto store = open();
     store->begin().put("k", "v");
@@ -111,7 +111,7 @@ TEST_F(LmdbStoreTest, HoldsWhatWasCommittedWhenItIsOpenedAgain) {
   EXPECT_EQ(txn.get("lost"), std::nullopt);
 }
 
-TEST_F(LmdbStoreTest, HoldsWhatWasCommittedWhenTheProcessIsKilled) {
+TEST_F(LmdbStoreTest, KeepsCommitsWhenTheProcessIsKilled) {
   const pid_t child = ::fork();
   if (child == 0) {
     auto store = LmdbStore::open(options);
@@ -127,7 +127,7 @@ TEST_F(LmdbStoreTest, HoldsWhatWasCommittedWhenTheProcessIsKilled) {
   EXPECT_EQ(open()->begin().get("k"), "v");
 }
 
-TEST_F(LmdbStoreTest, KeepsItsFilesToItsUser) {
+TEST_F(LmdbStoreTest, OnlyTheOwnerCanAccessItsFiles) {
   fill();
   struct stat info {};
   ASSERT_EQ(::stat(options.dir.c_str(), &info), 0);
@@ -138,7 +138,7 @@ TEST_F(LmdbStoreTest, KeepsItsFilesToItsUser) {
   }
 }
 
-TEST_F(LmdbStoreTest, RefusesToOpenTwiceAndSaysWhoHasIt) {
+TEST_F(LmdbStoreTest, RefusesASecondOpenAndNamesTheProcessWithTheLock) {
   const auto store = open();
   EXPECT_THAT(refusal(), AllOf(HasSubstr("already open in process " + std::to_string(::getpid())),
                                HasSubstr("stop that process")));
@@ -153,15 +153,15 @@ TEST_F(LmdbStoreTest, RefusesAStoreOfAnotherNodeOrCluster) {
 
 TEST_F(LmdbStoreTest, RefusesAnotherFormat) {
   fill();
-  mark("muster store 9");
+  set_format("muster store 9");
   EXPECT_THAT(refusal(), AllOf(HasSubstr("muster store 9"), HasSubstr("muster store 6")));
 }
 
 // Who goes back to the program before this one is told so, instead of misreading what is new.
-TEST_F(LmdbStoreTest, TakesAStoreOfAFormatBeforeAndMarksItAsItsOwn) {
+TEST_F(LmdbStoreTest, OpensAnOlderFormatAndUpdatesTheFormatMarker) {
   fill();
-  for (const crdt::BytesView before : node::kStoreFormatsBefore) {
-    mark(std::string(before));
+  for (const crdt::BytesView before : node::kOlderStoreFormats) {
+    set_format(std::string(before));
     EXPECT_EQ(open()->begin().get("key 1"), Bytes(200, 'v'));
     const auto snapshot = node::LmdbSnapshot::open(options.dir);
     ASSERT_TRUE(snapshot) << snapshot.error().message;
@@ -186,20 +186,20 @@ TEST_F(LmdbStoreTest, RefusesTheEnvironmentOfAnotherProgram) {
   EXPECT_THAT(refusal(), AllOf(HasSubstr("another program"), HasSubstr("set data_dir")));
 }
 
-TEST_F(LmdbStoreTest, RefusesAFileThatIsNoStore) {
+TEST_F(LmdbStoreTest, RefusesAFileThatIsNotAStore) {
   fs::create_directories(options.dir);
   std::ofstream(data()) << std::string(20'000, 'x');
   EXPECT_THAT(refusal(), AllOf(HasSubstr("not an LMDB file"), HasSubstr("restore a backup")));
 }
 
-TEST_F(LmdbStoreTest, RefusesAFileThatWasCutShort) {
+TEST_F(LmdbStoreTest, RefusesATruncatedFile) {
   fill();
   fs::resize_file(data(), fs::file_size(data()) / 2);
   EXPECT_THAT(refusal(), HasSubstr("truncated"));
 }
 
 // LMDB itself would end with a signal on most of these.
-TEST_F(LmdbStoreTest, NoDamagedPageEndsTheProcess) {
+TEST_F(LmdbStoreTest, NoCorruptPageCrashesTheProcess) {
   fill();
   const fs::path sound = folder.path() / "sound";
   fs::copy_file(data(), sound);
@@ -209,7 +209,7 @@ TEST_F(LmdbStoreTest, NoDamagedPageEndsTheProcess) {
     for (const std::uint64_t offset : {0, 10, 12, 16, 2000}) {
       fs::copy_file(sound, data(), fs::copy_options::overwrite_existing);
       overwrite(page * 4096 + offset, "\xde\xad\xbe\xef\xde\xad\xbe\xef");
-      if (node::find_lmdb_flaw(data()).value()) {
+      if (node::find_lmdb_corruption(data()).value()) {
         ++refused;
         continue;
       }
@@ -227,9 +227,9 @@ TEST_F(LmdbStoreTest, NoDamagedPageEndsTheProcess) {
   EXPECT_GT(refused, 100);
 }
 
-TEST_F(LmdbStoreTest, ADamagedStoreIsPutAsideWherePeersCanFillANewOne) {
-  std::vector<std::string> told;
-  options.on_put_aside = [&](const std::string& text) { told.push_back(text); };
+TEST_F(LmdbStoreTest, ACorruptStoreIsSetAsideIfPeersCanRefillANewOne) {
+  std::vector<std::string> notices;
+  options.on_quarantine = [&](const std::string& text) { notices.push_back(text); };
   for (const std::string name : {"data.mdb.damaged-1", "data.mdb.damaged-2"}) {
     fill();
     const std::string journal = "journal-00000000000000ff";
@@ -245,19 +245,19 @@ TEST_F(LmdbStoreTest, ADamagedStoreIsPutAsideWherePeersCanFillANewOne) {
     });
     EXPECT_THAT(rows, testing::ElementsAre(crdt::keyspace::catching_up()));
     EXPECT_EQ(fs::file_size(options.dir + "/" + name), size / 2);
-    EXPECT_THAT(told.back(), AllOf(HasSubstr("truncated"), HasSubstr(name)));
+    EXPECT_THAT(notices.back(), AllOf(HasSubstr("truncated"), HasSubstr(name)));
     // What waited in its journal belongs to it, and is named with it.
     EXPECT_FALSE(fs::exists(options.dir + "/" + journal));
     const std::string file = (name + ".").append(journal);
     EXPECT_TRUE(fs::exists(fs::path(options.dir) / file));
-    EXPECT_THAT(told.back(), HasSubstr(file));
+    EXPECT_THAT(notices.back(), HasSubstr(file));
   }
-  EXPECT_EQ(told.size(), 2u);
+  EXPECT_EQ(notices.size(), 2u);
 }
 
 // Stops the making of a store after its first page, as a power cut or a full disk can. LMDB alone
 // would leave a file whose second page is missing.
-TEST_F(LmdbStoreTest, AStoreWhoseMakingWasCutOffIsMadeAnew) {
+TEST_F(LmdbStoreTest, RecreatesAStoreWhoseCreationWasInterrupted) {
   fs::create_directories(options.dir);
   std::ofstream(options.dir + "/lock.mdb") << std::string(10'000, '\0');  // LMDB's is as long.
   const pid_t child = ::fork();
@@ -275,7 +275,7 @@ TEST_F(LmdbStoreTest, AStoreWhoseMakingWasCutOffIsMadeAnew) {
   open();
 }
 
-TEST_F(LmdbStoreTest, WhatAProcessLeftThatWasKilledWhileItMadeTheStoreIsInNobodysWay) {
+TEST_F(LmdbStoreTest, LeftoversOfAKilledCreationDoNotBlockTheNext) {
   fs::create_directories(options.dir);
   std::ofstream(data() + ".new") << std::string(5'000, 'x');
   open();
@@ -290,7 +290,7 @@ TEST_F(LmdbStoreTest, RefusesAnEmptyFile) {
   EXPECT_EQ(fs::file_size(data()), 0U);
 }
 
-TEST_F(LmdbStoreTest, RefusesAnEnvironmentThatHoldsNothing) {
+TEST_F(LmdbStoreTest, RefusesAnEmptyEnvironment) {
   fs::create_directories(options.dir);
   MDB_env* env = nullptr;
   ASSERT_EQ(mdb_env_create(&env), 0);
@@ -299,9 +299,9 @@ TEST_F(LmdbStoreTest, RefusesAnEnvironmentThatHoldsNothing) {
   EXPECT_THAT(refusal(), HasSubstr("another program"));
 }
 
-TEST_F(LmdbStoreTest, WhereItsFileWasTakenAwayAFailedCommitDoesNotBeginAnEmptyOne) {
+TEST_F(LmdbStoreTest, AFailedCommitDoesNotRecreateADeletedDataFile) {
   const auto store = open();
-  sabotage("/dev/null", O_RDONLY);
+  redirect_data_file("/dev/null", O_RDONLY);
   fs::remove(data());
   store->begin().put("k", Bytes(10'000, 'v'));
   EXPECT_FALSE(store->commit());
@@ -309,13 +309,13 @@ TEST_F(LmdbStoreTest, WhereItsFileWasTakenAwayAFailedCommitDoesNotBeginAnEmptyOn
   EXPECT_FALSE(fs::exists(data()));
 }
 
-TEST_F(LmdbStoreTest, SaysWhatToDoAboutAPlaceItCannotWrite) {
+TEST_F(LmdbStoreTest, AnUnwritableFolderIsAnErrorWithAdvice) {
   std::ofstream(folder.path() / "file") << "x";
   options.dir = (folder.path() / "file" / "store").string();
   EXPECT_THAT(refusal(), AllOf(HasSubstr(options.dir), HasSubstr("set data_dir")));
 }
 
-TEST_F(LmdbStoreTest, RefusesACommitThatWouldEatTheReserve) {
+TEST_F(LmdbStoreTest, RefusesACommitThatWouldUseTheDiskReserve) {
   const auto store = open();
   EXPECT_GT(store->size().free_bytes, 0U);
   store->begin().put("k", "v");
@@ -331,11 +331,11 @@ TEST_F(LmdbStoreTest, RefusesACommitThatWouldEatTheReserve) {
   EXPECT_TRUE(reserved->commit());  // It wrote nothing.
 }
 
-TEST_F(LmdbStoreTest, AFullDiskRefusesTheCommitAndTheStoreGoesOn) {
+TEST_F(LmdbStoreTest, AFullDiskRefusesTheCommitAndTheStoreStaysUsable) {
   const auto store = open();
   store->begin().put("old", "v");
   ASSERT_TRUE(store->commit());
-  sabotage("/dev/full", O_RDWR);
+  redirect_data_file("/dev/full", O_RDWR);
   store->begin().put("new", Bytes(10'000, 'v'));
   const auto result = store->commit();
   ASSERT_FALSE(result);
@@ -351,7 +351,7 @@ TEST_F(LmdbStoreTest, AnIoErrorRefusesTheCommitAndTheStoreIsOpenedAgain) {
   const auto store = open();
   store->begin().put("old", "v");
   ASSERT_TRUE(store->commit());
-  sabotage("/dev/null", O_RDONLY);  // Writing fails with EBADF.
+  redirect_data_file("/dev/null", O_RDONLY);  // Writing fails with EBADF.
   store->begin().put("new", Bytes(10'000, 'v'));
   const auto result = store->commit();
   ASSERT_FALSE(result);
@@ -363,7 +363,7 @@ TEST_F(LmdbStoreTest, AnIoErrorRefusesTheCommitAndTheStoreIsOpenedAgain) {
   EXPECT_TRUE(store->commit());
 }
 
-TEST_F(LmdbStoreTest, AFullMapRefusesOneCommitAndIsThenLarger) {
+TEST_F(LmdbStoreTest, AFullMapRefusesOneCommitAndThenGrows) {
   options.map_bytes = 1 << 20;
   const auto store = open();
   crdt::Transaction& txn = store->begin();
@@ -377,9 +377,9 @@ TEST_F(LmdbStoreTest, AFullMapRefusesOneCommitAndIsThenLarger) {
   EXPECT_TRUE(store->commit());
 }
 
-TEST_F(LmdbStoreTest, ThrowsWhereItCannotBeOpenedAgain) {
+TEST_F(LmdbStoreTest, ThrowsIfItCannotReopen) {
   const auto store = open();
-  sabotage("/dev/null", O_RDONLY);
+  redirect_data_file("/dev/null", O_RDONLY);
   fs::remove(data());
   fs::create_directory(data());  // Nothing can be opened there any more.
   store->begin().put("k", Bytes(10'000, 'v'));

@@ -36,7 +36,7 @@ class DiskStore {
     CHECK(store_->open());
     begin();
     CHECK(repository_.open());
-    repository_.begin_run(self_);
+    repository_.begin_epoch(self_);
     commit();
   }
 
@@ -56,7 +56,7 @@ class DiskStore {
     CHECK(document);
     ++events_;
     crdt::Edit edit(**document, self_, {{0, events_}, "U1"}, {static_cast<std::int64_t>(events_)},
-                    repository_.previous_context(key));
+                    repository_.previous_version(key));
     edit.write(path, value);
     const std::string record = "t" + key + std::to_string(self_.value) + std::to_string(events_);
     const crdt::Change change{{{key, edit.finish()}}, {{record, value}}};
@@ -77,7 +77,7 @@ class DiskStore {
   Rows rows() {
     Rows rows;
     store_->begin().scan("\1", {}, [&](crdt::BytesView key, crdt::BytesView value) {
-      if (crdt::keyspace::travels(key)) rows.emplace(key, value);
+      if (crdt::keyspace::is_backed_up(key)) rows.emplace(key, value);
       return true;
     });
     store_->abort();

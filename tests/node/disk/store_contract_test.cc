@@ -48,7 +48,7 @@ class StoreContract : public testing::TestWithParam<StoreKind> {
     if (kind == StoreKind::kLmdb) return;
     behind = std::move(subject);
     WriteBehind::Limits limits;
-    if (kind == StoreKind::kEager) limits.waiting_bytes = 0;
+    if (kind == StoreKind::kEager) limits.memtable_bytes = 0;
     journal = std::make_unique<JournalFile>(scratch.path() / "store");
     auto front = std::make_unique<WriteBehind>(*behind, *journal, limits);
     EXPECT_TRUE(front->open());
@@ -92,7 +92,7 @@ TEST_P(StoreContract, ShowsAWriteInItsOwnTransactionAndAfterTheCommit) {
   subject->abort();
 }
 
-TEST_P(StoreContract, AnAbortTakesBackPutsAndErases) {
+TEST_P(StoreContract, AnAbortUndoesPutsAndErases) {
   put_all({"a", "b"});
   crdt::Transaction& txn = subject->begin();
   txn.put("a", "other");
@@ -104,7 +104,7 @@ TEST_P(StoreContract, AnAbortTakesBackPutsAndErases) {
   EXPECT_THAT(keys_in("a", ""), ElementsAre("a", "b"));
 }
 
-TEST_P(StoreContract, ScansHalfOpenRangesInOrderUntilTold) {
+TEST_P(StoreContract, ScansHalfOpenRangesInOrderUntilStopped) {
   put_all({"b", "a", "d", "c", "\xfe\xff"});
   EXPECT_THAT(keys_in("b", "d"), ElementsAre("b", "c"));
   EXPECT_THAT(keys_in("aa", ""), ElementsAre("b", "c", "d", "\xfe\xff"));
@@ -113,7 +113,7 @@ TEST_P(StoreContract, ScansHalfOpenRangesInOrderUntilTold) {
   EXPECT_THAT(keys_in("d", "b"), ElementsAre());
 }
 
-TEST_P(StoreContract, AScanMayReadAndScanInside) {
+TEST_P(StoreContract, AllowsReadsAndScansWithinAScan) {
   put_all({"a", "b", "c"});
   crdt::Transaction& txn = subject->begin();
   std::size_t seen = 0;
@@ -154,7 +154,7 @@ TEST_P(StoreContract, TakesTheLongestKeysAndLongValues) {
   subject->abort();
 }
 
-TEST_P(StoreContract, KeysThatNoStoreTakesAreBugs) {
+TEST_P(StoreContract, InvalidKeysFailACheck) {
   crdt::Transaction& txn = subject->begin();
   EXPECT_DEATH(txn.put("", "v"), "CHECK");
   EXPECT_DEATH(txn.put(Bytes(512, 'k'), "v"), "CHECK");

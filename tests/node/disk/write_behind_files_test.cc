@@ -28,7 +28,7 @@ std::ptrdiff_t files_in(const std::filesystem::path& folder) {
 }
 
 // Each time somebody made room for one, the next commit took it again, and failed.
-TEST(WriteBehindFiles, ACommitThatFailsForWantOfRoomLeavesNoJournal) {
+TEST(WriteBehindFiles, ACommitThatFailsOnAFullDiskLeavesNoJournal) {
   const tests::TemporaryFolder folder;
   MemoryStore behind;
   node::JournalFile journal(folder.path());
@@ -43,7 +43,7 @@ TEST(WriteBehindFiles, ACommitThatFailsForWantOfRoomLeavesNoJournal) {
 }
 
 // What was put aside with its store belongs to it.
-TEST(WriteBehindFiles, AStoreThatIsBegunAnewLeavesTheJournalOfTheOneBeforeAlone) {
+TEST(WriteBehindFiles, ANewStoreKeepsTheJournalOfTheStoreThatWasSetAside) {
   const tests::TemporaryFolder folder;
   const auto files = [&] { return files_in(folder.path()); };
   MemoryStore behind;
@@ -53,7 +53,7 @@ TEST(WriteBehindFiles, AStoreThatIsBegunAnewLeavesTheJournalOfTheOneBeforeAlone)
   put(front, "a", "1");
   put(front, "b", "1");
   ASSERT_EQ(files(), 1);
-  behind.begin().erase(WriteBehind::kFirstKey);
+  behind.begin().erase(WriteBehind::kReplayPositionKey);
   ASSERT_TRUE(behind.commit());
   front.begin().put("c", "taken back");
   front.abort();

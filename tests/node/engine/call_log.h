@@ -7,26 +7,26 @@
 
 #include "node/engine/driver.h"
 #include "node/engine/memory_store.h"
-#include "simulation/disk/store_front.h"
+#include "simulation/disk/forwarding_store.h"
 
 namespace tests {
 
-class LoggingStore final : public simulation::StoreFront {
+class LoggingStore final : public simulation::ForwardingStore {
  public:
   LoggingStore(node::MemoryStore& store, std::vector<std::string>& log)
-      : StoreFront(store), log_(log) {}
+      : ForwardingStore(store), log_(log) {}
 
   boost::system::result<void, node::CommitError> commit() override {
-    auto result = StoreFront::commit();
+    auto result = ForwardingStore::commit();
     log_.push_back(result ? "committed" : "commit failed");
     return result;
   }
   void abort() override {
-    StoreFront::abort();
+    ForwardingStore::abort();
     log_.push_back("aborted");
   }
-  boost::system::result<void, node::CommitError> work_ahead() override {
-    if (!std::exchange(fail_ahead_, false)) return StoreFront::work_ahead();
+  boost::system::result<void, node::CommitError> do_idle_work() override {
+    if (!std::exchange(fail_ahead_, false)) return ForwardingStore::do_idle_work();
     return node::CommitError(node::CommitFailure::kIo, "a damaged page");
   }
   void fail_ahead() { fail_ahead_ = true; }

@@ -37,9 +37,9 @@ constexpr node::WriteBehind::Limits kWriteBehind{8'192, 64};
 enum class Kind { kStoreAlone, kWriteBehind };
 
 // What must hold at the end; empty where it does. Whoever breaks durability must show here.
-std::vector<std::string> complaints_of(ReplicaCluster& cluster,
+std::vector<std::string> violations_in(ReplicaCluster& cluster,
                                        const std::set<std::string>& acknowledged) {
-  std::vector<std::string> complaints;
+  std::vector<std::string> violations;
   std::vector<StoreView> views;
   for (std::size_t node = 0; node < cluster.size(); ++node) {
     node::MemoryStore store = cluster.placed(node);
@@ -50,15 +50,15 @@ std::vector<std::string> complaints_of(ReplicaCluster& cluster,
     const std::string where = " on " + std::to_string(node);
     const StoreView& view = views[node];
     for (const std::string& task : acknowledged) {
-      if (!view.texts.contains(task)) complaints.push_back(("lost " + task).append(where));
+      if (!view.texts.contains(task)) violations.push_back(("lost " + task).append(where));
     }
     for (const auto& [text, count] : view.texts) {
-      if (count > 1) complaints.push_back(("twice " + text).append(where));
+      if (count > 1) violations.push_back(("twice " + text).append(where));
     }
-    if (view.digest != first.digest) complaints.push_back("other digest" + where);
-    if (view.documents != first.documents) complaints.push_back("other documents" + where);
+    if (view.digest != first.digest) violations.push_back("other digest" + where);
+    if (view.documents != first.documents) violations.push_back("other documents" + where);
   }
-  return complaints;
+  return violations;
 }
 
 class Scenario {
@@ -84,7 +84,7 @@ class Scenario {
     return acknowledged_.size() == kCommands && cluster_.settle();
   }
 
-  std::vector<std::string> complaints() { return complaints_of(cluster_, acknowledged_); }
+  std::vector<std::string> violations() { return violations_in(cluster_, acknowledged_); }
   int crashes() const { return crashes_; }
 
  private:
@@ -135,11 +135,11 @@ class Scenario {
   }
 
   void move() {
-    const std::uint64_t dice = cluster_.rng().below(100);
+    const std::uint64_t roll = cluster_.rng().below(100);
     const std::size_t node = cluster_.rng().below(3);
-    if (dice < 50) {
+    if (roll < 50) {
       cluster_.deliver_one();
-    } else if (dice < 95) {
+    } else if (roll < 95) {
       if (cluster_.run_batch(node) && node == target_) maybe_crash();
     } else {
       cluster_.pass(std::chrono::milliseconds(1 + cluster_.rng().below(40)));
@@ -151,10 +151,10 @@ class Scenario {
   void maybe_crash() {
     if (cluster_.rng().below(3) != 0) return;
     ++crashes_;
-    const std::uint64_t dice = cluster_.rng().below(10);
+    const std::uint64_t roll = cluster_.rng().below(10);
     for (std::size_t i = 0; i < 3; ++i) {
-      if (cluster_.running(i) && (i == target_ || dice == 0)) {
-        dice < 4 ? cluster_.crash(i) : cluster_.crash_before_effects(i);
+      if (cluster_.running(i) && (i == target_ || roll == 0)) {
+        roll < 4 ? cluster_.crash(i) : cluster_.crash_before_effects(i);
       }
     }
     target_ = cluster_.rng().below(3);
@@ -173,25 +173,25 @@ class DriverDurability : public testing::TestWithParam<Kind> {};
 INSTANTIATE_TEST_SUITE_P(All, DriverDurability,
                          testing::Values(Kind::kStoreAlone, Kind::kWriteBehind));
 
-TEST_P(DriverDurability, EveryAcknowledgedCommandOutlivesCrashesOnEveryPeerAndIsThereOnce) {
+TEST_P(DriverDurability, EveryAcknowledgedCommandSurvivesCrashesExactlyOnce) {
   Scenario scenario(1, GetParam(), {});
   ASSERT_TRUE(scenario.run());
   EXPECT_GE(scenario.crashes(), kCrashesMin);
-  EXPECT_THAT(scenario.complaints(), IsEmpty());
+  EXPECT_THAT(scenario.violations(), IsEmpty());
 }
 
 // The same without the fsync: the checker must see it.
-TEST_P(DriverDurability, AStoreThatLosesItsSyncsIsFoundOut) {
+TEST_P(DriverDurability, TheCheckerDetectsLostSyncs) {
   Scenario scenario(1, GetParam(), {.lose_syncs = true, .late_commits = false});
   ASSERT_TRUE(scenario.run());
-  EXPECT_THAT(scenario.complaints(), Contains(HasSubstr("lost")));
+  EXPECT_THAT(scenario.violations(), Contains(HasSubstr("lost")));
 }
 
 // The same with effects that leave before their commit: the checker must see it.
-TEST_P(DriverDurability, EffectsThatLeaveBeforeTheirCommitAreFoundOut) {
+TEST_P(DriverDurability, TheCheckerDetectsEffectsSentBeforeTheirCommit) {
   Scenario scenario(1, GetParam(), {.lose_syncs = false, .late_commits = true});
   ASSERT_TRUE(scenario.run());
-  EXPECT_THAT(scenario.complaints(), Contains(HasSubstr("lost")));
+  EXPECT_THAT(scenario.violations(), Contains(HasSubstr("lost")));
 }
 
 }  // namespace

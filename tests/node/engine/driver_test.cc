@@ -51,11 +51,11 @@ class DriverTest : public testing::Test {
     request.method = "POST";
     request.target = "/slack/commands";
     request.content_type = "application/x-www-form-urlencoded";
-    const std::string stamp = "1790000000";
+    const std::string timestamp = "1790000000";
     request.body = "team_id=T1&channel_id=" + channel +
                    "&user_id=U1&user_name=ann&command=%2Fir&text=" + std::move(text) +
                    "&api_app_id=A1&trigger_id=t" + std::to_string(exchanges);
-    request.timestamps = {stamp};
+    request.timestamps = {timestamp};
     request.signatures = {slack::sign(config().signing_secret, 1790000000s, request.body)};
     return request;
   }
@@ -114,7 +114,7 @@ TEST_F(DriverTest, TimesOnlyAuthenticEvents) {
 }
 
 // The store may be another one by then: what the Replica remembers would not be in it.
-TEST_F(DriverTest, WhereWorkBetweenCommitsFailsTheReplicaIsBuiltAnewFromWhatIsStored) {
+TEST_F(DriverTest, AFailureBetweenCommitsRebuildsTheReplicaFromTheStore) {
   start();
   submit(command("add+one"));
   loud_store.fail_ahead();
@@ -186,7 +186,7 @@ TEST_F(DriverTest, NothingOfAFailedCommitIsPerformed) {
   }
 }
 
-TEST_F(DriverTest, DropsLinksAndOwedAnswersBeforeItAnswersAnythingAgain) {
+TEST_F(DriverTest, DropsLinksAndPendingRepliesBeforeItRepliesAgain) {
   start();
   submit(status());
   submit(status());
@@ -200,7 +200,7 @@ TEST_F(DriverTest, DropsLinksAndOwedAnswersBeforeItAnswersAnythingAgain) {
                                     "aborted", "aborted", "reply 3", "reply 4"));
 }
 
-TEST_F(DriverTest, AFullDiskAnswersReadsAndRefusesChangesUntilAWriteHolds) {
+TEST_F(DriverTest, AFullDiskServesReadsAndRefusesChangesUntilAWriteSucceeds) {
   start();
   submit(command("add+first"));
   driver->run_batch(now);
@@ -228,7 +228,7 @@ TEST_F(DriverTest, AFullDiskAnswersReadsAndRefusesChangesUntilAWriteHolds) {
   EXPECT_THAT(list(), AllOf(HasSubstr("first"), HasSubstr("fourth"), Not(HasSubstr("third"))));
 }
 
-TEST_F(DriverTest, ADiskThatStaysFullIsTriedAgainAndAgain) {
+TEST_F(DriverTest, KeepsProbingADiskThatStaysFull) {
   start();
   memory.set_disk_full(true);
   submit(command("add+lost"));
@@ -266,7 +266,7 @@ TEST_F(DriverTest, AnIoErrorOnADiskThatIsAlsoFullEndsReadOnly) {
 }
 
 // It came back to life with what it had failed to read.
-TEST_F(DriverTest, AnswersNothingFromWhatItMisreadWhileItStarted) {
+TEST_F(DriverTest, ServesNoDataAfterAFailedReadAtStartup) {
   start();
   submit(command("add+first"));
   driver->run_batch(now);
@@ -279,7 +279,7 @@ TEST_F(DriverTest, AnswersNothingFromWhatItMisreadWhileItStarted) {
   EXPECT_THAT(list(), HasSubstr("first"));
 }
 
-TEST_F(DriverTest, RestsWhereReadsGoOnFailing) {
+TEST_F(DriverTest, BacksOffWhileReadsKeepFailing) {
   start();
   memory.set_disk_full(true);
   memory.set_fail_reads(true);
@@ -305,7 +305,7 @@ TEST_F(DriverTest, StartsOnAFullDiskAndServesReads) {
   EXPECT_EQ(memory.commits(), 0U);
 }
 
-TEST_F(DriverTest, WhatWaitsForDeadLinksIsForgottenWithThem) {
+TEST_F(DriverTest, DropsQueuedEventsOfClosedLinks) {
   start();
   memory.fail_next_commit(CommitFailure::kDiskFull);
   for (std::size_t i = 0; i < Driver::kBatchEventsMax; ++i) submit(node::Wake{});
@@ -326,7 +326,7 @@ TEST_F(DriverTest, ARequestThatWaitsBehindAFailedBatchKeepsItsExchange) {
   EXPECT_EQ(call_log.back(), "reply 1");
 }
 
-TEST_F(DriverTest, ADrainingNodeIsAliveAndServesButIsNotReadyAlsoAfterAFailedCommit) {
+TEST_F(DriverTest, ADrainingNodeServesButStaysUnreadyEvenAfterAFailedCommit) {
   start();
   const auto ask = [&](const char* target) {
     HttpRequest request = status();
@@ -349,7 +349,7 @@ TEST_F(DriverTest, ADrainingNodeIsAliveAndServesButIsNotReadyAlsoAfterAFailedCom
   EXPECT_EQ(ask("/readyz").body, "draining\n");
 }
 
-TEST_F(DriverTest, TakesNoMoreThanABatchAtOnce) {
+TEST_F(DriverTest, ProcessesAtMostOneBatchAtATime) {
   start();
   for (std::size_t i = 0; i <= Driver::kBatchEventsMax; ++i) submit(status());
   driver->run_batch(now);
@@ -360,7 +360,7 @@ TEST_F(DriverTest, TakesNoMoreThanABatchAtOnce) {
   EXPECT_TRUE(driver->idle());
 }
 
-TEST_F(DriverTest, WhatLinksBringIsCommittedALittleAtATime) {
+TEST_F(DriverTest, CommitsLinkTrafficInSmallBatches) {
   start();
   for (int i = 0; i < 4; ++i) {
     submit(node::LinkBytes{{1}, crdt::Bytes(Driver::kBatchBytesMax / 2, 'x')});
@@ -373,7 +373,7 @@ TEST_F(DriverTest, WhatLinksBringIsCommittedALittleAtATime) {
   EXPECT_EQ(performer.replies.size(), 1U);
 }
 
-TEST_F(DriverTest, AFullQueueRefusesWorkButHearsWhatIsGone) {
+TEST_F(DriverTest, AFullQueueRefusesWorkButAcceptsDisconnections) {
   start();
   for (std::size_t i = 0; i < Driver::kQueueEventsMax; ++i) submit(node::Wake{});
   EXPECT_FALSE(driver->submit(status()));
@@ -431,7 +431,7 @@ TEST_F(DriverTest, AsksToBeWokenAtOnceAfterTheStart) {
   EXPECT_LE(*driver->wake_at(), now.steady);
 }
 
-TEST_F(DriverTest, AnAcknowledgedChangeOutlivesACrash) {
+TEST_F(DriverTest, AnAcknowledgedChangeSurvivesACrash) {
   start();
   submit(command("add+kept"));
   driver->run_batch(now);

@@ -37,7 +37,7 @@ Journal::Batch batch_of(BytesView key, std::size_t pages = 0) {
 class JournalTest : public testing::Test {
  protected:
   JournalTest() {
-    EXPECT_TRUE(journal.begin_anew());
+    EXPECT_TRUE(journal.create_file());
     begin = journal.begin();
   }
 
@@ -81,7 +81,7 @@ class JournalTest : public testing::Test {
   MemoryStore store;
   JournalRows storage{store};
   Journal journal{storage};
-  Journal::Place begin;
+  Journal::Position begin;
 };
 
 TEST_F(JournalTest, ReplaysPutsEmptyValuesAndErasesInTheirOrder) {
@@ -90,7 +90,7 @@ TEST_F(JournalTest, ReplaysPutsEmptyValuesAndErasesInTheirOrder) {
   Journal::Batch batch;
   for (const auto& [key, value] : changes) batch.add(key, value);
   ASSERT_TRUE(journal.append(batch));
-  const Journal::Place end = journal.end();
+  const Journal::Position end = journal.end();
   std::vector<Change> seen;
   ASSERT_TRUE(journal.replay(begin, [&](BytesView key, std::optional<BytesView> value) {
     seen.emplace_back(key, value);
@@ -107,7 +107,7 @@ TEST_F(JournalTest, EveryBatchFillsPagesOfItsOwn) {
   EXPECT_THAT(replayed(), ElementsAre("small", "large"));
 }
 
-TEST_F(JournalTest, GoesRoundOverPagesThatWereTrimmed) {
+TEST_F(JournalTest, WrapsAroundOverTrimmedPages) {
   std::vector<Bytes> kept;
   for (int i = 0; i < 3'000; ++i) {
     if (i % 100 == 0) {
@@ -123,9 +123,9 @@ TEST_F(JournalTest, GoesRoundOverPagesThatWereTrimmed) {
   EXPECT_GT(journal.end().seq, 4 * JournalRows::kPages);
 }
 
-TEST_F(JournalTest, AReplayBeginsAtThePlaceThatItIsGiven) {
+TEST_F(JournalTest, ReplayStartsAtTheGivenPosition) {
   append("a", 2);
-  const Journal::Place behind_a = journal.end();
+  const Journal::Position behind_a = journal.end();
   append("b");
   begin = behind_a;
   EXPECT_THAT(replayed(), ElementsAre("b"));
@@ -133,7 +133,7 @@ TEST_F(JournalTest, AReplayBeginsAtThePlaceThatItIsGiven) {
   EXPECT_THAT(replayed(), ElementsAre("b", "c"));
 }
 
-TEST_F(JournalTest, ABatchThatACrashCutShortIsDroppedAndItsPlaceTakenByTheNext) {
+TEST_F(JournalTest, ATornBatchIsDroppedAndOverwrittenByTheNext) {
   append("whole");
   for (const std::size_t kept : {0U, 1U, 3U}) {
     tear("torn", 3, kept);
@@ -144,7 +144,7 @@ TEST_F(JournalTest, ABatchThatACrashCutShortIsDroppedAndItsPlaceTakenByTheNext) 
 }
 
 // The first page of what was torn is there no more, those behind it are, and say the same numbers.
-TEST_F(JournalTest, WhatIsLeftOfATornBatchNeverContinuesAnother) {
+TEST_F(JournalTest, LeftoverPagesOfATornBatchNeverExtendAnother) {
   append("whole");
   const std::uint64_t first = journal.end().seq;
   append("torn", 3);
@@ -156,7 +156,7 @@ TEST_F(JournalTest, WhatIsLeftOfATornBatchNeverContinuesAnother) {
   EXPECT_THAT(replayed(), ElementsAre("whole", "short"));
 }
 
-TEST_F(JournalTest, EveryFlippedBitBeforeTheLastBatchIsDamage) {
+TEST_F(JournalTest, EveryFlippedBitBeforeTheLastBatchIsCorruption) {
   append("a");
   append("b", 1);
   append("c");
@@ -173,7 +173,7 @@ TEST_F(JournalTest, EveryFlippedBitBeforeTheLastBatchIsDamage) {
   }
 }
 
-TEST_F(JournalTest, APageThatIsMissingBeforeAnotherBatchIsDamage) {
+TEST_F(JournalTest, AMissingPageBeforeAnotherBatchIsCorruption) {
   append("a");
   append("b", 2);
   append("c");
@@ -186,9 +186,9 @@ TEST_F(JournalTest, APageThatIsMissingBeforeAnotherBatchIsDamage) {
   }
 }
 
-TEST_F(JournalTest, ANewOneHoldsNothingOfTheOneBefore) {
+TEST_F(JournalTest, ANewJournalReplaysNothingOfThePreviousOne) {
   append("a");
-  ASSERT_TRUE(journal.begin_anew());
+  ASSERT_TRUE(journal.create_file());
   EXPECT_NE(journal.begin().identity, begin.identity);
   begin = journal.begin();
   EXPECT_THAT(replayed(), IsEmpty());
@@ -196,19 +196,19 @@ TEST_F(JournalTest, ANewOneHoldsNothingOfTheOneBefore) {
   EXPECT_THAT(replayed(), ElementsAre("b"));
 }
 
-TEST(JournalPlace, IsReadAsItWasWrittenAndAFlippedBitIsDamage) {
-  const Journal::Place place{7, 1 << 20, ~std::uint64_t{0}};
+TEST(JournalPlace, RoundTripsAndDetectsAFlippedBit) {
+  const Journal::Position place{7, 1 << 20, ~std::uint64_t{0}};
   const Bytes bytes = encode(place);
-  ASSERT_EQ(*node::decode_place(bytes), place);
-  EXPECT_FALSE(node::decode_place(""));
+  ASSERT_EQ(*node::decode_position(bytes), place);
+  EXPECT_FALSE(node::decode_position(""));
   for (std::size_t at = 0; at < bytes.size(); ++at) {
     Bytes flipped = bytes;
     flipped[at] = static_cast<char>(flipped[at] ^ 1 << at % 8);
-    EXPECT_FALSE(node::decode_place(flipped));
+    EXPECT_FALSE(node::decode_position(flipped));
   }
 }
 
-TEST(JournalOfANode, WhereItIsMissingTheNodeSaysTheWayOut) {
+TEST(JournalAtStartup, AMissingJournalIsAnErrorWithRecoveryAdvice) {
   const tests::TemporaryFolder folder;
   node::Config config;
   config.replica.name = "a";

@@ -18,14 +18,14 @@ std::optional<crdt::Bytes> get(const MemoryStore& store, const char* key) {
   return found->second;
 }
 
-TEST(MemoryStore, ACrashKeepsWhatWasSynced) {
+TEST(MemoryStore, ACrashKeepsSyncedCommits) {
   MemoryStore store;
   put(store, "k", "v");
   store.crash();
   EXPECT_EQ(get(store, "k"), "v");
 }
 
-TEST(MemoryStore, ACrashForgetsCommitsWhoseSyncWasLost) {
+TEST(MemoryStore, ACrashLosesCommitsWhoseSyncWasLost) {
   MemoryStore store;
   put(store, "old", "1");
   put(store, "gone", "1");
@@ -62,7 +62,7 @@ TEST(MemoryStore, ALaterSyncCoversEarlierCommits) {
   EXPECT_EQ(get(store, "a"), "1");
 }
 
-TEST(MemoryStore, ACrashTakesBackTheOpenTransaction) {
+TEST(MemoryStore, ACrashAbortsTheOpenTransaction) {
   MemoryStore store;
   put(store, "k", "1");
   store.begin().put("k", "2");
@@ -85,7 +85,7 @@ TEST(MemoryStore, AFailedCommitStoresNothingAndFailsOnce) {
   }
 }
 
-TEST(MemoryStore, AFullDiskRefusesWritesAndLetsReadsBe) {
+TEST(MemoryStore, AFullDiskRefusesWritesAndAllowsReads) {
   MemoryStore store;
   put(store, "k", "1");
   store.set_disk_full(true);

@@ -42,7 +42,7 @@ std::string draw_key() {
   return kind + middle + std::to_string(*rc::gen::inRange(10, 99));
 }
 
-RC_GTEST_PROP(Memtable, HoldsWhatWasSetLastInTheOrderOfKeys, ()) {
+RC_GTEST_PROP(Memtable, KeepsTheLatestValuesInKeyOrder, ()) {
   Memtable table;
   Model model;
   const int steps = *rc::gen::inRange(0, 200);
@@ -67,7 +67,7 @@ RC_GTEST_PROP(Memtable, HoldsWhatWasSetLastInTheOrderOfKeys, ()) {
   }
 }
 
-TEST(Memtable, FindsWhatRoseAfterAKeyOfItsKindCameLate) {
+TEST(Memtable, FindsAscendingKeysAfterAnOutOfOrderInsert) {
   Memtable table;
   for (int i = 100; i < 200; ++i) table.set("l" + std::to_string(i), "rose");
   ASSERT_EQ(table.in_order().size(), 100);
@@ -81,7 +81,7 @@ TEST(Memtable, FindsWhatRoseAfterAKeyOfItsKindCameLate) {
   EXPECT_EQ(table.find("l300"), nullptr);
 }
 
-TEST(Memtable, KeepsRowsWhereTheyAreWhileOthersCome) {
+TEST(Memtable, RowAddressesAreStableAcrossInserts) {
   Memtable table;
   std::vector<std::pair<std::string, const Memtable::Row*>> rows;
   for (int i = 0; i < 1000; ++i) {

@@ -93,7 +93,7 @@ TEST_F(RollbackDetectorTest, ReportsOnlyASuddenLeadOfSlacksClock) {
   EXPECT_TRUE(request(33s));
 }
 
-TEST_F(RollbackDetectorTest, ForgetsSlacksLeadOnceTheClockIsCorrected) {
+TEST_F(RollbackDetectorTest, ResetsSlacksLeadOnceTheClockIsCorrected) {
   ASSERT_TRUE(request(30s));
   now.wall += 30s;
   ASSERT_TRUE(wake(0s));

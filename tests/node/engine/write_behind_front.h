@@ -9,7 +9,7 @@
 
 #include "node/engine/memory_store.h"
 #include "node/engine/write_behind.h"
-#include "simulation/disk/store_front.h"
+#include "simulation/disk/forwarding_store.h"
 
 namespace test {
 
@@ -34,20 +34,21 @@ inline Rows contents_of(node::Store& store) {
 
 // What lies in its place in the store behind.
 inline Rows placed_in(const node::MemoryStore& store) {
-  return {store.contents().begin(), store.contents().lower_bound(node::WriteBehind::kFirstKey)};
+  return {store.contents().begin(),
+          store.contents().lower_bound(node::WriteBehind::kReplayPositionKey)};
 }
 
-class Front final : private simulation::Journaled, public simulation::StoreFront {
+class Front final : private simulation::Journaled, public simulation::ForwardingStore {
  public:
   static constexpr std::size_t kJournalPages = 128;  // More than any limit; each start reads all.
 
   Front(node::Store& store, node::WriteBehind::Limits limits)
-      : Journaled(store, kJournalPages, limits), StoreFront(behind) {}
+      : Journaled(store, kJournalPages, limits), ForwardingStore(behind) {}
 
   [[nodiscard]] crdt::Result<void> open() { return behind.open(); }
 
   [[nodiscard]] bool check_journal() { return behind.check_journal(); }
-  [[nodiscard]] std::size_t waiting_bytes() const { return behind.waiting_bytes(); }
+  [[nodiscard]] std::size_t memtable_bytes() const { return behind.memtable_bytes(); }
   [[nodiscard]] std::uint64_t journal_pages() const { return behind.journal_pages(); }
 };
 

@@ -37,7 +37,7 @@ using testing::Pair;
 
 // No more than the head of node/engine/write_behind.h says.
 void expect_bounds(const Front& store, WriteBehind::Limits limits) {
-  ASSERT_LE(store.waiting_bytes(), limits.waiting_bytes);
+  ASSERT_LE(store.memtable_bytes(), limits.memtable_bytes);
   ASSERT_LE(store.journal_pages(), limits.journal_pages);
 }
 
@@ -69,16 +69,16 @@ class Twins {
     }
     RC_ASSERT(range_of(front) == range_of(reference));
     end_transaction();
-    check_the_next_life();
+    check_after_restart();
   }
 
   // Nothing that is read changes by it, whether or not it can write.
-  void work_ahead() {
+  void do_idle_work() {
     if (std::exchange(fail_next_, false)) behind_.fail_next_commit(CommitFailure::kIo);
-    std::ignore = front_->work_ahead();
+    std::ignore = front_->do_idle_work();
     behind_.begin();
     std::ignore = behind_.commit();  // Fails where there was nothing to do.
-    check_the_next_life();
+    check_after_restart();
   }
 
   void any_fault() {
@@ -103,7 +103,7 @@ class Twins {
       reference.erase(key);
     } else {
       const Bytes value = any_value();
-      *rc::gen::inRange(0, 4) == 0 ? front.fill(key, value) : front.put(key, value);
+      *rc::gen::inRange(0, 4) == 0 ? front.put_bulk(key, value) : front.put(key, value);
       reference.put(key, value);
     }
   }
@@ -132,11 +132,11 @@ class Twins {
     const auto committed = front_->commit();
     if (!committed) return reference_.abort();
     RC_ASSERT(reference_.commit().has_value());
-    if (front_->waiting_bytes() == 0) RC_ASSERT(placed_in(behind_) == contents_of(reference_));
+    if (front_->memtable_bytes() == 0) RC_ASSERT(placed_in(behind_) == contents_of(reference_));
   }
 
   // Whatever is in the store behind now is what a new process would see.
-  void check_the_next_life() {
+  void check_after_restart() {
     MemoryStore copy = behind_;
     RC_ASSERT(contents_of(*open_on(copy, limits_)) == contents_of(reference_));
   }
@@ -170,7 +170,7 @@ TEST(WriteBehindModel, AgreesWithAMemoryStoreThroughFailuresAbortsAndCrashes) {
             for (int i = *rc::gen::inRange(1, 80); i > 0; --i) {
               if (*rc::gen::inRange(0, 8) == 0) twins.any_fault();
               twins.run_transaction();
-              if (*rc::gen::inRange(0, 3) == 0) twins.work_ahead();
+              if (*rc::gen::inRange(0, 3) == 0) twins.do_idle_work();
             }
           }),
       "");
@@ -178,7 +178,7 @@ TEST(WriteBehindModel, AgreesWithAMemoryStoreThroughFailuresAbortsAndCrashes) {
 
 // --- bounds -------------------------------------------------------------------------------------
 
-TEST(WriteBehind, StaysWithinItsLimitsUnderEverNewKeys) {
+TEST(WriteBehind, StaysWithinItsLimitsWithDistinctKeys) {
   MemoryStore behind;
   const auto front = open_on(behind);
   tests::SeededChoices choices(1);
@@ -189,7 +189,7 @@ TEST(WriteBehind, StaysWithinItsLimitsUnderEverNewKeys) {
   EXPECT_GT(placed_in(behind).size(), 4'000U);
 }
 
-TEST(WriteBehind, StaysWithinItsLimitsUnderOneKeyRewrittenForEver) {
+TEST(WriteBehind, StaysWithinItsLimitsWithOneHotKey) {
   MemoryStore behind;
   const auto front = open_on(behind);
   for (int i = 0; i < 1'000; ++i) {
@@ -200,7 +200,7 @@ TEST(WriteBehind, StaysWithinItsLimitsUnderOneKeyRewrittenForEver) {
 }
 
 // What waited when the journal became long is not forgotten for the one that is rewritten.
-TEST(WriteBehind, StaysWithinItsLimitsUnderOneKeyRewrittenForEverBesideManyThatWait) {
+TEST(WriteBehind, StaysWithinItsLimitsWithOneHotKeyAndManyPendingKeys) {
   MemoryStore behind;
   const WriteBehind::Limits limits{100'000, 64};
   const auto front = open_on(behind, limits);
@@ -208,7 +208,7 @@ TEST(WriteBehind, StaysWithinItsLimitsUnderOneKeyRewrittenForEverBesideManyThatW
   crdt::Transaction& txn = front->begin();
   for (int i = 0; i < 400; ++i) txn.put("a" + std::to_string(i), Bytes(100, 'v'));
   ASSERT_TRUE(front->commit());
-  ASSERT_GT(front->waiting_bytes(), limits.waiting_bytes / 2);
+  ASSERT_GT(front->memtable_bytes(), limits.memtable_bytes / 2);
   for (int i = 0; i < 1'000; ++i) {
     put(*front, "b", "");
     expect_bounds(*front, limits);
@@ -216,7 +216,7 @@ TEST(WriteBehind, StaysWithinItsLimitsUnderOneKeyRewrittenForEverBesideManyThatW
 }
 
 // What waits is counted with what the map takes for it, and so must be what moves.
-TEST(WriteBehind, SmallChangesDoNotOutrunTheHand) {
+TEST(WriteBehind, FlushingKeepsUpWithSmallChanges) {
   MemoryStore behind;
   const WriteBehind::Limits limits{4'096, 1'000'000};
   const auto front = open_on(behind, limits);
@@ -229,7 +229,7 @@ TEST(WriteBehind, SmallChangesDoNotOutrunTheHand) {
 }
 
 // A commit that takes many rows to their places keeps people waiting for them.
-TEST(WriteBehind, WhereThereIsTimeBetweenCommitsNoneOfThemMovesRows) {
+TEST(WriteBehind, CommitsFlushNoRowsIfThereIsIdleTimeBetweenThem) {
   MemoryStore behind;
   const std::size_t scale = tests::case_count(1, 5);  // The checks take quadratic time.
   const auto front = open_on(behind, {20'000 * scale, 1'000'000});
@@ -239,35 +239,35 @@ TEST(WriteBehind, WhereThereIsTimeBetweenCommitsNoneOfThemMovesRows) {
     const std::size_t before = placed_in(behind).size();
     put(*front, std::to_string(i * 7'919 % 1'000'003), Bytes(100, 'v'));
     ASSERT_EQ(placed_in(behind).size(), before) << i;
-    ASSERT_TRUE(front->work_ahead());
+    ASSERT_TRUE(front->do_idle_work());
     moved = placed_in(behind).size();
   }
   EXPECT_GT(moved, 200 * scale);
 }
 
-TEST(WriteBehind, ABatchLargerThanAllThatMayWaitIsMovedAtOnce) {
+TEST(WriteBehind, ABatchAboveThePendingLimitIsFlushedAtOnce) {
   MemoryStore behind;
   const auto front = open_on(behind);
   crdt::Transaction& txn = front->begin();
   for (int i = 0; i < 1'000; ++i) txn.put(std::to_string(i), Bytes(1'000, 'v'));
   ASSERT_TRUE(front->commit());
-  EXPECT_EQ(front->waiting_bytes(), 0U);
+  EXPECT_EQ(front->memtable_bytes(), 0U);
   EXPECT_EQ(placed_in(behind).size(), 1'000U);
   EXPECT_EQ(contents_of(*open_on(behind)), placed_in(behind));
 }
 
-TEST(WriteBehind, WhatFillsAStoreIsWrittenOnceUnlessMoreThanThatWaits) {
+TEST(WriteBehind, ABulkLoadBypassesTheJournalUnlessMoreDataIsPending) {
   MemoryStore behind;
   const auto front = open_on(behind);
   put(*front, "first", "1");
   const auto fill = [&](const Bytes& key) {
     crdt::Transaction& txn = front->begin();
-    txn.fill(key, Bytes(500, 'v'));
+    txn.put_bulk(key, Bytes(500, 'v'));
     ASSERT_TRUE(front->commit());
   };
   put(*front, "a", "1");
   fill("b");
-  EXPECT_EQ(front->waiting_bytes(), 0U);
+  EXPECT_EQ(front->memtable_bytes(), 0U);
   EXPECT_EQ(placed_in(behind).size(), 3U);
   put(*front, "c", Bytes(600, 'v'));
   fill("d");
@@ -275,7 +275,7 @@ TEST(WriteBehind, WhatFillsAStoreIsWrittenOnceUnlessMoreThanThatWaits) {
 }
 
 // Each life ends before its hand has come round.
-TEST(WriteBehind, LivesTooShortForARoundDoNotLetTheJournalGrow) {
+TEST(WriteBehind, FrequentRestartsDoNotLetTheJournalGrow) {
   MemoryStore behind;
   std::uint64_t most = 0;
   for (int i = 0; i < 500; ++i) {
@@ -288,7 +288,7 @@ TEST(WriteBehind, LivesTooShortForARoundDoNotLetTheJournalGrow) {
   EXPECT_LE(most, kSmall.journal_pages + 2);
 }
 
-TEST(WriteBehind, AFullDiskKeepsNobodyFromReadingALongJournal) {
+TEST(WriteBehind, ALongJournalIsReadableOnAFullDisk) {
   MemoryStore behind;
   put(*open_on(behind), "a", Bytes(5'000, 'v'));
   behind.set_disk_full(true);
@@ -304,14 +304,14 @@ TEST(WriteBehind, AFullDiskKeepsNobodyFromReadingALongJournal) {
 }
 
 // A reader would take the store of before the second one for that of after it.
-TEST(WriteBehind, CommitsThatLeaveTheJournalOutAreToldApart) {
+TEST(WriteBehind, CommitsThatBypassTheJournalAreDistinguishable) {
   MemoryStore behind;
   const auto front = open_on(behind);
   std::set<Bytes> places;
   for (int i = 0; i < 3; ++i) {
-    put(*front, "a", Bytes(2 * kSmall.waiting_bytes, 'v'));
+    put(*front, "a", Bytes(2 * kSmall.memtable_bytes, 'v'));
     ASSERT_EQ(front->journal_pages(), 0U);
-    places.insert(behind.contents().at(Bytes(WriteBehind::kFirstKey)));
+    places.insert(behind.contents().at(Bytes(WriteBehind::kReplayPositionKey)));
   }
   EXPECT_EQ(places.size(), 3U);
   put(*front, "b", "1");
@@ -320,7 +320,7 @@ TEST(WriteBehind, CommitsThatLeaveTheJournalOutAreToldApart) {
 
 // --- rounds -------------------------------------------------------------------------------------
 
-TEST(WriteBehind, TheFirstCommitOfAStoreBeginsItsJournalAndLaterOnesWriteNothingElse) {
+TEST(WriteBehind, TheFirstCommitCreatesTheJournalAndLaterOnesOnlyAppendToIt) {
   MemoryStore behind;
   const auto front = open_on(behind);
   put(*front, "first", "1");
@@ -331,7 +331,7 @@ TEST(WriteBehind, TheFirstCommitOfAStoreBeginsItsJournalAndLaterOnesWriteNothing
   EXPECT_EQ(front->journal_pages(), 2U);
 }
 
-TEST(WriteBehind, TrimsRowsOnlyWhenWhatTheySayIsInItsPlace) {
+TEST(WriteBehind, TrimsTheJournalOnlyAfterItsChangesAreFlushed) {
   MemoryStore behind;
   const auto front = open_on(behind, {500, 1'000'000});
   std::uint64_t trimmed = 0;
@@ -348,7 +348,7 @@ TEST(WriteBehind, TrimsRowsOnlyWhenWhatTheySayIsInItsPlace) {
 
 // The next row after an empty journal has the first number again: what was known of old ones must
 // not trim it.
-TEST(WriteBehind, AnEmptyJournalThatIsReadAnewForgetsItsOldRound) {
+TEST(WriteBehind, ReloadingAnEmptyJournalResetsTheFlushState) {
   MemoryStore behind;
   const WriteBehind::Limits limits{300, 1'000};
   const auto front = open_on(behind, limits);
@@ -361,7 +361,7 @@ TEST(WriteBehind, AnEmptyJournalThatIsReadAnewForgetsItsOldRound) {
   EXPECT_EQ(open_on(behind)->begin().get("kept"), "9");
 }
 
-TEST(WriteBehind, AFailedCommitInTheMiddleOfARoundTakesBackWhatItMoved) {
+TEST(WriteBehind, AFailedCommitDuringAFlushUndoesTheRowsThatItFlushed) {
   MemoryStore behind;
   const auto front = open_on(behind, {1'000, 1'000});
   Rows all;
@@ -379,7 +379,7 @@ TEST(WriteBehind, AFailedCommitInTheMiddleOfARoundTakesBackWhatItMoved) {
 
 // --- reading ------------------------------------------------------------------------------------
 
-TEST(WriteBehind, AViewHoldsWhileOthersAreRead) {
+TEST(WriteBehind, AViewStaysValidAcrossOtherReads) {
   MemoryStore behind;
   const auto front = open_on(behind, {0, 1'000});
   put(*front, "placed", "1");
@@ -414,7 +414,7 @@ TEST(WriteBehind, NoRangeReachesIntoTheJournal) {
   front->abort();
 }
 
-TEST(WriteBehindDeathTest, KeysOfTheJournalAreBugs) {
+TEST(WriteBehindDeathTest, JournalKeysFailACheck) {
   MemoryStore behind;
   const auto front = open_on(behind);
   crdt::Transaction& txn = front->begin();
@@ -436,7 +436,7 @@ TEST(WriteBehindDeathTest, MustBeOpenedFirst) {
   EXPECT_DEATH(front.begin(), "CHECK");
 }
 
-TEST(WriteBehind, ADamagedJournalIsAnErrorAndChangesNothing) {
+TEST(WriteBehind, ACorruptJournalIsAnErrorAndChangesNothing) {
   MemoryStore behind;
   put(*open_on(behind), "a", "1");
   Bytes row = behind.contents().rbegin()->second;
@@ -451,7 +451,7 @@ TEST(WriteBehind, ADamagedJournalIsAnErrorAndChangesNothing) {
   EXPECT_FALSE(behind.in_transaction());
 }
 
-TEST(WriteBehind, AJournalThatIsDamagedWhileItRunsEndsIt) {
+TEST(WriteBehind, ReloadingACorruptJournalAtRunTimeIsFatal) {
   MemoryStore behind;
   const auto front = open_on(behind);
   put(*front, "a", "1");
@@ -462,7 +462,7 @@ TEST(WriteBehind, AJournalThatIsDamagedWhileItRunsEndsIt) {
   EXPECT_FALSE(behind.in_transaction());
 }
 
-TEST(WriteBehind, WhatADiskAltersInTheJournalIsFoundWhileItRunsAndWrittenAnew) {
+TEST(WriteBehind, JournalCorruptionIsDetectedAndRepairedAtRunTime) {
   MemoryStore behind;
   const auto front = open_on(behind);
   put(*front, "a", "1");  // To its place at once; the journal begins behind it.

@@ -27,7 +27,7 @@ std::vector<std::string> names_of(const char* status) {
 
 using Names = std::vector<std::string>;
 
-TEST(DoctorFindings, KnowWhereAnOperatorHasPutThePeerInTheRoster) {
+TEST(DoctorFindings, ReportThePeersRosterState) {
   EXPECT_EQ(names_of(R"({"member_state": "active"})"), Names{});
   EXPECT_EQ(names_of(R"({"member_state": "draining", "not_ready": "draining", "peers": [{}]})"),
             Names{"draining"});
@@ -40,7 +40,7 @@ TEST(DoctorFindings, KnowWhereAnOperatorHasPutThePeerInTheRoster) {
   EXPECT_FALSE(findings_of(R"({"member_state": "draining"})").back().wrong) << "it is wanted";
 }
 
-TEST(DoctorFindings, CallARestoreARestoreAndCountOneAsOne) {
+TEST(DoctorFindings, ReportARestoreAndUseTheSingularForOne) {
   const auto restored = findings_of(
       R"({"catching_up": "it was restored from a backup of yesterday", "rollbacks_found": 0})");
   ASSERT_EQ(restored.size(), 1U);
@@ -51,7 +51,7 @@ TEST(DoctorFindings, CallARestoreARestoreAndCountOneAsOne) {
                         "Awaiting repair: 1 document"));
 }
 
-TEST(DoctorFindings, SayWhatToDoWhereSlackRefusesABoard) {
+TEST(DoctorFindings, GiveAdviceWhenSlackRefusesABoard) {
   const auto found =
       findings_of(R"({"boards": {"kept": true,)"
                   R"( "refused": {"T1": "invalid_auth", "T1/C1": "not_in_channel"}}})");
@@ -75,13 +75,13 @@ TEST(DoctorFindings, ReportTheRefusedCallsOfAnyFeature) {
   EXPECT_EQ(found[0].what, "Slack refuses poll calls for T1: invalid_auth");
 }
 
-nlohmann::json lettered(const std::string& own, const std::string& theirs) {
+nlohmann::json status_with_suffixes(const std::string& own, const std::string& theirs) {
   return nlohmann::json::parse(R"({"name": "a", "letter": ")" + own +
                                R"(", "peers": [{"name": "b", "letter": ")" + theirs + R"("}]})");
 }
 
-TEST(DoctorFindings, NameThePeersThatHaveOneLetter) {
-  nlohmann::json shared = lettered("b", "b");
+TEST(DoctorFindings, NameThePeersThatShareASuffix) {
+  nlohmann::json shared = status_with_suffixes("b", "b");
   const auto fixed = node::check_status(shared, "");
   ASSERT_EQ(fixed.size(), 1U);
   EXPECT_EQ(fixed[0].name, "equal-letters");
@@ -91,7 +91,7 @@ TEST(DoctorFindings, NameThePeersThatHaveOneLetter) {
   EXPECT_THAT(node::check_status(shared, "").front().todo, HasSubstr("muster peers letter"));
 }
 
-TEST(DoctorFindings, NameThePeersThatHoldUpForgetting) {
+TEST(DoctorFindings, NameThePeersThatBlockPurging) {
   const auto found = findings_of(
       R"({"retention": {"days": 365, "since": "2026-01-31", "waits_for": ["b", "c"]}})");
   ASSERT_EQ(found.size(), 1U);
@@ -106,12 +106,12 @@ TEST(DoctorFindings, NameThePeersThatHoldUpForgetting) {
   EXPECT_EQ(names_of(R"({"retention": {"days": 365, "waits_for": "b"}})"), Names{});
 }
 
-TEST(DoctorFindings, SayNothingOfLettersThatDifferOrAreNotKnown) {
-  EXPECT_EQ(node::check_status(lettered("a", "b"), "").size(), 0U);
+TEST(DoctorFindings, IgnoreDistinctOrUnknownSuffixes) {
+  EXPECT_EQ(node::check_status(status_with_suffixes("a", "b"), "").size(), 0U);
   EXPECT_EQ(names_of(R"({"name": "a", "peers": [{"name": "b"}]})"), Names{});
 }
 
-TEST(DoctorFindings, NameWhoRunsAnotherVersion) {
+TEST(DoctorFindings, NameThePeersWithAnotherVersion) {
   EXPECT_EQ(names_of(R"({"software": "muster 0.1.0", "peers": [{"name": "b",
                          "software": "muster 0.1.0"}]})"),
             Names{});
@@ -124,7 +124,7 @@ TEST(DoctorFindings, NameWhoRunsAnotherVersion) {
   EXPECT_THAT(mixed[0].todo, HasSubstr("Finish the upgrade"));
 }
 
-TEST(DoctorFindings, NameWhoKeepsRecordsForAnotherTime) {
+TEST(DoctorFindings, NameThePeersWithAnotherRetention) {
   const auto found = findings_of(
       R"({"retention": {"days": 365}, "peers": [{"name": "b", "retention_days": 30},
           {"name": "c", "retention_days": 365}, {"name": "d"}]})");
@@ -134,14 +134,14 @@ TEST(DoctorFindings, NameWhoKeepsRecordsForAnotherTime) {
                                             HasSubstr("30 days, and this peer for 365 days")));
 }
 
-TEST(DoctorFindings, SayThatNobodyTellsTheTime) {
+TEST(DoctorFindings, ReportAMissingTimeSource) {
   const auto quiet = findings_of(R"({"retention": {"days": 30, "waits_for_slack": true}})");
   ASSERT_EQ(quiet.size(), 1U);
   EXPECT_EQ(quiet[0].name, "retention-waits");
   EXPECT_THAT(quiet[0].what, HasSubstr("No recent Slack request"));
 }
 
-TEST(DoctorFindings, NameAPeerThatRunsTwice) {
+TEST(DoctorFindings, NameAPeerWithADuplicateIdentity) {
   EXPECT_EQ(names_of(R"({"peers": [{"name": "b", "doubled": true}]})"), Names{"doubled-peer"});
   const auto itself = findings_of(R"({"doubled": true})");
   ASSERT_EQ(itself.size(), 1U);
@@ -150,7 +150,7 @@ TEST(DoctorFindings, NameAPeerThatRunsTwice) {
 }
 
 // Of two peers one listed the other, and the other nobody: there doctor found nothing.
-TEST(DoctorFindings, NameWhoIsTurnedAwayForItsKey) {
+TEST(DoctorFindings, NameAPeerThatIsRejectedForItsKey) {
   const auto fixed = findings_of(R"({"stranger": "0abc"})");
   ASSERT_EQ(fixed.size(), 1U);
   EXPECT_EQ(fixed[0].name, "unknown-peer");
@@ -162,7 +162,7 @@ TEST(DoctorFindings, NameWhoIsTurnedAwayForItsKey) {
 }
 
 // Renamed as an error message advised, with a new folder: what only the old one held was missing.
-TEST(DoctorFindings, NameWhomItsClusterKnowsByAnotherName) {
+TEST(DoctorFindings, NameAPeerThatTheClusterKnowsByAnotherName) {
   const auto found =
       findings_of(R"({"name": "hugo", "member_state": "active", "member_name": "h"})");
   ASSERT_EQ(found.size(), 1U);
@@ -171,7 +171,7 @@ TEST(DoctorFindings, NameWhomItsClusterKnowsByAnotherName) {
   EXPECT_THAT(found[0].todo, HasSubstr("data_dir"));
 }
 
-TEST(DoctorFindings, NameWhoHasAnotherClusterSecret) {
+TEST(DoctorFindings, NameThePeersWithAnotherClusterSecret) {
   EXPECT_EQ(names_of(R"({"peers": [{"name": "b", "other_cluster_secret": true}]})"),
             Names{"different-cluster-secrets"});
 }
@@ -185,7 +185,7 @@ TEST(DoctorFindings, NameAPeerThatLagsForLong) {
   EXPECT_EQ(names_of(R"({"peers": [{"state": "down", "lag": 7, "lag_seconds": 99}]})"), Names{});
 }
 
-TEST(DoctorFindings, NameAPeerThatLies) {
+TEST(DoctorFindings, NameAPeerThatViolatesTheProtocol) {
   EXPECT_EQ(names_of(R"({"peers": [{"name": "b", "lies": 2}]})"), Names{"lying-peer"});
 }
 

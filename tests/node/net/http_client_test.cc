@@ -39,7 +39,7 @@ TEST(HttpClient, ReadsABodyOfTheAnnouncedLength) {
   EXPECT_EQ(answer->body, "hello");
 }
 
-TEST(HttpClient, ReadsChunksHoweverTheyAreCut) {
+TEST(HttpClient, ReadsChunksHoweverTheyAreSplit) {
   const auto server = answering({"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5",
                                  "\r\nhel", "lo\r\n6;x=y\r\n world\r\n0\r", "\n\r\n"});
   HttpClient client("127.0.0.1", server.port(), kLong);
@@ -48,7 +48,7 @@ TEST(HttpClient, ReadsChunksHoweverTheyAreCut) {
   EXPECT_EQ(answer->body, "hello world");
 }
 
-TEST(HttpClient, TakesTheEndOfTheStreamForTheEndOfABodyWithoutLength) {
+TEST(HttpClient, ReadsABodyWithoutALengthUntilTheConnectionCloses) {
   const auto server = answering({"HTTP/1.0 500 Oops\r\n\r\nbroken"});
   HttpClient client("127.0.0.1", server.port(), kLong);
   const auto answer = client.call({});
@@ -58,22 +58,22 @@ TEST(HttpClient, TakesTheEndOfTheStreamForTheEndOfABodyWithoutLength) {
 }
 
 TEST(HttpClient, SendsTheRequestAsGivenWithHostAndLength) {
-  std::string heard;
+  std::string seen_request;
   {
-    LoopbackServer server([&heard](int socket, int) {
-      heard = read_until(socket, "\r\n\r\n");
-      heard += read_some(socket, 3);
+    LoopbackServer server([&seen_request](int socket, int) {
+      seen_request = read_until(socket, "\r\n\r\n");
+      seen_request += read_some(socket, 3);
       write_all(socket, "HTTP/1.1 204 No Content\r\n\r\n");
     });
     HttpClient client("127.0.0.1", server.port(), kLong);
     ASSERT_TRUE(client.call({"POST", "/x?y=1", {{"X-Two", "2"}}, "abc"}));
-    EXPECT_NE(heard.find("Host: 127.0.0.1:" + std::to_string(server.port()) + "\r\n"),
+    EXPECT_NE(seen_request.find("Host: 127.0.0.1:" + std::to_string(server.port()) + "\r\n"),
               std::string::npos);
   }
-  EXPECT_TRUE(heard.starts_with("POST /x?y=1 HTTP/1.1\r\n"));
-  EXPECT_NE(heard.find("\r\nX-Two: 2\r\n"), std::string::npos);
-  EXPECT_NE(heard.find("\r\nContent-Length: 3\r\n"), std::string::npos);
-  EXPECT_TRUE(heard.ends_with("\r\n\r\nabc"));
+  EXPECT_TRUE(seen_request.starts_with("POST /x?y=1 HTTP/1.1\r\n"));
+  EXPECT_NE(seen_request.find("\r\nX-Two: 2\r\n"), std::string::npos);
+  EXPECT_NE(seen_request.find("\r\nContent-Length: 3\r\n"), std::string::npos);
+  EXPECT_TRUE(seen_request.ends_with("\r\n\r\nabc"));
 }
 
 TEST(HttpClient, KeepsTheConnectionForTheNextCall) {
@@ -87,7 +87,7 @@ TEST(HttpClient, KeepsTheConnectionForTheNextCall) {
   EXPECT_EQ(client.call({}).value().body, "1");
 }
 
-TEST(HttpClient, ConnectsAnewWhereTheServerSaidClose) {
+TEST(HttpClient, ReconnectsAfterConnectionClose) {
   LoopbackServer server([](int socket, int number) {
     (void)read_until(socket, "\r\n\r\n");
     write_all(socket, "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 1\r\n\r\n" +
@@ -98,7 +98,7 @@ TEST(HttpClient, ConnectsAnewWhereTheServerSaidClose) {
   EXPECT_EQ(client.call({}).value().body, "2");
 }
 
-TEST(HttpClient, SaysWhoWasSilent) {
+TEST(HttpClient, ATimeoutNamesTheServer) {
   LoopbackServer server([](int socket, int) { (void)read_some(socket, 1 << 20); });
   HttpClient client("127.0.0.1", server.port(), std::chrono::milliseconds(20));
   const auto answer = client.call({});
@@ -107,7 +107,7 @@ TEST(HttpClient, SaysWhoWasSilent) {
             "127.0.0.1:" + std::to_string(server.port()) + " did not answer in time");
 }
 
-TEST(HttpClient, AnAnswerThatBreaksOffIsAnError) {
+TEST(HttpClient, ATruncatedResponseIsAnError) {
   for (const char* text :
        {"HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nhe", "HTTP/1.1 200 OK\r\nCo",
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhe", ""}) {
@@ -117,7 +117,7 @@ TEST(HttpClient, AnAnswerThatBreaksOffIsAnError) {
   }
 }
 
-TEST(HttpClient, NonsenseIsAnErrorNotAnAnswer) {
+TEST(HttpClient, AMalformedResponseIsAnError) {
   for (const char* text : {"SSH-2.0-OpenSSH_9.2\r\n\r\n", "HTTP/1.1 2x0 OK\r\n\r\n",
                            "HTTP/1.1 200 OK\r\nContent-Length: -1\r\n\r\n",
                            "HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\n",
@@ -128,7 +128,7 @@ TEST(HttpClient, NonsenseIsAnErrorNotAnAnswer) {
   }
 }
 
-TEST(HttpClient, HeadersWithoutEndAreGivenUpOn) {
+TEST(HttpClient, GivesUpOnEndlessHeaders) {
   LoopbackServer server([](int socket, int) {
     write_all(socket, "HTTP/1.1 200 OK\r\nX: " + std::string(HttpClient::kHeaderBytesMax * 2, 'x'));
     (void)read_some(socket, 1 << 20);
@@ -139,7 +139,7 @@ TEST(HttpClient, HeadersWithoutEndAreGivenUpOn) {
   EXPECT_NE(answer.error().message.find("headers are too long"), std::string::npos);
 }
 
-TEST(HttpClient, ABodyWithoutEndIsGivenUpOn) {
+TEST(HttpClient, GivesUpOnAnEndlessBody) {
   LoopbackServer server([](int socket, int) {
     write_all(socket, "HTTP/1.1 200 OK\r\n\r\n");
     write_all(socket, std::string(HttpClient::kAnswerBytesMax + (1 << 20), 'x'));
@@ -199,7 +199,7 @@ TEST(ParseUrl, FillsInPortAndTarget) {
   EXPECT_EQ(url->target, "/");
 }
 
-TEST(ParseUrl, RefusesWhatItCannotReach) {
+TEST(ParseUrl, RefusesUnsupportedAndMalformedUrls) {
   for (const char* text : {"https://example.com", "example.com:80", "", "http://", "http://a:0",
                            "http://a:x", "http://a:99999", "http://:80"}) {
     EXPECT_FALSE(parse_url(text)) << text;

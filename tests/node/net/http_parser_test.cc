@@ -30,7 +30,7 @@ State feed(HttpParser& parser, std::string_view bytes, const std::vector<std::si
   return state;
 }
 
-TEST(HttpParser, ReadsTheSameRequestWhereverTheBytesAreCut) {
+TEST(HttpParser, ReadsTheSameRequestHoweverTheBytesAreSplit) {
   HttpParser whole(1000);
   ASSERT_EQ(feed(whole, kRequest, {kRequest.size()}), State::kDone);
   const HttpRequest expected = whole.take();
@@ -50,7 +50,7 @@ TEST(HttpParser, ReadsARequestThatComesByteByByte) {
   EXPECT_EQ(parser.take().signatures, std::vector<std::string>{"v0=abc"});
 }
 
-TEST(HttpParser, TakesNothingOfTheNextRequest) {
+TEST(HttpParser, ConsumesNoBytesOfTheNextRequest) {
   HttpParser parser(1000);
   const std::string two = std::string(kRequest) + std::string(kRequest);
   std::size_t taken = 0;
@@ -99,7 +99,7 @@ TEST(HttpParser, AppliesTheLowerOfTheRequestsAndTheListenersBodyLimit) {
             "the request body exceeds the limit of 100 bytes (100 B) for this listener");
 }
 
-RC_GTEST_PROP(HttpParser, AnyBytesEndInAState, (std::string bytes)) {
+RC_GTEST_PROP(HttpParser, ToleratesArbitraryBytes, (std::string bytes)) {
   HttpParser parser(1000);
   bytes = *rc::gen::element<std::string>("", "GET ", "GET / HTTP/1.1\r\n",
                                          "POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n",

@@ -38,7 +38,7 @@ class HttpServerTest : public testing::Test {
   }
 
   // Timeouts that a test can wait for.
-  static HttpServer::Options impatient() {
+  static HttpServer::Options short_timeouts() {
     HttpServer::Options options;
     options.sweep_every = 5ms;
     return options;
@@ -64,7 +64,7 @@ class HttpServerTest : public testing::Test {
   std::unique_ptr<HttpServer> http_server;
 };
 
-TEST_F(HttpServerTest, HandsOnWhatAReplicaNeedsOfARequest) {
+TEST_F(HttpServerTest, PassesOnTheRequestFieldsThatTheReplicaNeeds) {
   listen();
   RawClient client(address());
   client.send(
@@ -127,7 +127,7 @@ TEST_F(HttpServerTest, RefusesATooLongBodyBeforeAnyOfItArrived) {
   EXPECT_EQ(loop.waiting(), 0U);
 }
 
-TEST_F(HttpServerTest, TheRefusalArrivesThoughTheClientGoesOnSending) {
+TEST_F(HttpServerTest, TheRefusalArrivesWhileTheClientKeepsSending) {
   HttpServer::Options options;
   options.body_bytes_max = 1000;
   listen(options);
@@ -139,7 +139,7 @@ TEST_F(HttpServerTest, TheRefusalArrivesThoughTheClientGoesOnSending) {
   EXPECT_THAT(client.read_answer(), StartsWith("HTTP/1.1 413 "));
 }
 
-TEST_F(HttpServerTest, TakesALongerBodyOnlyFromWhomItKnowsAndJudgesThatByTheHeadAlone) {
+TEST_F(HttpServerTest, AllowsALargerBodyOnlyIfTheHeadersAuthenticateTheCaller) {
   HttpServer::Options options;
   options.body_limit = [](const node::HttpRequest& head) {
     return node::BodyLimit{head.authorization == "Bearer x" ? 1000U : 10U};
@@ -187,7 +187,7 @@ TEST_F(HttpServerTest, RefusesAChunkedBodyAsSoonAsItIsTooLong) {
   EXPECT_THAT(client.read_answer(), StartsWith("HTTP/1.1 413 "));
 }
 
-TEST_F(HttpServerTest, AnswersWhatIsNotHttpOnceAndCloses) {
+TEST_F(HttpServerTest, AnswersMalformedHttpOnceAndCloses) {
   listen();
   const std::vector<std::string> all = {
       "garbage\r\n\r\n",
@@ -231,8 +231,8 @@ TEST_F(HttpServerTest, RefusesAChunkLineThatDoesNotEnd) {
   EXPECT_THAT(client.read_answer(), StartsWith("HTTP/1.1 400 "));
 }
 
-TEST_F(HttpServerTest, EndsAHeadThatArrivesTooSlowly) {
-  HttpServer::Options options = impatient();
+TEST_F(HttpServerTest, TimesOutSlowHeaders) {
+  HttpServer::Options options = short_timeouts();
   options.head_timeout = 50ms;
   listen(options);
   RawClient client(address());
@@ -241,8 +241,8 @@ TEST_F(HttpServerTest, EndsAHeadThatArrivesTooSlowly) {
   EXPECT_EQ(client.read_to_end(), "");
 }
 
-TEST_F(HttpServerTest, EndsABodyThatArrivesTooSlowly) {
-  HttpServer::Options options = impatient();
+TEST_F(HttpServerTest, TimesOutASlowBody) {
+  HttpServer::Options options = short_timeouts();
   options.body_timeout = 50ms;
   listen(options);
   RawClient client(address());
@@ -250,8 +250,8 @@ TEST_F(HttpServerTest, EndsABodyThatArrivesTooSlowly) {
   EXPECT_THAT(client.read_answer(), StartsWith("HTTP/1.1 408 "));
 }
 
-TEST_F(HttpServerTest, ClosesAnIdleConnectionWithoutAWord) {
-  HttpServer::Options options = impatient();
+TEST_F(HttpServerTest, ClosesAnIdleConnectionWithoutAResponse) {
+  HttpServer::Options options = short_timeouts();
   options.idle_timeout = 50ms;
   listen(options);
   RawClient client(address());
@@ -262,7 +262,7 @@ TEST_F(HttpServerTest, ClosesAnIdleConnectionWithoutAWord) {
 }
 
 TEST_F(HttpServerTest, AnUnansweredExchangeIsNotTimedOut) {
-  HttpServer::Options options = impatient();
+  HttpServer::Options options = short_timeouts();
   options.head_timeout = options.idle_timeout = options.body_timeout = options.write_timeout = 10ms;
   listen(options);
   RawClient client(address());
@@ -275,7 +275,7 @@ TEST_F(HttpServerTest, AnUnansweredExchangeIsNotTimedOut) {
   EXPECT_THAT(client.read_answer(), EndsWith("late"));
 }
 
-TEST_F(HttpServerTest, SaysContinueToAClientThatWaitsForIt) {
+TEST_F(HttpServerTest, Sends100ContinueToAClientThatExpectsIt) {
   listen();
   RawClient client(address());
   client.send("POST / HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 3\r\n\r\n");
@@ -287,7 +287,7 @@ TEST_F(HttpServerTest, SaysContinueToAClientThatWaitsForIt) {
   EXPECT_THAT(client.read_answer(), StartsWith("HTTP/1.1 200 OK"));
 }
 
-TEST_F(HttpServerTest, DoesNotSayContinueToABodyThatItWouldRefuse) {
+TEST_F(HttpServerTest, SendsNo100ContinueForAnOversizedBody) {
   listen();
   RawClient client(address());
   client.send("POST / HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 99999999\r\n\r\n");
@@ -323,7 +323,7 @@ TEST_F(HttpServerTest, ClosesAfterAnHttp10AnswerUnlessAskedNotTo) {
   EXPECT_THAT(kept.read_to_end(), HasSubstr("Connection: close\r\n"));
 }
 
-TEST_F(HttpServerTest, StreamsPartsAsTheyComeAndGoesOnWithTheNextRequest) {
+TEST_F(HttpServerTest, StreamsPartsAndThenServesTheNextRequest) {
   listen();
   RawClient client(address());
   client.send(std::string(kGet) + kGet);
@@ -352,8 +352,8 @@ TEST_F(HttpServerTest, StreamsToHttp10UntilTheConnectionEnds) {
   EXPECT_THAT(got, EndsWith("\r\n\r\nfirst,second"));
 }
 
-TEST_F(HttpServerTest, SaysThatTheClientOfAStreamHasGone) {
-  listen(impatient());
+TEST_F(HttpServerTest, ReportsADisconnectDuringAStream) {
+  listen(short_timeouts());
   RawClient client(address());
   client.send(kGet);
   const ExchangeId exchange = request().exchange;
@@ -364,8 +364,8 @@ TEST_F(HttpServerTest, SaysThatTheClientOfAStreamHasGone) {
   part(exchange, "nobody hears this");  // Harmless.
 }
 
-TEST_F(HttpServerTest, SaysThatTheClientOfAnUnansweredRequestHasGone) {
-  listen(impatient());
+TEST_F(HttpServerTest, ReportsADisconnectBeforeTheResponse) {
+  listen(short_timeouts());
   RawClient client(address());
   client.send(kGet);
   const ExchangeId exchange = request().exchange;
@@ -396,7 +396,7 @@ TEST_F(HttpServerTest, SendsALargeAnswerToASlowReaderWhole) {
   EXPECT_TRUE(got.ends_with(body));
 }
 
-TEST_F(HttpServerTest, TellsConnectionsOverTheLimitToTryAgain) {
+TEST_F(HttpServerTest, Answers503ToConnectionsOverTheLimit) {
   HttpServer::Options options;
   options.connections_max = 2;
   listen(options);
@@ -415,7 +415,7 @@ TEST_F(HttpServerTest, TellsConnectionsOverTheLimitToTryAgain) {
   EXPECT_THAT(first.read_answer(), EndsWith("still served"));
 }
 
-TEST_F(HttpServerTest, TellsARequestThatFindsTheQueueFullToTryAgain) {
+TEST_F(HttpServerTest, Answers503WhenTheQueueIsFull) {
   listen();
   loop.on_loop([&] { loop.full = true; });
   RawClient client(address());
@@ -423,7 +423,7 @@ TEST_F(HttpServerTest, TellsARequestThatFindsTheQueueFullToTryAgain) {
   EXPECT_THAT(client.read_to_end(), StartsWith("HTTP/1.1 503 "));
 }
 
-TEST_F(HttpServerTest, GivesUpExchangesThatNoReplicaWillAnswer) {
+TEST_F(HttpServerTest, DropsTheExchangesOfADiscardedReplica) {
   listen();
   RawClient early(address()), stream(address()), late(address());
   early.send(kGet);
@@ -441,7 +441,7 @@ TEST_F(HttpServerTest, GivesUpExchangesThatNoReplicaWillAnswer) {
   EXPECT_EQ(loop.waiting(), 0U);  // No HttpGone.
 }
 
-TEST_F(HttpServerTest, AnswersWhatIsOpenBeforeItStops) {
+TEST_F(HttpServerTest, AnswersPendingRequestsBeforeItStops) {
   listen();
   RawClient idle(address()), open(address()), stream(address());
   idle.send(kGet);
@@ -465,7 +465,7 @@ TEST_F(HttpServerTest, AnswersWhatIsOpenBeforeItStops) {
   EXPECT_EQ(done.get_future().wait_for(IoLoop::kPatience), std::future_status::ready);
 }
 
-TEST_F(HttpServerTest, WhileItDrainsItTakesNewConnectionsAndEndsEachWithItsNextAnswer) {
+TEST_F(HttpServerTest, WhileDrainingAcceptsConnectionsAndClosesEachAfterAResponse) {
   listen();
   RawClient kept(address());
   kept.send(kGet);
@@ -482,7 +482,7 @@ TEST_F(HttpServerTest, WhileItDrainsItTakesNewConnectionsAndEndsEachWithItsNextA
   }
 }
 
-TEST_F(HttpServerTest, SaysWhyItCannotListen) {
+TEST_F(HttpServerTest, ReportsWhyItCannotListen) {
   listen();
   loop.on_loop([&] {
     HttpServer::Options options;

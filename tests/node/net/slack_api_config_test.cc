@@ -15,7 +15,7 @@ std::string url_refusal(std::string_view url) {
   return parsed ? "" : parsed.error().message;
 }
 
-TEST(SlackApiConfig, ReadsWhereSlackIs) {
+TEST(SlackApiConfig, ParsesTheApiUrl) {
   EXPECT_EQ(*parse_api_url("https://slack.com/api/"), (ApiUrl{true, "slack.com", 443, "/api/"}));
   EXPECT_EQ(*parse_api_url("https://slack-gov.com/api"),
             (ApiUrl{true, "slack-gov.com", 443, "/api/"}));
@@ -23,14 +23,14 @@ TEST(SlackApiConfig, ReadsWhereSlackIs) {
   EXPECT_EQ(*parse_api_url("https://[::1]/api"), (ApiUrl{true, "::1", 443, "/api/"}));
 }
 
-TEST(SlackApiConfig, ShowsTheTokenToNobodyOnTheWay) {
+TEST(SlackApiConfig, RefusesAUrlThatCouldExposeTheToken) {
   EXPECT_THAT(url_refusal("http://slack.com/api/"), HasSubstr("use https://"));
   EXPECT_THAT(url_refusal("slack.com/api/"), HasSubstr("https://"));
   EXPECT_NE(url_refusal("https:///api/"), "");
   EXPECT_NE(url_refusal("https://slack.com/api/\r\nX: y"), "");
 }
 
-TEST(SlackApiConfig, TakesATokenThatFitsAHeader) {
+TEST(SlackApiConfig, AcceptsOnlyATokenThatIsValidInAHeader) {
   EXPECT_TRUE(node::check_token("xoxb-1-abc"));
   for (const char* wrong : {"", "xoxb-1\r\nHost: x", "xoxb 1", "1234567890", "xapp-1-abc"}) {
     const auto checked = node::check_token(wrong);

@@ -197,7 +197,7 @@ TEST_F(SlackClientTest, SendsNoBearerForOauthAndReadsTheDate) {
   EXPECT_EQ(answer.date, crdt::WallTime(std::chrono::seconds(1'000'000'000)));
 }
 
-TEST_F(SlackClientTest, SaysNothingToWhomNobodyVouchesFor) {
+TEST_F(SlackClientTest, SendsNothingToAServerWithAnUntrustedCertificate) {
   TlsSlack slack;
   open(slack.url());
   EXPECT_EQ(ask(1), (ApiAnswer{{1}, 0, {}, "", true}));
@@ -205,7 +205,7 @@ TEST_F(SlackClientTest, SaysNothingToWhomNobodyVouchesFor) {
   EXPECT_THAT(slack.requests(), testing::IsEmpty());
 }
 
-TEST_F(SlackClientTest, SaysNothingToAHostThatIsNotTheOneItMeant) {
+TEST_F(SlackClientTest, SendsNothingIfTheCertificateIsForAnotherHost) {
   TlsSlack slack("DNS:example.org");
   open(slack.url(), slack.ca_file());
   EXPECT_EQ(ask(1).status, 0);
@@ -213,7 +213,7 @@ TEST_F(SlackClientTest, SaysNothingToAHostThatIsNotTheOneItMeant) {
   EXPECT_THAT(slack.requests(), testing::IsEmpty());
 }
 
-TEST_F(SlackClientTest, GoesThroughAProxyThatSeesNothing) {
+TEST_F(SlackClientTest, TunnelsThroughAProxy) {
   TlsServer tls("DNS:slack.test");
   tests::TemporaryFolder folder;
   const std::string ca_file = folder.path().string() + "/ca.pem";
@@ -237,7 +237,7 @@ TEST_F(SlackClientTest, GoesThroughAProxyThatSeesNothing) {
   EXPECT_EQ(why_lost(), "the proxy says HTTP/1.1 403 Forbidden");
 }
 
-TEST_F(SlackClientTest, HandsOnHowLongSlackWantsToBeLeftAlone) {
+TEST_F(SlackClientTest, ReportsRetryAfter) {
   LoopbackServer server([](int socket, int) {
     static_cast<void>(tests::read_until(socket, "}"));
     tests::write_all(socket,
@@ -250,7 +250,7 @@ TEST_F(SlackClientTest, HandsOnHowLongSlackWantsToBeLeftAlone) {
   EXPECT_EQ(ask(1), (ApiAnswer{{1}, 429, std::chrono::seconds(30), R"({"ok":false})"}));
 }
 
-TEST_F(SlackClientTest, TriesNothingTwiceWhereTheConnectionBreaks) {
+TEST_F(SlackClientTest, DoesNotRetryWhenTheConnectionBreaks) {
   std::atomic<int> requests = 0;
   LoopbackServer server([&](int socket, int) {
     if (tests::read_until(socket, "}").ends_with("}")) ++requests;
@@ -276,7 +276,7 @@ TEST_F(SlackClientTest, NeverPostsAMessageTwiceWhenAReusedConnectionDrops) {
                                    "POST /api/pins.add"));
 }
 
-TEST_F(SlackClientTest, GivesUpWhereNoAnswerComes) {
+TEST_F(SlackClientTest, TimesOutWithoutAResponse) {
   LoopbackServer server(
       [](int socket, int) { static_cast<void>(tests::read_some(socket, 1 << 20)); });
   open(local(server), "", std::chrono::milliseconds(50));
@@ -284,7 +284,7 @@ TEST_F(SlackClientTest, GivesUpWhereNoAnswerComes) {
   EXPECT_EQ(why_lost(), "no answer in time");
 }
 
-TEST_F(SlackClientTest, SaysWhenNobodyListens) {
+TEST_F(SlackClientTest, ReportsARefusedConnection) {
   std::string url;
   {
     const LoopbackServer gone([](int, int) {});
@@ -295,7 +295,7 @@ TEST_F(SlackClientTest, SaysWhenNobodyListens) {
   EXPECT_THAT(why_lost(), HasSubstr("refused"));
 }
 
-TEST_F(SlackClientTest, RefusesAnAnswerWithoutEnd) {
+TEST_F(SlackClientTest, RefusesAnEndlessResponse) {
   LoopbackServer server([](int socket, int) {
     static_cast<void>(tests::read_until(socket, "}"));
     tests::write_all(socket, "HTTP/1.1 200 OK\r\nContent-Length: 99999999\r\n\r\n");
@@ -306,7 +306,7 @@ TEST_F(SlackClientTest, RefusesAnAnswerWithoutEnd) {
   EXPECT_THAT(why_lost(), HasSubstr("too long"));
 }
 
-TEST_F(SlackClientTest, AnswersWhatFindsNoPlaceAsLost) {
+TEST_F(SlackClientTest, ReportsCallsBeyondTheQueueLimitAsLost) {
   LoopbackServer server(
       [](int socket, int) { static_cast<void>(tests::read_some(socket, 1 << 20)); });
   open(local(server));

@@ -153,7 +153,7 @@ TEST_F(LogTest, ClosesWhileItsReaderIsStalled) {
   EXPECT_EQ(std::ranges::count(text(), '\n'), kFloodLines);
 }
 
-TEST_F(LogTest, LeavesOutWhatIsBelowItsLevel) {
+TEST_F(LogTest, OmitsLinesBelowItsLevel) {
   config.level = Level::kWarning;
   auto log = *Log::open(config);
   log->write(Level::kInfo, "quiet");
@@ -164,7 +164,7 @@ TEST_F(LogTest, LeavesOutWhatIsBelowItsLevel) {
   EXPECT_THAT(text(), HasSubstr("loud"));
 }
 
-TEST_F(LogTest, AStrangersLineBreaksMakeNoNewLines) {
+TEST_F(LogTest, UntrustedLineBreaksCannotForgeLines) {
   auto log = *Log::open(config);
   log->write(Level::kInfo, "bad name \"x\n2026-01-01 error all is lost\x1b[2J\"");
   const std::string all = text();
@@ -195,7 +195,7 @@ TEST_F(LogTest, KeepsTheOldFileIfItCannotBeReopened) {
   EXPECT_THAT(text(), HasSubstr("not lost"));
 }
 
-TEST_F(LogTest, RotatesAndForgetsTheOldest) {
+TEST_F(LogTest, RotatesAndDeletesTheOldestFile) {
   config.rotate_bytes = 4096;
   config.rotate_files = 2;
   auto log = *Log::open(config);
@@ -209,14 +209,14 @@ TEST_F(LogTest, RotatesAndForgetsTheOldest) {
   EXPECT_THAT(text(), HasSubstr("line 499"));
 }
 
-TEST_F(LogTest, SaysWhatToDoAboutAFileItCannotWrite) {
+TEST_F(LogTest, AnUnwritableFileIsAnErrorWithAdvice) {
   config.file = "/proc/nowhere/log";
   const auto log = Log::open(config);
   ASSERT_FALSE(log);
   EXPECT_THAT(log.error().message, HasSubstr("set log.file"));
 }
 
-TEST(ParseLevel, KnowsFourWords) {
+TEST(ParseLevel, AcceptsTheFourLevels) {
   EXPECT_EQ(*node::parse_level("warning"), Level::kWarning);
   EXPECT_FALSE(node::parse_level("warn"));
 }

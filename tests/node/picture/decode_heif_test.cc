@@ -93,7 +93,7 @@ TEST_F(DecodeHeif, RefusesTooManyPixelsFromTheHeaderAlone) {
   EXPECT_THAT(outcome(declaring_side("pq.avif", 7'142)), HasSubstr("51 megapixels"));
 }
 
-TEST_F(DecodeHeif, NamesTruncationAndDamage) {
+TEST_F(DecodeHeif, NamesTruncationAndCorruption) {
   for (const auto& [name, format] :
        {std::pair("tiles-rotated.heic", "HEIC"), std::pair("tiles-rotated.avif", "AVIF")}) {
     const std::string file = heif_sample(name);

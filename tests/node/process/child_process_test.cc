@@ -20,7 +20,7 @@ bool ends(int reading_fd) {
 }
 
 // As a cut of the demo's relay must end a connection that was open when a peer started.
-TEST(ChildProcess, HoldsOpenNothingThatItsParentCloses) {
+TEST(ChildProcess, InheritsNoDescriptorByDefault) {
   std::array<int, 2> pipe{};
   ASSERT_EQ(::pipe(pipe.data()), 0);
   auto child = ChildProcess::start({"/bin/sleep", "100"}, "/dev/null");

@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 using testing::HasSubstr;
 using testing::Not;
 using testing::SizeIs;
-using tests::LittleSlack;
+using tests::ScriptedSlack;
 using tests::Workspace;
 
 TEST(BoardKeeper, PostsOneBoardPinsItAndKeepsItUpToDate) {
@@ -31,14 +31,14 @@ TEST(BoardKeeper, PostsOneBoardPinsItAndKeepsItUpToDate) {
   EXPECT_EQ(work.slack.count("chat.postMessage"), 1u);
 }
 
-TEST(BoardKeeper, PostsTheBoardOfAChannelThatOnlyLongIdsChanged) {
+TEST(BoardKeeper, PostsABoardAfterAChangeByAUserWithALongId) {
   Workspace work(1);
   work.cluster.type(0, "add one", "U0123456789ABCDEFG");
   work.cluster.pass(5s);
   EXPECT_THAT(work.board(), SizeIs(1));
 }
 
-TEST(BoardKeeper, MakesOneUpdateOfManyChanges) {
+TEST(BoardKeeper, CoalescesManyChangesIntoOneUpdate) {
   Workspace work(2);
   work.cluster.type(0, "add one");
   work.cluster.pass(5s);
@@ -49,7 +49,7 @@ TEST(BoardKeeper, MakesOneUpdateOfManyChanges) {
   EXPECT_THAT(work.board()[0].blocks, HasSubstr("task 19"));
 }
 
-TEST(BoardKeeper, SaysNothingMoreWhereNothingChanged) {
+TEST(BoardKeeper, MakesNoCallWithoutAChange) {
   Workspace work(3);
   work.cluster.type(0, "add one");
   work.cluster.pass(5s);
@@ -59,9 +59,9 @@ TEST(BoardKeeper, SaysNothingMoreWhereNothingChanged) {
   EXPECT_EQ(work.slack.called().size(), calls);
 }
 
-TEST(BoardKeeper, FindsTheBoardWhoseAnswerWasLost) {
+TEST(BoardKeeper, FindsTheBoardAfterALostResponse) {
   Workspace work(2);
-  work.slack.fault = LittleSlack::Fault::kAnswerLost;
+  work.slack.fault = ScriptedSlack::Fault::kAnswerLost;
   work.cluster.type(0, "add one");
   work.cluster.pass(60s);
   ASSERT_THAT(work.board(), SizeIs(1));
@@ -69,12 +69,12 @@ TEST(BoardKeeper, FindsTheBoardWhoseAnswerWasLost) {
   EXPECT_EQ(work.slack.count("chat.postMessage"), 1u);
 }
 
-TEST(BoardKeeper, FindsTheBoardWhoseAnswerWasLostByAClockThatIsWrong) {
+TEST(BoardKeeper, FindsTheBoardAfterALostResponseDespiteAWrongClock) {
   for (const std::chrono::hours ahead : {-1h, 1h}) {
     Workspace work(1);
     work.cluster.type(0, "add one");
     work.cluster.set_ahead(0, ahead);
-    work.slack.fault = LittleSlack::Fault::kAnswerLost;
+    work.slack.fault = ScriptedSlack::Fault::kAnswerLost;
     work.cluster.pass(60s);
     work.cluster.set_ahead(0, 0s);
     work.cluster.pass(60s);
@@ -82,16 +82,16 @@ TEST(BoardKeeper, FindsTheBoardWhoseAnswerWasLostByAClockThatIsWrong) {
   }
 }
 
-TEST(BoardKeeper, FindsTheBoardOfAChangeThatWasStampedAhead) {
+TEST(BoardKeeper, FindsTheBoardOfAChangeWithAFutureTimestamp) {
   Workspace work(1);
   work.slack_behind = 120s;
   work.cluster.type(0, "add one");
-  work.slack.fault = LittleSlack::Fault::kAnswerLost;
+  work.slack.fault = ScriptedSlack::Fault::kAnswerLost;
   work.cluster.pass(60s);
   EXPECT_THAT(work.board(), SizeIs(1));
 }
 
-TEST(BoardKeeper, FindsTheBoardOfAChangeThatAPeerWithAFastClockTook) {
+TEST(BoardKeeper, FindsTheBoardOfAChangeFromAPeerWithAFastClock) {
   Workspace work(2);
   work.cluster.type(0, "add of another", "U1", "C2");
   work.cluster.pass(5s);
@@ -99,7 +99,7 @@ TEST(BoardKeeper, FindsTheBoardOfAChangeThatAPeerWithAFastClockTook) {
   work.cluster.set_ahead(right, -600s);
   work.slack_behind = 600s;
   work.cluster.pass(11min);  // Until no stamp says what time it is.
-  work.slack.fault = LittleSlack::Fault::kAnswerLost;
+  work.slack.fault = ScriptedSlack::Fault::kAnswerLost;
   work.cluster.type(1 - right, "add one");
   work.cluster.pass(60s);
   EXPECT_THAT(work.board(), SizeIs(1));
@@ -113,9 +113,9 @@ TEST(BoardKeeper, PostsTheFirstBoardThoughItsClockIsDaysFast) {
   EXPECT_THAT(work.board(), SizeIs(1));
 }
 
-TEST(BoardKeeper, PostsAgainWhatNeverArrived) {
+TEST(BoardKeeper, RepeatsAPostThatNeverArrived) {
   Workspace work(2);
-  work.slack.fault = LittleSlack::Fault::kCallLost;
+  work.slack.fault = ScriptedSlack::Fault::kCallLost;
   work.cluster.type(0, "add one");
   work.cluster.pass(60s);
   EXPECT_THAT(work.board(), SizeIs(1));
@@ -123,12 +123,12 @@ TEST(BoardKeeper, PostsAgainWhatNeverArrived) {
 }
 
 // Slack may do a call long after nobody waits for its answer any more.
-TEST(BoardKeeper, ShowsTheLastChangeWhereAnUnansweredCallIsDoneLate) {
+TEST(BoardKeeper, ShowsTheLastChangeIfSlackAppliesAnUnansweredCallLate) {
   for (const std::string last : {"1 !yellow", "1 !assigned"}) {  // Another, and what it was before.
     Workspace work(2);
     work.cluster.type(0, "add one");
     work.cluster.pass(5s);
-    work.slack.fault = LittleSlack::Fault::kAnswerLost;
+    work.slack.fault = ScriptedSlack::Fault::kAnswerLost;
     work.cluster.type(0, "1 !red");
     work.cluster.pass(2s);
     const std::string late = work.board()[0].blocks;
@@ -136,7 +136,7 @@ TEST(BoardKeeper, ShowsTheLastChangeWhereAnUnansweredCallIsDoneLate) {
     work.cluster.type(1, last);
     work.cluster.pass(20s);
     work.board()[0].blocks = late;
-    work.slack.fault = LittleSlack::Fault::kRateLimited;  // Then it is still to be said.
+    work.slack.fault = ScriptedSlack::Fault::kRateLimited;  // Then it is still to be said.
     work.cluster.pass(60s);
     EXPECT_THAT(work.board()[0].blocks, Not(HasSubstr("!red"))) << last;
   }
@@ -144,7 +144,7 @@ TEST(BoardKeeper, ShowsTheLastChangeWhereAnUnansweredCallIsDoneLate) {
 
 TEST(BoardKeeper, WaitsAsLongAsSlackAsks) {
   Workspace work(1);
-  work.slack.fault = LittleSlack::Fault::kRateLimited;
+  work.slack.fault = ScriptedSlack::Fault::kRateLimited;
   work.cluster.type(0, "add one");
   work.cluster.pass(9s);
   EXPECT_THAT(work.slack.called(), SizeIs(1));
@@ -153,9 +153,9 @@ TEST(BoardKeeper, WaitsAsLongAsSlackAsks) {
   EXPECT_EQ(work.slack.count("conversations.history"), 0u);  // It is known that nothing was done.
 }
 
-TEST(BoardKeeper, LeavesOneBoardWhereAnotherPostedWhileSlackHadThisOneWait) {
+TEST(BoardKeeper, LeavesOneBoardIfAnotherPeerPostsDuringARateLimit) {
   Workspace work(2);
-  work.slack.fault = LittleSlack::Fault::kRateLimited;
+  work.slack.fault = ScriptedSlack::Fault::kRateLimited;
   work.slack.retry_after = 100s;
   work.cluster.type(0, "add one");
   work.cluster.pass(3s);
@@ -163,7 +163,7 @@ TEST(BoardKeeper, LeavesOneBoardWhereAnotherPostedWhileSlackHadThisOneWait) {
   work.cluster.cut(0, 1);
   work.cluster.pass(80s);
   ASSERT_THAT(work.board(), SizeIs(1));  // The other peer's.
-  work.slack.fault = LittleSlack::Fault::kAnswerLost;
+  work.slack.fault = ScriptedSlack::Fault::kAnswerLost;
   work.cluster.pass(22s);
   ASSERT_THAT(work.board(), SizeIs(2));
   work.cluster.heal();
@@ -173,7 +173,7 @@ TEST(BoardKeeper, LeavesOneBoardWhereAnotherPostedWhileSlackHadThisOneWait) {
 
 // Posted, pinned, updated: the power goes while one of these calls is under way, and Slack has done
 // it or never heard of it.
-TEST(BoardKeeper, LeavesOneBoardWhoeverDiesWhen) {
+TEST(BoardKeeper, LeavesOneBoardAfterACrashDuringAnyCall) {
   for (const bool arrives : {false, true}) {
     for (std::size_t calls = 0; calls < 3; ++calls) {
       SCOPED_TRACE(std::to_string(calls) + (arrives ? " calls, then one done" : " calls"));
@@ -196,7 +196,7 @@ TEST(BoardKeeper, LeavesOneBoardWhoeverDiesWhen) {
   }
 }
 
-TEST(BoardKeeper, LeavesOneBoardWhereTwoSidesOfASplitPostedOneEach) {
+TEST(BoardKeeper, LeavesOneBoardIfBothSidesOfAPartitionPostedOne) {
   Workspace work(2);
   work.cluster.cut(0, 1);
   work.cluster.pass(10s);
@@ -215,7 +215,7 @@ TEST(BoardKeeper, LeavesOneBoardWhereTwoSidesOfASplitPostedOneEach) {
   EXPECT_THAT(work.board()[0].blocks, HasSubstr("2 of 2 peers"));
 }
 
-TEST(BoardKeeper, DrawsAnewWhatOneSideOfASplitDrewAlone) {
+TEST(BoardKeeper, RedrawsABoardThatOneSideOfAPartitionUpdated) {
   Workspace work(2);
   work.cluster.type(0, "add one");
   work.cluster.pass(5s);
@@ -231,7 +231,7 @@ TEST(BoardKeeper, DrawsAnewWhatOneSideOfASplitDrewAlone) {
   EXPECT_THAT(work.slack.in("C2")[0].blocks, Not(HasSubstr("This side of a split")));
 }
 
-TEST(BoardKeeper, AsksOnceForEachChangeWhereTheChannelIsArchived) {
+TEST(BoardKeeper, CallsOncePerChangeIfTheChannelIsArchived) {
   Workspace work(1);
   work.slack.refusal = "is_archived";
   work.cluster.type(0, "add one");
@@ -243,7 +243,7 @@ TEST(BoardKeeper, AsksOnceForEachChangeWhereTheChannelIsArchived) {
   EXPECT_THAT(work.board(), SizeIs(1));
 }
 
-TEST(BoardKeeper, PostsAnotherBoardWhereSomebodyDeletedIt) {
+TEST(BoardKeeper, ReplacesADeletedBoard) {
   Workspace work(1);
   work.cluster.type(0, "add one");
   work.cluster.pass(5s);

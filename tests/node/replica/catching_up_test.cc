@@ -16,7 +16,7 @@ using testing::IsSupersetOf;
 using testing::Not;
 using tests::ReplicaCluster;
 
-void mark(node::MemoryStore& store) {
+void flag_as_restored(node::MemoryStore& store) {
   crdt::Repository repository;
   repository.use(store.begin());
   ASSERT_TRUE(repository.open());
@@ -29,7 +29,7 @@ struct RestoredReplica : testing::Test {
     EXPECT_TRUE(cluster.settle());
     cluster.type(0, "add disk full");
     backup = cluster.store(0);
-    mark(backup);
+    flag_as_restored(backup);
     cluster.type(1, "add cable cut");
   }
 
@@ -46,7 +46,7 @@ struct RestoredReplica : testing::Test {
   node::MemoryStore backup;
 };
 
-TEST_F(RestoredReplica, RefusesCommandsWithASentenceAndTellsTheLoadBalancer) {
+TEST_F(RestoredReplica, RefusesCommandsWithAReasonAndIsNotReady) {
   cluster.cut(0, 1);
   restore();
   EXPECT_THAT(cluster.type(0, "add another"),
@@ -61,7 +61,7 @@ TEST_F(RestoredReplica, RefusesCommandsWithASentenceAndTellsTheLoadBalancer) {
 }
 
 // Slack shows people the text of a 200 only; a balancer tries another peer on a 503 only.
-TEST_F(RestoredReplica, TellsABalancerThatTriesOthersToDoSo) {
+TEST_F(RestoredReplica, Answers503ToABalancerThatRetries) {
   cluster.cut(0, 1);
   restore();
   node::HttpRequest request = cluster.request(cluster.command("add another"));
@@ -73,7 +73,7 @@ TEST_F(RestoredReplica, TellsABalancerThatTriesOthersToDoSo) {
   EXPECT_EQ(cluster.ask(1, request).status, 200);
 }
 
-TEST_F(RestoredReplica, TakesNoImport) {
+TEST_F(RestoredReplica, RefusesImports) {
   cluster.cut(0, 1);
   restore();
   node::HttpRequest request = ReplicaCluster::get("/import");
@@ -85,7 +85,7 @@ TEST_F(RestoredReplica, TakesNoImport) {
   EXPECT_THAT(refused.body, HasSubstr("catching up with the others"));
 }
 
-TEST_F(RestoredReplica, ServesOnceOneWholeSessionIsOver) {
+TEST_F(RestoredReplica, ServesAfterOneCompleteSyncSession) {
   restore();
   ASSERT_TRUE(cluster.settle());
   EXPECT_EQ(readiness(), "ready\n");
@@ -107,7 +107,7 @@ TEST_F(RestoredReplica, IsStillCatchingUpAfterACrashInTheMiddle) {
 }
 
 // A session is whole only when its end is durable: what a crash takes back proves nothing.
-TEST_F(RestoredReplica, ServesNothingOnTheStrengthOfACommitThatFailed) {
+TEST_F(RestoredReplica, KeepsCatchingUpIfTheSessionsLastCommitFails) {
   restore();
   cluster.store(0).set_lose_syncs(true);
   ASSERT_TRUE(cluster.settle());

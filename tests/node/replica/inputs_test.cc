@@ -46,7 +46,7 @@ void serve(node::MemoryStore& store, std::uint64_t seed, std::chrono::seconds la
   ASSERT_TRUE(store.commit());
 }
 
-TEST(ReplicaInputs, NothingThatIsStoredDependsOnThePeersClock) {
+TEST(ReplicaInputs, StoredDataDoesNotDependOnThePeersClock) {
   node::MemoryStore early, late;
   serve(early, 1, 0s);
   serve(late, 1, 200s);
@@ -54,13 +54,13 @@ TEST(ReplicaInputs, NothingThatIsStoredDependsOnThePeersClock) {
   EXPECT_EQ(early.contents(), late.contents());
 }
 
-TEST(ReplicaInputs, EveryStartDrawsAnIdOfItsOwn) {
+TEST(ReplicaInputs, EveryStartUsesANewReplicaId) {
   node::MemoryStore store;
   std::set<crdt::Bytes> runs;
   for (const std::uint64_t seed : {1, 2, 3}) serve(store, seed, 0s);
   const Contents& contents = store.contents();
-  const auto end = contents.lower_bound(crdt::keyspace::runs_end());
-  for (auto row = contents.lower_bound(crdt::keyspace::runs()); row != end; ++row) {
+  const auto end = contents.lower_bound(crdt::keyspace::epochs_end());
+  for (auto row = contents.lower_bound(crdt::keyspace::epochs()); row != end; ++row) {
     runs.insert(row->first.substr(row->first.size() - sizeof(std::uint64_t)));
   }
   EXPECT_EQ(runs.size(), 3u);

@@ -41,7 +41,7 @@ tests::SignedCommand press(Workspace& work, const std::string& words, const std:
 
 std::string list(Workspace& work, std::size_t node) { return work.cluster.type(node, "list all"); }
 
-TEST(BoardButtons, DoWhatTheyStandForOnceWhicheverPeerGetsTheRetry) {
+TEST(BoardButtons, ApplyOnceWhicheverPeerGetsTheRetry) {
   Workspace work(2);
   work.cluster.type(0, "add disk full");
   work.cluster.pass(5s);
@@ -56,7 +56,7 @@ TEST(BoardButtons, DoWhatTheyStandForOnceWhicheverPeerGetsTheRetry) {
   EXPECT_THAT(work.board()[0].blocks, HasSubstr("disk full"));
 }
 
-TEST(BoardButtons, OverwriteNothingThatTheyNeverShowedAndSayItToWhoeverPressed) {
+TEST(BoardButtons, DoNotOverwriteAnUnseenChangeAndNotifyTheUser) {
   Workspace work(2);
   work.cluster.type(0, "add disk full");
   work.cluster.pass(5s);
@@ -70,7 +70,7 @@ TEST(BoardButtons, OverwriteNothingThatTheyNeverShowedAndSayItToWhoeverPressed) 
   EXPECT_THAT(list(work, 0), HasSubstr("!done"));
 }
 
-TEST(BoardButtons, SayNothingMoreWhileSlackWantsToHearNothing) {
+TEST(BoardButtons, DelayTheirRepliesDuringARateLimit) {
   Workspace work(1);
   work.cluster.type(0, "add disk full");
   work.cluster.pass(5s);
@@ -78,7 +78,7 @@ TEST(BoardButtons, SayNothingMoreWhileSlackWantsToHearNothing) {
   const auto second = press(work, "Done", "U2", "press-2");
   const auto third = press(work, "Done", "U2", "press-3");
   work.cluster.type(0, "1 !red");
-  work.slack.fault = tests::LittleSlack::Fault::kRateLimited;
+  work.slack.fault = tests::ScriptedSlack::Fault::kRateLimited;
   work.cluster.ask(0, first);
   work.cluster.ask(0, second);
   EXPECT_EQ(work.slack.count("chat.postEphemeral"), 1u);
@@ -89,7 +89,7 @@ TEST(BoardButtons, SayNothingMoreWhileSlackWantsToHearNothing) {
   EXPECT_EQ(work.slack.count("chat.postEphemeral"), 3u);
 }
 
-TEST(BoardButtons, WaitForWhatTheBoardShowsAndThePeerHasNotHeardOf) {
+TEST(BoardButtons, WaitUntilThePeerHasTheVersionThatTheBoardShows) {
   Workspace work(2);
   work.cluster.type(0, "add disk full");
   work.cluster.pass(5s);

@@ -81,7 +81,7 @@ TEST_F(ThreeReplicas, AReplyDoesNotWaitForAPeerWhoseLinkBreaks) {
   EXPECT_NE(cluster.reply(0, exchange), nullptr);
 }
 
-TEST(Replica, WithoutAHoldReplyItAnswersAtOnceAndNeverCountsThatAsLate) {
+TEST(Replica, WithoutAReplyHoldAnswersAtOnceAndCountsNoTimeout) {
   ReplicaCluster cluster(1, 2, {.late_commits = false, .reply_hold_max = 0ms});
   const ExchangeId exchange = cluster.submit(0, cluster.request(cluster.command("add disk full")));
   EXPECT_TRUE(cluster.run_batch(0));
@@ -90,7 +90,7 @@ TEST(Replica, WithoutAHoldReplyItAnswersAtOnceAndNeverCountsThatAsLate) {
               HasSubstr(R"("replies_before_every_peer_had_the_change":0)"));
 }
 
-TEST_F(ThreeReplicas, WhatWasCommittedButNotYetSaidIsThereAfterACrashAndTheRetryIsAnswered) {
+TEST_F(ThreeReplicas, ACommitWithAnUnsentReplySurvivesACrashAndAnswersTheRetry) {
   const SignedCommand command = cluster.command("add disk full");
   cluster.crash_before_effects(0);
   const ExchangeId exchange = cluster.submit(0, cluster.request(command));
@@ -103,7 +103,7 @@ TEST_F(ThreeReplicas, WhatWasCommittedButNotYetSaidIsThereAfterACrashAndTheRetry
   expect_equal_everywhere(cluster);
 }
 
-TEST_F(ThreeReplicas, NothingOfAFailedCommitIsHeardAnywhere) {
+TEST_F(ThreeReplicas, AFailedCommitSendsNothing) {
   cluster.store(0).fail_next_commit(CommitFailure::kIo);
   EXPECT_THAT(cluster.type(0, "add lost"), HasSubstr("nothing was changed"));
   ASSERT_TRUE(cluster.settle());
@@ -123,7 +123,7 @@ TEST_F(ThreeReplicas, ARetryOnAnotherPeerGetsTheStoredAnswerByteForByte) {
   EXPECT_EQ(tests::view_of(cluster.store(2)), before);
 }
 
-TEST_F(ThreeReplicas, OneSignedRequestSentToAllThreeAtOnceIsOneTask) {
+TEST_F(ThreeReplicas, OneRequestSentToAllPeersAtOnceAddsOneTask) {
   const SignedCommand command = cluster.command("add disk full");
   for (std::size_t i = 0; i < 3; ++i) cluster.submit(i, cluster.request(command));
   ASSERT_TRUE(cluster.settle());
@@ -148,7 +148,7 @@ const std::vector<Retry> kRetries{
     {"add more", "2: less", "assigned one [U8]"},
 };
 
-TEST(Replica, EveryVerbRetriedAMinuteLaterOnAnotherPeerHasOneEffectAndTheLaterChangeStands) {
+TEST(Replica, EveryVerbRetriedOnAnotherPeerAppliesOnceAndKeepsTheLaterChange) {
   for (const Retry& retry : kRetries) {
     ReplicaCluster cluster(3, 3);
     ASSERT_TRUE(cluster.settle());
@@ -168,7 +168,7 @@ TEST(Replica, EveryVerbRetriedAMinuteLaterOnAnotherPeerHasOneEffectAndTheLaterCh
   }
 }
 
-TEST(Replica, EveryVerbRetriedAcrossACutHasOneEffectAndTheLaterChangeStands) {
+TEST(Replica, EveryVerbRetriedAcrossAPartitionAppliesOnceAndKeepsTheLaterChange) {
   for (const Retry& retry : kRetries) {
     ReplicaCluster cluster(3, 4);
     ASSERT_TRUE(cluster.settle());
@@ -196,7 +196,7 @@ TEST(Replica, EveryVerbRetriedAcrossACutHasOneEffectAndTheLaterChangeStands) {
 
 // --- splits ---
 
-TEST_F(ThreeReplicas, ConflictingEditsOnBothSidesOfACutAreOneValueEverywhereAndBothAreShown) {
+TEST_F(ThreeReplicas, ConflictingEditsAcrossAPartitionConvergeAndAreBothShown) {
   cluster.type(0, "add one");
   isolate(cluster, 0);
   cluster.type(0, "1 !red", "U5");
@@ -216,7 +216,7 @@ TEST_F(ThreeReplicas, ConflictingEditsOnBothSidesOfACutAreOneValueEverywhereAndB
   expect_equal_everywhere(cluster);
 }
 
-TEST_F(ThreeReplicas, OneNumberMintedOnTwoSidesOfACutIsShownWithLettersAndAsksWhichOne) {
+TEST_F(ThreeReplicas, ANumberUsedOnBothSidesOfAPartitionGetsSuffixesAndAQuestion) {
   isolate(cluster, 0);
   cluster.type(0, "add left");
   cluster.type(1, "add right");
@@ -235,7 +235,7 @@ TEST_F(ThreeReplicas, OneNumberMintedOnTwoSidesOfACutIsShownWithLettersAndAsksWh
 
 // --- starting ---
 
-TEST_F(ThreeReplicas, ANodeThatStartsIsReadyOnceItKnowsWhatHappenedMeanwhile) {
+TEST_F(ThreeReplicas, AStartingNodeIsReadyOnceItHasCaughtUp) {
   cluster.crash(2);
   cluster.type(0, "add while it was away");
   cluster.start(2);
@@ -246,7 +246,7 @@ TEST_F(ThreeReplicas, ANodeThatStartsIsReadyOnceItKnowsWhatHappenedMeanwhile) {
   EXPECT_THAT(cluster.type(2, "list"), HasSubstr("while it was away"));
 }
 
-TEST_F(ThreeReplicas, APeerThatIsAwayHoldsUpAStartOnlyForTwoSeconds) {
+TEST_F(ThreeReplicas, AnOfflinePeerDelaysReadinessByOnlyTwoSeconds) {
   cluster.crash(1);
   cluster.crash(2);
   cluster.start(2);
@@ -258,7 +258,7 @@ TEST_F(ThreeReplicas, APeerThatIsAwayHoldsUpAStartOnlyForTwoSeconds) {
 
 // --- damage ---
 
-TEST_F(ThreeReplicas, ADamagedChannelIsNeverAnsweredWronglyAndIsHealedFromThePeers) {
+TEST_F(ThreeReplicas, ACorruptChannelIsNeverServedAndIsRepairedFromPeers) {
   cluster.type(0, "add kept");
   ASSERT_TRUE(cluster.settle());
   cluster.crash(0);
@@ -281,7 +281,7 @@ TEST_F(ThreeReplicas, ADamagedChannelIsNeverAnsweredWronglyAndIsHealedFromThePee
   expect_equal_everywhere(cluster);
 }
 
-TEST_F(ThreeReplicas, ADamagedChannelDoesNotTakeAPeerAwayThatIsTheLast) {
+TEST_F(ThreeReplicas, ACorruptChannelLeavesTheLastPeerReady) {
   cluster.type(0, "add kept");
   ASSERT_TRUE(cluster.settle());
   for (const std::size_t node : {0, 1, 2}) cluster.crash(node);
@@ -295,7 +295,7 @@ TEST_F(ThreeReplicas, ADamagedChannelDoesNotTakeAPeerAwayThatIsTheLast) {
 }
 
 // A page of the store itself cannot be read, and nobody knows of what.
-TEST_F(ThreeReplicas, WhatAStoreThatCannotBeReadSeemsToHoldIsNoAnswer) {
+TEST_F(ThreeReplicas, AnUnreadableStoreServesNoData) {
   cluster.type(0, "add kept");
   ASSERT_TRUE(cluster.settle());
   cluster.store(0).set_fail_reads(true);
@@ -381,15 +381,15 @@ TEST_F(BadInput, ABadSignatureIs401AndNothingIsStored) {
   HttpRequest missing = good();
   missing.signatures.clear();
   expect_refused(missing, 401);
-  HttpRequest unstamped = good();
-  unstamped.timestamps.clear();
-  expect_refused(unstamped, 401);
-  HttpRequest doubled = good();
-  doubled.signatures.push_back(doubled.signatures.front());
-  expect_refused(doubled, 401);
-  HttpRequest stamped_twice = good();
-  stamped_twice.timestamps.push_back(stamped_twice.timestamps.front());
-  expect_refused(stamped_twice, 401);
+  HttpRequest no_timestamp = good();
+  no_timestamp.timestamps.clear();
+  expect_refused(no_timestamp, 401);
+  HttpRequest signed_twice = good();
+  signed_twice.signatures.push_back(signed_twice.signatures.front());
+  expect_refused(signed_twice, 401);
+  HttpRequest two_timestamps = good();
+  two_timestamps.timestamps.push_back(two_timestamps.timestamps.front());
+  expect_refused(two_timestamps, 401);
   expect_refused(signed_at(-301s), 401);
   expect_refused(signed_at(301s), 401);
 }
@@ -433,7 +433,7 @@ TEST_F(BadInput, OperatorsPathsAreNotOnThePublicListenerButHealthIs) {
   EXPECT_THAT(cluster.ask(0, ReplicaCluster::get("/metrics")).body, HasSubstr("muster_log_head 0"));
 }
 
-TEST(ReplicaMetrics, EveryOneThatAPeerExposesSaysWhatItIs) {
+TEST(ReplicaMetrics, EveryExposedMetricHasHelpText) {
   ReplicaCluster cluster(2, 1);
   std::istringstream lines(cluster.ask(0, ReplicaCluster::get("/metrics")).body);
   int explained = 0;
@@ -445,7 +445,7 @@ TEST(ReplicaMetrics, EveryOneThatAPeerExposesSaysWhatItIs) {
   EXPECT_GE(explained, 40);
 }
 
-TEST_F(BadInput, RefusalsAreCountedAndNotedWithTheirReason) {
+TEST_F(BadInput, RefusalsAreCountedAndLoggedWithTheirReason) {
   cluster.ask(0, signed_at(-301s));
   EXPECT_THAT(cluster.notices(0), Contains(HasSubstr("stale")));
   EXPECT_THAT(cluster.ask(0, ReplicaCluster::get("/status")).body,
@@ -457,15 +457,15 @@ TEST_F(BadInput, RefusalsAreCountedAndNotedWithTheirReason) {
 void play(ReplicaCluster& cluster) {
   for (int step = 0; step < 150; ++step) {
     const std::size_t node = cluster.rng().below(3);
-    const std::uint64_t dice = cluster.rng().below(100);
-    if (dice < 40 && cluster.running(node)) {
+    const std::uint64_t roll = cluster.rng().below(100);
+    if (roll < 40 && cluster.running(node)) {
       cluster.submit(node, cluster.request(cluster.command("add t" + std::to_string(step))));
-    } else if (dice < 80) {
+    } else if (roll < 80) {
       cluster.deliver_one();
       cluster.run_batch(node);
-    } else if (dice < 90) {
+    } else if (roll < 90) {
       cluster.pass(7ms);
-    } else if (dice < 95) {
+    } else if (roll < 95) {
       cluster.cut(node, (node + 1) % 3);
     } else if (cluster.running(node)) {
       cluster.heal();
@@ -475,7 +475,7 @@ void play(ReplicaCluster& cluster) {
   }
 }
 
-TEST(Replica, TwoRunsOfOneSeedAreTheSameToTheByte) {
+TEST(Replica, TwoRunsWithOneSeedAreByteIdentical) {
   ReplicaCluster one(3, 77);
   ReplicaCluster two(3, 77);
   play(one);

@@ -28,8 +28,8 @@ constexpr auto kKeep = 10min;
 ReplicaCluster::Options short_memory() {
   ReplicaCluster::Options options;
   options.retention = {kKeep, 1min, 10s};
-  options.walk_after = 20s;
-  options.compare_every = 1min;
+  options.scrub_after = 20s;
+  options.anti_entropy_every = 1min;
   return options;
 }
 
@@ -69,7 +69,7 @@ struct ReplicaRetention : testing::Test {
   ReplicaCluster cluster;
 };
 
-TEST_F(ReplicaRetention, WhatIsOlderGoesFromEveryPeerAndTheTasksStay) {
+TEST_F(ReplicaRetention, PurgesOldRecordsOnEveryPeerAndKeepsTasks) {
   cluster.type(0, "add disk full");
   pass(8min);
   cluster.type(1, "add router down");
@@ -86,7 +86,7 @@ TEST_F(ReplicaRetention, WhatIsOlderGoesFromEveryPeerAndTheTasksStay) {
   expect_equal();
 }
 
-TEST_F(ReplicaRetention, WhileAPeerIsAwayNothingGoesAndTheOthersSayWhom) {
+TEST_F(ReplicaRetention, AnOfflinePeerBlocksPurgingAndIsNamedInTheStatus) {
   cluster.type(0, "add disk full");
   pass(1min);
   cluster.crash(2);
@@ -104,7 +104,7 @@ TEST_F(ReplicaRetention, WhileAPeerIsAwayNothingGoesAndTheOthersSayWhom) {
 }
 
 // What one peer alone holds is not forgotten before the others had it, however old it is.
-TEST_F(ReplicaRetention, WhatAPeerBringsBackIsWithEverybodyBeforeItGoes) {
+TEST_F(ReplicaRetention, AReturningPeersRecordsReachAllPeersBeforeThePurge) {
   for (const std::size_t other : {0, 1}) cluster.cut(2, other);
   cluster.type(2, "add typed alone");
   pass(15min);
@@ -120,7 +120,7 @@ TEST_F(ReplicaRetention, WhatAPeerBringsBackIsWithEverybodyBeforeItGoes) {
   }
 }
 
-TEST_F(ReplicaRetention, ClocksThatAreYearsAheadMakeNothingYoungGo) {
+TEST_F(ReplicaRetention, ClocksThatAreYearsAheadPurgeNoRecentRecords) {
   cluster.type(0, "add disk full");
   for (std::size_t node = 0; node < 3; ++node) cluster.set_ahead(node, 24h * 3650);
   pass(6min);
@@ -138,7 +138,7 @@ TEST_F(ReplicaRetention, AnApiWriteOnAClockThatIsAheadExpiresNothing) {
   EXPECT_EQ(status(0)["records"], 4);
 }
 
-TEST_F(ReplicaRetention, WithoutARequestOfSlacksNobodyKnowsTheTimeAndNothingGoes) {
+TEST_F(ReplicaRetention, PurgesNothingWithoutATimestampFromSlack) {
   cluster.type(0, "add disk full");
   cluster.pass(30min);
   EXPECT_EQ(rows(0), 3u);
@@ -146,7 +146,7 @@ TEST_F(ReplicaRetention, WithoutARequestOfSlacksNobodyKnowsTheTimeAndNothingGoes
   EXPECT_EQ(rows(0), 0u);
 }
 
-TEST_F(ReplicaRetention, WhereRecordsAreDueAndNobodySaysTheTimeStatusSaysSo) {
+TEST_F(ReplicaRetention, StatusReportsAMissingTimeSourceWhenRecordsAreDue) {
   cluster.type(0, "add disk full");
   cluster.pass(11min);
   EXPECT_FALSE(status(0)["retention"].contains("waits_for_slack")) << "it is only just due";
@@ -160,14 +160,14 @@ TEST_F(ReplicaRetention, WhereRecordsAreDueAndNobodySaysTheTimeStatusSaysSo) {
 }
 
 // Whoever is on duty, the balancer may send it nothing: what the others changed tells the time.
-TEST(ReplicaRetentionTime, ASlipInOneConfigurationTakesNothingThatOthersKeep) {
+TEST(ReplicaRetentionTime, OnePeersShorterRetentionPurgesNothingThatOthersKeep) {
   ReplicaCluster::Options options;
   options.retention = {48h, 1h, 10min};
-  options.retention_of_first = node::RetentionConfig{node::kKeepMin, 1h, 10min};
+  options.retention_of_first = node::RetentionConfig{node::kRetentionMin, 1h, 10min};
   ReplicaCluster cluster(2, 31, options);  // Its node 0 moves the horizon.
   ASSERT_TRUE(cluster.settle());
   cluster.type(0, "add one", "U1", "C1");
-  for (std::chrono::hours passed{0}; passed < node::kKeepMin + 3h; ++passed) {
+  for (std::chrono::hours passed{0}; passed < node::kRetentionMin + 3h; ++passed) {
     for (const std::size_t node : {0, 1}) cluster.type(node, "list");
     cluster.pass(1h);
   }
@@ -175,7 +175,7 @@ TEST(ReplicaRetentionTime, ASlipInOneConfigurationTakesNothingThatOthersKeep) {
   EXPECT_EQ(status["records"], 3);
 }
 
-TEST(ReplicaRetentionTime, RequestsThatComeToOnePeerAloneAreEnough) {
+TEST(ReplicaRetentionTime, RequestsToOnePeerAreASufficientTimeSource) {
   for (std::size_t asked = 0; asked < 3; ++asked) {
     ReplicaCluster cluster(3, 31, short_memory());
     ASSERT_TRUE(cluster.settle());
@@ -184,15 +184,15 @@ TEST(ReplicaRetentionTime, RequestsThatComeToOnePeerAloneAreEnough) {
       cluster.pass(1min);
     }
     for (std::size_t node = 0; node < 3; ++node) {
-      const auto told =
+      const auto counters =
           json::parse(cluster.ask(node, ReplicaCluster::get("/status")).body)["counters"];
-      EXPECT_GT(told["records_purged"], 0) << "asked " << asked << ", looked at " << node;
+      EXPECT_GT(counters["records_purged"], 0) << "asked " << asked << ", looked at " << node;
     }
   }
 }
 
 // A clock that is years ahead and an operator who asks for it, or a peer that lies.
-TEST_F(ReplicaRetention, AHorizonYoungerThanAnybodyMayAskForIsRefusedFromPushesAndScansAlike) {
+TEST_F(ReplicaRetention, ATooRecentCutoffIsRefusedFromPushesAndScans) {
   cluster.type(0, "add disk full");
   ASSERT_TRUE(cluster.settle());
   const auto forget_all_at = [&](std::size_t node, std::uint64_t number) {
@@ -229,7 +229,7 @@ TEST_F(ReplicaRetention, AHorizonYoungerThanAnybodyMayAskForIsRefusedFromPushesA
   EXPECT_THAT(cluster.type(1, "list"), HasSubstr("router down")) << "the others go on";
 }
 
-TEST_F(ReplicaRetention, AFollowerThatRestartsBeforeItErasedAnythingHoldsNoneOfIt) {
+TEST_F(ReplicaRetention, APeerThatRestartsBeforeItPurgesStillPurges) {
   cluster.type(0, "add disk full");
   pass(9min);
   for (int second = 0; second < 400 && !status(2)["retention"].contains("since"); ++second) {
@@ -312,9 +312,9 @@ class RetentionWorld {
 
   std::map<crdt::Bytes, crdt::WallTime> rows(std::size_t node) {
     std::map<crdt::Bytes, crdt::WallTime> found;
-    for (const auto& [row, sealed] : cluster_.store(node).contents()) {
+    for (const auto& [row, stored] : cluster_.store(node).contents()) {
       if (row < crdt::keyspace::records() || row >= crdt::keyspace::records_end()) continue;
-      const auto value = crdt::open_value(sealed);
+      const auto value = crdt::verify_checksum(stored);
       const auto key = crdt::keyspace::tail_of(row);
       const auto origin = value ? node::origin_of(key, *value) : std::nullopt;
       if (origin) found.emplace(key, origin->made);
@@ -338,7 +338,7 @@ class RetentionWorld {
   std::size_t typed_ = 0;
 };
 
-TEST(RetentionLaw, NothingYoungGoesNothingGoesUnseenAndTheRestGoesInTheEnd) {
+TEST(RetentionProperty, PurgesExactlyTheOldRecordsThatAllPeersHave) {
   std::size_t made = 0;
   for (std::uint64_t seed = 1; seed <= 12 && !testing::Test::HasFailure(); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
@@ -349,7 +349,7 @@ TEST(RetentionLaw, NothingYoungGoesNothingGoesUnseenAndTheRestGoesInTheEnd) {
   EXPECT_GT(made, 50u) << "else little was tried";
 }
 
-TEST(ReplicaRetentionText, ADateIsADayOfTheCalendar) {
+TEST(ReplicaRetentionText, FormatsCalendarDates) {
   EXPECT_EQ(node::date_text(crdt::WallTime(1'790'000'000s)), "2026-09-21");
   EXPECT_EQ(node::date_text(crdt::WallTime()), "1970-01-01");
 }

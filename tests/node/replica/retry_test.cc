@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "crdt/repository/repository.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "tests/support/replica_cluster.h"
 #include "tests/support/store_view.h"
 
@@ -42,7 +42,7 @@ std::size_t marks(ReplicaCluster& cluster, std::size_t node) {
   repository.use(cluster.store(node).begin());
   std::size_t marks = 0;
   EXPECT_TRUE(repository.scan_documents([&](const std::string&, const crdt::Document& document) {
-    marks += document.marks().size();
+    marks += document.markers().size();
   }));
   cluster.store(node).abort();
   return marks;
@@ -74,10 +74,10 @@ class LateRetry : public testing::Test {
   // So many other requests that no mark of those before is left.
   void flood(std::size_t node) {
     const std::string other = std::to_string(kNumberedRetries.size() + 1);
-    for (std::size_t i = 0; i < 2 * crdt::kHandledMax; ++i) {
+    for (std::size_t i = 0; i < 2 * crdt::kMarkersMax; ++i) {
       cluster.type(node, other + (i % 2 == 0 ? " !red" : " !green"), "U3");
     }
-    EXPECT_LE(marks(cluster, node), crdt::kHandledMax);
+    EXPECT_LE(marks(cluster, node), crdt::kMarkersMax);
   }
 
   void expect_later_changes_stand(std::size_t node) {
@@ -94,7 +94,7 @@ class LateRetry : public testing::Test {
   std::vector<SignedCommand> commands;
 };
 
-TEST_F(LateRetry, HundredsOfRequestsLaterHasOneEffectOnEitherPeerAndUndoesNothing) {
+TEST_F(LateRetry, AppliesOnceOnEitherPeerAfterHundredsOfRequests) {
   type_all();
   flood(0);
   ASSERT_TRUE(cluster.settle());
@@ -111,7 +111,7 @@ TEST_F(LateRetry, HundredsOfRequestsLaterHasOneEffectOnEitherPeerAndUndoesNothin
               HasSubstr(R"("slack_retries":0)"));
 }
 
-TEST_F(LateRetry, OnAPeerThatWasCutOffMeanwhileHasOneEffectAndUndoesNothing) {
+TEST_F(LateRetry, AppliesOnceOnAPeerThatWasPartitioned) {
   cluster.settle();
   cluster.cut(0, 1);
   cluster.pump();
@@ -125,7 +125,7 @@ TEST_F(LateRetry, OnAPeerThatWasCutOffMeanwhileHasOneEffectAndUndoesNothing) {
 }
 
 // Nobody changed it since: what it did stays as it is, once.
-TEST_F(LateRetry, OfWhatStandsLeavesItAsItIs) {
+TEST_F(LateRetry, LeavesAnUnchangedResultAsItIs) {
   cluster.pass(2s);
   const SignedCommand red = cluster.command("1 !red");
   const SignedCommand add = cluster.command("add more");

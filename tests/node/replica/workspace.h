@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-#include "tests/support/little_slack.h"
 #include "tests/support/replica_cluster.h"
+#include "tests/support/scripted_slack.h"
 
 namespace tests {
 
@@ -38,9 +38,9 @@ struct Workspace {
     return options;
   }
 
-  std::vector<LittleMessage>& board() { return slack.in("C1"); }
+  std::vector<ScriptedMessage>& board() { return slack.in("C1"); }
 
-  LittleSlack slack;
+  ScriptedSlack slack;
   decltype(ReplicaCluster::Options::slack) intercept;  // May answer a call in place of Slack.
   std::chrono::seconds slack_behind{0};  // What stamps requests may be ahead of what posts.
   std::size_t last_caller = 0;

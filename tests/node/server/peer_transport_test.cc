@@ -101,7 +101,7 @@ TEST_F(PeerTransportTest, CarriesMoreThanTheSocketsBuffersHold) {
   EXPECT_TRUE(receive(link.accepted, large.size()) == large);
 }
 
-TEST_F(PeerTransportTest, SaysWhenTheOtherEndCloses) {
+TEST_F(PeerTransportTest, ReportsARemoteClose) {
   const Pair link = connect();
   loop.on_loop([&] { a->close(link.dialled); });
   const auto closed = loop.next<LinkClosed>();
@@ -111,7 +111,7 @@ TEST_F(PeerTransportTest, SaysWhenTheOtherEndCloses) {
   send(*a, link.dialled, "into the void");
 }
 
-TEST_F(PeerTransportTest, TheLastWordsStillGoOut) {
+TEST_F(PeerTransportTest, SendsQueuedBytesBeforeClosing) {
   const Pair link = connect();
   const std::string words(4 << 20, 'w');
   loop.on_loop([&] {
@@ -133,7 +133,7 @@ TEST_F(PeerTransportTest, ClosesALinkWhosePeerDoesNotRead) {
   EXPECT_THAT(loop.next<LinkClosed>().reason, HasSubstr("does not read"));
 }
 
-TEST_F(PeerTransportTest, SaysWhyADialFailed) {
+TEST_F(PeerTransportTest, ReportsWhyADialFailed) {
   std::string nobody;
   {
     boost::asio::io_context io;
@@ -173,7 +173,7 @@ TEST_F(PeerTransportTest, SeedsBeyondTheConcurrencyLimitWaitAndRepeatsAreSkipped
   static_cast<void>(connect());  // Fails if a repeat produced another event.
 }
 
-TEST_F(PeerTransportTest, DialsNamesToo) {
+TEST_F(PeerTransportTest, DialsHostNames) {
   addrinfo* found = nullptr;
   if (::getaddrinfo("localhost", nullptr, nullptr, &found) != 0) {
     GTEST_SKIP() << "this machine knows no name: it has no /etc/hosts with localhost";
@@ -184,7 +184,7 @@ TEST_F(PeerTransportTest, DialsNamesToo) {
   EXPECT_NE(loop.next<LinkOpened>().link, loop.next<LinkOpened>().link);
 }
 
-TEST_F(PeerTransportTest, DropsAllLinksAndDialsWithoutAWord) {
+TEST_F(PeerTransportTest, DropsAllLinksAndDialsWithoutEvents) {
   const Pair link = connect();
   boost::asio::io_context io;
   auto unanswered = node::listen_on(io, "127.0.0.1:0");  // The kernel connects; nobody accepts.
@@ -197,7 +197,7 @@ TEST_F(PeerTransportTest, DropsAllLinksAndDialsWithoutAWord) {
 }
 
 // Whoever can reach the port could keep a peer from dialling its own.
-TEST_F(PeerTransportTest, StrangersTakeNoRoomFromDials) {
+TEST_F(PeerTransportTest, InboundConnectionsDoNotCountAgainstDials) {
   std::vector<std::unique_ptr<RawClient>> clients;
   for (std::size_t i = 0; i < PeerTransport::kAcceptedMax; ++i) {
     clients.push_back(std::make_unique<RawClient>(a->address()));

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "crdt/document/edit.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "node/engine/memory_store.h"
 
 namespace {
@@ -11,8 +11,8 @@ namespace {
 using crdt::ReplicaId;
 using crdt::RequestId;
 using crdt::WallTime;
-using node::find_handling;
-using node::Handling;
+using node::find_handled_request;
+using node::HandledRequest;
 using namespace std::chrono_literals;
 
 constexpr RequestId kHandledRequest{1, 2};
@@ -26,7 +26,7 @@ crdt::Document handled_by(const std::vector<ReplicaId>& handlers) {
   for (const ReplicaId handler : handlers) {
     crdt::Edit edit(document, handler, {kHandledRequest, "U1"},
                     {kAsked.time_since_epoch().count()});
-    crdt::add_handled(edit, crdt::big_endian(kEvent));
+    crdt::add_marker(edit, crdt::big_endian(kEvent));
     deltas.push_back(edit.finish());
   }
   for (const crdt::Delta& delta : deltas) document.apply(delta);
@@ -62,23 +62,23 @@ TEST_F(ReplicaRecords, EachReplicaThatHandlesARequestLeavesARecordOfItsOwn) {
   EXPECT_NE(node::request_record({1}, kEvent, {}).key, node::request_record({2}, kEvent, {}).key);
 }
 
-TEST_F(ReplicaRecords, WhatWasAnsweredIsFoundAsItWas) {
-  const Handling handling{std::string("{\"text\":\"\0\"}", 12), "detail", {kAsked, 5}};
+TEST_F(ReplicaRecords, FindsTheStoredReplyUnchanged) {
+  const HandledRequest handling{std::string("{\"text\":\"\0\"}", 12), "detail", {kAsked, 5}};
   keep(node::request_record({1}, kEvent, handling));
-  const auto found = find_handling(repository, handled_by({{1}}), kHandledRequest);
+  const auto found = find_handled_request(repository, handled_by({{1}}), kHandledRequest);
   ASSERT_TRUE(found && *found);
   EXPECT_EQ(**found, handling);
 }
 
-TEST_F(ReplicaRecords, EachSaysWhenItWasMadeAndOfWhichDocumentItIs) {
-  const crdt::Origin origin{kAsked, crdt::document_id("channel/T/C")};
+TEST_F(ReplicaRecords, EachRecordCarriesItsTimeAndDocument) {
+  const crdt::RecordOrigin origin{kAsked, crdt::document_id("channel/T/C")};
   const auto event = node::timeline_record("channel/T/C", kAsked, kHandledRequest, "entry");
   const auto answer = node::request_record({1}, kEvent, {"answer", "detail", origin});
   EXPECT_EQ(node::origin_of(event.key, event.value), origin);
   EXPECT_EQ(node::origin_of(answer.key, answer.value), origin);
 }
 
-TEST_F(ReplicaRecords, WhatDoesNotSayWhenItWasMadeIsKeptForEver) {
+TEST_F(ReplicaRecords, ARecordWithoutATimeNeverExpires) {
   const auto answer = node::request_record({1}, kEvent, {"answer", "detail"});
   EXPECT_EQ(node::origin_of(answer.key, answer.value), std::nullopt);
   EXPECT_EQ(node::origin_of(answer.key, answer.value + "x"), std::nullopt);
@@ -89,24 +89,24 @@ TEST_F(ReplicaRecords, WhatDoesNotSayWhenItWasMadeIsKeptForEver) {
 
 TEST_F(ReplicaRecords, AnUnknownRequestWasNotHandled) {
   keep(node::request_record({1}, kEvent, {"answer", ""}));
-  const auto found = find_handling(repository, handled_by({{1}}), {3, 4});
+  const auto found = find_handled_request(repository, handled_by({{1}}), {3, 4});
   ASSERT_TRUE(found);
   EXPECT_FALSE(*found);
 }
 
-TEST_F(ReplicaRecords, AMarkWhoseRecordIsNotHereYetYieldsNothing) {
-  const auto found = find_handling(repository, handled_by({{1}}), kHandledRequest);
+TEST_F(ReplicaRecords, AMarkerWhoseRecordHasNotArrivedYieldsNothing) {
+  const auto found = find_handled_request(repository, handled_by({{1}}), kHandledRequest);
   ASSERT_TRUE(found);
   EXPECT_FALSE(*found);
 }
 
-TEST_F(ReplicaRecords, AMarkThatNoReplicaWritesLeadsNowhere) {
+TEST_F(ReplicaRecords, AMalformedMarkerYieldsNothing) {
   keep(node::request_record({1}, kEvent, {"answer", ""}));
   crdt::Document document;
   crdt::Edit edit(document, {1}, {kHandledRequest, "U1"}, {kAsked.time_since_epoch().count()});
-  crdt::add_handled(edit, std::string(300, 'x'));
+  crdt::add_marker(edit, std::string(300, 'x'));
   document.apply(edit.finish());
-  const auto found = find_handling(repository, document, kHandledRequest);
+  const auto found = find_handled_request(repository, document, kHandledRequest);
   ASSERT_TRUE(found);
   EXPECT_FALSE(*found);
 }
@@ -115,15 +115,15 @@ TEST_F(ReplicaRecords, OfSeveralHandlersEveryPeerPicksTheSameOne) {
   keep(node::request_record({2}, kEvent, {"of 2", ""}));
   keep(node::request_record({1}, kEvent, {"of 1", ""}));
   for (const auto& handlers : {std::vector<ReplicaId>{{1}, {2}}, {{2}, {1}}}) {
-    const auto found = find_handling(repository, handled_by(handlers), kHandledRequest);
+    const auto found = find_handled_request(repository, handled_by(handlers), kHandledRequest);
     ASSERT_TRUE(found && *found);
     EXPECT_EQ((*found)->answer, "of 1");
   }
 }
 
-TEST_F(ReplicaRecords, WhereOnlyTheOthersRecordIsHereItAnswers) {
+TEST_F(ReplicaRecords, FallsBackToAnotherHandlersRecord) {
   keep(node::request_record({2}, kEvent, {"of 2", ""}));
-  const auto found = find_handling(repository, handled_by({{1}, {2}}), kHandledRequest);
+  const auto found = find_handled_request(repository, handled_by({{1}, {2}}), kHandledRequest);
   ASSERT_TRUE(found && *found);
   EXPECT_EQ((*found)->answer, "of 2");
 }

@@ -15,7 +15,7 @@ using testing::Not;
 Status example() {
   Status status;
   status.name = "west";
-  status.run = {0xabc};
+  status.epoch = {0xabc};
   status.complete = true;
   status.log_head = 7;
   status.digest = {2, 3, 0xff};
@@ -25,7 +25,7 @@ Status example() {
   return status;
 }
 
-TEST(ReplicaStatus, JsonSaysAllThatThereIs) {
+TEST(ReplicaStatus, TheJsonHasEveryField) {
   const auto json = nlohmann::json::parse(to_json(example()));
   EXPECT_EQ(json["name"], "west");
   EXPECT_EQ(json["run"], "0000000000000abc");
@@ -44,7 +44,7 @@ TEST(ReplicaStatus, JsonSaysAllThatThereIs) {
   EXPECT_EQ(json["counters"]["changes"], 4);
 }
 
-TEST(ReplicaStatus, WhatIsKeptIsSaidAsDatesAndWhoHoldsItUpByName) {
+TEST(ReplicaStatus, RetentionShowsDatesAndNamesTheBlockingPeers) {
   using std::chrono::hours;
   Status status = example();
   status.retention.keep = hours(24 * 365);
@@ -83,7 +83,7 @@ TEST(ReplicaStatus, BackupsAndDrainedPeersAreInTheJsonAndTheMetrics) {
   }
 }
 
-TEST(ReplicaStatus, WhatWasNotCountedIsLeftOut) {
+TEST(ReplicaStatus, OmitsValuesThatWereNotCounted) {
   Status status = example();
   status.conflicts.reset();
   EXPECT_FALSE(nlohmann::json::parse(to_json(status)).contains("conflicts"));
@@ -101,7 +101,7 @@ TEST(ReplicaStatus, MetricsAgreeWithTheJson) {
   EXPECT_THAT(text, HasSubstr("muster_changes_total 4\n"));
 }
 
-TEST(ReplicaStatus, AMetricOfAPeerThatIsNotKnownIsLeftOut) {
+TEST(ReplicaStatus, OmitsAPeersMetricIfItsValueIsUnknown) {
   Status status = example();
   status.peers[0].lag_unknown = true;
   EXPECT_THAT(to_prometheus(status), Not(HasSubstr("muster_peer_lag_rows{peer=\"east\"}")));

@@ -13,91 +13,91 @@ Now at(std::chrono::milliseconds steady, std::chrono::milliseconds wall) {
   return {Instant(steady), WallTime(wall)};
 }
 
-TEST(SlackClock, NothingIsSaidWithoutAStampAndTheLeastLateOneCounts) {
+TEST(SlackClock, NeedsATimestampAndUsesTheLeastDelayedOne) {
   node::SlackClock clock;
   EXPECT_FALSE(clock.ahead(at(0s, 100s)));
-  clock.take(at(1s, 101s), WallTime(97s));  // Three seconds on its way.
-  clock.take(at(2s, 102s), WallTime(101s));
+  clock.observe(at(1s, 101s), WallTime(97s));  // Three seconds on its way.
+  clock.observe(at(2s, 102s), WallTime(101s));
   EXPECT_EQ(clock.ahead(at(3s, 103s)), 1s);
 }
 
-TEST(SlackClock, AClockThatIsSetRightIsRightAtOnce) {
+TEST(SlackClock, ACorrectedClockIsAcceptedAtOnce) {
   node::SlackClock clock;
-  clock.take(at(1s, 191s), WallTime(101s));
+  clock.observe(at(1s, 191s), WallTime(101s));
   EXPECT_EQ(clock.ahead(at(2s, 192s)), 90s);
   EXPECT_EQ(clock.ahead(at(3s, 103s)), 0s);
   EXPECT_EQ(clock.ahead(at(3s, 63s)), -40s);
 }
 
-TEST(SlackClock, ACapturedRequestCountsNeitherBesideAFreshOneNorForLong) {
+TEST(SlackClock, AReplayedRequestLosesToAFreshOneAndExpires) {
   node::SlackClock clock;
-  clock.take(at(1s, 9000s), WallTime(1000s));
+  clock.observe(at(1s, 9000s), WallTime(1000s));
   EXPECT_EQ(clock.ahead(at(1s, 9000s)), 8000s);
-  clock.take(at(2s, 9001s), WallTime(9001s));
+  clock.observe(at(2s, 9001s), WallTime(9001s));
   EXPECT_EQ(clock.ahead(at(2s, 9001s)), 0s);
   EXPECT_FALSE(clock.ahead(at(11min, 9700s)));
 }
 
 // A peer that had just started was taken out of balancing for ten minutes by one late retry.
-TEST(SlackClock, IsNotOffBecauseOneRequestCameLateHoweverOften) {
+TEST(SlackClock, ReportsNoSkewForOneLateRequestHoweverOftenItRepeats) {
   node::SlackClock clock;
-  for (int i = 0; i < 5; ++i) clock.take(at(1s, 1000s), WallTime(900s));
+  for (int i = 0; i < 5; ++i) clock.observe(at(1s, 1000s), WallTime(900s));
   EXPECT_FALSE(clock.is_off(at(1s, 1000s), 60s));
-  clock.take(at(2s, 1001s), WallTime(901s));
-  clock.take(at(3s, 1002s), WallTime(902s));
+  clock.observe(at(2s, 1001s), WallTime(901s));
+  clock.observe(at(3s, 1002s), WallTime(902s));
   EXPECT_TRUE(clock.is_off(at(3s, 1002s), 60s));
   EXPECT_FALSE(clock.is_off(at(64s, 1063s), 60s)) << "nobody would be sent here to prove it";
 }
 
-TEST(SlackClock, IsNotOffBecauseRequestsCameLateByDifferentTimes) {
+TEST(SlackClock, ReportsNoSkewForRequestsWithDifferentDelays) {
   node::SlackClock clock;
-  clock.take(at(1s, 9000s), WallTime(8880s));
-  clock.take(at(2s, 9001s), WallTime(8461s));
-  clock.take(at(3s, 9002s), WallTime(6602s));
+  clock.observe(at(1s, 9000s), WallTime(8880s));
+  clock.observe(at(2s, 9001s), WallTime(8461s));
+  clock.observe(at(3s, 9002s), WallTime(6602s));
   EXPECT_FALSE(clock.is_off(at(3s, 9002s), 60s));
 }
 
 // Whoever has the signing secret may send a command from a machine whose clock is fast.
-TEST(SlackClock, BelievesMostAndNotTheOneThatIsAhead) {
+TEST(SlackClock, TrustsTheMajorityOverOneTimestampThatIsAhead) {
   node::SlackClock clock;
-  clock.take(at(1s, 1000s), WallTime(4600s));
+  clock.observe(at(1s, 1000s), WallTime(4600s));
   EXPECT_FALSE(clock.is_off(at(1s, 1000s), 60s));
-  clock.take(at(2s, 1001s), WallTime(1001s));
-  clock.take(at(9s, 1008s), WallTime(1007s));
+  clock.observe(at(2s, 1001s), WallTime(1001s));
+  clock.observe(at(9s, 1008s), WallTime(1007s));
   EXPECT_EQ(clock.ahead(at(9s, 1008s)), 0s);
 }
 
-TEST(SlackClock, IsOffWhereRequestsComeFromItsFuture) {
+TEST(SlackClock, ReportsSkewWhenRequestsComeFromTheFuture) {
   node::SlackClock clock;
-  for (const auto i : {1s, 2s, 3s}) clock.take(at(i, 1000s + i), WallTime(1100s + i));
+  for (const auto i : {1s, 2s, 3s}) clock.observe(at(i, 1000s + i), WallTime(1100s + i));
   EXPECT_TRUE(clock.is_off(at(3s, 1003s), 60s));
   EXPECT_TRUE(clock.is_off(at(5min, 1300s), 60s));
 }
 
 // As after a machine slept, and its steady clock with it.
-TEST(SlackClock, BelievesTheLatestOnceTheyAreMore) {
+TEST(SlackClock, TrustsNewerTimestampsOnceTheyAreTheMajority) {
   node::SlackClock clock;
-  for (const auto i : {1s, 2s, 3s, 4s, 5s, 6s, 7s, 8s}) clock.take(at(i, i), WallTime(i));
-  for (const auto i : {9s, 10s, 11s, 12s, 13s}) clock.take(at(i, 1h + i), WallTime(1h + i));
+  for (const auto i : {1s, 2s, 3s, 4s, 5s, 6s, 7s, 8s}) clock.observe(at(i, i), WallTime(i));
+  for (const auto i : {9s, 10s, 11s, 12s, 13s}) clock.observe(at(i, 1h + i), WallTime(1h + i));
   EXPECT_EQ(clock.ahead(at(13s, 1h + 13s)), 0s);
 }
 
-TEST(LogHistory, TellsForHowLongARowHasBeenThere) {
+TEST(LogHistory, ReportsTheAgeOfARow) {
   node::LogHistory log;
-  log.take(Instant(10s), 5);
-  log.take(Instant(30s), 8);
-  EXPECT_EQ(log.age_beyond(4, Instant(40s)), 30s);
-  EXPECT_EQ(log.age_beyond(5, Instant(40s)), 10s);
-  EXPECT_EQ(log.age_beyond(8, Instant(40s)), 0s);
+  log.observe(Instant(10s), 5);
+  log.observe(Instant(30s), 8);
+  EXPECT_EQ(log.age_of_row_after(4, Instant(40s)), 30s);
+  EXPECT_EQ(log.age_of_row_after(5, Instant(40s)), 10s);
+  EXPECT_EQ(log.age_of_row_after(8, Instant(40s)), 0s);
 }
 
-TEST(LogHistory, StaysSmallAndKeepsItsOldEnd) {
+TEST(LogHistory, StaysBoundedAndKeepsItsOldestEntry) {
   node::LogHistory log;
   for (int second = 0; second < 100'000; ++second) {
-    log.take(Instant(std::chrono::seconds(second)), static_cast<std::uint64_t>(second) + 1);
+    log.observe(Instant(std::chrono::seconds(second)), static_cast<std::uint64_t>(second) + 1);
   }
-  EXPECT_EQ(log.age_beyond(0, Instant(100'000s)), 100'000s);
-  const auto recent = log.age_beyond(99'990, Instant(100'000s));
+  EXPECT_EQ(log.age_of_row_after(0, Instant(100'000s)), 100'000s);
+  const auto recent = log.age_of_row_after(99'990, Instant(100'000s));
   EXPECT_GE(recent, 10s);
   EXPECT_LT(recent, 1'000s);
 }

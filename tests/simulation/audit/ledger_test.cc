@@ -20,8 +20,9 @@ struct AuditChecker : testing::Test {
     return {.peer = "a", .request = to_string(request.uuid), .action = "token.grant"};
   }
 
-  std::string verdict(const std::vector<node::AuditEntry>& log, std::uint64_t incarnation = 0) {
-    return ledger.violation(log, {{0, incarnation}}).value_or("");
+  std::string verdict(const std::vector<node::AuditEntry>& log,
+                      std::uint64_t store_generation = 0) {
+    return ledger.violation(log, {{0, store_generation}}).value_or("");
   }
 
   simulation::AuditLedger ledger;

@@ -16,12 +16,12 @@ using namespace simulation;
 constexpr crdt::WallTime kOld{std::chrono::seconds(1'790'000'000)};
 constexpr crdt::WallTime kYoung{std::chrono::seconds(1'790'002'000)};
 
-crdt::Horizon horizon_at(std::int64_t second) {
+crdt::RetentionCutoff horizon_at(std::int64_t second) {
   crdt::Document document;
   crdt::Edit edit(document, crdt::ReplicaId{1}, {crdt::RequestId{}, ""}, {1}, {});
-  crdt::move_horizon(edit, crdt::WallTime(std::chrono::seconds(second)));
+  crdt::advance_cutoff(edit, crdt::WallTime(std::chrono::seconds(second)));
   static_cast<void>(document.apply(edit.finish()));
-  return crdt::Horizon(document);
+  return crdt::RetentionCutoff(document);
 }
 
 class ArchiveTest : public testing::Test {
@@ -51,27 +51,27 @@ class ArchiveTest : public testing::Test {
   Archive archive{scheduler, coverage, verdict};
   MemoryDisk one;
   MemoryDisk other;
-  const crdt::Horizon none;
-  const crdt::Horizon later = horizon_at(1'790'001'000);
+  const crdt::RetentionCutoff none;
+  const crdt::RetentionCutoff later = horizon_at(1'790'001'000);
 };
 
-TEST_F(ArchiveTest, IsSilentWhereAllHadWhatIsForgotten) {
+TEST_F(ArchiveTest, AcceptsPurgingARecordThatEveryNodeHad) {
   archive.committed(one, put(record(kOld)), none, none);
   archive.committed(other, put(record(kOld)), none, none);
   archive.committed(one, erased(record(kOld)), none, later);
   EXPECT_EQ(property(), "");
-  EXPECT_EQ(archive.with_forgotten({}).timeline.size(), 1u);
+  EXPECT_EQ(archive.with_purged({}).timeline.size(), 1u);
   EXPECT_FALSE(archive.lacking({}, later));
 }
 
-TEST_F(ArchiveTest, SeesThatSomethingYoungIsErased) {
+TEST_F(ArchiveTest, DetectsAnErasedRecordAboveTheCutoff) {
   archive.committed(one, put(record(kYoung)), none, none);
   archive.committed(other, put(record(kYoung)), none, none);
   archive.committed(one, erased(record(kYoung)), later, later);
   EXPECT_EQ(property(), "only what is below the horizon is forgotten");
 }
 
-TEST_F(ArchiveTest, SeesThatSomebodyNeverHadWhatIsForgotten) {
+TEST_F(ArchiveTest, DetectsPurgingARecordThatANodeNeverHad) {
   archive.committed(one, put(record(kOld)), none, none);
   archive.committed(one, erased(record(kOld)), none, later);
   EXPECT_EQ(property(), "nothing is forgotten that somebody never had");
@@ -84,12 +84,12 @@ TEST_F(ArchiveTest, LetsAnUnreplicatedWebhookReceiptExpireWithItsEvent) {
   EXPECT_EQ(property(), "");
 }
 
-TEST_F(ArchiveTest, SeesThatSomethingForgottenComesBack) {
+TEST_F(ArchiveTest, DetectsAPurgedRecordThatReturns) {
   archive.committed(one, put(record(kOld)), later, later);
   EXPECT_EQ(property(), "nothing that is forgotten comes back");
 }
 
-TEST_F(ArchiveTest, MissesWhatIsYoungAndGone) {
+TEST_F(ArchiveTest, DetectsAMissingRecordAboveTheCutoff) {
   archive.committed(one, put(record(kYoung)), none, none);
   EXPECT_TRUE(archive.lacking({}, later));
 }

@@ -18,7 +18,7 @@ void post(SlackWebApi& slack, const std::string& channel, std::string_view cause
   ASSERT_THAT(reply.body, testing::HasSubstr("\"ok\":true"));
 }
 
-TEST(Boards, FindWhatWasPostedTwiceForOneCause) {
+TEST(Boards, FindAMessagePostedTwice) {
   SlackWebApi slack("t");
   post(slack, "C1", "first");
   post(slack, "C1", "second");
@@ -27,7 +27,7 @@ TEST(Boards, FindWhatWasPostedTwiceForOneCause) {
   EXPECT_THAT(simulation::posted_twice(slack), testing::HasSubstr("first"));
 }
 
-TEST(Boards, FindWhatStandsBesideAButton) {
+TEST(Boards, FindTheBlockIdOfAButton) {
   const slack::MessageText text{
       "a board",
       R"([{"type":"actions","block_id":"3f2a","elements":[{"type":"button","value":"done 3",)"
@@ -36,9 +36,9 @@ TEST(Boards, FindWhatStandsBesideAButton) {
   const auto reply = slack.call(kNow, {"chat.postMessage", "Bearer t", "application/json",
                                        slack::post_arguments("C1", text, "cause")});
   ASSERT_THAT(reply.body, testing::HasSubstr("\"ok\":true"));
-  EXPECT_EQ(simulation::block_beside(slack, "C1", "done 3"), "3f2a");
-  EXPECT_EQ(simulation::block_beside(slack, "C1", "done 4"), "");
-  EXPECT_EQ(simulation::block_beside(slack, "C2", "done 3"), "");
+  EXPECT_EQ(simulation::block_id_of_button(slack, "C1", "done 3"), "3f2a");
+  EXPECT_EQ(simulation::block_id_of_button(slack, "C1", "done 4"), "");
+  EXPECT_EQ(simulation::block_id_of_button(slack, "C2", "done 3"), "");
 }
 
 }  // namespace

@@ -4,21 +4,21 @@
 #include <cstdint>
 #include <memory>
 
+#include "simulation/disk/forwarding_store.h"
 #include "simulation/disk/memory_disk.h"
-#include "simulation/disk/store_front.h"
 
 namespace tests {
 
-class ForgetfulStore final : public simulation::StoreFront {
+class ForgetfulStore final : public simulation::ForwardingStore {
  public:
-  explicit ForgetfulStore(simulation::MemoryDisk& disk) : StoreFront(disk) {}
+  explicit ForgetfulStore(simulation::MemoryDisk& disk) : ForwardingStore(disk) {}
 
   [[nodiscard]] static simulation::WrapStore wrap() {
     return [](simulation::MemoryDisk& disk) { return std::make_unique<ForgetfulStore>(disk); };
   }
 
   boost::system::result<void, node::CommitError> commit() override {
-    if (++commits_ % kForgottenOneIn != 0) return StoreFront::commit();
+    if (++commits_ % kForgottenOneIn != 0) return ForwardingStore::commit();
     abort();
     return {};
   }

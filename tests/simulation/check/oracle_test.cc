@@ -20,9 +20,10 @@ constexpr std::int64_t kFirstSecond = 1'790'000'000;
 // What `view`'s store is known to have.
 Outline outline(const StoreView& view) {
   Outline seen;
-  for (const auto& [request, count] : view.told()) seen.told.insert(request);
+  for (const auto& [request, count] : view.timeline_counts())
+    seen.timeline_requests.insert(request);
   for (const auto& [key, value] : view.requests) seen.requests.insert(key);
-  for (const auto& [key, document] : view.documents) seen.contexts.emplace(key, document.context);
+  for (const auto& [key, document] : view.documents) seen.versions.emplace(key, document.version);
   return seen;
 }
 
@@ -58,15 +59,16 @@ class OracleTest : public testing::Test {
            const std::string& value) {
     DocumentView& document = store.documents[slack::fake::SlackWorkspace::document_key("C1")];
     document.leaves[path].push_back({path, {by, counter}, {}, {}, value});
-    document.context.advance(by, std::max(counter, document.context.of(by)));
+    document.version.advance(by, std::max(counter, document.version.of(by)));
   }
 
   // As a replica's records say that it took this command.
   void handled(std::size_t command, std::pair<crdt::ReplicaId, std::vector<FieldChange>> made,
                std::int64_t second = 0) {
     const crdt::WallTime at{std::chrono::seconds(kFirstSecond + second)};
-    const crdt::Record told = node::timeline_record("channel/T1/C1", at, request(command), "entry");
-    store.timeline[told.key] = told.value;
+    const crdt::Record recorded =
+        node::timeline_record("channel/T1/C1", at, request(command), "entry");
+    store.timeline[recorded.key] = recorded.value;
     const Detail detail{request(command), made.first, std::move(made.second)};
     const crdt::Record record =
         node::request_record(made.first, ++events, {"answer", slack::incident::encode(detail)});
@@ -84,7 +86,7 @@ class OracleTest : public testing::Test {
   }
 
   // A bit of a stored value is turned in some store.
-  void turn_a_bit() { plan.faults.push_back({FaultKind::kFlipStored, 1s, 1s, {0}}); }
+  void corrupt_a_store() { plan.faults.push_back({FaultKind::kCorruptStore, 1s, 1s, {0}}); }
 
   Plan plan{{},
             {typed(1, "add disk full"), typed(2, "1 !red"), typed(3, "1 !green"),
@@ -93,20 +95,20 @@ class OracleTest : public testing::Test {
   Coverage coverage;
   Verdict verdict;
   Oracle oracle{plan, coverage, verdict};
-  std::vector<Oracle::Promise> promises;
-  Oracle::Kept kept;
-  Shown shown;
+  std::vector<Oracle::Expectation> promises;
+  Oracle::StoredAt kept;
+  VisibleValues shown;
   StoreView store;
   std::uint64_t events = 0;
 };
 
-TEST_F(OracleTest, IsSilentWhereEverythingIsAsItWasAskedFor) {
+TEST_F(OracleTest, AcceptsACorrectStore) {
   acknowledge(0, "Added *#1*");
   EXPECT_EQ(property(), "");
   EXPECT_EQ(oracle.acknowledged(), 1u);
 }
 
-TEST_F(OracleTest, MissesAnAcknowledgedChangeThatIsNotStored) {
+TEST_F(OracleTest, DetectsAnAcknowledgedChangeThatIsNotStored) {
   acknowledge(1, "Changed #1");
   EXPECT_EQ(property(), "no acknowledged change is lost");
 }
@@ -114,15 +116,15 @@ TEST_F(OracleTest, MissesAnAcknowledgedChangeThatIsNotStored) {
 TEST_F(OracleTest, ExcusesAChangeWhoseOnlyDiskWasLost) {
   acknowledge(1, "Changed #1");
   StoreView lost;
-  const crdt::Record told = node::timeline_record(
+  const crdt::Record recorded = node::timeline_record(
       "channel/T1/C1", crdt::WallTime{std::chrono::seconds(kFirstSecond)}, request(1), "entry");
-  lost.timeline[told.key] = told.value;
+  lost.timeline[recorded.key] = recorded.value;
   oracle.lost(lost, {});
   EXPECT_EQ(property(), "");
-  EXPECT_EQ(coverage.count(Mark::kWipedWithUnsharedChanges), 1u);
+  EXPECT_EQ(coverage.count(Mark::kWipedWithUnreplicatedChanges), 1u);
 }
 
-TEST_F(OracleTest, SeesAValueThatCameBackAfterItWasReplaced) {
+TEST_F(OracleTest, DetectsAResurrectedValue) {
   put(kA, 3, task() + "/status", "red");
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
   handled(2, {kB, {change(task() + "/status", 1, {{kA, 3}}, "green", kB)}});
@@ -130,17 +132,17 @@ TEST_F(OracleTest, SeesAValueThatCameBackAfterItWasReplaced) {
   EXPECT_EQ(property(), "nothing replaced comes back");
 }
 
-TEST_F(OracleTest, SeesAValueThatNothingReplacedAndThatIsGone) {
+TEST_F(OracleTest, DetectsALostValue) {
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
   EXPECT_EQ(property(), "no change is lost unless a later one saw it");
 }
 
-TEST_F(OracleTest, SeesAValueThatNobodyAskedFor) {
+TEST_F(OracleTest, DetectsAnUnrequestedValue) {
   put(kA, 3, task() + "/status", "red");
   EXPECT_EQ(property(), "every value was asked for");
 }
 
-TEST_F(OracleTest, SeesAButtonThatChangedAStatusWhichItNeverShowed) {
+TEST_F(OracleTest, DetectsAButtonThatOverwroteANewerStatus) {
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}}, 10);
   handled(2, {kA, {change(task() + "/status", 4, {{kA, 3}}, "green")}}, 20);
   put(kA, 4, task() + "/status", "green");
@@ -150,21 +152,21 @@ TEST_F(OracleTest, SeesAButtonThatChangedAStatusWhichItNeverShowed) {
   EXPECT_EQ(property(), "a button changes no status that it never showed");
 }
 
-TEST_F(OracleTest, SeesAButtonThatMeantAnotherTask) {
+TEST_F(OracleTest, DetectsAButtonThatChangedAnotherTask) {
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}}, 10);
   put(kA, 3, task() + "/status", "red");
   oracle.pressed(1, {"other", {}});
   EXPECT_EQ(property(), "a button means the task that it stands beside");
 }
 
-TEST_F(OracleTest, SeesACommandThatDidSomethingElse) {
+TEST_F(OracleTest, DetectsACommandThatWroteTheWrongValue) {
   acknowledge(1, "Changed #1");
   put(kA, 3, task() + "/status", "done");
   handled(1, {kA, {change(task() + "/status", 3, {}, "done")}}, 10);
   EXPECT_EQ(property(), "a command does what it says");
 }
 
-TEST_F(OracleTest, SeesACommandThatDidHalfOfWhatItSaid) {
+TEST_F(OracleTest, DetectsAPartlyAppliedCommand) {
   acknowledge(3, "Changed #1");
   put(kA, 3, task() + "/status", "red");
   handled(3, {kA, {change(task() + "/status", 3, {}, "red")}}, 30);
@@ -172,7 +174,7 @@ TEST_F(OracleTest, SeesACommandThatDidHalfOfWhatItSaid) {
 }
 
 // Somebody had said the same of the rest.
-TEST_F(OracleTest, ExpectsNoSecondWriteOfWhatIsSoAlready) {
+TEST_F(OracleTest, AllowsOmittingAValueThatIsAlreadySet) {
   put(kA, 3, task() + "/status", "red");
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}}, 10);
   acknowledge(3, "Changed #1");
@@ -181,13 +183,13 @@ TEST_F(OracleTest, ExpectsNoSecondWriteOfWhatIsSoAlready) {
   EXPECT_EQ(property(), "");
 }
 
-TEST_F(OracleTest, SeesARetryThatIsAnsweredOtherwise) {
+TEST_F(OracleTest, DetectsARetryWithADifferentAnswer) {
   acknowledge(0, "Added *#1*");
   acknowledge(0, "Added *#1* disk full");
   EXPECT_EQ(property(), "a retry gets the answer that was given");
 }
 
-TEST_F(OracleTest, ExpectsNoSuchAnswerOfAStoreThatWasLost) {
+TEST_F(OracleTest, AllowsADifferentAnswerAfterAStoreWasLost) {
   acknowledge(0, "Added *#1*");
   oracle.answered(1s, 0, 0, 1, promises[0], R"({"text":"Added *#1* anew"})", kept);
   EXPECT_EQ(property(), "");
@@ -196,14 +198,14 @@ TEST_F(OracleTest, ExpectsNoSuchAnswerOfAStoreThatWasLost) {
 }
 
 // Each of the two has an answer of its own, and a retry gets either.
-TEST_F(OracleTest, ExpectsNoSuchAnswerWhereTwoPeersHandledTheRequest) {
+TEST_F(OracleTest, AllowsADifferentAnswerIfTwoPeersHandledTheRequest) {
   acknowledge(0, "Added *#1*");
   acknowledge(0, "Added *#1* disk full");
   handled(0, {kB, {}});
   EXPECT_EQ(property(), "");
 }
 
-TEST_F(OracleTest, SeesARequestThatReplacedWhatItHadWrittenItself) {
+TEST_F(OracleTest, DetectsARequestThatOverwroteItsOwnWrite) {
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}}, 10);
   handled(2, {kA, {change(task() + "/status", 4, {{kA, 3}}, "green")}}, 20);
   handled(1, {kB, {change(task() + "/status", 1, {{kA, 4}}, "red", kB)}}, 10);
@@ -211,25 +213,25 @@ TEST_F(OracleTest, SeesARequestThatReplacedWhatItHadWrittenItself) {
   EXPECT_EQ(property(), "nothing is done twice");
 }
 
-TEST_F(OracleTest, SeesALateRequestThatReplacedALaterOne) {
+TEST_F(OracleTest, DetectsADelayedRequestThatOverwroteANewerOne) {
   handled(2, {kA, {change(task() + "/status", 3, {}, "green")}}, 20);
   handled(1, {kA, {change(task() + "/status", 4, {{kA, 3}}, "red")}}, 10);
   put(kA, 4, task() + "/status", "red");
   EXPECT_EQ(property(), "what was asked for later stands");
 }
 
-TEST_F(OracleTest, SeesHalfATask) {
+TEST_F(OracleTest, DetectsATaskWithoutAnExistenceMarker) {
   store.documents[slack::fake::SlackWorkspace::document_key("C1")].leaves.erase(task() + "/core");
   EXPECT_EQ(property(), "no half task");
 }
 
-TEST_F(OracleTest, SeesOneTextInTwoTasks) {
+TEST_F(OracleTest, DetectsATaskAddedTwice) {
   put(kA, 3, "t/other/core", "2 a 0 1 U1");
   put(kA, 4, "t/other/text", "disk full");
   EXPECT_EQ(property(), "nothing is done twice");
 }
 
-TEST_F(OracleTest, CountsAndForgivesAChangeOfTwoTasksThatShareANumber) {
+TEST_F(OracleTest, CountsAndExcusesAChangeOfTwoTasksThatShareANumber) {
   for (const std::string other : {"t/other", "t/third"}) {
     const std::uint64_t counter = other == "t/other" ? 3 : 5;
     put(kA, counter, other + "/core", "2 a 0 1 U1");
@@ -237,36 +239,36 @@ TEST_F(OracleTest, CountsAndForgivesAChangeOfTwoTasksThatShareANumber) {
   }
   oracle.check_store(1s, 0, store, 2);
   EXPECT_FALSE(verdict.failure());
-  EXPECT_EQ(coverage.count(Mark::kBareNumberMeantTwo), 1u);
+  EXPECT_EQ(coverage.count(Mark::kBareNumberChangedTwoTasks), 1u);
 }
 
-TEST_F(OracleTest, SeesTwoTimelineRecordsOfARequestThatWasSignedOnce) {
+TEST_F(OracleTest, DetectsTwoTimelineRecordsOfARequestThatWasSignedOnce) {
   handled(0, {kB, {}}, 1);
   EXPECT_EQ(property(), "nothing is done twice");
 }
 
-TEST_F(OracleTest, SeesOneDotWithTwoMeanings) {
+TEST_F(OracleTest, DetectsAReusedDot) {
   EXPECT_EQ(property(), "");
   DocumentView& document = store.documents[slack::fake::SlackWorkspace::document_key("C1")];
   document.leaves[task() + "/text"].front().value = "another";
   EXPECT_EQ(property(), "every dot is unique");
 }
 
-TEST_F(OracleTest, SeesAVectorWithMoreEntriesThanThereWereReplicas) {
+TEST_F(OracleTest, DetectsAVectorWithMoreEntriesThanReplicas) {
   DocumentView& document = store.documents[slack::fake::SlackWorkspace::document_key("C1")];
-  document.context.advance(kB, 1);
-  document.context.advance({3}, 1);
+  document.version.advance(kB, 1);
+  document.version.advance({3}, 1);
   EXPECT_EQ(property(), "a vector has at most an entry for each Replica");
 }
 
-TEST_F(OracleTest, SeesAPeerThatDeniesATaskItHasShown) {
+TEST_F(OracleTest, DetectsAPeerThatDeniesATaskItHasShown) {
   acknowledge(0, "Added *#1*");
   promises[1] = oracle.sent(1, 0, 0, kFirstSecond);
   acknowledge(1, "There is no task #1 in this channel.");
   EXPECT_EQ(property(), "a peer shows again what it has shown");
 }
 
-TEST_F(OracleTest, SeesAnOfferOfWhatWasTyped) {
+TEST_F(OracleTest, DetectsAClarifyingButtonThatRepeatsTheCommand) {
   const auto question = [](const std::string& offer) {
     return R"(2 tasks are numbered 1.","blocks":[{"elements":[{"value":"{\"run\":\")" + offer +
            R"(\"}"}]}],"response_type":"ephemeral)";
@@ -277,52 +279,52 @@ TEST_F(OracleTest, SeesAnOfferOfWhatWasTyped) {
   EXPECT_EQ(property(), "what is offered leads on");
 }
 
-TEST_F(OracleTest, SeesAnAnswerThatCameBeforeItWasStored) {
+TEST_F(OracleTest, DetectsAnAnswerBeforeTheCommit) {
   kept.here = false;
   acknowledge(0, "Added *#1*");
   EXPECT_EQ(property(), "nothing is answered before it is stored");
 }
 
-TEST_F(OracleTest, SeesAPeerWithoutWhatEveryPeerIsSaidToHave) {
+TEST_F(OracleTest, DetectsAPeerThatLacksAFullyAcknowledgedChange) {
   kept.missing = 2;
   acknowledge(0, "Added *#1*");
   EXPECT_EQ(property(), "a change answered at once is on every peer");
 }
 
-TEST_F(OracleTest, SeesAChangeByANumberThatTwoTasksHave) {
-  promises[1].asks = true;
+TEST_F(OracleTest, DetectsAChangeByAnAmbiguousNumber) {
+  promises[1].needs_clarification = true;
   acknowledge(1, "Changed #1");
   EXPECT_EQ(property(), "of two tasks with one number Muster asks which");
 }
 
-TEST_F(OracleTest, KnowsANumberThatTwoTasksWereShownUnder) {
+TEST_F(OracleTest, TracksAmbiguousNumbers) {
   acknowledge(0, "Added *#1a*");
-  EXPECT_EQ(oracle.shared_number(1), std::nullopt);
+  EXPECT_EQ(oracle.ambiguous_number(1), std::nullopt);
   acknowledge(2, "Added *#1b*");
-  EXPECT_EQ(oracle.shared_number(1), 1u);
-  EXPECT_EQ(oracle.shared_number(0), std::nullopt);
+  EXPECT_EQ(oracle.ambiguous_number(1), 1u);
+  EXPECT_EQ(oracle.ambiguous_number(0), std::nullopt);
 }
 
-TEST_F(OracleTest, SeesTwoTasksUnderOneLabel) {
+TEST_F(OracleTest, DetectsTwoTasksWithOneLabel) {
   put(kB, 1, "t/other/core", "1a 1790000000");
   oracle.check_store(1s, 0, store, 2);
   ASSERT_TRUE(verdict.failure());
   EXPECT_EQ(verdict.failure()->property, "a label is one task's");
 }
 
-TEST_F(OracleTest, ExpectsNoUniqueLabelsWhereANumberWasForgotten) {
+TEST_F(OracleTest, AllowsAReusedLabelAfterAStoreWasLost) {
   put(kB, 1, "t/other/core", "1a 1790000000");
   oracle.lost({}, {});
   oracle.check_store(1s, 0, store, 2);
   EXPECT_FALSE(verdict.failure());
 }
 
-TEST_F(OracleTest, SeesAShownReferenceThatNamesNothing) {
+TEST_F(OracleTest, DetectsAShownLabelThatNamesNoTask) {
   acknowledge(0, "Added *#2*");
   EXPECT_EQ(property(), "a reference that was shown keeps its meaning");
 }
 
-TEST_F(OracleTest, ExcusesOnlyWhatTheLostDiskHadAlone) {
+TEST_F(OracleTest, ExcusesOnlyTheUnreplicatedDataOfALostDisk) {
   oracle.lost(store, {outline(store)});
   put(kA, 3, task() + "/status", "red");  // Nobody asked for it.
   EXPECT_EQ(property(), "every value was asked for");
@@ -338,7 +340,7 @@ TEST_F(OracleTest, ExcusesAValueWhoseRecordOnlyTheLostDiskHad) {
   EXPECT_EQ(property(), "");
 }
 
-TEST_F(OracleTest, ExcusesAValueThatGaveWayToOneWhoseRecordOnlyTheLostDiskHad) {
+TEST_F(OracleTest, ExcusesAnOverwriteWhoseRecordOnlyTheLostDiskHad) {
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
   put(kA, 4, task() + "/status", "green");
   const StoreView without_record = store;
@@ -349,32 +351,32 @@ TEST_F(OracleTest, ExcusesAValueThatGaveWayToOneWhoseRecordOnlyTheLostDiskHad) {
 }
 
 // The store that minted dot 3 was healed, and its peers had never heard of that.
-TEST_F(OracleTest, KnowsAValueThatWasWrittenAnewAsItsStoreWasHealed) {
-  turn_a_bit();
+TEST_F(OracleTest, AcceptsAValueRewrittenByARepair) {
+  corrupt_a_store();
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
   put(kB, 1, task() + "/status", "red");
-  store.documents.begin()->second.leaves.at(task() + "/status").back().stamp.request = request(1);
+  store.documents.begin()->second.leaves.at(task() + "/status").back().origin.request = request(1);
   EXPECT_EQ(property(), "");
 }
 
-TEST_F(OracleTest, SeesAValueThatNobodyAskedForWhereAStoreWasHealed) {
-  turn_a_bit();
+TEST_F(OracleTest, DetectsAnUnrequestedValueAfterARepair) {
+  corrupt_a_store();
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
   put(kB, 1, task() + "/status", "green");
-  store.documents.begin()->second.leaves.at(task() + "/status").back().stamp.request = request(1);
+  store.documents.begin()->second.leaves.at(task() + "/status").back().origin.request = request(1);
   EXPECT_EQ(property(), "every value was asked for");
 }
 
-TEST_F(OracleTest, SeesAValueThatIsGoneThoughTheHealedStoreKnowsOfIt) {
-  turn_a_bit();
+TEST_F(OracleTest, DetectsALostValueThatTheRepairedVectorCovers) {
+  corrupt_a_store();
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
-  store.documents.begin()->second.context.advance(kA, 3);
+  store.documents.begin()->second.version.advance(kA, 3);
   EXPECT_EQ(property(), "no change is lost unless a later one saw it");
 }
 
 // The first handling of a request was replaced; the second, of another peer, is a rival of what
 // replaced it.
-TEST_F(OracleTest, SeesALateRetryThatHidesWhatSawTheOriginal) {
+TEST_F(OracleTest, DetectsALateRetryThatHidesALaterChange) {
   static_cast<void>(oracle.sent(1, 1, 0, kFirstSecond + 70));  // The retry, signed anew.
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
   handled(1, {kB, {change(task() + "/status", 1, {}, "red", kB)}}, 70);
@@ -382,7 +384,7 @@ TEST_F(OracleTest, SeesALateRetryThatHidesWhatSawTheOriginal) {
   put(kB, 1, task() + "/status", "red");
   put(kA, 4, task() + "/status", "green");
   crdt::Leaf& green = store.documents.begin()->second.leaves.at(task() + "/status").back();
-  green.stamp.request = request(2);
+  green.origin.request = request(2);
   const std::string key = slack::fake::SlackWorkspace::document_key("C1");
   shown[{key, task() + "/status"}] = {kA, 4};
   EXPECT_EQ(property(), "");
@@ -391,26 +393,26 @@ TEST_F(OracleTest, SeesALateRetryThatHidesWhatSawTheOriginal) {
 }
 
 // Somebody who had seen the original set the same again: nothing is hidden.
-TEST_F(OracleTest, ForgivesALateRetryOfWhatIsAskedForStill) {
+TEST_F(OracleTest, AllowsALateRetryWithTheCurrentValue) {
   static_cast<void>(oracle.sent(1, 1, 0, kFirstSecond + 70));  // The retry, signed anew.
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
   handled(1, {kB, {change(task() + "/status", 1, {}, "red", kB)}}, 70);
   handled(3, {kA, {change(task() + "/status", 4, {{kA, 3}}, "red")}});
   put(kB, 1, task() + "/status", "red");
   put(kA, 4, task() + "/status", "red");
-  store.documents.begin()->second.leaves.at(task() + "/status").back().stamp.request = request(3);
+  store.documents.begin()->second.leaves.at(task() + "/status").back().origin.request = request(3);
   shown[{slack::fake::SlackWorkspace::document_key("C1"), task() + "/status"}] = {kB, 1};
   EXPECT_EQ(property(), "");
 }
 
-TEST_F(OracleTest, SeesAPeerThatShowsFewerTasksThanBefore) {
+TEST_F(OracleTest, DetectsAPeerThatShowsFewerTasksThanBefore) {
   acknowledge(1, "*3 tasks* of 12");
   promises[1] = oracle.sent(1, 0, 0, kFirstSecond);
   acknowledge(1, "*3 tasks* of 11");
   EXPECT_EQ(property(), "a peer shows again what it has shown");
 }
 
-TEST_F(OracleTest, ExpectsNothingOfAPeerWhoseStoreWasLost) {
+TEST_F(OracleTest, AllowsFewerTasksAfterAStoreWasLost) {
   acknowledge(1, "*3 tasks* of 12");
   promises[1] = oracle.sent(1, 0, 1, kFirstSecond);
   oracle.answered(1s, 1, 0, 1, promises[1], "*0 tasks* of 0", kept);

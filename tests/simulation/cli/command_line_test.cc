@@ -74,7 +74,7 @@ class CommandLine : public testing::Test {
   tests::TemporaryFolder folder_;
 };
 
-TEST_F(CommandLine, RunsSeedSevenAndSaysWhatItDid) {
+TEST_F(CommandLine, RunsOneSeedAndPrintsASummary) {
   const Ended run = ran({"--seed", "7", "--minutes", "0.5"});
   EXPECT_EQ(run.code, kValid) << run.output;
   EXPECT_THAT(run.output, HasSubstr("seed=7 nodes=5"));
@@ -82,20 +82,20 @@ TEST_F(CommandLine, RunsSeedSevenAndSaysWhatItDid) {
   EXPECT_THAT(run.output, HasSubstr("1 seed, 0 failed"));
 }
 
-TEST_F(CommandLine, NamesTheRarePathsThatNoRunPassedAndFailsWhereAllWereAskedFor) {
+TEST_F(CommandLine, ListsUnreachedMarksAndFailsWithEveryMark) {
   const Ended run = ran({"--seed", "7", "--minutes", "0.5", "--faults", "none", "--every-mark"});
   EXPECT_EQ(run.code, kInvalid) << run.output;
   EXPECT_THAT(run.output, HasSubstr("never reached: a node crashed within a batch\n"));
   EXPECT_THAT(run.output, Not(HasSubstr("never reached: a command was answered\n")));
 }
 
-TEST_F(CommandLine, RunsOverTheStoreOfProduction) {
+TEST_F(CommandLine, RunsOnTheProductionStore) {
   const Ended run = ran({"--seeds", "2", "--minutes", "0.5", "--store", "lmdb", "--twice"});
   EXPECT_EQ(run.code, kValid) << run.output;
   EXPECT_THAT(run.output, HasSubstr("2 seeds, 0 failed"));
 }
 
-TEST_F(CommandLine, AnotherBuildOfTheSameCommitDoesTheSame) {
+TEST_F(CommandLine, AcceptsAnEqualRunOfAnotherBuild) {
   const std::string other = in_folder("another-build");
   std::filesystem::copy_file(program(), other);
   const Ended run = ran({"--seeds", "2", "--minutes", "0.5", "--against", other});
@@ -103,7 +103,7 @@ TEST_F(CommandLine, AnotherBuildOfTheSameCommitDoesTheSame) {
   EXPECT_THAT(run.output, HasSubstr("2 seeds, 0 failed"));
 }
 
-TEST_F(CommandLine, AnotherBuildThatDoesSomethingElseIsAFinding) {
+TEST_F(CommandLine, FailsIfAnotherBuildDiffers) {
   const std::string other =
       script("exec " + program() + R"( --worker | sed -u 's/"digest":[0-9]*/"digest":7/')");
   const Ended run = ran({"--seed", "3", "--minutes", "0.5", "--against", other});
@@ -119,7 +119,7 @@ TEST_F(CommandLine, ABuildOfAnotherCommitIsNotCompared) {
   EXPECT_THAT(run.output, HasSubstr("it is of another commit"));
 }
 
-TEST_F(CommandLine, RefusesWhatItCannotDoWithExitCodeTwo) {
+TEST_F(CommandLine, RejectsInvalidArgumentsWithExitCodeTwo) {
   const std::vector<std::vector<std::string>> refused{
       {"--no-such-option"},
       {"--seeds", "0"},
@@ -157,7 +157,7 @@ TEST_F(CommandLine, ItsHelpNamesEveryFault) {
   }
 }
 
-TEST_F(CommandLine, LeavesNoEmptyFileWhereThereIsNothingToWrite) {
+TEST_F(CommandLine, LeavesNoEmptyOutputFile) {
   const std::string page = in_folder("run.html");
   EXPECT_EQ(ran({"--html", page, "--test", in_folder("some_test.cc")}).code, kUnknown);
   EXPECT_FALSE(std::filesystem::exists(page));
@@ -166,7 +166,7 @@ TEST_F(CommandLine, LeavesNoEmptyFileWhereThereIsNothingToWrite) {
   EXPECT_FALSE(std::filesystem::exists(in_folder("some_test.cc")));
 }
 
-TEST_F(CommandLine, NamesThePlantedBugsAndSaysWhichBuildHasThem) {
+TEST_F(CommandLine, ListsInjectedBugsAndNamesTheBuildThatHasThem) {
   EXPECT_THAT(ran({"--list-planted"}).output, HasSubstr("canary (node): changes are answered"));
   const Ended run = ran({"--plant", "canary", "--seed", "1", "--minutes", "1"});
 #ifdef MUSTER_PLANTED
@@ -206,7 +206,7 @@ TEST_F(CommandLine, ShrinksAFailingPlanIntoAStoryAPlanATestAndAPage) {
   EXPECT_THAT(content_of(in_folder("run.html")), HasSubstr("</html>"));
 }
 
-TEST_F(CommandLine, CutShortTellsItsTotals) {
+TEST_F(CommandLine, PrintsTotalsWhenInterrupted) {
   for (const int signal : {SIGINT, SIGTERM}) {
     tests::Process process(
         {program(), "--for", "10m", "--minutes", "0.2", "--jobs", "1", "--json"});
@@ -218,7 +218,7 @@ TEST_F(CommandLine, CutShortTellsItsTotals) {
 }
 
 // A test that was ended half-way passed for one that had seen all its seeds.
-TEST_F(CommandLine, CutShortBeforeTheSeedsThatWereAskedForIsNotValid) {
+TEST_F(CommandLine, DoesNotPassIfInterruptedBeforeTheLastSeed) {
   tests::Process process(
       {program(), "--seeds", "100000", "--minutes", "0.2", "--jobs", "1", "--json"});
   ASSERT_TRUE(process.read_until("}\n")) << process.output();

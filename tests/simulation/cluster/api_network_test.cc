@@ -38,38 +38,38 @@ TEST_F(ApiNetworkTest, AnswersEveryCallOnce) {
   EXPECT_EQ(network.slack().posted().size(), 20u);
 }
 
-TEST_F(ApiNetworkTest, SomeCallsWithoutAnAnswerAreDoneAndSomeAreNot) {
-  network.weather(0).lost_percent = 100;
+TEST_F(ApiNetworkTest, ExecutesSomeUnansweredCalls) {
+  network.conditions(0).lost_percent = 100;
   EXPECT_EQ(post(40), (std::map<int, int>{{0, 40}}));
   EXPECT_GT(network.slack().posted().size(), 5u);
   EXPECT_LT(network.slack().posted().size(), 35u);
 }
 
-TEST_F(ApiNetworkTest, NothingIsDoneWhereSlackCannotBeReached) {
-  network.weather(0).down = true;
+TEST_F(ApiNetworkTest, ExecutesNothingWhileSlackIsDown) {
+  network.conditions(0).down = true;
   EXPECT_EQ(post(20), (std::map<int, int>{{0, 20}}));
   EXPECT_TRUE(network.slack().posted().empty());
-  network.clear_weather();
+  network.reset_conditions();
   EXPECT_EQ(post(1), (std::map<int, int>{{200, 1}}));
 }
 
-TEST_F(ApiNetworkTest, FindsWhoDoesNotWaitAsSlackAsked) {
-  network.weather(0).limited_percent = 100;
-  const auto call = [this](std::uint64_t mind) {
-    network.call(0, mind, {{9}, "T1", "chat.postMessage", message_in("C1")}, [](const auto&) {});
+TEST_F(ApiNetworkTest, DetectsACallBeforeRetryAfterHasPassed) {
+  network.conditions(0).limited_percent = 100;
+  const auto call = [this](std::uint64_t epoch) {
+    network.call(0, epoch, {{9}, "T1", "chat.postMessage", message_in("C1")}, [](const auto&) {});
     while (!scheduler.idle()) scheduler.step(scheduler.now() + 1min);
   };
   EXPECT_EQ(post(2), (std::map<int, int>{{429, 2}}));  // Each channel has a limit of its own.
   EXPECT_FALSE(scheduler.step(scheduler.now() + 1min));
   call(1);
   call(2);  // Started anew, it knows of nothing.
-  EXPECT_EQ(network.impatient(), "");
+  EXPECT_EQ(network.early_call(), "");
   call(2);  // It may have been decided before the answer came.
-  EXPECT_EQ(network.impatient(), "");
+  EXPECT_EQ(network.early_call(), "");
   scheduler.after(200ms, [] {});
   scheduler.step(scheduler.now() + 1s);
   call(2);
-  EXPECT_THAT(network.impatient(), testing::HasSubstr("a calls chat.postMessage in C1"));
+  EXPECT_THAT(network.early_call(), testing::HasSubstr("a calls chat.postMessage in C1"));
 }
 
 }  // namespace

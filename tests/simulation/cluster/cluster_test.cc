@@ -56,16 +56,16 @@ class ThreeNodes : public testing::Test {
   std::uint64_t triggers = 0;
 };
 
-TEST_F(ThreeNodes, LinkAndShareWhatOneIsTold) {
+TEST_F(ThreeNodes, LinkAndReplicateACommand) {
   EXPECT_TRUE(cluster->network().linked(0, 1));
-  EXPECT_EQ(slack::fake::SlackWorkspace::judge(200, ask(0, "add disk full")),
+  EXPECT_EQ(slack::fake::SlackWorkspace::classify_reply(200, ask(0, "add disk full")),
             slack::fake::Answer::kChanged);
   for (NodeIndex node = 0; node < 3; ++node) EXPECT_EQ(documents(node), 1u);
 }
 
-TEST_F(ThreeNodes, ACrashedOneComesBackWithWhatItHadAndWithWhatItMissed) {
+TEST_F(ThreeNodes, ACrashedNodeKeepsItsDataAndCatchesUp) {
   ask(0, "add disk full");
-  cluster->crash(0, Death::kProcess);
+  cluster->crash(0, CrashKind::kProcess);
   EXPECT_EQ(ask(0, "list"), "");
   EXPECT_EQ(documents(0), 1u);
   ask(1, "done 1");
@@ -75,7 +75,7 @@ TEST_F(ThreeNodes, ACrashedOneComesBackWithWhatItHadAndWithWhatItMissed) {
 }
 
 TEST_F(ThreeNodes, AHostWithoutPowerIsMissedOnceItsSuspicionEnds) {
-  cluster->crash(2, Death::kHost);
+  cluster->crash(2, CrashKind::kHost);
   EXPECT_TRUE(cluster->network().connections() > 1);
   pass(2s);
   EXPECT_GT(cluster->network().connections(), 1u);
@@ -83,14 +83,14 @@ TEST_F(ThreeNodes, AHostWithoutPowerIsMissedOnceItsSuspicionEnds) {
   EXPECT_EQ(cluster->network().connections(), 1u);
 }
 
-TEST_F(ThreeNodes, APausedOneAnswersWhenItGoesOn) {
+TEST_F(ThreeNodes, APausedNodeAnswersWhenItResumes) {
   cluster->pause(0, scheduler.now() + 500ms);
   EXPECT_NE(ask(0, "list"), "");
   cluster->pause(0, scheduler.now() + 10s);
   EXPECT_EQ(ask(0, "list"), "");
 }
 
-TEST_F(ThreeNodes, WhatDiedBetweenItsCommitAndItsWordHasStoredAndNotSaid) {
+TEST_F(ThreeNodes, ACrashAfterACommitKeepsTheChangeAndSendsNothing) {
   cluster->crash_before_effects(0, 1min);
   EXPECT_EQ(ask(0, "add disk full"), "");
   EXPECT_FALSE(cluster->running(0));
@@ -102,17 +102,17 @@ TEST_F(ThreeNodes, WhatDiedBetweenItsCommitAndItsWordHasStoredAndNotSaid) {
 
 TEST_F(ThreeNodes, AnEmptyDiskIsFilledByTheOthers) {
   ask(0, "add disk full");
-  cluster->crash(0, Death::kHost);
-  cluster->lose_contents(0, {});
+  cluster->crash(0, CrashKind::kHost);
+  cluster->replace_contents(0, {});
   EXPECT_EQ(documents(0), 0u);
   cluster->start(0);
   pass(20s);
   EXPECT_EQ(view_of(cluster->store(0)), view_of(cluster->store(1)));
 }
 
-TEST_F(ThreeNodes, AClockTenYearsAheadRefusesWhatSlackSignsAndHarmsNobody) {
+TEST_F(ThreeNodes, AClockTenYearsAheadRejectsSignaturesOnlyOnItsNode) {
   cluster->clock(0).jump(std::chrono::hours(24 * 3653));
-  EXPECT_EQ(slack::fake::SlackWorkspace::judge(401, ask(0, "add disk full")),
+  EXPECT_EQ(slack::fake::SlackWorkspace::classify_reply(401, ask(0, "add disk full")),
             slack::fake::Answer::kRefused);
   EXPECT_EQ(documents(0), 0u);
   ask(1, "add disk full");

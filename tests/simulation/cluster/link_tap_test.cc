@@ -65,31 +65,31 @@ class TappedLink : public testing::Test {
 
 TEST_F(TappedLink, PassesFramesBothWaysAcrossAKeyRotation) {
   establish();
-  crdt::Bytes sent = dialler.seal("one");
+  crdt::Bytes sent = dialler.encrypt("one");
   sent += dialler.rekey();
-  sent += dialler.seal("two");
+  sent += dialler.encrypt("two");
   EXPECT_THAT(accepter.receive(tap.bytes(true, sent).to_accepter)->frames,
               ElementsAre("one!", "two!"));
-  EXPECT_THAT(dialler.receive(tap.bytes(false, accepter.seal("three")).to_dialler)->frames,
+  EXPECT_THAT(dialler.receive(tap.bytes(false, accepter.encrypt("three")).to_dialler)->frames,
               ElementsAre("three!"));
 }
 
 TEST_F(TappedLink, AbortsOnUnreadableTrafficAfterTheHandshake) {
   establish();
-  EXPECT_DEATH((void)tap.bytes(true, corrupted(dialler.seal("frame"))), "was_established");
-  EXPECT_DEATH((void)tap.bytes(false, corrupted(accepter.seal("frame"))), "was_established");
+  EXPECT_DEATH((void)tap.bytes(true, corrupted(dialler.encrypt("frame"))), "was_established");
+  EXPECT_DEATH((void)tap.bytes(false, corrupted(accepter.encrypt("frame"))), "was_established");
 }
 
 TEST_F(TappedLink, AbortsIfAPeerReusesANonce) {
   establish();
-  const crdt::Bytes sealed = dialler.seal("frame");
-  (void)tap.bytes(true, sealed);
-  EXPECT_DEATH((void)tap.bytes(true, sealed), "was_established");
+  const crdt::Bytes encrypted = dialler.encrypt("frame");
+  (void)tap.bytes(true, encrypted);
+  EXPECT_DEATH((void)tap.bytes(true, encrypted), "was_established");
 }
 
 TEST_F(TappedLink, AbortsOnAnUnreadableFrameSentWithTheEndOfTheHandshake) {
   crdt::Bytes sent = begin_dialler();
-  sent += corrupted(dialler.seal("frame"));
+  sent += corrupted(dialler.encrypt("frame"));
   EXPECT_DEATH((void)tap.bytes(true, sent), "was_established");
 }
 
@@ -112,17 +112,17 @@ TEST_F(TappedLink, PassesNothingFromAPeerOfAnotherCluster) {
 }
 
 // Links of the lying node pass through a tap. None of these faults may make it abort.
-TEST(TappedRun, SurvivesRollbacksAndDamagedTraffic) {
+TEST(TappedRun, SurvivesRollbacksAndCorruptedTraffic) {
   Options options;
   options.nodes = 3;
   options.length = 20s;
-  for (const FaultKind kind : {FaultKind::kRollback, FaultKind::kPutBack, FaultKind::kFlips,
+  for (const FaultKind kind : {FaultKind::kStoreRollback, FaultKind::kVmRollback, FaultKind::kFlips,
                                FaultKind::kReplay, FaultKind::kResets}) {
     Plan plan = draw_plan(options);
-    plan.faults = {{FaultKind::kLies, 1s, 18s, {1}}, {kind, 8s, 5s, {1}, 1'000}};
+    plan.faults = {{FaultKind::kProtocolViolation, 1s, 18s, {1}}, {kind, 8s, 5s, {1}, 1'000}};
     const Report report = run(plan, {});
     ASSERT_FALSE(report.failure) << info_of(kind).name << ": " << line_of(*report.failure, 1, "");
-    EXPECT_GT(report.coverage.count(Mark::kLieTold), 0U) << info_of(kind).name;
+    EXPECT_GT(report.coverage.count(Mark::kViolationSent), 0U) << info_of(kind).name;
   }
 }
 

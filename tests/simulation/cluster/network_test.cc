@@ -32,7 +32,7 @@ class Wire : public testing::Test, private NetworkUser {
     }
   }
 
-  void say(NodeIndex from, const std::string& bytes) {
+  void send_on(NodeIndex from, const std::string& bytes) {
     network->send(from, opened[from].front(), bytes);
   }
 
@@ -43,7 +43,7 @@ class Wire : public testing::Test, private NetworkUser {
   std::set<NodeIndex> down;
   std::set<NodeIndex> dark;
   std::map<NodeIndex, std::vector<gossip::LinkId>> opened;
-  std::map<NodeIndex, std::vector<std::string>> heard;
+  std::map<NodeIndex, std::vector<std::string>> received;
   std::map<NodeIndex, std::vector<std::string>> closed;
   std::vector<std::string> failed;
 
@@ -54,7 +54,7 @@ class Wire : public testing::Test, private NetworkUser {
     opened[node].push_back(link);
   }
   void link_bytes(NodeIndex node, gossip::LinkId, crdt::Bytes bytes) override {
-    heard[node].push_back(bytes);
+    received[node].push_back(bytes);
   }
   void link_closed(NodeIndex node, gossip::LinkId, const std::string& reason) override {
     closed[node].push_back(reason);
@@ -64,63 +64,63 @@ class Wire : public testing::Test, private NetworkUser {
   }
 };
 
-TEST_F(Wire, BringsBytesInOrderWhateverTheDelays) {
-  network->weather(0, 1).delay_mean = 50ms;
-  std::vector<std::string> said;
-  for (int i = 0; i < 50; ++i) said.push_back(std::to_string(i));
-  for (const std::string& word : said) say(0, word);
+TEST_F(Wire, DeliversBytesInOrderWithAnyDelays) {
+  network->conditions(0, 1).delay_mean = 50ms;
+  std::vector<std::string> messages;
+  for (int i = 0; i < 50; ++i) messages.push_back(std::to_string(i));
+  for (const std::string& word : messages) send_on(0, word);
   pass(10s);
-  EXPECT_EQ(heard[1], said);
+  EXPECT_EQ(received[1], messages);
 }
 
-TEST_F(Wire, HoldsBackWhatIsSentIntoACutAndBringsItAfterwards) {
+TEST_F(Wire, DelaysBytesUntilAPartitionEnds) {
   network->block(0, 1);
-  say(0, "hello");
-  say(1, "world");
+  send_on(0, "hello");
+  send_on(1, "world");
   pass(1min);
-  EXPECT_THAT(heard[1], IsEmpty());
-  EXPECT_THAT(heard[0], ElementsAre("world")) << "the cut goes one way";
+  EXPECT_THAT(received[1], IsEmpty());
+  EXPECT_THAT(received[0], ElementsAre("world")) << "the cut goes one way";
   network->unblock(0, 1);
   pass(1s);
-  EXPECT_THAT(heard[1], ElementsAre("hello"));
+  EXPECT_THAT(received[1], ElementsAre("hello"));
 }
 
-TEST_F(Wire, OverlappingCutsEndWithTheLast) {
+TEST_F(Wire, OverlappingPartitionsEndWithTheLast) {
   network->block(0, 1);
   network->block(0, 1);
   network->unblock(0, 1);
-  say(0, "hello");
+  send_on(0, "hello");
   pass(1s);
-  EXPECT_THAT(heard[1], IsEmpty());
+  EXPECT_THAT(received[1], IsEmpty());
   network->unblock(0, 1);
   pass(1s);
-  EXPECT_THAT(heard[1], ElementsAre("hello"));
+  EXPECT_THAT(received[1], ElementsAre("hello"));
 }
 
-TEST_F(Wire, TellsTheOtherEndThatAConnectionWasClosedAfterWhatWasSent) {
-  say(0, "last words");
+TEST_F(Wire, DeliversACloseAfterTheEarlierBytes) {
+  send_on(0, "last words");
   network->close(0, opened[0].front());
   pass(1s);
-  EXPECT_THAT(heard[1], ElementsAre("last words"));
+  EXPECT_THAT(received[1], ElementsAre("last words"));
   EXPECT_THAT(closed[1], ElementsAre("the peer closed the connection"));
   EXPECT_THAT(closed[0], IsEmpty()) << "who closes knows";
   EXPECT_EQ(network->connections(), 0u);
 }
 
-TEST_F(Wire, WhoSendsToAnEndThatForgotTheConnectionGetsAReset) {
-  network->forget_links(1);
+TEST_F(Wire, SendingOnAHalfOpenConnectionCausesAReset) {
+  network->drop_links_silently(1);
   pass(1min);
   EXPECT_THAT(closed[0], IsEmpty()) << "half-open: nobody knows";
-  say(0, "anybody?");
+  send_on(0, "anybody?");
   pass(1s);
   EXPECT_THAT(closed[0], ElementsAre("reset by peer"));
   EXPECT_EQ(network->connections(), 0u);
 }
 
-TEST_F(Wire, WhoSendsToAHostWithoutPowerHearsNothing) {
-  network->forget_links(1);
+TEST_F(Wire, SendingToAHostWithoutPowerGetsNoResponse) {
+  network->drop_links_silently(1);
   dark.insert(1);
-  say(0, "anybody?");
+  send_on(0, "anybody?");
   pass(1min);
   EXPECT_THAT(closed[0], IsEmpty());
 }
@@ -136,31 +136,31 @@ TEST_F(Wire, ADialIsRefusedOrTimesOut) {
   EXPECT_THAT(failed, ElementsAre("connection refused", "no answer in time"));
 }
 
-TEST_F(Wire, DripsTheFirstBytesAndLosesNone) {
-  network->weather(0, 1).piece_max = 1;
-  const std::string said(1'000, 'x');
-  say(0, said);
+TEST_F(Wire, SplitsTheFirstBytesIntoSmallReadsAndLosesNone) {
+  network->conditions(0, 1).read_bytes_max = 1;
+  const std::string messages(1'000, 'x');
+  send_on(0, messages);
   pass(1s);
-  EXPECT_THAT(heard[1], SizeIs(Network::kDripsMax + 1));
+  EXPECT_THAT(received[1], SizeIs(Network::kDripsMax + 1));
   std::string all;
-  for (const std::string& piece : heard[1]) all += piece;
-  EXPECT_EQ(all, said);
+  for (const std::string& piece : received[1]) all += piece;
+  EXPECT_EQ(all, messages);
 }
 
-TEST_F(Wire, AResetMayBreakOffAFrameAndBothEndsLearnOfIt) {
-  network->weather(0, 1).reset_per_million = 1'000'000;
-  say(0, "a frame");
+TEST_F(Wire, AResetMayTruncateAFrameAndReachesBothEnds) {
+  network->conditions(0, 1).reset_per_million = 1'000'000;
+  send_on(0, "a frame");
   pass(1s);
   EXPECT_THAT(closed[0], ElementsAre("connection reset"));
   EXPECT_THAT(closed[1], ElementsAre("connection reset"));
-  for (const std::string& piece : heard[1]) EXPECT_LT(piece.size(), 7u);
+  for (const std::string& piece : received[1]) EXPECT_LT(piece.size(), 7u);
 }
 
-TEST_F(Wire, TellsASenderWhosePeerDoesNotReadThatItsBacklogIsFull) {
+TEST_F(Wire, ClosesALinkWhoseBacklogIsFull) {
   network->block(0, 1);
-  say(0, std::string(Network::kBacklogBytesMax, 'x'));
+  send_on(0, std::string(Network::kBacklogBytesMax, 'x'));
   EXPECT_THAT(closed[0], IsEmpty());
-  say(0, "x");
+  send_on(0, "x");
   EXPECT_THAT(closed[0], ElementsAre("the peer does not read what it is sent"));
 }
 

@@ -13,7 +13,7 @@ StoreView holding(const std::string& value) {
   simulation::DocumentView& document = view.documents["channel/T1/C1"];
   document.leaves["t/1/core"].push_back({"t/1/core", {{1}, 1}, {}, {}, "1a"});
   document.leaves["t/1/text"].push_back({"t/1/text", {{1}, 2}, {}, {}, value});
-  document.context.advance({1}, 2);
+  document.version.advance({1}, 2);
   view.timeline["t1"] = "told";
   return view;
 }
@@ -22,18 +22,18 @@ TEST(FirstDifference, NamesThePathOnWhichTwoDocumentsDiffer) {
   EXPECT_EQ(first_difference(holding("a"), holding("b")), "channel/T1/C1 at t/1/text");
 }
 
-TEST(FirstDifference, NamesADocumentThatOneHasNot) {
+TEST(FirstDifference, NamesAMissingDocument) {
   EXPECT_EQ(first_difference(holding("a"), {}), "channel/T1/C1");
   EXPECT_EQ(first_difference({}, holding("a")), "channel/T1/C1");
 }
 
-TEST(FirstDifference, SaysWhereOnlyTheContextDiffers) {
+TEST(FirstDifference, ReportsADifferenceInTheVersionVectorOnly) {
   StoreView ahead = holding("a");
-  ahead.documents.begin()->second.context.advance({2}, 1);
+  ahead.documents.begin()->second.version.advance({2}, 1);
   EXPECT_EQ(first_difference(holding("a"), ahead), "channel/T1/C1, in its context alone");
 }
 
-TEST(FirstDifference, SaysWhichKindOfRecordOneHasNot) {
+TEST(FirstDifference, NamesTheKindOfAMissingRecord) {
   StoreView more = holding("a");
   more.timeline["t2"] = "told, too";
   EXPECT_EQ(first_difference(holding("a"), more), "an event of the timeline");
@@ -42,7 +42,7 @@ TEST(FirstDifference, SaysWhichKindOfRecordOneHasNot) {
   EXPECT_EQ(first_difference(more, holding("a")), "a request record");
 }
 
-TEST(FirstDifference, IsNothingBetweenEqualStores) {
+TEST(FirstDifference, IsEmptyForEqualStores) {
   EXPECT_EQ(first_difference(holding("a"), holding("a")), "");
 }
 

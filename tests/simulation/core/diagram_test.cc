@@ -23,7 +23,7 @@ Plan plan_of(const std::string& faults, Duration length) {
   return draw_plan(draw_options(options, true));
 }
 
-TEST(Diagram, LeavesTheRunAsItIs) {
+TEST(Diagram, DoesNotChangeTheRun) {
   const Plan plan = plan_of("default", 1min);
   Diagram diagram;
   RunSettings drawn;
@@ -34,7 +34,7 @@ TEST(Diagram, LeavesTheRunAsItIs) {
   EXPECT_EQ(report.events, other.events);
 }
 
-TEST(Diagram, HoldsWhatWasAskedAnsweredSentAndStored) {
+TEST(Diagram, RecordsRequestsAnswersMessagesAndChanges) {
   const Plan plan = plan_of("none", 20s);
   Diagram diagram;
   RunSettings drawn;
@@ -48,7 +48,7 @@ TEST(Diagram, HoldsWhatWasAskedAnsweredSentAndStored) {
   EXPECT_EQ(count("answers"), static_cast<std::ptrdiff_t>(report.answered + report.nodes));
   EXPECT_GE(count("is asked"), count("answers"));
   EXPECT_TRUE(std::any_of(diagram.events().begin(), diagram.events().end(), [&](const auto& event) {
-    return event.what == "is asked" && event.words.ends_with(plan.commands.front().text);
+    return event.what == "is asked" && event.text.ends_with(plan.commands.front().text);
   }));
   EXPECT_FALSE(diagram.messages().empty());
   EXPECT_TRUE(
@@ -81,10 +81,10 @@ TEST(Diagram, LeavesOutTheOldestEventsChangesAndSamples) {
   EXPECT_EQ(diagram.samples().size(), Diagram::kSamplesMax);
 }
 
-TEST(Diagram, CutsLongWords) {
+TEST(Diagram, TruncatesLongTexts) {
   Diagram diagram;
-  diagram.on_step(1s, 0, "notes", std::string(Diagram::kWordsMax + 1, 'x'));
-  EXPECT_EQ(diagram.events().front().words.size(), Diagram::kWordsMax + 4);
+  diagram.on_step(1s, 0, "notes", std::string(Diagram::kTextBytesMax + 1, 'x'));
+  EXPECT_EQ(diagram.events().front().text.size(), Diagram::kTextBytesMax + 4);
 }
 
 TEST(Divergence, IsTheFieldThatHasDifferedLongest) {
@@ -103,7 +103,7 @@ TEST(Divergence, IsTheFieldThatHasDifferedLongest) {
   EXPECT_EQ(found->right_value, "2");
 }
 
-TEST(Divergence, IsAFieldThatPeopleSeeBeforeAMarkOfARequest) {
+TEST(Divergence, PrefersAVisibleFieldToAnIdempotencyMarker) {
   Diagram diagram;
   diagram.stores = {{{"C1 h/1", "0"}, {"C1 t/1/text", "disk full"}}, {}};
   diagram.add(DiagramChange{1s, 0, "C1 h/1", "", "0"});
@@ -111,7 +111,7 @@ TEST(Divergence, IsAFieldThatPeopleSeeBeforeAMarkOfARequest) {
   EXPECT_EQ(first_divergence(diagram)->field, "C1 t/1/text");
 }
 
-TEST(Divergence, OfEqualStoresIsWhatANodeLostWhileItWasDown) {
+TEST(Divergence, OfEqualStoresIsAValueLostInARestart) {
   Diagram diagram;
   diagram.stores = {{}, {}};
   diagram.add(DiagramChange{1s, 0, "C1 a", "", "red", true});
@@ -131,7 +131,7 @@ TEST(Divergence, OfEqualStoresIsFirstAValueThatNothingReplaced) {
   EXPECT_EQ(first_divergence(diagram)->field, "C1 b");
 }
 
-TEST(Divergence, OfEqualStoresThatLostNothingIsWhereTheyWereApartLongest) {
+TEST(Divergence, OfEqualStoresWithoutLossIsTheLongestDifference) {
   Diagram diagram;
   diagram.stores = {{{"C1 a", "red"}, {"C1 b", "1"}}, {{"C1 a", "red"}, {"C1 b", "1"}}};
   diagram.add(DiagramChange{1s, 0, "C1 a", "", "red"});
@@ -146,13 +146,13 @@ TEST(Divergence, OfEqualStoresThatLostNothingIsWhereTheyWereApartLongest) {
   EXPECT_EQ(found->right_value, "");
 }
 
-TEST(Divergence, OfStoresThatHeldNothingIsNone) {
+TEST(Divergence, IsAbsentForEmptyStores) {
   Diagram diagram;
   diagram.stores = {{}, {}};
   EXPECT_FALSE(first_divergence(diagram));
 }
 
-TEST(Divergence, IsFoundWhereAStoreForgot) {
+TEST(Divergence, IsFoundAfterAStoreLostACommit) {
   Diagram diagram;
   RunSettings settings;
   settings.diagram = &diagram;
@@ -166,7 +166,7 @@ TEST(Divergence, IsFoundWhereAStoreForgot) {
   EXPECT_NE(found->left_value, found->right_value);
 }
 
-TEST(DiagramPage, LoadsNothingAndKeepsWhatPeopleTypedFromEndingItsData) {
+TEST(DiagramPage, LoadsNothingAndEscapesUserText) {
   Plan plan = plan_of("none", 5s);
   plan.commands.front().text = "add </script><script>alert(1)</script>";
   Diagram diagram;

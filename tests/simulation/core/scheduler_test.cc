@@ -10,7 +10,7 @@ using simulation::Time;
 using testing::ElementsAre;
 using namespace std::chrono_literals;
 
-TEST(Scheduler, RunsEventsInTheOrderOfTheirTimesAndOfTheirAsking) {
+TEST(Scheduler, RunsEventsByTimeThenInSchedulingOrder) {
   Scheduler scheduler;
   std::vector<int> ran;
   scheduler.at(2ms, [&] { ran.push_back(2); });
@@ -22,7 +22,7 @@ TEST(Scheduler, RunsEventsInTheOrderOfTheirTimesAndOfTheirAsking) {
   EXPECT_EQ(scheduler.now(), 1s);
 }
 
-TEST(Scheduler, RunsAtOnceWhatIsAskedForInThePast) {
+TEST(Scheduler, RunsAnEventInThePastImmediately) {
   Scheduler scheduler;
   ASSERT_FALSE(scheduler.step(5ms));
   Time ran_at{};
@@ -31,7 +31,7 @@ TEST(Scheduler, RunsAtOnceWhatIsAskedForInThePast) {
   EXPECT_EQ(ran_at, 5ms);
 }
 
-TEST(Scheduler, LeavesWhatIsDueLaterForTheNextCall) {
+TEST(Scheduler, LeavesLaterEventsForTheNextCall) {
   Scheduler scheduler;
   scheduler.after(2ms, [] {});
   EXPECT_FALSE(scheduler.step(1ms));

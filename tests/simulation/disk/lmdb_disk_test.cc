@@ -12,9 +12,9 @@
 
 namespace {
 
-using simulation::Dice;
 using simulation::Disk;
 using simulation::LmdbDisk;
+using simulation::RandomStream;
 using simulation::rows_of;
 
 using Rows = std::map<crdt::Bytes, crdt::Bytes>;
@@ -39,10 +39,10 @@ class LmdbDiskTest : public testing::Test {
   // So small that what is written is in the journal and in LMDB's file in turn.
   [[nodiscard]] LmdbDisk disk(std::uint64_t seed = 1) {
     node::WriteBehind::Limits limits;
-    limits.waiting_bytes = 3'000;
+    limits.memtable_bytes = 3'000;
     limits.journal_pages = 8;
     return {std::filesystem::canonical(folder.path()) / std::to_string(++made), limits,
-            Dice(seed, "test")};
+            RandomStream(seed, "test")};
   }
 
   // Commits until the power goes at that moment: either the last one that returned is there, or the
@@ -51,7 +51,7 @@ class LmdbDiskTest : public testing::Test {
     LmdbDisk disk = this->disk(count);
     auto store = disk.open();
     EXPECT_TRUE(put(*store, state(0)));
-    disk.live(true);
+    disk.set_node_active(true);
     disk.lose_power_at(moment, count);
     std::size_t returned = 0;
     try {
@@ -73,7 +73,7 @@ class LmdbDiskTest : public testing::Test {
   int made = 0;
 };
 
-TEST_F(LmdbDiskTest, HoldsAllOfAChangeOrNothingWhereverThePowerGoes) {
+TEST_F(LmdbDiskTest, CommitsAreAtomicAtEveryPowerLoss) {
   for (const auto moment :
        {Disk::Moment::kOperation, Disk::Moment::kBeforeCommit, Disk::Moment::kAfterCommit}) {
     std::uint64_t count = 1;
@@ -82,7 +82,7 @@ TEST_F(LmdbDiskTest, HoldsAllOfAChangeOrNothingWhereverThePowerGoes) {
   }
 }
 
-TEST_F(LmdbDiskTest, AProcessThatDiesLosesItsOpenTransactionAlone) {
+TEST_F(LmdbDiskTest, AProcessCrashLosesOnlyTheOpenTransaction) {
   LmdbDisk disk = this->disk();
   auto store = disk.open();
   ASSERT_TRUE(put(*store, state(1)));
@@ -92,24 +92,24 @@ TEST_F(LmdbDiskTest, AProcessThatDiesLosesItsOpenTransactionAlone) {
   EXPECT_EQ(rows_of(*disk.open()), state(1));
 }
 
-TEST_F(LmdbDiskTest, AFailedCommitLeavesItsBatchOrNothingAndTheNextOneHolds) {
-  for (const auto remains : {Disk::Remains::kNothing, Disk::Remains::kEverything}) {
+TEST_F(LmdbDiskTest, AFailedCommitIsAtomicAndTheNextOneSucceeds) {
+  for (const auto outcome : {Disk::CommitOutcome::kNothing, Disk::CommitOutcome::kEverything}) {
     for (std::uint64_t seed = 1; seed <= 8; ++seed) {
       LmdbDisk disk = this->disk(seed);
       const auto store = disk.open();
       ASSERT_TRUE(put(*store, state(0)));
-      disk.fail_commits(1, remains);
+      disk.fail_commits(1, outcome);
       const auto failed = put(*store, state(1));
       ASSERT_FALSE(failed);
       EXPECT_THAT(failed.error().message, testing::Not(testing::HasSubstr(folder.path())));
-      EXPECT_EQ(rows_of(*store), state(remains == Disk::Remains::kEverything ? 1 : 0));
+      EXPECT_EQ(rows_of(*store), state(outcome == Disk::CommitOutcome::kEverything ? 1 : 0));
       EXPECT_TRUE(put(*store, state(2)));
       EXPECT_EQ(rows_of(*store), state(2));
     }
   }
 }
 
-TEST_F(LmdbDiskTest, AFullOneTakesNoWritesAndGoesOnReading) {
+TEST_F(LmdbDiskTest, AFullDiskRejectsWritesAndServesReads) {
   LmdbDisk disk = this->disk();
   const auto store = disk.open();
   ASSERT_TRUE(put(*store, state(1)));
@@ -123,7 +123,7 @@ TEST_F(LmdbDiskTest, AFullOneTakesNoWritesAndGoesOnReading) {
   EXPECT_TRUE(put(*store, state(2)));
 }
 
-TEST_F(LmdbDiskTest, ALyingOneKeepsItsEarlierCommits) {
+TEST_F(LmdbDiskTest, ALyingDiskKeepsItsEarlierCommits) {
   LmdbDisk disk = this->disk();
   for (const std::uint64_t kept_percent : {0, 50, 99}) {
     auto store = disk.open();
@@ -143,7 +143,7 @@ TEST_F(LmdbDiskTest, ALyingOneKeepsItsEarlierCommits) {
   }
 }
 
-TEST_F(LmdbDiskTest, ACopyHoldsWhatItsOriginalHeldAndAnEmptyOneNothing) {
+TEST_F(LmdbDiskTest, ContentsCanBeCopiedAndCleared) {
   LmdbDisk one = disk();
   auto store = one.open();
   ASSERT_TRUE(put(*store, state(1)));
@@ -161,9 +161,9 @@ TEST_F(LmdbDiskTest, FlipsExactlyOneBitOfAValueThatLmdbStores) {
   for (std::size_t commit = 1; commit <= kCommits; ++commit) {
     ASSERT_TRUE(put(*store, {{"a" + std::to_string(commit), crdt::Bytes(3'000, '\0')}}));
   }
-  Dice dice(1, "flip");
+  RandomStream random(1, "flip");
   int bits = 0;
-  for (int i = 0; i < 10; ++i) EXPECT_TRUE(disk.flip_bit(dice.rng()));
+  for (int i = 0; i < 10; ++i) EXPECT_TRUE(disk.flip_bit(random.rng()));
   for (const auto& [key, value] : rows_of(*store)) {
     for (const char c : value) bits += std::popcount(static_cast<unsigned char>(c));
   }
@@ -171,7 +171,7 @@ TEST_F(LmdbDiskTest, FlipsExactlyOneBitOfAValueThatLmdbStores) {
   EXPECT_LE(bits, 10);
 }
 
-TEST_F(LmdbDiskTest, ADamagedOneCannotBeOpenedAndSaysSoWithoutNames) {
+TEST_F(LmdbDiskTest, ACorruptStoreFailsToOpenWithoutPathsInTheError) {
   LmdbDisk disk = this->disk();
   Disk::Contents contents;
   contents["data.mdb"] = "no store";

@@ -3,12 +3,12 @@
 #include <gtest/gtest.h>
 
 #include "node/engine/write_behind.h"
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 
 namespace {
 
-using simulation::Dice;
 using simulation::MemoryDisk;
+using simulation::RandomStream;
 
 void put(MemoryDisk& disk, const std::string& key, const std::string& value) {
   disk.begin().put(key, value);
@@ -18,7 +18,7 @@ void put(MemoryDisk& disk, const std::string& key, const std::string& value) {
 // How far a change of two rows gets before the power goes.
 std::size_t rows_after_loss_at(MemoryDisk::Moment moment, std::uint64_t count) {
   MemoryDisk disk;
-  disk.live(true);
+  disk.set_node_active(true);
   disk.lose_power_at(moment, count);
   try {
     crdt::Transaction& txn = disk.begin();
@@ -32,7 +32,7 @@ std::size_t rows_after_loss_at(MemoryDisk::Moment moment, std::uint64_t count) {
   return disk.contents().size();
 }
 
-TEST(MemoryDisk, LosesAllOfAChangeOrNothingWhereverThePowerGoes) {
+TEST(MemoryDisk, CommitsAreAtomicAtEveryPowerLoss) {
   for (std::uint64_t count = 1; count <= 3; ++count) {
     EXPECT_EQ(rows_after_loss_at(MemoryDisk::Moment::kOperation, count), 0u);
   }
@@ -40,11 +40,11 @@ TEST(MemoryDisk, LosesAllOfAChangeOrNothingWhereverThePowerGoes) {
   EXPECT_EQ(rows_after_loss_at(MemoryDisk::Moment::kAfterCommit, 1), 2u);
 }
 
-TEST(MemoryDisk, CountsOnlyWhatTheNodeItselfDoes) {
+TEST(MemoryDisk, CountsOnlyTheNodesOperations) {
   MemoryDisk disk;
   disk.lose_power_at(MemoryDisk::Moment::kOperation, 1);
   EXPECT_NO_THROW(put(disk, "a", "1"));
-  disk.live(true);
+  disk.set_node_active(true);
   EXPECT_THROW(disk.begin(), MemoryDisk::PowerLoss);
 }
 
@@ -54,33 +54,34 @@ TEST(MemoryDisk, KnowsThatAReadFailedAndCommitsNothingAfterIt) {
   disk.fail_reads(1);
   EXPECT_TRUE(disk.begin().get("a")) << "checkers read what is there";
   disk.abort();
-  disk.live(true);
+  disk.set_node_active(true);
   crdt::Transaction& txn = disk.begin();
   EXPECT_FALSE(txn.get("a"));
-  EXPECT_FALSE(disk.sound());
+  EXPECT_FALSE(disk.reads_ok());
   disk.fail_reads(0);
   EXPECT_TRUE(txn.get("a"));
   txn.put("b", "2");
   EXPECT_FALSE(disk.commit());
   EXPECT_EQ(disk.contents().size(), 1u);
   EXPECT_TRUE(disk.begin().get("a"));
-  EXPECT_TRUE(disk.sound());
+  EXPECT_TRUE(disk.reads_ok());
 }
 
-TEST(MemoryDisk, AFailedCommitLeavesWhatItWasToldTo) {
-  for (const auto remains : {MemoryDisk::Remains::kNothing, MemoryDisk::Remains::kEverything}) {
+TEST(MemoryDisk, AFailedCommitHasTheConfiguredOutcome) {
+  for (const auto outcome :
+       {MemoryDisk::CommitOutcome::kNothing, MemoryDisk::CommitOutcome::kEverything}) {
     MemoryDisk disk;
-    disk.fail_commits(1, remains);
+    disk.fail_commits(1, outcome);
     disk.begin().put("a", "1");
     const auto failed = disk.commit();
     ASSERT_FALSE(failed);
     EXPECT_EQ(failed.error().kind, node::CommitFailure::kIo);
-    EXPECT_EQ(disk.contents().contains("a"), remains == MemoryDisk::Remains::kEverything);
+    EXPECT_EQ(disk.contents().contains("a"), outcome == MemoryDisk::CommitOutcome::kEverything);
     put(disk, "b", "2");
   }
 }
 
-TEST(MemoryDisk, AFullOneTakesNoWritesAndGoesOnReading) {
+TEST(MemoryDisk, AFullDiskRejectsWritesAndServesReads) {
   MemoryDisk disk;
   put(disk, "a", "1");
   disk.set_full(true);
@@ -93,7 +94,7 @@ TEST(MemoryDisk, AFullOneTakesNoWritesAndGoesOnReading) {
   EXPECT_EQ(disk.size().free_bytes, 0u);
 }
 
-TEST(MemoryDisk, AnHonestOneKeepsItsCommitsAndALyingOneForgetsThem) {
+TEST(MemoryDisk, OnlyALyingDiskLosesCommitsAtAPowerLoss) {
   MemoryDisk disk;
   put(disk, "a", "1");
   disk.set_lying(true);
@@ -104,7 +105,7 @@ TEST(MemoryDisk, AnHonestOneKeepsItsCommitsAndALyingOneForgetsThem) {
   EXPECT_EQ(disk.bytes(), 2u);
 }
 
-TEST(MemoryDisk, ALyingOneMayKeepItsEarlierCommits) {
+TEST(MemoryDisk, ALyingDiskMayKeepItsEarlierCommits) {
   MemoryDisk disk;
   disk.set_lying(true, 50);
   put(disk, "a", "1");
@@ -118,16 +119,16 @@ TEST(MemoryDisk, ALyingOneMayKeepItsEarlierCommits) {
 TEST(MemoryDisk, ItsBytesExcludeTheJournal) {
   MemoryDisk disk;
   put(disk, "a", "1");
-  put(disk, crdt::Bytes(node::WriteBehind::kFirstKey) + "1", "page");
+  put(disk, crdt::Bytes(node::WriteBehind::kReplayPositionKey) + "1", "page");
   EXPECT_EQ(disk.bytes(), 2u);
 }
 
 TEST(MemoryDisk, FlipsExactlyOneBit) {
   MemoryDisk disk;
-  Dice dice(1, "test");
-  EXPECT_FALSE(disk.flip_bit(dice.rng()));
+  RandomStream random(1, "test");
+  EXPECT_FALSE(disk.flip_bit(random.rng()));
   put(disk, "a", std::string(8, '\0'));
-  EXPECT_TRUE(disk.flip_bit(dice.rng()));
+  EXPECT_TRUE(disk.flip_bit(random.rng()));
   int bits = 0;
   const crdt::Bytes flipped = disk.contents().at("a");
   for (const char c : flipped) bits += std::popcount(static_cast<unsigned char>(c));
@@ -137,11 +138,11 @@ TEST(MemoryDisk, FlipsExactlyOneBit) {
 // It once did, and the run failed for a node that did not start, as it should not.
 TEST(MemoryDisk, FlipsNothingInTheJournal) {
   MemoryDisk disk;
-  Dice dice(1, "test");
-  put(disk, crdt::Bytes(node::WriteBehind::kFirstKey), "where replaying begins");
-  EXPECT_FALSE(disk.flip_bit(dice.rng()));
+  RandomStream random(1, "test");
+  put(disk, crdt::Bytes(node::WriteBehind::kReplayPositionKey), "where replaying begins");
+  EXPECT_FALSE(disk.flip_bit(random.rng()));
   put(disk, "a", "1");
-  for (int i = 0; i < 20; ++i) EXPECT_TRUE(disk.flip_bit(dice.rng()));
+  for (int i = 0; i < 20; ++i) EXPECT_TRUE(disk.flip_bit(random.rng()));
   EXPECT_EQ(disk.contents().rbegin()->second, "where replaying begins");
 }
 

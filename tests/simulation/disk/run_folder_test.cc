@@ -11,7 +11,7 @@ namespace {
 
 using simulation::RunFolder;
 
-TEST(RunFolder, IsGoneWithAllThatLiesInItWhenTheRunIsOver) {
+TEST(RunFolder, IsRemovedWithItsContentsAfterTheRun) {
   std::string path;
   {
     const RunFolder folder;
@@ -22,13 +22,13 @@ TEST(RunFolder, IsGoneWithAllThatLiesInItWhenTheRunIsOver) {
   EXPECT_FALSE(std::filesystem::exists(path));
 }
 
-TEST(RunFolder, OfAProcessThatDiedIsRemovedByWhoeverStartedIt) {
+TEST(RunFolder, CanBeRemovedAfterItsProcessDied) {
   const RunFolder folder;
   RunFolder::remove(::getpid());
   EXPECT_FALSE(std::filesystem::exists(folder.path()));
 }
 
-TEST(RunFolder, ThatWasLeftByAnEarlierProcessOfThatNameIsBegunAnew) {
+TEST(RunFolder, ReplacesALeftoverFolderWithTheSameProcessId) {
   const RunFolder left;
   std::ofstream(left.path() + "/data.mdb") << "rows";
   const RunFolder folder;

@@ -17,20 +17,20 @@
 
 namespace {
 
-using simulation::Dice;
+using simulation::RandomStream;
 using simulation::UnsyncedFiles;
 
 constexpr std::size_t kPage = UnsyncedFiles::kPageBytes;
 constexpr std::size_t kSector = UnsyncedFiles::kSectorBytes;
 
-class UnsyncedFilesTest : public testing::Test, protected UnsyncedFiles::Rules {
+class UnsyncedFilesTest : public testing::Test, protected UnsyncedFiles::FaultPolicy {
  protected:
   void TearDown() override {
     for (const int descriptor : descriptors) ::close(descriptor);
   }
 
-  Fate on_write() override { return write_fate; }
-  Fate on_sync() override { return sync_fate; }
+  Outcome on_write() override { return write_fate; }
+  Outcome on_sync() override { return sync_fate; }
   void on_synced() override { ++synced; }
   [[nodiscard]] std::uint64_t free_bytes() const override { return 10 << 20; }
 
@@ -52,20 +52,20 @@ class UnsyncedFilesTest : public testing::Test, protected UnsyncedFiles::Rules {
     return {std::istreambuf_iterator<char>(file), {}};
   }
 
-  void lose_power(std::uint64_t seed = 1, bool lies_too = true) {
-    Dice dice(seed, "test");
-    files.lose_power(dice, lies_too);
+  void lose_power(std::uint64_t seed = 1, bool undo_false_syncs = true) {
+    RandomStream random(seed, "test");
+    files.lose_power(random, undo_false_syncs);
   }
 
   tests::TemporaryFolder scratch;
   std::vector<int> descriptors;
-  Fate write_fate;
-  Fate sync_fate;
+  Outcome write_fate;
+  Outcome sync_fate;
   int synced = 0;
   UnsyncedFiles files{std::filesystem::canonical(scratch.path()), *this};
 };
 
-TEST_F(UnsyncedFilesTest, WhatWasSyncedStaysWhateverIsLeftOfTheRest) {
+TEST_F(UnsyncedFilesTest, SyncedPagesSurviveAPowerLoss) {
   for (std::uint64_t seed = 1; seed <= 50; ++seed) {
     const int file = open("data.mdb");
     write(file, 'a', 0, 4);
@@ -79,7 +79,7 @@ TEST_F(UnsyncedFilesTest, WhatWasSyncedStaysWhateverIsLeftOfTheRest) {
   }
 }
 
-TEST_F(UnsyncedFilesTest, OfWhatWasNotAllNothingABeginningAnyPagesOrHalfAPageIsLeft) {
+TEST_F(UnsyncedFilesTest, UnsyncedPagesAreKeptLostOrTorn) {
   constexpr std::size_t kPages = 6;
   std::set<std::string> shapes;  // Of each page: old, new, or both.
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
@@ -109,7 +109,7 @@ TEST_F(UnsyncedFilesTest, OfWhatWasNotAllNothingABeginningAnyPagesOrHalfAPageIsL
   EXPECT_THAT(shapes, testing::Contains(testing::HasSubstr("t")));
 }
 
-TEST_F(UnsyncedFilesTest, ASyncOfOneFileIsNoneOfAnother) {
+TEST_F(UnsyncedFilesTest, ASyncCoversOnlyItsOwnFile) {
   std::set<std::size_t> left;
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     const int data = open("data.mdb");
@@ -127,7 +127,7 @@ TEST_F(UnsyncedFilesTest, ASyncOfOneFileIsNoneOfAnother) {
   EXPECT_THAT(left, testing::ElementsAre(0, kPage));
 }
 
-TEST_F(UnsyncedFilesTest, AWriteThatIsSyncedAtOnceLeavesTheOthersAsTheyAre) {
+TEST_F(UnsyncedFilesTest, ASynchronousWriteSyncsOnlyItsOwnPages) {
   const int file = open("data.mdb");
   write(file, 'a', 0, 3);
   ASSERT_EQ(::fdatasync(file), 0);
@@ -140,7 +140,7 @@ TEST_F(UnsyncedFilesTest, AWriteThatIsSyncedAtOnceLeavesTheOthersAsTheyAre) {
             std::string(kPage, 'b') + std::string(kPage, 'a'));
 }
 
-TEST_F(UnsyncedFilesTest, ALyingDiskLosesItsLastSyncsInTheirOrderUnlessItTellsTheTruthInTime) {
+TEST_F(UnsyncedFilesTest, ALyingDiskLosesItsLastSyncsUnlessItRecoversFirst) {
   const int file = open("data.mdb");
   for (const bool repents : {true, false}) {
     write(file, 'a', 0, 2);
@@ -157,7 +157,7 @@ TEST_F(UnsyncedFilesTest, ALyingDiskLosesItsLastSyncsInTheirOrderUnlessItTellsTh
   }
 }
 
-TEST_F(UnsyncedFilesTest, WhatWasMadeOrRemovedWhileADiskLiesIsNotOnceItsSyncsAreTakenBack) {
+TEST_F(UnsyncedFilesTest, LostSyncsUndoCreatingAndRemovingFiles) {
   for (const bool repents : {true, false}) {
     write(open("journal-1"), 'a', 0);
     ASSERT_EQ(::fsync(descriptors.back()), 0);
@@ -174,7 +174,7 @@ TEST_F(UnsyncedFilesTest, WhatWasMadeOrRemovedWhileADiskLiesIsNotOnceItsSyncsAre
   }
 }
 
-TEST_F(UnsyncedFilesTest, ACallThatFailsSaysWhyAndAWriteThatFailsMayHaveTakenPlace) {
+TEST_F(UnsyncedFilesTest, AFailedCallSetsErrnoAndAFailedWriteMayTakeEffect) {
   const int file = open("data.mdb");
   write(file, 'a', 0);
   sync_fate = {EIO, false};
@@ -188,7 +188,7 @@ TEST_F(UnsyncedFilesTest, ACallThatFailsSaysWhyAndAWriteThatFailsMayHaveTakenPla
   }
 }
 
-TEST_F(UnsyncedFilesTest, PiecesThatAreWrittenAtOnceAreOneWrite) {
+TEST_F(UnsyncedFilesTest, AVectoredWriteCountsAsOneWrite) {
   const int file = open("data.mdb");
   std::string first(kPage, 'a');
   std::string second(kPage, 'b');
@@ -202,7 +202,7 @@ TEST_F(UnsyncedFilesTest, PiecesThatAreWrittenAtOnceAreOneWrite) {
 }
 
 // They stayed behind the gap that the lies left: a journal that no disk leaves.
-TEST_F(UnsyncedFilesTest, PagesThatWereLeftByChanceGoWithTheLiesBeforeThem) {
+TEST_F(UnsyncedFilesTest, SurvivingPagesAreLostWithEarlierFalseSyncs) {
   const int file = open("journal-1");
   write(file, 'x', 0, 2);
   ASSERT_EQ(::fdatasync(file), 0);
@@ -217,7 +217,7 @@ TEST_F(UnsyncedFilesTest, PagesThatWereLeftByChanceGoWithTheLiesBeforeThem) {
   }
 }
 
-TEST_F(UnsyncedFilesTest, RoomThatIsAllocatedStays) {
+TEST_F(UnsyncedFilesTest, AllocatedSpaceSurvivesAPowerLoss) {
   const int file = open("journal-1");
   ASSERT_EQ(::posix_fallocate(file, 0, 3 * kPage), 0);
   write(file, 'a', 1);
@@ -227,7 +227,7 @@ TEST_F(UnsyncedFilesTest, RoomThatIsAllocatedStays) {
   EXPECT_EQ(content("journal-1"), std::string(3 * kPage, '\0'));
 }
 
-TEST_F(UnsyncedFilesTest, OtherFilesAreTheKernels) {
+TEST_F(UnsyncedFilesTest, OtherFilesAreNotIntercepted) {
   write_fate = {EIO, false};
   const int file = open("lock.mdb");
   write(file, 'a', 0);
@@ -240,7 +240,7 @@ TEST_F(UnsyncedFilesTest, OtherFilesAreTheKernels) {
   EXPECT_EQ(::posix_fallocate(descriptors.back(), 0, 2 * kPage), 0);
 }
 
-TEST_F(UnsyncedFilesTest, TheFoldersDiskHasTheRoomThatItIsSaidToHave) {
+TEST_F(UnsyncedFilesTest, ReportsTheConfiguredFreeSpace) {
   struct statvfs disk {};
   const std::string folder = std::filesystem::canonical(scratch.path());
   ASSERT_EQ(::statvfs(folder.c_str(), &disk), 0);

@@ -199,7 +199,7 @@ options nodes=3 incidents=1 length_us=90000000
 TEST(IncidentReminder, MayHaveTheOldTextOnlyIfItsSenderLackedTheEdit) {
   const auto stop_until_retry = [](Cluster& cluster, Scheduler& scheduler) {
     for (const NodeIndex node : {0U, 1U}) {
-      scheduler.at(12s, [&cluster, node] { cluster.crash(node, Death::kProcess); });
+      scheduler.at(12s, [&cluster, node] { cluster.crash(node, CrashKind::kProcess); });
       scheduler.at(30s, [&cluster, node] { cluster.start(node); });
     }
   };
@@ -217,7 +217,7 @@ options nodes=2 incidents=1 length_us=120000000
   EXPECT_TRUE(
       std::ranges::any_of(lines, [](const auto& line) { return has_text(line.text, "job k1x"); }));
   for (NoticePost& post : evidence.posts)
-    post.incident_known = evidence.incidents.front().document.context();
+    post.incident_known = evidence.incidents.front().document.version();
   Coverage coverage;
   EXPECT_EQ(check_incident_messages(evidence, coverage).value_or(Failure{}).property,
             "every reminder is delivered");
@@ -312,11 +312,11 @@ TEST_F(IncidentChecks, FindASecondOrMissingChannel) {
 
 TEST_F(IncidentChecks, ExcuseADuplicateOnlyFromASecondOwnerOrAfterARefusedSearch) {
   NoticePost& again = post_again("CI1");
-  again.calm = false;
+  again.fault_free = false;
   EXPECT_EQ(violated(), "a notice is posted once");
   again.known = {};
   EXPECT_EQ(violated(), "");
-  again.calm = true;
+  again.fault_free = true;
   EXPECT_EQ(violated(), "a notice is posted once");
   evidence.refusals.push_back({"conversations.history", "CI1", again.sent});
   EXPECT_EQ(violated(), "");
@@ -389,11 +389,11 @@ TEST(IncidentSummary, IsCorrectedAfterAnUpdateWhoseSenderCrashed) {
       if (!has_text(sent.call.body, "CANNOUNCE") || !has_text(sent.call.body, "Wrong")) return;
       if (std::exchange(done, true)) return;
       for (const NodeIndex node : {0U, 1U}) {
-        scheduler.after(1ms, [&cluster, node] { cluster.crash(node, Death::kProcess); });
+        scheduler.after(1ms, [&cluster, node] { cluster.crash(node, CrashKind::kProcess); });
         scheduler.after(1s, [&cluster, node] { cluster.start(node); });
-        cluster.api().weather(node).down = true;
+        cluster.api().conditions(node).down = true;
       }
-      scheduler.at(40s, [&cluster] { cluster.api().clear_weather(); });
+      scheduler.at(40s, [&cluster] { cluster.api().reset_conditions(); });
     });
   };
   const std::string plan = R"(

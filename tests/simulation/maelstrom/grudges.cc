@@ -30,10 +30,10 @@ Grudge majorities_ring(const std::vector<std::size_t>& order) {
 
 }  // namespace
 
-Grudge draw_grudge(Shape shape, std::size_t nodes, simulation::Dice& dice) {
+Grudge draw_grudge(Shape shape, std::size_t nodes, simulation::RandomStream& random) {
   std::vector<std::size_t> order(nodes);
   std::iota(order.begin(), order.end(), 0);
-  dice.shuffle(order);
+  random.shuffle(order);
   switch (shape) {
     case Shape::kOne:
       return split(order, 1);

@@ -8,7 +8,7 @@
 #include <set>
 #include <vector>
 
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 
 namespace tests::maelstrom {
 
@@ -16,6 +16,6 @@ enum class Shape { kOne, kMajority, kMajoritiesRing, kMinorityThird };
 
 using Grudge = std::vector<std::set<std::size_t>>;  // By receiver: the senders it drops.
 
-[[nodiscard]] Grudge draw_grudge(Shape shape, std::size_t nodes, simulation::Dice& dice);
+[[nodiscard]] Grudge draw_grudge(Shape shape, std::size_t nodes, simulation::RandomStream& random);
 
 }  // namespace tests::maelstrom

@@ -65,7 +65,7 @@ TEST(MaelstromNode, EchoesAnything) {
   EXPECT_EQ(node.ask({{"type", "echo"}, {"echo", anything}})["echo"], anything);
 }
 
-TEST(MaelstromNode, KeepsWhatIsBroadcast) {
+TEST(MaelstromNode, StoresBroadcastMessages) {
   LoneNode node;
   EXPECT_EQ(node.ask({{"type", "topology"}, {"topology", Json::object()}})["type"], "topology_ok");
   EXPECT_EQ(node.ask({{"type", "read"}})["messages"], Json::array());
@@ -104,7 +104,7 @@ TEST(MaelstromNode, RefusesLinearizableKeysAndTransactions) {
   EXPECT_EQ(node.code_of({{"type", "txn"}, {"txn", Json::array()}}), kNotSupported);
 }
 
-TEST(MaelstromNode, RefusesWhatMakesNoSenseAndChangesNothing) {
+TEST(MaelstromNode, RejectsMalformedRequestsWithoutChanges) {
   LoneNode node("g-set");
   const int kMalformed = 12;
   EXPECT_EQ(node.code_of({{"type", "broadcast"}}), kMalformed);
@@ -122,7 +122,7 @@ TEST(MaelstromNode, TheLongestElementIsKept) {
   EXPECT_EQ(node.ask({{"type", "read"}})["value"], Json::array({longest}));
 }
 
-TEST(MaelstromNode, ALineThatIsNoMessageIsNotedAndPassedOver) {
+TEST(MaelstromNode, LogsAndSkipsAnInvalidLine) {
   LoneNode node;
   for (const std::string line : {"", "{", "[1]", R"({"src":"c1"})", R"({"src":"c1","dest":"n3"})",
                                  R"({"src":"c1","dest":"n3","body":{}})"}) {
@@ -143,7 +143,7 @@ TEST(MaelstromNode, IdsDifferBetweenCallsAndBetweenStarts) {
   EXPECT_NE(out.at(0)["body"]["id"], first);
 }
 
-TEST(MaelstromNode, ServesNobodyBeforeInitAndNoMoreNodesThanGossipTakes) {
+TEST(MaelstromNode, RejectsRequestsBeforeInitAndTooManyNodes) {
   node::MemoryStore store;
   MaelstromNode node(store, tests::seed_of(1));
   auto out = parsed(node.step({}, std::vector{request("n0", Json{{"type", "generate"}})}));
@@ -211,7 +211,7 @@ class TwoNodes : public testing::Test {
   std::vector<Json> sent;
 };
 
-TEST_F(TwoNodes, AreInitialisedOnceTheyAreLinkedAndSayNothingBefore) {
+TEST_F(TwoNodes, AnswerInitOnceLinkedAndSendNothingEarly) {
   start();
   EXPECT_THAT(sent, IsEmpty());
   EXPECT_EQ(nodes.at("n17").wake_at(), now + MaelstromNode::kDialAfter);
@@ -251,7 +251,7 @@ TEST_F(TwoNodes, DropPeerTrafficBeforeInitAndLinkAfterIt) {
   EXPECT_EQ(answers[0]["body"]["value"], Json::array({1}));
 }
 
-TEST_F(TwoNodes, OneStepSendsOneMessageToANodeHoweverMuchItHas) {
+TEST_F(TwoNodes, SendOneMessagePerNodeAndStep) {
   start();
   pass(MaelstromNode::kDialAfter);
   deliver_all();
@@ -265,7 +265,7 @@ TEST_F(TwoNodes, OneStepSendsOneMessageToANodeHoweverMuchItHas) {
   EXPECT_EQ(answers[0]["body"]["value"], Json::array({1, 2}));
 }
 
-TEST_F(TwoNodes, WhatWasInALostMessageComesAfterTheReset) {
+TEST_F(TwoNodes, RecoverALostMessageAfterTheReset) {
   start();
   pass(MaelstromNode::kDialAfter);
   deliver_all();

@@ -7,7 +7,7 @@ namespace tests::maelstrom {
 namespace {
 
 using namespace std::chrono_literals;
-using simulation::Dice;
+using simulation::RandomStream;
 
 constexpr Duration kStartMax = 50ms;  // Processes do not start at once.
 constexpr Duration kInitTimeout = 10s;
@@ -38,8 +38,8 @@ class Run {
 
   RunOptions options_;
   VirtualCluster cluster_;
-  Dice requests_;
-  Dice nemesis_;
+  RandomStream requests_;
+  RandomStream nemesis_;
   std::vector<bool> busy_;
   std::size_t ready_ = 0;  // Nodes that have answered their init.
   Time until_{};

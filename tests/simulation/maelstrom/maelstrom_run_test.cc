@@ -22,7 +22,7 @@ RunOptions split_run(const std::string& workload) {
   return options;
 }
 
-TEST(MaelstromRun, OneSeedIsOneRun) {
+TEST(MaelstromRun, IsDeterministic) {
   const RunResult first = run(split_run("g-set"));
   const RunResult second = run(split_run("g-set"));
   EXPECT_EQ(first.messages, second.messages);
@@ -34,7 +34,7 @@ TEST(MaelstromRun, OneSeedIsOneRun) {
   }
 }
 
-TEST(MaelstromRun, NodesThatStayPartedFailTheVerdicts) {
+TEST(MaelstromRun, NodesThatStayPartitionedFailTheChecks) {
   RunOptions options = split_run("g-set");
   options.heals = false;
   std::size_t lost = 0;

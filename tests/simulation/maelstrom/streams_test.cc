@@ -62,7 +62,7 @@ TEST_F(StreamsTest, CarriesBytesBothWays) {
   EXPECT_FALSE(b.wake_at());
 }
 
-TEST_F(StreamsTest, WhatOvertookAnotherMessageWaitsForIt) {
+TEST_F(StreamsTest, BuffersOutOfOrderMessages) {
   const auto sent = three();
   EXPECT_THAT(b.receive(now, sent[2]), IsEmpty());
   EXPECT_THAT(b.receive(now, sent[1]), IsEmpty());
@@ -132,7 +132,7 @@ TEST_F(StreamsTest, AMessageThatComesTwiceCountsOnce) {
   EXPECT_EQ(bytes_of(b.receive(now, sent[1])), "2");
 }
 
-TEST_F(StreamsTest, NonsenseChangesNothing) {
+TEST_F(StreamsTest, IgnoresMalformedMessages) {
   for (const char* body :
        {R"({"type":"stream"})", R"({"type":"stream","number":-1,"dialled":true})",
         R"({"type":"stream","number":7,"dialled":true,"place":"x"})",

@@ -19,10 +19,10 @@ Time time_of(crdt::Instant at) { return at.time_since_epoch() - std::chrono::sec
 
 VirtualCluster::VirtualCluster(std::size_t nodes, const std::string& workload, Latency latency,
                                std::uint64_t seed)
-    : dice_(seed, "network"), latency_(latency) {
+    : random_(seed, "network"), latency_(latency) {
   for (std::size_t i = 0; i < nodes; ++i) {
     nodes_.push_back(std::make_unique<Node>());
-    const crdt::Rng::Seed own = simulation::Dice(seed, "node", i).seed();
+    const crdt::Rng::Seed own = simulation::RandomStream(seed, "node", i).seed();
     nodes_.back()->process = std::make_unique<MaelstromNode>(nodes_.back()->store, own, workload);
   }
   heal();
@@ -90,9 +90,9 @@ Duration VirtualCluster::draw_latency() {
     case Distribution::kConstant:
       return latency_.mean;
     case Distribution::kUniform:
-      return dice_.between(Duration{0}, 2 * latency_.mean);
+      return random_.between(Duration{0}, 2 * latency_.mean);
     case Distribution::kExponential:
-      return dice_.exponential(latency_.mean);
+      return random_.exponential(latency_.mean);
   }
   return {};
 }

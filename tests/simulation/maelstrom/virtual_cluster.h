@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "node/engine/memory_store.h"
-#include "simulation/core/dice.h"
+#include "simulation/core/random_stream.h"
 #include "simulation/core/scheduler.h"
 #include "simulation/maelstrom/maelstrom_node.h"
 #include "tests/simulation/maelstrom/grudges.h"
@@ -79,7 +79,7 @@ class VirtualCluster {
   Duration draw_latency();
 
   simulation::Scheduler scheduler_;
-  simulation::Dice dice_;
+  simulation::RandomStream random_;
   Latency latency_;
   std::vector<std::unique_ptr<Node>> nodes_;
   Grudge grudge_;

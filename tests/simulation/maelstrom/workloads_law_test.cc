@@ -17,15 +17,15 @@ using namespace std::chrono_literals;
 const std::uint64_t kSeeds = tests::case_count(10, 100);
 
 RunOptions draw_options(const std::string& workload, std::uint64_t seed) {
-  simulation::Dice dice(seed, "options");
+  simulation::RandomStream random(seed, "options");
   RunOptions options;
   options.workload = workload;
   options.seed = seed;
-  options.nodes = dice.between(3, 5);
-  options.latency.mean = dice.pick(std::vector<Duration>{0ms, 10ms, 100ms});
-  options.latency.distribution = dice.pick(std::vector<Distribution>{
+  options.nodes = random.between(3, 5);
+  options.latency.mean = random.pick(std::vector<Duration>{0ms, 10ms, 100ms});
+  options.latency.distribution = random.pick(std::vector<Distribution>{
       Distribution::kConstant, Distribution::kUniform, Distribution::kExponential});
-  options.partition_interval = dice.pick(std::vector<Duration>{1s, 3s, 10s});
+  options.partition_interval = random.pick(std::vector<Duration>{1s, 3s, 10s});
   return options;
 }
 
@@ -45,7 +45,7 @@ RunResult run_available(const RunOptions& options) {
 
 class MaelstromSet : public testing::TestWithParam<const char*> {};
 
-TEST_P(MaelstromSet, LosesAndDoublesNothingUnderPartitions) {
+TEST_P(MaelstromSet, LosesAndDuplicatesNothingUnderPartitions) {
   for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     const RunResult result = run_available(draw_options(GetParam(), seed));

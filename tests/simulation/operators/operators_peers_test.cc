@@ -12,7 +12,7 @@ using namespace simulation;
 
 // The peer that is asked cannot write it down, and the next one has not heard of the node yet: a
 // member would be left out of all comparisons from then on.
-TEST(OperatorsOfPeers, RemoveANodeWhoseRemovalWasRefusedAndWhomTheNextPeerDoesNotKnow) {
+TEST(OperatorsOfPeers, RetryARefusedRemovalAtAPeerThatDoesNotKnowTheNode) {
   const auto plan = parse_plan(
       "options seed=1 nodes=5 members=4 length_us=40000000 faults=partition,disk-full\n"
       "0:01.000000 order invite about=t1 token= to=a,b\n"
@@ -28,7 +28,7 @@ TEST(OperatorsOfPeers, RemoveANodeWhoseRemovalWasRefusedAndWhomTheNextPeerDoesNo
   EXPECT_FALSE(report.failure) << report.failure->detail;
   const auto& events = diagram.events();
   EXPECT_TRUE(std::any_of(events.begin(), events.end(), [](const DiagramEvent& event) {
-    return event.node == 4 && event.words.starts_with("an operator removed this peer");
+    return event.node == 4 && event.text.starts_with("an operator removed this peer");
   }));
 }
 

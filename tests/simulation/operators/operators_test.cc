@@ -42,8 +42,8 @@ TEST(Operators, RemoveADrainedNodeAndLetItsMachineReturnWithANewKey) {
 }
 
 // Whatever breaks at whichever moment: the join can be run again, and ends whole.
-TEST(Operators, RunAJoinAgainThatWasBrokenOff) {
-  std::uint64_t again = 0;
+TEST(Operators, ResumeAnInterruptedJoin) {
+  std::uint64_t retry = 0;
   for (int amount = 0; amount < 6; ++amount) {
     for (int step = 0; step < 6; step += 2) {
       const Report report = run_lines(
@@ -53,10 +53,10 @@ TEST(Operators, RunAJoinAgainThatWasBrokenOff) {
           "\n0:03.000000 order join about=d token=t1 to=a,b\n");
       EXPECT_EQ(why(report), "") << "amount " << amount << ", step " << step;
       EXPECT_EQ(report.coverage.count(Mark::kNodeJoined), 1u);
-      again += report.coverage.count(Mark::kJoinRunAgain);
+      retry += report.coverage.count(Mark::kJoinResumed);
     }
   }
-  EXPECT_GT(again, 0u);
+  EXPECT_GT(retry, 0u);
 }
 
 // Let in by one peer and removed at another before it hears of either.
@@ -74,7 +74,7 @@ TEST(Operators, RemoveANodeWhoseJoinIsNotAnsweredYet) {
 }
 
 // What it had not told Slack yet woke it without end.
-TEST(Operators, LetARemovedNodeRest) {
+TEST(Operators, LeaveARemovedNodeIdle) {
   const Report report = run_lines(
       "0:35.000000 command trigger=1 user=U1 channel=C1 to=b,a doubles= text=add job\n"
       "0:35.100000 order force-out about=b token= to=a,c\n",
@@ -92,7 +92,7 @@ TEST(Operators, RefuseARevokedAdmin) {
   EXPECT_GE(report.coverage.count(Mark::kAdminRefused), 1u);
 }
 
-TEST(Operators, CarryOutTheirOrdersInTheShortestRun) {
+TEST(Operators, CompleteTheirStepsInTheShortestRun) {
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
     Options options;
     options.seed = seed;
@@ -114,7 +114,7 @@ TEST(Operators, ImportAnOldFileThatUndoesNothingNewer) {
 }
 
 // The oracle misses what an answer claimed wherever it was not lost; what is in a file is not.
-TEST(Operators, BringBackFromAFileWhatALostDiskHadAlone) {
+TEST(Operators, RestoreALostDisksChangesFromAnExport) {
   const std::string lines =
       "0:05.000000 fault partition for=0:25.000000 nodes=b amount=0 salt=1\n"
       "0:06.000000 command trigger=1 user=U1 channel=C1 to=b doubles= text=add job\n"
@@ -123,9 +123,9 @@ TEST(Operators, BringBackFromAFileWhatALostDiskHadAlone) {
   const Report report = run_lines(lines + "0:35.000000 order import about=e1 token= to=c\n");
   EXPECT_EQ(why(report), "");
   EXPECT_EQ(report.acknowledged, 1u);
-  EXPECT_EQ(report.coverage.count(Mark::kWipedWithUnsharedChanges), 0u);
+  EXPECT_EQ(report.coverage.count(Mark::kWipedWithUnreplicatedChanges), 0u);
   // Nobody imports it: nothing is asked for.
-  EXPECT_EQ(run_lines(lines).coverage.count(Mark::kWipedWithUnsharedChanges), 1u);
+  EXPECT_EQ(run_lines(lines).coverage.count(Mark::kWipedWithUnreplicatedChanges), 1u);
 }
 
 }  // namespace

@@ -19,7 +19,7 @@ TEST(IncidentPlan, AddsToSomeSeedsWithoutChangingTheirOtherEvents) {
     EXPECT_EQ(parse_plan(to_text(plan)).value(), plan);
     for (const Command& step : plan.incidents) {
       drawn.insert(verb_of_step(step).prefix());
-      EXPECT_NE(step.doubles.at(0).node, step.attempts.at(0).node);
+      EXPECT_NE(step.duplicates.at(0).node, step.attempts.at(0).node);
     }
     plan.options = plain;
     plan.incidents.clear();

@@ -19,7 +19,7 @@ Options usual(std::uint64_t seed) {
 
 Plan plan_of(std::uint64_t seed) { return draw_plan(draw_options(usual(seed), false)); }
 
-TEST(Plan, SaysTheSameWrittenAndReadBack) {
+TEST(Plan, RoundTripsThroughText) {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     const Plan plan = plan_of(seed);
     const auto read = parse_plan("# a remark\n" + to_text(plan));
@@ -28,36 +28,36 @@ TEST(Plan, SaysTheSameWrittenAndReadBack) {
   }
 }
 
-TEST(Plan, HasOperatorsWhoLetNodesJoinAndRemoveThemInAQuarterAndWhereMembersAreAskedFor) {
+TEST(Plan, HasOperatorStepsInAQuarterOfSeedsAndOnRequest) {
   int drawn = 0;
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
     Options asked = usual(seed);
-    if (!draw_plan(draw_options(asked, false)).orders.empty()) ++drawn;
+    if (!draw_plan(draw_options(asked, false)).operator_steps.empty()) ++drawn;
     asked.members = 3;
-    EXPECT_FALSE(draw_plan(draw_options(asked, false)).orders.empty());
+    EXPECT_FALSE(draw_plan(draw_options(asked, false)).operator_steps.empty());
   }
   EXPECT_GE(drawn, 5);
   EXPECT_LE(drawn, 16);
 }
 
-TEST(Plan, ComesFromItsSeedAlone) {
+TEST(Plan, DependsOnlyOnItsSeed) {
   EXPECT_EQ(plan_of(7), plan_of(7));
   EXPECT_NE(plan_of(7), plan_of(8));
 }
 
-TEST(Plan, OfTheUsualKindHasTwoCommandsASecondAndTenFaultsOrIsCalm) {
-  std::size_t calm = 0;
+TEST(Plan, ByDefaultHasTwoCommandsASecondAndUsuallyTenFaults) {
+  std::size_t fault_free = 0;
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     const Plan plan = plan_of(seed);
     EXPECT_GE(plan.commands.size(), 1'200u) << "seed " << seed;
     if (plan.options.fault_every > 1min) {
-      ++calm;
+      ++fault_free;
     } else {
       EXPECT_GE(plan.faults.size(), 10u) << "seed " << seed;
     }
   }
-  EXPECT_LE(calm, 8u);
-  EXPECT_GE(calm, 1u);
+  EXPECT_LE(fault_free, 8u);
+  EXPECT_GE(fault_free, 1u);
 }
 
 TEST(Plan, SomeCommandsAreDeliveredLaterThanTheyAreSignedAndNoneAfterTheEnd) {
@@ -74,15 +74,15 @@ TEST(Plan, SomeCommandsAreDeliveredLaterThanTheyAreSignedAndNoneAfterTheEnd) {
   EXPECT_GT(late, 0u);
 }
 
-TEST(Plan, HasPeoplePressOldButtonsAndTypeAfterOthersAreGoneForGood) {
+TEST(Plan, HasStaleButtonPressesAndCommandsAfterPermanentFaults) {
   std::size_t pressed = 0;
   std::size_t afterwards = 0;
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     const Plan plan = plan_of(seed);
     const bool breaks = plan.options.faults.contains(FaultKind::kBroken);
     for (const Command& command : plan.commands) {
-      pressed += command.looked ? 1 : 0;
-      EXPECT_LE(command.looked.value_or(0us), command.at);
+      pressed += command.board_age ? 1 : 0;
+      EXPECT_LE(command.board_age.value_or(0us), command.at);
       if (command.at <= plan.options.length) continue;
       ++afterwards;
       EXPECT_TRUE(breaks);
@@ -96,7 +96,7 @@ TEST(Plan, DrawsEveryFaultInSomeSeedAndLeavesEveryFaultOutInAnother) {
   std::set<FaultKind> all, drawn, left_out;
   for (const FaultInfo& info : all_faults()) all.insert(info.kind);
   all.erase(FaultKind::kMove);  // Only on request.
-  all.erase(FaultKind::kPutBackStale);
+  all.erase(FaultKind::kVmRollbackStale);
   for (std::uint64_t seed = 1; seed <= 60; ++seed) {
     const Options options = draw_options(usual(seed), false);
     for (const FaultKind kind : all) {
@@ -107,16 +107,16 @@ TEST(Plan, DrawsEveryFaultInSomeSeedAndLeavesEveryFaultOutInAnother) {
   EXPECT_EQ(left_out, all);
 }
 
-TEST(Plan, AllItsFaultsButTheLastingOneEndBeforeItDoes) {
+TEST(Plan, EndsAfterAllItsTemporaryFaults) {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     const Plan plan = plan_of(seed);
     for (const Fault& fault : plan.faults) {
-      EXPECT_LE(fault.at + fault.lasts, plan.options.length) << words_of(fault);
+      EXPECT_LE(fault.at + fault.lasts, plan.options.length) << description_of(fault);
     }
   }
 }
 
-TEST(Plan, MayLeaveOutWhatOnlyASeedWouldDraw) {
+TEST(Plan, MayOmitRandomFields) {
   const auto plan = parse_plan(
       "options seed=1 nodes=3 faults=none\n"
       "0:01.000000 fault partition for=0:20.000000 nodes=a\n"
@@ -127,7 +127,7 @@ TEST(Plan, MayLeaveOutWhatOnlyASeedWouldDraw) {
   EXPECT_NE(plan->commands.front().trigger, plan->commands.back().trigger);
 }
 
-TEST(Plan, RefusesWhatIsNoneAndNamesTheLineAndTheField) {
+TEST(Plan, RejectsInvalidTextAndNamesTheLineAndTheField) {
   const std::string options = "options seed=1 nodes=3 faults=none\n";
   EXPECT_TRUE(parse_plan(options));
   const std::string command = "0:01.000000 command user=U1 channel=C1 doubles= ";
@@ -161,8 +161,8 @@ TEST(Plan, RefusesWhatIsNoneAndNamesTheLineAndTheField) {
 
 TEST(Faults, CanBeNamedAddedAndTakenOut) {
   EXPECT_EQ(to_text(*parse_faults("crash,partition")), "partition,crash");
-  EXPECT_TRUE(parse_faults("default,flip-stored")->contains(FaultKind::kFlipStored));
-  EXPECT_FALSE(parse_faults("default")->contains(FaultKind::kFlipStored));
+  EXPECT_TRUE(parse_faults("default,flip-stored")->contains(FaultKind::kCorruptStore));
+  EXPECT_FALSE(parse_faults("default")->contains(FaultKind::kCorruptStore));
   EXPECT_EQ(parse_faults("-wipe")->size() + 1, parse_faults("default")->size());
   EXPECT_TRUE(parse_faults("none")->empty());
   EXPECT_FALSE(parse_faults("frobnicate"));

@@ -10,14 +10,14 @@ constexpr std::int64_t kNamesACommand = 2;
 constexpr std::int64_t kPartsMax = 20;
 
 // Parts come one after another: in seed 3103 peers surveyed for a minute after all were equal.
-TEST(Setup, SurveysTheStoresOfLongRunsInAsFewPartsAsThoseOfShortOnes) {
+TEST(Setup, ReconcilesLongAndShortRunsInEquallyFewParts) {
   for (const Duration length : {Duration(2min), Duration(10min), Duration(24h)}) {
     Options options;
     options.length = length;
     options.offer_rows = 3;
     const auto config = config_of(options, 0, *first_setups(options).front());
     const std::int64_t names = kNamesACommand * (length / options.command_every);
-    EXPECT_LE(names / static_cast<std::int64_t>(config.gossip.survey_part_max), kPartsMax);
+    EXPECT_LE(names / static_cast<std::int64_t>(config.gossip.reconciliation_part_max), kPartsMax);
   }
 }
 

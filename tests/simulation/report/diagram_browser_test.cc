@@ -105,14 +105,14 @@ TEST_F(DiagramBrowser, DrawsLanesMessagesMarksAndStripsOfTheWindow) {
   EXPECT_THAT(dom, HasSubstr("Distinct stores</text>"));
 }
 
-TEST_F(DiagramBrowser, TellsOfTheMessageThatIsClickedWhatItBrought) {
+TEST_F(DiagramBrowser, ShowsTheChangesOfAClickedMessage) {
   const std::string dom = opened(drawn_page, ".message");
   EXPECT_THAT(text_of(dom, "what"), HasSubstr("Message to "));
   EXPECT_THAT(text_of(dom, "detail"), HasSubstr(" bytes, encrypted. Arrived at 0:00."));
   EXPECT_THAT(text_of(dom, "detail"), HasSubstr("The receiver stored nothing"));
 }
 
-TEST_F(DiagramBrowser, TellsOfTheCommandThatIsClickedWhatWasTyped) {
+TEST_F(DiagramBrowser, ShowsTheTextOfAClickedCommand) {
   const std::string dom = opened(drawn_page, ".mark.asked");
   EXPECT_EQ(text_of(dom, "what"), "Request");
   EXPECT_THAT(text_of(dom, "detail"), HasSubstr("/ir add &lt;b&gt;bold"));
@@ -130,7 +130,7 @@ TEST_F(DiagramBrowser, MovesZoomsAndSelectsWithTheKeyboard) {
   EXPECT_EQ(text_of(dom, "what"), "Started");
 }
 
-TEST_F(DiagramBrowser, ShowsWhatPeopleTypedAsText) {
+TEST_F(DiagramBrowser, ShowsUserInputAsText) {
   const std::string dom = after_script(drawn_page, "");
   EXPECT_THAT(dom, HasSubstr("add &lt;b&gt;bold&lt;/b&gt;&lt;/script&gt;"));
   EXPECT_THAT(dom, Not(HasSubstr("<title>owned")));

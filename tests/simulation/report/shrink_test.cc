@@ -32,7 +32,7 @@ Try each(One one) {
   };
 }
 
-TEST(Shrink, KeepsJustWhatTheFailureNeeds) {
+TEST(Shrink, KeepsOnlyTheStepsThatTheFailureNeeds) {
   const Plan plan = big_plan();
   ASSERT_FALSE(plan.faults.empty());
   const std::uint64_t salt = plan.faults[plan.faults.size() / 2].salt;

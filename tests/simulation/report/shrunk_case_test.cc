@@ -50,7 +50,7 @@ Plan small_plan() {
 
 const Failure kFailure{"safety", "no acknowledged change is lost", "any", 3s};
 
-TEST(ShrunkCase, HoldsThePlanWhateverWasTyped) {
+TEST(ShrunkCase, EscapesAnyCommandText) {
   EXPECT_EQ(plan_in(test_of(small_plan(), kFailure)), to_text(small_plan()));
 }
 
@@ -59,13 +59,13 @@ TEST(ShrunkCase, KeepsItsLinesShort) {
   for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 100u) << line;
 }
 
-TEST(ShrunkCase, IsTheFileThatIsCompiledBesideThisOne) {
+TEST(ShrunkCase, MatchesTheCompiledExample) {
   std::ifstream file(tests::source_dir() + "/tests/simulation/report/shrunk_example_test.cc");
   const std::string text(std::istreambuf_iterator<char>(file), {});
   EXPECT_EQ(text, test_of(small_plan(), kFailure));
 }
 
-TEST(ShrunkCase, FailsAsTheRunDidThatItWasShrunkFrom) {
+TEST(ShrunkCase, FailsLikeTheOriginalRun) {
   RunSettings settings;
   settings.wrap = tests::ForgetfulStore::wrap();
   Options options;

@@ -83,8 +83,8 @@ options nodes=2 models=1 length_us=70000000
   Coverage coverage;
   Verdict verdict;
   Cluster cluster{plan.options, scheduler, trace, coverage};
-  Gatekeeper gatekeeper{cluster, scheduler, coverage, verdict};
-  Operators operators{plan, cluster, scheduler, coverage, gatekeeper, {}};
+  OperatorChecker checker{cluster, scheduler, coverage, verdict};
+  Operators operators{plan, cluster, scheduler, coverage, checker, {}};
   ModelWorkload workload{plan, cluster, scheduler, coverage, verdict, operators};
 };
 

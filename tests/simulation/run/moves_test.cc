@@ -24,7 +24,7 @@ bool is_move(const Fault& fault) { return fault.kind == FaultKind::kMove; }
 TEST(Moves, SeedsReuniteTheClusterAndTheCheckerFailsWithoutThem) {
   for (const std::uint64_t members : {0, 3}) {
     Plan plan = plan_with_moves(1 + members, "move", members);
-    plan.orders.clear();
+    plan.operator_steps.clear();
     plan.faults = {{FaultKind::kMove, 5s, 1s, {0, 1, 2}, 0, 0}};
     const Report seeded = run(plan, {});
     EXPECT_FALSE(seeded.failure) << line_of(*seeded.failure, plan.options.seed, "");

@@ -12,16 +12,16 @@ OldRelease::OldRelease(const simulation::Options& options, std::set<NodeIndex> o
   }
 }
 
-simulation::Middle::Out OldRelease::opened(std::uint64_t connection, NodeIndex dialler,
-                                           NodeIndex accepter) {
+simulation::Interceptor::Out OldRelease::opened(std::uint64_t connection, NodeIndex dialler,
+                                                NodeIndex accepter) {
   if (!old_.contains(dialler) && !old_.contains(accepter)) return {};
   Between& between = between_[connection];
   const simulation::LinkTap::Pass pass = [this, &between](bool from_dialler,
                                                           crdt::BytesView frame) {
     crdt::Bytes bytes;
-    for (const SaidV1& said : between.ears[from_dialler].hear(frame)) {
-      ++said_[said.name];
-      bytes += said.bytes;
+    for (const MessageV1& decoded : between.decoders[from_dialler].decode(frame)) {
+      ++message_counts_[decoded.name];
+      bytes += decoded.bytes;
     }
     return bytes;
   };
@@ -30,10 +30,10 @@ simulation::Middle::Out OldRelease::opened(std::uint64_t connection, NodeIndex d
   return between.tap->start();
 }
 
-simulation::Middle::Out OldRelease::bytes(std::uint64_t connection, bool from_dialler,
-                                          crdt::Bytes bytes) {
+simulation::Interceptor::Out OldRelease::bytes(std::uint64_t connection, bool from_dialler,
+                                               crdt::Bytes bytes) {
   const auto found = between_.find(connection);
-  if (found == between_.end()) return untouched(from_dialler, std::move(bytes));
+  if (found == between_.end()) return unchanged(from_dialler, std::move(bytes));
   return found->second.tap->bytes(from_dialler, bytes);
 }
 

@@ -19,7 +19,7 @@
 
 namespace tests {
 
-class OldRelease final : public simulation::Middle {
+class OldRelease final : public simulation::Interceptor {
  public:
   OldRelease(const simulation::Options& options, std::set<simulation::NodeIndex> old);
 
@@ -28,11 +28,13 @@ class OldRelease final : public simulation::Middle {
   Out bytes(std::uint64_t connection, bool from_dialler, crdt::Bytes bytes) override;
 
   // How many messages of each name went through it.
-  [[nodiscard]] const std::map<std::string, std::size_t>& said() const { return said_; }
+  [[nodiscard]] const std::map<std::string, std::size_t>& message_counts() const {
+    return message_counts_;
+  }
 
  private:
   struct Between {
-    std::map<bool, EarV1> ears;  // By whether the dialler speaks.
+    std::map<bool, FrameDecoderV1> decoders;  // By whether the dialler speaks.
     std::unique_ptr<simulation::LinkTap> tap;
   };
 
@@ -40,7 +42,7 @@ class OldRelease final : public simulation::Middle {
   std::vector<gossip::Config> configs_;
   crdt::Rng rng_;
   std::map<std::uint64_t, Between> between_;
-  std::map<std::string, std::size_t> said_;
+  std::map<std::string, std::size_t> message_counts_;
 };
 
 }  // namespace tests

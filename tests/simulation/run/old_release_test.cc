@@ -20,17 +20,17 @@ Plan plan_of(std::uint64_t seed, const std::string& faults) {
   return draw_plan(options);
 }
 
-TEST(OldRelease, ConvergesWithTodaysThroughEveryFault) {
+TEST(OldRelease, ConvergesWithTheCurrentReleaseUnderEveryFault) {
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     const Plan plan = plan_of(seed, "default");
-    tests::OldRelease middle(plan.options, {seed % 5, (seed * 3 + 1) % 5});
+    tests::OldRelease interceptor(plan.options, {seed % 5, (seed * 3 + 1) % 5});
     RunSettings settings;
-    settings.middle = &middle;
+    settings.interceptor = &interceptor;
     const Report report = run(plan, settings);
     ASSERT_FALSE(report.failure) << line_of(*report.failure, seed, "");
     EXPECT_GT(report.acknowledged, 0u);
-    EXPECT_TRUE(middle.said().contains("hello"));
-    EXPECT_TRUE(middle.said().contains("push"));
+    EXPECT_TRUE(interceptor.message_counts().contains("hello"));
+    EXPECT_TRUE(interceptor.message_counts().contains("push"));
   }
 }
 

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "simulation/disk/store_front.h"
+#include "simulation/disk/forwarding_store.h"
 #include "simulation/report/report.h"
 #include "tests/simulation/check/forgetful_store.h"
 #include "tests/support/case_count.h"
@@ -22,7 +22,7 @@ Plan short_plan(std::uint64_t seed, const std::string& faults, Duration length =
   return draw_plan(draw_options(options, false));
 }
 
-TEST(Run, OfASeedDoesTheSameToTheByte) {
+TEST(Run, IsDeterministic) {
   for (std::uint64_t seed = 1; seed <= tests::case_count(1u, 3u); ++seed) {
     const Plan plan = short_plan(seed, "default");
     const Report once = run(plan, {});
@@ -33,7 +33,7 @@ TEST(Run, OfASeedDoesTheSameToTheByte) {
   }
 }
 
-TEST(Run, OverLmdbDoesTheSameToTheByteAndFromItsWrittenPlan) {
+TEST(Run, IsDeterministicOnLmdbAndFromItsPlanText) {
   for (std::uint64_t seed = 1; seed <= tests::case_count(1u, 3u); ++seed) {
     Plan plan = short_plan(seed, "default");
     plan.options.store = StoreKind::kLmdb;
@@ -45,14 +45,14 @@ TEST(Run, OverLmdbDoesTheSameToTheByteAndFromItsWrittenPlan) {
   }
 }
 
-TEST(Run, DoesTheSameFromItsWrittenPlan) {
+TEST(Run, IsTheSameFromItsPlanText) {
   const Plan plan = short_plan(4, "default");
   const auto read = parse_plan(to_text(plan));
   ASSERT_TRUE(read);
   EXPECT_EQ(run(plan, {}).digest, run(*read, {}).digest);
 }
 
-TEST(Run, OfAnotherSeedDoesSomethingElse) {
+TEST(Run, DiffersBetweenSeeds) {
   EXPECT_NE(run(short_plan(1, "none", 10s), {}).digest, run(short_plan(2, "none", 10s), {}).digest);
 }
 
@@ -64,7 +64,7 @@ TEST(Run, WithoutFaultsAnswersEveryCommandAndIsEqualAtOnce) {
   EXPECT_LE(report.converged_after, 1s);
 }
 
-TEST(Run, DescribesTheStepThatItIsAskedFor) {
+TEST(Run, DescribesTheRequestedStep) {
   const Plan plan = short_plan(1, "none", 5s);
   RunSettings settings;
   settings.keep_digests = true;
@@ -75,7 +75,7 @@ TEST(Run, DescribesTheStepThatItIsAskedFor) {
   EXPECT_EQ(report.digests.back(), report.digest);
 }
 
-TEST(Run, ComesBackFromItsReportAsJson) {
+TEST(Run, ReportRoundTripsThroughJson) {
   const Report report = run(short_plan(1, "default", 20s), {});
   const auto read = parse_report(to_json(report));
   ASSERT_TRUE(read) << read.error().message;
@@ -95,7 +95,7 @@ TEST(Run, StaysWithinSlacksRateLimitsWhileMostCallsFail) {
 
 // --- planted bugs -----------------------------------------------------------------------------
 
-TEST(Run, FindsAStoreThatForgets) {
+TEST(Run, FindsAStoreThatDropsCommits) {
   RunSettings settings;
   settings.wrap = tests::ForgetfulStore::wrap();
   const Report report = run(short_plan(1, "none"), settings);
@@ -103,9 +103,9 @@ TEST(Run, FindsAStoreThatForgets) {
 }
 
 // A store whose syncs are lost: a power loss takes back what it said.
-class UnsyncedStore final : public StoreFront {
+class UnsyncedStore final : public ForwardingStore {
  public:
-  explicit UnsyncedStore(MemoryDisk& disk) : StoreFront(disk), disk_(disk) {}
+  explicit UnsyncedStore(MemoryDisk& disk) : ForwardingStore(disk), disk_(disk) {}
 
   boost::system::result<void, node::CommitError> commit() override {
     disk_.set_lying(true);
@@ -126,7 +126,7 @@ std::uint64_t first_failing(const std::string& faults, const WrapStore& wrap) {
   return 0;
 }
 
-TEST(Run, FindsStoresWhoseSyncsAreLostWhenThePowerGoes) {
+TEST(Run, FindsAStoreThatDoesNotSync) {
   const auto unsynced = [](MemoryDisk& disk) { return std::make_unique<UnsyncedStore>(disk); };
   EXPECT_NE(first_failing("all-down", unsynced), 0u);
 }

@@ -30,11 +30,12 @@ TEST(SlackWorkspace, SignsWhatMusterTakesForASlashCommand) {
 }
 
 TEST(SlackWorkspace, TellsChangesFromAnswersFromRefusals) {
-  EXPECT_EQ(SlackWorkspace::judge(200, R"({"text":"Added *#7b*"})"), Answer::kChanged);
-  EXPECT_EQ(SlackWorkspace::judge(200, R"({"text":"Changed #7"})"), Answer::kChanged);
-  EXPECT_EQ(SlackWorkspace::judge(200, R"({"text":"Nothing changed #7"})"), Answer::kUnchanged);
-  EXPECT_EQ(SlackWorkspace::judge(401, "Refused"), Answer::kRefused);
-  EXPECT_EQ(SlackWorkspace::judge(
+  EXPECT_EQ(SlackWorkspace::classify_reply(200, R"({"text":"Added *#7b*"})"), Answer::kChanged);
+  EXPECT_EQ(SlackWorkspace::classify_reply(200, R"({"text":"Changed #7"})"), Answer::kChanged);
+  EXPECT_EQ(SlackWorkspace::classify_reply(200, R"({"text":"Nothing changed #7"})"),
+            Answer::kUnchanged);
+  EXPECT_EQ(SlackWorkspace::classify_reply(401, "Refused"), Answer::kRefused);
+  EXPECT_EQ(SlackWorkspace::classify_reply(
                 200, "This peer cannot store changes, so nothing was changed. Please try again"),
             Answer::kRefused);
   EXPECT_EQ(SlackWorkspace::added_label(R"({"text":"Added *#7b*"})"), "7b");

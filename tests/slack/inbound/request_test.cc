@@ -28,20 +28,20 @@ struct Sent {
   std::string_view content_type = kForm;
   std::string target = "/slack/commands";
   std::string method = "POST";
-  std::int64_t stamp = kAt;
+  std::int64_t timestamp = kAt;
   std::size_t signatures = 1;
   bool forged = false;
 };
 
 Request receive(const Sent& sent, std::int64_t now = kAt) {
   Verifier verifier(kSecret);
-  const std::string stamp = std::to_string(sent.stamp);
-  const std::string signature =
-      sign(sent.forged ? "another secret" : kSecret, std::chrono::seconds(sent.stamp), sent.body);
+  const std::string timestamp = std::to_string(sent.timestamp);
+  const std::string signature = sign(sent.forged ? "another secret" : kSecret,
+                                     std::chrono::seconds(sent.timestamp), sent.body);
   return read_http_request({sent.method,
                             sent.target,
                             sent.content_type,
-                            {stamp, 1},
+                            {timestamp, 1},
                             {signature, sent.signatures},
                             sent.body},
                            verifier, crdt::WallTime(std::chrono::seconds(now)));
@@ -85,7 +85,7 @@ TEST(Request, BelongsToTheEnterpriseWhereTheWholeOfItInstalledTheApp) {
 TEST(Request, NamesACommandWithoutTriggerByItsSignature) {
   const Request first = receive({command_body("", "")});
   const Request same = receive({command_body("", "")});
-  const Request later = receive({.body = command_body("", ""), .stamp = kAt + 1});
+  const Request later = receive({.body = command_body("", ""), .timestamp = kAt + 1});
   EXPECT_EQ(std::get<SlashCommand>(first).id, std::get<SlashCommand>(same).id);
   EXPECT_NE(std::get<SlashCommand>(first).id, std::get<SlashCommand>(later).id);
 }

@@ -9,7 +9,7 @@ namespace {
 
 // Slack's published example.
 constexpr std::string_view kSlackSecret = "8f742231b10e8888abcd99yyyzzz85a5";
-constexpr std::string_view kStamp = "1531420618";
+constexpr std::string_view kTimestamp = "1531420618";
 constexpr std::string_view kBody =
     "token=xyzz0WbapA4vBCDEFasx0q6G&team_id=T1DC2JH3J&team_domain=testteamnow&channel_id=G8PSS9T3V&"
     "channel_name=foobar&user_id=U2CERLKJA&user_name=roadrunner&command=%2Fwebhook-collect&text=&"
@@ -20,19 +20,19 @@ constexpr std::string_view kSignature =
 
 crdt::WallTime at(std::int64_t seconds) { return crdt::WallTime(std::chrono::seconds(seconds)); }
 
-Verdict check(std::string_view stamp, std::string_view signature, std::string_view body,
+Verdict check(std::string_view timestamp, std::string_view signature, std::string_view body,
               std::int64_t now) {
-  return Verifier(kSlackSecret).check({stamp, 1}, {signature, 1}, body, at(now));
+  return Verifier(kSlackSecret).check({timestamp, 1}, {signature, 1}, body, at(now));
 }
 
 TEST(Signature, AcceptsSlacksPublishedExample) {
-  EXPECT_EQ(check(kStamp, kSignature, kBody, 1531420618), Verdict::kGenuine);
+  EXPECT_EQ(check(kTimestamp, kSignature, kBody, 1531420618), Verdict::kGenuine);
 }
 
 TEST(Signature, AcceptsThePreviousSecretButNeverAnEmptyOne) {
   const auto verdict = [](Verifier verifier, std::string_view secret) {
     const std::string signature = sign(secret, std::chrono::seconds(1531420618), kBody);
-    return verifier.check({kStamp, 1}, {signature, 1}, kBody, at(1531420618));
+    return verifier.check({kTimestamp, 1}, {signature, 1}, kBody, at(1531420618));
   };
   EXPECT_EQ(verdict(Verifier("new", "old"), "new"), Verdict::kGenuine);
   EXPECT_EQ(verdict(Verifier("new", "old"), "old"), Verdict::kGenuine);
@@ -47,26 +47,26 @@ TEST(Signature, SignsAsSlackDoes) {
 TEST(Signature, GivesTheSameAnswerHoweverOftenOneVerifierIsUsed) {
   Verifier verifier(kSlackSecret);
   for (int i = 0; i < 3; ++i) {
-    EXPECT_EQ(verifier.sign(kStamp, kBody), kSignature);
-    EXPECT_NE(verifier.sign(kStamp, "another body"), kSignature);
+    EXPECT_EQ(verifier.sign(kTimestamp, kBody), kSignature);
+    EXPECT_NE(verifier.sign(kTimestamp, "another body"), kSignature);
   }
 }
 
 TEST(Signature, RefusesOlderThanFiveMinutesAndNotASecondEarlier) {
-  EXPECT_EQ(check(kStamp, kSignature, kBody, 1531420618 + 300), Verdict::kGenuine);
-  EXPECT_EQ(check(kStamp, kSignature, kBody, 1531420618 + 301), Verdict::kStale);
+  EXPECT_EQ(check(kTimestamp, kSignature, kBody, 1531420618 + 300), Verdict::kGenuine);
+  EXPECT_EQ(check(kTimestamp, kSignature, kBody, 1531420618 + 301), Verdict::kStale);
 }
 
 TEST(Signature, RefusesTheFutureAsItRefusesThePast) {
-  EXPECT_EQ(check(kStamp, kSignature, kBody, 1531420618 - 300), Verdict::kGenuine);
-  EXPECT_EQ(check(kStamp, kSignature, kBody, 1531420618 - 301), Verdict::kFuture);
+  EXPECT_EQ(check(kTimestamp, kSignature, kBody, 1531420618 - 300), Verdict::kGenuine);
+  EXPECT_EQ(check(kTimestamp, kSignature, kBody, 1531420618 - 301), Verdict::kFuture);
 }
 
 TEST(Signature, RefusesAChangedBodyTimestampOrSecret) {
   const std::string body = std::string(kBody) + '&';
-  EXPECT_EQ(check(kStamp, kSignature, body, 1531420618), Verdict::kForged);
+  EXPECT_EQ(check(kTimestamp, kSignature, body, 1531420618), Verdict::kForged);
   EXPECT_EQ(check("1531420619", kSignature, kBody, 1531420618), Verdict::kForged);
-  EXPECT_EQ(Verifier("another").check({kStamp, 1}, {kSignature, 1}, kBody, at(1531420618)),
+  EXPECT_EQ(Verifier("another").check({kTimestamp, 1}, {kSignature, 1}, kBody, at(1531420618)),
             Verdict::kForged);
 }
 
@@ -74,7 +74,7 @@ TEST(Signature, RefusesEverySingleWrongDigit) {
   for (std::size_t i = 3; i < kSignature.size(); ++i) {
     std::string wrong(kSignature);
     wrong[i] = wrong[i] == '0' ? '1' : '0';
-    EXPECT_EQ(check(kStamp, wrong, kBody, 1531420618), Verdict::kForged) << i;
+    EXPECT_EQ(check(kTimestamp, wrong, kBody, 1531420618), Verdict::kForged) << i;
   }
 }
 
@@ -86,7 +86,7 @@ TEST(Signature, RefusesWhatIsNotExactlyVersionZeroAndLowerCaseHex) {
        {std::string(), std::string("v0="), "v1=" + good.substr(3), good.substr(3), good + "=junk",
         good + " ", ' ' + good, good.substr(0, good.size() - 1), "v0=" + upper.substr(3), upper,
         good + '\0'}) {
-    EXPECT_EQ(check(kStamp, wrong, kBody, 1531420618), Verdict::kMalformed) << wrong;
+    EXPECT_EQ(check(kTimestamp, wrong, kBody, 1531420618), Verdict::kMalformed) << wrong;
   }
 }
 
@@ -97,16 +97,17 @@ TEST(Signature, RefusesTimestampsThatAreNotPlainDigits) {
   }
 }
 
-TEST(Signature, RefusesHeadersThatAreMissingOrDoubled) {
+TEST(Signature, RefusesMissingOrDuplicateHeaders) {
   Verifier verifier(kSlackSecret);
-  const auto verdict = [&](std::size_t stamps, std::size_t signatures) {
-    return verifier.check({kStamp, stamps}, {kSignature, signatures}, kBody, at(1531420618));
+  const auto verdict = [&](std::size_t timestamps, std::size_t signatures) {
+    return verifier.check({kTimestamp, timestamps}, {kSignature, signatures}, kBody,
+                          at(1531420618));
   };
   EXPECT_EQ(verdict(1, 1), Verdict::kGenuine);
   EXPECT_EQ(verdict(0, 1), Verdict::kMissing);
   EXPECT_EQ(verdict(1, 0), Verdict::kMissing);
-  EXPECT_EQ(verdict(2, 1), Verdict::kDoubled);
-  EXPECT_EQ(verdict(1, 2), Verdict::kDoubled);
+  EXPECT_EQ(verdict(2, 1), Verdict::kDuplicateHeader);
+  EXPECT_EQ(verdict(1, 2), Verdict::kDuplicateHeader);
 }
 
 TEST(Signature, HashesTheBytesAsTheyCame) {

@@ -12,7 +12,7 @@
 
 #include "crdt/document/document.h"
 #include "crdt/document/edit.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "slack/fake/chat_host.h"
 #include "slack/incident/model/tasks.h"
 
@@ -61,8 +61,8 @@ class TimelineContext final : public slack::fake::Context {
 
 class Channel {
  public:
-  explicit Channel(char letter) : Channel(letter, {static_cast<std::uint64_t>(letter)}) {}
-  Channel(char letter, crdt::ReplicaId self) : letter_(letter), self_(self) {}
+  explicit Channel(char suffix) : Channel(suffix, {static_cast<std::uint64_t>(suffix)}) {}
+  Channel(char suffix, crdt::ReplicaId self) : suffix_(suffix), self_(self) {}
 
   // Handles the command here and applies what it changes. Keeps the delta for deliver().
   slack::fake::Served type(const Typed& typed) {
@@ -73,7 +73,7 @@ class Channel {
     const crdt::WallTime handled = slack::incident::time_of(crdt::last_handled(document));
     const bool late = signed_at < handled && handled <= signed_at + std::chrono::minutes(5);
     context->clock.wall = late ? handled : signed_at;
-    context->view = {.peers = split ? 2U : 1U, .letter = letter_};
+    context->view = {.peers = partitioned ? 2U : 1U, .suffix = suffix_};
     slack::fake::Served result =
         slack::fake::ChatHost(std::move(context)).serve(request_of(typed), document);
     if (result.delta) {
@@ -91,7 +91,7 @@ class Channel {
 
   // Learns all that `other` knows.
   void pull(const Channel& other) {
-    const auto brought = document.merge(other.document.fragment(document.context()));
+    const auto brought = document.merge(other.document.fragment(document.version()));
     EXPECT_TRUE(brought.has_value());
     for (const crdt::Bytes& record : other.timeline) {
       if (std::ranges::count(timeline, record) == 0) timeline.push_back(record);
@@ -121,10 +121,10 @@ class Channel {
   crdt::Document document;
   std::vector<crdt::Delta> deltas;
   std::vector<crdt::Bytes> timeline;
-  bool split = false;
+  bool partitioned = false;
 
  private:
-  char letter_;
+  char suffix_;
   crdt::ReplicaId self_;
 };
 

@@ -210,7 +210,7 @@ TEST(ConvergenceLaw, EndsWithOneBoardWhateverWasTypedRetriedLostOrReordered) {
               sync(a, b);
               sync(b, c);
               a.pull(c);
-              RC_ASSERT(a.document.context() == b.document.context());
+              RC_ASSERT(a.document.version() == b.document.version());
               RC_ASSERT(a.document == b.document);
               RC_ASSERT(b.document == c.document);
               RC_ASSERT(a.board() == b.board());
@@ -218,8 +218,8 @@ TEST(ConvergenceLaw, EndsWithOneBoardWhateverWasTypedRetriedLostOrReordered) {
               const TaskList list = read_tasks(a.document);
               for (const Task& task : list.tasks) {
                 RC_ASSERT(!task.text.value().empty());
-                RC_ASSERT(task.core.number >= 1U);
-                RC_ASSERT(list.number_max >= task.core.number);
+                RC_ASSERT(task.header.number >= 1U);
+                RC_ASSERT(list.number_max >= task.header.number);
               }
             }));
 }

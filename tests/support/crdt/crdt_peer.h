@@ -18,12 +18,12 @@ struct CrdtPeer {
   // Makes one event with `operate(edit)`, takes it and returns its delta.
   template <class Operate>
   crdt::Delta edit(Operate operate, std::uint64_t request = 1) {
-    crdt::Edit edit(document, id, {request_id(request), "U1"}, crdt::Rank{request_time(request)},
-                    previous);
+    crdt::Edit edit(document, id, {request_id(request), "U1"},
+                    crdt::LwwTimestamp{request_time(request)}, previous);
     operate(edit);
     const crdt::Delta delta = edit.finish();
     EXPECT_EQ(document.apply(delta), crdt::Applied::kApplied);
-    previous = document.context();
+    previous = document.version();
     return delta;
   }
 
@@ -39,7 +39,7 @@ struct CrdtPeer {
 
   // Asks `other` and merges the answer at once.
   void learn_from(const CrdtPeer& other) {
-    EXPECT_TRUE(document.merge(other.document.fragment(document.context())).has_value());
+    EXPECT_TRUE(document.merge(other.document.fragment(document.version())).has_value());
   }
 
   // Values of the live leaves of `path`, in the order of dots.

@@ -82,12 +82,13 @@ void mv_register_check(const crdt::Document& document, const ReferenceDocument& 
   require((winner == nullptr) == live.empty(), "a winner without a live write, or the reverse");
   if (winner == nullptr) return;
   const auto key = [](const Operation* operation) {
-    return std::tuple(operation->rank, operation->value, replica_id(operation->author),
+    return std::tuple(operation->timestamp, operation->value, replica_id(operation->author),
                       operation->number);
   };
   std::sort(live.begin(), live.end(), [&](auto* a, auto* b) { return key(a) > key(b); });
-  require(winner->value == live.front()->value && winner->rank.micros == live.front()->rank,
-          "the winner is not the greatest");
+  require(
+      winner->value == live.front()->value && winner->timestamp.micros == live.front()->timestamp,
+      "the winner is not the greatest");
   std::vector<const Operation*> shown;
   for (const Operation* operation : live) {
     const bool known = std::any_of(shown.begin(), shown.end(), [&](const Operation* other) {
@@ -237,10 +238,10 @@ void check_leaves(const crdt::Document& document, const ReferenceDocument& refer
   std::size_t entries = 0;
   for (int author = 0; author < authors; ++author) {
     const auto count = static_cast<std::uint64_t>(reference.count_of(author, seen));
-    require(document.context().of(replica_id(author)) == count, "the vector miscounts");
+    require(document.version().of(replica_id(author)) == count, "the vector miscounts");
     if (count > 0) ++entries;
   }
-  require(document.context().entries().size() == entries, "the vector names a stranger");
+  require(document.version().entries().size() == entries, "the vector names a stranger");
   const std::vector<crdt::Leaf> leaves = document.leaves();
   const std::vector<const Operation*> live = reference.live(seen);
   require(leaves.size() == live.size(), "another number of live leaves");
@@ -252,8 +253,8 @@ void check_leaves(const crdt::Document& document, const ReferenceDocument& refer
                                    [&](const crdt::Leaf& one) { return one.dot == dot; });
     require(leaf != leaves.end(), "a live write has no leaf");
     require(leaf->path == operation->path && leaf->value == operation->value &&
-                leaf->rank.micros == operation->rank &&
-                leaf->stamp.request == request_id(operation->request),
+                leaf->timestamp.micros == operation->timestamp &&
+                leaf->origin.request == request_id(operation->request),
             "a leaf has changed");
   }
 }

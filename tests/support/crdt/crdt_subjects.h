@@ -16,12 +16,12 @@
 
 namespace tests {
 
-struct Broken : std::logic_error {
+struct LawViolation : std::logic_error {
   using std::logic_error::logic_error;
 };
 
 inline void require(bool condition, const char* what) {
-  if (!condition) throw Broken(what);
+  if (!condition) throw LawViolation(what);
 }
 
 struct Subject {
@@ -39,8 +39,8 @@ extern const Subject kMvRegisterSubject;
 extern const Subject kAddWinsSetSubject;
 extern const Subject kRemoveWinsSetSubject;
 extern const Subject kCounterSubject;
-extern const Subject kHandledSetSubject;
-extern const Subject kCoreLeafSubject;
+extern const Subject kIdempotencySubject;
+extern const Subject kEntitySubject;
 
 // Author n's replica id; the order of ids is not the order of authors.
 [[nodiscard]] crdt::ReplicaId replica_id(int author);

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <set>
 
-#include "crdt/types/core_leaf.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/types/entity.h"
+#include "crdt/types/idempotency.h"
 #include "tests/support/crdt/crdt_subjects.h"
 
 namespace tests {
@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::int64_t kHourMicros = 3'600'000'000;
 
-std::string mark_of(std::uint64_t request) {
+std::string marker_path_of(std::uint64_t request) {
   const crdt::RequestId id = request_id(request);
   char path[64];
   std::snprintf(path, sizeof path, "h/%016llx%016llx", static_cast<unsigned long long>(id.high),
@@ -21,47 +21,48 @@ std::string mark_of(std::uint64_t request) {
   return path;
 }
 
-std::vector<std::string> live_marks(const ReferenceEvent& event) {
-  std::set<std::string> marks;
+std::vector<std::string> live_markers(const ReferenceEvent& event) {
+  std::set<std::string> markers;
   for (const Operation* operation : event.document().live(event.before())) {
-    if (operation->path.starts_with("h/")) marks.insert(operation->path);
+    if (operation->path.starts_with("h/")) markers.insert(operation->path);
   }
-  return {marks.begin(), marks.end()};
+  return {markers.begin(), markers.end()};
 }
 
 void reference_sweep(ReferenceEvent& event, std::int64_t now) {
-  std::vector<std::string> marks = live_marks(event);
-  const std::string own = mark_of(event.request());
-  std::rotate(marks.begin(), std::upper_bound(marks.begin(), marks.end(), own), marks.end());
-  if (marks.size() > 8) marks.resize(8);
-  for (const std::string& mark : marks) {
-    const auto live = event.document().live_at(mark, event.before());
+  std::vector<std::string> markers = live_markers(event);
+  const std::string own = marker_path_of(event.request());
+  std::rotate(markers.begin(), std::upper_bound(markers.begin(), markers.end(), own),
+              markers.end());
+  if (markers.size() > 8) markers.resize(8);
+  for (const std::string& marker : markers) {
+    const auto live = event.document().live_at(marker, event.before());
     // A request that several replicas handled keeps its marks.
-    const bool old = live.size() == 1 && (*live.begin())->rank < now - kHourMicros;
-    if (mark != own && old) event.remove(mark);
+    const bool old = live.size() == 1 && (*live.begin())->timestamp < now - kHourMicros;
+    if (marker != own && old) event.remove(marker);
   }
 }
 
 // 0: a change of the register "r". 1: the same, and a sweep. 2: a sweep in the far future.
-void handled_set_operate(unsigned choice, crdt::Edit& edit, ReferenceEvent& event) {
-  const std::string mark = mark_of(event.request());
-  if (choice < 2 && !crdt::is_handled(edit.document(), edit.stamp().request)) {
-    crdt::add_handled(edit);
-    event.write_ranked(mark, "", request_time(event.request()));
+void idempotency_operate(unsigned choice, crdt::Edit& edit, ReferenceEvent& event) {
+  const std::string marker = marker_path_of(event.request());
+  if (choice < 2 && !crdt::is_handled(edit.document(), edit.origin().request)) {
+    crdt::add_marker(edit);
+    event.write_with_timestamp(marker, "", request_time(event.request()));
     const std::string value = "v" + std::to_string(event.request());
     edit.write("r", value);
     event.write("r", value);
   }
   if (choice == 0) return;
   const std::int64_t now = request_time(choice == 1 ? kRequests : 2 * kRequests);
-  crdt::expire_handled(edit, crdt::Rank{now});
+  crdt::expire_markers(edit, crdt::LwwTimestamp{now});
   reference_sweep(event, now);
 }
 
-void handled_set_check(const crdt::Document& document, const ReferenceDocument& reference,
+void idempotency_check(const crdt::Document& document, const ReferenceDocument& reference,
                        Seen seen) {
   for (std::uint64_t request = 1; request <= kRequests; ++request) {
-    const bool marked = !reference.live_at(mark_of(request), seen).empty();
+    const bool marked = !reference.live_at(marker_path_of(request), seen).empty();
     require(crdt::is_handled(document, request_id(request)) == marked, "the mark of a request");
   }
 }
@@ -107,7 +108,7 @@ void sweep_orphans(crdt::Edit& edit, ReferenceEvent& event) {
 }
 
 // 0: create or restore whole. 1: edit. 2: purge. 3: sweep. Of a few tasks, by the other digits.
-void core_leaf_operate(unsigned choice, crdt::Edit& edit, ReferenceEvent& event) {
+void entity_operate(unsigned choice, crdt::Edit& edit, ReferenceEvent& event) {
   const std::string id = std::to_string(choice / 4);
   const bool exists = existing(event.document(), event.before()).contains(id);
   switch (choice % 4) {
@@ -125,8 +126,7 @@ void core_leaf_operate(unsigned choice, crdt::Edit& edit, ReferenceEvent& event)
   }
 }
 
-void core_leaf_check(const crdt::Document& document, const ReferenceDocument& reference,
-                     Seen seen) {
+void entity_check(const crdt::Document& document, const ReferenceDocument& reference, Seen seen) {
   const std::set<std::string> wanted = existing(reference, seen);
   const std::vector<crdt::Bytes> ids = crdt::entities(document, "t");
   require(std::set<std::string>(ids.begin(), ids.end()) == wanted && ids.size() == wanted.size(),
@@ -144,8 +144,8 @@ void core_leaf_check(const crdt::Document& document, const ReferenceDocument& re
 
 }  // namespace
 
-const Subject kHandledSetSubject = {"handled_set",    3, 1, 2, false, handled_set_operate,
-                                    handled_set_check};
-const Subject kCoreLeafSubject = {"core_leaf", 12, 1, 2, true, core_leaf_operate, core_leaf_check};
+const Subject kIdempotencySubject = {"handled_set",    3, 1, 2, false, idempotency_operate,
+                                     idempotency_check};
+const Subject kEntitySubject = {"core_leaf", 12, 1, 2, true, entity_operate, entity_check};
 
 }  // namespace tests

@@ -53,17 +53,18 @@ int ReferenceDocument::count_of(int author, Seen seen) const {
 }
 
 void ReferenceEvent::write(std::string path, std::string value, std::int64_t amount) {
-  std::int64_t rank = time_;
+  std::int64_t timestamp = time_;
   for (const Operation* replaced : document_.live_at(path, before_)) {
-    rank = std::max(rank, replaced->rank + 1);
+    timestamp = std::max(timestamp, replaced->timestamp + 1);
   }
-  made_ |= document_.add({author_, 0, true, std::move(path), std::move(value), rank, request_,
+  made_ |= document_.add({author_, 0, true, std::move(path), std::move(value), timestamp, request_,
                           amount, before_ | made_, 0});
 }
 
-void ReferenceEvent::write_ranked(std::string path, std::string value, std::int64_t rank) {
-  made_ |= document_.add(
-      {author_, 0, true, std::move(path), std::move(value), rank, request_, 0, before_ | made_, 0});
+void ReferenceEvent::write_with_timestamp(std::string path, std::string value,
+                                          std::int64_t timestamp) {
+  made_ |= document_.add({author_, 0, true, std::move(path), std::move(value), timestamp, request_,
+                          0, before_ | made_, 0});
 }
 
 void ReferenceEvent::remove(std::string path) {

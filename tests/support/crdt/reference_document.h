@@ -25,7 +25,7 @@ struct Operation {
   bool writes = false;
   std::string path;
   std::string value;
-  std::int64_t rank = 0;
+  std::int64_t timestamp = 0;
   std::uint64_t request = 0;
   std::int64_t amount = 0;  // For counters.
   Seen history = 0;         // What the author had seen.
@@ -58,7 +58,7 @@ class ReferenceEvent {
       : document_(document), author_(author), before_(seen), request_(request), time_(time) {}
 
   void write(std::string path, std::string value, std::int64_t amount = 0);
-  void write_ranked(std::string path, std::string value, std::int64_t rank);
+  void write_with_timestamp(std::string path, std::string value, std::int64_t timestamp);
   void remove(std::string path);
 
   [[nodiscard]] const ReferenceDocument& document() const { return document_; }

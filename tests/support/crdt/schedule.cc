@@ -33,17 +33,17 @@ struct Packet {
   Seen gains = 0;  // What it brings.
 };
 
-struct Question {
+struct FragmentRequest {
   std::size_t from = 0;  // Who answers.
   std::size_t to = 0;    // Who asked.
-  crdt::VersionVector asker;
-  Seen asker_seen = 0;
+  crdt::VersionVector requester;
+  Seen requester_seen = 0;
   Fragment answer;
   Seen answer_seen = 0;
 };
 
 Document joined(Document a, const Document& b) {
-  require(a.merge(b.fragment(a.context())).has_value(), "a fresh fragment was refused");
+  require(a.merge(b.fragment(a.version())).has_value(), "a fresh fragment was refused");
   return a;
 }
 
@@ -82,7 +82,7 @@ class Run {
     // An event has at most a dozen operations; the reference holds no more than it can.
     if (reference_.operations().size() + 12 > kOperationsMax) return;
     const std::uint64_t request = 1 + choices_.below(kRequests);
-    const crdt::Rank time{request_time(request)};
+    const crdt::LwwTimestamp time{request_time(request)};
     const bool whole = choices_.percent(20);
     crdt::Edit edit(peer.document, replica_id(peer.author), {request_id(request), "U1"}, time,
                     whole ? crdt::VersionVector{} : peer.previous);
@@ -90,21 +90,21 @@ class Run {
     subject_.operate(static_cast<unsigned>(choices_.below(subject_.choices)), edit, event);
     require(edit.empty() == (event.made() == 0), "an operation without a dot");
     if (edit.empty()) return;
-    const Delta delta = travelled(edit.finish());
+    const Delta delta = round_trip(edit.finish());
     if (choices_.percent(20)) check_delta_is_full_operation(peer, delta);
     take(peer, delta, peer.seen, event.made());
-    peer.previous = peer.document.context();
+    peer.previous = peer.document.version();
     send(peer, peer, delta, event.before(), event.made());
   }
 
   // Through the codec and back.
-  Delta travelled(const Delta& delta) {
+  Delta round_trip(const Delta& delta) {
     const crdt::Result<Delta> decoded = crdt::decode_delta(crdt::encode(delta));
     require(decoded && *decoded == delta, "a delta changed on its way through the codec");
     return *decoded;
   }
 
-  Fragment travelled(const Fragment& fragment) {
+  Fragment round_trip(const Fragment& fragment) {
     const crdt::Result<Fragment> decoded = crdt::decode_fragment(crdt::encode(fragment));
     require(decoded && *decoded == fragment, "a fragment changed on its way through the codec");
     return *decoded;
@@ -149,12 +149,12 @@ class Run {
     const auto unnamed = [&](const Document& document) {
       Document::Groups groups = document.groups();
       for (const std::string& name : touched.groups) groups.erase(name);
-      std::vector<crdt::HandledMark> marks(document.marks().all().begin(),
-                                           document.marks().all().end());
-      std::erase_if(marks, [&](const crdt::HandledMark& mark) {
-        return std::binary_search(touched.marks.begin(), touched.marks.end(), mark.dot);
+      std::vector<crdt::IdempotencyMarker> markers(document.markers().all().begin(),
+                                                   document.markers().all().end());
+      std::erase_if(markers, [&](const crdt::IdempotencyMarker& marker) {
+        return std::binary_search(touched.markers.begin(), touched.markers.end(), marker.dot);
       });
-      return std::pair(std::move(groups), std::move(marks));
+      return std::pair(std::move(groups), std::move(markers));
     };
     require(unnamed(before) == unnamed(after), "a delta touched what it did not name");
   }
@@ -168,49 +168,49 @@ class Run {
   }
 
   void exchange() {
-    if (questions_.empty() || choices_.percent(40)) {
-      Question question;
-      question.from = choices_.below(peers_.size());
-      question.to = choices_.below(peers_.size());
-      question.asker = peers_[question.to].document.context();
-      question.asker_seen = peers_[question.to].seen;
-      answer(question);
-      questions_.push_back(question);
+    if (requests_.empty() || choices_.percent(40)) {
+      FragmentRequest request;
+      request.from = choices_.below(peers_.size());
+      request.to = choices_.below(peers_.size());
+      request.requester = peers_[request.to].document.version();
+      request.requester_seen = peers_[request.to].seen;
+      answer(request);
+      requests_.push_back(request);
       return;
     }
-    const std::size_t index = choices_.below(questions_.size());
-    Question question = questions_[index];
-    if (choices_.percent(70)) questions_.erase(questions_.begin() + static_cast<long>(index));
-    if (choices_.percent(50)) answer(question);  // Late, from a newer state.
-    if (choices_.percent(20)) question.to = choices_.below(peers_.size());  // To somebody else.
-    merge(question);
+    const std::size_t index = choices_.below(requests_.size());
+    FragmentRequest request = requests_[index];
+    if (choices_.percent(70)) requests_.erase(requests_.begin() + static_cast<long>(index));
+    if (choices_.percent(50)) answer(request);  // Late, from a newer state.
+    if (choices_.percent(20)) request.to = choices_.below(peers_.size());  // To somebody else.
+    merge(request);
   }
 
-  void answer(Question& question) {
-    const Peer& from = peers_[question.from];
-    question.answer = travelled(from.document.fragment(question.asker));
-    question.answer_seen = from.seen;
+  void answer(FragmentRequest& request) {
+    const Peer& from = peers_[request.from];
+    request.answer = round_trip(from.document.fragment(request.requester));
+    request.answer_seen = from.seen;
   }
 
-  void merge(const Question& question) {
-    Peer& peer = peers_[question.to];
+  void merge(const FragmentRequest& request) {
+    Peer& peer = peers_[request.to];
     const Seen before = peer.seen;
     const Document old = peer.document;
-    const std::optional<Delta> brought = peer.document.merge(question.answer);
-    const bool covered = (question.asker_seen & ~before) == 0;
-    require(brought.has_value() == covered, "a fragment was taken or refused wrongly");
+    const std::optional<Delta> interval = peer.document.merge(request.answer);
+    const bool covered = (request.requester_seen & ~before) == 0;
+    require(interval.has_value() == covered, "a fragment was taken or refused wrongly");
     if (!covered) {
       require(peer.document == old, "a refused fragment left a trace");
       return;
     }
-    peer.seen |= question.answer_seen;
+    peer.seen |= request.answer_seen;
     check(peer);
-    require(brought->advance.empty() == (peer.seen == before), "what a fragment brought");
+    require(interval->advance.empty() == (peer.seen == before), "what a fragment brought");
     Document replayed = old;
-    replayed.apply(travelled(*brought));
+    replayed.apply(round_trip(*interval));
     require(replayed == peer.document, "an interval is not what the fragment brought");
     if (peer.seen != before) {
-      send(peer, peers_[question.from], *brought, before, peer.seen & ~before);
+      send(peer, peers_[request.from], *interval, before, peer.seen & ~before);
     }
   }
 
@@ -255,7 +255,7 @@ class Run {
   int authors_ = 0;
   std::vector<Peer> peers_;
   std::vector<Packet> packets_;
-  std::vector<Question> questions_;
+  std::vector<FragmentRequest> requests_;
 };
 
 }  // namespace
@@ -267,8 +267,8 @@ std::string run_law_cases(const Subject& subject) {
     SeededChoices choices(seed);
     try {
       run_schedule(subject, choices);
-    } catch (const Broken& broken) {
-      return std::string(subject.name) + ", seed " + std::to_string(seed) + ": " + broken.what();
+    } catch (const LawViolation& violation) {
+      return std::string(subject.name) + ", seed " + std::to_string(seed) + ": " + violation.what();
     }
   }
   return {};

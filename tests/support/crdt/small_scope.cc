@@ -48,11 +48,11 @@ struct ScopePeer {
   Document document;
   Seen seen = 0;
   crdt::VersionVector previous;
-  Counters context{};  // The document's, for the signature.
+  Counters version{};  // The document's, for the signature.
   Dots live{};
 
   void summarize() {
-    context = counters_of(document.context());
+    version = counters_of(document.version());
     live = {};
     for (const crdt::Leaf& leaf : document.leaves()) add(live, leaf.dot);
   }
@@ -72,14 +72,14 @@ struct Flight {
   int to = 0;
   Fragment fragment;
   Seen seen = 0;  // The sender's.
-  Counters asker{};
-  Counters context{};
+  Counters requester{};
+  Counters version{};
   Dots fresh{};
   Dots kept{};
 
   void summarize() {
-    asker = counters_of(fragment.asker);
-    context = counters_of(fragment.context);
+    requester = counters_of(fragment.requester);
+    version = counters_of(fragment.version);
     for (const crdt::Leaf& leaf : fragment.fresh) add(fresh, leaf.dot);
     for (const crdt::Dot& dot : fragment.kept) add(kept, dot);
   }
@@ -100,7 +100,7 @@ struct State {
 };
 
 Document merged(Document a, const Document& b) {
-  require(a.merge(b.fragment(a.context())).has_value(), "a fresh fragment was refused");
+  require(a.merge(b.fragment(a.version())).has_value(), "a fresh fragment was refused");
   return a;
 }
 
@@ -114,7 +114,7 @@ class Signature {
   std::string of(const State& state) {
     for (const int author : order_) {
       const ScopePeer& peer = *state.peers[author];
-      put(peer.context);
+      put(peer.version);
       put(peer.live);
       for (const auto& event : state.events) {
         if (event->author != author) continue;
@@ -141,8 +141,8 @@ class Signature {
     for (const auto& flight : state.flights) {
       if (flight->from != order_[from] || flight->to != order_[to]) continue;
       text_ += static_cast<char>('a' + from * kReplicas + to);
-      put(flight->asker);
-      put(flight->context);
+      put(flight->requester);
+      put(flight->version);
       put(flight->fresh);
       put(flight->kept);
     }
@@ -171,7 +171,7 @@ class Search {
  public:
   Search(const Subject& subject, const Scope& scope) : subject_(subject), scope_(scope) {}
 
-  Searched go() {
+  SearchResult go() {
     push(initial());
     while (!open_.empty()) {
       if (known_.size() >= scope_.states_max) return {known_.size(), false};
@@ -183,8 +183,9 @@ class Search {
         answer(state);
         arrive(state);
         if (state.flights.empty()) check_joins(state);
-      } catch (const Broken& broken) {
-        throw Broken(std::string(subject_.name) + " after" + state.path + ": " + broken.what());
+      } catch (const LawViolation& violation) {
+        throw LawViolation(std::string(subject_.name) + " after" + state.path + ": " +
+                           violation.what());
       }
     }
     return {known_.size(), true};
@@ -229,18 +230,18 @@ class Search {
   // The k-th event of every replica belongs to one request: a retry that went elsewhere.
   State with_event(const State& state, int author, unsigned choice) {
     const std::uint64_t request = static_cast<std::uint64_t>(state.made_by(author)) + 1;
-    const crdt::Rank time{request_time(request)};
+    const crdt::LwwTimestamp time{request_time(request)};
     auto reference = std::make_shared<ReferenceDocument>(*state.reference);
     ScopePeer peer = *state.peers[author];
     crdt::Edit edit(peer.document, replica_id(author), {request_id(request), "U1"}, time,
                     peer.previous);
     ReferenceEvent made(*reference, author, peer.seen, request, time.micros);
     subject_.operate(choice, edit, made);
-    Event event{author, choice, peer.context, edit.finish(), peer.seen, made.made()};
+    Event event{author, choice, peer.version, edit.finish(), peer.seen, made.made()};
     if (!edit.empty()) {
       require(peer.document.apply(event.delta) == Applied::kApplied, "an own delta has a gap");
       peer.seen |= event.gains;
-      peer.previous = peer.document.context();
+      peer.previous = peer.document.version();
     }
     State next = state;
     next.reference = std::move(reference);
@@ -296,9 +297,9 @@ class Search {
                         [&](const auto& one) { return one->from == from && one->to == to; });
         if (from == to || busy) continue;
         const Document& asking = state.peers[to]->document;
-        Fragment fragment = state.peers[from]->document.fragment(asking.context());
+        Fragment fragment = state.peers[from]->document.fragment(asking.version());
         // One that brings nothing now never will: the receiver only grows.
-        if (asking.context().covers(fragment.context)) {
+        if (asking.version().covers(fragment.version)) {
           require(merged(asking, state.peers[from]->document) == asking,
                   "nothing new, yet a change");
           continue;
@@ -319,14 +320,14 @@ class Search {
       const Flight& flight = *state.flights[i];
       ScopePeer peer = *state.peers[flight.to];
       const Document old = peer.document;
-      const std::optional<Delta> brought = peer.document.merge(flight.fragment);
-      require(brought.has_value(), "a fragment was refused by who asked for it");
+      const std::optional<Delta> interval = peer.document.merge(flight.fragment);
+      require(interval.has_value(), "a fragment was refused by who asked for it");
       peer.seen |= flight.seen;
       const Document once = peer.document;
       require(peer.document.merge(flight.fragment)->advance.empty() && peer.document == once,
               "a fragment merged twice");
       Document replayed = old;
-      replayed.apply(*brought);
+      replayed.apply(*interval);
       require(replayed == once, "an interval is not what the fragment brought");
       State next = state;
       next.flights.erase(next.flights.begin() + static_cast<long>(i));
@@ -361,6 +362,8 @@ class Search {
 
 }  // namespace
 
-Searched search(const Subject& subject, const Scope& scope) { return Search(subject, scope).go(); }
+SearchResult search(const Subject& subject, const Scope& scope) {
+  return Search(subject, scope).go();
+}
 
 }  // namespace tests

@@ -23,12 +23,12 @@ struct Scope {
   std::uint64_t states_max = 1;
 };
 
-struct Searched {
+struct SearchResult {
   std::uint64_t states = 0;
   bool complete = false;  // False: states_max was reached, the rest of the space was cut.
 };
 
 // Throws Broken with the path that leads to a broken law.
-[[nodiscard]] Searched search(const Subject& subject, const Scope& scope);
+[[nodiscard]] SearchResult search(const Subject& subject, const Scope& scope);
 
 }  // namespace tests

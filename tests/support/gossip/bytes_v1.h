@@ -44,7 +44,7 @@ class BytesV1 {
     return value % 2 == 0 ? value / 2 : ~(value / 2);
   }
 
-  crdt::BytesView run() { return take(number()); }
+  crdt::BytesView length_prefixed() { return take(number()); }
 
  private:
   crdt::BytesView left_;

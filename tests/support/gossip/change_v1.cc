@@ -12,7 +12,7 @@ using crdt::Bytes;
 using crdt::BytesView;
 
 struct DotV1 {
-  std::size_t place = 0;
+  std::size_t replica_index = 0;
   std::uint64_t counter = 0;
 };
 
@@ -29,8 +29,8 @@ class PushV1 {
       delta();
     }
     while (!in_.empty()) {
-      text_ += " record " + crdt::to_hex(in_.run());
-      text_ += " = " + crdt::to_hex(in_.run());
+      text_ += " record " + crdt::to_hex(in_.length_prefixed());
+      text_ += " = " + crdt::to_hex(in_.length_prefixed());
     }
     return text_;
   }
@@ -67,13 +67,13 @@ class PushV1 {
   }
 
   std::string dot_text(const DotV1& dot) const {
-    return replicas_.at(dot.place) + ":" + std::to_string(dot.counter);
+    return replicas_.at(dot.replica_index) + ":" + std::to_string(dot.counter);
   }
 
   DotV1 dot(const DotV1& before) {
     const std::uint64_t further = in_.number();
     const std::uint64_t counter = in_.number();
-    return {before.place + further, further == 0 ? before.counter + counter : counter};
+    return {before.replica_index + further, further == 0 ? before.counter + counter : counter};
   }
 
   void delta() {
@@ -84,9 +84,9 @@ class PushV1 {
       dead = dot(dead);
       text_ += " " + dot_text(dead);
     }
-    stamp_ = Bytes(16, '\0');
+    request_id_ = Bytes(16, '\0');
     author_.clear();
-    rank_ = 0;
+    timestamp_ = 0;
     for (std::uint64_t left = in_.number(); left > 0; --left) leaf();
   }
 
@@ -99,18 +99,19 @@ class PushV1 {
       dot_ = dot(dot_);
     }
     if ((flags & 2) == 0) {
-      stamp_ = in_.take(16);
+      request_id_ = in_.take(16);
       author_ = name();
     }
-    std::string path = "h/" + crdt::to_hex(stamp_);
+    std::string path = "h/" + crdt::to_hex(request_id_);
     if ((flags & 8) == 0) {
       path = name();
       path += name();
     }
-    if ((flags & 4) == 0) rank_ += in_.difference();
+    if ((flags & 4) == 0) timestamp_ += in_.difference();
     text_ += " leaf " + dot_text(dot_) + " " + crdt::to_hex(path) + " rank " +
-             std::to_string(static_cast<std::int64_t>(rank_)) + " of " + crdt::to_hex(stamp_) +
-             " by " + crdt::to_hex(author_) + " = " + crdt::to_hex(in_.run());
+             std::to_string(static_cast<std::int64_t>(timestamp_)) + " of " +
+             crdt::to_hex(request_id_) + " by " + crdt::to_hex(author_) + " = " +
+             crdt::to_hex(in_.length_prefixed());
   }
 
   BytesV1 in_;
@@ -120,9 +121,9 @@ class PushV1 {
   std::vector<std::uint64_t> after_;
   // Of the leaf before.
   DotV1 dot_;
-  Bytes stamp_;
+  Bytes request_id_;
   Bytes author_;
-  std::uint64_t rank_ = 0;
+  std::uint64_t timestamp_ = 0;
 };
 
 }  // namespace
@@ -130,7 +131,7 @@ class PushV1 {
 void define_v1(BytesView body, NamesV1& names) {
   for (BytesV1 in(body); !in.empty();) {
     const std::uint64_t slot = in.number();
-    names[slot] = in.run();
+    names[slot] = in.length_prefixed();
   }
 }
 
@@ -148,15 +149,15 @@ std::string compare_v1(BytesView body) {
   std::string text = "compare step " + std::to_string(in.number());
   text += " round " + std::to_string(in.number()) + " numbers";
   for (auto left = in.number(); left > 0; --left) text += " " + std::to_string(in.fixed(8));
-  text += " symbols " + crdt::to_hex(in.run()) + " wanted";
+  text += " symbols " + crdt::to_hex(in.length_prefixed()) + " wanted";
   for (auto left = in.number(); left > 0; --left) text += " " + std::to_string(in.fixed(4));
   text += " documents";
   for (auto left = in.number(); left > 0; --left) {
-    text += " " + crdt::to_hex(in.run());
+    text += " " + crdt::to_hex(in.length_prefixed());
     text += ":" + std::to_string(in.fixed(8));
   }
   text += " records";
-  for (auto left = in.number(); left > 0; --left) text += " " + crdt::to_hex(in.run());
+  for (auto left = in.number(); left > 0; --left) text += " " + crdt::to_hex(in.length_prefixed());
   if (!in.empty()) throw std::runtime_error("a comparison goes on past its end");
   return text;
 }

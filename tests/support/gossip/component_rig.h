@@ -28,7 +28,7 @@ struct ComponentRig {
   ComponentRig() {
     repository.use(txn);
     CHECK(repository.open());
-    repository.begin_run(self.epoch);
+    repository.begin_epoch(self.epoch);
   }
 
   static gossip::PublicKey key_of(std::uint8_t n) { return public_key_of(gossip::test_key(n)); }
@@ -55,7 +55,7 @@ struct ComponentRig {
     gossip::Link& link =
         links.try_emplace(id, id, std::move(pair.initiator), now, self.config).first->second;
     link.name = add_peer(n).name;
-    link.hello.emplace().run = crdt::ReplicaId{n};
+    link.hello.emplace().epoch = crdt::ReplicaId{n};
     peers.attach(link);
     return link;
   }
@@ -65,7 +65,7 @@ struct ComponentRig {
     gossip::Link& link = connect(n);
     link.resume_received = gossip::Resume{1};
     link.sender.resume(1, repository.head(), 1);
-    const gossip::Offer ours = link.sender.next_offer(repository, link.hello->run).value();
+    const gossip::Offer ours = link.sender.next_offer(repository, link.hello->epoch).value();
     CHECK(link.sender.resolved({1, ours.to}));
     link.resume_sent = link.receiver.resume({});
     CHECK(link.receiver.open({link.resume_sent.scan, 0, 0, true}) && link.receiver.settle());

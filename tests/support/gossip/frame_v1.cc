@@ -42,13 +42,13 @@ Schemas v1() {
           capnp::Schema::from<wire_v1::state::Fragment>()};
 }
 
-Schemas today() {
+Schemas current() {
   return {capnp::Schema::from<gossip::wire::Message>(),
           capnp::Schema::from<crdt::wire::VersionVector>(),
           capnp::Schema::from<crdt::wire::Fragment>()};
 }
 
-Schemas later() {
+Schemas future() {
   return {capnp::Schema::from<wire_later::link::Message>(),
           capnp::Schema::from<wire_later::state::VersionVector>(),
           capnp::Schema::from<wire_later::state::Fragment>()};
@@ -79,14 +79,15 @@ void copy_field(const DynamicStruct::Reader& from, capnp::StructSchema::Field fi
   }
 }
 
-constexpr BytesView kLater = "later";
+constexpr BytesView kFutureValue = "later";
 
 // A field that only the later release has.
-void set_later(DynamicStruct::Builder to, capnp::StructSchema::Field field) {
+void set_future_field(DynamicStruct::Builder to, capnp::StructSchema::Field field) {
   switch (field.getType().which()) {
     case capnp::schema::Type::DATA:
-      return to.set(field, capnp::Data::Reader(reinterpret_cast<const kj::byte*>(kLater.data()),
-                                               kLater.size()));
+      return to.set(field,
+                    capnp::Data::Reader(reinterpret_cast<const kj::byte*>(kFutureValue.data()),
+                                        kFutureValue.size()));
     case capnp::schema::Type::LIST:
       return to.init(field, 1).as<DynamicList>().set(0, 7);
     default:
@@ -99,7 +100,7 @@ void copy(const DynamicStruct::Reader& from, DynamicStruct::Builder to) {
   KJ_IF_MAYBE (active, from.which()) copy_field(from, *active, to);
   for (const auto field : to.getSchema().getNonUnionFields()) {
     if (from.getSchema().findFieldByName(field.getProto().getName()) == nullptr) {
-      set_later(to, field);
+      set_future_field(to, field);
     }
   }
 }
@@ -184,13 +185,13 @@ std::string recode_inner(const DynamicStruct::Reader& from, DynamicStruct::Build
 
 // A document as it is stored is no fragment; only who asked for it is sent one.
 bool as_stored(capnp::MessageReader& reader) {
-  const auto said = reader.getRoot<gossip::wire::Message>();
-  return said.isFragment() && said.getFragment().getStored();
+  const auto message = reader.getRoot<gossip::wire::Message>();
+  return message.isFragment() && message.getFragment().getStored();
 }
 
 // Nothing where `read` does not know the message.
-std::vector<SaidV1> recode_message(capnp::MessageReader& reader, const Schemas& read,
-                                   const Schemas& write) {
+std::vector<MessageV1> recode_message(capnp::MessageReader& reader, const Schemas& read,
+                                      const Schemas& write) {
   const auto root = reader.getRoot<DynamicStruct>(read.message);
   capnp::MallocMessageBuilder message;
   auto out = message.initRoot<DynamicStruct>(write.message);
@@ -205,8 +206,8 @@ std::vector<SaidV1> recode_message(capnp::MessageReader& reader, const Schemas& 
   return {};
 }
 
-std::vector<SaidV1> recode_body(bool packed, BytesView body, const Schemas& read,
-                                const Schemas& write) {
+std::vector<MessageV1> recode_body(bool packed, BytesView body, const Schemas& read,
+                                   const Schemas& write) {
   if (packed) {
     kj::ArrayInputStream in(
         kj::arrayPtr(reinterpret_cast<const kj::byte*>(body.data()), body.size()));
@@ -222,7 +223,7 @@ template <class OnMessage>
 void each_message(BytesView frame, OnMessage on_message) {
   for (BytesV1 in(frame); !in.empty();) {
     const auto kind = static_cast<std::uint8_t>(in.fixed(1));
-    on_message(kind, in.run());
+    on_message(kind, in.length_prefixed());
   }
 }
 
@@ -233,53 +234,53 @@ Bytes farewell() {
 }
 
 // Of a kind that version 1 does not know.
-Bytes unheard_of() { return framed(static_cast<KindV1>(77), kLater); }
+Bytes unknown_kind_message() { return framed(static_cast<KindV1>(77), kFutureValue); }
 
 }  // namespace
 
-std::vector<SaidV1> EarV1::hear(BytesView frame) {
-  std::vector<SaidV1> heard;
+std::vector<MessageV1> FrameDecoderV1::decode(BytesView frame) {
+  std::vector<MessageV1> incoming;
   each_message(frame, [&](std::uint8_t kind, BytesView body) {
-    const Bytes as_it_was = framed(static_cast<KindV1>(kind), body);
+    const Bytes original = framed(static_cast<KindV1>(kind), body);
     switch (kind) {
       case kPlain:
       case kPacked:
-        for (SaidV1& said : recode_body(kind == kPacked, body, v1(), v1())) {
-          heard.push_back(std::move(said));
+        for (MessageV1& message : recode_body(kind == kPacked, body, v1(), v1())) {
+          incoming.push_back(std::move(message));
         }
         return;
       case kNamesV1:
         define_v1(body, names_);
-        return heard.push_back({"names", "names", as_it_was});
+        return incoming.push_back({"names", "names", original});
       case kPush:
-        return heard.push_back({"push", push_v1(body, names_), as_it_was});
+        return incoming.push_back({"push", push_v1(body, names_), original});
       case kPushed:
-        return heard.push_back({"pushed", pushed_v1(body), as_it_was});
+        return incoming.push_back({"pushed", pushed_v1(body), original});
       case kCompare:
-        return heard.push_back({"compare", compare_v1(body), as_it_was});
+        return incoming.push_back({"compare", compare_v1(body), original});
       default:
         return;
     }
   });
-  return heard;
+  return incoming;
 }
 
-Bytes said_later(BytesView frame) {
+Bytes as_future_release(BytesView frame) {
   Bytes out = farewell();
   each_message(frame, [&](std::uint8_t kind, BytesView body) {
     if (kind > kPacked) {
       out += framed(static_cast<KindV1>(kind), body);
     } else {
-      for (const SaidV1& said : recode_body(kind == kPacked, body, today(), later())) {
-        out += said.bytes;
+      for (const MessageV1& message : recode_body(kind == kPacked, body, current(), future())) {
+        out += message.bytes;
       }
     }
-    out += unheard_of();
+    out += unknown_kind_message();
   });
   return out;
 }
 
-std::size_t added_later(BytesView frame) {
+std::size_t future_messages_added(BytesView frame) {
   std::size_t messages = 1;
   each_message(frame, [&](std::uint8_t, BytesView) { ++messages; });
   return messages;

@@ -15,17 +15,17 @@
 
 namespace tests {
 
-struct SaidV1 {
+struct MessageV1 {
   std::string name;   // "hello", "push": as the schema calls it.
   std::string text;   // Every field that version 1 knows, with its value.
   crdt::Bytes bytes;  // The message once more, without what version 1 does not know.
 };
 
 // One direction of a link.
-class EarV1 {
+class FrameDecoderV1 {
  public:
   // Names of pushes are remembered; messages that version 1 does not know are left out.
-  [[nodiscard]] std::vector<SaidV1> hear(crdt::BytesView frame);
+  [[nodiscard]] std::vector<MessageV1> decode(crdt::BytesView frame);
 
  private:
   NamesV1 names_;
@@ -33,9 +33,9 @@ class EarV1 {
 
 // As a peer of a later release sends it: each field that today's does not know is set, and
 // messages that it does not know come before, between and behind.
-[[nodiscard]] crdt::Bytes said_later(crdt::BytesView frame);
+[[nodiscard]] crdt::Bytes as_future_release(crdt::BytesView frame);
 
-// How many of these messages said_later adds.
-[[nodiscard]] std::size_t added_later(crdt::BytesView frame);
+// How many of these messages as_future_release adds.
+[[nodiscard]] std::size_t future_messages_added(crdt::BytesView frame);
 
 }  // namespace tests

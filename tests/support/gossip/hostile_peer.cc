@@ -39,20 +39,20 @@ gossip::PeerConfig hostile_config(std::uint8_t number, const std::string& name) 
 }
 
 LonePeer::LonePeer(std::vector<gossip::PeerConfig> peers, gossip::Config config)
-    : LonePeer(of_test(std::move(peers), std::move(config)), "victim", kRun) {}
+    : LonePeer(of_test(std::move(peers), std::move(config)), "victim", kEpoch) {}
 
-LonePeer::LonePeer(gossip::Config config, const std::string& name, crdt::ReplicaId run)
+LonePeer::LonePeer(gossip::Config config, const std::string& name, crdt::ReplicaId epoch)
     : config_(std::move(config)), name_(name) {
-  begin_run(run);
+  begin_epoch(epoch);
 }
 
-void LonePeer::begin_run(crdt::ReplicaId run) {
+void LonePeer::begin_epoch(crdt::ReplicaId epoch) {
   peer_.reset();
   repository_.emplace();
   repository_->use(store_.begin());
   CHECK(repository_->open());
-  repository_->begin_run(run);
-  peer_.emplace(config_, name_, crdt::Rng::Seed{9}, run, *repository_);
+  repository_->begin_epoch(epoch);
+  peer_.emplace(config_, name_, crdt::Rng::Seed{9}, epoch, *repository_);
   CHECK(store_.commit());
 }
 
@@ -92,7 +92,7 @@ void LonePeer::pass(crdt::Instant::duration time) {
 void LonePeer::write(const std::string& key, const std::string& path, const std::string& value) {
   batch([&](gossip::Peer& peer, crdt::Repository& repository) {
     const auto document = repository.document(key);
-    crdt::Edit edit(**document, kRun, {{0, 1}, "U1"}, {1}, repository.previous_context(key));
+    crdt::Edit edit(**document, kEpoch, {{0, 1}, "U1"}, {1}, repository.previous_version(key));
     edit.write(path, value);
     const crdt::Change change{{{key, edit.finish()}}, {}};
     const auto outcome = repository.apply(change);
@@ -128,36 +128,38 @@ void HostilePeer::shake_hands() {
   if (received && !received->to_send.empty()) victim_.bytes(link_, received->to_send);
 }
 
-void HostilePeer::begin(crdt::ReplicaId run) {
+void HostilePeer::begin(crdt::ReplicaId epoch) {
   shake_hands();
-  say(gossip::Hello{gossip::kWireVersion, run, 0, "a friend"});
+  send(gossip::Hello{gossip::kWireVersion, epoch, 0, "a friend"});
 }
 
-void HostilePeer::say_all(const std::vector<gossip::Message>& messages) {
+void HostilePeer::send_all(const std::vector<gossip::Message>& messages) {
   crdt::Bytes frame;
   for (const gossip::Message& message : messages) frame += encode(message);
-  say_frame(frame);
+  send_frame(frame);
 }
 
-void HostilePeer::say_frame(crdt::BytesView frame) { victim_.bytes(link_, channel_.seal(frame)); }
+void HostilePeer::send_frame(crdt::BytesView frame) {
+  victim_.bytes(link_, channel_.encrypt(frame));
+}
 
-std::vector<gossip::Message> HostilePeer::hear() {
+std::vector<gossip::Message> HostilePeer::receive() {
   const auto received = channel_.receive(victim_.take_sent(link_));
   CHECK(received);
-  std::vector<gossip::Message> heard;
+  std::vector<gossip::Message> incoming;
   for (const crdt::Bytes& frame : received->frames) {
     const auto messages = gossip::decode_frame(frame, names_);
     CHECK(messages);
-    heard.insert(heard.end(), messages->begin(), messages->end());
+    incoming.insert(incoming.end(), messages->begin(), messages->end());
   }
-  return heard;
+  return incoming;
 }
 
-crdt::Change forged_change(crdt::ReplicaId run, std::uint64_t counter, const std::string& key) {
+crdt::Change forged_change(crdt::ReplicaId epoch, std::uint64_t counter, const std::string& key) {
   crdt::Delta delta;
-  if (counter > 1) delta.after = {{run, counter - 1}};
-  delta.advance = {{run, counter}};
-  delta.written = {{"p", {run, counter}, {1}, {{0, counter}, "U1"}, "forged"}};
+  if (counter > 1) delta.after = {{epoch, counter - 1}};
+  delta.advance = {{epoch, counter}};
+  delta.written = {{"p", {epoch, counter}, {1}, {{0, counter}, "U1"}, "forged"}};
   return {{{key, delta}}, {{"t" + key + std::to_string(counter), "forged"}}};
 }
 

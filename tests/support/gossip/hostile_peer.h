@@ -23,13 +23,13 @@ namespace test {
 
 class LonePeer {
  public:
-  static constexpr crdt::ReplicaId kRun{77};
+  static constexpr crdt::ReplicaId kEpoch{77};
 
   // `config`: for its settings; who is who comes from here.
   explicit LonePeer(std::vector<gossip::PeerConfig> peers, gossip::Config config = {});
-  LonePeer(gossip::Config config, const std::string& name, crdt::ReplicaId run);
+  LonePeer(gossip::Config config, const std::string& name, crdt::ReplicaId epoch);
 
-  void begin_run(crdt::ReplicaId run);  // As the driver does it: its links are gone.
+  void begin_epoch(crdt::ReplicaId epoch);  // As the driver does it: its links are gone.
 
   gossip::LinkId accept();
   gossip::LinkId dialled(const std::string& address);
@@ -76,26 +76,26 @@ class LonePeer {
 
 class HostilePeer {
  public:
-  static constexpr crdt::ReplicaId kRun{666};
+  static constexpr crdt::ReplicaId kEpoch{666};
 
   explicit HostilePeer(LonePeer& victim, std::uint8_t key_number = 1, std::string cluster = "test");
 
   // Connects, and goes as far as the victim lets it.
   void shake_hands();
   // As shake_hands, then a proper Hello.
-  void begin(crdt::ReplicaId run = kRun);
+  void begin(crdt::ReplicaId epoch = kEpoch);
 
-  void say(const gossip::Message& message) { say_all({message}); }
-  void say_all(const std::vector<gossip::Message>& messages);  // In one frame.
-  void say_frame(crdt::BytesView frame);
-  void say_bytes(crdt::BytesView bytes) { victim_.bytes(link_, bytes); }
+  void send(const gossip::Message& message) { send_all({message}); }
+  void send_all(const std::vector<gossip::Message>& messages);  // In one frame.
+  void send_frame(crdt::BytesView frame);
+  void send_bytes(crdt::BytesView bytes) { victim_.bytes(link_, bytes); }
 
   // All that the victim has said since the last call.
-  [[nodiscard]] std::vector<gossip::Message> hear();
+  [[nodiscard]] std::vector<gossip::Message> receive();
   // The first message of this kind among them.
   template <class Kind>
-  [[nodiscard]] std::optional<Kind> hear_a() {
-    for (const gossip::Message& message : hear()) {
+  [[nodiscard]] std::optional<Kind> receive_first() {
+    for (const gossip::Message& message : receive()) {
       if (const auto* kind = std::get_if<Kind>(&message)) return *kind;
     }
     return std::nullopt;
@@ -110,12 +110,12 @@ class HostilePeer {
   LonePeer& victim_;
   crdt::Rng rng_;
   gossip::SecureChannel channel_;
-  crdt::HeardNames names_;  // By the victim.
+  crdt::ReceivedNames names_;  // By the victim.
   gossip::LinkId link_;
 };
 
-// A change by `run`: its write number `counter` to document `key`.
-[[nodiscard]] crdt::Change forged_change(crdt::ReplicaId run, std::uint64_t counter,
+// A change by `epoch`: its write number `counter` to document `key`.
+[[nodiscard]] crdt::Change forged_change(crdt::ReplicaId epoch, std::uint64_t counter,
                                          const std::string& key = "k");
 
 }  // namespace test

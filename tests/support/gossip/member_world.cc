@@ -75,7 +75,7 @@ void MemberWorld::settle(std::size_t index) {
   Node& node = nodes_[index];
   gossip::MembershipOutput output = node.membership->take_output();
   node.incarnation = std::max(node.incarnation, node.membership->incarnation());
-  lies_ += output.lied.size();
+  violations_ += output.violators.size();
   for (auto& send : output.sends) {
     const std::size_t to = send.to.value - 1'000;
     const std::uint64_t link = links_[index * size() + to];
@@ -84,7 +84,7 @@ void MemberWorld::settle(std::size_t index) {
     const auto arrive = [this, index, to, link, message = std::move(send.message)] {
       if (links_[to * size() + index] != link) return;
       deliver(to, [this, index, to, message] {
-        nodes_[to].membership->heard(now_, id(index), message);
+        nodes_[to].membership->on_message(now_, id(index), message);
       });
     };
     at(delay(), arrive);
@@ -123,7 +123,7 @@ void MemberWorld::dial(std::size_t a, std::size_t b, Duration after) {
   });
 }
 
-void MemberWorld::learn_of_end(std::size_t node, std::size_t other) {
+void MemberWorld::notify_link_down(std::size_t node, std::size_t other) {
   deliver(node, [this, node, other] { nodes_[node].membership->link_down(now_, id(other)); });
 }
 
@@ -131,8 +131,8 @@ void MemberWorld::learn_of_end(std::size_t node, std::size_t other) {
 void MemberWorld::close(std::size_t a, std::size_t b) {
   if (links_[a * size() + b] == 0) return;
   links_[a * size() + b] = links_[b * size() + a] = 0;
-  at(0ms, [this, a, b] { learn_of_end(a, b); });
-  at(0ms, [this, a, b] { learn_of_end(b, a); });
+  at(0ms, [this, a, b] { notify_link_down(a, b); });
+  at(0ms, [this, a, b] { notify_link_down(b, a); });
   dial(a, b, kRedial + std::chrono::milliseconds(rng_.below(100)));
 }
 
@@ -175,8 +175,10 @@ void MemberWorld::cut(std::size_t a, std::size_t b) {
 
 void MemberWorld::heal() { cuts_.clear(); }
 
-void MemberWorld::lie(std::size_t from, std::size_t to, const gossip::Swim& message) {
-  deliver(to, [this, from, to, message] { nodes_[to].membership->heard(now_, id(from), message); });
+void MemberWorld::inject(std::size_t from, std::size_t to, const gossip::Swim& message) {
+  deliver(to, [this, from, to, message] {
+    nodes_[to].membership->on_message(now_, id(from), message);
+  });
 }
 
 void MemberWorld::run_for(Duration time) {

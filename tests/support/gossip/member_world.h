@@ -44,7 +44,7 @@ class MemberWorld {
   void heal();
 
   // Says `message` to `to` over the link that `from` has with it.
-  void lie(std::size_t from, std::size_t to, const gossip::Swim& message);
+  void inject(std::size_t from, std::size_t to, const gossip::Swim& message);
 
   void run_for(Duration time);
   // True once `condition` holds, looked at every 50 ms; false after `time`.
@@ -56,7 +56,7 @@ class MemberWorld {
 
   [[nodiscard]] std::size_t deaths() const { return deaths_; }  // Verdicts on running nodes.
   [[nodiscard]] std::uint64_t messages() const { return messages_; }
-  [[nodiscard]] std::size_t lies() const { return lies_; }  // Refused.
+  [[nodiscard]] std::size_t violations() const { return violations_; }  // Refused.
   crdt::Rng& rng() { return rng_; }
 
  private:
@@ -76,7 +76,7 @@ class MemberWorld {
   void settle(std::size_t node);  // Takes its output, arms its next tick.
   void dial(std::size_t a, std::size_t b, Duration after);
   void close(std::size_t a, std::size_t b);
-  void learn_of_end(std::size_t node, std::size_t other);
+  void notify_link_down(std::size_t node, std::size_t other);
   [[nodiscard]] Duration delay();
 
   crdt::Rng rng_;
@@ -89,7 +89,7 @@ class MemberWorld {
   std::uint64_t next_link_ = 1;
   std::set<std::pair<std::size_t, std::size_t>> cuts_;
   std::size_t deaths_ = 0;
-  std::size_t lies_ = 0;
+  std::size_t violations_ = 0;
   std::uint64_t messages_ = 0;
 };
 

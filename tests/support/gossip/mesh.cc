@@ -54,7 +54,7 @@ crdt::Result<gossip::JoinAnswer> Mesh::join(std::size_t sponsor, const gossip::T
   Node& node = *nodes_[sponsor];
   joining_ = gossip::LinkId{next_link_++};
   run(node, [&] {
-    node.peer->tell_wall(crdt::WallTime(now_.time_since_epoch()));
+    node.peer->set_wall_time(crdt::WallTime(now_.time_since_epoch()));
     node.peer->link_opened(now_, *joining_, "");
   });
   gossip::Joiner joiner(token, token.sponsors.at(0), identity, request, rng_);
@@ -86,7 +86,7 @@ void Mesh::begin(Node& node) {
   node.repository = std::make_unique<crdt::Repository>();
   node.repository->use(node.store.begin());
   std::ignore = node.repository->open();  // A damaged log is repaired.
-  node.repository->begin_run(node.self);
+  node.repository->begin_epoch(node.self);
   node.peer = std::make_unique<gossip::Peer>(node.config, std::string(1, 'a' + node.index),
                                              draw_seed(rng_), node.self, *node.repository);
   CHECK(node.store.commit());
@@ -103,7 +103,7 @@ void Mesh::run(Node& node, Body body) {
   CHECK(node.store.commit());
   if (nodes_.size() > kWakeAllMax) node.wake_at = node.peer->wake_at();
   perform(node, node.peer->take_output());
-  if (node.repository->wants_new_run()) restart(node.index);
+  if (node.repository->needs_new_epoch()) restart(node.index);
 }
 
 void Mesh::act(std::size_t index, const std::function<void(gossip::Peer&)>& event) {
@@ -185,17 +185,18 @@ void Mesh::close(const End& end) {
 }
 
 std::uint64_t Mesh::edit(std::size_t index, const std::string& key,
-                         const std::function<void(crdt::Edit&)>& body, const std::string& told) {
+                         const std::function<void(crdt::Edit&)>& body,
+                         const std::string& record_value) {
   Node& node = *nodes_[index];
   std::uint64_t seq = 0;
   run(node, [&] {
     const auto document = node.repository->document(key);
     if (!document) return;  // Damaged: nothing is changed.
     crdt::Edit edit(**document, node.self, {{0, next_request_++}, "U1"},
-                    {now_.time_since_epoch().count()}, node.repository->previous_context(key));
+                    {now_.time_since_epoch().count()}, node.repository->previous_version(key));
     body(edit);
     const crdt::Change change{{{key, edit.finish()}},
-                              {{"t" + std::to_string(next_request_), told}}};
+                              {{"t" + std::to_string(next_request_), record_value}}};
     const auto outcome = node.repository->apply(change);
     CHECK(outcome && outcome->applied == crdt::Applied::kApplied);
     seq = outcome->seq;
@@ -249,7 +250,7 @@ crdt::Document Mesh::document(std::size_t index, const std::string& key) {
   return copy;
 }
 
-void Mesh::flip(std::size_t index, const crdt::Bytes& row) {
+void Mesh::flip_bit(std::size_t index, const crdt::Bytes& row) {
   node::MemoryStore& store = nodes_[index]->store;
   crdt::Transaction& txn = store.begin();
   crdt::Bytes value(txn.get(row).value());
@@ -258,8 +259,8 @@ void Mesh::flip(std::size_t index, const crdt::Bytes& row) {
   CHECK(store.commit());
 }
 
-void Mesh::damage(std::size_t index, const crdt::Bytes& row) {
-  flip(index, row);
+void Mesh::corrupt(std::size_t index, const crdt::Bytes& row) {
+  flip_bit(index, row);
   restart(index);
 }
 
@@ -270,13 +271,13 @@ void Mesh::alter(std::size_t index, const std::function<void(crdt::Transaction&)
   restart(index);
 }
 
-void Mesh::damage_any(std::size_t index) {
+void Mesh::corrupt_random_row(std::size_t index) {
   const auto& contents = nodes_[index]->store.contents();
   if (contents.empty()) return;
   const auto row =
       std::next(contents.begin(), static_cast<std::ptrdiff_t>(rng_.below(contents.size())));
   const bool log = row->first.starts_with(crdt::keyspace::log(0).front());
-  if (!row->second.empty() && !log) damage(index, crdt::Bytes(row->first));
+  if (!row->second.empty() && !log) corrupt(index, crdt::Bytes(row->first));
 }
 
 std::vector<gossip::PeerStatus> Mesh::status(std::size_t index) {
@@ -313,7 +314,7 @@ void Mesh::heal() { cuts_.clear(); }
 
 void Mesh::heal(std::size_t a, std::size_t b) { cuts_.erase(std::minmax(a, b)); }
 
-void Mesh::forget_cursors(std::size_t node) {
+void Mesh::erase_cursors(std::size_t node) {
   alter(node, [](crdt::Transaction& txn) {
     std::vector<crdt::Bytes> keys;
     txn.scan(crdt::keyspace::cursor({}), crdt::keyspace::cursors_end(),
@@ -330,12 +331,12 @@ void Mesh::roll_back(std::size_t index, const node::MemoryStore& snapshot) {
   restart(index);
 }
 
-void Mesh::put_back(std::size_t index, const node::MemoryStore& snapshot) {
+void Mesh::roll_back_vm(std::size_t index, const node::MemoryStore& snapshot) {
   const crdt::ReplicaId self = nodes_[index]->self;
   roll_back(index, snapshot);
   nodes_[index]->store = snapshot;
   nodes_[index]->self = self;
-  nodes_[index]->config.run_min = {};  // It runs since before.
+  nodes_[index]->config.epoch_age_min = {};  // It runs since before.
   begin(*nodes_[index]);
 }
 
@@ -393,10 +394,10 @@ void Mesh::pass_time() {
   }
 }
 
-bool Mesh::sound(std::size_t index) const {
+bool Mesh::intact(std::size_t index) const {
   const crdt::Repository& repository = *nodes_[index]->repository;
-  return repository.damages().empty() && repository.damaged_records().empty() &&
-         !repository.walk_due();
+  return repository.corrupt_documents().empty() && repository.corrupt_records().empty() &&
+         !repository.scrub_due();
 }
 
 void Mesh::pass(std::chrono::seconds time) {
@@ -415,7 +416,7 @@ bool Mesh::settle(int seconds) {
     }
     bool quiet = true;
     for (std::size_t i = 0; i < nodes_.size(); ++i) {
-      if (!sound(i)) quiet = false;
+      if (!intact(i)) quiet = false;
       for (const gossip::PeerStatus& status : status(i)) {
         const std::size_t other = std::stoul(status.address);
         const bool reachable = other < nodes_.size() && !cuts_.contains(std::minmax(i, other));

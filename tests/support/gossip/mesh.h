@@ -74,17 +74,17 @@ class Mesh {
   // announced.
   node::MemoryStore snapshot(std::size_t node) const { return nodes_[node]->store; }
   // Turns the last bit of a stored value, as a disk may.
-  void flip(std::size_t node, const crdt::Bytes& row);
+  void flip_bit(std::size_t node, const crdt::Bytes& row);
   // The same, and a restart: memory would know better.
-  void damage(std::size_t node, const crdt::Bytes& row);
-  void damage_any(std::size_t node);
+  void corrupt(std::size_t node, const crdt::Bytes& row);
+  void corrupt_random_row(std::size_t node);
   // Changes the store behind everybody's back, and restarts.
   void alter(std::size_t node, const std::function<void(crdt::Transaction&)>& body);
   // It restarts, and has never heard of anybody.
-  void forget_cursors(std::size_t node);
+  void erase_cursors(std::size_t node);
   void roll_back(std::size_t node, const node::MemoryStore& snapshot);
   // As when a machine's memory is put back while it runs: with the replica id that it had.
-  void put_back(std::size_t node, const node::MemoryStore& snapshot);
+  void roll_back_vm(std::size_t node, const node::MemoryStore& snapshot);
 
   // Every frame of later links goes through here, decrypted: what it returns is passed on.
   using Tap = std::function<crdt::Bytes(std::size_t from, std::size_t to, crdt::BytesView frame)>;
@@ -105,8 +105,8 @@ class Mesh {
   bool settle(int seconds = 60);
   void pass(std::chrono::seconds time);
 
-  bool equal() const;                  // Every node's digest.
-  bool sound(std::size_t node) const;  // Nothing is known to be damaged.
+  bool equal() const;                   // Every node's digest.
+  bool intact(std::size_t node) const;  // Nothing is known to be damaged.
   const crdt::StoreDigest& digest(std::size_t node) const {
     return nodes_[node]->repository->digest();
   }
@@ -151,7 +151,7 @@ class Mesh {
   void start(Node& node);
   void begin(Node& node);
   std::uint64_t edit(std::size_t node, const std::string& key,
-                     const std::function<void(crdt::Edit&)>& body, const std::string& told);
+                     const std::function<void(crdt::Edit&)>& body, const std::string& record_value);
   template <class Body>
   void run(Node& node, Body body);
   void perform(Node& node, gossip::Output output);

@@ -45,10 +45,10 @@ struct Admissions {
   [[nodiscard]] gossip::RosterEntry founder() const {
     return by_operator(member("a", gossip::RosterState::kActive));
   }
-  [[nodiscard]] gossip::Permit permit(std::uint8_t token, char letter = 'b') const {
+  [[nodiscard]] gossip::Permit permit(std::uint8_t token, char suffix = 'b') const {
     gossip::TokenId id{};
     id.fill(token);
-    return gossip::make_permit(kCluster, operator_seed, id, wall(1000), letter,
+    return gossip::make_permit(kCluster, operator_seed, id, wall(1000), suffix,
                                gossip::verify_key_of(seed(token)));
   }
   // `about` joined with a token, sponsored by `sponsor`. The node signs that is called `node`.
@@ -66,7 +66,7 @@ struct Admissions {
   [[nodiscard]] gossip::RosterEntry joined(const std::string& name, std::uint8_t token,
                                            const std::string& sponsor = "a") const {
     gossip::Member about = member(name, gossip::RosterState::kJoining);
-    about.letter = 'b';
+    about.suffix = 'b';
     return joined(about, token, sponsor);
   }
   [[nodiscard]] gossip::RosterEntry self(const std::string& name, std::uint64_t version) const {

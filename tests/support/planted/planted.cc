@@ -1,15 +1,15 @@
-// Planted: a program of the build with planted bugs (crdt/base/planted.h) runs with the one that
-// MUSTER_PLANT names. Linked into no other build.
-#include "simulation/plan/planted.h"
+// Planted: a program of the build with planted bugs (crdt/base/injected_bugs.h) runs with the one
+// that MUSTER_PLANT names. Linked into no other build.
+#include "simulation/plan/injected_bugs.h"
 
 #include <cstdio>
 #include <cstdlib>
 
 namespace {
 
-[[maybe_unused]] const bool kPlanted = [] {
+[[maybe_unused]] const bool kBugInjected = [] {
   const char* name = std::getenv("MUSTER_PLANT");
-  const auto planted = simulation::plant(name == nullptr ? "" : name);
+  const auto planted = simulation::inject(name == nullptr ? "" : name);
   if (planted) return true;
   std::fprintf(stderr, "MUSTER_PLANT: %s\n", planted.error().message.c_str());
   std::exit(2);

@@ -61,8 +61,8 @@ long raw_pwrite(int descriptor, const void* bytes, std::size_t size, off_t offse
   return ::syscall(SYS_pwrite64, descriptor, bytes, size, offset);
 }
 
-[[noreturn]] void fail(const std::string& sentence) {
-  std::fprintf(stderr, "power_loss.so: %s\n", sentence.c_str());
+[[noreturn]] void fail(const std::string& message) {
+  std::fprintf(stderr, "power_loss.so: %s\n", message.c_str());
   std::abort();
 }
 
@@ -82,9 +82,9 @@ class Disk {
     const char* value = std::getenv("MUSTER_POWER_LOSS");
     const std::string setting = value == nullptr ? "" : value;
     if (setting == "cut") {
-      landing_parts_ = static_cast<unsigned>(random_() % (kCutParts + 1));
+      torn_quarters_ = static_cast<unsigned>(random_() % (kCutParts + 1));
     } else if (setting.starts_with("cut:")) {
-      landing_parts_ = static_cast<unsigned>(std::stoul(setting.substr(4)));
+      torn_quarters_ = static_cast<unsigned>(std::stoul(setting.substr(4)));
     } else if (setting == "swallow") {
       swallow_ = true;
     } else if (setting.starts_with("late:")) {
@@ -115,7 +115,7 @@ class Disk {
     const std::lock_guard lock(mutex_);
     if (durable) return make_durable(files_[file], {range});
     files_[file].unsynced.push_back(range);
-    if (landing_parts_ > 0) land_some(files_[file], range);
+    if (torn_quarters_ > 0) write_back_some(files_[file], range);
   }
 
   void sync(std::size_t file) {
@@ -194,11 +194,11 @@ class Disk {
   }
 
   // What the kernel happens to have written back before the power went.
-  void land_some(const File& file, Range range) {
+  void write_back_some(const File& file, Range range) {
     const off_t end = range.offset + static_cast<off_t>(range.size);
     for (off_t at = range.offset; at < end;) {
       const off_t next = std::min(end, (at / kSectorBytes + 1) * kSectorBytes);
-      if (random_() % kCutParts < landing_parts_) {
+      if (random_() % kCutParts < torn_quarters_) {
         write(file.file, read(file.copy, {at, static_cast<std::size_t>(next - at)}));
       }
       at = next;
@@ -221,7 +221,7 @@ class Disk {
   std::mutex mutex_;
   std::condition_variable changed_;
   std::random_device random_;
-  unsigned landing_parts_ = 0;
+  unsigned torn_quarters_ = 0;
   bool swallow_ = false;
   std::chrono::milliseconds late_{0};
   std::deque<File> files_;
@@ -237,18 +237,18 @@ Disk& disk() {
 enum class Kind : char { kOther, kBuffered, kDurable };
 
 // What each descriptor of this process is.
-struct Described {
+struct DescriptorInfo {
   Kind kind = Kind::kOther;
   unsigned char file = 0;  // Of the disk's, where it is one.
 };
-std::array<std::atomic<Described>, kDescriptorsMax> descriptors;
+std::array<std::atomic<DescriptorInfo>, kDescriptorsMax> descriptors;
 
-Described described(int descriptor) {
+DescriptorInfo described(int descriptor) {
   const auto index = static_cast<std::size_t>(descriptor);
-  return index < descriptors.size() ? descriptors[index].load() : Described{};
+  return index < descriptors.size() ? descriptors[index].load() : DescriptorInfo{};
 }
 
-void describe(int descriptor, Described as) {
+void describe(int descriptor, DescriptorInfo as) {
   const auto index = static_cast<std::size_t>(descriptor);
   if (index < descriptors.size()) descriptors[index] = as;
   if (index >= descriptors.size() && as.kind != Kind::kOther) fail("too many descriptors");

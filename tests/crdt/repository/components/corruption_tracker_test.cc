@@ -42,10 +42,10 @@ TEST_F(CorruptionTrackerTest, ARestartKeepsTheDocumentButAsksEveryPeerAgain) {
   crdt::CorruptionTracker restarted;
   restarted.begin_epoch(txn, tests::kOtherEpoch);
   ASSERT_TRUE(restarted.is_unreadable("k"));
-  const crdt::Damage& damage = restarted.documents().at("k");
-  EXPECT_EQ(damage.known, document.context());
-  EXPECT_EQ(damage.found_in, tests::kOwnEpoch);
-  EXPECT_TRUE(damage.asked.empty());
+  const crdt::CorruptDocument& state = restarted.documents().at("k");
+  EXPECT_EQ(state.known, document.version());
+  EXPECT_EQ(state.found_in, tests::kOwnEpoch);
+  EXPECT_TRUE(state.answered.empty());
   EXPECT_TRUE(restarted.scrub_due());
 }
 

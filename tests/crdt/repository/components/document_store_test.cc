@@ -39,7 +39,7 @@ TEST_F(DocumentStoreTest, OnlyLoadFillsTheCache) {
   const crdt::Document document = tests::document_with(2);
   crdt::replace_document(txn, "k", document, 3);
   EXPECT_EQ(documents.copy(txn, "k").value(), document);
-  EXPECT_EQ(documents.version(txn, "k").value(), document.context());
+  EXPECT_EQ(documents.version(txn, "k").value(), document.version());
   EXPECT_EQ(documents.last_seq(txn, "k").value(), 3U);
   EXPECT_EQ(documents.fragment(txn, "k", {}).value().fresh.size(), 2U);
   EXPECT_EQ(documents.cached("k"), nullptr);
@@ -64,7 +64,7 @@ TEST_F(DocumentStoreTest, VerifyRewritesCorruptRowsFromTheCache) {
   EXPECT_EQ(documents.export_rows(txn, "k").value(), std::nullopt);
   EXPECT_TRUE(documents.verify(txn, "k"));
   EXPECT_EQ(store.contents(), before);
-  EXPECT_EQ(corruption.counts().healed, 1U);
+  EXPECT_EQ(corruption.counts().repaired, 1U);
 }
 
 TEST_F(DocumentStoreTest, ExportedRowsAreImportedOnlyUnderANewKey) {

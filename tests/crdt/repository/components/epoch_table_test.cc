@@ -24,10 +24,10 @@ TEST_F(EpochTableTest, ACursorEndsWithItsEpoch) {
   EXPECT_EQ(epochs.usable(txn, {{6}, 3}, 20), 0U);
 }
 
-TEST_F(EpochTableTest, DisowningVoidsCursorsInBothDirections) {
+TEST_F(EpochTableTest, ARollbackVoidsCursorsInBothDirections) {
   epochs.begin(txn, {1}, 0);
   crdt::write_peer_cursor(txn, "peer", {{5}, 6});
-  crdt::EpochTable::disown(txn, "peer");
+  crdt::EpochTable::record_rollback(txn, "peer");
   epochs.begin(txn, {2}, 10);
   EXPECT_EQ(epochs.witness(), "peer");
   EXPECT_EQ(epochs.usable(txn, {{1}, 4}, 10), 0U);
@@ -51,10 +51,10 @@ TEST_F(StoredCursors, ACorruptCursorClaimsNothing) {
 
 TEST_F(StoredCursors, OnlyAChangedValidationBasisErasesThem) {
   crdt::write_peer_cursor(txn, "peer", {{5}, 6});
-  EXPECT_FALSE(crdt::set_validation_basis(txn, "first"));
-  EXPECT_FALSE(crdt::set_validation_basis(txn, "first"));
+  EXPECT_FALSE(crdt::write_validation_basis(txn, "first"));
+  EXPECT_FALSE(crdt::write_validation_basis(txn, "first"));
   EXPECT_EQ(crdt::read_peer_cursors(txn).size(), 1U);
-  EXPECT_TRUE(crdt::set_validation_basis(txn, "second"));
+  EXPECT_TRUE(crdt::write_validation_basis(txn, "second"));
   EXPECT_TRUE(crdt::read_peer_cursors(txn).empty());
 }
 

@@ -16,8 +16,9 @@ class RecordStoreTest : public tests::ComponentTest {
   RecordStoreTest() { corruption.begin_epoch(txn, tests::kOwnEpoch); }
 
   // A record's time is the length of its value, in seconds.
-  static std::optional<crdt::Origin> origin_of(crdt::BytesView /*key*/, crdt::BytesView value) {
-    return crdt::Origin{crdt::WallTime(std::chrono::seconds(value.size())), 0};
+  static std::optional<crdt::RecordOrigin> origin_of(crdt::BytesView /*key*/,
+                                                     crdt::BytesView value) {
+    return crdt::RecordOrigin{crdt::WallTime(std::chrono::seconds(value.size())), 0};
   }
 
   std::vector<crdt::Bytes> inserted;
@@ -62,7 +63,7 @@ TEST_F(RecordStoreTest, AnExpiredRecordIsAbsentBeforeItsRowIsPurged) {
     return document;
   }();
   EXPECT_FALSE(expiry.follow("another/document", cutoff));
-  ASSERT_TRUE(expiry.follow(std::string(crdt::kHorizonKey), cutoff));
+  ASSERT_TRUE(expiry.follow(std::string(crdt::kCutoffKey), cutoff));
   EXPECT_TRUE(txn.get(crdt::keyspace::record("old")));
   EXPECT_EQ(records.get(txn, "old").value(), std::nullopt);
   EXPECT_EQ(records.get(txn, "new").value(), "123");

@@ -60,7 +60,7 @@ TEST_F(RepairerTest, WithoutACompleteCopyIntactLeavesGetDotsOfTheNextEpoch) {
   answer("a", 1);
   answer("b", 1);
   const crdt::Document repaired = crdt::read_document(txn, "k").value().document;
-  EXPECT_EQ(repaired.context().of(tests::kOwnEpoch), 1U);
+  EXPECT_EQ(repaired.version().of(tests::kOwnEpoch), 1U);
   EXPECT_TRUE(repaired.at("t/1/text").empty());
   ASSERT_EQ(repaired.at("t/2/text").size(), 1U);
   EXPECT_EQ(repaired.at("t/2/text").front().dot, (crdt::Dot{tests::kOtherEpoch, 1}));

@@ -17,7 +17,7 @@ class ScrubberTest : public tests::ComponentTest {
   ScrubberTest() {
     corruption.begin_epoch(txn, tests::kOwnEpoch);
     crdt::replace_document(txn, "k", tests::document_with(2), 2);
-    txn.put(crdt::keyspace::record("r"), crdt::seal_value("v"));
+    txn.put(crdt::keyspace::record("r"), crdt::with_checksum("v"));
     log.append(txn, {{}, {"k"}, {}, {}, {}});
     log.append(txn, {{}, {"k"}, {}, {}, {}});
     log.append(txn, {{}, {}, {"r"}, {}, {}});

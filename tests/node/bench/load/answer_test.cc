@@ -16,7 +16,7 @@ const std::string kChunks =
     "HTTP/1.1 200 OK\r\nTransfer-Encoding: "
     "chunked\r\n\r\n5\r\nhello\r\na;x=1\r\n0123456789\r\n0\r\n\r\n";
 
-TEST(BenchAnswer, IsDoneWithItsLastByteWhereverItIsCut) {
+TEST(BenchAnswer, CompletesOnItsLastByteHoweverItIsSplit) {
   for (const std::string& whole : {kPlainAnswer, kChunks}) {
     for (std::size_t cut = 1; cut < whole.size(); ++cut) {
       AnswerReader reader;
@@ -27,7 +27,7 @@ TEST(BenchAnswer, IsDoneWithItsLastByteWhereverItIsCut) {
   }
 }
 
-TEST(BenchAnswer, ReadsOneAnswerAfterTheOther) {
+TEST(BenchAnswer, ReadsConsecutiveResponses) {
   AnswerReader reader;
   ASSERT_EQ(reader.put(kChunks), State::kDone);
   reader.reset();
@@ -58,7 +58,7 @@ TEST(BenchAnswer, KnowsWhenTheServerWillCloseTheConnection) {
   EXPECT_FALSE(reader.closes());
 }
 
-TEST(BenchAnswer, WhatCannotBeAnAnswerIsBrokenAndSaysWhy) {
+TEST(BenchAnswer, AMalformedResponseFailsWithAReason) {
   const std::vector<std::string> wrong = {
       "SSH-2.0-OpenSSH_9.2\r\n\r\n",
       "HTTP/1.1 2x0 OK\r\nContent-Length: 0\r\n\r\n",
@@ -72,7 +72,7 @@ TEST(BenchAnswer, WhatCannotBeAnAnswerIsBrokenAndSaysWhy) {
   };
   for (const std::string& bytes : wrong) {
     AnswerReader reader;
-    EXPECT_EQ(reader.put(bytes), State::kBroken) << bytes.substr(0, 80);
+    EXPECT_EQ(reader.put(bytes), State::kInvalid) << bytes.substr(0, 80);
     EXPECT_FALSE(reader.problem().empty());
   }
 }

@@ -13,7 +13,7 @@ Latencies one_to(int count) {
   return latencies;
 }
 
-TEST(BenchLatency, APercentileIsTheSampleThatThatShareDoesNotExceed) {
+TEST(BenchLatency, PercentilesUseTheNearestRank) {
   const Latencies hundred = one_to(100);
   EXPECT_EQ(hundred.percentile(0.5), microseconds(50));
   EXPECT_EQ(hundred.percentile(0.99), microseconds(99));

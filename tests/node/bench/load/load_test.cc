@@ -68,7 +68,7 @@ TEST(BenchLoad, AnswersOtherThan200AreErrorsAndNoSamples) {
   EXPECT_EQ(result.first_error, "status 401: forged");
 }
 
-TEST(BenchLoad, ALostConnectionIsOneErrorAndTheRunGoesOn) {
+TEST(BenchLoad, ALostConnectionCountsAsOneErrorAndTheRunContinues) {
   const tests::LoopbackServer server([](int socket, int number) {
     for (int i = 0; read_request(socket); ++i) {
       if (number == 1 && i == 5) return;  // Closes it without an answer.
@@ -109,7 +109,7 @@ TEST(BenchLoad, AnOpenLoopKeepsItsRate) {
   EXPECT_FALSE(result.ran_out);
 }
 
-TEST(BenchLoad, WhereNobodyListensTheFailureNamesTheAddress) {
+TEST(BenchLoad, AConnectionFailureNamesTheAddress) {
   const auto generator = LoadGenerator::connect("127.0.0.1", 1, 4);
   ASSERT_FALSE(generator.has_value());
   EXPECT_NE(generator.error().message.find("127.0.0.1:1"), std::string::npos);

@@ -20,7 +20,7 @@ pid_t gone() {
   return child;
 }
 
-TEST(BenchScratch, WhatAKilledBenchmarkLeftGoesWithTheNextAndNothingElseDoes) {
+TEST(BenchScratch, RemovesOnlyTheFoldersOfDeadBenchmarks) {
   // Not where temporary files go: that may be in memory, where no benchmark runs.
   const fs::path base = fs::current_path() / ("scratch-" + std::to_string(::getpid()));
   fs::remove_all(base);

@@ -62,25 +62,25 @@ TEST(BenchSystem, CpuTimeGrowsWithWork) {
   EXPECT_GT(cpu_time_of(::getpid()).value(), *before);
 }
 
-TEST(BenchSystem, AProcessGetsOneOfTheCoresThatAreThere) {
+TEST(BenchSystem, PinsAProcessToAnAvailableCore) {
   cpu_set_t before;
   ASSERT_EQ(::sched_getaffinity(0, sizeof before, &before), 0);
-  EXPECT_FALSE(run_on_core(::getpid(), CPU_COUNT(&before))) << "there is no such core";
-  EXPECT_TRUE(run_on_core(::getpid(), CPU_COUNT(&before) - 1));
+  EXPECT_FALSE(pin_to_core(::getpid(), CPU_COUNT(&before))) << "there is no such core";
+  EXPECT_TRUE(pin_to_core(::getpid(), CPU_COUNT(&before) - 1));
   cpu_set_t after;
   ASSERT_EQ(::sched_getaffinity(0, sizeof after, &after), 0);
   EXPECT_EQ(CPU_COUNT(&after), 1);
   EXPECT_EQ(::sched_setaffinity(0, sizeof before, &before), 0);
 }
 
-TEST(BenchSystem, AProcessThatIsNotThereIsAnError) {
+TEST(BenchSystem, AMissingProcessIsAnError) {
   // Linux gives no process a number above 4,194,303.
   const auto time = cpu_time_of(std::vector<pid_t>{::getpid(), 4'194'304});
   ASSERT_FALSE(time.has_value());
   EXPECT_EQ(time.error().message, "there is no process 4194304");
 }
 
-TEST_F(BenchFolder, AFolderThatIsNotThereIsAnError) {
+TEST_F(BenchFolder, AMissingFolderIsAnError) {
   EXPECT_FALSE(fdatasync_per_second(folder / "none", milliseconds(1)).has_value());
 }
 
@@ -91,11 +91,11 @@ TEST_F(BenchFolder, FdatasyncIsCountedAndLeavesNoFileBehind) {
   EXPECT_TRUE(std::filesystem::is_empty(folder));
 }
 
-TEST_F(BenchFolder, ADiskIsWatchedForOneSyncAtLeast) {
-  const auto watch = DiskWatch::start(folder);
+TEST_F(BenchFolder, ADiskWatchMeasuresAtLeastOneSync) {
+  const auto watch = SyncLatencyMonitor::start(folder);
   ASSERT_TRUE(watch.has_value()) << watch.error().message;
   EXPECT_GT((*watch)->end().value().count(), 0);
-  EXPECT_FALSE(DiskWatch::start(folder / "none").has_value());
+  EXPECT_FALSE(SyncLatencyMonitor::start(folder / "none").has_value());
 }
 
 TEST_F(BenchFolder, ABareStoreCommitsOnceForEachBatch) {
@@ -114,7 +114,7 @@ TEST(BenchFigures, TheJsonHasTheKeysThatScriptsRead) {
   figures.peers = 1;
   figures.connections = 64;
   figures.cpu_us_per_request = 12.34567;
-  figures.anchors = Anchors{};
+  figures.baselines = Baselines{};
   BenchFigures second = figures;
   second.connections = 8;
   const std::string json = to_json({figures, second});
@@ -128,7 +128,7 @@ TEST(BenchFigures, TheJsonHasTheKeysThatScriptsRead) {
   }
 }
 
-TEST(BenchFigures, TheTableSaysWhetherTheLimitIsMet) {
+TEST(BenchFigures, TheTableShowsWhetherTheLimitIsMet) {
   BenchFigures figures;
   figures.peers = 1;
   figures.connections = 64;

@@ -30,7 +30,7 @@ TEST(BenchWorkload, EveryCommandChangesSomethingOnARealReplica) {
   EXPECT_LT(recording->rows_per_request, 8);
 }
 
-TEST(BenchWorkload, CommandsOfOneTaskLieFarApart) {
+TEST(BenchWorkload, CommandsForOneTaskAreFarApart) {
   const std::uint64_t channels = 7;
   const std::uint64_t tasks = 5;
   const Workload workload = incidents(channels, tasks);
@@ -48,7 +48,7 @@ TEST(BenchWorkload, CommandsOfOneTaskLieFarApart) {
   EXPECT_EQ(last.size(), channels * tasks);
 }
 
-TEST(BenchWorkload, NoChannelOutgrowsItsTasks) {
+TEST(BenchWorkload, NoChannelExceedsItsTaskLimit) {
   const std::uint64_t tasks = 4;
   const Workload workload = incidents(3, tasks);
   std::map<std::string, std::uint64_t> added;
@@ -83,7 +83,7 @@ TEST(BenchWorkload, AddsUseTheCommandAndTheChannelsTheyWereGiven) {
   EXPECT_EQ(channels.size(), 2U);
 }
 
-TEST(BenchSigned, RequestsAreGenuineAndInTheOrderOfTheWorkload) {
+TEST(BenchSigned, RequestsAreValidlySignedAndInWorkloadOrder) {
   const Workload workload = incidents(3, 4);
   const auto requests =
       SignedRequests::sign({"host:1", "/slack/commands", "secret"}, workload, {10, 5, 1});

@@ -56,13 +56,13 @@ TEST_F(BootstrapFiles, SurviveAByteOrderMarkAndCrlf) {
   EXPECT_EQ(cluster_keys_text(parse_cluster_keys(saved).value()), text);
 }
 
-TEST_F(BootstrapFiles, ADamagedByteNeverChangesAPeerOrRevealsASecret) {
+TEST_F(BootstrapFiles, ACorruptByteNeverChangesAPeerOrRevealsASecret) {
   const std::string text = cluster_keys_text(keys);
   const auto holds = [&] {
-    std::string damaged = text;
+    std::string corrupt = text;
     const auto at = *rc::gen::resize(100, rc::gen::inRange<std::size_t>(0, text.size()));
-    damaged[at] = *rc::gen::arbitrary<char>();
-    const auto parsed = parse_cluster_keys(damaged);
+    corrupt[at] = *rc::gen::arbitrary<char>();
+    const auto parsed = parse_cluster_keys(corrupt);
     for (std::size_t i = 0; i < keys.peers.size(); ++i) {
       if (parsed) {
         RC_ASSERT(parsed->peers.at(i).entry == keys.peers[i].entry);
@@ -102,7 +102,7 @@ TEST_F(BootstrapFiles, ALaterPeerKnowsTheInitialPeersAndItself) {
   ASSERT_EQ(prepare(keys, 3, R"({"slack": {"signing_secret_file": "cluster-secret"}})"), "new");
   const Config config = load_config(dir + "/config.json").value();
   EXPECT_EQ(config.replica.name, "muster-3");
-  EXPECT_EQ(config.replica.letter, 'd');
+  EXPECT_EQ(config.replica.suffix, 'd');
   EXPECT_EQ(config.replica.gossip.address, "muster-3.muster-peers:7100");
   EXPECT_EQ(config.replica.gossip.roster.size(), 3U);
 }

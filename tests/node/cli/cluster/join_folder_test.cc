@@ -43,7 +43,7 @@ class JoinFolderTest : public testing::Test {
   gossip::PrivateKey node_key;
 };
 
-TEST_F(JoinFolderTest, ThatNobodyHeardOfLeavesNothingBehind) {
+TEST_F(JoinFolderTest, AJoinThatReachedNoPeerLeavesNoFiles) {
   { EXPECT_TRUE(JoinFolder(dir()).open().has_value()); }
   EXPECT_FALSE(fs::exists(dir()));
   fs::create_directories(dir());
@@ -57,7 +57,7 @@ TEST_F(JoinFolderTest, ThatNobodyHeardOfLeavesNothingBehind) {
   EXPECT_FALSE(has("joining"));
 }
 
-TEST_F(JoinFolderTest, ThatWasInterruptedGoesOnWithTheSameKey) {
+TEST_F(JoinFolderTest, AnInterruptedJoinResumesWithTheSameKey) {
   leave_half_written();
   JoinFolder again(dir());
   const auto key = again.open();
@@ -70,13 +70,13 @@ TEST_F(JoinFolderTest, ThatWasInterruptedGoesOnWithTheSameKey) {
   EXPECT_THAT(node::read_text_file(dir() + "/membership")->text, testing::Not(HasSubstr("half")));
 }
 
-TEST_F(JoinFolderTest, KeepsTheKeyOfAnEarlierTryThatMayHaveSucceededWhenTheNextIsRefused) {
+TEST_F(JoinFolderTest, ARefusalKeepsTheKeyOfAnAttemptThatMayHaveSucceeded) {
   leave_half_written();
   { EXPECT_TRUE(JoinFolder(dir()).open().has_value()); }
   EXPECT_TRUE(has("identity.key"));
 }
 
-TEST_F(JoinFolderTest, OfAnotherNodeIsRefusedAndStaysAsItIs) {
+TEST_F(JoinFolderTest, TheFolderOfAnotherNodeIsRefusedAndUnchanged) {
   fs::create_directories(dir());
   std::ofstream(dir() + "/config.json") << "{}";
   {
@@ -87,7 +87,7 @@ TEST_F(JoinFolderTest, OfAnotherNodeIsRefusedAndStaysAsItIs) {
   EXPECT_FALSE(has("identity.key"));
 }
 
-TEST_F(JoinFolderTest, LeavesASecretThatIsThereAlready) {
+TEST_F(JoinFolderTest, KeepsAnExistingSecret) {
   fs::create_directories(dir());
   std::ofstream(dir() + "/signing-secret") << "mine\n";
   JoinFolder folder(dir());

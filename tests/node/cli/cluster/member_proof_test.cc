@@ -14,20 +14,20 @@ using tests::Admissions;
 class MemberProof : public testing::Test {
  protected:
   void say(const gossip::RosterEntry& entry) {
-    said.push_back(crdt::to_hex(to_record(tests::kCluster, entry).value));
+    entries.push_back(crdt::to_hex(to_record(tests::kCluster, entry).value));
   }
 
   [[nodiscard]] crdt::Result<gossip::Member> proven(const std::string& name) const {
-    return node::cli::read_member_proof(said, tests::kCluster,
+    return node::cli::read_member_proof(entries, tests::kCluster,
                                         {gossip::verify_key_of(ours.operator_seed)},
                                         gossip::public_key_of(tests::identity(name)));
   }
 
   const Admissions ours{};
-  nlohmann::json said = nlohmann::json::array();
+  nlohmann::json entries = nlohmann::json::array();
 };
 
-TEST_F(MemberProof, AMemberIsWhoAnOperatorsTokenLetInWithItsNextVersion) {
+TEST_F(MemberProof, AcceptsAMemberAdmittedByTheOperatorAndReturnsItsNextVersion) {
   say(ours.founder());
   say(ours.joined("b", 7));
   const auto member = proven("b");
@@ -36,21 +36,21 @@ TEST_F(MemberProof, AMemberIsWhoAnOperatorsTokenLetInWithItsNextVersion) {
   EXPECT_EQ(member->version, 2U);
 }
 
-TEST_F(MemberProof, AKeyThatAHostilePeerNamesIsNotSigned) {
+TEST_F(MemberProof, RejectsAKeySuppliedByAHostilePeer) {
   say(ours.founder());
   say(ours.self("x", 1));
   EXPECT_THAT(proven("x").error().message, HasSubstr("nothing was signed"));
 }
 
-TEST_F(MemberProof, NorIsOneThatAnotherOperatorLetIn) {
+TEST_F(MemberProof, RejectsAMemberAdmittedByAnotherOperator) {
   const Admissions theirs{tests::seed(201)};
   say(theirs.founder());
   say(theirs.joined("b", 7));
   EXPECT_FALSE(proven("b"));
 }
 
-TEST_F(MemberProof, AnAnswerThatHoldsNoEntriesProvesNothing) {
-  said = {7, "zz", "", nullptr};
+TEST_F(MemberProof, RejectsAResponseWithoutEntries) {
+  entries = {7, "zz", "", nullptr};
   EXPECT_FALSE(proven("a"));
 }
 

@@ -139,7 +139,7 @@ class ServeTest : public testing::Test {
   std::string init_output;
 };
 
-TEST_F(ServeTest, InitMakesWhatServeNeedsAndSaysWhatIsNext) {
+TEST_F(ServeTest, InitCreatesTheFilesForServeAndPrintsTheNextStep) {
   std::ifstream key(dir + "/identity.key");
   std::string hex;
   key >> hex;
@@ -161,7 +161,7 @@ TEST_F(ServeTest, InitNeverOverwrites) {
   EXPECT_EQ(fs::last_write_time(dir + "/identity.key"), before);
 }
 
-TEST_F(ServeTest, ServesUntilItIsToldToStop) {
+TEST_F(ServeTest, ServesUntilItIsSignalled) {
   Command node(serve());
   ASSERT_TRUE(node.read_until("listening slack=")) << node.output;
   ASSERT_TRUE(node.read_until("\n"));
@@ -184,7 +184,7 @@ std::string ask(const std::string& address, const std::string& target) {
   return client.read_answer();
 }
 
-TEST_F(ServeTest, WhenToldToStopItServesOnWhileLoadBalancersLookAway) {
+TEST_F(ServeTest, KeepsServingButIsNotReadyWhileItDrains) {
   edit("/drain_ms", 600'000);
   Command node(serve());
   ASSERT_TRUE(node.read_until("listening slack=") && node.read_until("\n"));
@@ -219,7 +219,7 @@ TEST_F(ServeTest, ControlCStopsWithoutDraining) {
   EXPECT_EQ(node.output.find("draining"), std::string::npos);
 }
 
-TEST_F(ServeTest, SaysThatItListensWhereItWasAskedTo) {
+TEST_F(ServeTest, PrintsTheConfiguredListenAddresses) {
   int ends[2];
   ASSERT_EQ(::pipe(ends), 0);
   auto arguments = serve();
@@ -232,7 +232,7 @@ TEST_F(ServeTest, SaysThatItListensWhereItWasAskedTo) {
   ::close(ends[0]);
 }
 
-TEST_F(ServeTest, ABadConfigurationIsOneSentenceAndExitCode2) {
+TEST_F(ServeTest, ABadConfigurationExitsWith2AndOneMessage) {
   edit("/slack/lisen", "x");
   Command node(serve());
   EXPECT_EQ(node.finish(), 2);
@@ -242,7 +242,7 @@ TEST_F(ServeTest, ABadConfigurationIsOneSentenceAndExitCode2) {
 }
 
 // Service managers start again after any code but 2.
-TEST_F(ServeTest, AStoreThatIsOpenIsOneSentenceAndWorthAnotherStart) {
+TEST_F(ServeTest, ALockedStoreExitsWithARetryableCodeAndOneMessage) {
   Command first(serve());
   ASSERT_TRUE(first.read_until("listening slack=")) << first.output;
   Command second(serve());
@@ -250,7 +250,7 @@ TEST_F(ServeTest, AStoreThatIsOpenIsOneSentenceAndWorthAnotherStart) {
   EXPECT_THAT(second.output, HasSubstr("already open in process "));
 }
 
-TEST_F(ServeTest, ADamagedStoreIsOneSentenceAndExitCode2) {
+TEST_F(ServeTest, ACorruptStoreExitsWith2AndOneMessage) {
   fs::create_directories(dir + "/store");
   std::ofstream(dir + "/store/data.mdb") << std::string(10'000, 'x');
   Command node(serve());
@@ -261,7 +261,7 @@ TEST_F(ServeTest, ADamagedStoreIsOneSentenceAndExitCode2) {
 }
 
 // It began an empty store without a word.
-TEST_F(ServeTest, AStoreThatLostItsDataButNotItsJournalIsOneSentenceAndExitCode2) {
+TEST_F(ServeTest, AJournalWithoutItsDataFileExitsWith2AndOneMessage) {
   Command first(serve());
   ASSERT_TRUE(first.read_until("listening slack=") && first.read_until("\n"));
   first.signal(SIGINT);
@@ -273,7 +273,7 @@ TEST_F(ServeTest, AStoreThatLostItsDataButNotItsJournalIsOneSentenceAndExitCode2
   EXPECT_FALSE(fs::exists(dir + "/store/data.mdb"));
 }
 
-TEST_F(ServeTest, AnAddressInUseIsOneSentenceAndWorthAnotherStart) {
+TEST_F(ServeTest, AnAddressInUseExitsWithARetryableCodeAndOneMessage) {
   Command first(serve());
   ASSERT_TRUE(first.read_until("listening slack=") && first.read_until("\n"));
   edit("/admin/listen", address_in(first.output, "slack"));
@@ -301,7 +301,7 @@ TEST_F(ServeTest, APeerIsReachedByItsFolderByItsConfigurationOrByItsAddress) {
   }
 }
 
-TEST_F(ServeTest, AWrongTokenIsRefusedInOneSentence) {
+TEST_F(ServeTest, AWrongTokenIsRefusedWithOneMessage) {
   Command node(serve());
   ASSERT_TRUE(node.read_until("listening slack=") && node.read_until("\n")) << node.output;
   std::ofstream(dir + "/guessed") << "operator.guessed\n";
@@ -326,7 +326,7 @@ TEST_F(ServeTest, StatusOfAPeerThatDoesNotRunFails) {
   EXPECT_THAT(stopped.output, HasSubstr("check that the peer is running"));
 }
 
-TEST_F(ServeTest, WrongUsageIsExitCode2AndHelpIsNot) {
+TEST_F(ServeTest, AUsageErrorExitsWith2ButHelpDoesNot) {
   EXPECT_EQ(Command({"serve"}).finish(), 2);
   EXPECT_EQ(Command({"status"}).finish(), 2);
   EXPECT_EQ(Command({"serve", "--no-such-option"}).finish(), 2);

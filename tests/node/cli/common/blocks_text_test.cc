@@ -21,7 +21,7 @@ TEST(MrkdwnText, UnescapesOnlyOnce) {
   EXPECT_EQ(mrkdwn_to_text("a &lt;b&gt; &amp;lt; &amp;amp;", kPlain), "a <b> &lt; &amp;");
 }
 
-TEST(MrkdwnText, WhatAPersonTypedNeverBecomesMarkup) {
+TEST(MrkdwnText, UserTextNeverBecomesMarkup) {
   EXPECT_EQ(mrkdwn_to_text("&lt;@U0ANN&gt; &lt;!channel&gt;", kPlain), "<@U0ANN> <!channel>");
 }
 
@@ -66,7 +66,7 @@ TEST(BlocksText, DrawsEveryKindOfBlockThatAnswersUse) {
             "2 tasks & more\n1 disk full  [Take]\nby @ann  now\n[Done] [Edit]");
 }
 
-TEST(BlocksText, FieldsStandInTwoColumnsWhateverTheirScript) {
+TEST(BlocksText, AlignsFieldsInTwoColumnsInAnyScript) {
   const std::string drawn = draw_body(R"({"blocks":[{"type":"section","fields":[
     {"type":"mrkdwn","text":"ä"},{"type":"mrkdwn","text":"b"},{"type":"mrkdwn","text":"c"}]}]})",
                                       kPlain);
@@ -79,7 +79,7 @@ TEST(BlocksText, FallsBackToTheTextAndNamesWhatItCannotDraw) {
   EXPECT_EQ(draw_body("503 busy", kPlain), "503 busy");
 }
 
-TEST(BlocksText, TakesAnyJsonWithoutComplaint) {
+TEST(BlocksText, AcceptsAnyJson) {
   for (const char* body :
        {"null", "[]", "3", R"({"blocks":3})", R"({"blocks":[3,null,{"type":5}]})",
         R"({"blocks":[{"type":"section","text":7,"fields":"x","accessory":null}]})",
@@ -89,14 +89,14 @@ TEST(BlocksText, TakesAnyJsonWithoutComplaint) {
   }
 }
 
-TEST(BlocksText, WhatSomebodyWroteReachesTheTerminalAsPlainText) {
+TEST(BlocksText, UserTextCannotControlTheTerminal) {
   for (const char* body : {R"({"text":"a\u001b[2J\nb"})", "a\x1b[2J\nb",
                            R"({"blocks":[{"type":"markdown","text":"a\u001b[2J\nb"}]})"}) {
     EXPECT_EQ(draw_body(body, kColours), "a\\x1b[2J\nb");
   }
 }
 
-TEST(BlocksText, EscapeSequencesOnlyWhereAPersonWatches) {
+TEST(BlocksText, UsesEscapeSequencesOnlyOnATerminal) {
   const char* body = R"({"blocks":[{"type":"divider"},{"type":"header","text":"x"},
     {"type":"section","text":{"type":"mrkdwn","text":"*b* _i_ `c` <@U0ANN>"}}]})";
   EXPECT_EQ(draw_body(body, kPlain).find('\x1b'), std::string::npos);

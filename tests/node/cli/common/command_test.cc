@@ -5,7 +5,7 @@
 namespace {
 
 // It would clear the terminal, or type into it.
-TEST(Command, WhatAPeerAnsweredReachesTheTerminalAsPlainText) {
+TEST(Command, APeersResponseCannotControlTheTerminal) {
   testing::internal::CaptureStderr();
   EXPECT_EQ(node::cli::failed(crdt::Error("it says \x1b[2J"), node::cli::kUnusable), 2);
   EXPECT_EQ(testing::internal::GetCapturedStderr(), "muster: it says \\x1b[2J\n");

@@ -27,15 +27,15 @@ SlashCommand sample() {
   return command;
 }
 
-TEST(SlackRequest, IsGenuineToTheVerifierOfPeers) {
+TEST(SlackRequest, PassesThePeersSignatureCheck) {
   const node::HttpCall call = node::cli::signed_call(sample(), "secret", kWhen);
-  const std::string stamp = header(call, "X-Slack-Request-Timestamp");
+  const std::string timestamp = header(call, "X-Slack-Request-Timestamp");
   const std::string signature = header(call, "X-Slack-Signature");
   slack::Verifier verifier("secret");
-  EXPECT_EQ(verifier.check({stamp, 1}, {signature, 1}, call.body, crdt::WallTime(kWhen)),
+  EXPECT_EQ(verifier.check({timestamp, 1}, {signature, 1}, call.body, crdt::WallTime(kWhen)),
             slack::Verdict::kGenuine);
   slack::Verifier other("another");
-  EXPECT_EQ(other.check({stamp, 1}, {signature, 1}, call.body, crdt::WallTime(kWhen)),
+  EXPECT_EQ(other.check({timestamp, 1}, {signature, 1}, call.body, crdt::WallTime(kWhen)),
             slack::Verdict::kForged);
 }
 
@@ -52,7 +52,7 @@ TEST(SlackRequest, CarriesEveryFieldSlackSends) {
   }
 }
 
-TEST(SlackRequest, ATriggerIdNeverComesTwice) {
+TEST(SlackRequest, TriggerIdsAreUnique) {
   const std::string one = node::cli::fresh_trigger_id();
   EXPECT_NE(one, node::cli::fresh_trigger_id());
   EXPECT_EQ(std::count(one.begin(), one.end(), '.'), 2);

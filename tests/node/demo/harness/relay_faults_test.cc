@@ -20,8 +20,8 @@
 
 namespace {
 
+using node::cli::LaneFaults;
 using node::cli::LaneState;
-using node::cli::Passage;
 using std::chrono::milliseconds;
 
 sockaddr_in loopback(std::uint16_t port) {
@@ -45,18 +45,18 @@ class Socket {
   }
 
   // What comes, at most `count` bytes; "" at an orderly end, "reset" where there was none.
-  [[nodiscard]] std::string hear(std::size_t count) const {
-    std::string heard;
-    while (heard.size() < count) {
-      if (!something_within(tests::Process::kPatience)) return heard + " and then nothing";
+  [[nodiscard]] std::string receive(std::size_t count) const {
+    std::string received;
+    while (received.size() < count) {
+      if (!something_within(tests::Process::kPatience)) return received + " and then nothing";
       char bytes[256];
       const ssize_t got =
-          ::recv(descriptor_, bytes, std::min(count - heard.size(), sizeof bytes), 0);
+          ::recv(descriptor_, bytes, std::min(count - received.size(), sizeof bytes), 0);
       if (got < 0) return "reset";
-      if (got == 0) return heard;
-      heard.append(bytes, static_cast<std::size_t>(got));
+      if (got == 0) return received;
+      received.append(bytes, static_cast<std::size_t>(got));
     }
-    return heard;
+    return received;
   }
 
   [[nodiscard]] bool something_within(milliseconds time) const {
@@ -110,23 +110,23 @@ class RelayTest : public testing::Test {
   std::uint16_t open_lane = 0;
 };
 
-TEST_F(RelayTest, CarriesBothWaysAndPassesAnOrderlyEndOn) {
+TEST_F(RelayTest, ForwardsBothWaysAndPropagatesACleanClose) {
   const Socket near(dial(open_lane));
   const Socket far(accepted());
   near.say("there");
-  EXPECT_EQ(far.hear(5), "there");
+  EXPECT_EQ(far.receive(5), "there");
   far.say("back");
   ::shutdown(far.descriptor(), SHUT_WR);
-  EXPECT_EQ(near.hear(100), "back");
+  EXPECT_EQ(near.receive(100), "back");
   near.say("still");
-  EXPECT_EQ(far.hear(5), "still");
+  EXPECT_EQ(far.receive(5), "still");
 }
 
 TEST_F(RelayTest, ARefusingLaneFailsConnectAndThenReopensOnTheSamePort) {
   const Socket earlier(dial(open_lane));
   const Socket earlier_far(accepted());
   relay.set(open_lane, LaneState{.refusing = true});
-  EXPECT_EQ(earlier.hear(1), "reset");
+  EXPECT_EQ(earlier.receive(1), "reset");
   const Socket refused(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
   const sockaddr_in address = loopback(open_lane);
   const auto* target = reinterpret_cast<const sockaddr*>(&address);
@@ -136,66 +136,66 @@ TEST_F(RelayTest, ARefusingLaneFailsConnectAndThenReopensOnTheSamePort) {
   const Socket near(dial(open_lane));
   const Socket far(accepted());
   near.say("again");
-  EXPECT_EQ(far.hear(5), "again");
+  EXPECT_EQ(far.receive(5), "again");
 }
 
-TEST_F(RelayTest, ASilentDirectionKeepsWhatIsSaidAndTheOtherGoesOn) {
+TEST_F(RelayTest, APausedDirectionBuffersWhileTheOtherContinues) {
   const Socket near(dial(open_lane));
   const Socket far(accepted());
-  relay.set(open_lane, LaneState{.forth = Passage{.held = true}});
+  relay.set(open_lane, LaneState{.forward = LaneFaults{.held = true}});
   near.say("held");
   far.say("passes");
-  EXPECT_EQ(near.hear(6), "passes");
+  EXPECT_EQ(near.receive(6), "passes");
   EXPECT_FALSE(far.something_within(kNothing));
   relay.set(open_lane, {});
-  EXPECT_EQ(far.hear(4), "held");
+  EXPECT_EQ(far.receive(4), "held");
 }
 
 TEST_F(RelayTest, ASlowDirectionDelaysAndKeepsTheOrder) {
   constexpr milliseconds kDelay{30};
-  relay.set(open_lane, LaneState{.forth = Passage{.delay = kDelay, .jitter = kDelay}});
+  relay.set(open_lane, LaneState{.forward = LaneFaults{.delay = kDelay, .jitter = kDelay}});
   const Socket near(dial(open_lane));
   const Socket far(accepted());
   const auto start = std::chrono::steady_clock::now();
-  std::string said;
+  std::string written;
   for (int i = 100; i < 120; ++i) {
     near.say(std::to_string(i));
-    said += std::to_string(i);
+    written += std::to_string(i);
   }
-  EXPECT_EQ(far.hear(said.size()), said);
+  EXPECT_EQ(far.receive(written.size()), written);
   EXPECT_GE(std::chrono::steady_clock::now() - start, kDelay);
 }
 
-TEST_F(RelayTest, ACutResetsWhatIsThereAndWhatComes) {
+TEST_F(RelayTest, ACutResetsOpenAndNewConnections) {
   const Socket near(dial(open_lane));
   const Socket far(accepted());
   near.say("x");
-  ASSERT_EQ(far.hear(1), "x");
+  ASSERT_EQ(far.receive(1), "x");
   relay.set(open_lane, LaneState{.cut = true});
-  EXPECT_EQ(near.hear(1), "reset");
-  EXPECT_EQ(far.hear(1), "reset");
+  EXPECT_EQ(near.receive(1), "reset");
+  EXPECT_EQ(far.receive(1), "reset");
   const Socket again(dial(open_lane));
-  EXPECT_EQ(again.hear(1), "reset");
+  EXPECT_EQ(again.receive(1), "reset");
   relay.set(open_lane, {});
   const Socket healed(dial(open_lane));
   const Socket reached(accepted());
   healed.say("y");
-  EXPECT_EQ(reached.hear(1), "y");
+  EXPECT_EQ(reached.receive(1), "y");
 }
 
-TEST_F(RelayTest, ALossyDirectionResetsWhatItCarries) {
-  relay.set(open_lane, LaneState{.back = Passage{.resets_per_mille = 1000}});
+TEST_F(RelayTest, ALossyDirectionResetsItsConnections) {
+  relay.set(open_lane, LaneState{.back = LaneFaults{.resets_per_mille = 1000}});
   const Socket near(dial(open_lane));
   const Socket far(accepted());
   near.say("x");
-  ASSERT_EQ(far.hear(1), "x");
+  ASSERT_EQ(far.receive(1), "x");
   far.say("lost");
-  EXPECT_EQ(near.hear(4), "reset");
+  EXPECT_EQ(near.receive(4), "reset");
   EXPECT_EQ(relay.resets_drawn(), 1U);
 }
 
-TEST_F(RelayTest, MoreThanItHoldsSlowsTheWriterAndArrivesWhole) {
-  relay.set(open_lane, LaneState{.forth = Passage{.held = true}});
+TEST_F(RelayTest, AppliesBackpressureAndLosesNoBytes) {
+  relay.set(open_lane, LaneState{.forward = LaneFaults{.held = true}});
   const Socket near(dial(open_lane));
   const Socket far(accepted());
   // More than the relay and all buffers of the kernel hold: the writer must be kept waiting.
@@ -210,7 +210,7 @@ TEST_F(RelayTest, MoreThanItHoldsSlowsTheWriterAndArrivesWhole) {
   }
   ASSERT_GT(sent, node::cli::Relay::kWaitingBytesMax);
   relay.set(open_lane, {});
-  EXPECT_EQ(far.hear(sent).size(), sent);
+  EXPECT_EQ(far.receive(sent).size(), sent);
 }
 
 }  // namespace

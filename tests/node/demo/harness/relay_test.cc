@@ -19,14 +19,14 @@ using tests::write_all;
 // Says back what it hears until the other side ends, then "bye".
 void echo(int socket, int) {
   for (;;) {
-    const std::string heard = read_some(socket, 1);
-    if (heard.size() != 1) break;
-    write_all(socket, heard);
+    const std::string received = read_some(socket, 1);
+    if (received.size() != 1) break;
+    write_all(socket, received);
   }
   write_all(socket, "bye");
 }
 
-TEST(Relay, CarriesBytesBothWaysAndAnOrderlyEnd) {
+TEST(Relay, ForwardsBytesBothWaysAndACleanClose) {
   LoopbackServer server(echo);
   Relay relay;
   const auto lane = relay.open(server.port());
@@ -67,19 +67,19 @@ TEST(Relay, ACutOfOneLaneLeavesTheOthersAlone) {
   ::close(socket);
 }
 
-TEST(Relay, ALaneCanBeLedElsewhere) {
+TEST(Relay, ALaneCanBeRedirected) {
   LoopbackServer old_place([](int socket, int) { write_all(socket, "old"); });
   LoopbackServer new_place([](int socket, int) { write_all(socket, "new"); });
   Relay relay;
   const auto lane = relay.open(old_place.port());
   ASSERT_TRUE(lane);
-  relay.lead(*lane, new_place.port());
+  relay.retarget(*lane, new_place.port());
   const int socket = connect_loopback(*lane);
   EXPECT_EQ(read_some(socket, 3), "new");
   ::close(socket);
 }
 
-TEST(Relay, NobodyAtTheEndOfALaneEndsTheConnection) {
+TEST(Relay, ClosesTheConnectionIfTheTargetIsNotListening) {
   std::uint16_t nobody = 0;
   {
     const LoopbackServer gone([](int, int) {});

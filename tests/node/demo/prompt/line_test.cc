@@ -31,14 +31,14 @@ TEST(DemoLine, ACommandGoesToThePeerBeforeTheArrow) {
   EXPECT_FALSE(line.user);
 }
 
-TEST(DemoLine, SomebodyElseMayTypeIt) {
+TEST(DemoLine, ACommandCanNameItsUser) {
   const auto line = parsed<SlackLine>("  @bob 2 >/ir take 1 ");
   EXPECT_EQ(line.user, "bob");
   EXPECT_EQ(line.peer, 2);
   EXPECT_EQ(line.text, "take 1");
 }
 
-TEST(DemoLine, ACommandMayBeAllThereIs) { EXPECT_EQ(parsed<SlackLine>("3> /ir").text, ""); }
+TEST(DemoLine, ACommandNeedsNoText) { EXPECT_EQ(parsed<SlackLine>("3> /ir").text, ""); }
 
 TEST(DemoLine, AStatusTakesAnEmojiOrClear) {
   EXPECT_EQ(parsed<EmojiLine>("1> status Palm_Tree").emoji, ":palm_tree:");
@@ -60,7 +60,7 @@ TEST(DemoLine, LaterArrowsBelongToTheText) {
   EXPECT_EQ(parsed<ExpectLine>("expect load > 5").text, "load > 5");
 }
 
-TEST(DemoLine, ARemarkMayStandBehindACommand) {
+TEST(DemoLine, ACommentMayFollowACommand) {
   EXPECT_EQ(parsed<SlackLine>("1> /ir add disk full    # a task").text, "add disk full");
   EXPECT_EQ(parsed<AgainLine>("again 2                 # a retry").peer, 2);
   EXPECT_EQ(parsed<SlackLine>("1> /ir add see  #3 and # 4").text, "add see  #3 and # 4");
@@ -101,9 +101,9 @@ TEST(DemoLine, SettingsAndChecks) {
   EXPECT_EQ(parsed<SleepLine>("sleep 0.25").time, std::chrono::milliseconds(250));
   EXPECT_TRUE(parsed<ExpectLine>("expect disk  full").wanted);
   EXPECT_FALSE(parsed<ExpectLine>("expect-not x").wanted);
-  parsed<NothingLine>("   ");
-  parsed<NothingLine>("# 1> /ir list");
-  parsed<LookLine>("channel");
+  parsed<BlankLine>("   ");
+  parsed<BlankLine>("# 1> /ir list");
+  parsed<ShowChannelLine>("channel");
   parsed<StatusLine>("status");
   parsed<WaitLine>("wait");
   parsed<HelpLine>("help");
@@ -122,7 +122,7 @@ TEST(DemoLine, MessagesAndButtons) {
             "<@UMUSTER> #3 <#" + channel_id_of("announcements") + "|announcements>");
 }
 
-TEST(DemoLine, WhatItDoesNotTakeTeachesTheRightForm) {
+TEST(DemoLine, AnInvalidLineShowsTheCorrectSyntax) {
   EXPECT_THAT(refusal("/ir list"), HasSubstr("1> /ir list"));
   EXPECT_THAT(refusal("list"), HasSubstr("help"));
   EXPECT_THAT(refusal("1> list"), HasSubstr("1> /ir list"));
@@ -147,7 +147,7 @@ TEST(DemoPeople, TypedNamesBecomeMentionsAsSlackEscapesThem) {
   EXPECT_EQ(escape_typed("a < b & c > d <@U0ANN>"), "a &lt; b &amp; c &gt; d &lt;@U0ANN&gt;");
 }
 
-TEST(DemoPeople, AChannelKeepsItsIdAndSharesItWithNone) {
+TEST(DemoPeople, ChannelIdsAreStableAndDistinct) {
   EXPECT_EQ(channel_id_of("incident"), channel_id_of("incident"));
   EXPECT_NE(channel_id_of("a-b"), channel_id_of("ab"));
   EXPECT_EQ(channel_id_of("incident").size(), 11u);

@@ -30,7 +30,7 @@ TEST(AlertSettings, ThatCannotWorkAreRefused) {
   EXPECT_EQ(desk.call("GET", "//config/incident/alerts").status, 404);
 }
 
-TEST(AlertSettings, ThatAreDoubtfulAreWarnedOf) {
+TEST(AlertSettings, ThatLookMistakenGetAWarning) {
   Desk desk;
   const std::pair<const char*, const char*> cases[] = {
       {R"({"match": {"env": "dev|test"}, "ignore": true})", "looks like a regular expression"},
@@ -50,7 +50,7 @@ TEST(AlertSettings, ThatAreDoubtfulAreWarnedOf) {
   EXPECT_THAT(json::parse(sound.body)["warnings"], IsEmpty());
 }
 
-TEST(AlertSettings, UnderAnUnknownKeyAreToldTheNearest) {
+TEST(AlertSettings, UnderAnUnknownKeyGetASuggestion) {
   Desk desk;
   const auto warnings = [&](const std::string& key) {
     return desk.write("PUT", "//config/" + key, R"({"value": {}})")["warnings"].dump();

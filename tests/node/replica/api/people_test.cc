@@ -61,7 +61,7 @@ TEST(ApiPeople, WritesAnEntryOnlyWhenItChanges) {
   const crdt::Document first = person_document(team, "U2");
   ASSERT_FALSE(first.empty());
   for (std::size_t peer = 0; peer < 3; ++peer) team.ir("web", "U2", peer);
-  EXPECT_EQ(person_document(team, "U2").context(), first.context());
+  EXPECT_EQ(person_document(team, "U2").version(), first.version());
 
   team.slack.users().add({.id = "U2", .real_name = "Rob", .time_zone = "Asia/Tokyo"});
   team.ir("web", "U2", 1);

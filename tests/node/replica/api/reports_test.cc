@@ -276,7 +276,7 @@ TEST(ApiInsights, SearchAndTasksRevealNothingOfAnIncidentThatTheCallerMayNotSee)
   team.slack.users().add({.id = "U5", .name = "Eve"});
   const std::string reply = team.send(foreign).body;
   const std::size_t code = reply.find("/link/") + 6;
-  const std::string stranger =
+  const std::string outsider =
       team.sign_in({{"link", reply.substr(code, reply.find('|', code) - code)}});
   const std::string guest = team.sign_in_from_slack("U4");
   const auto view = [&](const std::string& who) {
@@ -296,13 +296,13 @@ TEST(ApiInsights, SearchAndTasksRevealNothingOfAnIncidentThatTheCallerMayNotSee)
   add_incident("C2");
   const json shown = view(team.sign_in_from_slack("U2"));
   for (const auto& one : shown.items()) EXPECT_NE(one.value(), nothing[one.key()]) << one.key();
-  for (const std::string& who : {team.sign_in_from_slack("U3"), guest, stranger,
+  for (const std::string& who : {team.sign_in_from_slack("U3"), guest, outsider,
                                  std::string(kReader), team.grant("robot", "responder")}) {
     EXPECT_EQ(view(who), nothing) << who;
   }
   add_incident("C1");
   EXPECT_EQ(view(kReader)["/tasks"]["total"], 1);
-  for (const std::string& who : {guest, stranger}) EXPECT_EQ(view(who), nothing) << who;
+  for (const std::string& who : {guest, outsider}) EXPECT_EQ(view(who), nothing) << who;
 }
 
 }  // namespace

@@ -160,7 +160,7 @@ TEST_F(PersonaCommand, AConsentDuringADisconnectionStaysValid) {
   EXPECT_TRUE(listed()["pairs"].empty());
 }
 
-TEST_F(PersonaCommand, SaysWhyAModalDidNotOpen) {
+TEST_F(PersonaCommand, ExplainsWhyAModalDidNotOpen) {
   slack.refuse("views.open", "missing_scope");
   type("/persona add");
   EXPECT_THAT(slack.direct_messages("U1").at(0).text, HasSubstr("missing_scope"));

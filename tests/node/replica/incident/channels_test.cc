@@ -153,7 +153,7 @@ TEST(IncidentChannels, ThatAreArchivedHaveNoOpenIncident) {
   EXPECT_THAT(team.home("U1"), HasSubstr("Down"));
 }
 
-TEST(IncidentPrivacy, AnnouncesNothingIfSlackWillNotSayWhetherAChannelIsPrivate) {
+TEST(IncidentPrivacy, AnnouncesNothingIfTheChannelsPrivacyIsUnknown) {
   Team team;
   team.configure("settings", R"({"announcements": "CNEWS"})");
   team.slack.refuse("conversations.info", "missing_scope");

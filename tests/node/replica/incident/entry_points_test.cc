@@ -185,7 +185,7 @@ TEST(IncidentExport, HasNamesDurationsAndLinksAndKeepsTextAsText) {
               testing::Each(testing::Field(&slack::fake::ChannelMessage::files, IsEmpty())));
 }
 
-TEST(IncidentExport, SaysWhyItFailed) {
+TEST(IncidentExport, ExplainsWhyItFailed) {
   Team team;
   team.ir("add one");
   team.slack.refuse("files.getUploadURLExternal", "file_uploads_disabled");

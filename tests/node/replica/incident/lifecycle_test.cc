@@ -59,7 +59,7 @@ TEST(IncidentLifecycle, CreatesNoChannelForAGuest) {
   EXPECT_EQ(team.slack.calls("conversations.create"), 0U);
 }
 
-TEST(IncidentLifecycle, SaysSoIfSlackWillNotCreateTheChannel) {
+TEST(IncidentLifecycle, ReportsThatSlackRefusedToCreateTheChannel) {
   Team team;
   team.slack.refuse("conversations.create", "restricted_action");
   team.ir("declare --new DB is down");

@@ -30,7 +30,7 @@ std::vector<std::string> in_thread(Team& team, const std::string& channel, const
   return found;
 }
 
-TEST(Onboarding, WhoeverIsAppointedLaterIsInvitedOnceUnlessTheyLeft) {
+TEST(Onboarding, ALaterAppointeeIsInvitedOnceUnlessTheyLeft) {
   for (const std::string flag : {"--new", "--private"}) {
     Team team;
     team.ir("declare " + flag + " Checkout is down");
@@ -56,7 +56,7 @@ TEST(Onboarding, NobodyIsInvitedToAChannelThatMusterDidNotCreate) {
   EXPECT_EQ(team.slack.calls("conversations.invite"), 0U);
 }
 
-TEST(Onboarding, AFailedInvitationIsReportedToWhoeverMadeTheAppointment) {
+TEST(Onboarding, AFailedInvitationIsReportedToTheAppointingUser) {
   Team team;
   team.ir("declare --new Checkout is down");
   team.run();
@@ -67,7 +67,7 @@ TEST(Onboarding, AFailedInvitationIsReportedToWhoeverMadeTheAppointment) {
                                                 HasSubstr("ura_max_channels"))));
 }
 
-TEST(Onboarding, TheDeclarerHearsIfTheFirstLeadCannotBeInvited) {
+TEST(Onboarding, TheDeclarerIsNotifiedIfTheFirstLeadCannotBeInvited) {
   Team team;
   team.ir("declare --new Checkout is down <@U9|gone>");
   team.run(1min);

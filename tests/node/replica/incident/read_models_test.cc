@@ -154,9 +154,9 @@ TEST_F(ReadModels, DropPurgedAndExpiredEventsFromTheirTotals) {
   team.run(5s);
   team.ir("add new");
   restart_with(team.cluster, 0, [&](crdt::Repository& repository) {
-    const std::string key(crdt::kHorizonKey);
-    crdt::Edit edit(**repository.document(key), repository.run(), {}, {});
-    crdt::move_horizon(edit, cutoff);
+    const std::string key(crdt::kCutoffKey);
+    crdt::Edit edit(**repository.document(key), repository.epoch(), {}, {});
+    crdt::advance_cutoff(edit, cutoff);
     ASSERT_TRUE(repository.apply({{{key, edit.finish()}}, {}}));
   });
   EXPECT_EQ(rows("added"), "1");

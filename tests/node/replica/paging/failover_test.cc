@@ -80,7 +80,7 @@ TEST(PageFailover, BothSidesOfAPartitionPageAndEitherSidesAnswerEndsIt) {
   EXPECT_THAT(team.received(), SizeIs(3));
 }
 
-TEST(PageFailover, ALinkWorksOnAPeerThatHasNotHeardOfThePage) {
+TEST(PageFailover, ALinkWorksOnAPeerThatHasNotReceivedThePage) {
   Pager team;
   team.split_off(2);
   const std::string incident = team.fire();

@@ -91,9 +91,9 @@ std::string naive_person(const Schedule& schedule, std::vector<NaiveLayer>& laye
   return person;
 }
 
-class ScheduleDice {
+class RandomSchedules {
  public:
-  ScheduleDice(std::uint64_t seed, crdt::WallTime start)
+  RandomSchedules(std::uint64_t seed, crdt::WallTime start)
       : rng_({static_cast<std::uint8_t>(seed), static_cast<std::uint8_t>(seed >> 8)}),
         start_(start) {}
 
@@ -161,7 +161,7 @@ TEST(Shifts, AgreeWithAMinuteByMinuteEvaluator) {
     absl::TimeZone zone;
     ASSERT_TRUE(absl::LoadTimeZone(zone_name, &zone));
     const crdt::WallTime start = slack::parse_rfc3339(date).value();
-    const Schedule schedule = ScheduleDice(seed, start).schedule(zone_name);
+    const Schedule schedule = RandomSchedules(seed, start).schedule(zone_name);
     // The answer must not depend on where the range begins.
     const crdt::WallTime from = start + 7h * (seed % 20);
     const auto shifts = shifts_between(schedule, node::utc_offset_of, from, start + 240h);

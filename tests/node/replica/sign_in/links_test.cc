@@ -1,13 +1,13 @@
 // Sign-in links: in pages, on request, and from an operator.
 #include "slack/paging/front/sign_in_links.h"
 #include "slack/text/form.h"
-#include "tests/node/replica/sign_in/entrance.h"
+#include "tests/node/replica/sign_in/team.h"
 
 namespace tests::sign_in {
 namespace {
 
 TEST(ApiPageLink, SignsANewcomerInOnAnotherPeerWhileSlackIsDown) {
-  Entrance team;
+  SignInTeam team;
   team.outage = true;
   const std::string incident = team.fire();
   team.wait(2s);
@@ -24,7 +24,7 @@ TEST(ApiPageLink, SignsANewcomerInOnAnotherPeerWhileSlackIsDown) {
 }
 
 TEST(ApiPageLink, IsNotUsedUpByAMailScannerOrAnAcknowledgement) {
-  Entrance team;
+  SignInTeam team;
   const std::string token = team.page();
   for (std::size_t peer = 0; peer < 3; ++peer) {
     const node::HttpReply shown = team.open("GET", "/paging/sign-in?t=" + token, peer);
@@ -32,30 +32,30 @@ TEST(ApiPageLink, IsNotUsedUpByAMailScannerOrAnAcknowledgement) {
     EXPECT_EQ(app::header_of(shown, "Location") + app::header_of(shown, "Set-Cookie"), "");
   }
   EXPECT_THAT(team.open("POST", "/paging/ack?t=" + token).body, HasSubstr("action=\"sign-in?t="));
-  EXPECT_EQ(team.standing(team.by_token(token)), "member");
+  EXPECT_EQ(team.access_level(team.by_token(token)), "member");
 }
 
 TEST(ApiPageLink, WorksOnceAndForAnHour) {
-  Entrance team;
+  SignInTeam team;
   const std::string used = team.page();
   const std::string timely = team.page();
   const std::string late = team.page();
   std::string forged = used;
   forged[2] = forged[2] == 'A' ? 'B' : 'A';
   EXPECT_EQ(team.by_token(forged), "");
-  EXPECT_EQ(team.standing(team.by_token(used)), "member");
+  EXPECT_EQ(team.access_level(team.by_token(used)), "member");
   for (std::size_t peer = 0; peer < 3; ++peer) EXPECT_EQ(team.by_token(used, peer), "") << peer;
   EXPECT_THAT(team.follow(used), HasSubstr("/ui/#/link/?next="));
   team.skip(58min);
   EXPECT_EQ(team.by_token(used), "");
-  EXPECT_EQ(team.standing(team.by_token(timely)), "member");
+  EXPECT_EQ(team.access_level(team.by_token(timely)), "member");
   team.skip(2min);
   EXPECT_EQ(team.by_token(late), "");
   EXPECT_EQ(team.open("POST", "/paging/ack?t=" + late).status, 200);
 }
 
 TEST(ApiPageLink, EndsWithARevocationAsDoAllUnusedLinks) {
-  Entrance team;
+  SignInTeam team;
   const std::string paged = team.page();
   const std::string followed = team.follow(team.page());
   team.ask_for_link("ann@example.com");
@@ -67,19 +67,19 @@ TEST(ApiPageLink, EndsWithARevocationAsDoAllUnusedLinks) {
   EXPECT_EQ(team.by_url(followed, 1), "");
   EXPECT_EQ(team.by_url(printed, 1), "");
   team.wait(2s);
-  EXPECT_EQ(team.standing(team.by_token(team.page())), "member");
+  EXPECT_EQ(team.access_level(team.by_token(team.page())), "member");
 }
 
 TEST(ApiPageLink, StartsNoSessionThatOutlivesARevocationAcrossAPartition) {
-  Entrance team;
+  SignInTeam team;
   const std::string token = team.page();
   team.split_off(2);
   team.write("DELETE", "/sign-ins/user-U1", {});
   team.wait(5s);
   const std::string cookie = team.by_token(token, 2);
-  ASSERT_EQ(team.standing(cookie, 2), "member");
+  ASSERT_EQ(team.access_level(cookie, 2), "member");
   team.rejoin();
-  EXPECT_EQ(team.standing(cookie, 2), "nobody");
+  EXPECT_EQ(team.access_level(cookie, 2), "nobody");
 }
 
 TEST(ApiPageLink, SignsInOnlyThroughAPersonalContact) {
@@ -91,11 +91,11 @@ TEST(ApiPageLink, SignsInOnlyThroughAPersonalContact) {
       {"ntfy", secret_topic, "member"},
       {"pushover", R"({"pushover": "annkey"})", "member"},
       {"sms", R"({"sms": "+15005550001"})", "member"}};
-  Entrance team;
+  SignInTeam team;
   for (const auto& [channel, contact, expected] : cases) {
     team.apply(listing("U1", '[' + contact + ']'));
     const std::string token = team.page(channel);
-    EXPECT_EQ(team.standing(team.by_token(token)), expected) << contact;
+    EXPECT_EQ(team.access_level(team.by_token(token)), expected) << contact;
     team.open("POST", "/paging/ack?t=" + token);
   }
   team.apply(listing("U1", '[' + secret_topic + ']'));
@@ -106,34 +106,34 @@ TEST(ApiPageLink, SignsInOnlyThroughAPersonalContact) {
 }
 
 TEST(ApiPageLink, IsNotInTheAddressOfADeliveryReport) {
-  Entrance team(listing("U1", R"([{"sms": "+15005550001"}])"));
+  SignInTeam team(listing("U1", R"([{"sms": "+15005550001"}])"));
   const std::string token = team.page("sms");
   const std::string report = team.last("sms").fields.at("StatusCallback");
   const std::size_t start = report.find("?t=") + 3;
   EXPECT_EQ(team.by_token(report.substr(start, report.find('&') - start)), "");
-  EXPECT_EQ(team.standing(team.by_token(token)), "member");
+  EXPECT_EQ(team.access_level(team.by_token(token)), "member");
 }
 
 TEST(ApiPageLink, SignsNobodyInThroughAnAddressThatIsListedForSeveralPeople) {
   json shared = listing("U1", R"([{"email": "team@example.com"}])");
   shared.merge_patch(listing("U2", R"([{"email": "Team@example.com"}])"));
-  Entrance team(shared);
+  SignInTeam team(shared);
   team.ask_for_link("team@example.com");
   EXPECT_THAT(team.received(), IsEmpty());
   EXPECT_EQ(team.by_token(team.page()), "");
 }
 
 TEST(ApiPageLink, FollowsWhetherAnAddressIsListedForSomeoneElse) {
-  Entrance team;
-  EXPECT_EQ(team.standing(team.by_token(team.page())), "member");
+  SignInTeam team;
+  EXPECT_EQ(team.access_level(team.by_token(team.page())), "member");
   team.apply(listing("U2", R"([{"email": "Ann@example.com"}])"));
   EXPECT_EQ(team.by_token(team.page()), "");
   team.apply(listing("U2", R"([{"email": "bob@example.com"}])"));
-  EXPECT_EQ(team.standing(team.by_token(team.page())), "member");
+  EXPECT_EQ(team.access_level(team.by_token(team.page())), "member");
 }
 
 TEST(ApiLinkRequest, IgnoresContactsThatWereChosenBeforeARevocation) {
-  Entrance team;
+  SignInTeam team;
   const std::string contacts =
       R"({"contacts": [{"email": "ann@example.com"}, {"email": "eve@example.com"}]})";
   team.write("PUT", "/people/U1/contacts", contacts);
@@ -150,7 +150,7 @@ TEST(ApiLinkRequest, IgnoresContactsThatWereChosenBeforeARevocation) {
 }
 
 TEST(ApiLinkRequest, HasOneResponseWhetherOrNotALinkIsSent) {
-  Entrance team(listing("U1", R"([{"email": "ann@example.com"}, {"ntfy": "ann"},
+  SignInTeam team(listing("U1", R"([{"email": "ann@example.com"}, {"ntfy": "ann"},
                                   {"webhook": "a-label-of-more-than-twenty-letters"}])"));
   team.outage = true;
   const api::Answer known = team.ask_for_link("ann@example.com", 1);
@@ -170,7 +170,7 @@ TEST(ApiLinkRequest, HasOneResponseWhetherOrNotALinkIsSent) {
 }
 
 TEST(ApiLinkRequest, SendsALinkThatWorksOnceAndForFifteenMinutes) {
-  Entrance team(listing("U1", R"([{"email": "Ann@example.com"}, {"voice": "+15005550001"},
+  SignInTeam team(listing("U1", R"([{"email": "Ann@example.com"}, {"voice": "+15005550001"},
                                   {"pushover": "annkey"}, {"ntfy": "ann-0123456789abcdef"}])"));
   const std::pair<const char*, const char*> typed[] = {{" ann@EXAMPLE.com\n", "email"},
                                                        {"+1 (500) 555-0001", "sms"},
@@ -182,7 +182,7 @@ TEST(ApiLinkRequest, SendsALinkThatWorksOnceAndForFifteenMinutes) {
     team.ask_for_link(address);
     ASSERT_THAT(team.received(), ElementsAre(testing::StartsWith(channel))) << address;
     EXPECT_THAT(team.message(channel), Not(HasSubstr("/paging/ack")));
-    EXPECT_EQ(team.standing(team.by_token(team.token(channel), 1)), "member") << address;
+    EXPECT_EQ(team.access_level(team.by_token(team.token(channel), 1)), "member") << address;
     EXPECT_EQ(team.by_token(team.token(channel), 2), "");
   }
   team.ask_for_link("ann@example.com");
@@ -191,7 +191,7 @@ TEST(ApiLinkRequest, SendsALinkThatWorksOnceAndForFifteenMinutes) {
 }
 
 TEST(ApiLinkRequest, FollowsChangesOfContacts) {
-  Entrance team;
+  SignInTeam team;
   team.ask_for_link("cy@example.com");
   team.write("PUT", "/people/U3/contacts", R"({"contacts": [{"email": "cy@example.com"}]})");
   team.apply(listing("U1", R"([{"email": "new@example.com"}])"));
@@ -201,7 +201,7 @@ TEST(ApiLinkRequest, FollowsChangesOfContacts) {
 }
 
 TEST(ApiLinkRequest, IsLimitedAcrossPeersAndTakesNothingFromPages) {
-  Entrance team(listing("U1", R"([{"sms": "+15005550001"}])"));
+  SignInTeam team(listing("U1", R"([{"sms": "+15005550001"}])"));
   for (std::size_t i = 0; i < 6; ++i)
     EXPECT_EQ(team.ask_for_link("15005550001", i % 3).status, 202);
   EXPECT_THAT(team.received(), SizeIs(3));
@@ -223,7 +223,7 @@ TEST(ApiLinkRequest, IsLimitedAcrossPeersAndTakesNothingFromPages) {
 }
 
 TEST(ApiOperatorLink, FindsAUserByIdNameOrAddressWhileSlackIsDown) {
-  Entrance team;
+  SignInTeam team;
   team.outage = true;
   for (const char* typed : {"U1", "user-U1", " ann ", "@Ann", "an", "ANN@example.com"}) {
     EXPECT_EQ(team.read("/session", {team.by_operator(typed)})["user"]["id"], "U1") << typed;

@@ -1,7 +1,7 @@
 // The daily reading of Slack's member list.
 #include "slack/directory/member_list.h"
 
-#include "tests/node/replica/sign_in/entrance.h"
+#include "tests/node/replica/sign_in/team.h"
 
 namespace tests::sign_in {
 namespace {
@@ -42,7 +42,7 @@ TEST(ApiMemberList, NamesPeopleWhoNeverUsedMusterOnEveryPeer) {
 }
 
 TEST(ApiMemberList, IsReadOnceADayAlsoAcrossRestarts) {
-  Entrance team;
+  SignInTeam team;
   ASSERT_EQ(lists_read(team), 1);
   team.slack.users().add({.id = "U3", .real_name = "Cyril"});
   for (std::size_t peer = 0; peer < 3; ++peer) team.cluster.crash(peer);

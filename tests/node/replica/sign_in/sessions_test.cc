@@ -1,101 +1,102 @@
 // How long a session lasts, and which rights it has.
 #include "slack/sign_on/oidc_flow.h"
-#include "tests/node/replica/sign_in/entrance.h"
+#include "tests/node/replica/sign_in/team.h"
 
 namespace tests::sign_in {
 namespace {
 
 // The standing that Ann gets from a page, a requested link, an operator and the identity provider.
-std::vector<std::string> standings_of_ann(Entrance& team, const std::string& paged) {
-  std::vector<std::string> found{team.standing(team.by_token(paged))};
+std::vector<std::string> access_levels_of_ann(SignInTeam& team, const std::string& paged) {
+  std::vector<std::string> found{team.access_level(team.by_token(paged))};
   team.ask_for_link("ann@example.com");
-  found.push_back(team.standing(team.by_token(team.token())));
-  found.push_back(team.standing(team.by_operator("U1")));
-  found.push_back(team.standing(team.by_provider("ann@example.com")));
+  found.push_back(team.access_level(team.by_token(team.token())));
+  found.push_back(team.access_level(team.by_operator("U1")));
+  found.push_back(team.access_level(team.by_provider("ann@example.com")));
   return found;
 }
 
 TEST(ApiSession, RenewsWhileItIsUsedAndExpiresOtherwise) {
-  Entrance team;
+  SignInTeam team;
   const std::string used = team.by_operator("U1");
   const std::string idle = team.by_operator("U1");
   const std::string granted = team.sign_in({{"token", team.grant("robot", "reader").substr(7)}});
   const std::string own = team.sign_in({{"token", "operator.0123"}});
   team.wait(15s);
   const json before = team.get("/status")["state_hash"];
-  EXPECT_EQ(team.standing(used), "member");
+  EXPECT_EQ(team.access_level(used), "member");
   EXPECT_EQ(team.get("/status")["state_hash"], before);
 
   team.skip(24h * 29);
-  for (const std::string& cookie : {used, granted, own}) EXPECT_EQ(team.standing(cookie), "member");
+  for (const std::string& cookie : {used, granted, own})
+    EXPECT_EQ(team.access_level(cookie), "member");
   team.skip(24h * 29);
-  EXPECT_EQ(team.standing(used, 1), "member");
-  EXPECT_EQ(team.standing(granted, 1), "member");
-  EXPECT_EQ(team.standing(idle, 1), "nobody");
-  EXPECT_EQ(team.standing(own, 1), "nobody");
+  EXPECT_EQ(team.access_level(used, 1), "member");
+  EXPECT_EQ(team.access_level(granted, 1), "member");
+  EXPECT_EQ(team.access_level(idle, 1), "nobody");
+  EXPECT_EQ(team.access_level(own, 1), "nobody");
   team.skip(24h * 30);
-  EXPECT_EQ(team.standing(used, 2), "nobody");
+  EXPECT_EQ(team.access_level(used, 2), "nobody");
 }
 
 TEST(ApiSession, ARenewalDoesNotUndoARevocationAcrossAPartition) {
-  Entrance team;
+  SignInTeam team;
   const std::string cookie = team.by_operator("U1");
   team.skip(48h);
   team.split_off(2);
   team.write("DELETE", "/sign-ins/user-U1", {});
   team.wait(5s);
-  ASSERT_EQ(team.standing(cookie, 2), "member");
+  ASSERT_EQ(team.access_level(cookie, 2), "member");
   team.rejoin();
-  EXPECT_EQ(team.standing(cookie, 2), "nobody");
+  EXPECT_EQ(team.access_level(cookie, 2), "nobody");
 }
 
 TEST(ApiSession, EndsWhenSlackReportsADeactivation) {
-  Entrance team(ann_with_mail(), true);
+  SignInTeam team(ann_with_mail(), true);
   const std::string paged = team.page();
   const std::string cookie = team.by_operator("U1");
   team.outage = true;
   team.change_user({.id = "U1", .real_name = "Ann", .deleted = true}, true);
-  EXPECT_EQ(team.standing(cookie, 1), "nobody");
-  EXPECT_THAT(standings_of_ann(team, paged), testing::Each("nobody"));
+  EXPECT_EQ(team.access_level(cookie, 1), "nobody");
+  EXPECT_THAT(access_levels_of_ann(team, paged), testing::Each("nobody"));
   EXPECT_THAT(team.received(), SizeIs(1));
 
   team.change_user({.id = "U1", .real_name = "Ann"}, true);
-  EXPECT_EQ(team.standing(cookie), "nobody");
-  EXPECT_EQ(team.standing(team.by_operator("U1")), "member");
+  EXPECT_EQ(team.access_level(cookie), "nobody");
+  EXPECT_EQ(team.access_level(team.by_operator("U1")), "member");
 }
 
 TEST(ApiSession, EndsWhenTheDailyListShowsADeactivation) {
-  Entrance team;
+  SignInTeam team;
   const std::string cookie = team.by_operator("U1");
   team.wait(15s);
   team.change_user({.id = "U1", .real_name = "Ann", .deleted = true}, false);
   team.skip(24h);
   team.cluster.pass(1h);
-  EXPECT_EQ(team.standing(cookie), "nobody");
+  EXPECT_EQ(team.access_level(cookie), "nobody");
   EXPECT_EQ(team.call("POST", "/sign-ins", {{"user", "U1"}}).status, 422);
 }
 
 TEST(ApiSession, IsCheckedWithSlackOnceThatIsBack) {
-  Entrance team;
+  SignInTeam team;
   team.outage = true;
   team.change_user({.id = "U1", .deleted = true}, false);
   team.change_user({.id = "U2", .guest = true}, false);
   std::vector<std::string> cookies;
   for (const char* user : {"U1", "U2", "U3"}) cookies.push_back(team.by_operator(user));
-  const auto standings = [&] {
-    return std::vector{team.standing(cookies[0]), team.standing(cookies[1]),
-                       team.standing(cookies[2])};
+  const auto access_levels = [&] {
+    return std::vector{team.access_level(cookies[0]), team.access_level(cookies[1]),
+                       team.access_level(cookies[2])};
   };
   team.wait(1min);
-  EXPECT_THAT(standings(), testing::Each("member"));
+  EXPECT_THAT(access_levels(), testing::Each("member"));
   team.outage = false;
   team.wait(2min);
-  EXPECT_THAT(standings(), ElementsAre("nobody", "nobody", "member"));
-  EXPECT_EQ(team.standing(team.by_operator("U2")), "guest");
+  EXPECT_THAT(access_levels(), ElementsAre("nobody", "nobody", "member"));
+  EXPECT_EQ(team.access_level(team.by_operator("U2")), "guest");
 }
 
 TEST(ApiSession, EndsForGoodWhenAnOperatorDeactivatesItsUser) {
-  Entrance team(ann_with_mail(), true);
+  SignInTeam team(ann_with_mail(), true);
   const std::string paged = team.page();
   const std::string cookie = team.by_operator("U1");
   const std::string unused = team.write("POST", "/sign-ins", {{"user", "U1"}})["url"];
@@ -107,56 +108,56 @@ TEST(ApiSession, EndsForGoodWhenAnOperatorDeactivatesItsUser) {
     team.apply(file);
   };
   deactivate_from("2040-01-01T00:00:00Z");
-  EXPECT_EQ(team.standing(cookie), "member");
+  EXPECT_EQ(team.access_level(cookie), "member");
   deactivate_from("2020-01-01T00:00:00Z");
-  EXPECT_EQ(team.standing(cookie), "nobody");
+  EXPECT_EQ(team.access_level(cookie), "nobody");
   EXPECT_THAT(team.read("/sign-ins")["sign_ins"], IsEmpty());
   EXPECT_EQ(team.by_url(unused), "");
-  EXPECT_THAT(standings_of_ann(team, paged), testing::Each("nobody"));
+  EXPECT_THAT(access_levels_of_ann(team, paged), testing::Each("nobody"));
   team.wait(1min);
   deactivate_from("2040-01-01T00:00:00Z");
-  EXPECT_EQ(team.standing(cookie), "nobody");
+  EXPECT_EQ(team.access_level(cookie), "nobody");
 }
 
 TEST(ApiSession, OfAGuestIsAGuestsThroughEveryWayIn) {
-  Entrance team(ann_with_mail(), true);
-  EXPECT_THAT(standings_of_ann(team, team.page()), testing::Each("member"));
+  SignInTeam team(ann_with_mail(), true);
+  EXPECT_THAT(access_levels_of_ann(team, team.page()), testing::Each("member"));
   team.declare({{"title", "Public"}});
   team.change_user({.id = "U1", .guest = true}, true);
   team.wait(2s);
-  EXPECT_EQ(team.standing(team.sign_in_from_slack("U1")), "guest");
+  EXPECT_EQ(team.access_level(team.sign_in_from_slack("U1")), "guest");
   team.outage = true;
-  EXPECT_THAT(standings_of_ann(team, team.page()), testing::Each("guest"));
+  EXPECT_THAT(access_levels_of_ann(team, team.page()), testing::Each("guest"));
   EXPECT_THAT(team.titles("", {team.by_operator("U1")}), Not(Contains("Public")));
   EXPECT_THAT(team.titles("", {team.by_operator("U2")}), Contains("Public"));
 }
 
 TEST(ApiSession, OfAUserWhomSlackNeverDescribedIsAMembersOnlyIfAnOperatorListsThem) {
-  Entrance team(ann_with_mail(), true);
+  SignInTeam team(ann_with_mail(), true);
   team.outage = true;
   team.apply(listing("U8", R"([{"email": "listed@example.com"}])"));
   team.write("PUT", "/people/U9/contacts", R"({"contacts": [{"email": "own@example.com"}]})");
   team.ask_for_link("listed@example.com");
-  EXPECT_EQ(team.standing(team.by_token(team.token())), "member");
+  EXPECT_EQ(team.access_level(team.by_token(team.token())), "member");
   team.ask_for_link("own@example.com");
-  EXPECT_EQ(team.standing(team.by_token(team.token())), "guest");
-  EXPECT_EQ(team.standing(team.by_provider("listed@example.com")), "member");
+  EXPECT_EQ(team.access_level(team.by_token(team.token())), "guest");
+  EXPECT_EQ(team.access_level(team.by_provider("listed@example.com")), "member");
   EXPECT_EQ(team.by_provider("own@example.com"), "");  // Nobody has verified that address.
 }
 
 TEST(ApiSession, ThatRestsOnAnOperatorsListEndsWhenItsUserIsRemovedFromIt) {
-  Entrance team(listing("U8", R"([{"email": "listed@example.com"}])"));
+  SignInTeam team(listing("U8", R"([{"email": "listed@example.com"}])"));
   team.outage = true;
   const std::string cookie = team.by_operator("U8");
   team.wait(1min);
-  ASSERT_EQ(team.standing(cookie), "member");
+  ASSERT_EQ(team.access_level(cookie), "member");
   team.apply(json::parse(R"({"people": {"U8": null}})"));
   team.wait(1min);
-  EXPECT_EQ(team.standing(cookie), "nobody");
+  EXPECT_EQ(team.access_level(cookie), "nobody");
 }
 
 TEST(ApiSignOn, LimitsItsRequestsToAProviderThatDoesNotAnswer) {
-  Entrance team(ann_with_mail(), true);
+  SignInTeam team(ann_with_mail(), true);
   team.fault = [](const paging::Request&) { return slack::HttpResult{.error = "timed out"}; };
   EXPECT_EQ(team.read("/sign-in", {""})["oidc"], "https://console.test/api/v1/oidc/start");
   node::ExchangeId waiting;
@@ -168,7 +169,7 @@ TEST(ApiSignOn, LimitsItsRequestsToAProviderThatDoesNotAnswer) {
   ASSERT_NE(team.cluster.reply(0, waiting), nullptr);
   EXPECT_EQ(team.cluster.reply(0, waiting)->status, 502);
   team.fault = {};
-  EXPECT_EQ(team.standing(team.by_provider("ann@example.com")), "member");
+  EXPECT_EQ(team.access_level(team.by_provider("ann@example.com")), "member");
 }
 
 }  // namespace

@@ -32,10 +32,11 @@ struct Copy {
     write([&](auto& edit) { note_shown(edit, shown); });
   }
   void pull(const Copy& other) {
-    EXPECT_TRUE(document.merge(other.document.fragment(document.context())));
+    EXPECT_TRUE(document.merge(other.document.fragment(document.version())));
   }
-  [[nodiscard]] std::optional<BoardStep> next(bool split = false) const {
-    const auto steps = pending_steps(read_board_record(document), {kVersion, split, true, now});
+  [[nodiscard]] std::optional<BoardStep> next(bool partitioned = false) const {
+    const auto steps =
+        pending_steps(read_board_record(document), {kVersion, partitioned, true, now});
     return steps.empty() ? std::nullopt : std::optional(steps.front());
   }
 
@@ -84,7 +85,7 @@ TEST(BoardRecord, DrawsAnewWhatTwoPeersDrewAtOnce) {
   EXPECT_EQ(left.next(), (BoardStep{Kind::kDraw, "4.1"}));
 }
 
-TEST(BoardRecord, DrawsAnewAfterASplitWhatSaysThatThereIsOne) {
+TEST(BoardRecord, RedrawsAPartitionWarningOnceThePartitionEnds) {
   Copy copy(1);
   copy.post("4.1");
   copy.write([](auto& edit) { note_pinned(edit, "4.1"); });

@@ -7,7 +7,7 @@
 #include <rapidcheck/gtest.h>
 
 #include "crdt/codec/codec.h"
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "tests/slack/incident/channel.h"
 
 namespace {
@@ -26,7 +26,7 @@ std::size_t purge(Channel& channel, crdt::ReplicaId self, std::int64_t second) {
   crdt::Edit edit(channel.document, self, {{1, self.value}, ""}, {second * 1'000'000});
   const std::size_t purged =
       slack::incident::purge_incident(edit, WallTime(std::chrono::seconds(second)));
-  crdt::expire_all_handled(edit, {second * 1'000'000});
+  crdt::expire_all_markers(edit, {second * 1'000'000});
   if (!edit.empty()) {
     EXPECT_EQ(channel.document.apply(edit.finish()), crdt::Applied::kApplied);
   }
@@ -34,7 +34,7 @@ std::size_t purge(Channel& channel, crdt::ReplicaId self, std::int64_t second) {
 }
 
 std::size_t stored(const crdt::Document& document) {
-  return crdt::encode(document.context()).size() + crdt::encode_leaves(document.leaves()).size();
+  return crdt::encode(document.version()).size() + crdt::encode_leaves(document.leaves()).size();
 }
 
 TEST(PurgeTasks, TakesWhatWasMadeBeforeAndLeavesTheRest) {
@@ -61,7 +61,7 @@ TEST(PurgeTasks, NobodysNameIsLeft) {
   a.type("1 !red", "U2");
   purge(a, {9}, kThen + 2 * kHour);
   for (const crdt::Leaf& leaf : a.document.leaves()) {
-    EXPECT_EQ(leaf.stamp.author, "") << leaf.path;
+    EXPECT_EQ(leaf.origin.author, "") << leaf.path;
     EXPECT_EQ(leaf.path, "n");
   }
 }

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "crdt/types/handled_set.h"
+#include "crdt/types/idempotency.h"
 #include "tests/slack/incident/channel.h"
 
 namespace slack::incident {
@@ -95,7 +95,8 @@ TEST(TaskCommands, RemovesRestoresAndReordersTasks) {
 TEST(TaskCommands, RefusesAValueThatNoFieldCanHold) {
   Channel a('a');
   a.type("title: Down");
-  crdt::Edit edit(a.document, crdt::ReplicaId{99}, {{1, 2}, "U9"}, crdt::Rank{2'000'000'000'000});
+  crdt::Edit edit(a.document, crdt::ReplicaId{99}, {{1, 2}, "U9"},
+                  crdt::LwwTimestamp{2'000'000'000'000});
   const Situation situation{{"T1", "C1"}};
   Draft draft(edit, situation);
   EXPECT_FALSE(draft.set({FieldKind::kTitle}, std::string(crdt::kValueBytesMax + 1, 'x')));
@@ -116,7 +117,7 @@ TEST(TaskCommands, KeepsLinksBesideThePlainTextThatOlderPeersRead) {
   EXPECT_THAT(a.board(),
               ElementsAre(HasSubstr("see the graph (https://g.example/d?a=1&b=2) with")));
   EXPECT_THAT(a.type("list").reply, HasSubstr("<https://g.example/d?a=1&amp;b=2|the graph>"));
-  crdt::Edit older(a.document, crdt::ReplicaId{99}, {{1, 2}, "U9"}, crdt::Rank{5});
+  crdt::Edit older(a.document, crdt::ReplicaId{99}, {{1, 2}, "U9"}, crdt::LwwTimestamp{5});
   older.write(text_path(read_tasks(a.document).tasks.front().id), "new & plain");
   ASSERT_EQ(a.document.apply(older.finish()), crdt::Applied::kApplied);
   EXPECT_THAT(a.type("list").reply,
@@ -206,7 +207,7 @@ TEST(TaskCommands, TakesSeveralChangesWithinOneSecondInTheirOrder) {
   EXPECT_THAT(a.board(), ElementsAre("1 green one []"));
 }
 
-TEST(TaskCommands, IsNotLockedOutByARankFromTheFarFuture) {
+TEST(TaskCommands, IsNotLockedOutByATimestampFromTheFarFuture) {
   Channel a('a');
   a.type("add one");
   a.type("1 !red", "U2", 9'000'000'000);
@@ -214,7 +215,7 @@ TEST(TaskCommands, IsNotLockedOutByARankFromTheFarFuture) {
   EXPECT_THAT(a.board(), ElementsAre("1 green one []"));
 }
 
-TEST(TaskCommands, ShowsTasksThatShareANumberWithTheirLettersAndAsks) {
+TEST(TaskCommands, ShowsTasksThatShareANumberWithTheirSuffixesAndAsks) {
   Channel a('a');
   Channel b('b');
   a.type("add one");
@@ -247,7 +248,7 @@ TEST(TaskCommands, SuggestsWhatWasAskedForWhereANumberMeansTwoTasks) {
 }
 
 // "7b" twice would leave both tasks out of everybody's reach.
-TEST(TaskCommands, TellsTasksOfPeersWithOneLetterApartByTheirIds) {
+TEST(TaskCommands, DistinguishesTasksWithTheSameSuffixByTheirIds) {
   Channel a('b', crdt::ReplicaId{1});
   Channel b('b', crdt::ReplicaId{2});
   a.type("add one");
@@ -272,9 +273,9 @@ TEST(TaskCommands, TellsTasksOfPeersWithOneLetterApartByTheirIds) {
                                      labels[1] + " done " + texts[1] + " []"));
 }
 
-TEST(TaskCommands, ShowsTheLetterFromTheStartDuringASplit) {
+TEST(TaskCommands, ShowsTheSuffixFromTheStartDuringAPartition) {
   Channel a('a');
-  a.split = true;
+  a.partitioned = true;
   const auto added = a.type("add one");
   EXPECT_THAT(added.reply, HasSubstr("Added *#1a*"));
   EXPECT_THAT(added.reply, HasSubstr("Some peers are out of reach"));
@@ -359,7 +360,7 @@ TEST(TaskCommands, TakesANameOffThatATaskHasSinceLong) {
   Channel a('a');
   a.type("add one");
   const std::string id(read_tasks(a.document).tasks.front().id);
-  crdt::Edit edit(a.document, crdt::ReplicaId{99}, {{}, "U9"}, crdt::Rank{5});
+  crdt::Edit edit(a.document, crdt::ReplicaId{99}, {{}, "U9"}, crdt::LwwTimestamp{5});
   edit.write(who_path(id, "@bob"), std::string(kOn));
   ASSERT_EQ(a.document.apply(edit.finish()), crdt::Applied::kApplied);
   EXPECT_THAT(a.type("@bob").reply, HasSubstr("*1 task* of 1"));
@@ -386,7 +387,7 @@ TEST(TaskCommands, ListsByScopeUserAndStatus) {
 
 TEST(TaskCommands, RefusesATaskWhenTheNumbersAreUsedUp) {
   Channel a('a');
-  crdt::Edit edit(a.document, crdt::ReplicaId{99}, {}, crdt::kLowestRank);
+  crdt::Edit edit(a.document, crdt::ReplicaId{99}, {}, crdt::kCreationTimestamp);
   edit.write(kNumberPath, std::to_string(kTaskNumberMax));
   ASSERT_EQ(a.document.apply(edit.finish()), crdt::Applied::kApplied);
   EXPECT_THAT(a.type("add one").reply, HasSubstr("no task numbers left"));

@@ -104,7 +104,7 @@ TEST(Undo, HasOneEffectWhenItIsRetried) {
 TEST(Undo, AsksFirstDuringAPartition) {
   Channel a('a');
   a.type("add one");
-  a.split = true;
+  a.partitioned = true;
   const fake::Served result = a.type("undo");
   EXPECT_FALSE(result.delta.has_value());
   EXPECT_THAT(result.reply, HasSubstr("Do you want to undo it?"));

@@ -24,7 +24,7 @@ Seen seen_now(const Channel& channel) {
 // Presses the Done button that stood beside `seen`.
 Outcome press_done(Channel& channel, const Seen& seen) {
   const SlashCommand sender = tests::request_of({"done", "U2", 1'000'500, "press"});
-  const crdt::Rank time{sender.signed_at.time_since_epoch().count()};
+  const crdt::LwwTimestamp time{sender.signed_at.time_since_epoch().count()};
   Outcome outcome =
       change_outcome(sender, {{"T1", "C1"}, {sender.signed_at}},
                      {channel.document, {99}, {sender.id, "U2"}, time}, "done", [&](Draft& draft) {

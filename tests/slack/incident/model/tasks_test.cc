@@ -14,16 +14,16 @@
 namespace slack::incident {
 namespace {
 
-TEST(TaskCore, SurvivesEncoding) {
-  const Core core{7, 'b', false, std::chrono::seconds(1531420618)};
-  EXPECT_EQ(encode(core), "7b 1531420618");
-  EXPECT_EQ(decode_core(encode(core)), core);
-  const Core split{kTaskNumberMax, 'z', true, std::chrono::seconds(999'999'999'999)};
-  EXPECT_EQ(encode(split), "999999999z! 999999999999");
-  EXPECT_EQ(decode_core(encode(split)), split);
+TEST(TaskHeader, SurvivesEncoding) {
+  const TaskHeader header{7, 'b', false, std::chrono::seconds(1531420618)};
+  EXPECT_EQ(encode(header), "7b 1531420618");
+  EXPECT_EQ(decode_task_header(encode(header)), header);
+  const TaskHeader partitioned{kTaskNumberMax, 'z', true, std::chrono::seconds(999'999'999'999)};
+  EXPECT_EQ(encode(partitioned), "999999999z! 999999999999");
+  EXPECT_EQ(decode_task_header(encode(partitioned)), partitioned);
 }
 
-TEST(TaskCore, RefusesWhatIsNone) {
+TEST(TaskHeader, RefusesMalformedText) {
   for (const std::string_view bytes : {"",
                                        "7",
                                        "7b",
@@ -44,13 +44,13 @@ TEST(TaskCore, RefusesWhatIsNone) {
                                        "-1b 1",
                                        "7b 1000000000000",
                                        "7b 99999999999999999999"}) {
-    EXPECT_FALSE(decode_core(bytes).has_value()) << bytes;
+    EXPECT_FALSE(decode_task_header(bytes).has_value()) << bytes;
   }
 }
 
-RC_GTEST_PROP(TaskCore, DecodingTakesAnyBytes, (std::string bytes)) {
-  const auto core = decode_core(bytes);
-  if (core) RC_ASSERT(decode_core(encode(*core)) == core);
+RC_GTEST_PROP(TaskHeader, DecodingTakesAnyBytes, (std::string bytes)) {
+  const auto header = decode_task_header(bytes);
+  if (header) RC_ASSERT(decode_task_header(encode(*header)) == header);
 }
 
 TEST(TaskId, ComesFromTheRequestAlone) {
@@ -58,11 +58,11 @@ TEST(TaskId, ComesFromTheRequestAlone) {
   EXPECT_EQ(task_id({0x3f9c, 1}, 1), "0000000000003f9c-1");
 }
 
-TEST(ReadTasks, SkipsTasksWithoutALiveCore) {
+TEST(ReadTasks, SkipsTasksWithoutAnExistenceMarker) {
   crdt::Document document;
-  crdt::Edit edit(document, crdt::ReplicaId{1}, {}, crdt::Rank{5});
+  crdt::Edit edit(document, crdt::ReplicaId{1}, {}, crdt::LwwTimestamp{5});
   edit.write(text_path("aa"), "an orphan");
-  edit.write(core_path("bb"), encode(Core{4, 'a', false, {}}));
+  edit.write(existence_path("bb"), encode(TaskHeader{4, 'a', false, {}}));
   edit.write(text_path("bb"), "a task");
   edit.write(status_path("cc"), "red");
   edit.write("t/odd", "no field");
@@ -77,14 +77,14 @@ TEST(ReadTasks, SkipsTasksWithoutALiveCore) {
 // Two replicas' cores and texts, side by side: shared numbers, several numbers of one task, cores
 // that do not decode, texts without a core.
 crdt::Document random_tasks() {
-  const std::vector<std::string> cores{"1a 5",  "1b 5", "2a 5",  "2b! 5", "3a! 5",
-                                       "12a 5", "2b",   "3xa 5", "01c 5", "none"};
+  const std::vector<std::string> headers{"1a 5",  "1b 5", "2a 5",  "2b! 5", "3a! 5",
+                                         "12a 5", "2b",   "3xa 5", "01c 5", "none"};
   crdt::Document all;
   for (const std::uint64_t replica : {1, 2}) {
     crdt::Document own;
-    crdt::Edit edit(own, crdt::ReplicaId{replica}, {}, crdt::Rank{5});
+    crdt::Edit edit(own, crdt::ReplicaId{replica}, {}, crdt::LwwTimestamp{5});
     for (const std::string id : {"aa", "aa-1", "bb", "bb/who"}) {
-      if (*rc::gen::inRange(0, 3) > 0) edit.write(core_path(id), *rc::gen::elementOf(cores));
+      if (*rc::gen::inRange(0, 3) > 0) edit.write(existence_path(id), *rc::gen::elementOf(headers));
       if (*rc::gen::inRange(0, 2) > 0) edit.write(text_path(id), "1a 5 is " + id);
     }
     if (edit.empty()) continue;
@@ -100,14 +100,14 @@ RC_GTEST_PROP(ReadTasks, FindsByNumberWhatTheWholeListFinds, ()) {
   const auto shown = [](const std::vector<Task*>& tasks) {
     std::vector<std::string> lines;
     for (const Task* task : tasks) {
-      lines.push_back(task->label() + ' ' + std::string(task->id) + ' ' + encode(task->core) + ' ' +
-                      std::string(task->text.value()));
+      lines.push_back(task->label() + ' ' + std::string(task->id) + ' ' + encode(task->header) +
+                      ' ' + std::string(task->text.value()));
     }
     return lines;
   };
   for (const std::uint32_t number : {1, 2, 3, 12, 4}) {
-    for (const char letter : {'\0', 'a', 'b'}) {
-      const std::vector<TaskRef> refs{{number, letter}, {1, 0}};
+    for (const char suffix : {'\0', 'a', 'b'}) {
+      const std::vector<TaskRef> refs{{number, suffix}, {1, 0}};
       TaskList called = read_tasks_called(document, refs);
       for (const TaskRef& ref : refs) RC_ASSERT(shown(called.find(ref)) == shown(whole.find(ref)));
     }
@@ -121,7 +121,7 @@ RC_GTEST_PROP(ReadTasks, FindsTheHighestNumberWithoutReadingEveryTask, ()) {
 
 TEST(ReadTasks, KeepsTheGreatestNumberThoughItsTaskIsPurged) {
   crdt::Document document;
-  crdt::Edit edit(document, crdt::ReplicaId{1}, {}, crdt::Rank{5});
+  crdt::Edit edit(document, crdt::ReplicaId{1}, {}, crdt::LwwTimestamp{5});
   edit.write(kNumberPath, "9");
   ASSERT_EQ(document.apply(edit.finish()), crdt::Applied::kApplied);
   EXPECT_EQ(read_tasks(document).number_max, 9U);
@@ -163,10 +163,10 @@ TEST(Timeline, EntrySurvivesEncoding) {
 
 TEST(Timeline, DetailTellsWhatADeltaReplaces) {
   crdt::Document document;
-  crdt::Edit before(document, crdt::ReplicaId{3}, {{}, "U2"}, crdt::Rank{5});
+  crdt::Edit before(document, crdt::ReplicaId{3}, {{}, "U2"}, crdt::LwwTimestamp{5});
   before.write(status_path("aa"), "red");
   ASSERT_EQ(document.apply(before.finish()), crdt::Applied::kApplied);
-  crdt::Edit edit(document, crdt::ReplicaId{0xfedcba9876543210}, {{}, "U1"}, crdt::Rank{6});
+  crdt::Edit edit(document, crdt::ReplicaId{0xfedcba9876543210}, {{}, "U1"}, crdt::LwwTimestamp{6});
   edit.write(kNumberPath, "bookkeeping");
   edit.write(status_path("aa"), "done");
   edit.write(text_path("aa"), "new");
@@ -190,7 +190,7 @@ TEST(Timeline, RefusesWhatEndsTooEarlyAndSkipsWhatALaterFormAdds) {
   EXPECT_TRUE(decode_entry(entry + "more").has_value());
   EXPECT_FALSE(decode_detail(entry).has_value());
   crdt::Document document;
-  crdt::Edit edit(document, crdt::ReplicaId{3}, {}, crdt::Rank{5});
+  crdt::Edit edit(document, crdt::ReplicaId{3}, {}, crdt::LwwTimestamp{5});
   edit.write(status_path("aa"), "red");
   const std::string detail = encode_detail(document, edit.finish(), {1, 2}, crdt::ReplicaId{3});
   for (std::size_t size = 0; size < detail.size(); ++size) {

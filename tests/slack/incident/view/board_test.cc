@@ -77,15 +77,15 @@ TEST(Board, StaysWithinSlacksLimitsWhateverTheTasksHold) {
   EXPECT_THAT(board.text.blocks, HasSubstr("has 2 values"));
 }
 
-TEST(Board, IsTheSameWheneverItIsDrawnAndAnotherOnOneSideOfASplit) {
+TEST(Board, HashIgnoresTheTimeButChangesDuringAPartition) {
   Channel channel('a');
   channel.type("add one");
   const auto at = [](std::int64_t second) { return crdt::WallTime(std::chrono::seconds(second)); };
   const DrawnBoard first = draw(channel, {3, 3, at(1)});
   EXPECT_EQ(first.hash, draw(channel, {3, 3, at(2)}).hash);
-  const DrawnBoard split = draw(channel, {3, 2, at(2)});
-  EXPECT_NE(first.hash, split.hash);
-  EXPECT_THAT(split.text.blocks, HasSubstr("This side of a split: 2 of 3 peers"));
+  const DrawnBoard partitioned = draw(channel, {3, 2, at(2)});
+  EXPECT_NE(first.hash, partitioned.hash);
+  EXPECT_THAT(partitioned.text.blocks, HasSubstr("This side of a split: 2 of 3 peers"));
   channel.type("1 !red");
   EXPECT_NE(first.hash, draw(channel, {3, 3, at(1)}).hash);
 }

@@ -81,10 +81,10 @@ TEST(Replies, ReadAsTheTranscriptSays) {
   b.type("2 !red", "U3", now + 5);
   b.type("lead me", "U3", now + 6);
   b.type("add from the other side", "U3", now + 7);
-  a.split = true;
+  a.partitioned = true;
   type({"2 !green", "lead me", "add from this side", "undo"});
   sync(a, b);
-  a.split = false;
+  a.partitioned = false;
   type({"", "done 5", "2 !green", "1", "resolve: rolled back", "list", "history 2", "timeline",
         "reopen", "settings", "help", "help done"});
 
@@ -170,12 +170,12 @@ TEST(RenderLimits, ShowsWhatAHostilePeerWroteWithoutBreaking) {
   Channel a('a');
   a.type("add one");
   const std::string id(read_tasks(a.document).tasks.front().id);
-  crdt::Edit edit(a.document, crdt::ReplicaId{99}, {{}, "<!channel>"}, crdt::Rank{5});
+  crdt::Edit edit(a.document, crdt::ReplicaId{99}, {{}, "<!channel>"}, crdt::LwwTimestamp{5});
   edit.write(text_path(id), std::string("\xFF<!channel>\n") + std::string(9000, '\x01'));
   edit.write(status_path(id), std::string(9000, '>'));
   edit.write(who_path(id, "<!here>"), "1");
-  edit.write(core_path("zz"), "7B 12");
-  edit.write(core_path("zy"), "99999999999b 12");
+  edit.write(existence_path("zz"), "7B 12");
+  edit.write(existence_path("zy"), "99999999999b 12");
   ASSERT_EQ(a.document.apply(edit.finish()), crdt::Applied::kApplied);
   const std::string reply = a.type("").reply;
   expect_within_limits(reply);

@@ -126,7 +126,7 @@ std::string written_users(const UsersFile& file) {
   return users.dump();
 }
 
-TEST(PersonaUsersFile, WrittenFilesReadBackAndDamagedOnesFailCleanly) {
+TEST(PersonaUsersFile, WrittenFilesReadBackAndCorruptOnesFailCleanly) {
   crdt::Rng rng(tests::seed_of(2));
   for (std::uint64_t round = 0; round < tests::kLawCases; ++round) {
     const UsersFile file = random_users_file(rng);
@@ -134,10 +134,10 @@ TEST(PersonaUsersFile, WrittenFilesReadBackAndDamagedOnesFailCleanly) {
     ASSERT_EQ(accepted_users(text), file) << text;
     ASSERT_NE(users_error(text.substr(0, rng.below(text.size()))), "accepted") << text;
     text[rng.below(text.size())] = static_cast<char>(rng.next());
-    if (const auto damaged = parse_users_file(text, Sources::kOperator)) {
-      ASSERT_EQ(accepted_users(written_users(*damaged)), *damaged) << text;
+    if (const auto altered = parse_users_file(text, Sources::kOperator)) {
+      ASSERT_EQ(accepted_users(written_users(*altered)), *altered) << text;
     } else {
-      ASSERT_EQ(to_valid_utf8(damaged.error().message), damaged.error().message) << text;
+      ASSERT_EQ(to_valid_utf8(altered.error().message), altered.error().message) << text;
     }
   }
 }

@@ -24,8 +24,8 @@ struct DocumentCopy {
   }
 
   void sync(DocumentCopy& other) {
-    document.merge(other.document.fragment(document.context()));
-    other.document.merge(document.fragment(other.document.context()));
+    document.merge(other.document.fragment(document.version()));
+    other.document.merge(document.fragment(other.document.version()));
     EXPECT_EQ(document, other.document);
   }
 };

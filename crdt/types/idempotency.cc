@@ -1,0 +1,148 @@
+#include "crdt/types/idempotency.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <iterator>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <utility>
+
+#include "crdt/base/injected_bugs.h"
+
+namespace crdt {
+namespace {
+
+// About a page of a store. More at a time would be much work for one request, and where many
+// documents are flooded alike, for one commit.
+constexpr std::size_t kEvictOneIn = 8;
+
+constexpr std::string_view kMarkerPrefix = "h/";
+
+// The groups of marks that could not be packed (crdt/document/idempotency_marker.h).
+using UnpackedMarkers = std::vector<const Document::NamedGroup*>;
+
+// Calls `visit` for entries from `start` on, around the end [first, last) to the beginning, until
+// kSweepEntries were seen.
+template <class Entry, class Visit>
+void sweep(Entry first, Entry start, Entry last, Visit visit) {
+  std::size_t seen = 0;
+  for (Entry entry = start; entry != last && seen < kSweepEntries; ++entry, ++seen) visit(*entry);
+  for (Entry entry = first; entry != start && seen < kSweepEntries; ++entry, ++seen) visit(*entry);
+}
+
+bool is_old(LwwTimestamp timestamp, LwwTimestamp now) {
+  const std::int64_t kept = injected(Bug::kMarkSweptEarly) ? 30'000'000 : kMarkerLifetimeMicros;
+  return timestamp.micros < now.micros - kept;
+}
+
+std::vector<const IdempotencyMarker*> oldest_markers(const MarkerSet::Markers& markers,
+                                                     const RequestId& own) {
+  std::vector<const IdempotencyMarker*> all;
+  for (const IdempotencyMarker& marker : markers) {
+    if (marker.request != own) all.push_back(&marker);
+  }
+  const auto end = all.begin() + static_cast<std::ptrdiff_t>(all.size() / kEvictOneIn);
+  std::nth_element(all.begin(), end, all.end(),
+                   [](const IdempotencyMarker* a, const IdempotencyMarker* b) {
+                     return std::tie(a->timestamp, a->dot) < std::tie(b->timestamp, b->dot);
+                   });
+  all.erase(end, all.end());
+  return all;
+}
+
+std::size_t expire_packed(Edit& edit, LwwTimestamp now) {
+  const Document& document = edit.document();
+  const MarkerSet& markers = document.markers();
+  const bool full = markers.size() >= kMarkersMax;
+  // Checked first, because the sweep would load the marks of an unloaded document.
+  if (!full && !is_old(markers.oldest().value_or(now), now)) return 0;
+  const RequestId& own = edit.origin().request;
+  const bool any_unpacked = !document.groups_starting_with(kMarkerPrefix).empty();
+  std::size_t removed = 0;
+  const auto expire = [&](const IdempotencyMarker& marker) {
+    if (markers.of(marker.request).size() > 1) return;
+    if (any_unpacked && document.find_group(marker_path(marker.request)) != nullptr) return;
+    edit.remove(marker);
+    ++removed;
+  };
+  const MarkerSet::Markers& all = markers.all();
+  if (full) {
+    for (const IdempotencyMarker* marker : oldest_markers(all, own)) expire(*marker);
+    return removed;
+  }
+  const auto next =
+      std::find_if(markers.lower_bound(own), all.end(),
+                   [&](const IdempotencyMarker& marker) { return marker.request != own; });
+  sweep(all.begin(), next, all.end(), [&](const IdempotencyMarker& marker) {
+    if (marker.request != own && is_old(marker.timestamp, now)) expire(marker);
+  });
+  return removed;
+}
+
+std::size_t expire_unpacked(Edit& edit, LwwTimestamp now) {
+  const Document& document = edit.document();
+  const UnpackedMarkers groups = document.groups_starting_with(kMarkerPrefix);
+  if (groups.empty()) return 0;
+  const std::string own_path = marker_path(edit.origin().request);
+  const auto next = std::partition_point(
+      groups.begin(), groups.end(), [&](const auto* group) { return group->first <= own_path; });
+  std::size_t removed = 0;
+  sweep(groups.begin(), next, groups.end(), [&](const auto* group) {
+    const auto& [path, leaves] = *group;
+    if (path == own_path || !is_old(leaves.front().timestamp, now)) return;
+    if (document.group(path).size() != 1) return;
+    edit.remove(leaves.front().path);
+    ++removed;
+  });
+  return removed;
+}
+
+}  // namespace
+
+bool is_handled(const Document& document, const RequestId& request) {
+  return !document.markers().of(request).empty() ||
+         (!document.groups_starting_with(kMarkerPrefix).empty() &&
+          !document.at(marker_path(request)).empty());
+}
+
+std::vector<Leaf> markers_of(const Document& document, const RequestId& request) {
+  const std::string path = marker_path(request);
+  std::vector<Leaf> markers = document.group(path);
+  std::erase_if(markers, [&](const Leaf& leaf) { return leaf.path != path; });  // Below it.
+  return markers;
+}
+
+LwwTimestamp last_handled(const Document& document) {
+  LwwTimestamp last =
+      std::max(LwwTimestamp{}, document.markers().newest().value_or(LwwTimestamp{}));
+  for (const auto* group : document.groups_starting_with(kMarkerPrefix)) {
+    for (const Leaf& leaf : group->second) last = std::max(last, leaf.timestamp);
+  }
+  return last;
+}
+
+void add_marker(Edit& edit, Bytes note) {
+  edit.write_with_timestamp(marker_path(edit.origin().request), std::move(note), edit.time(),
+                            edit.origin());
+}
+
+std::size_t expire_markers(Edit& edit, LwwTimestamp now) {
+  const std::size_t packed = expire_packed(edit, now);
+  return packed + expire_unpacked(edit, now);
+}
+
+std::size_t expire_all_markers(Edit& edit, LwwTimestamp now) {
+  const MarkerSet::Markers& markers = edit.document().markers().all();
+  std::size_t left = markers.size();
+  for (const IdempotencyMarker& marker : markers) {
+    if (!is_old(marker.timestamp, now)) continue;
+    const auto [first, last] = markers.equal_range(marker.request);
+    if (std::next(first) != last) continue;  // Handled on several peers: kept.
+    edit.remove(marker_path(marker.request));
+    --left;
+  }
+  return left;
+}
+
+}  // namespace crdt

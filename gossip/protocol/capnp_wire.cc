@@ -1,0 +1,499 @@
+#include "gossip/protocol/capnp_wire.h"
+
+#include <capnp/message.h>
+#include <capnp/serialize-packed.h>
+#include <capnp/serialize.h>
+
+#include <algorithm>
+#include <cstring>
+#include <optional>
+#include <type_traits>
+
+#include "crdt/base/bytes.h"
+#include "crdt/codec/codec.h"
+#include "crdt/repository/keyspace.h"
+#include "gossip/protocol/change_wire.h"
+#include "gossip/protocol/wire.capnp.h"
+#include "gossip/protocol/wire.h"
+
+namespace gossip {
+namespace {
+
+using crdt::Bytes;
+using crdt::BytesView;
+using crdt::Error;
+using crdt::Result;
+
+capnp::Data::Reader data_of(BytesView bytes) { return {crdt::unsigned_data(bytes), bytes.size()}; }
+
+Bytes bytes_of(capnp::Data::Reader data) {
+  return {reinterpret_cast<const char*>(data.begin()), data.size()};
+}
+
+template <class Builder>
+void set_features(Builder out, const FeatureVersions& features) {
+  if (features.empty()) return;
+  auto list = out.initFeatures(features.size());
+  unsigned i = 0;
+  for (const auto& [name, version] : features) {
+    list[i].setName(data_of(name));
+    list[i++].setVersion(version);
+  }
+}
+
+void set(wire::Cursor::Builder out, const crdt::Cursor& cursor) {
+  out.setRun(cursor.epoch.value);
+  out.setSeq(cursor.seq);
+}
+
+template <class List>
+void set_records(List list, const std::vector<crdt::Record>& records) {
+  for (unsigned i = 0; i < records.size(); ++i) {
+    list[i].setKey(data_of(records[i].key));
+    list[i].setValue(data_of(records[i].value));
+  }
+}
+
+template <class List>
+void set_keys(List list, const std::vector<Bytes>& keys) {
+  for (unsigned i = 0; i < keys.size(); ++i) list.set(i, data_of(keys[i]));
+}
+
+void build(wire::Message::Builder out, const Hello& hello) {
+  auto to = out.initHello();
+  to.setVersion(hello.version);
+  to.setRun(hello.epoch.value);
+  to.setHead(hello.head);
+  to.setName(data_of(hello.name));
+  to.setLetter(static_cast<std::uint8_t>(hello.suffix));
+  to.setKeepDays(hello.keep_days);
+  to.setSigningMark(hello.secrets.signing);
+  to.setClusterMark(hello.secrets.cluster);
+  set_features(to, hello.features);
+}
+
+void build(wire::Message::Builder out, const Resume& resume) {
+  auto to = out.initResume();
+  to.setScan(resume.scan);
+  set(to.initCursor(), resume.cursor);
+  to.setOffersMax(resume.offers_max);
+  to.setHolds(resume.digest_hash);
+  to.setItems(resume.items);
+  to.setBareSymbols(resume.bare_symbols);
+  to.setTakesMissed(resume.takes_missed);
+}
+
+void build(wire::Message::Builder out, const Linked& linked) {
+  auto to = out.initLinked();
+  to.setCatchingUp(linked.catching_up);
+  to.setFeed(static_cast<std::uint8_t>(linked.feed));
+  to.setDoubled(linked.duplicate_identity);
+  to.setSigningMark(linked.signing_fingerprint);
+  auto epochs = to.initRuns(linked.epochs.size());
+  for (unsigned i = 0; i < linked.epochs.size(); ++i) epochs.set(i, linked.epochs[i].value);
+}
+
+void build(wire::Message::Builder out, const Offer& offer) {
+  auto to = out.initOffer();
+  to.setScan(offer.scan);
+  to.setFrom(offer.from);
+  to.setTo(offer.to);
+  to.setTail(offer.tail);
+  auto sources = to.initSources(offer.sources.size());
+  for (unsigned i = 0; i < offer.sources.size(); ++i) set(sources[i], offer.sources[i]);
+  auto documents = to.initDocuments(offer.documents.size());
+  for (unsigned i = 0; i < offer.documents.size(); ++i) {
+    documents[i].setKey(data_of(offer.documents[i].key));
+    documents[i].setHash(offer.documents[i].hash);
+  }
+  set_keys(to.initRecords(offer.records.size()), offer.records);
+}
+
+void build(wire::Message::Builder out, const Expand& expand) {
+  auto to = out.initExpand();
+  to.setScan(expand.scan);
+  to.setFrom(expand.from);
+}
+
+void build(wire::Message::Builder out, const Resolved& resolved) {
+  auto to = out.initResolved();
+  to.setScan(resolved.scan);
+  to.setTo(resolved.to);
+}
+
+void build(wire::Message::Builder out, const Want& want) {
+  auto to = out.initWant();
+  auto documents = to.initDocuments(want.documents.size());
+  for (unsigned i = 0; i < want.documents.size(); ++i) {
+    documents[i].setKey(data_of(want.documents[i].key));
+    documents[i].setContext(data_of(crdt::encode(want.documents[i].version)));
+  }
+  set_keys(to.initRecords(want.records.size()), want.records);
+  to.setStored(want.stored);
+}
+
+void build(wire::Message::Builder out, const FragmentPart& part) {
+  auto to = out.initFragment();
+  to.setKey(data_of(part.key));
+  to.setIndex(part.index);
+  to.setLast(part.last);
+  to.setBytes(data_of(part.bytes));
+  to.setStored(part.stored);
+  to.setMissed(part.missed);
+}
+
+void build(wire::Message::Builder out, const Records& records) {
+  auto to = out.initRecords();
+  set_records(to.initRecords(records.records.size()), records.records);
+  to.setMissed(records.missed);
+}
+
+void build(wire::Message::Builder out, const Lacking& lacking) {
+  auto to = out.initLacking();
+  auto documents = to.initDocuments(lacking.documents.size());
+  for (unsigned i = 0; i < lacking.documents.size(); ++i) {
+    documents.set(i, data_of(lacking.documents[i]));
+  }
+  set_keys(to.initRecords(lacking.records.size()), lacking.records);
+}
+
+void build(wire::Message::Builder out, const Ping&) { out.setPing(); }
+void build(wire::Message::Builder out, const Pong&) { out.setPong(); }
+
+void build(wire::Message::Builder out, const Swim& swim) {
+  auto to = out.initSwim();
+  to.setKind(static_cast<std::uint8_t>(swim.kind));
+  to.setNumber(swim.number);
+  to.setTarget(swim.target.value);
+  to.setIncarnation(swim.incarnation);
+  to.setReady(swim.ready);
+  to.setView(swim.view);
+  to.setFeatureView(swim.feature_view);
+  to.setClock(swim.clock_ms);
+  if (swim.updates.empty()) return;
+  auto updates = to.initNews(swim.updates.size());
+  for (unsigned i = 0; i < swim.updates.size(); ++i) {
+    updates[i].setMember(swim.updates[i].member.value);
+    updates[i].setIncarnation(swim.updates[i].incarnation);
+    updates[i].setBy(swim.updates[i].by.value);
+    updates[i].setState(static_cast<std::uint8_t>(swim.updates[i].state));
+    updates[i].setReady(swim.updates[i].ready);
+    set_features(updates[i], swim.updates[i].features);
+  }
+}
+
+void build(wire::Message::Builder out, const Inquiry& inquiry) {
+  auto to = out.initInquiry();
+  to.setOrigin(inquiry.origin.value);
+  to.setNumber(inquiry.number);
+  to.setSeq(inquiry.seq);
+}
+
+void build(wire::Message::Builder out, const Holding& holding) {
+  auto to = out.initHolding();
+  to.setOrigin(holding.origin.value);
+  to.setNumber(holding.number);
+  to.setHead(holding.head);
+  auto members = to.initMembers(holding.members.size());
+  for (unsigned i = 0; i < holding.members.size(); ++i) members.set(i, holding.members[i].value);
+}
+
+// --- reading: each returns nothing where a limit is broken ---
+
+std::optional<std::string> document_key(capnp::Data::Reader in) {
+  std::string key = bytes_of(in);
+  if (!crdt::keyspace::valid_document_key(key)) return std::nullopt;
+  return key;
+}
+
+template <class List>
+std::optional<std::vector<Bytes>> record_keys(List list) {
+  if (list.size() > kListMax) return std::nullopt;
+  std::vector<Bytes> keys;
+  for (const auto key : list) {
+    if (key.size() == 0 || key.size() > crdt::kRecordKeyBytesMax) return std::nullopt;
+    keys.push_back(bytes_of(key));
+  }
+  return keys;
+}
+
+template <class List>
+std::optional<std::vector<crdt::Record>> records_of(List list) {
+  if (list.size() > kListMax) return std::nullopt;
+  std::vector<crdt::Record> records;
+  for (const auto record : list) {
+    const auto key = record.getKey();  // Once: each call counts against the traversal limit.
+    const auto value = record.getValue();
+    if (!record_fits(key.size(), value.size())) return std::nullopt;
+    records.push_back({bytes_of(key), bytes_of(value)});
+  }
+  return records;
+}
+
+std::optional<FeatureVersions> read_features(capnp::List<wire::Feature>::Reader in) {
+  if (in.size() > kFeaturesMax) return std::nullopt;
+  FeatureVersions features;
+  for (const auto feature : in) {
+    if (feature.getName().size() > kFeatureNameBytesMax) return std::nullopt;
+    features.emplace(bytes_of(feature.getName()), feature.getVersion());
+  }
+  return features;
+}
+
+std::optional<Message> read(wire::Message::Hello::Reader in) {
+  auto features = read_features(in.getFeatures());
+  if (!features || in.getRun() == 0 || in.getName().size() > kNameBytesMax) return std::nullopt;
+  const char suffix = static_cast<char>(in.getLetter());
+  return Hello{in.getVersion(),
+               {in.getRun()},
+               in.getHead(),
+               bytes_of(in.getName()),
+               suffix >= 'a' && suffix <= 'z' ? suffix : '\0',
+               in.getKeepDays(),
+               {in.getSigningMark(), in.getClusterMark()},
+               *std::move(features)};
+}
+
+std::optional<Message> read(wire::Message::Resume::Reader in) {
+  return Resume{in.getScan(),
+                {{in.getCursor().getRun()}, in.getCursor().getSeq()},
+                std::max<std::uint8_t>(in.getOffersMax(), 1),
+                in.getHolds(),
+                in.getItems(),
+                in.getBareSymbols(),
+                in.getTakesMissed()};
+}
+
+std::optional<Message> read(wire::Message::Linked::Reader in) {
+  if (in.getRuns().size() > kListMax) return std::nullopt;
+  Linked linked{
+      {}, in.getCatchingUp(), static_cast<Feed>(std::min<int>(in.getFeed(), 2)), in.getDoubled()};
+  linked.signing_fingerprint = in.getSigningMark();
+  for (const std::uint64_t epoch : in.getRuns()) linked.epochs.push_back({epoch});
+  return linked;
+}
+
+std::optional<Message> read(wire::Message::Offer::Reader in) {
+  Offer offer{in.getScan(), in.getFrom(), in.getTo(), in.getTail(), {}, {}, {}};
+  if (offer.to < offer.from || in.getSources().size() > kListMax ||
+      in.getDocuments().size() > kListMax) {
+    return std::nullopt;
+  }
+  for (const auto source : in.getSources()) {
+    offer.sources.push_back({{source.getRun()}, source.getSeq()});
+  }
+  for (const auto document : in.getDocuments()) {
+    std::optional<std::string> key = document_key(document.getKey());
+    if (!key) return std::nullopt;
+    offer.documents.push_back({std::move(*key), document.getHash()});
+  }
+  auto keys = record_keys(in.getRecords());
+  if (!keys) return std::nullopt;
+  offer.records = std::move(*keys);
+  return offer;
+}
+
+std::optional<Message> read(wire::Message::Want::Reader in) {
+  if (in.getDocuments().size() > kListMax) return std::nullopt;
+  Want want;
+  for (const auto document : in.getDocuments()) {
+    std::optional<std::string> key = document_key(document.getKey());
+    const Bytes encoded = bytes_of(document.getContext());
+    Result<crdt::VersionVector> version = crdt::decode_version_vector(encoded);
+    if (!key || !version) return std::nullopt;
+    want.documents.push_back({std::move(*key), std::move(*version)});
+  }
+  auto keys = record_keys(in.getRecords());
+  if (!keys) return std::nullopt;
+  want.records = std::move(*keys);
+  want.stored = in.getStored();
+  return want;
+}
+
+std::optional<Message> read(wire::Message::Fragment::Reader in) {
+  std::optional<std::string> key = document_key(in.getKey());
+  if (!key || in.getBytes().size() > kFragmentPartMax) return std::nullopt;
+  return FragmentPart{std::move(*key),         in.getIndex(),  in.getLast(),
+                      bytes_of(in.getBytes()), in.getStored(), in.getMissed()};
+}
+
+std::optional<Message> read(wire::Message::Records::Reader in) {
+  auto records = records_of(in.getRecords());
+  if (!records) return std::nullopt;
+  return Records{std::move(*records), in.getMissed()};
+}
+
+std::optional<Message> read(wire::Message::Lacking::Reader in) {
+  if (in.getDocuments().size() > kListMax) return std::nullopt;
+  Lacking lacking;
+  for (const auto document : in.getDocuments()) {
+    std::optional<std::string> key = document_key(document);
+    if (!key) return std::nullopt;
+    lacking.documents.push_back(std::move(*key));
+  }
+  auto keys = record_keys(in.getRecords());
+  if (!keys) return std::nullopt;
+  lacking.records = std::move(*keys);
+  return lacking;
+}
+
+// Kinds and states of a later version are skipped, as whole messages of one are.
+std::optional<Message> read(wire::Message::Swim::Reader in, bool& known) {
+  known = in.getKind() <= static_cast<std::uint8_t>(SwimKind::kView);
+  if (!known || in.getIncarnation() == 0 || in.getNews().size() > kListMax) return std::nullopt;
+  Swim swim{static_cast<SwimKind>(in.getKind()),
+            in.getNumber(),
+            {in.getTarget()},
+            in.getIncarnation(),
+            in.getReady(),
+            in.getView(),
+            {},
+            in.getFeatureView(),
+            in.getClock()};
+  for (const auto update : in.getNews()) {
+    auto features = read_features(update.getFeatures());
+    if (!features || update.getIncarnation() == 0) return std::nullopt;
+    const auto state = static_cast<Liveness>(update.getState());
+    if (state > Liveness::kDead) continue;
+    const MemberId member{update.getMember()};
+    swim.updates.push_back({member,
+                            update.getIncarnation(),
+                            state,
+                            {update.getBy()},
+                            update.getReady(),
+                            *std::move(features)});
+  }
+  return swim;
+}
+
+std::optional<Message> read(wire::Message::Holding::Reader in) {
+  if (in.getMembers().size() > kListMax) return std::nullopt;
+  Holding holding{{in.getOrigin()}, in.getNumber(), in.getHead(), {}};
+  for (const std::uint64_t member : in.getMembers()) holding.members.push_back({member});
+  return holding;
+}
+
+// The message, or nothing where it breaks a limit. `known` turns false for a kind of a later
+// version.
+std::optional<Message> read(wire::Message::Reader in, bool& known) {
+  known = true;
+  switch (in.which()) {
+    case wire::Message::HELLO:
+      return read(in.getHello());
+    case wire::Message::RESUME:
+      return read(in.getResume());
+    case wire::Message::LINKED:
+      return read(in.getLinked());
+    case wire::Message::OFFER:
+      return read(in.getOffer());
+    case wire::Message::EXPAND:
+      return Expand{in.getExpand().getScan(), in.getExpand().getFrom()};
+    case wire::Message::RESOLVED:
+      return Resolved{in.getResolved().getScan(), in.getResolved().getTo()};
+    case wire::Message::WANT:
+      return read(in.getWant());
+    case wire::Message::FRAGMENT:
+      return read(in.getFragment());
+    case wire::Message::RECORDS:
+      return read(in.getRecords());
+    case wire::Message::PING:
+      return Ping{};
+    case wire::Message::PONG:
+      return Pong{};
+    case wire::Message::LACKING:
+      return read(in.getLacking());
+    case wire::Message::SWIM:
+      return read(in.getSwim(), known);
+    case wire::Message::INQUIRY:
+      return Inquiry{
+          {in.getInquiry().getOrigin()}, in.getInquiry().getNumber(), in.getInquiry().getSeq()};
+    case wire::Message::HOLDING:
+      return read(in.getHolding());
+  }
+  known = false;
+  return std::nullopt;
+}
+
+// The words of one Cap'n Proto message, copied: peers' bytes are not aligned.
+std::vector<capnp::word> words_of(BytesView bytes) {
+  std::vector<capnp::word> words(bytes.size() / sizeof(capnp::word));
+  if (!words.empty()) {  // Not even nothing may be copied from or to nowhere.
+    std::memcpy(static_cast<void*>(words.data()), bytes.data(), words.size() * sizeof(capnp::word));
+  }
+  return words;
+}
+
+using Decoded = Result<std::optional<Message>>;
+
+capnp::ReaderOptions limits(std::size_t bytes) {
+  capnp::ReaderOptions limits;
+  limits.traversalLimitInWords = 2 * bytes / sizeof(capnp::word) + 64;  // Each word, and pointers.
+  limits.nestingLimit = 8;                                              // The schema is four deep.
+  return limits;
+}
+
+Decoded message_of(capnp::MessageReader& reader) {
+  bool known = false;
+  std::optional<Message> message = read(reader.getRoot<wire::Message>(), known);
+  if (!message && known) return Error("a message exceeds a limit");
+  return message;
+}
+
+Decoded decode_unpacked(BytesView body) {
+  if (body.size() % sizeof(capnp::word) != 0) return Error("a message is truncated");
+  const std::vector<capnp::word> words = words_of(body);
+  capnp::FlatArrayMessageReader reader(kj::arrayPtr(words.data(), words.size()),
+                                       limits(body.size()));
+  return message_of(reader);
+}
+
+Decoded decode_packed(BytesView body) {
+  kj::ArrayInputStream in(data_of(body));
+  capnp::word scratch[kPackedBytesMax / sizeof(capnp::word)];
+  Decoded message = std::optional<Message>();
+  bool rest = false;
+  {
+    // The limit also bounds what is unpacked, before it is. The reader's end throws where segments
+    // are missing that nothing referred to; a value on its way out of this function would leak.
+    capnp::PackedMessageReader reader(in, limits(kPackedBytesMax), scratch);
+    message = message_of(reader);
+    rest = in.tryGetReadBuffer().size() > 0;
+  }
+  if (rest) return Error("a message has trailing bytes");
+  return message;
+}
+
+}  // namespace
+
+Decoded decode_capnp(BytesView body, bool packed) {
+  try {
+    return packed ? decode_packed(body) : decode_unpacked(body);
+  } catch (const kj::Exception& exception) {
+    return Error(std::string("a message is malformed: ") + exception.getDescription().cStr());
+  }
+}
+
+CapnpBody capnp_body(const Message& message) {
+  // What is packed fits the scratch space, which saves an allocation; it must start zeroed.
+  capnp::word scratch[kPackedBytesMax / sizeof(capnp::word)];
+  std::memset(static_cast<void*>(scratch), 0, sizeof(scratch));
+  capnp::MallocMessageBuilder builder(kj::arrayPtr(scratch, std::size(scratch)));
+  const auto root = builder.initRoot<wire::Message>();
+  std::visit(
+      [&](const auto& body) {
+        if constexpr (requires { build(root, body); }) build(root, body);
+      },
+      message);
+  const auto segments = builder.getSegmentsForOutput();
+  const std::size_t size = capnp::computeSerializedSizeInWords(segments) * sizeof(capnp::word);
+  const bool packed = size <= kPackedBytesMax;
+  kj::VectorOutputStream out(size);
+  if (packed) {
+    capnp::writePackedMessage(out, segments);
+  } else {
+    capnp::writeMessage(out, segments);
+  }
+  return {bytes_of(out.getArray()), packed};
+}
+
+}  // namespace gossip

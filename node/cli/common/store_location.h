@@ -1,0 +1,24 @@
+// StoreLocation: which store a command is about: a folder, or the configuration that names it.
+#pragma once
+
+#include <string>
+
+#include "crdt/base/result.h"
+#include "node/cli/common/command.h"
+#include "node/config/config.h"
+
+namespace node::cli {
+
+struct StoreLocationOptions {
+  std::string config;
+  std::string data;
+};
+
+// Adds --config and --data, or else uses the default configuration. `options` outlives `command`.
+void add_store_location_options(CLI::App& command, StoreLocationOptions& options);
+
+// Finds the store, and becomes its owner (node/os/privileges.h): what else the line names is opened
+// before. With --data, cluster and node are empty.
+[[nodiscard]] crdt::Result<StoreLocation> enter_store_location(const StoreLocationOptions& options);
+
+}  // namespace node::cli

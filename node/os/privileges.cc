@@ -1,0 +1,181 @@
+#include "node/os/privileges.h"
+
+#include <grp.h>
+#include <pwd.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <sys/xattr.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <string_view>
+#include <system_error>
+#include <utility>
+
+#include "crdt/base/check.h"
+#include "node/os/create_dir.h"
+#include "node/os/terminal_guard.h"
+
+namespace node {
+namespace {
+
+struct Owner {
+  uid_t user = 0;
+  gid_t group = 0;
+  std::string writable_path;  // A folder or file of root's on the way that others write to.
+};
+
+constexpr int kLinksMax = 40;  // As the kernel has it.
+constexpr uid_t kNobody = 65534;
+
+// In a namespace of users root's own files may seem to be nobody's.
+uid_t apparent_root_uid() {
+  struct stat info {};
+  return ::stat("/", &info) == 0 && info.st_uid == kNobody ? kNobody : 0;
+}
+
+// Whether others than root may change this file, or exchange what lies in this folder.
+bool is_writable_by_others(const std::string& path, const struct stat& info) {
+  const bool folder = S_ISDIR(info.st_mode);
+  if (!folder && !S_ISREG(info.st_mode)) return false;
+  if (folder && (info.st_mode & S_ISVTX) != 0) return false;
+  if ((info.st_mode & S_IWOTH) != 0) return true;
+  // With an access control list these bits stand for all whom it names.
+  const bool listed = ::lgetxattr(path.c_str(), "system.posix_acl_access", nullptr, 0) > 0;
+  return (info.st_mode & S_IWGRP) != 0 && (info.st_gid != 0 || listed);
+}
+
+// The first on the way who is not root: whatever lies behind may be another thing a moment later.
+Owner first_owner(const std::filesystem::path& path, std::string writable_path = {},
+                  int links = 0) {
+  const uid_t root = apparent_root_uid();
+  std::filesystem::path walked;
+  for (auto part = path.begin(); part != path.end(); ++part) {
+    const std::filesystem::path folder = walked;
+    walked /= *part;
+    struct stat info {};
+    if (::lstat(walked.c_str(), &info) != 0) {
+      if (errno == ENOENT) break;  // It will be made there.
+      throw std::system_error(errno, std::generic_category(),
+                              "cannot determine the owner of " + walked.string());
+    }
+    if (info.st_uid != 0 && info.st_uid != root) return {info.st_uid, info.st_gid, {}};
+    if (is_writable_by_others(walked, info)) writable_path = walked;
+    if (!S_ISLNK(info.st_mode) || links == kLinksMax) continue;
+    std::filesystem::path target = folder / std::filesystem::read_symlink(walked);
+    for (++part; part != path.end(); ++part) target /= *part;
+    return first_owner(target, std::move(writable_path), links + 1);
+  }
+  return {0, 0, std::move(writable_path)};
+}
+
+// Whose rights root is to take; root's own where it is not root who asks.
+Owner owner_for_root(const std::string& path) {
+  std::error_code ignored;
+  return ::geteuid() == 0 ? first_owner(std::filesystem::absolute(path, ignored)) : Owner{};
+}
+
+// Until they are given back. With the groups of their account: that of the folder may be root's.
+void assume_identity(const Owner& owner) {
+  const passwd* account = ::getpwuid(owner.user);
+  const gid_t group = account != nullptr ? account->pw_gid : owner.group;
+  // Whose groups nobody knows gets that of the folder, but never root's.
+  if (account == nullptr && group == 0) {
+    throw std::runtime_error("user " + std::to_string(owner.user) +
+                             " owns these files, but has no account, and their group is root; " +
+                             "change the directory's group, or run this command as that user");
+  }
+  const int grouped =
+      account != nullptr ? ::initgroups(account->pw_name, group) : ::setgroups(1, &group);
+  if (grouped == 0 && ::setegid(group) == 0 && ::seteuid(owner.user) == 0) return;
+  throw std::system_error(errno, std::generic_category(),
+                          "cannot switch to user " + std::to_string(owner.user) +
+                              ", who owns these files; run this command as that user");
+}
+
+bool holds_no_secret(std::string_view variable) {
+  if (variable.starts_with("LC_")) return true;
+  for (const std::string_view name :
+       {"LANG=", "LOGNAME=", "PATH=", "SUDO_USER=", "TERM=", "TZ=", "USER="}) {
+    if (variable.starts_with(name)) return true;
+  }
+  return false;
+}
+
+void clear_secret_variables() {
+  char** kept = environ;
+  for (char** variable = environ; variable != nullptr && *variable != nullptr; ++variable) {
+    if (holds_no_secret(*variable)) *kept++ = *variable;
+  }
+  if (kept != nullptr) *kept = nullptr;
+}
+
+void throw_if_writable(const Owner& owner) {
+  if (owner.user != 0 || owner.writable_path.empty()) return;
+  throw std::runtime_error(owner.writable_path +
+                           " belongs to root but is writable by other users; " +
+                           "give it to the peer's user, or remove their write permission");
+}
+
+void become(const Owner& owner) {
+  const uid_t user = owner.user;
+  if (user == 0) return;
+  assume_identity(owner);
+  const gid_t group = ::getegid();
+  // First, so that no moment is left in which that user could look into this process.
+  CHECK(::prctl(PR_SET_DUMPABLE, 0) == 0);
+  CHECK(::setresgid(group, group, group) == 0 && ::setresuid(user, user, user) == 0);
+  forbid_terminal_injection();
+  clear_secret_variables();
+}
+
+}  // namespace
+
+void become_owner_of(const std::string& path) { become(owner_for_root(path)); }
+
+void check_not_writable_by_others(const std::string& path) {
+  throw_if_writable(owner_for_root(path));
+}
+
+void drop_privileges_for(const std::string& path) {
+  const Owner owner = owner_for_root(path);
+  throw_if_writable(owner);
+  become(owner);
+}
+
+crdt::Result<void> make_dir(const std::string& dir) {
+  const ScopedOwnerPrivileges privileges(dir);
+  const int error = create_dir(dir);
+  if (error == 0) return {};
+  return crdt::Error("cannot create " + dir + ": " + std::strerror(error));
+}
+
+crdt::Result<void> make_dir_and_drop_privileges(const std::string& dir) {
+  const auto made = make_dir(dir);
+  drop_privileges_for(dir);
+  return made;
+}
+
+std::string non_root_owner_of(const std::string& path) {
+  const uid_t user = owner_for_root(path).user;
+  if (user == 0) return "";
+  const passwd* account = ::getpwuid(user);
+  return account != nullptr ? account->pw_name : "'#" + std::to_string(user) + "'";
+}
+
+ScopedOwnerPrivileges::ScopedOwnerPrivileges(const std::string& path)
+    : group_(::getegid()), switched_(false) {
+  const Owner owner = owner_for_root(path);
+  if (owner.user == 0) return;
+  assume_identity(owner);
+  switched_ = true;
+}
+
+ScopedOwnerPrivileges::~ScopedOwnerPrivileges() {
+  if (!switched_) return;
+  CHECK(::seteuid(0) == 0 && ::setegid(group_) == 0 && ::setgroups(0, nullptr) == 0);
+}
+
+}  // namespace node

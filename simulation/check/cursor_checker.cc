@@ -1,0 +1,52 @@
+#include "simulation/check/cursor_checker.h"
+
+namespace simulation {
+namespace {
+
+constexpr std::uint64_t kCheckOneIn = 8;  // Cursors move with every change.
+constexpr std::uint64_t kRowsChecked = 256;
+
+}  // namespace
+
+std::optional<std::string> CursorChecker::lacking(NodeIndex holder, NodeIndex other) {
+  CheckedRows all;
+  return lacking(holder, other, all);
+}
+
+std::optional<std::string> CursorChecker::lacking(NodeIndex holder, NodeIndex other,
+                                                  CheckedRows& rows) {
+  const auto& corrupted = nemesis_.corrupted();
+  if (holder == other || corrupted.contains(holder) || corrupted.contains(other))
+    return std::nullopt;
+  if (nemesis_.hidden_rollbacks() > 0) return std::nullopt;
+  const auto missing = missing_below_cursor(cluster_.store(holder), cluster_.store(other),
+                                            cluster_.public_key(other), rows);
+  if (!missing) return std::nullopt;
+  return std::string(1, letter_of(holder)) + " lacks what it claims to cover of " +
+         letter_of(other) + ": " + *missing;
+}
+
+// A process that ended may have left less than it had; so may a failed commit.
+CheckedRows& CursorChecker::unchecked_rows(NodeIndex holder, NodeIndex other) {
+  Seen& seen = seen_[{holder, other}];
+  const auto epochs = std::pair(cluster_.running_epoch(holder), cluster_.running_epoch(other));
+  const bool same_epochs =
+      epochs.first && epochs.second && epochs == std::pair(seen.holder, seen.other);
+  if (!same_epochs) seen = {epochs.first, epochs.second, CheckedRows{.newest = kRowsChecked}};
+  return seen.rows;
+}
+
+std::optional<std::string> CursorChecker::check_stored_cursors() {
+  for (const Archive::StoredCursor& stored : archive_.take_cursors()) {
+    if (random_.below(kCheckOneIn) != 0) continue;
+    for (NodeIndex other = 0; other < cluster_.size(); ++other) {
+      if (gossip::view_of(cluster_.public_key(other).bytes) != stored.peer) continue;
+      if (auto missing = lacking(stored.holder, other, unchecked_rows(stored.holder, other))) {
+        return missing;
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace simulation

@@ -1,0 +1,224 @@
+#include "simulation/check/operator_checker.h"
+
+#include <algorithm>
+
+#include "simulation/cluster/store_view.h"
+
+namespace simulation {
+namespace {
+
+using nlohmann::json;
+
+constexpr Duration kClosesWithin = 1s;
+constexpr Duration kPollEvery = 1s;
+// The second message of a Noise XX handshake, with room: what whoever dials is told in any case.
+constexpr std::uint64_t kHandshakeBytesMax = 1024;  // And that it was removed.
+
+// A node's row without how it is linked, which each peer says of the others alone.
+json without_link_fields(json row) {
+  for (const char* key : {"link", "covered", "head", "lag", "self"}) row.erase(key);
+  return row;
+}
+
+json roster_rows(const json& roster) {
+  json rows = json::array();
+  for (const json& row : roster.at("peers")) rows.push_back(without_link_fields(row));
+  std::sort(rows.begin(), rows.end());
+  return rows;
+}
+
+// The letters that tokens promise which nobody has used.
+std::set<std::string> reserved_suffixes(const json& roster) {
+  std::set<std::string> suffixes;
+  for (const json& invitation : roster.at("invitations")) {
+    suffixes.insert(invitation.at("letter").get<std::string>());
+  }
+  return suffixes;
+}
+
+bool is_removed(const json& row) { return row.value("state", "") == "removed"; }
+
+bool flagged(const json& row, std::string_view what) {
+  const json& flags = row.at("flags");
+  return std::any_of(flags.begin(), flags.end(), [&](const json& flag) {
+    return flag.get<std::string>().find(what) != std::string::npos;
+  });
+}
+
+}  // namespace
+
+void OperatorChecker::fail(std::string property, std::string detail) {
+  verdict_.fail({"safety", std::move(property), std::move(detail), scheduler_.now()});
+}
+
+void OperatorChecker::joined(const std::string& token, NodeIndex machine,
+                             const gossip::PublicKey& key) {
+  for (Removal& removal : removals_) {
+    if (removal.machine == machine) removal.on_machine = removal.key == key;
+  }
+  coverage_.reach(Mark::kNodeJoined);
+  auto& keys = joined_[token];
+  keys.insert(to_hex(key));
+  if (keys.size() > 1) coverage_.reach(Mark::kTokenUsedTwice);
+}
+
+void OperatorChecker::removed(NodeIndex machine, const gossip::PublicKey& key,
+                              const crdt::Bytes& entry) {
+  coverage_.reach(Mark::kNodeRemoved);
+  // Or it was a former node of that machine, which is known only now.
+  const bool on_machine =
+      cluster_.role(machine) != MachineRole::kEmpty && cluster_.public_key(machine) == key;
+  removals_.push_back({machine, key, entry, on_machine, {}});
+}
+
+bool OperatorChecker::was_removed(const gossip::PublicKey& key) const {
+  return std::any_of(removals_.begin(), removals_.end(),
+                     [&](const Removal& removal) { return removal.key == key; });
+}
+
+bool OperatorChecker::removal_is_stored(NodeIndex machine) {
+  return std::any_of(removals_.begin(), removals_.end(), [&](const Removal& removal) {
+    if (removal.machine != machine || !removal.on_machine) return false;
+    for (NodeIndex node = 0; node < cluster_.size(); ++node) {
+      if (cluster_.is_member(node) && holds_record(cluster_.store(node), removal.entry))
+        return true;
+    }
+    return false;
+  });
+}
+
+void OperatorChecker::replaced(NodeIndex machine) {
+  for (Removal& removal : removals_)
+    removal.on_machine = removal.on_machine && removal.machine != machine;
+}
+
+void OperatorChecker::revoked(const std::string& name, NodeIndex by) {
+  revoked_[name][by] = cluster_.store_generation(by);
+}
+
+bool OperatorChecker::knows_revoked(const std::string& name, NodeIndex node) const {
+  const auto found = revoked_.find(name);
+  if (found == revoked_.end()) return false;
+  const auto by = found->second.find(node);
+  return by != found->second.end() && by->second == cluster_.store_generation(node);
+}
+
+void OperatorChecker::revoked_token_accepted(const std::string& name, NodeIndex by) {
+  fail("who was revoked is never let in again", name_of(by) + " took a token of " + name);
+}
+
+void OperatorChecker::missing_durable_change(NodeIndex node, const std::string& what) {
+  fail("who is said to have a change has it", name_of(node) + " lacks " + what);
+}
+
+void OperatorChecker::schedule() {
+  scheduler_.after(kPollEvery, [this] {
+    poll();
+    schedule();
+  });
+}
+
+void OperatorChecker::poll_disks() {
+  for (NodeIndex node = 0; node < cluster_.size(); ++node) {
+    // At first: none lost, ever.
+    const auto seen = disks_.try_emplace(node, 0, Time::min() / 2).first;
+    const std::uint64_t store_generation = cluster_.store_generation(node);
+    if (seen->second.first != store_generation) seen->second = {store_generation, scheduler_.now()};
+  }
+}
+
+Time OperatorChecker::intact_since(NodeIndex node) const {
+  const auto seen = disks_.find(node);
+  const bool same = seen != disks_.end() && seen->second.first == cluster_.store_generation(node);
+  return same ? seen->second.second : scheduler_.now();
+}
+
+void OperatorChecker::poll() {
+  poll_disks();
+  for (Removal& removal : removals_) {
+    for (NodeIndex node = 0; removal.on_machine && node < cluster_.size(); ++node) {
+      if (node != removal.machine) poll_node(removal, node);
+    }
+  }
+}
+
+void OperatorChecker::poll_node(Removal& removal, NodeIndex node) {
+  // What it stored has become deeds only when it has time for them.
+  const bool able = cluster_.running(node) && !cluster_.busy(node);
+  if (!able || !holds_record(cluster_.store(node), removal.entry)) {
+    removal.known.erase(node);
+    return;
+  }
+  const auto [since, fresh] = removal.known.try_emplace(node, scheduler_.now());
+  if (fresh || scheduler_.now() - since->second < kClosesWithin) return;
+  const std::uint64_t sent_bytes = cluster_.network().bytes_sent_between(node, removal.machine);
+  if (sent_bytes <= kHandshakeBytesMax) return;
+  fail("links of a removed node close within a second",
+       name_of(node) + " knows that " + name_of(removal.machine) + " was removed and has said " +
+           std::to_string(sent_bytes) + " bytes to it on a link that stands");
+}
+
+// What nodes share is told to operators.
+void OperatorChecker::check_row(const json& row, const json& rows) {
+  const auto shared = [&](const json& other) {
+    return other != row && !is_removed(other) && other.at("letter") == row.at("letter");
+  };
+  const std::string name = row.value("name", "") + " (" + row.value("key", "").substr(0, 16) + ")";
+  if (std::any_of(rows.begin(), rows.end(), shared) && !flagged(row, "same letter")) {
+    fail("a letter that two nodes have is flagged", name);
+  }
+  for (const auto& joined : joined_) {
+    const auto& keys = joined.second;  // clang has no closures over structured bindings.
+    const auto twin = [&](const json& other) {
+      return other != row && !is_removed(other) && keys.contains(other.value("key", ""));
+    };
+    if (!keys.contains(row.value("key", "")) || !std::any_of(rows.begin(), rows.end(), twin)) {
+      continue;
+    }
+    if (!flagged(row, "same token")) fail("two nodes of one token are flagged", name);
+  }
+}
+
+void OperatorChecker::ready_although_drained(NodeIndex machine) {
+  fail("who is drained sends people elsewhere", name_of(machine));
+}
+
+void OperatorChecker::roster_unanswered(NodeIndex node) {
+  fail("every peer says who belongs to the cluster", name_of(node));
+}
+
+void OperatorChecker::check_rosters(const std::map<NodeIndex, json>& rosters) {
+  std::optional<json> first;
+  const std::set<std::string> reserved = reserved_suffixes(rosters.begin()->second);
+  for (const auto& [node, roster] : rosters) {
+    if (reserved_suffixes(roster) != reserved) {
+      fail("after healing all peers promise the same letters",
+           name_of(node) + " says " + roster.at("invitations").dump() + ", another one " +
+               rosters.begin()->second.at("invitations").dump());
+    }
+    const json rows = roster_rows(roster);
+    if (first && *first != rows) {
+      fail("after healing all rosters are equal",
+           name_of(node) + " says " + rows.dump() + ", another one " + first->dump());
+    }
+    if (first) continue;
+    first = rows;
+    for (const json& row : rows) {
+      if (is_removed(row)) continue;
+      check_row(row, rows);
+      if (row.value("state", "") == "joining") {
+        fail("who joined becomes a full member", row.value("name", ""));
+      }
+    }
+    for (const Removal& removal : removals_) {
+      if (!holds_record(cluster_.store(node), removal.entry)) continue;  // Lost with a disk.
+      const auto listed = std::find_if(rows.begin(), rows.end(), [&](const json& row) {
+        return row.value("key", "") == to_hex(removal.key);
+      });
+      if (listed != rows.end() && is_removed(*listed)) continue;
+      fail("who was removed stays removed", name_of(removal.machine) + " is back");
+    }
+  }
+}
+
+}  // namespace simulation

@@ -1,0 +1,27 @@
+// Attempts: runs the plans that a Shrinker tries, each in a worker process, several at a time.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "simulation/cli/worker_process.h"
+#include "simulation/report/shrink.h"
+
+namespace simulation {
+
+class PlanRunner {
+ public:
+  // Of the build `program`, with the bug `injected_bug` where that is not empty.
+  PlanRunner(const std::string& program, std::size_t at_once, std::string injected_bug);
+
+  // REQUIRES at most `at_once` plans.
+  [[nodiscard]] Failures run(const std::vector<Plan>& plans);
+
+ private:
+  std::vector<std::unique_ptr<WorkerProcess>> workers_;
+  std::string injected_bug_;
+};
+
+}  // namespace simulation

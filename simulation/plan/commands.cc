@@ -1,0 +1,165 @@
+#include "simulation/plan/commands.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include "simulation/core/random_stream.h"
+#include "slack/fake/workspace.h"
+
+namespace simulation {
+namespace {
+
+constexpr Duration kLastAnswers = 1s;   // Before the end, so that the last command is answered.
+constexpr std::uint64_t kBurstMax = 4;  // People at one task in one moment.
+constexpr Duration kBurstSpread = 400ms;
+constexpr Duration kBurstClose = 15ms;  // Closer than a change takes to be everywhere.
+constexpr std::size_t kCommandsAfterHealing = 3;
+// Since healing: what breaks for ever is broken, and no call of Slack's is under way any more.
+constexpr Duration kAllSettled = 35s;
+constexpr Duration kDeliveryDelayMax = 3s;  // Slack waits no longer for an answer.
+constexpr Duration kLateMin = 20s;
+constexpr Duration kFreshBoardAgeMax = 5s;      // From looking at the board to pressing a button.
+constexpr Duration kStaleBoardAgeMax = 2min;    // On a screen that shows nothing new meanwhile.
+constexpr std::uint64_t kTasksPerChannel = 16;  // In a channel: an incident has 12 to 24.
+
+constexpr std::array kStatuses{"red", "yellow", "green", "assigned", "done", "canceled"};
+
+class CommandPlanner {
+ public:
+  explicit CommandPlanner(const Options& options)
+      : options_(options),
+        random_(options.seed, "people"),
+        delay_random_(options.seed, "travel"),
+        button_random_(options.seed, "buttons") {}
+
+  std::vector<Command> draw() {
+    const Time end = options_.length - kLastAnswers;
+    for (Time at = random_.exponential(options_.command_every); at < end;) {
+      const std::uint64_t in_burst =
+          random_.chance(options_.burst_percent, 100) ? random_.between(2, kBurstMax) : 1;
+      const std::string channel = "C" + std::to_string(1 + random_.below(options_.channels));
+      const std::uint64_t task = draw_task(channel);
+      const Duration spread = random_.chance(1, 2) ? kBurstSpread : kBurstClose;
+      Time begin = at;
+      for (std::uint64_t i = 0; i < in_burst; ++i) {
+        const Time typed = std::min(begin + random_.between(0us, spread), end);
+        commands_.push_back(draw_command(typed, channel, task));
+        at += random_.exponential(options_.command_every);
+        if (spread == kBurstSpread) begin = at;
+      }
+    }
+    if (options_.faults.contains(FaultKind::kBroken)) draw_after_healing();
+    std::stable_sort(commands_.begin(), commands_.end(),
+                     [](const Command& a, const Command& b) { return a.at < b.at; });
+    return std::move(commands_);
+  }
+
+ private:
+  // A number that probably is some task's by now.
+  std::uint64_t draw_task(const std::string& channel) {
+    return 1 + random_.below(std::max<std::uint64_t>(1, added_[channel]));
+  }
+
+  // Those who are left go on working when others never come back.
+  void draw_after_healing() {
+    for (std::size_t i = 0; i < kCommandsAfterHealing; ++i) {
+      const std::string channel = "C" + std::to_string(1 + random_.below(options_.channels));
+      Command command = new_command(options_.length + kAllSettled + i * 1s, channel);
+      command.text = draw_add(channel);
+      commands_.push_back(std::move(command));
+    }
+  }
+
+  Command draw_command(Time at, const std::string& channel, std::uint64_t task) {
+    Command command = new_command(at, channel);
+    command.text = draw_text(channel, std::to_string(task));
+    if (!command.text.starts_with("add ")) draw_press(command, task);
+    if (delay_random_.chance(options_.late_percent, 100)) {
+      const Duration longest = options_.length - at;
+      command.attempts.front().after =
+          std::min(delay_random_.between(50ms, kDeliveryDelayMax), longest);
+    }
+    if (random_.chance(options_.duplicated_percent, 100)) {
+      command.duplicates.push_back({draw_delay(at), random_.below(options_.nodes), signed_again()});
+    }
+    return command;
+  }
+
+  // Who types where, and on which nodes it is tried.
+  Command new_command(Time at, const std::string& channel) {
+    Command command;
+    command.at = at;
+    command.trigger = ++triggers_;
+    command.user = draw_user();
+    command.channel = channel;
+    // The load balancer hashes by channel, unless it has a reason not to.
+    const NodeIndex home = std::stoull(channel.substr(1)) % options_.nodes;
+    const NodeIndex first = random_.chance(1, 2) ? random_.below(options_.nodes) : home;
+    for (std::size_t i = 0; i < slack::fake::kAttemptsMax; ++i) {
+      const NodeIndex node = (first + i + (i > 0 ? random_.below(2) : 0)) % options_.nodes;
+      command.attempts.push_back({0us, node, i > 0 && signed_again()});
+    }
+    return command;
+  }
+
+  // Instead of what would have been typed, now and then.
+  void draw_press(Command& command, std::uint64_t task) {
+    if (options_.slack_calls == 0 || !button_random_.chance(options_.pressed_percent, 100)) return;
+    const Duration longest = button_random_.chance(1, 2) ? kFreshBoardAgeMax : kStaleBoardAgeMax;
+    command.board_age = std::min(button_random_.between(0us, longest), command.at);
+    command.text = (button_random_.chance(1, 4) ? "take " : "done ") + std::to_string(task);
+  }
+
+  // Of a second delivery: at once, or minutes later, as Slack does where an answer got lost.
+  Duration draw_delay(Time at) {
+    if (!random_.chance(1, 3)) return random_.exponential(500ms);
+    return std::min(random_.between(kLateMin, redelivery_delay_max(options_)),
+                    std::max(0us, options_.length - at));
+  }
+
+  bool signed_again() { return random_.chance(options_.signed_again_percent, 100); }
+  std::string draw_user() { return "U" + std::to_string(1 + random_.below(options_.people)); }
+  std::string status() { return std::string("!") + kStatuses.at(random_.below(kStatuses.size())); }
+
+  std::string draw_text(const std::string& channel, const std::string& task) {
+    const bool few = added_[channel] < kTasksPerChannel;
+    const std::uint64_t roll = random_.below(few ? 100 : 78);
+    if (added_[channel] == 0 || roll >= 70) return draw_add(channel);
+    if (roll < 28) return task + " " + status();
+    if (roll < 35) return task + ": text " + std::to_string(triggers_) + " of " + channel;
+    if (roll < 42) return task + " <@" + draw_user() + ">";
+    if (roll < 46) return task + " -<@" + draw_user() + ">";
+    if (roll < 51) return "done " + task;
+    if (roll < 55) return "reopen " + task;
+    if (roll < 58) return "cancel " + task;
+    if (roll < 63) return "take " + task;
+    if (roll < 65) return "drop " + task;
+    if (roll < 66) return task + static_cast<char>('a' + random_.below(options_.nodes)) + " !done";
+    return roll < 68 ? "list all" : "";
+  }
+
+  std::string draw_add(const std::string& channel) {
+    ++added_[channel];
+    std::string text = "add job " + std::to_string(triggers_) + " of " + channel;
+    if (random_.chance(1, 2)) text += " <@" + draw_user() + ">";
+    if (random_.chance(1, 4)) text += " " + status();
+    return text;
+  }
+
+  const Options& options_;
+  RandomStream random_;
+  RandomStream delay_random_;
+  RandomStream button_random_;
+  std::map<std::string, std::uint64_t> added_;
+  std::uint64_t triggers_ = 0;
+  std::vector<Command> commands_;
+};
+
+}  // namespace
+
+std::vector<Command> draw_commands(const Options& options) {
+  return CommandPlanner(options).draw();
+}
+
+}  // namespace simulation

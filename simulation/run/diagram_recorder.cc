@@ -1,0 +1,136 @@
+#include "simulation/run/diagram_recorder.h"
+
+#include <algorithm>
+#include <stdexcept>
+#include <string>
+
+#include "crdt/base/bytes.h"
+#include "crdt/repository/repository.h"
+#include "simulation/cluster/store_view.h"
+
+namespace simulation {
+namespace {
+
+constexpr char kFieldSeparator = ' ';  // No document key holds one.
+
+// Bytes that are no text are shown as hex.
+std::string description_of(const std::string& value) {
+  if (value.empty()) return "(empty)";
+  const bool text = std::none_of(value.begin(), value.end(), [](char c) {
+    return static_cast<unsigned char>(c) < ' ' && c != '\n' && c != '\t';
+  });
+  return text ? value : "0x" + crdt::to_hex(value);
+}
+
+void add_fields(const std::string& key, const crdt::Document& document, Diagram::Fields& to) {
+  for (const crdt::Leaf& leaf : document.fragment({}).fresh) {
+    std::string value = description_of(leaf.value);
+    if (!leaf.origin.author.empty()) value += " by " + leaf.origin.author;
+    std::string& field = to[key + kFieldSeparator + leaf.path];
+    field += (field.empty() ? "" : " | ") + value;  // Siblings: a conflict.
+  }
+}
+
+}  // namespace
+
+DiagramRecorder::DiagramRecorder(Diagram& diagram, Cluster& cluster)
+    : diagram_(diagram), cluster_(cluster), seen_(cluster.size()) {
+  diagram_.stores.resize(cluster.size());
+}
+
+void DiagramRecorder::poll(Time now) {
+  for (NodeIndex node = 0; node < cluster_.size(); ++node) {
+    Seen& seen = seen_[node];
+    const std::uint64_t writes = cluster_.disk(node).writes();
+    const std::uint64_t store_generation = cluster_.store_generation(node);
+    const bool running = cluster_.running(node);
+    if (seen.writes == writes && seen.store_generation == store_generation &&
+        seen.running == running) {
+      continue;
+    }
+    const bool all = seen.store_generation != store_generation || seen.running != running;
+    seen = {writes, store_generation, running, seen.head};
+    read(now, node, all);
+  }
+  for (; next_sample_ <= now; next_sample_ += kSampleEvery) sample(next_sample_);
+}
+
+void DiagramRecorder::finish(Time now) {
+  for (NodeIndex node = 0; node < cluster_.size(); ++node) read(now, node, true);
+  sample(now);
+}
+
+node::Store* DiagramRecorder::store_of(NodeIndex node) {
+  try {
+    return &cluster_.store(node);
+  } catch (const std::runtime_error&) {  // The run ends with that, or it is meant to be so.
+    return nullptr;
+  }
+}
+
+void DiagramRecorder::read(Time now, NodeIndex node, bool all) {
+  Seen& seen = seen_[node];
+  node::Store* const opened = store_of(node);
+  if (opened == nullptr) return;
+  node::Store& store = *opened;
+  crdt::Repository repository;
+  repository.use(store.begin());
+  Diagram::Fields fields;
+  std::set<std::string> documents;
+  const auto add = [&](const std::string& key, const crdt::Document& document) {
+    add_fields(key, document, fields);
+  };
+  bool sound = repository.open().has_value();
+  if (sound && all) {
+    sound = repository.scan_documents(add).has_value();
+  } else if (sound) {
+    const auto name = [&](std::uint64_t, const crdt::LogRow& row) {
+      documents.insert(row.documents.begin(), row.documents.end());
+      return true;
+    };
+    sound = repository.scan_log(seen.head, name).has_value();
+    for (const std::string& key : documents) {
+      const auto document = repository.document(key);
+      if (document) add(key, **document);
+    }
+  }
+  seen.head = repository.head();
+  store.abort();
+  if (sound) compare(now, node, fields, documents, all);  // What is damaged shows nothing.
+}
+
+// `documents` are those that were read; none: all of them.
+void DiagramRecorder::compare(Time now, NodeIndex node, const Diagram::Fields& fields,
+                              const std::set<std::string>& documents, bool after_restart) {
+  Diagram::Fields& before = diagram_.stores[node];
+  const auto was_read = [&](const std::string& field) {
+    return after_restart || documents.contains(field.substr(0, field.find(kFieldSeparator)));
+  };
+  for (auto at = before.begin(); at != before.end();) {
+    const bool gone = was_read(at->first) && !fields.contains(at->first);
+    if (gone) diagram_.add({now, node, at->first, at->second, "", after_restart});
+    at = gone ? before.erase(at) : std::next(at);
+  }
+  for (const auto& [field, value] : fields) {
+    std::string& held = before[field];
+    if (held == value) continue;
+    diagram_.add({now, node, field, held, value, after_restart});
+    held = value;
+  }
+}
+
+void DiagramRecorder::sample(Time now) {
+  DiagramSample sample{now, 0, {}};
+  std::set<std::uint64_t> hashes;
+  for (NodeIndex node = 0; node < cluster_.size(); ++node) {
+    node::Store* const store = store_of(node);
+    const auto digest = store == nullptr ? std::nullopt : digest_of(*store);
+    hashes.insert(digest ? digest->hash : 0);
+    const crdt::WallTime wall = cluster_.clock(node).at(now).wall;
+    sample.skew_us.push_back((wall - (kRunBegins + now)).count());
+  }
+  sample.digests = hashes.size();
+  diagram_.add(std::move(sample));
+}
+
+}  // namespace simulation

@@ -1,0 +1,110 @@
+#include "simulation/run/faulty_peers.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "simulation/cluster/store_view.h"
+
+namespace simulation {
+namespace {
+
+// One of so many frames: most lies end their link, which should have got somewhere before.
+constexpr std::uint64_t kFramesPerViolation = 8;
+
+// By its memory or its clock.
+bool can_cause_false_accusation(FaultKind kind) {
+  return restores_memory(kind) || kind == FaultKind::kFarClock;
+}
+
+}  // namespace
+
+FaultyPeers::FaultyPeers(const Plan& plan, const Scheduler& scheduler, Coverage& coverage,
+                         Verdict& verdict)
+    : scheduler_(scheduler),
+      coverage_(coverage),
+      verdict_(verdict),
+      random_(plan.options.seed, "liars") {
+  for (const Fault& fault : plan.faults) {
+    if (fault.kind == FaultKind::kProtocolViolation && plan.options.members == 0)
+      faults_.push_back(fault);
+    false_accusations_possible_ =
+        false_accusations_possible_ || can_cause_false_accusation(fault.kind);
+  }
+  if (faults_.empty()) return;
+  for (const auto& setup : first_setups(plan.options)) {
+    configs_.push_back(config_of(plan.options, configs_.size(), *setup).gossip);
+  }
+}
+
+std::optional<Violation> FaultyPeers::violation_of(NodeIndex node) const {
+  const Time now = scheduler_.now();
+  for (const Fault& fault : faults_) {
+    const bool lasts = fault.at <= now && now < fault.at + fault.lasts;
+    if (lasts && std::ranges::count(fault.nodes, node) > 0) {
+      return static_cast<Violation>(fault.amount % kViolationKinds);
+    }
+  }
+  return std::nullopt;
+}
+
+Interceptor::Out FaultyPeers::opened(std::uint64_t connection, NodeIndex dialler,
+                                     NodeIndex accepter) {
+  if (!violation_of(dialler) && !violation_of(accepter)) return {};
+  const auto pass = [this, dialler, accepter](bool from_dialler, crdt::BytesView frame) {
+    return from_dialler ? rewrite_frame(dialler, accepter, frame)
+                        : rewrite_frame(accepter, dialler, frame);
+  };
+  const auto made =
+      taps_.try_emplace(connection, configs_[dialler], configs_[accepter], random_.rng(), pass);
+  return made.first->second.start();
+}
+
+Interceptor::Out FaultyPeers::bytes(std::uint64_t connection, bool from_dialler,
+                                    crdt::Bytes bytes) {
+  const auto tap = taps_.find(connection);
+  if (tap == taps_.end()) return unchanged(from_dialler, std::move(bytes));
+  return tap->second.bytes(from_dialler, bytes);
+}
+
+crdt::Bytes FaultyPeers::rewrite_frame(NodeIndex from, NodeIndex to, crdt::BytesView frame) {
+  const std::optional<Violation> violation = violation_of(from);
+  if (!violation || !random_.chance(1, kFramesPerViolation)) return crdt::Bytes(frame);
+  coverage_.reach(Mark::kViolationSent);
+  violators_.insert(name_of(from));
+  return crdt::Bytes(frame) +
+         messages_of(*violation, member_of(public_key_of(configs_[to].identity)));
+}
+
+void FaultyPeers::check(node::Store& store, std::string_view status) {
+  check_accusations(status);
+  if (faults_.empty()) return;
+  for (const auto& [key, version] : outline_of(store).versions) {
+    const bool forged = key == kForgedKey || version.of(kForger) > 0;
+    if (forged) fail("nothing of a lie is stored", "document " + key);
+  }
+}
+
+void FaultyPeers::check_accusations(std::string_view status) {
+  using nlohmann::json;
+  const json parsed = json::parse(status, nullptr, false);
+  // A liar's node does not know what was said in its name, and blames who repeats that to it.
+  if (!parsed.is_object() || violators_.contains(parsed.value("name", ""))) return;
+  const std::string refused = parsed.value("roster_refused", json::array()).dump();
+  for (const json& peer : parsed.at("peers")) {
+    if (!peer.contains("lies")) continue;
+    const std::string name = peer.at("name");
+    if (violators_.contains(name)) {
+      if (refused.find(name + " violated the protocol") != std::string::npos)
+        coverage_.reach(Mark::kFaultyPeerReported);
+    } else if (!false_accusations_possible_) {
+      fail("nobody honest is called a liar", std::string(name).append(", of ").append(refused));
+    }
+  }
+}
+
+void FaultyPeers::fail(std::string property, std::string detail) {
+  verdict_.fail({"safety", std::move(property), std::move(detail), scheduler_.now()});
+}
+
+}  // namespace simulation

@@ -1,0 +1,66 @@
+// What a comparison asks of the walk that serves it, and of the peer.
+#include "gossip/sync/anti_entropy_checker.h"
+
+#include <gtest/gtest.h>
+
+#include "node/engine/memory_store.h"
+
+namespace {
+
+using gossip::AntiEntropyChecker;
+using gossip::Compare;
+
+// Over a store that was read once.
+struct AntiEntropyCheckerTest : testing::Test {
+  AntiEntropyCheckerTest() {
+    repository.use(store.begin());
+    EXPECT_TRUE(repository.open());
+    repository.begin_epoch({1});
+    EXPECT_TRUE(repository.apply({{}, {{"record", "value"}}}));
+    EXPECT_TRUE(repository.scrub(100));
+    EXPECT_TRUE(repository.counted());
+  }
+  ~AntiEntropyCheckerTest() override { store.abort(); }
+
+  // Says sums that differ from those of this store.
+  void differ(gossip::LinkId link) {
+    Compare sums;
+    sums.step = Compare::Step::kSums;
+    sums.numbers.assign(crdt::Repository::kParts, 0);
+    bool accepted = false;
+    EXPECT_FALSE(checker.on_message(now, link, sums, accepted));
+  }
+
+  node::MemoryStore store;
+  crdt::Repository repository;
+  AntiEntropyChecker checker{repository};
+  crdt::Instant now{};
+};
+
+TEST_F(AntiEntropyCheckerTest, DoesNotAdoptAScrubThatBeganEarlier) {
+  differ({1});
+  EXPECT_FALSE(checker.scrubbing());
+  EXPECT_TRUE(checker.take_scrub_request());
+  EXPECT_TRUE(checker.scrubbing());
+}
+
+// One silent peer kept a store from being compared with any other for half a day.
+TEST_F(AntiEntropyCheckerTest, MovesOnToTheNextPeerAfterATimeout) {
+  checker.begin(now, {{1}, {2}});
+  ASSERT_EQ(checker.take_messages().front().first, gossip::LinkId{2});
+  now += AntiEntropyChecker::kReplyTimeout;
+  checker.tick(now);
+  const auto sent = checker.take_messages();
+  ASSERT_EQ(sent.size(), 1U);
+  EXPECT_EQ(sent.front().first, gossip::LinkId{1});
+}
+
+TEST_F(AntiEntropyCheckerTest, TimesOutAPeerThatIsSilentAfterTheLocalScrub) {
+  differ({1});
+  ASSERT_TRUE(checker.take_scrub_request());
+  now += std::chrono::seconds(6);
+  checker.on_scrub_finished(now);
+  EXPECT_EQ(checker.wake_at(), now + AntiEntropyChecker::kReplyTimeout + std::chrono::minutes(1));
+}
+
+}  // namespace

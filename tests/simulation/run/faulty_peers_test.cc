@@ -1,0 +1,59 @@
+// Runs in which a member lies, and that their checker can fail.
+#include "simulation/run/faulty_peers.h"
+
+#include <gtest/gtest.h>
+
+#include "gossip/protocol/wire.h"
+#include "node/engine/memory_store.h"
+#include "simulation/report/report.h"
+#include "simulation/run/run.h"
+
+namespace {
+
+using namespace simulation;
+
+TEST(FaultyPeers, AreRejectedCountedAndReportedForEveryViolation) {
+  Options options;
+  options.nodes = 3;
+  options.length = 40s;
+  for (std::uint64_t violation = 0; violation < kViolationKinds; ++violation) {
+    Plan plan = draw_plan(options);
+    plan.faults = {{FaultKind::kProtocolViolation, 5s, 30s, {1}, violation}};
+    const Report report = run(plan, {});
+    ASSERT_FALSE(report.failure) << "lie " << violation << ": " << line_of(*report.failure, 1, "");
+    EXPECT_EQ(report.coverage.count(Mark::kFaultyPeerReported), 2U) << "lie " << violation;
+    EXPECT_GT(report.acknowledged, 0U);
+  }
+}
+
+// The property that the checker finds broken; empty where it finds none.
+std::string failed_property(node::Store& store, std::string_view status) {
+  const Scheduler scheduler;
+  Coverage coverage;
+  Verdict verdict;
+  Plan plan;
+  plan.faults = {{FaultKind::kProtocolViolation}};
+  FaultyPeers(plan, scheduler, coverage, verdict).check(store, status);
+  return verdict.failure().value_or(Failure{}).property;
+}
+
+TEST(FaultyPeers, FailARunThatAccusesACorrectPeer) {
+  node::MemoryStore store;
+  EXPECT_EQ(failed_property(store, R"({"peers":[{"name":"b"}]})"), "");
+  EXPECT_EQ(failed_property(store, R"({"peers":[{"name":"b","lies":1}]})"),
+            "nobody honest is called a liar");
+}
+
+TEST(FaultyPeers, FailARunThatStoresForgedData) {
+  crdt::ReceivedNames names;
+  const auto response = gossip::decode_frame(messages_of(Violation::kFutureTime, {}), names);
+  node::MemoryStore store;
+  crdt::Repository repository;
+  repository.use(store.begin());
+  repository.begin_epoch({1});
+  ASSERT_TRUE(repository.apply(std::get<gossip::Push>(response->front()).change));
+  ASSERT_TRUE(store.commit());
+  EXPECT_EQ(failed_property(store, ""), "nothing of a lie is stored");
+}
+
+}  // namespace
