@@ -84,7 +84,7 @@ std::optional<std::string> AuditLedger::violation(
   std::set<std::string> recorded;
   for (const node::AuditEntry& entry : log) {
     const auto found = requests_.find(entry.request);
-    if (found == requests_.end()) continue;  // Another workload's.
+    if (found == requests_.end()) continue;  // Another workload sent it.
     const Request& request = found->second;
     if (!recorded.insert(entry.request).second) return request.line + " has two entries";
     if (request.expected == Expected::kNone) return request.line + " must not have an entry";

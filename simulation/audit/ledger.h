@@ -23,15 +23,16 @@ class AuditLedger {
   void answered(const node::Uuid& request, int status, const nlohmann::json& body);
 
   // Describes the first violation in one peer's log:
-  //   1. No request has two entries.
-  //   2. A request that was refused, changed nothing or is not audited has none.
-  //   3. An acknowledged change has one, if `survivors` lists its peer with the same incarnation.
-  //   4. An entry names the peer and the action of its request.
+  // 1. No request has two entries.
+  // 2. A request that was refused, changed nothing or is not audited has none.
+  // 3. An acknowledged change has one, if `survivors` lists its peer with the same store
+  //    generation.
+  // 4. An entry names the peer and the action of its request.
   [[nodiscard]] std::optional<std::string> violation(
       const std::vector<node::AuditEntry>& log,
       const std::map<NodeIndex, std::uint64_t>& survivors) const;
 
-  // Checks the logs of the converged `peers`. After a memory rollback, which can lose acknowledged
+  // Checks the logs of the converged `peers`. After a VM rollback, which can lose acknowledged
   // changes on any peer, pass false for `durable`.
   [[nodiscard]] std::optional<std::string> check(Cluster& cluster,
                                                  const std::vector<NodeIndex>& peers,

@@ -31,7 +31,7 @@ bool is_cutoff_row(crdt::BytesView row) {
 
 using Visit = std::function<void(const crdt::Bytes& key, const crdt::Bytes& value)>;
 
-// Records that can be read, hidden ones, too.
+// Visits every readable record, including those below the cutoff.
 void scan_rows(node::Store& store, const Visit& visit) {
   store.begin().scan(crdt::keyspace::records(), crdt::keyspace::records_end(),
                      [&](crdt::BytesView row, crdt::BytesView checksummed) {
@@ -67,7 +67,7 @@ class WatchedStore final : public ForwardingStore, private crdt::Transaction {
   boost::system::result<void, node::CommitError> commit() override {
     auto committed = inner_->commit();
     if (!committed) {
-      read_all();  // Whether it is stored nobody says.
+      read_all();  // The batch may or may not be stored.
       return committed;
     }
     for (const crdt::Bytes& peer : cursors_) archive_.cursor_stored(disk_, peer);
@@ -97,7 +97,7 @@ class WatchedStore final : public ForwardingStore, private crdt::Transaction {
     txn_->erase(key);
   }
 
-  // Rows of documents alone, of which nothing is noted.
+  // Only documents are loaded in bulk, and the archive ignores documents.
   void put_bulk(crdt::BytesView key, crdt::BytesView value) override { txn_->put_bulk(key, value); }
 
   void scan(crdt::BytesView from, crdt::BytesView to,
@@ -181,7 +181,7 @@ void Archive::committed(const Disk& disk, const Batch& batch, const crdt::Retent
     if (has_expired(before, key, value)) fail("nothing that is forgotten comes back", key);
     holds(disk, key, value);
   }
-  // Under another name it is still there (crdt::Repository::reassign_writes).
+  // The repository can move a record to another key. That is not a purge.
   const auto renamed = [&](const crdt::Bytes& value) {
     return std::any_of(batch.put.begin(), batch.put.end(),
                        [&](const auto& put) { return put.second == value; });

@@ -1,12 +1,14 @@
-// Archive: every record that a run's nodes ever stored, so that what they forget can be judged:
-// nothing young goes, nothing that somebody has not had, and nothing that went comes back.
+// Keeps a copy of every record that any node has stored, and checks retention against it.
 //
-// Shape    stands between each node and its store, and sees what every commit put and erased, and
-//          which cursors it moved. What a store holds already is read when a process begins over
-//          it, and after a commit that failed without saying what it left.
-// Laws     a record that its store's horizon hides is never put; one that it does not hide is never
-//          erased; before the first store erases one, every node has held it. What was lost with a
-//          disk was not forgotten.
+// The archive wraps each node's store. It sees the records that each commit puts and erases, and
+// the cursors that the commit moves. It reads the whole store when a process starts, and after a
+// commit that failed with an unknown outcome.
+//
+// 1. A store never puts a record that is below its retention cutoff.
+// 2. A store never erases a record that is above its cutoff.
+// 3. Every node has held a record before the first store erases it.
+//
+// A record that is lost with a disk does not count as purged.
 #pragma once
 
 #include <map>
@@ -29,41 +31,41 @@ class Archive {
   Archive(const Scheduler& scheduler, Coverage& coverage, Verdict& verdict)
       : scheduler_(scheduler), coverage_(coverage), verdict_(verdict) {}
 
-  // What a process over `disk` is given in the place of `store`.
+  // Returns the wrapper that a process on `disk` must use in place of `store`.
   [[nodiscard]] std::unique_ptr<node::Store> watch(std::unique_ptr<node::Store> store,
                                                    const Disk& disk);
-  // REQUIRES to have been told of every node of the run before the first one forgets anything.
+  // REQUIRES a call for every node of the run before any node purges a record.
   void add_node(const Disk& disk) { nodes_.push_back(&disk); }
 
-  // --- what happens ---
+  // --- Input from the wrapped stores ---
   struct Batch {
     std::map<crdt::Bytes, crdt::Bytes> put;  // By record key.
     std::map<crdt::Bytes, crdt::Bytes> erased;
   };
-  // `disk`'s store has committed this; its horizon was and is this.
+  // The store on `disk` has committed `batch`, which moved its cutoff from `before` to `after`.
   void committed(const Disk& disk, const Batch& batch, const crdt::RetentionCutoff& before,
                  const crdt::RetentionCutoff& after);
-  // It is held, however it came there.
+  // Notes that `disk` holds the record.
   void holds(const Disk& disk, crdt::BytesView key, crdt::BytesView value);
 
-  // The owner of `disk` has stored how far it covers `peer`, whose key that is.
+  // The node on `disk` has stored its cursor for the peer whose public key is `peer`.
   void cursor_stored(const Disk& disk, crdt::BytesView peer);
 
-  // --- what came of it ---
+  // --- Results ---
   struct StoredCursor {
     NodeIndex holder = 0;
     crdt::Bytes peer;
   };
-  // Since the last call.
+  // Returns the cursors that were stored since the last call.
   [[nodiscard]] std::vector<StoredCursor> take_cursors() { return std::exchange(cursors_, {}); }
-  // When a store's horizon was last another than before; long ago where none was.
+  // When any store's cutoff last changed. Far in the past if none has.
   [[nodiscard]] Time cutoff_moved_at() const { return cutoff_moved_at_; }
-  // `view` together with what was forgotten.
+  // Returns `view` with all purged records added.
   [[nodiscard]] StoreView with_purged(StoreView view) const;
-  // A record that is neither in `view` nor hidden by `cutoff`; nothing where there is none.
+  // Names a record that is missing from `view` although it is above `cutoff`, if there is one.
   [[nodiscard]] std::optional<std::string> lacking(const StoreView& view,
                                                    const crdt::RetentionCutoff& cutoff) const;
-  // Checks that `nodes`, whose stores equal `view`, have erased what is below the horizon. If
+  // Checks that `nodes`, whose stores equal `view`, have erased the records below the cutoff. If
   // `nothing_lost`, also checks that they have every record above it.
   void check_kept(const StoreView& view, Cluster& cluster, const std::vector<NodeIndex>& nodes,
                   bool nothing_lost);
@@ -87,10 +89,10 @@ class Archive {
   Time cutoff_moved_at_ = Time::min() / 2;
 };
 
-// What the store's own document says. REQUIRES no open transaction.
+// Returns the retention cutoff that the store holds. REQUIRES no open transaction.
 [[nodiscard]] crdt::RetentionCutoff cutoff_of(node::Store& store);
 
-// How many of its rows hold records that its horizon hides. REQUIRES no open transaction.
+// Counts the records below the cutoff that are not erased yet. REQUIRES no open transaction.
 [[nodiscard]] std::size_t unpurged_rows(node::Store& store);
 
 }  // namespace simulation

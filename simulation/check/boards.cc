@@ -28,7 +28,8 @@ std::uint32_t number_of(const slack::fake::ChannelMessage& board) {
   return json::parse(button.at("value").get<std::string>()).value("n", 1U);
 }
 
-// Everything but when it was drawn, and by whom where the cluster is not whole.
+// Returns the board's blocks without the time of rendering. Unless the cluster is `whole`, it omits
+// the entire footer.
 json stable_content(const std::string& blocks, bool whole) {
   json all = json::parse(blocks);
   json& foot = all.back();
@@ -41,7 +42,7 @@ json stable_content(const std::string& blocks, bool whole) {
   return all;
 }
 
-// What is wrong with one board; empty where nothing is.
+// Describes what is wrong with one board, or returns "".
 std::string board_error(const slack::fake::ChannelMessage& board, const crdt::Document& document,
                         std::size_t peers) {
   slack::incident::Outlook outlook;

@@ -1,4 +1,4 @@
-// Boards: what people see in channels, held against what the documents of a converged store say.
+// Compares the boards in the fake Slack with the documents of a converged store.
 #pragma once
 
 #include <functional>
@@ -14,9 +14,10 @@
 namespace simulation {
 
 struct ExpectedBoards {
-  std::size_t peers = 0;  // That a whole cluster has; 0 where it is not whole.
-  // These alone, and a second board beside a right one may be left: who posted it may be gone for
-  // good, and nobody else have heard of it. Absent: all of them, and one board each.
+  std::size_t peers = 0;  // The size of the cluster, or 0 if some peers are gone.
+  // If set, only these channels are checked, and each may have an extra board besides the correct
+  // one. The peer that posted the extra board may be gone without having replicated that fact. If
+  // absent, every channel must have exactly one board.
   std::optional<std::set<std::string, std::less<>>> channels;
   // Set if operators add and remove peers. A board states the size of the cluster at the time that
   // it shows, and is not drawn again only because that size has changed.
@@ -26,23 +27,22 @@ struct ExpectedBoards {
 // Returns the id in a message's metadata, or "" if it has none.
 [[nodiscard]] std::string post_id(std::string_view metadata);
 
-// Where some fall silent for ever: the channels in which people type afterwards.
+// Returns the channels that get commands after healing, if the plan stops some nodes permanently.
 [[nodiscard]] std::set<std::string, std::less<>> channels_after_loss(const Plan& plan);
 
-// The first channel whose board is not the one that its document asks for, and how; empty where all
-// are right. REQUIRES no open transaction.
+// Describes the first board that differs from its document, or returns "". REQUIRES no open
+// transaction.
 [[nodiscard]] std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& store,
                                       const ExpectedBoards& wanted);
 
-// The id of the block in which the channel's board has a button that says `value`; empty where it
-// has none.
+// Returns the id of the block that holds the button with `value` on the channel's board, or "".
 [[nodiscard]] std::string block_id_of_button(const slack::fake::SlackWebApi& slack,
                                              std::string_view channel, std::string_view value);
-// How many messages of the channel only this person sees.
+// Counts the messages in the channel that only `user` sees.
 [[nodiscard]] std::size_t ephemeral_count(const slack::fake::SlackWebApi& slack,
                                           std::string_view channel, std::string_view user);
 
-// A message that was posted twice for one cause; empty where none was.
+// Describes a message that was posted twice for one cause, or returns "".
 [[nodiscard]] std::string posted_twice(const slack::fake::SlackWebApi& slack);
 
 }  // namespace simulation

@@ -9,37 +9,39 @@
 
 namespace simulation {
 
-inline constexpr Duration kCheckEvery = 100s;  // A checker at one node while the run goes on.
-inline constexpr Duration kPurgeWithin = 15s;  // After a move: 256 rows each quarter of a second.
-inline constexpr Duration kPoll = 100ms;       // For convergence.
-// From equal stores to quiet ones: acknowledgements; and a link that was silent when all was healed
-// is missed when its peer is probed over it, whose turn comes every second period, and 4 s later,
-// takes 2 s to be dialled again, and the new one is talked over. A slow peer's periods are longer.
+inline constexpr Duration kCheckEvery = 100s;  // Between checks of a random node.
+// After the cutoff moves. A node erases 256 rows every 250 ms.
+inline constexpr Duration kPurgeWithin = 15s;
+inline constexpr Duration kPoll = 100ms;  // While waiting for convergence.
+// The time from equal stores to idle stores. It covers the last acknowledgements, and a link that
+// was dead at healing. That link is noticed 4 s after its next probe, which is due every second
+// period. Redialling takes 2 s, and the peers then synchronize over the new link. A slow peer has
+// longer periods.
 inline constexpr Duration kSettle = 25s;
-inline constexpr Duration kProbedEvery = 2 * gossip::Membership::kPeriod;  // Times the other peers.
-inline constexpr Duration kQuiet = 10s;  // Watched for stores that still change.
-// After the quiet every link was probed. Where a remainder stays broken, a peer may be doubted on
-// its word at any time; refuting takes a round of news or two.
+inline constexpr Duration kProbedEvery = 2 * gossip::Membership::kPeriod;  // For each other peer.
+inline constexpr Duration kQuiet = 10s;  // Stores must not change for this long.
+// After the quiet period every link has been probed. If a minority stays broken, it can make a peer
+// suspected at any time. Refuting that takes one or two rounds of membership updates.
 inline constexpr Duration kStatusCorrectWithin = 10s;
-inline constexpr Duration kRemovalNoticedWithin =
-    30s;  // A peer that was away is linked within ten.
-// Where dots were minted twice: two comparisons, a minute apart at most, and two new runs.
+// A peer that was offline is linked within 10 s.
+inline constexpr Duration kRemovalNoticedWithin = 30s;
+// Covers the repair of reused dots: two anti-entropy checks, at most a minute apart, and two new
+// epochs.
 inline constexpr Duration kSlowConvergeMax = 5min;
-inline constexpr Duration kOperatorStepsMax =
-    2min;  // For the last orders to be carried out after healing.
+// For the last operator steps to complete after healing.
+inline constexpr Duration kOperatorStepsMax = 2min;
 inline constexpr Duration kInspectionTime = 6s;
-// Slack pins 20 messages a minute; where 200 channels have their first board only now, ten minutes.
+// Slack pins 20 messages a minute, so the first boards of 200 channels take ten minutes.
 inline constexpr Duration kBoardsMax = 30min;
 inline constexpr Duration kBoardsPoll = 5s;
-inline constexpr Duration kBoardsIdleTime =
-    1min;                                     // Longer than anybody waits for an answer of Slack's.
+inline constexpr Duration kBoardsIdleTime = 1min;  // Longer than any timeout for a call to Slack.
 inline constexpr Duration kTrafficMax = 60s;  // For the last commands to be answered after healing.
-// A link's end and second: where there are two peers, 1.25 probes and as many answers, sealed.
+// Per second and end of a link. Two peers send 1.25 encrypted probes and as many replies.
 inline constexpr std::uint64_t kQuietBytesMax = 150;
-inline constexpr std::uint64_t kQueueMax = 8'192;  // Of events: far above what a second brings.
+inline constexpr std::uint64_t kQueueMax = 8'192;  // Events. Far more than arrive in a second.
 inline constexpr std::uint64_t kBytesFixed = 256 << 10;
-inline constexpr std::uint64_t kBytesPerChange = 24
-                                                 << 10;  // Stored: document, log, records, marks.
+// The stored document, log row, records and idempotency marker.
+inline constexpr std::uint64_t kBytesPerChange = 24 << 10;
 
 // With tiny offers on slow links, a scan of a few thousand log rows takes more than a minute.
 [[nodiscard]] inline bool scans_slowly(const Options& options) {

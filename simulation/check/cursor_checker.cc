@@ -26,7 +26,7 @@ std::optional<std::string> CursorChecker::lacking(NodeIndex holder, NodeIndex ot
          letter_of(other) + ": " + *missing;
 }
 
-// A process that ended may have left less than it had; so may a failed commit.
+// Starts over after a crash or a failed commit, because either can lose rows.
 CheckedRows& CursorChecker::unchecked_rows(NodeIndex holder, NodeIndex other) {
   Seen& seen = seen_[{holder, other}];
   const auto epochs = std::pair(cluster_.running_epoch(holder), cluster_.running_epoch(other));

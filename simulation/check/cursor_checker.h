@@ -1,6 +1,7 @@
-// CursorChecker: holds cursors against what is there, afterwards and, in runs that forget records,
-// while they are stored: one that claims too much is mended within moments as a rule, when what it
-// passed over comes after all.
+// Checks that each store holds everything that its cursors claim to cover.
+//
+// In runs that purge records, cursors are also checked right after they are stored. A cursor that
+// claims too much usually becomes correct within moments, when the skipped data arrives anyway.
 #pragma once
 
 #include <cstdint>
@@ -22,17 +23,18 @@ class CursorChecker {
   CursorChecker(std::uint64_t seed, Cluster& cluster, Archive& archive, const Nemesis& nemesis)
       : cluster_(cluster), archive_(archive), nemesis_(nemesis), random_(seed, "cursors") {}
 
-  // What `holder` lacks of what it claims to cover of `other`. Nothing where it covers that, or
-  // where either was damaged or put back: one run has two logs then.
+  // Describes data of `other` that `holder` lacks although its cursor covers it. Returns nothing if
+  // either store is corrupted or after a hidden VM rollback, because one epoch can then have two
+  // logs.
   [[nodiscard]] std::optional<std::string> lacking(NodeIndex holder, NodeIndex other);
 
-  // The same of some of the cursors that were stored since the last call, and of what nobody looked
-  // at since both processes began.
+  // Like lacking(), for a sample of the cursors stored since the last call. It checks only rows
+  // that were not checked since both processes started.
   [[nodiscard]] std::optional<std::string> check_stored_cursors();
 
  private:
   struct Seen {
-    std::optional<std::uint64_t> holder, other;  // Which of their lives.
+    std::optional<std::uint64_t> holder, other;  // The epochs of the two nodes.
     CheckedRows rows;
   };
 

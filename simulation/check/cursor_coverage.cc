@@ -12,15 +12,16 @@
 namespace simulation {
 namespace {
 
-// What the rows that are looked at name, and is still there.
+// The documents and records that the checked rows name and that still exist.
 struct Referenced {
-  std::map<std::string, crdt::VersionVector> documents;  // Empty where it has moved on since.
-  std::map<crdt::Bytes, std::optional<crdt::RecordOrigin>>
-      records;  // Of which the holder has no row.
+  // The vector is empty if the document changed again after the cursor.
+  std::map<std::string, crdt::VersionVector> documents;
+  // Only those that the holder lacks.
+  std::map<crdt::Bytes, std::optional<crdt::RecordOrigin>> records;
   bool readable = true;
 };
 
-// Nearly always the holder has them all, and then their values need not be read.
+// The holder nearly always has all the records, so their values rarely need to be read.
 Referenced referenced_below(node::Store& store, const crdt::Cursor& cursor, CheckedRows& rows,
                             crdt::Transaction& holder) {
   Referenced referenced;

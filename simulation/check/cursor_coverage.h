@@ -1,8 +1,8 @@
-// Vouched: whether a cursor is worth what it says: "I cover everything that your store held when
-// its log stood there".
+// Checks a cursor's guarantee: its holder has everything that the other store held when that
+// store's log was at the cursor's position.
 //
-// Nobody asks again for what a cursor vouches for, and where its peer is gone for good, nobody can.
-// So one that claims too much is found here before two peers have to differ for it.
+// Covered data is never requested again, and cannot be if the other peer is gone. This check finds
+// a cursor that claims too much even if the stores do not end up different.
 #pragma once
 
 #include <cstdint>
@@ -14,17 +14,17 @@
 
 namespace simulation {
 
-// Which of another store's rows below a cursor are looked at.
+// Selects the log rows below a cursor that are checked.
 struct CheckedRows {
-  std::uint64_t newest = UINT64_MAX;  // So many, where none was seen.
-  // Those behind this one, where it is not 0; then it is the last one that was looked at. What the
-  // holder had of a row it keeps while both processes go on: a later row names what changed again.
+  std::uint64_t newest = UINT64_MAX;  // How many rows to check while `seen` is 0.
+  // The last row checked so far. The next check starts after it. That is safe while both processes
+  // keep running: the holder keeps what it has, and a later row names any further change.
   std::uint64_t seen = 0;
 };
 
-// What `holder` claims to cover of `other`, whose key is `key`, and does not hold: a document or a
-// record that a row below its cursor names. Nothing where all is there, or either is damaged.
-// REQUIRES no open transactions, and two stores.
+// Names a document or record of `other` that `holder` lacks although its cursor covers it. `key` is
+// the public key of `other`. Returns nothing if all is there or either store is corrupted. REQUIRES
+// two distinct stores without open transactions.
 [[nodiscard]] std::optional<std::string> missing_below_cursor(node::Store& holder,
                                                               node::Store& other,
                                                               const gossip::PublicKey& key,

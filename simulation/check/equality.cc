@@ -18,7 +18,7 @@ bool equal(Cluster& cluster, const std::vector<NodeIndex>& nodes) {
 
 std::string unlinked(const Cluster& cluster, const std::vector<NodeIndex>& nodes) {
   std::string text;
-  if (cluster.sparse()) return text;  // Each links with a few.
+  if (cluster.sparse()) return text;  // Each node links with only a few others.
   for (const NodeIndex a : nodes) {
     for (const NodeIndex b : nodes) {
       if (a >= b || cluster.network().linked(a, b)) continue;

@@ -1,4 +1,4 @@
-// Equality: whether nodes that are healed have come to the same, and where not.
+// Checks whether the nodes of a healed cluster have converged, and explains any difference.
 #pragma once
 
 #include <string>
@@ -8,13 +8,14 @@
 
 namespace simulation {
 
-// Each of these REQUIRES no open transactions.
+// Compares the stores' digests. REQUIRES no open transactions.
 [[nodiscard]] bool equal(Cluster& cluster, const std::vector<NodeIndex>& nodes);
 
-// Who of them should be linked and is not; empty where all are.
+// Lists the pairs that should be linked and are not, or returns "".
 [[nodiscard]] std::string unlinked(const Cluster& cluster, const std::vector<NodeIndex>& nodes);
 
-// In words: links, sizes, and the first document, path or record in which two differ.
+// Describes the links, the sizes of the stores, and the first document, path or record that
+// differs. REQUIRES no open transactions.
 [[nodiscard]] std::string differences(Cluster& cluster, const std::vector<NodeIndex>& nodes);
 
 }  // namespace simulation

@@ -46,7 +46,7 @@ std::vector<crdt::Dot> History::live_dots(const std::string& document) const {
   return dots;
 }
 
-// Whether anything that `dot` replaced, or that was replaced by that, is `command`'s.
+// Whether `dot` replaced a value of `command`, directly or transitively.
 bool History::descends(const Values& values, const crdt::Dot& dot, std::size_t command) const {
   std::set<crdt::Dot> seen;
   std::vector<crdt::Dot> open = values.at(dot).second;

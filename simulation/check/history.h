@@ -1,8 +1,8 @@
-// History: what the request records of a run say was written and what each write replaced: a graph
-// of values, without vectors, deltas or fragments.
+// The graph of written values, built from a run's request records without vectors, deltas or
+// fragments.
 //
-// Shape    a value is named by its document and dot. It stands until a record says that a later
-//          write replaced it.
+// A value is identified by its document and dot. It is live until a record says that a later write
+// replaced it. Commands are identified by their index in the plan.
 #pragma once
 
 #include <cstddef>
@@ -27,24 +27,24 @@ class History {
   History(const Plan& plan, const Details& details);
 
   [[nodiscard]] bool written(const std::string& document, const crdt::Dot& dot) const;
-  // By whom it was replaced; empty where it stands.
+  // Returns the dots that replaced the value. Empty if the value is live.
   [[nodiscard]] const std::set<crdt::Dot>& replacements_of(const std::string& document,
                                                            const crdt::Dot& dot) const;
   [[nodiscard]] std::vector<crdt::Dot> live_dots(const std::string& document) const;
 
-  // A command of which one handling replaced, at however many removes, what another had written:
-  // it saw itself, and was handled again all the same.
+  // Returns a command that was applied again by a peer that had already seen it: one handling
+  // replaced, directly or transitively, a value that another handling wrote.
   [[nodiscard]] std::optional<std::size_t> done_twice() const;
 
-  // Whether the one who wrote `dot` had seen what `command` wrote.
+  // Whether the write of `dot` replaced a value of `command`, directly or transitively.
   [[nodiscard]] bool saw(const std::string& document, const crdt::Dot& dot,
                          std::size_t command) const;
 
-  // Who wrote it, if a record says so.
+  // Returns the command that wrote the value, if a record names it.
   [[nodiscard]] std::optional<std::size_t> writer(const std::string& document,
                                                   const crdt::Dot& dot) const;
 
-  // Pairs of commands: the first replaced a value of the second.
+  // Returns pairs of commands in which the first replaced a value of the second.
   [[nodiscard]] std::vector<std::pair<std::size_t, std::size_t>> replacements() const;
 
  private:
@@ -53,8 +53,10 @@ class History {
   [[nodiscard]] bool descends(const Values& values, const crdt::Dot& dot,
                               std::size_t command) const;
 
-  std::map<std::string, Values> values_;  // By document: who wrote it, and what it replaced.
-  std::map<std::pair<std::string, crdt::Dot>, std::set<crdt::Dot>> replaced_;  // By what.
+  // By document and dot: the writing command and the replaced dots.
+  std::map<std::string, Values> values_;
+  // By value: the dots that replaced it.
+  std::map<std::pair<std::string, crdt::Dot>, std::set<crdt::Dot>> replaced_;
 };
 
 }  // namespace simulation

@@ -11,10 +11,10 @@ using nlohmann::json;
 
 constexpr Duration kClosesWithin = 1s;
 constexpr Duration kPollEvery = 1s;
-// The second message of a Noise XX handshake, with room: what whoever dials is told in any case.
-constexpr std::uint64_t kHandshakeBytesMax = 1024;  // And that it was removed.
+// Covers the second message of a Noise XX handshake, which any dialler gets.
+constexpr std::uint64_t kHandshakeBytesMax = 1024;  // Includes the notice of the removal.
 
-// A node's row without how it is linked, which each peer says of the others alone.
+// Drops the fields of a roster row that describe the reporting peer's own link.
 json without_link_fields(json row) {
   for (const char* key : {"link", "covered", "head", "lag", "self"}) row.erase(key);
   return row;
@@ -27,7 +27,7 @@ json roster_rows(const json& roster) {
   return rows;
 }
 
-// The letters that tokens promise which nobody has used.
+// Returns the task-number suffixes that unused invitations reserve.
 std::set<std::string> reserved_suffixes(const json& roster) {
   std::set<std::string> suffixes;
   for (const json& invitation : roster.at("invitations")) {
@@ -65,7 +65,7 @@ void OperatorChecker::joined(const std::string& token, NodeIndex machine,
 void OperatorChecker::removed(NodeIndex machine, const gossip::PublicKey& key,
                               const crdt::Bytes& entry) {
   coverage_.reach(Mark::kNodeRemoved);
-  // Or it was a former node of that machine, which is known only now.
+  // The key may belong to an earlier node of this machine.
   const bool on_machine =
       cluster_.role(machine) != MachineRole::kEmpty && cluster_.public_key(machine) == key;
   removals_.push_back({machine, key, entry, on_machine, {}});
@@ -120,7 +120,7 @@ void OperatorChecker::schedule() {
 
 void OperatorChecker::poll_disks() {
   for (NodeIndex node = 0; node < cluster_.size(); ++node) {
-    // At first: none lost, ever.
+    // Initially no disk has lost data.
     const auto seen = disks_.try_emplace(node, 0, Time::min() / 2).first;
     const std::uint64_t store_generation = cluster_.store_generation(node);
     if (seen->second.first != store_generation) seen->second = {store_generation, scheduler_.now()};
@@ -143,7 +143,7 @@ void OperatorChecker::poll() {
 }
 
 void OperatorChecker::poll_node(Removal& removal, NodeIndex node) {
-  // What it stored has become deeds only when it has time for them.
+  // A node acts on a stored removal only after it has performed the batch's effects.
   const bool able = cluster_.running(node) && !cluster_.busy(node);
   if (!able || !holds_record(cluster_.store(node), removal.entry)) {
     removal.known.erase(node);
@@ -158,7 +158,7 @@ void OperatorChecker::poll_node(Removal& removal, NodeIndex node) {
            std::to_string(sent_bytes) + " bytes to it on a link that stands");
 }
 
-// What nodes share is told to operators.
+// Checks that the row is flagged if it shares a suffix or a token with another row.
 void OperatorChecker::check_row(const json& row, const json& rows) {
   const auto shared = [&](const json& other) {
     return other != row && !is_removed(other) && other.at("letter") == row.at("letter");
@@ -168,7 +168,7 @@ void OperatorChecker::check_row(const json& row, const json& rows) {
     fail("a letter that two nodes have is flagged", name);
   }
   for (const auto& joined : joined_) {
-    const auto& keys = joined.second;  // clang has no closures over structured bindings.
+    const auto& keys = joined.second;  // clang cannot capture structured bindings.
     const auto twin = [&](const json& other) {
       return other != row && !is_removed(other) && keys.contains(other.value("key", ""));
     };

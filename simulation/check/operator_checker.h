@@ -1,12 +1,13 @@
-// Gatekeeper: knows who was removed from a run's cluster and whose token was revoked, and sees that
-// they stay out.
+// Checks that the actions of operators take effect and last.
 //
-// Shape    fed by whoever gives the orders (simulation/operators/operators.h); looks at stores and
-//          links each second, and at what peers answer in the end.
-// Laws     a second after a peer's store has a removal, that peer says no more to the removed key
-//          than a handshake takes; a peer that took a revocation never takes that name's tokens.
-//          What two nodes share that each should have for itself is flagged. What only a lost disk
-//          had is nobody's.
+// Operators (simulation/operators/operators.h) reports each action. The checker polls stores and
+// links every second, and compares the peers' rosters at the end.
+//
+// 1. A second after a peer has stored a removal, it sends the removed node only a handshake.
+// 2. A peer that has accepted a revocation never accepts that admin's tokens.
+// 3. Two nodes that share a task-number suffix or an invitation token are flagged.
+//
+// An action that only a lost disk recorded is excused.
 #pragma once
 
 #include <map>
@@ -27,36 +28,37 @@ class OperatorChecker {
   OperatorChecker(Cluster& cluster, Scheduler& scheduler, Coverage& coverage, Verdict& verdict)
       : cluster_(cluster), scheduler_(scheduler), coverage_(coverage), verdict_(verdict) {}
 
-  // --- what operators were told ---
+  // --- Reports from the operators ---
   void joined(const std::string& token, NodeIndex machine, const gossip::PublicKey& key);
-  // By the entry under this record key; from now on nobody should let `key` in.
+  // The roster entry with the record key `entry` removes the node with `key`.
   void removed(NodeIndex machine, const gossip::PublicKey& key, const crdt::Bytes& entry);
   [[nodiscard]] bool was_removed(const gossip::PublicKey& key) const;
-  // Whether the node that stands there was removed, and a member has heard of it.
+  // Whether the machine's current node was removed, and some member has stored the removal.
   [[nodiscard]] bool removal_is_stored(NodeIndex machine);
-  // Its machine is somebody else's now.
+  // The machine is being set up for a new node.
   void replaced(NodeIndex machine);
   void granted(const std::string& name, const std::string& token) {
     tokens_[name].push_back(token);
   }
   void revoked(const std::string& name, NodeIndex by);
-  // Whether `node` was told that this name is revoked, and has not lost its disk since.
+  // Whether `node` has accepted the revocation of `name`, and has kept its disk since.
   [[nodiscard]] bool knows_revoked(const std::string& name, NodeIndex node) const;
   void revoked_token_accepted(const std::string& name, NodeIndex by);
-  // Since when its disk has lost nothing, to the second in which that was seen.
+  // Returns since when the node's disk has lost no data, accurate to a second.
   [[nodiscard]] Time intact_since(NodeIndex node) const;
-  // A peer's answer named it among those that have a change.
+  // Fails the run: a write concern counted `node`, which lacks the change.
   void missing_durable_change(NodeIndex node, const std::string& what);
 
   [[nodiscard]] const std::map<std::string, std::vector<std::string>>& tokens() const {
     return tokens_;
   }
 
-  // --- what is checked ---
-  void schedule();  // Who was removed is looked for at links, each second.
-  void ready_although_drained(NodeIndex machine);  // It was, knows it, and says that it is ready.
-  void roster_unanswered(NodeIndex node);  // Asked who belongs to the cluster, it gave no answer.
-  // What GET /peers says on nodes that have converged.
+  // --- Checks ---
+  void schedule();  // Starts polling the links of removed nodes.
+  // Fails the run: the node has stored its drain and still reports itself ready.
+  void ready_although_drained(NodeIndex machine);
+  void roster_unanswered(NodeIndex node);  // Fails the run: the node did not answer GET /peers.
+  // Checks the answers of converged nodes to GET /peers.
   void check_rosters(const std::map<NodeIndex, nlohmann::json>& rosters);
 
  private:
@@ -64,8 +66,8 @@ class OperatorChecker {
     NodeIndex machine = 0;
     gossip::PublicKey key;
     crdt::Bytes entry;
-    bool on_machine = true;           // On its machine.
-    std::map<NodeIndex, Time> known;  // Since when, and by whom.
+    bool on_machine = true;           // The removed node still occupies its machine.
+    std::map<NodeIndex, Time> known;  // By node: since when it has stored the removal.
   };
 
   void poll();
@@ -80,10 +82,11 @@ class OperatorChecker {
   Verdict& verdict_;
   std::vector<Removal> removals_;
   std::map<std::string, std::set<std::string>> joined_;     // Keys by token.
-  std::map<std::string, std::vector<std::string>> tokens_;  // Of admins, by name.
-  std::map<std::string, std::map<NodeIndex, std::uint64_t>>
-      revoked_;                                                // By whom, in which incarnation.
-  std::map<NodeIndex, std::pair<std::uint64_t, Time>> disks_;  // Incarnations, and since when.
+  std::map<std::string, std::vector<std::string>> tokens_;  // Admin tokens, by name.
+  // By name and node: the store generation that accepted the revocation.
+  std::map<std::string, std::map<NodeIndex, std::uint64_t>> revoked_;
+  // By node: its store generation, and when that began.
+  std::map<NodeIndex, std::pair<std::uint64_t, Time>> disks_;
 };
 
 }  // namespace simulation

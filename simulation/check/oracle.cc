@@ -15,10 +15,10 @@
 namespace simulation {
 namespace {
 
-// Before the value that stands, of two that were asked for so.
+// In the answer about two changes within one second, this precedes the value that won.
 constexpr std::string_view kTie = " in the same second. Kept: ";
 
-// "12" of "*3 tasks* of 12".
+// Returns 12 for "*3 tasks* of 12".
 std::optional<std::size_t> tasks_known(std::string_view body) {
   for (const std::string_view before : {"task* of ", "tasks* of "}) {
     const std::size_t at = body.find(before);
@@ -31,7 +31,7 @@ std::optional<std::size_t> tasks_known(std::string_view body) {
   return std::nullopt;
 }
 
-// "7" of "7 !done", "done 7" and "7: text".
+// Returns 7 for "7 !done", "done 7" and "7: text".
 std::optional<std::uint32_t> bare_number(const std::string& text) {
   const auto command = slack::incident::parse(text).front();
   slack::incident::TaskRef ref;
@@ -63,7 +63,7 @@ void Oracle::fail(Time at, std::string property, std::string detail) {
   verdict_.fail({"safety", std::move(property), std::move(detail), at});
 }
 
-// --- what people see ---
+// --- Requests and answers ---
 
 Oracle::Expectation Oracle::sent(std::size_t index, NodeIndex node, std::uint64_t store_generation,
                                  std::int64_t signed_second) {
@@ -125,8 +125,8 @@ void Oracle::answered(Time at, std::size_t index, NodeIndex node, std::uint64_t 
   if (const auto number = label_number(*label)) shown.numbers.insert(*number);
 }
 
-// But for the line that tells how things are just now. Where two nodes handled it, each has an
-// answer of its own: that shows in the end.
+// Notes a retry whose answer differs, unless the answer has the partition warning.
+// check_acknowledged() excuses the difference if two nodes handled the request.
 void Oracle::compare_answers(std::size_t index, NodeIndex node, std::uint64_t store_generation,
                              std::string_view body) {
   if (body.find("Some peers are out of reach") != std::string_view::npos) return;
@@ -138,12 +138,12 @@ void Oracle::compare_answers(std::size_t index, NodeIndex node, std::uint64_t st
                                " was answered " + before.second + " and then " + given.second);
 }
 
-// A change is kept out only by what was asked for later.
+// A change may lose a tie only to a change that was requested later.
 void Oracle::check_tie(Time at, std::size_t index, std::string_view body) {
   const std::size_t tie = body.find(kTie);
   if (tie == std::string_view::npos) return;
   const std::string_view kept = body.substr(tie + kTie.size());
-  if (kept.starts_with("<@")) return;  // Of people it does not say who asked.
+  if (kept.starts_with("<@")) return;  // For assignees, the answer does not name the requester.
   const std::vector<RequestedWrite> asked = requested_writes(plan_.commands[index]);
   const bool own = std::any_of(asked.begin(), asked.end(), [&](const RequestedWrite& field) {
     constexpr std::size_t kPrefixMax = 4;  // "!" or an opening quote.
@@ -205,7 +205,7 @@ void Oracle::press_unexplained(Time at, std::size_t command, NodeIndex node) {
        description_of(plan_.commands[command]) + ", and " + letter_of(node) + " said nothing");
 }
 
-// --- what nodes store ---
+// --- Stores ---
 
 void Oracle::check_store(Time at, NodeIndex node, const StoreView& view, std::uint64_t replicas) {
   for (const auto& [key, document] : view.documents) {
@@ -222,7 +222,7 @@ void Oracle::check_store(Time at, NodeIndex node, const StoreView& view, std::ui
 
 void Oracle::check_tasks(Time at, const std::string& key, const std::string& where,
                          const DocumentView& document) {
-  // What was written to a task while it was forgotten is there, unseen, until the next purge.
+  // A write that is concurrent with `forget` stays in the store, invisible, until the next purge.
   const bool may_be_partial = dots_reused_ || is_forgotten(key);
   std::set<std::string_view> halves;
   std::map<std::string_view, std::string_view> texts;
@@ -255,7 +255,7 @@ void Oracle::check_tasks(Time at, const std::string& key, const std::string& whe
   }
 }
 
-// Where nobody forgot what it minted, a number and a letter are one task's.
+// Unless a store was lost, each number and suffix belong to one task.
 void Oracle::check_label(Time at, const std::string& where, std::string_view id,
                          std::string_view value, Labels& labels) {
   const auto header = slack::incident::decode_task_header(value);
@@ -280,7 +280,8 @@ void Oracle::check_timeline(Time at, const std::string& where, const StoreView& 
   // A request in a new channel can also be applied to a second incident, which is merged later.
   for (const auto& [request, count] : view.timeline_counts("tchannel/T1/CNEW")) {
     const auto signed_at = signed_at_.find(request);
-    // Known limit: handled on both sides of a cut, a request has a record for each signature.
+    // Known limit: a request that both sides of a partition handled has a record for each
+    // signature.
     const std::size_t most = signed_at == signed_at_.end() ? 0 : signed_at->second.size();
     if (count <= most) continue;
     fail(at, "nothing is done twice",

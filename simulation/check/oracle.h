@@ -1,20 +1,22 @@
-// Oracle: knows what people were promised, and finds it, or does not, in what nodes store.
+// Checks that the stores hold what users were told.
 //
-// Shape    fed with every delivery and every answer; asked about stores while the run goes on and
-//          when it is over. What documents should hold is computed from the request records, which
-//          say what each request wrote and what it replaced: a model without vectors, deltas or
-//          fragments.
-// Laws     what an answer claimed must be stored, unless the one disk that had it was lost, or a
-//          node that never came back has it.
-//          Known limits, not failures, each of today's product:
-//          - A request whose retry was signed anew and handled on both sides of a cut has two
-//            timeline records.
-//          - Where both sides minted one number before they knew of the cut, a change by that bare
-//            number and its retry on the other side change two tasks: marked, not failed.
-//          - A store with altered values is left out: it is healed when a walk finds them.
-//          - After the loss of a disk a value may be without its request record, and the other
-//            way round: they reach others by two ways. And a store that came back without what it
-//            minted may mint a label again, while somebody who knows it is out of reach.
+// The oracle is notified of every delivery and every answer. It checks single stores during the run
+// and the converged state at the end. It derives the expected documents from the request records,
+// which list what each request wrote and replaced, so it uses no vectors, deltas or fragments.
+//
+// An acknowledged change must be stored, unless the only disk that had it was lost or belongs to a
+// node that never recovered.
+//
+// These known limits of the product are not failures:
+// - A request whose retry was signed again and handled on the other side of a partition has two
+//   timeline records.
+// - Both sides of a partition can assign one task number before they notice the partition. A
+//   command with that bare number and its retry on the other side then change two tasks. This only
+//   reaches a coverage mark.
+// - A corrupted store is not checked. It is repaired when a scrub finds the corruption.
+// - After a disk is lost, a value may lack its request record or the reverse, because they
+//   replicate separately. A store that lost its tasks may also assign a label again while the peers
+//   that know the label are unreachable.
 #pragma once
 
 #include <cstdint>
@@ -41,20 +43,22 @@ class Oracle {
  public:
   Oracle(const Plan& plan, Coverage& coverage, Verdict& verdict);
 
-  // --- what people see ---
-  // What a client may count on when it sends a command to a node: everything that this incarnation
-  // of the node's store has answered before.
+  // --- Requests and answers ---
+  // What a client may rely on when it sends a command to a node: everything that the node has
+  // answered in the same store generation.
   struct Expectation {
     std::uint64_t store_generation = 0;
-    std::size_t tasks = 0;  // Of the channel.
+    std::size_t tasks = 0;  // The channel has at least this many.
     std::set<std::uint32_t> numbers;
-    bool first = false;                // Delivery of this command to anybody.
-    bool needs_clarification = false;  // It names a number that two tasks have there.
+    bool first = false;  // This is the command's first delivery to any node.
+    // The command names a number that two tasks have on this node.
+    bool needs_clarification = false;
   };
-  // Where a change was found as its answer came.
+  // Where a change was stored when its answer arrived.
   struct StoredAt {
-    bool here = true;                  // In the store of who answered; of a press: it changed it.
-    std::optional<NodeIndex> missing;  // Who does not have what everybody is said to have.
+    // The answering node has it. For a button press: the press changed something.
+    bool here = true;
+    std::optional<NodeIndex> missing;  // A peer that lacks it, although all should have it.
   };
   [[nodiscard]] Expectation sent(std::size_t command, NodeIndex node,
                                  std::uint64_t store_generation, std::int64_t signed_second);
@@ -64,44 +68,44 @@ class Oracle {
   }
   void answered(Time at, std::size_t command, NodeIndex node, std::uint64_t store_generation,
                 const Expectation& expectation, std::string_view body, const StoredAt& kept);
-  // A peer does not have an answered change although nothing is broken and it had time.
+  // Fails the run: `node` did not get an acknowledged change in time, although there was no fault.
   void propagated_late(Time at, std::size_t command, NodeIndex node);
-  // Somebody set a contested value, heard that it is so already, and it is as contested as before.
+  // Fails the run: a user set a conflicting field to its visible value, and the conflict remains.
   void conflict_unresolved(Time at, std::size_t command, NodeIndex node);
-  // What stood beside the button that this one presses.
+  // Records the task state that the board showed next to the pressed button.
   void pressed(std::size_t command, slack::incident::Seen seen);
-  // Somebody pressed a button, nothing was changed, and nobody said why.
+  // Fails the run: a button press changed nothing, and the user got no explanation.
   void press_unexplained(Time at, std::size_t command, NodeIndex node);
-  // The bare number that the command names, where people were shown two tasks by it.
+  // Returns the command's bare task number, if users were shown two tasks with that number.
   [[nodiscard]] std::optional<std::uint32_t> ambiguous_number(std::size_t command) const;
 
-  // Somebody wants it forgotten: from now on it promises nothing.
+  // An operator has asked to forget the channel, which is then exempt from the checks.
   void channel_forgotten(const std::string& channel) { forgotten_channels_.insert(channel); }
-  // Two nodes have one letter, and operators were told: so may two tasks have one label.
+  // Two nodes have the same task-number suffix, so two tasks may have the same label.
   void suffix_shared() { suffix_shared_ = true; }
 
-  // --- what nodes store ---
-  // `node`'s store is about to be lost; `others` are all the rest.
+  // --- Stores ---
+  // The store `node` is about to be lost. `others` are the stores that remain.
   void lost(const StoreView& node, const std::vector<Outline>& others);
-  // A machine's memory was put back: what it minted since may be two values under one dot, a later
-  // value of nobody's asking may stand for both, half of a change may hide the other, and ids are
-  // drawn for what is written anew. What the request records say of dots is no model of documents
-  // any more; that nothing is gone in the end still is checked.
+  // Called after a hidden VM rollback. One dot may then have two values, an unrequested later value
+  // may replace both, part of a change may hide the rest, and rewritten values get new replica ids.
+  // The dots in request records no longer model the documents, so the oracle stops comparing them.
+  // It still checks that no acknowledged change is lost.
   void dots_reused() { dots_reused_ = true; }
-  // What must hold in any store at any time.
+  // Checks the invariants that hold in any store at any time.
   void check_store(Time at, NodeIndex node, const StoreView& view, std::uint64_t replicas);
-  // What must hold in every store of a converged core; `rest` are the stores of broken nodes.
+  // Checks the state of the converged nodes. `rest` are the stores of permanently broken nodes.
   void check_converged(Time at, const StoreView& converged, const VisibleValues& shown,
                        const std::vector<StoreView>& rest);
 
   [[nodiscard]] std::uint64_t acknowledged() const { return acknowledged_.size(); }
 
  private:
-  using Values = std::set<std::pair<std::string, crdt::Dot>>;  // Of documents.
-  // What anybody wrote: document, path, value.
+  using Values = std::set<std::pair<std::string, crdt::Dot>>;  // Document key and dot.
+  // The document key, path and value of each write.
   using WrittenValues = std::set<std::tuple<std::string, std::string, std::string>>;
 
-  // What one node has shown of one channel, in one incarnation.
+  // What one node has shown of one channel, in one store generation.
   struct ShownTasks {
     std::uint64_t store_generation = 0;
     std::size_t added = 0;
@@ -111,22 +115,22 @@ class Oracle {
 
   void lost_tasks(const StoreView& node, const std::vector<Outline>& others);
   void lost_records(const StoreView& node, const std::vector<Outline>& others);
-  // Of request records that are not `elsewhere`: the values that they alone explain.
+  // Excuses the values that only those request records explain which are not `elsewhere`.
   void excuse_lost_records(const StoreView& node,
                            const std::function<bool(const crdt::Bytes& record_key)>& elsewhere);
   void lost_values(const StoreView& node, const std::vector<Outline>& others);
-  // Whether no store that is left ever had that value.
+  // Whether the value was lost before it reached any remaining store.
   [[nodiscard]] bool is_gone(const std::string& key, const crdt::Dot& dot) const;
-  // Of values whose records came to the core, those that `rest` alone have; and of values that came
-  // there, those whose records `rest` alone have.
+  // Excuses values that only `rest` has although their records reached the converged nodes, and the
+  // reverse.
   void excuse_unreachable(const StoreView& converged, const History::Details& details,
                           const std::vector<StoreView>& rest);
-  // Of values that a store with a turned bit may have held alone: the dots that went as it was
-  // healed, and those under which they were written anew.
+  // Excuses values that only a corrupted store may have held. That covers the dots that the repair
+  // dropped, and the dots under which it rewrote the values.
   void excuse_repaired(const StoreView& converged, const History::Details& details);
-  // Of the command's channel; nothing where nobody gave that command.
+  // Returns the document key of the request's channel, or nothing if the plan has no such request.
   [[nodiscard]] std::optional<std::string> document_of(const crdt::RequestId& request) const;
-  // Calls `visit` with the document's key for every change; never where nobody typed the request.
+  // Calls `visit` with the document key for every change. Skips requests that are not in the plan.
   using OnChange = std::function<void(const std::string&, const slack::incident::FieldChange&)>;
   void each_change(const crdt::RequestId& request,
                    const std::vector<slack::incident::Detail>& details,
@@ -175,20 +179,27 @@ class Oracle {
   Coverage& coverage_;
   Verdict& verdict_;
   std::map<crdt::RequestId, std::size_t> by_request_;
-  std::set<std::string, std::less<>> created_;  // Texts that just one command adds.
+  std::set<std::string, std::less<>> created_;  // Texts that exactly one command adds.
   std::map<crdt::RequestId, std::set<std::int64_t>> signed_at_;
   std::map<std::pair<NodeIndex, std::string>, ShownTasks> shown_;
-  std::map<std::size_t, std::pair<Time, NodeIndex>> acknowledged_;  // By command: first by whom.
-  using FirstAnswer = std::pair<std::uint64_t, std::string>;  // In which incarnation, and what.
-  // The first answer in the last incarnation, by command and node.
+  // By command: the first acknowledgement.
+  std::map<std::size_t, std::pair<Time, NodeIndex>> acknowledged_;
+  using FirstAnswer = std::pair<std::uint64_t, std::string>;  // Store generation and body.
+  // By command and node: the first answer in the latest store generation.
   std::map<std::pair<std::size_t, NodeIndex>, FirstAnswer> first_answers_;
-  std::map<std::size_t, std::string> changed_answers_;                     // By command: how.
-  std::map<std::pair<std::string, std::uint32_t>, std::size_t> numbered_;  // Adds, by number.
-  std::map<std::size_t, slack::incident::Seen> pressed_;                   // By command.
-  std::map<std::size_t, std::string> labels_;  // Of adds, by command: as first shown.
+  std::map<std::size_t, std::string> changed_answers_;  // By command: both answers.
+  // How many added tasks have each channel and number.
+  std::map<std::pair<std::string, std::uint32_t>, std::size_t> numbered_;
+  std::map<std::size_t, slack::incident::Seen> pressed_;  // By command.
+  // By command: the label that an added task was first shown with.
+  std::map<std::size_t, std::string> labels_;
 
-  // What lost disks alone had: requests, request records, the values that those name, values that
-  // they alone knew to be replaced, and counters of replicas in documents, first and last.
+  // Data that only lost disks had:
+  // - excused_: requests
+  // - unrecorded_: request records
+  // - values_without_record_: the values that those records name
+  // - lost_values_: values that only those disks knew to be replaced
+  // - lost_ranges_: inclusive ranges of counters, by document and replica id
   std::set<crdt::RequestId> excused_;
   std::set<crdt::RequestId> unrecorded_;
   Values values_without_record_;
@@ -197,9 +208,9 @@ class Oracle {
   std::map<std::pair<std::string, crdt::ReplicaId>, std::vector<Range>> lost_ranges_;
   std::map<std::pair<std::string, crdt::Dot>, crdt::Leaf> dots_;
   bool dots_reused_ = false;
-  std::set<std::string, std::less<>> forgotten_channels_;  // Channels.
+  std::set<std::string, std::less<>> forgotten_channels_;
   bool suffix_shared_ = false;
-  bool any_loss_ = false;  // A store forgot which numbers it had minted.
+  bool any_loss_ = false;  // A store was lost, with the task numbers that it had assigned.
 };
 
 }  // namespace simulation

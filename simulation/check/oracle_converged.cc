@@ -1,4 +1,4 @@
-// Oracle's half that knows what every store must hold in the end.
+// The Oracle's checks of the converged state.
 #include <algorithm>
 
 #include "simulation/check/oracle.h"
@@ -50,7 +50,7 @@ void Oracle::check_tasks_kept(Time at, const StoreView& converged,
     if (excused_.contains(request) || is_forgotten(index)) continue;
     const std::string path = slack::incident::existence_path(slack::incident::task_id(request));
     const auto holds = [&](const StoreView& view) {
-      if (!view.corruption.empty()) return true;  // Nobody can tell.
+      if (!view.corruption.empty()) return true;  // A corrupted store may have it.
       const auto found =
           view.documents.find(slack::fake::SlackWorkspace::document_key(command.channel));
       return found != view.documents.end() && found->second.leaves.contains(path);
@@ -60,8 +60,8 @@ void Oracle::check_tasks_kept(Time at, const StoreView& converged,
   }
 }
 
-// What a person was shown as "#7b" has that number, and if a letter was shown that one, in the
-// core or at a node that never came back.
+// A task that was shown as "#7b" must have that number, and that suffix if one was shown, on the
+// converged nodes or on a node that never recovered.
 void Oracle::check_labels(Time at, const StoreView& converged, const std::vector<StoreView>& rest) {
   if (any_loss_) return;
   for (const auto& [index, label] : labels_) {
@@ -96,7 +96,7 @@ void Oracle::check_acknowledged(Time at, const StoreView& converged,
                                 const std::vector<StoreView>& rest) {
   const auto recorded = converged.timeline_counts();
   const WrittenValues written_anywhere = any_loss_ ? WrittenValues{} : written_values(details);
-  std::set<crdt::RequestId> behind;  // Known to nodes that never came back alone.
+  std::set<crdt::RequestId> behind;  // Requests that nodes have which never recovered.
   for (const StoreView& other : rest) {
     for (const auto& [request, count] : other.timeline_counts()) behind.insert(request);
   }
@@ -129,7 +129,7 @@ void Oracle::check_acknowledged(Time at, const StoreView& converged,
   }
 }
 
-// What the request records say was written is what was asked for.
+// Checks that the request records list only writes that the command requested.
 void Oracle::check_effect(Time at, std::size_t index, const std::vector<Detail>& details) {
   const Command& command = plan_.commands[index];
   const std::vector<RequestedWrite> asked = requested_writes(command);
@@ -146,8 +146,8 @@ void Oracle::check_effect(Time at, std::size_t index, const std::vector<Detail>&
   }
 }
 
-// Of each task that it changed: what was asked for and not written was so already, because nobody
-// had said otherwise, or somebody the same.
+// Checks that the command wrote every requested field of each task that it changed. It may omit a
+// value that is the default or that some request has written.
 void Oracle::check_all_done(Time at, std::size_t index, const std::vector<Detail>& details,
                             const WrittenValues& written_anywhere) {
   const Command& command = plan_.commands[index];
@@ -175,8 +175,8 @@ void Oracle::check_all_done(Time at, std::size_t index, const std::vector<Detail
   }
 }
 
-// A press is about the task that the button stood beside, and gives way to a status that was set
-// after it was shown.
+// A press must change the task that the button belonged to. It must not replace a status that was
+// set after the board was shown.
 void Oracle::check_presses(Time at, const History::Details& details) {
   for (const auto& [index, seen] : pressed_) {
     const Command& command = plan_.commands[index];
@@ -209,7 +209,7 @@ void Oracle::check_model(Time at, const StoreView& converged, const History& his
       if (!path.starts_with(kTaskPaths)) continue;
       for (const crdt::Leaf& leaf : siblings) {
         live.insert(leaf.dot);
-        // Nor by a value that went with the disk of whoever wrote it.
+        // A replacement that was lost with its writer's disk does not count.
         const auto& later = history.replacements_of(key, leaf.dot);
         const bool replaced =
             std::any_of(later.begin(), later.end(),
@@ -231,7 +231,7 @@ void Oracle::check_model(Time at, const StoreView& converged, const History& his
   }
 }
 
-// A second handling of a request, elsewhere, does not hide a change that had seen the first.
+// A second handling of a request on another peer must not hide a change that saw the first.
 void Oracle::check_shown(Time at, const StoreView& converged, const VisibleValues& shown,
                          const History& history, const History::Details& details) {
   for (const auto& [place, dot] : shown) {
@@ -243,7 +243,8 @@ void Oracle::check_shown(Time at, const StoreView& converged, const VisibleValue
     const auto seen = std::find_if(leaves.begin(), leaves.end(),
                                    [&at = dot](const crdt::Leaf& leaf) { return leaf.dot == at; });
     for (const crdt::Leaf& rival : leaves) {
-      if (seen != leaves.end() && rival.value == seen->value) continue;  // They are one value.
+      // Equal values hide nothing.
+      if (seen != leaves.end() && rival.value == seen->value) continue;
       const auto found = details.find(rival.origin.request);
       const bool once = found != details.end() && found->second.size() == 1;
       if (!once || !history.saw(key, rival.dot, *author)) continue;
@@ -253,8 +254,8 @@ void Oracle::check_shown(Time at, const StoreView& converged, const VisibleValue
   }
 }
 
-// A request that saw what it had done before did it twice; one that replaced what was asked for
-// after it came too late for that.
+// A request must not replace its own earlier write, or the write of a request that was signed
+// later.
 void Oracle::check_history(Time at, const History& history) {
   if (const auto twice = history.done_twice(); twice && !is_forgotten(*twice)) {
     fail(at, "nothing is done twice", description_of(plan_.commands[*twice]) + " has seen itself");

@@ -1,4 +1,4 @@
-// Oracle's half that knows what lost disks had alone: what it must not ask for any more.
+// The part of the Oracle that tracks which data only lost disks had, and excuses it.
 #include <algorithm>
 
 #include "simulation/check/oracle.h"
@@ -36,7 +36,7 @@ void Oracle::lost(const StoreView& node, const std::vector<Outline>& others) {
   lost_values(node, others);
 }
 
-// Tasks outlive their records, which are forgotten.
+// Tasks are tracked separately because they outlive their records, which are purged.
 void Oracle::lost_tasks(const StoreView& node, const std::vector<Outline>& others) {
   for (const auto& [index, label] : labels_) {
     const Command& command = plan_.commands[index];
@@ -70,12 +70,13 @@ void Oracle::excuse_lost_records(const StoreView& node,
   for (const auto& [request, details] : alone.details()) {
     unrecorded_.insert(request);
     for (const auto& value : values_of(request, details)) values_without_record_.insert(value);
-    // Its document may be elsewhere already: nobody else can say what these gave way to.
+    // The document may have replicated already, and no other record says what replaced these
+    // values.
     for (const auto& value : replaced_by(request, details)) lost_values_.insert(value);
   }
 }
 
-// By documents, not by what records say of them: who had a value may never have had its record.
+// Uses the version vectors, because a store can have a value without ever having had its record.
 void Oracle::lost_values(const StoreView& node, const std::vector<Outline>& others) {
   for (const auto& [key, document] : node.documents) {
     for (const auto& [replica, counter] : document.version.entries()) {
@@ -116,7 +117,7 @@ void Oracle::excuse_unreachable(const StoreView& converged, const History::Detai
   }
 }
 
-// A healed document's vector does not know the dots that went: what it knows must be there.
+// A repaired document's vector does not cover the dropped dots. Values that it covers must exist.
 void Oracle::excuse_repaired(const StoreView& converged, const History::Details& details) {
   const bool corrupted =
       std::any_of(plan_.faults.begin(), plan_.faults.end(),

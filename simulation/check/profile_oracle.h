@@ -1,5 +1,5 @@
-// Follows one user's profile in the fake Slack, and judges what it shows once the cluster is idle.
-// It knows who made each change, which the product has to infer.
+// Tracks one user's profile in the fake Slack, and checks it once the cluster is idle. It knows who
+// made each change, which the product has to infer.
 //
 // Excused:
 // - A change by hand is overwritten by a call sent within 15 s, if its sender had not read the
@@ -27,7 +27,7 @@ class ProfileOracle {
   // Muster may write 5 s after a read, and the read's response may take 10 s.
   static constexpr Duration kRaceWindow = 15s;
 
-  using Caller = std::pair<NodeIndex, std::uint64_t>;  // A node and its Cluster::epoch().
+  using Caller = std::pair<NodeIndex, std::uint64_t>;  // A node and its epoch.
   // For each half, which of the user's choices the profile shows, if any.
   using Choices = std::array<std::optional<std::size_t>, 2>;
 

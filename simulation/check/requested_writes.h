@@ -1,4 +1,4 @@
-// EffectsAsked: which fields a command may write, judged by Slack's grammar and nothing else.
+// Derives the fields that a command may write, using only the command grammar.
 #pragma once
 
 #include <string>
@@ -10,8 +10,8 @@ namespace simulation {
 
 struct RequestedWrite {
   std::string path_end;     // "/status"
-  std::string value;        // Empty: any.
-  bool is_default = false;  // What a task says of it before anybody does.
+  std::string value;        // Empty allows any value.
+  bool is_default = false;  // A task has this value until the field is written.
 };
 
 [[nodiscard]] std::vector<RequestedWrite> requested_writes(const Command& command);

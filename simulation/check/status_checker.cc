@@ -10,11 +10,11 @@ namespace simulation {
 namespace {
 
 constexpr Duration kStatusReplyWait = 100ms;
-// Whoever got nothing but late requests of late may doubt its clock for so long.
+// A node that has recently received only delayed requests may suspect its clock for this long.
 constexpr Duration kClockSuspicionMax = node::SlackClock::kFastClockExpiry + 1s;
 constexpr std::string_view kClockNotReady = " is not ready: clock";
 
-// Whether load balancers are told to send people there.
+// Whether the status tells load balancers to send requests to the node.
 bool is_ready(std::string_view status) {
   const auto parsed = nlohmann::json::parse(status, nullptr, false);
   return parsed.is_object() && parsed.value("ready", false);

@@ -1,4 +1,4 @@
-// Beliefs: what nodes tell their operators of themselves and of the others, held against how it is.
+// Checks that each node's GET /status describes the node and its peers correctly.
 #pragma once
 
 #include <functional>
@@ -13,28 +13,30 @@
 
 namespace simulation {
 
-// The first thing that is wrong in `status`, a node's answer to GET /status, where all the nodes
-// called `names` are alive, linked with each other and caught up, and this one is ready, unless an
-// operator drained it; nothing where all is right. Two may have one name: where an operator removed
-// the first, and only a lost disk had heard of it.
+// Returns the first error in `status`, a node's answer to GET /status, if there is one. All nodes
+// in `names` must be alive, linked with each other and caught up. The node itself must be ready,
+// unless an operator drained it.
+//
+// Two peers may have the same name: an operator removed the first, and the only disk that recorded
+// the removal was lost.
 [[nodiscard]] std::optional<std::string> find_status_error(std::string_view status,
                                                            const std::set<std::string>& names);
 
 class StatusChecker {
  public:
-  // `pass` lets so much time go by; false where the run is over.
+  // `pass` runs the cluster for some time. It returns false if the run has ended.
   StatusChecker(Cluster& cluster, std::function<bool(Duration time)> pass)
       : cluster_(cluster), pass_(std::move(pass)) {}
 
-  // What one of these nodes still believes wrongly after that time; nothing where all are right.
+  // Polls `nodes` until their statuses are correct. Returns the error that remains after `time`.
   [[nodiscard]] std::optional<std::string> error_after(Duration time,
                                                        const std::vector<NodeIndex>& nodes);
-  // Somebody who was `removed`, runs, and after that time still has people sent to it.
+  // Names a removed node that is running and still reports itself ready after `time`.
   using Removed = std::function<bool(NodeIndex node)>;
   [[nodiscard]] std::optional<std::string> removed_but_ready_after(Duration time,
                                                                    const Removed& removed);
 
-  // Its status when it was last asked; empty where it never was.
+  // Returns the status that `node` reported last, or "" if it was never asked.
   [[nodiscard]] const std::string& last_status(NodeIndex node) { return statuses_[node]; }
 
  private:
@@ -46,7 +48,7 @@ class StatusChecker {
   Cluster& cluster_;
   std::function<bool(Duration time)> pass_;
   std::map<NodeIndex, std::string> statuses_;
-  Duration passed_{};  // Since it was made, as far as it let it.
+  Duration passed_{};  // The total time for which this object has run the cluster.
 };
 
 }  // namespace simulation

@@ -1,4 +1,4 @@
-// TaskPaths: what the paths and labels of a channel's tasks say, for the checkers.
+// Parses the paths and labels of a channel's tasks for the checkers.
 #pragma once
 
 #include <charconv>
@@ -12,13 +12,13 @@ namespace simulation {
 inline constexpr std::string_view kTaskPaths = "t/";
 inline constexpr std::string_view kPastTaskPaths = "t0";
 
-// "3f2a" of "t/3f2a/status".
+// Returns "3f2a" for "t/3f2a/status".
 [[nodiscard]] inline std::string_view task_in(std::string_view path) {
   const std::string_view rest = path.substr(kTaskPaths.size());
   return rest.substr(0, rest.find('/'));
 }
 
-// 7 of "7b".
+// Returns 7 for "7b".
 [[nodiscard]] inline std::optional<std::uint32_t> label_number(std::string_view label) {
   std::uint32_t number = 0;
   const auto [end, error] = std::from_chars(label.data(), label.data() + label.size(), number);

@@ -15,7 +15,7 @@
 namespace simulation {
 namespace {
 
-// Two options of which one would have to be ignored.
+// `option` cannot be combined with any of `others`.
 struct Conflict {
   std::string_view option;
   std::vector<std::string_view> others;
@@ -57,7 +57,7 @@ const std::vector<Conflict>& conflicts() {
   return kConflicts;
 }
 
-// Leaves no empty file behind where there was none.
+// Does not leave an empty file behind.
 bool can_write(const std::string& path) {
   std::error_code ignored;
   const bool was_there = std::filesystem::exists(path, ignored);
@@ -120,7 +120,7 @@ crdt::Result<WorkerRequest> request_of(const Arguments& arguments) {
   if (!store) return store.error();
   options.store = *store;
   options.webhooks = arguments.webhooks;
-  // Whoever names faults wants to see them.
+  // Faults that are named explicitly are never disabled at random.
   request.exactly = arguments.faults.find("default") == std::string::npos &&
                     arguments.faults != "all" && !arguments.faults.starts_with("-");
   options.personas = arguments.personas.value_or(0);

@@ -1,9 +1,7 @@
-// Arguments: what a person asked muster-sim for, and what that makes of a run.
+// The command line of muster-sim, its validation, and the run that it selects.
 //
-// Shape    a value that simulation/cli/main.cc fills from the command line. `named` has the options
-//          that were given: a default that nobody typed contradicts nothing.
-// Errors   options that say nothing together, and files that cannot be written: known before a run,
-//          not after it.
+// simulation/cli/main.cc fills in the struct. Conflicting options and unwritable output files are
+// reported before any run starts.
 #pragma once
 
 #include <cstdint>
@@ -17,8 +15,8 @@
 namespace simulation {
 
 struct Arguments {
-  std::string program = "muster-sim";  // As it was typed.
-  std::set<std::string> named;         // "--seed"
+  std::string program = "muster-sim";  // As typed.
+  std::set<std::string> named;  // The options given, such as "--seed". Only these can conflict.
   std::uint64_t seed = 1;
   std::uint64_t seeds = 1;
   std::uint64_t nodes = Options{}.nodes;
@@ -54,12 +52,12 @@ struct Arguments {
   [[nodiscard]] bool one_run() const { return seeds == 1 && wall_clock.empty(); }
 };
 
-// Why this cannot be done, and what to do instead.
+// Returns an error message with a remedy if the arguments are invalid.
 [[nodiscard]] std::optional<std::string> validate_arguments(const Arguments& arguments);
 
 [[nodiscard]] crdt::Result<WorkerRequest> request_of(const Arguments& arguments);
 
-// What a person types to see this run again.
+// Returns the command line that reproduces the run of `seed`.
 [[nodiscard]] std::string replay_line(const Arguments& arguments, std::uint64_t seed);
 
 }  // namespace simulation

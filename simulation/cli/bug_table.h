@@ -1,8 +1,8 @@
-// BugTable: which planted bugs the simulator finds, in how many seeds, and in how few events it
-// can tell them.
+// Measures how many seeds the simulator needs to find each injected bug, and how small the shrunk
+// plan is.
 //
-// Shape    one row a bug: seeds are run with it, counting up, until one fails that passes without
-//          it; that run is shrunk.
+// For each bug, consecutive seeds run until one fails that passes without the bug. That run is then
+// shrunk.
 #pragma once
 
 #include <cstdint>
@@ -18,16 +18,16 @@ namespace simulation {
 
 struct TableRow {
   const InjectedBug* bug = nullptr;
-  std::uint64_t seeds = 0;         // Run; the last of them found it, if any did.
-  std::optional<Failure> failure;  // Absent: not found.
-  std::size_t events_before = 0;   // Commands, second deliveries and faults of the failing run,
-  std::size_t events_after = 0;    // and of the shrunk one.
+  std::uint64_t seeds = 0;         // Seeds run. If the bug was found, the last one found it.
+  std::optional<Failure> failure;  // Absent if the bug was not found.
+  std::size_t events_before = 0;   // The size of the failing plan, by events_of().
+  std::size_t events_after = 0;    // The size of the shrunk plan.
 };
 
-// Of the campaign's first seed on, at most its `seeds`.
+// Runs at most `campaign.seeds` seeds, starting with the campaign's first.
 [[nodiscard]] TableRow table_row(const InjectedBug& bug, CampaignOptions campaign);
 
-// A line of Markdown; and what stands above such lines.
+// Return a row and the header of a Markdown table.
 [[nodiscard]] std::string line_of(const TableRow& row);
 [[nodiscard]] std::string table_head();
 

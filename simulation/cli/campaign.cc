@@ -33,7 +33,7 @@ std::string described(WorkerProcess& worker, WorkerRequest request, std::uint64_
   return words.empty() ? "nothing more" : words;
 }
 
-// Runs both once more to find the first step at which they part.
+// Runs both workers again to find the first step that differs.
 std::string first_difference(WorkerProcess& a, WorkerProcess& b, const WorkerRequest& request) {
   const auto one = digests_of(a, request);
   const auto two = digests_of(b, request);
@@ -44,7 +44,8 @@ std::string first_difference(WorkerProcess& a, WorkerProcess& b, const WorkerReq
          "\" in one process and \"" + described(b, request, step) + "\" in another";
 }
 
-constexpr int kStopCheckMs = 200;  // A signal ends poll() at once, unless it came just before.
+// A signal interrupts poll(), unless it arrives just before the call.
+constexpr int kStopCheckMs = 200;
 
 struct Lane {
   Lane(const std::string& one, const std::string& other) : first(one), second(other) {}
@@ -52,7 +53,7 @@ struct Lane {
   WorkerProcess first;
   WorkerProcess second;
   WorkerRequest request;
-  std::optional<Report> once;  // Of the first, while the second runs.
+  std::optional<Report> once;  // The first worker's report, while the second runs.
   bool busy = false;
 
   WorkerProcess& running() { return once ? second : first; }
@@ -93,7 +94,8 @@ class Campaign {
     lane.first.ask(lane.request);
   }
 
-  // Until some lane has an answer; false where none is busy.
+  // Waits briefly for answers and handles them. Returns false if no lane is busy or the campaign
+  // must stop.
   bool wait() {
     std::vector<pollfd> fds;
     std::vector<Lane*> busy;

@@ -1,8 +1,7 @@
-// Campaign: many runs on several processes, each perhaps twice.
+// Runs many seeds on several worker processes.
 //
-// Shape    a lane is a worker, or two that run the same plan one after the other and must agree on
-//          every step. Seeds go to whichever lane is free; the results are told in the order of
-//          their ends.
+// A lane is one worker, or two workers that run the same plan in turn and must agree on every step.
+// Each seed goes to the next free lane. Results are reported in the order of completion.
 #pragma once
 
 #include <chrono>
@@ -17,34 +16,34 @@
 namespace simulation {
 
 struct CampaignOptions {
-  std::string program;  // This one: lanes are children of it.
-  WorkerRequest first;  // Its seed is the first; the others follow.
+  std::string program;  // The path of muster-sim, for the workers.
+  WorkerRequest first;  // Has the first seed. The others are consecutive.
   std::uint64_t seeds = 1;
-  std::optional<std::chrono::seconds> wall_clock;  // Instead of a count of seeds.
+  std::optional<std::chrono::seconds> wall_clock;  // If set, replaces `seeds`.
   std::size_t jobs = 1;
   bool twice = false;
-  std::string second;       // With `twice`: another build of the same program, for the second run.
-  bool keep_going = false;  // After a failure.
-  std::function<bool()> stopped;  // Asked now and then, if there: ends it with what there is.
+  std::string second;             // With `twice`: another build of the program, for the second run.
+  bool keep_going = false;        // Continue after a failure.
+  std::function<bool()> stopped;  // If set, it is polled. Returning true ends the campaign early.
 };
 
 struct Totals {
   std::uint64_t seeds = 0;
   std::uint64_t failed = 0;
-  std::uint64_t unknown = 0;  // Of these: the run could not be made, which ends a campaign.
+  std::uint64_t unknown = 0;  // Failed runs that could not be performed. One ends the campaign.
   std::uint64_t faults = 0;
   std::uint64_t commands = 0;
-  Duration node_time{};  // Virtual time, for each node.
+  Duration node_time{};  // Virtual time, summed over all nodes.
   Duration cpu{};
   Coverage coverage;
 };
 
-// Called after each seed, a failed CHECK or a difference between two runs included.
+// Called after each seed, also after a failed CHECK or a difference between two runs.
 using OnReport = std::function<void(const Report& report, const Totals& totals)>;
 
 [[nodiscard]] Totals run_campaign(const CampaignOptions& options, const OnReport& on_report);
 
-// What a child said of its run, its death being a failure.
+// Converts a worker's answer to a report. The death of the worker becomes a failure.
 [[nodiscard]] Report report_of(const WorkerRequest& request,
                                const crdt::Result<std::string>& answer);
 

@@ -1,10 +1,10 @@
-// Commit: what this program was built from: a seed means something only together with it.
+// The commit that this program was built from. A seed reproduces a run only on the same commit.
 #pragma once
 
 namespace simulation {
 
-// Short, "-dirty" behind it where files were changed; "unknown" outside of a repository. CMake
-// writes the definition anew in each build.
+// The short hash, with "-dirty" if files were modified, or "unknown" outside a repository. CMake
+// regenerates the definition in each build.
 extern const char* const kCommit;
 
 }  // namespace simulation

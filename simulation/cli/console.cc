@@ -12,7 +12,7 @@
 namespace simulation {
 namespace {
 
-constexpr std::size_t kFailedNamed = 20;  // More than anybody looks into before the next build.
+constexpr std::size_t kFailedNamed = 20;  // Enough seeds to investigate before the next build.
 
 double hours_per_cpu_second(const Totals& totals) {
   const double cpu = static_cast<double>(totals.cpu.count()) / 1e6;
@@ -48,7 +48,8 @@ void Console::show(const Report& report, const Totals& totals) {
 
 void Console::end(const Totals& totals) {
   clear_progress();
-  std::ostream& out = arguments_.json ? std::cerr : std::cout;  // Where objects go, only they go.
+  // With --json, standard output has only JSON.
+  std::ostream& out = arguments_.json ? std::cerr : std::cout;
   out << plural(totals.seeds, "seed") << ", " << totals.failed << " failed, "
       << plural(totals.commands, "command") << ", " << plural(totals.faults, "fault") << "; "
       << rounded("%.2f", hours_per_cpu_second(totals))

@@ -1,4 +1,4 @@
-// Console: tells a person how a campaign goes, and how it ended.
+// Prints the progress and the results of a campaign.
 #pragma once
 
 #include <chrono>
@@ -14,7 +14,7 @@ namespace simulation {
 
 class Console {
  public:
-  // Both outlive it.
+  // `arguments` and `request` must outlive this object.
   Console(const Arguments& arguments, const WorkerRequest& request, std::string commit)
       : arguments_(arguments),
         request_(request),
@@ -23,7 +23,7 @@ class Console {
 
   void show(const Report& report, const Totals& totals);
   void end(const Totals& totals);
-  // Whether none is missing.
+  // Prints the required marks that were never reached. Returns true if there are none.
   bool show_missing(const Coverage& coverage);
 
  private:
@@ -35,8 +35,8 @@ class Console {
   const WorkerRequest& request_;
   std::string commit_;
   std::chrono::steady_clock::time_point began_;
-  std::set<std::string> seen_;         // Properties that one failure was shown of.
-  std::vector<std::uint64_t> failed_;  // The first seeds that did.
+  std::set<std::string> seen_;         // The properties for which a failure has been shown.
+  std::vector<std::uint64_t> failed_;  // The first seeds that failed.
   bool progress_shown_ = false;
 };
 

@@ -1,4 +1,4 @@
-// muster-sim: whole Muster clusters in virtual time, each from one seed.
+// muster-sim runs whole Muster clusters in virtual time, each from one seed.
 #include <signal.h>
 #include <sodium.h>
 #include <unistd.h>
@@ -29,14 +29,14 @@ namespace {
 
 using namespace simulation;
 
-// As Jepsen's verdicts: valid, invalid, unknown.
+// The exit codes follow Jepsen's verdicts.
 constexpr int kValid = 0;
 constexpr int kInvalid = 1;
 constexpr int kUnknown = 2;
 
-constexpr std::uint64_t kTableSeeds = 1'000;  // For each bug, where --seeds does not say.
+constexpr std::uint64_t kTableSeeds = 1'000;  // For each bug, unless --seeds is given.
 
-constexpr std::uint64_t kTriesPerProgressLine = 25;  // Some seconds; people wonder then.
+constexpr std::uint64_t kTriesPerProgressLine = 25;  // A line every few seconds.
 
 constexpr const char* kFooter = R"(Description
   Runs the code of `muster serve` with simulated clocks, disks and networks and a fake Slack, and
@@ -122,7 +122,7 @@ int refuse(const std::string& why) {
   return kUnknown;
 }
 
-// "90s", "10m", "2h", or seconds.
+// Parses "90s", "10m", "2h", or a number of seconds.
 std::optional<std::chrono::seconds> parse_duration(const std::string& text) {
   std::int64_t number = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
@@ -146,7 +146,7 @@ bool write_file(const std::string& path, const std::string& text) {
   return file.good();
 }
 
-// What --html and --test ask for beside the plan on standard output.
+// Writes the files that --html and --test ask for.
 int write_shrunk(const Arguments& arguments, WorkerProcess& worker, const Shrunk& shrunk) {
   if (!arguments.test.empty()) {
     if (!write_file(arguments.test, test_of(shrunk.plan, shrunk.failure))) {
@@ -167,7 +167,7 @@ int write_shrunk(const Arguments& arguments, WorkerProcess& worker, const Shrunk
 
 int shrink_failing(const Arguments& arguments, WorkerRequest request) {
   WorkerProcess worker(program_path());
-  request.html.clear();  // The shrunk run is drawn.
+  request.html.clear();  // Only the shrunk run is drawn.
   stop_on_signals();
   const Report report = run_in(worker, request);
   if (stop_requested) return refuse("stopped before there was anything to shrink");
@@ -181,7 +181,7 @@ int shrink_failing(const Arguments& arguments, WorkerRequest request) {
   std::uint64_t progress_lines = 0;
   PlanRunner attempts(program_path(), arguments.jobs, request.injected_bug);
   const Try attempt = [&](const std::vector<Plan>& plans) -> Failures {
-    if (stop_requested) return {};  // What was found by now is told.
+    if (stop_requested) return {};  // The best plan so far is printed.
     tries += plans.size();
     if (tries / kTriesPerProgressLine >
         std::exchange(progress_lines, tries / kTriesPerProgressLine)) {
@@ -248,7 +248,7 @@ int run_seeds(const Arguments& arguments, const WorkerRequest& request) {
   console.end(totals);
   if (totals.seeds == 0 || totals.unknown > 0) return kUnknown;
   if (totals.failed > 0) return kInvalid;
-  // Whoever asked for so many seeds must not take fewer for all of them.
+  // An interrupted campaign must not count as a pass for all requested seeds.
   if (stop_requested != 0 && arguments.wall_clock.empty()) return kUnknown;
   return arguments.every_mark && !console.show_missing(totals.coverage) ? kInvalid : kValid;
 }
@@ -366,8 +366,8 @@ int run(int argc, char** argv) {
 // NOLINTNEXTLINE(readability-identifier-naming)
 extern "C" const char* __asan_default_options() { return "quarantine_size_mb=16"; }
 
-// For jemalloc: a run gets the pages of the one before, and large ones. MALLOC_CONF in the
-// environment wins.
+// Makes jemalloc use huge pages and keep them between runs. MALLOC_CONF in the environment takes
+// precedence.
 extern "C" {
 const char* malloc_conf = "dirty_decay_ms:-1,muzzy_decay_ms:-1,thp:always,metadata_thp:always";
 }

@@ -1,4 +1,4 @@
-// Attempts: runs the plans that a Shrinker tries, each in a worker process, several at a time.
+// Runs the shrinker's candidate plans in parallel, each in a worker process.
 #pragma once
 
 #include <cstddef>
@@ -13,7 +13,7 @@ namespace simulation {
 
 class PlanRunner {
  public:
-  // Of the build `program`, with the bug `injected_bug` where that is not empty.
+  // The workers run `program`, with `injected_bug` enabled unless it is empty.
   PlanRunner(const std::string& program, std::size_t at_once, std::string injected_bug);
 
   // REQUIRES at most `at_once` plans.

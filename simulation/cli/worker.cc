@@ -113,7 +113,7 @@ std::string to_json(const WorkerRequest& request) {
 }
 
 int serve_requests(std::istream& in, std::ostream& out, std::string_view commit) {
-  ::signal(SIGINT, SIG_IGN);  // A terminal's ctrl-C reaches all; whoever asked decides.
+  ::signal(SIGINT, SIG_IGN);  // Ctrl-C reaches the whole group. The parent handles it.
   for (std::string line; std::getline(in, line);) {
     const auto request = parse_request(line);
     if (!request) {

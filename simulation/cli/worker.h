@@ -1,7 +1,8 @@
-// Worker: runs plans in a process of its own, so that a failed CHECK is a finding and not the end.
+// The worker process. Plans run in a child so that a failed CHECK is reported as a failure and does
+// not end the campaign.
 //
-// Shape    one request a line, one answer a line, both JSON. A request names a plan: by the options
-//          it is drawn from, or as written.
+// Each request and each answer is one line of JSON. A request has either a plan's text or the
+// options from which to draw one.
 #pragma once
 
 #include <cstdint>
@@ -16,16 +17,15 @@
 namespace simulation {
 
 struct WorkerRequest {
-  Options options;            // Drawn from, with all of its faults allowed,
-  bool exactly = false;       // or with none of them switched off;
-  std::string plan;           // or, where not empty, the plan as text.
-  bool keep_digests = false;  // The answer has them, for finding the first difference.
+  Options options;            // The plan is drawn from these, unless `plan` is set.
+  bool exactly = false;       // Disable none of the faults in `options` at random.
+  std::string plan;           // The plan's text, or empty.
+  bool keep_digests = false;  // Include each step's digest in the answer.
   std::optional<std::uint64_t> describe;
-  std::string commit;  // Of which the worker must be; any where empty.
-  // The planted bug to run with (simulation/plan/injected_bugs.h); none where empty.
+  std::string commit;  // The commit that the worker must be built from. Empty allows any.
+  // The name of a bug in simulation/plan/injected_bugs.h, or empty.
   std::string injected_bug;
-  std::string
-      html;  // Where not empty: the run is drawn into this file (simulation/core/diagram.h).
+  std::string html;  // The file for the HTML report, or empty.
 
   bool personas_by_chance = false;   // The seed decides whether the run has personas.
   bool incidents_by_chance = false;  // The seed decides whether it has the incident workload.
@@ -37,7 +37,7 @@ struct WorkerRequest {
 
 [[nodiscard]] std::string to_json(const WorkerRequest& request);
 
-// Answers requests until the input ends, as a program of `commit`. Returns the process's exit code.
+// Answers requests until the input ends. `commit` is this program's. Returns the exit code.
 int serve_requests(std::istream& in, std::ostream& out, std::string_view commit);
 
 }  // namespace simulation

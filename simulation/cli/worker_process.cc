@@ -60,7 +60,7 @@ void WorkerProcess::stop() {
 }
 
 void WorkerProcess::ask(const WorkerRequest& request) {
-  ::signal(SIGPIPE, SIG_IGN);  // A death shows when the answer is read.
+  ::signal(SIGPIPE, SIG_IGN);  // answer() detects a dead child.
   if (!child_) start();
   static_cast<void>(write_all(to_, to_json(request) + "\n"));
 }

@@ -1,8 +1,8 @@
-// WorkerProcess: a Worker as a child process, asked through pipes.
+// Runs a worker (simulation/cli/worker.h) as a child process and talks to it through pipes.
 //
-// Shape    one request at a time: ask(), then answer() when fd() can be read. A child that died is
-//          started again at the next ask().
-// Errors   a death is an answer: an Error with what the child wrote to standard error.
+// Send one request at a time: call ask(), then answer() once fd() is readable. If the child dies,
+// answer() returns an error with the end of its standard error, and the next ask() starts a new
+// child.
 #pragma once
 
 #include <optional>
@@ -24,7 +24,7 @@ class WorkerProcess {
 
   void ask(const WorkerRequest& request);
   [[nodiscard]] int fd() const { return from_; }
-  // Waits for the whole line.
+  // Blocks until a whole line has arrived.
   [[nodiscard]] crdt::Result<std::string> answer();
 
  private:
@@ -36,7 +36,7 @@ class WorkerProcess {
   std::optional<node::ChildProcess> child_;
   int to_ = -1;
   int from_ = -1;
-  int errors_ = -1;  // An unnamed file: the child can write as much as it likes.
+  int errors_ = -1;  // An anonymous file, so that the child never blocks on it.
   std::string received_;
 };
 

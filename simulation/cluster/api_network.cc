@@ -14,8 +14,8 @@ namespace simulation {
 namespace {
 
 constexpr Duration kLatencyMin = 20ms;   // One way, over the Internet.
-constexpr Duration kLatencyMean = 60ms;  // On top, and Slack's work.
-constexpr Duration kLatencyMax = 4s;     // Longer ones would meet the timeout by themselves.
+constexpr Duration kLatencyMean = 60ms;  // Added to the minimum. Includes Slack's processing time.
+constexpr Duration kLatencyMax = 4s;     // Longer latencies would cause timeouts without any fault.
 constexpr std::uint64_t kHundredPercent = 100;
 constexpr std::uint64_t kRetryAfterMax = 30;
 constexpr Duration kBackoffGrace = 100ms;  // A response may wait this long behind other events.
@@ -83,7 +83,7 @@ void ApiNetwork::call(NodeIndex from, std::uint64_t epoch, node::ApiCall call, O
                   to_text(backoff->second.until - now) + " too early";
   }
   const OnAnswer on_answer = [this, key, deliver = std::move(deliver)](node::ApiAnswer answer) {
-    // A node's clock may be a hundredth too fast.
+    // A node's clock may run 1% fast.
     if (answer.status == 429) {
       const Time received_at = scheduler_.now();
       backoffs_[key] = {received_at + kBackoffGrace, received_at + answer.retry_after * 98 / 100};
@@ -99,7 +99,7 @@ void ApiNetwork::call(NodeIndex from, std::uint64_t epoch, node::ApiCall call, O
     coverage_.reach(outcome == Outcome::kLost ? Mark::kCallLost : Mark::kCallDoneUnanswered);
     scheduler_.after(kTimeout, [on_answer, id = call.call] { on_answer({id}); });
     if (outcome == Outcome::kLost) return;
-    out += random.between(0us, kDoneWithin - kLatencyMax);  // It lay somewhere on the way.
+    out += random.between(0us, kDoneWithin - kLatencyMax);  // The request was delayed in transit.
   }
   scheduler_.after(out,
                    [this, sent = ExecutedCall{from, epoch, now, std::move(call)}, outcome, back,
@@ -135,7 +135,7 @@ void ApiNetwork::arrive(ExecutedCall sent, Outcome outcome, Duration back,
       break;
     case Outcome::kLostDone:
       static_cast<void>(perform(sent));
-      return;  // Its end is on its way already.
+      return;  // The timeout is already scheduled.
     default:
       coverage_.reach(Mark::kCallAnswered);
       sent.answered = scheduler_.now() + back;
@@ -188,7 +188,8 @@ void ApiNetwork::read(NodeIndex from, const node::PostCall& call,
 }
 
 void ApiNetwork::check_rate_limits(Duration length, Verdict& verdict) const {
-  // Both sides of a cut call, and whoever takes over does not know what others have called.
+  // Some 429s are expected: both sides of a partition make calls, and a new owner does not know the
+  // previous owner's calls.
   constexpr std::uint64_t kLimitedMax = 10;
   const Time now = scheduler_.now();
   if (!early_call_.empty()) {

@@ -1,9 +1,9 @@
-// ApiNetwork: the way from nodes to the pretend Slack and back, and what goes wrong there.
+// The network between the nodes and the fake Slack, and its faults.
 //
-// Shape    as node/net/slack_client.h: each call is answered once, with status 0 where nothing came
-//          in time. What a node has called is on its way, whether the node lives or not.
-// Laws     what was called is done within kDoneWithin or never: sometimes when nobody waits for the
-//          answer any more.
+// 1. Each call is answered once. The status is 0 if no response came in time, as in
+//    node/net/slack_client.h.
+// 2. A call that has left its node proceeds even if the node crashes.
+// 3. Slack executes a call within kDoneWithin or never. That can be after the call has timed out.
 #pragma once
 
 #include <functional>
@@ -24,12 +24,12 @@
 
 namespace simulation {
 
-// What Slack does to one node's calls, and what the way there does.
+// The faults that currently affect one node's calls.
 struct SlackConditions {
-  std::uint64_t limited_percent = 0;  // Told to come back later.
-  std::uint64_t failed_percent = 0;   // Told that something failed; some are done nevertheless.
-  std::uint64_t lost_percent = 0;     // No answer; half of them are done.
-  bool down = false;                  // Nothing gets there.
+  std::uint64_t limited_percent = 0;  // Answered with 429.
+  std::uint64_t failed_percent = 0;   // Answered with 503. Some of these are executed anyway.
+  std::uint64_t lost_percent = 0;     // Not answered. Half of these are executed.
+  bool down = false;                  // No call reaches Slack.
   std::uint64_t error_percent = 0;    // Refused with an error code, and not executed.
 };
 
@@ -46,21 +46,21 @@ struct ExecutedCall {
 class ApiNetwork {
  public:
   static constexpr const char* kToken = "xoxb-simulation";
-  static constexpr Duration kTimeout = 10s;     // As node/net/slack_client.h.
+  static constexpr Duration kTimeout = 10s;     // The same as in node/net/slack_client.h.
   static constexpr Duration kDoneWithin = 25s;  // Below slack::chat::kCallEnds.
 
   using OnAnswer = std::function<void(node::ApiAnswer answer)>;
 
   ApiNetwork(const Options& options, Scheduler& scheduler, Coverage& coverage);
 
-  // `epoch` tells what the node knows now from what it knew before it was started anew.
+  // `epoch` identifies the caller's memory: a node need not remember a 429 from an earlier epoch.
   // `commit_wait` is how long the call waited for its commit. A 429 in that time cannot stop it.
   void call(NodeIndex from, std::uint64_t epoch, node::ApiCall call, OnAnswer on_answer,
             Duration commit_wait = {});
-  // Downloads and converts a picture. Downloads fail in the same weather as calls.
+  // Downloads and converts a picture. Downloads suffer the same faults as calls.
   void fetch(NodeIndex from, node::PictureCall call,
              std::function<void(node::PictureAnswer)> on_answer);
-  // Reads from the bucket, in the same weather.
+  // Reads from the bucket. Reads suffer the same faults as calls.
   void read(NodeIndex from, const node::PostCall& call,
             std::function<void(node::PostAnswer)> on_answer);
   void observe(std::function<void(const ExecutedCall&)> observer) {
@@ -76,9 +76,10 @@ class ApiNetwork {
   void reset_conditions();
 
   [[nodiscard]] std::uint64_t calls() const { return calls_; }
-  // A call that Slack had told this very node to make later; empty where there was none.
+  // Describes the first call that a node made before its Retry-After had passed, or returns "".
   [[nodiscard]] const std::string& early_call() const { return early_call_; }
-  // Both, after a run of this length.
+  // Fails `verdict` after an early call, or if Slack rate-limited too many calls for a run of
+  // `length`.
   void check_rate_limits(Duration length, Verdict& verdict) const;
 
  private:
@@ -95,7 +96,7 @@ class ApiNetwork {
 
   [[nodiscard]] Outcome draw_outcome(NodeIndex from);
   void arrive(ExecutedCall sent, Outcome outcome, Duration back, const OnAnswer& on_answer);
-  // What Slack limits: a method, or messages in a channel.
+  // A node, its epoch, and what Slack limits: a method, or the messages in a channel.
   using RateLimitKey = std::tuple<NodeIndex, std::uint64_t, std::string>;
   [[nodiscard]] static std::string rate_limit_scope(const node::ApiCall& call);
   [[nodiscard]] slack::fake::WebReply perform(ExecutedCall& sent);

@@ -16,8 +16,8 @@ namespace {
 constexpr Duration kReadOnlyBatch = 20us;  // A batch that stored nothing.
 constexpr Duration kTurnMin = 1us;         // So that time goes on whatever a node asks for.
 constexpr std::size_t kNoticesMax = 40;
-constexpr std::size_t kRepeatedWakesMax =
-    100;                                // For one moment: once is enough, or twice in a race.
+// For one moment: once is enough, or twice in a race.
+constexpr std::size_t kRepeatedWakesMax = 100;
 constexpr Duration kRestartDelay = 5s;  // A process that ended, by whoever looks after it.
 
 }  // namespace

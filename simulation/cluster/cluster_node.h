@@ -34,8 +34,8 @@ struct Cluster::Node final : node::Performer {
   std::uint64_t rebuilds = 0;  // Of its Replica, by its driver.
   std::uint64_t data_losses = 0;
   std::uint64_t moves = 0;  // Address changes.
-  std::uint64_t process_generation =
-      0;  // Tells what an earlier life scheduled from what this one did.
+  // Tells what an earlier life scheduled from what this one did.
+  std::uint64_t process_generation = 0;
   bool host_up = true;
   bool stopped_permanently = false;
   MachineRole role = MachineRole::kEmpty;

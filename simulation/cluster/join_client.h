@@ -1,8 +1,8 @@
-// Joining: `muster join` on an empty machine of a run, over the simulated network.
+// Simulates `muster join` on an empty machine.
 //
-// Shape    a program of that machine (Cluster::run_program): it asks the token's sponsors one after
-//          the other with gossip::Joiner, as node/cli/cluster/join.cc does, and ends with an answer
-//          or with why there is none. Whoever ends the program interrupts it.
+// The client runs as the machine's program. Like node/cli/cluster/join.cc, it uses gossip::Joiner
+// to ask the token's sponsors in turn, and ends with an answer or an error. Ending the machine's
+// program interrupts it.
 #pragma once
 
 #include <functional>
@@ -22,16 +22,16 @@ class JoinClient : public std::enable_shared_from_this<JoinClient> {
     gossip::JoinRequest request;
     gossip::PrivateKey identity;
   };
-  // Each time something has happened between the machine and this sponsor.
+  // Called after each step of the exchange with `sponsor`.
   using OnStep = std::function<void(NodeIndex sponsor)>;
-  // An Error that begins so: no sponsor answered, and whether one let it in nobody knows.
+  // Starts the error message if no sponsor answered. The node may still have been admitted.
   static constexpr std::string_view kUnanswered = "no answer";
   using OnEnd = std::function<void(const crdt::Result<gossip::JoinAnswer>& answer)>;
 
   JoinClient(Cluster& cluster, Scheduler& scheduler, NodeIndex machine, Parameters parameters,
              const crdt::Rng::Seed& seed, OnStep on_step, OnEnd on_end);
 
-  // REQUIRES that no node runs there.
+  // REQUIRES that no node runs on the machine.
   void start();
 
  private:
@@ -50,7 +50,7 @@ class JoinClient : public std::enable_shared_from_this<JoinClient> {
   crdt::Rng rng_;
   OnStep on_step_;
   OnEnd on_end_;
-  std::size_t sponsors_tried_ = 0;  // Which sponsor, from 1.
+  std::size_t sponsors_tried_ = 0;  // Includes the current sponsor.
   NodeIndex sponsor_ = 0;
   std::string failures_;
   std::optional<gossip::Joiner> joiner_;

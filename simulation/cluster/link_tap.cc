@@ -8,7 +8,7 @@
 namespace simulation {
 namespace {
 
-// As `self` would make it.
+// Returns a channel that impersonates `self`.
 gossip::SecureChannel channel_of(const gossip::Config& self, gossip::Role role, crdt::Rng& rng) {
   gossip::SecureChannelConfig config;
   config.role = role;

@@ -1,8 +1,8 @@
-// LinkTap: a link between two peers with somebody in the middle who has both of their keys, reads
-// every frame and may pass on another one.
+// A man in the middle of a link between two peers. It has both private keys, decrypts every frame
+// and may replace it.
 //
-// Shape    what either end sends goes in, what both are to receive comes out; nothing waits here
-//          but frames of an end whose other end has not finished its handshake.
+// The tap takes the bytes that either end sends and returns the bytes that each end must receive.
+// It buffers frames only while their receiver has not finished its handshake.
 #pragma once
 
 #include <functional>
@@ -16,7 +16,7 @@ namespace simulation {
 
 class LinkTap {
  public:
-  // What is passed on of a frame that the end that dialled, or the other one, has sent.
+  // Returns the frame to forward in place of `frame`.
   using Pass = std::function<crdt::Bytes(bool from_dialler, crdt::BytesView frame)>;
 
   struct Out {
@@ -32,7 +32,7 @@ class LinkTap {
  private:
   struct End {
     gossip::SecureChannel channel;
-    std::vector<crdt::Bytes> waiting;  // Frames for it.
+    std::vector<crdt::Bytes> waiting;  // Frames for this end.
   };
   [[nodiscard]] crdt::Bytes deliver(End& end);
 

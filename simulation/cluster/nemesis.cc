@@ -7,13 +7,14 @@
 namespace simulation {
 namespace {
 
-constexpr std::uint64_t kJoinSteps = 6;  // Dialled, linked, two messages, the answer, and beyond.
-constexpr std::uint64_t kStepMax = 20'000;     // Between two of them, in microseconds.
-constexpr std::uint64_t kOperationsMax = 400;  // Of a batch or two: where a crash may strike.
+// The dial, the link, two messages, the answer, and one step that comes after the join.
+constexpr std::uint64_t kJoinSteps = 6;
+constexpr std::uint64_t kStepMax = 20'000;     // Microseconds between two join steps.
+constexpr std::uint64_t kOperationsMax = 400;  // Store operations in one or two batches.
 constexpr Duration kFlapPeriod = 1'500ms;
 constexpr std::size_t kReplaysMax = 5;
-constexpr Duration kIsolatedWithin = 20s;  // A dozen changes of each node.
-// In microseconds: what breaks for ever does so while others still catch up from it.
+constexpr Duration kIsolatedWithin = 20s;  // Each node makes about a dozen changes in this time.
+// Microseconds. A permanent fault starts while other nodes are still catching up from its nodes.
 constexpr std::uint64_t kBreaksWithin = 4'000'000;
 // docs/design/consistency.md promises that a peer with correct clocks notices a rollback this long.
 constexpr Duration kVisibleRollbackMin = 4s;
@@ -32,7 +33,7 @@ void Nemesis::schedule(const std::vector<Fault>& faults) {
       });
     }
     if (fault.kind != FaultKind::kStoreRollback && !restores_memory(fault.kind)) continue;
-    // Its copy is as old as the fault is long: taken that much before.
+    // The snapshot is taken `lasts` before the fault.
     scheduler_.at(std::max(Time{}, fault.at - fault.lasts), [this, fault] {
       for (const NodeIndex node : fault.nodes) {
         snapshots_[node] = {cluster_.disk(node).contents(), cluster_.memory(node), scheduler_.now(),
@@ -51,7 +52,8 @@ void Nemesis::later(Duration delay, std::function<void()> action) {
 void Nemesis::begin(const Fault& fault) {
   ++injected_;
   if (is_about_slack(fault.kind)) return begin_slack_fault(fault);
-  busy_until_ = std::max(busy_until_, fault.at + 2 * fault.lasts);  // Some cut again at half.
+  // Some faults start another partition halfway.
+  busy_until_ = std::max(busy_until_, fault.at + 2 * fault.lasts);
   if (fault.kind == FaultKind::kDuringJoin) {
     for (const NodeIndex node : fault.nodes) join_faults_[node] = {fault, fault.salt % kJoinSteps};
     return;
@@ -67,9 +69,9 @@ void Nemesis::begin(const Fault& fault) {
   }
 }
 
-// --- cuts ---
+// --- Partitions ---
 
-// Both directions between one side and the rest.
+// Returns both directions between `side` and the other nodes.
 Nemesis::Pairs Nemesis::across(const std::set<NodeIndex>& side) const {
   Pairs pairs;
   for (NodeIndex a = 0; a < cluster_.size(); ++a) {
@@ -80,7 +82,8 @@ Nemesis::Pairs Nemesis::across(const std::set<NodeIndex>& side) const {
   return pairs;
 }
 
-// Of nodes in a ring, those too far apart for both to lie in one's majority.
+// Arranges the nodes in a ring. Returns the pairs to cut so that each node reaches only a majority
+// around it.
 Nemesis::Pairs Nemesis::ring_gaps() const {
   const std::size_t nodes = cluster_.size();
   const std::size_t reach = nodes / 4 + (nodes > 2 ? 1 : 0) - (nodes > 3 && nodes % 4 == 0 ? 1 : 0);
@@ -96,7 +99,7 @@ Nemesis::Pairs Nemesis::ring_gaps() const {
 
 void Nemesis::begin_partition(const Fault& fault) {
   const std::set<NodeIndex> side(fault.nodes.begin(), fault.nodes.end());
-  const bool reset = fault.amount % 2 == 1;  // Else connections stand, and nothing comes through.
+  const bool reset = fault.amount % 2 == 1;  // Otherwise connections stay open and deliver nothing.
   Pairs pairs = across(side);
   switch (fault.kind) {
     case FaultKind::kOneWay:
@@ -139,7 +142,8 @@ void Nemesis::flap(const Pairs& pairs, Time until, Duration period) {
   later(period, [this, pairs, until, period] { flap(pairs, until, period); });
 }
 
-// One link after the other fails, until everybody is alone: no two know the same of a third.
+// Cuts the links one by one until every node is isolated, so that no two nodes have the same data
+// of a third.
 void Nemesis::isolate_gradually(const Fault& fault) {
   RandomStream random(fault.salt, "part");
   for (NodeIndex a = 0; a < cluster_.size(); ++a) {
@@ -154,7 +158,7 @@ void Nemesis::isolate_gradually(const Fault& fault) {
   }
 }
 
-// Each of the nodes is cut off in the first half and let back in the second.
+// Isolates each node at some time in the fault's first half, and reconnects it in the second.
 void Nemesis::swizzle(const Fault& fault) {
   RandomStream random(fault.salt, "swizzle");
   const Duration half = fault.lasts / 2;
@@ -165,7 +169,7 @@ void Nemesis::swizzle(const Fault& fault) {
   }
 }
 
-// --- links ---
+// --- Links ---
 
 void Nemesis::change_conditions(NodeIndex node,
                                 const std::function<void(LinkConditions&)>& change) {
@@ -179,14 +183,14 @@ void Nemesis::change_conditions(NodeIndex node,
 void Nemesis::begin_link_fault(const Fault& fault) {
   for (const NodeIndex node : fault.nodes) {
     if (fault.kind == FaultKind::kHalfOpen) {
-      // It was gone for so short a time that nobody missed it.
+      // The host restarts so quickly that no peer notices.
       if (!cluster_.running(node)) continue;
       kill(node, CrashKind::kHost);
       cluster_.start(node);
       continue;
     }
     if (fault.kind == FaultKind::kProtocolViolation) {
-      cluster_.network().reset_links(node);  // Those that follow lead through Liars.
+      cluster_.network().reset_links(node);  // The new links pass through FaultyPeers.
       continue;
     }
     if (fault.kind == FaultKind::kReplay) {
@@ -198,7 +202,7 @@ void Nemesis::begin_link_fault(const Fault& fault) {
       continue;
     }
     change_conditions(node, [&](LinkConditions& conditions) {
-      // From one piece in a hundred thousand to one in ten.
+      // Affects between one segment in 100,000 and one in ten.
       const std::uint64_t per_million = 10 + fault.amount * fault.amount / 10;
       if (fault.kind == FaultKind::kResets) conditions.reset_per_million = per_million;
       if (fault.kind == FaultKind::kFlips) conditions.flip_per_million = per_million;
@@ -214,7 +218,8 @@ void Nemesis::begin_link_fault(const Fault& fault) {
   }
 }
 
-// From one other alone: what the rest say of its changes comes before them.
+// Slows only the direction from one other node. Third peers then report that node's changes before
+// the changes arrive.
 void Nemesis::slow_one_direction(const Fault& fault, NodeIndex node) {
   const std::uint64_t others = std::max<std::uint64_t>(cluster_.size() - 1, 1);
   const NodeIndex from = (node + 1 + fault.salt / 2 % others) % cluster_.size();
@@ -234,7 +239,7 @@ void Nemesis::replay(const Fault& fault, NodeIndex node) {
   }
 }
 
-// Nobody who types waits for these calls: no promise to people is off.
+// No user waits for these calls, so these faults do not affect fault_free().
 void Nemesis::begin_slack_fault(const Fault& fault) {
   for (const NodeIndex node : fault.nodes) {
     SlackConditions& conditions = cluster_.api().conditions(node);
@@ -248,10 +253,10 @@ void Nemesis::begin_slack_fault(const Fault& fault) {
   }
 }
 
-// --- nodes ---
+// --- Nodes ---
 
-// A host that goes takes with it what a lying disk did not store; and a process whose journal was
-// altered cannot read it when it starts again.
+// Reports a loss first if the crash can destroy data. A host crash drops a lying disk's unsynced
+// writes, and a process cannot restart from a corrupted journal.
 void Nemesis::kill(NodeIndex node, CrashKind crash_kind) {
   if ((crash_kind == CrashKind::kHost && lying_.contains(node)) || corrupted_.contains(node)) {
     on_loss_(node);
@@ -267,7 +272,8 @@ void Nemesis::take_down(NodeIndex node, CrashKind crash_kind, Duration lasts) {
   later(std::max(lasts, kDownMin), [this, node] { cluster_.start(node); });
 }
 
-// At once, within a batch, around a commit, or after one and before anybody hears of it.
+// `fault.amount` selects the moment: at once, within a batch, before or after a commit, or before a
+// commit's effects.
 void Nemesis::crash(const Fault& fault, NodeIndex node) {
   if (!cluster_.running(node)) return;
   const std::uint64_t count = 1 + fault.salt % kOperationsMax;
@@ -276,7 +282,7 @@ void Nemesis::crash(const Fault& fault, NodeIndex node) {
   switch (fault.amount % 6) {
     case 0:
       return take_down(node, CrashKind::kProcess, down);
-    case 5:  // And again, while it starts.
+    case 5:  // Crashes now, and again during the restart.
       cluster_.crash(node, CrashKind::kProcess);
       return later(down, [this, node, count, down] {
         cluster_.crash_at(node, Disk::Moment::kOperation, 1 + count % 4, down);
@@ -299,7 +305,7 @@ void Nemesis::crash(const Fault& fault, NodeIndex node) {
 
 void Nemesis::replace_store(const Fault& fault, NodeIndex node) {
   const Duration half = fault.lasts / 2;
-  // Cut off first, it may hold changes that nobody else has.
+  // A node that is isolated first may hold unreplicated changes.
   const bool cut_off = fault.amount % 2 == 1;
   if (cut_off) cut(across({node}), half, false);
   later(cut_off ? half : 0us, [this, fault, node, half] {
@@ -313,7 +319,8 @@ void Nemesis::replace_store(const Fault& fault, NodeIndex node) {
       contents = cluster_.disk((node + 1) % cluster_.size()).contents();
     }
     cluster_.replace_contents(node, std::move(contents));
-    // Cut off afterwards, it works with what it came back with before anybody tells it more.
+    // A node that is isolated afterwards serves requests from the replaced store before it can
+    // catch up.
     if (fault.amount % 4 >= 2) cut(across({node}), fault.lasts, false);
     later(std::max(half, kDownMin), [this, node] { cluster_.start(node); });
   });
@@ -361,7 +368,7 @@ void Nemesis::begin_node_fault(const Fault& fault, NodeIndex node) {
   }
 }
 
-// --- joins ---
+// --- Joins ---
 
 void Nemesis::on_join_step(NodeIndex joiner, NodeIndex sponsor) {
   const auto armed = join_faults_.find(joiner);
@@ -378,7 +385,7 @@ void Nemesis::disrupt_join(const Fault& fault, NodeIndex joiner, NodeIndex spons
   const Duration down = std::max(fault.lasts / 4, kDownMin);
   switch (fault.amount % 6) {
     case 0:
-      return cluster_.end_program(joiner);  // Whoever typed it gave up.
+      return cluster_.end_program(joiner);  // The operator interrupts the command.
     case 1:
       return cluster_.network().reset_links(joiner);
     case 2:
@@ -394,7 +401,7 @@ void Nemesis::disrupt_join(const Fault& fault, NodeIndex joiner, NodeIndex spons
   }
 }
 
-// --- the end ---
+// --- Healing and permanent faults ---
 
 void Nemesis::break_permanently(const Fault& fault) {
   coverage_.reach(Mark::kMinorityBroken);
@@ -414,10 +421,10 @@ void Nemesis::break_permanently(const Fault& fault) {
         cluster_.stop_permanently_at(node, 1 + fault.salt % kOperationsMax);
       }
       break;
-    case 2:  // They hear and are not heard.
+    case 2:  // The nodes receive but cannot send.
       for (const auto& [from, to] : outwards) cluster_.network().block(from, to);
       break;
-    default:  // Their links come and go.
+    default:  // The nodes' links flap.
       flap(across(side), never, kFlapPeriod);
   }
 }
@@ -440,14 +447,14 @@ void Nemesis::heal() {
     cluster_.set_commit_mean(node, commit_mean_);
     cluster_.clock(node).correct();
     cluster_.resume(node);
-    // Whoever runs it has it refilled by the others.
+    // An operator wipes the unreadable store, and the node resyncs from its peers.
     if (cluster_.unreadable(node) && corrupted_.erase(node) > 0)
       cluster_.replace_contents(node, {});
     cluster_.start(node);
   }
   for (const Fault& fault : permanent_faults_) {
     broken_.insert(fault.nodes.begin(), fault.nodes.end());
-    // Links are dialled again within two seconds, and a scan takes a moment.
+    // Links are redialled within two seconds, and a scan follows at once.
     const bool sending = fault.amount % kBrokenModes == kBrokenGoneWhileSending;
     const std::uint64_t within = sending ? kBreaksWithin / 2 : kBreaksWithin;
     later(Duration(fault.salt % within), [this, fault] { break_permanently(fault); });

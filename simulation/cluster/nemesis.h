@@ -1,8 +1,8 @@
-// Nemesis: does to a cluster what a plan's faults say, and undoes it when they are over.
+// Injects a plan's faults into a cluster, and ends each one on time.
 //
-// Shape    a fault's end leaves the cluster as if it had never been, but for what was lost. What a
-//          lost disk held alone is told to on_loss before it is gone.
-// Laws     after heal() nothing is broken but the remainder that the plan breaks for ever.
+// 1. When a fault ends, only the data that it destroyed stays lost.
+// 2. `on_loss` is called before a disk loses data.
+// 3. After heal(), only the plan's kBroken faults remain.
 #pragma once
 
 #include <functional>
@@ -19,11 +19,11 @@ namespace simulation {
 
 class Nemesis {
  public:
-  // A dead link is missed after 6 s and dialled again after 2 s; a scan that hangs is given up
-  // after 30 s.
+  // A dead link is noticed after 6 s and redialled after 2 s. A stalled scan is abandoned after 30
+  // s.
   static constexpr Duration kRecoveryTime = 40s;
 
-  // Before the store of this node is replaced, or a lying disk forgets.
+  // Called before the node's store is replaced or may lose data.
   using OnLoss = std::function<void(NodeIndex node)>;
 
   Nemesis(const Options& options, Cluster& cluster, Scheduler& scheduler, Coverage& coverage,
@@ -36,26 +36,27 @@ class Nemesis {
 
   void schedule(const std::vector<Fault>& faults);
 
-  // Everything works again; what kBroken faults break stays so for ever.
+  // Ends all faults, then starts the permanent kBroken faults.
   void heal();
 
-  // Something has happened between a joiner and its sponsor: a kDuringJoin fault may strike there.
+  // Call this after each step of a join. It may trigger a kDuringJoin fault.
   void on_join_step(NodeIndex joiner, NodeIndex sponsor);
 
   [[nodiscard]] std::uint64_t injected() const { return injected_; }
-  // Nothing has been broken for so long that nobody should still be busy with it.
+  // Whether no fault has been active for kRecoveryTime. False after heal() and once a store is
+  // corrupted.
   [[nodiscard]] bool fault_free() const {
     return heal_count_ == 0 && corrupted_.empty() && scheduler_.now() > busy_until_ + kRecoveryTime;
   }
-  // The nodes that never come back right.
+  // The nodes that never recover.
   [[nodiscard]] const std::set<NodeIndex>& broken() const { return broken_; }
   // Counts the VM rollbacks that a peer's clocks need not reveal. After one, a dot may have two
   // values. All other VM rollbacks are checked as strictly as a disk rollback.
   [[nodiscard]] std::uint64_t hidden_rollbacks() const { return hidden_rollbacks_; }
-  // Values in these nodes' stores were altered, and may not be healed by the end of a run.
+  // The nodes whose stores were corrupted. They may not be repaired by the end of the run.
   [[nodiscard]] const std::set<NodeIndex>& corrupted() const { return corrupted_; }
-  // Whether a member's disk keeps what it holds: an altered store may be lost as soon as its
-  // process reads it anew.
+  // Whether the node is a member with a reliable store. A corrupted store may be lost as soon as
+  // its process reopens it.
   [[nodiscard]] bool retains_data(NodeIndex node) const {
     return cluster_.is_member(node) && !corrupted_.contains(node);
   }
@@ -87,7 +88,7 @@ class Nemesis {
   void replace_store(const Fault& fault, NodeIndex node);
   void roll_back_vm(const Fault& fault, NodeIndex node);
   void change_conditions(NodeIndex node, const std::function<void(LinkConditions&)>& change);
-  // Runs `action` unless all is healed by then: healing undoes everything itself.
+  // Schedules `action`, unless heal() comes first. heal() undoes every fault itself.
   void later(Duration delay, std::function<void()> action);
   [[nodiscard]] Pairs across(const std::set<NodeIndex>& side) const;
   [[nodiscard]] Pairs ring_gaps() const;
@@ -98,22 +99,22 @@ class Nemesis {
   Coverage& coverage_;
   OnLoss on_loss_;
   std::vector<Fault> permanent_faults_;
-  std::map<NodeIndex, std::pair<Fault, std::uint64_t>>
-      join_faults_;  // By joiner, and its steps left.
+  // By joiner: the fault, and the join steps until it starts.
+  std::map<NodeIndex, std::pair<Fault, std::uint64_t>> join_faults_;
   struct Snapshot {
     Disk::Contents contents;
     std::optional<ProcessMemory> memory;  // Absent if the node was down.
     Time taken{};
     crdt::Now clocks;
   };
-  std::vector<Snapshot> snapshots_;  // By node: what a rollback or a put-back returns to.
+  std::vector<Snapshot> snapshots_;  // By node: the state that a store or VM rollback restores.
   std::set<NodeIndex> broken_;
   std::set<NodeIndex> corrupted_;
-  std::set<NodeIndex> lying_;  // Their disks say that they stored what they did not.
+  std::set<NodeIndex> lying_;  // Nodes whose disks acknowledge syncs that they do not perform.
   std::uint64_t injected_ = 0;
   std::uint64_t hidden_rollbacks_ = 0;
   Time busy_until_{};
-  std::uint64_t heal_count_ = 0;  // How often.
+  std::uint64_t heal_count_ = 0;
 };
 
 }  // namespace simulation

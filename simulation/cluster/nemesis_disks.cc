@@ -1,4 +1,4 @@
-// Nemesis's half that breaks disks and clocks.
+// The Nemesis's disk and clock faults.
 #include <algorithm>
 #include <array>
 
@@ -9,13 +9,13 @@ namespace simulation {
 namespace {
 
 constexpr std::uint64_t kPercent = 100;
-constexpr Duration kSlowCommit = 300ms;  // Its mean: one in thirty takes a second.
+constexpr Duration kSlowCommit = 300ms;  // At this mean, one commit in thirty takes a second.
 constexpr Duration kTenYears = std::chrono::hours(24 * 3653);
 constexpr std::array<std::uint64_t, 3> kMisreadEvery{5, 30, 300};  // A batch reads ten rows.
 
 }  // namespace
 
-// Somebody must be left to compare with: a core of damaged nodes alone would pass whatever it held.
+// At least one healthy node must remain, or the final checks would have nothing to compare.
 bool Nemesis::may_corrupt(NodeIndex node) const {
   std::set<NodeIndex> unusable = corrupted_;
   unusable.insert(node);
@@ -27,7 +27,7 @@ bool Nemesis::may_corrupt(NodeIndex node) const {
 void Nemesis::begin_disk_fault(const Fault& fault, NodeIndex node) {
   Disk& disk = cluster_.disk(node);
   RandomStream random(fault.salt, "disk");
-  // Its process reads its store anew after such a fault, and may not be able to.
+  // The process reopens its store after a disk fault, which can fail if the store is corrupted.
   if (corrupted_.contains(node)) on_loss_(node);
   switch (fault.kind) {
     case FaultKind::kDiskError: {
@@ -39,7 +39,7 @@ void Nemesis::begin_disk_fault(const Fault& fault, NodeIndex node) {
     case FaultKind::kReadError: {
       coverage_.reach(Mark::kReadsFailed);
       disk.fail_reads(kMisreadEvery.at(fault.salt % kMisreadEvery.size()));
-      // Where nothing can be written, either, no commit says that it was misled.
+      // On a full disk, no commit reveals that a read failed.
       disk.set_full(fault.amount % 2 == 1);
       return later(fault.lasts, [&disk] {
         disk.fail_reads(0);
@@ -55,7 +55,7 @@ void Nemesis::begin_disk_fault(const Fault& fault, NodeIndex node) {
       return later(fault.lasts, [this, node] { cluster_.set_commit_mean(node, commit_mean_); });
     case FaultKind::kCorruptStore:
       if (!may_corrupt(node)) return;
-      on_loss_(node);  // What it alone holds may be in the value that is lost.
+      on_loss_(node);  // The corrupted value may be the only copy.
       if (disk.flip_bit(random.rng())) corrupted_.insert(node);
       return;
     case FaultKind::kLyingDisk:

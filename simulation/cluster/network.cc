@@ -8,8 +8,8 @@
 namespace simulation {
 namespace {
 
-constexpr std::size_t kRecordedMax = 64;           // Pieces kept for replays, for each receiver.
-constexpr std::size_t kRecordedBytesMax = 16'384;  // Of one piece.
+constexpr std::size_t kRecordedMax = 64;           // Segments kept for replays, for each receiver.
+constexpr std::size_t kRecordedBytesMax = 16'384;  // For each segment.
 constexpr std::uint64_t kMillion = 1'000'000;
 
 }  // namespace
@@ -40,7 +40,7 @@ void Network::reset_conditions() {
   std::fill(conditions_.begin(), conditions_.end(), default_conditions_);
 }
 
-// --- connecting ---
+// --- Connecting ---
 
 void Network::dial(NodeIndex from, NodeIndex to, const std::string& address) {
   const auto fail = [this, from, address](const std::string& reason) {
@@ -112,7 +112,7 @@ std::vector<Network::ConnectionId> Network::connections_of(NodeIndex node) const
   return ids;
 }
 
-// --- moving bytes ---
+// --- Sending and delivering ---
 
 void Network::send(NodeIndex node, gossip::LinkId link, crdt::Bytes bytes) {
   const auto found = by_link_.find({node, link});
@@ -127,7 +127,7 @@ void Network::transmit(ConnectionId id, Interceptor::Out out) {
   transmit(id, 1, std::move(out.to_dialler));
 }
 
-// From this end to the other one.
+// Sends `bytes` from `end` to the other end.
 void Network::transmit(ConnectionId id, std::size_t end, crdt::Bytes bytes) {
   if (bytes.empty() || !connections_.contains(id)) return;
   const NodeIndex node = connections_.at(id).ends[end].node;
@@ -167,7 +167,7 @@ void Network::transmit(ConnectionId id, std::size_t end, crdt::Bytes bytes) {
 
 void Network::put(ConnectionId id, std::size_t to, Segment segment) {
   End& end = connections_.at(id).ends[to];
-  segment.due = std::max(segment.due, end.last);  // In order.
+  segment.due = std::max(segment.due, end.last);  // Keeps the stream in order.
   end.last = segment.due;
   end.incoming_bytes += segment.bytes.size();
   end.incoming.push_back(std::move(segment));
@@ -189,7 +189,8 @@ void Network::arrive(ConnectionId id, std::size_t to, std::uint64_t arrival) {
   if (end.arrivals != arrival || end.incoming.empty()) return;
   end.due = false;
   const NodeIndex from = found->second.ends[1 - to].node;
-  if (blocked(from, end.node)) return coverage_.reach(Mark::kBytesHeldBack);  // unblock() goes on.
+  // unblock() resumes the delivery.
+  if (blocked(from, end.node)) return coverage_.reach(Mark::kBytesHeldBack);
   Segment segment = std::move(end.incoming.front());
   end.incoming.pop_front();
   end.incoming_bytes -= segment.bytes.size();
@@ -212,7 +213,8 @@ void Network::deliver(ConnectionId id, std::size_t to, Segment segment) {
   if (end.open && segment.diagram_id != 0)
     diagram_->on_arrival(scheduler_.now(), segment.diagram_id);
   if (end.open) return user_.link_bytes(end.node, end.link, std::move(segment.bytes));
-  // Its end is gone. A host that runs says so; one without power says nothing.
+  // The receiving end is gone. A running host answers with a reset, and one without power is
+  // silent.
   if (!user_.powered(end.node)) return;
   End& sender = connections_.at(id).ends[1 - to];
   if (!sender.open) return erase_if_closed(id);
@@ -223,7 +225,7 @@ void Network::deliver(ConnectionId id, std::size_t to, Segment segment) {
        "reset by peer"});
 }
 
-// The other side closed or reset the connection, and this end hears of it.
+// Notifies `end` that the other side has closed or reset the connection.
 void Network::on_remote_close(ConnectionId id, std::size_t end, const std::string& reason) {
   End& here = connections_.at(id).ends[end];
   if (!here.open) return erase_if_closed(id);
@@ -235,7 +237,7 @@ void Network::on_remote_close(ConnectionId id, std::size_t end, const std::strin
   if (user_.dials(node)) user_.link_closed(node, link, reason);
 }
 
-// This end is given up by its own side; what it sent before still arrives.
+// Closes `end` locally. Bytes that it has already sent still arrive.
 void Network::close_end(ConnectionId id, std::size_t end, SegmentKind kind,
                         const std::string& reason) {
   Connection& connection = connections_.at(id);
@@ -260,7 +262,7 @@ void Network::close(NodeIndex node, gossip::LinkId link) {
   close_end(id, end, SegmentKind::kClose, "the peer closed the connection");
 }
 
-// --- what happens to connections ---
+// --- Faults ---
 
 void Network::drop_links(NodeIndex node) {
   for (const ConnectionId id : connections_of(node)) {
@@ -280,7 +282,7 @@ void Network::drop_links_silently(NodeIndex node) {
   }
 }
 
-// Something between the two ends breaks it: both learn of it, each when what is on its way came.
+// Resets the connection from outside. Each end learns of it after the segments already in flight.
 void Network::reset_connection(ConnectionId id, const std::string& reason) {
   coverage_.reach(Mark::kLinkReset);
   for (const std::size_t to : {0, 1}) {
@@ -329,7 +331,7 @@ void Network::unblock_all() {
   }
 }
 
-// --- replays ---
+// --- Replays ---
 
 void Network::record(NodeIndex to, const crdt::Bytes& bytes) {
   std::deque<crdt::Bytes>& kept = recorded_[to];

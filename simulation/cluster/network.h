@@ -1,13 +1,15 @@
-// Network: connections between nodes as TCP carries them, and everything that happens to TCP.
+// Simulates TCP connections between nodes, and their faults.
 //
-// Shape    a connection is two streams of pieces, each in order; pieces of different connections
-//          overtake each other. A direction between two nodes can be blocked: what is sent waits
-//          there, as TCP would send it again, and comes when the way is free; meanwhile neither end
-//          learns of the other's death. Whoever sends into a connection whose other end is gone
-//          gets a reset.
-// Size     kBacklogBytesMax on the way in one direction of a connection, then its sender is told
-//          that the peer does not read, as node's own transport does.
-// Laws     bytes of one stream arrive in order, once, unaltered, unless Weather says otherwise.
+// A connection is two streams of segments. Segments of different connections can overtake each
+// other.
+//
+// 1. The bytes of a stream arrive once, in order and unaltered, unless LinkConditions say
+//    otherwise.
+// 2. A blocked direction holds its segments until it is unblocked, like TCP's retransmission.
+//    Meanwhile neither end learns that the other has died.
+// 3. Sending on a connection whose other end is gone causes a reset.
+// 4. A stream holds at most kBacklogBytesMax. Beyond that the sender's link is closed, as in the
+//    production transport.
 #pragma once
 
 #include <cstdint>
@@ -26,22 +28,25 @@
 
 namespace simulation {
 
-// What one direction between two nodes does to what passes.
+// The latency and the faults of one direction between two nodes.
 struct LinkConditions {
   Duration delay_min{};
-  Duration delay_mean{};                // On top, exponential.
-  std::uint64_t reset_per_million = 0;  // Of pieces: the connection breaks, perhaps within it.
-  std::uint64_t flip_per_million = 0;   // Of pieces: one bit turns.
-  std::size_t read_bytes_max = 65'536;  // Of the first kDripsMax reads of what one send brings.
+  Duration delay_mean{};  // The mean of an exponential delay that is added.
+  // Segments at which the connection breaks, possibly partway.
+  std::uint64_t reset_per_million = 0;
+  std::uint64_t flip_per_million = 0;   // Segments in which one bit flips.
+  std::size_t read_bytes_max = 65'536;  // Limits the first kDripsMax reads of each segment.
 };
 
-// Who is told. A node that is down hears nothing; the network asks first.
+// The hosts that the network connects. It asks for a host's state before it reports an event.
 class NetworkUser {
  public:
   virtual ~NetworkUser() = default;
-  [[nodiscard]] virtual bool listens(NodeIndex node) = 0;                     // Its process runs.
-  [[nodiscard]] virtual bool dials(NodeIndex node) { return listens(node); }  // Or another one.
-  [[nodiscard]] virtual bool powered(NodeIndex node) = 0;  // Its host answers, if only "refused".
+  [[nodiscard]] virtual bool listens(NodeIndex node) = 0;  // The node's process is running.
+  // The node or another program is running.
+  [[nodiscard]] virtual bool dials(NodeIndex node) { return listens(node); }
+  // The host is up, and at least refuses connections.
+  [[nodiscard]] virtual bool powered(NodeIndex node) = 0;
   virtual void link_opened(NodeIndex node, gossip::LinkId link, const std::string& address) = 0;
   virtual void link_bytes(NodeIndex node, gossip::LinkId link, crdt::Bytes bytes) = 0;
   virtual void link_closed(NodeIndex node, gossip::LinkId link, const std::string& reason) = 0;
@@ -49,8 +54,8 @@ class NetworkUser {
                            const std::string& reason) = 0;
 };
 
-// Who stands between the two ends of every connection and passes on what is said, or says it in
-// other words: liars and older releases speak so. It has the keys, for links are sealed.
+// Sees the bytes of every connection and may rewrite them. It simulates faulty peers and older
+// releases. Links are encrypted, so an interceptor that rewrites them needs the peers' keys.
 class Interceptor {
  public:
   using Out = LinkTap::Out;
@@ -60,10 +65,11 @@ class Interceptor {
   }
 
   virtual ~Interceptor() = default;
-  // What it says first.
+  // Returns the first bytes to send to each end.
   [[nodiscard]] virtual Out opened(std::uint64_t connection, NodeIndex dialler,
                                    NodeIndex accepter) = 0;
-  // Of a connection that it was not told of, too: a stranger's.
+  // Returns the bytes to deliver. Also called for connections of unknown peers, for which opened()
+  // was not called.
   [[nodiscard]] virtual Out bytes(std::uint64_t connection, bool from_dialler,
                                   crdt::Bytes bytes) = 0;
 };
@@ -74,46 +80,50 @@ class Network {
  public:
   static constexpr std::size_t kBacklogBytesMax = 8 << 20;
   static constexpr Duration kConnectTimeout = 3s;
-  static constexpr std::size_t kDripsMax = 40;  // Frame heads and ends; all of it would take hours.
-  static constexpr Duration kResend = 200ms;    // TCP's, after which held back bytes come.
+  // Enough to split frame headers and ends. Splitting all bytes would take hours.
+  static constexpr std::size_t kDripsMax = 40;
+  // TCP's retransmission timeout. Blocked bytes arrive this long after unblock().
+  static constexpr Duration kResend = 200ms;
 
   Network(Scheduler& scheduler, NetworkUser& user, Coverage& coverage, const Options& options);
 
-  // --- what nodes do ---
+  // --- Actions of nodes ---
   void dial(NodeIndex from, NodeIndex to, const std::string& address);
   void send(NodeIndex node, gossip::LinkId link, crdt::Bytes bytes);
   void close(NodeIndex node, gossip::LinkId link);
-  void drop_links(NodeIndex node);  // As its process does: the others are told.
+  // Resets the node's connections, as the end of its process does.
+  void drop_links(NodeIndex node);
 
-  // --- what happens to them ---
-  void drop_links_silently(NodeIndex node);  // Nobody is told.
-  void reset_links(NodeIndex node);          // Both ends learn of it.
-  void block(NodeIndex from, NodeIndex to);  // Counted: as many unblocks free it.
+  // --- Faults ---
+  void drop_links_silently(NodeIndex node);  // The other ends are not notified.
+  void reset_links(NodeIndex node);          // Both ends are notified.
+  void block(NodeIndex from, NodeIndex to);  // Blocks nest: each needs its own unblock().
   void unblock(NodeIndex from, NodeIndex to);
   void unblock_all();
   [[nodiscard]] bool blocked(NodeIndex from, NodeIndex to) const {
     return blocks_[from * nodes_ + to] > 0;
   }
-  // Breaks every connection between them.
+  // Resets every connection between the two nodes.
   void reset_between(NodeIndex a, NodeIndex b);
   [[nodiscard]] LinkConditions& conditions(NodeIndex from, NodeIndex to) {
     return conditions_[from * nodes_ + to];
   }
   [[nodiscard]] const LinkConditions& default_conditions() const { return default_conditions_; }
   void reset_conditions();
-  // Sends what was recorded on the way to `node` again: within a live connection, or in a new one.
+  // Sends bytes that `node` received earlier to it again, in an open connection or a new one.
   void replay(NodeIndex node, RandomStream& random);
 
-  // All connections lead through `interceptor`, which outlives it.
+  // Routes all connections through `interceptor`, which must outlive this object.
   void set_interceptor(Interceptor& interceptor) { interceptor_ = &interceptor; }
 
-  // Tells `diagram`, which outlives it, what is sent and when it arrives.
+  // Records sends and arrivals in `diagram`, which must outlive this object.
   void set_diagram(Diagram& diagram) { diagram_ = &diagram; }
 
   [[nodiscard]] std::uint64_t bytes_sent() const { return bytes_sent_; }
   [[nodiscard]] std::size_t connections() const { return connections_.size(); }
   [[nodiscard]] bool linked(NodeIndex a, NodeIndex b) const;
-  // The most bytes that `from` has said to `to` in a connection whose end it still holds.
+  // Returns the most bytes that `from` has sent to `to` on any connection that `from` still has
+  // open.
   [[nodiscard]] std::uint64_t bytes_sent_between(NodeIndex from, NodeIndex to) const;
 
  private:
@@ -122,23 +132,24 @@ class Network {
     Time due{};
     SegmentKind kind = SegmentKind::kBytes;
     crdt::Bytes bytes;
-    std::string reason;            // Of kClose and kReset.
-    std::size_t drips = 0;         // How often a part of it was taken off.
-    std::uint64_t diagram_id = 0;  // Its name in the Diagram, if there is one.
+    std::string reason;            // For kClose and kReset.
+    std::size_t drips = 0;         // How many partial reads it has had.
+    std::uint64_t diagram_id = 0;  // 0 if there is no diagram.
   };
   struct End {
     NodeIndex node = 0;
     gossip::LinkId link;
-    bool open = true;              // The node holds this end.
-    std::uint64_t bytes_sent = 0;  // Bytes, by the node.
-    std::deque<Segment> incoming;  // Towards it.
+    bool open = true;              // The node has not closed this end.
+    std::uint64_t bytes_sent = 0;  // By this end's node.
+    std::deque<Segment> incoming;  // Segments on their way to this end.
     std::size_t incoming_bytes = 0;
-    bool due = false;            // An arrival is scheduled.
-    Time last{};                 // The newest piece's due time.
-    std::uint64_t arrivals = 0;  // Tells a stale scheduled arrival from the one meant.
+    bool due = false;  // An arrival is scheduled.
+    Time last{};       // The newest piece's due time.
+    // Identifies the scheduled arrival, so that stale ones are ignored.
+    std::uint64_t arrivals = 0;
   };
   struct Connection {
-    std::vector<End> ends;  // Two; the first dialled. A stranger's has one that is never open.
+    std::vector<End> ends;  // Two ends, the dialler's first. An unknown peer's end is never open.
   };
   using ConnectionId = std::uint64_t;
 

@@ -14,7 +14,7 @@ using Key = std::array<unsigned char, crypto_scalarmult_BYTES>;
 
 struct Known {
   std::map<Key, Key> publics;                  // By the private key.
-  std::map<std::pair<Key, Key>, Key> secrets;  // By the public keys of both ends, in order.
+  std::map<std::pair<Key, Key>, Key> secrets;  // By the sorted public keys of both ends.
 };
 
 Known& known() {
@@ -65,7 +65,7 @@ int crypto_scalarmult(unsigned char* result, const unsigned char* mine,
   const auto found = known().secrets.find(ends);
   if (found != known().secrets.end()) {
     std::copy(found->second.begin(), found->second.end(), result);
-    known().secrets.erase(found);  // There is no third end.
+    known().secrets.erase(found);  // Both ends have now used it.
     return 0;
   }
   const int failed = crypto_scalarmult_curve25519(result, mine, theirs);

@@ -1,23 +1,21 @@
-// SharedSecretCache: the program's own X25519, which works a secret out for one end of a link and
-// remembers it for the other: here both live in one process.
+// Caches X25519 results. Both ends of a simulated link are in one process, so the second end can
+// reuse the secret that the first computed.
 //
-// Shape    simulation/cluster/shared_secret_cache.cc defines libsodium's crypto_scalarmult() and
-//          crypto_scalarmult_base(), whose bytes these return; who calls them does not know. A key
-//          that was altered on its way is another key, and is worked out anew.
-// Size     kCachedSecretsMax secrets and as many keys; then all are forgotten, and worked out
-//          again.
-// Thread   one.
+// The .cc file overrides libsodium's crypto_scalarmult() and crypto_scalarmult_base(). Both return
+// libsodium's results. A key that was altered in transit misses the cache.
+//
+// Not thread-safe.
 #pragma once
 
 #include <cstddef>
 
 namespace simulation {
 
-// Handshakes that are under way, three secrets each, and those that broke off. A run has a few
-// hundred.
+// Limits secrets and keys separately. A full cache is cleared. Each handshake that is in progress
+// or was aborted holds three secrets, and a run has a few hundred.
 inline constexpr std::size_t kCachedSecretsMax = 4'096;
 
-// So that a run takes the same time whatever ran before it.
+// Call this before each run, so that its speed does not depend on earlier runs.
 void clear_shared_secret_cache();
 
 }  // namespace simulation

@@ -14,7 +14,7 @@
 namespace simulation {
 namespace {
 
-// By signature, key and text, one after another.
+// The results, by the concatenation of signature, key and text.
 std::map<std::string, int>& checked() {
   static std::map<std::string, int> answers;
   return answers;
@@ -22,7 +22,7 @@ std::map<std::string, int>& checked() {
 
 using Key = std::array<unsigned char, crypto_sign_PUBLICKEYBYTES>;
 
-// By the signing key; nothing for one that is no point of the curve.
+// The converted keys, by signing key. A key that is not on the curve maps to nothing.
 std::map<Key, std::optional<Key>>& converted() {
   static std::map<Key, std::optional<Key>> keys;
   return keys;
@@ -30,7 +30,7 @@ std::map<Key, std::optional<Key>>& converted() {
 
 using Convert = int (*)(unsigned char*, const unsigned char*);
 
-// libsodium's own, which has no second name.
+// Returns libsodium's implementation, which has no second name to call it by.
 Convert convert() {
   static const auto kNext =
       reinterpret_cast<Convert>(::dlsym(RTLD_NEXT, "crypto_sign_ed25519_pk_to_curve25519"));

@@ -1,24 +1,22 @@
-// SignatureCache: the program's own Ed25519, which remembers what it found of a signature: here
-// every node checks the same ones, and each of them anew with every start.
+// Caches Ed25519 verification, because all simulated nodes verify the same signatures at every
+// start.
 //
-// Shape    simulation/cluster/signature_cache.cc defines libsodium's
-//          crypto_sign_verify_detached(), whose answer it returns; who calls it does not know. A
-//          byte that differs anywhere, in the signature, the text or the key, is another
-//          signature, and is checked. So is it with crypto_sign_ed25519_pk_to_curve25519(), which
-//          takes as long as checking one.
-// Size     kCachedSignaturesMax signatures with their texts, half a kilobyte each; then all are
-//          forgotten.
-// Thread   one.
+// The .cc file overrides libsodium's crypto_sign_verify_detached() and the equally slow
+// crypto_sign_ed25519_pk_to_curve25519(). Both return libsodium's results. The cache key is the
+// entire input, so any altered signature, text or key is verified again.
+//
+// Not thread-safe.
 #pragma once
 
 #include <cstddef>
 
 namespace simulation {
 
-// A run with operators has a few hundred.
+// An entry takes about 500 bytes, and a run with operators has a few hundred. A full cache is
+// cleared.
 inline constexpr std::size_t kCachedSignaturesMax = 4'096;
 
-// So that a run takes the same time whatever ran before it.
+// Call this before each run, so that its speed does not depend on earlier runs.
 void clear_signature_cache();
 
 }  // namespace simulation

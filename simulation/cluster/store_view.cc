@@ -22,8 +22,8 @@
 namespace simulation {
 namespace {
 
-constexpr std::uint64_t kOdd =
-    0x9E3779B97F4A7C15;  // So that a row and its value do not cancel out.
+// Keeps the hashes of a key and its value from cancelling out.
+constexpr std::uint64_t kOdd = 0x9E3779B97F4A7C15;
 
 void note_error(const crdt::Result<void>& done, StoreView& view) {
   if (!done && view.corruption.empty()) view.corruption = done.error().message;
@@ -34,7 +34,7 @@ void read_documents(crdt::Repository& repository, StoreView& view) {
       repository.scan_documents([&](const std::string& key, const crdt::Document& document) {
         DocumentView& seen = view.documents[key];
         seen.version = document.version();
-        // Everything that one who has nothing would be sent.
+        // The fragment for an empty vector has every leaf.
         for (crdt::Leaf& leaf : document.fragment({}).fresh) {
           std::vector<crdt::Leaf>& siblings = seen.leaves[leaf.path];
           siblings.push_back(std::move(leaf));
@@ -69,8 +69,8 @@ StoreView read(node::Store& store, const Read& read_rows) {
   return view;
 }
 
-// The request that a timeline record is about: its key ends with a Ksuid, and that with the
-// request (node/state/records.h).
+// Returns the request of a timeline record. The key ends with a Ksuid, whose payload is the request
+// id (node/state/records.h).
 std::optional<crdt::RequestId> request_of(crdt::BytesView timeline_key) {
   const std::size_t tail = std::min(timeline_key.size(), crdt::kKsuidBytes);
   const auto ksuid = crdt::ksuid_from_bytes(timeline_key.substr(timeline_key.size() - tail));
@@ -83,8 +83,8 @@ crdt::Bytes records_end_of(char kind) {
   return row;
 }
 
-// Whether a field of the document may have several values. Of its rows it reads those behind the
-// handled marks, which are most of them.
+// Whether some path of the document has siblings. It skips the rows of idempotency markers, which
+// are the majority.
 bool may_have_siblings(node::Store& store, const std::string& key) {
   const crdt::Bytes header = crdt::keyspace::document_header(key);
   bool found = false;
@@ -206,7 +206,7 @@ std::optional<std::uint64_t> rows_hash(node::Store& store) {
     const bool document = row.starts_with(crdt::keyspace::documents());
     const bool header =
         document && row == crdt::keyspace::document_header(crdt::keyspace::document_of(row));
-    // A header begins with a place in this store's own log.
+    // A header starts with a position in this store's log, which differs between stores.
     const std::size_t skipped = header ? std::min(value->size(), sizeof(std::uint64_t)) : 0;
     *sum += crdt::hash64(row) * kOdd ^ crdt::hash64(value->substr(skipped));
     return true;
@@ -287,7 +287,7 @@ std::optional<crdt::StoreDigest> digest_of(node::Store& store) {
 }
 
 std::string first_difference(const StoreView& left, const StoreView& right) {
-  // Of two ordered maps.
+  // Returns the first key at which two ordered maps differ, or null.
   const auto first = [](const auto& a, const auto& b, auto equal) -> const auto* {
     auto at = a.begin();
     auto other = b.begin();

@@ -1,4 +1,4 @@
-// StoreView: what a node's store holds, read past its Replica, for the checkers.
+// Reads a node's store directly, bypassing its Replica, for the checkers.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@
 
 namespace simulation {
 
-// One document, its leaves by path and in the order of their dots.
+// One document. The siblings at each path are sorted by dot.
 struct DocumentView {
   crdt::VersionVector version;
   std::map<std::string, std::vector<crdt::Leaf>, std::less<>> leaves;
@@ -31,15 +31,15 @@ struct StoreView {
   std::map<std::string, DocumentView> documents;  // By key.
   std::map<crdt::Bytes, crdt::Bytes> timeline;    // By record key.
   std::map<crdt::Bytes, crdt::Bytes> requests;
-  std::string corruption;  // What could not be read, and why; empty where all could.
+  std::string corruption;  // The first read error, or empty.
 
   bool operator==(const StoreView&) const = default;
 
-  // How many timeline records each request has, in whichever of a channel's successive incidents
-  // has most. Omits keys that start with `except`.
+  // Counts each request's timeline records. If a request reached several of a channel's successive
+  // incidents, it takes the highest count. Omits keys that start with `except`.
   [[nodiscard]] std::map<crdt::RequestId, std::size_t> timeline_counts(
       std::string_view except = {}) const;
-  // What replicas did about each request.
+  // Returns what each request changed, with one entry for each time that a replica handled it.
   [[nodiscard]] std::map<crdt::RequestId, std::vector<slack::incident::Detail>> details() const;
 };
 
@@ -50,48 +50,48 @@ struct StoreView {
 
 // REQUIRES no open transaction.
 [[nodiscard]] StoreView view_of(node::Store& store);
-// The first document, record or path that one has and the other has not, or not so. Empty where
-// they hold the same.
+// Names the first document, record or path that differs, or returns "".
 [[nodiscard]] std::string first_difference(const StoreView& left, const StoreView& right);
-// The records alone: without its documents, and thus many times as quick.
+// Like view_of(), but reads only the records, which is many times faster.
 [[nodiscard]] StoreView records_of(node::Store& store);
 
-// What a store is known to have, without the values.
+// The keys and version vectors of a store, without the values.
 struct Outline {
   std::set<crdt::RequestId> timeline_requests;  // Requests with a timeline record.
   std::set<crdt::Bytes> requests;               // Record keys.
-  std::map<std::string, crdt::VersionVector, std::less<>> versions;  // Of documents, by key.
+  std::map<std::string, crdt::VersionVector, std::less<>> versions;  // By document key.
   std::set<crdt::Bytes> activities{};                                // Record keys.
 };
-// Of what can be read of it. REQUIRES no open transaction.
+// Skips unreadable rows. REQUIRES no open transaction.
 [[nodiscard]] Outline outline_of(node::Store& store);
 
-// What people are shown of each register of a task: by document and path, the value's dot. REQUIRES
-// no open transaction.
+// The dot of the value that users see in each task field, by document key and path.
+// visible_values() REQUIRES no open transaction.
 using VisibleValues = std::map<std::pair<std::string, std::string>, crdt::Dot>;
 [[nodiscard]] VisibleValues visible_values(node::Store& store);
 
-// A hash of the rows of all documents and records, without reading what is in them: equal rows are
-// equal documents and records, other rows may be. Nothing where one is damaged. REQUIRES no open
-// transaction.
+// Hashes the rows of all documents and records without decoding them. Equal hashes imply equal
+// contents, but equal contents can have different rows. Returns nothing if a row is corrupted.
+// REQUIRES no open transaction.
 [[nodiscard]] std::optional<std::uint64_t> rows_hash(node::Store& store);
 
-// All rows, as they lie there. REQUIRES no open transaction.
+// Returns all rows as stored. REQUIRES no open transaction.
 [[nodiscard]] std::map<crdt::Bytes, crdt::Bytes> rows_of(node::Store& store);
 
-// Single facts, without reading everything. REQUIRES no open transaction.
+// The remaining functions read only a few rows. Each REQUIRES no open transaction.
 [[nodiscard]] bool holds_record(node::Store& store, crdt::BytesView record_key);
-// How many tasks of a document have this number.
+// Counts the document's tasks that have this number.
 [[nodiscard]] std::size_t tasks_numbered(node::Store& store, const std::string& document_key,
                                          std::uint32_t number);
-// The values of the status that the command `text` sets, where they are several and none was asked
-// for later than `asked`.
+// If the command `text` sets a status that is in conflict, returns the dots of its siblings.
+// Returns an empty set if a sibling was requested after `asked`.
 [[nodiscard]] std::set<crdt::Dot> conflicting_status_dots(node::Store& store,
                                                           const std::string& document_key,
                                                           const std::string& text,
                                                           crdt::WallTime asked);
 
-// The digest of its newest log row, or of an empty store; absent where the row is damaged.
+// Returns the digest in the newest log row, or that of an empty store. Returns nothing if the row
+// is corrupted.
 [[nodiscard]] std::optional<crdt::StoreDigest> digest_of(node::Store& store);
 
 }  // namespace simulation

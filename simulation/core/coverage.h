@@ -1,8 +1,8 @@
-// Coverage: marks at rare paths of a run, and how often each was passed. A mark that no seed of a
-// long run reaches says that the simulator does not try what it says it tries.
+// Coverage marks count how often a run takes rare paths. If no seed of a long campaign reaches a
+// mark, the simulator does not test that path. All marks are declared here, so that an unreached
+// one shows as 0.
 //
-// Shape    every mark is declared here, so that one which is never reached shows as 0.
-// Source   FoundationDB's CODE_PROBE, Antithesis's "sometimes" assertions.
+// Modelled on FoundationDB's CODE_PROBE and Antithesis's "sometimes" assertions.
 #pragma once
 
 #include <array>
@@ -20,7 +20,7 @@ enum class Mark {
   kAnswerRefused,
   kCommandUnanswered,
   kButtonPressed,
-  kPressWithoutEffect,  // It changed nothing, and whoever pressed it was told why.
+  kPressWithoutEffect,  // The user was told why nothing changed.
   kSignatureRefused,
   kClarificationAsked,  // Muster asked which task was meant.
   kConflictShown,
@@ -50,29 +50,29 @@ enum class Mark {
   kWipedWithUnreplicatedChanges,
   kNodePaused,
   kClockStepped,
-  kHandledTwice,  // One request on two peers that did not know of each other.
+  kHandledTwice,  // Two peers handled one request concurrently.
   kBareNumberChangedTwoTasks,
-  // A change was answered because every peer had it, and that was looked up.
+  // A reply was sent early because all peers had the change, and that was verified.
   kReplicatedReplyChecked,
-  kPropagationChecked,   // Whether all peers had a change soon, in calm, was looked up.
+  kPropagationChecked,   // Without faults, all peers were checked for a recent change.
   kAmbiguousNumberUsed,  // A command named a number that two tasks had.
-  kCutoffAdvanced,       // Of one node's store.
-  kRecordPurged,         // By the first node.
-  kVmRollback,           // A machine went on with an older memory and an older disk.
-  kCaughtUp,             // A store that went back in time, or was new, was whole again.
+  kCutoffAdvanced,       // On one node.
+  kRecordPurged,         // By the first node to purge it.
+  kVmRollback,           // A machine resumed from an older memory and disk.
+  kCaughtUp,             // A new or rolled-back store caught up.
   kHealed,
   kMinorityBroken,
   kNodeJoined,
   kNodeRemoved,
-  kNodeReplaced,         // By one with another key, on the same machine.
-  kFaultDuringJoin,      // Something broke at a moment of a join.
-  kJoinResumed,          // And ended whole.
-  kTokenUsedTwice,       // By two keys, on two sides of a cut.
+  kNodeReplaced,  // A node with a new key joined on the same machine.
+  kFaultDuringJoin,
+  kJoinResumed,          // An interrupted join was retried and completed.
+  kTokenUsedTwice,       // Two keys joined with it on different sides of a partition.
   kOperatorStepRetried,  // At another peer.
-  kAdminRefused,         // With a token that had been granted.
+  kAdminRefused,         // A granted token was refused after its revocation.
   kFileImported,
-  kDurableOnOtherPeer,  // Than on the peer that says so.
-  kCallAnswered,        // Of Slack's Web API.
+  kDurableOnOtherPeer,  // A write concern counted a peer other than the one that answered.
+  kCallAnswered,        // A call of Slack's Web API.
   kCallLimited,
   kCallFailed,
   kCallRefused,

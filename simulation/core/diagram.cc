@@ -9,7 +9,7 @@ namespace {
 
 using nlohmann::json;
 
-// Keeps at most `most`, the newest; says how many went.
+// Keeps the newest `most` entries. Returns how many it dropped.
 template <class List>
 std::uint64_t trim(List& list, std::size_t most) {
   std::uint64_t gone = 0;
@@ -17,7 +17,7 @@ std::uint64_t trim(List& list, std::size_t most) {
   return gone;
 }
 
-// Every "text" of an answer, in its order: what a person reads.
+// Appends every "text" string of a Slack message, in order.
 void collect_texts(const json& value, std::string& to) {
   if (value.is_array()) {
     for (const json& part : value) collect_texts(part, to);
@@ -46,7 +46,7 @@ std::string response_text(std::string_view body) {
   return text.empty() ? std::string(body) : text;
 }
 
-// What is not worth an event of its own: links' traffic is drawn as messages.
+// These steps get no event. Link traffic is drawn as messages instead.
 bool is_omitted(std::string_view what) {
   return what == "sends" || what == "gets bytes" || what == "wakes" || what == "ends a batch";
 }
@@ -71,7 +71,7 @@ std::uint64_t Diagram::on_send(Time time, std::size_t from, std::size_t to, std:
 
 void Diagram::on_arrival(Time time, std::uint64_t message) {
   if (message < first_message_) return;
-  messages_[message - first_message_].arrived = time;  // Of its last part.
+  messages_[message - first_message_].arrived = time;  // The last partial read sets the final time.
 }
 
 void Diagram::add(DiagramChange change) {

@@ -1,11 +1,9 @@
-// Diagram: what a run did, kept so that it can be drawn.
+// Records a run for the HTML report.
 //
-// Shape    a value that Trace, Network and DiagramRecorder write into while the run goes on: what
-//          nodes did, what was sent and when it came, what stores held, what clocks said. Plans
-//          have the rest: what was typed and what broke.
-// Size     each list has a bound, and a count of what was left out: the oldest go first, because a
-//          run ends where it fails.
-// Laws     recording changes nothing of what a run does.
+// Trace, Network and DiagramRecorder write node events, messages, store changes and clock samples
+// into it. Commands and faults come from the plan. Recording does not change the run.
+//
+// Each list is bounded. The oldest entries are dropped first, because a run ends at its failure.
 #pragma once
 
 #include <cstdint>
@@ -20,20 +18,20 @@
 
 namespace simulation {
 
-// Something that a node did or met, in words.
+// An event or an effect of a node.
 struct DiagramEvent {
   Time at{};
   std::size_t node = 0;
-  std::string what;  // As Trace names it.
-  std::string text;  // What was said, in words; empty where there is nothing to say.
+  std::string what;  // Its name in the Trace.
+  std::string text;  // A readable form of its payload. May be empty.
 };
 
-// One send on a link, which is sealed: its size is all that an onlooker knows.
+// One send on a link. Links are encrypted, so only the size is known.
 struct DiagramMessage {
   std::size_t from = 0;
   std::size_t to = 0;
   Time sent{};
-  Time arrived{-1};  // kNever: lost, or on its way when the run ended.
+  Time arrived{-1};  // kNever if it was lost, or still in flight when the run ended.
   std::size_t bytes = 0;
 };
 
@@ -43,37 +41,38 @@ struct DiagramChange {
   std::size_t node = 0;
   std::string field;  // "<document key> <path>"
   std::string before;
-  std::string after;           // Empty: it holds nothing there.
-  bool after_restart = false;  // The node came back from a stop with another value.
+  std::string after;           // Empty if the field was removed.
+  bool after_restart = false;  // The change was found when the node stopped or restarted.
 };
 
 // All stores and clocks at one moment.
 struct DiagramSample {
   Time at{};
-  std::size_t digests = 0;            // How many different ones the stores have.
-  std::vector<std::int64_t> skew_us;  // By node: its wall clock's lead over Slack's.
+  std::size_t digests = 0;            // The number of distinct store digests.
+  std::vector<std::int64_t> skew_us;  // By node: how far its wall clock is ahead of Slack's.
 };
 
 class Diagram {
  public:
   static constexpr Time kNever{-1};
-  static constexpr std::size_t kEventsMax = 30'000;    // Each bound is about 3 MB of a page:
-  static constexpr std::size_t kMessagesMax = 80'000;  // what a browser still opens at once.
+  // Each bound is about 3 MB of HTML, which browsers open quickly.
+  static constexpr std::size_t kEventsMax = 30'000;
+  static constexpr std::size_t kMessagesMax = 80'000;
   static constexpr std::size_t kChangesMax = 40'000;
   static constexpr std::size_t kSamplesMax = 20'000;
-  static constexpr std::size_t kTextBytesMax = 600;  // Bytes of one event's words.
+  static constexpr std::size_t kTextBytesMax = 600;  // For each event.
 
-  // --- what Trace and Network tell ---
+  // --- Input from Trace and Network ---
   void on_step(Time time, std::size_t node, std::string_view what, std::string_view bytes);
-  // Returns the message's name, never 0.
+  // Returns the message's id, which is never 0.
   [[nodiscard]] std::uint64_t on_send(Time time, std::size_t from, std::size_t to, std::size_t raw);
   void on_arrival(Time time, std::uint64_t message);
 
-  // --- what DiagramRecorder tells ---
+  // --- Input from DiagramRecorder ---
   void add(DiagramChange change);
   void add(DiagramSample sample);
 
-  // Fields by name, with their values, as each store holds them.
+  // The current values of each store, by field.
   using Fields = std::map<std::string, std::string>;
   std::vector<Fields> stores;
 
@@ -92,7 +91,7 @@ class Diagram {
   std::deque<DiagramSample> samples_;
   std::uint64_t events_left_out_ = 0;
   std::uint64_t changes_left_out_ = 0;
-  std::uint64_t first_message_ = 1;  // The name of the oldest one kept.
+  std::uint64_t first_message_ = 1;  // The id of the oldest message kept.
 };
 
 }  // namespace simulation

@@ -1,4 +1,4 @@
-// EventWords: how a run's trace tells the events of nodes apart.
+// Converts a node's events to the names and bytes that a Trace records.
 #pragma once
 
 #include <string_view>
@@ -7,11 +7,11 @@
 
 namespace simulation {
 
-// "wakes": what it is for the node that gets it. Static.
+// Returns a static name for the kind of event, such as "wakes".
 [[nodiscard]] std::string_view kind_of(const node::Event& event);
 
-// What tells this event from another of its kind. Bytes of a link were traced when they
-// were sent; their end is a seal over all of them.
+// Returns the bytes that distinguish this event from others of its kind. For link traffic these are
+// only the final authentication tag, because the bytes were traced when they were sent.
 [[nodiscard]] std::string_view bytes_of(const node::Event& event);
 
 }  // namespace simulation

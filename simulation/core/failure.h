@@ -1,4 +1,4 @@
-// Failure: what a run proved wrong, in one line.
+// A violated property, as reported by a run.
 #pragma once
 
 #include <optional>
@@ -10,14 +10,14 @@ namespace simulation {
 
 struct Failure {
   std::string kind;      // "safety", "liveness", "bounds", "crash", "determinism", "unknown"
-  std::string property;  // The one that does not hold; two failures of one property are alike.
+  std::string property;  // Identifies the check. Failures with equal properties count as the same.
   std::string detail;
   Time at{};
 
   bool operator==(const Failure&) const = default;
 };
 
-// Takes the first failure of a run; what comes after it may be its consequence.
+// Keeps only the first failure of a run, because later ones may be its consequences.
 class Verdict {
  public:
   void fail(Failure failure) {

@@ -1,7 +1,7 @@
-// NodeClock: what one node's two clocks say at a moment of the run.
+// One node's monotonic clock and wall clock, as functions of virtual time.
 //
-// Shape    both drift alike; only the wall clock jumps. The steady one goes back only with the
-//          memory of its machine.
+// Both drift at the same rate. The wall clock can jump. The monotonic clock goes back only in a VM
+// rollback.
 #pragma once
 
 #include "crdt/base/instant.h"
@@ -9,7 +9,7 @@
 
 namespace simulation {
 
-// What Slack's clock says when a run begins.
+// Slack's wall time at the start of every run.
 inline constexpr crdt::WallTime kRunBegins{std::chrono::seconds(1'790'000'000)};
 
 class NodeClock {
@@ -21,7 +21,7 @@ class NodeClock {
     return {kSteadyBegins + passed - steady_lag_, kRunBegins + passed + jump_};
   }
 
-  // The first moment at which the steady clock says `instant` or more.
+  // Returns the first virtual time at which the monotonic clock has reached `instant`.
   [[nodiscard]] Time when(crdt::Instant instant) const {
     const Duration passed = instant - kSteadyBegins + steady_lag_;
     if (passed <= Duration{}) return Time{};

@@ -25,8 +25,8 @@ Duration RandomStream::between(Duration low, Duration high) {
 }
 
 Duration RandomStream::exponential(Duration mean) {
-  // -log2(u) for u = 64 random bits: the leading zeros, less the fraction that follows them. Its
-  // mean is 1.5: 0.5 more than that of the true logarithm's whole part.
+  // Approximates -log2(u) for 64 random bits u: the leading zeros plus one, minus the fraction that
+  // follows the first set bit. The result has a mean of 1.5.
   const std::uint64_t bits = rng_.next() | 1;
   const int zeros = std::min(std::countl_zero(bits), 58);
   const std::uint64_t fraction = bits << (zeros + 1) >> 54;  // 10 bits.

@@ -1,8 +1,8 @@
-// Dice: draws of one purpose from the run's seed.
+// A stream of random numbers, derived from the run's seed, a purpose and an index.
 //
-// Shape    every link, node and kind of input has dice of its own, named by purpose and index: what
-//          is taken out of a plan does not move the draws of what remains, so plans can be thinned.
-// Laws     whole numbers only: the same draws whatever the compiler and its libm.
+// Each link, node and kind of input has its own stream. Removing a step from a plan then does not
+// change the draws for the others, which makes shrinking possible. Only integer arithmetic is used,
+// so the draws do not depend on the compiler or libm.
 #pragma once
 
 #include <cstdint>
@@ -22,13 +22,13 @@ class RandomStream {
   [[nodiscard]] crdt::Rng& rng() { return rng_; }
   std::uint64_t next() { return rng_.next(); }
   std::uint64_t below(std::uint64_t bound) { return rng_.below(bound); }
-  // Both ends included.
+  // Both bounds are inclusive.
   std::uint64_t between(std::uint64_t low, std::uint64_t high) {
     return low + rng_.below(high - low + 1);
   }
   Duration between(Duration low, Duration high);
   bool chance(std::uint64_t in, std::uint64_t of) { return rng_.below(of) < in; }
-  // About exponential, piecewise linear between powers of two, at most 40 times the mean.
+  // Approximately exponential: linear between powers of two, and at most 40 times the mean.
   Duration exponential(Duration mean);
   crdt::Rng::Seed seed();
 

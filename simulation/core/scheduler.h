@@ -1,6 +1,6 @@
-// Scheduler: the one ordered queue of a run. Time goes from event to event.
+// The event queue of a run. Virtual time jumps from one event to the next.
 //
-// Laws     events of one moment run in the order in which they were asked for.
+// Events with equal times run in the order in which they were scheduled.
 #pragma once
 
 #include <cstdint>
@@ -20,11 +20,12 @@ class Scheduler {
   [[nodiscard]] bool idle() const { return queue_.empty(); }
   [[nodiscard]] std::uint64_t ran() const { return ran_; }
 
-  // A time that has passed means now.
+  // A time in the past means now.
   void at(Time time, Action action);
   void after(Duration delay, Action action) { at(now_ + delay, std::move(action)); }
 
-  // Runs the next event that is due by `until`; else moves time there and says false.
+  // Runs the next event that is due by `until`. If there is none, advances to `until` and returns
+  // false.
   bool step(Time until);
 
  private:
@@ -39,7 +40,8 @@ class Scheduler {
   };
 
   std::priority_queue<Entry, std::vector<Entry>, std::greater<>> queue_;
-  std::vector<Action> slots_;  // So that the heap moves 24 bytes, not closures.
+  // Kept apart, so that the heap moves 24-byte entries and no closures.
+  std::vector<Action> slots_;
   std::vector<std::size_t> free_;
   std::uint64_t next_order_ = 0;
   std::uint64_t ran_ = 0;

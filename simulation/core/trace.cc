@@ -9,7 +9,7 @@
 namespace simulation {
 namespace {
 
-constexpr std::size_t kBytesShown = 400;  // Of one step's bytes, in hex.
+constexpr std::size_t kBytesShown = 400;  // A description shows this many bytes, in hex.
 
 }  // namespace
 
@@ -29,7 +29,8 @@ void Trace::add(Time time, std::size_t node, std::string_view what, std::string_
 }
 
 void Trace::mix(std::uint64_t word) {
-  // Multiply and fold: every bit of a word moves half of the digest. It guards against accidents.
+  // Multiply and fold: each input bit changes about half of the digest. This is not a cryptographic
+  // hash.
   constexpr std::uint64_t kOdd = 0x9E3779B97F4A7C15;
   digest_ = (std::rotl(digest_, 23) ^ word) * kOdd;
   digest_ ^= digest_ >> 32;

@@ -1,9 +1,7 @@
-// Trace: a rolling digest over everything that a run does, to prove that a seed decides it.
+// A rolling digest of everything that a run does. It proves that a run depends only on its seed.
 //
-// Shape    one step for each event or effect: its time, its node, what it is, its bytes. The digest
-//          after every step can be kept, and one step can be described in words, so that the first
-//          difference of two runs can be found and shown.
-// Size     8 bytes a step where kept.
+// Each event or effect is one step, with a time, a node, a name and bytes. To find the first
+// difference between two runs, the trace can keep the digest after each step and describe one step.
 #pragma once
 
 #include <cstdint>
@@ -20,11 +18,11 @@ class Diagram;
 
 class Trace {
  public:
-  // Keeps the digest after each step.
+  // Keeps the digest after each step, which takes 8 bytes a step.
   void keep_digests() { keeps_digests_ = true; }
-  // Describes the `index`th step, from 0.
+  // Makes description() describe the step with this zero-based index.
   void describe(std::uint64_t index) { step_to_describe_ = index; }
-  // Tells `diagram`, which outlives it, of every step from now on; or nobody.
+  // Passes each later step to `diagram`, which must outlive this object. Null stops that.
   void set_diagram(Diagram* diagram) { diagram_ = diagram; }
   [[nodiscard]] Diagram* diagram() const { return diagram_; }
 

@@ -1,6 +1,5 @@
-// VirtualTime: the time of a run, which passes only as fast as its events are worked through.
-//
-// Units    microseconds since the run began; no machine's clock has a part in it.
+// Virtual time, in microseconds since the start of a run. It advances only with the run's events
+// and never depends on a real clock.
 #pragma once
 
 #include <chrono>
@@ -16,10 +15,10 @@ using Time = std::chrono::microseconds;
 
 using namespace std::chrono_literals;
 
-// "3:07.250000": minutes, seconds, microseconds.
+// Formats a time as minutes, seconds and microseconds: "3:07.250000".
 [[nodiscard]] std::string to_text(Time time);
 
-// The inverse; nothing else will do.
+// The inverse of to_text(). Accepts no other format.
 [[nodiscard]] std::optional<Time> parse_time(std::string_view text);
 
 }  // namespace simulation

@@ -1,14 +1,14 @@
-// Disk: what a node keeps its state on, with power that can go at any operation and hardware that
-// fails.
+// A node's disk, with injectable I/O errors and power losses.
 //
-// Shape    a seam: rows in memory (simulation/disk/memory_disk.h), or the production store over
-//          files that fail (simulation/disk/lmdb_disk.h). Only operations between live(true) and
-//          live(false), the node's own, count towards a planned power loss; checkers read in
-//          between.
-// Laws     a commit that returned is durable, unless the disk lies (set_lying): then a power loss
-//          takes back the commits since, all of them or the later ones.
-// Errors   PowerLoss is thrown out of the operation at which the power goes: whoever drives the
-//          node drops all of its memory, its store included, and calls end_process() or recover().
+// MemoryDisk keeps rows in memory, and LmdbDisk runs the production store on real files. Only
+// operations between set_node_active(true) and set_node_active(false) count towards a planned power
+// loss, so checkers can read at other times.
+//
+// A commit that has returned is durable, unless the disk lies about syncs (set_lying). A power loss
+// then undoes some or all of the commits since, newest first.
+//
+// The operation at which power is lost throws PowerLoss. The caller must then destroy the node's
+// memory, including its store, and call end_process() or recover().
 #pragma once
 
 #include <absl/container/btree_map.h>
@@ -27,13 +27,13 @@ namespace simulation {
 
 class Disk {
  public:
-  // All that lies on it, as a copy takes it: rows by key, or files by name.
+  // A copy of everything on the disk: rows by key, or files by name.
   using Contents = absl::btree_map<crdt::Bytes, crdt::Bytes, std::less<>>;
 
-  // Where in its work the node is when the power goes.
+  // The points at which power can be lost.
   enum class Moment { kOperation, kBeforeCommit, kAfterCommit };
 
-  // What a failed commit left behind: an I/O error does not say.
+  // What a failed commit leaves on the disk. The node cannot tell from the I/O error.
   enum class CommitOutcome { kNothing, kEverything };
 
   struct PowerLoss {
@@ -42,33 +42,33 @@ class Disk {
 
   virtual ~Disk() = default;
 
-  // The store of a process that starts now. Throws std::runtime_error where what lies here cannot
-  // be read. REQUIRES that the store of the process before is gone.
+  // Opens the store for a new process. Throws std::runtime_error if it is unreadable. REQUIRES that
+  // the previous process's store is destroyed.
   [[nodiscard]] virtual std::unique_ptr<node::Store> open() = 0;
 
   void set_node_active(bool active) { node_active_ = active; }
-  // The power goes at the `count`th such moment from now, the next one being the first.
+  // Plans a power loss at the `count`th such moment from now. 1 means the next one.
   void lose_power_at(Moment moment, std::uint64_t count) { loss_ = {moment, count}; }
   void keep_power() { loss_.reset(); }
-  // The process died, and its host did not: an open transaction is gone.
+  // The process died and its host stayed up. An open transaction is lost.
   virtual void end_process();
-  // The power went: so is what a lying disk only said it had stored.
+  // The host lost power. A lying disk also loses the commits that it did not sync.
   virtual void recover() = 0;
 
-  // The next `count` commits that write fail.
+  // Makes the next `count` writing commits fail.
   void fail_commits(std::uint64_t count, CommitOutcome outcome) { failing_ = {count, outcome}; }
-  // Of the node's reads every `nth` finds nothing, and its store knows of it (node::Store::sound);
-  // 0: none.
+  // Makes every `nth` read of the node find nothing. The store reports the failure. 0 disables
+  // this.
   void fail_reads(std::uint64_t nth) { misread_every_ = nth; }
   void set_full(bool full) { full_ = full; }
-  // Of the commits while it lies, a power loss keeps the first `kept_percent`.
-  // Once it no longer lies, all of them are stored.
+  // A power loss keeps the first `kept_percent` of the commits made while the disk lies. They all
+  // become durable when it stops lying.
   virtual void set_lying(bool lying, std::uint64_t kept_percent = 0) = 0;
-  // Flips one bit of one stored value; false while there is none. Never in the journal: where that
-  // is damaged a node must not start, and nothing mends it.
+  // Flips one bit of one stored value. Returns false if there is none. The journal is spared,
+  // because a node with a corrupted journal must not start and cannot be repaired.
   virtual bool flip_bit(crdt::Rng& rng) = 0;
 
-  // REQUIRES no open transaction, as does replace(), and that one no open store, either.
+  // Both functions REQUIRE no open transaction. replace() also REQUIRES no open store.
   [[nodiscard]] virtual Contents contents() const = 0;
   virtual void replace(Contents contents) = 0;
 
@@ -77,14 +77,15 @@ class Disk {
   [[nodiscard]] virtual std::uint64_t bytes() const = 0;
 
  protected:
-  static constexpr std::uint64_t kFreeBytes = 1'000'000'000;  // Of a disk that is not full.
+  // Free space, unless the disk is full.
+  static constexpr std::uint64_t kFreeBytes = 1'000'000'000;
 
-  // Counts this moment; whether the power goes at it.
+  // Counts the moment, and returns whether power is lost at it.
   [[nodiscard]] bool loses_power_at(Moment moment);
   [[nodiscard]] bool full() const { return full_; }
-  // Whether the commit at hand fails and leaves that; counts it, if so.
+  // Returns whether the current commit must fail with this outcome, and counts it if so.
   [[nodiscard]] bool fails(CommitOutcome outcome);
-  // Whether the node's read at hand fails; counts it.
+  // Counts a read of the node, and returns whether it must fail.
   [[nodiscard]] bool read_fails_now();
   void count_write() { ++writes_; }
 

@@ -17,7 +17,7 @@
 
 namespace simulation {
 
-// Never destroyed: other destructors still write.
+// The map is never destroyed, because other static destructors still write to files.
 std::map<std::string, UnsyncedFiles*, std::less<>>& watched_folders() {
   static auto& folders = *new std::map<std::string, UnsyncedFiles*, std::less<>>;
   return folders;
@@ -26,7 +26,7 @@ std::map<std::string, UnsyncedFiles*, std::less<>>& watched_folders() {
 namespace {
 
 struct Watched {
-  UnsyncedFiles* files = nullptr;  // nullptr: not watched.
+  UnsyncedFiles* files = nullptr;  // Null if the file is not watched.
   std::string name;
 };
 
@@ -50,7 +50,7 @@ Watched watched(int descriptor) {
   return watched(std::string_view(buffer.data(), size < 0 ? 0 : static_cast<std::size_t>(size)));
 }
 
-// The C library's.
+// Returns the C library's implementation of the function `name`.
 template <class Call>
 Call next_symbol(const char* name) {
   void* const call = ::dlsym(RTLD_NEXT, name);

@@ -1,10 +1,10 @@
-// FileCalls: the program's own calls that write and sync files, for folders that are watched.
+// Intercepts the C library calls that write and sync files in watched folders.
 //
-// Shape    simulation/disk/file_calls.cc defines pwrite(), writev(), fdatasync(), fsync(),
-//          posix_fallocate(), statvfs() and unlink(); whoever calls one of them, a shared library
-//          included, calls these. They find the folder by the descriptor's path, so that nothing
-//          has to be known of who opened or closed it.
-// Thread   one, while any folder is watched.
+// The .cc file overrides pwrite(), writev(), fdatasync(), fsync(), posix_fallocate(), statvfs() and
+// unlink() for the whole program, including shared libraries. It finds the folder from the
+// descriptor's path, so it need not track open() and close().
+//
+// The program must be single-threaded while any folder is watched.
 #pragma once
 
 #include <functional>

@@ -1,5 +1,5 @@
-// ForwardingStore: a Store that does what the one behind it does. Whoever stands between a node and
-// its disk overrides what it does otherwise, and forgets nothing that Store may learn to say.
+// A Store that forwards every method to another Store. A wrapper derives from it and overrides only
+// the methods that it changes.
 #pragma once
 
 #include <optional>
@@ -12,7 +12,7 @@ namespace simulation {
 
 class ForwardingStore : public node::Store {
  public:
-  // `behind` outlives it.
+  // `behind` must outlive this object.
   explicit ForwardingStore(node::Store& behind) : behind_(behind) {}
 
   crdt::Transaction& begin() override { return behind_.begin(); }
@@ -33,7 +33,8 @@ class ForwardingStore : public node::Store {
   node::Store& behind_;
 };
 
-// A base of whoever stands in front of it, so that it is made first.
+// A journal and a write-behind layer on `store`. List it as a base class before ForwardingStore, so
+// that it is constructed first.
 struct Journaled {
   Journaled(node::Store& store, std::uint64_t pages, const node::WriteBehind::Limits& limits)
       : journal(store, pages), behind(store, journal, limits) {}

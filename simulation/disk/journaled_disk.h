@@ -1,10 +1,10 @@
-// JournaledDisk: a node's store as production lays it out: node/engine/write_behind.h over its
-// disk, here one in memory.
+// The production journal and write-behind layer (node/engine/write_behind.h) on a MemoryDisk.
 //
-// Size     limits far below production's, drawn from the seed: minutes of a simulated channel then
-//          reach what takes production hours: full journals, trimmed pages, rounds of the ring. The
-//          ring is as long as the journal may become, as in production.
-// Errors   made over a damaged journal it throws, as its begin() does: such a node does not start.
+// Its limits are drawn from the seed and are far below production's. A few simulated minutes then
+// fill the journal, trim it and wrap its ring, which takes hours in production. As in production,
+// the ring has the journal's maximum size.
+//
+// The constructor and begin() throw if the journal is corrupted, and the node does not start.
 #pragma once
 
 #include "node/engine/write_behind.h"
@@ -18,10 +18,10 @@ class JournaledDisk final : private Journaled, public ForwardingStore {
   JournaledDisk(MemoryDisk& disk, const node::WriteBehind::Limits& limits);
 };
 
-// The limits of all nodes of a run.
+// Returns the limits that all nodes of a run use.
 [[nodiscard]] node::WriteBehind::Limits journal_limits(std::uint64_t seed);
 
-// Such stores for all nodes of a run.
+// Returns storage that gives every node a JournaledDisk.
 [[nodiscard]] Storage journaled_storage(std::uint64_t seed);
 
 }  // namespace simulation

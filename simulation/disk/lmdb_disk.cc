@@ -18,7 +18,8 @@
 namespace simulation {
 namespace {
 
-constexpr std::uint64_t kMapBytes = std::uint64_t{1} << 30;  // Address space: of 26 nodes, little.
+// Address space only, so 26 nodes fit easily.
+constexpr std::uint64_t kMapBytes = std::uint64_t{1} << 30;
 
 constexpr const char* kDataFile = "data.mdb";
 
@@ -28,7 +29,7 @@ bool is_kept(const std::string& name) {
 
 }  // namespace
 
-// The store as node/server/server.cc opens it, for one process's life.
+// The store of one process, opened as node/server/server.cc opens it.
 class LmdbDisk::Process final : public node::Store, private crdt::Transaction {
  public:
   explicit Process(LmdbDisk& disk)
@@ -118,7 +119,7 @@ class LmdbDisk::Process final : public node::Store, private crdt::Transaction {
     return read_fails() ? std::nullopt : txn_->last_key(from, to);
   }
 
-  // Of one key or of many.
+  // Counts a lookup or a scan, and returns whether it must fail.
   [[nodiscard]] bool read_fails() {
     tick();
     if (!disk_.read_fails_now()) return false;
@@ -130,7 +131,7 @@ class LmdbDisk::Process final : public node::Store, private crdt::Transaction {
     if (disk_.check_power(Moment::kOperation)) disk_.throw_if_power_lost();
   }
 
-  // Without names in what is thrown.
+  // Runs `call`, and removes paths from any error that it throws.
   template <class Call>
   std::invoke_result_t<Call> call_stripping_paths(const Call& call) {
     try {
@@ -157,7 +158,7 @@ LmdbDisk::LmdbDisk(const std::string& folder, const node::WriteBehind::Limits& l
 
 std::unique_ptr<node::Store> LmdbDisk::open() { return std::make_unique<Process>(*this); }
 
-// --- the power ---
+// --- Power loss ---
 
 bool LmdbDisk::check_power(Moment moment) {
   if (!power_lost_at_ && loses_power_at(moment)) power_lost_at_ = moment;
@@ -168,7 +169,7 @@ void LmdbDisk::throw_if_power_lost() const {
   if (power_lost_at_) throw PowerLoss{*power_lost_at_};
 }
 
-// Where the power went within its work, it lost what was not synced.
+// If power was lost during a store operation, unsynced data is lost too.
 void LmdbDisk::end_process() {
   if (std::exchange(power_lost_at_, std::nullopt)) files_.lose_power(random_, false);
   Disk::end_process();
@@ -184,12 +185,12 @@ void LmdbDisk::set_lying(bool lying, std::uint64_t kept_percent) {
   files_.set_lying(lying, kept_percent);
 }
 
-// --- calls of the store ---
+// --- File calls ---
 
 UnsyncedFiles::FaultPolicy::Outcome LmdbDisk::on_write() {
   if (faults_suspended_) return {};
   if (power_lost_at_) return {EIO, false};
-  if (check_power(Moment::kOperation)) return {EIO, true};  // It may be on the disk by half.
+  if (check_power(Moment::kOperation)) return {EIO, true};  // The write may be torn.
   if (fails(CommitOutcome::kNothing)) return {random_.chance(1, 3) ? ENOSPC : EIO, false};
   return {};
 }
@@ -208,7 +209,7 @@ void LmdbDisk::on_synced() {
 
 std::uint64_t LmdbDisk::free_bytes() const { return full() && !faults_suspended_ ? 0 : kFreeBytes; }
 
-// --- what lies there ---
+// --- Contents ---
 
 bool LmdbDisk::flip_bit(crdt::Rng& rng) {
   std::unique_ptr<node::Store> opened;

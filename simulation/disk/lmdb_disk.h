@@ -1,16 +1,17 @@
-// LmdbDisk: a Disk that holds production's own store, LMDB behind its journal, in files whose
-// writes and syncs fail, and that lose what was not synced.
+// A Disk that runs the production store, LMDB behind its journal, on real files. Writes and syncs
+// can fail, and a power loss drops unsynced data (simulation/disk/unsynced_files.h).
 //
-// Shape    a folder as `muster serve` has it (node/disk/lmdb_store.h, node/disk/journal_file.h),
-//          read and written by that code; below it simulation/disk/unsynced_files.h. The power goes
-//          at an operation of the store, at a write, or before or after a sync: from there on every
-//          call fails and changes nothing, and PowerLoss is thrown when the store's call is over.
-//          Stores of all nodes carry one name, so that a copy of another node's can be opened.
-//          Where a store is damaged nothing is put aside, as production does: no fault of these
-//          damages LMDB's pages, so such a store is a finding.
-// Size     the journal's ring and the table are as small as simulation/disk/journaled_disk.h draws
-//          them.
-// Laws     names of folders and of journals, which are drawn from the system, reach nobody above.
+// The folder has the layout of `muster serve` (node/disk/lmdb_store.h, node/disk/journal_file.h),
+// with the small limits of simulation/disk/journaled_disk.h.
+//
+// Power can be lost at a store operation, at a write, or before or after a sync. From then on every
+// file call fails without effect, and PowerLoss is thrown when the store's method returns.
+//
+// All stores have the same node name, so a node can open a copy of another's store. Unlike
+// production, this class does not set a corrupted store aside. No fault corrupts LMDB's pages, so
+// such a store is a failure.
+//
+// Folder and journal names differ between runs, so they are removed from error messages.
 #pragma once
 
 #include <cstdint>
@@ -28,18 +29,18 @@ namespace simulation {
 
 class LmdbDisk final : public Disk, private UnsyncedFiles::FaultPolicy {
  public:
-  // In `folder`, which is made if it is not there: a path without links in it.
+  // Creates `folder` if needed. The path must not contain symbolic links.
   LmdbDisk(const std::string& folder, const node::WriteBehind::Limits& limits, RandomStream random);
 
   [[nodiscard]] std::unique_ptr<node::Store> open() override;
   void end_process() override;
   void recover() override;
   void set_lying(bool lying, std::uint64_t kept_percent = 0) override;
-  // Of a value that LMDB stores.
+  // Affects only values in LMDB.
   bool flip_bit(crdt::Rng& rng) override;
   [[nodiscard]] Contents contents() const override;
   void replace(Contents contents) override;
-  [[nodiscard]] std::uint64_t bytes() const override;  // Of LMDB's file.
+  [[nodiscard]] std::uint64_t bytes() const override;  // The size of LMDB's file.
 
  private:
   class Process;
@@ -49,7 +50,7 @@ class LmdbDisk final : public Disk, private UnsyncedFiles::FaultPolicy {
   void on_synced() override;
   [[nodiscard]] std::uint64_t free_bytes() const override;
 
-  // Whether the power goes at this moment.
+  // Counts the moment, and returns whether power is now lost.
   bool check_power(Moment moment);
   void throw_if_power_lost() const;
   [[nodiscard]] std::string strip_paths(std::string text) const;
@@ -57,13 +58,13 @@ class LmdbDisk final : public Disk, private UnsyncedFiles::FaultPolicy {
   std::string folder_;
   node::WriteBehind::Limits limits_;
   RandomStream random_;
-  Process* process_ = nullptr;           // The one that is open.
-  std::optional<Moment> power_lost_at_;  // When the power went.
-  bool faults_suspended_ = false;  // What happens now is no work of the node's: nothing fails.
+  Process* process_ = nullptr;           // The open store, or null.
+  std::optional<Moment> power_lost_at_;  // Set from a power loss until the process has ended.
+  bool faults_suspended_ = false;        // Set while the simulator itself accesses the files.
   UnsyncedFiles files_;
 };
 
-// Such disks for all nodes of a run, in a folder that is removed with the last of them.
+// Returns storage that gives every node an LmdbDisk. Its folder is removed with the last disk.
 [[nodiscard]] Storage lmdb_storage(std::uint64_t seed);
 
 }  // namespace simulation

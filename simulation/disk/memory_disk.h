@@ -14,8 +14,8 @@ namespace simulation {
 
 class MemoryDisk;
 
-// What stands between a node's process and its disk; none stands there if this is empty. The disk
-// outlives what is made, and what is made dies with the node's process.
+// Builds a process's store on top of its disk. If empty, the process uses the disk directly. The
+// disk outlives the store, which is destroyed with the process.
 using WrapStore = std::function<std::unique_ptr<node::Store>(MemoryDisk& disk)>;
 
 class MemoryDisk final : public Disk, public node::Store, private crdt::Transaction {

@@ -15,7 +15,7 @@ std::filesystem::path folder_of(pid_t process) {
   std::error_code error;
   const std::filesystem::path base =
       ::access(kMemory, W_OK) == 0 ? kMemory : std::filesystem::temp_directory_path();
-  // Without links: what is open is found by its path (simulation/disk/file_calls.h).
+  // Resolves symbolic links, because simulation/disk/file_calls.h finds open files by their path.
   return std::filesystem::weakly_canonical(base, error) / ("muster-sim-" + std::to_string(process));
 }
 

@@ -1,8 +1,8 @@
-// RunFolder: where a run keeps its nodes' files, in memory where the machine has a place for that.
+// A temporary folder for the files of a run's nodes, under /dev/shm if that is writable.
 //
-// Shape    named by the process, of which one run at a time has one; gone when the run is over. Of
-//          a process that died, whoever started it removes the folder.
-// Errors   the constructor throws std::runtime_error where no folder can be made.
+// Its name has the process id, so a process can have only one at a time. The destructor removes it.
+// If the process dies, its parent must call remove(). The constructor throws std::runtime_error if
+// it cannot create the folder.
 #pragma once
 
 #include <sys/types.h>
@@ -21,7 +21,7 @@ class RunFolder {
 
   [[nodiscard]] const std::string& path() const { return path_; }
 
-  // What a process that is gone left behind, if anything.
+  // Removes the folder of a process that has ended, if there is one.
   static void remove(pid_t process);
 
  private:

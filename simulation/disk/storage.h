@@ -9,16 +9,16 @@
 
 namespace simulation {
 
-// What nodes keep their state on.
 struct Storage {
-  // `copy`: of a node that is down, for readers, as what is opened over a disk may write to it.
+  // `copy` requests a scratch disk for reading a stopped node's data, because opening a store may
+  // write to it.
   std::function<std::unique_ptr<Disk>(NodeIndex node, bool copy)> make_disk;
-  // What a running node's process sees of its disk's store; the store itself where this is empty.
+  // If set, wraps the store of each running node.
   std::function<std::unique_ptr<node::Store>(std::unique_ptr<node::Store> store, const Disk& disk)>
       watch;
 };
 
-// Disks in memory, with what `wrap` makes over them.
+// Returns storage that gives every node a MemoryDisk, with the store that `wrap` builds on it.
 [[nodiscard]] Storage memory_storage(WrapStore wrap = {});
 
 }  // namespace simulation

@@ -28,7 +28,7 @@ off_t size_of(int descriptor) {
 
 }  // namespace
 
-// One of this class's own: it still reaches a file that was renamed or removed.
+// A private descriptor, which still reaches the file after it is renamed or removed.
 class UnsyncedFiles::Descriptor {
  public:
   explicit Descriptor(int other) {
@@ -58,7 +58,7 @@ class UnsyncedFiles::Descriptor {
 
   void cut(off_t size) const { CHECK(::ftruncate(descriptor_, size) == 0); }
 
-  // Whatever it is called now.
+  // Unlinks the file under its current name.
   void remove() const {
     std::error_code error;
     const std::string link = "/proc/self/fd/" + std::to_string(descriptor_);
@@ -93,7 +93,7 @@ void UnsyncedFiles::set_lying(bool lying, std::uint64_t kept_percent) {
   }
 }
 
-// --- the calls ---
+// --- Intercepted calls ---
 
 void UnsyncedFiles::keep_pages(int descriptor, const std::string& name, off_t offset,
                                std::size_t size) {
@@ -170,7 +170,7 @@ bool UnsyncedFiles::removes(const std::string& name) {
   return !later;
 }
 
-// --- the power goes ---
+// --- Power loss ---
 
 void UnsyncedFiles::restore_pages(const File& file) {
   for (const auto& [page, old] : file.pages) {
@@ -180,7 +180,7 @@ void UnsyncedFiles::restore_pages(const File& file) {
   }
 }
 
-// As it was, or not there.
+// Restores the file's pages and size. Removes the file if it was empty.
 void UnsyncedFiles::restore_file(const File& file) {
   restore_pages(file);
   file.own->cut(file.size);
@@ -218,17 +218,17 @@ void UnsyncedFiles::lose_unsynced_pages(RandomStream& random) {
 void UnsyncedFiles::lose_power(RandomStream& random, bool undo_false_syncs) {
   const std::size_t kept =
       undo_false_syncs ? false_syncs_.size() * kept_percent_ / 100 : false_syncs_.size();
-  std::vector<File> left;  // What is on the disk by chance goes with the lies before it.
+  std::vector<File> left;  // Unsynced pages that survive now are lost with the earlier false syncs.
   if (lying_ && !undo_false_syncs) {
     for (const auto& [name, file] : files_) left.push_back(file);
   }
-  if (kept < false_syncs_.size()) {  // What is behind them is gone all the more.
+  if (kept < false_syncs_.size()) {  // Losing a sync also loses all later writes.
     for (const auto& [name, file] : files_) restore_file(file);
   } else if (!files_.empty()) {
     lose_unsynced_pages(random);
   }
   files_.clear();
-  if (kept < false_syncs_.size()) removed_.clear();  // They are still there.
+  if (kept < false_syncs_.size()) removed_.clear();  // The deferred removals are undone.
   for (; false_syncs_.size() > kept; false_syncs_.pop_back()) restore_file(false_syncs_.back());
   if (undo_false_syncs) false_syncs_.clear();
   false_syncs_.insert(false_syncs_.end(), left.begin(), left.end());

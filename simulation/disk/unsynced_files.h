@@ -1,16 +1,14 @@
-// UnsyncedFiles: the files of a store's folder as a disk keeps them: what was written and not yet
-// synced is there in part, or not at all, once the power went.
+// Simulates what a power loss does to a store's files: unsynced writes are lost, kept or torn.
 //
-// Shape    a program that links this has its own pwrite, writev, fdatasync, fsync, posix_fallocate,
-//          statvfs and unlink: of the files called data.mdb or journal-* in a watched folder they
-//          come here, of all others they go to the kernel. The files are what the kernel's cache
-//          would hold; kept here is what their pages held when they were last synced.
-//          A write through a descriptor with O_DSYNC is synced at once. Names, and room that is
-//          allocated, are there at once, too.
-// Laws     what was synced is never put back, unless the disk lies: then syncs hold later, in their
-//          order, and a power loss takes back the last of them, new files and journals that were
-//          removed meanwhile included.
-// Thread   one.
+// simulation/disk/file_calls.h routes the calls for data.mdb and journal-* in a watched folder to
+// this class. The real files play the role of the page cache. This class keeps the contents that
+// each dirty page had at its last sync. A write through an O_DSYNC descriptor is synced at once.
+// File names and allocated space are durable at once.
+//
+// Synced data is never lost, unless the disk lies about syncs. A power loss then undoes the latest
+// syncs, newest first, including the creation of files and the removal of journals.
+//
+// Not thread-safe.
 #pragma once
 
 #include <sys/types.h>
@@ -28,13 +26,13 @@ namespace simulation {
 
 class UnsyncedFiles {
  public:
-  static constexpr std::size_t kPageBytes = 4'096;  // LMDB's, and the journal's.
-  static constexpr std::size_t kSectorBytes = 512;  // What a disk writes whole.
+  static constexpr std::size_t kPageBytes = 4'096;  // The page size of LMDB and the journal.
+  static constexpr std::size_t kSectorBytes = 512;  // The unit that a disk writes atomically.
 
-  // What becomes of a call.
+  // Decides which file calls fail.
   class FaultPolicy {
    public:
-    // An `error` is returned, whether the call takes place or not.
+    // A call returns a nonzero `error` whether or not it `happens`.
     struct Outcome {
       int error = 0;
       bool happens = true;
@@ -42,45 +40,47 @@ class UnsyncedFiles {
 
     virtual ~FaultPolicy() = default;
     [[nodiscard]] virtual Outcome on_write() = 0;
-    [[nodiscard]] virtual Outcome on_sync() = 0;  // Of what there is to sync.
+    [[nodiscard]] virtual Outcome on_sync() = 0;  // Called only if the file has unsynced pages.
     virtual void on_synced() = 0;
     [[nodiscard]] virtual std::uint64_t free_bytes() const = 0;
   };
 
-  // Watches `folder`, a path without links in it. `policy` outlive this.
+  // Watches `folder`, whose path must not contain symbolic links. `policy` must outlive this
+  // object.
   UnsyncedFiles(std::string folder, FaultPolicy& policy);
   ~UnsyncedFiles();
 
   UnsyncedFiles(const UnsyncedFiles&) = delete;
   UnsyncedFiles& operator=(const UnsyncedFiles&) = delete;
 
-  // Of the syncs while it lies, a power loss keeps the first `kept_percent`. Once it no longer
-  // lies, all of them hold.
+  // A power loss keeps the first `kept_percent` of the syncs made while the disk lies. They all
+  // become durable when it stops lying.
   void set_lying(bool lying, std::uint64_t kept_percent);
 
-  // The power goes: unsynced pages are kept or not, or torn, as the dice fall; and syncs that do
-  // not hold are taken back, if `undo_false_syncs`. REQUIRES that nobody has the files open.
+  // Keeps, drops or tears each unsynced page at random. If `undo_false_syncs`, also undoes the
+  // syncs that the disk lied about. REQUIRES that the store has closed its files.
   void lose_power(RandomStream& random, bool undo_false_syncs);
 
-  // The files are others now.
+  // Drops all state. Call this after replacing the files.
   void reset();
 
-  // --- the calls ---
-  // `write` returns what the kernel said.
+  // --- Intercepted calls ---
+  // `write` performs the system call and returns its result.
   [[nodiscard]] ssize_t write(int descriptor, const std::string& name, off_t offset,
                               std::size_t size, const std::function<ssize_t()>& write);
   [[nodiscard]] int sync(const std::string& name);
   [[nodiscard]] int allocate(int descriptor, const std::string& name, off_t end);
-  // Whether a file is to be removed: not yet, where that may have to be taken back.
+  // Returns whether to unlink the file now. Otherwise that is deferred, so that it can be undone.
   [[nodiscard]] bool removes(const std::string& name);
   [[nodiscard]] std::uint64_t free_bytes() const { return policy_.free_bytes(); }
 
  private:
   class Descriptor;
-  using Pages = std::map<std::uint64_t, std::string>;  // What they held: less where a file ended.
+  // Old contents by page number. Shorter at the end of a file.
+  using Pages = std::map<std::uint64_t, std::string>;
   struct File {
     std::shared_ptr<Descriptor> own;
-    off_t size = 0;  // When it was last synced.
+    off_t size = 0;  // At the last sync.
     Pages pages;
   };
 
@@ -92,9 +92,9 @@ class UnsyncedFiles {
 
   std::string folder_;
   FaultPolicy& policy_;
-  std::map<std::string, File> files_;  // With unsynced pages, by name.
-  std::vector<File> false_syncs_;      // What each sync that does not hold would have to put back.
-  std::vector<std::string> removed_;   // Meanwhile, by name.
+  std::map<std::string, File> files_;  // The files with unsynced pages, by name.
+  std::vector<File> false_syncs_;      // The undo data of each sync that the disk lied about.
+  std::vector<std::string> removed_;   // The names of files whose removal is deferred.
   bool lying_ = false;
   std::uint64_t kept_percent_ = 0;
 };

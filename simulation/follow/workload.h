@@ -54,7 +54,7 @@ class FollowWorkload {
   std::map<std::string, std::string> picture_labels_;  // By key.
   PictureLabels labels_;
   std::uint64_t drawn_ = 0;
-  std::uint64_t open_ = 0;  // Requests.
+  std::uint64_t open_ = 0;  // Requests in progress.
 };
 
 }  // namespace simulation

@@ -42,7 +42,7 @@ struct StoredIncident {
   [[nodiscard]] slack::incident::Incident state() const { return read_incident(document, id()); }
 };
 
-// Incidents that have followed one another in a channel, the first first.
+// Incidents that have followed one another in a channel, oldest first.
 using Series = std::vector<const StoredIncident*>;
 
 // One call of chat.postMessage for a notice or a reminder.
@@ -51,12 +51,12 @@ struct NoticePost {
   std::string to;  // A channel or a user.
   Time sent{};
   bool fault_free = false;  // No fault was active or recent.
-  // The rest is from the sender's store, and is empty if that was unreadable.
+  // The remaining fields come from the sender's store, and are empty if that was unreadable.
   std::string document{};
   std::vector<std::uint64_t> notices{};
   crdt::Dot intent{};
-  crdt::VersionVector known{};           // Of the notice record.
-  crdt::VersionVector incident_known{};  // Of the incident.
+  crdt::VersionVector known{};           // The vector of the notice record.
+  crdt::VersionVector incident_known{};  // The vector of the incident.
 };
 
 // A call that an injected fault refused with an error code.

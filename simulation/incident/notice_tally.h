@@ -22,7 +22,7 @@ enum class NoticeKind {
 struct NoticeKey {
   NoticeKind kind = NoticeKind::kChange;
   std::string to;       // A channel or a user.
-  std::string channel;  // Of the incident.
+  std::string channel;  // The incident's channel.
   std::string actor{};  // Set only for a change or an appointment.
 
   auto operator<=>(const NoticeKey&) const = default;

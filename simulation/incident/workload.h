@@ -17,7 +17,7 @@ namespace simulation {
 
 class IncidentWorkload {
  public:
-  // Told about each delivery, with the second in which it was signed.
+  // Called for each delivery, with the second in which it was signed.
   using OnSent = std::function<void(const crdt::RequestId&, std::int64_t second)>;
 
   // `fault_free` returns whether no fault is active or recent.
@@ -63,10 +63,10 @@ class IncidentWorkload {
   slack::fake::SlackWebApi& slack_;
   slack::fake::SlackWorkspace signer_{kSigningSecret};
   IncidentEvidence observed_;
-  std::set<std::string> channels_;  // Those that exist.
-  std::set<std::string> keys_;      // Of every incident document that may exist.
+  std::set<std::string> channels_;  // The channels that exist.
+  std::set<std::string> keys_;      // The key of every incident document that may exist.
   std::map<std::pair<std::string, std::string>, std::string> samples_;  // ts by channel and number.
-  std::uint64_t open_ = 0;                                              // Deliveries.
+  std::uint64_t open_ = 0;                                              // Deliveries in progress.
 };
 
 }  // namespace simulation

@@ -1,8 +1,7 @@
-// Envelope: one line of Maelstrom's protocol.
+// One message of Maelstrom's protocol (Maelstrom's doc/protocol.md).
 //
-// Shape    {"src": who, "dest": whom, "body": {"type": ..., ...}}, one JSON object a line.
-// Errors   a line that is none is an Error; it has no sender who could be told.
-// Source   Maelstrom, doc/protocol.md.
+// Each line is a JSON object: {"src": ..., "dest": ..., "body": {"type": ..., ...}}. An invalid
+// line has no known sender, so it cannot be answered.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -18,12 +17,12 @@ using Json = nlohmann::json;
 struct Envelope {
   std::string src;
   std::string dest;
-  Json body;  // An object with a text "type".
+  Json body;  // An object with a string "type".
 
   bool operator==(const Envelope&) const = default;
 };
 
-// Maelstrom's. All but kTimeout and kCrash promise that nothing was changed.
+// Maelstrom's error codes. All but kTimeout and kCrash guarantee that nothing was changed.
 enum class ErrorCode {
   kTimeout = 0,
   kNotSupported = 10,
@@ -34,7 +33,7 @@ enum class ErrorCode {
 
 [[nodiscard]] crdt::Result<Envelope> parse(std::string_view line);
 
-// Without the newline.
+// The result has no trailing newline.
 [[nodiscard]] std::string to_line(const Envelope& envelope);
 
 [[nodiscard]] std::string type_of(const Envelope& envelope);
@@ -42,7 +41,7 @@ enum class ErrorCode {
 // Whether this is a reply or an error. It may lack `in_reply_to`, if its request had no `msg_id`.
 [[nodiscard]] bool is_reply(const Envelope& envelope);
 
-// `body` as the answer to `request`, if that has a msg_id to refer to.
+// Addresses `body` to the sender of `request`. Sets in_reply_to if the request has a msg_id.
 [[nodiscard]] Envelope reply(const Envelope& request, Json body);
 [[nodiscard]] Envelope refusal(const Envelope& request, ErrorCode code, const std::string& text);
 

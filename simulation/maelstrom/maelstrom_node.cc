@@ -17,7 +17,7 @@ namespace {
 using crdt::Instant;
 using namespace std::chrono_literals;
 
-// Known to everybody who knows the name: see the header.
+// The key is not secret. See the header.
 gossip::PrivateKey key_of(const std::string& name) {
   const std::string text = "muster-maelstrom " + name;
   gossip::PrivateKey key;
@@ -26,8 +26,8 @@ gossip::PrivateKey key_of(const std::string& name) {
   return key;
 }
 
-// Maelstrom counts messages, not bytes, over links of 100 ms, where nobody waits for
-// acknowledgements; and judges 10 s after the last partition.
+// Tuned for Maelstrom. It counts messages and not bytes, its links take 100 ms, no client waits for
+// replication, and it checks the result 10 s after the last partition.
 gossip::Config gossip_config(const std::string& self, const std::set<std::string>& names) {
   gossip::Config config;
   config.cluster = "maelstrom";
@@ -35,15 +35,16 @@ gossip::Config gossip_config(const std::string& self, const std::set<std::string
   for (const std::string& name : names) {
     if (name != self) config.peers.push_back({name, name, public_key_of(key_of(name))});
   }
-  // As long as all links are up an offer only moves a cursor, which saves work when one breaks. At
-  // 200 ms, offers take 46 of 59 messages for each operation: under steady load
-  // no cursor is ever as far as the rows that are offered by their source.
+  // While all links are up, an offer only advances a cursor, which saves work when a link breaks.
+  // At 200 ms, offers take 46 of the 59 messages per operation, because under steady load no cursor
+  // ever reaches the rows that are offered by their source.
   config.offer_after = 30s;
-  config.ack_delay = 3s;  // Without: 15 messages more.
+  config.ack_delay = 3s;  // Without this delay, an operation takes 15 more messages.
   config.push_buffer_timeout = 2s;
-  // A loss shows with the next message. Half of the 10 s: the rest is for dialling and repair.
+  // The next message reveals a loss. This uses half of the 10 s, and leaves the rest for dialling
+  // and repair.
   config.ping_after = 5s;
-  config.probe_every = 4s;  // Of whom nothing is asked: each probe is two messages.
+  config.probe_every = 4s;  // For idle peers. Each probe takes two messages.
   config.redial_max = 1s;
   return config;
 }
@@ -77,7 +78,7 @@ void MaelstromNode::start(Instant now, const Envelope& init) {
   crdt::ReplicaId replica_id;
   while (replica_id.value == 0) replica_id.value = rng_.next();
   repository_.begin_epoch(replica_id);
-  // JSON's numbers are exact up to 2^53 wherever they pass.
+  // JSON numbers are exact only up to 2^53.
   const std::uint64_t first_stream = rng_.below(std::uint64_t{1} << 52);
   running_.emplace(repository_, replica_id, config, *self, crdt::draw_seed(rng_), first_stream,
                    workload_);
@@ -149,8 +150,8 @@ void MaelstromNode::deliver_to_peer(Instant now, const std::vector<StreamEvent>&
   }
 }
 
-// What the peer has for one node leaves as one message. A dial has no answer to wait for, so what
-// it says first leaves in the same step.
+// Sends all output for one node as one message. A dial needs no reply, so its first bytes leave in
+// the same step.
 void MaelstromNode::gossip(Instant now) {
   gossip::Peer& peer = running_->peer;
   Streams& streams = running_->streams;

@@ -1,12 +1,15 @@
-// MaelstromNode: one Muster replica as Maelstrom's protocol sees it. Lines and time in, lines out.
+// One Muster replica that speaks Maelstrom's protocol. It takes lines and the time, and returns
+// lines.
 //
-// Shape    the pieces of node::Replica, gossip::Peer over crdt::Repository over a node::Store, with
-//          Maelstrom's workloads (service.h) in the place of Slack, and its messages (streams.h) in
-//          the place of TCP. A step is one transaction: what it answers and gossips is committed.
-//          Links are encrypted as ever. Their keys come from the names of the nodes, which
-//          everybody knows: it hides nothing, and Muster needs no way of running without.
-// Errors   a line that cannot be read is a notice; a bad request is refused with Maelstrom's codes.
-//          Replies and errors are never answered, and peer traffic before init is dropped.
+// Like node::Replica, it runs a gossip::Peer on a crdt::Repository and a node::Store. Maelstrom's
+// workloads (service.h) replace Slack, and its messages (streams.h) replace TCP. Each step is one
+// transaction, which is committed before any output leaves.
+//
+// Links are encrypted with keys derived from the public node names. That hides nothing, but Muster
+// then needs no unencrypted mode.
+//
+// An unreadable line causes a notice. A bad request gets one of Maelstrom's error codes. Replies
+// and errors are never answered, and peer traffic before init is dropped.
 #pragma once
 
 #include <chrono>
@@ -30,33 +33,33 @@ namespace simulation::maelstrom {
 
 class MaelstromNode {
  public:
-  // Maelstrom starts its nodes side by side, and stops listening to one that speaks to another
-  // before that exists.
+  // Maelstrom starts its nodes concurrently, and stops listening to a node that sends to one that
+  // does not exist yet.
   static constexpr std::chrono::milliseconds kDialAfter{1'000};
 
-  // init_ok waits until every node is linked, so that the first write is pushed like all others. If
-  // that takes longer they are partitioned, and Maelstrom gives up after 10 s.
+  // init_ok waits until every node is linked, so that the first write is pushed like all others. A
+  // longer wait means a partition, and Maelstrom gives up after 10 s.
   static constexpr std::chrono::milliseconds kInitMax{5'000};
 
-  // `workload` as Service has it.
+  // See Service for the values of `workload`.
   MaelstromNode(node::Store& store, const crdt::Rng::Seed& seed, std::string workload = {})
       : store_(store), rng_(seed), workload_(std::move(workload)) {}
 
   MaelstromNode(const MaelstromNode&) = delete;
   MaelstromNode& operator=(const MaelstromNode&) = delete;
 
-  // What these lines and the time cause, to be written out in this order.
+  // Handles `lines` and due timers. Returns the lines to write, in order.
   [[nodiscard]] std::vector<std::string> step(crdt::Instant now,
                                               std::span<const std::string> lines);
 
-  // When step() should be called, lines or not.
+  // When step() must be called even without input.
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 
-  // For people.
+  // Returns the log lines since the last call.
   [[nodiscard]] std::vector<std::string> take_notices() { return std::exchange(notices_, {}); }
 
  private:
-  // From init on.
+  // The components that exist after init.
   struct Running {
     Running(crdt::Repository& repository, crdt::ReplicaId self, const gossip::Config& config,
             const std::string& name, const crdt::Rng::Seed& seed, std::uint64_t first_stream,
@@ -87,7 +90,7 @@ class MaelstromNode {
   crdt::Repository repository_;
   std::optional<Running> running_;
   std::optional<crdt::Instant> dial_at_;
-  std::optional<PendingInit> init_;  // Not answered yet.
+  std::optional<PendingInit> init_;  // Set until init is answered.
   std::vector<Envelope> out_;
   std::vector<std::string> notices_;
 };

@@ -1,10 +1,10 @@
-// muster-maelstrom: a Muster replica for Maelstrom: its lines on standard input and output, notices
-// on standard error.
+// muster-maelstrom is a Muster replica for Maelstrom. It uses standard input and output for
+// messages, and standard error for notices.
 //
 //   maelstrom test -w broadcast --bin build/release/muster-maelstrom --node-count 25
 //     --time-limit 20 --rate 100 --latency 100 --nemesis partition
 //
-// An argument may name the workload; then also the reads before the first write are answered.
+// An optional argument names the workload. Without it, reads before the first write are refused.
 #include <poll.h>
 #include <sodium.h>
 #include <unistd.h>
@@ -27,14 +27,14 @@ namespace {
 
 using simulation::maelstrom::MaelstromNode;
 
-constexpr std::size_t kReadBytes = 65'536;  // As much as a pipe holds.
+constexpr std::size_t kReadBytes = 65'536;  // The capacity of a pipe.
 
 crdt::Instant now() {
   const auto since = std::chrono::steady_clock::now().time_since_epoch();
   return crdt::Instant(std::chrono::duration_cast<crdt::Instant::duration>(since));
 }
 
-// Milliseconds until `at`, rounded up, as poll(2) takes them; -1 is for ever.
+// Returns the poll(2) timeout until `at`, in milliseconds rounded up. -1 means no timeout.
 int timeout_until(const std::optional<crdt::Instant>& at) {
   if (!at) return -1;
   const auto left = std::chrono::ceil<std::chrono::milliseconds>(*at - now()).count();
@@ -51,7 +51,7 @@ std::vector<std::string> take_lines(std::string& input) {
   return lines;
 }
 
-// Until its input ends.
+// Runs until standard input ends.
 void run(MaelstromNode& node) {
   std::string input;
   std::array<char, kReadBytes> buffer;
@@ -75,7 +75,7 @@ int main(int count, char** arguments) {
   CHECK(sodium_init() >= 0);
   crdt::Rng::Seed seed;
   randombytes_buf(seed.data(), seed.size());
-  simulation::MemoryDisk store;  // Maelstrom's nodes do not come back, so stores need not either.
+  simulation::MemoryDisk store;  // Maelstrom never restarts a node, so memory is enough.
   MaelstromNode node(store, seed, count > 1 ? arguments[1] : "");
   run(node);
 }

@@ -33,7 +33,7 @@ Service::Service(crdt::Repository& repository, crdt::ReplicaId self, const std::
 
 const crdt::Document& Service::document(const std::string& key) {
   const auto found = repository_.document(key);
-  CHECK(found);  // The store is in memory: nothing in it is damaged.
+  CHECK(found);  // The store is in memory and is never corrupted.
   return **found;
 }
 

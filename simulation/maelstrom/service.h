@@ -1,13 +1,14 @@
-// Service: what Maelstrom's clients ask of one node, answered from its replicated documents.
+// Answers Maelstrom's client requests (Maelstrom's doc/workloads.md) from replicated documents.
 //
-// Shape    broadcast and g-set are an add-wins set each, g-counter and pn-counter one counter, in a
-//          document each; unique ids are this process's replica id and a number, as dots are.
-//          "read" has one name in all workloads and three kinds of answer. Who knows the workload
-//          says it; else "topology", which only broadcast has, or what was added shows which is
-//          meant, and before that a read is refused for the moment.
-// Errors   other requests, lin-kv's among them, are refused as not supported: what needs one order
-//          of all writes cannot be had from peers that all take writes.
-// Source   Maelstrom, doc/workloads.md.
+// broadcast and g-set each use an add-wins set, and g-counter and pn-counter share a counter. Each
+// of the three is one document. A unique id is the replica id and a counter, like a dot.
+//
+// All workloads use the request "read", but expect different answers. Unless the constructor names
+// the workload, it is inferred from a "topology" request, which only broadcast sends, or from the
+// first write. Until then reads fail as temporarily unavailable.
+//
+// Other requests, including those of lin-kv, fail as not supported. Peers that all accept writes
+// cannot provide a total order.
 #pragma once
 
 #include <cstdint>
@@ -23,13 +24,14 @@ namespace simulation::maelstrom {
 
 class Service {
  public:
-  // As its path must stay within crdt::kPathBytesMax, each byte escaped. Maelstrom's are integers.
+  // The element's path must fit in crdt::kPathBytesMax with every byte escaped. Maelstrom's
+  // elements are integers.
   static constexpr std::size_t kElementBytesMax = 80;
 
-  // A change that was made here, and the row that logs it.
+  // The sequence number of a change's log row, and the change.
   using LocalChange = std::pair<std::uint64_t, crdt::Change>;
 
-  // `workload`: "broadcast", "g-set", "g-counter", "pn-counter"; or empty.
+  // `workload` is "broadcast", "g-set", "g-counter", "pn-counter" or empty.
   Service(crdt::Repository& repository, crdt::ReplicaId self, const std::string& workload);
 
   [[nodiscard]] Envelope answer(const Envelope& request);
@@ -47,8 +49,8 @@ class Service {
 
   crdt::Repository& repository_;
   crdt::ReplicaId self_;
-  std::uint64_t requests_ = 0;  // That changed something or drew an id.
-  std::string read_key_;        // The document that a read reads; empty while that is unknown.
+  std::uint64_t requests_ = 0;  // Counts the requests that made a change or generated an id.
+  std::string read_key_;  // The document that "read" returns. Empty while the workload is unknown.
   std::vector<LocalChange> changes_;
 };
 

@@ -34,7 +34,7 @@ void Streams::send_message(const Name& name, const char* type, Json body) {
 
 void Streams::send(LinkId link, crdt::BytesView bytes) {
   const auto name = names_.find(link);
-  if (name == names_.end()) return;  // Reset meanwhile; whoever sends learns of it next.
+  if (name == names_.end()) return;  // The stream was reset. The sender is about to be notified.
   Stream& stream = streams_.at(name->second);
   send_message(name->second, kStreamType,
                {{"place", stream.sent++}, {"bytes", crdt::to_hex(bytes)}});
@@ -78,7 +78,7 @@ std::vector<StreamEvent> Streams::receive(Instant now, const Envelope& envelope)
   }
   std::vector<StreamEvent> events;
   if (!known) {
-    // Place 1 cannot overtake place 0 here: the handshake waits for an answer between them.
+    // Message 1 cannot overtake message 0, because the handshake waits for an answer between them.
     if (!theirs || *sequence != 0) {
       send_message(name, kResetType, Json::object());
       return {};

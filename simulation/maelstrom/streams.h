@@ -1,15 +1,15 @@
-// Streams: the byte streams that gossip runs over, carried by messages that Maelstrom may lose.
+// Provides the byte streams that gossip needs on top of Maelstrom's unreliable messages.
 //
-// Shape    a stream is named by who dialled it and a number of theirs. Each message of a direction
-//          carries its place in that direction. Messages that overtake others wait for them; where
-//          one does not come the stream is reset, at both ends, as a TCP connection would be that
-//          cannot get through: nothing is sent again, because gossip repairs what a lost link lost.
-//            {"type": "stream", "number": N, "dialled": sent by who dialled, "place": 0, 1, ...,
-//             "bytes": hexadecimal}
-//            {"type": "stream_reset", "number": N, "dialled": ...}
-//          There is no connecting: place 0 of whoever dials opens the stream.
-// Size     kEarlyMax messages that wait, for each stream.
-// Laws     what comes out of a stream at one end is a prefix of what went in at the other.
+// A stream is identified by its dialler and a number that the dialler picks. Each message has a
+// sequence number, "place", within its direction. The dialler's message 0 opens the stream.
+//
+//   {"type": "stream", "number": N, "dialled": whether the sender dialled, "place": 0, 1, ...,
+//    "bytes": hexadecimal}
+//   {"type": "stream_reset", "number": N, "dialled": ...}
+//
+// Each stream buffers up to kEarlyMax out-of-order messages. If a message does not arrive, the
+// stream is reset at both ends. Nothing is retransmitted, because gossip recovers from a lost link.
+// The bytes received are always a prefix of the bytes sent.
 #pragma once
 
 #include <chrono>
@@ -31,31 +31,32 @@ namespace simulation::maelstrom {
 inline constexpr const char* kStreamType = "stream";
 inline constexpr const char* kResetType = "stream_reset";
 
-// What happened to a stream, for the gossip peer above.
+// An event to pass to the gossip peer.
 struct StreamEvent {
   enum class Kind { kOpened, kBytes, kClosed };
 
   Kind kind = Kind::kOpened;
   gossip::LinkId link;
-  crdt::Bytes bytes;   // Of kBytes.
-  std::string reason;  // Of kClosed.
+  crdt::Bytes bytes;   // For kBytes.
+  std::string reason;  // For kClosed.
 
   bool operator==(const StreamEvent&) const = default;
 };
 
 class Streams {
  public:
-  // A second's traffic of a busy peer; a stream with so much ahead of a gap has lost something.
+  // One second of a busy peer's traffic. With more than this after a gap, a message was lost.
   static constexpr std::size_t kEarlyMax = 1'024;
 
-  // What overtook another message waits so long for it. Ten times the mean latency that Maelstrom
-  // is used with: of an exponential distribution, one in 22,000 takes longer.
+  // How long a gap may stay open. This is ten times Maelstrom's usual mean latency, which one in
+  // 22,000 exponential delays exceeds.
   static constexpr std::chrono::milliseconds kGapMax{1'000};
 
-  // For the first answer: two such ways.
+  // For the first answer to a dial, which takes a round trip.
   static constexpr std::chrono::milliseconds kAnswerMax{2'000};
 
-  // `first_number`: of the streams dialled here; must never come again for this node.
+  // Streams that this node dials are numbered from `first_number`. A node must never reuse a
+  // number.
   Streams(std::string self, std::uint64_t first_number)
       : self_(std::move(self)), next_number_(first_number) {}
 
@@ -63,12 +64,12 @@ class Streams {
   void send(gossip::LinkId link, crdt::BytesView bytes);
   void close(gossip::LinkId link);
 
-  // One of the two messages above, with anything in it. The events come in order.
+  // Handles a "stream" or "stream_reset" message, which may be malformed. Returns events in order.
   [[nodiscard]] std::vector<StreamEvent> receive(crdt::Instant now, const Envelope& envelope);
   [[nodiscard]] std::vector<StreamEvent> wake(crdt::Instant now);
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 
-  // What is to be sent, oldest first.
+  // Returns the messages to send, oldest first.
   [[nodiscard]] std::vector<Envelope> take_messages() { return std::exchange(messages_, {}); }
 
  private:
@@ -79,8 +80,9 @@ class Streams {
     gossip::LinkId link;
     std::uint64_t sent = 0;
     std::uint64_t received = 0;
-    std::map<std::uint64_t, crdt::Bytes> early;  // By place, above `received`.
-    std::optional<crdt::Instant> give_up_at;     // Unless what is missing comes.
+    std::map<std::uint64_t, crdt::Bytes> early;  // By sequence number. All are above `received`.
+    // When to reset the stream, unless the missing message arrives.
+    std::optional<crdt::Instant> give_up_at;
   };
 
   Stream& open(const Name& name);
@@ -93,7 +95,7 @@ class Streams {
   std::uint64_t next_number_;
   std::uint64_t next_link_ = 1;
   std::map<Name, Stream> streams_;
-  std::map<gossip::LinkId, Name> names_;  // Of exactly these streams.
+  std::map<gossip::LinkId, Name> names_;  // The inverse index of streams_.
   std::vector<Envelope> messages_;
 };
 

@@ -49,7 +49,7 @@ NodeIndex Operators::machine_of(std::size_t step) const {
   return static_cast<NodeIndex>(plan_.operator_steps[step].subject.front() - 'a');
 }
 
-// Load balancers and people ask those that serve.
+// Operators, like load balancers, contact only serving peers.
 NodeIndex Operators::peer_for(std::size_t step) const {
   const std::vector<NodeIndex>& peers = plan_.operator_steps[step].peers;
   for (std::size_t i = 0; i < peers.size(); ++i) {
@@ -148,11 +148,11 @@ std::string Operators::Answer::error_text() const {
   return body.is_object() ? body.value("error", "") : "";
 }
 
-// --- admins and channels ---
+// --- Admins and channels ---
 
 namespace {
 
-// Another peer, or this one a little later, may say something else.
+// Whether a retry on another peer or at a later time may succeed.
 bool is_temporary_failure(const Operators::Answer& answer) {
   return answer.status == 0 || answer.status == 503;
 }
@@ -163,14 +163,14 @@ void Operators::grant(std::size_t step) {
   const std::string& name = plan_.operator_steps[step].subject;
   RandomStream random(plan_.options.seed, "admin token", step << 16 | states_[step].tries);
   const std::string token = node::draw_token(random.rng(), name);
-  // Whoever gets no answer may have been heard: the token counts as given.
+  // A request without a response may still take effect, so the token counts as granted.
   operator_checker_.granted(name, token);
   const json body{{"name", name},
                   {"role", "reader"},
                   {"hash", crdt::to_hex(gossip::view_of(node::hash_token(token)))}};
   ask(peer_for(step), {"POST", "/admins/grant", body}, [this, step](const Answer& answer) {
     if (is_temporary_failure(answer)) return retry(step, answer.error_text());
-    done(step);  // Or somebody else did it, or the name was revoked.
+    done(step);  // A refusal means that another operator granted the name, or that it was revoked.
   });
 }
 
@@ -178,8 +178,8 @@ void Operators::revoke(std::size_t step) {
   const std::string& name = plan_.operator_steps[step].subject;
   ask_and_wait(step, peer_for(step), {"POST", "/admins/revoke", {{"name", name}}},
                [this, step, name](const Answer& answer, const std::vector<NodeIndex>& holders) {
-                 // It may not have heard yet that anything was granted; in the end, whoever had is
-                 // gone.
+                 // The grant may not have reached this peer yet. Once everything has propagated,
+                 // 404 means that the grant was lost.
                  if (answer.status == 404 && fully_propagated()) return done(step);
                  if (answer.status != 200) return retry(step, answer.error_text());
                  for (const NodeIndex holder : holders) operator_checker_.revoked(name, holder);
@@ -235,7 +235,7 @@ void Operators::forget(std::size_t step) {
   const json body{{"channel", key.substr(key.find('/') + 1)}};
   ask(peer_for(step), {"POST", "/forget", body}, [this, step](const Answer& answer) {
     if (is_temporary_failure(answer)) return retry(step, answer.error_text());
-    done(step);  // Or there was nothing to forget.
+    done(step);  // A refusal means that there was nothing to forget.
   });
 }
 

@@ -1,10 +1,13 @@
-// Operators: carry out a plan's orders as the commands of `muster` do, over the nodes' admin API.
+// Performs a plan's operator steps through the admin API, as the `muster` commands do.
 //
-// Shape    an order is given to one peer that serves; refused or not answered, its author gives it
-//          to the next, after some seconds, until somebody does it. What lost disks took back is
-//          ordered again when all is healed.
-// Laws     when all is healed every order can be carried out: a join that was broken off is run
-//          again, with its token while that is good, and ends whole.
+// A step goes to one serving peer. After a refusal or a timeout, it is retried on the next peer a
+// few seconds later, until it succeeds. Steps whose effect was lost with a disk are repeated after
+// healing.
+//
+// After healing, every step must complete. An interrupted join is retried, with the same token
+// while that is valid.
+//
+// Steps are identified by their index in the plan.
 #pragma once
 
 #include <functional>
@@ -27,12 +30,13 @@ namespace simulation {
 
 class Operators {
  public:
-  // What the rest of a run must hear.
+  // Notifications for the rest of the run.
   struct Hooks {
-    std::function<void(NodeIndex machine)> on_loss;  // Its disk may hold what nobody else has.
+    // The machine's disk is about to be lost, and may hold unreplicated data.
+    std::function<void(NodeIndex machine)> on_loss;
     std::function<void(NodeIndex joiner, NodeIndex sponsor)> on_join_step;
     std::function<void(const std::string& channel)> on_forget;
-    std::function<void()> on_shared_suffix;  // Two nodes have it, or had.
+    std::function<void()> on_shared_suffix;  // Two nodes have or had the same task-number suffix.
   };
 
   Operators(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Coverage& coverage,
@@ -40,27 +44,27 @@ class Operators {
 
   void schedule();
 
-  // All is healed: what was lost is ordered again, and nobody waits long any more.
+  // Call this after healing. It repeats the lost steps and shortens the pauses between retries.
   void expedite();
 
-  // Has these nodes, which have converged, say who belongs to the cluster, and tries at each of
-  // them every token that was revoked. The gatekeeper judges what they answer.
+  // Requests the roster from each of the converged `nodes`, and tries every revoked token on them.
+  // The OperatorChecker checks the answers.
   void inspect(const std::vector<NodeIndex>& nodes);
 
   [[nodiscard]] bool idle() const { return open_ == 0; }
-  // What is not carried out yet, and why.
+  // Describes the unfinished steps and their last errors.
   [[nodiscard]] std::string unfinished_steps() const;
-  // Nobody came or went for so long that all have heard of it.
+  // Whether the last membership change has had time to reach every peer.
   [[nodiscard]] bool fault_free() const;
-  // Those who were removed whatever they had, and may have it still.
+  // The machines that were removed by force. They may still hold unreplicated data.
   [[nodiscard]] const std::set<NodeIndex>& force_removed() const { return force_removed_; }
 
   struct Answer {
-    int status = 0;  // 0: none came.
+    int status = 0;  // 0 if there was no response.
     nlohmann::json body;
     std::string cookie{};  // The name and value that it sets.
 
-    [[nodiscard]] std::string error_text() const;  // As it was told.
+    [[nodiscard]] std::string error_text() const;  // The error in the response, or "no answer".
   };
   using OnAnswer = std::function<void(const Answer&)>;
   struct Question {
@@ -75,33 +79,35 @@ class Operators {
   // Knows every request that ask() has sent, and its answer.
   [[nodiscard]] const AuditLedger& audit_ledger() const { return audit_ledger_; }
 
-  // What is in files that somebody will import yet: a lost disk does not take it away.
+  // Returns the contents of exports that are still to be imported. That data survives a lost disk.
   [[nodiscard]] std::vector<Outline> files_to_import() const;
 
  private:
-  static constexpr Duration kExpeditedPause = 300ms;                 // Once all is healed.
-  static constexpr Duration kRecoveryTime = Nemesis::kRecoveryTime;  // Of who comes or goes, too.
+  static constexpr Duration kExpeditedPause = 300ms;  // After healing.
+  // Also applies to membership changes.
+  static constexpr Duration kRecoveryTime = Nemesis::kRecoveryTime;
 
   struct State {
     std::size_t tries = 0;
     bool done = false;
-    std::string last_error;  // Why it was not carried out at the last try.
-    // Of joins.
+    std::string last_error;  // Why the last attempt failed.
+    // For joins: the number of the node's data folder, which determines its key. 0 until assigned.
     std::uint64_t folder = 0;
-    std::vector<gossip::Token> tokens;  // That may have let it in already: each is tried again.
+    // Tokens that may have admitted the node. Each is tried again.
+    std::vector<gossip::Token> tokens;
     std::size_t next_token = 0;
     std::string interruption;
-    bool removes_previous_node = false;  // It removes who is there instead, until that is done.
-    // Of removals: it was done before, and forgotten by all others.
+    bool removes_previous_node = false;  // The join first removes the node that has its name.
+    // For removals: the step is being repeated because no member has its entry any more.
     bool forced = false;
   };
 
   void execute(std::size_t step);
   void done(std::size_t step);
   void retry(std::size_t step, const std::string& why);
-  // All is healed for so long that whatever anybody has heard of reached everybody.
+  // Whether the cluster has been healed long enough for every change to reach every peer.
   [[nodiscard]] bool fully_propagated() const;
-  // Of those that serve, the one whose turn it is.
+  // Returns the serving peer for the step's next attempt.
   [[nodiscard]] NodeIndex peer_for(std::size_t step) const;
 
   void invite(std::size_t step);
@@ -126,8 +132,9 @@ class Operators {
   void use_token(std::size_t step);
   void forget(std::size_t step);
 
-  // With a write concern that the dice choose. `holders` are the peers that the answer names, but
-  // for the asked one if it has lost its disk since, and for others that lost theirs lately.
+  // Like ask(), with a random write concern. `holders` are the peers that the answer reports as
+  // durable. It omits the asked peer if that has lost its disk since, and others that lost theirs
+  // recently.
   using OnDurable = std::function<void(const Answer&, const std::vector<NodeIndex>& holders)>;
   void ask_and_wait(std::size_t step, NodeIndex peer, Question question, const OnDurable& then);
 
@@ -156,20 +163,21 @@ class Operators {
   AuditLedger audit_ledger_;
   std::map<std::string, gossip::Token> tokens_;
   std::map<std::string, File> files_;
-  // The entry that lets each machine's node in, or removed it, and the order that did it.
+  // By machine: the roster entry that admitted or removed its node, and the step that made it.
   std::map<NodeIndex, std::pair<crdt::Bytes, std::size_t>> entries_;
   std::map<char, gossip::PublicKey> suffixes_;
   std::set<NodeIndex> force_removed_;
-  std::set<NodeIndex> joining_;                     // Somebody types `muster join` there.
-  std::map<NodeIndex, gossip::PublicKey> leaving_;  // Whose removal is not confirmed.
-  std::set<gossip::PublicKey> handing_over_;        // Those of them that are removed without force.
-  std::set<NodeIndex> drained_;                     // No requests are sent there.
-  std::map<NodeIndex, std::uint64_t> versions_;     // Of the latest entry signed about its node.
+  std::set<NodeIndex> joining_;                     // Machines on which `muster join` is running.
+  std::map<NodeIndex, gossip::PublicKey> leaving_;  // Nodes whose removal is not confirmed yet.
+  std::set<gossip::PublicKey> handing_over_;  // The leaving nodes that are removed without force.
+  std::set<NodeIndex> drained_;               // Machines that get no requests.
+  // By machine: the version of its latest signed entry.
+  std::map<NodeIndex, std::uint64_t> versions_;
   std::size_t open_ = 0;
   std::uint64_t requests_sent_ = 0;
   std::uint64_t folders_ = 0;
   Time busy_until_{};
-  std::optional<Time> expedited_;  // Since when.
+  std::optional<Time> expedited_;  // When expedite() was called.
 };
 
 }  // namespace simulation

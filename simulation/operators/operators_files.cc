@@ -1,5 +1,5 @@
-// Operators' part that exports and imports, as `muster export` and `muster import` do, and that
-// looks whether who is said to have a change has it.
+// The Operators' exports and imports, as in `muster export` and `muster import`, and their requests
+// with a write concern.
 #include "crdt/repository/repository.h"
 #include "node/state/export.h"
 #include "node/state/records.h"
@@ -10,7 +10,7 @@ namespace {
 
 using nlohmann::json;
 
-// Nothing where it cannot be read whole: then there is no file.
+// Returns the lines of an export, or nothing if any part of the store is unreadable.
 std::optional<json> lines_of(node::Store& store) {
   json lines = json::array();
   const auto add = [&lines](const std::string& line) {
@@ -31,7 +31,7 @@ std::optional<json> lines_of(node::Store& store) {
   return read ? std::optional(std::move(lines)) : std::nullopt;
 }
 
-// The first document of which `held` lacks something that is in `file`; empty where there is none.
+// Returns the key of the first document in `file` that `held` does not cover, or "".
 std::string lacking(const Outline& held, const Outline& file) {
   for (const auto& [key, version] : file.versions) {
     const auto found = held.versions.find(key);
@@ -93,7 +93,7 @@ void Operators::ask_and_wait(std::size_t step, NodeIndex peer, Question question
     const json& wait = answer.body.at("wait");
     for (const json& name : wait.at("durable_on")) {
       const auto node = static_cast<NodeIndex>(name.get<std::string>().front() - 'a');
-      // That another's disk was lost is known a little later.
+      // The answering peer learns only after a while that another peer has lost its disk.
       const bool intact = node == peer
                               ? cluster_.store_generation(peer) == store_generation
                               : operator_checker_.intact_since(node) + kRecoveryTime < asked;

@@ -1,4 +1,4 @@
-// Operators' part that makes tokens and lets nodes join with them.
+// The Operators' invitations and joins.
 #include <algorithm>
 
 #include "gossip/roster/join_refusal.h"
@@ -26,7 +26,7 @@ std::optional<gossip::Token> complete(gossip::Token token, const json& given) {
 
 }  // namespace
 
-// As node/cli/cluster/invite.cc does, and what the peer is told of it.
+// Creates a token as node/cli/cluster/invite.cc does. Also returns the request body for the peer.
 std::pair<gossip::Token, json> Operators::draw_token(std::size_t step, const json& roster) {
   RandomStream random(plan_.options.seed, "invitation", step << 16 | states_[step].tries);
   gossip::Token token;
@@ -70,9 +70,9 @@ void Operators::join(std::size_t step) {
   const NodeIndex machine = machine_of(step);
   State& state = states_[step];
   if (state.removes_previous_node) return change_state(step, gossip::RosterState::kRemoved);
-  // An earlier order was late, and its node is there.
+  // An earlier, delayed step has already put a member on the machine.
   if (cluster_.is_member(machine) && expedited_) return done(step);
-  // Its node is to be removed first, or another one joins there at this moment.
+  // The machine's node must be removed first, or another join is in progress there.
   if (cluster_.is_member(machine) || joining_.contains(machine) || leaving_.contains(machine)) {
     return retry(step, "the machine is a member's");
   }
@@ -88,7 +88,7 @@ void Operators::join(std::size_t step) {
   });
 }
 
-// Whoever sets a machine up again ends what ran there.
+// Stops the machine's process and erases its disk.
 void Operators::wipe(NodeIndex machine) {
   if (force_removed_.erase(machine) > 0 || cluster_.is_member(machine)) hooks_.on_loss(machine);
   if (cluster_.running(machine)) cluster_.crash(machine, CrashKind::kProcess);
@@ -123,21 +123,23 @@ void Operators::join_with(std::size_t step, const gossip::Token& token) {
   joining->start();
 }
 
-// A token that was tried may have let it in although no answer came; so each is tried once more
-// before there is a new one.
+// A token may have admitted the node although no answer arrived. Each token is therefore retried
+// before a new one is created.
 void Operators::refused(std::size_t step, const std::string& why) {
   State& state = states_[step];
   state.interruption = why;
   const auto mentions = [&](std::string_view words) {
     return why.find(words) != std::string::npos;
   };
-  // Its removal went with a disk: whoever clears up removes it, and leaves it at that.
+  // The previous node's removal was lost with a disk. The step repeats the removal and does not
+  // join.
   state.removes_previous_node = expedited_ && mentions(gossip::kNameTaken);
   if (state.removes_previous_node) return change_state(step, gossip::RosterState::kRemoved);
   if (mentions(gossip::kAlreadyMember)) {
     state.next_token = (state.next_token + 1) % state.tokens.size();
   } else if (mentions(
-                 gossip::kKeyRemoved)) {  // It was admitted, never learned so, and was removed.
+                 // The node was admitted without learning so, and then removed.
+                 gossip::kKeyRemoved)) {
     state.folder = 0;
     state.next_token = state.tokens.size();
   } else if (!why.starts_with(JoinClient::kUnanswered)) {
@@ -162,7 +164,7 @@ void Operators::set_up(std::size_t step, const gossip::Token& token,
   const auto [owner, fresh] = suffixes_.try_emplace(setup.suffix, key);
   if (!fresh && owner->second != key) hooks_.on_shared_suffix();
   cluster_.set_up(machine, setup);
-  if (operator_checker_.was_removed(key)) {  // While the answer was on its way.
+  if (operator_checker_.was_removed(key)) {  // It was removed while the answer was in flight.
     cluster_.set_role(machine, MachineRole::kRemoved);
   } else {
     entries_[machine] = {answer.entries.front().key, step};

@@ -1,4 +1,4 @@
-// Operators' part that drains and removes peers, and orders again what lost disks took back.
+// The Operators' drains and removals, and the repetition of steps that were lost with a disk.
 #include <algorithm>
 
 #include "gossip/roster/entry.h"
@@ -22,7 +22,7 @@ gossip::Member member_in(const json& row, RosterState state) {
           row.at("version").get<std::uint64_t>() + 1};
 }
 
-constexpr Duration kDrainNoticedWithin = 2s;  // Where nothing is in the way.
+constexpr Duration kDrainNoticedWithin = 2s;  // Without faults.
 constexpr const char* kNotANeighbor = "the peer that is asked has no link to it";
 constexpr const char* kEntriesTarget = "/peers/entries";
 // The timeout is below that of ask().
@@ -30,8 +30,8 @@ constexpr const char* kRemoveTarget = "/peers/remove?timeout=4s";
 
 }  // namespace
 
-// Not where it was let in and knows nothing yet, nor where another one has taken its place and the
-// peer that was asked has not heard of that.
+// Whether the member on `machine` has the key `node`. False for a node that was admitted without
+// learning so, and for a replaced node that a stale roster still lists.
 bool Operators::runs_on(NodeIndex machine, const gossip::PublicKey& node) const {
   return cluster_.is_member(machine) && cluster_.public_key(machine) == node;
 }
@@ -49,7 +49,7 @@ void Operators::change_state(std::size_t step, RosterState state) {
   ask(peer, {"GET", "/peers", {}}, [=, this](const Answer& answer) {
     if (answer.status != 200) return retry(step, "no roster");
     const auto leaving = leaving_.find(machine);
-    // What was signed may not have been taken, and who did take it may have told nobody yet.
+    // A signed removal may have been refused, or accepted and not replicated yet.
     bool gone = leaving == leaving_.end() || fully_propagated();
     for (const json& row : answer.body.at("peers")) {
       if (row.value("name", "") != name_of(machine)) continue;
@@ -57,7 +57,8 @@ void Operators::change_state(std::size_t step, RosterState state) {
         gone = gone || row.value("key", "") == to_hex(leaving->second);
         continue;
       }
-      // Who was let in and never heard of it has nothing to drain. If it serves, it is drained.
+      // Only a serving node is drained first. One that never learned of its admission gets no
+      // requests.
       const gossip::PublicKey key = member_in(row, state).node_key;
       const bool serves = runs_on(machine, key);
       if (drains_first && serves && !drained_.contains(machine)) {
@@ -71,7 +72,7 @@ void Operators::change_state(std::size_t step, RosterState state) {
       handing_over_.insert(key);
       return sign(step, peer, row, state, kRemoveTarget);
     }
-    // Removed by then, or not heard of yet.
+    // The node is already removed, or this peer does not know it yet.
     if (cluster_.is_member(machine) || !gone) return retry(step, "nobody is called so");
     leaving_.erase(machine);
     drained_.erase(machine);
@@ -84,7 +85,8 @@ void Operators::sign(std::size_t step, NodeIndex peer, const json& row, RosterSt
   const NodeIndex machine = machine_of(step);
   const gossip::Member member = member_in(row, state);
   const crdt::Record entry = to_record(kClusterName, sign_as_operator(kClusterName, member, seed_));
-  // The load balancer's next look finds it so, whether this is answered or not.
+  // The load balancer follows the change at its next health check, even if the request gets no
+  // response.
   const bool removes = state == RosterState::kRemoved;
   const bool runs_there = runs_on(machine, member.node_key);
   if (state == RosterState::kDraining && runs_there) {
@@ -106,7 +108,7 @@ void Operators::sign(std::size_t step, NodeIndex peer, const json& row, RosterSt
         if (answer.body.value("state", "") != gossip::name_of(member.state)) {
           return retry(step, "a later entry counts");
         }
-        // Who was asked may not have heard yet that another node stands there now.
+        // The peer may not know yet that another node has replaced this one.
         const bool drains = member.state == RosterState::kDraining;
         if (drains && runs_on(machine, member.node_key)) {
           watch_drained(machine, key, member.version);
@@ -132,10 +134,10 @@ void Operators::on_entry_accepted(std::size_t step, RosterState state, const crd
   done(step);
 }
 
-// Whoever knows that it is drained tells load balancers so.
+// Checks that a node that has stored its drain stops reporting itself ready.
 void Operators::watch_drained(NodeIndex machine, const crdt::Bytes& entry, std::uint64_t version) {
   scheduler_.after(kDrainNoticedWithin, [this, machine, entry, version] {
-    // Others may have decided otherwise since, or before, and the peer that was asked not know it.
+    // An entry with a higher version may exist, even if the asked peer did not know it.
     if (version != versions_[machine]) return;
     const bool able = cluster_.running(machine) && !cluster_.busy(machine);
     if (!able || !holds_record(cluster_.store(machine), entry)) return;
@@ -146,7 +148,7 @@ void Operators::watch_drained(NodeIndex machine, const crdt::Bytes& entry, std::
   });
 }
 
-// Whether any other member still has what was decided about this machine.
+// Whether any other member has the roster entry about this machine.
 bool Operators::known_elsewhere(NodeIndex machine, const crdt::Bytes& entry) {
   for (NodeIndex node = 0; node < cluster_.size(); ++node) {
     if (node == machine || !cluster_.is_member(node)) continue;
@@ -155,7 +157,7 @@ bool Operators::known_elsewhere(NodeIndex machine, const crdt::Bytes& entry) {
   return false;
 }
 
-// It was told to one peer, whose disk was lost before it told others.
+// Repeats a step whose entry only one peer had when its disk was lost.
 void Operators::repeat_step(std::size_t step, NodeIndex machine) {
   ++open_;
   states_[step] = {};

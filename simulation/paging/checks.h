@@ -50,7 +50,7 @@ struct PeerSample {
   const PagingView& view;
   ClockRange clock;
   Time works_since{};   // Since then it has run without a pause or a disk fault.
-  Time sends_since{};   // The same, and it could reach the provider.
+  Time sends_since{};   // Like works_since, and it could also reach the provider.
   Time clock_set_at{};  // When a fault last set the clock of any peer.
 };
 

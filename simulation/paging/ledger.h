@@ -25,9 +25,10 @@ struct PagingAttempt {
   Time sent{};
   Time done{};  // It cannot take effect later.
   bool accepted = false;
-  ClockRange clock{};    // Of the peer, from `sent` to `done`.
+  ClockRange clock{};    // The peer's clock, from `sent` to `done`.
   std::string window{};  // Its id, if the step concerns one.
-  // Of the key on that peer, at `sent` and at `done`. Absent if the store could not be read.
+  // The key's version vector on that peer, at `sent` and at `done`. Absent if the store was
+  // unreadable.
   std::optional<crdt::VersionVector> before{};
   std::optional<crdt::VersionVector> after{};
 };

@@ -28,7 +28,7 @@ class PagingSenders {
   void schedule();
   void perform(const PagingStep& step, std::size_t attempt = 0);
 
-  // Those that are done, without beats.
+  // The finished attempts, except for beats.
   [[nodiscard]] const std::vector<PagingAttempt>& attempts() const { return attempts_; }
 
  private:

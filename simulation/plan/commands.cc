@@ -10,18 +10,20 @@
 namespace simulation {
 namespace {
 
-constexpr Duration kLastAnswers = 1s;   // Before the end, so that the last command is answered.
-constexpr std::uint64_t kBurstMax = 4;  // People at one task in one moment.
+// Commands stop this long before the end, so that all are answered.
+constexpr Duration kLastAnswers = 1s;
+constexpr std::uint64_t kBurstMax = 4;  // Users who change one task at once.
 constexpr Duration kBurstSpread = 400ms;
-constexpr Duration kBurstClose = 15ms;  // Closer than a change takes to be everywhere.
+constexpr Duration kBurstClose = 15ms;  // Shorter than a change takes to replicate.
 constexpr std::size_t kCommandsAfterHealing = 3;
-// Since healing: what breaks for ever is broken, and no call of Slack's is under way any more.
+// This long after healing, permanent faults have begun and no call to Slack is in flight.
 constexpr Duration kAllSettled = 35s;
 constexpr Duration kDeliveryDelayMax = 3s;  // Slack waits no longer for an answer.
 constexpr Duration kLateMin = 20s;
-constexpr Duration kFreshBoardAgeMax = 5s;      // From looking at the board to pressing a button.
-constexpr Duration kStaleBoardAgeMax = 2min;    // On a screen that shows nothing new meanwhile.
-constexpr std::uint64_t kTasksPerChannel = 16;  // In a channel: an incident has 12 to 24.
+// The usual time from seeing the board to pressing a button.
+constexpr Duration kFreshBoardAgeMax = 5s;
+constexpr Duration kStaleBoardAgeMax = 2min;    // For a screen that has stopped updating.
+constexpr std::uint64_t kTasksPerChannel = 16;  // An incident has 12 to 24.
 
 constexpr std::array kStatuses{"red", "yellow", "green", "assigned", "done", "canceled"};
 
@@ -56,12 +58,12 @@ class CommandPlanner {
   }
 
  private:
-  // A number that probably is some task's by now.
+  // Returns a task number that probably exists by now.
   std::uint64_t draw_task(const std::string& channel) {
     return 1 + random_.below(std::max<std::uint64_t>(1, added_[channel]));
   }
 
-  // Those who are left go on working when others never come back.
+  // Adds commands that the remaining nodes must handle after a minority has failed permanently.
   void draw_after_healing() {
     for (std::size_t i = 0; i < kCommandsAfterHealing; ++i) {
       const std::string channel = "C" + std::to_string(1 + random_.below(options_.channels));
@@ -86,14 +88,14 @@ class CommandPlanner {
     return command;
   }
 
-  // Who types where, and on which nodes it is tried.
+  // Draws the user and the nodes to try. The text is left empty.
   Command new_command(Time at, const std::string& channel) {
     Command command;
     command.at = at;
     command.trigger = ++triggers_;
     command.user = draw_user();
     command.channel = channel;
-    // The load balancer hashes by channel, unless it has a reason not to.
+    // The load balancer usually hashes by channel.
     const NodeIndex home = std::stoull(channel.substr(1)) % options_.nodes;
     const NodeIndex first = random_.chance(1, 2) ? random_.below(options_.nodes) : home;
     for (std::size_t i = 0; i < slack::fake::kAttemptsMax; ++i) {
@@ -103,7 +105,7 @@ class CommandPlanner {
     return command;
   }
 
-  // Instead of what would have been typed, now and then.
+  // Sometimes turns the command into a button press.
   void draw_press(Command& command, std::uint64_t task) {
     if (options_.slack_calls == 0 || !button_random_.chance(options_.pressed_percent, 100)) return;
     const Duration longest = button_random_.chance(1, 2) ? kFreshBoardAgeMax : kStaleBoardAgeMax;
@@ -111,7 +113,8 @@ class CommandPlanner {
     command.text = (button_random_.chance(1, 4) ? "take " : "done ") + std::to_string(task);
   }
 
-  // Of a second delivery: at once, or minutes later, as Slack does where an answer got lost.
+  // Draws the delay of a duplicate. It comes at once, or minutes later as when Slack missed the
+  // answer.
   Duration draw_delay(Time at) {
     if (!random_.chance(1, 3)) return random_.exponential(500ms);
     return std::min(random_.between(kLateMin, redelivery_delay_max(options_)),

@@ -1,8 +1,8 @@
-// People: who types what, where and when.
+// Draws the task commands of a plan.
 //
-// Shape    drawn beforehand: nobody waits for an answer before the next command. Texts of new tasks
-//          are unique in a run, so that what is done twice shows. Some commands come in bursts:
-//          several people at the same task in the same second, each at another peer.
+// Users do not wait for an answer before their next command. Each new task has a unique text, so a
+// command that is applied twice is visible. Some commands come in bursts, in which several users
+// change one task within a second on different peers.
 #pragma once
 
 #include <vector>

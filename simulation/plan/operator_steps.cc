@@ -24,14 +24,15 @@ constexpr std::array kOperatorActions{
     OperatorActionInfo{OperatorAction::kImport, "import", "imports the file {about}"},
 };
 
-constexpr Duration kEpisodeGapMin = 7s;     // A two-minute run then has a dozen of them.
-constexpr int kEpisodesPerLongRun = 40;     // Of longer ones: so many.
-constexpr Duration kDrainedAnswerMax = 3s;  // Of requests that were on their way to a drained node.
-constexpr Duration kConcurrentWithin = 12ms;  // A few ways between two nodes.
+constexpr Duration kEpisodeGapMin = 7s;  // Gives a two-minute run about a dozen episodes.
+constexpr int kEpisodesPerLongRun = 40;
+// Requests already sent to a drained node end within this time.
+constexpr Duration kDrainedAnswerMax = 3s;
+constexpr Duration kConcurrentWithin = 12ms;  // A few one-way latencies.
 constexpr NodeIndex kSuffixes = 26;
-constexpr Duration kTail = 16s;  // So that an episode ends before the run does.
+constexpr Duration kTail = 16s;  // Lets the last episode end before the plan does.
 
-// These lose a disk, or what it said it had stored.
+// Whether the fault loses a disk or acknowledged writes.
 bool loses_disk(FaultKind kind) {
   return kind == FaultKind::kWipe || kind == FaultKind::kStoreRollback ||
          kind == FaultKind::kClone || kind == FaultKind::kLyingDisk;
@@ -54,7 +55,7 @@ class OperatorPlanner {
     const Time end = std::max<Time>(0us, plan_.options.length - kTail);
     for (Time at = random_.exponential(every); at < end; at += random_.exponential(every))
       draw_episode(at);
-    // Somebody is invited and never comes: a letter stays promised.
+    // One invitation is never used, so its task-number suffix stays reserved.
     const bool has_spare_suffix = plan_.options.nodes < kSuffixes;
     if (has_spare_suffix)
       add_step(OperatorAction::kInvite, random_.between(0us, end), "t" + std::to_string(++tokens_));
@@ -94,7 +95,7 @@ class OperatorPlanner {
     const std::string token = "t" + std::to_string(++tokens_);
     add_step(OperatorAction::kInvite, at, token);
     at += random_.between(200ms, 4s);
-    // Twice with one token: at most one of them may get in unremarked.
+    // If two nodes use one token, one must be refused or both must be flagged.
     const std::uint64_t joiners = spare_.size() > 1 && random_.chance(1, 4) ? 2 : 1;
     std::vector<NodeIndex> joined;
     for (std::uint64_t i = 0; i < joiners; ++i) {
@@ -107,7 +108,7 @@ class OperatorPlanner {
     members_.insert(joined.begin(), joined.end());
   }
 
-  // Half of the members and one joiner do not hear of what the others do.
+  // Partitions half of the members and one joiner from the rest.
   void add_partition(Time at, NodeIndex joiner) {
     const bool has_partition = random_.chance(2, 3);
     const Duration lasts = random_.between(5s, 15s);
@@ -132,7 +133,7 @@ class OperatorPlanner {
     const NodeIndex node = take(members_, true);
     const std::string name(1, letter_of(node));
     if (random_.chance(1, 3)) {
-      // Dead, as a rule: that is what force is for.
+      // Forced removal is meant for dead nodes, so the node usually dies first.
       if (random_.chance(2, 3) && plan_.options.faults.contains(FaultKind::kPowerLoss)) {
         plan_.faults.push_back({FaultKind::kPowerLoss,
                                 at,
@@ -156,8 +157,8 @@ class OperatorPlanner {
     spare_.insert(node);
   }
 
-  // Granted by one operator or two at once, revoked in that moment or later; then the token is
-  // tried.
+  // One or two operators grant a name. It is usually revoked, concurrently or later. Then its token
+  // is tried.
   void grant_and_revoke(Time at) {
     const std::string name = "admin-" + std::to_string(++admins_);
     const bool concurrent = random_.chance(1, 2);
@@ -170,7 +171,7 @@ class OperatorPlanner {
       add_step(OperatorAction::kUseToken, at + random_.between(0us, 12s), name);
   }
 
-  // Old by the time it is imported, and imported twice: neither may undo anything.
+  // The export is imported later, and twice. Neither import may undo a change.
   void draw_export_and_imports(Time end) {
     const Time at = random_.between(0us, end);
     add_step(OperatorAction::kExport, at, "e1");
@@ -179,7 +180,7 @@ class OperatorPlanner {
 
   Plan& plan_;
   RandomStream random_;
-  std::set<NodeIndex> members_;  // As far as the operators get their way.
+  std::set<NodeIndex> members_;  // Assumes that all steps so far succeed.
   std::set<NodeIndex> spare_;
   std::uint64_t tokens_ = 0;
   std::uint64_t admins_ = 0;

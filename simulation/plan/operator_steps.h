@@ -1,16 +1,17 @@
-// Orders: what operators type in a run whose cluster has a roster, drawn beforehand.
+// Draws the operator steps of a run whose cluster has a roster.
 //
-// Shape    nodes join, are drained, removed and replaced; admins are granted and revoked, sometimes
-//          in one moment at several peers; channels are forgotten. The faults that strike joins and
-//          that kill who is then removed by force come with them.
-// Laws     node a stays, and no fault takes its disk: somebody is left who can be asked.
+// Nodes join, and are drained, removed and replaced. Admins are granted and revoked, sometimes
+// concurrently on several peers. Channels are forgotten. This also draws the faults that disrupt
+// joins, and those that kill a node before its forced removal.
+//
+// Node a is never removed and never loses its disk, so operators always have a peer to ask.
 #pragma once
 
 #include "simulation/plan/plan.h"
 
 namespace simulation {
 
-// REQUIRES plan.options.members > 0, and that its faults are drawn.
+// REQUIRES plan.options.members > 0, and that the plan's faults are drawn.
 void draw_operator_steps(Plan& plan);
 
 }  // namespace simulation

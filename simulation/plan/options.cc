@@ -145,7 +145,7 @@ bool in_range(const Options& options) {
 
 Duration redelivery_delay_max(const Options& options) {
   constexpr Duration kSlackGivesUp = 6min;
-  constexpr Duration kPauseAllowance = 2min;  // A node that gets it may be paused for 40 s.
+  constexpr Duration kPauseAllowance = 2min;  // The receiving node may be paused for 40 s.
   if (options.retention == 0us) return kSlackGivesUp;
   return std::min(kSlackGivesUp, options.retention - kPauseAllowance);
 }
@@ -206,9 +206,9 @@ std::string to_text(const std::set<FaultKind>& faults) {
 
 namespace {
 
-// In a quarter of the runs operators say who belongs to the cluster. What they do there leaves
-// other faults no sense: a remainder that is broken for ever would be removed, and records go on
-// request.
+// Gives a quarter of the runs operators. Those runs omit the faults that conflict with operator
+// steps. An operator would remove a permanently broken minority, and records are deleted on request
+// instead of by retention.
 void draw_members(Options& options, bool exactly) {
   RandomStream random(options.seed, "members");
   const bool drawn =
@@ -228,7 +228,7 @@ void draw_members(Options& options, bool exactly) {
   options.retention = 0us;
 }
 
-// What takes anything back, or breaks for ever, excuses much of what checkers ask for.
+// These faults lose data or are permanent, so they excuse much of what the checkers require.
 void leave_out_losses(std::set<FaultKind>& faults) {
   for (const FaultKind kind : {FaultKind::kWipe, FaultKind::kStoreRollback, FaultKind::kClone,
                                FaultKind::kLyingDisk, FaultKind::kFarClock, FaultKind::kBroken}) {
@@ -243,7 +243,7 @@ void add_rare_faults(Options& options) {
   };
   if (options.members > 0) return add(FaultKind::kDuringJoin, 2);
   add(FaultKind::kProtocolViolation, 4);
-  // After these the checkers ask for less.
+  // These faults weaken the checks, so they are rare.
   add(FaultKind::kVmRollback, 10);
   add(FaultKind::kCorruptStore, 10);
 }
@@ -260,15 +260,15 @@ Options draw_options(const Options& asked, bool exactly) {
   options.drift_ppm = random.chance(1, 3) ? 10'000 : 100;
   options.signed_again_percent = random.pick(std::vector<std::uint64_t>{0, 10, 50});
   options.duplicated_percent = random.pick(std::vector<std::uint64_t>{0, 5, 20});
-  // Calm runs, too: some promises hold only where nothing is broken.
+  // Some runs have almost no faults, because some guarantees hold only without them.
   options.fault_every = random.pick(std::vector<Duration>{12s, 25s, 25s, 30s, 10min});
   options.people = random.between(2, 12);
-  // Where most documents are written a few times, nothing later covers up what one of them missed.
+  // With many channels, each document gets few writes, so no later write hides a missed one.
   options.channels = random.chance(1, 3) ? random.between(40, 200) : random.between(6, 18);
-  // Short logs and few changes then reach what takes production long ones and many.
+  // Small values let short logs reach the code paths that need long logs in production.
   options.offer_after = random.pick(std::vector<Duration>{100ms, 600ms, 2s});
   options.offer_rows = random.pick(std::vector<std::uint64_t>{3, 30, 512});
-  // Where whole stores are not compared, nothing hides what the log left out.
+  // Without scrubs and anti-entropy checks, nothing hides a change that the log missed.
   options.scrub_after = random.pick(std::vector<Duration>{30s, 5min, 24h});
   options.anti_entropy_every = random.pick(std::vector<Duration>{1min, 1h});
   options.late_percent = random.pick(std::vector<std::uint64_t>{0, 5, 20});
@@ -278,9 +278,9 @@ Options draw_options(const Options& asked, bool exactly) {
   options.retention =
       RandomStream(asked.seed, "retention").pick(std::vector<Duration>{0us, 0us, 4min, 8min});
   options.slack_calls = RandomStream(asked.seed, "slack").chance(2, 3) ? 1 : 0;
-  // What clusters of more than 32 do, a few nodes do as well.
+  // Makes a few nodes use the overlay of clusters with more than 32.
   if (RandomStream(asked.seed, "mesh").chance(1, 5)) options.mesh_max = 2;
-  // What a node forgot before it stopped it counts out when it first reads all that it stores.
+  // After a restart, the first scrub takes purged records out of the node's digest.
   if (options.retention > 0us) options.scrub_after = 30s;
   for (const FaultKind kind : asked.faults) {
     if (!exactly && kind != FaultKind::kMove && random.chance(1, 2)) options.faults.erase(kind);
@@ -289,7 +289,7 @@ Options draw_options(const Options& asked, bool exactly) {
     leave_out_losses(options.faults);
   draw_members(options, exactly);
   if (asked.faults == default_faults() && !exactly) add_rare_faults(options);
-  // Where first peers know nothing of it, nothing but a comparison finds what was minted twice.
+  // If the node's peers do not notice a VM rollback, only anti-entropy finds the reused dots.
   if (std::ranges::any_of(options.faults, restores_memory)) {
     options.scrub_after = 30s;
     options.anti_entropy_every = 1min;

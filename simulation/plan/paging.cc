@@ -9,7 +9,7 @@ namespace {
 
 constexpr Time kPagingBegins = 5s;           // The peers get their settings before this.
 constexpr std::size_t kGroupAttempts = 11;   // Alertmanager keeps trying.
-constexpr std::size_t kPagingAttempts = 3;   // Of the other steps.
+constexpr std::size_t kPagingAttempts = 3;   // For all other steps.
 constexpr Duration kKeyEventEvery = 6s;      // A key lives about as long as a fault.
 constexpr Duration kEscalationLasts = 16s;   // From the first message of a page to its last.
 constexpr Duration kPlannedWindowMax = 50s;  // Longer than a fault.

@@ -16,12 +16,12 @@ namespace {
 
 constexpr Duration kFaultMin = 1s;
 constexpr Duration kFaultMax = 40s;
-constexpr Duration kFaultTail = 2s;  // Before the end: the last fault should have begun by then.
+constexpr Duration kFaultTail = 2s;  // The last fault begins at least this long before the end.
 constexpr Duration kSlackFaultEvery = 2min;
 constexpr Duration kSlackDownMean = 3min;
 constexpr Duration kSlackDownMax = 1h;
 constexpr Duration kMoveEvery = 90s;
-constexpr Duration kNextFaultWithin = 3s;  // Links are dialled again within two.
+constexpr Duration kNextFaultWithin = 3s;  // Links are redialled within 2 s.
 
 std::vector<NodeIndex> draw_nodes(RandomStream& random, std::uint64_t nodes, std::uint64_t count) {
   std::vector<NodeIndex> all;
@@ -32,7 +32,7 @@ std::vector<NodeIndex> draw_nodes(RandomStream& random, std::uint64_t nodes, std
   return all;
 }
 
-// How many nodes it hits: a side of a cut, or one or two.
+// Returns how many nodes the fault affects: one side of a partition, or one or two nodes.
 std::uint64_t draw_count(RandomStream& random, FaultKind kind, std::uint64_t nodes) {
   if (kind == FaultKind::kAllDown || kind == FaultKind::kRing) return nodes;
   if (is_partition(kind)) return random.between(1, std::max<std::uint64_t>(1, nodes - 1));
@@ -51,7 +51,7 @@ Fault draw_fault(RandomStream& random, const std::vector<FaultKind>& kinds, cons
   return fault;
 }
 
-// Dice of their own: what else breaks does not depend on them.
+// Uses a separate random stream, so that the other faults do not depend on these.
 std::vector<Fault> draw_slack_faults(const Options& options) {
   RandomStream random(options.seed, "slack faults");
   std::vector<FaultKind> kinds(options.faults.begin(), options.faults.end());
@@ -102,7 +102,7 @@ std::vector<Fault> draw_faults(const Options& options) {
        at += random.exponential(options.fault_every)) {
     faults.push_back(draw_fault(random, kinds, options, at));
     const Time over = at + faults.back().lasts + random.between(0us, kNextFaultWithin);
-    // What comes back breaks again before it is whole: scans do not reach their end.
+    // Sometimes a second fault follows at once, and interrupts the scans of the recovery.
     if (over >= end || !random.chance(1, 4)) continue;
     faults.push_back(draw_fault(random, kinds, options, over));
   }

@@ -1,9 +1,8 @@
-// Plan: everything that is done to a run's cluster, drawn beforehand: what people type, and what
-// breaks.
+// A plan lists everything that is done to a run's cluster: commands, workload steps and faults.
 //
-// Shape    one line each, in the order of time, behind the line of options. A plan can be printed,
-//          stored, edited by hand, replayed, and thinned: taking a line out leaves the others as
-//          they are, and nothing else decides what a run does.
+// It is drawn before the run and determines the run completely. Its text has a line of options,
+// then one line for each step in order of time. The lines are independent, so a plan can be edited
+// by hand, replayed and shrunk.
 #pragma once
 
 #include <cstdint>
@@ -23,24 +22,25 @@ using NodeIndex = std::size_t;
 
 [[nodiscard]] inline char letter_of(NodeIndex node) { return static_cast<char>('a' + node); }
 
-// One try at delivering a command.
+// One attempt to deliver a command.
 struct Delivery {
-  Duration after{};  // Of the first attempt and of doubles: since the command was typed.
+  // For the first attempt and for duplicates: the delay since the command was typed.
+  Duration after{};
   NodeIndex node = 0;
-  bool signed_again = false;  // With a signature of its own moment, not with the first one's.
+  bool signed_again = false;  // It has a new signature and timestamp.
 
   bool operator==(const Delivery&) const = default;
 };
 
 struct Command {
   Time at{};
-  std::uint64_t trigger = 0;  // Slack's name for it; unique in the plan.
+  std::uint64_t trigger = 0;  // Slack's id for the command. Unique in the plan.
   std::string user;
   std::string channel;
-  std::string text;                  // Behind "/ir", or what the button says.
-  std::vector<Delivery> attempts;    // One after the other, while there is no answer.
-  std::vector<Delivery> duplicates;  // Whatever is answered.
-  // A press of the button `text` of the board, as it was so long before; absent where it was typed.
+  std::string text;                  // The text after "/ir", or the button's value.
+  std::vector<Delivery> attempts;    // Tried in turn until one is answered.
+  std::vector<Delivery> duplicates;  // Sent regardless of any answer.
+  // Set for a press of the board's button `text`: how long before the press the user saw the board.
   std::optional<Duration> board_age = {};
 
   bool operator==(const Command&) const = default;
@@ -51,38 +51,39 @@ struct Fault {
   Time at{};
   Duration lasts{};
   std::vector<NodeIndex> nodes;
-  std::uint64_t amount = 0;  // What the kind makes of it (simulation/cluster/nemesis.cc).
-  std::uint64_t salt = 0;    // Draws of its own.
+  // A parameter whose meaning depends on the kind (simulation/cluster/nemesis.cc).
+  std::uint64_t amount = 0;
+  std::uint64_t salt = 0;  // Seeds the fault's own random choices.
 
   bool operator==(const Fault&) const = default;
 };
 
 enum class OperatorAction {
-  kInvite,       // A token, for `about`.
-  kJoin,         // On the machine `about`, with the token that was made for `token`.
-  kDrain,        // The peer `about`.
-  kActivate,     // The same, to take that back.
-  kRemove,       // For ever, once others have all that it has.
-  kForceRemove,  // The same, whatever only it has.
-  kGrant,        // A token for the admin `about`.
-  kRevoke,       // For ever.
-  kUseToken,     // With that admin's token, at one peer.
-  kForget,       // What lies in the channel `about`.
-  kExport,       // All that a peer has, into the file `about`.
-  kImport,       // That file, as it was written last.
+  kInvite,       // Creates the token named `subject`.
+  kJoin,         // Joins the machine `subject` with the token named `token`.
+  kDrain,        // Drains the peer `subject`.
+  kActivate,     // Ends the drain of the peer `subject`.
+  kRemove,       // Removes the peer `subject` once other peers have all its data.
+  kForceRemove,  // Removes the peer `subject`, even if that loses data.
+  kGrant,        // Grants a token to the admin `subject`.
+  kRevoke,       // Revokes the admin `subject` permanently.
+  kUseToken,     // Tries the tokens of the admin `subject` on one peer.
+  kForget,       // Deletes the data of the channel `subject`.
+  kExport,       // Exports a peer's data to the file `subject`.
+  kImport,       // Imports the latest export to the file `subject`.
 };
 
 [[nodiscard]] inline bool is_about_machine(OperatorAction kind) {
   return kind >= OperatorAction::kJoin && kind <= OperatorAction::kForceRemove;
 }
 
-// What an operator types.
+// One command of an operator.
 struct OperatorStep {
   OperatorAction kind = OperatorAction::kInvite;
   Time at{};
   std::string subject;
-  std::string token;             // Of kJoin; else empty.
-  std::vector<NodeIndex> peers;  // Asked one after the other, and over again, until one does it.
+  std::string token;             // Set only for kJoin.
+  std::vector<NodeIndex> peers;  // Asked in rotation until one succeeds.
 
   bool operator==(const OperatorStep&) const = default;
 };
@@ -90,18 +91,19 @@ struct OperatorStep {
 struct OperatorActionInfo {
   OperatorAction kind;
   std::string_view name;         // In plans.
-  std::string_view description;  // "{about}" and "{token}" stand for what they are.
+  std::string_view description;  // "{about}" and "{token}" stand for the step's subject and token.
 };
 [[nodiscard]] std::span<const OperatorActionInfo> all_operator_actions();
 
-// How kBroken breaks: its amount says which (simulation/cluster/nemesis.cc).
+// The amount of a kBroken fault, modulo kBrokenModes, selects how it breaks
+// (simulation/cluster/nemesis.cc).
 inline constexpr std::uint64_t kBrokenModes = 5;
 inline constexpr std::uint64_t kBrokenGone = 0;
 inline constexpr std::uint64_t kBrokenHung = 1;
-// Gone for good in the middle of what they tell the others, all of which were parted before.
+// All nodes are isolated first. The broken nodes then die while they send their changes.
 inline constexpr std::uint64_t kBrokenGoneWhileSending = 4;
 
-// Whether it takes nodes away for good, and not only what they say or hear.
+// Whether the fault kills or hangs its nodes permanently, rather than only cutting their links.
 [[nodiscard]] bool stops_nodes_permanently(const Fault& fault);
 
 enum class PersonaAction {
@@ -122,7 +124,7 @@ struct PersonaStep {
   Time at{};
   std::string user;
   NodeIndex node = 0;
-  std::string emoji{};  // Of a status or a pair. "default" names the default pair.
+  std::string emoji{};  // The emoji of a status or a pair. "default" names the default pair.
   std::string name{};
   std::string photo{};  // A label that stands for a picture.
   Duration lasts{};     // Until a status expires. Zero means never.
@@ -163,10 +165,10 @@ enum class PagingAction { kFire, kTrigger, kResolve, kBeat, kStart, kEnd };
 struct PagingStep {
   PagingAction action = PagingAction::kFire;
   Time at{};
-  std::string name{};                // Of the group, the key, the heartbeat or the window.
+  std::string name{};                // The name of the group, the key, the heartbeat or the window.
   std::vector<NodeIndex> peers{};    // Asked in turn, until one serves the request.
-  std::vector<std::string> zones{};  // Of the alerts, or those that the window covers.
-  Duration lasts{};                  // Of a window. Fractions of a second are dropped.
+  std::vector<std::string> zones{};  // The zones of the alerts, or those that the window covers.
+  Duration lasts{};                  // The length of a window. Fractions of a second are dropped.
   Duration delay{};                  // Until a window begins.
 
   bool operator==(const PagingStep&) const = default;
@@ -201,10 +203,10 @@ void for_each_step_list(Visit visit) {
 
 [[nodiscard]] Plan draw_plan(const Options& options);
 
-// "a, c"
+// Returns a list such as "a, c".
 [[nodiscard]] std::string names_of(const std::vector<NodeIndex>& nodes);
 
-// What happens, in words, without the time.
+// These describe a step in a sentence, without its time.
 [[nodiscard]] std::string description_of(const Fault& fault);
 [[nodiscard]] std::string description_of(const Command& command);
 [[nodiscard]] std::string description_of(const OperatorStep& step);
@@ -212,7 +214,7 @@ void for_each_step_list(Visit visit) {
 [[nodiscard]] std::string to_text(const Plan& plan);
 [[nodiscard]] crdt::Result<Plan> parse_plan(std::string_view text);
 
-// What happens in it: commands, their second deliveries, orders, workload steps and faults.
+// Counts the commands, duplicates, operator steps, workload steps and faults.
 [[nodiscard]] std::size_t events_of(const Plan& plan);
 
 }  // namespace simulation

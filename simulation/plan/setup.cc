@@ -11,15 +11,16 @@
 namespace simulation {
 namespace {
 
-// Where records are kept for minutes: between two moves nodes erase what is hidden, and are quiet.
+// For runs with a retention of minutes. Between two moves of the cutoff, nodes finish purging and
+// become idle.
 constexpr std::chrono::seconds kCutoffStep{60};
 constexpr std::chrono::seconds kCutoffCheckEvery{5};
 constexpr std::size_t kReconciliationPartMin = 16;
 constexpr std::uint32_t kNameSlotsFew = 24;  // A push refers to half a dozen names.
 
-// A command leaves some two names in a store. So a survey of it takes a dozen parts or so, however
-// long the run is: each part is a way there and back, and pairs take turns. With a hundred parts,
-// peers on slow links survey for a minute after all are equal.
+// A command adds about two keys to a store, so a reconciliation takes about a dozen parts in a run
+// of any length. Each part is a round trip, and pairs of peers take turns. With a hundred parts,
+// peers on slow links would reconcile for a minute after their stores are equal.
 std::size_t reconciliation_part_size(const Options& options) {
   const auto commands = static_cast<std::size_t>(options.length / options.command_every);
   return std::max(kReconciliationPartMin, commands / 8);
@@ -118,7 +119,8 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
   gossip.identity = setup.identity;
   gossip.offer_after = duration_cast<milliseconds>(options.offer_after);
   gossip.offer_rows_max = options.offer_rows;
-  if (options.offer_rows < Options().offer_rows) {  // As small as the stores are.
+  // Scales the other limits down to the simulated stores too.
+  if (options.offer_rows < Options().offer_rows) {
     gossip.reconciliation_items_min = 6;
     gossip.reconciliation_part_max = reconciliation_part_size(options);
     gossip.name_slots = kNameSlotsFew;

@@ -1,9 +1,8 @@
-// Setup: what lies on a run's machines before their nodes start, and the keys that it takes, all
-// drawn from the seed.
+// The initial configuration and keys of a run's machines, derived from the seed.
 //
-// Shape    where Options::members is 0, each configuration lists all nodes. Else the cluster is one
-//          of `muster init --operator-dir`: the first `members` machines belong to it from the
-//          start, in an operator's words, and the others are empty until somebody joins there.
+// If Options::members is 0, each configuration lists all nodes. Otherwise the cluster has a roster,
+// as after `muster init --operator-dir`. The first `members` machines have entries signed by an
+// operator, and the others are empty until a node joins there.
 #pragma once
 
 #include <cstdint>
@@ -20,30 +19,31 @@ namespace simulation {
 
 inline constexpr const char* kPagerUrl = "https://pager.test/page";
 
-// Opens every node's status to whoever checks it, and all of it to its operators.
+// Admin tokens that every node accepts. The first can only read.
 inline constexpr const char* kReaderToken = "checker.simulation";
 inline constexpr const char* kOperatorToken = "operator.simulation";
 
-// Slack's secret in every run.
+// Slack's signing secret in every run.
 inline constexpr const char* kSigningSecret = "secret";
 
 inline constexpr std::chrono::seconds kPersonaSweep{120};
 
 inline constexpr const char* kClusterName = "simulation";
 
-// The one seed of runs with FaultKind::kMove. Cluster resolves it.
+// The seed address in runs with FaultKind::kMove. It is resolved by the simulator.
 inline constexpr const char* kSeedName = "seed.simulation";
 
 struct Setup {
   gossip::PrivateKey identity;
   char suffix = 'a';
-  std::vector<gossip::PeerConfig> peers;               // Where configurations say who there is.
-  std::set<gossip::VerifyKey> operators;               // Where an operator does: their keys,
-  std::vector<crdt::Record> roster;                    // what is known of the members so far,
-  std::optional<gossip::PreSharedKey> cluster_secret;  // and what all of them have.
+  std::vector<gossip::PeerConfig> peers;  // Set in clusters without a roster.
+  std::set<gossip::VerifyKey> operators;  // With a roster: the operators' keys.
+  std::vector<crdt::Record> roster;       // With a roster: the entries known so far.
+  // With a roster: the secret that all members share.
+  std::optional<gossip::PreSharedKey> cluster_secret;
 };
 
-// By node; nothing where a machine is empty.
+// Returns each node's setup, or nothing for an empty machine.
 [[nodiscard]] std::vector<std::optional<Setup>> first_setups(const Options& options);
 
 [[nodiscard]] node::ReplicaConfig config_of(const Options& options, NodeIndex node,
@@ -51,11 +51,12 @@ struct Setup {
 
 [[nodiscard]] gossip::SigningSeed operator_seed(std::uint64_t seed);
 
-// Every folder on a machine has a key of its own; 0 is the first.
+// Returns the node's key. Each data folder on a machine has its own, and `folder` counts them from
+// 0.
 [[nodiscard]] gossip::PrivateKey identity_of(std::uint64_t seed, NodeIndex node,
                                              std::uint64_t folder);
 
-// As peers dial it, and as operators call it.
+// Returns the node's name, which is also its initial address.
 [[nodiscard]] inline std::string name_of(NodeIndex node) { return std::string(1, letter_of(node)); }
 
 }  // namespace simulation

@@ -1,4 +1,4 @@
-// The written form of a Plan, one line for each thing:
+// The text format of a Plan has one line for each step:
 //
 //   options seed=7 nodes=5 ...
 //   0:12.345000 command trigger=12 user=U3 channel=C2 to=a,b*,c doubles=b@0:01.000000* text=3 !done
@@ -10,8 +10,8 @@
 //   0:23.000000 incident trigger=1 user=UI1 channel=CI1 to=a doubles=b@0:01.000000 text=/ir sev 1
 //   0:24.000000 model apply name=m1 to=a,b text={"events":"*","aggregate":"count"}
 //
-// '*' marks a delivery with a signature of its own, '@' one that comes so much later. Lines that
-// begin with '#' are remarks. By hand, trigger, doubles, amount and salt may be left out.
+// '*' marks a delivery that is signed again, and '@' gives a delivery's delay. Lines that start
+// with '#' are comments. The fields trigger, doubles, amount and salt are optional.
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -33,7 +33,7 @@ namespace {
 
 constexpr std::string_view kOptions = "options ";
 constexpr std::string_view kText = "text=";
-constexpr Duration kStepsAfterHealing = 1min;  // For last words, once all is healed.
+constexpr Duration kStepsAfterHealing = 1min;  // Steps may come this long after healing.
 
 std::string text_of(const Delivery& delivery) {
   std::string text(1, letter_of(delivery.node));
@@ -146,7 +146,7 @@ Fields parse_fields(std::string_view line) {
   return fields;
 }
 
-// The fields of one line, each taken once; the first that is wrong is the line's error.
+// Reads the fields of one line, each once. It reports the first error.
 class Reader {
  public:
   Reader(std::string_view line, std::uint64_t nodes) : fields_(parse_fields(line)), nodes_(nodes) {}
@@ -164,7 +164,7 @@ class Reader {
     return value;
   }
 
-  // Where the line has no such field, `otherwise`.
+  // Returns `otherwise` if the line has no such field.
   std::uint64_t number(std::string_view name, std::uint64_t otherwise) {
     if (!has(name)) return otherwise;
     const std::string_view text = take(name);

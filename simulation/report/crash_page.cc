@@ -14,7 +14,7 @@ namespace {
 
 const CrashPage* active_page = nullptr;
 
-// The newest thing that the run did.
+// Returns the time of the newest event or message.
 Time end_of(const Diagram& diagram) {
   Time end{};
   if (!diagram.events().empty()) end = std::max(end, diagram.events().back().at);
@@ -42,7 +42,8 @@ bool CrashPage::write(const std::string& path, const std::string& page) {
   return file.good();
 }
 
-// Another failure meanwhile ends the process at once; so does this one, when it returns.
+// Restores the default action first. The process then ends when this returns, or at once after
+// another abort.
 void CrashPage::on_abort(int) {
   ::signal(SIGABRT, SIG_DFL);
   active_page->draw();

@@ -1,8 +1,9 @@
-// CrashPage: draws a run that ends in a failed CHECK, as the process dies of it.
+// Writes the HTML report if a failed CHECK aborts the run.
 //
-// Shape    stands while the run goes on. A failed CHECK prints itself and aborts from within the
-//          run, on its own thread: what a page needs is there, and whole but for the last step.
-// Thread   one at a time, and only where nothing else handles SIGABRT.
+// Keep an instance alive during the run. A failed CHECK aborts on the run's own thread, so the
+// diagram is consistent except for the last step.
+//
+// Only one instance may exist at a time, and nothing else may handle SIGABRT.
 #pragma once
 
 #include <string>
@@ -14,13 +15,13 @@ namespace simulation {
 
 class CrashPage {
  public:
-  // Both outlive it.
+  // `diagram` and `plan` must outlive this object.
   CrashPage(const Diagram& diagram, const Plan& plan, std::string path);
   ~CrashPage();
   CrashPage(const CrashPage&) = delete;
   CrashPage& operator=(const CrashPage&) = delete;
 
-  // False where the file cannot be written.
+  // Returns false if the file cannot be written.
   [[nodiscard]] static bool write(const std::string& path, const std::string& page);
 
  private:

@@ -11,7 +11,8 @@ std::string node_label(std::size_t node) {
   return std::string("node ") + static_cast<char>('a' + node);
 }
 
-// Of a handled request, or of what was told Slack. People see what the request did.
+// Whether the field is an idempotency marker or tracks messages sent to Slack. Users do not see
+// these.
 bool is_bookkeeping(const std::string& field) {
   return field.starts_with("board/") || field.starts_with("notice/") ||
          field.find(" h/") != std::string::npos;
@@ -21,7 +22,7 @@ bool sooner(const Divergence& a, const Divergence& b) {
   return std::pair(is_bookkeeping(a.field), a.at) < std::pair(is_bookkeeping(b.field), b.at);
 }
 
-// Written before a call to Slack and taken out when it is done, so that it is gone by right.
+// An intent is written before a call to Slack and removed after it, so its removal is not a loss.
 bool is_intent(const std::string& field) {
   return field.find(" b/intent/") != std::string::npos || field.starts_with("notice/");
 }
@@ -46,7 +47,7 @@ std::set<std::string> differing(const std::vector<Diagram::Fields>& stores) {
   return fields;
 }
 
-// Two stores that differ on `field`, and since when, going back from the end.
+// Finds two stores that differ on `field` at the end, and since when the stores have differed.
 std::optional<Divergence> of_field(const Diagram& diagram, const std::string& field) {
   std::vector<std::string> values;
   for (const Diagram::Fields& store : diagram.stores) values.push_back(value_in(store, field));
@@ -75,8 +76,7 @@ std::optional<Divergence> of_field(const Diagram& diagram, const std::string& fi
   return found;
 }
 
-// The first change that took a value away, on nodes that came back if `after_restart`, else on
-// others.
+// Returns the first change that removed a value, among the changes with this `after_restart`.
 std::optional<Divergence> first_taken_away(const Diagram& diagram, bool after_restart) {
   const auto& changes = diagram.changes();
   const auto taken = std::find_if(changes.begin(), changes.end(), [&](const DiagramChange& change) {
@@ -93,7 +93,7 @@ std::optional<Divergence> first_taken_away(const Diagram& diagram, bool after_re
 
 std::optional<Divergence> longest_apart(const Diagram& diagram) {
   std::map<std::string, std::vector<std::string>> held;  // By field and node.
-  std::map<std::string, Divergence> apart;               // By field: since when.
+  std::map<std::string, Divergence> apart;               // By field: its current divergence.
   std::optional<Divergence> longest;
   Duration most{};
   for (const DiagramChange& change : diagram.changes()) {

@@ -1,13 +1,14 @@
-// Divergence: the first moment at which a run's stores parted, as far as it can be told.
+// Finds the point at which a run's stores first diverged.
 //
-// Shape    the first of these that a run has:
-//          1. of the fields on which two stores differ at the end, the one that has differed
-//             longest without a break;
-//          2. the first value that is gone from a store with nothing in its place;
-//          3. the first value that a node held before it stopped, and not when it came back;
-//          4. the field on which two stores were apart longest before they met.
-//          Marks of handled requests count only in 1, where nothing else differs; intents to call
-//          Slack not in 2 and 3.
+// It is the first of these that exists:
+// 1. Among the fields that differ between stores at the end, the one that has differed longest
+//    without interruption.
+// 2. The first value that was removed from a store and not replaced.
+// 3. The first value that a node lost in a restart.
+// 4. The field that differed longest before the stores agreed.
+//
+// Idempotency markers count only in 1, and only if nothing else differs. Intents to call Slack do
+// not count in 2 and 3.
 #pragma once
 
 #include <optional>
@@ -21,7 +22,7 @@ struct Divergence {
   Time at{};
   std::string why;
   std::string field;
-  std::string left;  // Who holds it, or when: "node a".
+  std::string left;  // Labels the value with a node and perhaps a time: "node a".
   std::string left_value;
   std::string right;
   std::string right_value;

@@ -11,14 +11,14 @@ namespace simulation {
 namespace {
 
 constexpr Duration kAfterLast = 3s;  // Between the last line of a plan and healing.
-constexpr Duration kGapMax = 4s;     // Where nothing happens for longer, nothing is waited for.
+constexpr Duration kGapMax = 4s;     // Longer gaps between steps are shortened to this.
 
-// What is taken out changes every delay after it, and a race that needs one in a hundred is gone.
-// So a plan has several chances, each with delays of its own: more of them the quicker it runs.
+// Removing a step changes every later delay, which can hide a rare race. Each plan is therefore
+// tried with several seeds, and shorter plans with more.
 constexpr std::uint64_t kSeedsPerPlanMax = 16;
-constexpr std::uint64_t kEventsPerPlanBudget = 240;  // In all draws of one plan, about.
-constexpr std::uint64_t kSeedStride =
-    1'000'003;  // From seed to seed: not one that people try next.
+// The approximate total over all seeds of one plan.
+constexpr std::uint64_t kEventsPerPlanBudget = 240;
+constexpr std::uint64_t kSeedStride = 1'000'003;  // Avoids the seeds that people would try next.
 
 // The time until which a run must last for this step.
 template <class Step>
@@ -77,7 +77,7 @@ class Shrinker {
         best_.tries += plans.size();
         continue;
       }
-      // Those behind it were in vain: one after the other they would not have been tried.
+      // Later plans are not counted, because a sequential search would not have tried them.
       const auto at = static_cast<std::size_t>(same - failures.begin());
       best_.tries += at + 1;
       best_.plan = std::move(plans[at]);
@@ -87,7 +87,7 @@ class Shrinker {
     return false;
   }
 
-  // What comes later has no part in it.
+  // Drops the steps after the failure.
   void end_at_failure() {
     Plan plan = best_.plan;
     const Time end = best_.failure.at;
@@ -108,7 +108,7 @@ class Shrinker {
     take(std::move(plan));
   }
 
-  // Most failures are one document's, and tell which.
+  // Most failures concern one document, and name its channel.
   void keep_one_channel() {
     std::set<std::string> channels;
     for (const Command& command : best_.plan.commands) channels.insert(command.channel);
@@ -126,7 +126,7 @@ class Shrinker {
     return at != std::string::npos && (end == text.size() || text[end] < '0' || text[end] > '9');
   }
 
-  // Takes out all that some people typed, or all in some channels: half of them at first.
+  // Removes all commands of some users or channels, starting with half of them.
   void reduce_by_name(std::string Command::*name) {
     std::set<std::string> all;
     for (const Command& command : best_.plan.commands) all.insert(command.*name);
@@ -150,7 +150,7 @@ class Shrinker {
 
   static std::size_t smaller(std::size_t count) { return count == 1 ? 0 : (count + 1) / 2; }
 
-  // Takes out runs of a list, half of it at first, single ones at last.
+  // Removes ranges of a list, from half of it down to single steps.
   template <class Step>
   void reduce(std::vector<Step> Plan::*steps) {
     std::size_t count = ((best_.plan.*steps).size() + 1) / 2;
@@ -166,7 +166,7 @@ class Shrinker {
     }
   }
 
-  // One node less, its part taken over by the others.
+  // Removes nodes one at a time, and sends their requests to the others.
   void drop_nodes() {
     while (best_.plan.options.nodes > (best_.plan.options.members > 0 ? kMembersMin : 1)) {
       Plan plan = best_.plan;
@@ -221,7 +221,7 @@ class Shrinker {
     end_sooner();
   }
 
-  // All lines move up by what is left out before them.
+  // Moves steps earlier to shorten the long gaps between them.
   void close_gaps() {
     Plan plan = best_.plan;
     std::set<Time> moments;

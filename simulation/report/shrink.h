@@ -1,10 +1,11 @@
-// Shrink: takes out of a failing plan what the failure does not need.
+// Removes the parts of a failing plan that its failure does not need.
 //
-// Shape    channels first, then people, faults and nodes, then single commands, then what is left
-//          of each; each round tries halves before quarters. A smaller plan counts only if it fails
-//          in the same way (kind and property). Where it does not, it is tried with other delays:
-//          its options then name another seed, which its lines do not depend on.
-// Source   Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", 2002.
+// It removes channels first, then users, faults and nodes, then single commands, and then
+// simplifies what remains. Each pass tries halves before quarters. A smaller plan counts only if it
+// fails with the same kind and property. If it does not, it is retried with other seeds, which
+// change its delays but not its steps.
+//
+// See Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", 2002.
 #pragma once
 
 #include <cstddef>
@@ -17,7 +18,7 @@
 
 namespace simulation {
 
-// What each plan's run proves wrong, if anything.
+// The failure of each plan, if any.
 using Failures = std::vector<std::optional<Failure>>;
 using Try = std::function<Failures(const std::vector<Plan>&)>;
 
@@ -27,10 +28,10 @@ struct Shrunk {
   std::uint64_t tries = 0;
 };
 
-inline constexpr std::uint64_t kTriesMax = 4'000;  // Some minutes; further ones gain little.
+inline constexpr std::uint64_t kTriesMax = 4'000;  // Takes a few minutes. More tries gain little.
 
-// Gives `attempt` up to `at_once` plans; what comes out does not depend on how many. REQUIRES that
-// `plan` fails as `failure` says.
+// Passes up to `at_once` plans to each call of `attempt`. The result does not depend on `at_once`.
+// REQUIRES that `plan` fails with `failure`.
 [[nodiscard]] Shrunk shrink(const Plan& plan, const Failure& failure, const Try& attempt,
                             std::size_t at_once = 1);
 

@@ -9,7 +9,7 @@
 namespace simulation {
 namespace {
 
-constexpr std::size_t kColumnsMax = 100;  // Of the repository's lines.
+constexpr std::size_t kColumnsMax = 100;  // The repository's line limit.
 constexpr std::string_view kIndent = "    ";
 
 // "no half task" -> "NoHalfTask"
@@ -24,7 +24,7 @@ std::string camel(std::string_view words) {
   return name;
 }
 
-// One byte inside a string literal. '?' is escaped so that no two make a trigraph.
+// Escapes one byte for a string literal. '?' is escaped to prevent trigraphs.
 std::string escaped(char c) {
   if (c == '\n') return "\\n";
   if (c == '"' || c == '\\' || c == '?') return std::string("\\") + c;
@@ -35,7 +35,7 @@ std::string escaped(char c) {
   return octal;
 }
 
-// `text` as string literals, one below the other, none wider than a line may be.
+// Returns `text` as adjacent string literals that each fit on a line.
 std::string literals_of(std::string_view text) {
   std::string all;
   std::string line(kIndent);
@@ -46,7 +46,8 @@ std::string literals_of(std::string_view text) {
   };
   for (std::size_t i = 0; i < text.size(); ++i) {
     const std::string piece = escaped(text[i]);
-    if (line.size() + piece.size() + 2 > kColumnsMax) end_line();  // The quote and a semicolon.
+    // Leaves room for the quote and a semicolon.
+    if (line.size() + piece.size() + 2 > kColumnsMax) end_line();
     line += piece;
     if (text[i] == '\n' && i + 1 < text.size()) end_line();
   }
@@ -55,14 +56,14 @@ std::string literals_of(std::string_view text) {
   return all;
 }
 
-// Each line of `text` behind `head`, cut where a line may not go on.
+// Prefixes each line of `text` with `head`, and truncates long lines.
 std::string comments_of(std::string_view text, std::string_view head) {
   std::string comments;
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t end = std::min(text.find('\n', at), text.size());
     std::string line(head);
     for (const char c : text.substr(at, end - at)) line += c >= ' ' && c <= '~' ? c : '.';
-    // Neither a line's end nor a '\' may join it with the next.
+    // A trailing backslash would continue the comment on the next line, so it gets a suffix.
     if (line.size() > kColumnsMax) line = line.substr(0, kColumnsMax - 4) + " ...";
     if (line.back() == '\\') line += " .";
     comments += line + "\n";

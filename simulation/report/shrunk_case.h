@@ -1,7 +1,7 @@
-// ShrunkCase: a failing plan as a test file, ready for tests/simulation.
+// Turns a failing plan into a test file for tests/simulation.
 //
-// Shape    the story as remarks, the plan as a string, one test that expects it not to fail: red
-//          until the bug is gone, and a regression test from then on.
+// The file has the plan's description as a comment, its text as a string, and one test that expects
+// the plan to pass. That test fails until the bug is fixed, and is then a regression test.
 #pragma once
 
 #include <string>

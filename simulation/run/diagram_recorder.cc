@@ -11,9 +11,9 @@
 namespace simulation {
 namespace {
 
-constexpr char kFieldSeparator = ' ';  // No document key holds one.
+constexpr char kFieldSeparator = ' ';  // No document key contains it.
 
-// Bytes that are no text are shown as hex.
+// Binary values are shown as hex.
 std::string description_of(const std::string& value) {
   if (value.empty()) return "(empty)";
   const bool text = std::none_of(value.begin(), value.end(), [](char c) {
@@ -27,7 +27,7 @@ void add_fields(const std::string& key, const crdt::Document& document, Diagram:
     std::string value = description_of(leaf.value);
     if (!leaf.origin.author.empty()) value += " by " + leaf.origin.author;
     std::string& field = to[key + kFieldSeparator + leaf.path];
-    field += (field.empty() ? "" : " | ") + value;  // Siblings: a conflict.
+    field += (field.empty() ? "" : " | ") + value;  // Separates siblings.
   }
 }
 
@@ -63,7 +63,7 @@ void DiagramRecorder::finish(Time now) {
 node::Store* DiagramRecorder::store_of(NodeIndex node) {
   try {
     return &cluster_.store(node);
-  } catch (const std::runtime_error&) {  // The run ends with that, or it is meant to be so.
+  } catch (const std::runtime_error&) {  // The checkers decide whether that is a failure.
     return nullptr;
   }
 }
@@ -96,10 +96,10 @@ void DiagramRecorder::read(Time now, NodeIndex node, bool all) {
   }
   seen.head = repository.head();
   store.abort();
-  if (sound) compare(now, node, fields, documents, all);  // What is damaged shows nothing.
+  if (sound) compare(now, node, fields, documents, all);  // A corrupted store shows no changes.
 }
 
-// `documents` are those that were read; none: all of them.
+// `documents` are the keys that were read. If `after_restart`, all documents were read.
 void DiagramRecorder::compare(Time now, NodeIndex node, const Diagram::Fields& fields,
                               const std::set<std::string>& documents, bool after_restart) {
   Diagram::Fields& before = diagram_.stores[node];

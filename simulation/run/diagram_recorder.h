@@ -1,8 +1,7 @@
-// DiagramRecorder: looks at a cluster after every step and writes into a Diagram what changed.
+// Records changes to a cluster's stores and clocks in a Diagram. Call poll() after every step.
 //
-// Shape    a store is read again only where it wrote, and then only the documents that its new log
-//          rows name.
-// Laws     it looks and touches nothing: a watched run is the same run, to the byte.
+// It reads a store only after a write, and then only the documents that the new log rows name. It
+// changes nothing, so a recorded run has the same trace.
 #pragma once
 
 #include <set>
@@ -15,24 +14,24 @@ namespace simulation {
 
 class DiagramRecorder {
  public:
-  static constexpr Duration kSampleEvery = 100ms;  // Of clocks and digests.
+  static constexpr Duration kSampleEvery = 100ms;  // For clocks and digests.
 
   DiagramRecorder(Diagram& diagram, Cluster& cluster);
 
   void poll(Time now);
-  // Everything once more, past the log: what was altered behind the nodes' backs.
+  // Reads every store in full, to find changes that bypassed the log.
   void finish(Time now);
 
  private:
-  // What tells that a store may hold something else than at the last look.
+  // A node's state at the last poll. If it differs now, the store may have changed.
   struct Seen {
     std::uint64_t writes = 0;
     std::uint64_t store_generation = 0;
     bool running = false;
-    std::uint64_t head = 0;  // Of its log.
+    std::uint64_t head = 0;  // The last log row read.
   };
 
-  [[nodiscard]] node::Store* store_of(NodeIndex node);  // Null where nobody can open it.
+  [[nodiscard]] node::Store* store_of(NodeIndex node);  // Null if the store cannot be opened.
   void read(Time now, NodeIndex node, bool all);
   void compare(Time now, NodeIndex node, const Diagram::Fields& fields,
                const std::set<std::string>& documents, bool after_restart);

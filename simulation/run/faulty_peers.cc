@@ -9,10 +9,10 @@
 namespace simulation {
 namespace {
 
-// One of so many frames: most lies end their link, which should have got somewhere before.
+// Most violations close their link, so the link should do some work first.
 constexpr std::uint64_t kFramesPerViolation = 8;
 
-// By its memory or its clock.
+// A VM rollback or a wrong clock can make a correct node appear faulty.
 bool can_cause_false_accusation(FaultKind kind) {
   return restores_memory(kind) || kind == FaultKind::kFarClock;
 }
@@ -88,7 +88,7 @@ void FaultyPeers::check(node::Store& store, std::string_view status) {
 void FaultyPeers::check_accusations(std::string_view status) {
   using nlohmann::json;
   const json parsed = json::parse(status, nullptr, false);
-  // A liar's node does not know what was said in its name, and blames who repeats that to it.
+  // A faulty peer does not know what the tap sent in its name, and accuses peers that repeat it.
   if (!parsed.is_object() || violators_.contains(parsed.value("name", ""))) return;
   const std::string refused = parsed.value("roster_refused", json::array()).dump();
   for (const json& peer : parsed.at("peers")) {

@@ -1,12 +1,13 @@
-// Liars: nodes that lie for a while, and the checker of what the others make of that.
+// Makes nodes violate the peer protocol for a while, and checks how the others react.
 //
-// Shape    a liar is a node like any other. Connections that it makes or takes while a fault "lies"
-//          lasts lead through here, where some of its frames get a lie (simulation/run/violation.h)
-//          at their end. Nobody lies in a run with a roster, whose handshakes say more than a
-//          LinkTap does.
-// Size     a LinkTap for each such connection, until the run ends.
-// Laws     at the end no store holds anything of a lie, and no honest node's status calls another
-//          honest one a liar, unless a memory was put back or a clock was years ahead.
+// A faulty peer runs the normal code. Connections that it opens or accepts during a
+// kProtocolViolation fault pass through a LinkTap, which appends a Violation
+// (simulation/run/violation.h) to some of its frames. Each tap is kept until the run ends. Runs
+// with a roster have no faulty peers, because LinkTap cannot reproduce their handshakes.
+//
+// 1. At the end, no store holds forged data.
+// 2. No correct node reports another correct node as faulty, unless the run has a VM rollback or a
+//    clock that is years ahead.
 #pragma once
 
 #include <map>
@@ -30,11 +31,12 @@ class FaultyPeers final : public Interceptor {
   Out opened(std::uint64_t connection, NodeIndex dialler, NodeIndex accepter) override;
   Out bytes(std::uint64_t connection, bool from_dialler, crdt::Bytes bytes) override;
 
-  // Of one node: its store, and its answer to GET /status. REQUIRES no open transaction.
+  // Checks one node's store and its answer to GET /status. REQUIRES no open transaction.
   void check(node::Store& store, std::string_view status);
 
  private:
-  [[nodiscard]] std::optional<Violation> violation_of(NodeIndex node) const;  // At this moment.
+  // The violation that the node sends now, if any.
+  [[nodiscard]] std::optional<Violation> violation_of(NodeIndex node) const;
   [[nodiscard]] crdt::Bytes rewrite_frame(NodeIndex from, NodeIndex to, crdt::BytesView frame);
   void check_accusations(std::string_view status);
   void fail(std::string property, std::string detail);
@@ -44,10 +46,11 @@ class FaultyPeers final : public Interceptor {
   Verdict& verdict_;
   RandomStream random_;
   std::vector<Fault> faults_;
-  bool false_accusations_possible_ = false;  // Honest nodes may say what cannot be.
-  std::vector<gossip::Config> configs_;      // By node, where anybody lies.
+  // A fault can make correct nodes send impossible values.
+  bool false_accusations_possible_ = false;
+  std::vector<gossip::Config> configs_;  // By node. Empty if the plan has no such faults.
   std::map<std::uint64_t, LinkTap> taps_;
-  std::set<std::string> violators_;  // Names.
+  std::set<std::string> violators_;  // The names of the nodes that have sent a violation.
 };
 
 }  // namespace simulation

@@ -30,7 +30,7 @@ class PagingWorkload final : public Workload {
     Time works_since{};
     Time sends_since{};
     std::optional<PagingView> view{};
-    std::uint64_t writes = 0;  // Of its disk, when the view was read.
+    std::uint64_t writes = 0;  // Its disk's write count when the view was read.
   };
 
   [[nodiscard]] Reach reach_of(NodeIndex peer) const;

@@ -18,7 +18,7 @@ class PersonaWorkload {
     ProfileOracle profile;
     SettingsOracle settings{};
     bool token_lost = false;    // The only valid token may be gone.
-    std::uint64_t started = 0;  // Requests.
+    std::uint64_t started = 0;  // Counts requests, as does `ended`.
     std::uint64_t ended = 0;
   };
 

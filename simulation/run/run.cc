@@ -58,7 +58,7 @@ class Runner {
   Report run() {
     try {
       play();
-    } catch (const std::runtime_error& error) {  // Of a store that nobody can read.
+    } catch (const std::runtime_error& error) {  // Thrown for an unreadable store.
       fail("safety", "stores stay readable", error.what());
     }
     if (recorder_) recorder_->finish(scheduler_.now());
@@ -94,7 +94,7 @@ class Runner {
     audit_workloads(&Workload::audit_after_expiry);
     if (passing()) check_cursors();
     if (passing())
-      converge();  // Slack may have answered a node just now, which is then on its way.
+      converge();  // A late answer from Slack may have caused a change that is still replicating.
     if (passing()) check_all();
     if (passing()) check_audit_log();
     if (passing()) check_calls();
@@ -114,7 +114,7 @@ class Runner {
     fail("liveness", "after healing every order is carried out", operators_.unfinished_steps());
   }
 
-  // Whoever was removed has been refused for long enough: its machine is switched off.
+  // Stops the removed nodes, which have been refused for long enough to test that.
   void stop_removed_nodes() {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
       if (cluster_.role(node) == MachineRole::kRemoved) cluster_.stop_permanently(node);
@@ -149,7 +149,7 @@ class Runner {
       if (!cluster_.spinning_node().empty()) {
         fail("bounds", "nobody is woken again and again for nothing", cluster_.spinning_node());
       }
-      // A comparison heals it, and so hides whatever made it.
+      // Anti-entropy repairs this divergence, which would hide its cause.
       const bool sound = nemesis_.corrupted().empty() && nemesis_.hidden_rollbacks() == 0;
       if (!cluster_.divergence_notice().empty() && sound) {
         fail("safety", "two states have two vectors", cluster_.divergence_notice());
@@ -160,8 +160,9 @@ class Runner {
     }
   }
 
-  // Who must agree in the end. A store with altered values is left out: peers heal it as soon as it
-  // is read or walked over, which may be after the run, and what it held alone nobody can heal.
+  // Returns the nodes that must agree at the end. Corrupted stores are left out. They are repaired
+  // only when a read or a scrub finds the corruption, which may be after the run, and their
+  // unreplicated data cannot be repaired.
   [[nodiscard]] std::vector<NodeIndex> healthy_members() const {
     std::vector<NodeIndex> nodes;
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
@@ -169,7 +170,7 @@ class Runner {
       if (!cluster_.is_member(node)) continue;
       nodes.push_back(node);
     }
-    CHECK(!nodes.empty());  // Else anything would pass.
+    CHECK(!nodes.empty());  // Otherwise every check would pass.
     return nodes;
   }
 
@@ -208,10 +209,10 @@ class Runner {
     if (wrong) fail("safety", "every audited change has one entry on every peer", *wrong);
   }
 
-  // Every channel soon shows what its document says, in one message.
+  // Waits until every channel has one board that matches its document.
   void check_boards() {
     if (plan_.options.slack_calls == 0) return;
-    // After a lost disk, a clock years ahead or a word of who was removed a board may be behind,
+    // After a lost disk, a clock years ahead or a message from a removed node, a board may be stale
     // until its channel changes again.
     const bool far = plan_.options.faults.contains(FaultKind::kFarClock);
     ExpectedBoards wanted{cluster_.members(), {}, plan_.options.members > 0 ? cluster_.size() : 0U};
@@ -232,7 +233,7 @@ class Runner {
     }
   }
 
-  // Until nobody has anything left to tell Slack.
+  // Waits until the stores stop changing, so that no node has calls to Slack left.
   void wait_until_idle() {
     const Time until = scheduler_.now() + kBoardsMax;
     for (std::uint64_t seen = 0; passing() && writes() != seen && scheduler_.now() < until;) {
@@ -241,7 +242,7 @@ class Runner {
     }
   }
 
-  // What may never happen, whatever Slack does.
+  // Checks the rules for calls to Slack that hold under any fault.
   void check_calls() {
     cluster_.api().check_rate_limits(plan_.options.length, verdict_);
     const std::string twice = posted_twice(cluster_.api().slack());
@@ -254,18 +255,20 @@ class Runner {
     return sum;
   }
 
-  // Nothing is left to say: stores rest, and links carry no more than that they live.
+  // Checks that the stores stop changing and that links carry only probes.
   void check_quiescence() {
     stop_removed_nodes();
     pass(kSettle + cluster_.size() * kProbedEvery);
-    if (!nemesis_.broken().empty() || !nemesis_.corrupted().empty()) return;  // Those go on trying.
+    // Those nodes keep retrying.
+    if (!nemesis_.broken().empty() || !nemesis_.corrupted().empty()) return;
     std::uint64_t written = 0;
     std::uint64_t sent = 0;
     Time begin{};
     // Each node may still sweep its log and update its incident index, once each.
     std::size_t late_writes = 2 * cluster_.size();
     const auto changed = [&] { return writes() != written && late_writes-- > 0; };
-    // Who left last stands on every board, and Slack takes a few a minute.
+    // Every board shows the latest change of membership, and Slack accepts only a few updates a
+    // minute.
     std::uint64_t calls = 0;
     const Time boards_until = scheduler_.now() + kBoardsMax;
     const ApiNetwork& api = cluster_.api();
@@ -291,12 +294,12 @@ class Runner {
     }
   }
 
-  // Until all have erased what the horizon hid when it last moved. It moves once a minute.
+  // Waits until all nodes have purged the records below the latest cutoff. It moves once a minute.
   void wait_for_purge() {
     while (passing() && scheduler_.now() - archive_.cutoff_moved_at() < kPurgeWithin) pass(kPoll);
   }
 
-  // Everybody in the core knows of everybody in it that it is alive, and tells operators so.
+  // Checks that every healthy member reports all the others as alive.
   void check_statuses() {
     const auto wrong = status_checker_.error_after(kStatusCorrectWithin, healthy_members());
     if (wrong && passing()) {
@@ -306,7 +309,7 @@ class Runner {
       faulty_peers_.check(cluster_.store(node), status_checker_.last_status(node));
   }
 
-  // Whoever was removed while it was away hears of it.
+  // Checks that a node that was removed while offline learns of it.
   void check_removed() {
     const auto still_ready =
         status_checker_.removed_but_ready_after(kRemovalNoticedWithin, [this](NodeIndex node) {
@@ -328,7 +331,7 @@ class Runner {
     if (lacking) fail("safety", "a cursor vouches for what is there", *lacking);
   }
 
-  // Of those that are gone for good: nobody can ask them again.
+  // Checks the cursors for permanently broken nodes, whose data cannot be requested again.
   void check_cursors() {
     for (const NodeIndex holder : healthy_members()) {
       for (const NodeIndex gone : nemesis_.broken()) {
@@ -337,7 +340,7 @@ class Runner {
     }
   }
 
-  // Nothing, where a damaged store cannot even be opened.
+  // Returns `read` of the node's store, or an empty result if a corrupted store cannot be opened.
   template <class Seen>
   [[nodiscard]] Seen readable(NodeIndex node, Seen (*read)(node::Store& store)) {
     try {
@@ -369,11 +372,13 @@ class Runner {
       check_bytes(node);
       const bool broken = nemesis_.broken().contains(node);
       const bool corrupted = nemesis_.corrupted().contains(node);
-      if (corrupted && broken) rest.push_back(readable(node, view_of));  // What it did alone.
+      // It may hold unreplicated changes.
+      if (corrupted && broken) rest.push_back(readable(node, view_of));
       if (corrupted) continue;
       if (!broken && !cluster_.is_member(node)) continue;
       const auto rows = rows_hash(cluster_.store(node));
-      if (!broken && first && rows && rows == first_rows) continue;  // What was checked already.
+      // Equal to a store that was checked.
+      if (!broken && first && rows && rows == first_rows) continue;
       StoreView view = view_of(cluster_.store(node));
       if (!view.corruption.empty()) fail("safety", "stores stay sound", view.corruption);
       if (!broken && first) {
@@ -399,7 +404,7 @@ class Runner {
     }
   }
 
-  // No disk was lost, and nobody has for ever what others lack.
+  // Whether no disk was lost or corrupted and no node is permanently broken.
   [[nodiscard]] bool nothing_lost() const {
     if (!nemesis_.broken().empty() || !nemesis_.corrupted().empty()) return false;
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
@@ -419,7 +424,7 @@ class Runner {
   }
 
   void add_contents() {
-    trace_.set_diagram(nullptr);  // Rows of stores are no steps.
+    trace_.set_diagram(nullptr);  // The diagram must not show store rows as events.
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
       for (const auto& [key, value] : readable(node, rows_of)) {
         trace_.add(scheduler_.now(), node, key, value);

@@ -1,8 +1,8 @@
-// Run: one plan from its first event to its verdict.
+// Runs one plan and checks the result.
 //
-// Shape    people type and things break for the plan's length; then everything but the remainder
-//          that the plan breaks for ever is healed, the core must converge within kConvergeMax, and
-//          then be quiet. Checkers look at a node now and then, and at all in the end.
+// Commands and faults last for the plan's length. Then all faults except the permanent ones end.
+// The healthy members must converge within kConvergeMax and become idle. Checkers inspect a random
+// node periodically, and all nodes at the end.
 #pragma once
 
 #include <cstdint>
@@ -17,16 +17,17 @@
 
 namespace simulation {
 
-// Links that a dead host left take 6 s to be missed and 2 s to be dialled again, a scan that hangs
-// is given up after 30 s: all of it in a row, with room.
+// Covers these in sequence, with a margin: 6 s to notice the links of a dead host, 2 s to redial,
+// and 30 s to abandon a stalled scan.
 inline constexpr Duration kConvergeMax = 60s;
 
 struct RunSettings {
-  bool keep_digests = false;              // Of every step.
-  std::optional<std::uint64_t> describe;  // This step, in words.
-  WrapStore wrap;  // Between nodes and disks in memory; where empty, what the plan says.
-  Interceptor* interceptor = nullptr;  // Through which all nodes speak; nobody lies then.
-  Diagram* diagram = nullptr;          // What the run does is recorded here.
+  bool keep_digests = false;              // Keep the digest of every step.
+  std::optional<std::uint64_t> describe;  // The index of a step to describe.
+  WrapStore wrap;  // If set, nodes use this store on a MemoryDisk instead of the plan's.
+  // If set, sees all connections and replaces the faulty peers.
+  Interceptor* interceptor = nullptr;
+  Diagram* diagram = nullptr;  // If set, records the run.
 };
 
 struct Report {
@@ -37,21 +38,21 @@ struct Report {
   std::vector<std::uint64_t> digests;
   std::string description;
 
-  Time length{};  // Of the whole run, healing and quiet included.
+  Time length{};  // Includes healing and the quiet period.
   std::uint64_t nodes = 0;
   std::uint64_t commands = 0;
   std::uint64_t answered = 0;
   std::uint64_t unanswered = 0;
-  std::uint64_t acknowledged = 0;  // Changes that somebody was told are stored.
+  std::uint64_t acknowledged = 0;  // Changes that were reported to a user as stored.
   std::uint64_t faults = 0;
   std::uint64_t events = 0;
   std::uint64_t batches = 0;
   std::uint64_t bytes_sent = 0;
   std::uint64_t queue_max = 0;
-  Duration converged_after{};  // Since healing, or since the last answer after it.
-  Duration cpu{};              // Of the process that ran it; no part of the digest.
+  Duration converged_after{};  // The longest wait for convergence after healing.
+  Duration cpu{};              // The CPU time of the run. Not part of the digest.
   Coverage coverage;
-  std::vector<std::string> notices;  // The last ones, where it failed.
+  std::vector<std::string> notices;  // The nodes' last log lines, if the run failed.
 };
 
 [[nodiscard]] Report run(const Plan& plan, const RunSettings& settings);

@@ -13,12 +13,12 @@
 namespace simulation {
 namespace {
 
-// Less than a Replica holds an answer back, whatever its clock's drift.
+// Less than the time for which a Replica holds a reply, at any clock drift.
 const Duration kReplyHoldMin = node::ReplicaConfig{}.reply_hold_max * 9 / 10;
-// 100 ms for which a change that came too early waits, and four round trips, where those are short.
+// Covers the 100 ms for which an out-of-order push is buffered, and four short round trips.
 constexpr Duration kPropagationMax = 1s;
-constexpr Duration kFastLinkDelayMax = 10ms;  // Of links, on average.
-constexpr Duration kExplainedWithin = 10s;    // A call of Slack's, and its commit before.
+constexpr Duration kFastLinkDelayMax = 10ms;  // The mean latency of a link.
+constexpr Duration kExplainedWithin = 10s;    // Covers a commit and a call to Slack.
 constexpr Duration kRedispatch = 50ms;  // A load balancer's pause before it tries another peer.
 
 }  // namespace
@@ -77,7 +77,7 @@ void Traffic::look_at_board(std::size_t index) {
   if (const auto seen = slack::incident::decode_seen(block)) oracle_.pressed(index, *seen);
 }
 
-// As Slack does when it is typed, however long it takes to arrive.
+// Slack signs a command when it is typed, even if its delivery is delayed.
 void Traffic::sign_when_typed(std::size_t index) {
   if (button_missing(index)) return;
   coverage_.reach(Mark::kDeliveredLate);
@@ -111,7 +111,7 @@ void Traffic::deliver(std::size_t index, std::optional<std::size_t> attempt,
     return;
   }
   slack::fake::SignedRequest fresh;
-  // What was signed long ago is refused: Slack signs a retry after five minutes anew.
+  // Peers refuse old signatures, so Slack signs the retry after five minutes again.
   const bool late = attempt && *attempt + 1 == slack::fake::kAttemptsMax;
   const slack::fake::SignedRequest& signature = sign(index, delivery.signed_again || late, fresh);
   node::HttpRequest request;
@@ -138,7 +138,7 @@ void Traffic::deliver(std::size_t index, std::optional<std::size_t> attempt,
   cluster_.request(node, std::move(request),
                    [this, state, give_up, index, attempt, node](const auto& reply) {
                      if (!reply) return give_up();
-                     if (std::exchange(state->over, true)) return;  // Nobody listens any more.
+                     if (std::exchange(state->over, true)) return;  // The attempt has timed out.
                      on_answer(index, attempt, node, *state, *reply);
                    });
 }
@@ -188,7 +188,8 @@ std::size_t Traffic::ephemeral_count(std::size_t index) const {
   return simulation::ephemeral_count(cluster_.api().slack(), command.channel, command.user);
 }
 
-// Slack shows no answer to a press: what did not happen must be said apart.
+// Slack does not show the response to a press. If a press changed nothing, the peer must explain
+// that in a separate message.
 void Traffic::expect_explanation(std::size_t index, NodeIndex node, std::size_t ephemerals_before) {
   const auto may_interfere = [&](const Fault& fault) {
     return is_about_slack(fault.kind) && fault.at <= scheduler_.now() + kExplainedWithin;
@@ -196,7 +197,7 @@ void Traffic::expect_explanation(std::size_t index, NodeIndex node, std::size_t 
   if (std::any_of(plan_.faults.begin(), plan_.faults.end(), may_interfere)) return;
   ++explanations_due_;
   scheduler_.after(kExplainedWithin, [this, index, node, ephemerals_before] {
-    // What would have to wait for its turn is not said at all.
+    // Peers drop explanations that would exceed the rate limit.
     if (--explanations_due_ >= slack::RateBudget::kBurst) return;
     if (!fault_free_()) return;
     coverage_.reach(Mark::kPressWithoutEffect);
@@ -213,8 +214,8 @@ std::set<crdt::Dot> Traffic::conflicting(std::size_t index, NodeIndex node, crdt
                                  command.text, asked);
 }
 
-// In calm a peer that was told of a change too early for it asks for what is missing, and has both
-// within a second, without waiting for a third one's offers.
+// Checks that, without faults, every peer has the change within a second. A peer that gets a push
+// out of order must request the gap itself, and not wait for a third peer's offer.
 void Traffic::expect_propagation(std::size_t index, NodeIndex node, crdt::WallTime asked) {
   if (!holds(node, index, asked)) return;
   scheduler_.after(kPropagationMax, [this, index, asked] {
@@ -227,7 +228,7 @@ void Traffic::expect_propagation(std::size_t index, NodeIndex node, crdt::WallTi
   });
 }
 
-// Whether the node's store has what becomes of the command there at once.
+// Whether the node's store has the command's timeline record.
 bool Traffic::holds(NodeIndex node, std::size_t index, crdt::WallTime asked) {
   const Command& command = plan_.commands[index];
   const std::string document = slack::fake::SlackWorkspace::document_key(command.channel);
@@ -236,21 +237,21 @@ bool Traffic::holds(NodeIndex node, std::size_t index, crdt::WallTime asked) {
   try {
     return holds_record(cluster_.store(node), key);
   } catch (const std::runtime_error&) {
-    return !pressed(index);  // A damaged store cannot be asked: nobody is known to count on it.
+    return !pressed(index);  // The store is corrupted, so assume the result that fails no check.
   }
 }
 
-// A reply that came sooner than the hold ends was one that everybody had acknowledged.
+// If a reply came before the hold ended, every peer must have acknowledged the change.
 Oracle::StoredAt Traffic::kept(std::size_t index, NodeIndex node, const Attempt& state) {
   Oracle::StoredAt kept;
   const Duration held = scheduler_.now() - state.sent;
   const bool same = cluster_.store_generation(node) == state.expectation.store_generation;
-  // The answer to a press does not say whether anything was changed: the store does.
+  // The answer to a press does not show whether it changed anything, but the store does.
   if (pressed(index)) kept.here = same && holds(node, index, state.asked);
   if (!state.expectation.first || !same) return kept;
   if (!pressed(index)) kept.here = holds(node, index, state.asked);
   if (!state.fault_free || !fault_free_() || held >= kReplyHoldMin) return kept;
-  if (plan_.options.sparse()) return kept;       // Only who is linked has it by then.
+  if (plan_.options.sparse()) return kept;       // Only linked peers have the change by then.
   if (scans_slowly(plan_.options)) return kept;  // Replies do not wait for a scanning peer.
   coverage_.reach(Mark::kReplicatedReplyChecked);
   for (NodeIndex other = 0; other < cluster_.size(); ++other) {
@@ -260,7 +261,7 @@ Oracle::StoredAt Traffic::kept(std::size_t index, NodeIndex node, const Attempt&
 }
 
 bool Traffic::ambiguous(std::size_t index, NodeIndex node) {
-  if (pressed(index)) return false;  // It is about the very task that it stood beside.
+  if (pressed(index)) return false;  // A button identifies its task.
   const auto number = oracle_.ambiguous_number(index);
   if (!number || !cluster_.running(node)) return false;
   const std::string document =

@@ -1,8 +1,8 @@
-// Traffic: delivers a plan's commands as Slack and its load balancer do, and tells the Oracle.
+// Delivers a plan's commands as Slack and a load balancer do, and reports them to the Oracle.
 //
-// Shape    a command goes to one peer; while nobody answers it, to the next ones, at once, a minute
-//          and five minutes later. Doubles go out whatever was answered. Nobody presses a button
-//          that the board does not have.
+// A command goes to one peer. Without an answer, it is retried on other peers at once, after a
+// minute and after five minutes. Duplicates are sent regardless of the answer. A press is skipped
+// if the board lacks the button.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +27,7 @@ class Traffic {
 
   void schedule();
 
-  // What waits for its next attempt goes out now, and later ones without a pause.
+  // Sends all waiting retries now, and later ones without Slack's pauses.
   void expedite();
 
   [[nodiscard]] bool idle() const { return open_ == 0; }
@@ -38,12 +38,12 @@ class Traffic {
   struct Attempt {
     bool over = false;
     Time sent{};
-    crdt::WallTime asked{};   // As it was signed.
-    bool fault_free = false;  // As it was sent.
+    crdt::WallTime asked{};   // The timestamp of the signature.
+    bool fault_free = false;  // When it was sent.
     Oracle::Expectation expectation;
-    std::set<crdt::Dot> conflicting;  // Values that the command settles, as it was sent.
-    std::size_t ephemerals_before =
-        0;  // Messages in the channel for who pressed alone, as it was sent.
+    std::set<crdt::Dot> conflicting;  // The siblings that the command must resolve.
+    // The channel's ephemeral messages for this user when it was sent.
+    std::size_t ephemerals_before = 0;
   };
 
   void deliver(std::size_t command, std::optional<std::size_t> attempt, const Delivery& delivery);
@@ -61,7 +61,7 @@ class Traffic {
   [[nodiscard]] bool pressed(std::size_t command) const {
     return plan_.commands[command].board_age.has_value();
   }
-  // The board had no such button as somebody looked for it.
+  // Whether the command is a press of a button that the board did not have.
   [[nodiscard]] bool button_missing(std::size_t command) const {
     return pressed(command) && !button_blocks_.contains(command);
   }
@@ -76,16 +76,18 @@ class Traffic {
   Scheduler& scheduler_;
   Coverage& coverage_;
   Oracle& oracle_;
-  std::function<bool()> fault_free_;  // Nothing is broken, and nobody is busy with what was.
-  bool checks_propagation_;  // Links are fast, and third peers' offers late enough to hide nothing.
+  std::function<bool()> fault_free_;  // Whether no fault is active or recent.
+  // Links are fast, and third peers' offers come too late to hide a missed push.
+  bool checks_propagation_;
   slack::fake::SlackWorkspace slack_;
-  std::map<std::size_t, std::string> button_blocks_;  // What stood beside the buttons, by command.
+  // By command: the block id of the pressed button.
+  std::map<std::size_t, std::string> button_blocks_;
   std::map<std::size_t, slack::fake::SignedRequest> signed_;  // First deliveries, by command.
-  std::map<std::size_t, std::size_t> paused_;                 // Command to the attempt that waits.
+  std::map<std::size_t, std::size_t> paused_;  // By command: the attempt that is waiting.
   std::uint64_t open_ = 0;
   std::uint64_t answered_ = 0;
   std::uint64_t unanswered_ = 0;
-  int explanations_due_ = 0;  // To people who pressed a button in vain, lately.
+  int explanations_due_ = 0;  // Recent presses that changed nothing.
   bool expedited_ = false;
 };
 

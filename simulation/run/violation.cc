@@ -11,7 +11,7 @@ namespace {
 constexpr std::uint64_t kFarIncarnation = std::uint64_t{1} << 50;
 constexpr crdt::WallTime kFarFuture{std::chrono::years(200)};  // Beyond every simulated clock.
 
-// A change that is sound in itself.
+// Returns a push of a well-formed change.
 gossip::Push forged_push(std::string_view key, bool firsthand) {
   const crdt::Document empty;
   crdt::Edit edit(empty, kForger, {{1, 1}, "U0"}, crdt::kCreationTimestamp, {});

@@ -1,4 +1,4 @@
-// Lie: what a member with the right key may say, and no honest one does.
+// Protocol violations that an authenticated member can send.
 #pragma once
 
 #include <cstdint>
@@ -9,23 +9,23 @@
 
 namespace simulation {
 
-// In a plan, the amount of a fault "lies" says which: its remainder by kViolationKinds.
+// In a plan, the amount of a kProtocolViolation fault, modulo kViolationKinds, selects one.
 enum class Violation : std::uint8_t {
-  kImpossibleDot,            // Of a leaf, beyond what its own delta brings.
-  kUnannouncedId,            // A first-hand change under another id than the link's.
-  kFutureTime,               // Until which all records are to be forgotten.
-  kReceiverIncarnationJump,  // An incarnation under which the hearer is dead.
-  kOwnIncarnationJump,       // One under which the liar is alive.
-  kEndlessDocument,          // It is offered, and then sent a byte at a time.
+  kImpossibleDot,            // A leaf's dot is beyond what its own delta covers.
+  kUnannouncedId,            // A first-hand change has a replica id other than the link's.
+  kFutureTime,               // A retention cutoff is far in the future.
+  kReceiverIncarnationJump,  // The receiver is declared dead at a huge incarnation.
+  kOwnIncarnationJump,       // The sender declares itself alive at a huge incarnation.
+  kEndlessDocument,          // A document is offered, and then sent a byte at a time.
 };
 inline constexpr std::uint64_t kViolationKinds =
     static_cast<std::uint64_t>(Violation::kEndlessDocument) + 1;
 
-// Who wrote whatever a lie would have stored, and the document that liars make up.
+// The replica id of all forged writes, and the key of the forged document.
 inline constexpr crdt::ReplicaId kForger{0xBAD};
 inline constexpr const char* kForgedKey = "forged";
 
-// Messages for the end of a frame to `receiver`.
+// Returns the messages to append to a frame for `receiver`.
 [[nodiscard]] crdt::Bytes messages_of(Violation violation, gossip::MemberId receiver);
 
 }  // namespace simulation

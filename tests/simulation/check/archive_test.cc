@@ -1,4 +1,4 @@
-// What nodes forget is held against what they may forget.
+// The archive must detect each kind of wrong purge.
 #include "simulation/check/archive.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// ForgetfulStore: a store that now and then says that it has stored what it forgot.
+// A store that sometimes reports success for a commit that it drops.
 #pragma once
 
 #include <cstdint>

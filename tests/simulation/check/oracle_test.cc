@@ -1,4 +1,4 @@
-// The checkers themselves: each complains about what it is for, and about nothing else.
+// Each of the Oracle's checks must fail for its own violation and for no other.
 #include "simulation/check/oracle.h"
 
 #include <gtest/gtest.h>
@@ -17,7 +17,6 @@ constexpr crdt::ReplicaId kA{1};
 constexpr crdt::ReplicaId kB{2};
 constexpr std::int64_t kFirstSecond = 1'790'000'000;
 
-// What `view`'s store is known to have.
 Outline outline(const StoreView& view) {
   Outline seen;
   for (const auto& [request, count] : view.timeline_counts())
@@ -62,7 +61,7 @@ class OracleTest : public testing::Test {
     document.version.advance(by, std::max(counter, document.version.of(by)));
   }
 
-  // As a replica's records say that it took this command.
+  // Adds the records that a replica writes when it handles the command.
   void handled(std::size_t command, std::pair<crdt::ReplicaId, std::vector<FieldChange>> made,
                std::int64_t second = 0) {
     const crdt::WallTime at{std::chrono::seconds(kFirstSecond + second)};
@@ -85,7 +84,7 @@ class OracleTest : public testing::Test {
     return verdict.failure() ? verdict.failure()->property : "";
   }
 
-  // A bit of a stored value is turned in some store.
+  // Adds a fault that corrupts a store.
   void corrupt_a_store() { plan.faults.push_back({FaultKind::kCorruptStore, 1s, 1s, {0}}); }
 
   Plan plan{{},
@@ -173,7 +172,7 @@ TEST_F(OracleTest, DetectsAPartlyAppliedCommand) {
   EXPECT_EQ(property(), "a command does all that it says");
 }
 
-// Somebody had said the same of the rest.
+// Another request had already written the omitted value.
 TEST_F(OracleTest, AllowsOmittingAValueThatIsAlreadySet) {
   put(kA, 3, task() + "/status", "red");
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}}, 10);
@@ -197,7 +196,7 @@ TEST_F(OracleTest, AllowsADifferentAnswerAfterAStoreWasLost) {
   EXPECT_EQ(property(), "a retry gets the answer that was given");
 }
 
-// Each of the two has an answer of its own, and a retry gets either.
+// Each peer has its own answer, and a retry may get either.
 TEST_F(OracleTest, AllowsADifferentAnswerIfTwoPeersHandledTheRequest) {
   acknowledge(0, "Added *#1*");
   acknowledge(0, "Added *#1* disk full");
@@ -326,7 +325,7 @@ TEST_F(OracleTest, DetectsAShownLabelThatNamesNoTask) {
 
 TEST_F(OracleTest, ExcusesOnlyTheUnreplicatedDataOfALostDisk) {
   oracle.lost(store, {outline(store)});
-  put(kA, 3, task() + "/status", "red");  // Nobody asked for it.
+  put(kA, 3, task() + "/status", "red");  // No command requested this.
   EXPECT_EQ(property(), "every value was asked for");
 }
 
@@ -350,7 +349,7 @@ TEST_F(OracleTest, ExcusesAnOverwriteWhoseRecordOnlyTheLostDiskHad) {
   EXPECT_EQ(property(), "");
 }
 
-// The store that minted dot 3 was healed, and its peers had never heard of that.
+// The store that created dot 3 was repaired, and its peers never saw that dot.
 TEST_F(OracleTest, AcceptsAValueRewrittenByARepair) {
   corrupt_a_store();
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
@@ -374,10 +373,10 @@ TEST_F(OracleTest, DetectsALostValueThatTheRepairedVectorCovers) {
   EXPECT_EQ(property(), "no change is lost unless a later one saw it");
 }
 
-// The first handling of a request was replaced; the second, of another peer, is a rival of what
-// replaced it.
+// The first handling of a request was replaced. The second handling, on another peer, is a sibling
+// of the replacement.
 TEST_F(OracleTest, DetectsALateRetryThatHidesALaterChange) {
-  static_cast<void>(oracle.sent(1, 1, 0, kFirstSecond + 70));  // The retry, signed anew.
+  static_cast<void>(oracle.sent(1, 1, 0, kFirstSecond + 70));  // The retry is signed again.
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
   handled(1, {kB, {change(task() + "/status", 1, {}, "red", kB)}}, 70);
   handled(2, {kA, {change(task() + "/status", 4, {{kA, 3}}, "green")}});
@@ -392,9 +391,9 @@ TEST_F(OracleTest, DetectsALateRetryThatHidesALaterChange) {
   EXPECT_EQ(property(), "a late retry hides no change that saw the original");
 }
 
-// Somebody who had seen the original set the same again: nothing is hidden.
+// A user who had seen the original wrote the same value again, so nothing is hidden.
 TEST_F(OracleTest, AllowsALateRetryWithTheCurrentValue) {
-  static_cast<void>(oracle.sent(1, 1, 0, kFirstSecond + 70));  // The retry, signed anew.
+  static_cast<void>(oracle.sent(1, 1, 0, kFirstSecond + 70));  // The retry is signed again.
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
   handled(1, {kB, {change(task() + "/status", 1, {}, "red", kB)}}, 70);
   handled(3, {kA, {change(task() + "/status", 4, {{kA, 3}}, "red")}});

@@ -1,4 +1,4 @@
-// What a node tells its operators of the others: right where they are there, wrong where not.
+// find_status_error() must accept correct statuses and reject wrong ones.
 #include "simulation/check/status_checker.h"
 
 #include <gtest/gtest.h>

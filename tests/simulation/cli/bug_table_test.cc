@@ -1,5 +1,5 @@
-// The table of planted bugs: how a row reads; and, in the build that has them, that the simulator
-// still finds those that it finds quickly, the canary first.
+// Tests the table of injected bugs. In a build with injected bugs, also checks that the bugs that
+// are quick to find, starting with the canary, are still found.
 #include "simulation/cli/bug_table.h"
 
 #include <gtest/gtest.h>

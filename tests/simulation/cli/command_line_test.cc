@@ -1,4 +1,4 @@
-// muster-sim as a person runs it: exit codes, what it says, what it writes, and ctrl-C.
+// Runs muster-sim as a process, and checks its exit codes, output, files and handling of Ctrl-C.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <signal.h>
@@ -20,7 +20,7 @@ constexpr int kValid = 0;
 constexpr int kInvalid = 1;
 constexpr int kUnknown = 2;
 
-// Beside the folder of this program, where the build puts it.
+// The build puts muster-sim in the parent of this program's folder.
 std::string program() {
   return std::filesystem::read_symlink("/proc/self/exe").parent_path().parent_path() / "muster-sim";
 }
@@ -44,7 +44,7 @@ class CommandLine : public testing::Test {
     if (!std::filesystem::exists(program())) GTEST_SKIP() << "muster-sim is not built here";
   }
 
-  // A plan that cannot hold: a command is delivered long after people have gone home.
+  // Writes a plan that always fails: one command is delivered long after the plan has ended.
   std::string failing_plan() {
     const std::string path = folder_.path() / "plan.txt";
     std::ofstream(path) << "options seed=3 nodes=2 length_us=5000000 faults=none\n"
@@ -57,7 +57,7 @@ class CommandLine : public testing::Test {
     return folder_.path() / name;
   }
 
-  // A program that stands between whoever asks a worker and the worker.
+  // Writes a script that wraps a worker.
   std::string script(const std::string& line) {
     const std::string path = folder_.path() / "script";
     std::ofstream(path) << "#!/bin/sh\n" << line << "\n";
@@ -217,7 +217,7 @@ TEST_F(CommandLine, PrintsTotalsWhenInterrupted) {
   }
 }
 
-// A test that was ended half-way passed for one that had seen all its seeds.
+// An interrupted campaign must not count as a pass for all its seeds.
 TEST_F(CommandLine, DoesNotPassIfInterruptedBeforeTheLastSeed) {
   tests::Process process(
       {program(), "--seeds", "100000", "--minutes", "0.2", "--jobs", "1", "--json"});

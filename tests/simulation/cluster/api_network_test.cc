@@ -11,7 +11,8 @@ using namespace simulation;
 
 class ApiNetworkTest : public testing::Test {
  protected:
-  // What becomes of `count` messages, each to a channel of its own: no limit is met.
+  // Posts `count` messages and counts their statuses. Each has its own channel, to stay below the
+  // rate limits.
   std::map<int, int> post(std::uint64_t count) {
     std::map<int, int> statuses;
     for (std::uint64_t i = 1; i <= count; ++i) {
@@ -62,9 +63,9 @@ TEST_F(ApiNetworkTest, DetectsACallBeforeRetryAfterHasPassed) {
   EXPECT_EQ(post(2), (std::map<int, int>{{429, 2}}));  // Each channel has a limit of its own.
   EXPECT_FALSE(scheduler.step(scheduler.now() + 1min));
   call(1);
-  call(2);  // Started anew, it knows of nothing.
+  call(2);  // A new epoch does not know of the 429.
   EXPECT_EQ(network.early_call(), "");
-  call(2);  // It may have been decided before the answer came.
+  call(2);  // The node may have made this call before it handled the 429.
   EXPECT_EQ(network.early_call(), "");
   scheduler.after(200ms, [] {});
   scheduler.step(scheduler.now() + 1s);

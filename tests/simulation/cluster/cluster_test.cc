@@ -1,4 +1,4 @@
-// A few nodes by hand: what happens to them, and what they do about it.
+// Injects faults into three nodes directly, without a plan.
 #include "simulation/cluster/cluster.h"
 
 #include <gtest/gtest.h>
@@ -15,7 +15,7 @@ class ThreeNodes : public testing::Test {
  protected:
   ThreeNodes() {
     options.nodes = 3;
-    options.slack_calls = 0;  // Boards are documents, too.
+    options.slack_calls = 0;  // Boards would add documents.
     options.delay_mean = 1ms;
     cluster.emplace(options, scheduler, trace, coverage);
     pass(5s);
@@ -27,7 +27,7 @@ class ThreeNodes : public testing::Test {
     }
   }
 
-  // The answer; empty where there was none.
+  // Returns the answer, or "" if there was none.
   std::string ask(NodeIndex node, const std::string& text) {
     const auto made = slack.sign({"U1", "C1", text, ++triggers}, kRunBegins + scheduler.now());
     node::HttpRequest request;

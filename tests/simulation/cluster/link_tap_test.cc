@@ -111,7 +111,7 @@ TEST_F(TappedLink, PassesNothingFromAPeerOfAnotherCluster) {
   EXPECT_THAT(out.to_dialler + out.to_accepter, IsEmpty());
 }
 
-// Links of the lying node pass through a tap. None of these faults may make it abort.
+// Links of the faulty peer pass through a tap. None of these faults may make it abort.
 TEST(TappedRun, SurvivesRollbacksAndCorruptedTraffic) {
   Options options;
   options.nodes = 3;

@@ -12,7 +12,7 @@ using testing::ElementsAre;
 using testing::IsEmpty;
 using testing::SizeIs;
 
-// Three nodes that write down what they hear.
+// Three nodes that record the events that they receive.
 class Wire : public testing::Test, private NetworkUser {
  protected:
   Wire() { options.nodes = 3; }

@@ -1,4 +1,4 @@
-// What the checkers say of two stores that differ: where a person would look first.
+// first_difference() must name the most useful difference between two stores.
 #include "simulation/cluster/store_view.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// Diagrams: that drawing a run leaves it as it is, what is recorded, and where stores part.
+// Tests what a Diagram records, that recording does not change a run, and first_divergence().
 #include "simulation/core/diagram.h"
 
 #include <gmock/gmock.h>
@@ -90,7 +90,7 @@ TEST(Diagram, TruncatesLongTexts) {
 TEST(Divergence, IsTheFieldThatHasDifferedLongest) {
   Diagram diagram;
   diagram.stores = {{{"C1 a", "red"}, {"C1 b", "1"}}, {{"C1 a", "green"}, {"C1 b", "2"}}};
-  diagram.add(DiagramChange{1s, 1, "C1 a", "", "red"});  // Alone for a moment, then equal.
+  diagram.add(DiagramChange{1s, 1, "C1 a", "", "red"});  // Differs briefly, then becomes equal.
   diagram.add(DiagramChange{2s, 0, "C1 a", "", "red"});
   diagram.add(DiagramChange{3s, 0, "C1 b", "", "1"});
   diagram.add(DiagramChange{4s, 1, "C1 a", "red", "green"});

@@ -1,4 +1,4 @@
-// Production's store over files that fail: what a node finds after each way to lose power.
+// Checks what the production store holds after each kind of disk fault and power loss.
 #include "simulation/disk/lmdb_disk.h"
 
 #include <gmock/gmock.h>
@@ -25,7 +25,7 @@ boost::system::result<void, node::CommitError> put(node::Store& store, const Row
   return store.commit();
 }
 
-// What the `commit`th of many makes of all rows.
+// Returns all rows as they are after commit number `commit`.
 Rows state(std::size_t commit) {
   Rows rows;
   for (char key = 'a'; key <= 'e'; ++key) {
@@ -36,7 +36,7 @@ Rows state(std::size_t commit) {
 
 class LmdbDiskTest : public testing::Test {
  protected:
-  // So small that what is written is in the journal and in LMDB's file in turn.
+  // The limits are so small that writes alternate between the journal and LMDB's file.
   [[nodiscard]] LmdbDisk disk(std::uint64_t seed = 1) {
     node::WriteBehind::Limits limits;
     limits.memtable_bytes = 3'000;
@@ -45,8 +45,8 @@ class LmdbDiskTest : public testing::Test {
             RandomStream(seed, "test")};
   }
 
-  // Commits until the power goes at that moment: either the last one that returned is there, or the
-  // one at which it went. False where there is no such moment.
+  // Commits until power is lost at that moment. The store must then hold the last commit that
+  // returned, or the interrupted one. Returns false if the moment never comes.
   bool goes_at(Disk::Moment moment, std::uint64_t count) {
     LmdbDisk disk = this->disk(count);
     auto store = disk.open();

@@ -15,7 +15,7 @@ void put(MemoryDisk& disk, const std::string& key, const std::string& value) {
   ASSERT_TRUE(disk.commit());
 }
 
-// How far a change of two rows gets before the power goes.
+// Returns how many rows of a two-row commit survive a power loss at that moment.
 std::size_t rows_after_loss_at(MemoryDisk::Moment moment, std::uint64_t count) {
   MemoryDisk disk;
   disk.set_node_active(true);
@@ -135,7 +135,7 @@ TEST(MemoryDisk, FlipsExactlyOneBit) {
   EXPECT_EQ(bits, 1);
 }
 
-// It once did, and the run failed for a node that did not start, as it should not.
+// A corrupted journal would keep the node from starting, which would fail the run.
 TEST(MemoryDisk, FlipsNothingInTheJournal) {
   MemoryDisk disk;
   RandomStream random(1, "test");

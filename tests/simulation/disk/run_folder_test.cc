@@ -1,4 +1,4 @@
-// A run's folder: there as long as the run, and gone whoever ended it.
+// A run's folder must be removed however the run ends.
 #include "simulation/disk/run_folder.h"
 
 #include <gtest/gtest.h>

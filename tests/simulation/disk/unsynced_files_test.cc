@@ -1,4 +1,4 @@
-// Files that lose what was not synced: what is left of them when the power goes, call by call.
+// Checks what a power loss leaves of each kind of file call.
 #include "simulation/disk/unsynced_files.h"
 
 #include <fcntl.h>
@@ -81,7 +81,7 @@ TEST_F(UnsyncedFilesTest, SyncedPagesSurviveAPowerLoss) {
 
 TEST_F(UnsyncedFilesTest, UnsyncedPagesAreKeptLostOrTorn) {
   constexpr std::size_t kPages = 6;
-  std::set<std::string> shapes;  // Of each page: old, new, or both.
+  std::set<std::string> shapes;  // Whether each page is old, new or torn.
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
     const int file = open("journal-1");
     write(file, 'a', 0, kPages);
@@ -201,7 +201,7 @@ TEST_F(UnsyncedFilesTest, AVectoredWriteCountsAsOneWrite) {
   EXPECT_EQ(content("data.mdb"), "");
 }
 
-// They stayed behind the gap that the lies left: a journal that no disk leaves.
+// Otherwise the pages would remain after a gap, which no real disk leaves in a journal.
 TEST_F(UnsyncedFilesTest, SurvivingPagesAreLostWithEarlierFalseSyncs) {
   const int file = open("journal-1");
   write(file, 'x', 0, 2);
@@ -211,7 +211,7 @@ TEST_F(UnsyncedFilesTest, SurvivingPagesAreLostWithEarlierFalseSyncs) {
     write(file, 'a', 0);
     ASSERT_EQ(::fdatasync(file), 0);
     write(file, 'b', 1);
-    lose_power(seed, false);  // The lies are not found out yet.
+    lose_power(seed, false);  // Keeps the false syncs for now.
     lose_power(seed, true);
     EXPECT_EQ(content("journal-1"), std::string(2 * kPage, 'x')) << "seed " << seed;
   }

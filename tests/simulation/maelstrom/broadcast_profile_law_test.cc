@@ -1,9 +1,10 @@
-// The broadcast profile of Gossip Glomers 3d and 3e: 25 nodes, 100 ms between them, 100 requests a
-// second, half of them reads, for 20 s; figures as Maelstrom takes them.
+// The broadcast profile of Gossip Glomers 3d and 3e: 25 nodes, 100 ms of latency, and 100 requests
+// a second for 20 s, half of them reads. Figures are measured as Maelstrom measures them.
 //
-// One setting meets both bars: every change is pushed at once to every node, which takes 12
-// messages for each operation, and all else shares frames with that. So no node is a hub, and what
-// was acknowledged has left the node: any may die. Each bar has a line in the output.
+// One configuration meets both targets. Every change is pushed at once to every node, which takes
+// 12 messages per operation, and all other traffic shares those frames. No node is a hub, and an
+// acknowledged change has already left its node, so any node may die. The output has a line for
+// each target.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -23,7 +24,7 @@ using testing::IsEmpty;
 
 struct Bar {
   const char* name;
-  double messages_max;  // For each operation; below, as the next two.
+  double messages_max;  // Per operation. All three limits are exclusive.
   Duration median_max;
   Duration latency_max;
 };
@@ -31,7 +32,7 @@ struct Bar {
 constexpr Bar kBarA{"A (3d)", 24, 400ms, 600ms};
 constexpr Bar kBarB{"B (3e)", 15, 1s, 2s};
 
-// A fair share of 25 nodes is 4 %; a node takes the requests that chance gives it.
+// An equal share among 25 nodes is 4%. Requests are assigned at random, so shares vary.
 constexpr double kShareMax = 0.06;
 
 RunOptions profile() {

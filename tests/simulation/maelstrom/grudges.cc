@@ -5,7 +5,7 @@
 namespace tests::maelstrom {
 namespace {
 
-// The first `count` of `order` against the rest.
+// Separates the first `count` nodes of `order` from the rest.
 Grudge split(const std::vector<std::size_t>& order, std::size_t count) {
   Grudge grudge(order.size());
   for (std::size_t i = 0; i < order.size(); ++i) {
@@ -16,7 +16,7 @@ Grudge split(const std::vector<std::size_t>& order, std::size_t count) {
   return grudge;
 }
 
-// Each node hears a majority around it in a ring, and no two hear the same one.
+// Each node reaches a majority around it in a ring, and no two reach the same one.
 Grudge majorities_ring(const std::vector<std::size_t>& order) {
   const std::size_t nodes = order.size();
   const std::size_t majority = nodes / 2 + 1;

@@ -1,7 +1,7 @@
-// Grudges: whose messages each node drops, in the shapes of Jepsen's partition nemesis.
+// A grudge lists the senders whose messages each node drops, as in Jepsen's partition nemesis.
 //
-// Source   jepsen.nemesis: complete-grudge, bisect, split-one, majorities-ring-perfect, and
-//          jepsen.nemesis.combined/grudge.
+// The shapes follow jepsen.nemesis (complete-grudge, bisect, split-one, majorities-ring-perfect)
+// and jepsen.nemesis.combined/grudge.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// History: what clients asked and were told in one test of Maelstrom's kind, as Jepsen records it.
+// The client operations of one Maelstrom test and their results, as Jepsen records them.
 #pragma once
 
 #include <cstdint>
@@ -11,20 +11,20 @@ namespace tests::maelstrom {
 
 enum class Outcome {
   kOk,
-  kFail,  // It certainly did not happen, or was a read.
-  kInfo,  // Nobody knows: no answer came, or one that leaves it open.
+  kFail,  // It certainly had no effect, or was a failed read.
+  kInfo,  // The effect is unknown: the answer was missing or indefinite.
 };
 
-// What a client does in Maelstrom's words: "broadcast", "add", "read", "generate", "echo".
+// `f` is Maelstrom's name for the operation: "broadcast", "add", "read", "generate" or "echo".
 struct Operation {
   std::string f;
-  std::int64_t value = 0;              // Of what adds; of a counter's read what was read.
-  std::vector<std::int64_t> elements;  // Of a set's read, in the order of the answer.
-  std::string id;                      // Of "generate".
+  std::int64_t value = 0;              // The value added, or the result of a counter's read.
+  std::vector<std::int64_t> elements;  // The result of a set's read, in the order of the answer.
+  std::string id;                      // The result of "generate".
   std::size_t node = 0;
   Outcome outcome = Outcome::kInfo;
-  bool last = false;  // A read after everything healed.
-  // Places in the one order of all invocations and completions, and their times.
+  bool last = false;  // A final read, after healing.
+  // Positions in the total order of all invocations and completions, followed by their times.
   std::uint64_t invoked = 0;
   std::uint64_t completed = 0;
   simulation::Time invoked_at{};

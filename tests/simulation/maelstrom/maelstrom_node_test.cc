@@ -39,7 +39,7 @@ class LoneNode {
     EXPECT_EQ(ask(init("n3", {"n3"}))["type"], "init_ok");
   }
 
-  // The body of the one answer.
+  // Returns the body of the only answer.
   Json ask(const Json& body) {
     const auto out = parsed(node_.step(now_, std::vector{request("n3", body, ++id_)}));
     EXPECT_THAT(out, SizeIs(1));
@@ -174,7 +174,7 @@ TEST(MaelstromNode, NeverAnswersAReplyOrAnError) {
   }
 }
 
-// --- two nodes, whatever they are called ---
+// --- Two nodes with arbitrary names ---
 
 class TwoNodes : public testing::Test {
  protected:
@@ -182,7 +182,7 @@ class TwoNodes : public testing::Test {
     const std::vector<std::string> all = {"zebra", "n17"};
     for (auto& [name, node] : nodes) feed(name, {request(name, init(name, all))});
   }
-  // Puts the answers to clients into `answers`; messages for nodes are on their way.
+  // Collects answers to clients in `answers`, and queues messages for nodes.
   void feed(const std::string& name, const std::vector<std::string>& lines) {
     for (const std::string& line : nodes.at(name).step(now, lines)) {
       const Json message = Json::parse(line);

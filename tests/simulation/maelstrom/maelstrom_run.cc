@@ -12,7 +12,8 @@ using simulation::RandomStream;
 constexpr Duration kStartMax = 50ms;  // Processes do not start at once.
 constexpr Duration kInitTimeout = 10s;
 constexpr Duration kRecovery = 10s;
-constexpr int kDefiniteFrom = 1;  // Of Maelstrom's error codes; 13 is not, nor are those of 1000.
+// The first definite error code. 13 and codes from 1000 on are indefinite.
+constexpr int kDefiniteFrom = 1;
 
 bool is_definite(int code) { return code >= kDefiniteFrom && code != 13 && code < 1'000; }
 
@@ -78,7 +79,7 @@ void Run::initialise() {
   }
 }
 
-// Jepsen's stagger: the mean is as asked for, any wait up to twice that is as likely.
+// Like Jepsen's stagger, draws each wait uniformly from zero to twice the mean.
 void Run::plan_request() {
   const Duration mean = Duration(1s) / options_.rate;
   const Time at = cluster_.now() + requests_.between(Duration{0}, 2 * mean);

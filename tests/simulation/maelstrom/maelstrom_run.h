@@ -1,9 +1,8 @@
-// MaelstromRun: one whole test as `maelstrom test` makes it, in virtual time.
+// Runs one test in virtual time, as `maelstrom test` does (maelstrom.core/maelstrom-test).
 //
-// Shape    every node is initialised; requests go to nodes at random, one at a time for each node,
-//          at `rate`, while the nemesis parts the nodes and heals them in turn; then everything
-//          heals, ten seconds pass, and every node is read once more.
-// Source   maelstrom.core/maelstrom-test and the workloads.
+// All nodes are initialised. Requests then go to random nodes at `rate`, at most one per node at a
+// time, while the nemesis alternately partitions and heals the cluster. Finally the cluster heals,
+// ten seconds pass, and every node is read once more.
 #pragma once
 
 #include <optional>
@@ -16,24 +15,25 @@
 namespace tests::maelstrom {
 
 struct RunOptions {
-  std::string workload = "broadcast";  // As Maelstrom calls it.
+  std::string workload = "broadcast";  // Maelstrom's name for it.
   std::size_t nodes = 5;
   std::uint64_t rate = 10;  // Requests a second.
   Duration time_limit = std::chrono::seconds(20);
   Latency latency;
-  std::optional<Duration> partition_interval;  // Mean time between splits and heals; none without.
-  bool heals = true;                           // Without, one split follows another: a canary.
-  std::optional<std::size_t> kill;             // This node dies half-way, for good.
-  bool init_in_turn = false;  // Each node gets its init after the previous node has answered.
+  // The mean time between partitions and heals. If absent, there are no partitions.
+  std::optional<Duration> partition_interval;
+  bool heals = true;  // If false, one partition follows another, which must fail the checks.
+  std::optional<std::size_t> kill;  // This node dies permanently halfway through.
+  bool init_in_turn = false;        // Each node gets its init after the previous node has answered.
   std::uint64_t seed = 1;
 };
 
 struct RunResult {
   History history;
-  std::uint64_t messages = 0;              // Between nodes, from the start to the end.
-  std::vector<std::uint64_t> by_node;      // The same, by who sent them.
+  std::uint64_t messages = 0;              // Messages between nodes, over the whole test.
+  std::vector<std::uint64_t> by_node;      // Messages by sender.
   std::vector<std::string> notices;        // With the time and the node.
-  std::optional<Duration> initialised_in;  // Nothing if a node was not in time.
+  std::optional<Duration> initialised_in;  // Absent if some node timed out.
 
   [[nodiscard]] double messages_per_operation() const {
     return static_cast<double>(messages) / static_cast<double>(history.size());

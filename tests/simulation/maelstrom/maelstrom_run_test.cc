@@ -1,4 +1,4 @@
-// That the runner can be believed: it repeats itself, and it sees what is broken.
+// The test runner must be deterministic and must detect failures.
 #include "tests/simulation/maelstrom/maelstrom_run.h"
 
 #include <gmock/gmock.h>

@@ -1,4 +1,4 @@
-// The program itself, as Maelstrom would run it: processes, pipes and real time.
+// Runs muster-maelstrom as Maelstrom does, with processes, pipes and real time.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -38,7 +38,7 @@ TEST(MusterMaelstrom, BroadcastsToEveryProcess) {
   }
   for (const json& answer : cluster.ask_all(requests)) EXPECT_NE(answer.value("type", ""), "error");
   for (std::size_t i = 0; i < 3; ++i) {
-    // Reading carries the messages that are still on their way.
+    // Each read also delivers the messages that are in flight.
     std::set<json> read;
     for (int tries = 0; tries < 10'000 && read.size() < 3; ++tries) {
       const json answer = cluster.ask(i, {{"type", "read"}});

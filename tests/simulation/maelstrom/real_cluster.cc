@@ -22,7 +22,7 @@ constexpr const char* kClient = "c1";
 }  // namespace
 
 RealCluster::RealCluster(const std::string& program, std::size_t nodes) {
-  ::signal(SIGPIPE, SIG_IGN);  // A node that ended is found out by its silence.
+  ::signal(SIGPIPE, SIG_IGN);  // A node that has ended shows as a missing answer.
   while (nodes_.size() < nodes) nodes_.push_back(start(program));
   json names = json::array();
   for (std::size_t i = 0; i < nodes; ++i) names.push_back(name(i));
@@ -67,7 +67,7 @@ void RealCluster::route(const std::string& line) {
   write(nodes_.at(std::stoul(dest.substr(1))), line);
 }
 
-// Carries what is there, or waits for something. False where nothing comes in time.
+// Routes the available output, waiting for some if needed. Returns false at the deadline.
 bool RealCluster::carry(Clock::time_point deadline) {
   std::vector<pollfd> ready;
   for (const Node& node : nodes_) ready.push_back({node.out, POLLIN, 0});
@@ -103,7 +103,7 @@ std::vector<json> RealCluster::ask_all(const std::vector<std::pair<std::size_t, 
   do {
     for (json& answer : std::exchange(answers_, {})) {
       const auto id = answer.at("in_reply_to").get<std::uint64_t>();
-      if (id < first) continue;  // Of a request that was given up.
+      if (id < first) continue;  // The answer to a request that timed out.
       found.at(id - first) = std::move(answer);
       --missing;
     }

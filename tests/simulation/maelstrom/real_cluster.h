@@ -1,7 +1,7 @@
-// RealCluster: processes of muster-maelstrom, and Maelstrom's network between them: each line that
-// one writes goes to the standard input of whom it names.
+// Runs muster-maelstrom processes, and routes each line of their output to its destination's
+// standard input.
 //
-// Thread   the one that started it: the processes die with it.
+// Use it only on the thread that created it. The processes die with that thread.
 #pragma once
 
 #include <chrono>
@@ -16,7 +16,8 @@ namespace tests::maelstrom {
 
 class RealCluster {
  public:
-  static constexpr std::chrono::seconds kPatience{60};  // A sanitizer on a busy machine.
+  // Enough for a sanitizer build on a busy machine.
+  static constexpr std::chrono::seconds kPatience{60};
 
   RealCluster(const std::string& program, std::size_t nodes);
   ~RealCluster();
@@ -24,8 +25,8 @@ class RealCluster {
   RealCluster(const RealCluster&) = delete;
   RealCluster& operator=(const RealCluster&) = delete;
 
-  // Asks them all at once. The bodies of their answers, null where none came within kPatience.
-  // Meanwhile messages between nodes are carried.
+  // Sends all requests at once and routes messages between nodes while it waits. Returns the body
+  // of each answer, or null if none came within kPatience.
   std::vector<nlohmann::json> ask_all(
       const std::vector<std::pair<std::size_t, nlohmann::json>>& requests);
   nlohmann::json ask(std::size_t node, const nlohmann::json& body) {
@@ -35,7 +36,8 @@ class RealCluster {
   [[nodiscard]] std::string name(std::size_t node) const { return "n" + std::to_string(node); }
   [[nodiscard]] std::size_t size() const { return nodes_.size(); }
 
-  // Ends its input and waits. Its exit code, or minus the signal that killed it.
+  // Closes the node's input and waits for it. Returns its exit code, or the negated signal that
+  // killed it.
   int finish(std::size_t node);
 
  private:
@@ -43,7 +45,7 @@ class RealCluster {
     node::ChildProcess process;
     int in = -1;
     int out = -1;
-    std::string output;  // Since the last whole line.
+    std::string output;  // The incomplete last line.
   };
 
   static Node start(const std::string& program);
@@ -53,7 +55,7 @@ class RealCluster {
 
   std::vector<Node> nodes_;
   std::uint64_t next_message_ = 1;
-  std::vector<nlohmann::json> answers_;  // To the client.
+  std::vector<nlohmann::json> answers_;  // Answers to the client.
 };
 
 }  // namespace tests::maelstrom

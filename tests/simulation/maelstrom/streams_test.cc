@@ -14,7 +14,7 @@ using testing::SizeIs;
 using namespace std::chrono_literals;
 using Kind = StreamEvent::Kind;
 
-// One stream from a to b, open, and time that passes when the test says so.
+// An open stream from a to b, with a manual clock.
 class StreamsTest : public testing::Test {
  protected:
   void SetUp() override {
@@ -41,7 +41,7 @@ class StreamsTest : public testing::Test {
     for (const StreamEvent& event : events) bytes += event.bytes;
     return bytes;
   }
-  // The messages of three sends.
+  // Sends three times and returns the messages.
   std::vector<Envelope> three() {
     for (const char* bytes : {"1", "2", "3"}) a.send(link_a, bytes);
     return a.take_messages();
@@ -49,7 +49,7 @@ class StreamsTest : public testing::Test {
 
   crdt::Instant now{1h};
   Streams a{"a", 7};
-  Streams b{"b", 7};  // Numbers are each dialler's own.
+  Streams b{"b", 7};  // Stream numbers are unique only per dialler.
   LinkId link_a;
   LinkId link_b;
 };

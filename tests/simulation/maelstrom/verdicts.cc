@@ -17,12 +17,12 @@ struct Moment {
   Time time{};
 };
 
-// What is known of one element while the history is walked.
+// The state of one element during the pass over the history.
 struct Element {
   std::uint64_t invoked = 0;
   std::optional<Moment> known;         // Completion of its add, or of a read with it.
-  std::optional<Moment> last_present;  // Invocation of the last read with it,
-  std::optional<Moment> last_absent;   // and without it.
+  std::optional<Moment> last_present;  // The invocation of the last read that had it.
+  std::optional<Moment> last_absent;   // The invocation of the last read that lacked it.
 };
 
 bool adds(const Operation& operation) { return operation.f == "broadcast" || operation.f == "add"; }

@@ -1,9 +1,8 @@
-// Verdicts: Jepsen's and Maelstrom's rules, applied to a History.
+// Applies the checkers of Jepsen and Maelstrom to a History. They follow jepsen.checker (set-full,
+// unique-ids), maelstrom.workload.pn-counter and maelstrom.checker.
 //
-// Shape    set_full is Jepsen's checker of that name, but reports what it passes over at the commit
-//          that Maelstrom uses: an element that a read holds twice. It also reports elements that
-//          nobody asked to add.
-// Source   jepsen.checker (set-full, unique-ids), maelstrom.workload.pn-counter, maelstrom.checker.
+// set_full() is stricter than the version of Jepsen that Maelstrom uses. It also reports elements
+// that appear twice in one read, and elements that were never added.
 #pragma once
 
 #include <cstdint>
@@ -19,8 +18,8 @@ struct SetVerdict {
   std::size_t attempts = 0;
   std::size_t acknowledged = 0;
   std::vector<std::int64_t> stable;      // Seen by every read from some time on.
-  std::vector<std::int64_t> lost;        // Known, and then missing for good.
-  std::vector<std::int64_t> never_read;  // Nobody knows of them.
+  std::vector<std::int64_t> lost;        // Acknowledged or read, and then permanently missing.
+  std::vector<std::int64_t> never_read;  // Neither acknowledged nor read.
   std::vector<std::int64_t> duplicates;  // Twice in one read.
   std::vector<std::int64_t> unexpected;  // In a read, but never added.
   // For each stable element the time from when it was known to the last read that missed it.
@@ -29,20 +28,20 @@ struct SetVerdict {
   [[nodiscard]] bool valid() const {
     return lost.empty() && duplicates.empty() && unexpected.empty() && !stable.empty();
   }
-  // The latency that the fraction `q` of them does not exceed. REQUIRES a stable element.
+  // Returns the `q` quantile of the stable latencies. REQUIRES a stable element.
   [[nodiscard]] simulation::Duration latency(double q) const;
 };
 
 [[nodiscard]] SetVerdict set_full(const History& history);
 
-// Every last read = sum of acknowledged adds + any subset of those that nobody knows about. The
-// sentence says what is wrong.
+// Each final read must equal the sum of the acknowledged adds and any subset of the indefinite
+// ones. Describes the violation, if there is one.
 [[nodiscard]] std::optional<std::string> counter_fault(const History& history);
 
-// Every id once.
+// Every generated id must be unique.
 [[nodiscard]] std::optional<std::string> ids_fault(const History& history);
 
-// "total": every request succeeds.
+// Every request must succeed, which Maelstrom calls total availability.
 [[nodiscard]] std::optional<std::string> availability_fault(const History& history);
 
 }  // namespace tests::maelstrom

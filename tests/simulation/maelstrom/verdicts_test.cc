@@ -1,4 +1,4 @@
-// The verdict rules on histories that are short enough to judge by hand.
+// Tests the checkers on short histories with known results.
 #include "tests/simulation/maelstrom/verdicts.h"
 
 #include <gmock/gmock.h>
@@ -15,7 +15,7 @@ using testing::ElementsAre;
 using testing::IsEmpty;
 using testing::SizeIs;
 
-// Operations one after another, a second apart, unless they are told to last.
+// Builds a history of operations that are one second apart, unless they are given a duration.
 class HistoryBuilder {
  public:
   HistoryBuilder& add(std::int64_t value, Outcome outcome = Outcome::kOk) {
@@ -147,7 +147,7 @@ TEST(AvailabilityVerdict, EveryRequestSucceeds) {
   EXPECT_TRUE(availability_fault(HistoryBuilder().add(1).add(2, Outcome::kInfo).history()));
 }
 
-// --- the shapes of partitions ---
+// --- Shapes of partitions ---
 
 std::size_t drops(const Grudge& grudge) {
   std::size_t count = 0;

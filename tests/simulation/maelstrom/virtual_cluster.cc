@@ -59,7 +59,7 @@ void VirtualCluster::plan_wake(std::size_t node) {
   if (planned && *planned <= time) return;
   planned = time;
   scheduler_.at(time, [this, node, time] {
-    if (nodes_[node]->wakes_at != time) return;  // An earlier one took its place.
+    if (nodes_[node]->wakes_at != time) return;  // An earlier wake-up has replaced this one.
     nodes_[node]->wakes_at.reset();
     step(node, {});
   });

@@ -1,10 +1,7 @@
-// VirtualCluster: MaelstromNodes and Maelstrom's network between them, in virtual time.
+// MaelstromNodes on a simulation of Maelstrom's network (maelstrom.net), in virtual time.
 //
-// Shape    a message of a node is delivered after a latency drawn for it alone, so one may overtake
-//          another; a partition drops it at the receiver, when it arrives. Clients are as close as
-//          if they ran on the node.
-// Laws     equal seeds, equal runs.
-// Source   maelstrom.net.
+// Each message between nodes has its own random latency, so messages can be reordered. A partition
+// drops a message when it arrives. Client messages have no latency. Equal seeds give equal runs.
 #pragma once
 
 #include <functional>
@@ -35,7 +32,7 @@ struct Latency {
 
 class VirtualCluster {
  public:
-  // nullopt: no answer came in time.
+  // The body is absent after a timeout.
   using OnAnswer = std::function<void(const std::optional<Json>& body)>;
 
   static constexpr Duration kClientTimeout = std::chrono::seconds(5);
@@ -43,7 +40,7 @@ class VirtualCluster {
   VirtualCluster(std::size_t nodes, const std::string& workload, Latency latency,
                  std::uint64_t seed);
 
-  // A client's request to `node`, answered or timed out.
+  // Sends a client request to `node`. Calls `on_answer` with the answer or after the timeout.
   void ask(std::size_t node, Json body, OnAnswer on_answer, Duration timeout = kClientTimeout);
 
   void partition(Grudge grudge) { grudge_ = std::move(grudge); }
@@ -51,7 +48,7 @@ class VirtualCluster {
   void kill(std::size_t node) { nodes_[node]->process.reset(); }
   [[nodiscard]] bool runs(std::size_t node) const { return nodes_[node]->process != nullptr; }
 
-  // Everything that happens until then.
+  // Runs all events up to `time`.
   void run_until(Time time);
 
   [[nodiscard]] simulation::Scheduler& scheduler() { return scheduler_; }
@@ -59,7 +56,7 @@ class VirtualCluster {
   [[nodiscard]] std::size_t size() const { return nodes_.size(); }
   [[nodiscard]] std::string name(std::size_t node) const { return "n" + std::to_string(node); }
 
-  // Between nodes, dropped or not.
+  // Counts the messages between nodes, including dropped ones.
   [[nodiscard]] std::uint64_t messages() const { return messages_; }
   [[nodiscard]] std::uint64_t messages_from(std::size_t node) const { return nodes_[node]->sent; }
   [[nodiscard]] const std::vector<std::string>& notices() const { return notices_; }

@@ -1,4 +1,4 @@
-// Runs in which an operator's word about a peer is not taken at first.
+// Runs in which an operator's roster change is refused at first.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -10,8 +10,8 @@ namespace {
 
 using namespace simulation;
 
-// The peer that is asked cannot write it down, and the next one has not heard of the node yet: a
-// member would be left out of all comparisons from then on.
+// The first peer cannot store the removal, and the next one does not know the node yet. If the step
+// ended there, a member would be left out of all later checks.
 TEST(OperatorsOfPeers, RetryARefusedRemovalAtAPeerThatDoesNotKnowTheNode) {
   const auto plan = parse_plan(
       "options seed=1 nodes=5 members=4 length_us=40000000 faults=partition,disk-full\n"

@@ -1,4 +1,4 @@
-// Runs of a cluster that operators look after: nodes join it, leave it and come back with new keys.
+// Runs in which operators let nodes join, remove them, and let their machines return with new keys.
 #include <gtest/gtest.h>
 
 #include "simulation/report/report.h"
@@ -41,7 +41,7 @@ TEST(Operators, RemoveADrainedNodeAndLetItsMachineReturnWithANewKey) {
   EXPECT_EQ(report.coverage.count(Mark::kNodeReplaced), 1u);
 }
 
-// Whatever breaks at whichever moment: the join can be run again, and ends whole.
+// After any fault at any step, the join can be retried and completes.
 TEST(Operators, ResumeAnInterruptedJoin) {
   std::uint64_t retry = 0;
   for (int amount = 0; amount < 6; ++amount) {
@@ -59,7 +59,7 @@ TEST(Operators, ResumeAnInterruptedJoin) {
   EXPECT_GT(retry, 0u);
 }
 
-// Let in by one peer and removed at another before it hears of either.
+// One peer admits the node and another removes it, before the node learns of either.
 TEST(Operators, RemoveANodeWhoseJoinIsNotAnsweredYet) {
   for (int millisecond = 10; millisecond < 20; ++millisecond) {
     for (const std::string& removal : {std::string("remove"), std::string("force-out")}) {
@@ -73,7 +73,7 @@ TEST(Operators, RemoveANodeWhoseJoinIsNotAnsweredYet) {
   }
 }
 
-// What it had not told Slack yet woke it without end.
+// Pending calls to Slack must not keep waking a removed node.
 TEST(Operators, LeaveARemovedNodeIdle) {
   const Report report = run_lines(
       "0:35.000000 command trigger=1 user=U1 channel=C1 to=b,a doubles= text=add job\n"
@@ -113,7 +113,7 @@ TEST(Operators, ImportAnOldFileThatUndoesNothingNewer) {
   EXPECT_EQ(report.coverage.count(Mark::kFileImported), 1u);
 }
 
-// The oracle misses what an answer claimed wherever it was not lost; what is in a file is not.
+// Changes in an export that will be imported are not excused as lost.
 TEST(Operators, RestoreALostDisksChangesFromAnExport) {
   const std::string lines =
       "0:05.000000 fault partition for=0:25.000000 nodes=b amount=0 salt=1\n"
@@ -124,7 +124,7 @@ TEST(Operators, RestoreALostDisksChangesFromAnExport) {
   EXPECT_EQ(why(report), "");
   EXPECT_EQ(report.acknowledged, 1u);
   EXPECT_EQ(report.coverage.count(Mark::kWipedWithUnreplicatedChanges), 0u);
-  // Nobody imports it: nothing is asked for.
+  // Without the import, the changes are excused.
   EXPECT_EQ(run_lines(lines).coverage.count(Mark::kWipedWithUnreplicatedChanges), 1u);
 }
 

@@ -67,7 +67,8 @@ TEST(Plan, SomeCommandsAreDeliveredLaterThanTheyAreSignedAndNoneAfterTheEnd) {
     for (const Command& command : plan.commands) {
       const Duration after = command.attempts.front().after;
       late += after > 0us ? 1 : 0;
-      const bool afterwards = command.at > plan.options.length;  // Where some never come back.
+      // Only in plans with a permanent fault.
+      const bool afterwards = command.at > plan.options.length;
       EXPECT_TRUE(afterwards || command.at + after <= plan.options.length);
     }
   }

@@ -9,7 +9,8 @@ using namespace simulation;
 constexpr std::int64_t kNamesACommand = 2;
 constexpr std::int64_t kPartsMax = 20;
 
-// Parts come one after another: in seed 3103 peers surveyed for a minute after all were equal.
+// Parts are exchanged one at a time. With too many, peers reconcile for a minute after their stores
+// are equal.
 TEST(Setup, ReconcilesLongAndShortRunsInEquallyFewParts) {
   for (const Duration length : {Duration(2min), Duration(10min), Duration(24h)}) {
     Options options;

@@ -1,4 +1,4 @@
-// The page of a run that dies of a failed CHECK.
+// Tests the HTML report of a run that a failed CHECK aborts.
 #include "simulation/report/crash_page.h"
 
 #include <gtest/gtest.h>
@@ -19,7 +19,6 @@ std::string read(const std::string& path) {
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
-// Such a run left no page at all: what was to be seen died with the process.
 TEST(CrashPage, IsWrittenWhenACheckAbortsTheRun) {
   const std::string path = testing::TempDir() + "last_page." + std::to_string(::getpid()) + ".html";
   const auto die = [&] {

@@ -17,7 +17,7 @@ using namespace simulation;
 using testing::HasSubstr;
 using testing::Not;
 
-// The first of these that is here; empty where none is.
+// Returns the path of an installed browser, or "".
 std::string browser() {
   for (const char* path : {"/usr/bin/chromium", "/usr/bin/google-chrome"}) {
     if (::access(path, X_OK) == 0) return path;

@@ -22,7 +22,7 @@ bool typed(const Plan& plan, std::uint64_t trigger) {
                      [&](const Command& command) { return command.trigger == trigger; });
 }
 
-// As workers do, one plan after the other.
+// Returns a Try that calls `one` for each plan in turn.
 template <class One>
 Try each(One one) {
   return [one](const std::vector<Plan>& plans) {
@@ -46,7 +46,7 @@ TEST(Shrink, KeepsOnlyTheStepsThatTheFailureNeeds) {
   EXPECT_EQ(shrunk.plan.commands.size(), 2u);
   EXPECT_EQ(shrunk.plan.faults.size(), 1u);
   EXPECT_EQ(shrunk.plan.options.nodes, 1u);
-  EXPECT_LT(shrunk.tries, 500u);  // What is needed is tried sixteen times without it.
+  EXPECT_LT(shrunk.tries, 500u);  // Each attempt to remove a needed step takes sixteen tries.
   EXPECT_EQ(shrink(plan, kLost, attempt, 5).plan, shrunk.plan);
 }
 

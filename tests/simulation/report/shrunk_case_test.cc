@@ -1,5 +1,5 @@
-// Shrunk cases: what is written is a test. That it compiles, shrunk_example_test.cc shows, which is
-// such a file and is compared here with what would be written.
+// Tests the generated test files. shrunk_example_test.cc is such a file, which shows that they
+// compile. It is compared here with the current output.
 #include "simulation/report/shrunk_case.h"
 
 #include <gtest/gtest.h>
@@ -17,7 +17,7 @@ namespace {
 
 using namespace simulation;
 
-// The string that a compiler makes of the literals behind "kPlan =".
+// Returns the value of the string literals after "kPlan =".
 std::string plan_in(const std::string& file) {
   std::string text;
   bool inside = false;

@@ -1,4 +1,4 @@
-// Runs in which a member lies, and that their checker can fail.
+// Runs with a faulty peer, and tests that their checks can fail.
 #include "simulation/run/faulty_peers.h"
 
 #include <gtest/gtest.h>
@@ -26,7 +26,7 @@ TEST(FaultyPeers, AreRejectedCountedAndReportedForEveryViolation) {
   }
 }
 
-// The property that the checker finds broken; empty where it finds none.
+// Returns the property that the checker finds violated, or "".
 std::string failed_property(node::Store& store, std::string_view status) {
   const Scheduler scheduler;
   Coverage coverage;

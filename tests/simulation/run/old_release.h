@@ -1,9 +1,8 @@
-// OldRelease: nodes of a run that know version 1 of the wire and nothing later.
+// Makes some nodes of a run speak only version 1 of the wire format.
 //
-// Shape    stands in the middle of every connection (simulation/cluster/network.h) with the keys of
-//          both ends; what such a node says or hears goes through the codec of
-//          tests/support/gossip/frame_v1.h. REQUIRES a run whose configurations list all nodes:
-//          joiners speak in another way.
+// It intercepts every connection with the keys of both ends, and passes the frames of those nodes
+// through the codec in tests/support/gossip/frame_v1.h. REQUIRES a run whose configurations list
+// all nodes, because joins use another protocol.
 #pragma once
 
 #include <map>
@@ -27,14 +26,14 @@ class OldRelease final : public simulation::Interceptor {
              simulation::NodeIndex accepter) override;
   Out bytes(std::uint64_t connection, bool from_dialler, crdt::Bytes bytes) override;
 
-  // How many messages of each name went through it.
+  // Counts the messages that passed through the codec, by name.
   [[nodiscard]] const std::map<std::string, std::size_t>& message_counts() const {
     return message_counts_;
   }
 
  private:
   struct Between {
-    std::map<bool, FrameDecoderV1> decoders;  // By whether the dialler speaks.
+    std::map<bool, FrameDecoderV1> decoders;  // By whether the dialler is the sender.
     std::unique_ptr<simulation::LinkTap> tap;
   };
 

@@ -1,4 +1,4 @@
-// Whole runs: that they say the same twice, and that they find what is planted under them.
+// Whole runs must be deterministic, and must detect faulty stores.
 #include "simulation/run/run.h"
 
 #include <gtest/gtest.h>
@@ -12,7 +12,7 @@ namespace {
 
 using namespace simulation;
 
-constexpr std::uint64_t kSeedsMax = 40;  // In which a planted bug has to show.
+constexpr std::uint64_t kSeedsMax = 40;  // An injected bug must show within this many seeds.
 
 Plan short_plan(std::uint64_t seed, const std::string& faults, Duration length = 2min) {
   Options options;
@@ -93,7 +93,7 @@ TEST(Run, StaysWithinSlacksRateLimitsWhileMostCallsFail) {
   }
 }
 
-// --- planted bugs -----------------------------------------------------------------------------
+// --- Faulty stores ---
 
 TEST(Run, FindsAStoreThatDropsCommits) {
   RunSettings settings;
@@ -102,7 +102,7 @@ TEST(Run, FindsAStoreThatDropsCommits) {
   ASSERT_TRUE(report.failure);
 }
 
-// A store whose syncs are lost: a power loss takes back what it said.
+// A store that does not sync, so a power loss destroys its commits.
 class UnsyncedStore final : public ForwardingStore {
  public:
   explicit UnsyncedStore(MemoryDisk& disk) : ForwardingStore(disk), disk_(disk) {}
@@ -116,7 +116,7 @@ class UnsyncedStore final : public ForwardingStore {
   MemoryDisk& disk_;
 };
 
-// The first seed whose run fails with this store under its nodes; 0 if none does.
+// Returns the first seed whose run fails with this store, or 0.
 std::uint64_t first_failing(const std::string& faults, const WrapStore& wrap) {
   for (std::uint64_t seed = 1; seed <= kSeedsMax; ++seed) {
     RunSettings settings;
