@@ -19,7 +19,7 @@ namespace {
 
 using Path = std::filesystem::path;
 
-// The results start at the repository's root, like `folder`.
+// Both `folder` and the results are relative to the repository root.
 std::vector<std::string> files_under(const std::string& folder, const std::string& extension) {
   const Path root = source_dir();
   std::vector<std::string> paths;

@@ -1,9 +1,8 @@
-// Tidy: the house style as tests. Suite Tidy holds the tree against each rule; suite TidyRule
-// plants a violation of each and expects it to be found, so that no rule can rot into one that
-// never fires.
+// Enforces the style rules. The Tidy suite applies each rule to the repository. The TidyRule suite
+// gives each rule a violation, to show that the rule still detects it.
 //
-// Shape    a rule is a function from one file to its findings, "path:line: what is wrong. What to
-//          do". The text is scanned, not parsed: comments and literals are blanked first.
+// A rule is a function from one file to its findings, in the form "path:line: problem; fix". Files
+// are scanned, not parsed (tests/support/source_text.h).
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -42,8 +41,8 @@ using tests::mentions;
 using tests::SourceFile;
 
 constexpr std::size_t kColumnsMax = 100;       // Two files side by side on one screen.
-constexpr std::size_t kFileLinesMax = 500;     // What one can hold; about 120 is the aim.
-constexpr std::size_t kFunctionLinesMax = 70;  // One screen; about 35 is the aim.
+constexpr std::size_t kFileLinesMax = 500;     // The aim is about 120.
+constexpr std::size_t kFunctionLinesMax = 70;  // One screen. The aim is about 35.
 constexpr std::size_t kFolderFilesMax = 32;    // A listing that fits on one screen.
 constexpr std::size_t kBeastFilesMax = 4;      // Each costs seconds to compile.
 
@@ -103,7 +102,7 @@ std::string finding(const SourceFile& file, std::size_t line, const std::string&
   return file.path + ":" + std::to_string(line) + ": " + what;
 }
 
-// --- The rules ---------------------------------------------------------------------------------
+// --- The rules ---
 
 Findings wrong_directions(const SourceFile& file) {
   Findings found;
@@ -194,7 +193,7 @@ Findings too_long(const SourceFile& file) {
   return found;
 }
 
-// "using a::b::Name;" in a source where nothing else says Name.
+// Finds "using a::b::Name;" in a .cc file that does not otherwise mention Name.
 Findings unused_usings(const SourceFile& file) {
   Findings found;
   if (!file.path.ends_with(".cc")) return found;
@@ -216,7 +215,7 @@ Findings unused_usings(const SourceFile& file) {
   return found;
 }
 
-// Files that include Beast: more than four .cc, or any header.
+// Reports Beast includes in any header, or in more than kBeastFilesMax .cc files.
 Findings beast_users(const std::vector<SourceFile>& files) {
   Findings sources, found;
   for (const SourceFile& file : files) {
@@ -260,9 +259,9 @@ Findings misplaced(const std::string& path) {
   return {path + ":1: code lies in crdt, gossip, slack, node, simulation or tests"};
 }
 
-// --- The tree ----------------------------------------------------------------------------------
+// --- The repository's files ---
 
-// Paths of all files but hidden ones and builds.
+// Returns the paths of all files outside hidden folders and build/.
 std::vector<std::string> all_paths() {
   std::vector<std::string> paths;
   const fs::path root = tests::source_dir();
@@ -310,7 +309,7 @@ void print(const Findings& findings) {
   for (const std::string& found : findings) ADD_FAILURE() << found;
 }
 
-// --- The tree keeps the rules ------------------------------------------------------------------
+// --- The repository follows the rules ---
 
 TEST(Tidy, IncludesFollowTheFolderOrder) { print(over_tree(wrong_directions)); }
 TEST(Tidy, PureFilesMentionNoBannedName) { print(over_tree(banned_names)); }
@@ -341,7 +340,7 @@ TEST(Tidy, SizesArePrinted) {
             << code_lines << ", tests " << test_lines << " lines\n";
 }
 
-// --- Each rule catches what it is for ------------------------------------------------------------
+// --- Each rule detects a violation ---
 
 TEST(TidyRule, CatchesAnIncludeThatBreaksTheFolderOrder) {
   const std::string gossip = "#include \"gossip/peer/peer.h\"\n";

@@ -1,9 +1,9 @@
-// SlackLimits: how many calls of each Web API method the pretend Slack takes.
+// The fake Slack's rate limits for each Web API method, for one app in one workspace.
 //
-// Shape    a minute's worth may come at once, then they are spread out; a channel takes a message a
-//          second, and a few at once. Counted for each method, and here for one app in one
-//          workspace.
-// Source   docs.slack.dev/apis/web-api/rate-limits; the tiers that slackapi/java-slack-sdk lists.
+// A minute's allowance of calls may arrive at once. Further calls must be spread out. A channel
+// accepts one message per second, with a small burst.
+//
+// Sources: docs.slack.dev/apis/web-api/rate-limits and the tiers in slackapi/java-slack-sdk.
 #pragma once
 
 #include <chrono>

@@ -1,9 +1,9 @@
-// SlackWorkspace: the pretend Slack. Signs slash commands and presses of buttons as Slack does, and
-// says what becomes of an answer.
+// The fake Slack's requests. SlackWorkspace signs slash commands and button presses as Slack does,
+// and classifies the replies.
 //
-// Shape    pure: the time is handed in. A retry carries the body of the first delivery; unless it
-//          is signed anew, its timestamp and signature too.
-// Units    timestamps are whole seconds since the Unix epoch.
+// It is pure: the caller supplies the time. A retry has the body of the first delivery. Unless it
+// is signed again, it also has the same timestamp and signature. Timestamps are whole seconds since
+// the Unix epoch.
 #pragma once
 
 #include <chrono>

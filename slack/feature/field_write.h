@@ -12,7 +12,7 @@
 
 namespace slack {
 
-// The first whole second of `timestamp`'s time.
+// Returns `timestamp` rounded down to a whole second.
 [[nodiscard]] std::chrono::seconds second_of(crdt::LwwTimestamp timestamp);
 
 // A peer's two estimates of the present. See the methods of FeatureContext with these names.

@@ -1,12 +1,14 @@
-// Signature: whether Slack, and nobody else, sent these bytes, and lately.
+// Verifies that a request comes from Slack and is recent.
 //
-// Shape    v0=<lower-case hex of HMAC-SHA256(secret, "v0:" + timestamp + ":" + raw body)>. One
-//          secret signs events, slash commands and interactivity.
-// Units    the timestamp is in whole seconds since the Unix epoch.
-// Laws     the bytes are hashed as they came, never re-encoded; comparing takes the same time
-//          wherever two signatures differ; a stamp from the future is as bad as an old one.
-// Errors   a Verdict names what was wrong for the log; to the sender every one of them is a 401.
-// Source   docs.slack.dev/authentication/verifying-requests-from-slack
+// The signature is v0=<lower-case hex of HMAC-SHA256(secret, "v0:" + timestamp + ":" + raw body)>.
+// One secret signs events, slash commands and interactivity. The timestamp is in whole seconds
+// since the Unix epoch.
+//
+// The body is hashed as received, never re-encoded. Signatures are compared in constant time. A
+// timestamp too far in the future is refused like one that is too old. The Verdict names the
+// problem for the log; the sender gets status 401 in every case.
+//
+// Source: docs.slack.dev/authentication/verifying-requests-from-slack
 #pragma once
 
 #include <array>

@@ -35,7 +35,7 @@ struct Query {
   std::string model;
   std::string installation{};  // If set, only its incidents.
   bool with_default = false;   // With `installation`: also those of kDefaultWorkspace.
-  // Selects the incidents that the asker may see. Without it, all count.
+  // Selects the incidents that the requester may see. Without it, all count.
   std::function<bool(const ShareAccess&)> admits{};
   // How long the query may wait for the model to become live.
   std::chrono::milliseconds patience{1000};

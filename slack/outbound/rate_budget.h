@@ -1,14 +1,15 @@
-// RateBudget: when a method of Slack's Web API may be called next.
+// Decides when a method of Slack's Web API may be called next.
 //
-// Slack limits each method for each workspace, and messages to one a second and channel. One peer
-// of the cluster calls for a workspace (gossip/swim/owner_selection.h); during a split, one on each
-// side: a side that sees k of n peers uses k/n of the budget, so that both together keep to it.
+// Slack limits each method per workspace, and messages to one per second and channel. One peer
+// makes a workspace's calls (gossip/swim/owner_selection.h), or one on each side of a partition. A
+// side that reaches k of n peers uses k/n of the budget, so that the sides together stay within it.
 //
-// Shape    a virtual clock for each (installation, method), as the leaky bucket of ATM's GCRA:
-//          a burst of calls at once, normally kBurst, then one for each interval.
-// Size     what is free again is forgotten; kHeldMax names at most are kept beyond that.
-// Source   docs.slack.dev/apis/web-api/rate-limits; the tiers of slack/outbound/web_api.h's
-//          methods.
+// Each (installation, method) has a virtual clock, as in the GCRA leaky bucket. It allows a burst
+// of calls, normally kBurst, and then one per interval. Entries whose budget has recovered are
+// dropped, and at most kHeldMax others are kept.
+//
+// Sources: docs.slack.dev/apis/web-api/rate-limits, and the tiers of the methods in
+// slack/outbound/web_api.h.
 #pragma once
 
 #include <chrono>

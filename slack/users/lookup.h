@@ -21,7 +21,7 @@ struct Query {
 struct Membership {
   std::string team;
   std::string enterprise;
-  bool guest = false;  // Includes strangers from other organizations.
+  bool guest = false;  // Includes users from other organizations.
   bool team_admin = false;
   bool enterprise_admin = false;
   std::chrono::seconds utc_offset{0};

@@ -2,7 +2,7 @@
 //
 // The document "person/<user>" has one entry for each installation that has asked Slack about the
 // user. The first is at the path "facts", which release 0.2.0 also reads and writes. The others are
-// at "via/<installation>". Only sign-ins without Slack rely on a stored Standing.
+// at "via/<installation>". Only sign-ins without Slack rely on a stored AccountStatus.
 #pragma once
 
 #include <chrono>

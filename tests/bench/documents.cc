@@ -1,4 +1,4 @@
-// Documents: applying a delta, joining two copies of a channel, what a stored channel takes
+// Documents: time to apply a delta and to merge two copies of a channel, and the stored size
 #include "crdt/codec/codec.h"
 #include "crdt/document/edit.h"
 #include "crdt/types/idempotency.h"
@@ -13,7 +13,7 @@ using bench::keep;
 using bench::microseconds_of;
 using node::bench::Channel;
 
-constexpr std::uint64_t kTasks = 24;  // As large as incidents get.
+constexpr std::uint64_t kTasks = 24;  // A large incident.
 
 void joins() {
   bench::heading("a channel of 24 tasks");
@@ -44,7 +44,7 @@ void two_copies() {
   left.add_tasks(kTasks, 1'000'000);
   Channel right(2);
   right.learn_from(left);
-  // Both sides of a split change every task.
+  // Both sides of a partition change every task.
   for (std::uint64_t i = 0; i < kTasks; ++i) {
     left.change(std::to_string(1 + i) + " !yellow", i);
     right.change(std::to_string(1 + i) + " !done", 1'000 + i);

@@ -1,4 +1,4 @@
-// CPU time of a durable slash command in process: all of a peer but its sockets, on a real disk
+// CPU time of a durable slash command in process: a whole peer without sockets, on a real disk
 #include <sodium.h>
 #include <sys/resource.h>
 
@@ -75,7 +75,7 @@ class Peer {
     node::LmdbStore::Options options;
     options.dir = dir;
     options.cluster = options.node = "bench";
-    options.map_bytes = std::uint64_t{4} << 30;  // As much as a debugger that maps memory grants.
+    options.map_bytes = std::uint64_t{4} << 30;  // Small enough to map under a memory debugger.
     lmdb_ = node::LmdbStore::open(options).value();
     journal_ = std::make_unique<node::JournalFile>(dir);
     store_ = std::make_unique<node::WriteBehind>(*lmdb_, *journal_, node::WriteBehind::Limits{});

@@ -32,7 +32,7 @@ constexpr std::size_t kOpenIncidents = 50;
 constexpr std::size_t kTasksAndNotes = 10;  // Of each, in every incident.
 constexpr std::size_t kPageSize = 50;       // The API's default.
 constexpr std::size_t kQueriesPerKind = 25;
-constexpr std::size_t kHostEvery = 30;  // One word in so many names a host.
+constexpr std::size_t kHostEvery = 30;  // One word in this many names a host.
 
 // Returns the words of the manual, the most frequent first.
 std::vector<std::string> read_vocabulary() {

@@ -1,6 +1,6 @@
-// Replication: 3, 32 and 100 real peers, serf beside them, repair at 100,000 channels; some minutes
+// Replication: 3, 32 and 100 real peers against Serf, and repair at 100,000 channels (minutes)
 //
-// With arguments it is `muster bench replication` with these, in the build's own program.
+// With arguments, it runs this build's `muster bench replication` with them.
 #include <unistd.h>
 
 #include <algorithm>

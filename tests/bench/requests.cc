@@ -1,4 +1,4 @@
-// CPU time of each step of one slash command in process; the whole server: muster bench requests
+// CPU time of each step of a slash command in process (whole server: muster bench requests)
 #include <sodium.h>
 
 #include <map>
@@ -27,9 +27,9 @@ using bench::microseconds_of;
 constexpr const char* kSecret = "secret";
 constexpr std::uint64_t kTasks = 16;
 constexpr std::uint64_t kAhead =
-    4096;  // Requests prepared for a step; it begins again behind them.
+    4096;  // Number of prepared requests. Each step cycles through them.
 
-// A store whose writes cost nothing: what remains is the node's own work. Nothing is ever there.
+// An always empty store that discards writes, so that only the node's own work is measured.
 class NoStore final : public crdt::Transaction {
  public:
   std::optional<crdt::BytesView> get(crdt::BytesView) override { return std::nullopt; }
@@ -57,8 +57,8 @@ std::string status_of(std::uint64_t i) {
 }
 
 struct Prepared {
-  std::vector<std::string> wire;        // HTTP as it comes.
-  std::vector<node::HttpRequest> http;  // Taken out of it.
+  std::vector<std::string> wire;        // Raw HTTP requests.
+  std::vector<node::HttpRequest> http;  // The same requests, parsed.
 };
 
 Prepared prepare(const node::bench::Workload& workload, std::uint64_t from, std::uint64_t count) {
@@ -122,14 +122,14 @@ void decide_and_answer() {
              microseconds_of([&](std::uint64_t i) { keep(channel.handle(commands[i % kAhead])); }),
              "us", 6, "the chat feature; nothing is applied");
   constexpr std::uint64_t kChannels = 200;
-  constexpr std::uint64_t kMarkers = 300;  // Of the last hour, in each channel.
+  constexpr std::uint64_t kMarkers = 300;  // Idempotency markers per channel, from the last hour.
   std::vector<node::bench::Channel> channels;
   for (std::uint64_t c = 0; c < kChannels; ++c) {
     node::bench::Channel& one = channels.emplace_back(7);
     one.add_tasks(kTasks, 1'000'000);
     for (std::uint64_t i = 0; i < kMarkers; ++i) one.change(status_of(i), 2'000'000 + i);
   }
-  std::vector<slack::SlashCommand> changes;  // None of them to what a channel has already.
+  std::vector<slack::SlashCommand> changes;  // Each sets a status that the task does not have.
   for (std::uint64_t i = 0; i < kAhead; ++i) {
     const std::string task = std::to_string(1 + i * 7 % kTasks);
     changes.push_back(node::bench::channel_command(task + " !green", i));
@@ -174,7 +174,7 @@ void answer() {
              "us", 0, std::to_string(body.size()) + " bytes of Block Kit");
 }
 
-// The composition over many channels; `changed` requests of the workload in order, once each.
+// Measures all steps together over many channels. Each request of the workload runs once, in order.
 void whole() {
   bench::heading("all of it: Replica::step over 200 channels of 16 tasks, in the mix of the bench");
   const node::bench::Workload workload(

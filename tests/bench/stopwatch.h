@@ -1,7 +1,7 @@
-// How the benchmarks of pure code take time, and how they print it.
+// Timing and output for the benchmarks of pure code.
 //
-// Shape    CPU time of this thread, so that other work on the machine shows only in caches; the
-//          median of kRounds rounds, each as many calls as kRoundTime takes.
+// They measure the thread's CPU time, so other load on the machine affects them only through the
+// caches. A result is the median of kRounds rounds, each of which lasts kRoundTime.
 #pragma once
 
 #include <algorithm>
@@ -15,7 +15,7 @@
 namespace bench {
 
 inline constexpr int kRounds = 9;
-inline constexpr std::chrono::milliseconds kRoundTime{40};  // Many scheduler ticks.
+inline constexpr std::chrono::milliseconds kRoundTime{40};  // Spans many scheduler ticks.
 
 inline std::chrono::nanoseconds thread_time() {
   timespec time{};
@@ -23,13 +23,13 @@ inline std::chrono::nanoseconds thread_time() {
   return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
 }
 
-// Keeps a value from being computed for nothing and left out.
+// Prevents the compiler from optimizing away the computation of `value`.
 template <class Value>
 void keep(const Value& value) {
   asm volatile("" : : "r"(&value) : "memory");
 }
 
-// Microseconds of one `call(i)`; i counts up without end.
+// Returns the microseconds per `call(i)`. `i` increases by one with every call.
 template <class Call>
 double microseconds_of(Call call) {
   std::uint64_t i = 0;
@@ -39,7 +39,7 @@ double microseconds_of(Call call) {
     std::uint64_t calls = 0;
     auto spent = thread_time() - began;
     for (; spent < kRoundTime; spent = thread_time() - began) {
-      for (int n = 0; n < 16; ++n, ++calls) call(i++);  // Looking at the clock costs 0.3 us.
+      for (int n = 0; n < 16; ++n, ++calls) call(i++);  // Reading the clock costs 0.3 us.
     }
     round = std::chrono::duration<double, std::micro>(spent).count() / static_cast<double>(calls);
   }
@@ -49,7 +49,7 @@ double microseconds_of(Call call) {
 
 inline void heading(const char* text) { std::printf("%s\n", text); }
 
-// `limit` 0: there is none.
+// Prints one result. A `limit` of 0 means that the figure has no target.
 inline void row(const std::string& name, double figure, const char* unit, double limit,
                 const std::string& how) {
   std::string held;

@@ -1,6 +1,6 @@
-// Tree: clusters too large for all to link with all, in virtual time; 30 s, with 1000 some minutes
+// Tree: sparse clusters in virtual time (30 s, or minutes with 1,000 peers)
 //
-// Each peer is a gossip::Peer with its codecs and encryption. The arguments are how many.
+// Each peer is a gossip::Peer with real codecs and encryption. The arguments are cluster sizes.
 #include <algorithm>
 #include <cstdio>
 #include <set>
@@ -47,7 +47,7 @@ class TreeBenchmark : public test::Mesh {
     std::fflush(stdout);
   }
 
-  // Of a peer.
+  // Returns the bytes sent per peer and second over the next `time`.
   double bytes_a_second(std::chrono::seconds time) {
     const std::uint64_t before = bytes_sent();
     pass(time);
@@ -71,7 +71,8 @@ class TreeBenchmark : public test::Mesh {
     return static_cast<double>(most);
   }
 
-  // A value in the document and once more in a record, over the first pushes alone.
+  // Returns the copies of one change that are pushed per live peer. One copy contains the payload
+  // twice: in the document and in a record.
   double copies(const std::set<std::size_t>& dead) {
     const std::uint64_t before = bytes_sent();
     write(0, "k", "p", std::string(kPayload, static_cast<char>('a' + ++writes_)));

@@ -1,4 +1,4 @@
-// Wire: what one change of a channel takes between peers, against what it cannot do without
+// Wire: bytes that one change to a channel takes between peers, against the unavoidable minimum
 #include <algorithm>
 
 #include "crdt/codec/codec.h"
@@ -16,7 +16,7 @@ using node::bench::Channel;
 
 constexpr std::uint64_t kTasks = 16;
 
-// Of each part of a frame: its length, its kind and the tag (gossip/crypto/secure_channel.h).
+// Overhead per part of a frame: its length, kind and tag (gossip/crypto/secure_channel.h).
 constexpr double kEncryptionOverheadBytes = 2 + 1 + gossip::kTagBytes;
 
 double size_of(const crdt::Bytes& bytes) { return static_cast<double>(bytes.size()); }
@@ -28,18 +28,19 @@ double values_of(const crdt::Delta& delta) {
   return size;
 }
 
-// What says where and what, spelt out: no encoding can do without it the first time. The handled
-// mark's path is the request's id, which the stamp holds.
+// Returns the size of the document key and the path, which any encoding must send once. The
+// idempotency marker's path is not counted, because it repeats the request id in the leaf's origin.
 double key_and_path_bytes(const std::string& key, const crdt::Delta& delta) {
   return size_of(key) + size_of(delta.written.front().path);
 }
 
-// One direction of a link, as a writer sees it.
+// The sender's state for one direction of a link.
 struct Line {
   crdt::SentNames sent;
   crdt::DefinedNames defined_names;
 
-  // Names that it had to define, and the delta with the reference to its key.
+  // carry() returns the size of the delta and of the reference to its key. It sets `definitions` to
+  // the size of the name definitions that the delta needed.
   double definitions = 0;
   double carry(const std::string& key, const crdt::Delta& delta) {
     crdt::ByteWriter out;
@@ -51,7 +52,7 @@ struct Line {
   }
 };
 
-// What stands around the delta in its frame, and the seal.
+// Returns the overhead of the push message and of encryption.
 double framing_bytes(const std::string& key, const crdt::Delta& delta, std::uint64_t seq) {
   crdt::SentNames names;
   crdt::ByteWriter bare;
@@ -83,7 +84,7 @@ void status_change() {
     }
   }
   const std::string key = slack::fake::ChatHost().key_of(node::bench::channel_command("", 1));
-  // Each of the others has written since: three writers' entries travel.
+  // Both other writers have made a change, so the delta carries three version vector entries.
   const auto by_second = [&](const std::string& text) {
     first.learn_from(second);
     third.learn_from(second);
@@ -152,7 +153,7 @@ void costs() {
   bench::row("decode its stored form", bench::microseconds_of(decode_stored), "us", 0, "");
 }
 
-// Bytes that `cluster` sent since `from`, an index into effects(), by node.
+// Returns the bytes that each node has sent since `from`, an index into effects().
 std::vector<double> sent_since(const tests::ReplicaCluster& cluster, std::size_t from) {
   std::vector<double> sent(cluster.size());
   for (std::size_t i = from; i < cluster.effects().size(); ++i) {

@@ -1,4 +1,4 @@
-// Backup files: frames of any content, mostly under the right checksum.
+// Backup files: frames with arbitrary content, most of them with a valid checksum.
 #include <sodium.h>
 #include <sys/mman.h>
 #include <unistd.h>
@@ -14,7 +14,7 @@ namespace {
 using crdt::Bytes;
 using crdt::BytesView;
 
-// A file of the frames that `plan` lists: a kind and a piece each; the end is the right one.
+// Builds a file with one frame for each kind and piece in `plan`, followed by a valid end.
 Bytes file_of(BytesView plan) {
   Bytes file = "muster backup 1\n";
   const std::uint64_t rows = fuzz::take_byte(plan);
@@ -34,7 +34,7 @@ Bytes file_of(BytesView plan) {
 }  // namespace
 
 FUZZ_TARGET(backup) {
-  std::istringstream text{Bytes(bytes)};  // The same input as an export.
+  std::istringstream text{Bytes(bytes)};  // Also parse the input as an export.
   node::ExportLines lines(text);
   for (std::string line; lines.next(line);) {
     CHECK(!line.empty() && line.find_first_of("\r\n") == std::string::npos);
@@ -49,7 +49,7 @@ FUZZ_TARGET(backup) {
   const auto named = node::open_to_read("/proc/self/fd/" + std::to_string(file));
   const auto summary =
       node::read_backup(named.value(), [&](BytesView key, BytesView) -> crdt::Result<void> {
-        CHECK(rows == 0 || last < key);  // In order, as a store takes them.
+        CHECK(rows == 0 || last < key);  // A store requires ascending keys.
         last = key;
         ++rows;
         return {};

@@ -1,4 +1,4 @@
-// The configuration file: one sentence that names the file, or a configuration.
+// The configuration file. Parsing yields a configuration, or a one-sentence error with the path.
 #include <sys/mman.h>
 #include <unistd.h>
 #include <nlohmann/json.hpp>

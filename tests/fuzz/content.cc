@@ -1,8 +1,8 @@
-// Two whole nodes, to which somebody whom the cluster trusts brings any content, while people and
-// operators ask on.
+// Two complete nodes that receive arbitrary content from a trusted source, between requests from
+// users and operators.
 //
-// One takes it as an import and relays it as an honest peer does; the other gets it on their link.
-// Neither may fall, leave a request without an answer, or say what is no message.
+// One node imports the content and replicates it to the other. Neither may crash, leave a request
+// unanswered or produce an invalid Slack message.
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -39,11 +39,12 @@ using namespace std::chrono_literals;
 using crdt::BytesView;
 using nlohmann::json;
 
-constexpr std::size_t kStepsMax = 48;      // A longer input only says the same again.
-constexpr std::size_t kCopiesMax = 40;     // Of one leaf, for as many tasks: a board shows 24.
-constexpr std::size_t kLongBytes = 4'000;  // A task's text has 3,000 characters at most.
+constexpr std::size_t kStepsMax = 48;   // Longer inputs only repeat the same cases.
+constexpr std::size_t kCopiesMax = 40;  // Copies of one leaf, one per task. A board shows 24 tasks.
+// Exceeds the limit of 3,000 characters for a task's text.
+constexpr std::size_t kLongBytes = 4'000;
 
-constexpr std::array<std::string_view, 9> kKeys{// '*' stands for a name, here and below.
+constexpr std::array<std::string_view, 9> kKeys{// Here and below, '*' stands for a name.
                                                 "channel/T1/C1",  "board/T1/C1", "cluster/horizon",
                                                 "cluster/admins", "config/x",    "board/T1",
                                                 "persona/T1/U1",  "board/*",     "channel/*"};
@@ -54,8 +55,8 @@ constexpr std::array<std::string_view, 24> kPaths{
     "token/*",    "before",   "of/*",         "e/*/name",    "e/*/picture", "d/default/name",
     "t/*/other",  "h/*",      "b/updating/*", "b/retired/*", "b/unpin/*",   "b/failed/chat.update"};
 
-constexpr std::array<std::string_view, 7> kNames{// Beside ids like those that Muster makes.
-                                                 "ann",
+// Used in addition to ids in Muster's own format.
+constexpr std::array<std::string_view, 7> kNames{"ann",
                                                  "channel/T1/C1",
                                                  "cluster/horizon",
                                                  "1790000000.000100",
@@ -64,7 +65,7 @@ constexpr std::array<std::string_view, 7> kNames{// Beside ids like those that M
                                                  "%"};
 
 constexpr std::array<std::string_view, 22> kValues{
-    // What some field takes, and another has to pass over.
+    // Values that are valid for some field, and that other fields must tolerate.
     "1",
     "0",
     "red",
@@ -121,7 +122,7 @@ constexpr std::array<AdminRequest, 13> kAdminRequests{{
     {"GET", "/peers/00", ""},
 }};
 
-constexpr std::array<std::string_view, 8> kAnswers{// Of Slack's Web API.
+constexpr std::array<std::string_view, 8> kAnswers{// Responses of Slack's Web API.
                                                    R"({"ok":true,"ts":"1790000000.000300"})",
                                                    R"({"ok":true,"ts":"1790000000.000100"})",
                                                    R"({"ok":true,"messages":[]})",
@@ -131,14 +132,14 @@ constexpr std::array<std::string_view, 8> kAnswers{// Of Slack's Web API.
                                                    R"({"ok":true})",
                                                    ""};
 
-// As many bytes as the first one says.
+// Takes a length byte and up to that many bytes.
 BytesView take_word(BytesView& bytes) {
   const BytesView word = bytes.substr(0, fuzz::take_byte(bytes));
   bytes.remove_prefix(word.size());
   return word;
 }
 
-// One of `usual`, or any.
+// Takes one of the `usual` values, or an arbitrary word.
 template <std::size_t kSize>
 std::string_view take_one(BytesView& bytes, const std::array<std::string_view, kSize>& usual) {
   const std::size_t choice = fuzz::take_byte(bytes) % (kSize + 1);
@@ -152,7 +153,7 @@ crdt::RequestId request_of_trigger(std::size_t trigger) {
 class Content {
  public:
   explicit Content(BytesView& bytes) : bytes_(bytes), cluster_(2, 1, options()) {
-    cluster_.pass(1s);  // They link. Duties are taken on after some more time that passes.
+    cluster_.pass(1s);  // The nodes link. They take ownership of work only after more time.
   }
 
   void step() {
@@ -178,7 +179,7 @@ class Content {
     }
   }
 
-  // What all that was brought looks like to whoever reads a whole store.
+  // Reads all imported content through the requests that scan a whole store.
   void end() {
     cluster_.pass(5s);
     for (std::size_t node = 0; node < cluster_.size(); ++node) {
@@ -206,14 +207,14 @@ class Content {
     return node::ApiAnswer{call.call, status, 1s, std::string(take_one(bytes_, kAnswers))};
   }
 
-  // --- what is brought ---
+  // --- Generated content ---
 
-  // `number`: of the task that it is about, unless the input names another.
+  // `number` identifies the task to name, unless the input selects another name.
   std::string name(BytesView& bytes, std::size_t number) {
     switch (fuzz::take_byte(bytes) % 4) {
       case 0:
         return std::string(take_one(bytes, kNames));
-      case 3: {  // As long as a path may be, and longer once it is escaped.
+      case 3: {  // Up to the length limit of a path, which escaping can then exceed.
         const std::size_t size = fuzz::take_byte(bytes);
         return std::string(size, static_cast<char>(fuzz::take_byte(bytes)));
       }
@@ -222,7 +223,7 @@ class Content {
     }
   }
 
-  // With a name for each '*'.
+  // Replaces each '*' with a name.
   std::string named(BytesView& bytes, std::string text, std::size_t number) {
     for (std::size_t at = text.find('*'); at != std::string::npos; at = text.find('*', at)) {
       const std::string part = name(bytes, number);
@@ -240,8 +241,8 @@ class Content {
 
   std::string value(BytesView& bytes) {
     const std::uint8_t kind = fuzz::take_byte(bytes) % 16;
-    if (kind == 15) return crdt::big_endian(1);  // The event of a request record below.
-    if (kind == 14) {                            // Longer than a task's text may be.
+    if (kind == 15) return crdt::big_endian(1);  // Refers to the request record in record().
+    if (kind == 14) {                            // Longer than the limit for a task's text.
       const BytesView word = take_word(bytes);
       std::string out;
       while (!word.empty() && out.size() + word.size() <= kLongBytes) out += word;
@@ -288,7 +289,8 @@ class Content {
         std::move(where), dot, when, {request_of_trigger(who), std::move(author)}, std::move(what)};
   }
 
-  // A document by a writer of its own, beside all that is there, and a record of the same writer.
+  // Imports a document from a new replica id, so that it is concurrent with all existing data.
+  // Sometimes adds a record from that replica.
   void import_content(std::size_t node) {
     const crdt::ReplicaId writer{++writers_};
     const std::string key = named(bytes_, std::string(take_one(bytes_, kKeys)), 0);
@@ -329,9 +331,9 @@ class Content {
     }
   }
 
-  // --- who asks ---
+  // --- Requests ---
 
-  // Any button of the latest board; one of no board where there is none.
+  // Presses a button of the latest board, or an invented button if there is no board.
   tests::SignedCommand press() {
     json button = {{"block_id", "0000000000000000"}, {"value", "done 7"}};
     std::size_t choice = fuzz::take_byte(bytes_);
@@ -364,7 +366,7 @@ class Content {
     ask(node, std::move(request));
   }
 
-  // The body of the answer, which there must be within the time that Slack gives.
+  // Returns the body of the reply, which must arrive within Slack's timeout of three seconds.
   std::string ask(std::size_t node, node::HttpRequest request) {
     const node::ExchangeId exchange = cluster_.submit(node, std::move(request));
     const auto answered = [&] { return cluster_.reply(node, exchange) != nullptr; };
@@ -389,7 +391,7 @@ class Content {
   }
 
   BytesView& bytes_;
-  std::string board_;  // The latest one, as Slack was told it.
+  std::string board_;  // The latest message that was posted or updated.
   std::uint64_t writers_ = 0;
   std::size_t presses_ = 0;
   tests::ReplicaCluster cluster_;

@@ -1,6 +1,7 @@
-// What peers send and disks hold of documents, and applying it, twice.
+// The wire and storage encodings of documents.
 //
-// What decodes obeys the codec's laws, comes back as it was, and is safe to apply.
+// Any input that decodes must satisfy the codec's invariants, survive a round trip, and be safe to
+// apply twice.
 #include "crdt/codec/codec.h"
 #include "crdt/codec/compact_delta.h"
 #include "crdt/document/document.h"
@@ -12,7 +13,7 @@ using crdt::BytesView;
 using crdt::Delta;
 using crdt::Document;
 
-// Whatever a peer may send, on top of a document of our own.
+// The local document to which fuzzed input is applied.
 Document some_document() {
   Delta delta;
   delta.advance = {{{7}, 2}};

@@ -1,4 +1,4 @@
-// What frames decode to: whatever is taken can be said again, and is taken again as it was.
+// Frames between peers. Every message that decodes must survive a round trip.
 #include "gossip/protocol/wire.h"
 #include "tests/fuzz/target.h"
 

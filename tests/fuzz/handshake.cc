@@ -1,6 +1,6 @@
-// The handshake, and what a link carries after it.
+// The handshake and the encrypted stream after it.
 //
-// Raw bytes for either end; and an honest stream that somebody cuts anywhere and changes.
+// The input is either raw bytes for one end, or a plan for splitting and altering a valid stream.
 #include <algorithm>
 
 #include "tests/fuzz/target.h"
@@ -13,13 +13,13 @@ using crdt::BytesView;
 using gossip::Role;
 using gossip::SecureChannel;
 
-// A channel that once failed must go on failing, and yield nothing.
+// After one failure, a channel must refuse all further input.
 void expect_dead(SecureChannel& channel) {
   CHECK(!channel.receive("more"));
   CHECK(!channel.established());
 }
 
-// Bytes that no peer sent can never establish a link.
+// Arbitrary bytes must never establish a link.
 void feed_raw(Role role, BytesView bytes) {
   SecureChannel channel = gossip::make_channel(role);
   static_cast<void>(channel.start());
@@ -31,8 +31,8 @@ void feed_raw(Role role, BytesView bytes) {
   CHECK(!channel.established());
 }
 
-// What arrives of `stream` after the plan: pieces, one of which may come changed. False once the
-// receiver refused.
+// Delivers `stream` in pieces, as `plan` directs. Sets `changed` if it flips a bit. Returns false
+// if the receiver refuses a piece.
 bool carry(BytesView stream, SecureChannel& to, BytesView& plan, gossip::Received& got,
            bool& changed) {
   while (!stream.empty()) {
@@ -40,7 +40,7 @@ bool carry(BytesView stream, SecureChannel& to, BytesView& plan, gossip::Receive
     Bytes piece(stream.substr(0, plan.empty() ? stream.size() : size));
     stream.remove_prefix(piece.size());
     const std::uint8_t change = fuzz::take_byte(plan);
-    if (change >= 0xf0) {  // Seldom, so that most streams get somewhere.
+    if (change >= 0xf0) {  // Rare, so that most streams pass the handshake.
       piece[fuzz::take_byte(plan) % piece.size()] ^= static_cast<char>(1 << (change % 8));
       changed = true;
     }
@@ -61,10 +61,11 @@ void feed_changed(BytesView plan) {
   const bool shaken = carry(hello, pair.responder, plan, first, changed) &&
                       carry(first.to_send, pair.initiator, plan, second, changed) &&
                       carry(second.to_send, pair.responder, plan, third, changed);
-  // A length that was changed may make an end wait for more; nothing else may pass.
+  // An altered length may leave one end waiting for more bytes. No alteration may be accepted.
   if (!shaken || !pair.responder.established()) return CHECK(changed);
   CHECK(!changed);
-  const std::size_t long_frame = fuzz::take_byte(plan) >= 0xf0 ? 70'000 : 7;  // Of two messages.
+  // 70,000 bytes need two messages.
+  const std::size_t long_frame = fuzz::take_byte(plan) >= 0xf0 ? 70'000 : 7;
   const Bytes frames[] = {Bytes(fuzz::take_piece(plan)), Bytes(long_frame, 'x'), Bytes()};
   Bytes stream;
   for (const Bytes& frame : frames) stream += pair.initiator.encrypt(frame);
@@ -73,7 +74,7 @@ void feed_changed(BytesView plan) {
   const bool intact = carry(stream, pair.responder, plan, third, changed);
   CHECK(intact || changed);
   if (!intact) return expect_dead(pair.responder);
-  if (changed) return;  // It waits for the rest of a message that will never be right.
+  if (changed) return;  // The receiver is waiting for the rest of a message with an altered length.
   CHECK(third.frames.size() == 4 && third.frames.back() == "last");
   for (std::size_t i = 0; i < 3; ++i) CHECK(third.frames[i] == frames[i]);
 }

@@ -1,4 +1,4 @@
-// The HTTP parser: wherever the bytes are cut, the same requests come out.
+// The HTTP parser. It must return the same requests wherever the input is split.
 #include <algorithm>
 #include <vector>
 
@@ -10,10 +10,10 @@ namespace {
 using node::HttpParser;
 
 constexpr std::size_t kBodyBytesMax = 1'000;
-constexpr std::size_t kBufferBytes = 16 << 10;  // As a connection's.
+constexpr std::size_t kBufferBytes = 16 << 10;  // The size of a connection's buffer.
 
-// Requests in order, up to a refusal, as a connection would see them. When it refuses depends on
-// the cuts: a line that is wrong in its middle may be judged at its end.
+// Returns the requests up to the first error. The moment of the error depends on the splits,
+// because the parser may reject an invalid line only at its end.
 std::vector<node::HttpRequest> requests_in(crdt::BytesView bytes, std::size_t piece) {
   std::vector<node::HttpRequest> requests;
   HttpParser parser(kBodyBytesMax);

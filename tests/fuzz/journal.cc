@@ -1,6 +1,7 @@
 // The replay of a store's journal.
 //
-// Pages have right checksums and numbers, so that what lies behind those is reached, but for a few.
+// Most pages get valid checksums and sequence numbers, so that the input reaches the code that
+// follows those checks.
 #include "node/engine/journal.h"
 #include "crdt/base/checksum.h"
 #include "node/engine/journal_rows.h"

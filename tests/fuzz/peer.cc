@@ -1,6 +1,6 @@
-// A whole peer, to which a key that it trusts says anything.
+// A complete peer that receives arbitrary frames from an authenticated member.
 //
-// It may drop the link; it may not fall, nor lose what it holds itself.
+// The peer may drop the link, but it must not crash or lose its own data.
 #include "gossip/protocol/change_wire.h"
 #include "tests/fuzz/target.h"
 #include "tests/support/gossip/hostile_peer.h"
@@ -22,6 +22,6 @@ FUZZ_TARGET(peer) {
   }
   victim.pass(std::chrono::seconds(60));
   static_cast<void>(victim.status());
-  // A peer that says nothing valid changes nothing; records and documents only ever come on top.
+  // Input may add documents and records, but must not remove existing rows.
   for (const auto& [key, value] : before) CHECK(victim.data().contains(key));
 }

@@ -1,5 +1,5 @@
-// What fuzzers have found, and what leads them deep: every file of tests/fuzz/corpus through its
-// target, in every build.
+// Runs every file in tests/fuzz/corpus through its target, in every build. The corpus contains past
+// failures and seed inputs.
 #include <gtest/gtest.h>
 
 #include <cstdio>
@@ -38,7 +38,7 @@ TEST_P(FuzzReplay, PassesOnEveryCorpusFile) {
   const fuzz::Target target = fuzz::targets().at(GetParam());
   target({});
   for (const auto& entry : fs::directory_iterator(corpus_of(GetParam()))) {
-    // A failed CHECK ends the program: the last file named is the one.
+    // A failed CHECK aborts the program, so the last path printed identifies the input.
     if (!testing::GTEST_FLAG(brief)) std::printf("%s\n", entry.path().c_str());
     target(bytes_of(entry.path()));
   }

@@ -1,4 +1,4 @@
-// What Slack sends: forms and JSON, signed, down to the answer.
+// Signed forms and JSON from Slack, from parsing through to the reply.
 #include <nlohmann/json.hpp>
 
 #include "crdt/document/document.h"
@@ -13,7 +13,7 @@ namespace {
 constexpr const char* kTimestamp = "1790000000";
 constexpr crdt::WallTime kNow{std::chrono::seconds(1'790'000'000)};
 
-// A document that the commands before this one have made.
+// `document` contains the effects of the earlier commands.
 void serve_fuzzed(slack::fake::ChatHost& host, const slack::Request& request,
                   crdt::Document& document, std::uint64_t event) {
   host.context().previous = document.version();
@@ -33,7 +33,7 @@ FUZZ_TARGET(slack) {
   for (std::uint64_t event = 1; !bytes.empty(); ++event) {
     const std::uint8_t kind = fuzz::take_byte(bytes);
     crdt::Bytes body;
-    // Most bytes go where most meaning is: into the text of a command.
+    // A command's text has the richest grammar, so some inputs consist of nothing else.
     if (kind % 4 == 0) {
       body = "team_id=T1&channel_id=C1&user_id=U1&user_name=ann&command=%2Fir&api_app_id=A1&text=";
       body += crdt::Bytes(fuzz::take_piece(bytes)) + "&trigger_id=" + std::to_string(event);

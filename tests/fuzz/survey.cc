@@ -1,7 +1,7 @@
-// What peers say in a survey, and the whole documents that follow it.
+// Set reconciliation: its item lists, and the stored documents that peers send afterwards.
 //
-// What one side names comes back as it was. A document that lies as it does here is the same
-// whether it is put down or merged.
+// An item list must survive a round trip. For a document in the local storage layout, adopt() and
+// merge() must produce the same state.
 #include "gossip/protocol/reconciliation_wire.h"
 
 #include "crdt/repository/repository.h"
@@ -23,7 +23,6 @@ void read_names(BytesView bytes) {
   CHECK(again && *again == *named);
 }
 
-// A store that holds nothing yet.
 struct EmptyStore {
   EmptyStore() {
     repository.use(store.begin());

@@ -1,9 +1,12 @@
-// FUZZ_TARGET: a function that any bytes may be handed to. Under clang it is the entry of a
-// libFuzzer program of its own (./run fuzz NAME); in every other build it is one of targets(), and
-// tests/fuzz/replay_test.cc replays its corpus, so that what was found once stays mended.
+// FUZZ_TARGET(name) { ... } defines a function of `crdt::BytesView bytes` that states its
+// properties with CHECK.
 //
-// Shape    FUZZ_TARGET(name) { ... } over `crdt::BytesView bytes`. What must hold is a CHECK.
-// Laws     the same bytes do the same: no clock, no random device, nothing kept between two calls.
+// In the fuzz build, the function is the entry point of its own libFuzzer program (./run fuzz
+// NAME). In other builds it is registered in targets(), and tests/fuzz/replay_test.cc replays its
+// corpus as a regression test.
+//
+// A target must be deterministic: it uses no clock, no random device and no state from earlier
+// calls.
 #pragma once
 
 #include <cstddef>
@@ -18,7 +21,7 @@ namespace fuzz {
 
 using Target = void (*)(crdt::BytesView bytes);
 
-// By name.
+// The registered targets, by name.
 inline std::map<std::string, Target>& targets() {
   static std::map<std::string, Target> all;
   return all;
@@ -28,7 +31,7 @@ struct Registered {
   Registered(const char* name, Target target) { targets().emplace(name, target); }
 };
 
-// Takes the first byte off; 0 where there is none.
+// Removes and returns the first byte. Returns 0 if `bytes` is empty.
 inline std::uint8_t take_byte(crdt::BytesView& bytes) {
   if (bytes.empty()) return 0;
   const auto byte = static_cast<std::uint8_t>(bytes.front());
@@ -36,7 +39,7 @@ inline std::uint8_t take_byte(crdt::BytesView& bytes) {
   return byte;
 }
 
-// Takes a piece off: a length of two bytes, and as much of that as there is.
+// Removes a two-byte length and up to that many bytes, and returns those bytes.
 inline crdt::BytesView take_piece(crdt::BytesView& bytes) {
   const std::size_t high = take_byte(bytes);
   const crdt::BytesView piece = bytes.substr(0, high * 256 + take_byte(bytes));

@@ -1,4 +1,4 @@
-// Join tokens and roster entries: what is taken comes back as it was.
+// Join tokens and roster entries. Accepted input must survive a round trip.
 #include <sodium.h>
 
 #include "crdt/base/hash64.h"
@@ -10,7 +10,7 @@ namespace {
 using crdt::Bytes;
 using crdt::BytesView;
 
-// The text of a token with this body, and the right checksum: what lies behind it is reached.
+// Returns a token's text with this body and a valid checksum, so that the body gets parsed.
 std::string text_around(BytesView body) {
   const Bytes whole = Bytes(body) + crdt::big_endian(crdt::hash64(body));
   constexpr int kVariant = sodium_base64_VARIANT_URLSAFE_NO_PADDING;

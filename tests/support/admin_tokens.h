@@ -1,4 +1,4 @@
-// Tokens that the replicas of tests know: Authorization headers, and what a ReplicaConfig takes.
+// Admin tokens that test replicas accept, as Authorization headers and as ReplicaConfig entries.
 #pragma once
 
 #include <string>

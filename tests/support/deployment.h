@@ -29,7 +29,7 @@
 
 namespace tests {
 
-// Returns true once `condition` holds, or false after a time that only a hang reaches.
+// Returns true once `condition` holds, or false after two minutes, which indicates a hang.
 inline bool poll_until(const std::function<bool()>& condition,
                        std::chrono::milliseconds interval = std::chrono::milliseconds(100)) {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(2);
@@ -87,7 +87,7 @@ class Deployment {
   }
   void kill(std::size_t peer) { peers_[peer].process->kill(); }
 
-  // A running peer reloads what it can. The rest takes effect at the next start().
+  // A running peer reloads the settings that it can. Other changes apply at the next start().
   void set_binary(std::size_t peer, const std::string& path) { peers_[peer].binary = path; }
   void set_bot_token(std::size_t peer, const std::string& token) {
     node::replace_file(dir(peer) + "/bot-token", token).value();

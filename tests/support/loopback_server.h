@@ -1,7 +1,7 @@
-// LoopbackServer: a TCP server on its own thread that does what a test says.
+// A TCP server on its own thread, whose behaviour the test supplies.
 //
-// Shape    one connection after the other: `serve` gets each accepted socket and its number from 1,
-//          and the socket is closed when it returns.
+// It serves one connection at a time. `serve` receives the accepted socket and the connection's
+// number, starting at 1. The socket is closed when `serve` returns.
 #pragma once
 
 #include <atomic>
@@ -29,15 +29,15 @@ class LoopbackServer {
   std::thread thread_;
 };
 
-// A connected socket, or -1 if the connection was refused.
+// Returns a connected socket, or -1 if the connection was refused.
 [[nodiscard]] int connect_loopback(std::uint16_t port);
 
 void write_all(int socket, std::string_view bytes);
 
-// What comes until `size` bytes are there, or the end. "RST" replaces all of it on a reset.
+// Reads `size` bytes, or fewer if the stream ends. Returns "RST" if the connection is reset.
 [[nodiscard]] std::string read_some(int socket, std::size_t size);
 
-// What comes until `end` is there.
+// Reads up to and including `end`, or until the stream ends.
 [[nodiscard]] std::string read_until(int socket, std::string_view end);
 
 }  // namespace tests

@@ -1,5 +1,5 @@
-// Places: where the project's files and this build's programs lie. CMake writes the definitions
-// into a file of their own, so that nothing else is compiled anew in another folder.
+// Paths of the source tree and of this build's programs. CMake generates the definitions in a
+// separate file, so that no other object file depends on the location of the build.
 #pragma once
 
 #include <string>
@@ -10,7 +10,7 @@ const std::string& source_dir();
 const std::string& muster_binary();
 const std::string& maelstrom_binary();
 const std::string& bench_dir();
-// Empty in a sanitizer's build, which lets nothing be preloaded.
+// Empty in sanitizer builds, which cannot preload libraries.
 const std::string& power_loss_shim();
 
 }  // namespace tests

@@ -20,7 +20,7 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr std::chrono::milliseconds kPollInterval{5};  // Between looks at what has no event.
+constexpr std::chrono::milliseconds kPollInterval{5};  // For conditions that raise no event.
 
 // A command that names no peer must not find a real one on this machine.
 [[maybe_unused]] const int kNoDefaultPeer = ::setenv("MUSTER_CONFIG", "/dev/null/config.json", 1);
@@ -62,7 +62,7 @@ Process::~Process() {
 }
 
 void Process::type(std::string_view text) {
-  ::signal(SIGPIPE, SIG_IGN);  // A program that ended is found out by what it printed.
+  ::signal(SIGPIPE, SIG_IGN);  // Tests detect an early exit from the child's output.
   while (!text.empty()) {
     const ssize_t count = ::write(in_, text.data(), text.size());
     if (count <= 0) return;
@@ -81,7 +81,7 @@ Process::Reading Process::read_more(Clock::time_point deadline) {
   if (::poll(&entry, 1, left_ms(deadline)) <= 0) return Reading::kLate;
   char bytes[4096];
   const ssize_t count = ::read(out_, bytes, sizeof bytes);
-  if (count <= 0) return Reading::kEnd;  // A terminal's end is EIO.
+  if (count <= 0) return Reading::kEnd;  // A closed terminal reports EIO.
   output_.append(bytes, static_cast<std::size_t>(count));
   return Reading::kMore;
 }

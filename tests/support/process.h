@@ -17,12 +17,12 @@ namespace tests {
 
 class Process {
  public:
-  static constexpr std::chrono::seconds kPatience{60};  // A sanitizer on a busy machine.
+  static constexpr std::chrono::seconds kPatience{60};  // Allows for sanitizers on a busy machine.
 
   enum class Input { kPipe, kTerminal };
 
   explicit Process(const std::vector<std::string>& command, Input input = Input::kPipe);
-  ~Process();  // Kills what still runs.
+  ~Process();  // Kills the child if it is still running.
 
   Process(const Process&) = delete;
   Process& operator=(const Process&) = delete;
@@ -31,10 +31,11 @@ class Process {
   void end_input();  // REQUIRES Input::kPipe
   void signal(int number) { child_->signal(number); }
 
-  // Reads on until the output holds `text`; false if it ends before.
+  // Reads until the output contains `text`. Returns false if it ends or kPatience elapses first.
   bool read_until(std::string_view text);
 
-  // Reads to the end. The exit code, or minus the signal that killed it; kStuck after `patience`.
+  // finish() reads the remaining output. It returns the exit code, the negated number of the signal
+  // that killed the child, or kStuck if the child still runs after `patience`.
   static constexpr int kStuck = -1000;
   int finish(std::chrono::seconds patience = kPatience);
 
@@ -51,7 +52,7 @@ class Process {
   std::string output_;
 };
 
-// A folder of its own, removed with all in it unless it is to be kept.
+// A new temporary folder. The destructor deletes it recursively unless keep() was called.
 class TemporaryFolder {
  public:
   TemporaryFolder();
@@ -62,7 +63,7 @@ class TemporaryFolder {
 
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
 
-  // For whoever looks into a failure.
+  // Preserves the folder, for debugging a failure.
   const std::filesystem::path& keep() {
     kept_ = true;
     return path_;
@@ -73,10 +74,10 @@ class TemporaryFolder {
   bool kept_ = false;
 };
 
-// The processes whose command line holds `text`.
+// Returns the processes whose command line contains `text`.
 [[nodiscard]] std::vector<pid_t> processes_with(std::string_view text);
 
-// Whether there are none, now or before kPatience has passed.
+// Waits until no command line contains `text`. Returns false after Process::kPatience.
 [[nodiscard]] bool await_no_process_with(std::string_view text);
 
 }  // namespace tests

@@ -1,5 +1,4 @@
-// Property: a RapidCheck property with a count of its own and a fixed seed, as one string to
-// expect.
+// Runs a RapidCheck property with a given number of cases and a fixed seed.
 #pragma once
 
 #include <rapidcheck.h>
@@ -10,8 +9,8 @@
 
 namespace tests {
 
-// Empty where `testable` holds in `cases` cases; otherwise the shrunk counterexample. The seed is
-// fixed, so that a failure repeats.
+// Returns the shrunk counterexample, or an empty string if `testable` holds in all `cases`. The
+// fixed seed makes failures reproducible.
 template <class Testable>
 std::string counterexample(int cases, Testable&& testable) {
   rc::detail::TestParams params;

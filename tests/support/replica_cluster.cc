@@ -22,7 +22,7 @@ crdt::Transaction& LateStore::begin() {
   if (std::exchange(sync_pending_, false)) {
     store_.set_lose_syncs(false);
     store_.begin();
-    CHECK(store_.commit());  // Covers the commits before it.
+    CHECK(store_.commit());  // Makes the earlier commits durable too.
   }
   return store_.begin();
 }
@@ -102,7 +102,7 @@ void ReplicaCluster::crash(std::size_t index) {
 
 node::MemoryStore ReplicaCluster::placed(std::size_t index) const {
   node::MemoryStore copy = nodes_[index]->store;
-  // Nothing may wait: opening it moves all.
+  // With a limit of zero, open() flushes the whole journal into the store.
   if (options_.write_behind) {
     node::JournalRows journal(copy);
     CHECK(node::WriteBehind(copy, journal, {0, 1}).open());
@@ -204,7 +204,8 @@ void ReplicaCluster::perform(Node& node, node::Effects effects) {
   effects_.emplace_back(node.index, effects);
   for (node::HttpReply& reply : effects.replies) {
     const node::ExchangeId exchange = reply.exchange;
-    CHECK(node.replies.emplace(exchange, std::move(reply)).second);  // One answer each.
+    // At most one reply per exchange.
+    CHECK(node.replies.emplace(exchange, std::move(reply)).second);
   }
   for (node::LinkSend& send : effects.sends) {
     const auto end = ends_.find({node.index, send.link});
@@ -297,7 +298,7 @@ bool ReplicaCluster::deliver_one() {
   std::deque<crdt::Bytes>& pieces = inbox_[end];
   crdt::Bytes piece = std::move(pieces.front());
   pieces.pop_front();
-  if (piece.size() > 1 && rng_.below(8) == 0) {  // TCP cuts where it likes.
+  if (piece.size() > 1 && rng_.below(8) == 0) {  // TCP may split the stream anywhere.
     const std::size_t at = 1 + rng_.below(piece.size() - 1);
     pieces.push_front(piece.substr(at));
     piece.resize(at);
@@ -336,7 +337,7 @@ void ReplicaCluster::pass(std::chrono::milliseconds time) {
   }
 }
 
-// Every pair that can be is linked, and no node has anything left to tell another.
+// Whether all reachable pairs are linked without lag.
 bool ReplicaCluster::quiet() {
   for (std::size_t a = 0; a < size(); ++a) {
     if (!running(a)) continue;

@@ -1,10 +1,11 @@
-// ReplicaCluster: some Drivers with MemoryStores, joined by byte pipes in virtual time; signed
-// slash commands in, answers out.
+// Several Drivers with MemoryStores, connected by byte streams in virtual time. Tests submit signed
+// slash commands or other HTTP requests and read the replies.
 //
-// Shape    nothing moves by itself: submit() queues, deliver_one() moves one piece of bytes,
-//          run_batch() runs one transaction, pass() lets time go by. pump() does what needs no
-//          time.
-// Laws     two clusters of one seed that are told the same do the same, to the byte.
+// Nothing happens spontaneously. submit() queues a request, deliver_one() delivers one chunk of
+// bytes, run_batch() runs one transaction, and pass() advances time. pump() does all the work that
+// needs no time.
+//
+// The cluster is deterministic: the same seed and the same calls produce the same bytes.
 #pragma once
 
 #include <deque>
@@ -26,8 +27,8 @@
 
 namespace tests {
 
-// A store that lets effects out before they are durable: each commit holds only once the next
-// transaction begins. To the outside this is a driver that performs before it commits.
+// A deliberately faulty store: a commit becomes durable only when the next transaction begins. It
+// emulates a driver that performs effects before it commits.
 class LateStore final : public simulation::ForwardingStore {
  public:
   explicit LateStore(node::MemoryStore& store) : ForwardingStore(store), store_(store) {}
@@ -49,15 +50,15 @@ struct SignedCommand {
 class ReplicaCluster {
  public:
   struct Options {
-    bool late_commits = false;                              // Plants the bug of LateStore.
-    std::optional<node::WriteBehind::Limits> write_behind;  // In front of each store, as a node's.
+    bool late_commits = false;                              // Wraps each store in a LateStore.
+    std::optional<node::WriteBehind::Limits> write_behind;  // Wraps each store, as in production.
     std::chrono::milliseconds reply_hold_max{25};
     node::RetentionConfig retention;
-    std::optional<node::RetentionConfig> retention_of_first;  // Where node 0 differs.
+    std::optional<node::RetentionConfig> retention_of_first;  // Overrides `retention` on node 0.
     std::chrono::milliseconds scrub_after = gossip::Config{}.scrub_after;
     std::chrono::milliseconds anti_entropy_every = gossip::Config{}.anti_entropy_every;
-    // Takes the calls of all nodes' Web API, which make none without it. Returns what it answers;
-    // nothing where the answer is still to come: submit_answer().
+    // Handles the Web API calls of all nodes. If it is unset, the nodes make no calls. It may
+    // return nullopt and supply the answer later through submit_answer().
     std::function<std::optional<node::ApiAnswer>(std::size_t node, const node::ApiCall& call)>
         slack;
     std::function<void(std::size_t node, node::ReplicaConfig& config)> configure;
@@ -72,24 +73,24 @@ class ReplicaCluster {
   [[nodiscard]] crdt::Rng& rng() { return rng_; }
   [[nodiscard]] const crdt::Now& now() const { return now_; }
 
-  // `/ir <text>` as `user` types it now in `channel`, with a trigger of its own.
+  // Returns a signed `/ir <text>` from `user` in `channel`, with a new trigger id.
   [[nodiscard]] SignedCommand command(const std::string& text, const std::string& user = "U1",
                                       const std::string& channel = "C1");
 
-  // Any other form that Slack sends.
+  // Signs an arbitrary form body as Slack would.
   [[nodiscard]] SignedCommand sign(std::string body) const;
 
   [[nodiscard]] node::HttpRequest request(const SignedCommand& command) const;
   [[nodiscard]] static node::HttpRequest get(const std::string& target,
                                              node::Listener listener = node::Listener::kAdmin);
 
-  // Queues it at `node`; the exchange id is filled in and returned.
+  // Queues the request at `node`. Assigns its exchange id and returns that.
   node::ExchangeId submit(std::size_t node, node::HttpRequest request);
   [[nodiscard]] const node::HttpReply* reply(std::size_t node, node::ExchangeId exchange) const;
-  // The client of this exchange was told to try again: it will get no answer.
+  // Whether the node dropped the exchange without a reply, so that the client must retry.
   [[nodiscard]] bool given_up(std::size_t node, node::ExchangeId exchange) const;
 
-  // Submits it and lets up to two seconds go by until it is answered.
+  // Submits the request and advances time until the reply arrives. CHECK-fails after two seconds.
   node::HttpReply ask(std::size_t node, node::HttpRequest request);
   std::string ask(std::size_t node, const SignedCommand& command);
   std::string type(std::size_t node, const std::string& text, const std::string& user = "U1",
@@ -98,38 +99,39 @@ class ReplicaCluster {
   void submit_answer(std::size_t node, node::ApiAnswer answer);
 
   bool deliver_one();
-  bool run_batch(std::size_t node);  // False where nothing is queued.
-  void pump();                       // Until nothing moves without time.
+  bool run_batch(std::size_t node);  // Returns false if no event is queued.
+  void pump();                       // Runs until only a timer could cause more work.
   void pass(std::chrono::milliseconds time);
-  // Until every pair that can is linked and has told each other everything, a minute at most.
+  // Runs until all reachable pairs are linked without lag. Returns false after a minute.
   bool settle();
 
-  // The tasks as people there see them.
+  // Returns the node's tasks in the format of StoreView::board.
   [[nodiscard]] std::vector<std::string> board(std::size_t node);
 
-  // From now on the wall clock of `node` is so far ahead of the others'.
+  // Sets how far the node's wall clock is ahead of the cluster's.
   void set_ahead(std::size_t node, std::chrono::seconds time) { nodes_[node]->ahead = time; }
 
-  void stall(bool stalled) { stalled_ = stalled; }  // Links stand, and nothing comes through.
+  // While stalled, links stay open but deliver nothing.
+  void stall(bool stalled) { stalled_ = stalled; }
   void cut(std::size_t a, std::size_t b);
   void heal();
 
-  // The power of `node` goes: what was not synced is gone, and so are links and open exchanges.
+  // Simulates a power cut. The node loses its unsynced writes, its links and its open exchanges.
   void crash(std::size_t node);
   void start(std::size_t node);
   [[nodiscard]] bool running(std::size_t node) const { return nodes_[node]->driver != nullptr; }
-  // The power goes in the next batch of `node`, after its commit and before any effect.
+  // Crashes the node in its next batch, after the commit and before any effect.
   void crash_before_effects(std::size_t node) { nodes_[node]->mute = true; }
 
   [[nodiscard]] node::MemoryStore& store(std::size_t node) { return nodes_[node]->store; }
-  // A copy in which no change waits: what a checker can read. REQUIRES no open transaction.
+  // Returns a copy of the store with the journal applied. REQUIRES no open transaction.
   [[nodiscard]] node::MemoryStore placed(std::size_t node) const;
   [[nodiscard]] node::Driver& driver(std::size_t node) { return *nodes_[node]->driver; }
   [[nodiscard]] const std::vector<std::string>& notices(std::size_t node) const {
     return nodes_[node]->notices;
   }
   [[nodiscard]] std::size_t links(std::size_t node) const;
-  // Everything that any node performed, in order.
+  // The effects that all nodes have performed, in order.
   [[nodiscard]] const std::vector<std::pair<std::size_t, node::Effects>>& effects() const {
     return effects_;
   }

@@ -1,7 +1,6 @@
-// ScriptedSlack: channels of a workspace as the Web API changes them, for tests that say what goes
-// wrong and when.
+// A minimal fake of Slack's Web API for messages and pins, with faults that a test can script.
 //
-// Shape    answer() does what a call asks, unless the script says otherwise.
+// answer() performs each call unless `fault`, `refusal` or `errors` overrides it.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +18,7 @@ struct ScriptedMessage {
   std::string ts;
   std::string text;
   std::string blocks;  // JSON.
-  std::string effect;  // The id in its metadata.
+  std::string effect;  // The effect id in the message's metadata.
   bool pinned = false;
 };
 
@@ -27,17 +26,17 @@ class ScriptedSlack {
  public:
   enum class Fault {
     kNone,
-    kAnswerLost,   // It is done, and nobody hears of it.
-    kCallLost,     // It is not done, and nobody hears of that.
-    kRateLimited,  // 429, for `retry_after`.
+    kAnswerLost,   // The call takes effect, but its response is lost.
+    kCallLost,     // The call has no effect and no response.
+    kRateLimited,  // Status 429 with `retry_after`.
   };
 
   [[nodiscard]] node::ApiAnswer answer(const node::ApiCall& call);
 
-  crdt::WallTime now;          // By which messages are named.
-  Fault fault = Fault::kNone;  // Of the next call alone.
+  crdt::WallTime now;          // The time from which new messages get their `ts`.
+  Fault fault = Fault::kNone;  // Applies to the next call only.
   std::chrono::seconds retry_after{10};
-  std::string refusal;  // Slack's word for all calls; empty: they are done.
+  std::string refusal;  // If not empty, the error code for every Web API call.
   // Error codes by method ("pins.add") or by channel ("C1").
   std::map<std::string, std::string> errors;
 
@@ -53,7 +52,7 @@ class ScriptedSlack {
 
   std::map<std::string, std::vector<ScriptedMessage>> channels_;
   std::vector<std::string> called_;
-  std::int64_t last_micros_ = 0;  // Of the latest message's name.
+  std::int64_t last_micros_ = 0;  // The latest message's `ts`, in microseconds.
 };
 
 }  // namespace tests

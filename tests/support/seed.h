@@ -1,4 +1,4 @@
-// Seeds for crdt::Rng in tests: from a number that a failing run prints, and from another Rng.
+// Seeds for crdt::Rng in tests, derived from a number that a failure can print or from another Rng.
 #pragma once
 
 #include <cstdint>

@@ -12,7 +12,7 @@ namespace {
 
 bool is_word(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_'; }
 
-// Where the comment or literal that starts at `at` ends; `at` itself where none does.
+// Returns the end of the comment or literal that starts at `at`, or `at` if none starts there.
 std::size_t end_of_blank(const std::string& text, std::size_t at) {
   const auto past = [&](std::string_view end, std::size_t from) {
     const std::size_t found = text.find(end, from);
@@ -27,7 +27,8 @@ std::size_t end_of_blank(const std::string& text, std::size_t at) {
     return past(")" + text.substr(at + 2, open - at - 2) + "\"", open);
   }
   const char quote = text[at];
-  if (quote != '"' && (quote != '\'' || is_word(before))) return at;  // 16'384 is no character.
+  // The quote in 16'384 is a digit separator.
+  if (quote != '"' && (quote != '\'' || is_word(before))) return at;
   for (std::size_t i = at + 1; i < text.size(); ++i) {
     if (text[i] == '\\') {
       ++i;
@@ -39,15 +40,15 @@ std::size_t end_of_blank(const std::string& text, std::size_t at) {
 }
 
 enum class Brace {
-  kScope,     // A namespace or a type: functions may lie inside.
-  kFunction,  // A function's body, and every brace within it.
-  kValue,     // An initialiser: a table, a default, a member's value before a constructor's body.
+  kScope,     // A namespace or a type, which may contain functions.
+  kFunction,  // A function body, or any brace within one.
+  kValue,     // An initializer of a table, a default argument or a constructor's member.
 };
 
-// What a brace outside any function opens, by the text before it since the last ; { or }.
+// Classifies a brace outside any function by `head`, the text since the last ; { or }.
 Brace brace_after(std::string head) {
   head.erase(head.find_last_not_of(" \n") + 1);
-  if (head.starts_with("template")) {  // "template <class T>" makes no class.
+  if (head.starts_with("template")) {  // "template <class T>" does not declare a class.
     std::size_t end = head.find('<');
     for (int depth = 0; end < head.size(); ++end) {
       depth += head[end] == '<' ? 1 : head[end] == '>' ? -1 : 0;
@@ -64,7 +65,7 @@ Brace brace_after(std::string head) {
     const bool type = has("class") || has("struct") || has("enum") || has("union");
     return type ? Brace::kScope : Brace::kValue;
   }
-  // After ") : member" a brace holds the member's value; after ") : member(1)" it is the body.
+  // A brace after ") : member" opens an initializer. After ") : member(1)" it opens the body.
   std::size_t colon = head.find(':', head.find(')'));
   while (colon != std::string::npos && head.compare(colon, 2, "::") == 0) {
     colon = head.find(':', colon + 2);
@@ -73,7 +74,7 @@ Brace brace_after(std::string head) {
   return member ? Brace::kValue : Brace::kFunction;
 }
 
-// Follows braces through code_of() text, a character at a time.
+// Finds functions by matching braces in the output of code_of().
 class FunctionScanner {
  public:
   explicit FunctionScanner(std::string code) : code_(std::move(code)) {}
@@ -96,7 +97,7 @@ class FunctionScanner {
   }
 
  private:
-  void skip_directive() {  // With the lines that a backslash continues.
+  void skip_directive() {  // Includes continuation lines.
     while (at_ + 1 < code_.size() && (code_[at_ + 1] != '\n' || code_[at_] == '\\')) {
       if (code_[++at_] == '\n') ++line_;
     }
@@ -137,7 +138,7 @@ class FunctionScanner {
   std::size_t head_line_ = 1;
   std::size_t line_ = 1;
   std::size_t at_ = 0;
-  std::size_t within_ = 0;  // How many of open_ lie in a function or value.
+  std::size_t within_ = 0;  // How many entries of open_ belong to a function or an initializer.
 };
 
 }  // namespace

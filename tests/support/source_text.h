@@ -1,7 +1,7 @@
-// Source text as tests/tidy_test.cc sees it: scanned, not parsed, so that it needs no compiler.
+// A lightweight C++ scanner for tests/tidy_test.cc, which needs no compiler.
 //
-// Shape    comments and the insides of literals are blanked before anything is looked for.
-// Errors   code that is no C++ gives findings that make no sense; it does not compile either.
+// Comments and literals are blanked before any search. The results are meaningless for text that is
+// not valid C++.
 #pragma once
 
 #include <cstddef>
@@ -11,29 +11,29 @@
 namespace tests {
 
 struct SourceFile {
-  std::string path;  // From the root, with '/'.
+  std::string path;  // Relative to the repository root, with '/' separators.
   std::string text;
 };
 
 struct Function {
-  std::size_t line;    // Of its head's first word, counted from 1.
-  std::size_t length;  // In lines, head and closing brace included.
+  std::size_t line;    // The first line of the signature, counted from 1.
+  std::size_t length;  // In lines, including the signature and the closing brace.
 };
 
 [[nodiscard]] std::vector<std::string> lines_of(const std::string& text);
 
-// The code alone: comments and the insides of literals become spaces, lines stay where they are.
-// What an #include line names stays too.
+// Replaces comments and literals with spaces. Preserves line breaks and #include paths.
 [[nodiscard]] std::string code_of(const std::string& text);
 
-// Whether `line` holds `name`: as a whole word where `name` begins or ends with a letter or digit,
-// so "rand(" is not in "operand(", and as the beginning of one where it ends with '_'.
+// Whether `line` contains `name` at word boundaries: "rand(" does not match "operand(". A `name`
+// that ends in '_' matches as a prefix.
 [[nodiscard]] bool mentions(const std::string& line, const std::string& name);
 
-// What an #include line names; empty for any other line.
+// Returns the path of an #include line, or an empty string for any other line.
 [[nodiscard]] std::string included_by(const std::string& line);
 
-// The functions that lie in namespaces and types; lambdas and local types count with theirs.
+// Returns the functions at namespace or class scope. Lambdas and local types count as part of the
+// enclosing function.
 [[nodiscard]] std::vector<Function> functions_of(const std::string& text);
 
 }  // namespace tests

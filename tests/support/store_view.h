@@ -1,4 +1,4 @@
-// StoreView: what a store holds, read past its Replica, for checkers.
+// Reads a store directly, bypassing its Replica, so that tests can check its contents.
 #pragma once
 
 #include <map>
@@ -14,8 +14,9 @@ namespace tests {
 struct StoreView {
   crdt::StoreDigest digest;
   std::map<std::string, crdt::StateHash> documents;  // By key.
-  std::vector<std::string> board;    // "1a green disk full [U8]", and " contested" behind some.
-  std::map<std::string, int> texts;  // How many tasks have this text.
+  // One line per task, such as "1a green disk full [U8]". A conflict appends " contested".
+  std::vector<std::string> board;
+  std::map<std::string, int> texts;  // The number of tasks with each text.
 
   bool operator==(const StoreView&) const = default;
 };

@@ -1,4 +1,5 @@
-// A released peer stores and forwards what events leave behind, although it cannot take any.
+// A released peer stores and forwards the data that alert events create, although it cannot accept
+// such events itself.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-// What the release has stored is whole, and keeps working, at every stage of a rolling upgrade.
+// Data stored by the release stays intact and usable at every stage of a rolling upgrade.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

@@ -34,7 +34,7 @@ namespace slack::chat {
 struct Shown {
   std::uint64_t version = 0;  // Of the channel's document (crdt/document/version_hash.h).
   std::uint64_t hash = 0;     // Of what was drawn (DrawnBoard).
-  bool partitioned = false;   // Drawn on one side of a split.
+  bool partitioned = false;   // Drawn during a network partition.
   std::string ts{};           // Of the message.
   std::string trouble{};      // Written by release 0.1.0 only: the error that prevented drawing.
 

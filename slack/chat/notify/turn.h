@@ -1,7 +1,8 @@
 // One examination of an incident by the notice feature.
 //
-// Each duty compares the incident with its notice record and proposes the Web API calls that are
-// still needed. Every peer does this, so any of them can take over. Only the owner makes a call.
+// Each kind of notice compares the incident with its notice record and proposes the Web API calls
+// that are still needed. Every peer does this, so any of them can take over. Only the owner makes a
+// call.
 #pragma once
 
 #include <chrono>

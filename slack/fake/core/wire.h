@@ -44,7 +44,7 @@ struct WebReply {
 [[nodiscard]] std::vector<std::string> split_list(std::string_view text,
                                                   std::string_view separators);
 
-// "png", "jpeg" or "gif", judged by the file's signature. Empty for anything else.
+// "png", "jpeg" or "gif", according to the file's signature. Empty for anything else.
 [[nodiscard]] std::string_view image_format(std::string_view bytes);
 
 }  // namespace slack::fake

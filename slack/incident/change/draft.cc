@@ -196,7 +196,8 @@ bool Draft::has_room(std::string_view value, bool grows) {
 }
 
 void Draft::write(const FieldId& id, const std::string& value) {
-  // A new task's values get the lowest rank, so that a late retry of its request beats no edit.
+  // A new task's values get the lowest timestamp, so that a late retry of its request does not
+  // override an edit.
   const bool initial = std::ranges::find(added_, id.task, &Task::id) != added_.end();
   const auto put = [&](const std::string& path, std::string bytes) {
     if (!initial) return edit_.write(path, std::move(bytes));

@@ -11,7 +11,7 @@
 namespace slack::incident {
 namespace {
 
-// When the task was made; nothing where its core makes no sense, so that no Muster wrote it.
+// Returns the task's creation time, or nullopt if it has no valid TaskHeader.
 std::optional<crdt::WallTime> made_at(const crdt::Document& document, std::string_view id) {
   std::optional<crdt::WallTime> first;
   for (const crdt::Leaf& leaf : document.at(existence_path(id))) {

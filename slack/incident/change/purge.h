@@ -1,7 +1,8 @@
 // Permanently removes an incident's content from its document.
 //
-// A task goes with its core leaf and all its fields. A concurrent write to it stays invisible until
-// the next purge. The highest task number stays, so that no number comes to mean another task.
+// Purging a task removes its existence marker and all its fields. A concurrent write to it stays
+// invisible until the next purge. The highest task number stays, so that no number comes to mean
+// another task.
 #pragma once
 
 #include <cstddef>

@@ -89,7 +89,7 @@ std::optional<TaskRef> parse_ref(std::string_view word) {
   if (const std::size_t dash = word.find('-'); dash != std::string_view::npos) {
     ref.id = to_lower(word.substr(dash + 1));
     word = word.substr(0, dash);
-    // Without a letter, as in "7-10", the word is a range.
+    // Without a suffix, as in "7-10", the word is a range.
     if (!is_task_id_prefix(ref.id) || !is_letter(word.back())) return std::nullopt;
   }
   if (is_letter(word.back())) {

@@ -52,7 +52,7 @@ inline constexpr std::string_view kPostmortemStates[] = {"draft", kInReview, "pu
 struct TaskRef {
   std::uint32_t number = 0;
   char suffix = 0;   // Lower case, or 0 if none was given.
-  std::string id{};  // The start of the task's id, if number and letter are not unique.
+  std::string id{};  // The start of the task's id, if number and suffix are not unique.
 
   auto operator<=>(const TaskRef&) const = default;
 };

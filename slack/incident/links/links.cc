@@ -76,7 +76,7 @@ std::vector<ChannelId> incidents_of(FeatureContext& context, const Tenant& tenan
   return incidents;
 }
 
-// New links get consecutive ranks from `first`, which keeps the order of `incidents`.
+// New links get consecutive timestamps from `first`, which keeps the order of `incidents`.
 bool write_links(FeatureContext& context, const Tenant& tenant, const std::string& channel,
                  const std::vector<ChannelId>& incidents, crdt::LwwTimestamp first) {
   return context.update(link_key(channel), {}, [&](crdt::Edit& edit) {
@@ -167,7 +167,7 @@ void claim_channel(FeatureContext& context, const Tenant& tenant, const std::str
 
 bool move_incident(FeatureContext& context, const ChannelId& incident, const Tenant& tenant,
                    const std::string& channel) {
-  // The lowest rank puts it before an incident that a command in the channel has begun meanwhile.
+  // The lowest timestamp sorts it before an incident that a command has since begun in the channel.
   if (!write_links(context, tenant, channel, {incident.numbered(1)}, crdt::kCreationTimestamp))
     return false;
   for (const ChannelId& id : series_of(context, incident)) {

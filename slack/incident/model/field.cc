@@ -25,7 +25,7 @@ constexpr std::array<std::string_view, 23> kFieldNames{
 bool is_retry_duplicate(const crdt::Document& document, crdt::Document::Siblings siblings,
                         const crdt::Leaf& leaf) {
   if (crdt::injected(crdt::Bug::kEchoShown)) return false;
-  // A peer can repeat an alert's declaration after the marks below have expired.
+  // A peer can repeat an alert's declaration after its idempotency markers have expired.
   if (leaf.path == "i/declared" && is_alert_source(leaf.origin.author)) return true;
   const auto alive = std::ranges::count_if(siblings, [&](const crdt::Leaf& other) {
     return other.origin.request == leaf.origin.request;

@@ -35,7 +35,7 @@ bool take_char(std::string_view& text, char c) {
   return true;
 }
 
-// Reads the cores into `task`; false where there is none.
+// Reads the headers into `task`. Returns false if none is valid.
 bool read_headers(Task& task, crdt::Document::Siblings siblings) {
   if (siblings.size() == 1) {
     const auto header = decode_task_header(siblings.front().value);
@@ -96,8 +96,8 @@ std::size_t common_chars(std::string_view a, std::string_view b) {
                                   a.begin());
 }
 
-// Gives the tasks whose number and letter mean another task, too, as much of their id as tells them
-// apart. Of few: a number is shared by those who were split.
+// Adds enough of the id to distinguish tasks that share a number and a suffix. Few tasks do,
+// because only peers that could not reach each other assign the same number.
 void mark_ids(std::vector<Task>& tasks) {
   for (Task& task : tasks) {
     if (!task.shows_suffix) continue;
@@ -110,7 +110,7 @@ void mark_ids(std::vector<Task>& tasks) {
   }
 }
 
-// Marks the tasks whose number another task has too, or that were made during a split.
+// Sets shows_suffix on tasks that share their number or were created during a partition.
 void set_shows_suffix(std::vector<Task>& tasks) {
   using Entry = std::pair<std::uint32_t, std::size_t>;  // A number, and the task that has it.
   std::vector<Entry> numbers;
@@ -132,7 +132,7 @@ void set_shows_suffix(std::vector<Task>& tasks) {
   mark_ids(tasks);
 }
 
-// A task as it lies in the document: its leaves, "core" before all other fields.
+// A task's leaves in the document. The header sorts before all other fields.
 struct Stored {
   std::string_view id;
   const crdt::Document::Group* leaves = nullptr;
@@ -166,7 +166,7 @@ Stored stored_in(const crdt::Document::Groups::value_type& group) {
   return {std::string_view(group.first).substr(kTasksFirst.size()), &group.second};
 }
 
-// False where its core does not decode.
+// Returns false if the task has no valid header.
 bool read_task(const crdt::Document& document, const Stored& stored, Task& task) {
   bool exists = false;
   const crdt::Document::Group& leaves = *stored.leaves;
@@ -337,7 +337,7 @@ TaskList read_tasks_called(const crdt::Document& document, std::span<const TaskR
   for (const auto* group : called) {
     const Stored stored = stored_in(*group);
     Task& task = list.tasks.emplace_back(Task{.id = stored.id});
-    // One task that has this number and no other: what its label needs is in its own core.
+    // If the task has one number that no other task shares, its own header determines its label.
     const bool plain = stored.headers().size() == 1 && read_task(document, stored, task) &&
                        std::none_of(list.tasks.begin(), list.tasks.end(), [&](const Task& other) {
                          return &other != &task && other.header.number == task.header.number;

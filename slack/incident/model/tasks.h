@@ -1,14 +1,15 @@
 // The tasks in an incident's document. field.h lists their fields. They also use these paths:
 //
 //   n              the highest task number ever used. It is never purged.
-//   t/<id>/core    a Core. A task without one is invisible.
+//   t/<id>/core    the existence marker, a TaskHeader. A task without one is invisible.
 //   t/<id>/noted   rewritten by each note, which counts as activity on the task
 //
 // A task's id derives from the request that added it, so a retry adds the same task.
 //
 // A label that a user has seen never comes to mean another task. Tasks that share a number are
-// shown with their letters, and with the start of their ids if they share the letter too. A request
-// that two peers handled can give one task two numbers. Both work, and the smaller one is shown.
+// shown with their suffixes, and with the start of their ids if they share the suffix too. A
+// request that two peers handled can give one task two numbers. Both work, and the smaller one is
+// shown.
 #pragma once
 
 #include <chrono>
@@ -41,20 +42,19 @@ inline constexpr std::string_view kTask = "t";  // The kind of entity (crdt/type
 [[nodiscard]] std::string status_path(std::string_view id);
 [[nodiscard]] std::string who_path(std::string_view id, std::string_view user);
 
-// --- core ---
+// --- header ---
 
 struct TaskHeader {
   std::uint32_t number = 0;
-  char suffix = 0;  // Of the peer that minted the number; 'a' to 'z'.
-  bool partitioned =
-      false;  // Minted while a rostered peer was out of reach: show the letter always.
+  char suffix = 0;           // The suffix of the peer that assigned the number, 'a' to 'z'.
+  bool partitioned = false;  // Numbered while a member was unreachable. Always show the suffix.
   std::chrono::seconds created{0};  // As Slack signed the request: since the Unix epoch.
 
   auto operator<=>(const TaskHeader&) const = default;
 };
 
-// As text, so that records can show it: "7b 1531420618", and "7b! 1531420618" where split.
-// The document indexes tasks by the leading number (crdt/document/entity_index.h).
+// Encodes as text, so that records can show it: "7b 1531420618", or "7b! 1531420618" if
+// partitioned. The document indexes tasks by the leading number (crdt/document/entity_index.h).
 [[nodiscard]] std::string encode(const TaskHeader& header);
 [[nodiscard]] std::optional<TaskHeader> decode_task_header(std::string_view bytes);
 
@@ -71,8 +71,9 @@ struct Task {
   std::string_view id;
   TaskHeader header;                // The smallest number it has.
   std::vector<TaskHeader> aliases;  // Further numbers, from retries that two peers handled.
-  bool shows_suffix = false;        // The label needs its letter,
-  std::size_t id_chars = 0;  // and so much of the id, because number and letter are another's, too.
+  bool shows_suffix = false;        // The label includes the suffix.
+  // Characters of the id in the label, if another task has the same number and suffix.
+  std::size_t id_chars = 0;
   Field text;
   Field status;
   std::vector<Assignee> people;  // Includes those who were unassigned.
@@ -97,7 +98,7 @@ struct Task {
 };
 
 struct TaskList {
-  std::vector<Task> tasks;       // By position, number, letter and id. Includes removed ones.
+  std::vector<Task> tasks;       // By position, number, suffix and id. Includes removed ones.
   std::uint32_t number_max = 0;  // The greatest number ever minted.
 
   // Those that `ref` can mean: none, one, or several that share the number.

@@ -44,7 +44,7 @@ struct ChannelPair {
   SecureChannel initiator = make_channel(Role::kInitiator);
   SecureChannel responder = make_channel(Role::kResponder);
 
-  // Runs the handshake to its end. Throws where it fails.
+  // Completes the handshake. Throws if it fails.
   void establish() {
     static_cast<void>(responder.start());
     const Received second = responder.receive(initiator.start()).value();
@@ -53,7 +53,7 @@ struct ChannelPair {
   }
 };
 
-// The Noise messages of a stream, each with its length in front.
+// Splits a stream into Noise messages. Each keeps its length prefix.
 inline std::vector<crdt::Bytes> messages_of(crdt::BytesView stream) {
   std::vector<crdt::Bytes> messages;
   while (!stream.empty()) {

@@ -46,7 +46,7 @@ TEST(LinkCipher, RekeysBothEndsAfterTheSameMessage) {
 TEST(LinkCipher, RekeysBothEndsByVolume) {
   Ends ends;
   const Bytes text(1 << 20, 'x');
-  const std::uint64_t rounds = kRekeyBytes / text.size();  // Tags make up for what this cuts off.
+  const std::uint64_t rounds = kRekeyBytes / text.size();  // The tags make up for the rounding.
   for (std::uint64_t i = 0; i + 1 < rounds; ++i) ends.pass(text);
   EXPECT_EQ(ends.sender.rekeys(), 0u);
   ends.pass(text);

@@ -14,7 +14,8 @@ std::string signed_by(const std::string& name) {
   return crdt::to_hex(view_of(sign(tests::identity(name), "purpose", "bytes").bytes));
 }
 
-// Worked out from the specification with another program. One of the two keys has the other sign.
+// A separate implementation of the specification computed the expected values. The two keys have
+// opposite sign bits.
 TEST(NodeSignature, MatchesDeterministicXEdDsa) {
   EXPECT_EQ(signed_by("a"),
             "2bddfdd1cf8db13808235832c86e5cd54c209584b32c08a608d1dead79255503"

@@ -17,7 +17,7 @@ CipherKey cipher_key_of(std::uint8_t byte) {
   return key;
 }
 
-// With libsodium called directly.
+// Calls libsodium directly, to be independent of CipherState.
 crdt::Bytes zeros_under_the_reserved_nonce(const CipherKey& key) {
   const std::array<unsigned char, 12> nonce{0, 0, 0, 0, 255, 255, 255, 255, 255, 255, 255, 255};
   const std::array<unsigned char, kKeyBytes> zeros{};

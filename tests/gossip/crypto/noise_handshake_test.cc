@@ -11,7 +11,7 @@ namespace {
 using crdt::Bytes;
 using crdt::Result;
 
-// Returns what arrives when message `index` (0 to 2) was sent.
+// Returns the bytes to deliver in place of message `index` (0 to 2).
 using Tamper = std::function<Bytes(std::size_t index, Bytes message)>;
 
 PrivateKey key_of(std::uint8_t byte) {
@@ -23,14 +23,14 @@ PrivateKey key_of(std::uint8_t byte) {
 struct Pair {
   HandshakeConfig initiator_config{"prologue", key_of(1), std::nullopt};
   HandshakeConfig responder_config{"prologue", key_of(2), std::nullopt};
-  std::vector<std::size_t> sizes;  // Of the messages that were sent.
+  std::vector<std::size_t> sizes;  // Sizes of the messages that were sent.
 
   void use_pre_shared_keys(std::uint8_t initiators, std::uint8_t responders) {
     initiator_config.pre_shared_key = PreSharedKey{key_of(initiators).bytes};
     responder_config.pre_shared_key = PreSharedKey{key_of(responders).bytes};
   }
 
-  // True if both sides finished with one hash.
+  // Returns true if both sides finish with the same handshake hash.
   bool run(const Tamper& tamper = nullptr) {
     Handshake initiator(Role::kInitiator, initiator_config, key_of(3));
     Handshake responder(Role::kResponder, responder_config, key_of(4));
@@ -145,7 +145,8 @@ TEST(Handshake, StaysFailedAfterAnErrorAndHidesTheUnauthenticatedKey) {
   ASSERT_TRUE(responder.read(initiator.write("").value()));
   const Bytes second = responder.write("payload").value();
   Bytes altered = second;
-  altered.back() ^= 1;  // The key in it opens, the payload that proves it does not.
+  // The static key still decrypts, but the payload that authenticates it fails.
+  altered.back() ^= 1;
   const Result<Bytes> failed = initiator.read(altered);
   ASSERT_FALSE(failed);
   EXPECT_FALSE(initiator.remote_static());

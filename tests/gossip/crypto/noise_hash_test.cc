@@ -1,5 +1,4 @@
-// HMAC and HKDF over BLAKE2b against values of another implementation.
-// Source   Python's hmac and hashlib.blake2b.
+// Compares HMAC and HKDF over BLAKE2b with values from Python's hmac and hashlib.blake2b.
 #include "gossip/crypto/noise_hash.h"
 
 #include <gtest/gtest.h>

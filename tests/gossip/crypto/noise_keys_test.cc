@@ -19,8 +19,8 @@ constexpr std::string_view kBobPublic =
 constexpr std::string_view kShared =
     "4a5d9d5ba4ce2de1728e3bf480350f25e07e21c947d19e3376f09b3c1e161742";
 
-// Points whose multiples are all zero: 0, 1, one of order 8, p - 1, p, p + 1, and 0 with the bit
-// that X25519 ignores.
+// Low-order points, which yield an all-zero shared secret: 0, 1, a point of order 8, p - 1, p, p +
+// 1, and 0 with the bit set that X25519 ignores.
 constexpr std::string_view kLowOrder[] = {
     "0000000000000000000000000000000000000000000000000000000000000000",
     "0100000000000000000000000000000000000000000000000000000000000000",

@@ -1,9 +1,10 @@
-// Published test vectors of the two Noise patterns that links speak.
+// Published test vectors for the two Noise patterns that links use.
 //
-// Shape    every text is hexadecimal. Messages 1 to 3 are the handshake, then the sides take turns,
-//          the responder first.
-// Source   cacophony test vectors of the Noise Protocol Framework (as published with mcginty/snow,
-//          tests/vectors/cacophony.txt; Apache-2.0 or MIT)
+// All values are hexadecimal. Messages 1 to 3 are the handshake. The sides then alternate, starting
+// with the responder.
+//
+// Source: the cacophony test vectors of the Noise Protocol Framework, as published with
+// mcginty/snow in tests/vectors/cacophony.txt (Apache-2.0 or MIT).
 #pragma once
 
 #include <array>
@@ -19,7 +20,7 @@ struct NoiseVectorMessage {
 struct NoiseVector {
   std::string_view protocol_name;
   std::string_view prologue;
-  std::string_view pre_shared_key;  // Empty: none.
+  std::string_view pre_shared_key;  // Empty if the pattern has none.
   std::string_view initiator_static;
   std::string_view initiator_ephemeral;
   std::string_view responder_static;

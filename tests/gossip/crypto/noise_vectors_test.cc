@@ -29,7 +29,7 @@ class NoiseVectors : public testing::TestWithParam<NoiseVector> {
                      key(initiator ? vector.initiator_ephemeral : vector.responder_ephemeral));
   }
 
-  // Each side is fed the published ciphertexts alone, never what the other side wrote.
+  // Each side reads only the published ciphertexts, never the other side's output.
   static Handshake after_handshake(Role role) {
     Handshake handshake = party(role);
     for (std::size_t i = 0; i < 3; ++i) {

@@ -1,4 +1,4 @@
-// What a SecureChannel does with peers that are unknown, damaged or hostile.
+// SecureChannel against unknown peers, corrupt streams and hostile peers.
 #include <gtest/gtest.h>
 
 #include "gossip/crypto/secure_channel.h"
@@ -18,7 +18,7 @@ Bytes prefixed(BytesView message) {
   return out += message;
 }
 
-// The channel must answer `bytes` with `why`, and with the same for ever after.
+// Expects the channel to refuse `bytes` with the error `why`, and to repeat that error afterwards.
 void expect_dead(SecureChannel& channel, BytesView bytes, std::string_view why) {
   const Result<Received> received = channel.receive(bytes);
   ASSERT_FALSE(received) << "expected: " << why;
@@ -29,7 +29,7 @@ void expect_dead(SecureChannel& channel, BytesView bytes, std::string_view why) 
   EXPECT_EQ(again.error().message, why);
 }
 
-// A peer whose key is allowed, and that then sends what it likes.
+// An authenticated peer that can send arbitrary plaintext.
 struct HostilePeer {
   SecureChannel victim = make_channel(Role::kResponder);
   std::optional<LinkCipher> send;
@@ -47,8 +47,8 @@ struct HostilePeer {
   Bytes encrypted(BytesView plaintext) { return prefixed(send->encrypt(plaintext).value()); }
 };
 
-// Runs a handshake in which `alter` may change the stream of message `index` (0 to 2), and reports
-// whether both sides came to believe in the link.
+// Runs a handshake in which `alter` may change message `index` (0 to 2). Returns whether both sides
+// consider the link established.
 template <class Alter>
 bool both_established(const Alter& alter) {
   ChannelPair pair;

@@ -93,9 +93,9 @@ TEST(SecureChannel, AcceptsFramesPipelinedAfterTheLastHandshakeMessage) {
   EXPECT_EQ(received.frames, (std::vector<Bytes>{"first", "second"}));
 }
 
-// What each side says in the conversation that is cut below.
+// The output of one side's receive() calls.
 struct Delivered {
-  Bytes handshake;  // What a side answered in the handshake.
+  Bytes handshake;  // The handshake bytes that the side sent in response.
   std::vector<Bytes> frames;
   int established = 0;
 
@@ -118,8 +118,7 @@ Delivered feed(SecureChannel& channel, BytesView stream, const std::vector<std::
   return delivered;
 }
 
-// The two streams of one conversation: both handshakes, small frames, a rekey, a frame of two
-// parts.
+// Both streams of one conversation: the handshake, small frames, a two-part frame and a rekey.
 struct Streams {
   Bytes to_responder;
   Bytes to_initiator;
@@ -137,7 +136,7 @@ struct Streams {
   }
 
   Bytes encrypt_frames(SecureChannel& channel) const {
-    Bytes stream;  // Statement by statement: the operands of one + may be sealed in any order.
+    Bytes stream;  // Separate statements, because the operands of + are evaluated in any order.
     for (std::size_t i = 0; i < 3; ++i) stream += channel.encrypt(frames[i]);
     stream += channel.rekey();
     return stream += channel.encrypt(frames[3]);
@@ -161,7 +160,7 @@ TEST(SecureChannel, DeliversTheSameFramesWhereverTheStreamIsSplit) {
     std::size_t cut = 0;
     while (cut < stream.size()) {
       ASSERT_EQ(delivered_to(role, streams, {cut}), whole) << "cut at " << cut;
-      // Every boundary of the small messages; inside the large one every 977th.
+      // Split at every byte near the ends, and at every 977th inside the large frame.
       const bool inside = cut > 500 && cut + 500 < stream.size();
       cut = inside ? std::min(cut + 977, stream.size() - 500) : cut + 1;
     }
@@ -191,12 +190,12 @@ RC_GTEST_PROP(SecureChannel, DeliversTheSameFramesForAnyChunking, ()) {
 TEST(SecureChannel, UsesTheNextKeyAfterATimedRekey) {
   ChannelPair pair;
   pair.establish();
-  // A twin that skips the rekey holds the old key: what follows must be closed to it.
+  // A twin that skips the rekey keeps the old key, and must fail to decrypt what follows.
   ChannelPair twin;
   twin.establish();
   const Bytes rekey = pair.initiator.rekey();
   EXPECT_TRUE(pair.responder.receive(rekey).value().frames.empty());
-  static_cast<void>(twin.responder.receive(twin.initiator.encrypt("")));  // As many messages.
+  static_cast<void>(twin.responder.receive(twin.initiator.encrypt("")));  // Keeps the nonces equal.
   const Bytes encrypted = pair.initiator.encrypt("new key");
   EXPECT_FALSE(twin.responder.receive(encrypted));
   EXPECT_EQ(pair.responder.receive(encrypted).value().frames, std::vector<Bytes>{"new key"});

@@ -1,5 +1,5 @@
-// The written conversation of recorded/v1/secure_channel.txt: what two channels with fixed keys put
-// on the stream, byte for byte. It is a part of wire version 1, and never written again.
+// Compares the bytes that two channels with fixed keys exchange with
+// recorded/v1/secure_channel.txt. That file is part of wire version 1 and must never change.
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -15,7 +15,7 @@ namespace {
 using crdt::Bytes;
 using crdt::Result;
 
-constexpr std::size_t kBytesPerLine = 48;    // 96 columns and the indent.
+constexpr std::size_t kBytesPerLine = 48;    // Fills 96 columns after the indent.
 constexpr std::size_t kBytesShownMax = 512;  // Longer streams are shown by their hash.
 
 class Transcript {

@@ -1,5 +1,5 @@
-// What a Peer vouches for: an acknowledgement, a settled offer and a covered source each say "that
-// is durable here", so none may be said early.
+// An acknowledgement, a resolved offer and a covered source each guarantee that data is durable on
+// this peer. None of them may come early.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -18,13 +18,14 @@ using test::forged_change;
 using test::HostilePeer;
 using testing::UnorderedElementsAre;
 
-constexpr crdt::ReplicaId kRelayedEpoch{123};  // Its changes come by way of others.
+// A replica whose changes arrive through other peers.
+constexpr crdt::ReplicaId kRelayedEpoch{123};
 constexpr crdt::ReplicaId kNear{200};
 constexpr crdt::ReplicaId kFar{300};
 
 class PeerAcknowledgement : public testing::Test {
  protected:
-  // Links as `epoch` and returns the number of the scan that the victim began.
+  // Links as `epoch` and returns the number of the scan that the victim requested.
   std::uint32_t link(HostilePeer& peer, crdt::ReplicaId epoch) {
     peer.begin(epoch);
     const auto resume = peer.receive_first<Resume>();
@@ -88,14 +89,13 @@ TEST_F(PeerAcknowledgement, AnUncoveredSourceRepeatsItsOfferAndAllLaterOnes) {
   EXPECT_EQ(std::get<Resolved>(incoming.back()).to, 2u);
 }
 
-// The first answer settled the offer, and the second one, with what the offer was about, was
-// dropped as not wanted.
+// Otherwise the second answer, which has the offered data, would be dropped as unrequested.
 TEST_F(PeerAcknowledgement, AnOfferIsNotResolvedByAnAnswerToAnEarlierRequest) {
   victim.write("k", "p", "mine");
   crdt::Document theirs;
   victim.batch([&](gossip::Peer&, crdt::Repository& store) { theirs = **store.document("k"); });
   const std::uint32_t scan = link(near, kNear);
-  near.send(gossip::Want{{{"k", theirs.version()}}, {}});  // How can it know? It is asked.
+  near.send(gossip::Want{{{"k", theirs.version()}}, {}});  // Triggers a fork check.
   ASSERT_TRUE(near.receive_first<gossip::Want>());
   const auto answer = [&](std::uint64_t counter) {
     theirs.apply(forged_change(kNear, counter).deltas.front().delta);

@@ -1,5 +1,5 @@
-// Stores that are compared whole: nothing to do costs next to nothing, and what no cursor knows of
-// is found.
+// The periodic anti-entropy check. It must be cheap for equal stores, and must find differences
+// that cursors do not reveal.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -17,7 +17,8 @@ using crdt::Bytes;
 using test::Mesh;
 using namespace std::chrono_literals;
 
-constexpr auto kFirstScrub = 8min;  // Until it has ended on both sides, and what it began.
+// Covers the first scrub on both sides and the check that it starts.
+constexpr auto kFirstScrub = 8min;
 
 class PeerAntiEntropy : public testing::Test {
  protected:
@@ -70,7 +71,7 @@ TEST_F(PeerAntiEntropy, FindsAndFetchesSilentlyLostData) {
   EXPECT_EQ(counts(0).same, 1u);
 }
 
-// Random ones, on both sides, of which no cursor knows.
+// Both sides lose scattered records without any change to their cursors.
 TEST(PeerLargeAntiEntropy, FindsAHundredDifferencesInUnderSixKilobytes) {
   Mesh mesh(2, 41);
   ASSERT_TRUE(mesh.settle());
@@ -112,12 +113,14 @@ TEST_F(PeerAntiEntropy, FallsBackToAFullScanIfTooMuchDiffers) {
   ASSERT_TRUE(mesh.settle());
   mesh.pass(kFirstScrub);
   ASSERT_TRUE(mesh.settle());
-  // And each began a new run: to the one that lost it, nobody names what came from it.
+  // Each side also starts a new epoch, because peers do not offer data back to the epoch that it
+  // came from.
   EXPECT_TRUE(mesh.equal());
   EXPECT_EQ(counts(0).differed, 0u);
 }
 
-// Each peer writes all the time: what is under way shows as different, and costs little.
+// Both peers write continuously. Changes in flight appear as differences, but must not be merged as
+// diverged states.
 TEST_F(PeerAntiEntropy, ConcurrentWritesAreNotMistakenForLoss) {
   mesh.pass(kFirstScrub);
   for (int i = 0; i < 300; ++i) {
@@ -147,12 +150,13 @@ TEST_F(PeerAntiEntropy, TwoStatesWithOneVersionVectorConvergeToTheirUnion) {
   mesh.pass(kFirstScrub);
   ASSERT_TRUE(mesh.settle());
   EXPECT_EQ(mesh.document(0, "k5"), mesh.document(1, "k5"));
-  EXPECT_EQ(mesh.document(0, "k5").at("t/1/text").size(), 2u);  // Neither is lost.
+  EXPECT_EQ(mesh.document(0, "k5").at("t/1/text").size(), 2u);  // Both values survive.
   EXPECT_EQ(mesh.peer(0).documents_united() + mesh.peer(1).documents_united(), 1u);
   EXPECT_TRUE(mesh.equal());
 }
 
-// Its dots are minted twice, which nothing inside can tell, and cursors vouch for what is gone.
+// The rolled-back peer reuses dots, which it cannot detect locally, and cursors still cover the
+// rows that it lost.
 TEST_F(PeerAntiEntropy, RepairsAVmRollbackWithoutLosingWrites) {
   const node::MemoryStore before = mesh.snapshot(0);
   mesh.write(0, "k5", "t/1/text", "gone");
@@ -160,7 +164,7 @@ TEST_F(PeerAntiEntropy, RepairsAVmRollbackWithoutLosingWrites) {
   mesh.write(0, "k6", "t/1/text", "gone as well");
   ASSERT_TRUE(mesh.settle());
   mesh.roll_back_vm(0, before);
-  mesh.write(0, "k5", "t/2/text", "since");  // Under a dot of what is gone.
+  mesh.write(0, "k5", "t/2/text", "since");  // Reuses the dot of a lost write.
   mesh.write(0, "k6", "t/2/text", "since");
   ASSERT_TRUE(mesh.settle());
   mesh.pass(3h);
@@ -174,8 +178,8 @@ TEST_F(PeerAntiEntropy, RepairsAVmRollbackWithoutLosingWrites) {
   }
 }
 
-// What others write on top of what it lost brings that back, too: links must not break at it for
-// ever, as they did.
+// A later write by another peer depends on the lost writes and restores them. It must not break the
+// link repeatedly.
 TEST_F(PeerAntiEntropy, ARolledBackVmStaysLinkedWhileOthersKeepWriting) {
   const node::MemoryStore before = mesh.snapshot(0);
   mesh.write(0, "k5", "t/1/text", "gone");
@@ -191,7 +195,8 @@ TEST_F(PeerAntiEntropy, ARolledBackVmStaysLinkedWhileOthersKeepWriting) {
   EXPECT_TRUE(mesh.equal());
 }
 
-// Then its vector covers what peers hold of it, under dots that are other changes there.
+// The rolled-back peer writes more than it lost. Its version vector then covers the lost dots,
+// which identify different changes on the other peer.
 TEST_F(PeerAntiEntropy, WritesAfterAVmRollbackDoNotMaskTheLostOnes) {
   const node::MemoryStore before = mesh.snapshot(0);
   mesh.write(0, "k5", "t/1/text", "gone");
@@ -219,7 +224,7 @@ TEST_F(PeerAntiEntropy, WritesAfterAVmRollbackDoNotMaskTheLostOnes) {
   }
 }
 
-// A peer that took a push may be gone before it says so: no other history, and no new run.
+// A link can fail after a push is stored but before it is acknowledged. That is not a fork.
 TEST_F(PeerAntiEntropy, ALostAcknowledgementDoesNotStartANewEpoch) {
   mesh.write(0, "k5", "t/1/text", "pushed");
   const crdt::ReplicaId epoch = mesh.repository(0).epoch();

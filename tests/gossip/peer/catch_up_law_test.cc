@@ -1,5 +1,5 @@
-// A million stores that go back in time: rolled back, restored, cloned, wiped. A model of three
-// peers over real repositories, logs and cursors, without links: cheap enough for that many.
+// Up to a million store faults: rollbacks, restores, clones and wiped disks. The model has three
+// peers with real repositories, logs and cursors. It omits links, which makes it fast enough.
 #include <gtest/gtest.h>
 
 #include <array>
@@ -31,8 +31,8 @@ constexpr std::size_t kFaults = 4;
 
 struct Counts {
   std::array<std::uint64_t, kFaults> faults{};
-  std::uint64_t found = 0;    // By a peer that knew more.
-  std::uint64_t refused = 0;  // Writes, while catching up.
+  std::uint64_t found = 0;    // Rollbacks that another peer's cursor revealed.
+  std::uint64_t refused = 0;  // Writes refused during catch-up.
   std::uint64_t written = 0;
   std::uint64_t sessions = 0;
 
@@ -56,7 +56,7 @@ class World {
     write(rng_.below(kPeers));
   }
 
-  // What is wrong after everybody talked to everybody; empty where nothing is.
+  // Syncs all pairs twice. Returns the violated property, or an empty string.
   std::string verdict() {
     for (int i = 0; i < 2; ++i) {
       session(0, 1);
@@ -76,10 +76,10 @@ class World {
     node::MemoryStore store;
     std::unique_ptr<crdt::Repository> repository;
     bool had_session = false;
-    std::set<const Peer*> synced_with;  // Since it started.
+    std::set<const Peer*> synced_with;  // Peers fully synced with since the last start.
   };
 
-  // As node::Replica does: a run of its own.
+  // Starts a new epoch, as node::Replica does.
   void start(Peer& peer, const char* catch_up_reason = nullptr) {
     peer.repository = std::make_unique<crdt::Repository>();
     peer.repository->use(peer.store.begin());
@@ -130,12 +130,12 @@ class World {
     EXPECT_TRUE(peer.store.commit());
   }
 
-  // Both ways, to the end of both logs.
+  // Syncs in both directions, to the end of both logs.
   void session(std::size_t a, std::size_t b) {
     ++counts_.sessions;
     Peer& one = peers_[a];
     Peer& other = peers_[b];
-    // As links begin: first both say how far they cover each other's log, then they are told.
+    // As on a real link, both peers send their cursors before any data.
     send_cursor(one, a, other, b);
     send_cursor(other, b, one, a);
     const bool one_caught_up = one.repository->catching_up().empty();
@@ -148,7 +148,8 @@ class World {
 
   static std::string name_of(std::size_t index) { return {static_cast<char>('a' + index)}; }
 
-  // `requester` tells `responder` what it covers: gossip::Peer::fell_behind.
+  // `requester` sends its cursor, and `responder` checks it for a rollback, as
+  // gossip::CatchUpState::check_cursor() does.
   void send_cursor(Peer& requester, std::size_t, Peer& responder, std::size_t responder_index) {
     requester.repository->use(requester.store.begin());
     const crdt::Cursor cursor = requester.repository->cursor(name_of(responder_index));
@@ -171,7 +172,7 @@ class World {
     EXPECT_TRUE(peer.store.commit());
   }
 
-  // One scan of the sender's log: offers, fragments, and the cursor at its end.
+  // Scans the sender's log once, merges the offered documents and stores the cursor.
   void pull(Peer& to, Peer& from, std::size_t from_index) {
     crdt::Repository& receiver = *to.repository;
     crdt::Repository& sender = *from.repository;

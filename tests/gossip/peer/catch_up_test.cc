@@ -1,4 +1,4 @@
-// Stores that may not speak for themselves: who finds it out, and what makes them sound again.
+// Stores that may have lost data: how a peer detects that it must catch up, and when it has.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -19,7 +19,7 @@ void cut_off(Mesh& mesh, std::size_t node) {
   }
 }
 
-// Delivers and lets time go by until `node` is catching up, for some seconds.
+// Runs the mesh until `node` is catching up. Returns false after 2,000 steps.
 bool falls_behind(Mesh& mesh, std::size_t node) {
   for (int steps = 0; steps < 2'000; ++steps) {
     if (!mesh.catching_up(node).empty()) return true;
@@ -74,7 +74,7 @@ TEST(PeerCatchUp, DetectsAWipedDisk) {
   EXPECT_EQ(mesh.read(0, "k", "lost"), "1");
 }
 
-// Whoever removed it then lost what it had written since.
+// Otherwise an operator who relies on the status to remove the peer would lose its newer writes.
 TEST(PeerCatchUp, DoesNotReportARolledBackPeerAsCoveredTooEarly) {
   Mesh mesh(2, 39);
   ASSERT_TRUE(mesh.settle());
@@ -123,7 +123,7 @@ TEST(PeerCatchUp, SyncingWithAPeerThatIsCatchingUpDoesNotEndCatchUp) {
   EXPECT_THAT(mesh.catching_up(0), Not(IsEmpty()));
   EXPECT_THAT(mesh.catching_up(1), Not(IsEmpty()));
   EXPECT_TRUE(mesh.status(0).front().catching_up);
-  mesh.heal(0, 2);  // 1 hears only from 0, once that one is sound.
+  mesh.heal(0, 2);  // Peer 1 syncs only with peer 0, after that has caught up.
   ASSERT_TRUE(mesh.settle());
   EXPECT_THAT(mesh.catching_up(0), IsEmpty());
   EXPECT_THAT(mesh.catching_up(1), IsEmpty());

@@ -1,4 +1,5 @@
-// Outages that other clusters had, as regression tests. Those of memberlist: membership_test.cc.
+// Regression tests modelled on outages of other systems. Those of memberlist are in
+// membership_test.cc.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -17,7 +18,7 @@ using namespace std::chrono_literals;
 using test::MemberWorld;
 using test::Mesh;
 
-// An operator's word on the node at `index` of a Mesh.
+// Returns an operator-signed roster entry for the Mesh node at `index`.
 crdt::Record outage_entry(std::size_t index, RosterState state, std::uint64_t version) {
   Member about = tests::member(std::string(1, static_cast<char>('a' + index)), state, version);
   about.address = std::to_string(index);
@@ -39,8 +40,8 @@ std::vector<std::string> others_as_seen_by(Mesh& mesh, std::size_t node) {
   return seen;
 }
 
-// basho/riak_kv #679: a key that was deleted and forgotten counted from one when it was written
-// again. A replica that had been away still knew the delete, which then took the new value.
+// basho/riak_kv #679: after a key's tombstone was purged, a new write restarted its counter at one.
+// A replica that had been offline still had the tombstone, which then deleted the new value.
 TEST(HistoricOutage, RiakKv679AnOldDeleteDoesNotRemoveALaterWrite) {
   for (const bool wiped : {false, true}) {
     SCOPED_TRACE(wiped ? "the writer lost its store" : "the writer kept its store");
@@ -49,7 +50,7 @@ TEST(HistoricOutage, RiakKv679AnOldDeleteDoesNotRemoveALaterWrite) {
     mesh.remove(0, "k", "p");
     ASSERT_TRUE(mesh.settle());
     mesh.cut(0, 1);
-    mesh.pass(6min);  // Past the walk that sweeps a store.
+    mesh.pass(6min);  // Waits for the first scrub, which sweeps the store.
     if (wiped) mesh.roll_back(0, node::MemoryStore());
     mesh.write(0, "k", "p", "second life");
     mesh.heal();
@@ -59,8 +60,8 @@ TEST(HistoricOutage, RiakKv679AnOldDeleteDoesNotRemoveALaterWrite) {
   }
 }
 
-// quickwit-oss/chitchat #110: a node that was catching up after a split took a deleted key from
-// one that had not heard of the delete, and kept it.
+// quickwit-oss/chitchat #110: a node that was catching up after a partition received a deleted key
+// from a node that had missed the delete, and kept it.
 TEST(HistoricOutage, Chitchat110AStalePeerDoesNotResurrectADeletedValue) {
   Mesh mesh(3, 110);
   mesh.isolate(2);
@@ -68,7 +69,7 @@ TEST(HistoricOutage, Chitchat110AStalePeerDoesNotResurrectADeletedValue) {
   ASSERT_TRUE(mesh.settle());
   mesh.isolate(1);
   mesh.remove(0, "k", "p");
-  mesh.pass(6min);  // Past the walk that sweeps a store.
+  mesh.pass(6min);  // Waits for the first scrub, which sweeps the store.
   mesh.heal(0, 2);
   ASSERT_TRUE(mesh.settle());
   mesh.isolate(0);
@@ -79,8 +80,8 @@ TEST(HistoricOutage, Chitchat110AStalePeerDoesNotResurrectADeletedValue) {
   EXPECT_TRUE(mesh.equal());
 }
 
-// superfly/corrosion #352: two nodes that deleted the same row never came to agree.
-// akkadotnet/akka.net #5022: nodes went on gossiping about what they all had.
+// superfly/corrosion #352: two nodes that deleted the same row never converged.
+// akkadotnet/akka.net #5022: nodes kept gossiping about data that they all had.
 TEST(HistoricOutage, Corrosion352ConcurrentDeletesConvergeAndTrafficStops) {
   Mesh mesh(2, 352);
   const auto bytes_of_a_minute = [&] {
@@ -100,8 +101,8 @@ TEST(HistoricOutage, Corrosion352ConcurrentDeletesConvergeAndTrafficStops) {
   EXPECT_LE(bytes_of_a_minute(), idle * 11 / 10);
 }
 
-// Corrosion at Fly.io: a certificate expired, all nodes tried again and again, and the traffic
-// that came of it filled the uplinks. Here every connection is taken, and no handshake succeeds.
+// Corrosion at Fly.io: a certificate expired, and the retries of all nodes saturated the uplinks.
+// Here every connection is accepted, but no handshake succeeds.
 TEST(HistoricOutage, CorrosionFailedHandshakesBackOffAndWriteNothing) {
   std::vector<PeerConfig> others;
   for (std::uint8_t i = 1; i <= 8; ++i) others.push_back(test::hostile_config(i, "other"));
@@ -127,8 +128,8 @@ TEST(HistoricOutage, CorrosionFailedHandshakesBackOffAndWriteNothing) {
   }
 }
 
-// CASSANDRA-10969, scylladb #5164: a guard refused generations far above the known one. They were
-// times of starts, so a node that had run for a year was refused when it started again.
+// CASSANDRA-10969, scylladb #5164: a guard refused generations far above the known one. Generations
+// were start times, so a node that had run for a year was refused after a restart.
 TEST(HistoricOutage, Cassandra10969TheIncarnationGuardAcceptsALinkedMember) {
   MemberWorld world(4, 10'969);
   ASSERT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));
@@ -137,12 +138,12 @@ TEST(HistoricOutage, Cassandra10969TheIncarnationGuardAcceptsALinkedMember) {
   world.roll_back(3, 2 * Membership::kJumpMax);
   ASSERT_GT(world.member(3).incarnation(), Membership::kJumpMax);
   EXPECT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));
-  world.restart(0);  // It knows no incarnation of the others.
+  world.restart(0);  // Node 0 forgets the incarnations of the others.
   world.run_for(30s);
   EXPECT_TRUE(world.all_alive());
 }
 
-// quickwit-oss/chitchat #94: a node that had restarted was there twice, once for each generation.
+// quickwit-oss/chitchat #94: a restarted node was listed twice, once for each generation.
 TEST(HistoricOutage, Chitchat94ARestartLeavesNoDuplicateMember) {
   Mesh mesh(2, 94);
   ASSERT_TRUE(mesh.settle());
@@ -154,8 +155,8 @@ TEST(HistoricOutage, Chitchat94ARestartLeavesNoDuplicateMember) {
   EXPECT_EQ(mesh.status(0).front().incarnation, mesh.peer(1).incarnation());
 }
 
-// scylladb #14991, quickwit-oss/chitchat #155: each node forgot a removed one at a time of its
-// own, and learnt it anew from those that had not yet. In Scylla it came to own data again.
+// scylladb #14991, quickwit-oss/chitchat #155: each node forgot a removed node at a different time,
+// and relearned it from those that had not. In Scylla, the removed node then owned data again.
 TEST(HistoricOutage, Scylla14991AStalePeerDoesNotRestoreARemovedOwner) {
   Mesh mesh(3, 14'991, configure_three_founders);
   ASSERT_TRUE(mesh.settle());

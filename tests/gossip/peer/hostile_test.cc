@@ -1,5 +1,5 @@
-// A peer with a valid key that lies: it loses its link with a notice that says why, and nothing of
-// the lie is stored.
+// An authenticated peer that violates the protocol. The victim must drop the link, log the reason
+// and store none of the invalid data.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -34,7 +34,7 @@ class PeerHostile : public testing::Test {
   LonePeer victim{{hostile_config(1, "mallory"), hostile_config(2, "trent")}};
   HostilePeer mallory{victim, 1};
 
-  // What the victim's scan asked to begin with.
+  // Returns the number of the scan that the victim requested, or 0 if it sent no Resume.
   std::uint32_t scan() {
     const auto resume = mallory.receive_first<Resume>();
     return resume ? resume->scan : 0;
@@ -65,7 +65,7 @@ TEST_F(PeerHostile, EveryViolationIsCountedInTheStatus) {
   EXPECT_EQ(victim.status().violations, 2U);
 }
 
-// As of a machine that was cloned, and both run.
+// This happens when a machine is cloned and both copies run.
 TEST_F(PeerHostile, DetectsADuplicateIdentityWhenTwoEpochsAlternate) {
   mallory.begin();
   HostilePeer copy(victim, 1);
@@ -92,8 +92,8 @@ TEST_F(PeerHostile, ReportsItsOwnDuplicateIdentityWhenNotified) {
   EXPECT_FALSE(victim.peer().duplicate_identity());
 }
 
-// Both may dial at once; the second link is closed, and the log used to ask whether the peer that
-// was linked that very moment knows this one.
+// Both peers may dial at once, and one link is then closed. That must not be logged as a failure to
+// reach the peer.
 TEST_F(PeerHostile, ClosingARedundantLinkLogsNoError) {
   victim.pass(0ms);
   victim.pass(1s);
@@ -104,8 +104,8 @@ TEST_F(PeerHostile, ClosingARedundantLinkLogsNoError) {
   EXPECT_THAT(victim.notices(), Not(Contains(HasSubstr("not linked with mallory"))));
 }
 
-// It was said to be dialled for ever, and was not: where the other side found no way, they stayed
-// apart.
+// The failed dial must not stay marked as pending. Otherwise the peers would stay unlinked whenever
+// the other side cannot dial.
 TEST_F(PeerHostile, RedialsAfterADialFailedDuringAnInboundLink) {
   victim.pass(0ms);
   victim.pass(1s);
@@ -153,7 +153,7 @@ TEST_F(PeerHostile, RefusesAPushThatAdvancesTheReceiversOwnCounter) {
   mallory.send(Push{1, false, change});
   expect_dropped("this process");
   EXPECT_EQ(victim.data(), before);
-  victim.write("k", "p", "mine");  // Its own counter is still its own.
+  victim.write("k", "p", "mine");  // The victim's counter is still usable.
 }
 
 TEST_F(PeerHostile, RefusesAFragmentThatAdvancesTheReceiversOwnCounter) {
@@ -186,7 +186,7 @@ TEST_F(PeerHostile, AnnouncingTheReceiversReplicaIdDropsTheLink) {
   expect_dropped("own replica id");
 }
 
-// Otherwise its first-hand changes would pass for the other's, and its cursor for the other's log.
+// Otherwise the peer could impersonate the other's first-hand changes and move its cursor.
 TEST_F(PeerHostile, AnnouncingAnotherPeersReplicaIdDropsTheLink) {
   HostilePeer trent(victim, 2);
   trent.begin(ReplicaId{42});
@@ -268,7 +268,7 @@ TEST_F(PeerHostile, AnOfferWhoseDataNeverArrivesKeepsTheCursorAndDropsTheLink) {
   mallory.send(Offer{scan(), 0, 9, true, {}, {{"k", 1}}, {"t1"}});
   for (int second = 0; second < 40 && !mallory.dropped(); ++second) {
     victim.pass(1s);
-    if (!mallory.dropped()) mallory.send(gossip::Ping{});  // Alive, and yet of no use.
+    if (!mallory.dropped()) mallory.send(gossip::Ping{});  // Keeps the link alive without progress.
   }
   expect_dropped("timed out waiting for the data");
   EXPECT_EQ(victim.status().our_cursor, 0u);
@@ -289,7 +289,7 @@ TEST_F(PeerHostile, IgnoresUnsolicitedReplies) {
   EXPECT_EQ(victim.status().their_cursor, 0u);
 }
 
-// Else the victim would begin a new run, and another, as often as somebody says so.
+// Otherwise a peer could force the victim to start new epochs at any rate.
 TEST_F(PeerHostile, AYoungEpochRefusesACursorBeyondItsLog) {
   victim.write("k", "p", "v");
   mallory.begin();
@@ -364,7 +364,7 @@ TEST_F(PeerHostile, TamperedCiphertextDropsTheLink) {
   EXPECT_TRUE(mallory.dropped());
 }
 
-// Each context is small; hundreds of them were asked with in one message, larger than a frame.
+// Each version vector is small, but hundreds of them in one message exceed a frame.
 TEST_F(PeerHostile, SplitsARequestThatHasManyLongVersionVectors) {
   Offer offer{0, 0, 1, true, {}, {}, {}};
   victim.batch([&](Peer&, crdt::Repository& repository) {
@@ -386,8 +386,9 @@ TEST_F(PeerHostile, SplitsARequestThatHasManyLongVersionVectors) {
   EXPECT_EQ(asked, 250u);
 }
 
-// After some such changes, whoever asked for the document ended the process: a message has places
-// for 65,536 replicas. What they say to kill is dead already, and makes room for nothing.
+// A fragment can refer to at most 65,536 replicas, so a document with more would crash the peer
+// when it is requested. The deltas remove dots that are already dead, which must not count as
+// freeing space.
 TEST_F(PeerHostile, ADocumentCannotOutgrowWhatAFragmentCanEncode) {
   mallory.begin();
   for (std::uint64_t push = 1; push <= 5; ++push) {
@@ -402,7 +403,8 @@ TEST_F(PeerHostile, ADocumentCannotOutgrowWhatAFragmentCanEncode) {
   static_cast<void>(mallory.receive());
   mallory.send(gossip::Want{{{"k", {}}}, {}});
   crdt::Bytes whole;
-  for (std::size_t before = 1; before != whole.size(); victim.pass(1ms)) {  // A window at a time.
+  // One window per iteration.
+  for (std::size_t before = 1; before != whole.size(); victim.pass(1ms)) {
     before = whole.size();
     for (const Message& message : mallory.receive()) {
       if (const auto* part = std::get_if<FragmentPart>(&message)) whole += part->bytes;
@@ -434,7 +436,8 @@ TEST_F(PeerHostile, APeerThatAnswersPingsIsKept) {
   EXPECT_FALSE(mallory.dropped());
 }
 
-// Each of these ended the process of whoever took it, or answered it later, at every start.
+// Without their limits, this input and the next test's would crash the receiver, at once or after
+// every restart.
 TEST_F(PeerHostile, RefusesARequestWithAnOversizedVersionVector) {
   victim.write("k", "p", "v");
   mallory.begin();

@@ -1,5 +1,5 @@
-// What it takes until two peers that never met hold the same: where one is empty, where both hold
-// all, where a little differs.
+// The cost of synchronizing two peers without cursors: when one store is empty, when both are
+// equal, and when they differ slightly.
 #include <gtest/gtest.h>
 
 #include "crdt/repository/keyspace.h"
@@ -35,15 +35,15 @@ class PeerInitialSync : public testing::Test {
     mesh.heal();
   }
 
-  // Both start anew, and have never heard of each other.
+  // Restarts both peers without their cursors.
   void restart_without_cursors() {
     offered_keys.clear();
     for (const std::size_t node : {0, 1}) mesh.erase_cursors(node);
   }
 
   Mesh mesh{2, 1};
-  std::map<std::size_t, std::size_t> offered_keys;  // In offers, by who made them.
-  std::size_t sent = 0;                             // Documents, each in one part.
+  std::map<std::size_t, std::size_t> offered_keys;  // Keys in offers, by sender.
+  std::size_t sent = 0;                             // Fragment parts. Each document fits in one.
 };
 
 TEST_F(PeerInitialSync, ANewPeerDoesNotOfferDataBackToItsSource) {
@@ -74,8 +74,8 @@ TEST_F(PeerInitialSync, EqualStoresOfferNoKeysEvenWithoutCursors) {
   const std::uint64_t before = mesh.bytes_sent();
   ASSERT_TRUE(mesh.settle());
   EXPECT_EQ(offered_keys[0] + offered_keys[1], 0u);
-  EXPECT_LE(mesh.bytes_sent() - before, 2'000u);  // Of which the handshake takes most.
-  // And what changes now is told as ever.
+  EXPECT_LE(mesh.bytes_sent() - before, 2'000u);  // Mostly the handshake.
+  // Later changes still replicate.
   mesh.write(0, "k7", "p", "w");
   mesh.write(1, "k8", "p", "w");
   ASSERT_TRUE(mesh.settle());
@@ -96,8 +96,8 @@ TEST_F(PeerInitialSync, OneDifferenceIsFoundByOfferingAllKeys) {
   EXPECT_EQ(mesh.read(0, "k7", "p"), "w");
 }
 
-// What a healed document adds to the digest is not known before a walk has counted it: until then,
-// and in later processes, too, nobody is told that two stores hold the same.
+// After a repair, the digest is unknown until a scrub has recomputed it. Until then, even across
+// restarts, the peer must not claim that two stores are equal.
 TEST_F(PeerInitialSync, AnUncertainDigestDoesNotSkipTheScan) {
   ASSERT_TRUE(mesh.settle());
   mesh.alter(0, [](crdt::Transaction& txn) { txn.put(crdt::keyspace::digest_invalid(), {}); });
@@ -107,7 +107,7 @@ TEST_F(PeerInitialSync, AnUncertainDigestDoesNotSkipTheScan) {
   ASSERT_TRUE(mesh.settle());
   EXPECT_GE(offered_keys[0] + offered_keys[1], 2u * kDocuments);
   EXPECT_TRUE(mesh.equal());
-  mesh.pass(std::chrono::minutes(6));  // The first walk.
+  mesh.pass(std::chrono::minutes(6));  // Waits for the first scrub.
   EXPECT_TRUE(mesh.repository(0).digest_known());
 }
 

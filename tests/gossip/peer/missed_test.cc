@@ -1,4 +1,5 @@
-// What a peer lacks for certain behind its cursor, it is told without being asked.
+// After a reconnect, a peer receives the changes that it has certainly missed without requesting
+// them.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -20,7 +21,7 @@ using test::HostilePeer;
 using test::LonePeer;
 using test::Mesh;
 
-// What is said on all links, until the end of the test.
+// Records the messages on all links until the end of the test.
 class MessageLog {
  public:
   explicit MessageLog(Mesh& mesh) {
@@ -65,7 +66,7 @@ TEST(PeerMissed, SendsOneWritersMissedChangesWithoutOffersOrRequests) {
   for (const auto& offer : sent.of<gossip::Offer>()) EXPECT_TRUE(offer.documents.empty());
 }
 
-// Both others hold what it missed, and whoever is linked first may tell of the other's changes.
+// Both other peers have the missed changes, and the first to link may send the other's too.
 TEST(PeerMissed, ChangesThatArriveByTwoRoutesConverge) {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     Mesh mesh(3, seed);
@@ -86,7 +87,8 @@ TEST(PeerMissed, ChangesThatArriveByTwoRoutesConverge) {
   }
 }
 
-// The last of it went out in the batch that began with some of it, and nothing woke the peer then.
+// If the last missed changes leave in the same batch as earlier ones, the peer must still wake to
+// send the offer.
 TEST(PeerMissed, AnOfferFollowsAtOnceHoweverMuchWasMissed) {
   for (int documents = 1; documents < 8; ++documents) {
     LonePeer victim({hostile_config(1, "mallory")});
@@ -96,7 +98,7 @@ TEST(PeerMissed, AnOfferFollowsAtOnceHoweverMuchWasMissed) {
     gossip::Resume resume{1, {LonePeer::kEpoch, 1}};
     resume.takes_missed = true;
     mallory.send(resume);
-    for (int i = 0; i < 5; ++i) {  // Until it no longer waits for what it asked first.
+    for (int i = 0; i < 5; ++i) {  // Runs until the peer has stopped waiting for its first request.
       mallory.send(gossip::Pong{});
       victim.pass(std::chrono::seconds(1));
     }
@@ -110,8 +112,8 @@ TEST(PeerMissed, AnOfferFollowsAtOnceHoweverMuchWasMissed) {
   }
 }
 
-// An offer that came two seconds later vouched for what was still to be sent, and the rest was
-// passed over.
+// An early offer would move the receiver's cursor past changes that are still unsent, and they
+// would be skipped.
 TEST(PeerMissed, SendsAllMissedChangesBeforeTheFirstOffer) {
   LonePeer victim({hostile_config(1, "mallory")});
   constexpr int kDocuments = 200;
@@ -133,14 +135,16 @@ TEST(PeerMissed, SendsAllMissedChangesBeforeTheFirstOffer) {
       const auto* part = std::get_if<gossip::FragmentPart>(&message);
       if (part != nullptr && part->missed) ++came;
     }
-    victim.pass(std::chrono::milliseconds(i % 100 == 50 ? 2'500 : 1));  // Now and then it is slow.
+    // Occasionally the receiver is slow.
+    victim.pass(std::chrono::milliseconds(i % 100 == 50 ? 2'500 : 1));
     mallory.send_all(answers);
   }
   ASSERT_TRUE(offer);
   EXPECT_TRUE(offer->tail && offer->documents.empty());
 }
 
-// Its memory may have been put back, and the peer know of another change by that number.
+// The victim's VM may have been rolled back, so the sender may know a different change with the
+// same dot.
 TEST(PeerMissed, RescansIfAMissedFragmentCoversUnacknowledgedWrites) {
   LonePeer victim({hostile_config(1, "mallory")});
   {

@@ -1,5 +1,5 @@
-// Names that a link carries once: honest peers with more of them than there are slots, and liars
-// who refer to what they never said.
+// The per-link name table: honest peers with more names than slots, and faulty peers that refer to
+// undefined names.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -109,7 +109,7 @@ TEST_F(PeerNamesHostile, ASlotBeyondTheTableDropsTheLink) {
   expect_dropped_once(gossip::encode_names(past), "name definitions exceed a limit");
 }
 
-// A slot is redefined and the old push said again: it now speaks of the new document.
+// The slot that the push refers to is defined as an invalid document key.
 TEST_F(PeerNamesHostile, ARedefinedSlotIsValidatedAgain) {
   const Bytes encoded = push({{{"channel/T/C", {}}}, {}});
   Bytes definitions = crdt::DefinedNames().take_definitions(names);

@@ -42,12 +42,12 @@ TEST(Peer, AChangeIsForwardedAroundABrokenLink) {
   ASSERT_TRUE(mesh.settle());
   mesh.cut(0, 1);
   mesh.write(0, "k", "p", "v");
-  while (mesh.deliver_one()) {  // No time passes: it is forwarded at once, not offered late.
+  while (mesh.deliver_one()) {  // No time passes, so this is a forwarded push and not an offer.
   }
   EXPECT_EQ(mesh.read(1, "k", "p"), "v");
 }
 
-// A new signing secret is given to one peer after the other, and one is forgotten.
+// Models a rotation of secrets that missed one peer.
 TEST(Peer, BothSidesReportDifferentSecretsButNotAbsentOnes) {
   const auto configure = [](std::size_t node, gossip::Config& config) {
     if (node < 3)
@@ -83,8 +83,7 @@ TEST(Peer, AnnouncesANewSigningSecretOverItsLinks) {
   EXPECT_THAT(mesh.notices(), testing::Not(Contains(HasSubstr("signing secret"))));
 }
 
-// Each Hello used to make the next dial an early one: ten handshakes a second, for as long as both
-// were up.
+// If every Hello reset the backoff, the peers would perform ten handshakes per second.
 TEST(Peer, BacksOffFromALinkThatBreaksRightAfterHello) {
   Mesh mesh(2, 4);
   mesh.tap([](std::size_t, std::size_t, crdt::BytesView frame) {
@@ -130,7 +129,7 @@ TEST(Peer, ARestartedPeerResumesFromItsCursor) {
   ASSERT_TRUE(mesh.settle());
   EXPECT_EQ(mesh.read(2, "k7", "p"), "w");
   EXPECT_TRUE(mesh.equal());
-  // 50 documents would be well over 10 kB from each of two peers.
+  // Resending 50 documents would take well over 10 kB from each of two peers.
   EXPECT_LT(mesh.bytes_sent() - before, 8'000u);
 }
 
@@ -166,11 +165,11 @@ TEST(Peer, InSteadyStateAChangeCrossesEachLinkOnce) {
   const std::uint64_t before = mesh.bytes_sent();
   mesh.write(0, "k", "p", payload);
   ASSERT_TRUE(mesh.settle());
-  // Value and record carry the payload twice to each of three peers, and nothing carries it again.
+  // The value and its record carry the payload twice to each of three peers. Allow 10% overhead.
   EXPECT_LT(mesh.bytes_sent() - before, 3 * 2 * payload.size() * 11 / 10);
 }
 
-// --- what the log says ---
+// --- Logging ---
 
 std::ptrdiff_t count_notices(const Mesh& mesh, const std::string& words) {
   return std::count_if(
@@ -199,8 +198,8 @@ TEST(Peer, LogsAClusterNameMismatchOnce) {
   EXPECT_EQ(count_notices(mesh, "a different cluster name"), 2) << "each of the two dials";
 }
 
-// A damaged document used to fail the whole offer: the link never went live, and no other channel's
-// change was passed on.
+// A corrupt document must not fail the whole offer. Otherwise the link would never go live, and no
+// other document would replicate.
 TEST(Peer, ACorruptDocumentDoesNotBlockOthersOrFloodTheLog) {
   Mesh mesh(2, 10);
   ASSERT_TRUE(mesh.settle());
@@ -221,12 +220,12 @@ TEST(Peer, ACorruptDocumentDoesNotBlockOthersOrFloodTheLog) {
   ASSERT_TRUE(mesh.settle());
   EXPECT_EQ(mesh.read(1, "sound", "p"), "v");
   EXPECT_EQ(mesh.read(1, "busy", "p"), "299");
-  EXPECT_EQ(mesh.read(1, "k", "p"), "v");  // Its sound rows are kept.
+  EXPECT_EQ(mesh.read(1, "k", "p"), "v");  // The document's intact rows are kept.
   EXPECT_GE(count_notices(mesh, "k is damaged"), 1);
   EXPECT_LE(count_notices(mesh, "k is damaged"), 3);
 }
 
-// Everything at once, in random schedules: writes, cuts, restarts, heals; then all are equal.
+// Random writes, cuts, restarts and heals must end with equal stores.
 TEST(Peer, RandomSchedulesConverge) {
   for (std::uint64_t seed = 100; seed < 100 + tests::case_count(30u, 300u); ++seed) {
     Mesh mesh(2 + seed % 3, seed);
@@ -252,7 +251,7 @@ TEST(Peer, RandomSchedulesConverge) {
     mesh.heal();
     ASSERT_TRUE(mesh.settle(120)) << "seed " << seed;
     ASSERT_TRUE(mesh.equal()) << "seed " << seed;
-    // Links may time out while no byte moves, but nobody may be accused of breaking a rule.
+    // Links may time out while delivery stalls, but no peer may report a protocol violation.
     ASSERT_EQ(mesh.violations(), 0U) << "seed " << seed;
     ASSERT_THAT(mesh.notices(), testing::Not(Contains(HasSubstr("cannot")))) << "seed " << seed;
   }

@@ -1,4 +1,4 @@
-// What it takes until two peers that hold much, and have no cursors of each other, hold the same.
+// Set reconciliation: how two peers with large stores and no cursors converge, and at what cost.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -23,12 +23,12 @@ using namespace std::chrono_literals;
 
 std::string key_of(int i) { return "channel/T0MUSTER/C" + std::to_string(100'000'000 + i); }
 
-// Hears what both say, so as to count it.
+// Counts the traffic in both directions.
 class TrafficCounter {
  public:
   explicit TrafficCounter(Mesh& mesh) {
     mesh.tap([this](std::size_t, std::size_t, BytesView frame) {
-      crdt::ReceivedNames names;  // What pushes refer to is not counted.
+      crdt::ReceivedNames names;  // Frames with pushes may fail to decode and are not counted.
       const auto read = gossip::read_frame(frame, names);
       if (!read) return Bytes(frame);
       for (const Message& message : read->messages) count_message(message);
@@ -39,10 +39,11 @@ class TrafficCounter {
   TrafficCounter& operator=(const TrafficCounter&) = delete;
   void begin() { offered_keys = bytes = parts = 0; }
 
-  std::size_t offered_keys = 0;  // In offers.
-  std::size_t bytes = 0;         // Of what finds out what is lacking, without what brings it.
-  std::size_t parts = 0;         // Of surveys.
-  bool bare_symbols = true;      // Nobody says that it understands them, if not.
+  std::size_t offered_keys = 0;  // Keys in offers.
+  std::size_t bytes = 0;         // Bytes spent on finding differences, excluding the data itself.
+  std::size_t parts = 0;         // Reconciled key ranges.
+  // If false, strips the Resume flag of that name, like an older release.
+  bool bare_symbols = true;
 
  private:
   static Bytes without_bare_symbols(std::vector<Message> messages) {
@@ -95,7 +96,7 @@ class PeerReconciliation : public testing::Test {
   TrafficCounter traffic{mesh};
 };
 
-// Changes of a hundred documents, by a run that nobody has heard of.
+// Changes 100 documents in a new `epoch`.
 void change_hundred(crdt::Transaction& txn, std::uint64_t epoch) {
   crdt::Repository repository;
   repository.use(txn);
@@ -109,8 +110,8 @@ void change_hundred(crdt::Transaction& txn, std::uint64_t epoch) {
   }
 }
 
-// A hundred documents differ, first as one writes and then as the other does: what finding them
-// costs at most, in bytes.
+// expect_below() changes 100 documents on each peer in turn, and limits the bytes spent on finding
+// them.
 class ReconcilingAHundredDifferences : public PeerReconciliation {
  protected:
   void expect_below(std::size_t bytes) {
@@ -174,7 +175,7 @@ TEST_F(PeerReconciliation, FallsBackToAFullScanIfTooMuchDiffers) {
   EXPECT_GE(traffic.offered_keys, 2u * kDocuments);
 }
 
-// Both must come to the same judgement, or one of them waits for a minute.
+// Both sides must make the same decision, or one of them waits for a minute.
 TEST(PeerSmallReconciliation, IsSkippedIfOneStoreIsNearlyEmpty) {
   Mesh mesh(2, 75, reconciling(100, 1'000));
   TrafficCounter traffic(mesh);
@@ -209,8 +210,8 @@ TEST_F(PeerReconciliation, FallsBackToAFullScanAfterAMinuteOfSilence) {
   EXPECT_TRUE(mesh.equal());
 }
 
-// Whatever changes while it goes on, on whichever side, and whoever begins anew: what a cursor
-// vouches for afterwards is there.
+// Either side may write or restart during reconciliation. A peer must still have all the data that
+// its cursors cover afterwards.
 TEST(PeerSmallReconciliation, MissesNoConcurrentChange) {
   std::size_t range_count = 0;
   const std::uint64_t seeds = tests::case_count(15, 100);
@@ -244,7 +245,7 @@ TEST(PeerSmallReconciliation, MissesNoConcurrentChange) {
   EXPECT_GT(range_count, seeds);
 }
 
-// Who has no cursor is told of them by name: another history may hide behind each.
+// A peer without a cursor must be offered these documents, because each may hide a fork.
 TEST(PeerSmallReconciliation, OffersUnacknowledgedWritesAfterwards) {
   Mesh mesh(2, 5, reconciling(1, 4));
   TrafficCounter traffic(mesh);
@@ -257,7 +258,7 @@ TEST(PeerSmallReconciliation, OffersUnacknowledgedWritesAfterwards) {
   EXPECT_GE(traffic.offered_keys, 5u);
 }
 
-// It goes on under its old id, and the other peer has no cursor that would tell.
+// The peer keeps its replica id, and the other peer has no cursor that would reveal the rollback.
 TEST(PeerSmallReconciliation, DetectsAVmRollbackAfterwardsAndLosesNothing) {
   Mesh mesh(2, 6, reconciling(1, 4));
   for (int i = 0; i < 10; ++i) mesh.write(0, key_of(i), "t/1/text", "v");
@@ -283,7 +284,7 @@ TEST(PeerSmallReconciliation, DetectsAVmRollbackAfterwardsAndLosesNothing) {
   }
 }
 
-// One that tells, and lies.
+// A faulty peer that plays the sender of the sketch.
 class PeerReconciliationHostile : public testing::Test {
  protected:
   static gossip::Config always_reconcile() {

@@ -1,4 +1,4 @@
-// Stored values that a disk has changed: found, never believed, and put right from peers.
+// Corrupt stored values must be detected, never used, and repaired from peers.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -23,7 +23,7 @@ const Bytes kHeader = crdt::keyspace::document_header("k");
 
 Bytes group(const std::string& name) { return crdt::keyspace::document_group("k", name); }
 
-// Two nodes, and document k with two groups on both.
+// Two nodes that both have document "k" with two groups.
 class PeerRepair : public testing::Test {
  protected:
   PeerRepair() {
@@ -48,7 +48,7 @@ class PeerRepair : public testing::Test {
 TEST_F(PeerRepair, RepairsACorruptGroupFromAPeer) {
   mesh.corrupt(0, group("t/1"));
   mesh.write(0, "other", "p", "v");
-  mesh.pass(6min);  // Nobody reads it but the walk.
+  mesh.pass(6min);  // Only the scrub reads the group.
   ASSERT_TRUE(mesh.settle());
   EXPECT_EQ(mesh.repository(0).corruption_counts().repaired, 1u);
   EXPECT_EQ(mesh.repository(0).corruption_counts().lost, 0u);
@@ -171,7 +171,7 @@ TEST_F(PeerRepair, RewritesACorruptLogRowAndStillOffersItsDocument) {
   ASSERT_TRUE(mesh.settle());
   EXPECT_EQ(mesh.read(1, "j", "p"), "v");
   EXPECT_EQ(mesh.read(1, "other", "p"), "v");
-  EXPECT_TRUE(mesh.equal());  // The records that it named, too.
+  EXPECT_TRUE(mesh.equal());  // Includes the records that the corrupt row listed.
 }
 
 TEST_F(PeerRepair, SurvivesCorruptionOfTheNewestLogRow) {
@@ -184,7 +184,7 @@ TEST_F(PeerRepair, SurvivesCorruptionOfTheNewestLogRow) {
   EXPECT_EQ(mesh.read(1, "k", "p"), "after");
 }
 
-// While it was damaged, cursors moved past changes that could not be merged.
+// While the document is corrupt, cursors move past changes that cannot be merged.
 TEST_F(PeerRepair, KeepsChangesThatArrivedWhileTheDocumentWasCorrupt) {
   mesh.corrupt(0, group("t/1"));
   mesh.write(1, "k", "t/3/text", "meanwhile");
@@ -207,14 +207,15 @@ TEST(PeerRepairOfThree, DoesNotRepairFromAStalePeer) {
   mesh.corrupt(0, group("t/1"));
   mesh.heal(0, 1);
   mesh.pass(6min);
-  EXPECT_EQ(mesh.repository(0).unreadable(), 1u);  // And no answer of yesterday.
+  EXPECT_EQ(mesh.repository(0).unreadable(), 1u);  // The stale value is not served.
   mesh.heal();
   ASSERT_TRUE(mesh.settle());
   for (const std::size_t node : {0, 1, 2}) EXPECT_EQ(mesh.read(node, "k", "t/1/text"), "second");
   EXPECT_TRUE(mesh.equal());
 }
 
-// The cursor for the third peer claims its removal, which the lost header alone knew of.
+// Only the lost header recorded the third peer's removal, but the cursor for that peer already
+// covers it.
 TEST(PeerRepairOfThree, RequestsTheDocumentFromEveryPeerAfterALostHeader) {
   Mesh mesh(3, 32);
   ASSERT_TRUE(mesh.settle());
@@ -234,8 +235,8 @@ TEST(PeerRepairOfThree, RequestsTheDocumentFromEveryPeerAfterALostHeader) {
   EXPECT_TRUE(mesh.equal());
 }
 
-// Any stored value but a row of the log, on any peer, between writes, cuts and restarts: all end
-// sound and equal.
+// Corrupts random rows outside the log on random peers, between writes, cuts and restarts. All
+// stores must end intact and equal.
 TEST(PeerRepairOfThree, RandomSchedulesWithCorruptionConvergeAndAreRepaired) {
   for (std::uint64_t seed = 3'000; seed < 3'000 + tests::case_count(5u, 40u); ++seed) {
     Mesh mesh(3, seed);
@@ -260,7 +261,7 @@ TEST(PeerRepairOfThree, RandomSchedulesWithCorruptionConvergeAndAreRepaired) {
       }
     }
     mesh.heal();
-    mesh.pass(11min);  // Twice: healing makes rows that the first walk has passed.
+    mesh.pass(11min);  // Two scrubs: repairs create rows that the first one has already passed.
     ASSERT_TRUE(mesh.settle(120)) << "seed " << seed;
     ASSERT_TRUE(mesh.equal()) << "seed " << seed;
     for (const std::string key : {"k0", "k1", "k2"}) {

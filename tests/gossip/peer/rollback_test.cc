@@ -1,5 +1,5 @@
-// Stores that go back in time without telling anybody: cursors must never vouch for rows that a
-// later run wrote under the same numbers.
+// Stores that are rolled back without notice. A cursor must never cover rows that a later epoch
+// wrote under the same sequence numbers.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -20,7 +20,8 @@ void cut_all(Mesh& mesh) {
   }
 }
 
-// What one link brings while it stands; nothing was written during it, so cursors did it alone.
+// Links two peers until they settle, then cuts the link. Nothing is written meanwhile, so only
+// cursor scans transfer data.
 bool session(Mesh& mesh, std::size_t a, std::size_t b) {
   mesh.heal(a, b);
   const bool quiet = mesh.settle(120);
@@ -46,13 +47,13 @@ TEST(PeerRollback, RecoversLostWritesAndReplicatesNewOnes) {
   EXPECT_EQ(mesh.read(1, "k", "since"), "3");
 }
 
-// Two runs can begin at one row: the first of them wrote only rows that the backup does not know.
-// Their order was that of their random ids, so every other time the dead run's cursor covered the
-// living run's rows.
+// Two epochs can begin at the same row if the backup has none of the first epoch's rows. Ordering
+// them by their random ids would let the lost epoch's cursor cover the new epoch's rows half of the
+// time.
 TEST(PeerRollback, ACursorOfALostEpochNeverCoversRowsOfTheNextEpoch) {
   for (std::uint64_t seed = 20; seed < 40; ++seed) {
     Mesh mesh(2, seed);
-    const node::MemoryStore backup = mesh.snapshot(0);  // Its run has begun and wrote nothing yet.
+    const node::MemoryStore backup = mesh.snapshot(0);  // The epoch has begun but has no rows.
     ASSERT_TRUE(mesh.settle());
     for (int i = 0; i < 3; ++i) mesh.write(0, "lost" + std::to_string(i), "p", "v");
     ASSERT_TRUE(mesh.settle());
@@ -66,8 +67,7 @@ TEST(PeerRollback, ACursorOfALostEpochNeverCoversRowsOfTheNextEpoch) {
   }
 }
 
-// Found by the property below: the cursor was cut when it was used, and kept its number when the
-// session's end stored it under the new run.
+// A cursor that is truncated for a scan must also be stored truncated under the new epoch.
 TEST(PeerRollback, ATruncatedCursorIsNotStoredWithItsOldPosition) {
   Mesh mesh(2, 25);
   mesh.cut(0, 1);
@@ -84,8 +84,8 @@ TEST(PeerRollback, ATruncatedCursorIsNotStoredWithItsOldPosition) {
   EXPECT_TRUE(mesh.equal());
 }
 
-// Sessions between two peers at a time, never a push: whatever was restored in between, one session
-// of every pair in turn makes all equal.
+// Only two peers are linked at a time, and nothing is pushed. After any restores, a round of
+// sessions between the pairs must make all stores equal.
 TEST(PeerRollback, CursorScansAloneConvergeAfterAnyRollbacks) {
   for (std::uint64_t seed = 1'000; seed < 1'000 + tests::case_count(20u, 200u); ++seed) {
     Mesh mesh(3, seed);

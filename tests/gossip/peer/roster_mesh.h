@@ -60,7 +60,7 @@ class RosterMesh {
             gossip::joining_key({}, id),
             {{std::to_string(sponsor), key(sponsor)}}};
   }
-  // A new node with this name's identity, whose address will be `index`.
+  // Returns the join request of a new node called `name`, whose address will be `index`.
   static gossip::JoinRequest request(const gossip::Token& token, const std::string& name,
                                      std::size_t index) {
     return request_to_join(token, tests::identity(name), name, std::to_string(index));
@@ -69,7 +69,7 @@ class RosterMesh {
                                         std::size_t index, std::size_t sponsor = 0) {
     return mesh.join(sponsor, token, tests::identity(name), request(token, name, index));
   }
-  // Starts the node that got this answer.
+  // Starts the node that received `answer`.
   std::size_t add(const std::string& name, const gossip::JoinAnswer& answer) {
     gossip::Config config;
     config.cluster = tests::kCluster;

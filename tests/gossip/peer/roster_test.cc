@@ -43,7 +43,7 @@ TEST(PeerRoster, AJoinerIsLinkedByEveryPeerWithoutARestartAndBecomesActive) {
   EXPECT_EQ(answer->secrets, "shared");
   const std::size_t joiner = roster.add("x", *answer);
   ASSERT_TRUE(roster.mesh.settle());
-  ASSERT_TRUE(roster.mesh.settle());  // Until the others know that it is active.
+  ASSERT_TRUE(roster.mesh.settle());  // Lets the others learn that it is active.
   for (std::size_t i = 0; i < 4; ++i) {
     EXPECT_EQ(roster.linked(i), 3U) << i;
     EXPECT_EQ(roster.state(i, public_key_of(tests::identity("x"))), RosterState::kActive) << i;
@@ -52,7 +52,7 @@ TEST(PeerRoster, AJoinerIsLinkedByEveryPeerWithoutARestartAndBecomesActive) {
   EXPECT_TRUE(roster.mesh.equal());
 }
 
-// Its next look for whom it thought dead stayed due: it used up a processor.
+// The deadline for redialling dead members must not stay due, or the peer would spin.
 TEST(PeerRoster, APeerRemovedFromASparseClusterBecomesIdle) {
   RosterMesh roster(12, false, 4);
   roster.mesh.pass(std::chrono::seconds(10));
@@ -80,7 +80,7 @@ TEST(PeerRoster, ARemovedPeerLosesItsLinksEverywhereBeforeAnyTimePasses) {
   EXPECT_EQ(roster.linked(0), 2U);
 }
 
-// It would go on alone and acknowledge what nobody else ever hears of.
+// Otherwise the peer would keep accepting changes that no member ever receives.
 TEST(PeerRoster, APeerRemovedWhileOfflineIsNotifiedWhenItReturns) {
   RosterMesh roster(3);
   ASSERT_TRUE(roster.mesh.settle());
@@ -101,7 +101,7 @@ TEST(PeerRoster, APeerRemovedWhileOfflineIsNotifiedWhenItReturns) {
             1);
 }
 
-// Where both sides of a pair dial, each link replaces the other, and both may be gone.
+// If both sides of a pair dialled, each link could replace the other and both could be lost.
 TEST(PeerRoster, PeersThatStartAtOnceLinkOnceEach) {
   RosterMesh roster(5);
   ASSERT_TRUE(roster.mesh.settle());
@@ -110,7 +110,7 @@ TEST(PeerRoster, PeersThatStartAtOnceLinkOnceEach) {
   }
 }
 
-// The other one, which should dial, has tried in vain for a while and waits ever longer.
+// The peer that should dial has failed for a while, and has backed off.
 TEST(PeerRoster, AReturningPeerIsLinkedWithinASecond) {
   RosterMesh roster(2);
   ASSERT_TRUE(roster.mesh.settle());
@@ -134,7 +134,7 @@ TEST(PeerRoster, ARemovalEntryOverridesTheConfiguredPeerList) {
   EXPECT_THAT(roster.mesh.status(0), SizeIs(1));
 }
 
-// Filtering them would lose what was acknowledged.
+// Filtering them would lose acknowledged changes.
 TEST(PeerRoster, AcceptsRelayedChangesOfARemovedPeer) {
   RosterMesh roster(3);
   ASSERT_TRUE(roster.mesh.settle());
@@ -165,7 +165,7 @@ TEST(PeerRoster, RefusesCountsAndReportsAForgedEntry) {
   EXPECT_THAT(
       roster.mesh.peer(1).last_refusals(),
       Contains(AllOf(HasSubstr("is not an operator of this cluster"), HasSubstr("forwarded it"))));
-  // Nor by a scan, which asks for what it lacks by name.
+  // A scan, which requests missing records by key, must not store the entry either.
   roster.mesh.restart(1);
   ASSERT_TRUE(roster.mesh.settle());
   EXPECT_EQ(roster.mesh.digest(1).records, records + 1);
@@ -186,7 +186,7 @@ TEST(PeerRoster, ATokenAdmitsOneKeyUntilItExpires) {
   ASSERT_TRUE(roster.mesh.settle());
   ASSERT_EQ(roster.join(roster.token(1), "x", 2)->refusal, "");
   EXPECT_THAT(roster.join(roster.token(1), "y", 2)->refusal, HasSubstr("already used by x"));
-  roster.deliver();  // To the other peer, which knows it from then on.
+  roster.deliver();  // The other peer learns that the token is used.
   EXPECT_THAT(roster.join(roster.token(1, 1), "y", 2, 1)->refusal, HasSubstr("already used"));
   EXPECT_THAT(roster.join(roster.token(2, 0, 10), "y", 2)->refusal, HasSubstr("expired"));
   EXPECT_EQ(roster.mesh.peer(0).refusal_count(), 2U);
@@ -208,7 +208,7 @@ TEST(PeerRoster, InvitationsAndWithdrawalsReachEveryPeer) {
   EXPECT_THAT(roster.join(token, "x", 2, 1)->refusal, HasSubstr("withdrawn by an operator"));
 }
 
-// Two joiners that hold nothing would otherwise vouch for each other.
+// Otherwise two joiners with empty stores could activate each other.
 TEST(PeerRoster, AJoinerIsNotActivatedByAnotherJoiner) {
   RosterMesh roster(1);
   gossip::Token second = roster.token(2);
@@ -217,7 +217,7 @@ TEST(PeerRoster, AJoinerIsNotActivatedByAnotherJoiner) {
                               tests::wall(1'000'000), 'y', second.permit.token_key);
   ASSERT_EQ(roster.join(roster.token(1), "x", 1)->refusal, "");
   const auto y = roster.join(second, "y", 2);
-  const auto x = roster.join(roster.token(1), "x", 1);  // Asked again, it hears of the other one.
+  const auto x = roster.join(roster.token(1), "x", 1);  // The second answer includes y.
   ASSERT_EQ(x->refusal + y->refusal, "");
   const std::size_t one = roster.add("x", *x);
   const std::size_t two = roster.add("y", *y);
@@ -252,7 +252,7 @@ TEST(PeerRoster, ASessionWithAJoinerDoesNotEndCatchingUp) {
   EXPECT_THAT(roster.mesh.catching_up(0), testing::IsEmpty());
 }
 
-// Its cursor had moved past it, so no peer would have offered it again.
+// The cursor has moved past the refused entry, so no peer would offer it again.
 TEST(PeerRoster, RefetchesARefusedEntryOnceItsOperatorIsTrusted) {
   RosterMesh roster(2);
   ASSERT_TRUE(roster.mesh.settle());
@@ -278,7 +278,7 @@ TEST(PeerRoster, RefetchesARefusedEntryOnceItsOperatorIsTrusted) {
 TEST(PeerRoster, ARemovedNodeStopsDialling) {
   RosterMesh roster(3);
   ASSERT_TRUE(roster.mesh.settle());
-  // At the node itself: what others would tell it is lost with the link that they close.
+  // Submit at the node itself, because a message from the others is lost when they close the link.
   roster.set_state(2, RosterState::kRemoved, 2, 2);
   roster.deliver();
   EXPECT_THAT(roster.mesh.status(2), SizeIs(0));
@@ -321,7 +321,7 @@ TEST(PeerRoster, FlagsBothKeysThatUsedOneTokenDuringAPartition) {
   }
 }
 
-// Its sponsor is gone for good before the other side hears of it: nobody else could tell.
+// The sponsor fails before the partition heals, so no other peer can supply the joiner's entry.
 TEST(PeerRoster, ANodeThatJoinedDuringAPartitionIntroducesItself) {
   std::set<bool> first_to_dial;
   for (const std::string name : {"u", "v", "w", "x"}) {
@@ -360,7 +360,7 @@ TEST(PeerRoster, APeerThatIsJoiningDoesNotMakeTheClusterIncomplete) {
   EXPECT_TRUE(roster.mesh.peer(0).complete());
 }
 
-// Each word stays on every peer for ever.
+// Roster entries are stored forever on every peer, so their number must be limited.
 TEST(PeerRoster, RateLimitsAddressUpdatesOfADuplicateIdentity) {
   RosterMesh roster(2);
   gossip::Config config;
@@ -373,7 +373,7 @@ TEST(PeerRoster, RateLimitsAddressUpdatesOfADuplicateIdentity) {
   roster.mesh.restart(1, config);
   ASSERT_TRUE(roster.mesh.settle());
   const auto member = [&] { return roster.mesh.peer(0).roster().find(RosterMesh::key(1))->member; };
-  constexpr std::uint64_t kUpdatesByCopy = 20;  // Of the copy.
+  constexpr std::uint64_t kUpdatesByCopy = 20;
   for (std::uint64_t round = 0; round < kUpdatesByCopy; ++round) {
     Member copy = member();
     ++copy.version;
@@ -388,7 +388,7 @@ TEST(PeerRoster, RateLimitsAddressUpdatesOfADuplicateIdentity) {
   EXPECT_EQ(member().address, "1") << "the copy is gone";
 }
 
-// A node that moved says so itself; the others dial it where it is.
+// The other peers must then dial the new address.
 TEST(PeerRoster, AnAddressChangeReachesTheOtherPeers) {
   RosterMesh roster(3);
   ASSERT_TRUE(roster.mesh.settle());

@@ -23,7 +23,7 @@ enum class MemberSource { kList, kRoster };
 
 std::string stale_address(std::size_t node) { return std::to_string(900 + node); }
 
-// Every node is at its index, and is known to the others by an address where nothing listens.
+// Every node listens at its index, but the others know it by an address where nothing listens.
 Mesh moved_mesh(MemberSource source, std::size_t nodes, const SeedsByNode& seeds,
                 std::uint64_t random_seed = 1, std::size_t mesh_max = 32) {
   const auto name = [](std::size_t node) { return std::string(1, static_cast<char>('a' + node)); };
@@ -125,7 +125,7 @@ TEST(Seeds, NeitherSideReportsAnUnknownPeerAndEachSeedIsLoggedOnce) {
   outsider.cluster = "other";
   mesh.add(outsider);
   gossip::Config config = mesh.config(0);
-  config.seeds = {"0", "2", "3", "77"};  // Itself, a stranger, another cluster, nothing.
+  config.seeds = {"0", "2", "3", "77"};  // Itself, an unknown peer, another cluster, no listener.
   mesh.restart(0, config);
   mesh.pass(seconds(300));
   for (std::size_t node = 0; node < mesh.size(); ++node) {

@@ -1,4 +1,4 @@
-// What honest peers hold can be larger than a frame: it must still travel, in parts or by name.
+// Valid data can exceed a frame. It must still replicate, in parts or through an offer.
 #include <gtest/gtest.h>
 
 #include "crdt/document/record.h"
@@ -13,7 +13,8 @@ namespace {
 
 using test::Mesh;
 
-// Node 0 hears nobody while `write` runs; then 1 learns all of it, and 2 only from 1.
+// Runs `write` while node 0 is isolated. Node 1 then syncs with node 0, and node 2 only with node
+// 1.
 template <class Write>
 void relay(Mesh& mesh, Write write) {
   ASSERT_TRUE(mesh.settle());
@@ -25,7 +26,7 @@ void relay(Mesh& mesh, Write write) {
   ASSERT_TRUE(mesh.equal());
 }
 
-// The interval that a fragment brings was forwarded as one push, whatever its size.
+// The delta that results from merging a fragment may be too large to forward as one push.
 TEST(PeerSize, ForwardsADocumentThatIsLargerThanAFrame) {
   Mesh mesh(3, 1);
   relay(mesh, [&] {
@@ -34,7 +35,7 @@ TEST(PeerSize, ForwardsADocumentThatIsLargerThanAFrame) {
   });
 }
 
-// A row holds every record of one answer, so a few hundred rows named more than fits a frame.
+// A log row lists every record of one answer, so the keys of a few hundred rows can exceed a frame.
 TEST(PeerSize, SplitsAnOfferWhoseRecordKeysExceedAFrame) {
   Mesh mesh(3, 2);
   ASSERT_TRUE(mesh.settle());
@@ -100,7 +101,7 @@ TEST(PeerSize, AChangeOfMoreLeavesThanAPushMayHaveIsOfferedInstead) {
   EXPECT_EQ(offer->documents.front().key, "large");
 }
 
-// A larger one was taken for a lie by whoever was sent it, at every attempt.
+// The receiver's size limit must admit every document that a writer can produce.
 TEST(PeerSize, TheLargestDocumentThatAPeerWritesReachesTheOthers) {
   Mesh mesh(2, 6);
   ASSERT_TRUE(mesh.settle());

@@ -1,4 +1,4 @@
-// When a Peer says what it has to say: what may wait for a frame to share, and what may not.
+// When a Peer sends its messages: which may wait to share a frame, and which must leave at once.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -25,7 +25,7 @@ using testing::ElementsAre;
 using testing::SizeIs;
 using namespace std::chrono_literals;
 
-constexpr crdt::ReplicaId kThird{123};  // Its changes come by way of others.
+constexpr crdt::ReplicaId kThird{123};  // A replica whose changes arrive through other peers.
 
 gossip::Config with_ack_delay(std::chrono::milliseconds ack_delay) {
   gossip::Config config;
@@ -37,7 +37,7 @@ class PeerDelayedAck : public testing::Test {
  protected:
   static constexpr std::chrono::milliseconds kAckDelay = 500ms;
 
-  // Past the news of links that the beginning brings.
+  // Links the peer and discards the initial messages, including the delayed Linked.
   void begin(HostilePeer& peer, crdt::ReplicaId epoch) {
     peer.begin(epoch);
     victim.pass(kAckDelay);
@@ -115,7 +115,7 @@ TEST(PeerPushBuffer, BuffersAnOutOfOrderPushForTheConfiguredTime) {
   EXPECT_TRUE(near.receive_first<Resume>());
 }
 
-// Such a change used to wait for offer_after, though nobody else would bring it.
+// The change must not wait for offer_after, because no other peer would deliver it.
 TEST(PeerOffer, AChangeMadeWhileAScanEndsIsOfferedAtOnce) {
   gossip::Config config;
   config.offer_after = 1h;
@@ -133,7 +133,7 @@ TEST(PeerOffer, AChangeMadeWhileAScanEndsIsOfferedAtOnce) {
   EXPECT_THAT(offer->documents, SizeIs(1));
 }
 
-// What was on its way between two peers that lost each other is not left to wait.
+// A change may have been in flight on the lost link, so its offer must not be delayed.
 TEST(PeerOffer, OffersAChangeAtOnceIfThePeerLostItsLinkToTheSource) {
   for (const bool near_reports : {true, false}) {
     gossip::Config config;
@@ -160,7 +160,7 @@ TEST(PeerOffer, OffersAChangeAtOnceIfThePeerLostItsLinkToTheSource) {
   }
 }
 
-// Each change used to end in as many offers at once as there are pairs of peers.
+// Otherwise every change would cause a burst of offers, one for each pair of peers.
 TEST(PeerOffer, SpreadsOffersOfRelayedChangesOverTimeWithManyLinks) {
   constexpr std::uint8_t kPeers = 2 * Peer::kOffersAtOnce + 1;
   gossip::Config config;
@@ -181,7 +181,7 @@ TEST(PeerOffer, SpreadsOffersOfRelayedChangesOverTimeWithManyLinks) {
     peer.send(Resolved{1, 0});
     (void)peer.receive();
   }
-  peers.front().send(Linked{epochs});  // They get the change from there.
+  peers.front().send(Linked{epochs});  // The others receive the change from this peer.
   peers.front().send(Push{1, true, forged_change(HostilePeer::kEpoch, 1)});
   const auto offered = [&] {
     std::size_t count = 0;
@@ -213,7 +213,7 @@ TEST(PeerCursor, IsStoredAfterAnOfferWithTheNextPushOrAfterADelay) {
   near.send(Offer{1, 0, 0, true, {}, {}, {}});
   near.send(push_of(1));
   EXPECT_EQ(stored(), 1U);
-  near.send(Offer{1, 1, 4, true, {}, {}, {}});  // Rows that are stale by now.
+  near.send(Offer{1, 1, 4, true, {}, {}, {}});  // Rows that have become stale.
   ASSERT_TRUE(near.receive_first<Resolved>());
   EXPECT_EQ(stored(), 1U);
   victim.pass(Peer::kStoreCursorsAfter);

@@ -1,4 +1,4 @@
-// The same with a hundred peers, and with whatever may happen to some.
+// The broadcast tree with a hundred peers, and under random faults.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -28,7 +28,7 @@ TEST(PeerTreeLaw, AHundredPeersHaveFewLinksAndEachReceivesAChangeOnce) {
     EXPECT_EQ(mesh.lacking(mesh.read(node, "k", "p")), 0u);
   }
   const std::uint64_t before = mesh.bytes_sent();
-  mesh.pass(5s);  // What is offered late is known, and costs its names alone.
+  mesh.pass(5s);  // Delayed offers list only data that the peers have, so they are small.
   EXPECT_LE((mesh.bytes_sent() - before) / 100, 2'000u);
   EXPECT_TRUE(mesh.equal());
 }
@@ -53,13 +53,13 @@ TEST(PeerTreeLaw, SurvivorsReceiveEverythingWhenThirtyOfAHundredDie) {
   std::set<std::size_t> dead;
   while (dead.size() < 30) dead.insert(1 + mesh.rng().below(99));
   for (const std::size_t node : dead) mesh.isolate(node);
-  mesh.pass(1s);  // Links broke, and nobody is known to be dead yet.
+  mesh.pass(1s);  // Links have broken, but no peer is declared dead yet.
   EXPECT_EQ(mesh.lacking("on its way", dead), 0u);
   mesh.write(40 - (dead.contains(40) ? 40 : 0), "k", "p", "after");
   mesh.pass(1s);
   EXPECT_EQ(mesh.lacking("after", dead), 0u);
   mesh.pass(20s);
-  EXPECT_LE(mesh.copies(0, 70), 1.1);  // There is a tree again.
+  EXPECT_LE(mesh.copies(0, 70), 1.1);  // The tree has been rebuilt.
   EXPECT_EQ(mesh.lacking(mesh.read(0, "k", "p"), dead), 0u);
 }
 
@@ -77,12 +77,12 @@ TEST(PeerTreeLaw, TwoHalvesConvergeWithinSecondsAfterAPartition) {
   mesh.heal();
   mesh.pass(3s);
   EXPECT_TRUE(mesh.equal());
-  mesh.pass(45s);  // Links that were for the time apart are closed.
+  mesh.pass(45s);  // The extra links that were opened during the partition close.
   for (std::size_t node = 0; node < mesh.size(); ++node) EXPECT_LE(mesh.links_of(node), 8u);
   EXPECT_LE(mesh.copies(7), 1.1);
 }
 
-// Writes, cuts, restarts and heals in random schedules; then all are equal.
+// Random writes, cuts, restarts and heals must end with equal stores.
 TEST(PeerTreeLaw, RandomSchedulesConverge) {
   for (std::uint64_t seed = 1'000; seed < 1'000 + tests::case_count(18u, 150u); ++seed) {
     SparseMesh mesh(6 + seed % 9, seed, 4);

@@ -1,5 +1,5 @@
-// Clusters too large for all to link with all: changes go along a tree over a few links each. Here
-// forty peers, of whom eight would link with all.
+// Sparse clusters, where each peer has a few links and changes travel along a spanning tree. Most
+// tests use 40 peers with a full-mesh limit of 8.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -33,7 +33,7 @@ TEST(PeerTree, ABroadcastSurvivesTheFailureOfAnyOnePeer) {
   }
 }
 
-// Its links stay, and say nothing: only probes find it.
+// The host's links stay open, so only probes can detect the failure.
 TEST(PeerTree, ASilentHostFailureDelaysChangesOnlyForSeconds) {
   SparseMesh mesh(40, 11, 8);
   std::optional<std::size_t> dead;
@@ -56,7 +56,7 @@ TEST(PeerTree, ASilentHostFailureDelaysChangesOnlyForSeconds) {
   EXPECT_TRUE(mesh.equal());
 }
 
-// memberlist #222, where its neighbours alone would know it: they died for good meanwhile.
+// A variant of memberlist #222: all the peer's neighbours fail permanently while it is isolated.
 TEST(PeerTree, AnIsolatedPeerRejoinsAfterAllItsNeighboursDied) {
   SparseMesh mesh(40, 6, 8);
   mesh.pass(15s);
@@ -76,7 +76,7 @@ TEST(PeerTree, AnIsolatedPeerRejoinsAfterAllItsNeighboursDied) {
   EXPECT_EQ(mesh.read(7, "k", "p"), "meanwhile");
 }
 
-// memberlist #312, where nobody that is left had a link with it.
+// A variant of memberlist #312: no surviving peer had a link to the failed one.
 TEST(PeerTree, APeerLostWithAllItsNeighboursIsDeclaredDead) {
   SparseMesh mesh(40, 12, 8);
   mesh.pass(15s);

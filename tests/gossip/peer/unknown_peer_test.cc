@@ -1,5 +1,5 @@
-// Who has no key of the cluster, or does not show it: its link is closed, with one line of the log,
-// and it takes no room from those who belong there.
+// Connections that do not authenticate as a member. Each is closed with one log line, and they must
+// not crowd out the members.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -23,7 +23,7 @@ class PeerUnauthenticated : public testing::Test {
   LonePeer victim{{hostile_config(1, "mallory"), hostile_config(2, "trent")}};
 };
 
-// Where only one of two peers lists the other, the one that does not has no other sign of it.
+// If only one of two peers lists the other, this is the only evidence on the second peer.
 TEST_F(PeerUnauthenticated, ARefusedKeyIsRememberedForAWhile) {
   EXPECT_EQ(victim.peer().unknown_peer(), std::nullopt);
   HostilePeer outsider(victim, 9);
@@ -45,7 +45,7 @@ TEST_F(PeerUnauthenticated, AnUnknownKeyIsClosedWithOneNotice) {
 TEST_F(PeerUnauthenticated, APeerOfAnotherClusterFailsInTheHandshake) {
   HostilePeer neighbour(victim, 1, "another cluster");
   neighbour.shake_hands();
-  EXPECT_FALSE(neighbour.established());  // Its side gives up; an honest one would close.
+  EXPECT_FALSE(neighbour.established());  // Its handshake fails, but it keeps the link open.
   victim.pass(Peer::kHandshakeMax);
   EXPECT_TRUE(neighbour.dropped());
   EXPECT_THAT(victim.notices(), Contains(HasSubstr("an unknown peer")));
@@ -83,7 +83,7 @@ TEST_F(PeerUnauthenticated, LimitsUnauthenticatedLinksAndExpiresOldOnes) {
   EXPECT_FALSE(victim.closed(victim.accept()));
 }
 
-// The address stayed marked as being dialled, and nobody ever dialled it again.
+// A refused outgoing link would leave its address marked as pending, and never be dialled again.
 TEST_F(PeerUnauthenticated, UnauthenticatedLinksDoNotBlockOutgoingDials) {
   victim.pass(0ms);
   victim.pass(1s);

@@ -1,4 +1,4 @@
-// What operators are told of a member that lies, and how little it gains by going on.
+// How protocol violations are reported to operators, and what limits a peer that repeats them.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -22,7 +22,7 @@ class PeerViolation : public testing::Test {
     EXPECT_THAT(victim.peer().last_refusals(), Contains(HasSubstr(words)));
   }
 
-  // Until it has read its store once.
+  // Writes a document and waits until the victim has scrubbed its store once.
   void wait_for_first_scrub() {
     victim.write("k", "p", "v");
     victim.pass(6min);
@@ -34,7 +34,7 @@ class PeerViolation : public testing::Test {
         gossip::Offer{mallory.receive_first<gossip::Resume>()->scan, 0, 9, true, {}, {{"k", 1}}});
   }
 
-  // Whether that ends the run.
+  // Peer `who` pushes a forged change of `epoch`. Returns whether the victim then ends its epoch.
   bool claims_a_change_of(crdt::ReplicaId epoch, std::uint8_t who) {
     HostilePeer witness(victim, who);
     witness.begin();
@@ -103,7 +103,7 @@ TEST_F(PeerViolation, ReportsAndRateLimitsAPeerThatForcesANewEpoch) {
   EXPECT_TRUE(claims_a_change_of({78}, 2));
 }
 
-// Giving up costs a peer all its cursors and links.
+// Abandoning an anti-entropy check costs a peer all its cursors and links.
 TEST_F(PeerViolation, RefusesToAbandonASketchThatWasNeverSent) {
   wait_for_first_scrub();
   mallory.begin();

@@ -1,4 +1,4 @@
-// What one peer wants of another leaves as the link takes it, however much it is.
+// Flow control for answers to Want: any amount of data is sent at the pace of the receiver.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -27,7 +27,7 @@ using testing::Contains;
 using testing::HasSubstr;
 
 constexpr std::size_t kWantedDocuments = 40;
-constexpr std::size_t kDocumentBytes = 480'000;  // 19 MB in all: many windows.
+constexpr std::size_t kDocumentBytes = 480'000;  // 19 MB in total, which spans many windows.
 
 class PeerWant : public testing::Test {
  protected:
@@ -49,8 +49,8 @@ class PeerWant : public testing::Test {
     static_cast<void>(mallory.receive());
   }
 
-  // What the victim has said since: bytes of fragments, and how many of them came to an end. All
-  // that it says while nobody answers: little by little.
+  // Receives until the victim stops sending, without replying. Counts the fragment bytes and pings
+  // of this call, and adds the completed fragments to `whole`.
   void listen() {
     bytes = 0;
     pings = 0;
@@ -130,7 +130,7 @@ TEST_F(PeerWant, ANewScanCancelsTheRequestsOfTheOldOne) {
 }
 
 TEST_F(PeerWant, RequestingTooManyItemsDropsTheLink) {
-  mallory.send(everything);  // So that what follows has to wait.
+  mallory.send(everything);  // Fills the window, so that later requests are queued.
   Want want;
   for (int i = 0; i < 1'000; ++i) want.records.push_back("t" + std::to_string(i));
   for (int i = 0; i < 1'000 && !mallory.dropped(); ++i) mallory.send(want);
@@ -153,11 +153,11 @@ TEST(PeerWantMesh, ANewPeerLearnsManyWindowsOfDocumentsAndRecords) {
   EXPECT_TRUE(mesh.equal());
 }
 
-// Another one knows of what this peer wrote and nobody acknowledged: it is asked first what it
-// holds. Meanwhile it may want the document for several offers, and waits for as many answers.
-// Where only the last was answered, it dropped the link after half a minute, again and again.
+// A request covers a write that no peer has acknowledged, so the victim suspects a fork and asks
+// for the requester's copy first. Meanwhile the requester may ask once for each open offer. It
+// expects an answer to each request, and would otherwise drop the link after 30 s.
 TEST(PeerSuspectedFork, AnswersEveryRequestThatWaitedForTheForkCheck) {
-  constexpr std::ptrdiff_t kAnsweredMax = 16;  // More offers are never open.
+  constexpr std::ptrdiff_t kAnsweredMax = 16;  // No more offers can be open at once.
   for (const std::ptrdiff_t wants : {std::ptrdiff_t{3}, kAnsweredMax + 1}) {
     LonePeer victim{{hostile_config(1, "m")}};
     victim.write("k", "p", "v");

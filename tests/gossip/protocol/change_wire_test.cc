@@ -13,7 +13,7 @@ using gossip::Message;
 using gossip::Push;
 using gossip::Pushed;
 
-// One direction of a link: what is pushed over it goes through whole frames.
+// One direction of a link. Pushes are encoded and decoded as whole frames.
 class ChangeWire : public testing::Test {
  protected:
   crdt::SentNames sent;
@@ -45,7 +45,7 @@ Push push_of(std::uint64_t seq, const std::string& key, std::uint64_t counter) {
 
 TEST_F(ChangeWire, APushRoundTripsWithAnyNameTable) {
   for (std::uint64_t i = 1; i < 20; ++i) expect_carried(push_of(i, "channel/T/C", i));
-  // More documents than there are slots, twice over, in one push each time.
+  // Two pushes, each with more documents than the name table has slots.
   for (std::uint64_t round = 20; round < 22; ++round) {
     Push push{round, false, {}};
     for (std::uint64_t i = 0; i < crdt::kNameSlots + 500; ++i) {
@@ -106,7 +106,7 @@ TEST_F(ChangeWire, RefusesAReferenceToAnUndefinedKey) {
 
 TEST_F(ChangeWire, RefusesANameThatIsNotAValidDocumentKey) {
   ASSERT_TRUE(received_names.define(ByteWriter().varint(0).varint(3).bytes({"a\0b", 3}).take()));
-  // seq, one delta, key, and a delta without anything.
+  // The body has a seq, a count of one delta, the key and an empty delta.
   const auto body = [](const Bytes& key) {
     return ByteWriter().varint(1).varint(2).bytes(key).bytes({"\0\0\0", 3}).take();
   };

@@ -1,5 +1,5 @@
-// Peers of several releases in one cluster: one that knows version 1 of the wire and nothing later,
-// today's, and one that says more than today's knows.
+// Clusters that mix three releases: one that knows only wire version 1, the current one, and a
+// future one that sends unknown fields and messages.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -24,7 +24,7 @@ using test::Mesh;
 using namespace std::chrono_literals;
 using testing::HasSubstr;
 
-// Counts what is said by whom to whom, and lets it through.
+// Counts frames and messages by kind, and forwards them unchanged.
 class Listener {
  public:
   explicit Listener(Mesh& mesh) : mesh_(mesh) {
@@ -41,7 +41,7 @@ class Listener {
   [[nodiscard]] std::size_t frames() const { return frames_; }
 
  protected:
-  // The frame as a peer of version 1 hears it, or says it.
+  // Reduces the frame to what a version 1 peer can read or send, and counts its messages.
   Bytes through_v1(std::size_t from, std::size_t to, BytesView frame) {
     Bytes bytes;
     for (const tests::MessageV1& message : decoders_[{from, to}].decode(frame)) {
@@ -63,12 +63,12 @@ class Listener {
   std::map<std::pair<std::size_t, std::size_t>, tests::FrameDecoderV1> decoders_;
 };
 
-// Peer 1 is of version 1: it hears and says no more than that. Peer 2 is of a later release.
+// Peer 0 is current, peer 1 knows only version 1, and peer 2 runs a future release.
 class MixedReleases : public Listener {
  public:
   using Listener::Listener;
 
-  [[nodiscard]] std::size_t added() const { return added_; }  // Messages, to peer 0.
+  [[nodiscard]] std::size_t added() const { return added_; }  // Unknown messages sent to peer 0.
   [[nodiscard]] std::size_t reconciliations() const { return reconciliations_; }
 
  protected:
@@ -86,7 +86,7 @@ class MixedReleases : public Listener {
 
  private:
   static std::size_t reconciliations_in(BytesView frame) {
-    crdt::ReceivedNames names;  // Of what pushes, and such a frame holds no survey.
+    crdt::ReceivedNames names;  // Frames with pushes may fail to decode, but have no sketches.
     const auto read = gossip::read_frame(frame, names);
     if (!read) return 0;
     return std::count_if(read->messages.begin(), read->messages.end(), [](const auto& message) {
@@ -99,7 +99,8 @@ class MixedReleases : public Listener {
   std::size_t reconciliations_ = 0;
 };
 
-// Edits on all sides, cuts, a restart: pushes, parked pushes, scans, fragments, forwarding.
+// Runs edits on all peers, cuts and a restart. That exercises pushes, buffered pushes, scans,
+// fragments and forwarding.
 void run_workload(Mesh& mesh) {
   ASSERT_TRUE(mesh.settle());
   for (int round = 0; round < 4; ++round) {
@@ -148,7 +149,7 @@ TEST(MixedVersions, AMessageThatOnlyALaterReleaseKnowsIsCounted) {
   }
 }
 
-// It would not understand a survey, and is told everything by name, as ever.
+// Version 1 has no set reconciliation, so the peer is offered every key.
 TEST(MixedVersions, SkipsReconciliationWithAVersionOnePeer) {
   Mesh mesh(3, 54,
             [](std::size_t, gossip::Config& config) { config.reconciliation_items_min = 1; });
@@ -163,13 +164,14 @@ TEST(MixedVersions, SkipsReconciliationWithAVersionOnePeer) {
     EXPECT_TRUE(mesh.equal());
   }
   EXPECT_FALSE(releases.counts().contains("compare"));
-  EXPECT_GT(releases.reconciliations(), 0u);  // Between the two others.
+  EXPECT_GT(releases.reconciliations(), 0u);  // The two other peers still reconcile.
   for (const std::string& notice : mesh.notices()) {
     EXPECT_THAT(notice, testing::Not(HasSubstr("dropped the link"))) << notice;
   }
 }
 
-// Every struct has a field more, and every second message is unheard of: no word more is said.
+// Every struct has an extra field and every second message is unknown. The peers must still
+// exchange the same number of known messages.
 TEST(MixedVersions, FutureFieldsAndMessagesCauseNoExtraTraffic) {
   class Later : public Listener {
    public:

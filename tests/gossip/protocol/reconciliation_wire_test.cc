@@ -40,7 +40,8 @@ TEST(ReconciliationWire, ItemsRoundTripRelativeToAnyReceivedList) {
   }
 }
 
-// Each document may be like the one before, in a byte or two.
+// A document can repeat the previous version vector in a byte or two, so the size of the message
+// does not bound the memory.
 TEST(ReconciliationWire, RefusesVersionVectorsThatExceedTheMemoryLimit) {
   ItemList named;
   crdt::VersionVector version;

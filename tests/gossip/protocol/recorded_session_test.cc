@@ -1,8 +1,8 @@
-// Sessions as peers of each wire version had them (recorded/v1): what they said is understood for
-// ever, and comes to the same end.
+// Replays sessions that were recorded with wire version 1 (recorded/v1). Every later release must
+// understand them and reach the same state.
 //
-// MUSTER_RECORD_WIRE=1 in the environment records the sessions of the wire version at hand that are
-// not there yet. What is there is never written again.
+// MUSTER_RECORD_WIRE=1 records the missing sessions of the current wire version. It never
+// overwrites a recording.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -33,9 +33,10 @@ using namespace std::chrono_literals;
 
 const std::string kRecorded = tests::source_dir() + "/tests/gossip/recorded/";
 
-// --- what was recorded ---
+// --- Recording ---
 
-// The seed of a mesh whose node 0 is dialled by all others, or dials them all.
+// Returns the first seed from `seed` on for which all other nodes dial node 0, or, unless
+// `dialled`, node 0 dials them all.
 std::uint64_t seed_of(std::size_t nodes, bool dialled, std::uint64_t seed) {
   for (;; ++seed) {
     const Mesh mesh(nodes, seed);
@@ -100,7 +101,7 @@ Recording repair() {
   return recorder.finish(kKeys);
 }
 
-// A disk spoils a record between the offer and the answer.
+// A record is corrupted between its offer and the answer.
 Recording lacking() {
   Mesh mesh(2, seed_of(2, true, 62), configure_all);
   tests::FrameDecoderV1 decoder;
@@ -121,7 +122,7 @@ Recording lacking() {
   return recorder.finish(kKeys);
 }
 
-// Of a release that did not know membership yet: such peers ping each other.
+// Emulates a release without SWIM, whose peers use Ping instead.
 Recording without_membership() {
   Mesh mesh(2, seed_of(2, true, 63), configure_all);
   Recorder recorder(
@@ -138,7 +139,7 @@ Recording without_membership() {
   return recorder.finish(kKeys);
 }
 
-// The peer has lost documents of which no cursor knows, and has others that nobody was told of.
+// Peer 1 silently loses documents that its cursors cover, and anti-entropy restores them.
 Recording comparison(bool dialled) {
   Mesh mesh(2, seed_of(2, dialled, 64), configure_all);
   Recorder recorder(mesh, "A peer has lost some of what it held; a comparison finds it.");
@@ -183,7 +184,7 @@ void record_missing() {
   }
 }
 
-// --- what becomes of it today ---
+// --- Replay ---
 
 std::string text_of(const fs::path& path) {
   std::ifstream file(path);
@@ -232,7 +233,7 @@ TEST(RecordedSession, VersionOneReplaysToTheSameState) {
   }
 }
 
-// Who spoke version 1 is answered with the same kinds of messages, all of which it can read.
+// The current peer must send at least the recorded kinds of messages, readable by version 1.
 TEST(RecordedSession, VersionOneIsAnsweredInVersionOne) {
   for (const fs::path& path : sessions()) {
     SCOPED_TRACE(path.filename());

@@ -123,7 +123,7 @@ Recording recording_of(const std::string& text) {
   return recording;
 }
 
-// --- recording ---
+// --- Recording ---
 
 Recorder::Recorder(test::Mesh& mesh, std::string title, Filter filter) : mesh_(mesh) {
   recording_.title = std::move(title);
@@ -171,7 +171,7 @@ Recording Recorder::finish(const std::vector<std::string>& keys) {
   return std::move(recording_);
 }
 
-// --- playing ---
+// --- Replay ---
 
 namespace {
 
@@ -204,7 +204,7 @@ class Player {
     SecureChannel channel;
     crdt::ReceivedNames remote_names;
     crdt::ReceivedNames local_names;
-    std::uint64_t incarnation = 0;  // As it last said.
+    std::uint64_t incarnation = 0;  // From the remote peer's latest Swim message.
   };
 
   static Config config_of(const Recording& recording) {
@@ -245,7 +245,7 @@ class Player {
                          [&](const auto& one) { return one.name == name; });
   }
 
-  // The handshake, from whichever side it begins.
+  // Opens a link and completes the handshake, as the responder if the peer has dialled.
   void link(const std::string& name) {
     const Recording::Member& peer = member(name);
     const std::vector<std::string> dials = lone_.take_dials();
@@ -287,7 +287,7 @@ class Player {
     }
   }
 
-  // Who is asked whether it is alive says so. When that is asked, and by which number, was drawn.
+  // Probe times and numbers are random, so recorded acks would not match. Generates new ones.
   void answer_probes(End& end, const Bytes& frame) {
     const auto decoded = decode_frame(frame, end.local_names);
     CHECK(decoded);

@@ -1,17 +1,19 @@
-// Recording: what one peer, "here", heard and said on its links with others, frame by frame as they
-// were before they were sealed, and what its documents were in the end.
+// A recording of the plaintext frames that one peer, "here", sent and received, and of its final
+// documents.
 //
-// Shape    a line each: who takes part; then "at MICROSECONDS" and what happened; then the end:
-//            here NAME ADDRESS IDENTITY RUN
-//            peer NAME ADDRESS IDENTITY
-//            at T made CHANGE             its own change, as the frame that pushes it
-//            at T heard NAME FRAME        a Hello in it begins a new link
-//            at T said NAME FRAME
-//            at T lost NAME               its link
-//            at T ends
-//            document KEY STATE
-//            digest HASH
-//          Bytes are hexadecimal. A line that begins with # is for people.
+// The text form lists the participants, the events and the final state, one per line:
+//
+//   here NAME ADDRESS IDENTITY EPOCH
+//   peer NAME ADDRESS IDENTITY
+//   at T made CHANGE          a local change, as the frame that pushes it
+//   at T heard NAME FRAME     a received frame; a Hello in it starts a new link
+//   at T said NAME FRAME      a sent frame
+//   at T lost NAME            the link to NAME closed
+//   at T ends
+//   document KEY STATE
+//   digest HASH
+//
+// T is in microseconds, and bytes are hexadecimal. A line that starts with # is the title.
 #pragma once
 
 #include <cstdint>
@@ -44,27 +46,28 @@ struct Recording {
   crdt::ReplicaId epoch;
   std::vector<Member> peers;
   std::vector<Event> events;
-  std::map<std::string, std::string> documents;  // Hashes of their states, by key.
+  std::map<std::string, std::string> documents;  // State hashes, by document key.
   std::string digest;
 };
 
 [[nodiscard]] std::string to_text(const Recording& recording);
-// Throws std::runtime_error where it is malformed.
+// Throws std::runtime_error if `text` is malformed.
 [[nodiscard]] Recording recording_of(const std::string& text);
 
-// What everybody in a recording is set to, beside who is who: stores are compared soon.
+// Applies the settings that all peers of a recording share. The scrub, and with it the anti-entropy
+// check, starts early.
 void configure(Config& config);
 
-// Records what node 0 of a Mesh lives through.
+// Records node 0 of a Mesh.
 class Recorder {
  public:
-  // What else becomes of a frame on its way.
+  // May alter a frame before it is recorded and delivered.
   using Filter = std::function<crdt::Bytes(std::size_t from, std::size_t to, crdt::BytesView)>;
 
   Recorder(test::Mesh& mesh, std::string title, Filter filter = {});
 
-  void cut(std::size_t node);      // From node 0.
-  void restart(std::size_t node);  // REQUIRES another one than node 0.
+  void cut(std::size_t node);      // Cuts the link between `node` and node 0.
+  void restart(std::size_t node);  // REQUIRES node != 0
   [[nodiscard]] Recording finish(const std::vector<std::string>& keys);
 
  private:
@@ -74,12 +77,12 @@ class Recorder {
   Recording recording_;
 };
 
-// What today's Peer makes of a recording.
+// The result of replaying a recording against the current Peer.
 struct ReplayResult {
   std::map<std::string, std::string> documents;
   std::string digest;
   std::vector<std::string> notices;
-  std::vector<crdt::Bytes> sent;  // Frames.
+  std::vector<crdt::Bytes> sent;  // The frames that the peer sent.
 };
 [[nodiscard]] ReplayResult play(const Recording& recording);
 

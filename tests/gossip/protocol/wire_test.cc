@@ -17,7 +17,7 @@ using crdt::Bytes;
 using crdt::ReplicaId;
 using namespace gossip;
 
-// --- a random message of every kind, within all limits ---
+// --- Random valid messages of every kind ---
 
 class MessageGenerator {
  public:
@@ -168,7 +168,7 @@ class MessageGenerator {
 
 constexpr std::size_t kKinds = std::variant_size_v<Message>;
 
-// As the first frame of a link.
+// Decodes with an empty name table, as for the first frame of a link.
 crdt::Result<std::vector<Message>> decode_frame(crdt::BytesView frame) {
   crdt::ReceivedNames names;
   return gossip::decode_frame(frame, names);
@@ -201,7 +201,7 @@ bool document_keys_within_limits(const List& list) {
          });
 }
 
-// What a receiver may rely on, whatever bytes came.
+// The limits that every decoded message must satisfy, whatever the input.
 struct WithinLimits {
   bool operator()(const Hello& m) const {
     return m.epoch.value != 0 && m.name.size() <= kNameBytesMax;
@@ -259,7 +259,7 @@ TEST(Wire, AnEmptyFrameHoldsNothing) {
   EXPECT_TRUE(messages->empty());
 }
 
-// --- each limit: the greatest that passes, and the least that does not ---
+// --- Limits: the largest accepted value and the smallest refused one ---
 
 TEST(Wire, MessagesPerFrameAreBounded) {
   const Bytes ping = encode(Ping{});
@@ -347,14 +347,15 @@ TEST(Wire, OneChangeTouchesADocumentOnce) {
   EXPECT_FALSE(accepted(Push{1, false, {{{"k", {}}, {"j", {}}, {"k", {}}}, {}}}));
 }
 
-// --- bytes that nobody honest sends ---
+// --- Malformed input ---
 
 TEST(Wire, AFrameThatIsCutAnywhereButBetweenMessagesIsRefused) {
   MessageGenerator generator(1);
   for (std::size_t kind = 0; kind < kKinds; ++kind) {
     const Bytes whole = encode(generator.message(kind));
     for (std::size_t size = 1; size < whole.size(); ++size) {
-      const auto cut = decode_frame(whole.substr(0, size));  // A push has its names in front.
+      // A push starts with its name definitions.
+      const auto cut = decode_frame(whole.substr(0, size));
       ASSERT_TRUE(!cut || cut->empty()) << "kind " << kind << " cut at " << size;
     }
   }
@@ -400,14 +401,13 @@ TEST(Wire, RandomBytesNeverCrash) {
   }
 }
 
-// Messages of a later version: of a kind that does not exist yet, and a Pong whose union tag does
-// not.
+// Returns two future messages: one with an unknown union tag, one with an unknown first byte.
 std::vector<Bytes> unknown_messages() {
   const Bytes ping = encode(Ping{});
   Bytes unknown = encode(Pong{});
   EXPECT_EQ(ping.size(), unknown.size());
   for (std::size_t i = 0; i < unknown.size(); ++i) {
-    if (ping[i] != unknown[i]) unknown[i] = 99;  // The tag is all that tells them apart.
+    if (ping[i] != unknown[i]) unknown[i] = 99;  // Ping and Pong differ only in the tag.
   }
   return {unknown, "\x77\x03xyz"};
 }
@@ -442,7 +442,7 @@ TEST(Wire, SkipsUnknownSwimKindsAndUpdatesWithUnknownStates) {
   EXPECT_EQ(*messages, std::vector<Message>{known});
 }
 
-// memberlist#178: zeros were passed on, and made the news unreadable for all who came later.
+// memberlist #178: zero fields were forwarded, and made the update unreadable for later receivers.
 TEST(Wire, SwimWithoutAnIncarnationIsRefused) {
   EXPECT_FALSE(decode_frame(encode(Swim{SwimKind::kUpdates, 0, {}, 0, false, 0, {}})));
   const MembershipUpdate updates{{1}, 0, Liveness::kDead, {3}};
@@ -457,9 +457,9 @@ TEST(Wire, UnknownMessagesCountAgainstTheFramesLimit) {
   }
 }
 
-// A run of zeros is two bytes for each 2 KiB: a frame of them must not unpack to a gigabyte.
+// Packing encodes 2 KiB of zeros in two bytes. A frame of zeros must not unpack to a gigabyte.
 TEST(Wire, RefusesAPackedMessageThatUnpacksBeyondTheLimit) {
-  const auto claim = [](std::uint32_t words) {  // One segment of so many words, all zero.
+  const auto claim = [](std::uint32_t words) {  // One segment of `words` zero words.
     Bytes packed("\x70", 1);
     for (int shift = 0; shift < 24; shift += 8) packed += static_cast<char>(words >> shift);
     for (std::uint32_t left = words; left > 0; left -= std::min(left, 256u)) {
@@ -468,12 +468,12 @@ TEST(Wire, RefusesAPackedMessageThatUnpacksBeyondTheLimit) {
     return Bytes(1, '\x01') + crdt::ByteWriter().varint(packed.size()).bytes(packed).take();
   };
   const std::uint32_t words = kPackedBytesMax / 8;
-  EXPECT_NE(refusal(claim(words)).find("exceeds a limit"), std::string::npos);  // It was read.
+  EXPECT_NE(refusal(claim(words)).find("exceeds a limit"), std::string::npos);  // It was unpacked.
   EXPECT_NE(refusal(claim(1'000'000)).find("malformed"), std::string::npos);
 }
 
 TEST(Wire, MessagesOfEverySizeAroundThePackingLimitRoundTrip) {
-  for (std::size_t keys = 1; keys < 60; ++keys) {  // 160 bytes each.
+  for (std::size_t keys = 1; keys < 60; ++keys) {  // Each key adds 160 bytes.
     const Want want{{}, std::vector<Bytes>(keys, Bytes(150, 'k'))};
     const auto messages = decode_frame(encode(want));
     ASSERT_TRUE(messages) << messages.error().message;

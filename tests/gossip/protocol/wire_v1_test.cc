@@ -1,5 +1,5 @@
-// Each message of wire version 1, byte by byte, and what peers must compute alike: recorded once,
-// and held for ever.
+// Pins the bytes of every message of wire version 1, and the values that all releases must compute
+// identically. The expected values must never change.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -46,7 +46,8 @@ crdt::Leaf leaf(const std::string& path, crdt::Dot dot, const std::string& value
   return {path, dot, {1'790'000'000'000'000}, {{11, 12}, "U0123"}, value};
 }
 
-// Two documents and a record; a handled mark among the leaves, siblings' dots among the dead.
+// Returns a change to two documents and two records. It includes an idempotency marker and the
+// removal of two siblings.
 crdt::Change change() {
   crdt::Delta first;
   first.after = {{kEpochA, 3}, {kEpochB, 9}};
@@ -126,7 +127,7 @@ std::string as_version_one_reads(BytesView frame) {
   return text;
 }
 
-// Never again: the file is there.
+// Does nothing if the file exists.
 void record_missing_messages() {
   if (fs::exists(kMessages)) return;
   std::ofstream file(kMessages);
@@ -163,7 +164,7 @@ TEST(WireV1, CurrentMessagesLookUnchangedToAVersionOnePeer) {
   }
 }
 
-// BLAKE2b of each file, as it was when version 1 was frozen. New ones may come.
+// Truncated BLAKE2b hashes of the files from when version 1 was frozen. Files may be added.
 TEST(WireV1, RecordingsAreUnchanged) {
   const std::map<std::string, std::string> frozen{
       {"comparison_dialled.session", "7d4b2412a104b453"},
@@ -186,7 +187,7 @@ TEST(WireV1, RecordingsAreUnchanged) {
   }
 }
 
-// --- what peers of all releases must compute alike ---
+// --- Values that all releases must compute identically ---
 
 std::string hex_of(std::uint64_t value) { return crdt::to_hex(crdt::big_endian(value)); }
 

@@ -49,8 +49,8 @@ TEST(RosterEntry, RefusesAnEntryThatWasAlteredInTransit) {
   EXPECT_THAT(fault_of(to_record(kCluster, entry)), HasSubstr("own signature is wrong"));
 }
 
-// A member that turned hostile holds a token and sponsors itself. Were another node's key taken
-// under a name of its choice, an operator who removes that name would remove the other node.
+// A hostile member has a token and sponsors itself. If it could register another node's key under a
+// name of its choice, an operator who removed that name would remove the other node.
 TEST(RosterEntry, RefusesAJoinEntryThatClaimsAnotherNodesKey) {
   const Admissions world;
   Member member = tests::member("m", RosterState::kJoining);

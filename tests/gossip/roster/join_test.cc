@@ -16,7 +16,7 @@ using tests::kCluster;
 using tests::member;
 using tests::wall;
 
-// A sponsor "a" with its roster, and joiners that ask it.
+// A sponsor "a" with its roster, and helpers to build and validate join requests.
 struct JoinWorld {
   Admissions membership;
   Roster roster{kCluster, {verify_key_of(membership.operator_seed)}};
@@ -58,7 +58,7 @@ TEST(ValidateJoin, RefusesATokenThatAnotherKeyUsedAndNamesIt) {
   EXPECT_THAT(world.refusal(world.request("c")), HasSubstr("already used by b"));
 }
 
-// Both tasks that two such peers make at once would be called "7b".
+// Tasks that two such peers create concurrently would both be labelled "7b".
 TEST(ValidateJoin, RefusesASuffixThatAMemberAlreadyHas) {
   JoinWorld world;
   ASSERT_TRUE(world.ask(world.request("b", 1)).has_value());
@@ -82,7 +82,7 @@ TEST(ValidateJoin, RefusesATokenThatAnOperatorWithdrew) {
   EXPECT_THAT(world.refusal(request), HasSubstr("withdrawn by an operator"));
 }
 
-// Its answer was lost, and so was the split's other side's.
+// Both joiners lost their answers, one on each side of a partition.
 TEST(ValidateJoin, AcceptsRetriesOfBothKeysThatUsedOneTokenInAPartition) {
   JoinWorld world;
   world.roster.insert(to_record(kCluster, world.membership.joined("b", 1)));
@@ -100,7 +100,7 @@ TEST(ValidateJoin, GivesTheSameKeyTheSameAnswerEvenAfterExpiry) {
   EXPECT_EQ(*again, *first);
 }
 
-// Whoever may post entries would otherwise get the cluster's secrets with it.
+// Otherwise anyone who can submit entries could get the cluster's secrets with an expired token.
 TEST(ValidateJoin, RefusesAnExpiredTokenDespiteASelfSponsoredEntry) {
   JoinWorld world;
   world.roster.insert(to_record(kCluster, world.membership.joined("b", 1, "b")));
@@ -217,7 +217,7 @@ TEST(JoinLink, WithoutTheTokensKeyTheSponsorLearnsNothing) {
   EXPECT_TRUE(!third || !sponsor.receive(*third));
 }
 
-// Its own key among them would make a sponsor an operator on the new node.
+// A sponsor that added its own key would become an operator on the new node.
 TEST(JoinAnswer, IsRefusedIfTheSponsorAltersTheOperatorKeys) {
   JoinLink link;
   const VerifyKey honest = verify_key_of(link.world.membership.operator_seed);
@@ -234,7 +234,7 @@ TEST(JoinAnswer, IsRefusedIfTheSponsorAltersTheOperatorKeys) {
   EXPECT_EQ(fault_of(link.token, answer)->message, "no");
 }
 
-// A token names up to eight sponsors; the first one's being busy must not shut a node out.
+// A token lists up to eight sponsors. One that is busy must not prevent the join.
 TEST(JoinRefusal, TriesTheNextSponsorOnlyIfTheRefusalIsLocal) {
   JoinAnswer answer;
   EXPECT_FALSE(should_try_next_sponsor(answer));

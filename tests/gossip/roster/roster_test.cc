@@ -71,7 +71,7 @@ TEST(Roster, WaitsForASponsorThatItDoesNotKnowYet) {
   EXPECT_THAT(roster.waiting(), IsEmpty());
 }
 
-// Whoever holds an expired token would otherwise let itself in.
+// Otherwise the holder of an expired token could admit itself.
 TEST(Roster, AJoinerIsNotItsOwnSponsor) {
   const Admissions world;
   const Roster roster = roster_of({world.founder(), world.joined("b", 1, "b")});
@@ -80,7 +80,7 @@ TEST(Roster, AJoinerIsNotItsOwnSponsor) {
 
 TEST(Roster, LineageReachesAnOperatorDespiteASponsorCycle) {
   const Admissions world;
-  for (const std::uint8_t again : {3, 4, 5, 6}) {  // Whichever of the two is the last.
+  for (const std::uint8_t again : {3, 4, 5, 6}) {  // Varies which of b's two entries sorts last.
     const Roster roster = roster_of({world.founder(), world.joined("b", 1),
                                      world.joined("c", 2, "b"), world.joined("b", again, "c")});
     Roster shown(kCluster, {verify_key_of(world.operator_seed)});
@@ -101,7 +101,7 @@ TEST(Roster, ANodeMayMoveAndBecomeActiveByItself) {
   EXPECT_EQ(state_of(roster, kB), RosterState::kActive);
 }
 
-// An operator could not sign a later version than the greatest there is.
+// After the maximum version, an operator could not sign a later entry.
 TEST(Roster, ANodeCannotSkipOrExhaustItsEntryVersions) {
   const Admissions world;
   Roster roster = roster_of({world.founder(), world.self("a", 3)});
@@ -149,7 +149,7 @@ TEST(Roster, ARemovedNodeCannotSponsorANewKeyWithItsOwnToken) {
   const Roster roster = roster_of({world.founder(), world.joined("b", 1), world.joined("d", 2, "b"),
                                    world.by_operator(gone), world.joined("c", 1, "b")});
   EXPECT_EQ(roster.find(public_key_of(tests::identity("c"))), nullptr);
-  EXPECT_NE(roster.find(public_key_of(tests::identity("d"))), nullptr);  // Its guest.
+  EXPECT_NE(roster.find(public_key_of(tests::identity("d"))), nullptr);  // Sponsored by b.
 }
 
 TEST(Roster, ASelfSignedEntryDoesNotAdmitItsNode) {
@@ -199,7 +199,8 @@ TEST(Roster, KeepsTheMembersThatARemovedSponsorAdmitted) {
   EXPECT_EQ(state_of(roster, kB), RosterState::kJoining);
 }
 
-// With its key and a token that was never used, a removed machine came back under another name.
+// Otherwise a removed node could use its key and an expired, unused token to rejoin under another
+// name.
 TEST(Roster, ARemovedSponsorsSignatureExpiresWithTheToken) {
   const Admissions world;
   Roster roster = roster_of({world.founder(), world.joined("b", 1), world.joined("c", 2, "b")});
@@ -209,7 +210,7 @@ TEST(Roster, ARemovedSponsorsSignatureExpiresWithTheToken) {
   EXPECT_FALSE(roster.admission_valid(kC, tests::wall(1000)));
 }
 
-// Peers get entries in whatever order gossip brings them.
+// Peers receive entries in arbitrary order.
 RC_GTEST_PROP(RosterLaw, MembersDoNotDependOnTheOrderOfEntries, ()) {
   const Admissions world;
   std::vector<RosterEntry> entries = {world.founder(), world.joined("b", 1),

@@ -23,7 +23,7 @@ struct SuffixWorld {
 
   SuffixWorld() { roster.insert(to_record(kCluster, membership.founder())); }
 
-  // Gives a token out, as `muster invite` does.
+  // Issues a token with a free suffix, as `muster invite` does.
   char invite(std::uint8_t token) {
     const char suffix = free_suffix(roster, wall(0));
     roster.insert(to_record(kCluster, membership.permit(token, suffix)));
@@ -59,7 +59,8 @@ TEST(Suffixes, BelongToAMemberOrAnOutstandingToken) {
   EXPECT_EQ(member_with_suffix(world.roster, 'b'), "b");
 }
 
-// People saw its tasks; but better its letter again than one that somebody has.
+// Users have seen the removed node's task labels, but reusing its suffix is better than sharing a
+// member's.
 TEST(Suffixes, ARemovedNodesSuffixIsReusedOnlyWhenAllOthersAreTaken) {
   SuffixWorld world;
   Member gone = tests::member("b", RosterState::kRemoved);

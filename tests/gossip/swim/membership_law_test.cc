@@ -1,4 +1,4 @@
-// What membership promises of many members and long times.
+// Membership guarantees for large clusters and long runs.
 #include <gtest/gtest.h>
 
 #include "gossip/swim/membership.h"
@@ -11,7 +11,7 @@ namespace {
 using namespace std::chrono_literals;
 using test::MemberWorld;
 
-// 5 % of the time of each of 32 members it stands still, for up to two seconds at once.
+// Each of 32 members is paused 5% of the time, for up to two seconds at once.
 TEST(MembershipLaw, NobodyIsDeclaredDeadInAnHourOfPauses) {
   MemberWorld world(32, 1);
   ASSERT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));
@@ -55,7 +55,7 @@ bool each_tenth_is_dead(const MemberWorld& world) {
   return true;
 }
 
-// No zombie, nobody forgotten: of a thousand that are started again, one in ten does not come back.
+// All members stop, and nine in ten restart. Exactly the others must be declared dead.
 TEST(MembershipLaw, AfterAMassRestartOnlyTheAbsentAreDeclaredDead) {
   MemberWorld world(kLargeCluster, 3);
   ASSERT_TRUE(world.run_until(3 * Membership::kPeriod, [&] { return world.all_alive(); }));
@@ -67,7 +67,8 @@ TEST(MembershipLaw, AfterAMassRestartOnlyTheAbsentAreDeclaredDead) {
   EXPECT_TRUE(world.all_alive());
 }
 
-// As a thousand peers do link. News of each must be everywhere before the silent are given up.
+// Large clusters are sparse. Every running member's update must reach all members before they
+// declare the silent ones dead.
 TEST(MembershipLaw, AMassRestartOfASparseClusterCausesNoFalseDeaths) {
   MemberWorld world(kLargeCluster, 3, true);
   ASSERT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));

@@ -12,7 +12,7 @@ namespace {
 using namespace std::chrono_literals;
 using test::MemberWorld;
 
-// All of them have known each other for a while, and their phases drifted apart.
+// A cluster that has run long enough for the members' probe phases to drift apart.
 struct SettledWorld : MemberWorld {
   SettledWorld(std::size_t nodes, std::uint64_t seed) : MemberWorld(nodes, seed) {
     EXPECT_TRUE(run_until(5s, [&] { return all_alive(); }));
@@ -20,7 +20,7 @@ struct SettledWorld : MemberWorld {
   }
 };
 
-// Of what a member says: itself under `incarnation`, and `updates`.
+// Returns a message with the sender's `incarnation` and the given membership updates.
 Swim update_message(std::uint64_t incarnation, std::vector<MembershipUpdate> updates) {
   return {SwimKind::kUpdates, 0, {}, incarnation, false, 0, std::move(updates)};
 }
@@ -42,8 +42,8 @@ TEST_P(ClusterOf, DetectsADeadHostWithinFiveSeconds) {
 TEST_P(ClusterOf, DetectsADeadProcessWithinFourSecondsFromRefusedDials) {
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
     SettledWorld world(GetParam(), seed);
-    world.kill_process(0);  // It dialled all others: none of them dials it.
-    world.kill_process(1);  // One dialled it, and is dead.
+    world.kill_process(0);  // Node 0 dials all others, so none of them dials it.
+    world.kill_process(1);  // Only node 0, which is dead, dials node 1.
     world.kill_process(2);
     EXPECT_TRUE(world.run_until(4s,
                                 [&] {
@@ -62,7 +62,7 @@ TEST(Membership, AnIdleMemberSendsTwoMessagesPerPeriod) {
   const std::uint64_t before = world.messages();
   world.run_for(80s);
   EXPECT_EQ(world.deaths(), 0u);
-  EXPECT_LE(world.messages() - before, 32u * 2 * 100 + 64);  // A probe, and an answer to one.
+  EXPECT_LE(world.messages() - before, 32u * 2 * 100 + 64);  // One probe and one ack per period.
   EXPECT_GE(world.messages() - before, 32u * 2 * 99);
 }
 
@@ -141,7 +141,7 @@ TEST(Membership, AnAckFromTheWrongMemberDoesNotClearASuspicion) {
   EXPECT_EQ(world.member(2).find(MemberWorld::id(3))->state, Liveness::kDead);
 }
 
-// --- bugs that memberlist had, or has ---
+// --- Bugs reported against HashiCorp's memberlist ---
 
 // #311: after a restart of all nodes at once, live ones stayed dead until the next push/pull.
 TEST(Memberlist, Bug311AllMembersAreAliveAfterAFullRestart) {
@@ -154,11 +154,11 @@ TEST(Memberlist, Bug311AllMembersAreAliveAfterAFullRestart) {
   EXPECT_EQ(world.deaths(), deaths);
 }
 
-// #312: an old view brought a node that was gone back, for hours.
+// #312: a stale view revived a dead node for hours.
 TEST(Memberlist, Bug312AStaleViewDoesNotReviveADeadMember) {
   SettledWorld world(8, 12);
   world.kill_host(7);
-  world.pause(6, 60s);  // It believes 7 alive for longest.
+  world.pause(6, 60s);  // Node 6 keeps a view in which node 7 is alive.
   world.run_for(61s);
   EXPECT_TRUE(world.run_until(15s, [&] { return world.all_believe(7, Liveness::kDead); }));
   Swim view = update_message(1, {{MemberWorld::id(7), 1, Liveness::kAlive, MemberWorld::id(6)}});
@@ -166,14 +166,14 @@ TEST(Memberlist, Bug312AStaleViewDoesNotReviveADeadMember) {
   for (std::size_t node = 0; node < 6; ++node) world.inject(6, node, view);
   world.run_for(1s);
   EXPECT_TRUE(world.all_believe(7, Liveness::kDead));
-  // Even under a greater number it is probed, through others, and found dead again.
+  // With a higher incarnation, the node is probed indirectly and declared dead again.
   view.updates.front().incarnation = 9;
   for (std::size_t node = 0; node < 6; ++node) world.inject(6, node, view);
   world.run_for(30s);
   EXPECT_TRUE(world.all_believe(7, Liveness::kDead));
 }
 
-// #222: a node that was cut off from all others never came back.
+// #222: a node that was isolated from all others never rejoined.
 TEST(Memberlist, Bug222ANodeThatWasCutOffForAnHourComesBack) {
   SettledWorld world(16, 13);
   for (std::size_t other = 0; other < 15; ++other) world.cut(other, 15);
@@ -186,7 +186,7 @@ TEST(Memberlist, Bug222ANodeThatWasCutOffForAnHourComesBack) {
   EXPECT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));
 }
 
-// #358, #359: one message with the greatest incarnation evicted a node for good.
+// #358, #359: one message with the maximum incarnation evicted a node permanently.
 TEST(Memberlist, Bug358AnUpdateWithAHugeIncarnationIsRefusedAndCounted) {
   SettledWorld world(8, 14);
   for (const std::uint64_t incarnation : {~std::uint64_t{0}, std::uint64_t{1} << 40}) {
@@ -202,7 +202,7 @@ TEST(Memberlist, Bug358AnUpdateWithAHugeIncarnationIsRefusedAndCounted) {
   EXPECT_EQ(world.deaths(), 0u);
 }
 
-// Whoever passed it on would be called the liar.
+// A member that forwarded the jump would itself be reported for a protocol violation.
 TEST(OwnIncarnation, AJumpIsRefusedAndCountedOnce) {
   SettledWorld world(8, 14);
   world.inject(1, 0, update_message(std::uint64_t{1} << 40, {}));
@@ -221,7 +221,7 @@ TEST(OwnIncarnation, AJumpOnANewLinkIsNotBlamedOnTheMembersThatRelayIt) {
   EXPECT_EQ(world.violations(), 0u);
 }
 
-// The same in many steps, each of which is believed: it is refuted as often.
+// The attack of #358 in many small steps. Each step is accepted and then refuted.
 TEST(Memberlist, Bug359RepeatedFalseAccusationsDoNotEvictALinkedMember) {
   SettledWorld world(8, 15);
   for (int minute = 0; minute < 60; ++minute) {
@@ -236,7 +236,7 @@ TEST(Memberlist, Bug359RepeatedFalseAccusationsDoNotEvictALinkedMember) {
   EXPECT_EQ(world.deaths(), 0u);
 }
 
-// #178: a field of zeros was passed on and made the news unreadable for all who joined.
+// #178: a zero field was forwarded, and made the update unreadable for every node that joined.
 TEST(Memberlist, Bug178AMessageWithoutAnIncarnationIsIgnored) {
   SettledWorld world(4, 16);
   world.inject(1, 0,
@@ -247,7 +247,7 @@ TEST(Memberlist, Bug178AMessageWithoutAnIncarnationIsIgnored) {
   EXPECT_EQ(world.member(0).find(MemberWorld::id(2))->state, Liveness::kAlive);
 }
 
-// #345, the other way round: rumours about whom nobody listed were spread.
+// The converse of #345: updates about unlisted members must not spread.
 TEST(Memberlist, Bug345AnUpdateAboutAnUnknownMemberIsNotForwarded) {
   SettledWorld world(4, 17);
   const std::uint64_t before = world.messages();
@@ -256,8 +256,8 @@ TEST(Memberlist, Bug345AnUpdateAboutAnUnknownMemberIsNotForwarded) {
   EXPECT_EQ(world.messages(), before);
 }
 
-// memberlist#197 in Rust: a dead node's stored incarnation was not raised by later news of its
-// death, so that an old claim to life revived it.
+// #197 of the Rust memberlist: later reports of a node's death did not raise its stored
+// incarnation, so an older alive message revived it.
 TEST(Memberlist, Bug197ADeathUnderAGreaterIncarnationOutweighsAnOlderClaim) {
   SettledWorld world(8, 18);
   for (std::size_t other = 0; other < 7; ++other) world.cut(other, 7);
@@ -273,7 +273,7 @@ TEST(Memberlist, Bug197ADeathUnderAGreaterIncarnationOutweighsAnOlderClaim) {
   EXPECT_EQ(world.member(0).find(MemberWorld::id(7))->incarnation, 10u);
 }
 
-// A store restored from a backup knows a smaller incarnation than the others.
+// A store restored from a backup has a lower incarnation than the other members remember.
 TEST(Membership, AMemberWhoseStoreWasRolledBackIsAliveAgainUnderAGreaterIncarnation) {
   SettledWorld world(8, 19);
   for (int i = 0; i < 5; ++i) {

@@ -25,7 +25,8 @@ std::map<MemberId, Overlay> overlays_of(const std::set<MemberId>& members) {
   return all;
 }
 
-// How many steps along `ways` the farthest member is from `from`; nothing where one is not reached.
+// Returns the number of hops along `ways` from `from` to the farthest member, or nullopt if some
+// member is unreachable.
 std::optional<std::size_t> depth_from(MemberId from, const std::map<MemberId, Overlay>& all,
                                       std::set<MemberId> Overlay::*ways) {
   std::set<MemberId> reached{from};
@@ -66,7 +67,7 @@ TEST(Overlay, BranchesAreATreeOverTheLinks) {
         EXPECT_TRUE(all.at(other).branches.contains(member));
       }
     }
-    EXPECT_EQ(ends, 2 * (count - 1));  // As few as reach all: there is no circle.
+    EXPECT_EQ(ends, 2 * (count - 1));  // A connected graph with count - 1 edges has no cycle.
     EXPECT_TRUE(depth_from(all.begin()->first, all, &Overlay::branches));
   }
 }
@@ -106,7 +107,7 @@ TEST(Overlay, StaysConnectedWhenThirtyOfAHundredMembersFail) {
     }
     apart += depth_from(all.begin()->first, all, &Overlay::links) ? 0 : 1;
   }
-  EXPECT_LE(apart, 1u);  // Who is left alone links with the next ones alive.
+  EXPECT_LE(apart, 1u);  // In a real cluster, an isolated member links to the next live ones.
 }
 
 }  // namespace

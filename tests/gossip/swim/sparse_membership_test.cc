@@ -1,4 +1,4 @@
-// Membership where members link with some others each: what is not seen is heard of.
+// Membership in sparse clusters, where a member learns about most others only through gossip.
 #include <gtest/gtest.h>
 
 #include "tests/support/gossip/member_world.h"

@@ -93,7 +93,7 @@ TEST_F(AnswerQueueTest, IsBoundedAndFreesRoomAsItAnswers) {
   for (std::size_t i = 0; i < 1'000; ++i) want.records.push_back("r" + std::to_string(i));
   std::size_t wants = 0;
   while (queue.add(want)) ASSERT_LT(++wants, 1'000u);
-  EXPECT_GT(wants, 16u);  // Of an honest offer, all records.
+  EXPECT_GT(wants, 16u);  // Enough for all records of a valid offer.
   queue.clear();
   for (std::size_t i = 0; i < 3 * wants; ++i) {
     ASSERT_TRUE(queue.add(want));
@@ -102,7 +102,7 @@ TEST_F(AnswerQueueTest, IsBoundedAndFreesRoomAsItAnswers) {
   }
 }
 
-// The link used to end with the next question, and the next link, too.
+// Otherwise the next request would overflow the queue and drop the link, on every reconnect.
 TEST_F(AnswerQueueTest, RefusesTooManyMissedItemsAndKeepsRoomForRequests) {
   Want much;
   for (std::size_t i = 0; i < AnswerQueue::kWantedBytesMax / 100; ++i) {

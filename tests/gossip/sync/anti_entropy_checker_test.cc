@@ -1,4 +1,4 @@
-// What a comparison asks of the walk that serves it, and of the peer.
+// How the anti-entropy check interacts with the scrub and with silent peers.
 #include "gossip/sync/anti_entropy_checker.h"
 
 #include <gtest/gtest.h>
@@ -10,7 +10,7 @@ namespace {
 using gossip::AntiEntropyChecker;
 using gossip::Compare;
 
-// Over a store that was read once.
+// The store has been scrubbed once.
 struct AntiEntropyCheckerTest : testing::Test {
   AntiEntropyCheckerTest() {
     repository.use(store.begin());
@@ -22,7 +22,7 @@ struct AntiEntropyCheckerTest : testing::Test {
   }
   ~AntiEntropyCheckerTest() override { store.abort(); }
 
-  // Says sums that differ from those of this store.
+  // Receives digests that differ from this store's.
   void differ(gossip::LinkId link) {
     Compare sums;
     sums.step = Compare::Step::kSums;
@@ -44,7 +44,7 @@ TEST_F(AntiEntropyCheckerTest, DoesNotAdoptAScrubThatBeganEarlier) {
   EXPECT_TRUE(checker.scrubbing());
 }
 
-// One silent peer kept a store from being compared with any other for half a day.
+// One silent peer must not block the checks with all other peers.
 TEST_F(AntiEntropyCheckerTest, MovesOnToTheNextPeerAfterATimeout) {
   checker.begin(now, {{1}, {2}});
   ASSERT_EQ(checker.take_messages().front().first, gossip::LinkId{2});

@@ -43,7 +43,7 @@ TEST_F(LogReceiverTest, AScanMovesThePositionOnlyAtTheTail) {
   EXPECT_TRUE(receiver.live());
 }
 
-// The peer began anew in the middle of the first, and never heard what that wanted.
+// The sender restarted the reconciliation, and never received the requests of the first one.
 TEST_F(LogReceiverTest, AReconciliationReplacesAnEarlierOneOfTheSameScan) {
   scan = receiver.resume({kEpoch, 0}).scan;
   receiver.on_reconciled(7);
@@ -81,8 +81,8 @@ TEST_F(LogReceiverTest, AnOfferMayBeginEarlierThanExpectedButNeverLater) {
   EXPECT_TRUE(offer(3, 20, true));
 }
 
-// The position stayed at the cut cursor's number, under the new run's name: rows that the new run
-// had yet to write counted as covered.
+// If the position kept the truncated cursor's number under the new epoch, it would cover rows that
+// this epoch has not written yet.
 TEST_F(LogReceiverTest, AnOfferThatBeginsEarlierLowersThePosition) {
   ASSERT_TRUE(offer(3, 5, true));
   ASSERT_TRUE(receiver.settle());
@@ -114,7 +114,7 @@ TEST_F(LogReceiverTest, OffersAreSettledInOrder) {
   EXPECT_EQ(receiver.position(), 20u);
 }
 
-// Each offer that wants it asks, and by the later one's time it may have grown.
+// Each offer makes its own request, because the document may have changed in between.
 TEST_F(LogReceiverTest, AnItemRequestedForTwoOffersMustArriveTwice) {
   ASSERT_TRUE(offer(10, 15, false));
   receiver.want_document("k");
@@ -216,7 +216,7 @@ TEST_F(LogReceiverTest, PushesAheadAreBounded) {
   for (std::size_t i = 0; i < LogReceiver::kAheadMax; ++i)
     EXPECT_TRUE(receiver.arrived(30 + 2 * i));
   EXPECT_FALSE(receiver.arrived(1'000'000));
-  EXPECT_TRUE(receiver.arrived(5));  // Long settled: nothing to remember.
+  EXPECT_TRUE(receiver.arrived(5));  // An old row needs no entry.
 }
 
 }  // namespace

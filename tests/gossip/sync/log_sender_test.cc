@@ -24,7 +24,7 @@ class LogSenderTest : public testing::Test {
     repository.begin_epoch(kSender);
   }
 
-  // A write by `writer` whose row says that it came from `source`.
+  // Makes a write by `writer` whose log row has the given `source`.
   void write(const std::string& key, const std::string& path, ReplicaId writer,
              crdt::Cursor source = {}) {
     const auto document = repository.document(key);
@@ -40,8 +40,8 @@ class LogSenderTest : public testing::Test {
   std::uint64_t requests = 0;
 };
 
-// Found by the random schedules of peer_test: the document's last row came from the receiver and is
-// left out, so the row before it was taken for stale and the sender's own change was never offered.
+// The document's last row came from the receiver and is omitted. The row before it must not be
+// treated as superseded, or the sender's own change would never be offered.
 TEST_F(LogSenderTest, OffersItsOwnChangeThoughTheReceiverTouchedTheDocumentLater) {
   write("k", "p", kSender);
   write("k", "q", kReceiver, {kReceiver, 7});
@@ -81,7 +81,7 @@ TEST_F(LogSenderTest, DoesNotOfferReconciledRowsAndCountsThemOnceResolved) {
   EXPECT_FALSE(sender.live());
 }
 
-// A new peer would otherwise name all that filled it to whoever did.
+// Otherwise a new peer would offer its whole store back to the peer that supplied it.
 TEST_F(LogSenderTest, OffersARowThatTheReceiverHoldsOnlyToOtherPeers) {
   write("k", "p", kOther, {kReceiver, 0});
   sender.resume(1, 0, 1);
@@ -96,7 +96,7 @@ TEST_F(LogSenderTest, OffersARowThatTheReceiverHoldsOnlyToOtherPeers) {
 
 TEST_F(LogSenderTest, OmitsEarlierChangesOfADocumentThatTheReceiverHeld) {
   write("k", "p", kSender);
-  write("k", "q", kOther, {kReceiver, 0});  // It held all of k: the first write, too.
+  write("k", "q", kOther, {kReceiver, 0});  // The receiver had all of k, including the first write.
   write("other", "p", kSender);
   sender.resume(1, 0, 1);
   const auto offer = sender.next_offer(repository, kReceiver);
@@ -150,8 +150,7 @@ TEST_F(LogSenderTest, GoesLiveOnlyWhenTheTailIsResolved) {
   EXPECT_TRUE(sender.may_push());
 }
 
-// A peer far away, long cut off, was told of one offer a round trip: at three rows each, simulated
-// seed 5 needed 84 s for what takes a second now.
+// With one offer per round trip, a distant peer would need minutes to catch up after a long outage.
 TEST_F(LogSenderTest, AScanDoesNotWaitForEachOfferToBeResolved) {
   for (std::size_t i = 0; i < 3 * kRowsMax; ++i) write("k", "p", kSender);
   sender.resume(1, 0, 2);
@@ -199,7 +198,7 @@ TEST_F(LogSenderTest, APushAfterAGapCountsOnlyOnceTheGapIsResolved) {
   EXPECT_EQ(sender.sent_through(), 2u);
 }
 
-// Where peers link with some of many, what one brought or was pushed is no news to it.
+// In a sparse cluster, a neighbour has the rows that it sent and the pushes that it acknowledged.
 TEST_F(LogSenderTest, OffersANeighbourOnlyRowsThatItMayLack) {
   sender.resume(1, 0, 1);
   ASSERT_TRUE(sender.next_offer(repository, kReceiver));

@@ -15,8 +15,8 @@ using gossip::Missed;
 using testing::ElementsAre;
 using testing::IsEmpty;
 
-constexpr ReplicaId kEarlierEpoch{1};  // A former run of the sender's store,
-constexpr ReplicaId kCurrentEpoch{2};  // and the one of now.
+constexpr ReplicaId kEarlierEpoch{1};  // An earlier epoch of the sender's store.
+constexpr ReplicaId kCurrentEpoch{2};  // The sender's current epoch.
 constexpr ReplicaId kRequester{3};
 constexpr ReplicaId kThirdPeerEpoch{4};
 
@@ -92,7 +92,7 @@ TEST_F(MissedTest, IsEmptyIfALogRowWasDeleted) {
   const std::uint64_t cursor = repository.head();
   write("k", kEarlierEpoch);
   write("k", kEarlierEpoch);
-  txn.erase(crdt::keyspace::log(cursor + 1));  // As the daily walk sweeps it.
+  txn.erase(crdt::keyspace::log(cursor + 1));  // As the daily scrub does with superseded rows.
   crdt::Repository again;
   again.use(txn);
   ASSERT_TRUE(again.open());

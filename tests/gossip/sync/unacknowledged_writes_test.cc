@@ -9,7 +9,7 @@ using gossip::UnacknowledgedWrites;
 
 constexpr crdt::ReplicaId kSelf{7};
 
-// One event of one dot, behind `before` of them.
+// Returns a change with one dot, which follows `before` earlier dots.
 Change event(const std::string& key, std::uint64_t before) {
   crdt::DocumentDelta part{key, {}};
   if (before > 0) part.delta.after.advance(kSelf, before);

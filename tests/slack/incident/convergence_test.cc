@@ -74,7 +74,7 @@ TEST(Retry, AMinuteLaterOnAPeerThatSawNothingLetsTheLaterChangeStand) {
   }
 }
 
-// Slack's own retries keep their stamp; whoever signs one anew must not thereby overtake.
+// Slack's own retries keep their timestamp. A retry that is signed again must not win either.
 TEST(Retry, SignedAnewOnAPeerThatSawNothingLetsTheLaterChangeStandForGood) {
   for (const Retry& retry : kRetries) {
     Three peers;
@@ -85,7 +85,7 @@ TEST(Retry, SignedAnewOnAPeerThatSawNothingLetsTheLaterChangeStandForGood) {
     sync(peers.b, peers.c);
     peers.a.pull(peers.b);
     EXPECT_THAT(peers.a.board(), ElementsAre(retry.board)) << retry.verb;
-    // Hours later the marks of single requests are swept, but not those that decide here.
+    // Hours later, the markers of requests that only one peer handled expire. This request's stay.
     for (int i = 0; i < 40; ++i) peers.a.type("add more", "U3", 1'010'000 + i);
     EXPECT_EQ(peers.a.board().front(), retry.board) << retry.verb;
   }
@@ -227,7 +227,7 @@ TEST(ConvergenceLaw, EndsWithOneBoardWhateverWasTypedRetriedLostOrReordered) {
 TEST(ConvergenceLaw, NeverGivesOneLabelToTwoTasks) {
   EXPECT_EQ("", tests::counterexample(tests::kShrinkingCases, [] {
               const auto script = *rc::gen::container<std::vector<int>>(rc::gen::inRange(0, 9));
-              // One peer has a letter of its own, two have one.
+              // One peer has a unique suffix, and two share one.
               std::array<Channel, 3> peers{Channel('a'), Channel('b', crdt::ReplicaId{1}),
                                            Channel('b', crdt::ReplicaId{2})};
               std::int64_t second = 1'000'000;

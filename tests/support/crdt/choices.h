@@ -1,4 +1,4 @@
-// Choices: where a random test takes its decisions from: a seed, or a script that can be shrunk.
+// The source of a randomized test's decisions: either a seed, or a script that can be shrunk.
 #pragma once
 
 #include <cstddef>
@@ -14,7 +14,7 @@ class Choices {
  public:
   virtual ~Choices() = default;
 
-  // Any of 0 .. bound - 1.
+  // Returns a number in [0, bound).
   virtual std::uint64_t below(std::uint64_t bound) = 0;
 
   bool percent(std::uint64_t likelihood) { return below(100) < likelihood; }
@@ -36,7 +36,7 @@ class SeededChoices : public Choices {
   crdt::Rng rng_;
 };
 
-// Reads one byte per decision; past its end every decision is 0.
+// Reads one byte per decision. After the end of the script, every decision is 0.
 class ScriptedChoices : public Choices {
  public:
   explicit ScriptedChoices(std::vector<std::uint8_t> script) : script_(std::move(script)) {}

@@ -1,4 +1,4 @@
-// CrdtPeer: one holder of one document, in a few words, for tests that tell a story.
+// One replica of one document, with shorthand operations for scenario tests.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -15,7 +15,7 @@ namespace tests {
 struct CrdtPeer {
   explicit CrdtPeer(int author) : id(replica_id(author)) {}
 
-  // Makes one event with `operate(edit)`, takes it and returns its delta.
+  // Calls `operate(edit)`, applies the resulting delta locally and returns it.
   template <class Operate>
   crdt::Delta edit(Operate operate, std::uint64_t request = 1) {
     crdt::Edit edit(document, id, {request_id(request), "U1"},
@@ -37,12 +37,12 @@ struct CrdtPeer {
 
   crdt::Applied take(const crdt::Delta& delta) { return document.apply(delta); }
 
-  // Asks `other` and merges the answer at once.
+  // Merges the fragment of `other` that this replica lacks.
   void learn_from(const CrdtPeer& other) {
     EXPECT_TRUE(document.merge(other.document.fragment(document.version())).has_value());
   }
 
-  // Values of the live leaves of `path`, in the order of dots.
+  // Returns the values of the live leaves at `path`, ordered by dot.
   [[nodiscard]] std::vector<std::string> values(const std::string& path) const {
     std::vector<std::string> values;
     for (const crdt::Leaf& leaf : document.at(path)) values.push_back(leaf.value);

@@ -15,14 +15,14 @@ namespace {
 
 const std::vector<std::string> kNames = {"x", "y/z", ""};
 
-// How crdt/document/path.h writes kNames.
+// kNames as escaped by crdt/document/path.h.
 const std::vector<std::string> kEscaped = {"x", "y%2Fz", "%"};
 
 bool has_seen(const Operation& operation, std::size_t index) {
   return operation.history >> index & 1;
 }
 
-// Calls `visit(index, operation)` for what is in `seen` on `path`.
+// Calls `visit(index, operation)` for each operation on `path` that is in `seen`.
 template <class Visit>
 void for_each_on(const ReferenceDocument& reference, const std::string& path, Seen seen,
                  Visit visit) {
@@ -32,13 +32,12 @@ void for_each_on(const ReferenceDocument& reference, const std::string& path, Se
   }
 }
 
-// --- document
-// -------------------------------------------------------------------------------------
+// --- Document ---
 
 constexpr unsigned kMixed = 7 * 7 * 7;
 
-// Up to three writes and removes over three paths: `choice` holds three digits to base 7, and 6 is
-// nothing. kMixed writes x and removes y/z; kMixed + 1 writes y/z.
+// Performs up to three writes and removes on three paths. `choice` has three base-7 digits, one per
+// operation, where 6 means none. kMixed writes x and removes y/z. kMixed + 1 writes y/z.
 void document_operate(unsigned choice, crdt::Edit& edit, ReferenceEvent& event) {
   if (choice == kMixed) choice = 0 + 7 * 4 + 49 * 6;
   if (choice == kMixed + 1) choice = 1 + 7 * 6 + 49 * 6;
@@ -59,8 +58,7 @@ void document_operate(unsigned choice, crdt::Edit& edit, ReferenceEvent& event) 
 
 void document_check(const crdt::Document&, const ReferenceDocument&, Seen) {}
 
-// --- multi-value register
-// -------------------------------------------------------------------------
+// --- Multi-value register ---
 
 void mv_register_operate(unsigned choice, crdt::Edit& edit, ReferenceEvent& event) {
   const crdt::MvRegister field("r");
@@ -104,8 +102,7 @@ void mv_register_check(const crdt::Document& document, const ReferenceDocument& 
   }
 }
 
-// --- add-wins set
-// ---------------------------------------------------------------------------------
+// --- Add-wins set ---
 
 void add_wins_set_operate(unsigned choice, crdt::Edit& edit, ReferenceEvent& event) {
   const crdt::AddWinsSet set("s");
@@ -119,7 +116,7 @@ void add_wins_set_operate(unsigned choice, crdt::Edit& edit, ReferenceEvent& eve
   }
 }
 
-// An element is in if some add of it was seen by no remove.
+// An element is present if it has an add that no remove has seen.
 void add_wins_set_check(const crdt::Document& document, const ReferenceDocument& reference,
                         Seen seen) {
   const crdt::AddWinsSet set("s");
@@ -142,8 +139,7 @@ void add_wins_set_check(const crdt::Document& document, const ReferenceDocument&
           "add-wins elements");
 }
 
-// --- remove-wins set
-// ------------------------------------------------------------------------------
+// --- Remove-wins set ---
 
 void remove_wins_set_operate(unsigned choice, crdt::Edit& edit, ReferenceEvent& event) {
   const crdt::RemoveWinsSet set("m");
@@ -157,7 +153,7 @@ void remove_wins_set_operate(unsigned choice, crdt::Edit& edit, ReferenceEvent& 
   }
 }
 
-// A member was granted, and every revocation was seen by some grant.
+// An element is present if it has a grant, and every revocation was seen by some grant.
 void remove_wins_set_check(const crdt::Document& document, const ReferenceDocument& reference,
                            Seen seen) {
   const crdt::RemoveWinsSet set("m");
@@ -184,8 +180,7 @@ void remove_wins_set_check(const crdt::Document& document, const ReferenceDocume
           "remove-wins elements");
 }
 
-// --- counter
-// --------------------------------------------------------------------------------------
+// --- Counter ---
 
 std::string sums_text(std::uint64_t added, std::uint64_t taken) {
   std::string text;

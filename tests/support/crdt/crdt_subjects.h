@@ -1,9 +1,10 @@
-// Subjects: for every replicated type, the operations that a test may make and what a reader must
-// then see. The schedules (schedule.h) and the exhaustive search (small_scope.h) run each of them.
+// A Subject describes one replicated type under test: its operations, and what a reader must see
+// after them. Random schedules (schedule.h) and the exhaustive search (small_scope.h) run on every
+// subject.
 //
-// Shape    `operate` makes one event twice: with the type, through an Edit, and with the reference.
-//          `check` compares what the type reads with what the operations say, in words of their
-//          own. Every failure throws Broken.
+// `operate` performs one event twice: on the real type through an Edit, and on the reference model.
+// `check` compares the type's value with one that it derives independently from the operations.
+// Every failure throws LawViolation.
 #pragma once
 
 #include <stdexcept>
@@ -26,10 +27,12 @@ inline void require(bool condition, const char* what) {
 
 struct Subject {
   const char* name;
-  unsigned choices;      // What `operate` tells apart, in random schedules.
-  unsigned small_first;  // The choices of an exhaustive search: so many from this one on.
+  unsigned choices;  // Number of distinct choices for `operate` in random schedules.
+  // The exhaustive search uses `small_choices` consecutive choices, starting with this one.
+  unsigned small_first;
   unsigned small_choices;
-  bool prepared;  // Everybody has seen one event of choice 0 before an exhaustive search.
+  // The exhaustive search starts after all replicas have seen one event of choice 0.
+  bool prepared;
   void (*operate)(unsigned choice, crdt::Edit& edit, ReferenceEvent& event);
   void (*check)(const crdt::Document& document, const ReferenceDocument& reference, Seen seen);
 };
@@ -42,17 +45,18 @@ extern const Subject kCounterSubject;
 extern const Subject kIdempotencySubject;
 extern const Subject kEntitySubject;
 
-// Author n's replica id; the order of ids is not the order of authors.
+// Returns the replica id of an author. The ids sort differently from the authors.
 [[nodiscard]] crdt::ReplicaId replica_id(int author);
 
 [[nodiscard]] crdt::RequestId request_id(std::uint64_t request);
 
-// The time of a request: 20 minutes apart, so that a few of them span the handled set's hour.
+// Returns a request's time in microseconds. Requests are 20 minutes apart, so that a few of them
+// span the one-hour lifetime of an idempotency marker.
 [[nodiscard]] std::int64_t request_time(std::uint64_t request);
 inline constexpr std::uint64_t kRequests = 12;
 
-// The document holds exactly the leaves that are live at `seen`, and its vector counts exactly the
-// operations in `seen`: so equal vectors mean equal states.
+// Checks that the document has exactly the leaves that are live in `seen`, and that its version
+// vector counts exactly the operations in `seen`. Equal vectors therefore imply equal states.
 void check_leaves(const crdt::Document& document, const ReferenceDocument& reference, Seen seen,
                   int authors);
 

@@ -1,4 +1,4 @@
-// The subjects that speak of requests and of tasks: the handled set, and entities with a core leaf.
+// The subjects for requests and tasks: idempotency markers, and entities with an existence marker.
 #include <algorithm>
 #include <set>
 
@@ -9,7 +9,7 @@
 namespace tests {
 namespace {
 
-// --- handled set
+// --- Idempotency markers ---
 
 constexpr std::int64_t kHourMicros = 3'600'000'000;
 
@@ -37,13 +37,14 @@ void reference_sweep(ReferenceEvent& event, std::int64_t now) {
   if (markers.size() > 8) markers.resize(8);
   for (const std::string& marker : markers) {
     const auto live = event.document().live_at(marker, event.before());
-    // A request that several replicas handled keeps its marks.
+    // A request that several replicas handled keeps its markers.
     const bool old = live.size() == 1 && (*live.begin())->timestamp < now - kHourMicros;
     if (marker != own && old) event.remove(marker);
   }
 }
 
-// 0: a change of the register "r". 1: the same, and a sweep. 2: a sweep in the far future.
+// Choices: 0 writes the register "r", 1 also expires markers, and 2 only expires markers, at a time
+// far in the future.
 void idempotency_operate(unsigned choice, crdt::Edit& edit, ReferenceEvent& event) {
   const std::string marker = marker_path_of(event.request());
   if (choice < 2 && !crdt::is_handled(edit.document(), edit.origin().request)) {
@@ -67,7 +68,7 @@ void idempotency_check(const crdt::Document& document, const ReferenceDocument& 
   }
 }
 
-// --- entities with a core leaf
+// --- Entities with an existence marker ---
 
 const std::vector<std::string> kFields = {"core", "status", "text"};
 
@@ -107,7 +108,8 @@ void sweep_orphans(crdt::Edit& edit, ReferenceEvent& event) {
   for (const std::string& path : paths) event.remove(path);
 }
 
-// 0: create or restore whole. 1: edit. 2: purge. 3: sweep. Of a few tasks, by the other digits.
+// `choice / 4` selects the task. `choice % 4` selects the operation: 0 creates or restores the
+// whole task, 1 edits it, 2 purges it, and 3 removes orphaned leaves.
 void entity_operate(unsigned choice, crdt::Edit& edit, ReferenceEvent& event) {
   const std::string id = std::to_string(choice / 4);
   const bool exists = existing(event.document(), event.before()).contains(id);

@@ -1,10 +1,11 @@
-// ReferenceDocument: what a document should say, told as simply as possible and without crdt/.
+// A reference model of a document. It is as simple as possible and shares no code with crdt/.
 //
-// Shape    every operation that was ever made, each with all operations that its author had seen. A
-//          peer is the set of those that reached it. A write is live at a peer unless the peer has
-//          seen an operation on the same path that had seen the write. No vectors, no dots, no
-//          deltas, no merge: a union of sets is all there is.
-// Size     kOperationsMax operations, so that a set is one machine word.
+// The model stores every operation together with the set of operations that its author had seen. A
+// peer's state is the set of operations that it has received. A write is live at a peer unless the
+// peer has received an operation on the same path that had seen the write. The model has no
+// vectors, dots or deltas, and merging is set union.
+//
+// It holds at most kOperationsMax operations, so that a set fits in one machine word.
 #pragma once
 
 #include <cstddef>
@@ -15,26 +16,26 @@
 
 namespace tests {
 
-using Seen = std::uint64_t;  // Bit n: operation n.
+using Seen = std::uint64_t;  // A set of operations. Bit n stands for operation n.
 
 inline constexpr std::size_t kOperationsMax = 64;
 
 struct Operation {
   int author = 0;
-  int number = 0;  // Counts the author's operations from 1.
+  int number = 0;  // Position among the author's operations, from 1.
   bool writes = false;
   std::string path;
   std::string value;
   std::int64_t timestamp = 0;
   std::uint64_t request = 0;
-  std::int64_t amount = 0;  // For counters.
-  Seen history = 0;         // What the author had seen.
-  Seen killers = 0;         // Who has seen it since, on its path.
+  std::int64_t amount = 0;  // The increment, for counters.
+  Seen history = 0;         // The operations that the author had seen.
+  Seen killers = 0;         // Later operations on the same path that had seen this one.
 };
 
 class ReferenceDocument {
  public:
-  // Takes `operation` with its history; gives it its number. Returns its bit.
+  // Adds `operation`, whose history must be set, and assigns its number. Returns its bit.
   Seen add(Operation operation);
 
   [[nodiscard]] const std::vector<Operation>& operations() const { return operations_; }
@@ -43,14 +44,14 @@ class ReferenceDocument {
   [[nodiscard]] std::vector<const Operation*> live(Seen seen) const;
   [[nodiscard]] std::vector<const Operation*> live_at(std::string_view path, Seen seen) const;
 
-  // How many of `author`'s operations are in `seen`.
+  // Returns how many of `author`'s operations are in `seen`.
   [[nodiscard]] int count_of(int author, Seen seen) const;
 
  private:
   std::vector<Operation> operations_;
 };
 
-// One event: operations of one author that nobody ever sees apart.
+// Operations of one author that are applied atomically.
 class ReferenceEvent {
  public:
   ReferenceEvent(ReferenceDocument& document, int author, Seen seen, std::uint64_t request,

@@ -22,20 +22,20 @@ struct Peer {
   Document document;
   Seen seen = 0;
   int author = 0;
-  crdt::VersionVector previous;  // After its last own event; empty before the first.
+  crdt::VersionVector previous;  // The version after this peer's last edit. Initially empty.
   std::vector<std::pair<Document, Seen>> backups;
 };
 
 struct Packet {
   std::size_t to = 0;
   Delta delta;
-  Seen base = 0;   // What it follows.
-  Seen gains = 0;  // What it brings.
+  Seen base = 0;   // The operations that the delta depends on.
+  Seen gains = 0;  // The operations that the delta contains.
 };
 
 struct FragmentRequest {
-  std::size_t from = 0;  // Who answers.
-  std::size_t to = 0;    // Who asked.
+  std::size_t from = 0;  // The responding peer.
+  std::size_t to = 0;    // The requesting peer.
   crdt::VersionVector requester;
   Seen requester_seen = 0;
   Fragment answer;
@@ -79,7 +79,7 @@ class Run {
   }
 
   void event(Peer& peer) {
-    // An event has at most a dozen operations; the reference holds no more than it can.
+    // An event has at most 12 operations. Skip it if the reference model could overflow.
     if (reference_.operations().size() + 12 > kOperationsMax) return;
     const std::uint64_t request = 1 + choices_.below(kRequests);
     const crdt::LwwTimestamp time{request_time(request)};
@@ -97,7 +97,7 @@ class Run {
     send(peer, peer, delta, event.before(), event.made());
   }
 
-  // Through the codec and back.
+  // Encodes and decodes the delta.
   Delta round_trip(const Delta& delta) {
     const crdt::Result<Delta> decoded = crdt::decode_delta(crdt::encode(delta));
     require(decoded && *decoded == delta, "a delta changed on its way through the codec");
@@ -143,7 +143,7 @@ class Run {
     check(peer);
   }
 
-  // Groups and marks that were not named stayed as they were.
+  // Checks that only the groups and markers listed in `touched` have changed.
   static void check_touched(const Document& before, const Document& after,
                             const crdt::Touched& touched) {
     const auto unnamed = [&](const Document& document) {
@@ -163,7 +163,7 @@ class Run {
     const std::size_t index = choices_.below(packets_.size());
     const Packet packet = packets_[index];
     if (choices_.percent(40)) packets_.erase(packets_.begin() + static_cast<long>(index));
-    if (choices_.percent(15)) return;  // Lost, or delayed.
+    if (choices_.percent(15)) return;  // The packet is lost or delayed.
     take(peers_[packet.to], packet.delta, packet.base, packet.gains);
   }
 
@@ -181,8 +181,9 @@ class Run {
     const std::size_t index = choices_.below(requests_.size());
     FragmentRequest request = requests_[index];
     if (choices_.percent(70)) requests_.erase(requests_.begin() + static_cast<long>(index));
-    if (choices_.percent(50)) answer(request);  // Late, from a newer state.
-    if (choices_.percent(20)) request.to = choices_.below(peers_.size());  // To somebody else.
+    if (choices_.percent(50)) answer(request);  // A late answer, from a newer state.
+    // Deliver to a random peer.
+    if (choices_.percent(20)) request.to = choices_.below(peers_.size());
     merge(request);
   }
 

@@ -1,11 +1,16 @@
-// Schedule: one random run of a few peers that hold one document, compared after every step with
-// the reference model, which shares no code with it.
+// A random schedule of operations on a few replicas of one document. After every step, the replica
+// is compared with the independent reference model.
 //
-// Shape    events, deltas delivered late, twice, out of order or never; fragments answered late,
-//          merged twice, or handed to somebody else; what a fragment brought forwarded as an
-//          interval; peers restored from a backup under a new id. Everything travels encoded.
-// Laws     checked in each run: the verdict of every apply and merge, the state after every step,
-//          and at the end that joining commutes, associates, is idempotent and converges.
+// A schedule includes:
+// - local edits;
+// - deltas that arrive late, twice, out of order or never;
+// - fragments that are computed late, merged twice or delivered to the wrong peer;
+// - forwarding of the delta that a merge produced;
+// - restores from a backup under a new replica id.
+//
+// Every delta and fragment passes through the codec. The schedule checks the result of every apply
+// and merge, and the state after every step. At the end it checks that merging is commutative,
+// associative and idempotent, and that the replicas converge.
 #pragma once
 
 #include <cstdint>
@@ -15,10 +20,10 @@
 
 namespace tests {
 
-// Throws Broken where a law does not hold.
+// Throws LawViolation if a check fails.
 void run_schedule(const Subject& subject, Choices& choices);
 
-// Runs kLawCases seeds. Returns an empty string, or which seed broke what.
+// Runs kLawCases seeds. Returns the first failing seed and its message, or an empty string.
 [[nodiscard]] std::string run_law_cases(const Subject& subject);
 
 }  // namespace tests

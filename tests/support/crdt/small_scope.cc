@@ -20,11 +20,11 @@ using crdt::Fragment;
 
 constexpr int kReplicas = 3;
 
-// By author: counters of a vector, and dots as bits.
+// Compact forms of a version vector and of a set of dots (one bit each), indexed by author.
 using Counters = std::array<std::uint8_t, kReplicas>;
 using Dots = std::array<std::uint32_t, kReplicas>;
 
-// The place of a replica's id among the three.
+// The inverse of replica_id().
 std::size_t author_of(crdt::ReplicaId replica) {
   std::size_t author = 0;
   while (replica_id(static_cast<int>(author)) != replica) ++author;
@@ -48,7 +48,7 @@ struct ScopePeer {
   Document document;
   Seen seen = 0;
   crdt::VersionVector previous;
-  Counters version{};  // The document's, for the signature.
+  Counters version{};  // The document's version vector, cached for Signature.
   Dots live{};
 
   void summarize() {
@@ -61,7 +61,7 @@ struct ScopePeer {
 struct Event {
   int author = 0;
   unsigned choice = 0;
-  Counters before{};  // The author's context.
+  Counters before{};  // The author's version vector before the event.
   Delta delta;
   Seen base = 0;
   Seen gains = 0;
@@ -71,7 +71,7 @@ struct Flight {
   int from = 0;
   int to = 0;
   Fragment fragment;
-  Seen seen = 0;  // The sender's.
+  Seen seen = 0;  // The operations that the sender had seen.
   Counters requester{};
   Counters version{};
   Dots fresh{};
@@ -85,13 +85,13 @@ struct Flight {
   }
 };
 
-// Parts that a step leaves alone are shared between states.
+// States share the parts that a step does not change.
 struct State {
   std::array<std::shared_ptr<const ScopePeer>, kReplicas> peers;
   std::shared_ptr<const ReferenceDocument> reference;
-  std::vector<std::shared_ptr<const Event>> events;  // In the order they were made.
+  std::vector<std::shared_ptr<const Event>> events;  // In order of creation.
   std::vector<std::shared_ptr<const Flight>> flights;
-  std::string path;  // How it came about, for the message.
+  std::string path;  // The steps that led to this state, for failure messages.
 
   [[nodiscard]] int made_by(int author) const {
     return static_cast<int>(std::count_if(events.begin(), events.end(),
@@ -104,9 +104,11 @@ Document merged(Document a, const Document& b) {
   return a;
 }
 
-using Order = std::array<int, kReplicas>;  // order[place]: the author who is called that.
+// A permutation: order[i] is the author who is renamed to i.
+using Order = std::array<int, kReplicas>;
 
-// A state as bytes, with the replicas renamed; everything that decides how it goes on is in it.
+// Serializes a state with the replicas renamed. The result includes everything that determines the
+// state's successors.
 class Signature {
  public:
   explicit Signature(const Order& order) : order_(order) { text_.reserve(160); }
@@ -152,9 +154,9 @@ class Signature {
   std::string text_;
 };
 
-// 128 bits of a state: two of 10 million states collide once in 10^24 searches.
+// Returns a 128-bit hash of a state. With 10 million states, one search in 10^24 has a collision.
 crdt::RequestId fingerprint(const State& state) {
-  Order order{0, 1, 2};  // In all six orders; the least signature names the state.
+  Order order{0, 1, 2};  // The smallest signature over all six permutations is canonical.
   std::string least;
   do {
     std::string text = Signature(order).of(state);
@@ -204,7 +206,7 @@ class Search {
       other.previous = {};
       set_peer(prepared, author, std::move(other));
     }
-    prepared.events.clear();  // It is everybody's past, not one of the operations.
+    prepared.events.clear();  // The shared initial event does not count as an operation.
     return prepared;
   }
 
@@ -227,7 +229,7 @@ class Search {
     state.path += {' ', kind, static_cast<char>('0' + a), static_cast<char>('0' + b)};
   }
 
-  // The k-th event of every replica belongs to one request: a retry that went elsewhere.
+  // The k-th events of all replicas share one request id, which models a retry on another peer.
   State with_event(const State& state, int author, unsigned choice) {
     const std::uint64_t request = static_cast<std::uint64_t>(state.made_by(author)) + 1;
     const crdt::LwwTimestamp time{request_time(request)};
@@ -298,7 +300,7 @@ class Search {
         if (from == to || busy) continue;
         const Document& asking = state.peers[to]->document;
         Fragment fragment = state.peers[from]->document.fragment(asking.version());
-        // One that brings nothing now never will: the receiver only grows.
+        // Versions only grow, so a fragment that adds nothing now will add nothing later.
         if (asking.version().covers(fragment.version)) {
           require(merged(asking, state.peers[from]->document) == asking,
                   "nothing new, yet a change");

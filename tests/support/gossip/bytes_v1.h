@@ -1,5 +1,5 @@
-// BytesV1: numbers and runs from the front of some bytes, as version 1 of the wire writes them
-// (crdt/base/byte_io.h, with which it shares no code).
+// Reads numbers and length-prefixed bytes in the format of wire version 1. It deliberately shares
+// no code with crdt/base/byte_io.h.
 #pragma once
 
 #include <cstdint>
@@ -28,7 +28,7 @@ class BytesV1 {
     return value;
   }
 
-  // Seven bits a byte, the lowest first.
+  // Reads a varint: seven bits per byte, least significant first.
   std::uint64_t number() {
     std::uint64_t value = 0;
     for (int shift = 0;; shift += 7) {
@@ -38,7 +38,7 @@ class BytesV1 {
     }
   }
 
-  // Near 0 either way.
+  // Reads a zigzag-encoded signed varint.
   std::uint64_t difference() {
     const std::uint64_t value = number();
     return value % 2 == 0 ? value / 2 : ~(value / 2);

@@ -56,7 +56,7 @@ class PushV1 {
       if (after_[i] > 0) text_ += " " + dot_text({i, after_[i]});
     }
     text_ += " advance";
-    dot_ = {};  // What the first of them follows.
+    dot_ = {};  // Becomes the dot that precedes the first leaf.
     bool first = true;
     for (std::size_t i = 0; i < after_.size(); ++i) {
       const std::uint64_t more = in_.number();
@@ -119,7 +119,7 @@ class PushV1 {
   std::string text_;
   std::vector<std::string> replicas_;
   std::vector<std::uint64_t> after_;
-  // Of the leaf before.
+  // Fields of the previous leaf. The next leaf is encoded relative to them.
   DotV1 dot_;
   Bytes request_id_;
   Bytes author_;

@@ -1,10 +1,12 @@
-// ChangeV1: how a peer that knows version 1 of the wire and nothing later reads what is no Cap'n
-// Proto: names, pushes, acknowledgements and comparisons, as text.
+// A frozen wire version 1 decoder for the messages that do not use Cap'n Proto: name definitions,
+// pushes, acknowledgements and anti-entropy messages. It renders them as text.
 //
-// Shape    written from what crdt/codec/compact_delta.h, crdt/codec/compact_names.h,
-//          gossip/protocol/change_wire.h and gossip/protocol/compare_wire.h say, and shares no code
-//          with them: where these change, this does not. It never changes.
-// Errors   std::runtime_error where version 1 cannot read it. Bounds are not judged here.
+// It follows the format descriptions in crdt/codec/compact_delta.h, crdt/codec/compact_names.h,
+// gossip/protocol/change_wire.h and gossip/protocol/compare_wire.h, but shares no code with them.
+// Do not update it when they change.
+//
+// The functions throw std::runtime_error if version 1 cannot read the input. They do not check size
+// limits.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +17,7 @@
 
 namespace tests {
 
-// What one direction of a link was told.
+// The names defined on one direction of a link, by slot.
 using NamesV1 = std::map<std::uint64_t, crdt::Bytes>;
 
 void define_v1(crdt::BytesView body, NamesV1& names);

@@ -29,7 +29,7 @@ using crdt::BytesView;
 // The first byte of a message.
 enum KindV1 : std::uint8_t { kPlain, kPacked, kNamesV1, kPush, kPushed, kCompare };
 
-// Of one release: what a frame, and what lies in it as bytes, is read or written with.
+// One release's schemas for a message and for the values that a message embeds as bytes.
 struct Schemas {
   StructSchema message;
   StructSchema vector;
@@ -54,7 +54,7 @@ Schemas future() {
           capnp::Schema::from<wire_later::state::Fragment>()};
 }
 
-// --- copying what one schema knows into another ---
+// --- Copying between schemas ---
 
 void copy(const DynamicStruct::Reader& from, DynamicStruct::Builder to);
 
@@ -81,7 +81,7 @@ void copy_field(const DynamicStruct::Reader& from, capnp::StructSchema::Field fi
 
 constexpr BytesView kFutureValue = "later";
 
-// A field that only the later release has.
+// Fills a field that only the future release has.
 void set_future_field(DynamicStruct::Builder to, capnp::StructSchema::Field field) {
   switch (field.getType().which()) {
     case capnp::schema::Type::DATA:
@@ -105,7 +105,7 @@ void copy(const DynamicStruct::Reader& from, DynamicStruct::Builder to) {
   }
 }
 
-// --- bytes ---
+// --- Encoding ---
 
 std::vector<capnp::word> words_of(BytesView bytes) {
   std::vector<capnp::word> words(bytes.size() / sizeof(capnp::word));
@@ -130,7 +130,7 @@ void append_number(Bytes& out, std::uint64_t value) {
   out.push_back(static_cast<char>(value));
 }
 
-constexpr std::size_t kPackedBytesMax = 4'096;  // What a short message may unpack to.
+constexpr std::size_t kPackedBytesMax = 4'096;  // Longer messages are sent unpacked.
 
 Bytes framed(KindV1 kind, BytesView body) {
   Bytes out(1, static_cast<char>(kind));
@@ -138,7 +138,7 @@ Bytes framed(KindV1 kind, BytesView body) {
   return out.append(body);
 }
 
-// What lies in a message as bytes: unpacked, with a schema of its own.
+// An embedded value after conversion. Embedded values are unpacked and have their own schemas.
 struct Recoded {
   Bytes bytes;
   std::string text;
@@ -157,7 +157,8 @@ void set_bytes(DynamicStruct::Builder to, const char* field, const Bytes& bytes)
   to.set(field, capnp::Data::Reader(reinterpret_cast<const kj::byte*>(bytes.data()), bytes.size()));
 }
 
-// Contexts and fragments, after all else was copied. A fragment in several parts stays as it is.
+// Converts the embedded version vectors and fragments. REQUIRES that the other fields have been
+// copied. Leaves a fragment of several parts unchanged.
 std::string recode_inner(const DynamicStruct::Reader& from, DynamicStruct::Builder to,
                          const Schemas& read, const Schemas& write) {
   std::string text;
@@ -183,13 +184,14 @@ std::string recode_inner(const DynamicStruct::Reader& from, DynamicStruct::Build
   return text;
 }
 
-// A document as it is stored is no fragment; only who asked for it is sent one.
+// Whether the message carries a document in its stored form instead of a fragment. A peer receives
+// that form only on request.
 bool as_stored(capnp::MessageReader& reader) {
   const auto message = reader.getRoot<gossip::wire::Message>();
   return message.isFragment() && message.getFragment().getStored();
 }
 
-// Nothing where `read` does not know the message.
+// Returns an empty list if `read` does not know the message.
 std::vector<MessageV1> recode_message(capnp::MessageReader& reader, const Schemas& read,
                                       const Schemas& write) {
   const auto root = reader.getRoot<DynamicStruct>(read.message);
@@ -233,7 +235,7 @@ Bytes farewell() {
   return framed(kPacked, flat(message, true));
 }
 
-// Of a kind that version 1 does not know.
+// Returns a message whose first byte version 1 does not know.
 Bytes unknown_kind_message() { return framed(static_cast<KindV1>(77), kFutureValue); }
 
 }  // namespace

@@ -1,10 +1,11 @@
-// FrameV1: frames as a peer reads them that knows version 1 of the wire and nothing later, and as
-// one writes them that knows more.
+// Emulates other releases on the wire: a peer that reads only wire version 1, and a future peer
+// that sends more than the current release knows.
 //
-// Shape    messages of Cap'n Proto are read with the schemas of tests/gossip/recorded/v1, others by
-//          tests/support/gossip/change_v1.h. tests/gossip/later holds the schemas of a release to
-//          come: a field more in every struct of today's, and a message that nobody knows yet.
-// Errors   std::runtime_error or kj::Exception where version 1 cannot read a frame.
+// Cap'n Proto messages are read with the schemas in tests/gossip/recorded/v1, and other messages
+// with tests/support/gossip/change_v1.h. The schemas in tests/gossip/later describe an imaginary
+// future release, with one more field in every struct and one new message.
+//
+// The functions throw std::runtime_error or kj::Exception if version 1 cannot read a frame.
 #pragma once
 
 #include <string>
@@ -16,26 +17,26 @@
 namespace tests {
 
 struct MessageV1 {
-  std::string name;   // "hello", "push": as the schema calls it.
-  std::string text;   // Every field that version 1 knows, with its value.
-  crdt::Bytes bytes;  // The message once more, without what version 1 does not know.
+  std::string name;   // The schema's name for the message, such as "hello" or "push".
+  std::string text;   // The fields that version 1 knows, with their values.
+  crdt::Bytes bytes;  // The message, encoded again without the fields that version 1 lacks.
 };
 
-// One direction of a link.
+// Decodes one direction of a link.
 class FrameDecoderV1 {
  public:
-  // Names of pushes are remembered; messages that version 1 does not know are left out.
+  // Remembers name definitions for later pushes. Omits messages that version 1 does not know.
   [[nodiscard]] std::vector<MessageV1> decode(crdt::BytesView frame);
 
  private:
   NamesV1 names_;
 };
 
-// As a peer of a later release sends it: each field that today's does not know is set, and
-// messages that it does not know come before, between and behind.
+// Rewrites `frame` as the future release would send it. Every new field is set, and unknown
+// messages are inserted before, between and after the known ones.
 [[nodiscard]] crdt::Bytes as_future_release(crdt::BytesView frame);
 
-// How many of these messages as_future_release adds.
+// Returns how many unknown messages as_future_release() adds to `frame`.
 [[nodiscard]] std::size_t future_messages_added(crdt::BytesView frame);
 
 }  // namespace tests

@@ -1,9 +1,8 @@
-// LonePeer: one gossip::Peer with a store, whose links lead into the test. HostilePeer: what is at
-// the other end of one of them: a real SecureChannel, and whoever says whatever it likes through
-// it.
+// LonePeer is one gossip::Peer with a store, whose links end in the test. HostilePeer is the remote
+// end of one such link: a real SecureChannel through which the test can send anything.
 //
-// Shape    every event of the LonePeer is one batch and one commit. Nothing moves by itself: bytes
-//          for it are handed in, bytes from it wait until the HostilePeer hears them.
+// Every LonePeer event is one batch and one commit. Nothing happens spontaneously: the test passes
+// input in, and output waits until HostilePeer::receive() reads it.
 #pragma once
 
 #include <functional>
@@ -25,21 +24,21 @@ class LonePeer {
  public:
   static constexpr crdt::ReplicaId kEpoch{77};
 
-  // `config`: for its settings; who is who comes from here.
+  // Uses the settings in `config`, but replaces its cluster name, identity and peers.
   explicit LonePeer(std::vector<gossip::PeerConfig> peers, gossip::Config config = {});
   LonePeer(gossip::Config config, const std::string& name, crdt::ReplicaId epoch);
 
-  void begin_epoch(crdt::ReplicaId epoch);  // As the driver does it: its links are gone.
+  void begin_epoch(crdt::ReplicaId epoch);  // Rebuilds the peer without links, as the driver does.
 
   gossip::LinkId accept();
   gossip::LinkId dialled(const std::string& address);
   void bytes(gossip::LinkId link, crdt::BytesView bytes);
   void ended(gossip::LinkId link);
-  void pass(crdt::Instant::duration time);  // And wakes it.
+  void pass(crdt::Instant::duration time);  // Advances the clock and wakes the peer.
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const { return peer_->wake_at(); }
   void batch(const std::function<void(gossip::Peer&, crdt::Repository&)>& body);
 
-  // Writes `value` as this peer's own change and pushes it.
+  // Writes `value` as a local change and pushes it.
   void write(const std::string& key, const std::string& path, const std::string& value);
 
   [[nodiscard]] crdt::Bytes take_sent(gossip::LinkId link) {
@@ -49,7 +48,7 @@ class LonePeer {
   [[nodiscard]] std::vector<std::string> take_dials() { return std::exchange(dials_, {}); }
   [[nodiscard]] const std::vector<std::string>& notices() const { return notices_; }
 
-  // The store without what cursors and runs leave in it: documents, records and their log.
+  // Returns the stored documents, records and log, without the rows for cursors and epochs.
   [[nodiscard]] std::map<crdt::Bytes, crdt::Bytes> data() const;
   [[nodiscard]] const gossip::Peer& peer() const { return *peer_; }
   [[nodiscard]] gossip::PeerStatus status();
@@ -70,7 +69,7 @@ class LonePeer {
   std::vector<std::string> notices_;
 };
 
-// The key of `number`, for a config and for its holder.
+// The private key of test peer `number`, and the configuration entry that admits it.
 [[nodiscard]] gossip::PrivateKey hostile_key(std::uint8_t number);
 [[nodiscard]] gossip::PeerConfig hostile_config(std::uint8_t number, const std::string& name);
 
@@ -80,19 +79,19 @@ class HostilePeer {
 
   explicit HostilePeer(LonePeer& victim, std::uint8_t key_number = 1, std::string cluster = "test");
 
-  // Connects, and goes as far as the victim lets it.
+  // Connects and runs the handshake as far as the victim allows.
   void shake_hands();
-  // As shake_hands, then a proper Hello.
+  // Calls shake_hands(), then sends a valid Hello.
   void begin(crdt::ReplicaId epoch = kEpoch);
 
   void send(const gossip::Message& message) { send_all({message}); }
-  void send_all(const std::vector<gossip::Message>& messages);  // In one frame.
+  void send_all(const std::vector<gossip::Message>& messages);  // Sends one frame.
   void send_frame(crdt::BytesView frame);
   void send_bytes(crdt::BytesView bytes) { victim_.bytes(link_, bytes); }
 
-  // All that the victim has said since the last call.
+  // Returns the messages that the victim has sent since the last call.
   [[nodiscard]] std::vector<gossip::Message> receive();
-  // The first message of this kind among them.
+  // Calls receive() and returns the first message of this kind. Discards the others.
   template <class Kind>
   [[nodiscard]] std::optional<Kind> receive_first() {
     for (const gossip::Message& message : receive()) {
@@ -110,11 +109,11 @@ class HostilePeer {
   LonePeer& victim_;
   crdt::Rng rng_;
   gossip::SecureChannel channel_;
-  crdt::ReceivedNames names_;  // By the victim.
+  crdt::ReceivedNames names_;  // Names that the victim has defined.
   gossip::LinkId link_;
 };
 
-// A change by `epoch`: its write number `counter` to document `key`.
+// Returns a change that contains write number `counter` of `epoch` to document `key`.
 [[nodiscard]] crdt::Change forged_change(crdt::ReplicaId epoch, std::uint64_t counter,
                                          const std::string& key = "k");
 

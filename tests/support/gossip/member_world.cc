@@ -62,7 +62,7 @@ void MemberWorld::start(std::size_t index) {
   settle(index);
 }
 
-// While `node` is paused, what it would see waits.
+// Runs `event` on the node, or queues it if the node is paused.
 void MemberWorld::deliver(std::size_t index, std::function<void()> event) {
   Node& node = nodes_[index];
   if (!node.membership) return;
@@ -127,7 +127,7 @@ void MemberWorld::notify_link_down(std::size_t node, std::size_t other) {
   deliver(node, [this, node, other] { nodes_[node].membership->link_down(now_, id(other)); });
 }
 
-// Either end learns of it, unless its host is gone; the dialler dials again.
+// Notifies each end that is running, and schedules a new dial.
 void MemberWorld::close(std::size_t a, std::size_t b) {
   if (links_[a * size() + b] == 0) return;
   links_[a * size() + b] = links_[b * size() + a] = 0;

@@ -1,8 +1,8 @@
-// MemberWorld: many Memberships, joined by links in virtual time: nothing else of a node.
+// Runs many gossip::Membership instances in virtual time, without the rest of a peer.
 //
-// Shape    a link is a pair of ordered streams; the smaller index dials, and dials again for as
-//          long as it takes. A node that declares another dead closes the link, as Peer does. What
-//          reaches a paused node waits until it goes on.
+// A link is a pair of ordered streams. The node with the smaller index dials, and retries until it
+// succeeds. A node that declares another dead closes their link, as Peer does. Events for a paused
+// node wait until it resumes.
 #pragma once
 
 #include <deque>
@@ -22,7 +22,7 @@ class MemberWorld {
  public:
   using Duration = crdt::SteadyClock::duration;
 
-  // `sparse`: each links with its neighbours of gossip/swim/overlay.h alone.
+  // If `sparse`, each node links only with its neighbours in gossip/swim/overlay.h.
   MemberWorld(std::size_t nodes, std::uint64_t seed, bool sparse = false);
   MemberWorld(const MemberWorld&) = delete;
   MemberWorld& operator=(const MemberWorld&) = delete;
@@ -32,39 +32,41 @@ class MemberWorld {
   [[nodiscard]] static gossip::MemberId id(std::size_t node);
   [[nodiscard]] gossip::Membership& member(std::size_t node) { return *nodes_[node].membership; }
 
-  // Whether the two are to link at all.
+  // Whether the topology has a link between the two nodes.
   [[nodiscard]] bool links(std::size_t a, std::size_t b) const;
 
-  void kill_host(std::size_t node);     // Nobody is told.
-  void kill_process(std::size_t node);  // Its host resets its links and refuses new ones.
-  void restart(std::size_t node);       // Under the next incarnation, or that of `roll_back`.
+  void kill_host(std::size_t node);     // Stops the node silently. Its links stay open.
+  void kill_process(std::size_t node);  // Stops the node. Its host resets and refuses links.
+  void restart(std::size_t node);       // Starts the node with its next incarnation.
   void roll_back(std::size_t node, std::uint64_t incarnation);
   void pause(std::size_t node, Duration time);
-  void cut(std::size_t a, std::size_t b);  // The link breaks, and no other comes up.
+  void cut(std::size_t a, std::size_t b);  // Closes the link and blocks it until heal().
   void heal();
 
-  // Says `message` to `to` over the link that `from` has with it.
+  // Delivers `message` to `to` as if `from` had sent it.
   void inject(std::size_t from, std::size_t to, const gossip::Swim& message);
 
   void run_for(Duration time);
-  // True once `condition` holds, looked at every 50 ms; false after `time`.
+  // Checks `condition` every 50 ms. Returns true once it holds, or false after `time`.
   bool run_until(Duration time, const std::function<bool()>& condition);
 
-  // Whether every running node believes `node` to be that.
+  // Whether every other running node has `state` for `node`.
   [[nodiscard]] bool all_believe(std::size_t node, gossip::Liveness state) const;
-  [[nodiscard]] bool all_alive() const;  // All running nodes, to all of them.
+  [[nodiscard]] bool all_alive() const;  // Whether all running nodes consider each other alive.
 
-  [[nodiscard]] std::size_t deaths() const { return deaths_; }  // Verdicts on running nodes.
+  // How often a running node was declared dead.
+  [[nodiscard]] std::size_t deaths() const { return deaths_; }
   [[nodiscard]] std::uint64_t messages() const { return messages_; }
-  [[nodiscard]] std::size_t violations() const { return violations_; }  // Refused.
+  // Protocol violations detected.
+  [[nodiscard]] std::size_t violations() const { return violations_; }
   crdt::Rng& rng() { return rng_; }
 
  private:
   struct Node {
-    std::unique_ptr<gossip::Membership> membership;  // Absent: its process does not run.
+    std::unique_ptr<gossip::Membership> membership;  // Null while the process is down.
     bool powered = true;
     std::uint64_t incarnation = 0;
-    std::uint64_t life = 0;  // Tells what was meant for an earlier process.
+    std::uint64_t life = 0;  // Counts starts, to discard events for an earlier process.
     bool paused = false;
     std::deque<std::function<void()>> waiting;
     crdt::Instant tick_at{};
@@ -73,7 +75,7 @@ class MemberWorld {
   void start(std::size_t node);
   void at(Duration after, std::function<void()> event);
   void deliver(std::size_t node, std::function<void()> event);
-  void settle(std::size_t node);  // Takes its output, arms its next tick.
+  void settle(std::size_t node);  // Performs the node's output and schedules its next tick.
   void dial(std::size_t a, std::size_t b, Duration after);
   void close(std::size_t a, std::size_t b);
   void notify_link_down(std::size_t node, std::size_t other);
@@ -82,10 +84,10 @@ class MemberWorld {
   crdt::Rng rng_;
   crdt::Instant now_{std::chrono::seconds(1'000)};
   std::vector<Node> nodes_;
-  std::vector<std::set<gossip::MemberId>> near_;  // By node, where they are sparse.
+  std::vector<std::set<gossip::MemberId>> near_;  // Each node's neighbours. Empty unless sparse.
   std::map<std::pair<crdt::Instant, std::uint64_t>, std::function<void()>> events_;
   std::uint64_t next_event_ = 0;
-  std::vector<std::uint64_t> links_;  // By pair: the link's number, 0 for none.
+  std::vector<std::uint64_t> links_;  // The link id of each ordered pair, or 0 if unlinked.
   std::uint64_t next_link_ = 1;
   std::set<std::pair<std::size_t, std::size_t>> cuts_;
   std::size_t deaths_ = 0;

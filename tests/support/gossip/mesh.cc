@@ -85,7 +85,7 @@ void Mesh::start(Node& node) {
 void Mesh::begin(Node& node) {
   node.repository = std::make_unique<crdt::Repository>();
   node.repository->use(node.store.begin());
-  std::ignore = node.repository->open();  // A damaged log is repaired.
+  std::ignore = node.repository->open();  // A corrupt log is repaired later.
   node.repository->begin_epoch(node.self);
   node.peer = std::make_unique<gossip::Peer>(node.config, std::string(1, 'a' + node.index),
                                              draw_seed(rng_), node.self, *node.repository);
@@ -129,7 +129,8 @@ void Mesh::carry(const End& from, crdt::Bytes bytes) {
   if (tap == taps_.end()) return inbox_[to].push_back(std::move(bytes));
   const bool from_dialler = tap->second.first;
   simulation::LinkTap::Out out = tap->second.second->bytes(from_dialler, bytes);
-  if (!from_dialler) std::swap(out.to_dialler, out.to_accepter);  // Now `from` comes first.
+  // From here on, to_dialler is for `from`.
+  if (!from_dialler) std::swap(out.to_dialler, out.to_accepter);
   if (!out.to_dialler.empty()) inbox_[from].push_back(std::move(out.to_dialler));
   if (!out.to_accepter.empty()) inbox_[to].push_back(std::move(out.to_accepter));
 }
@@ -169,7 +170,7 @@ void Mesh::connect(std::size_t from, std::size_t to, const std::string& address)
   run(*nodes_[from], [&] { nodes_[from]->peer->link_opened(now_, here.second, address, remote); });
 }
 
-// `end` closed its side: what it sent before still arrives nowhere, as after a reset.
+// Closes the link from `end`. Bytes in flight are dropped, as after a TCP reset.
 void Mesh::close(const End& end) {
   const auto found = ends_.find(end);
   if (found == ends_.end()) return;
@@ -191,7 +192,7 @@ std::uint64_t Mesh::edit(std::size_t index, const std::string& key,
   std::uint64_t seq = 0;
   run(node, [&] {
     const auto document = node.repository->document(key);
-    if (!document) return;  // Damaged: nothing is changed.
+    if (!document) return;  // The document is corrupt. Skip the edit.
     crdt::Edit edit(**document, node.self, {{0, next_request_++}, "U1"},
                     {now_.time_since_epoch().count()}, node.repository->previous_version(key));
     body(edit);
@@ -336,7 +337,7 @@ void Mesh::roll_back_vm(std::size_t index, const node::MemoryStore& snapshot) {
   roll_back(index, snapshot);
   nodes_[index]->store = snapshot;
   nodes_[index]->self = self;
-  nodes_[index]->config.epoch_age_min = {};  // It runs since before.
+  nodes_[index]->config.epoch_age_min = {};  // The epoch began before the snapshot.
   begin(*nodes_[index]);
 }
 
@@ -369,7 +370,7 @@ bool Mesh::deliver_one() {
   std::deque<crdt::Bytes>& pieces = drawn->second;
   crdt::Bytes piece = std::move(pieces.front());
   pieces.pop_front();
-  if (piece.size() > 1 && rng_.below(8) == 0) {  // TCP cuts where it likes.
+  if (piece.size() > 1 && rng_.below(8) == 0) {  // TCP may split the stream anywhere.
     const std::size_t at = 1 + rng_.below(piece.size() - 1);
     pieces.push_front(piece.substr(at));
     piece.resize(at);

@@ -1,7 +1,7 @@
-// Mesh: some gossip::Peers with stores of their own, joined by byte pipes in virtual time.
+// Several gossip::Peers, each with its own store, connected by byte streams in virtual time.
 //
-// Shape    every event of a node runs in one transaction that is committed before its output moves,
-//          as the driver does. Pipes deliver in order, in pieces; a cut closes them.
+// As in the driver, every event runs in one transaction that commits before the output is sent.
+// Streams deliver bytes in order, in chunks of any size. cut() closes them.
 #pragma once
 
 #include <chrono>
@@ -29,19 +29,19 @@ class Mesh {
  public:
   Mesh(std::size_t nodes, std::uint64_t seed);
 
-  // `configure` may change what each node is started with; its address is its index.
+  // `configure` may change each node's initial configuration. A node's address is its index.
   using Configure = std::function<void(std::size_t node, gossip::Config& config)>;
   Mesh(std::size_t nodes, std::uint64_t seed, const Configure& configure);
 
-  // One more node, with no peers but those that `config` names. Returns its index.
+  // Adds a node that knows only the peers in `config`. Returns its index.
   std::size_t add(gossip::Config config);
 
-  // A joiner's whole conversation with the peer at `sponsor`. An Error where it was cut off.
+  // Runs the whole join protocol against `sponsor`. Returns an error if the link fails or closes.
   crdt::Result<gossip::JoinAnswer> join(std::size_t sponsor, const gossip::Token& token,
                                         const gossip::PrivateKey& identity,
                                         const gossip::JoinRequest& request);
 
-  // An operator hands `node` an entry.
+  // Submits a roster entry to `node`, as an operator would.
   crdt::Result<void> submit(std::size_t node, const crdt::Record& entry);
 
   // Runs `event` as one batch of `node`.
@@ -49,86 +49,85 @@ class Mesh {
 
   std::size_t size() const { return nodes_.size(); }
 
-  // One event at `node`: writes `value` to `path` of document `key`. Returns its log row.
+  // Writes `value` to `path` of document `key`, and adds one record. Returns the log row.
   std::uint64_t write(std::size_t node, const std::string& key, const std::string& path,
                       const std::string& value);
   void remove(std::size_t node, const std::string& key, const std::string& path);
-  // A record without a document change.
+  // Inserts a record without changing a document.
   void insert(std::size_t node, const crdt::Record& record) { insert(node, std::vector{record}); }
-  void insert(std::size_t node, const std::vector<crdt::Record>& records);  // In one change.
+  void insert(std::size_t node, const std::vector<crdt::Record>& records);  // Makes one change.
 
   std::string read(std::size_t node, const std::string& key, const std::string& path);
 
   void cut(std::size_t a, std::size_t b);
-  void isolate(std::size_t node);  // Cut off from all: as a dead process, where it stays so.
+  void isolate(std::size_t node);  // Cuts all links of `node`. The others see a dead process.
   void heal();
   void heal(std::size_t a, std::size_t b);
-  // The process dies and comes back with its store: memory, links and replica id are gone.
+  // Restarts the process on its store. It loses its memory, its links and its replica id.
   void restart(std::size_t node);
   void restart(std::size_t node, const gossip::Config& config);
   [[nodiscard]] const gossip::Config& config(std::size_t node) const {
     return nodes_[node]->config;
   }
 
-  // The store as it is now, and a restart from such a copy: a restored backup that nobody
-  // announced.
+  // Returns a copy of the store. roll_back() restarts from such a copy, like an unannounced
+  // restore.
   node::MemoryStore snapshot(std::size_t node) const { return nodes_[node]->store; }
-  // Turns the last bit of a stored value, as a disk may.
+  // Flips the last bit of a stored value, as a faulty disk might.
   void flip_bit(std::size_t node, const crdt::Bytes& row);
-  // The same, and a restart: memory would know better.
+  // Calls flip_bit(), then restarts the node so that no cache hides the corruption.
   void corrupt(std::size_t node, const crdt::Bytes& row);
   void corrupt_random_row(std::size_t node);
-  // Changes the store behind everybody's back, and restarts.
+  // Changes the store directly, bypassing the repository, and restarts the node.
   void alter(std::size_t node, const std::function<void(crdt::Transaction&)>& body);
-  // It restarts, and has never heard of anybody.
+  // Deletes all of the node's cursors and restarts it.
   void erase_cursors(std::size_t node);
   void roll_back(std::size_t node, const node::MemoryStore& snapshot);
-  // As when a machine's memory is put back while it runs: with the replica id that it had.
+  // Simulates a VM snapshot rollback: restores the store but keeps the replica id.
   void roll_back_vm(std::size_t node, const node::MemoryStore& snapshot);
 
-  // Every frame of later links goes through here, decrypted: what it returns is passed on.
+  // A tap receives every decrypted frame of links that open later. It returns the frame to deliver.
   using Tap = std::function<crdt::Bytes(std::size_t from, std::size_t to, crdt::BytesView frame)>;
   void tap(Tap tap) { tap_ = std::move(tap); }
-  // Every change that a node makes itself.
+  // A watch is called for every local change of any node.
   using Watch = std::function<void(std::size_t node, const crdt::Change& change)>;
   void watch(Watch watch) { watch_ = std::move(watch); }
 
-  // Delivers one piece of bytes somewhere, or nothing. False when nothing is on its way.
+  // Delivers one chunk on a random link. Returns false if no bytes are in flight.
   bool deliver_one();
-  // Above so many nodes, time goes on in steps of 10 ms, and only who asked for it is woken: of a
-  // thousand, each looks at a thousand others to say when that is.
+  // In larger meshes, time advances by at least 10 ms and only the nodes that are due are woken.
+  // Computing one node's deadline is linear in the cluster size, so deadlines are cached.
   static constexpr std::size_t kWakeAllMax = 32;
-  // Moves time to the next deadline of any node and wakes it.
+  // Advances time to the earliest deadline of any node, and wakes the nodes.
   void pass_time();
-  // Until nothing is on its way, all reachable nodes have told each other everything, and nothing
-  // is known to be damaged, or `seconds` of virtual time went by. True if it became quiet.
+  // Runs until no bytes are in flight, all reachable peers are linked without lag, and every store
+  // is intact. Returns false if that takes more than `seconds` of virtual time.
   bool settle(int seconds = 60);
   void pass(std::chrono::seconds time);
 
-  bool equal() const;                   // Every node's digest.
-  bool intact(std::size_t node) const;  // Nothing is known to be damaged.
+  bool equal() const;                   // Whether all nodes have the same digest.
+  bool intact(std::size_t node) const;  // No corruption is known and no scrub is due.
   const crdt::StoreDigest& digest(std::size_t node) const {
     return nodes_[node]->repository->digest();
   }
   const std::string& catching_up(std::size_t node) const {
     return nodes_[node]->repository->catching_up();
   }
-  // As `muster restore` marks a copy, or as a wiped disk comes back.
+  // Marks the store as catching up, as `muster restore` does.
   void mark_catching_up(std::size_t node);
   gossip::Peer& peer(std::size_t node) { return *nodes_[node]->peer; }
   const crdt::Repository& repository(std::size_t node) const { return *nodes_[node]->repository; }
-  // The state of a document as it is stored.
+  // Reads a document from the store, bypassing the node's cache.
   crdt::Document document(std::size_t node, const std::string& key);
   std::vector<gossip::PeerStatus> status(std::size_t node);
   const std::vector<std::string>& notices() const { return notices_; }
-  // How often any node has blamed another for a protocol violation, also before a restart.
+  // The total of protocol violations that nodes have detected, including before restarts.
   std::uint64_t violations() const { return violations_; }
-  // A seed lists node indexes: "0,2" is a name with two addresses.
+  // Counts dials of seeds. A seed lists node indexes: "0,2" is a name with two addresses.
   std::uint64_t seed_dials() const { return seed_dials_; }
   std::uint64_t bytes_sent() const { return bytes_sent_; }
   crdt::Instant now() const { return now_; }
 
-  // Raw bytes into `node`'s end of its link with `from`, as a liar would send them.
   crdt::Rng& rng() { return rng_; }
 
  private:
@@ -139,11 +138,11 @@ class Mesh {
     std::unique_ptr<crdt::Repository> repository;
     std::unique_ptr<gossip::Peer> peer;
     crdt::ReplicaId self;
-    std::optional<crdt::Instant> wake_at;  // As it said after its last event.
+    std::optional<crdt::Instant> wake_at;  // Cached after the node's last event.
   };
   struct Pipe {  // One direction of a link.
     std::size_t to = 0;
-    gossip::LinkId link;  // At the receiver.
+    gossip::LinkId link;  // The receiver's id for the link.
     std::deque<crdt::Bytes> bytes;
   };
   using End = std::pair<std::size_t, gossip::LinkId>;
@@ -164,16 +163,16 @@ class Mesh {
   crdt::Rng rng_;
   crdt::Instant now_{std::chrono::seconds(1000)};
   std::vector<std::unique_ptr<Node>> nodes_;
-  std::map<End, End> ends_;  // Each end of a link to the other.
+  std::map<End, End> ends_;  // Maps each end of a link to the other end.
   std::map<End, std::deque<crdt::Bytes>> inbox_;
   Tap tap_;
   Watch watch_;
-  // By each end, and whether that is the one that dialled.
+  // For each end: whether it dialled, and the link's tap.
   std::map<End, std::pair<bool, std::shared_ptr<simulation::LinkTap>>> taps_;
   std::set<std::pair<std::size_t, std::size_t>> cuts_;
   std::uint64_t next_link_ = 1;
-  std::optional<gossip::LinkId> joining_;  // A link whose other end is no node,
-  crdt::Bytes to_joiner_;                  // and what was sent there.
+  std::optional<gossip::LinkId> joining_;  // The link of the join in progress.
+  crdt::Bytes to_joiner_;                  // Bytes sent on that link.
   std::uint64_t next_request_ = 1;
   std::uint64_t bytes_sent_ = 0;
   std::uint64_t seed_dials_ = 0;

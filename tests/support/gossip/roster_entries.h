@@ -16,7 +16,7 @@ inline gossip::SigningSeed seed(std::uint8_t byte) {
   return seed;
 }
 
-// The identity of the node that is called so.
+// Returns the node's private key, which derives from the first character of its name.
 inline gossip::PrivateKey identity(const std::string& name) {
   gossip::PrivateKey key;
   key.bytes.fill(static_cast<std::uint8_t>(name.front()));
@@ -51,7 +51,7 @@ struct Admissions {
     return gossip::make_permit(kCluster, operator_seed, id, wall(1000), suffix,
                                gossip::verify_key_of(seed(token)));
   }
-  // `about` joined with a token, sponsored by `sponsor`. The node signs that is called `node`.
+  // Returns a join entry for `about`, signed by `node` and countersigned by `sponsor`.
   [[nodiscard]] gossip::RosterEntry joined_as(const std::string& node, const gossip::Member& about,
                                               std::uint8_t token,
                                               const std::string& sponsor) const {

@@ -1,5 +1,5 @@
-// Planted: a program of the build with planted bugs (crdt/base/injected_bugs.h) runs with the one
-// that MUSTER_PLANT names. Linked into no other build.
+// Enables the injected bug (crdt/base/injected_bugs.h) that MUSTER_PLANT names. Only builds with
+// injected bugs link this file.
 #include "simulation/plan/injected_bugs.h"
 
 #include <cstdio>

@@ -1,24 +1,25 @@
-// power_loss.so: preloaded into a program that keeps its state in LMDB, it makes SIGKILL as bad as
-// a power cut: what was written to data.mdb or to a journal beside it and not synced is not in the
-// file afterwards.
+// power_loss.so makes SIGKILL equivalent to a power cut for a program that uses LMDB: unsynced
+// writes to data.mdb and to the journals next to it are lost.
 //
-// Shape    the program gets a copy of each file in memory, made when it first opens it, and so
-//          reads and maps what it wrote. Each sync of a file brings the ranges written to it
-//          before to the file; a write through a descriptor with O_DSYNC brings its own. It ends
-//          with the process. Room that is allocated is there at once, in both. What reaches the
-//          copy by any other call (ftruncate, a writable mapping) is never in the file: a shim
-//          that knows too little loses too much, and the test that uses it fails.
-//          The machine keeps its power, so the file itself is never synced.
-//          An honest disk takes kSyncTime for a sync, so that kills find much on its way.
-// Use      LD_PRELOAD=power_loss.so, and MUSTER_POWER_LOSS says what the disk is like:
-//            cut:N     of the sectors not yet synced, N in 4 reach the file all the same, in any
-//                      order: a torn write
-//            cut       the same with an N of its own for every process
-//            swallow   syncs do nothing
-//            late:MS   syncs return at once, and hold after so many milliseconds, in their order
-// Size     one store a process, kFilesMax files, kDescriptorsMax descriptors.
-// Errors   a setting or a file that it cannot serve ends the process with a sentence.
-// Thread   any.
+// When the program first opens such a file, it gets an in-memory copy, so it reads and maps its own
+// writes. A sync copies the ranges written so far to the real file. A write through an O_DSYNC
+// descriptor is copied at once. Allocated space appears in both files at once. Changes made by any
+// other means (ftruncate, a writable mapping) never reach the real file. A gap in this library thus
+// loses too much data and fails the test.
+//
+// The real file is never synced, because the machine keeps its power. A working sync takes
+// kSyncTime, so that a kill often finds writes in flight.
+//
+// Run with LD_PRELOAD=power_loss.so, and set MUSTER_POWER_LOSS to one of:
+//
+//   cut:N    each unsynced sector reaches the file with probability N/4, which tears writes
+//   cut      the same, with a random N for each process
+//   swallow  syncs do nothing
+//   late:MS  syncs return at once and take effect, in order, after MS milliseconds
+//
+// The library is thread-safe. It supports one store per process, kFilesMax files and
+// kDescriptorsMax descriptors. An invalid setting or a file error aborts the process with a
+// message.
 #include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
@@ -46,13 +47,13 @@ namespace {
 
 constexpr std::string_view kStoreName = "data.mdb";
 constexpr std::string_view kJournalPrefix = "journal-";
-constexpr std::size_t kFilesMax = 100;           // A store, and its journals, one after another.
-constexpr std::size_t kDescriptorsMax = 65'536;  // A generous limit of open files.
-constexpr off_t kSectorBytes = 512;  // What a disk writes whole; LMDB's meta page relies on it.
+constexpr std::size_t kFilesMax = 100;           // One store and its successive journals.
+constexpr std::size_t kDescriptorsMax = 65'536;  // Well above the usual limit on open files.
+constexpr off_t kSectorBytes = 512;  // The atomic write size. LMDB's meta page relies on it.
 constexpr unsigned kCutParts = 4;
-constexpr std::chrono::milliseconds kSyncTime{3};  // Half a turn of a disk that spins.
+constexpr std::chrono::milliseconds kSyncTime{3};  // Half a revolution of a hard disk.
 
-// The calls as the kernel has them, past this library's own.
+// Direct system calls, which bypass this library's wrappers.
 long raw_open(const char* path, int flags, mode_t mode) {
   return ::syscall(SYS_openat, AT_FDCWD, path, flags, mode);
 }
@@ -100,7 +101,7 @@ class Disk {
     std::size_t file = 0;
   };
 
-  // A descriptor of the copy in place of `descriptor`, which is closed.
+  // Closes `descriptor` and returns a descriptor for the file's in-memory copy.
   Taken take_over(const char* path, int descriptor, int flags) {
     const std::lock_guard lock(mutex_);
     std::size_t file = 0;
@@ -124,7 +125,7 @@ class Disk {
     files_[file].unsynced.clear();
   }
 
-  // As posix_fallocate() answers.
+  // Returns 0 or an error number, like posix_fallocate().
   int allocate(std::size_t file, Range range) {
     const std::lock_guard lock(mutex_);
     const auto size = static_cast<off_t>(range.size);
@@ -193,7 +194,7 @@ class Disk {
     changed_.notify_one();
   }
 
-  // What the kernel happens to have written back before the power went.
+  // Simulates kernel writeback: copies a random subset of the range's sectors to the real file.
   void write_back_some(const File& file, Range range) {
     const off_t end = range.offset + static_cast<off_t>(range.size);
     for (off_t at = range.offset; at < end;) {
@@ -228,7 +229,7 @@ class Disk {
   std::deque<Late> waiting_;
 };
 
-// Never destroyed: other destructors still write.
+// Never destroyed, because other static destructors may still write.
 Disk& disk() {
   static Disk& the_disk = *new Disk;
   return the_disk;
@@ -236,10 +237,10 @@ Disk& disk() {
 
 enum class Kind : char { kOther, kBuffered, kDurable };
 
-// What each descriptor of this process is.
+// The state of one file descriptor.
 struct DescriptorInfo {
   Kind kind = Kind::kOther;
-  unsigned char file = 0;  // Of the disk's, where it is one.
+  unsigned char file = 0;  // Index among the disk's files. Unused for kOther.
 };
 std::array<std::atomic<DescriptorInfo>, kDescriptorsMax> descriptors;
 
@@ -262,7 +263,7 @@ int open_file(const char* path, int flags, mode_t mode) {
   if (descriptor < 0 || !kept) return static_cast<int>(descriptor);
   const auto [ours, file] = disk().take_over(path, static_cast<int>(descriptor), flags);
   if (ours < 0) fail("cannot open the copy of " + std::string(path));
-  // O_SYNC holds the bit of O_DSYNC.
+  // O_SYNC includes the O_DSYNC bit.
   const Kind kind = (flags & O_DSYNC) != 0 ? Kind::kDurable : Kind::kBuffered;
   describe(ours, {kind, static_cast<unsigned char>(file)});
   return ours;
@@ -276,7 +277,7 @@ ssize_t wrote_at(int descriptor, off_t offset, ssize_t count) {
   return count;
 }
 
-// After a write at the descriptor's own place.
+// Records a write that ended at the descriptor's current offset.
 ssize_t wrote_here(int descriptor, ssize_t count) {
   if (described(descriptor).kind == Kind::kOther || count <= 0) return count;
   return wrote_at(descriptor, ::lseek(descriptor, 0, SEEK_CUR) - count, count);

@@ -317,7 +317,7 @@ TEST(TaskCommands, LetsAnyEditBeatWhatACreateWrote) {
   Channel b('b');
   const Typed add{"add one !red", "U1", 2'000'000, "trigger"};
   a.type(add);
-  a.type("1 !green", "U2", 1'999'000);  // Even one that Slack stamped earlier.
+  a.type("1 !green", "U2", 1'999'000);  // Even one with an earlier request timestamp.
   b.type(add);                          // The retry, on a peer that saw nothing.
   sync(a, b);
   EXPECT_THAT(a.board(), ElementsAre("1 green one []"));

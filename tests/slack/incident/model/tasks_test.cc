@@ -74,8 +74,8 @@ TEST(ReadTasks, SkipsTasksWithoutAnExistenceMarker) {
   EXPECT_EQ(list.number_max, 4U);
 }
 
-// Two replicas' cores and texts, side by side: shared numbers, several numbers of one task, cores
-// that do not decode, texts without a core.
+// Merges random headers and texts of two replicas. The result can have shared numbers, tasks with
+// several numbers, invalid headers and texts without a header.
 crdt::Document random_tasks() {
   const std::vector<std::string> headers{"1a 5",  "1b 5", "2a 5",  "2b! 5", "3a! 5",
                                          "12a 5", "2b",   "3xa 5", "01c 5", "none"};
