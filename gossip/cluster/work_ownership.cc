@@ -33,7 +33,7 @@ bool WorkOwnership::owns(std::string_view key, const Requirement& required) cons
 
 OwnerRank WorkOwnership::owner_rank(std::string_view key, const Requirement& required) const {
   const std::vector<MemberId> members = candidates(required);
-  // The others do not count a peer that has stepped aside, so any place among them would be taken.
+  // Other peers do not count a peer that has stepped aside, so it must rank after all of them.
   if (!may_own_work_) return {members.size(), members.size(), false};
   return {members_before(key, members, member_of(self_.key)), members.size(), working()};
 }

@@ -28,8 +28,7 @@ class WorkOwnership {
   [[nodiscard]] bool update(crdt::Instant now, bool eligible);
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const { return readiness_.wake_at(); }
 
-  // See the methods owns(), owner_rank(), has_substitute(), all_support(), knows_older() and
-  // takeovers() of Peer.
+  // Peer documents the methods of the same names.
   [[nodiscard]] bool owns(std::string_view key, const Requirement& required) const;
   [[nodiscard]] OwnerRank owner_rank(std::string_view key, const Requirement& required) const;
   [[nodiscard]] bool has_substitute() const;
@@ -41,7 +40,7 @@ class WorkOwnership {
   // A link may have closed earlier in this batch, after readiness was last updated.
   [[nodiscard]] bool working() const { return readiness_.working() && caught_up(); }
   [[nodiscard]] bool is_candidate(const MemberId& id, const Membership::Member& member) const;
-  // Returns those that meet the requirement among this node and the other ready members.
+  // Returns the ready members, including this node, that meet the requirement.
   [[nodiscard]] std::vector<MemberId> candidates(const Requirement& required) const;
   // Whether every live neighbor has been scanned to the end of its log.
   [[nodiscard]] bool caught_up() const;
@@ -51,8 +50,8 @@ class WorkOwnership {
   const FailureDetector& detector_;
   bool may_own_work_ = true;
   Readiness readiness_;
-  bool was_ready_ = false;         // At any time since this node started.
-  std::set<MemberId> candidates_;  // The other ones, at the previous update().
+  bool was_ready_ = false;         // This node has been ready at some time since it started.
+  std::set<MemberId> candidates_;  // The other candidates at the previous update().
   std::uint64_t takeovers_ = 0;
 };
 

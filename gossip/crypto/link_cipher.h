@@ -1,11 +1,12 @@
-// LinkCipher: one direction of a link: a Noise CipherState that both ends rekey at the same
-// message.
+// Encrypts or decrypts one direction of a link. Both ends rekey after the same message.
 //
-// Shape    both ends count messages and ciphertext bytes since the last rekey, and rekey after the
-//          message that reaches either bound; so nothing about it is sent. rekey() itself is for
-//          rekeying by time: the sender says so in a message, and both ends call it after that one.
-// Errors   those of CipherState; after one the direction is out of step for good.
-// Source   Noise Protocol Framework, revision 34, section 11.3.
+// Each end counts the messages and ciphertext bytes since the last rekey, and rekeys after the
+// message that reaches either limit, so this needs no signalling. To rekey by time, the sender
+// announces it in a message, and both ends call rekey() after that message.
+//
+// Errors are those of CipherState. After an error, the two ends are permanently out of step.
+//
+// See the Noise Protocol Framework, revision 34, section 11.3.
 #pragma once
 
 #include <cstdint>
@@ -17,11 +18,11 @@
 
 namespace gossip {
 
-// What one stolen transport key can open. Any value is safe for ChaCha20; 64 MiB is some fifty of
-// the largest frames, and a rekey costs as little as one small message.
+// Limits what one stolen transport key can decrypt. Any value is safe for ChaCha20. 64 MiB is about
+// fifty of the largest frames, and a rekey costs as much as one small message.
 inline constexpr std::uint64_t kRekeyBytes = 64 << 20;
 
-// The same bound for a link that says little at a time.
+// The same limit for a link that carries only small messages.
 inline constexpr std::uint64_t kRekeyMessages = 1 << 16;
 
 class LinkCipher {
@@ -33,7 +34,7 @@ class LinkCipher {
 
   void rekey();
 
-  // How often this direction was rekeyed, by whichever rule. Equal at both ends of a quiet link.
+  // The number of rekeys, for any reason. Both ends agree on it while no message is in flight.
   [[nodiscard]] std::uint64_t rekeys() const { return rekeys_; }
 
  private:

@@ -20,7 +20,7 @@ using ByteSpan = std::span<const std::uint8_t>;
 static_assert(sizeof(WideNumber) == crypto_hash_sha512_BYTES);
 static_assert(kSignatureBytes == 2 * kKeyBytes);
 
-constexpr std::uint8_t kSignBit = 0x80;  // Of a point's last byte.
+constexpr std::uint8_t kSignBit = 0x80;  // In the last byte of an encoded point.
 
 Scalar reduced(const WideNumber& number) {
   Scalar scalar;
@@ -47,7 +47,7 @@ struct EdwardsPair {
 EdwardsPair edwards_pair_of(const PrivateKey& identity) {
   EdwardsPair pair;
   CHECK(crypto_scalarmult_ed25519_base(pair.verify.bytes.data(), identity.bytes.data()) == 0);
-  WideNumber number;  // As X25519 and the call above read a private key: RFC 7748, section 5.
+  WideNumber number;  // Clamped as in X25519 and the call above (RFC 7748, section 5).
   std::copy(identity.bytes.begin(), identity.bytes.end(), number.bytes.begin());
   number.bytes[0] &= 0xf8;
   number.bytes[kKeyBytes - 1] = (number.bytes[kKeyBytes - 1] & 0x7f) | 0x40;
@@ -67,7 +67,7 @@ Signature sign(const PrivateKey& identity, std::string_view purpose, crdt::Bytes
   const EdwardsPair pair = edwards_pair_of(identity);
   const crdt::Bytes text = text_to_sign(purpose, bytes);
   const ByteSpan message(crdt::unsigned_data(text), text.size());
-  // What the specification calls hash1 begins with 2^256 - 2, which begins no point.
+  // The specification's hash1 has the prefix 2^256 - 2, which is not the encoding of any point.
   std::array<std::uint8_t, kKeyBytes> first{};
   first.fill(0xff);
   first[0] = 0xfe;

@@ -1,13 +1,12 @@
-// Node signatures: what a node says, signed with the very key that proves it in links, so that
-// everybody can hold a signature against the key, and no member can speak for another.
+// Signs with a node's X25519 link key, using XEdDSA. Any peer can check such a signature against
+// the node's identity, so no member can sign for another.
 //
-// Shape    XEdDSA. Each X25519 key pair is an Ed25519 one in other coordinates: a node's VerifyKey
-//          is its PublicKey as a point of the Edwards curve; of the two there are, that of sign 0.
-//          Signatures are plain Ed25519's, and verifies() of gossip/crypto/signing_keys.h judges
-//          them.
-// Laws     signing is deterministic, as Ed25519's is: the random bytes that XEdDSA allows for are
-//          zeros. tests/gossip/crypto/node_signature_test.cc.
-// Source   Perrin, "The XEdDSA and VXEdDSA Signature Schemes", revision 1, sections 2.3 and 3.1.
+// An X25519 key pair is an Ed25519 key pair in other coordinates. A node's VerifyKey is its
+// PublicKey converted to the Edwards point with sign bit 0. The signatures are ordinary Ed25519
+// signatures, which verifies() in gossip/crypto/signing_keys.h checks. Signing is deterministic,
+// because zeros replace XEdDSA's random bytes.
+//
+// See Perrin, "The XEdDSA and VXEdDSA Signature Schemes", revision 1, sections 2.3 and 3.1.
 #pragma once
 
 #include <string_view>
@@ -22,7 +21,7 @@ namespace gossip {
 [[nodiscard]] Signature sign(const PrivateKey& identity, std::string_view purpose,
                              crdt::BytesView bytes);
 
-// Whether both are of one PrivateKey.
+// Returns whether both keys derive from the same PrivateKey.
 [[nodiscard]] bool keys_match(const VerifyKey& signing_key, const PublicKey& node_key);
 
 }  // namespace gossip

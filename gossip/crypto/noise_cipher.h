@@ -1,13 +1,14 @@
-// CipherState: one key and its message counter; ChaCha20-Poly1305 for one direction.
+// Noise's CipherState: a ChaCha20-Poly1305 key and a message counter, for one direction.
 //
-// Shape    the nonce is the counter: 4 zero bytes, then 8 little-endian. It is never sent, so a
-//          message that is lost, repeated or moved does not authenticate.
-// Size     a ciphertext is kTagBytes longer than its plaintext.
-// Laws     no copies: two states of one key would repeat a nonce. Of a moved-from state only the
-//          destructor may be called.
-// Errors   a failed call changes nothing. The last counter value is reserved for rekey(); reaching
-//          it is an error for good, rekeyed or not.
-// Source   Noise Protocol Framework, revision 34, sections 5.1, 11.3 and 12.3.
+// The nonce is 4 zero bytes followed by the counter in 8 little-endian bytes. It is never sent, so
+// authentication fails after a message is lost, repeated or reordered. A ciphertext is kTagBytes
+// longer than its plaintext.
+//
+// The class cannot be copied, because two copies would reuse nonces. A moved-from object may only
+// be destroyed. A failed call changes nothing. The last counter value is reserved for rekey(), and
+// every call fails once the counter reaches it, even after a rekey.
+//
+// See the Noise Protocol Framework, revision 34, sections 5.1, 11.3 and 12.3.
 #pragma once
 
 #include <cstdint>
@@ -37,7 +38,7 @@ class CipherState {
   [[nodiscard]] crdt::Result<crdt::Bytes> decrypt(crdt::BytesView associated,
                                                   crdt::BytesView ciphertext);
 
-  // Replaces the key by a one-way function of itself. The counter goes on where it was.
+  // Replaces the key with a one-way function of itself. The counter is not reset.
   void rekey();
 
   [[nodiscard]] std::uint64_t nonce() const { return nonce_; }

@@ -17,7 +17,7 @@ namespace {
 constexpr std::string_view kNameXx = "Noise_XX_25519_ChaChaPoly_BLAKE2b";
 constexpr std::string_view kNameXxPsk3 = "Noise_XXpsk3_25519_ChaChaPoly_BLAKE2b";
 
-constexpr std::size_t kMessages = 3;  // Both patterns.
+constexpr std::size_t kMessages = 3;  // In both XX and XXpsk3.
 
 // REQUIRES bytes.size() == kKeyBytes.
 PublicKey public_key_from(BytesView bytes) {
@@ -74,7 +74,7 @@ Result<Bytes> Handshake::record_outcome(Result<Bytes> outcome) {
     ++messages_;
   } else {
     failure_ = outcome.error();
-    remote_static_.reset();  // A key that was claimed and not proven.
+    remote_static_.reset();  // The key was claimed but not proven.
   }
   return outcome;
 }
@@ -127,7 +127,7 @@ Result<void> Handshake::read_key(Token token, BytesView& rest) {
 
 void Handshake::mix_ephemeral(const PublicKey& ephemeral) {
   symmetric_.mix_hash(view_of(ephemeral.bytes));
-  // Section 9.2: a pre-shared key alone would give every run the same keys.
+  // Section 9.2: a pre-shared key alone would give every handshake the same keys.
   if (pre_shared_key_) symmetric_.mix_key(view_of(ephemeral.bytes));
 }
 

@@ -1,13 +1,18 @@
-// Handshake: one run of Noise XX, or XXpsk3 where a pre-shared key is given. Bytes in, bytes out.
+// One Noise XX handshake, or XXpsk3 if a pre-shared key is given. It performs no I/O.
 //
-// Shape    -> e            <- e, ee, s, es            -> s, se (, psk)
-//          Each message carries a payload. The first one's is in the clear (with a pre-shared key:
-//          under a key that anyone can compute); the second's is readable by whoever dialled; the
-//          third's only by the peer whose static key the initiator has seen proven.
-// Size     a message has at most kNoiseMessageBytesMax bytes.
-// Errors   after the first Error the handshake is dead: every later call returns that Error.
-//          Calling out of turn is a bug.
-// Source   Noise Protocol Framework, revision 34, sections 5.3, 7.5 and 9.
+// The three messages are:
+// 1. -> e
+// 2. <- e, ee, s, es
+// 3. -> s, se, and psk in XXpsk3
+//
+// Each message carries a payload and has at most kNoiseMessageBytesMax bytes. The first payload is
+// public: it is plaintext in XX, and under a key that anyone can compute in XXpsk3. Any initiator
+// can read the second. Only the responder whose static key the initiator has verified can read the
+// third.
+//
+// After an error, every later call returns the same error. A call out of turn is a bug.
+//
+// See the Noise Protocol Framework, revision 34, sections 5.3, 7.5 and 9.
 #pragma once
 
 #include <optional>
@@ -26,10 +31,10 @@ inline constexpr std::size_t kNoiseMessageBytesMax = 65'535;  // Noise, section 
 enum class Role { kInitiator, kResponder };
 
 struct HandshakeConfig {
-  crdt::Bytes prologue;   // Both sides must hold the same, or the second message fails.
-  PrivateKey static_key;  // Who this side is.
-  std::optional<PreSharedKey> pre_shared_key;  // Present: XXpsk3.
-  // Of static_key, where it is known: to compute it takes as long as a key agreement.
+  crdt::Bytes prologue;   // Must be equal on both sides, or the second message fails.
+  PrivateKey static_key;  // This side's identity.
+  std::optional<PreSharedKey> pre_shared_key;  // Selects XXpsk3 if present.
+  // The public half of `static_key`, if known. Computing it costs as much as a key agreement.
   std::optional<PublicKey> static_public;
 };
 
@@ -46,24 +51,25 @@ class Handshake {
   // Draws the ephemeral key here, so that `rng` need not outlive the call.
   Handshake(Role role, const HandshakeConfig& config, crdt::Rng& rng);
 
-  [[nodiscard]] bool my_turn() const;  // To write.
+  [[nodiscard]] bool my_turn() const;  // Whether write() comes next.
   [[nodiscard]] bool done() const;
 
-  // The next message, which carries `payload`. REQUIRES my_turn(), and that the message stays
-  // within kNoiseMessageBytesMax.
+  // Returns the next message, which carries `payload`. REQUIRES my_turn(), and that the message
+  // fits in kNoiseMessageBytesMax.
   [[nodiscard]] crdt::Result<crdt::Bytes> write(crdt::BytesView payload);
 
-  // The payload of the peer's next message. REQUIRES !my_turn() && !done().
+  // Returns the payload of the peer's next message. REQUIRES !my_turn() && !done().
   [[nodiscard]] crdt::Result<crdt::Bytes> read(crdt::BytesView message);
 
-  // The peer's identity, as soon as a message has proven it: for the initiator after the second
-  // message, for the responder after the third. Empty after an Error.
+  // The peer's identity, once it is proven: after the second message for the initiator, and after
+  // the third for the responder. Empty after an error.
   [[nodiscard]] const std::optional<PublicKey>& remote_static() const { return remote_static_; }
 
-  // Unique to this run and equal on both sides: a name for the channel. REQUIRES done().
+  // Identifies the channel. It is unique to this handshake and equal on both sides. REQUIRES
+  // done().
   [[nodiscard]] const Hash& handshake_hash() const;
 
-  // The two ciphers of what follows. REQUIRES done(), and may be called once.
+  // Returns the transport ciphers. REQUIRES done(), and may be called only once.
   [[nodiscard]] TransportCiphers split();
 
  private:
@@ -88,7 +94,7 @@ class Handshake {
   std::optional<PublicKey> remote_ephemeral_;
   std::optional<PublicKey> remote_static_;
   std::optional<crdt::Error> failure_;
-  std::size_t messages_ = 0;  // Written and read so far.
+  std::size_t messages_ = 0;  // Messages written and read so far.
   bool split_ = false;
 };
 

@@ -11,7 +11,7 @@ using crdt::BytesView;
 
 namespace {
 
-constexpr std::size_t kBlockBytes = 128;  // BLAKE2b's block: HMAC pads its key to this.
+constexpr std::size_t kBlockBytes = 128;  // BLAKE2b's block size. HMAC pads its key to it.
 
 class Hasher {
  public:
@@ -50,7 +50,7 @@ Hash blake2b(std::initializer_list<BytesView> parts) {
 }
 
 HashSecret hmac_blake2b(const HashSecret& key, std::initializer_list<BytesView> parts) {
-  const auto inner_pad = padded(key, 0x36);  // RFC 2104 names both.
+  const auto inner_pad = padded(key, 0x36);  // ipad and opad of RFC 2104.
   const auto outer_pad = padded(key, 0x5c);
   HashSecret digest;
   Hasher inner;

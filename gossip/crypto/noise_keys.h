@@ -1,11 +1,9 @@
-// The keys of the Noise protocol: X25519 key pairs, the pre-shared key, and Secret, which wipes
-// itself.
+// The keys of the Noise protocol: X25519 key pairs and the pre-shared key, 32 bytes each.
 //
-// Shape    32 bytes each. PublicKey is a peer's identity: it is compared, ordered, shown.
-// Laws     a Secret's bytes are zeroed where it dies; its == takes the same time for any content.
-// Errors   a point of low order (a Diffie-Hellman result of zeros) is refused: with it a peer could
-//          force the session's keys.
-// Source   Noise Protocol Framework, revision 34, sections 4.1 and 12.1; RFC 7748.
+// A PublicKey is a peer's identity. A Secret is zeroed when it is destroyed, and compares in
+// constant time.
+//
+// See the Noise Protocol Framework, revision 34, sections 4.1 and 12.1, and RFC 7748.
 #pragma once
 
 #include <array>
@@ -24,7 +22,7 @@ namespace gossip {
 // X25519 scalars and points, ChaCha20 keys and Noise's pre-shared keys all have this size.
 inline constexpr std::size_t kKeyBytes = 32;
 
-// Overwrites secrets in a way that the optimiser keeps.
+// Zeroes `bytes` in a way that the optimizer cannot remove.
 void wipe(std::span<std::uint8_t> bytes);
 
 [[nodiscard]] bool equal_in_constant_time(std::span<const std::uint8_t> a,
@@ -56,7 +54,8 @@ template <std::size_t kSize>
 // 64 lower-case hexadecimal digits.
 [[nodiscard]] std::string to_hex(const PublicKey& key);
 
-// For a key file. The string is not wiped, and has another name so that no log line takes it.
+// For key files. The result is not wiped. It is not called to_hex(), so that a private key cannot
+// be logged by accident.
 [[nodiscard]] std::string exposed_hex(const PrivateKey& key);
 
 [[nodiscard]] crdt::Result<PublicKey> public_key_from_hex(std::string_view text);
@@ -65,7 +64,8 @@ template <std::size_t kSize>
 [[nodiscard]] PrivateKey draw_private_key(crdt::Rng& rng);
 [[nodiscard]] PublicKey public_key_of(const PrivateKey& key);
 
-// X25519. Equal for (a, public_key_of(b)) and (b, public_key_of(a)).
+// X25519. The result is equal for (a, public_key_of(b)) and (b, public_key_of(a)). Fails for a
+// point of low order, which yields all zeros and would let a peer dictate the session keys.
 [[nodiscard]] crdt::Result<SharedSecret> diffie_hellman(const PrivateKey& mine,
                                                         const PublicKey& theirs);
 

@@ -46,7 +46,7 @@ Bytes SymmetricState::encrypt_and_hash(BytesView plaintext) {
   Bytes ciphertext(plaintext);
   if (cipher_) {
     Result<Bytes> encrypted = cipher_->encrypt(view_of(hash_), plaintext);
-    CHECK(encrypted.has_value());  // A handshake draws a handful of nonces.
+    CHECK(encrypted.has_value());  // A handshake uses only a few nonces.
     ciphertext = std::move(*encrypted);
   }
   mix_hash(ciphertext);

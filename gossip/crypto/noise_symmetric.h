@@ -1,9 +1,10 @@
-// SymmetricState: the running hash and chaining key of a handshake, and the cipher keyed from them.
+// Noise's SymmetricState: a handshake's transcript hash and chaining key, and the derived cipher.
 //
-// Shape    everything said so far is in the hash, and the hash is authenticated with everything
-//          that follows; every Diffie-Hellman result and pre-shared key is in the chaining key.
-// Errors   a failed decrypt_and_hash changes nothing, and the handshake cannot go on after it.
-// Source   Noise Protocol Framework, revision 34, section 5.2.
+// The hash covers all messages so far, and is authenticated with each later one. The chaining key
+// covers every Diffie-Hellman result and the pre-shared key. A failed decrypt_and_hash() changes
+// nothing, but the handshake cannot continue.
+//
+// See the Noise Protocol Framework, revision 34, section 5.2.
 #pragma once
 
 #include <optional>
@@ -19,21 +20,21 @@ namespace gossip {
 
 class SymmetricState {
  public:
-  // REQUIRES protocol_name.size() <= kHashBytes: the longer form is not needed here.
+  // REQUIRES protocol_name.size() <= kHashBytes. Longer names are not implemented.
   explicit SymmetricState(std::string_view protocol_name);
 
   void mix_hash(crdt::BytesView data);
   void mix_key(crdt::BytesView input);
   void mix_key_and_hash(crdt::BytesView input);
 
-  // Until the first mix_key both are the identity, and the text is in the clear.
+  // Before the first mix_key(), both functions return their input unchanged.
   [[nodiscard]] crdt::Bytes encrypt_and_hash(crdt::BytesView plaintext);
   [[nodiscard]] crdt::Result<crdt::Bytes> decrypt_and_hash(crdt::BytesView ciphertext);
 
   [[nodiscard]] bool has_key() const { return cipher_.has_value(); }
   [[nodiscard]] const Hash& hash() const { return hash_; }
 
-  // The ciphers of the transport: first initiator to responder, then back.
+  // Returns the transport ciphers: initiator to responder first, then responder to initiator.
   [[nodiscard]] std::pair<CipherState, CipherState> split() const;
 
  private:

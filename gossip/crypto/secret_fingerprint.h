@@ -1,6 +1,6 @@
-// SecretMark: shows two peers whether they hold the same secret, and nobody what it is.
+// A fingerprint lets two peers check that they hold the same secret without revealing it.
 //
-// Units    0 where there is none. Two secrets have the same mark once in 2^64.
+// The empty secret has the fingerprint 0. Two other secrets collide with probability 2^-64.
 #pragma once
 
 #include <cstdint>

@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::size_t kLengthBytes = 2;
 
-// On the wire, as the header lists them.
+// The kind bytes that the header describes.
 constexpr char kLast = 0;
 constexpr char kMore = 1;
 constexpr char kRekey = 2;
@@ -30,7 +30,7 @@ void append_message(BytesView message, Bytes& out) {
   out += message;
 }
 
-// REQUIRES two bytes.
+// REQUIRES message.size() >= 2.
 std::size_t length_of(BytesView message) {
   return static_cast<std::size_t>(static_cast<unsigned char>(message[0])) << 8 |
          static_cast<unsigned char>(message[1]);
@@ -53,7 +53,7 @@ Bytes SecureChannel::start() {
   Bytes out;
   if (role_ == Role::kInitiator) {
     const Result<Bytes> first = handshake_->write({});
-    CHECK(first.has_value());  // It holds no key of the peer yet that could be wrong.
+    CHECK(first.has_value());  // The first message uses no key of the peer, so it cannot fail.
     append_message(*first, out);
   }
   return out;
@@ -82,8 +82,8 @@ Result<Received> SecureChannel::receive_messages(BytesView bytes) {
   return received;
 }
 
-// Moves what the current message still lacks from `bytes`; true when it is whole. The length is
-// judged before anything behind it is held.
+// Moves the rest of the current message out of `bytes`, and returns whether it is complete. The
+// length is validated before any of the body is buffered.
 Result<bool> SecureChannel::fill(BytesView& bytes) {
   take(bytes, kLengthBytes);
   if (message_.size() < kLengthBytes) return false;
@@ -108,7 +108,8 @@ void SecureChannel::take(BytesView& bytes, std::size_t size) {
 
 Result<void> SecureChannel::on_handshake(BytesView message, Received& received) {
   Result<Bytes> payload = handshake_->read(message);
-  // No key of the other side was used yet: only the prologue or a pre-shared key can differ.
+  // Message 2 depends on no earlier knowledge of the peer's keys, so only the prologue or the
+  // pre-shared key can differ.
   if (!payload && role_ == Role::kInitiator) return Error{std::string(kPrologueMismatch)};
   if (!payload) return payload.error();
   if (handshake_->remote_static()) {
@@ -148,7 +149,7 @@ Result<void> SecureChannel::admit(Bytes payload) {
 Result<void> SecureChannel::on_transport(BytesView message, Received& received) {
   const Result<Bytes> plaintext = receive_->decrypt(message);
   if (!plaintext) return plaintext.error();
-  const char kind = plaintext->front();  // fill() refuses a message without one.
+  const char kind = plaintext->front();  // fill() rejects a message without a kind byte.
   const BytesView body = BytesView(*plaintext).substr(1);
   if (kind == kRekey && body.empty()) {
     receive_->rekey();

@@ -1,23 +1,27 @@
-// SecureChannel: one end of an encrypted, mutually authenticated link over a byte stream. Sans-IO:
-// the owner carries bytes between the stream and this, in order, and keeps the deadlines.
+// One end of an encrypted, mutually authenticated link over a byte stream. It performs no I/O: the
+// caller moves bytes to and from the stream in order, and enforces timeouts.
 //
-// Shape    the stream is a run of messages, each a big-endian u16 length and that many bytes of
-//          Noise. The three of the handshake come first; then each plaintext is one kind byte and
-//          a body:
-//            0 last   the last part of a frame, or the whole of it
-//            1 more   a part of a frame that goes on; always of kPartBytesMax
-//            2 rekey  empty; the sender's next message is under the next key
-//          Rekeying by volume needs no message: gossip/crypto/link_cipher.h.
-//          A handshake payload travels each way: the responder's in message 2, where whoever dials
-//          can read it, so nothing secret; the initiator's in message 3, for the responder alone.
-// Size     an unknown peer can make this hold kHandshakeMessageBytesMax bytes; a known one, one
-//          Noise message and one frame of kFrameBytesMax.
-// Laws     however the stream is cut into pieces, the same frames come out.
-//          The initiator is established when it has *sent* message 3. That the responder took it,
-//          and the key in it, shows only with the first frame from there.
-// Errors   the first Error closes the channel for good: every later receive() returns it again, and
-//          frames completed earlier in the failing call are dropped with the channel.
-// Source   Noise Protocol Framework, revision 34, section 13, for what is left to the application.
+// The stream is a sequence of Noise messages, each after a big-endian 16-bit length. The first
+// three are the handshake. The plaintext of each later message is a kind byte and a body:
+// - 0 (last): a whole frame, or its last part.
+// - 1 (more): any other part of a frame. It has exactly kPartBytesMax bytes.
+// - 2 (rekey): empty. The sender's next message uses the next key.
+// Rekeying by volume needs no message (gossip/crypto/link_cipher.h).
+//
+// Each side sends a payload in the handshake. The responder's is in message 2, where any initiator
+// can read it, so it must not be secret. The initiator's is in message 3, which only the responder
+// can read.
+//
+// Guarantees:
+// 1. The frames do not depend on how the stream is split into calls of receive().
+// 2. An unauthenticated peer can make the channel buffer kHandshakeMessageBytesMax bytes. An
+//    authenticated peer can make it buffer one Noise message and one frame of kFrameBytesMax.
+// 3. The initiator is established once it has sent message 3. Only the first frame from the
+//    responder shows that the responder accepted that message and the initiator's key.
+// 4. The first error closes the channel, and every later receive() returns that error. Frames that
+//    were completed earlier in the failing call are discarded.
+//
+// Section 13 of the Noise Protocol Framework, revision 34, lists the application's duties.
 #pragma once
 
 #include <cstdint>
@@ -38,34 +42,34 @@ namespace gossip {
 // The largest application frame: a batch of 1 MiB of content, and 64 KiB for the message around it.
 inline constexpr std::size_t kFrameBytesMax = (1 << 20) + (64 << 10);
 
-// A handshake message is at most 112 bytes and a payload. One page is what an unknown peer may
-// make a process hold, many times over.
+// A handshake message has at most 112 bytes and a payload. The limit is one page, because many
+// unauthenticated connections can each buffer this much.
 inline constexpr std::size_t kHandshakeMessageBytesMax = 4'096;
 
-// What an owner may hand in: leaves room for keys and tags in any message.
+// Leaves room for the keys and tags in any handshake message.
 inline constexpr std::size_t kHandshakePayloadBytesMax = 3'840;
 
-// What a Noise message carries of a frame, after the tag and the kind byte.
+// The frame bytes in one Noise message, which also holds the tag and the kind byte.
 inline constexpr std::size_t kPartBytesMax = kNoiseMessageBytesMax - kTagBytes - 1;
 
-// Why an initiator gives up at the first answer. The prologue holds cluster id and wire version.
+// The initiator's error if it cannot read message 2. The prologue contains the cluster name and the
+// wire version.
 inline constexpr std::string_view kPrologueMismatch =
     "the remote end has a different cluster name or protocol version, or is not a Muster peer";
 
 struct SecureChannelConfig {
   Role role = Role::kInitiator;
   HandshakeConfig handshake;  // The prologue binds cluster id and wire version.
-  crdt::Bytes payload;        // For the peer, in the handshake; at most kHandshakePayloadBytesMax.
+  crdt::Bytes payload;        // Sent in the handshake. At most kHandshakePayloadBytesMax.
 
-  // Whether a link with the holder of this key is wanted, who handed in this payload. Asked once,
-  // as soon as the key is proven, from inside receive(): an initiator that says no never shows its
-  // own key.
+  // Returns whether to accept the peer with this key and handshake payload. receive() calls it
+  // once, as soon as the key is proven. An initiator that refuses never reveals its own key.
   std::function<bool(const PublicKey&, crdt::BytesView payload)> allowed;
 };
 
 struct Received {
-  crdt::Bytes to_send;              // For the stream, before anything that is sealed later.
-  std::vector<crdt::Bytes> frames;  // Completed by these bytes, in order.
+  crdt::Bytes to_send;              // Must be sent before the result of any later encrypt().
+  std::vector<crdt::Bytes> frames;  // The frames that these bytes completed, in order.
   bool established_now = false;     // encrypt() may be called from now on.
 };
 
@@ -74,22 +78,23 @@ class SecureChannel {
   // Draws this link's ephemeral key; `rng` need not outlive the call.
   SecureChannel(SecureChannelConfig config, crdt::Rng& rng);
 
-  // The initiator's first bytes; nothing for a responder. REQUIRES to be the first call, once.
+  // Returns the initiator's first bytes, or nothing for a responder. Call it first, and only once.
   [[nodiscard]] crdt::Bytes start();
 
-  // Takes the next bytes of the stream, cut anywhere.
+  // Processes the next bytes of the stream, which may be split anywhere.
   [[nodiscard]] crdt::Result<Received> receive(crdt::BytesView bytes);
 
-  // The bytes that carry one frame. REQUIRES established() and frame.size() <= kFrameBytesMax.
+  // Returns the stream bytes for one frame. REQUIRES established() and frame.size() <=
+  // kFrameBytesMax.
   [[nodiscard]] crdt::Bytes encrypt(crdt::BytesView frame);
 
-  // The bytes that tell the peer of a new key for this direction; what is sealed later is under it.
-  // The owner calls this when the key is old enough. REQUIRES established().
+  // Changes the sending key, and returns the stream bytes that announce this. Later frames use the
+  // new key. Call it when the key is too old. REQUIRES established().
   [[nodiscard]] crdt::Bytes rekey();
 
   [[nodiscard]] bool established() const { return state_ == State::kOpen; }
 
-  // Who the peer is, and what it handed in. Empty until its key was proven *and* allowed.
+  // The peer's key and handshake payload. Empty until the key was both proven and allowed.
   [[nodiscard]] const std::optional<PublicKey>& remote_static() const { return remote_static_; }
   [[nodiscard]] const crdt::Bytes& remote_payload() const { return remote_payload_; }
 
@@ -109,13 +114,13 @@ class SecureChannel {
   Role role_;
   crdt::Bytes payload_;
   std::function<bool(const PublicKey&, crdt::BytesView)> allowed_;
-  std::optional<Handshake> handshake_;  // Until the link is established.
-  std::optional<LinkCipher> send_;      // From then on.
+  std::optional<Handshake> handshake_;  // Present until the link is established.
+  std::optional<LinkCipher> send_;      // Both ciphers are present once it is established.
   std::optional<LinkCipher> receive_;
   std::optional<PublicKey> remote_static_;
   crdt::Bytes remote_payload_;
-  crdt::Bytes message_;  // The incoming message so far, with its length in front.
-  crdt::Bytes frame_;    // The incoming frame so far.
+  crdt::Bytes message_;  // The incomplete incoming message, including its length.
+  crdt::Bytes frame_;    // The incomplete incoming frame.
   crdt::Error failure_;  // Why the channel is closed.
 };
 

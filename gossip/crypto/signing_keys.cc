@@ -30,7 +30,7 @@ KeyPair pair_of(const SigningSeed& seed) {
   return pair;
 }
 
-// Keyed BLAKE2b, which is a MAC and so a key derivation function.
+// Keyed BLAKE2b is a MAC, so it can serve as a key derivation function.
 void derive(std::span<std::uint8_t> out, std::span<const std::uint8_t> key, BytesView subject) {
   CHECK(crypto_generichash(out.data(), out.size(), crdt::unsigned_data(subject), subject.size(),
                            key.data(), key.size()) == 0);

@@ -1,10 +1,8 @@
-// Ed25519 keys and signatures: what operators and tokens sign the roster with. Nodes sign with the
-// keys of their links (gossip/crypto/node_signature.h).
+// Ed25519 keys and signatures (RFC 8032, through libsodium), with which operators and tokens sign
+// the roster. Nodes sign with their link keys instead (gossip/crypto/node_signature.h).
 //
-// Shape    a SigningSeed is the secret, a VerifyKey what everybody may know.
-//          Every signature names what it is for (`purpose`), so that none passes for another.
-// Laws     signing is deterministic: the same bytes under the same seed have one signature.
-// Source   RFC 8032; libsodium.
+// A SigningSeed is secret and a VerifyKey is public. Every signature covers a `purpose` string, so
+// that it is invalid in any other context. Signing is deterministic.
 #pragma once
 
 #include <array>
@@ -39,7 +37,7 @@ struct Signature {
 [[nodiscard]] SigningSeed draw_signing_seed(crdt::Rng& rng);
 [[nodiscard]] VerifyKey verify_key_of(const SigningSeed& seed);
 
-// What is signed of `bytes`.
+// Returns the bytes that a signature covers.
 [[nodiscard]] crdt::Bytes text_to_sign(std::string_view purpose, crdt::BytesView bytes);
 
 [[nodiscard]] Signature sign(const SigningSeed& seed, std::string_view purpose,
@@ -47,13 +45,13 @@ struct Signature {
 [[nodiscard]] bool verifies(const VerifyKey& key, std::string_view purpose, crdt::BytesView bytes,
                             const Signature& signature);
 
-// 64 lower-case hexadecimal digits, and back.
+// Conversions to and from 64 lower-case hexadecimal digits.
 [[nodiscard]] std::string to_hex(const VerifyKey& key);
 [[nodiscard]] std::string exposed_hex(const SigningSeed& seed);
 [[nodiscard]] crdt::Result<VerifyKey> verify_key_from_hex(std::string_view text);
 [[nodiscard]] crdt::Result<SigningSeed> signing_seed_from_hex(std::string_view text);
 
-// A key of its own for `purpose` and `subject`, from a secret of the cluster.
+// Derives a separate key for `purpose` and `subject` from a cluster secret.
 [[nodiscard]] PreSharedKey derive_key(const PreSharedKey& secret, std::string_view purpose,
                                       crdt::BytesView subject);
 

@@ -95,7 +95,8 @@ void Peer::link_closed(Instant now, LinkId link, const std::string& reason) {
   const bool removed = parts_->replicator.removal().committed_on(link);
   const PublicKey key = removed ? parts_->links.at(link).key() : PublicKey();
   parts_->supervisor.on_closed(now, link, reason);
-  // A reset can have discarded its confirmation. It repeats that, but no longer dials.
+  // A connection reset may have discarded the removed peer's confirmation. That peer repeats it on
+  // a new link, but no longer dials.
   if (removed) parts_->dialer.dial_now(now, key);
 }
 

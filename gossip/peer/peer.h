@@ -70,7 +70,7 @@ class Peer : public PeerLimits {
   void set_wall_time(crdt::WallTime now);
   // See PeerClocks::own_error() and PeerClocks::ahead().
   [[nodiscard]] std::chrono::milliseconds clock_error(const crdt::Now& now) const;
-  // The wall clock, less its error.
+  // The wall time, corrected by clock_error().
   [[nodiscard]] crdt::WallTime cluster_time(const crdt::Now& now) const {
     return now.wall - clock_error(now);
   }

@@ -28,7 +28,7 @@ struct PeerStatus {
   std::chrono::seconds lag_age{0};     // How long it has lagged. The caller fills this in.
   std::string member;                  // "alive", "suspect" or "dead".
   std::chrono::seconds member_for{0};  // How long `member` has had its value.
-  std::uint64_t incarnation = 0;       // 0 if nothing was heard of it since this process started.
+  std::uint64_t incarnation = 0;       // 0 if nothing is known about it since this process started.
   std::string dial_error;              // The last dial error. Empty while it is linked.
   bool lag_unknown = false;            // There is no usable value for `their_cursor`.
   std::uint64_t violations = 0;        // Its protocol violations.

@@ -198,7 +198,7 @@ void build(wire::Message::Builder out, const Holding& holding) {
   for (unsigned i = 0; i < holding.members.size(); ++i) members.set(i, holding.members[i].value);
 }
 
-// --- reading: each returns nothing where a limit is broken ---
+// --- Decoding. Each function returns nullopt if its input exceeds a limit. ---
 
 std::optional<std::string> document_key(capnp::Data::Reader in) {
   std::string key = bytes_of(in);
@@ -222,7 +222,7 @@ std::optional<std::vector<crdt::Record>> records_of(List list) {
   if (list.size() > kListMax) return std::nullopt;
   std::vector<crdt::Record> records;
   for (const auto record : list) {
-    const auto key = record.getKey();  // Once: each call counts against the traversal limit.
+    const auto key = record.getKey();  // Each getter call counts toward the traversal limit.
     const auto value = record.getValue();
     if (!record_fits(key.size(), value.size())) return std::nullopt;
     records.push_back({bytes_of(key), bytes_of(value)});
@@ -337,7 +337,7 @@ std::optional<Message> read(wire::Message::Lacking::Reader in) {
   return lacking;
 }
 
-// Kinds and states of a later version are skipped, as whole messages of one are.
+// Skips a message of an unknown kind, and an update with an unknown state.
 std::optional<Message> read(wire::Message::Swim::Reader in, bool& known) {
   known = in.getKind() <= static_cast<std::uint8_t>(SwimKind::kView);
   if (!known || in.getIncarnation() == 0 || in.getNews().size() > kListMax) return std::nullopt;
@@ -373,8 +373,7 @@ std::optional<Message> read(wire::Message::Holding::Reader in) {
   return holding;
 }
 
-// The message, or nothing where it breaks a limit. `known` turns false for a kind of a later
-// version.
+// Returns nullopt if the message exceeds a limit. Sets `known` to false for an unknown kind.
 std::optional<Message> read(wire::Message::Reader in, bool& known) {
   known = true;
   switch (in.which()) {
@@ -414,10 +413,10 @@ std::optional<Message> read(wire::Message::Reader in, bool& known) {
   return std::nullopt;
 }
 
-// The words of one Cap'n Proto message, copied: peers' bytes are not aligned.
+// Copies a message into aligned words, because received bytes may be unaligned.
 std::vector<capnp::word> words_of(BytesView bytes) {
   std::vector<capnp::word> words(bytes.size() / sizeof(capnp::word));
-  if (!words.empty()) {  // Not even nothing may be copied from or to nowhere.
+  if (!words.empty()) {  // memcpy() forbids null pointers, even for zero bytes.
     std::memcpy(static_cast<void*>(words.data()), bytes.data(), words.size() * sizeof(capnp::word));
   }
   return words;
@@ -453,8 +452,8 @@ Decoded decode_packed(BytesView body) {
   Decoded message = std::optional<Message>();
   bool rest = false;
   {
-    // The limit also bounds what is unpacked, before it is. The reader's end throws where segments
-    // are missing that nothing referred to; a value on its way out of this function would leak.
+    // The limit also bounds the unpacked size in advance. The reader's destructor throws if an
+    // unreferenced segment is missing, so it must run before the return value exists and can leak.
     capnp::PackedMessageReader reader(in, limits(kPackedBytesMax), scratch);
     message = message_of(reader);
     rest = in.tryGetReadBuffer().size() > 0;
@@ -474,7 +473,8 @@ Decoded decode_capnp(BytesView body, bool packed) {
 }
 
 CapnpBody capnp_body(const Message& message) {
-  // What is packed fits the scratch space, which saves an allocation; it must start zeroed.
+  // A message that is small enough to be packed fits here, which saves an allocation. Cap'n Proto
+  // requires zeroed memory.
   capnp::word scratch[kPackedBytesMax / sizeof(capnp::word)];
   std::memset(static_cast<void*>(scratch), 0, sizeof(scratch));
   capnp::MallocMessageBuilder builder(kj::arrayPtr(scratch, std::size(scratch)));

@@ -1,7 +1,5 @@
-// PlainWire: the bodies of the messages that are said once a link or once a repair, as Cap'n Proto
-// has them (gossip/protocol/wire.capnp).
-//
-// Errors   as gossip/protocol/wire.h.
+// Encodes the infrequent messages with Cap'n Proto (gossip/protocol/wire.capnp).
+// gossip/protocol/wire.h describes errors.
 #pragma once
 
 #include <optional>
@@ -17,11 +15,10 @@ struct CapnpBody {
   bool packed = false;
 };
 
-// REQUIRES a message that has no form of its own (gossip/protocol/change_wire.h,
-// gossip/protocol/compare_wire.h).
+// REQUIRES a message without a custom encoding, so not Push, Pushed, Compare, Addresses or Removal.
 [[nodiscard]] CapnpBody capnp_body(const Message& message);
 
-// Nothing for a message that is to be skipped.
+// Returns nullopt for a message of an unknown kind, which the caller skips.
 [[nodiscard]] crdt::Result<std::optional<Message>> decode_capnp(crdt::BytesView body, bool packed);
 
 }  // namespace gossip

@@ -69,7 +69,7 @@ Result<Push> decode_push(BytesView body, const crdt::ReceivedNames& names) {
   return push;
 }
 
-// Rows are mostly acknowledged in the order of their numbers: then each but the first is one byte.
+// Rows are usually acknowledged in order, so each one after the first takes one byte.
 Bytes pushed_body(const Pushed& pushed) {
   ByteWriter out;
   std::uint64_t before = 0;
@@ -94,7 +94,7 @@ Result<Pushed> decode_pushed(BytesView body) {
 }
 
 bool fits_offer(const crdt::Change& change) {
-  constexpr std::size_t kBytesPerName = 24;  // A hash, a pointer, and what fills up a word.
+  constexpr std::size_t kBytesPerName = 24;  // A hash, a pointer and padding.
   std::size_t bytes = 0;
   for (const crdt::DocumentDelta& part : change.deltas) bytes += part.key.size() + kBytesPerName;
   for (const crdt::Record& record : change.records) bytes += record.key.size() + kBytesPerName;

@@ -1,13 +1,17 @@
-// ChangeWire: the bodies of the messages that go to every peer about every change, Push and Pushed.
-// Everything else is said once a link or once a repair and is Cap'n Proto (gossip/protocol/wire.h).
+// The compact encodings of Push and Pushed, which are sent to every peer for every change. The
+// other messages are much rarer, and most use Cap'n Proto (gossip/protocol/wire.h).
 //
-// Shape    push    seq; 2 * number of deltas, plus 1 if first-hand; each delta: a reference to its
-//                  document's key (crdt/codec/compact_names.h), then crdt/codec/compact_delta.h; to
-//                  the end, each record: length, key, length, value
-//          pushed  to the end, each seq less the one before, zigzag
-//          Numbers are varints. A later version that needs more sends a kind of message of its own.
-// Size     as the names below, and kListMax.
-// Errors   as gossip/protocol/wire.h.
+// All numbers are varints. A Push contains:
+// 1. `seq`.
+// 2. Twice the number of deltas, plus 1 if `firsthand` is set.
+// 3. For each delta, a reference to its document's key (crdt/codec/compact_names.h) and its
+//    encoding (crdt/codec/compact_delta.h).
+// 4. Records until the end of the body, each a length-prefixed key and value.
+//
+// A Pushed contains the zigzag-encoded difference of each `seq` from the previous one.
+//
+// Neither encoding is extensible: a later release must add a message kind. Lists have at most
+// kListMax entries. gossip/protocol/wire.h describes errors.
 #pragma once
 
 #include "crdt/base/bytes.h"
@@ -18,8 +22,8 @@
 
 namespace gossip {
 
-// Leaves written and killed by all deltas of one Push. A leaf of three bytes takes a few hundred
-// in memory: this bounds what one Push can grow to.
+// Leaves written and killed by all deltas of one Push. This limits the memory for a decoded Push,
+// because a leaf of three bytes on the wire takes a few hundred in memory.
 inline constexpr std::size_t kPushDotsMax = 16'384;
 
 [[nodiscard]] crdt::Bytes push_body(std::uint64_t seq, bool firsthand, const crdt::Change& change,
@@ -30,14 +34,14 @@ inline constexpr std::size_t kPushDotsMax = 16'384;
                                              const crdt::ReceivedNames& names);
 [[nodiscard]] crdt::Result<Pushed> decode_pushed(crdt::BytesView body);
 
-// Whether `change` keeps what a Push is held to, but for the frame's size. If not, it is offered by
-// name and fetched in parts.
+// Returns whether `change` is within the limits of a Push, apart from the frame size. Otherwise it
+// must be offered by name and fetched in parts.
 [[nodiscard]] bool fits_push(const crdt::Change& change);
 
-// Of all that one change touches. The log names it in one row, which no Offer cuts.
+// Total size of the keys of one change. They share a log row, which an Offer cannot divide.
 inline constexpr std::size_t kRowNamesBytesMax = 768 << 10;
 
-// Whether an Offer can name all that `change` touches.
+// Returns whether one Offer can name everything that `change` touches.
 [[nodiscard]] bool fits_offer(const crdt::Change& change);
 
 // Whether a peer may send a record of this size.

@@ -14,7 +14,7 @@ using crdt::Bytes;
 using crdt::BytesView;
 using crdt::ByteWriter;
 
-// Calls `read` as often as the list says, as long as that is allowed.
+// Reads a count of at most `max`, and calls `read` that many times.
 template <class Read>
 void read_list(ByteReader& in, std::size_t max, Read read) {
   const std::uint64_t count = in.varint();

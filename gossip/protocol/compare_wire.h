@@ -1,9 +1,8 @@
-// CompareWire: what peers say while they compare their stores (gossip/sync/anti_entropy_checker.h),
-// to bytes and back.
+// Encodes the Compare message, which anti-entropy checks and set reconciliation use.
 //
-// Shape    step and round, then five lists, each behind its length (crdt/base/byte_io.h). Of most
-//          messages all but one are empty.
-// Errors   a message that breaks a limit is refused. A step of a later version is skipped.
+// The body is the step, the round and five length-prefixed lists (crdt/base/byte_io.h). Most
+// messages use only one list. A message that exceeds a limit is an error. A message with an unknown
+// step is skipped.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +19,7 @@ namespace gossip {
 [[nodiscard]] crdt::Bytes compare_body(const Compare& compare);
 [[nodiscard]] crdt::Result<std::optional<Compare>> decode_compare(crdt::BytesView body);
 
-// What Compare::wanted says of an item's hash.
+// Returns the upper half of an item's hash, as used in Compare::wanted.
 [[nodiscard]] std::uint32_t short_hash(std::uint64_t hash);
 [[nodiscard]] std::vector<std::uint32_t> short_hashes(const std::set<std::uint64_t>& hashes);
 

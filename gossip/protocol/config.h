@@ -1,4 +1,4 @@
-// Config: what a peer must know to gossip. Each setting carries its purpose, unit and bound.
+// The settings of a Peer.
 #pragma once
 
 #include <chrono>
@@ -20,15 +20,15 @@ namespace gossip {
 struct PeerConfig {
   std::string name;
   std::string address;   // "host:port" to dial.
-  PublicKey public_key;  // Its identity. A link that proves another key is closed.
+  PublicKey public_key;  // The peer's identity. A link that proves another key is closed.
 };
 
 struct Config {
-  std::string cluster;   // Bound into the handshake: peers of two clusters never link.
+  std::string cluster;   // Part of the handshake, so peers of different clusters never link.
   PrivateKey identity;   // This node's static key.
-  std::string software;  // What this node runs: told to peers, for operators to compare.
-  // Peers that are known from the start; kPeersMax at most. What the roster says of one counts
-  // instead, and whom it removed stays out.
+  std::string software;  // This node's release. Other peers show it to operators.
+  // The statically configured peers, at most kPeersMax. A roster entry overrides a peer listed
+  // here, also if it removes the peer.
   std::vector<PeerConfig> peers;
 
   // Addresses ("host:port") to try while a member is unreachable. Any member may answer at one of
@@ -38,105 +38,107 @@ struct Config {
   // Where this peer listens. Announced to peers that use seeds if `address` is empty.
   std::string listen;
 
-  // Who may let nodes in and remove them while the cluster runs (gossip/roster/roster.h). None: the
-  // peers above are all there are.
+  // The keys that may add and remove members (gossip/roster/roster.h). If empty, `peers` lists all
+  // members.
   std::set<VerifyKey> operators;
 
-  // The roster entries that this node was set up with, its own among them.
+  // The roster entries that this node was set up with, including its own.
   std::vector<crdt::Record> roster;
 
-  // Of the tasks that this node makes, for peers to compare. Where the roster has one, that counts.
+  // This node's task-number suffix, announced so that peers can detect a duplicate. The roster's
+  // suffix takes precedence.
   char suffix = 0;
 
-  // For how many days this node would keep records, for peers to compare; 0: it does not say.
+  // This node's retention period in days, announced to peers. 0 is not announced.
   std::uint16_t keep_days = 0;
 
-  // Of the secret that Slack signs its requests with (gossip/crypto/secret_fingerprint.h), for
-  // peers to compare; 0: this node does not say.
+  // The fingerprint of the Slack signing secret (gossip/crypto/secret_fingerprint.h), announced so
+  // that peers can detect a mismatch. 0 is not announced.
   std::uint64_t signing_fingerprint = 0;
 
   // Announced to peers, so that they assign this node only work that it can do.
   FeatureVersions features;
 
-  // Where peers dial this node. It signs a roster entry of its own when that changes; empty leaves
-  // the roster as it is.
+  // The address at which peers dial this node. If it differs from the roster, the node signs a new
+  // entry. Empty leaves the roster unchanged.
   std::string address;
 
-  // What joining links and seals derive from; every member has it. Without it this node lets nobody
-  // in.
+  // The secret that all members share. The keys for join connections and for encrypting stored
+  // secrets derive from it. Without it, this node admits no joiner.
   std::optional<PreSharedKey> cluster_secret;
 
-  // What else a joiner gets over its link, once it is a member. Opaque here.
+  // Further secrets that a joiner receives once it is admitted. Opaque to gossip.
   crdt::Bytes member_secrets;
 
-  // How often this node was started, this time included, as its store has counted: of two starts
-  // the later one says more about whether it is alive.
+  // How often this node has started, including this time, according to its store. It determines the
+  // SWIM incarnation, so that a later start supersedes an earlier one.
   std::uint64_t starts = 1;
 
-  // A lost link is dialled again after this, doubling up to redial_max. Seconds, so that a peer
-  // that is back is found before a person wonders.
+  // The backoff for dialling a lost peer starts at redial_min and doubles up to redial_max. The
+  // maximum is short, so that a restarted peer is found before an operator notices.
   std::chrono::milliseconds redial_min{100};
   std::chrono::milliseconds redial_max{2000};
 
-  // Changes that came from other peers are offered (names only) after this: many share an offer,
-  // and a peer that got them first-hand is not told twice. Whoever loses its link to where they
-  // came from is offered them at once, and most of many links later (Peer::kOffersAtOnce). Must be
-  // far above a link's latency.
+  // Delay before changes from other peers are offered by name. Many changes then share an offer,
+  // and a peer that got them from their source does not get them twice. A peer that loses its link
+  // to the source gets the offer at once. With more than PeerLimits::kOffersAtOnce links, most
+  // offers come later. Must be far above a link's latency.
   std::chrono::milliseconds offer_after{2000};
 
-  // Rows of the log in one offer: a few tens of KB. At least 1; simulated clusters take fewer, so
-  // that a scan of a short log takes several offers.
+  // Log rows per offer, which makes a few tens of KB. At least 1. The simulator lowers it, so that
+  // the scan of a short log takes several offers.
   std::size_t offer_rows_max = 512;
 
-  // Names that pushes refer to (crdt/codec/compact_names.h), from 1. Simulated clusters take fewer,
-  // so that names make room for others.
+  // Size of the name dictionary for pushes (crdt/codec/compact_names.h). At least 1. The simulator
+  // lowers it, so that names are evicted.
   std::uint32_t name_slots = crdt::kNameSlots;
 
-  // Two peers that each hold so many documents and records find out in what they differ before a
-  // scan names all (gossip/sync/reconciliation.h), which of fewer takes as little. At least 1.
+  // Set reconciliation (gossip/sync/reconciliation.h) runs only if both peers have this many
+  // documents and records. With fewer, a scan is as cheap. At least 1.
   std::size_t reconciliation_items_min = 1'000;
-  // So many names are compared at a time, each of some 80 bytes in memory: a hundred thousand
-  // channels at once, so that their sketch begins once. At least 1.
+  // Names that set reconciliation compares at a time, at about 80 bytes of memory each. The default
+  // covers 100,000 channels with a single sketch. At least 1.
   std::size_t reconciliation_part_max = 131'072;
 
-  // What nobody waits for, acknowledgements of pushes and news of links, may wait this long for a
-  // frame that goes to the same peer anyway: where frames are dear, not bytes. Replies that wait
-  // for acknowledgements (node::ReplicaConfig) wait with them, so 0 where people are served. Below
-  // ping_after, or pings go out meanwhile.
+  // How long Pushed and Linked messages may wait for another frame to the same peer. This helps if
+  // frames cost more than bytes. Replies that wait for acknowledgements (node::ReplicaConfig) are
+  // delayed too, so use 0 when serving users. Must be below ping_after, or the peer sends pings.
   std::chrono::milliseconds ack_delay{0};
 
-  // A push that came before what it builds on waits this long for it; then a scan fetches both.
-  // Above a link's latency, at its slowest.
+  // How long an out-of-order push waits for its dependencies before a scan fetches both. Must be
+  // above a link's worst latency.
   std::chrono::milliseconds push_buffer_timeout{100};
 
-  // A link that was silent for this long after something was asked gets a ping; after twice as
-  // long it is closed. Links that nothing is asked of stay silent.
+  // A link is pinged if a request gets no response for this long, and closed after twice this time.
+  // This setting sends no pings on an idle link to a peer that runs SWIM.
   std::chrono::milliseconds ping_after{2000};
 
-  // Everything that is stored is read again, to find what a disk has changed: first so long after
-  // the start, when there is time for it, and then this often.
+  // The scrub reads the whole store to detect corruption. It first runs scrub_after after the
+  // start, when the node is less busy, and then at intervals of scrub_every.
   std::chrono::milliseconds scrub_after{std::chrono::minutes(5)};
   std::chrono::milliseconds scrub_every{std::chrono::hours(24)};
 
-  // How often this peer compares all it holds with each linked one of a greater key
-  // (gossip/sync/anti_entropy_checker.h), which takes some twenty bytes where nothing differs.
+  // Interval between anti-entropy checks (gossip/sync/anti_entropy_checker.h) with each linked peer
+  // that has a greater key. A check of equal stores takes about twenty bytes.
   std::chrono::milliseconds anti_entropy_every{std::chrono::hours(1)};
 
-  // A peer may say that this process wrote what is not here: its memory was put back while it ran,
-  // and it begins a new run. Each run adds an entry to the vectors of what it writes, so a younger
-  // one does not believe it: a liar costs a run in that time.
+  // A peer can report writes of this epoch that are missing here. That indicates a VM snapshot
+  // rollback, and starts a new epoch. Every epoch adds an entry to the version vectors of the
+  // documents that it writes, so an epoch younger than this rejects such reports. A faulty peer can
+  // thus cause at most one new epoch in this time.
   std::chrono::milliseconds epoch_age_min{std::chrono::minutes(1)};
 
-  // How often this peer probes one of the others: what finds the dead (gossip/swim/membership.h),
-  // and nearly all that an idle peer says.
+  // Interval between SWIM probes (gossip/swim/membership.h). Probes are nearly all of an idle
+  // peer's traffic.
   std::chrono::milliseconds probe_every{800};
 
-  // Members that all link with each other, this one among them: a change takes one step to each.
-  // More of them link with some others each, and it takes a tree's way (gossip/swim/overlay.h):
-  // with 100, all of whom offer each other what they have, a change costs 10,000 messages.
+  // The largest full mesh, including this node. In a full mesh, a change takes one hop. A larger
+  // cluster is sparse, and changes follow a tree (gossip/swim/overlay.h). A mesh of 100 would need
+  // 10,000 messages per change, because all pairs exchange offers.
   std::size_t mesh_max = 32;
 
-  static constexpr std::size_t kPeersMax = 1'024;  // Bounds what comes in; 1,000 were simulated.
+  // Limits input. The largest simulated cluster had 1,000 members.
+  static constexpr std::size_t kPeersMax = 1'024;
 };
 
 }  // namespace gossip

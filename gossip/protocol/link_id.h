@@ -1,4 +1,4 @@
-// LinkId: one TCP connection between two peers; never reused while the process lives.
+// Identifies one TCP connection between two peers. A process never reuses an id.
 #pragma once
 
 #include <compare>

@@ -1,10 +1,9 @@
-// Members: what peers say to each other about who is alive.
+// The messages of the SWIM failure detector (gossip/swim/membership.h).
 //
-// Shape    an incarnation numbers what a member says of itself. It grows with every start of its
-//          process and with every accusation that it refutes; only the member raises it. Of two
-//          statements about one member the one with the greater incarnation counts, and of equal
-//          ones the graver: dead before suspect before alive.
-// Units    0 is no incarnation: the member has not been heard of.
+// An incarnation number versions a member's state. Only the member itself raises it: at every start
+// and whenever it refutes a suspicion. Of two updates about one member, the one with the greater
+// incarnation wins. At equal incarnations, dead overrides suspect, which overrides alive.
+// Incarnation 0 means that nothing is known about the member.
 #pragma once
 
 #include <compare>
@@ -26,18 +25,18 @@ struct MemberId {
 
 [[nodiscard]] MemberId member_of(const PublicKey& key);
 
-// In order of gravity.
+// At equal incarnations, a later enumerator overrides an earlier one.
 enum class Liveness : std::uint8_t { kAlive, kSuspect, kDead };
 
 [[nodiscard]] std::string_view name_of(Liveness state);  // "alive", "suspect", "dead".
 
-// One statement about a member, as it is passed on.
+// A statement about one member, which peers relay to each other.
 struct MembershipUpdate {
   MemberId member;
   std::uint64_t incarnation = 0;
   Liveness state = Liveness::kAlive;
-  MemberId by;  // Whose evidence it is.
-  // It takes on duties: said where members hear of most others through third ones.
+  MemberId by;  // The member that observed this state.
+  // The member is ready to own work. Set only in sparse clusters.
   bool ready = false;
   // Relayed in sparse clusters only. Empty if the sender does not know them.
   FeatureVersions features{};
@@ -46,22 +45,22 @@ struct MembershipUpdate {
 };
 
 enum class SwimKind : std::uint8_t {
-  kProbe,     // "Are you there?" Answered by kAck.
-  kAck,       // "I am", or, after kProbeFor, "the target is".
-  kProbeFor,  // "Probe `target` for me." Answered by kAck or, while there is time, by kNack.
-  kNack,      // "I am there, but the target has not answered me."
-  kUpdates,   // Nothing but news.
-  kView,      // All that the sender believes, as news. Answered where the receiver knows better.
+  kProbe,     // Asks whether the receiver is alive. The reply is kAck.
+  kAck,       // The sender is alive or, in reply to kProbeFor, the target is.
+  kProbeFor,  // Asks the receiver to probe `target`. The reply is kAck or kNack.
+  kNack,      // The sender is alive, but the target has not answered it.
+  kUpdates,   // Carries only updates.
+  kView,  // Carries the sender's state of every member. The receiver replies with any newer state.
 };
 
-// One message between two linked members. Each carries what its sender says of itself.
+// One message between two linked members. Every message also carries the sender's own state.
 struct Swim {
   SwimKind kind = SwimKind::kUpdates;
-  std::uint32_t number = 0;       // Of the probe that it belongs to; the asker's.
-  MemberId target;                // Of kProbeFor.
-  std::uint64_t incarnation = 0;  // The sender's own.
-  bool ready = false;             // The sender takes on duties.
-  std::uint32_t view = 0;         // A digest of all that the sender believes.
+  std::uint32_t number = 0;       // Identifies the probe. The requester chooses it.
+  MemberId target;                // The member to probe, for kProbeFor.
+  std::uint64_t incarnation = 0;  // The sender's incarnation.
+  bool ready = false;             // The sender is ready to own work.
+  std::uint32_t view = 0;         // Digest of the sender's state of all members.
   std::vector<MembershipUpdate> updates;
   // Digest of the features that the sender knows of all members. 0 outside sparse clusters.
   std::uint32_t feature_view = 0;

@@ -1,13 +1,16 @@
-// Message: what one peer says to another. A frame carries some of them, in order.
+// The messages between peers. A frame carries a sequence of them.
 //
-// Shape    a link begins with Hello and Linked both ways, then each side, as receiver, says Resume:
-//          how far it covers the other's log. The other, as sender, sends what only it has written
-//          since (gossip/sync/missed.h), and Offers up to its tail; each is answered by Wants and,
-//          when all of it is covered durably, by Resolved. From then on local changes are Pushed at
-//          once, and what came from third peers is offered late and by name only: whoever is linked
-//          to its source has it already.
-// Units    seq counts rows of the sender's log (crdt/repository/log_row.h). scan numbers the
-//          receiver's Resumes: what belongs to an earlier scan is ignored.
+// Each side of a link is both the sender of its own log and the receiver of the other's:
+// 1. Both sides send Hello and Linked.
+// 2. The receiver sends Resume with its cursor, which starts a scan.
+// 3. The sender sends the changes that only it has written since (gossip/sync/missed.h), then
+//    Offers until it reaches the end of its log.
+// 4. The receiver answers each Offer with Wants, and with Resolved once everything is durable.
+// 5. From then on, the sender pushes its own changes at once. It offers the changes of third peers
+//    later and by name, because a receiver that is linked with their source already has them.
+//
+// `seq` is a row number in the sender's log (crdt/repository/log_row.h). `scan` numbers the
+// receiver's Resume messages. Messages of an earlier scan are ignored.
 #pragma once
 
 #include <cstdint>
@@ -29,27 +32,27 @@ inline constexpr std::uint16_t kWireVersion = 1;
 
 inline constexpr std::size_t kListMax = 16'384;  // Entries of any list in one message.
 
-// By which two peers see that they hold other secrets (gossip/crypto/secret_fingerprint.h); 0: not
-// said.
+// Lets two peers detect that their secrets differ (gossip/crypto/secret_fingerprint.h). A
+// fingerprint of 0 means that it was not announced.
 struct SecretFingerprints {
-  std::uint64_t signing = 0;  // That of Slack's requests.
-  std::uint64_t cluster = 0;  // Config::cluster_secret.
+  std::uint64_t signing = 0;  // Fingerprint of the Slack signing secret.
+  std::uint64_t cluster = 0;  // Fingerprint of Config::cluster_secret.
 
   bool operator==(const SecretFingerprints&) const = default;
 };
 
-// Whether both are said, and are not of one secret.
+// Returns whether both fingerprints were announced and are different.
 [[nodiscard]] constexpr bool differ(std::uint64_t fingerprint, std::uint64_t other) {
   return fingerprint != 0 && other != 0 && fingerprint != other;
 }
 
 struct Hello {
   std::uint16_t version = kWireVersion;
-  crdt::ReplicaId epoch;   // The sender's replica id and the run of its log: one per process start.
-  std::uint64_t head = 0;  // Where its log stands.
+  crdt::ReplicaId epoch;   // The sender's replica id, which also identifies this epoch of its log.
+  std::uint64_t head = 0;  // The last row of the sender's log.
   std::string name;
-  char suffix = 0;              // Of the tasks that it makes; 0 where it does not say.
-  std::uint16_t keep_days = 0;  // For how long it would keep records; 0 where it does not say.
+  char suffix = 0;              // The sender's task-number suffix, or 0 if not announced.
+  std::uint16_t keep_days = 0;  // The sender's retention period, or 0 if not announced.
   SecretFingerprints secrets;
   FeatureVersions features{};
 
@@ -58,51 +61,54 @@ struct Hello {
 
 struct Resume {
   std::uint32_t scan = 0;
-  crdt::Cursor cursor;          // "I cover everything your store held there."
-  std::uint8_t offers_max = 1;  // That the sender of this settles at a time; at least 1.
-  // Where there is no cursor: the sum of all that the sender of this holds (crdt::StoreDigest). Who
-  // holds the same has nothing to name. 0: not said.
+  crdt::Cursor cursor;  // The receiver has everything that the sender had at this position.
+  // Unresolved offers that the receiver accepts at a time. At least 1.
+  std::uint8_t offers_max = 1;
+  // The hash of the receiver's crdt::StoreDigest, sent only if it has no cursor. A sender with the
+  // same hash need not name anything. 0 if not sent.
   std::uint64_t digest_hash = 0;
-  // And how many documents and records that is: who holds about as many finds out in what the two
-  // differ (gossip/sync/reconciliation.h) before it names all. 0: not said, and no survey is
-  // understood.
+  // The receiver's number of documents and records, sent only if it has no cursor. A sender with a
+  // similar number runs set reconciliation (gossip/sync/reconciliation.h) before the scan. 0 if not
+  // sent, and from releases without set reconciliation.
   std::uint32_t items = 0;
-  // It understands a survey in bare symbols, which take less.
+  // The receiver supports the smaller crdt::SymbolForm::kBare in set reconciliation.
   bool bare_symbols = false;
-  // What it lacks for certain may come unasked, before the first offer (gossip/sync/missed.h).
+  // The receiver accepts unrequested data before the first offer (gossip/sync/missed.h).
   bool takes_missed = false;
 
   bool operator==(const Resume&) const = default;
 };
 
-// What a peer wants to have pushed on a link, rather than offered late and by name.
+// The changes that a peer wants pushed on a link. The others are offered later by name.
 enum class Feed : std::uint8_t {
-  kAll,       // All: it links with everybody.
-  kBranches,  // What passes there as on a branch of the tree (gossip/swim/overlay.h).
-  kGrafted,   // All: the tree does not bring it everything.
+  kAll,       // All changes, because the peer regards the cluster as a full mesh.
+  kBranches,  // Changes only if the link is a branch of the tree (gossip/swim/overlay.h).
+  kGrafted,   // All changes, because the tree does not deliver everything to the peer.
 };
 
-// The runs that the sender holds an established link to: what it receives first-hand need not be
-// forwarded to these. None where it pushes to some of them only.
+// The sender's state. `epochs` lists the peers that it has an established link with, so that the
+// receiver need not forward the sender's changes to them. It is empty in a sparse cluster.
 struct Linked {
   std::vector<crdt::ReplicaId> epochs;
-  bool catching_up = false;  // The sender's store is: whole sessions with it prove nothing.
+  // The sender's store is catching up, so a complete scan of its log may still lack data.
+  bool catching_up = false;
   Feed feed = Feed::kAll;
-  bool duplicate_identity = false;        // Two processes have the key of whom this is sent to.
+  bool duplicate_identity = false;        // Two processes use the receiver's key.
   std::uint64_t signing_fingerprint = 0;  // Replaces the fingerprint in Hello, unless it is 0.
 
   bool operator==(const Linked&) const = default;
 };
 
 struct Push {
-  std::uint64_t seq = 0;   // The row that logs it at the sender.
-  bool firsthand = false;  // Made by the sender itself: every dot is of the run it announced.
+  std::uint64_t seq = 0;  // The change's row in the sender's log.
+  // The sender made the change, so every dot belongs to its announced epoch.
+  bool firsthand = false;
   crdt::Change change;
 
   bool operator==(const Push&) const = default;
 };
 
-// These pushes are durable here.
+// Acknowledges that these pushes are durable.
 struct Pushed {
   std::vector<std::uint64_t> seqs;
 
@@ -111,18 +117,20 @@ struct Pushed {
 
 struct DocumentHash {
   std::string key;
-  std::uint64_t hash = 0;  // version_hash() of its version vector.
+  std::uint64_t hash = 0;  // version_hash() of the document's version vector.
 
   bool operator==(const DocumentHash&) const = default;
 };
 
-// What the sender's log holds in (from, to].
+// Names the items in the rows (from, to] of the sender's log.
 struct Offer {
   std::uint32_t scan = 0;
   std::uint64_t from = 0;
   std::uint64_t to = 0;
-  bool tail = false;  // `to` is the end of the log: once resolved, the cursor may move there.
-  // Rows that came first-hand from third peers: whoever covers these cursors has them.
+  // `to` is the end of the log. Once the offer is resolved, the cursor may move there.
+  bool tail = false;
+  // Stands for the rows that third peers pushed first-hand. A receiver that covers these cursors
+  // has those rows.
   std::vector<crdt::Cursor> sources;
   std::vector<DocumentHash> documents;
   std::vector<crdt::Bytes> records;  // Keys.
@@ -130,8 +138,8 @@ struct Offer {
   bool operator==(const Offer&) const = default;
 };
 
-// The sources of the offer that begins there are not all covered here: spell its rows out. Offers
-// behind it are passed over, and come again.
+// The receiver does not cover all `sources` of the offer that starts at `from`, and asks for its
+// items by name. It ignores the offers after that one, and the sender repeats them.
 struct Expand {
   std::uint32_t scan = 0;
   std::uint64_t from = 0;
@@ -139,7 +147,7 @@ struct Expand {
   bool operator==(const Expand&) const = default;
 };
 
-// All that was offered up to `to` is covered here, durably.
+// Everything that was offered up to row `to` is durable at the receiver.
 struct Resolved {
   std::uint32_t scan = 0;
   std::uint64_t to = 0;
@@ -149,7 +157,7 @@ struct Resolved {
 
 struct DocumentVersion {
   std::string key;
-  crdt::VersionVector version;  // The asker's: the fragment is relative to it.
+  crdt::VersionVector version;  // The requester's version. The fragment is relative to it.
 
   bool operator==(const DocumentVersion&) const = default;
 };
@@ -157,33 +165,34 @@ struct DocumentVersion {
 struct Want {
   std::vector<DocumentVersion> documents;
   std::vector<crdt::Bytes> records;  // Keys.
-  bool stored = false;               // Documents without a context may come as they are stored.
+  bool stored = false;  // A document with an empty version may be sent in its stored form.
 
   bool operator==(const Want&) const = default;
 };
 
-// A part of an encoded crdt::Fragment; merged whole, after its last part.
+// A part of an encoded crdt::Fragment. The receiver merges the fragment after its last part.
 struct FragmentPart {
   std::string key;
   std::uint32_t index = 0;
   bool last = false;
   crdt::Bytes bytes;
   bool stored =
-      false;  // Of a document as it is stored (crdt/repository/stored_document.h) instead.
-  bool missed = false;  // All of it, and nobody has asked: see Resume::takes_missed.
+      // The bytes are a stored document (crdt/repository/stored_document.h) instead of a fragment.
+      false;
+  bool missed = false;  // The fragment was not requested. See Resume::takes_missed.
 
   bool operator==(const FragmentPart&) const = default;
 };
 
-// Answers a Want: those of its records that the sender holds.
+// Answers a Want with the requested records that the sender has.
 struct Records {
   std::vector<crdt::Record> records;
-  bool missed = false;  // Nobody has asked, either.
+  bool missed = false;  // The records were not requested. See Resume::takes_missed.
 
   bool operator==(const Records&) const = default;
 };
 
-// Answers a Want, too: what of it the sender does not hold, or not sound.
+// Answers a Want with the keys of the requested items that are absent or corrupt at the sender.
 struct Lacking {
   std::vector<std::string> documents;
   std::vector<crdt::Bytes> records;
@@ -191,33 +200,34 @@ struct Lacking {
   bool operator==(const Lacking&) const = default;
 };
 
-// Two peers compare all they hold (gossip/sync/anti_entropy_checker.h).
+// One step of an anti-entropy check (gossip/sync/anti_entropy_checker.h) or of set reconciliation.
+// The comment on each step names the fields that it uses.
 struct Compare {
-  static constexpr std::size_t kNumbersMax = 64;         // Sums.
-  static constexpr std::size_t kDifferencesMax = 2'048;  // Items that one side alone holds.
-  static constexpr std::size_t kNamesMax = 256;          // In one message; as in one Want.
+  static constexpr std::size_t kNumbersMax = 64;         // Digests in one message.
+  static constexpr std::size_t kDifferencesMax = 2'048;  // Items that only one side has.
+  static constexpr std::size_t kNamesMax = 256;          // Names in one message, as in one Want.
 
   enum class Step : std::uint8_t {
-    kTotal,    // numbers: the sum of all items.
-    kSame,     // Nothing differs.
-    kUnequal,  // Something does, at the moment.
+    kTotal,    // numbers: the digest of the whole store.
+    kSame,     // The digests are equal.
+    kUnequal,  // The digests differ, perhaps only briefly.
     kBusy,
-    kSums,     // numbers: the sum of each part of the keys.
-    kMask,     // numbers: which parts are compared, one bit each.
-    kSymbols,  // symbols: the next ones of the sketch of these parts' items.
-    kMore,     // They were too few.
-    kNames,    // documents, records: what the sender holds and the receiver does not, or not so.
-    kFound,    // wanted: what the receiver alone holds, by the upper halves of the hashes.
+    kSums,     // numbers: the digest of each part of the key space.
+    kMask,     // numbers: a bit for each part that will be compared.
+    kSymbols,  // symbols: the next symbols of the sketch of those parts.
+    kMore,     // The receiver of the sketch needs more symbols.
+    kNames,    // documents, records: items that the receiver lacks or has in another version.
+    kFound,    // wanted: the short hashes of the items that only the receiver has.
     kDone,
-    kAll,  // Too much differs.
-    // A survey (gossip/sync/reconciliation.h); `symbols` holds what each says.
-    kPart,         // Up to which key, and the first symbols of what lies before it.
-    kPartSymbols,  // The next ones.
-    kPartMore,     // They were too few.
-    kPartFound,    // wanted: what the receiver alone holds. And what the sender does, by name.
-    kPartNames,    // That by name.
-    kPartAll,      // Too much differs.
-    kBarePart,     // As kPart, to who said Resume::bare_symbols; kPartSymbols are bare then, too.
+    kAll,  // The difference is too large to list.
+    // Steps of set reconciliation (gossip/sync/reconciliation.h). The payload is in `symbols`.
+    kPart,         // The end key of a range, and the first symbols of its sketch.
+    kPartSymbols,  // The next symbols.
+    kPartMore,     // The receiver of the sketch needs more symbols.
+    kPartFound,    // The sender's differing items. wanted: the short hashes of the receiver's.
+    kPartNames,    // The items that kPartFound asked for.
+    kPartAll,      // The difference is too large to list.
+    kBarePart,     // Like kPart, if Resume::bare_symbols was set. Later kPartSymbols are bare too.
   };
 
   Step step = Step::kTotal;
@@ -231,17 +241,18 @@ struct Compare {
   bool operator==(const Compare&) const = default;
 };
 
-// Where peers link with some of many: "who holds all that my log held at `seq`?" Whoever does says
-// so, and passes the question on. Origin and number name it.
+// In a sparse cluster, asks which peers have the sender's log up to row `seq`. A peer that has it
+// replies with Holding and forwards the query. `origin` and `number` identify the query.
 struct Inquiry {
   MemberId origin;
   std::uint32_t number = 0;
-  std::uint64_t seq = 0;  // Of the log of who passes it on.
+  std::uint64_t seq = 0;  // A row in the log of the peer that forwards the query.
 
   bool operator==(const Inquiry&) const = default;
 };
 
-// "These do, and what they held is in my log, up to `head`."
+// Replies to an Inquiry: `members` have the data, and their own data is in the sender's log up to
+// row `head`.
 struct Holding {
   MemberId origin;
   std::uint32_t number = 0;

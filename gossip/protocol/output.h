@@ -1,4 +1,4 @@
-// Output: what a Peer wants done, gathered over one step.
+// The effects that a Peer collects during a batch. The caller performs them after the commit.
 #pragma once
 
 #include <string>

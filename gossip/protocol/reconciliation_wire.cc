@@ -27,7 +27,7 @@ void write_key(ByteWriter& out, BytesView key, BytesView& last) {
   last = key;
 }
 
-// Empty where it makes no sense, or does not ascend.
+// Marks `in` as bad if the key is malformed or not greater than `last`.
 Bytes read_key(ByteReader& in, const Bytes& last, std::size_t size_max) {
   const std::uint64_t same = in.varint();
   if (same > last.size()) {
@@ -60,7 +60,7 @@ class ReplicaNames {
   std::vector<ReplicaId> known_;
 };
 
-// The entries that are otherwise than in `base`; 0 where there is none.
+// Writes the entries that differ from `base`. A counter of 0 removes an entry.
 void write_version(ByteWriter& out, const VersionVector& version, const VersionVector& base,
                    ReplicaNames& names) {
   std::vector<VersionVector::Entry> changes;
@@ -105,7 +105,8 @@ std::size_t entries_of(const ItemList& items) {
   return entries;
 }
 
-// A document begins with 0 and its key, or with how far it is behind the last one of those heard.
+// Each document starts with 0 and its key, or with its distance in `in_reply_to` from the previous
+// document that was found there.
 Bytes encode(const ItemList& items, const ItemList& in_reply_to) {
   ByteWriter out;
   ReplicaNames names;

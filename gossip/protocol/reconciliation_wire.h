@@ -1,11 +1,12 @@
-// What one side of a survey (gossip/sync/reconciliation.h) says by name, as bytes.
+// Encodes the lists of differing items that peers exchange in set reconciliation
+// (gossip/sync/reconciliation.h).
 //
-// Shape    keys ascend, so that each says only how it differs from the one before, as contexts do;
-//          a replica id is spelt out once and a number from then on. Who answers says of a document
-//          that the other has named which one it is, and how the contexts differ.
-// Size     some five bytes a document: a hundred that differ take a fifth of the sketch that found
-//          them.
-// Errors   what breaks a limit of crdt/codec/codec.h, or is more than kEntriesMax, is an Error.
+// Keys are sorted, and each key and version vector is encoded relative to the previous one. A
+// replica id is written in full once, and as an index afterwards. A reply refers to a document of
+// the other side's list by position, and encodes its version relative to that one.
+//
+// A document takes about five bytes, so a list of a hundred is a fifth of the sketch that found
+// them. Input that exceeds kEntriesMax or a limit of crdt/codec/codec.h is an error.
 #pragma once
 
 #include <cstddef>
@@ -19,7 +20,8 @@
 namespace gossip {
 
 struct ItemList {
-  // Where the speaker's log stood before it began to look. 0: this names nothing for a cursor.
+  // The head of the sender's log before it read the first name. 0 if the list must not set a
+  // cursor.
   std::uint64_t head = 0;
   std::vector<DocumentVersion> documents;
   std::vector<crdt::Bytes> records;
@@ -27,11 +29,12 @@ struct ItemList {
   bool operator==(const ItemList&) const = default;
 };
 
-// Of all contexts together, in memory: 2 MB. Each may be like the one before, which takes a byte.
+// Entries of all version vectors in a list, which take 2 MB of memory. The message size does not
+// limit them, because a repeated vector takes one byte.
 inline constexpr std::size_t kEntriesMax = 131'072;
 [[nodiscard]] std::size_t entries_of(const ItemList& items);
 
-// `in_reply_to`: what the other side has named, where this answers it.
+// `in_reply_to` is the other side's list, if this one answers it.
 [[nodiscard]] crdt::Bytes encode(const ItemList& items, const ItemList& in_reply_to = {});
 [[nodiscard]] crdt::Result<ItemList> decode_item_list(crdt::BytesView bytes,
                                                       const ItemList& in_reply_to = {});

@@ -1,9 +1,12 @@
-# What peers say to each other beside the changes themselves (gossip/protocol/change_wire.h). gossip/protocol/wire.h
-# encodes and judges it; gossip/protocol/message.h explains it.
+# The Cap'n Proto messages between peers. gossip/protocol/message.h documents them, and
+# gossip/protocol/capnp_wire.h encodes and validates them.
 #
-# Rule     a field or message of version 1 keeps its number and meaning for ever; new ones are added
-#          behind, and unknown ones are ignored.
-# Shape    fragments and vectors travel as the bytes that crdt/codec/codec.h makes of them.
+# A field or message of wire version 1 keeps its number and meaning forever. Append new ones, which
+# older releases ignore. Fragments and version vectors use the encoding of crdt/codec/codec.h.
+#
+# Some names differ from the C++ code: run is epoch, context is version vector, news is membership
+# update, letter is suffix, mark is fingerprint, holds is digest hash and doubled is duplicate
+# identity.
 
 @0xb1f4d0c2a7e35968;
 
@@ -22,7 +25,7 @@ struct Record {
 
 struct DocumentHash {
   key @0 :Data;
-  hash @1 :UInt64;  # Of its context.
+  hash @1 :UInt64;  # Of its version vector.
 }
 
 struct DocumentContext {
@@ -51,19 +54,19 @@ struct Message {
       run @1 :UInt64;
       head @2 :UInt64;
       name @3 :Data;
-      letter @36 :UInt8;  # 'a' to 'z'; 0 where it was not said.
-      keepDays @39 :UInt16;  # 0 where it was not said.
-      signingMark @53 :UInt64;  # 0 where it was not said.
-      clusterMark @54 :UInt64;  # 0 where it was not said.
+      letter @36 :UInt8;  # 'a' to 'z'; 0: not sent.
+      keepDays @39 :UInt16;  # 0: not sent.
+      signingMark @53 :UInt64;  # 0: not sent.
+      clusterMark @54 :UInt64;  # 0: not sent.
       features @61 :List(Feature);  # Absent: none.
     }
     resume :group {
       scan @4 :UInt32;
       cursor @5 :Cursor;
       offersMax @37 :UInt8;  # 0: one.
-      holds @40 :UInt64;  # 0: not said.
-      items @49 :UInt32;  # 0: not said.
-      bareSymbols @52 :Bool;  # Understood in a survey.
+      holds @40 :UInt64;  # 0: not sent.
+      items @49 :UInt32;  # 0: not sent.
+      bareSymbols @52 :Bool;  # Supported in set reconciliation.
       takesMissed @58 :Bool;
     }
     linked :group {
@@ -84,7 +87,7 @@ struct Message {
     }
     expand :group {
       scan @14 :UInt32;
-      from @38 :UInt64;  # Not said where offers come one at a time.
+      from @38 :UInt64;  # Not sent if offersMax is 1.
     }
     resolved :group {
       scan @15 :UInt32;
@@ -93,7 +96,7 @@ struct Message {
     want :group {
       documents @17 :List(DocumentContext);
       records @18 :List(Data);
-      storedFour @50 :Bool;  # Retired: as stores up to format 4 held them.
+      storedFour @50 :Bool;  # Retired: documents in store formats up to 4.
       stored @56 :Bool;  # Whole documents may come as they are stored.
     }
     fragment :group {
@@ -101,13 +104,13 @@ struct Message {
       index @20 :UInt32;
       last @21 :Bool;
       bytes @22 :Data;
-      storedFour @51 :Bool;  # Retired, too.
-      stored @57 :Bool;  # Said only to who said so.
-      missed @59 :Bool;  # The same.
+      storedFour @51 :Bool;  # Retired.
+      stored @57 :Bool;  # Only in reply to want.stored.
+      missed @59 :Bool;  # Only after resume.takesMissed.
     }
     records :group {
       records @23 :List(Record);
-      missed @60 :Bool;  # Said only to who said so.
+      missed @60 :Bool;  # Only after resume.takesMissed.
     }
     ping @24 :Void;
     pong @25 :Void;
@@ -116,7 +119,7 @@ struct Message {
       records @28 :List(Data);
     }
     swim :group {
-      kind @29 :UInt8;  # 0 probe, 1 ack, 2 probe for, 3 nack, 4 news, 5 view.
+      kind @29 :UInt8;  # 0 probe, 1 ack, 2 probe for, 3 nack, 4 updates, 5 view.
       number @30 :UInt32;
       target @31 :UInt64;
       incarnation @32 :UInt64;  # Not 0.

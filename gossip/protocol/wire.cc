@@ -28,7 +28,7 @@ enum Kind : std::uint8_t {
   kRemoval
 };
 
-// Nothing for a message that is to be skipped.
+// Holds nullopt for a message that the caller skips.
 using Decoded = Result<std::optional<Message>>;
 
 Bytes removal_body(const Removal& removal) {

@@ -133,7 +133,7 @@ void read_proof(ByteReader& in, RosterEntry& entry) {
   }
 }
 
-// What is wrong with a proof; nothing where it holds.
+// Returns why a proof is invalid, or nullopt if it is valid.
 std::optional<std::string> proof_error(const std::string& cluster, const Member& member,
                                        const OperatorProof& proof) {
   if (!keys_match(member.signing_key, member.node_key)) {
@@ -154,7 +154,7 @@ std::optional<std::string> proof_error(const std::string& cluster, const Member&
   if (!verifies(proof.sponsor, kSponsorPurpose, body, proof.countersignature)) {
     return "its sponsor's signature is wrong";
   }
-  // Everything beyond joining once is for operators and the node itself to say.
+  // A token permits only the first entry. Operators or the node itself sign the later ones.
   if (member.state != RosterState::kJoining || member.version != 1 ||
       member.suffix != proof.permit.suffix) {
     return "it claims more than its token allows";
@@ -296,7 +296,7 @@ Result<RosterEntry> read_entry(const std::string& cluster, const crdt::Record& r
   read_proof(in, entry);
   if (!in.at_end()) return Error("it is truncated or exceeds a limit");
   if (of != cluster) return Error("it belongs to another cluster, " + of);
-  // One entry has one encoding and one key, or its copies would differ between stores.
+  // An entry must have one encoding and one key. Otherwise stores could hold different copies.
   if (to_record(cluster, entry) != record) return Error("its encoding is not canonical");
   const auto wrong = std::visit(
       [&](const auto& proof) { return proof_error(cluster, entry.member, proof); }, entry.proof);

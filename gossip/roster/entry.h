@@ -1,16 +1,16 @@
-// RosterEntry: one signed sentence about one member of the cluster; and the Permit, by which an
-// operator lets one new node in.
+// A RosterEntry is a signed statement about one member. A Permit is an operator's signed permission
+// for one new node to join.
 //
-// Shape    an entry is a Member and a proof of who said so:
-//            operator  an operator's key signs: anything
-//            token     the joiner signs with its token, whose permit an operator signed, and with
-//                      its node's key; the sponsor, who judged expiry, countersigns: joining
-//            self      the node itself: its address, and that it is joining, active or draining
-//          It is kept as an immutable record (crdt/document/record.h): kind 'r', node key, content
-//          hash.
-// Size     kEntryBytesMax; a name and an address as below.
-// Laws     an entry comes back from its record, and has one: tests/gossip/roster/entry_test.cc.
-// Errors   an entry that breaks a limit, or whose signature is wrong, is refused with a sentence.
+// An entry is a Member and one of three proofs:
+// - Operator: signed with an operator's key. It may state anything.
+// - Token: signed by the joiner with its node key and with a token, whose permit an operator
+//   signed. The sponsor checks the expiry and countersigns. It may state only that the node joins.
+// - Self: signed by the node. It may change the address, and set the state to joining, active or
+//   draining.
+//
+// An entry is stored as an immutable record (crdt/document/record.h), whose key is kRosterKind, the
+// node key and a hash of the contents. Each entry has exactly one encoding. An entry that exceeds a
+// limit or has a wrong signature is rejected.
 #pragma once
 
 #include <chrono>
@@ -29,25 +29,25 @@
 namespace gossip {
 
 inline constexpr char kRosterKind = 'r';
-inline constexpr std::size_t kEntryBytesMax = 2'048;        // Twice what the longest one takes.
-inline constexpr std::size_t kMemberNameBytesMax = 64;      // As in configurations.
-inline constexpr std::size_t kMemberAddressBytesMax = 260;  // A DNS name of 253 and its port.
+inline constexpr std::size_t kEntryBytesMax = 2'048;        // Twice the size of the longest entry.
+inline constexpr std::size_t kMemberNameBytesMax = 64;      // As in the configuration.
+inline constexpr std::size_t kMemberAddressBytesMax = 260;  // A DNS name of 253 bytes and a port.
 inline constexpr std::size_t kClusterNameBytesMax = 64;
-// Of what a node says about itself. It moves or comes back a few times a day at most; an operator
-// can always go beyond.
+// The highest version of a self-signed entry. A node moves or returns at most a few times a day. An
+// operator can always sign a higher version.
 inline constexpr std::uint64_t kSelfVersionMax = 1 << 20;
 
-// In the order in which they win over each other.
+// Among entries of one version, a later enumerator overrides an earlier one.
 enum class RosterState : std::uint8_t { kJoining, kActive, kDraining, kRemoved };
 
 [[nodiscard]] std::string_view name_of(RosterState state);
 
 struct Member {
-  PublicKey node_key;     // Its identity in links.
-  VerifyKey signing_key;  // The same key, as signatures need it (gossip/crypto/node_signature.h).
-  std::string name;       // As operators call it.
+  PublicKey node_key;     // The identity that the node proves on links.
+  VerifyKey signing_key;  // `node_key` in the form for signatures (gossip/crypto/node_signature.h).
+  std::string name;       // The name that operators use.
   std::string address;    // "host:port" to dial.
-  char suffix = 'a';      // In task numbers.
+  char suffix = 'a';      // The task-number suffix.
   RosterState state = RosterState::kJoining;
   std::uint64_t version = 1;
 
@@ -60,8 +60,8 @@ struct Permit {
   TokenId id{};
   crdt::WallTime expires;  // Whole seconds.
   char suffix = 'a';
-  VerifyKey token_key;     // Whoever holds its seed may join, once.
-  VerifyKey operator_key;  // Whose signature this is.
+  VerifyKey token_key;     // The holder of this key's seed may join once.
+  VerifyKey operator_key;  // The key that made `signature`.
   Signature signature;
 
   bool operator==(const Permit&) const = default;
@@ -74,8 +74,8 @@ struct OperatorProof {
   bool operator==(const OperatorProof&) const = default;
 };
 
-// That a joiner holds its token and the key that it names. Without the second, a member that holds
-// a token could sponsor an entry about another node's key, for an operator to act on.
+// Proves that a joiner holds both its token and its node key. Without the second signature, a
+// member with a token could sponsor an entry for another node's key, and mislead an operator.
 struct JoinerProof {
   Signature token;
   Signature node;
@@ -114,7 +114,7 @@ struct RosterEntry {
                                            const SigningSeed& seed);
 [[nodiscard]] RosterEntry sign_as_self(const std::string& cluster, const Member& member,
                                        const PrivateKey& identity);
-// What a joiner hands to its sponsor, and what the sponsor makes of it.
+// The joiner signs its request. The sponsor verifies and countersigns it.
 [[nodiscard]] JoinerProof sign_as_joiner(const std::string& cluster, const Member& member,
                                          const Permit& permit, const SigningSeed& token_seed,
                                          const PrivateKey& identity);
@@ -124,26 +124,26 @@ struct RosterEntry {
                                       const Permit& permit, const JoinerProof& joiner,
                                       const PrivateKey& sponsor);
 
-// As it is stored and sent. The cluster's name is in it, so that an entry of another cluster is
-// known for what it is.
+// Encodes an entry for storage and replication. The record includes the cluster's name, so that an
+// entry of another cluster is recognized.
 [[nodiscard]] crdt::Record to_record(const std::string& cluster, const RosterEntry& entry);
 
-// The record of an entry that came as its value alone. It is not judged.
+// Rebuilds an entry's record from its value. Does not verify signatures.
 [[nodiscard]] crdt::Result<crdt::Record> to_record(crdt::BytesView value);
 
-// The entry of a record of kRosterKind. An Error says what is wrong with it: shape, key, cluster or
-// a signature. Whether its signer may speak is the roster's to judge.
+// Decodes a record of kRosterKind, and checks its format, key, cluster and signatures. The Roster
+// decides whether the signer is authorized.
 [[nodiscard]] crdt::Result<RosterEntry> read_entry(const std::string& cluster,
                                                    const crdt::Record& record);
 
-// The pieces, for tokens and for what joiners send.
+// Encodings of the parts, for tokens and join requests.
 [[nodiscard]] crdt::Bytes encode(const Member& member);
 [[nodiscard]] crdt::Bytes encode(const Permit& permit);
 [[nodiscard]] crdt::Bytes encode(const JoinerProof& joiner);
 [[nodiscard]] crdt::Result<Member> decode_member(crdt::BytesView bytes);
 [[nodiscard]] crdt::Result<Permit> decode_permit(crdt::BytesView bytes);
 
-// "The first 16 hexadecimal digits": how a key and a token's id are shown to people.
+// Return the first 16 hexadecimal digits, for display.
 [[nodiscard]] std::string short_key(const PublicKey& key);
 [[nodiscard]] std::string short_id(const TokenId& id);
 

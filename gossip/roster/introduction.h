@@ -1,12 +1,12 @@
-// Introduction: what whoever dials hands in beside its key, so that a peer that never heard of it
-// lets it link. A node may join on one side of a split and lose its sponsor before the other side
-// knows of it; then nobody else is left to tell.
+// The dialer's handshake payload, which proves its membership to a peer that does not know it.
 //
-// Shape    the dialler's software, for people; where the cluster has a roster, a zero byte and the
-//          records that let the dialler in: its own, its sponsor's, and so on to an operator's.
-// Size     kHandshakePayloadBytesMax. Of a longer line of sponsors the last ones are left out, and
-//          then only who knows them can be told.
-// Errors   what makes no sense introduces nobody: its records are none.
+// A node may join on one side of a network partition, and its sponsor may fail before the other
+// side has received the entry. Only the node itself can then deliver it.
+//
+// The payload is the dialer's release, for operators. In a roster cluster, a zero byte and the
+// dialer's lineage follow: its own entries, its sponsor's, and so on up to one that an operator
+// signed. Entries beyond kHandshakePayloadBytesMax are omitted, and the dialer is then accepted
+// only by peers that already have them.
 #pragma once
 
 #include <string>
@@ -21,7 +21,7 @@ namespace gossip {
 [[nodiscard]] crdt::Bytes introduce(const std::string& software,
                                     const std::vector<crdt::Record>& lineage);
 
-// Of any handshake payload.
+// Both functions accept any handshake payload. A malformed one contains no records.
 [[nodiscard]] std::string_view software_in(crdt::BytesView payload);
 [[nodiscard]] std::vector<crdt::Record> records_in(crdt::BytesView payload);
 

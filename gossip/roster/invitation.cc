@@ -16,7 +16,7 @@ using crdt::Result;
 
 constexpr std::string_view kWithdrawalPurpose = "muster withdrawal 1";
 
-// Behind the id in a record's key, and the value's first byte.
+// The tag follows the id in a record's key, and is the first byte of its value.
 constexpr char kPermitTag = 'p';
 constexpr char kWithdrawalTag = 'w';
 

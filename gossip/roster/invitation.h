@@ -1,12 +1,9 @@
-// Invitation: what the cluster knows of the tokens that were given out, so that no letter is
-// promised twice, and so that an operator can take a token back.
+// Invitations record the tokens that were issued, so that no task-number suffix is reserved twice
+// and an operator can withdraw a token.
 //
-// Shape    immutable records (crdt/document/record.h) of kInvitationKind, named by the token's id:
-//            'p'  its Permit, as an operator signed it
-//            'w'  its Withdrawal: it lets nobody in any more
-// Size     some 250 bytes each. They stay: tokens are few.
-// Laws     an invitation comes back from its record: tests/gossip/roster/invitation_test.cc.
-// Errors   a record of another shape, cluster or signature is refused with a sentence.
+// They are immutable records (crdt/document/record.h). The key is kInvitationKind, the token's id
+// and a tag: 'p' for the token's Permit, or 'w' for its Withdrawal, after which it admits no node.
+// A record takes about 250 bytes. They are never deleted, because tokens are few.
 #pragma once
 
 #include <string>
@@ -35,11 +32,11 @@ using Invitation = std::variant<Permit, Withdrawal>;
 
 [[nodiscard]] crdt::Record to_record(const std::string& cluster, const Invitation& invitation);
 
-// The record of an invitation that came as its value alone. It is not judged.
+// Rebuilds an invitation's record from its value. Does not verify the signature.
 [[nodiscard]] crdt::Result<crdt::Record> invitation_record(crdt::BytesView value);
 
-// The invitation of a record of kInvitationKind. An Error says what is wrong with it; whether its
-// signer is an operator is the roster's to judge.
+// Decodes a record of kInvitationKind, and checks its format, cluster and signature. The Roster
+// decides whether the signer is an operator.
 [[nodiscard]] crdt::Result<Invitation> read_invitation(const std::string& cluster,
                                                        const crdt::Record& record);
 

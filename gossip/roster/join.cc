@@ -31,7 +31,7 @@ std::string ago(crdt::WallTime::duration span) {
   return std::to_string(seconds / 3'600) + " hours ago";
 }
 
-// Why nobody may join as this member; whether its token is good is asked elsewhere.
+// Returns why the roster cannot take this member. Does not check the token.
 std::optional<Error> conflict(const Roster& roster, const Member& member) {
   std::size_t count = 0;
   for (const auto& [key, status] : roster.members()) {
@@ -56,7 +56,7 @@ std::optional<Error> conflict(const Roster& roster, const Member& member) {
   if (count > Config::kPeersMax) {
     return Error("the cluster has " + std::to_string(count) + " members, which is the limit");
   }
-  // Two that make tasks under one letter give them one label.
+  // Two members with one suffix could give different tasks the same label.
   if (const auto owner = member_with_suffix(roster, member.suffix)) {
     return Error(*owner + " already has the task-number suffix " + member.suffix +
                  ", which this token also reserves; ask for a new token");
@@ -161,7 +161,8 @@ Result<RosterEntry> validate_join(const Roster& roster, const JoinRequest& reque
         "this request was not signed with its token and the peer's key, or claims more than the "
         "token allows");
   }
-  // In a split two keys may have joined with it: each is answered as it was, if it is a member.
+  // During a network partition, two keys may have joined with one token. Each gets its original
+  // answer while it is a member.
   const bool belongs = roster.find(node) != nullptr && !roster.removed(node);
   const std::vector<RosterEntry> joined = roster.joined_with(permit.id);
   for (const RosterEntry& used : joined) {
@@ -184,7 +185,7 @@ Result<RosterEntry> validate_join(const Roster& roster, const JoinRequest& reque
 
 std::optional<Error> fault_of(const Token& token, const JoinAnswer& answer) {
   if (!answer.refusal.empty()) return Error(answer.refusal);
-  // Whose keys these are decides who belongs to the cluster: that is not the sponsor's to say.
+  // The operator keys control membership, so a sponsor must not be able to substitute them.
   if (hash_of({answer.operators.begin(), answer.operators.end()}) != token.operators) {
     return Error(
         "the responding peer has different operator keys than this token, so its response was "

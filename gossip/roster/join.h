@@ -1,16 +1,16 @@
-// Join: how a node that nobody knows becomes a member: both ends of the joining link, sans-IO.
+// Both ends of the protocol by which an unknown node becomes a member. It performs no I/O.
 //
-// Shape    the joiner dials a sponsor and says in the clear which token it holds: a u16 length that
-//          no handshake message has, a version and the token's id. Then Noise XXpsk3 under the
-//          token's key (gossip/crypto/secure_channel.h), one request, one answer, and the link
-//          ends:
-//            request  permit, member (joining, version 1), signed with the token and the node's key
-//            answer   refused, with a sentence; or the entry, countersigned, with the rest of the
-//                     roster, the operators, the cluster's secret and what the owner hands out
-// Size     one frame each way; kJoinEntriesBytesMax of entries, what is beyond comes by gossip.
-// Laws     a token admits one key at a sponsor; the same key may ask again, and gets the same
-//          answer, also when the token has expired meanwhile: an answer may be lost.
-// Errors   the sponsor's refusals are sentences for whoever typed `muster join`.
+// 1. The joiner dials a sponsor, which is an existing member, and sends a plaintext preamble: a
+//    16-bit length that no handshake message has, a version and the token's id.
+// 2. Both run Noise XXpsk3 with the token's pre-shared key (gossip/crypto/secure_channel.h).
+// 3. The joiner sends one frame with the permit and its Member (joining, version 1), signed with
+//    the token and the node's key.
+// 4. The sponsor sends one frame and closes the connection. The frame holds either a refusal,
+//    worded for the user of `muster join`, or the countersigned entry, the rest of the roster, the
+//    operator keys and the secrets. Entries beyond kJoinEntriesBytesMax replicate later.
+//
+// A sponsor admits only one key per token. An answer can be lost, so the same key may ask again and
+// gets the same answer, even if the token has expired since.
 #pragma once
 
 #include <optional>
@@ -27,15 +27,16 @@
 
 namespace gossip {
 
-inline constexpr std::size_t kJoinEntriesBytesMax = 512 << 10;  // Half a frame: a thousand entries.
+// Half a frame, or about a thousand entries.
+inline constexpr std::size_t kJoinEntriesBytesMax = 512 << 10;
 inline constexpr std::size_t kJoinSecretsBytesMax = 64 << 10;
 
-// What the joiner says before the handshake, its length included.
+// The size of the preamble, including its length field.
 inline constexpr std::size_t kJoinPreambleBytes = 2 + 1 + sizeof(TokenId);
 [[nodiscard]] crdt::Bytes join_preamble(const TokenId& id);
-// Whether a stream that begins with these two bytes is a joiner's.
+// Returns whether a stream that starts with these two bytes comes from a joiner.
 [[nodiscard]] bool begins_join_preamble(crdt::BytesView first_two);
-// REQUIRES kJoinPreambleBytes bytes.
+// REQUIRES preamble.size() == kJoinPreambleBytes.
 [[nodiscard]] crdt::Result<TokenId> read_join_preamble(crdt::BytesView preamble);
 
 struct JoinRequest {
@@ -47,16 +48,16 @@ struct JoinRequest {
 };
 
 struct JoinAnswer {
-  std::string refusal;                // Empty where accepted; then all the rest counts.
-  std::vector<crdt::Record> entries;  // The joiner's own first.
+  std::string refusal;  // Empty if the joiner is admitted. Only then are the other fields valid.
+  std::vector<crdt::Record> entries;  // The roster. The joiner's own entries come first.
   std::vector<VerifyKey> operators;
   PreSharedKey cluster_secret;
-  crdt::Bytes secrets;  // What the owner hands to every member.
+  crdt::Bytes secrets;  // The sponsor's Config::member_secrets.
 
   bool operator==(const JoinAnswer&) const = default;
 };
 
-// To be let in with this token as `name`, reached at `address`.
+// Builds the request to join under `name`, reachable at `address`.
 [[nodiscard]] JoinRequest request_to_join(const Token& token, const PrivateKey& identity,
                                           const std::string& name, const std::string& address);
 
@@ -65,33 +66,36 @@ struct JoinAnswer {
 [[nodiscard]] crdt::Result<JoinRequest> decode_join_request(crdt::BytesView bytes);
 [[nodiscard]] crdt::Result<JoinAnswer> decode_join_answer(crdt::BytesView bytes);
 
-// Why a sponsor's answer is not to be trusted, or says no; nothing where it lets the joiner in.
+// Returns the sponsor's refusal, or why its answer cannot be trusted. Returns nullopt if the joiner
+// is admitted.
 [[nodiscard]] std::optional<crdt::Error> fault_of(const Token& token, const JoinAnswer& answer);
 
-// The entry that lets `node` in, as proven by its link; an Error for the joiner where it may not.
+// Returns the entry that admits `node`, which is the key that the handshake proved. An error is the
+// refusal to send to the joiner.
 [[nodiscard]] crdt::Result<RosterEntry> validate_join(const Roster& roster,
                                                       const JoinRequest& request,
                                                       const PublicKey& node, crdt::WallTime now,
                                                       const PrivateKey& sponsor);
 
-// The channel of a joining link, for either end. `allowed` as in SecureChannelConfig.
+// Returns the channel settings for either end of a join connection. They allow any remote key.
 [[nodiscard]] SecureChannelConfig joining_channel(Role role, const std::string& cluster,
                                                   const TokenId& id, const PrivateKey& identity,
                                                   const PreSharedKey& key);
 
-// The joiner's end, with one sponsor.
+// The joiner's end of a connection to one sponsor.
 class Joiner {
  public:
-  // REQUIRES that `sponsor` is one of the token's.
+  // REQUIRES that `sponsor` is in token.sponsors.
   Joiner(const Token& token, const Sponsor& sponsor, const PrivateKey& identity,
          const JoinRequest& request, crdt::Rng& rng);
 
   [[nodiscard]] crdt::Bytes start();
 
-  // Whether the request is on its way: from then on the token may be spent.
+  // Whether the request was sent. From then on, the token may have been used up.
   [[nodiscard]] bool asked() const { return asked_; }
 
-  // What to send on; answer() is there once it came. An Error ends it.
+  // Returns the bytes to send. answer() is set once the answer has arrived. An error ends the
+  // attempt.
   [[nodiscard]] crdt::Result<crdt::Bytes> receive(crdt::BytesView bytes);
 
   [[nodiscard]] const std::optional<JoinAnswer>& answer() const { return answer_; }

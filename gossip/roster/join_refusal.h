@@ -1,4 +1,4 @@
-// JoinRefusal: what a sponsor's no means for whoever wants to join.
+// Classifies the refusals that a sponsor sends to a joiner.
 #pragma once
 
 #include <string_view>
@@ -7,7 +7,7 @@
 
 namespace gossip {
 
-// How a refusal ends that is this sponsor's alone: it is not fit to let anybody in now.
+// Ends a refusal that applies only to this sponsor, which cannot admit nodes at the moment.
 inline constexpr std::string_view kAskAnother = "; ask another one";
 
 // Parts of other refusals. The simulator's operators recognize a refusal by them.
@@ -15,8 +15,8 @@ inline constexpr std::string_view kAlreadyMember = "this peer is already a membe
 inline constexpr std::string_view kKeyRemoved = "this peer's key was permanently removed";
 inline constexpr std::string_view kNameTaken = " already exists; choose another --name";
 
-// Whether the token's next sponsor is to be asked. Any other refusal is the cluster's, and each
-// further sponsor that has not heard why could only let two nodes in with one token.
+// Returns whether to ask the token's next sponsor. Other refusals apply to the whole cluster. A
+// sponsor that does not know their cause yet could admit a second node with the same token.
 [[nodiscard]] inline bool should_try_next_sponsor(const JoinAnswer& answer) {
   return answer.refusal.ends_with(kAskAnother);
 }

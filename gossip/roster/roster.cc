@@ -22,12 +22,12 @@ std::string signer_of(const RosterEntry& entry) {
   return "itself";
 }
 
-// What a node may not change about itself.
+// The fields that a self-signed entry may not change.
 auto identity_of(const Member& member) {
   return std::tie(member.node_key, member.signing_key, member.name, member.suffix);
 }
 
-// `removed` absorbs, whatever the versions.
+// A removal overrides all other entries, regardless of their versions.
 auto precedence_of(const Member& member) {
   const bool is_removed = member.state == RosterState::kRemoved;
   return std::tuple(is_removed && !crdt::injected(crdt::Bug::kRemovedReturns), member.version,
@@ -94,7 +94,7 @@ void Roster::insert_invitation(const crdt::Record& record) {
 void Roster::insert(const crdt::Record& record) {
   if (crdt::kind_of(record.key) == kInvitationKind) return insert_invitation(record);
   const auto entry = read_entry(cluster_, record);
-  // Stored under other operators than today's: it no longer counts.
+  // An entry that was stored under former operator keys is ignored.
   if (!entry || validate(*entry)) return;
   if (!entries_[entry->member.node_key].emplace(record.key, *entry).second) return;
   if (const auto* token = std::get_if<TokenProof>(&entry->proof)) {
@@ -123,12 +123,12 @@ bool Roster::admits(const RosterEntry& entry) const {
   if (std::holds_alternative<OperatorProof>(entry.proof)) return true;
   const auto* token = std::get_if<TokenProof>(&entry.proof);
   if (token == nullptr || !signers_.contains(token->sponsor)) return false;
-  // A node keeps its own token. With it it would take another name or, once it was removed, come
-  // back under another key.
+  // A node may not sponsor an entry with the token that it joined with. It could otherwise take
+  // another name, or return under another key after its removal.
   return !spent_.contains({token->sponsor, token->permit.id});
 }
 
-// To its fixed point: a sponsor may itself have been let in by a token.
+// Iterates to a fixed point, because a sponsor may itself have joined with a token.
 void Roster::fold() {
   signers_.clear();
   for (std::size_t before = 0;; before = signers_.size()) {
@@ -146,7 +146,7 @@ void Roster::fold() {
   flag_shared();
 }
 
-// Those that say how the node stands, in the order of hashes.
+// Returns the entries that take effect, ordered by hash.
 std::vector<const RosterEntry*> Roster::effective_entries(const Entries& entries) const {
   std::set<std::uint64_t> versions;
   std::multimap<std::uint64_t, const RosterEntry*> own;
@@ -181,7 +181,7 @@ std::vector<const RosterEntry*> Roster::effective_entries(const Entries& entries
 std::optional<RosterStatus> Roster::status_of(const Entries& entries) const {
   const std::vector<const RosterEntry*> effective_entries = this->effective_entries(entries);
   const RosterEntry* best = nullptr;
-  for (const RosterEntry* entry : effective_entries) {  // Of equals the last wins.
+  for (const RosterEntry* entry : effective_entries) {  // The last of equal entries wins.
     if (best == nullptr || precedence_of(entry->member) >= precedence_of(best->member))
       best = entry;
   }
@@ -198,7 +198,7 @@ std::optional<RosterStatus> Roster::status_of(const Entries& entries) const {
   return status;
 }
 
-// What two nodes share that each should have for itself.
+// Flags the nodes that share a token, name, address or suffix.
 void Roster::flag_shared() {
   std::map<TokenId, std::set<PublicKey>> tokens;
   std::map<std::string, std::set<PublicKey>> names;
@@ -261,12 +261,12 @@ std::vector<crdt::Record> Roster::records(const PublicKey& first) const {
 std::vector<crdt::Record> Roster::lineage(const PublicKey& node) const {
   std::vector<crdt::Record> line;
   std::set<PublicKey> visited;
-  // Of all sponsors: one may be its own guest.
+  // Follows all sponsors and skips visited nodes, because sponsorship can form a cycle.
   for (std::vector<PublicKey> due{node}; !due.empty();) {
     const auto next = entries_.find(due.back());
     due.pop_back();
     if (next == entries_.end() || !visited.insert(next->first).second) continue;
-    bool by_operator = false;  // An operator's word needs no other.
+    bool by_operator = false;  // An operator's entry needs no sponsor.
     std::set<VerifyKey> sponsors;
     for (const auto& [key, entry] : next->second) {
       if (!admits(entry)) continue;

@@ -1,17 +1,20 @@
-// Roster: who belongs to the cluster, folded from signed entries (gossip/roster/entry.h), and who
-// was invited to (gossip/roster/invitation.h).
+// Computes the cluster's members from signed entries (gossip/roster/entry.h), and tracks the
+// invitations (gossip/roster/invitation.h).
 //
-// Shape    a node is admitted by an operator's entry, or by a token's whose sponsor is admitted.
-//          Its own entries count from then on, where they agree with what admitted it and come
-//          right after a version that counts: a node cannot leap ahead of its operators. Of all
-//          that count, the greatest (removed, version, state, hash) is how the node stands.
-// Size     a few entries a node, one for each change of its state or address. Only members write
-//          them: there is no other bound.
-// Laws     the fold depends on the set of entries, not on their order, so peers with the same
-//          records have the same roster. `removed` absorbs for ever. validate() depends on the
-//          record alone, or stores would differ: tests/gossip/roster/roster_test.cc.
-// Errors   a record that validate() names is not to be stored. What is odd but lawful (two keys
-//          under one token, two entries of one version) stays, flagged until an operator decides.
+// A node is admitted by an operator's entry, or by a token entry whose sponsor is admitted. Its
+// self-signed entries take effect if they agree with an admitting entry and do not skip a version,
+// so a node cannot outrun its operators. The effective entry with the greatest (removed, version,
+// state, hash) determines the node's status.
+//
+// Invariants:
+// 1. The result depends only on the set of entries, not on their order. Peers with the same records
+//    therefore have the same roster.
+// 2. Removal is permanent.
+// 3. The result of validate() does not depend on other records. Otherwise stores would diverge.
+//
+// Valid entries that conflict, such as two keys with one token or two entries of one version, are
+// kept and flagged until an operator resolves them. A node has one entry per change of its state or
+// address. The only limit on their number is that only members write them.
 #pragma once
 
 #include <map>
@@ -27,72 +30,71 @@
 
 namespace gossip {
 
-// How one node stands.
+// One node's current state in the roster.
 struct RosterStatus {
   Member member;
-  std::string signed_by;           // For people: "operator 1f2e...", "token ... by ...", "itself".
-  std::vector<std::string> flags;  // What an operator should look at.
+  std::string signed_by;  // For display: "operator KEY", "token ID, sponsor KEY" or "itself".
+  std::vector<std::string> flags;  // Conflicts that an operator should resolve.
 
   bool operator==(const RosterStatus&) const = default;
 };
 
 class Roster {
  public:
-  // Without operators it is empty for ever: all peers are in configurations.
+  // Without operators the roster stays empty, and the configuration lists all peers.
   Roster(std::string cluster, std::set<VerifyKey> operators);
 
-  // Whether records of this kind say who belongs to the cluster, or may.
+  // Returns whether the record's kind is that of an entry or an invitation.
   [[nodiscard]] static bool concerns(const crdt::Record& record);
 
-  // Why a record may not be stored; nothing where it may, or does not concern the roster.
+  // Returns why the record must not be stored. Returns nullopt if it is valid or !concerns(record).
   [[nodiscard]] std::optional<std::string> validate(const crdt::Record& record) const;
 
-  // Takes a record that is stored and concerns it.
+  // Adds a stored record. REQUIRES concerns(record).
   void insert(const crdt::Record& record);
 
-  // Counts up with every insert that brought something.
+  // Increases whenever insert() adds a new entry.
   [[nodiscard]] std::uint64_t revision() const { return revision_; }
 
   [[nodiscard]] const std::map<PublicKey, RosterStatus>& members() const { return members_; }
   [[nodiscard]] const RosterStatus* find(const PublicKey& key) const;
   [[nodiscard]] bool joining(const PublicKey& key) const;
   [[nodiscard]] bool removed(const PublicKey& key) const;
-  // The entry that says so. REQUIRES removed().
+  // Returns the entry that removed the node. REQUIRES removed(key).
   [[nodiscard]] crdt::Record removal_of(const PublicKey& key) const;
 
   [[nodiscard]] bool is_operator(const VerifyKey& key) const { return operators_.contains(key); }
 
-  // The entry by which `key` stands now, with its next version. REQUIRES a member.
+  // Returns the node's current Member with the next version. REQUIRES find(key) != nullptr.
   [[nodiscard]] Member successor(const PublicKey& key) const;
 
-  // All entries, those about `first` before the others.
+  // Returns all entries, starting with those about `first`.
   [[nodiscard]] std::vector<crdt::Record> records(const PublicKey& first) const;
 
-  // What let `node` in: its entries, its sponsor's, and so on to an operator's word; then the rest
-  // of its own. Nothing where it is no member.
+  // Returns the chain that admitted `node`: its admitting entries, its sponsor's, and so on up to
+  // an operator's. The node's other entries follow. Empty if it was not admitted.
   [[nodiscard]] std::vector<crdt::Record> lineage(const PublicKey& node) const;
 
-  // Whether whoever let `node` in may still do so: an operator, a member, or, for as long as the
-  // token would have lasted, one that was removed since. Its key may be in anybody's hands, and so
-  // may a token that it never used. REQUIRES a member.
+  // Returns whether `node` was admitted by an operator, by a current member, or by a removed member
+  // with a token that is neither expired nor withdrawn. A removed member's key and its unused
+  // tokens may have been stolen. REQUIRES find(node) != nullptr.
   [[nodiscard]] bool admission_valid(const PublicKey& node, crdt::WallTime now) const;
 
-  // The nodes that joined with this token, and their entries.
+  // Returns the entries of the nodes that joined with this token.
   [[nodiscard]] std::vector<RosterEntry> joined_with(const TokenId& token) const;
 
-  // The permits of tokens that may still be used: given out, not used, neither withdrawn nor
-  // expired.
+  // Returns the permits of the tokens that are not used, withdrawn or expired.
   [[nodiscard]] std::vector<Permit> outstanding(crdt::WallTime now) const;
   [[nodiscard]] bool withdrawn(const TokenId& token) const { return withdrawn_.contains(token); }
 
-  // Nodes whose entry is stored here and whose sponsor is not known here (yet).
+  // Returns the names of the nodes that have an entry but whose sponsor is not known yet.
   [[nodiscard]] std::vector<std::string> waiting() const;
 
   [[nodiscard]] const std::string& cluster() const { return cluster_; }
   [[nodiscard]] const std::set<VerifyKey>& operators() const { return operators_; }
 
  private:
-  // A node's entries, by their record's key, which ends with the content's hash.
+  // One node's entries by record key, which ends with the hash of the contents.
   using Entries = std::map<crdt::Bytes, RosterEntry>;
 
   [[nodiscard]] std::optional<std::string> validate(const RosterEntry& entry) const;
@@ -109,7 +111,7 @@ class Roster {
   std::map<PublicKey, Entries> entries_;
   std::map<PublicKey, RosterStatus> members_;
   std::set<VerifyKey> signers_;
-  std::set<std::pair<VerifyKey, TokenId>> spent_;  // Who joined with which token.
+  std::set<std::pair<VerifyKey, TokenId>> spent_;  // Each joiner's key and the token that it used.
   std::map<TokenId, Permit> permits_;
   std::set<TokenId> withdrawn_;
   std::uint64_t revision_ = 0;

@@ -15,7 +15,7 @@ bool is_removed(const RosterStatus& status) { return status.member.state == Rost
 
 char free_suffix(const Roster& roster, crdt::WallTime now) {
   struct Use {
-    int now = 0;  // By members, and by tokens that are good.
+    int now = 0;  // Uses by current members and usable tokens.
     int ever = 0;
 
     auto operator<=>(const Use&) const = default;

@@ -1,12 +1,11 @@
-// Letters: who has which letter in task numbers, and which one the next node gets.
+// Assigns the task-number suffixes 'a' to 'z' to nodes.
 //
-// Shape    a letter is somebody's from the moment a token promises it: to a member, or to whoever
-//          comes with a token that may still be used. Removed nodes had theirs: what people saw
-//          keeps its meaning.
-// Size     'a' to 'z'. Where all are taken, further nodes share.
-// Laws     tokens given out one after another promise different letters, whoever joins when:
-//          tests/gossip/roster/suffixes_test.cc. Two that were given out on two sides of a split
-//          may promise one; then the second to join is refused where the first is known.
+// A member holds its suffix, and a usable token reserves one. The suffixes of removed members are
+// reused last, so that old task labels keep their meaning. Once all 26 are taken, nodes share them.
+//
+// Tokens that are issued one after another reserve different suffixes, in whatever order the nodes
+// join. Tokens from two sides of a network partition may reserve the same one. A sponsor that knows
+// the first of those nodes then refuses the second.
 #pragma once
 
 #include <optional>
@@ -17,15 +16,16 @@
 
 namespace gossip {
 
-// The one that the fewest nodes have or were promised; of these, that the fewest had who left.
+// Returns the suffix with the fewest members and usable tokens. Among those, it prefers the one
+// that the fewest removed members had.
 [[nodiscard]] char free_suffix(const Roster& roster, crdt::WallTime now);
 
-// Who has it that is no other node's while any is free: "peer-b", or "a token that is good until
-// ..."; nothing where it may be given to another node.
+// Describes the member or the token that holds `suffix`, such as "peer-b". Returns nullopt if the
+// suffix is free or all suffixes are taken.
 [[nodiscard]] std::optional<std::string> suffix_owner(const Roster& roster, char suffix,
                                                       crdt::WallTime now);
 
-// The member that has it, where a joiner may not have it, too.
+// The same, but ignores tokens. A joiner is refused if this returns a name.
 [[nodiscard]] std::optional<std::string> member_with_suffix(const Roster& roster, char suffix);
 
 }  // namespace gossip

@@ -28,12 +28,12 @@ constexpr std::size_t kChecksumBytes = 8;
 std::string to_base64(BytesView bytes) {
   std::string text(sodium_base64_encoded_len(bytes.size(), kBase64), '\0');
   sodium_bin2base64(text.data(), text.size(), crdt::unsigned_data(bytes), bytes.size(), kBase64);
-  text.pop_back();  // The end that C wants.
+  text.pop_back();  // Removes the terminating NUL.
   return text;
 }
 
-// Empty where it is not base64. Encoded again it must be the same text: libsodium also takes bytes
-// from 0x80 up, each for some letter.
+// Returns an empty result for invalid input. It checks the round trip, because libsodium also
+// accepts bytes from 0x80 up as letters.
 Bytes from_base64(std::string_view text) {
   Bytes bytes(text.size(), '\0');
   std::size_t size = 0;

@@ -1,11 +1,8 @@
-// Token: what an operator hands to whoever sets up a new node; `muster join TOKEN` needs no more.
+// A token holds everything that `muster join TOKEN` needs. An operator issues it for one new node.
 //
-// Shape    text: "muster-join-1." and base64url of the permit, the cluster's name, the hash of its
-//          operators' keys, the token's seed, the pre-shared key of the joining link, the sponsors
-//          and a checksum. Whoever has it may join once, until it expires: it is to be kept as a
-//          password is.
-// Size     kTokenTextBytesMax, kSponsorsMax.
-// Errors   text that is no whole token, or whose permit its operator did not sign, is refused.
+// Its text is "muster-join-1." followed by base64url of the permit, the cluster's name, the hash of
+// the operator keys, the token's seed, the pre-shared key of the join connection, the sponsors and
+// a checksum. Anyone who has it can join once before it expires, so it must be kept secret.
 #pragma once
 
 #include <array>
@@ -19,14 +16,14 @@
 
 namespace gossip {
 
-inline constexpr std::size_t kSponsorsMax = 8;  // Enough that one of them is up.
+inline constexpr std::size_t kSponsorsMax = 8;  // Enough that one of them is probably up.
 inline constexpr std::size_t kTokenTextBytesMax = 8'192;
 
-// Of all operators' keys of a cluster: what a sponsor says they are is held against it.
+// The hash of all operator keys. The joiner checks the keys that the sponsor sends against it.
 using OperatorsHash = std::array<std::uint8_t, 32>;
 [[nodiscard]] OperatorsHash hash_of(const std::set<VerifyKey>& operators);
 
-// A peer that lets the joiner in.
+// A member through which the node can join.
 struct Sponsor {
   std::string address;
   PublicKey key;
@@ -38,17 +35,17 @@ struct Token {
   std::string cluster;
   Permit permit;
   OperatorsHash operators{};
-  SigningSeed seed;  // Of permit.token_key.
+  SigningSeed seed;  // The private half of permit.token_key.
   PreSharedKey pre_shared_key;
   std::vector<Sponsor> sponsors;
 
   bool operator==(const Token&) const = default;
 };
 
-// Of the link with which the holder of this token joins.
+// Derives the pre-shared key of the join connection for this token.
 [[nodiscard]] PreSharedKey joining_key(const PreSharedKey& cluster_secret, const TokenId& id);
 
-// The text is a secret, and has another name so that no log line takes it.
+// The result is secret. The name is a warning not to log it.
 [[nodiscard]] std::string exposed_text(const Token& token);
 [[nodiscard]] crdt::Result<Token> token_from_text(std::string_view text);
 

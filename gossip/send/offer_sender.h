@@ -43,7 +43,7 @@ class OfferSender {
   // Makes the next offer go out without the usual delay.
   void expedite(const Link& link) { states_[link.id].expedited = true; }
   void expedite_if_behind(const Link& link);
-  // The same on every link, until that peer has been told the log up to row `seq`.
+  // The same on every link, until that peer has been sent the log up to row `seq`.
   void expedite_up_to(std::uint64_t seq) { expedited_up_to_ = std::max(expedited_up_to_, seq); }
   void cancel_timer(const Link& link) { states_[link.id].offer_at.reset(); }
   // `previous` is link.their_links before the last Linked message. If two peers have lost the link

@@ -13,7 +13,7 @@
 namespace gossip {
 namespace {
 
-using Index = std::uint32_t;  // Of a member in the list.
+using Index = std::uint32_t;  // A position in the sorted list of members.
 using Neighbours = std::array<Index, 2 * Overlay::kRings>;
 
 // The order of the members on one ring.
@@ -30,8 +30,8 @@ std::vector<Index> ring_of(const std::vector<MemberId>& members, std::size_t rin
   return order;
 }
 
-// For each member the one through which it is reached first, from `first` on; itself where there is
-// none.
+// Returns each member's parent in a breadth-first search from `first`. A member without a parent
+// maps to itself.
 std::vector<Index> parents_from(Index first, const std::vector<Neighbours>& neighbours) {
   std::vector<Index> parents(neighbours.size());
   std::iota(parents.begin(), parents.end(), Index{0});

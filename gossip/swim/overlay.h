@@ -1,15 +1,19 @@
-// Overlay: who links with whom where members are too many for all to link with all, and over which
-// of these links a change goes at once.
+// Chooses the links of a sparse cluster, and the spanning tree along which changes are pushed.
 //
-// Shape    members stand on kRings rings, on each in another order. Everybody links with those next
-//          to it on each. The branches are a tree over these links: from each member one of the
-//          shortest ways to the one that stands first.
-//          Everybody computes this by itself, from whom it takes for alive: nobody elects, and no
-//          traffic shapes it. Where two differ in that, they differ in some of the links.
-// Size     2 * kRings links a member at most; a way of 10 links between any two of 1,000 members.
-// Laws     links and branches are mutual. The branches reach every member and hold no circle. Who
-//          comes or goes changes the links of its neighbours on the rings, and nobody else's.
-// Source   Law, Siu 2003: rings in random orders hold together whatever breaks.
+// The members are placed on kRings rings, in a different pseudo-random order on each. A member
+// links with its two neighbors on every ring. The branches are the links of a breadth-first tree
+// whose root is the first member of ring 0.
+//
+// Each member computes this itself from the members that it considers alive. There is no election,
+// and traffic has no influence. Members with different views disagree about some links.
+//
+// Properties:
+// 1. Links and branches are symmetric.
+// 2. The branches reach every member and have no cycle.
+// 3. A member that joins or leaves changes only the links of its neighbors on the rings.
+// 4. A member has at most 2 * kRings links. Any two of 1,000 members are at most 10 hops apart.
+//
+// Law and Siu (2003) show that a union of random rings stays connected despite failures.
 #pragma once
 
 #include <cstddef>
@@ -21,21 +25,21 @@
 namespace gossip {
 
 struct Overlay {
-  // With eight links, 30 of 100 members that die at once leave one of the others without a
-  // neighbour in one of 200 such disasters; it links with the next ones alive.
+  // If 30 of 100 members with eight links each fail at once, some survivor loses all its neighbors
+  // in one case out of 200. It then links with the next live members.
   static constexpr std::size_t kRings = 4;
 
   std::set<MemberId> links;
-  std::set<MemberId> branches;  // Among `links`.
+  std::set<MemberId> branches;  // A subset of `links`.
 
   bool operator==(const Overlay&) const = default;
 };
 
-// Where a member stands on a ring: each links with whoever has the next greater place, and after
-// the greatest comes the least.
+// Returns the member's position on a ring. It links with the member at the next greater position,
+// wrapping around at the end.
 [[nodiscard]] std::uint64_t ring_position(MemberId member, std::size_t ring);
 
-// As `self`, one of `members`, has it.
+// Returns the links and branches of `self`. REQUIRES members.contains(self).
 [[nodiscard]] Overlay overlay_of(MemberId self, const std::set<MemberId>& members);
 
 }  // namespace gossip

@@ -1,10 +1,9 @@
-// Duty: who of the members does what must be done once: rendezvous hashing.
+// Chooses the member that owns a piece of work, by rendezvous hashing (highest random weight:
+// Thaler and Ravishankar, 1998).
 //
-// Shape    every member computes it for itself. Views that differ name two owners, or none, for as
-//          long as they do: what is done on duty must bear that.
-// Laws     in one view each key has one owner. A member that comes takes keys only for itself; one
-//          that goes leaves the keys of others where they are.
-// Source   Thaler, Ravishankar 1998: highest random weight.
+// Each member computes the owner itself. Given the same members, every key has exactly one owner. A
+// new member takes keys only for itself, and a member that leaves gives up only its own keys. While
+// members' views differ, a key can have two owners or none, and the work must tolerate that.
 #pragma once
 
 #include <cstddef>
@@ -17,7 +16,7 @@
 
 namespace gossip {
 
-// Of `members`, the owner of `key`; nothing where there are none. Their order does not matter.
+// Returns the owner of `key`, or nullopt if `members` is empty. Their order does not matter.
 [[nodiscard]] std::optional<MemberId> owner_of(std::string_view key,
                                                const std::vector<MemberId>& members);
 
@@ -27,7 +26,7 @@ namespace gossip {
 
 struct OwnerRank {
   std::size_t index = 0;  // From members_before().
-  std::size_t count = 1;  // The candidates.
+  std::size_t count = 1;  // The number of candidates.
   bool working = false;   // Whether this node is ready to own work.
 };
 

@@ -22,8 +22,9 @@ inline constexpr std::chrono::seconds kClockTolerance{5};
 
 class PeerClocks {
  public:
-  static constexpr std::size_t kSamplesMax = 4;         // Per member.
-  static constexpr std::chrono::minutes kKnownFor{10};  // After a member's last sample.
+  static constexpr std::size_t kSamplesMax = 4;  // Per member.
+  // How long a member's last sample stays valid.
+  static constexpr std::chrono::minutes kKnownFor{10};
 
   // Returns the value for Swim::clock_ms.
   [[nodiscard]] static std::uint64_t encode(crdt::WallTime wall);
@@ -42,7 +43,8 @@ class PeerClocks {
 
  private:
   struct Samples {
-    std::deque<std::chrono::milliseconds> offsets;  // Its wall time less our monotonic time.
+    // The member's wall time minus the local monotonic time.
+    std::deque<std::chrono::milliseconds> offsets;
     crdt::Instant last;
   };
 

@@ -22,8 +22,9 @@ class Readiness {
   static constexpr std::chrono::seconds kGrace{3};
 
   struct Observation {
-    bool eligible = false;   // The peer is a full member, is not stopping, and its store is whole.
-    bool caught_up = false;  // It is synchronized with every neighbour that is alive.
+    // The peer is a full member, is not stopping, and its store is complete.
+    bool eligible = false;
+    bool caught_up = false;     // It is synchronized with every neighbour that is alive.
     bool synchronized = false;  // It is synchronized with every neighbour.
   };
 

@@ -5,8 +5,8 @@
 namespace gossip {
 namespace {
 
-// log(confirmations + 1) / log(expected + 1) in thousandths, by expected and confirmations: a
-// table, for the last digit of a logarithm is not the same everywhere.
+// log(confirmations + 1) / log(expected + 1) in thousandths, indexed by [expected][confirmations].
+// It is a table because the last digit of a logarithm differs between platforms.
 constexpr int kShrink[Suspicion::kConfirmationsMax + 1][Suspicion::kConfirmationsMax + 1] = {
     {1000, 1000, 1000, 1000}, {0, 1000, 1000, 1000}, {0, 631, 1000, 1000}, {0, 500, 792, 1000}};
 

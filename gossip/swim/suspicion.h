@@ -1,10 +1,10 @@
-// Suspicion: how long a member that did not answer may take to refute.
+// Computes how long a suspected member has to refute the suspicion.
 //
-// Shape    it begins with one accuser and the longest time. Each further accuser that has evidence
-//          of its own shortens it, the first ones most, down to the shortest: if nobody confirms,
-//          the accuser is likely the one with the trouble.
-// Source   Lifeguard (arXiv 1707.00788), "Local Health Aware Suspicion": max - (max - min) *
-//          log(confirmations + 1) / log(expected + 1).
+// With one accuser, the timeout is the longest, because that accuser may be the one with the
+// problem. Each independent confirmation shortens it, the first ones most, down to the shortest.
+//
+// This is "Local Health Aware Suspicion" from Lifeguard (arXiv 1707.00788):
+// max - (max - min) * log(confirmations + 1) / log(expected + 1).
 #pragma once
 
 #include <chrono>
@@ -23,22 +23,24 @@ struct SuspicionLimits {
 
 class Suspicion {
  public:
-  // Lifeguard's. More would hardly shorten it, and each costs a message to every member.
+  // Lifeguard's value. More would hardly shorten the timeout, and each costs a message to every
+  // member.
   static constexpr std::size_t kConfirmationsMax = 3;
 
-  // `expected`: how many others could confirm; kConfirmationsMax of them suffice.
+  // `expected` is the number of other members that could confirm. It is capped at
+  // kConfirmationsMax.
   Suspicion(crdt::Instant now, MemberId accuser, std::size_t expected);
 
-  // True where `accuser` is new and another confirmation still counts.
+  // Returns true if `accuser` is new and the suspicion was not fully confirmed yet.
   bool confirm(MemberId accuser);
-  // Evidence that needs no confirmation.
+  // Records evidence that needs no confirmation.
   void mark_certain() { certain_ = true; }
 
-  [[nodiscard]] bool confirmed() const;  // No further accuser shortens it.
+  [[nodiscard]] bool confirmed() const;  // Whether the timeout has reached its minimum.
   [[nodiscard]] MemberId first_accuser() const { return first_; }
   [[nodiscard]] crdt::Instant ends(const SuspicionLimits& limits) const;
 
-  // The time that this process stood still counts for nothing.
+  // Extends the timeout by the time for which this process was stalled.
   void postpone(crdt::SteadyClock::duration by) { since_ += by; }
 
  private:

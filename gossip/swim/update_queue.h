@@ -1,8 +1,8 @@
-// UpdateQueue: news that others may not know yet, each told a bounded number of times.
+// Queues the membership updates that other members may not know yet. Each is sent a limited number
+// of times.
 //
-// Shape    what was told least goes first. Later news of a member replaces what is queued of it.
-// Size     one entry a member.
-// Source   SWIM (Das, Gupta, Motivala 2002), section 4.1; the number of times is memberlist's.
+// The updates that were sent least often go first. The queue holds one update per member, and a new
+// one replaces it. See SWIM (Das, Gupta, Motivala 2002), section 4.1.
 #pragma once
 
 #include <cstddef>
@@ -15,14 +15,15 @@ namespace gossip {
 
 class UpdateQueue {
  public:
-  // Times log10 of the cluster's size, rounded up: then all but a few in a million are reached.
+  // An update is sent this many times log10 of the cluster size, rounded up, as in memberlist. It
+  // then misses only a few members in a million.
   static constexpr std::size_t kRetransmitFactor = 4;
 
   void put(const MembershipUpdate& update) { queued_[update.member] = {update, 0}; }
   void erase(MemberId member) { queued_.erase(member); }
   [[nodiscard]] bool empty() const { return queued_.empty(); }
 
-  // At most `limit`, to be told now to one of `members` members.
+  // Returns at most `limit` updates for one message. `members` is the cluster size.
   [[nodiscard]] std::vector<MembershipUpdate> take(std::size_t limit, std::size_t members);
 
  private:

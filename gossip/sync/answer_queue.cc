@@ -10,7 +10,7 @@
 namespace gossip {
 namespace {
 
-// What an item takes in memory, roughly: also where all of it is short.
+// The approximate memory overhead of a queued item.
 constexpr std::size_t kItemBytes = 64;
 
 std::size_t size_of(const DocumentVersion& wanted) {
@@ -81,7 +81,7 @@ bool AnswerQueue::begin(crdt::Repository& repository, const DocumentVersion& wan
   if (stored_ && wanted.version.empty()) {
     auto stored = repository.stored(wanted.key);
     if (!stored) return false;
-    // Rows that make no sense are for fragment() to find, not for the peer.
+    // Corrupt rows are not sent. Repository::fragment() detects them below.
     as_stored_ = *stored && (*stored)->size() <= crdt::kMessageBytesMax &&
                  crdt::StoredDocument::read(**stored).has_value();
     if (as_stored_) fragment_ = std::move(**stored);

@@ -1,10 +1,8 @@
-// AnswerQueue: what one peer wants of this store and has not been sent yet.
+// Queues the items that one peer has requested and has not been sent yet.
 //
-// Shape    answers are made one message at a time, in the order wanted, documents first, so that
-//          however much is wanted, little of it is in memory at once.
-//          What the peer has missed for certain (gossip/sync/missed.h) goes first: nobody has
-//          asked.
-// Size     kWantedBytesMax of wants, one encoded fragment.
+// Answers are built one message at a time, in request order and documents first. The queue thus
+// holds at most kWantedBytesMax of requests and one encoded fragment. Missed changes
+// (gossip/sync/missed.h), which are sent without a request, go before all other answers.
 #pragma once
 
 #include <cstdint>
@@ -19,30 +17,30 @@ namespace gossip {
 
 class AnswerQueue {
  public:
-  // An Offer may name kListMax documents and records: keys and contexts of some 200 bytes each,
-  // where most are of a tenth and most offers name a few dozen.
+  // Allows kListMax documents and as many records, which is the most that an Offer can name, at
+  // about 200 bytes per key and version vector. Most need a tenth of that, and most offers name a
+  // few dozen items.
   static constexpr std::size_t kWantedBytesMax = 8 << 20;
 
-  // Records of one answer: read in half a millisecond, for which requests wait. One always fits.
+  // Record bytes per answer. Reading them delays requests by 0.5 ms. One record always fits.
   static constexpr std::size_t kRecordsBytesMax = 32 << 10;
 
-  // False where that is more than an offer can cause.
+  // Returns false if the peer has requested more than an offer can cause.
   [[nodiscard]] bool add(const Want& want);
 
-  // The same of what nobody has asked for; false leaves nothing of it. REQUIRES an empty queue.
+  // Like add(), for missed changes. On failure the queue stays empty. REQUIRES empty().
   [[nodiscard]] bool add_missed(const Want& missed);
-  // Some of that is still to be sent.
+  // Whether missed changes are still queued.
   [[nodiscard]] bool sending_missed() const { return missed_documents_ + missed_records_ > 0; }
 
-  // The peer has begun another scan: what the old one wanted is of no use.
+  // Discards everything. Call it when the peer starts a new scan.
   void clear() { *this = {}; }
 
   [[nodiscard]] bool empty() const {
     return fragment_.empty() && documents_.empty() && records_.empty() && lacking_.records.empty();
   }
 
-  // The next answer: a part of a document, records, or what of it is lacking here. REQUIRES that it
-  // is not empty.
+  // Returns the next FragmentPart, Records or Lacking message. REQUIRES !empty().
   [[nodiscard]] Message next(crdt::Repository& repository);
 
  private:
@@ -52,16 +50,16 @@ class AnswerQueue {
 
   std::deque<DocumentVersion> documents_;
   std::deque<crdt::Bytes> records_;
-  Lacking lacking_;  // Among those records, so far.
+  Lacking lacking_;  // The requested records that were found to be absent so far.
   std::size_t wanted_bytes_ = 0;
-  std::size_t missed_documents_ = 0;  // The first so many, with the one on its way.
-  std::size_t missed_records_ = 0;    // Of the records.
-  bool stored_ = false;               // The peer takes whole documents as they are stored.
+  std::size_t missed_documents_ = 0;  // Unsent missed documents, including the one in progress.
+  std::size_t missed_records_ = 0;    // Unsent missed records.
+  bool stored_ = false;               // The peer accepts whole documents in their stored form.
 
-  std::string key_;         // Of the fragment on its way,
-  crdt::Bytes fragment_;    // its bytes; empty where there is none,
-  std::uint32_t part_ = 0;  // and which part of it is next.
-  bool as_stored_ = false;  // It is a document as it is stored.
+  std::string key_;         // The key of the fragment in progress.
+  crdt::Bytes fragment_;    // The fragment in progress. Empty if there is none.
+  std::uint32_t part_ = 0;  // The index of the next part of `fragment_`.
+  bool as_stored_ = false;  // `fragment_` is a document in its stored form.
 };
 
 }  // namespace gossip

@@ -89,9 +89,9 @@ void AntiEntropyChecker::answer(LinkId link, std::uint32_t round, Step step) {
   messages_.emplace_back(link, std::move(compare));
 }
 
-// --- the walk ---
+// --- Scrub ---
 
-// Not before it has begun at the first row: what an earlier walk meets is not all.
+// A scrub that was already running does not count, because it has passed some items.
 bool AntiEntropyChecker::scrubbing() const {
   return session_ && !scrub_requested_ &&
          (session_->phase == Phase::kCollecting || session_->phase == Phase::kFindingNames);
@@ -153,7 +153,7 @@ void AntiEntropyChecker::on_scrub_finished(Instant now) {
   }
 }
 
-// --- the sketch ---
+// --- Sketch ---
 
 void AntiEntropyChecker::send_symbols() {
   crdt::SymbolSource& source = *session_->source;
@@ -165,7 +165,7 @@ void AntiEntropyChecker::send_symbols() {
 }
 
 void AntiEntropyChecker::take_symbols(Instant now) {
-  if (session_->early_symbols.empty()) return;  // They are on their way.
+  if (session_->early_symbols.empty()) return;  // The symbols have not arrived yet.
   crdt::SetDecoder& decoder = *session_->decoder;
   decoder.take(std::exchange(session_->early_symbols, {}));
   if (!decoder.done()) {
@@ -190,10 +190,10 @@ void AntiEntropyChecker::give_up(Instant now) {
   end(now);
 }
 
-// --- what the peer says ---
+// --- Incoming messages ---
 
-// Which parts differ; of a large store only so many that their items fit, and other ones in another
-// round.
+// Selects the parts that differ, but only as many as fit in kItemsMax. The selection rotates with
+// the round, so later checks cover the rest.
 std::uint64_t AntiEntropyChecker::mask_of(const Compare& sums) const {
   const crdt::StoreDigest& digest = repository_.digest();
   const std::uint64_t each = (digest.documents + digest.records) / Repository::kParts + 1;
@@ -229,7 +229,7 @@ AntiEntropyChecker::ProtocolError AntiEntropyChecker::on_digests(Instant now, Li
     return std::nullopt;
   }
   if (session_ && session_->link == link && !session_->is_initiator)
-    session_.reset();  // It began anew.
+    session_.reset();  // The peer has restarted.
   const std::uint64_t mask = mask_of(compare);
   if (session_ || mask == 0) {
     answer(link, compare.round, Step::kBusy);
@@ -292,7 +292,7 @@ AntiEntropyChecker::ProtocolError AntiEntropyChecker::on_message(Instant now, Li
   if (compare.step == Step::kTotal || compare.step == Step::kSums) {
     return on_digests(now, link, compare);
   }
-  // Whatever does not belong to what goes on now is of a comparison that was given up.
+  // Any other link or round belongs to an abandoned check.
   if (!session_ || session_->link != link || session_->round != compare.round) return std::nullopt;
   Session& session = *session_;
   if (session.is_initiator && session.phase == Phase::kComparingDigests)

@@ -1,27 +1,27 @@
-// Comparer: finds out in what two stores differ, at a cost of what differs: what no cursor knows
-// of, because a store lost it, or a machine went back in time.
+// Runs the anti-entropy check, which finds the items in which two stores differ. It finds
+// differences that cursors cannot, such as lost rows or a VM snapshot rollback. Its traffic is
+// proportional to the difference.
 //
-// Shape    of two peers the one with the smaller key begins:
+// An item is a document or a record, identified by the hash that it adds to the store's digest. The
+// peer with the smaller key is the initiator. The steps are those of Compare:
+// 1. The initiator sends kTotal. The responder ends the check with kSame, or replies kUnequal.
+//    Changes may be in flight, so the initiator sends its digests up to kTries times.
+// 2. The last try is kSums, with a digest for each part of the key space. The responder replies
+//    kMask with the parts that differ. Both scrub their stores and collect those parts' items.
+// 3. The initiator sends kSymbols of a sketch (crdt/base/set_sketch.h). The responder replies kMore
+//    until it can decode the difference.
+// 4. The responder sends kNames with the items that the initiator lacks, then kFound with the
+//    hashes of those that only the initiator has.
+// 5. The initiator sends kNames for those hashes, then kDone.
 //
-//            kTotal    ->  <-  kSame      equal digests: all is equal
-//                          <-  kUnequal   changes may be under way: asked kTries times
-//            kSums     ->  <-  kMask      sums by parts of all keys; the parts that differ
-//                                         both walk their stores and collect the items of these
-//            kSymbols  ->  <-  kMore      a sketch (crdt/base/set_sketch.h), until it tells them
-//            apart
-//                          <-  kNames     what the beginner lacks, by name
-//                          <-  kFound     and what it alone holds, by hash
-//            kNames    ->                 that by name
-//            kDone     ->
+// Each side requests the items that it receives names for. An item that has replicated in the
+// meantime causes no change. The responder replies kBusy if it is in another check or has not
+// computed its digest yet. It sends kAll if a side has more than Compare::kDifferencesMax differing
+// items, and both sides then rescan from the start of the log.
 //
-//          An item is the hash that a document or a record adds to the store's digest. Whoever is
-//          told a name asks for it; what has changed meanwhile turns out to be held.
-//          kBusy: another comparison is on its way there, or its digest is not counted yet. kAll:
-//          the stores differ too much to name it; each side offers its log from the beginning.
-// Units    a round is the beginner's; what belongs to an earlier one is ignored.
-// Size     32 bytes for each item of the parts that are compared: kItemsMax of them, or one part
-//          of 32 where that holds more. kDifferencesMax differences a side.
-// Errors   a peer that breaks a rule: take() returns a sentence.
+// The initiator numbers the rounds, and messages of an earlier round are ignored. A check needs 32
+// bytes of memory per collected item. It collects about kItemsMax items, or one of the 32 parts if
+// that is larger.
 #pragma once
 
 #include <chrono>
@@ -42,58 +42,59 @@ namespace gossip {
 
 class AntiEntropyChecker {
  public:
-  // Making the first symbols of so many items takes some ten milliseconds.
+  // Computing the first symbols for this many items takes about 10 ms.
   static constexpr std::size_t kItemsMax = 131'072;
-  // 1.5 symbols for each item that differs, and half as many again.
+  // 1.5 symbols per differing item, plus a margin of 50%.
   static constexpr std::size_t kSymbolsMax = 9'216;
   static constexpr std::size_t kSymbolsFirst = 32;
-  // Changes of the moment are everywhere within a second, so that equal stores show it soon.
+  // Changes replicate within a second, so stores that do not really differ soon have equal digests.
   static constexpr unsigned kTries = 4;
   static constexpr std::chrono::seconds kTryAfter{1};
-  // Walks of the largest store take some hours.
+  // A scrub of the largest store takes several hours.
   static constexpr std::chrono::hours kScrubTimeout{12};
-  // A peer that has stopped answering is let go after this, where it need not walk, and where it
-  // does, after this and many times what the same walk took here.
+  // The timeout for a reply. If the peer must scrub first, it gets an additional kSlowPeerFactor
+  // times the duration of the local scrub.
   static constexpr std::chrono::minutes kReplyTimeout{1};
   static constexpr int kSlowPeerFactor = 10;
 
   explicit AntiEntropyChecker(crdt::Repository& repository) : repository_(repository) {}
 
-  // Compares with the peers behind these links, one after another. Those of an earlier call whose
-  // turn has not come are dropped.
+  // Checks the peers on these links one after another. Discards the links of an earlier call that
+  // are still waiting.
   void begin(crdt::Instant now, std::vector<LinkId> links);
 
-  // What the peer behind `link` said. A sentence where it broke a rule. After kNames, `accepted`
-  // says whether to ask for what it names.
+  // Handles a message, and returns a description if it violates the protocol. Sets `accepted` if
+  // the caller should request the items of a kNames message.
   std::optional<std::string> on_message(crdt::Instant now, LinkId link, const Compare& compare,
                                         bool& accepted);
   void tick(crdt::Instant now);
   void on_closed(crdt::Instant now, LinkId link);
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 
-  // Who began the comparison that is under way, if it was not this side.
+  // Returns the link of the current check, if the other side initiated it.
   [[nodiscard]] std::optional<LinkId> remote_initiator() const {
     return session_ && !session_->is_initiator ? std::optional(session_->link) : std::nullopt;
   }
 
-  // Whether the walk that is under way is this one's; it then wants each item, and its end.
+  // Whether the current scrub serves this check. If so, the caller must pass every item to
+  // on_item() and then call on_scrub_finished().
   [[nodiscard]] bool scrubbing() const;
   void on_item(const crdt::Repository::Item& item);
   void on_scrub_finished(crdt::Instant now);
 
-  // What is to be done, since the last call: a walk from the first row; messages; links whose whole
-  // logs are to be compared.
+  // Each of these returns the requests since its last call. The caller must restart the scrub from
+  // the first row, send the messages, and rescan the whole logs of the links, respectively.
   [[nodiscard]] bool take_scrub_request() { return std::exchange(scrub_requested_, false); }
   [[nodiscard]] std::vector<std::pair<LinkId, Compare>> take_messages() {
     return std::exchange(messages_, {});
   }
-  // Whether some peer, or this side, could not compare just then: it is worth another try soon.
+  // Returns whether a check ended because either side was busy. The caller should retry soon.
   [[nodiscard]] bool take_busy() { return std::exchange(busy_, false); }
   [[nodiscard]] std::vector<LinkId> take_rescans() { return std::exchange(rescans_, {}); }
 
   struct Counts {
-    std::uint64_t same = 0;      // Ended with nothing that differed.
-    std::uint64_t differed = 0;  // Ended with something that was then asked for.
+    std::uint64_t same = 0;      // Checks that found no difference.
+    std::uint64_t differed = 0;  // Checks that found a difference.
   };
   [[nodiscard]] const Counts& counts() const { return counts_; }
 
@@ -103,21 +104,22 @@ class AntiEntropyChecker {
   struct Session {
     LinkId link;
     std::uint32_t round = 0;
-    bool is_initiator = false;  // This side began.
+    bool is_initiator = false;  // This side started the check.
     crdt::Instant deadline{};
     crdt::Instant scrub_started_at{};
     Phase phase = Phase::kComparingDigests;
     unsigned tries = 0;
     std::optional<crdt::Instant> try_at;
-    std::uint64_t mask = 0;  // The parts that are compared.
+    std::uint64_t mask = 0;  // A bit for each part that is compared.
     std::vector<std::uint64_t> items;
     std::optional<crdt::SymbolSource> source;
     std::optional<crdt::SetDecoder> decoder;
-    std::vector<crdt::CodedSymbol> early_symbols;  // That came while this side still collected.
-    std::set<std::uint32_t> wanted;                // Hashes of items to be found by name.
-    std::vector<std::uint32_t> remote_only;        // Of those that the beginner alone holds.
-    Compare names;                                 // Found, and not said yet.
-    std::size_t names_received = 0;                // Names.
+    std::vector<crdt::CodedSymbol> early_symbols;  // Received but not decoded yet.
+    std::set<std::uint32_t> wanted;                // Short hashes of the local items to look up.
+    // Short hashes of the items that only the initiator has.
+    std::vector<std::uint32_t> remote_only;
+    Compare names;  // Names that were found and not sent yet.
+    std::size_t names_received = 0;
   };
 
   using ProtocolError = std::optional<std::string>;
@@ -140,7 +142,7 @@ class AntiEntropyChecker {
 
   crdt::Repository& repository_;
   std::optional<Session> session_;
-  std::vector<LinkId> waiting_links_;  // The last one is next.
+  std::vector<LinkId> waiting_links_;  // The last link is checked next.
   std::uint32_t round_ = 0;
   bool scrub_requested_ = false;
   bool busy_ = false;

@@ -21,12 +21,13 @@ Resume LogReceiver::resume(const crdt::Cursor& durable) {
 }
 
 bool LogReceiver::open(const Offer& offer) {
-  // A sender may know less of this receiver than it claims (a cursor cut to where a run ended), so
-  // an offer may begin earlier than expected, never later.
+  // The sender may cut the cursor back to the end of an epoch. An offer may therefore start earlier
+  // than expected, but never later.
   const std::uint64_t expected = open_.empty() ? offered_ : std::max(offered_, open_.back().to);
   if (open_.size() == LogSender::kOffersMax || offer.from > expected) return false;
   if (!live_ && open_.empty()) {
-    // What lies above is another run's numbers: to keep them would vouch for rows not written yet.
+    // Higher positions belong to another epoch. Keeping them would cover rows that do not exist
+    // yet.
     offered_ = offer.from;
     if (!crdt::injected(crdt::Bug::kCursorOfAnotherRun))
       position_ = std::min(position_, offer.from);
@@ -104,7 +105,7 @@ bool LogReceiver::arrived(std::uint64_t seq) {
 
 void LogReceiver::cover(std::uint64_t seq) {
   if (seq <= position_ && live_) return;
-  if (ahead_.size() < kAheadMax) ahead_.insert(seq);  // Else the next scan moves the position.
+  if (ahead_.size() < kAheadMax) ahead_.insert(seq);  // Otherwise the next scan moves the position.
   if (crdt::injected(crdt::Bug::kCursorOverGap)) position_ = std::max(position_, seq);
   if (live_ && open_.empty()) advance_over_pushes();
 }

@@ -1,14 +1,14 @@
-// LogReceiver: how far this node covers one peer's log.
+// Tracks how far this store covers one peer's log, during scans and pushes.
 //
-// Shape    position()  everything the peer's store held when its log stood there is covered here,
-//                      once the transaction of the moment is durable.
-//          ahead_      later rows that were pushed and applied.
-//          open_       the offers that are being settled, in order; the first one is, when nothing
-//                      of it is wanted any more.
-// Size     LogSender::kOffersMax offers; kAheadMax rows ahead; beyond them a new scan is cheaper
-//          than the bookkeeping.
-// Laws     the position moves at the end of a scan that reached the log's tail, or by a push from n
-//          to n + 1, never over a gap; models broke each looser rule.
+// Invariants:
+// 1. Once the current transaction is durable, this store has everything that the peer had when its
+//    log head was position().
+// 2. The position advances only when an offer that reaches the end of the log is resolved, or by a
+//    push from n to n + 1. It never skips a gap. Models found a counterexample to each looser rule.
+// 3. Offers are resolved in order, each when all items requested for it have arrived.
+//
+// It tracks at most LogSender::kOffersMax open offers and kAheadMax rows beyond the position.
+// Beyond that, a new scan is cheaper than the bookkeeping.
 #pragma once
 
 #include <cstdint>
@@ -27,55 +27,58 @@ class LogReceiver {
  public:
   static constexpr std::size_t kAheadMax = 8'192;
 
-  // Begins a new scan from `durable`, the peer's run and what is covered of it.
+  // Starts a new scan from the stored cursor `durable`, and returns the message to send.
   [[nodiscard]] Resume resume(const crdt::Cursor& durable);
 
   [[nodiscard]] bool current(std::uint32_t scan) const { return scan == scan_; }
 
-  // Whether an offer of the current scan was on its way behind one that comes again: so does this.
+  // Returns whether to ignore an offer because it follows one that is being expanded. The sender
+  // repeats it.
   [[nodiscard]] bool ignores(const Offer& offer) const {
     return expansion_from_ && offer.from > *expansion_from_;
   }
-  // Takes an offer of the current scan. False where it skips rows that were never pushed, or too
-  // many are not settled: scan anew.
+  // Opens an offer of the current scan. Returns false if it skips rows that were never pushed, or
+  // if too many offers are open. The caller must then restart the scan.
   [[nodiscard]] bool open(const Offer& offer);
-  // A survey has named all that is lacking of the rows up to `to`. What earlier ones of this scan
-  // did, and the peer never heard of, is among it.
+  // Set reconciliation has named all missing items in the rows up to `to`. This opens an offer for
+  // them. It replaces the offers of earlier reconciliations in this scan, whose completion the peer
+  // never saw.
   void on_reconciled(std::uint64_t to);
-  // The last open offer will come again, spelt out.
+  // Closes the last open offer. The sender will repeat it with all items named.
   void await_expansion();
 
-  // Of the last open offer.
+  // Record a request for an item of the last open offer.
   void want_document(const std::string& key) { open_.back().documents.insert(key); }
   void want_record(const crdt::Bytes& key) { open_.back().records.insert(key); }
   [[nodiscard]] bool wants_document(const std::string& key) const;
-  // Of the oldest offer that wants it: each that does has asked.
+  // Satisfies only the oldest offer that wants the document, because each has its own request.
   void got_document(const std::string& key);
-  // False where it was not wanted.
+  // Returns false if the record was not requested.
   bool got_record(const crdt::Bytes& key);
 
-  // The answer to the oldest open offer, once nothing of it is wanted. REQUIRES that every push
-  // that arrived is covered: the position it moves vouches for them too.
+  // Resolves the oldest open offer if all its items have arrived, and returns the message to send.
+  // REQUIRES that every received push is covered, because the new position includes them.
   [[nodiscard]] std::optional<Resolved> settle();
 
-  // Row `seq` arrived as a push, covered or not. False when too many are ahead: scan anew.
+  // Records that row `seq` arrived as a push, whether or not it could be applied. Returns false if
+  // too many rows are ahead. The caller must then restart the scan.
   [[nodiscard]] bool arrived(std::uint64_t seq);
 
-  // The change that was pushed as row `seq` is covered. REQUIRES arrived(seq).
+  // Records that the push of row `seq` was applied. REQUIRES a previous arrived(seq).
   void cover(std::uint64_t seq);
 
-  // Whether the position is worth storing: a scan has reached the tail.
+  // Whether the scan has reached the end of the log. Only then may the position be stored.
   [[nodiscard]] bool live() const { return live_; }
   [[nodiscard]] std::uint64_t position() const { return position_; }
 
-  // Offers waiting for documents or records.
+  // Whether an open offer is waiting for documents or records.
   [[nodiscard]] bool waiting() const;
 
  private:
   struct Open {
     std::uint64_t to = 0;
     bool tail = false;
-    std::set<std::string> documents;  // Wanted.
+    std::set<std::string> documents;  // Requested and not yet received.
     std::set<crdt::Bytes> records;
 
     [[nodiscard]] bool wanting() const { return !documents.empty() || !records.empty(); }
@@ -85,14 +88,14 @@ class LogReceiver {
 
   std::uint32_t scan_ = 0;
   bool live_ = false;
-  std::uint64_t position_ = 0;  // Durable while live; the floor of the next offer otherwise.
-  std::uint64_t offered_ = 0;   // Where the next offer begins, at the latest: all rows up to here
-                                // were settled or arrived as pushes.
+  std::uint64_t position_ = 0;  // While not live, only a lower bound for the next offer.
+  // All rows up to here were resolved or arrived as pushes. The next offer may not start later.
+  std::uint64_t offered_ = 0;
   std::deque<Open> open_;
-  std::optional<std::uint64_t> expansion_from_;  // Where the offer begins that comes again.
-  std::uint64_t last_offer_from_ = 0;            // Where the last open offer began.
-  std::set<std::uint64_t> arrived_;              // Pushes beyond offered_.
-  std::set<std::uint64_t> ahead_;                // Covered pushes beyond position_.
+  std::optional<std::uint64_t> expansion_from_;  // The start of the offer that is being expanded.
+  std::uint64_t last_offer_from_ = 0;            // The start of the last opened offer.
+  std::set<std::uint64_t> arrived_;              // Rows beyond offered_ that arrived as pushes.
+  std::set<std::uint64_t> ahead_;                // Rows beyond position_ whose pushes were applied.
 };
 
 }  // namespace gossip

@@ -13,15 +13,15 @@ namespace gossip {
 
 namespace {
 
-// Whether a row after `seq` will offer `key` by name, so that this one need not. A row that came
-// from a peer is left out or offered by its source, and speaks only for its own change.
+// Returns whether a row after `seq` will offer `key` by name, so that row `seq` need not. A row
+// that came from a peer does not count, because it may be omitted or offered by its source.
 crdt::Result<bool> offered_later(crdt::Repository& repository, const std::string& key,
                                  std::uint64_t seq,
                                  const std::function<bool(std::uint64_t)>& peer_has) {
   const crdt::Result<std::uint64_t> last = repository.last_touched(key);
   if (!last) return last.error();
   if (*last == seq) return false;
-  if (*last == 0) return true;  // Healed to nothing: nobody holds it.
+  if (*last == 0) return true;  // A repair found no copy on any peer.
   if (peer_has(*last)) return false;
   if (crdt::injected(crdt::Bug::kStaleRowLeftOut)) return true;
   const crdt::Result<crdt::LogRow> row = repository.log_row(*last);
@@ -67,7 +67,7 @@ void LogSender::pushed(std::uint64_t seq) {
   CHECK(may_push());
   unacked_.insert(seq);
   pushed_.insert(seq);
-  // While an offer is open, its end decides: only then are the rows before this one settled.
+  // While an offer is open, the rows before this one may be unresolved.
   if (open_.empty()) advance_over_pushes();
 }
 
@@ -83,14 +83,14 @@ crdt::Result<Offer> LogSender::build(crdt::Repository& repository, crdt::Replica
   const std::uint64_t from = offered();
   Offer offer{scan_, from, std::max(from, common_head_), false, {}, {}, {}};
   std::map<crdt::ReplicaId, std::uint64_t> sources;
-  std::map<std::string, std::uint64_t> touched;  // Document -> the newest of these rows with it.
+  std::map<std::string, std::uint64_t> touched;  // The last of these rows for each document.
   std::size_t rows = 0;
   const auto scanned =
       repository.scan_log(offer.to, [&](std::uint64_t seq, const crdt::LogRow& row) {
         const bool full = ++rows > offer_rows_max_ ||
                           touched.size() + row.documents.size() > kOfferDocumentsMax ||
                           offer.records.size() + row.records.size() > kOfferRecordsMax;
-        if (full && offer.to != from) return false;  // One row always fits, whatever it names.
+        if (full && offer.to != from) return false;  // One row always fits, however large.
         offer.to = seq;
         if (row.source.epoch == receiver || is_skipped(seq) || missed_rows_.contains(seq))
           return true;
@@ -119,7 +119,7 @@ crdt::Result<Offer> LogSender::build(crdt::Repository& repository, crdt::Replica
   std::erase_if(offer.records, [&](const crdt::Bytes& key) {
     const auto record = repository.record(key);
     if (!record) read_errors_.push_back(record.error());
-    return !record || !*record;  // Forgotten, or given up: nobody shall ask for it.
+    return !record || !*record;  // The record is purged or lost, so do not offer it.
   });
   for (const auto& [epoch, seq] : sources) offer.sources.push_back({epoch, seq});
   offer.tail = offer.to == repository.head();

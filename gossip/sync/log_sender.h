@@ -1,15 +1,11 @@
-// LogSender: what this node has told one peer of its log.
+// Tracks how much of the local log one peer has been sent, and builds the offers for it.
 //
-// Shape    sent_through()   every row up to here was pushed or resolved: the peer's cursor may
-//                   stand there.
-//          pushed_  rows beyond sent_through() that were pushed already.
-//          open_    the offers that the peer has not resolved yet, one behind the other. The next
-//                   one does not wait for them: a peer far away, long cut off, is told as fast as
-//                   it takes in, not an offer a round trip.
-// Size     kOffersMax offers; kUnackedMax pushes without an acknowledgement; then rows wait for
-//          offers, which the peer paces: a slow peer costs no memory.
-// Source   the design's cursors: "a scan goes up until the tail is empty and only then sets the
-//          cursor; a push moves it only from n to n + 1".
+// A scan offers rows until it reaches the end of the log, and only then may the peer set its
+// cursor. A push moves that cursor only from n to n + 1. Up to kOffersMax consecutive offers are
+// open at once, so that a distant peer is not limited to one offer per round trip.
+//
+// At most kUnackedMax pushes are unacknowledged. Further rows wait for offers, which the peer
+// paces, so a slow peer costs no memory.
 #pragma once
 
 #include <algorithm>
@@ -28,42 +24,44 @@ namespace gossip {
 
 class LogSender {
  public:
-  // `offer_rows_max`: as gossip/protocol/config.h says.
+  // See Config::offer_rows_max.
   explicit LogSender(std::size_t offer_rows_max) : offer_rows_max_(offer_rows_max) {}
 
-  static constexpr std::size_t kUnackedMax = 4'096;      // Some 2 MB of pushes on their way.
-  static constexpr std::size_t kOfferDocumentsMax = 64;  // Bounds the fragments it may cause: 1 MB.
-  // Some 20,000 rows a second where it is 200 ms there and back; what they may want is a fraction
+  static constexpr std::size_t kUnackedMax = 4'096;  // About 2 MB of pushes in flight.
+  // Limits the resulting fragments to about 1 MB.
+  static constexpr std::size_t kOfferDocumentsMax = 64;
+  // Allows about 20,000 rows a second at a 200 ms round trip. The resulting requests are a fraction
   // of AnswerQueue::kWantedBytesMax.
   static constexpr std::uint8_t kOffersMax = 8;
   static constexpr std::size_t kOfferRecordsMax =
-      1'024;  // 256 KB of keys; a row may hold hundreds.
+      1'024;  // 256 KB of keys. One row may hold hundreds.
 
-  // The peer says how far it covers this log. A new scan begins at `sent_through`, with so many
-  // offers open at once as the peer settles. It holds what rows up to `common_head` touched: they
-  // need no naming.
+  // Starts a scan after row `sent_through`, which is the peer's cursor, with at most `offers_max`
+  // open offers. The peer has all items of the rows up to `common_head`, so those are not named.
   void resume(std::uint32_t scan, std::uint64_t sent_through, std::uint8_t offers_max,
               std::uint64_t common_head = 0);
-  // The peer has said how far it covers this log, and a survey comes before the scan.
+  // Stops the current scan until set reconciliation has ended.
   void await_reconciliation() {
     resume(0, 0, 0);
     resumed_ = false;
   }
-  // All that the peer lacks of the rows up to `to` is on its way: an offer that names nothing.
-  // REQUIRES that the scan has just begun.
+  // Set reconciliation has found everything that the peer lacks up to row `to`, and it is being
+  // sent. This opens an offer without items for those rows. REQUIRES that the scan has just
+  // started.
   void on_reconciled(std::uint64_t to);
 
-  // The peer has seen this log's end since its last Resume: changes are pushed to it at once.
+  // Whether the peer has reached the end of the log since its last Resume. Changes are then pushed.
   [[nodiscard]] bool live() const { return live_; }
-  // sent_through() is what the peer said, and what it was told since.
+  // Whether a scan has started. Only then is sent_through() valid. Every row up to sent_through()
+  // was pushed or resolved, or is covered by the peer's cursor.
   [[nodiscard]] bool resumed() const { return resumed_; }
   [[nodiscard]] std::uint64_t sent_through() const { return sent_through_; }
 
-  // Whether row `seq` may be pushed now.
+  // Whether another row may be pushed now.
   [[nodiscard]] bool may_push() const { return live_ && unacked_.size() < kUnackedMax; }
   void pushed(std::uint64_t seq);
   void acknowledged(const Pushed& pushed);
-  // Whether the peer was sent row `seq` and has not said that it is durable.
+  // Whether row `seq` was pushed and is not acknowledged.
   [[nodiscard]] bool awaits(std::uint64_t seq) const { return unacked_.contains(seq); }
 
   // The peer has confirmed that everything up to this row is durable there.
@@ -72,57 +70,58 @@ class LogSender {
   }
   [[nodiscard]] bool has_confirmed(std::uint64_t seq) const { return confirmed() >= seq; }
 
-  // Whether an offer should be made: at once while scanning, and late when live.
+  // Whether another offer can be made. It is sent at once during a scan, and delayed when live.
   [[nodiscard]] bool behind(std::uint64_t head) const { return has_room() && offered() < head; }
   [[nodiscard]] bool scanning() const { return has_room() && !live_; }
 
-  // Whether the last offer did not reach the log's end, so that the next one need not wait.
+  // Whether the last offer stopped before the end of the log. The next one then need not wait.
   [[nodiscard]] bool truncated() const { return truncated_; }
 
-  // How an offer says what its rows hold.
+  // How an offer describes its rows. It always omits those that came from the receiver's epoch.
   enum class Naming {
-    kBySource,   // What came first-hand from third peers by their cursors, all else by name.
-    kByName,     // All but what the receiver made itself.
-    kSkipKnown,  // By name, but for what it was pushed, or brought itself: it covers few cursors of
-                 // others, where peers link with some of many.
+    kBySource,  // Rows that third peers pushed first-hand by their cursors, and the rest by name.
+    kByName,    // All rows by name.
+    // By name, except rows that the peer has acknowledged or has sent to this node. For sparse
+    // clusters, where a peer covers few cursors of others.
+    kSkipKnown,
   };
 
-  // The next rows, to be sent; opens it. `receiver` is the peer's run: what came from it is left
-  // out. REQUIRES behind() or scanning().
+  // Builds and opens the next offer. `receiver` is the peer's epoch. REQUIRES behind() or
+  // scanning().
   [[nodiscard]] crdt::Result<Offer> next_offer(crdt::Repository& repository,
                                                crdt::ReplicaId receiver,
                                                Naming naming = Naming::kBySource);
 
-  // Row `seq` is what the peer brought.
+  // Records that the change of row `seq` came from this peer.
   void received_from_peer(std::uint64_t seq);
 
-  // What these rows name was sent unasked since the scan began (gossip/sync/missed.h).
+  // Omits these rows from offers, because their items were sent unrequested (gossip/sync/missed.h).
   void set_missed_rows(std::set<std::uint64_t> rows) { missed_rows_ = std::move(rows); }
 
-  // The peer lacks a source of an open offer: the same rows, spelt out, and so is the rest of the
-  // scan, for whoever lacks one lacks more. Offers behind it are taken back. Nothing for an old
-  // scan.
+  // Repeats an open offer with all items named, because the peer does not cover one of its sources.
+  // It probably lacks others too, so the rest of the scan also uses names. Later open offers are
+  // withdrawn. Returns nullopt for a request of an earlier scan.
   [[nodiscard]] crdt::Result<std::optional<Offer>> expand(crdt::Repository& repository,
                                                           crdt::ReplicaId receiver,
                                                           const Expand& expand);
 
-  // What the offers since the last call left out, because it cannot be read here: it is not held,
-  // and must not hold up the rest. Repaired, it gets a row of its own.
+  // Returns the errors for corrupt items that offers have omitted since the last call. Such an item
+  // must not block the others. Its repair logs a new row.
   [[nodiscard]] std::vector<crdt::Error> take_read_errors() {
     return std::exchange(read_errors_, {});
   }
 
-  // True if it closes the oldest open offer.
+  // Returns whether the message closes the oldest open offer.
   bool resolved(const Resolved& resolved);
 
  private:
-  // The rows after all that is open, and opens them.
+  // Builds and opens an offer of the rows after all open offers.
   crdt::Result<Offer> build(crdt::Repository& repository, crdt::ReplicaId receiver, Naming naming);
-  // Whether the peer has said that it holds the change of row `seq`, beyond sent_through().
+  // Whether the peer is known to have the change of row `seq`, which is beyond sent_through().
   [[nodiscard]] bool peer_has(std::uint64_t seq) const {
     return from_peer_.contains(seq) || (pushed_.contains(seq) && !awaits(seq));
   }
-  // Nothing is offered behind the log's end before the peer has said that it is there.
+  // No offer follows one that reaches the end of the log, until the peer has resolved that one.
   [[nodiscard]] bool has_room() const {
     return resumed_ && open_.size() < offers_max_ && (open_.empty() || !open_.back().tail);
   }
@@ -135,16 +134,16 @@ class LogSender {
   bool resumed_ = false;
   bool live_ = false;
   bool truncated_ = false;
-  bool expanding_ = false;  // The rest of this scan is.
+  bool expanding_ = false;  // The rest of this scan names all items.
   std::uint8_t offers_max_ = 1;
   std::uint32_t scan_ = 0;
   std::uint64_t sent_through_ = 0;
   std::uint64_t common_head_ = 0;  // See resume().
-  std::deque<Offer> open_;         // Without their lists.
+  std::deque<Offer> open_;         // The unresolved offers in order, without their lists.
   std::set<std::uint64_t> pushed_;
   std::set<std::uint64_t> unacked_;
   std::set<std::uint64_t>
-      from_peer_;  // Beyond sent_through_; kUnackedMax at most, the others are named.
+      from_peer_;  // Rows beyond sent_through_. At most kUnackedMax; further ones are offered.
   std::set<std::uint64_t> missed_rows_;
   std::vector<crdt::Error> read_errors_;
 };

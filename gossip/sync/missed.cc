@@ -9,9 +9,10 @@
 namespace gossip {
 namespace {
 
-// A document since the cursor.
+// The writes to one document since the cursor.
 struct Written {
-  std::map<crdt::ReplicaId, std::uint64_t> behind;  // By runs of this store.
+  // Each local epoch's counter before its first write.
+  std::map<crdt::ReplicaId, std::uint64_t> behind;
   bool by_others = false;
 };
 
@@ -52,7 +53,7 @@ Missed missed_since(crdt::Repository& repository, std::uint64_t cursor, crdt::Re
     if (!row.previous_counters.empty()) own.emplace_back(seq, row);
     return true;
   });
-  // Anybody may have written what was swept, or is too much to read.
+  // Rows that were deleted or not read may hold other peers' writes.
   if (!scanned || last != repository.head()) return {};
   Missed missed;
   for (auto& [seq, row] : own) {
@@ -64,7 +65,7 @@ Missed missed_since(crdt::Repository& repository, std::uint64_t cursor, crdt::Re
   }
   for (const auto& [key, written] : documents) {
     if (written.by_others) continue;
-    // A damaged one is named to nobody, either; healed, it gets a row of its own.
+    // A corrupt document is skipped, as in offers. Its repair logs a new row.
     const crdt::Result<crdt::VersionVector> version = repository.version(key);
     if (version) missed.want.documents.push_back({key, version_at_cursor(*version, written)});
   }

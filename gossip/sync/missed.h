@@ -1,11 +1,10 @@
-// Missed: what a peer lacks for certain of this store's log behind its cursor, so that it need not
-// be asked.
+// Finds the changes after a peer's cursor that the peer certainly lacks, so that they can be sent
+// without an offer and a request.
 //
-// Shape    it covers all that was held when the log stood at the cursor. Where only runs of this
-//          store have written a document since, their rows say behind which of their dots
-//          (crdt/repository/log_row.h), and that is the context which the peer would ask with. What
-//          others wrote it may have heard of elsewhere: offers name that.
-// Size     kRowsMax rows: whoever missed more asks for it.
+// The peer has everything that this store had at the cursor. If only epochs of this store have
+// written a document since then, their log rows record the previous counters
+// (crdt/repository/log_row.h). These give the version vector that the peer would send in its
+// request. Other peers' writes may have reached it by another route, so they are left to offers.
 #pragma once
 
 #include <cstdint>
@@ -17,13 +16,14 @@
 namespace gossip {
 
 struct Missed {
-  static constexpr std::size_t kRowsMax = 1'024;  // Read in some milliseconds.
+  // Read in a few milliseconds. A peer that missed more rows gets offers instead.
+  static constexpr std::size_t kRowsMax = 1'024;
 
   Want want;
-  std::set<std::uint64_t> rows;  // That name nothing else.
+  std::set<std::uint64_t> rows;  // The rows that `want` covers completely.
 };
 
-// `cursor`: as far as the peer covers the log. `receiver`: its run, which holds what it brought.
+// `cursor` is the peer's position in the local log. Rows from its epoch `receiver` are skipped.
 [[nodiscard]] Missed missed_since(crdt::Repository& repository, std::uint64_t cursor,
                                   crdt::ReplicaId receiver);
 

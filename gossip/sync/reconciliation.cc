@@ -22,7 +22,7 @@ using Step = Compare::Step;
 constexpr char kDocument = 'd';
 constexpr char kRecord = 'r';
 
-// Of a document's end or a record.
+// The longest store key that can end a part.
 constexpr std::size_t kRowBytesMax = 1 + crdt::kRecordKeyBytesMax;
 static_assert(kRowBytesMax > crdt::keyspace::kDocumentKeyBytesMax + 1);
 
@@ -32,7 +32,7 @@ void append(ItemList& all, ItemList more) {
   std::move(more.records.begin(), more.records.end(), std::back_inserter(all.records));
 }
 
-// Of one side, in all parts. Both sides count alike.
+// The limits apply to one side's items in all parts. Both sides count in the same way.
 bool exceeds_limits(const ItemList& items) {
   return items.documents.size() > Compare::kDifferencesMax ||
          items.records.size() > Compare::kDifferencesMax || entries_of(items) > kEntriesMax;
@@ -66,7 +66,7 @@ crdt::SymbolForm Reconciliation::form() const {
   return options_.bare ? crdt::SymbolForm::kBare : crdt::SymbolForm::kCounted;
 }
 
-// --- reading ---
+// --- Reading the store ---
 
 void Reconciliation::collect(Instant now, crdt::Repository& repository, std::size_t count_max) {
   deadline_ = now + kTimeout;
@@ -128,7 +128,7 @@ void Reconciliation::end_part() {
   }
 }
 
-// --- finding ---
+// --- Decoding the difference ---
 
 void Reconciliation::decode_difference(crdt::Repository& repository) {
   if (early_symbols_.empty()) return;
@@ -144,8 +144,8 @@ void Reconciliation::decode_difference(crdt::Repository& repository) {
   send(Step::kPartFound, std::move(*items), short_hashes(remote_only));
 }
 
-// Of the part, what these hashes stand for; another one or two that share half a hash do no harm.
-// Nothing where that is too much.
+// Lists the items of this part that have the short hashes in `wanted`. A collision adds an item,
+// which is harmless. Returns nullopt if the list exceeds a limit.
 std::optional<Bytes> Reconciliation::encode_items(crdt::Repository& repository,
                                                   std::vector<std::uint32_t> wanted) {
   std::sort(wanted.begin(), wanted.end());
@@ -159,14 +159,14 @@ std::optional<Bytes> Reconciliation::encode_items(crdt::Repository& repository,
       items.records.emplace_back(row.substr(1));
       continue;
     }
-    // One that was found damaged since gets a row of the log once it is healed.
+    // Skips a document that has become corrupt. Its repair logs a new row.
     const std::string key(row.substr(1));
     const auto version = repository.version(key);
     if (!version) continue;
     crdt::VersionVector acknowledged = unacknowledged_.acknowledged_version(key, *version, self_);
     if (!acknowledged.empty()) items.documents.push_back({key, std::move(acknowledged)});
   }
-  // The teller answers what the finder named.
+  // The sender's list is encoded relative to the decoder's.
   Bytes encoded = encode(items, decoder_items_);
   if (!sends_sketch()) decoder_items_ = items;
   append(ours_, std::move(items));
@@ -174,7 +174,7 @@ std::optional<Bytes> Reconciliation::encode_items(crdt::Repository& repository,
   return encoded;
 }
 
-// --- what the peer says ---
+// --- Incoming messages ---
 
 Reconciliation::ProtocolError Reconciliation::on_symbols(crdt::Repository& repository,
                                                          BytesView encoded) {
@@ -216,7 +216,7 @@ Reconciliation::ProtocolError Reconciliation::on_names(const Compare& compare) {
 Reconciliation::ProtocolError Reconciliation::on_message(Instant now, crdt::Repository& repository,
                                                          const Compare& compare) {
   if (compare.round != options_.round || ended()) return std::nullopt;
-  // Others wait for whoever has names in memory: each part has its time, however much is said.
+  // Other sessions wait while this one holds names, so messages do not extend a part's deadline.
   if (!holds_names()) deadline_ = now + kTimeout;
   const bool sketch_sent = sends_sketch() && source_;
   if (compare.step == Step::kPartAll) {

@@ -1,31 +1,29 @@
-// Survey: finds out what two peers lack of each other where no cursor says it, at a cost of what
-// that is. A scan would name all they hold.
+// Runs set reconciliation, which finds the items that two peers lack if there is no cursor. Its
+// traffic is proportional to the difference, whereas a scan would name every item.
 //
-// Shape    the one that tells walks over its names, and the one that finds over the same ones, part
-//          by part:
+// One side sends a sketch (crdt/base/set_sketch.h) and the other decodes it. Both read their keys
+// in order, one range ("part") at a time. The steps are those of Compare:
+// 1. The sender sends kPart with the end key and the first symbols, or kBarePart if the decoder
+//    supports bare symbols.
+// 2. The decoder replies kPartMore and receives kPartSymbols until it can decode the difference.
+// 3. The decoder sends kPartFound, with the keys and version vectors of its differing items and the
+//    hashes of the sender's.
+// 4. The sender replies kPartNames with the keys and version vectors for those hashes.
+// Both sides then know both versions of every differing item. Each sends what the other lacks
+// without a request (gossip/recovery/reconciler.h).
 //
-//            kPart         ->               up to which key, and symbols (crdt/base/set_sketch.h);
-//                                           kBarePart where the finder understands bare ones
-//                          <-  kPartMore    too few of them
-//            kPartSymbols  ->
-//                          <-  kPartFound   what the finder holds otherwise, by name and context,
-//                                           and by hash what only the teller does
-//            kPartNames    ->               that by name and context
+// Invariants:
+// 1. A peer that receives all items that it is found to lack covers the local log up to
+//    ours().head. That is the head before the first key was read. Version vectors shrink only in a
+//    repair, which logs a new row, and a differing item is named by key however it has changed
+//    since.
+// 2. Unacknowledged writes (gossip/sync/unacknowledged_writes.h) are treated as absent, and
+//    ours().head precedes them. The following scan names them, which lets a peer with another
+//    history of those writes reveal the fork.
 //
-//          Then both know both contexts of whatever differs. Each sends what the other lacks, and
-//          the other knows what will come: nobody asks for it (gossip/recovery/reconciler.h).
-// Laws     ours().head is where the log stood before the first name was read. What was read covers
-//          what was held then: no context shrinks but by a repair, which writes a new row of the
-//          log; and what differs is named by its key, however it has changed since. So whoever gets
-//          all that it is told to lack covers that place of the log.
-//          What this process wrote and nobody is known to have
-//          (gossip/sync/unacknowledged_writes.h) counts as not held, and ours().head lies before
-//          it: the scan that follows names it, and a peer that holds another history of it says so.
-// Size     Config::reconciliation_part_max names in memory, twice as many on the side that finds; a
-//          side names Compare::kDifferencesMax documents, as many records, and kEntriesMax of
-//          contexts. What a sketch misses is found by the hourly comparison
-//          (gossip/sync/anti_entropy_checker.h).
-// Errors   a peer that breaks a rule: take() returns a sentence.
+// The sender keeps Config::reconciliation_part_max names in memory, and the decoder up to twice as
+// many. Each side lists at most Compare::kDifferencesMax documents, as many records, and
+// kEntriesMax vector entries. The anti-entropy check finds any difference that a sketch misses.
 #pragma once
 
 #include <cstdint>
@@ -45,31 +43,33 @@ namespace gossip {
 
 class Reconciliation {
  public:
-  // Of symbols a part: as in a comparison (gossip/sync/anti_entropy_checker.h).
+  // Symbols per part, as in the anti-entropy check.
   static constexpr std::size_t kSymbolsMax = 9'216;
   static constexpr std::size_t kSymbolsFirst = 32;
-  // As often as they are too few there are twice as many, up to here; each answer costs some fifty
-  // bytes. Then a sixteenth more, and in the end an eighth.
+  // Each kPartMore costs about fifty bytes, so the number of symbols doubles up to this value. Then
+  // it grows by a sixteenth, rising to an eighth.
   static constexpr std::size_t kSymbolsDoubled = 256;
-  // Of one side's names, so that no message nears the frame's limit.
+  // Keeps a list of items well below the frame size.
   static constexpr std::size_t kItemListBytesMax = 512 << 10;
-  // Without a word for so long it is given up: others may be served first, a second or two each.
+  // The session is abandoned after this time without progress. Other sessions may run first, for a
+  // second or two each.
   static constexpr std::chrono::seconds kTimeout{60};
 
   struct Options {
     bool sends_sketch = false;
-    std::uint32_t round = 0;   // The same on both sides; what belongs to another one is ignored.
-    bool offers = false;       // The peer awaits what this side names.
-    std::size_t part_max = 0;  // Names in memory.
-    bool bare = false;         // Symbols are; whoever finds is told with each part.
+    std::uint32_t round = 0;   // Equal on both sides. Messages of another round are ignored.
+    bool offers = false;       // The result starts the peer's scan of the local log.
+    std::size_t part_max = 0;  // Names that the sender of the sketch reads per part.
+    bool bare = false;         // Symbols are bare. The decoder learns this from each part.
   };
 
-  // `unacknowledged`, of run `self`, must outlive this.
+  // `self` is the local epoch. `unacknowledged` must outlive this object.
   Reconciliation(crdt::Instant now, const Options& options,
                  const UnacknowledgedWrites& unacknowledged, crdt::ReplicaId self);
 
   [[nodiscard]] bool sends_sketch() const { return options_.sends_sketch; }
-  // It reads the store next, and has names of it in memory: one at a time should.
+  // Whether the caller must call collect(), and whether names are in memory. To limit memory, only
+  // one session should read at a time.
   [[nodiscard]] bool collecting() const { return phase_ == Phase::kCollecting; }
   [[nodiscard]] bool holds_names() const { return !hashes_.empty(); }
   void collect(crdt::Instant now, crdt::Repository& repository, std::size_t count_max);
@@ -79,7 +79,7 @@ class Reconciliation {
   [[nodiscard]] std::vector<Compare> take_messages() { return std::exchange(messages_, {}); }
   [[nodiscard]] crdt::Instant deadline() const { return deadline_; }
 
-  // Whether it is over, and whether everything that differs was named then.
+  // Whether the session is over, and whether it has named the whole difference.
   [[nodiscard]] bool ended() const {
     return phase_ == Phase::kCompleted || phase_ == Phase::kGivenUp;
   }
@@ -109,19 +109,20 @@ class Reconciliation {
   Phase phase_;
   ItemList ours_;
   ItemList theirs_;
-  ItemList decoder_items_;  // What the finder has named of the part.
+  ItemList decoder_items_;  // The decoder's list for the current part.
   std::vector<Compare> messages_;
 
-  crdt::Bytes next_;         // The first row that was not read.
-  crdt::Bytes part_end_;     // Where the part ends; empty for the end of all.
-  bool part_known_ = false;  // Of a finder: it was told.
-  // Of the part: hashes, and behind one another the rows' kinds and keys, by where each ends.
+  crdt::Bytes next_;         // The first store key that was not read.
+  crdt::Bytes part_end_;     // The end of the current part. Empty for the last part.
+  bool part_known_ = false;  // The decoder has received the current part's end.
+  // The items of the current part. `names_` concatenates each item's kind byte and key, and `ends_`
+  // holds the end offset of each.
   std::vector<std::uint64_t> hashes_;
   crdt::Bytes names_;
   std::vector<std::uint32_t> ends_;
   std::optional<crdt::SymbolSource> source_;
   std::optional<crdt::SetDecoder> decoder_;
-  std::vector<crdt::CodedSymbol> early_symbols_;  // That came before this side had read the part.
+  std::vector<crdt::CodedSymbol> early_symbols_;  // Received but not decoded yet.
 };
 
 }  // namespace gossip

@@ -29,8 +29,8 @@ void UnacknowledgedWrites::evict(Entries::iterator entry) {
   entries_.erase(entry);
 }
 
-// Who has the newest event of a document has those before it. One in between says nothing: the
-// newest is on its way.
+// A peer that has a document's latest change has the earlier ones too. An acknowledgement of an
+// earlier change is ignored, because the latest one is in flight.
 void UnacknowledgedWrites::acknowledge(std::uint64_t seq) {
   for (auto at = by_last_row_.lower_bound({seq, {}});
        at != by_last_row_.end() && at->first == seq;) {

@@ -1,12 +1,9 @@
-// Unshared: what this process wrote and no peer has said to hold.
+// Tracks the writes of this epoch that no peer has acknowledged, by document.
 //
-// A machine whose memory is put back while it runs goes on under the id it had, and mints dots that
-// it minted before. Nothing inside tells it so; but its links are gone, so that all it wrote since
-// is in here. Where a peer holds dots of what is in here, one of two things is true: an
-// acknowledgement was lost, or there are two histories (crdt/document/fork.h).
-//
-// Shape    by document, from the first event on that no peer is known to have.
-// Size     kDocumentsMax; then the one that was left alone for the longest time is forgotten.
+// After a VM snapshot rollback, a process keeps its replica id and reuses dots. It cannot detect
+// this locally. Its links have broken, however, so all its writes since the rollback are tracked
+// here. If a peer has dots of those writes, either an acknowledgement was lost or there are two
+// histories (crdt/document/fork.h).
 #pragma once
 
 #include <cstddef>
@@ -24,40 +21,42 @@ namespace gossip {
 
 class UnacknowledgedWrites {
  public:
-  // What a peer that is alone for a day writes in a large workspace: 1 MB.
+  // About 1 MB, enough for a day of isolation in a large workspace. Beyond this, the least recently
+  // written document is evicted.
   static constexpr std::size_t kDocumentsMax = 8'192;
 
   struct Entry {
     std::uint64_t acknowledged_counter =
-        0;  // The last counter of this run in the document that peers may know,
-    std::uint64_t first_counter = 0;  // and that of the first event after it,
-    std::uint64_t first_row = 0;      // the row of that event,
-    std::uint64_t last_row = 0;       // and of the newest.
+        0;  // This epoch's last counter in the document that peers may know.
+    std::uint64_t first_counter = 0;  // The counter after the first unacknowledged change.
+    std::uint64_t first_row = 0;      // The log row of the first unacknowledged change.
+    std::uint64_t last_row = 0;       // The log row of the latest change.
   };
   using Entries = std::map<std::string, Entry, std::less<>>;
 
-  // `change` of `self` was logged as row `seq`.
+  // Records that epoch `self` made `change`, logged as row `seq`.
   void record_write(std::uint64_t seq, const crdt::Change& change, crdt::ReplicaId self);
-  // A peer holds what row `seq` changed, or all that rows up to `seq` did.
+  // Record that a peer has the change of row `seq`, or of all rows up to `seq`.
   void acknowledge(std::uint64_t seq);
   void acknowledge_up_to(std::uint64_t seq);
 
   [[nodiscard]] const Entries& entries() const { return entries_; }
   [[nodiscard]] const Entry* find(std::string_view key) const;
-  // `version`, of document `key`, without what `self` wrote there and nobody is known to have.
+  // Returns `version` of document `key` without the unacknowledged writes of epoch `self`.
   [[nodiscard]] crdt::VersionVector acknowledged_version(std::string_view key,
                                                          const crdt::VersionVector& version,
                                                          crdt::ReplicaId self) const;
-  // Of those that begin in a row up to `seq`, the one that begins last; empty where there is none.
+  // Returns the key of the document with the greatest first_row that is at most `seq`, or "".
   [[nodiscard]] std::string last_started_by(std::uint64_t seq) const;
-  // The first row of all; beyond any where there is none.
+  // Returns the smallest first_row, or the maximum integer if there are no entries.
   [[nodiscard]] std::uint64_t oldest_row() const;
 
  private:
   void evict(Entries::iterator entry);
 
   Entries entries_;
-  std::set<std::pair<std::uint64_t, std::string>> by_last_row_;  // The newest row of each.
+  // Each document's last_row and key.
+  std::set<std::pair<std::uint64_t, std::string>> by_last_row_;
 };
 
 }  // namespace gossip
