@@ -125,7 +125,7 @@ constexpr std::array kRoutes{
 struct RouteMatch {
   const AdminRoute* route = nullptr;
   std::vector<std::string_view> parts;  // The result of slack::match_path().
-  std::string allowed;                  // Without a route: the methods that the path takes.
+  std::string allowed;                  // If no route matches: the methods that the path accepts.
 };
 
 RouteMatch find_route(const AdminContext& context, std::string_view method, std::string_view path) {
@@ -172,7 +172,7 @@ void serve_caller(AdminContext& context, const HttpRequest& http, RouteMatch mat
                   '"' + caller.name + "\" has the role " + std::string(to_string(caller.role)) +
                       "; this needs the role " + roles_with(route->access));
   }
-  // A listener has refused such a body unread. This covers the replica's other drivers.
+  // The HTTP listener refuses such a body before reading it. Other callers of the replica do not.
   if (http.body.size() > route->body_bytes_max) {
     return refuse(context.effects, http, 413, BodyLimit{route->body_bytes_max}.refusal());
   }
@@ -222,7 +222,7 @@ bool serve_admin(AdminContext& context, const HttpRequest& http) {
 
 void answer(AdminContext& context, const AdminRequest& request, const nlohmann::json& body,
             int status) {
-  // Names may hold anything that a configuration does; what is not UTF-8 is replaced.
+  // Names come from the configuration and may be invalid UTF-8, which is replaced.
   reply(context.effects, request.http, status, slack::exact_json_text(body));
 }
 

@@ -38,24 +38,24 @@ struct AdminRoute;
 // Whether this peer can reach Slack.
 struct SlackState {
   bool unreachable = false;
-  std::vector<std::string_view> waiting{};  // The kinds of work that wait for it meanwhile.
+  std::vector<std::string_view> waiting{};  // The kinds of work that wait until Slack is reachable.
 };
 
-// What a handler may use of the Replica, for as long as it runs.
+// The parts of the Replica that a handler may use. Valid until the handler returns.
 struct AdminContext {
   const crdt::Now& now;
   const ReplicaConfig& config;
   crdt::Repository& repository;
-  gossip::Peer* peer;  // Null while this peer is read-only: it neither changes nor gossips then.
+  gossip::Peer* peer;  // Null while this peer is read-only.
   Effects& effects;
   std::function<Status()> status;
-  std::optional<crdt::WallTime> slack_now;  // What Slack's stamps say it is, where any came lately.
-  std::string_view
-      unavailable;  // Why nothing may be changed through this peer; empty where it may.
+  std::optional<crdt::WallTime> slack_now;  // Slack's time, if a recent request showed it.
+  // Why this peer accepts no changes (it is joining, leaving or catching up), or empty.
+  std::string_view unavailable;
   // Stores and pushes a change, and returns its log row. For a duplicate, returns the last row.
   std::function<crdt::Result<std::uint64_t>(crdt::Change)> apply;
-  // Answers with `body`, and under "wait" who holds row `seq`, once `concern` is met or its time is
-  // over.
+  // Replies with `body` once log row `seq` meets `concern`, or the concern times out. Adds the
+  // member "wait", which lists the peers that have the row.
   std::function<void(const AdminRequest&, std::uint64_t seq, const WriteConcern& concern,
                      nlohmann::json body)>
       answer_when_replicated;
@@ -65,7 +65,7 @@ struct AdminContext {
       serve_feature;
   AdminStreams& streams;
   PendingRemoval& removal;
-  // Sends the reply once the linked peers have row `seq`, or after the reply hold.
+  // Sends the reply once the linked peers have row `seq`, or after ReplicaConfig::reply_hold_max.
   std::function<void(std::uint64_t seq, HttpReply)> hold_reply;
   std::function<std::string()> draw_secret;
   std::function<slack::ClusterView()> cluster;
@@ -74,11 +74,11 @@ struct AdminContext {
 
 struct AdminRequest {
   const HttpRequest& http;
-  std::string rest;  // Of the path, decoded, where the route's path ends with '/'.
+  std::string rest;  // The decoded rest of the path, if the route's path ends with '/'.
   slack::Form query;
   // An object from slack::parse_exact_json(). Null if the body is empty or BodyFormat::kRaw.
   nlohmann::json body;
-  const AdminToken& token;  // Has no role unless the caller showed a bearer token.
+  const AdminToken& token;  // Has no role unless the caller sent a bearer token.
   const slack::Caller& caller;
 };
 

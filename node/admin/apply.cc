@@ -17,7 +17,7 @@
 namespace node {
 namespace {
 
-constexpr std::size_t kApplyUserBytesMax = 24;  // With a token's name, fits an author.
+constexpr std::size_t kApplyUserBytesMax = 24;  // With a token's name, fits crdt::kAuthorBytesMax.
 constexpr std::size_t kApplyNoteBytesMax = 500;
 
 crdt::Result<StoredSettings> read_stored_settings(crdt::Repository& repository) {

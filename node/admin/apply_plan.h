@@ -27,12 +27,12 @@ struct PlannedChange {
   std::string key;
   std::string path;       // Its place in the file, such as "$.models.added".
   nlohmann::json before;  // Null if the key is new.
-  nlohmann::json after;   // Null if it is deleted.
+  nlohmann::json after;   // Null if the key is deleted.
 };
 
 struct ApplyPlan {
   std::vector<PlannedChange> changes;
-  std::vector<std::string> kept;  // The paths of what the cluster has and a section does not list.
+  std::vector<std::string> kept;  // The paths of stored keys that the file's sections do not list.
   std::vector<std::string> warnings;
   std::string refusal;  // If not empty, why the cluster cannot use the values now.
 };

@@ -19,7 +19,7 @@ inline constexpr std::string_view kSessionCookie = "muster_session";
 }
 
 struct Identity {
-  AdminToken token{};  // Has no role if the caller showed a cookie, or nothing.
+  AdminToken token{};  // Has no role if the caller sent a cookie, or no credentials.
   slack::Caller caller{};
 };
 
@@ -32,7 +32,7 @@ struct AccessRefusal {
 // revocations accepts only its local tokens.
 [[nodiscard]] std::optional<AdminToken> find_valid_token(AdminContext& context,
                                                          std::string_view authorization);
-// Whether this peer knows who has been granted or refused access.
+// Whether this peer's copy of the grants is readable and can be trusted to be current.
 [[nodiscard]] bool knows_grants(AdminContext& context);
 
 // A session that began with a granted token ends when that token is revoked.

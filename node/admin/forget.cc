@@ -42,7 +42,7 @@ crdt::Edit begin_purge_edit(AdminContext& context, const AdminRequest& request,
 
 struct PurgeTarget {
   std::string name;  // "T1/C1", or "T1/C1~2" for one incident.
-  std::string key;   // Of its document.
+  std::string key;   // The document key.
   bool explicit_scope = false;
 };
 
@@ -64,13 +64,14 @@ std::optional<PurgeTarget> read_purge_target(const std::string& text) {
   return PurgeTarget{text, id->numbered(id->number()).incident_key(), true};
 }
 
-// What is younger than now is nobody's, by more than clocks and stamps differ.
+// How far a cutoff may be ahead of the current time. Covers the skew between clocks.
 constexpr std::chrono::minutes kCutoffLeadMax{5};
 
-// Now, as Slack's stamps have it, so that what peers that are away made until now goes, too; just
-// after the newest that this peer holds of the channel, where that is later or nothing came from
-// Slack lately. What claims to be of the future does not move it: it only grows, and what people
-// type tomorrow must not be hidden. Nothing where the peer holds nothing.
+// Returns the cutoff that purges the document `key`, or nothing if this peer has no data for it.
+//
+// The cutoff is Slack's current time, so that it also covers writes on unreachable peers. It is one
+// second after the newest local data instead if that is later, or if Slack's time is unknown. A
+// cutoff cannot be lowered, so kCutoffLeadMax keeps future-dated data from hiding later writes.
 crdt::Result<std::optional<WallTime>> purge_cutoff_for(AdminContext& context,
                                                        const slack::PurgeRule& rule,
                                                        const std::string& key) {
@@ -100,7 +101,7 @@ crdt::Result<std::optional<WallTime>> purge_cutoff_for(AdminContext& context,
 }
 
 struct PurgePlan {
-  std::optional<crdt::Change> change;  // Absent: it was made before, and is to reach more peers.
+  std::optional<crdt::Change> change;  // Absent if the request repeats an earlier purge.
   nlohmann::json response;
   slack::AuditEvent audit{};
 };
@@ -180,7 +181,7 @@ void execute_purge(AdminContext& context, const AdminRequest& request,
   context.answer_when_replicated(request, *seq, *concern, std::move(plan->response));
 }
 
-// Whoever did not get to all peers the first time asks again.
+// An operator repeats a purge to wait for the peers that it did not reach the first time.
 PurgePlan plan_repeated_purge(AdminContext& context, const std::string& key) {
   const WallTime before = context.repository.cutoff().of(key);
   return {std::nullopt, {{"channel", key}, {"before", seconds_of(before)}, {"tasks", 0}}};

@@ -1,15 +1,18 @@
-// What operators have forgotten before its time is over (crdt/repository/retention_cutoff.h), over
-// the admin API.
+// POST /forget: purges data before its retention period ends. See
+// crdt/repository/retention_cutoff.h.
 #pragma once
 
 #include "node/admin/api.h"
 
 namespace node {
 
-// {"before": seconds since the Unix epoch}: events and answers that are older, in all channels.
-// {"channel": "<installation>/<channel>"}: all that is held of one channel: its tasks, events and
-// answers. Either is one change that every peer follows when it takes it, whoever is away now; it
-// is answered when as many have it as the request waits for.
+// The body is one of:
+//
+// - {"before": Unix seconds} purges older events and replies in all channels.
+// - {"channel": "<installation>/<channel>"} purges one channel's tasks, events and replies.
+//
+// A purge is one replicated change, so peers that are offline apply it when they return. The reply
+// waits for the request's write concern.
 void serve_forget(AdminContext& context, const AdminRequest& request);
 
 }  // namespace node

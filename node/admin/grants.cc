@@ -32,7 +32,7 @@ crdt::MvRegister token_register(std::string_view name) {
   return crdt::MvRegister(crdt::child_path(kToken, name));
 }
 
-// The tokens beside each store are named after their roles.
+// A peer's local tokens are named after their roles.
 bool is_local_name(std::string_view name) {
   return name == to_string(AdminRole::kReader) || name == to_string(AdminRole::kOperator);
 }
@@ -45,7 +45,7 @@ std::optional<TokenHash> parse_token_hash(std::string_view hex) {
   return hash;
 }
 
-// What a value under "token/<name>" says; nothing where a peer wrote what is no such thing.
+// Parses a value of "token/<name>". Returns nothing if it is malformed.
 std::optional<AdminToken> parse_granted_token(std::string_view name, std::string_view value) {
   const std::size_t space = std::min(value.find(' '), value.size());
   const AdminRole role = slack::role_named(value.substr(0, space));
@@ -54,7 +54,7 @@ std::optional<AdminToken> parse_granted_token(std::string_view name, std::string
   return AdminToken{std::string(name), role, *hash};
 }
 
-// Two where one name was granted on two sides of a split: each token is worth what it was given.
+// A name has several tokens if both sides of a partition granted it. Each keeps its own role.
 std::vector<AdminToken> tokens_of(const crdt::Document& grants, std::string_view name) {
   std::vector<AdminToken> tokens;
   const crdt::MvRegister granted = token_register(name);
@@ -64,7 +64,7 @@ std::vector<AdminToken> tokens_of(const crdt::Document& grants, std::string_view
   return tokens;
 }
 
-// A member can write any leaf: what nobody could be granted is nobody's.
+// Skips invalid names, which a faulty peer can write.
 std::set<std::string> granted_names(const crdt::Document& grants) {
   std::set<std::string> names;
   for_each_below(grants, kToken, [&](const auto&, const auto&, std::string_view rest) {
@@ -75,7 +75,7 @@ std::set<std::string> granted_names(const crdt::Document& grants) {
   return names;
 }
 
-// REQUIRES a name of granted_names().
+// REQUIRES a name from granted_names().
 json row_of(const crdt::Document& grants, const std::string& name) {
   AdminRole role = AdminRole::kNobody;
   for (const AdminToken& token : tokens_of(grants, name)) {
@@ -88,14 +88,14 @@ json row_of(const crdt::Document& grants, const std::string& name) {
           {"granted_by", granted.winner(grants)->origin.author}};
 }
 
-// A token that `grantor` granted, by the dot of its leaf.
+// One grant in a chain: who made it, and the dot of the token's leaf.
 struct GrantLink {
   std::string grantor;
   crdt::Dot dot;
 };
 
-// How the token of a leaf came about, back to those beside the stores, which nobody granted and no
-// member can revoke.
+// Returns the grant of `token`, the grants of its grantor's tokens, and so on. The chain ends at
+// the local tokens, which are never granted and cannot be revoked.
 std::vector<GrantLink> grant_chain(const crdt::Document& grants, const crdt::Leaf& token) {
   std::vector<GrantLink> chain;
   std::set<std::string> visited;
@@ -115,14 +115,14 @@ std::vector<GrantLink> grant_chain(const crdt::Document& grants, const crdt::Lea
   return chain;
 }
 
-// Whether nobody on those ways had been revoked before.
+// Whether every grant in the chain was made before its grantor was revoked.
 bool is_valid_chain(crdt::Repository& repository, const std::vector<GrantLink>& chain) {
   return std::all_of(chain.begin(), chain.end(), [&](const GrantLink& link) {
     return revocations_of(repository, link.grantor).all_cover(link.dot);
   });
 }
 
-// A row of the list, and how each token of the name came about.
+// A row of GET /admins, and the grant chain of each of the name's tokens.
 struct GrantEntry {
   json row;
   std::vector<std::vector<GrantLink>> chains;
@@ -149,8 +149,7 @@ std::string_view state_of(crdt::Repository& repository, const GrantEntry& entry)
   return valid ? "granted" : "void";
 }
 
-// Who has a token from `grantor` that still opens something: it may be another way in of the
-// giver's.
+// Returns the names with a valid token from `grantor`, who may have kept a copy of it.
 json valid_names_granted_by(crdt::Repository& repository, const std::vector<GrantEntry>& all,
                             const std::string& grantor) {
   json names = json::array();
@@ -163,7 +162,7 @@ json valid_names_granted_by(crdt::Repository& repository, const std::vector<Gran
   return names;
 }
 
-// The document, or nullptr after a refusal. Valid until the repository's next call.
+// Returns nullptr after a refusal. The document is valid until the repository's next call.
 const crdt::Document* read_grants(AdminContext& context, const AdminRequest& request) {
   const auto document = context.repository.document(std::string(kGrantsKey));
   if (document) return *document;
@@ -253,7 +252,7 @@ std::optional<AdminToken> find_valid_grant(crdt::Repository& repository, const s
   return std::nullopt;
 }
 
-// `response` has further members of the response.
+// `response` has further members of the reply.
 void grant_token(AdminContext& context, const AdminRequest& request, const json& body,
                  json response) {
   if (const auto why = why_unwritable(context); !why.empty())
@@ -363,7 +362,7 @@ void serve_revoke(AdminContext& context, const AdminRequest& request) {
   }
   const std::vector<GrantEntry> all = read_grant_entries(*grants);
   crdt::Record record = revocation_record(name, grants->version());
-  // Later words knew more, and make nothing good of what the first did not know.
+  // Reuses an existing record. A newer one would cover more grants, but could not make them valid.
   const Revocations before = revocations_of(context.repository, name);
   if (!before.records.empty()) record = before.records.front();
   const json granted_by_name = valid_names_granted_by(context.repository, all, name);

@@ -1,23 +1,23 @@
-// Who may what at every peer: names to which operators granted a role, each with a token of its
-// own.
+// Grants: named admin tokens that are valid on every peer.
 //
-// Shape    a document, kGrantsKey: a remove-wins set of names ("who"), and beside each name what
-//          its token is worth ("token/<name>": a role, a space, the token's hash in hexadecimal).
-//          A token opens the admin API of every peer for as long as its name is in the set. A name
-//          is granted once: what was revoked stays revoked, also where a peer that was away grants
-//          it meanwhile. A record of its own says so too (node/admin/revocation.h): a member
-//          can fill the document, and must not keep anybody from being revoked. It also says how
-//          much was known of the document by then: what the revoked one had granted stays. What
-//          they grant where that is not known yet opens nothing once it is, nor what comes of it.
-//          The two tokens beside each store (node/config/local_access.h) are no part of this: they
-//          work before there is anybody, and when nobody is left.
-//            GET  /admins          {admins: [{name, role, state, granted_by}]}; a state is granted,
-//                                  revoked, or void: granted by somebody who had been revoked
-//            POST /admins/grant    {name, role, hash}; whoever asks draws the token
-//            POST /admins/revoke   {name}; the answer names whom it "gave" a token that still opens
-// Size     kGrantsMax names, some 250 bytes each, for ever.
-// Laws     nothing revoked opens anything where the revocation is known, whatever else is:
-//          tests/node/admin/grants_test.cc.
+// The document kGrantsKey holds a remove-wins set of names at "who". For each name, "token/<name>"
+// holds a role, a space and the token's hash in hexadecimal. A name takes about 250 bytes and is
+// never deleted.
+//
+// 1. A token is valid only while its name is in the set.
+// 2. A revocation is permanent, and wins over a concurrent grant of the same name.
+// 3. A revocation is also stored as a record (node/admin/revocation.h), so a peer that fills the
+//    document cannot block it.
+// 4. Grants by a revoked name stay valid if the revocation had seen them. Its other grants, and all
+//    grants derived from those, are "void" on every peer that has the revocation.
+//
+// The two local tokens in each data directory (node/config/local_access.h) are not grants. They
+// work before the first grant and after the last revocation.
+//
+// - GET /admins returns {admins: [{name, role, state, granted_by}]}. A state is "granted",
+//   "revoked" or "void".
+// - POST /admins/grant takes {name, role, hash}. The client generates the token.
+// - POST /admins/revoke takes {name}. The reply's "gave" lists the valid grants that the name made.
 #pragma once
 
 #include <optional>
@@ -30,11 +30,11 @@ namespace node {
 
 inline constexpr std::string_view kGrantsKey = "cluster/admins";
 
-// An organisation's operators and scrapers over many years; a request reads one of them.
+// Enough for an organization's operators and scrapers over many years.
 inline constexpr std::size_t kGrantsMax = 1'000;
 
-// What the token of an Authorization header was granted, if it still opens anything. What cannot be
-// read grants nothing.
+// Returns the granted token that an Authorization header holds, if it is valid. Returns nothing if
+// the grants are unreadable.
 [[nodiscard]] std::optional<AdminToken> find_granted(crdt::Repository& repository,
                                                      std::string_view authorization);
 

@@ -33,7 +33,7 @@ std::optional<std::deque<ExportLine>> read_import_lines(AdminContext& context,
     }
     auto read = parse_export(line);
     if (!read) return reject(400, read.error().message);
-    // A file gets the same checks as a peer.
+    // Imported records get the same validation as records from a peer.
     const auto* record = std::get_if<crdt::Record>(&*read);
     const auto fault = record == nullptr ? std::nullopt : context.peer->roster().validate(*record);
     if (fault) return reject(400, *fault, ". Use --channels-only to import only the channels");

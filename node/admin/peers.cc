@@ -21,7 +21,7 @@ constexpr const char* kNoOperator =
     "this cluster has no operator key, so its members are fixed by the configuration files; "
     "`muster init --operator-dir` creates a cluster that peers can join";
 
-// What the link knows, or nothing known for this node itself and for those that left.
+// `link` is null for this peer and for removed peers.
 void add_link(json& row, const gossip::PeerStatus* link) {
   row["link"] = link ? json(link->state) : json();
   row["covered"] = link ? json(link->our_cursor) : json();
@@ -45,7 +45,7 @@ json row_of(const gossip::RosterStatus& standing, const gossip::PeerStatus* link
   return row;
 }
 
-// A peer that only the configuration names.
+// A peer that is in the configuration but not in the roster.
 json row_of(const gossip::PeerStatus& peer) {
   json row{{"name", peer.name},
            {"key", to_hex(peer.public_key)},
@@ -56,7 +56,7 @@ json row_of(const gossip::PeerStatus& peer) {
   return row;
 }
 
-// This peer, where no roster has it.
+// This peer's row if it is not in the roster.
 json own_row(const ReplicaConfig& config) {
   json row{{"name", config.name},
            {"key", to_hex(gossip::public_key_of(config.gossip.identity))},
@@ -86,7 +86,7 @@ json rows_of(const gossip::Peer& peer, const ReplicaConfig& config) {
   return rows;
 }
 
-// This peer first: whoever asks it can reach it.
+// Lists this peer first, because the caller is known to reach it.
 json sponsors_of(const gossip::Peer& peer) {
   json sponsors = json::array();
   const auto add = [&](const gossip::RosterStatus& standing) {
@@ -125,7 +125,7 @@ bool refuse_without_roster(AdminContext& context, const AdminRequest& request) {
   return false;
 }
 
-// Also while this peer joins, is removed or catches up, when it knows too little to be asked.
+// Also refuses while this peer joins, leaves or catches up, because its roster may be outdated.
 bool refuse_unless_available(AdminContext& context, const AdminRequest& request) {
   if (refuse_without_roster(context, request)) return true;
   if (context.unavailable.empty()) return false;
@@ -133,7 +133,7 @@ bool refuse_unless_available(AdminContext& context, const AdminRequest& request)
   return true;
 }
 
-// An operator may say anything about this very peer: that may be the only way out of its state.
+// Entries about this peer are accepted in any state, because one may be needed to leave that state.
 bool concerns_self(const AdminContext& context, const gossip::RosterEntry& entry) {
   const gossip::RosterStatus* self = context.peer->self();
   return self != nullptr && self->member.node_key == entry.member.node_key;

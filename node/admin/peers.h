@@ -1,17 +1,18 @@
-// What the admin API says and takes about who belongs to the cluster. Operators' keys never come
-// here: an operator's machine signs, and this passes on.
+// The admin routes for cluster membership. Operator keys never reach a peer: the operator's machine
+// signs each entry, and these routes store and replicate it. Binary values are hexadecimal.
 //
-// Shape    GET  /peers           {name, cluster, operators, refused, waiting, free_suffix,
-//                                 invitations: [{token, letter, expires_in_s}], peers: [...]}
-//          GET  /peers/KEY       {"entries": [hex]}: what was signed about the member of this key
-//                                 and who let it in, for whoever does not take a peer's word
-//          POST /peers/entries   {"entry": hex} of a gossip::RosterEntry: {state, counts}, of
-//                                which `counts` is false where a later one is known
-//          POST /peers/remove    the same for a removal, which takes effect only after the peer has
-//                                handed over its data; 409 if it did not, 503 if that is unknown
-//          POST /peers/invite    {"permit": hex} of a gossip::Permit: {key, sponsors}; 409 where
-//                                its letter is somebody's
-//          POST /peers/withdraw  {"withdrawal": hex} of a gossip::Withdrawal's record: {used_by}
+// - GET /peers returns {name, cluster, operators, refused, waiting, free_suffix, invitations:
+//   [{token, letter, expires_in_s}], peers}. A "letter" is a task-number suffix.
+// - GET /peers/KEY returns {entries}: the signed entries of that member and of those who admitted
+//   it, so that the caller can verify them.
+// - POST /peers/entries takes {entry}, a gossip::RosterEntry, and returns {state, counts}. "counts"
+//   is false if a later entry supersedes it.
+// - POST /peers/remove does the same for a removal, after the peer has handed over its data. It
+//   returns 409 if the peer did not, and 503 if that is unknown.
+// - POST /peers/invite takes {permit}, a gossip::Permit, and returns {key, sponsors}, or 409 if the
+//   suffix is taken.
+// - POST /peers/withdraw takes {withdrawal}, the record of a gossip::Withdrawal, and returns
+//   {used_by}.
 #pragma once
 
 #include "node/admin/api.h"

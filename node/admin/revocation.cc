@@ -10,8 +10,7 @@
 
 namespace node {
 
-// A record of a revocation holds the context of a document, and peers take it however many writers
-// a member invents: each is two varints.
+// The version vector of any document fits in a record. An entry is two varints, at most 20 bytes.
 static_assert(crdt::Document::kBytesMax / crdt::Document::kEntryBytes * 20 <
               crdt::kRecordValueBytesMax);
 

@@ -1,9 +1,10 @@
-// Revocation: the word that an admin's name opens nothing any more, and what was known by then.
+// Revocation records, which permanently invalidate a granted name.
 //
-// Shape    a record, kRevocationKind and the name, that holds the context of the grants' document
-//          (node/admin/grants.h) as its writer knew it. Two words that know different things are
-//          two records. Former versions wrote one that says nothing.
-// Errors   a word that cannot be read revokes, and knew of nothing.
+// The key is kRevocationKind, the name, '/' and a hash of the value. The value is the version
+// vector of the grants document (node/admin/grants.h) on the revoking peer, so concurrent
+// revocations of a name can be separate records. Earlier releases wrote a key without the hash and
+// no vector. Such a record covers every grant. An unreadable record revokes the name and covers no
+// grant.
 #pragma once
 
 #include <string_view>
@@ -18,14 +19,14 @@ inline constexpr char kRevocationKind = 'x';
 [[nodiscard]] crdt::Record revocation_record(std::string_view name,
                                              const crdt::VersionVector& known);
 
-// Of one name.
+// All revocation records of one name.
 struct Revocations {
   std::vector<crdt::Record> records;
-  bool readable = true;  // None of them is damaged.
+  bool readable = true;  // False if a record is corrupt.
 
   [[nodiscard]] bool any() const { return !records.empty() || !readable; }
 
-  // Whether whoever is revoked had granted it when that was said, each time.
+  // Whether every revocation had seen the grant with this dot. True if there is none.
   [[nodiscard]] bool all_cover(const crdt::Dot& dot) const;
 };
 

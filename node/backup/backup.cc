@@ -17,10 +17,10 @@
 namespace node {
 namespace {
 
-// How often the disk is looked at, and somebody who waits is told.
+// Bytes between two checks of the free space, and between two progress reports.
 constexpr std::uint64_t kCheckEveryBytes = 1 << 20;
 
-// Keeps to a rate, and to the room that the peer needs.
+// Limits the write rate, and fails the backup before it fills the peer's disk.
 class BackupThrottle {
  public:
   BackupThrottle(const BackupOptions& options, int descriptor)
@@ -64,7 +64,7 @@ class BackupThrottle {
   std::uint64_t next_check_ = 0;
 };
 
-// What carries a checksum of its own; the others are the log's runs, or somebody else's to judge.
+// Whether to verify the row's checksum. True for document, record and log rows.
 bool has_value_checksum(crdt::BytesView key) {
   return key.front() == 'd' || key.front() == 'r' || key.front() == 'l';
 }

@@ -1,12 +1,12 @@
-// Backup and restore: one file from a store, one store from a file.
+// Writes a store to a backup file, and creates a store from one.
 //
-// Shape    a backup is made from a snapshot (node/disk/lmdb_snapshot.h), so a running peer is
-//          copied without being asked. Left out: what this peer covers of others (cursors), and all
-//          that lies beside the store: node key, secrets, configuration.
-//          A restored store is marked as catching up (crdt/repository/repository.h), and draws a
-//          new replica id when it starts, as every start does.
-// Errors   one sentence. A backup that fails leaves no file under its name. A restore reads all of
-//          the file before it touches anything, and never replaces a store.
+// A backup reads a snapshot (node/disk/lmdb_snapshot.h), so it needs no help from a running peer.
+// It omits the replication cursors and everything outside the store: the node key, the secrets and
+// the configuration. A failed backup leaves no file under its final name.
+//
+// A restore verifies the whole file before it writes anything, and never replaces a store. The new
+// store is marked as catching up (crdt/repository/repository.h). Like any store, it gets a new
+// replica id when the peer starts.
 #pragma once
 
 #include <cstdint>
@@ -24,20 +24,20 @@ namespace node {
 
 struct CopyProgress {
   std::uint64_t rows = 0;
-  std::uint64_t rows_total = 0;  // About: what waits in a journal is counted twice.
+  std::uint64_t rows_total = 0;  // An estimate, which ignores the journal.
   std::uint64_t bytes = 0;
 };
 using OnProgress = std::function<void(const CopyProgress&)>;
 
-// Of a target on the same disk as the store: a backup must not close the peer's write path.
+// A backup to the store's own disk stops below this, so that the peer stays writable.
 inline constexpr std::uint64_t kBackupFreeBytesMin = std::uint64_t{256} << 20;
 
-// A tenth of what a plain disk writes, so that requests are hardly delayed.
+// A tenth of an ordinary disk's write rate, so that requests are barely delayed.
 inline constexpr std::uint64_t kBackupBytesPerSecond = 50'000'000;
 
 struct BackupOptions {
   std::string dir;                     // The peer's data_dir.
-  std::uint64_t bytes_per_second = 0;  // 0: as fast as the disk allows.
+  std::uint64_t bytes_per_second = 0;  // 0 means no limit.
   // If set, the backup fails unless this accepts the snapshot and every checksum is right.
   std::function<crdt::Result<void>(crdt::Transaction&)> check_integrity{};
 };
@@ -46,9 +46,10 @@ struct BackupReport {
   BackupHeader header;
   std::uint64_t rows = 0;
   std::uint64_t bytes = 0;
-  std::uint64_t corrupt_rows = 0;  // Rows with a wrong checksum: copied as they are.
+  std::uint64_t corrupt_rows = 0;  // Rows with a wrong checksum, which are copied unchanged.
   bool live = false;               // The peer was running.
-  bool catching_up = false;        // Its store was: the copy may be far older than its date.
+  // The store was catching up, so the data may be much older than its date.
+  bool catching_up = false;
 };
 
 // Finishes `output` only if it succeeds.
@@ -58,9 +59,9 @@ struct BackupReport {
 
 struct RestoreOptions {
   std::string dir;      // Must not hold a store.
-  std::string node;     // Whose store it becomes; empty: the one it was.
-  std::string cluster;  // Where not empty, a backup of another cluster is refused,
-  // and where these are not, one of a cluster of the same name that has others.
+  std::string node;     // The peer that will own the store. Empty keeps the backup's peer.
+  std::string cluster;  // If not empty, a backup of another cluster is refused.
+  // If not empty, a backup is refused if it has a roster and these keys signed none of its members.
   std::set<gossip::VerifyKey> operators{};
   // If set, a backup is refused if it has OAuth tokens and this secret decrypts none of them.
   std::optional<crdt::Bytes> cluster_secret{};

@@ -26,8 +26,7 @@ namespace node {
 namespace {
 
 constexpr std::uint64_t kLinesPerCommit = 256;
-constexpr std::uint64_t kErrorsReportedMax =
-    5;  // Beyond them the file is something else altogether.
+constexpr std::uint64_t kErrorsReportedMax = 5;  // A file with more is probably not an export.
 constexpr std::uint64_t kProgressEveryLines = 1'000;
 
 // Appends a checksum to each line, and buffers the lines for the output.
@@ -88,7 +87,7 @@ crdt::Result<ExportEnd> export_all(crdt::Transaction& txn, ExportWriter& writer,
   return counts;
 }
 
-// Gathers what is wrong with a file until it is clear that it cannot be used.
+// Validates an export line by line, and collects the errors.
 class ExportValidator {
  public:
   ExportValidator(std::string cluster, EditedFiles edited)
@@ -161,7 +160,7 @@ class ExportValidator {
         number,
         "wrong checksum; this line was changed, or one before it was removed. To import an edited "
         "file, read about --hand-edited in muster import --help");
-    fatal_ = true;  // So are all the others, and for the same reason.
+    fatal_ = true;  // The checksums of all later lines are wrong too.
   }
 
   void add_error(std::uint64_t number, const std::string& what) {
@@ -173,7 +172,7 @@ class ExportValidator {
   EditedFiles edited_;
   ExportChecksum checksum_;
   std::string message_;
-  std::uint64_t last_ = 0;  // The number of the last line there is.
+  std::uint64_t last_ = 0;  // The number of the last line read.
   std::uint64_t errors_ = 0;
   bool fatal_ = false;
   bool ended_ = false;
@@ -181,7 +180,7 @@ class ExportValidator {
 
 bool is_of_channel(const std::string& text) {
   const auto line = parse_export(std::string_view(text));
-  if (!line) return true;  // Whoever takes it says what is wrong.
+  if (!line) return true;  // The importer reports the error.
   if (const auto* document = std::get_if<DocumentImport>(&*line)) {
     return document->key.starts_with("channel/");
   }
@@ -213,8 +212,8 @@ crdt::Result<LmdbStore::Options> store_options(const StoreLocation& place, const
   return options;
 }
 
-// Who belongs to a cluster is its operators' word, whatever its name is: a running peer refuses
-// that of others, too.
+// Checks that this cluster's operators signed the file's roster entries, as a running peer would.
+// An equal cluster name is not enough.
 crdt::Result<void> validate_roster(const NamedFile& file, const StoreLocation& place) {
   Membership membership;
   if (!place.membership_file.empty()) {

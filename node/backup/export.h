@@ -1,11 +1,11 @@
-// Export and import of a whole store: files of node/state/export.h's lines.
+// Exports a whole store to a file of JSON lines (node/state/export.h), and imports such a file.
 //
-// Shape    an export is read from a snapshot, running peer or not, and each line is sealed together
-//          with all before it (node/backup/export_checksum.h): a line that was changed, left out or
-//          cut off shows. An import reads all of the file before it changes anything; then it joins
-//          some hundred lines a commit, or hands them to a running peer.
-// Errors   bad lines are named by number, the first few of them; then nothing is imported. An
-//          import that is interrupted later is simply made again.
+// An export reads a snapshot, so the peer may be running. Each line has a running checksum
+// (node/backup/export_checksum.h), which reveals changed, missing and truncated lines.
+//
+// An import validates the whole file first. If a line is invalid, it reports the first few by
+// number and imports nothing. Otherwise it merges a few hundred lines per commit, or sends them to
+// a running peer. An interrupted import can be repeated safely.
 #pragma once
 
 #include <cstdint>
@@ -29,13 +29,13 @@ struct ExportReport {
 [[nodiscard]] crdt::Result<ExportReport> write_export(const std::string& dir, BackupOutput& output,
                                                       const OnProgress& on_progress);
 
-// Whether sums and counts must be as write_export() left them. A document that was edited keeps the
-// dots and the version of the one it was: a peer that holds that one takes nothing of it, and its
-// hash equals that of a peer that took the edited one. They differ for good, and nothing shows it.
+// Whether to accept a file with wrong checksums. An edited document keeps its dots and its version
+// vector. A peer that has the original therefore ignores the edit, and its state hash equals that
+// of a peer with the edited document. The two then differ permanently without any sign of it.
 enum class EditedFiles { kRefuse, kAccept };
 
-// The whole file is sound: its head and what it holds. `cluster`, where not empty, must be the
-// head's.
+// The header and the counts of a valid export. check_export() validates the whole file. Unless
+// `cluster` is empty, it must match the header.
 struct ExportFile {
   ExportHeader head;
   ExportEnd counts;
@@ -44,8 +44,8 @@ struct ExportFile {
                                                     const std::string& cluster,
                                                     EditedFiles edited = EditedFiles::kRefuse);
 
-// Channels alone, with their events, are what another cluster can take: it has peers, admins,
-// settings and horizons of its own.
+// kChannels selects only the channels and their events. Use it for another cluster, which has its
+// own roster, grants, settings and retention cutoffs.
 enum class ImportScope { kAll, kChannels };
 
 // Calls `visit` for each document and record, in order, with its line's number and text.
@@ -55,11 +55,11 @@ using VisitLine = std::function<crdt::Result<void>(std::uint64_t number, const s
 
 struct ImportReport {
   std::uint64_t lines = 0;
-  std::uint64_t changed = 0;  // Of them: the others held nothing that was new.
+  std::uint64_t changed = 0;  // Lines that added something to the store.
 };
 
-// Into the store of a peer that does not run. A peer that never ran gets a store, where the place
-// says whose it is. REQUIRES check_export().
+// Imports into the store of a stopped peer. Creates the store if it is missing and `place` names
+// its peer. REQUIRES a successful check_export().
 [[nodiscard]] crdt::Result<ImportReport> import_into_store(const NamedFile& file, ImportScope scope,
                                                            const StoreLocation& place,
                                                            const OnProgress& on_progress);

@@ -1,10 +1,8 @@
-// ExportChecksum: a checksum that runs through an export, line by line, so that a changed, missing
-// or moved line is found, and which one it is.
+// A running checksum over the lines of an export, which locates a changed, missing or moved line.
 //
-// Shape    each line is a JSON object, and its last member is "sum": 16 hexadecimal digits of
-//          BLAKE2b over all lines up to here, each without its own sum. The last line's therefore
-//          covers the whole file.
-// Laws     against accidents and hands, not against forgers: it has no key.
+// Each line is a JSON object whose last member is "sum": 16 hexadecimal digits of the BLAKE2b hash
+// of all lines so far, without their sums. The last line's sum therefore covers the whole file. The
+// hash has no key, so it detects accidents and manual edits, not forgery.
 #pragma once
 
 #include <sodium.h>
@@ -18,14 +16,14 @@ class ExportChecksum {
  public:
   ExportChecksum();
 
-  // The next line, an object without a sum, with it.
+  // Returns the next line, a JSON object, with its "sum" member added.
   [[nodiscard]] std::string append_to(std::string line);
 
-  // Whether the next line is as append_to() made it, and all before it, too.
+  // Whether the next line and all earlier ones have the right sums.
   [[nodiscard]] bool verify(std::string_view line);
 
  private:
-  // Of all lines so far and this one, which is given up to where its sum begins.
+  // Adds a line, given up to its sum, and returns the checksum of all lines so far.
   std::string update(std::string_view front);
 
   crypto_generichash_state state_{};

@@ -14,7 +14,7 @@ namespace {
 constexpr char kHeader = 'h', kBlock = 'b', kEnd = 'e';
 constexpr std::size_t kFrameHeadBytes = 9;
 constexpr std::size_t kChecksumBytes = 32;
-// A block is cut behind the row that filled it, and a row may be as large as a message.
+// A block ends after the row that filled it, and a row can be as large as a peer message.
 constexpr std::size_t kFrameBytesMax = 64 << 20;
 
 crdt::Bytes json_of(const BackupHeader& header) {

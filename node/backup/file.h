@@ -1,12 +1,15 @@
-// BackupFile: the rows of one store in one file, compact and sealed as a whole.
+// The backup file format: the rows of one store, with one checksum over the whole file.
 //
-// Shape    "muster backup 1\n", then frames: kind, length (8 bytes big-endian), payload. One 'h'
-//          (JSON: what this is), then 'b' blocks of rows in the order of their keys, each key as
-//          what it does not share with the one before in its block; one 'e' with the counts and
-//          BLAKE2b-256 of every byte before it. Nothing follows.
-// Size     a block is about kBlockBytes; a reader holds one at a time, and refuses longer ones.
-// Laws     whoever read to the end has seen every byte that was written, or an Error.
-// Errors   one sentence.
+// The file starts with kBackupMagic. Frames follow, each with a kind byte, an 8-byte big-endian
+// length and a payload:
+//
+// 1. One 'h' frame has the BackupHeader as JSON.
+// 2. Each 'b' frame has about kBlockBytes of rows in key order. Keys are prefix-compressed within
+//    the block.
+// 3. One 'e' frame has the row count and the BLAKE2b-256 hash of all earlier bytes. It ends the
+//    file.
+//
+// A reader holds one frame at a time, and refuses oversized ones.
 #pragma once
 
 #include <sodium.h>
@@ -31,7 +34,7 @@ struct BackupHeader {
   std::string node;
   std::string store_format;
   std::string made_at;     // UTC, as 2026-01-31T12:00:00Z.
-  std::uint64_t head = 0;  // Of the replication log.
+  std::uint64_t head = 0;  // The end of the replication log.
   crdt::StoreDigest digest;
 };
 
@@ -43,7 +46,7 @@ class BackupWriter {
   explicit BackupWriter(BackupOutput& output) : output_(output) {}
 
   [[nodiscard]] crdt::Result<void> begin(const BackupHeader& header);
-  // REQUIRES keys that ascend.
+  // REQUIRES ascending keys.
   [[nodiscard]] crdt::Result<void> add(crdt::BytesView key, crdt::BytesView value);
   [[nodiscard]] crdt::Result<void> finish();
 
@@ -59,7 +62,7 @@ class BackupWriter {
   std::uint64_t bytes_ = 0;
   crypto_generichash_state hash_{};
   crdt::ByteWriter block_;
-  crdt::Bytes last_key_;  // In the open block.
+  crdt::Bytes last_key_;  // The last key of the open block.
   std::uint64_t rows_ = 0;
 };
 
@@ -70,8 +73,8 @@ struct BackupSummary {
   crdt::Bytes checksum;
 };
 
-// Reads all of it and calls `visit` for each row in order; an Error of `visit` ends it. Only when
-// this has returned a summary is anything known to be as it was written.
+// Reads the whole file and calls `visit` for each row in order. Stops if `visit` fails. The
+// checksum is at the end, so the rows can be trusted only after this has succeeded.
 using VisitRow = std::function<crdt::Result<void>(crdt::BytesView key, crdt::BytesView value)>;
 [[nodiscard]] crdt::Result<BackupSummary> read_backup(const NamedFile& file, const VisitRow& visit);
 

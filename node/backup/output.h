@@ -17,7 +17,7 @@ class BackupOutput {
   BackupOutput& operator=(const BackupOutput&) = delete;
 
   [[nodiscard]] virtual crdt::Result<void> write(std::string_view bytes) = 0;
-  // Called once, after the last write, and only if the backup is whole.
+  // Called once, after the last write, and only if the backup is complete.
   [[nodiscard]] virtual crdt::Result<void> finish() = 0;
   // The open file that receives the bytes, or -1.
   [[nodiscard]] virtual int descriptor() const { return -1; }

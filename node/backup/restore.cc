@@ -1,4 +1,4 @@
-// The half of node/backup/backup.h that makes a store.
+// Implements the restore functions of node/backup/backup.h.
 #include <lmdb.h>
 #include <unistd.h>
 
@@ -23,7 +23,7 @@ constexpr std::uint64_t kRowsPerTransaction = 10'000;
 constexpr std::uint64_t kBytesPerTransaction = 16 << 20;
 constexpr std::uint64_t kProgressEveryRows = 10'000;
 
-// A data file under a name that no node opens, until it is published.
+// A data file that has a temporary name until finish() publishes it.
 class NewStore {
  public:
   explicit NewStore(std::string path) : path_(std::move(path)) {}
@@ -35,16 +35,16 @@ class NewStore {
   NewStore& operator=(const NewStore&) = delete;
 
   int open() {
-    ::unlink(path_.c_str());  // An earlier attempt's.
+    ::unlink(path_.c_str());  // An earlier attempt may have left it.
     int code = mdb_env_create(&environment_);
     if (code == 0) code = mdb_env_set_mapsize(environment_, map_bytes_for(path_));
-    // NOSYNC: finish() syncs once. NOLOCK: nobody else knows this name.
+    // NOSYNC: finish() syncs once. NOLOCK: no other process opens the temporary name.
     const unsigned flags = MDB_NOSUBDIR | MDB_NOLOCK | MDB_NOSYNC;
     if (code == 0) code = mdb_env_open(environment_, path_.c_str(), flags, 0600);
     return code == 0 ? begin() : code;
   }
 
-  // REQUIRES append only of keys that ascend.
+  // If `append` is set, REQUIRES a key above all earlier ones.
   int put(crdt::BytesView key, crdt::BytesView value, bool append) {
     MDB_val name{key.size(), const_cast<char*>(key.data())};
     MDB_val content{value.size(), const_cast<char*>(value.data())};
@@ -81,8 +81,8 @@ class NewStore {
   MDB_env* environment_ = nullptr;
   MDB_txn* transaction_ = nullptr;
   MDB_dbi database_ = 0;
-  std::uint64_t rows_ = 0;   // In the open transaction.
-  std::uint64_t bytes_ = 0;  // Of those rows.
+  std::uint64_t rows_ = 0;   // Rows in the open transaction.
+  std::uint64_t bytes_ = 0;  // Bytes in the open transaction.
 };
 
 crdt::Error failed(const std::string& dir, int code) {
@@ -90,7 +90,7 @@ crdt::Error failed(const std::string& dir, int code) {
                      "; nothing was restored");
 }
 
-// Who belongs to the cluster that a backup is of, by the word of given operators.
+// The roster in a backup, verified with the given operator keys.
 class BackupRoster {
  public:
   explicit BackupRoster(const RestoreOptions& options)
@@ -106,7 +106,7 @@ class BackupRoster {
     roster_.insert(record);
   }
 
-  // There are some, and none by the word of these operators.
+  // Whether the backup has roster entries, but none that these operators signed.
   [[nodiscard]] bool is_foreign() const { return any_ && roster_.members().empty(); }
 
  private:
@@ -200,7 +200,7 @@ crdt::Result<RestoreReport> restore_backup(const NamedFile& file, const RestoreO
         "names. If it is lost, use --ignore-cluster-secret; every workspace and user must then "
         "connect again");
   }
-  // Nobody looked at a folder that was missing until now.
+  // The directory may be new, so its owner may not have been checked yet.
   if (const auto entered = make_dir_and_drop_privileges(options.dir); !entered)
     return entered.error();
   const auto lock = DirLock::acquire(options.dir);

@@ -1,4 +1,4 @@
-// Decides whether a store is fit to be the source of a backup that may replace older ones.
+// Decides whether a store may be the source of a backup that replaces older ones.
 #pragma once
 
 #include "crdt/base/result.h"

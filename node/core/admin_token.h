@@ -1,10 +1,10 @@
-// AdminToken: what opens the admin API, and what each token may do there. Some lie beside a peer's
-// store and open that peer (node/config/local_access.h), others were granted to open all of them
+// Bearer tokens for the admin API. A local token is a file in a peer's data directory and is valid
+// only there (node/config/local_access.h). A granted token is valid on every peer
 // (node/admin/grants.h).
 //
-// Shape    a token is text, "name.secret": whoever shows it has the role that its name was given.
-//          A peer keeps hashes, so neither its memory nor its store tells a token.
-// Size     a secret is 64 hexadecimal digits: 256 bits, beyond guessing, so a plain hash will do.
+// A token is the text "name.secret", and its bearer has the role that was given to the name. Peers
+// keep only hashes in memory and in the store. A secret has 256 random bits, written as 64
+// hexadecimal digits, so it needs no slow password hash.
 #pragma once
 
 #include <array>
@@ -39,11 +39,11 @@ inline constexpr std::size_t kRoutingKeyChars = 32;
 
 [[nodiscard]] TokenHash hash_token(std::string_view token);
 
-// The token in an Authorization header; empty where it holds none.
+// Returns the token of a "Bearer" Authorization header, or "" if there is none.
 [[nodiscard]] std::string_view bearer_token(std::string_view authorization);
 
-// What an Authorization header ("Bearer <token>") opens; nullptr where it is none of `tokens`.
-// Takes the same time for whichever of them it is, and whatever they have in common.
+// Returns the entry of `tokens` that an Authorization header matches, or nullptr. The running time
+// does not depend on which entry matches, or on partial matches.
 [[nodiscard]] const AdminToken* find_token(std::string_view authorization,
                                            const std::vector<AdminToken>& tokens);
 

@@ -1,8 +1,8 @@
-// Effects: what a Replica wants done. Nothing here is performed before the transaction that made it
-// is durable: neither an HTTP reply nor a gossiped dot leaves a node earlier.
+// The outputs of a Replica, as plain values.
 //
-// Shape    a plain value with ==, performed in the order of the fields below, each to its end.
-// Size     bounded by the events of one batch (node/engine/driver.h).
+// The Driver performs them only after their transaction is durable, so no reply and no dot leaves a
+// peer earlier. They are performed in the order of the fields of Effects. Their size is bounded by
+// the events of one batch (node/engine/driver.h).
 #pragma once
 
 #include <optional>
@@ -22,11 +22,11 @@ namespace node {
 
 inline constexpr std::string_view kJson = "application/json";
 
-// The answer to an exchange. Where `streamed`, the body is the first part and StreamParts follow.
+// The response to an HttpRequest. If `streamed` is set, StreamParts follow the body.
 struct HttpReply {
   ExchangeId exchange;
   int status = 200;
-  std::string_view content_type = kJson;  // Static.
+  std::string_view content_type = kJson;  // A static string.
   crdt::Bytes body;
   bool streamed = false;
   std::vector<std::pair<std::string, std::string>> headers{};  // In addition to the standard ones.
@@ -66,8 +66,8 @@ struct Dial {
 // A call of Slack's Web API, answered by one ApiAnswer.
 struct ApiCall {
   ApiCallId call;
-  std::string installation;  // The workspace (T...) or organisation (E...) whose token it takes.
-  std::string_view method;   // Static: "chat.postMessage".
+  std::string installation;  // The workspace (T...) or organization (E...) whose token is used.
+  std::string_view method;   // A static string, such as "chat.postMessage".
   crdt::Bytes body;          // JSON.
   std::string token{};       // Empty selects the configured bot token.
   crdt::Bytes image{};       // If not empty, sent as the multipart field "image" instead of `body`.
@@ -95,10 +95,10 @@ struct PostCall {
 
 enum class Level { kDebug, kInfo, kWarning, kError };
 
-// A fact for the log.
+// A log line.
 struct Notice {
   Level level = Level::kInfo;
-  Uuid request;  // The request it belongs to; zero for none.
+  Uuid request;  // The request that it belongs to, or zero.
   std::string text;
 
   bool operator==(const Notice&) const = default;
@@ -108,7 +108,7 @@ struct Effects {
   std::vector<HttpReply> replies;
   std::vector<StreamPart> parts;
   std::vector<LinkSend> sends;
-  std::vector<LinkClose> closes;  // After the sends: a last word still goes out.
+  std::vector<LinkClose> closes;  // Performed after `sends`, so a final message still leaves.
   std::vector<Dial> dials;
   std::vector<ApiCall> calls;
   std::vector<PictureCall> pictures;
@@ -117,10 +117,10 @@ struct Effects {
   std::vector<Notice> notices;
   // All granted tokens, if they have changed. The admin listener accepts large bodies from them.
   std::optional<std::vector<AdminToken>> granted;
-  bool new_epoch = false;  // Once these are performed, another Replica is to take over this store.
-  std::optional<crdt::Instant> wake_at;  // Of a BatchEnd: the earliest Wake wanted.
+  bool new_epoch = false;  // Asks the Driver to replace the Replica after performing these effects.
+  std::optional<crdt::Instant> wake_at;  // Set by BatchEnd: the Replica's next deadline.
 
-  // Moves all of `other` behind what is here; its wake_at replaces this one.
+  // Appends the effects of `other`, whose wake_at replaces this one.
   void append(Effects&& other);
 
   bool operator==(const Effects&) const = default;

@@ -1,7 +1,7 @@
-// Event: everything that can happen to a Replica. Effects (node/core/effects.h) are its answers.
+// The inputs of a Replica, as plain values. Its outputs are in node/core/effects.h.
 //
-// Shape    values with ==, bytes as they came: the Replica parses, verifies and decrypts, so the
-//          simulator exercises the very same code.
+// Events carry bytes as they were received. The Replica parses, verifies and decrypts them, so the
+// simulator covers that code too.
 #pragma once
 
 #include <chrono>
@@ -18,21 +18,21 @@
 
 namespace node {
 
-// One HTTP exchange of this process; never reused while the process lives.
+// Identifies an HTTP request and its response. A process never reuses an id.
 struct ExchangeId {
   std::uint64_t value = 0;
 
   auto operator<=>(const ExchangeId&) const = default;
 };
 
-// One call of Slack's Web API (node/core/effects.h); never reused while the process lives.
+// Identifies an outbound call (node/core/effects.h). A process never reuses an id.
 struct ApiCallId {
   std::uint64_t value = 0;
 
   auto operator<=>(const ApiCallId&) const = default;
 };
 
-// Follows one request through every log line.
+// Identifies a request in log lines.
 struct Uuid {
   std::uint64_t high = 0;
   std::uint64_t low = 0;
@@ -43,7 +43,7 @@ struct Uuid {
 // 8-4-4-4-12 lower-case hexadecimal digits.
 [[nodiscard]] std::string to_string(const Uuid& uuid);
 
-// Which door a request came through: Slack's, or the operators' (loopback unless configured).
+// Where a request arrived: at Slack's listener, or at the admin listener (loopback by default).
 // With kSocket, the request is a Socket Mode envelope, which the connection has authenticated.
 enum class Listener { kPublic, kAdmin, kSocket };
 
@@ -53,20 +53,21 @@ struct HttpRequest {
   Listener listener = Listener::kPublic;
   std::string method;                   // "GET"
   std::string target;                   // "/slack/commands", with any query
-  std::string content_type;             // as sent, parameters included; empty if absent
-  std::vector<std::string> signatures;  // every X-Slack-Signature header, in order
-  std::vector<std::string> timestamps;  // every X-Slack-Request-Timestamp header, in order
-  std::string authorization;            // the header as sent; empty if absent
-  bool balanced = false;                // X-Muster-Balanced: whoever sent it tries others on 503
-  crdt::Bytes body;                     // raw, at most the server's body limit
-  std::string cookie{};                 // All Cookie headers, joined by "; ".
-  bool retry = false;                   // X-Slack-Retry-Num is 1 or more.
-  std::string last_event_id{};          // The Last-Event-ID header, or empty.
-  std::string idempotency_key{};        // The Idempotency-Key header, or empty.
-  std::string origin{};                 // The Origin header, or empty.
-  bool csrf = false;                    // X-Muster-CSRF is present.
-  std::string reported_user{};          // The X-Muster-User header, or empty. Not authenticated.
-  std::string twilio_signature{};       // The X-Twilio-Signature header, or empty.
+  std::string content_type;             // As sent, with parameters, or empty.
+  std::vector<std::string> signatures;  // All X-Slack-Signature headers, in order.
+  std::vector<std::string> timestamps;  // All X-Slack-Request-Timestamp headers, in order.
+  std::string authorization;            // The Authorization header, or empty.
+  // X-Muster-Balanced is present: the sender tries another peer after a 503.
+  bool balanced = false;
+  crdt::Bytes body;                // Not parsed. Within the server's body limit.
+  std::string cookie{};            // All Cookie headers, joined by "; ".
+  bool retry = false;              // X-Slack-Retry-Num is 1 or more.
+  std::string last_event_id{};     // The Last-Event-ID header, or empty.
+  std::string idempotency_key{};   // The Idempotency-Key header, or empty.
+  std::string origin{};            // The Origin header, or empty.
+  bool csrf = false;               // X-Muster-CSRF is present.
+  std::string reported_user{};     // The X-Muster-User header, or empty. Not authenticated.
+  std::string twilio_signature{};  // The X-Twilio-Signature header, or empty.
 
   bool operator==(const HttpRequest&) const = default;
 };
@@ -80,7 +81,7 @@ struct DeliveryRefused {
   bool operator==(const DeliveryRefused&) const = default;
 };
 
-// The client of an unanswered or streamed exchange has gone.
+// The client of an unanswered or streamed exchange has disconnected.
 struct HttpGone {
   ExchangeId exchange;
 
@@ -94,8 +95,8 @@ struct StreamDrained {
   bool operator==(const StreamDrained&) const = default;
 };
 
-// A TCP connection to or from a peer stands. `address` is the dialled one, empty when accepted;
-// `from` is where an accepted one comes from.
+// A TCP connection with a peer is established. An outbound one has the dialled `address`. An
+// inbound one has an empty `address`, and its remote address in `from`.
 struct LinkOpened {
   gossip::LinkId link;
   std::string address;
@@ -125,15 +126,16 @@ struct DialFailed {
   bool operator==(const DialFailed&) const = default;
 };
 
-// What became of an ApiCall: each is answered once, while the process lives. A Replica may get
-// answers to calls of the one before it, and passes over them.
+// The result of an ApiCall. Each call gets exactly one, unless the process ends. A Replica ignores
+// the results of calls that an earlier Replica made.
 struct ApiAnswer {
   ApiCallId call;
-  int status = 0;  // HTTP's; 0: none came (refused, reset, timed out), so Slack may have done it.
-  std::chrono::seconds retry_after{0};  // The header; 0 where there was none.
+  // The HTTP status, or 0 if no response came. Slack may then still have executed the call.
+  int status = 0;
+  std::chrono::seconds retry_after{0};  // The Retry-After header, or 0.
   crdt::Bytes body;
   bool unsent = false;    // With status 0: the call certainly did not reach Slack.
-  crdt::WallTime date{};  // The Date header, or the epoch if there was none.
+  crdt::WallTime date{};  // The Date header, or zero if there was none.
 
   bool operator==(const ApiAnswer&) const = default;
 };
@@ -173,20 +175,20 @@ struct BackupStatus {
   bool operator==(const BackupStatus&) const = default;
 };
 
-// What the shell measured of its machine. It says so before every request of an operator.
+// Measurements of the machine and the process. The server sends them before each admin request.
 struct SystemFacts {
-  std::uint64_t store_bytes = 0;         // In the store's own pages.
-  std::uint64_t disk_free_bytes = 0;     // Beneath it;
-  std::uint64_t disk_bytes = 0;          // in all;
-  std::uint64_t disk_reserve_bytes = 0;  // and with less than this, changes are refused.
-  std::uint64_t journal_pages = 0;       // Of changes that wait to be brought to their places.
-  std::uint64_t commits = 0;             // Of changes, since this process began.
-  std::uint64_t descriptors = 0;         // Open; the kernel allows descriptors_max.
+  std::uint64_t store_bytes = 0;         // The pages that LMDB uses.
+  std::uint64_t disk_free_bytes = 0;     // Free space on the store's disk.
+  std::uint64_t disk_bytes = 0;          // The size of that disk.
+  std::uint64_t disk_reserve_bytes = 0;  // With less free space, changes are refused.
+  std::uint64_t journal_pages = 0;       // Journal pages that are not flushed to LMDB yet.
+  std::uint64_t commits = 0;             // Commits that wrote, since the process started.
+  std::uint64_t descriptors = 0;         // Open file descriptors.
   std::uint64_t descriptors_max = 0;
-  std::uint64_t memory_bytes = 0;     // Resident and not a mapped file.
-  std::uint64_t link_bytes_sent = 0;  // On links with peers, sealed, since the process began;
+  std::uint64_t memory_bytes = 0;     // Resident memory, without mapped files.
+  std::uint64_t link_bytes_sent = 0;  // Encrypted bytes on peer links, since the process started.
   std::uint64_t link_bytes_received = 0;
-  std::string metrics{};       // Prometheus text for what the shell measures.
+  std::string metrics{};       // Prometheus text for the server's own metrics.
   std::string export_error{};  // Why the last export to S3 failed. Empty if it succeeded.
   ReloadStatus config{};
   BackupStatus backup{};
@@ -194,18 +196,18 @@ struct SystemFacts {
   bool operator==(const SystemFacts&) const = default;
 };
 
-// A deadline may have passed. Harmless when none has.
+// A deadline may have passed. An early Wake is harmless.
 struct Wake {
   bool operator==(const Wake&) const = default;
 };
 
-// The process will soon stop: from now on /readyz says so, so that load balancers send no more, and
-// everything else is served as before.
+// The process will stop soon. From now on /readyz fails, so that load balancers avoid this peer.
+// Everything else is served as before.
 struct Draining {
   bool operator==(const Draining&) const = default;
 };
 
-// The last event of every transaction: what the batch gathered for a link leaves as one frame.
+// The last event of every transaction. The batch's messages for each link leave as one frame.
 struct BatchEnd {
   bool operator==(const BatchEnd&) const = default;
 };

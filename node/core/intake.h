@@ -1,4 +1,4 @@
-// Intake: where the I/O shells hand in what happened, and draw the ids that name it.
+// The interface through which the I/O components submit events and get ids for them.
 #pragma once
 
 #include "gossip/protocol/link_id.h"
@@ -11,14 +11,14 @@ class Intake {
  public:
   virtual ~Intake() = default;
 
-  // See Driver::submit. Nothing is answered before this returns.
+  // See Driver::submit(). The event's effects are never performed before this returns.
   [[nodiscard]] virtual bool submit(Event event) = 0;
 
   virtual ExchangeId next_exchange() = 0;
   virtual gossip::LinkId next_link() = 0;
   virtual Uuid next_uuid() = 0;
 
-  // A fact that no Replica needs to know.
+  // Writes a log line without involving the Replica.
   virtual void note(Notice notice) = 0;
 };
 

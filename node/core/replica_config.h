@@ -20,23 +20,25 @@ class Feature;
 
 namespace node {
 
-// For how long records are kept: node/state/retention.h.
+// How long records are kept. See node/state/retention.h.
 struct RetentionConfig {
   std::chrono::seconds keep{std::chrono::hours(24) * 365};
-  // Between two moves of the horizon: each is a change, and a walk on every peer.
+  // The smallest advance of the retention cutoff. Each one costs a change and a scrub on every
+  // peer.
   std::chrono::seconds step{std::chrono::hours(24)};
-  // How often it is looked whether every peer is there and holds what the others do.
+  // How often to check whether every peer is reachable and has all changes.
   std::chrono::seconds check_interval{60};
 };
 
 struct ReplicaConfig {
-  std::string name;   // This node's name, as operators call it.
-  char suffix = 'a';  // Shown in task numbers minted during a split; unique in the cluster.
-  std::string signing_secret;            // Slack's.
+  std::string name;  // This peer's name.
+  // Added to task numbers that are assigned during a partition. Unique in the cluster.
+  char suffix = 'a';
+  std::string signing_secret;            // Verifies Slack's requests.
   std::string previous_signing_secret;   // Also accepted, unless it is empty.
-  bool draining = false;                 // As after the event Draining.
-  std::vector<AdminToken> admin_tokens;  // Whoever shows none of these is told nothing.
-  bool debug_notices = false;  // Whether Notices of Level::kDebug are wanted: one for each change.
+  bool draining = false;                 // Has the same effect as the event Draining.
+  std::vector<AdminToken> admin_tokens;  // This peer's local tokens.
+  bool debug_notices = false;            // Enables a Notice of Level::kDebug for each change.
   gossip::Config gossip;
   // How long a reply waits for every live peer to hold the change durably, so that the next request
   // finds it on any peer. 25 ms is below what a person notices; 0 replies at once.

@@ -1,9 +1,8 @@
-// Store: where a node's state lives. One writer; a commit returns only when it is durable.
+// The interface to a peer's transactional key-value store. It has one writer, and a commit returns
+// only when it is durable. Use it only on the driver's thread.
 //
-// LMDB in production (node/disk/lmdb_store.h); a memory store that can forget what was not synced
-// in tests and simulation.
-//
-// Thread   the driver's thread only.
+// Production uses LMDB (node/disk/lmdb_store.h) behind a journal (node/engine/write_behind.h).
+// Tests and the simulator also use memory stores that can lose unsynced commits.
 #pragma once
 
 #include <optional>
@@ -15,8 +14,8 @@
 namespace node {
 
 enum class CommitFailure {
-  kDiskFull,  // Nothing of the batch is stored. The write path closes until space returns.
-  kIo,        // Nothing of the batch is known to be stored. The store was reopened.
+  kDiskFull,  // Nothing was stored. Writes are refused until there is space again.
+  kIo,        // The transaction may or may not be stored. The store was reopened.
 };
 
 struct CommitError {
@@ -33,35 +32,36 @@ struct CommitError {
 }
 
 struct StoreSize {
-  std::uint64_t used_bytes = 0;  // In the store's own pages.
-  std::uint64_t free_bytes = 0;  // On the disk beneath it.
+  std::uint64_t used_bytes = 0;  // The store's own pages.
+  std::uint64_t free_bytes = 0;  // Free space on the store's disk.
 };
 
 class Store {
  public:
   virtual ~Store() = default;
 
-  // Begins the one write transaction. REQUIRES none is open. Valid until commit or abort.
+  // Begins the write transaction, which is valid until commit() or abort(). REQUIRES that none is
+  // open.
   virtual crdt::Transaction& begin() = 0;
 
   // Makes all writes since begin() durable, or none of them.
   [[nodiscard]] virtual boost::system::result<void, CommitError> commit() = 0;
 
-  // Forgets all writes since begin().
+  // Discards all writes since begin().
   virtual void abort() = 0;
 
-  // Nobody waits at the moment: does some of what later commits would have to do besides. What is
-  // stored stays the same; an error is that of a commit. REQUIRES no open transaction.
+  // Call while no request is waiting. Does maintenance that later commits would otherwise have to
+  // do. The stored data stays the same. Treat an error like a failed commit. REQUIRES no open
+  // transaction.
   [[nodiscard]] virtual boost::system::result<void, CommitError> do_idle_work() { return {}; }
 
   [[nodiscard]] virtual StoreSize size() const = 0;
 
-  // False where a read of the open transaction failed: what was computed from it is worth nothing,
-  // and its commit will fail.
+  // False if a read of the open transaction has failed. Results computed from the transaction must
+  // then be discarded, and its commit will fail.
   [[nodiscard]] virtual bool reads_ok() const = 0;
 
-  // Why a commit that writes anything would be refused now; nullopt where nothing speaks against
-  // it.
+  // Returns the error that a commit with writes would get now, if one is known in advance.
   [[nodiscard]] virtual std::optional<CommitError> why_unwritable() const = 0;
 };
 

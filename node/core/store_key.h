@@ -1,5 +1,5 @@
-// The keys a store takes: the same rule for every implementation, so that what runs in simulation
-// runs on LMDB.
+// The rules for store keys. Every Store enforces them, so that code which works in the simulator
+// also works on LMDB.
 #pragma once
 
 #include <cstddef>
@@ -9,9 +9,9 @@
 
 namespace node {
 
-inline constexpr std::size_t kStoreKeyBytesMax = 511;  // LMDB's, as Debian compiles it.
+inline constexpr std::size_t kStoreKeyBytesMax = 511;  // The limit of Debian's LMDB build.
 
-// Not empty, not too long; a leading zero byte marks the store's own keys.
+// Keys that start with a zero byte are reserved for the store's metadata.
 inline void check_store_key(crdt::BytesView key) {
   CHECK(!key.empty());
   CHECK(key.size() <= kStoreKeyBytesMax);

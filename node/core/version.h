@@ -1,4 +1,4 @@
-// The version of this program, as people and packages call it.
+// The release version of this program.
 #pragma once
 
 #include <string_view>

@@ -23,13 +23,13 @@ namespace {
 
 constexpr std::string_view kPrefix = "journal-";
 
-// Of what is written at once past the cache: a large commit.
+// The size of one O_DIRECT write. It holds a large commit.
 constexpr std::size_t kBufferBytes = std::size_t{1} << 20;
 
-// A write to pages that are only allocated changes the description of the file, and a sync that has
-// to write that, too, waits for whatever else the file system has under way. So zeros are written
-// there first: some between commits, where fewer than that are left, and many by the commit that
-// comes to such pages all the same.
+// The first write to a preallocated page changes the file's metadata, and syncing metadata waits
+// for the file system's other work. Such pages are therefore zeroed in advance: kZeroAheadPages
+// between commits when fewer than that are left, and kZeroOnDemandPages by a commit that still
+// reaches one.
 constexpr std::size_t kZeroAheadPages = 64;
 constexpr std::size_t kZeroOnDemandPages = 256;
 
@@ -37,8 +37,8 @@ constexpr off_t offset_of(std::size_t slot) {
   return static_cast<off_t>(slot * JournalStorage::kPageBytes);
 }
 
-// The slot from which on nothing was ever written; `pages` where there is none, or the file system
-// cannot tell.
+// Returns the first slot of the file's unwritten tail. Returns `pages` if there is none, or if the
+// file system cannot report holes.
 std::size_t first_unwritten(int descriptor, std::size_t pages) {
   off_t hole = ::lseek(descriptor, 0, SEEK_HOLE);
   for (off_t data = 0; hole >= 0 && data >= 0;) {
@@ -92,7 +92,7 @@ boost::system::result<std::uint64_t, CommitError> JournalFile::make() {
   // After a failed commit the store may still come to name the last file, so it cannot be deleted.
   // Reusing it keeps repeated failures from filling the disk with journals.
   const bool reuse = empty_identity_ != 0 && empty_identity_ != identity_;
-  const std::uint64_t identity = reuse ? empty_identity_ : rng.next() | 1;  // 0 is nobody's.
+  const std::uint64_t identity = reuse ? empty_identity_ : rng.next() | 1;  // 0 means no journal.
   const std::string path = path_of(identity);
   const int made = ::open(path.c_str(), O_CREAT | (reuse ? 0 : O_EXCL) | O_RDWR | O_CLOEXEC, 0600);
   const int open_error = errno;
@@ -126,8 +126,8 @@ crdt::Result<void> JournalFile::open(std::uint64_t identity) {
   if (!found || status.st_size != offset_of(pages_)) {
     return crdt::Error("the journal of the store, " + path + ", is damaged: it has the wrong size");
   }
-  // A process that was killed may have left pages that are read but not yet on the disk; batches
-  // behind them must not be there without them.
+  // A killed process may have left pages that are readable but not on disk. They must be durable
+  // before later batches are.
   if (owner && ::fdatasync(descriptor_) != 0) return crdt::Error(failed("sync", errno).message);
   if (owner) unwritten_ = written_ = first_unwritten(descriptor_, pages_);
   return {};
@@ -183,7 +183,7 @@ boost::system::result<void, CommitError> JournalFile::write_zeros(std::size_t sl
   count = std::min(count, pages_ - slot);
   const crdt::Bytes zeros(count * kPageBytes, '\0');
   const auto existing = read(slot, count);
-  // A file system that calls written pages a hole is not believed again.
+  // If the file system reported written pages as a hole, stop zeroing.
   const bool unwritten = existing && *existing == zeros;
   unwritten_ = unwritten ? slot + count : pages_;
   return unwritten ? write_all(slot, zeros) : boost::system::result<void, CommitError>();
@@ -206,7 +206,7 @@ ssize_t JournalFile::write_some(crdt::BytesView pages, off_t at) {
   if (direct_ >= 0) {
     const std::size_t size = pages.copy(buffer_.get(), kBufferBytes);
     const ssize_t written = ::pwrite(direct_, buffer_.get(), size, at);
-    // Some file systems say only here that they cannot, or not for what is left of a page.
+    // Some file systems reject O_DIRECT only on a write, or for the rest of a partly written page.
     if (written >= 0 || errno != EINVAL) return written;
     ::close(std::exchange(direct_, -1));
   }

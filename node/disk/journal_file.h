@@ -1,14 +1,13 @@
-// JournalFile: the pages of a Journal in a file of their own beside the store.
+// Keeps the pages of a Journal in the file <dir>/journal-<identity in 16 hexadecimal digits>. Not
+// thread-safe.
 //
-// Shape    <dir>/journal-<identity, 16 hex digits>. The store says which one is its own, so that a
-//          new one can be taken, and is, without ever doing without the one before it.
-//          What is written goes past the cache of the kernel where the file system can do that: of
-//          a page that is read once at most, a copy there costs more than the write itself.
-// Size     32 MiB unless told otherwise, allocated when it is made: a commit neither waits for
-//          space nor changes the file's own description, and fails for want of space only where
-//          files cannot be allocated.
-// Errors   a file that is missing or too short is an Error: what waited in it is not in the store.
-// Thread   one.
+// The store records the identity of its current journal, so a new file can be created before the
+// old one is removed. Writes use O_DIRECT if the file system supports it: a page is read at most
+// once, and caching it costs more than writing it.
+//
+// A file is preallocated, with 32 MiB by default. A commit therefore neither waits for space nor
+// changes the file's metadata, and fails on a full disk only if the file system cannot preallocate.
+// A missing or truncated file is an error, because its changes are not in the store.
 #pragma once
 
 #include <sys/types.h>
@@ -24,14 +23,14 @@ namespace node {
 class JournalFile final : public JournalStorage {
  public:
   static constexpr std::size_t kPages = 8'192;
-  static constexpr std::size_t kLegacyPages = 2'048;  // One that was made when they were smaller.
+  static constexpr std::size_t kLegacyPages = 2'048;  // The size that earlier releases created.
 
   enum class Access {
     kOwner,
-    kConcurrentReader,  // Reads only, while the owner may write.
+    kConcurrentReader,  // Only reads, while the owner may write.
   };
 
-  // `pages`: of those that it makes.
+  // `pages` is the size of new files.
   explicit JournalFile(std::string dir, Access access = Access::kOwner, std::size_t pages = kPages)
       : dir_(std::move(dir)), access_(access), new_file_pages_(pages) {}
   ~JournalFile() override;
@@ -39,7 +38,7 @@ class JournalFile final : public JournalStorage {
   JournalFile(const JournalFile&) = delete;
   JournalFile& operator=(const JournalFile&) = delete;
 
-  // Whether the file of a store's folder that is called so is a journal.
+  // Whether a file in the data directory with this name is a journal.
   [[nodiscard]] static bool is_journal_name(const std::string& name);
 
   [[nodiscard]] boost::system::result<std::uint64_t, CommitError> make() override;
@@ -70,16 +69,17 @@ class JournalFile final : public JournalStorage {
 
   std::string dir_;
   Access access_;
-  std::string path_;                  // Of the open one.
-  std::uint64_t identity_ = 0;        // Of the open file.
-  std::uint64_t empty_identity_ = 0;  // Of the file made last, or 0 once it has been written.
+  std::string path_;            // The open file's path.
+  std::uint64_t identity_ = 0;  // The open file's identity.
+  // The identity of the file created last, or 0 once it is written.
+  std::uint64_t empty_identity_ = 0;
   int descriptor_ = -1;
   std::size_t new_file_pages_;
   std::size_t pages_ = new_file_pages_;
-  std::size_t unwritten_ = pages_;  // The first slot that is only allocated, as all behind it.
-  std::size_t written_ = 0;         // The slot behind the last write.
-  int direct_ = -1;  // The same file, to be written past the cache; -1 where that cannot be.
-  std::unique_ptr<char, Free> buffer_;  // For that, of whole pages at addresses of pages.
+  std::size_t unwritten_ = pages_;  // This slot and all later ones are allocated but unwritten.
+  std::size_t written_ = 0;         // The slot after the last write.
+  int direct_ = -1;  // The same file opened with O_DIRECT, or -1 if that is not supported.
+  std::unique_ptr<char, Free> buffer_;  // Page-aligned memory for O_DIRECT writes.
 };
 
 }  // namespace node

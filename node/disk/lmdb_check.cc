@@ -18,10 +18,10 @@ namespace {
 constexpr std::uint32_t kMagic = 0xBEEFC0DE;
 constexpr std::uint32_t kMetaVersion = 1;
 constexpr std::uint16_t kBranch = 0x01, kLeaf = 0x02, kOverflow = 0x04, kMeta = 0x08;
-constexpr std::uint16_t kBigData = 0x01;  // Node flag: the value lies in overflow pages.
+constexpr std::uint16_t kBigData = 0x01;  // Node flag: the value is in overflow pages.
 constexpr std::uint64_t kNoRoot = ~std::uint64_t{0};
 constexpr std::size_t kHeaderBytes = 16, kNodeBytes = 8;
-constexpr int kDepthMax = 32;  // LMDB's own cursor stack.
+constexpr int kDepthMax = 32;  // The size of LMDB's cursor stack.
 
 struct Tree {
   std::uint32_t page_bytes;  // In the first tree of a meta page; unused elsewhere.
@@ -54,7 +54,7 @@ class TreeChecker {
   // `depth` counts the levels from here down, this one included.
   bool page(std::uint64_t number, int depth) {
     if (number < 2 || number >= pages_ || depth < 1 || depth > kDepthMax) return false;
-    if (++visited_ > pages_) return false;  // A loop.
+    if (++visited_ > pages_) return false;  // The pages form a cycle.
     if (depth == 1 && file_.size() > kFullCheckBytesMax) return true;
     const std::size_t at = number * page_bytes_;
     const auto flags = read<std::uint16_t>(at + 10);

@@ -1,11 +1,11 @@
-// Looks over an LMDB data file before LMDB maps it: LMDB trusts its pages, so a damaged or
-// shortened file would end the process with a signal instead of a sentence.
+// Checks the structure of an LMDB data file before LMDB maps it. LMDB trusts its pages, so a
+// corrupt or truncated file would otherwise kill the process with a signal.
 //
-// Shape    walks the newest meta page's two trees: page numbers, flags, offsets and sizes must lie
-//          inside the file. Values are not looked at: whoever wrote them put a checksum there.
-// Size     the whole tree of files up to kFullCheckBytesMax; above, branch pages only (under one
-//          percent of the file), which still finds a file that was cut short.
-// Source   lmdb-0.9.24 mdb.c: MDB_page, MDB_meta, MDB_node, on 64-bit machines.
+// The check traverses both trees of the newest meta page, and validates page numbers, flags,
+// offsets and sizes. It ignores values, which have their own checksums. Above kFullCheckBytesMax it
+// reads only branch pages, which are under one percent of the file and still reveal truncation.
+//
+// The layouts are MDB_page, MDB_meta and MDB_node from mdb.c of LMDB 0.9.24, on 64-bit machines.
 #pragma once
 
 #include <cstddef>
@@ -16,11 +16,11 @@
 
 namespace node {
 
-// Read in about 0.1 s from a warm page cache: no start should wait much longer for this.
+// Takes about 0.1 s with a warm page cache, which bounds the delay at startup.
 inline constexpr std::size_t kFullCheckBytesMax = 256 << 20;
 
-// Why the file is no usable store; nothing where it is one. An empty file is none: LMDB would make
-// a new store of it, in silence. An Error where that cannot be told, as of one that is missing.
+// Returns why the file is not a usable store, or nothing if it is one. An empty file is not usable,
+// because LMDB would silently initialize it. Returns an error if the file is missing or unreadable.
 [[nodiscard]] crdt::Result<std::optional<std::string>> find_lmdb_corruption(
     const std::string& path);
 

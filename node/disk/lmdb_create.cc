@@ -21,7 +21,7 @@ int put_one(MDB_env* environment, crdt::BytesView key, crdt::BytesView value) {
   MDB_val content{value.size(), const_cast<char*>(value.data())};
   int code = mdb_dbi_open(transaction, nullptr, 0, &database);
   if (code == 0) code = mdb_put(transaction, database, &name, &content, 0);
-  if (code == 0) return mdb_txn_commit(transaction);  // Syncs all that was written so far.
+  if (code == 0) return mdb_txn_commit(transaction);  // Also syncs the earlier writes.
   mdb_txn_abort(transaction);
   return code;
 }
@@ -31,7 +31,7 @@ int build(const std::string& path, std::uint64_t map_bytes, crdt::BytesView key,
   MDB_env* environment = nullptr;
   if (const int code = mdb_env_create(&environment)) return code;
   int code = mdb_env_set_mapsize(environment, map_bytes);
-  // NOLOCK: nobody else knows this name, and a lock file would stay behind.
+  // NOLOCK: no other process opens the temporary name, and a lock file would be left behind.
   if (code == 0) code = mdb_env_open(environment, path.c_str(), MDB_NOSUBDIR | MDB_NOLOCK, 0600);
   if (code == 0) code = put_one(environment, key, value);
   mdb_env_close(environment);
@@ -56,7 +56,7 @@ int create_lmdb_file(const std::string& path, std::uint64_t map_bytes, crdt::Byt
   }
   if (std::rename(unfinished.c_str(), path.c_str()) != 0) return errno;
   const std::filesystem::path folder = std::filesystem::absolute(path).parent_path();
-  // The folder may be new as well. Where its own place cannot be read, it is older.
+  // The directory may be new too. If its parent cannot be opened, it is not new.
   static_cast<void>(sync_folder(folder.parent_path()));
   return sync_folder(folder);
 }

@@ -1,8 +1,8 @@
-// Makes a new LMDB data file, whole or not at all: LMDB itself writes the first two pages of one
-// without a sync, and a power cut there leaves what no LMDB opens again.
+// Creates an LMDB data file atomically. LMDB writes the first two pages of a new file without a
+// sync, so a power loss at that point would leave a file that it cannot open.
 //
-// Shape    built under another name, synced, then renamed into place; the folder is synced, too.
-//          What an earlier attempt left under that name is thrown away.
+// The file is built under a temporary name, synced and renamed, and then the directory is synced. A
+// temporary file from an earlier attempt is deleted.
 #pragma once
 
 #include <cstdint>
@@ -23,8 +23,8 @@ inline constexpr std::uint64_t kMapHeadroomBytes = std::uint64_t{256} << 20;
 // process's address-space limit.
 [[nodiscard]] std::uint64_t map_bytes_for(const std::string& path, std::uint64_t growth = 0);
 
-// With one entry, so that whoever opens it later can tell it from every other file. 0, or what LMDB
-// or the system says. REQUIRES that nobody else uses the folder.
+// Creates the file with one entry, by which it can be recognized later. Returns 0, an LMDB error
+// code or an errno. REQUIRES that no other process uses the directory.
 [[nodiscard]] int create_lmdb_file(const std::string& path, std::uint64_t map_bytes,
                                    crdt::BytesView key, crdt::BytesView value);
 

@@ -21,7 +21,7 @@ int find_last_key(MDB_cursor* cursor, crdt::BytesView from, crdt::BytesView to,
   MDB_val value{};
   int code = MDB_NOTFOUND;
   if (!to.empty()) code = mdb_cursor_get(cursor, &key, &value, MDB_SET_RANGE);
-  // PREV from the first key at or behind `to`; without one, the last key of all.
+  // Steps back from the first key at or after `to`. If there is none, takes the last key.
   code = mdb_cursor_get(cursor, &key, &value, code == 0 ? MDB_PREV : MDB_LAST);
   if (code == 0 && to_view(key) >= std::max(from, kFirstRowKey)) found.emplace(to_view(key));
   return code;

@@ -1,6 +1,5 @@
-// LmdbRows: the rows of a Muster store as LMDB hands them out, for whoever reads one.
-//
-// Errors   what LMDB says is returned: 0 or MDB_NOTFOUND where all went well.
+// Range reads on an LMDB cursor, which skip the store's metadata. The functions return LMDB's
+// result code. Both 0 and MDB_NOTFOUND mean success.
 #pragma once
 
 #include <lmdb.h>
@@ -12,7 +11,7 @@
 
 namespace node {
 
-inline constexpr crdt::BytesView kFirstRowKey("\1", 1);  // Just above the store's own keys.
+inline constexpr crdt::BytesView kFirstRowKey("\1", 1);  // The first key after the metadata keys.
 
 [[nodiscard]] inline MDB_val to_val(crdt::BytesView bytes) {
   return {bytes.size(), const_cast<char*>(bytes.data())};
@@ -22,11 +21,12 @@ inline constexpr crdt::BytesView kFirstRowKey("\1", 1);  // Just above the store
   return {static_cast<const char*>(value.mv_data), value.mv_size};
 }
 
-// The rows with keys in [from, to), in order, until `visit` says false; an empty `to` has no end.
+// Visits the rows with keys in [from, to) in order, until `visit` returns false. An empty `to`
+// means no upper bound.
 [[nodiscard]] int scan_rows(MDB_cursor* cursor, crdt::BytesView from, crdt::BytesView to,
                             const std::function<bool(crdt::BytesView, crdt::BytesView)>& visit);
 
-// The greatest key in [from, to), where there is one.
+// Sets `found` to the greatest key in [from, to), if there is one.
 [[nodiscard]] int find_last_key(MDB_cursor* cursor, crdt::BytesView from, crdt::BytesView to,
                                 std::optional<crdt::Bytes>& found);
 

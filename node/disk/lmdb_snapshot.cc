@@ -15,7 +15,7 @@
 namespace node {
 namespace {
 
-// Looked at and let go at once: nobody who starts meanwhile is to find it locked.
+// Releases the lock at once, so that it does not stop a peer from starting.
 bool is_locked(const std::string& path) {
   const int descriptor = ::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC);
   if (descriptor < 0) return false;
@@ -35,7 +35,7 @@ crdt::Result<std::unique_ptr<LmdbSnapshot>> LmdbSnapshot::open(const std::string
   }
   std::unique_ptr<LmdbSnapshot> snapshot(new LmdbSnapshot(dir));
   snapshot->live_ = is_locked(dir + "/lock");
-  // While a node writes, pages change under whoever walks them; it looked when it began.
+  // A running peer changes pages during the check, and has checked the file when it started.
   if (!snapshot->live_) {
     const auto corruption = find_lmdb_corruption(data);
     if (!corruption) return corruption.error();

@@ -1,15 +1,12 @@
-// LmdbSnapshot: what a store held at one commit, read while its node goes on, or while none runs.
+// A read-only Store that shows an LMDB store as of one commit. The peer may be running. Not
+// thread-safe.
 //
-// LMDB keeps the pages of a commit for as long as somebody reads them, in whatever process. So this
-// is a consistent cut: all that was acknowledged before open() is in it, and no half of a batch.
+// LMDB keeps a commit's pages while any process reads them, so the snapshot is consistent. It lacks
+// the changes that are still in the journal; node/disk/store_reader.h adds those.
 //
-// Shape    a Store that cannot be written; its one transaction is the snapshot. What waits in the
-//          journal is no part of it: node/disk/store_reader.h adds that.
-// Size     pages that the node frees meanwhile are not used again before this is closed: the data
-//          file grows by what is written in the meantime. A reader that was killed is found and
-//          forgotten by the node and by the next snapshot.
-// Errors   a folder without a store, or with one of another program, is an Error.
-// Thread   one.
+// While a snapshot is open, the peer cannot reuse freed pages, and the data file grows by what it
+// writes. If the reader is killed, the peer or the next snapshot releases its slot. open() fails if
+// the directory has no store, or the store of another program.
 #pragma once
 
 #include <lmdb.h>
@@ -32,11 +29,11 @@ class LmdbSnapshot final : public Store, private crdt::Transaction {
   LmdbSnapshot(const LmdbSnapshot&) = delete;
   LmdbSnapshot& operator=(const LmdbSnapshot&) = delete;
 
-  // What the newest commit says under a key, which may be newer than this one.
+  // Reads `key` as of the latest commit, which may be newer than the snapshot.
   [[nodiscard]] crdt::Result<std::optional<crdt::Bytes>> newest(crdt::BytesView key) const;
 
   [[nodiscard]] const StoreMarker& marker() const { return marker_; }
-  [[nodiscard]] bool live() const { return live_; }  // A node had it open.
+  [[nodiscard]] bool live() const { return live_; }  // Whether a peer had the store open.
   [[nodiscard]] std::uint64_t rows() const;
 
   crdt::Transaction& begin() override { return *this; }
@@ -44,7 +41,7 @@ class LmdbSnapshot final : public Store, private crdt::Transaction {
   void abort() override {}
   [[nodiscard]] StoreSize size() const override;
   [[nodiscard]] bool reads_ok() const override { return failure_ == 0; }
-  // It takes no writes at all.
+  // A write to a snapshot is a bug, so no commit is ever refused.
   [[nodiscard]] std::optional<CommitError> why_unwritable() const override { return std::nullopt; }
 
  private:
@@ -68,7 +65,7 @@ class LmdbSnapshot final : public Store, private crdt::Transaction {
   MDB_env* environment_ = nullptr;
   MDB_txn* transaction_ = nullptr;
   MDB_dbi database_ = 0;
-  int failure_ = 0;  // The first failed read.
+  int failure_ = 0;  // The code of the first failed read.
 };
 
 }  // namespace node

@@ -26,14 +26,16 @@
 namespace node {
 namespace {
 
-constexpr std::uint64_t kMapBytesMax = std::uint64_t{16} << 40;  // x86-64 has 128 TiB to give.
-// A backup that was killed would keep pages for ever; finding that out costs a few microseconds.
+// x86-64 has 128 TiB of address space.
+constexpr std::uint64_t kMapBytesMax = std::uint64_t{16} << 40;
+// Commits between two checks for dead readers. A killed backup would otherwise pin its pages
+// forever. A check takes a few microseconds.
 constexpr std::uint64_t kReaderCheckEvery = 1024;
 constexpr crdt::BytesView kFileKey("\0file", 5);
 
-// Which file this is. The inode alone could be given out again; when it was born, nobody can set.
-// Not the device: its number changes with a reboot. Where the file system does not tell the birth,
-// it counts as 0.
+// Identifies a file by its inode number and birth time. Inode numbers are reused, but a birth time
+// cannot be set. It is 0 if the file system has none. Device numbers can change at a reboot, so
+// they are left out.
 crdt::Bytes identity_of(const std::string& path) {
   struct statx info {};
   if (::statx(AT_FDCWD, path.c_str(), 0, STATX_INO | STATX_BTIME, &info) != 0) return {};
@@ -43,7 +45,8 @@ crdt::Bytes identity_of(const std::string& path) {
          crdt::big_endian(has_birth_time ? info.stx_btime.tv_nsec : 0);
 }
 
-// Of a store that was put aside: its last changes may be there alone. Says where they are now.
+// Moves the journals next to the quarantined store, because they may hold the only copy of its last
+// changes. Returns a clause that names their new paths.
 std::string quarantine_journals(const std::string& dir, const std::string& quarantine_path) {
   std::vector<std::filesystem::path> journals;
   std::error_code error;
@@ -74,8 +77,8 @@ crdt::Result<std::unique_ptr<LmdbStore>> LmdbStore::open(const Options& options)
   return store;
 }
 
-// LMDB trusts what it maps, and makes a new store where it finds none or an empty file: neither may
-// happen here.
+// LMDB trusts the pages that it maps, and would create a new store in place of a missing or empty
+// file. The check prevents both.
 crdt::Result<void> LmdbStore::open_file() {
   const auto corruption = find_lmdb_corruption(data_file());
   if (corruption && *corruption && options_.on_quarantine) return quarantine(**corruption);
@@ -97,7 +100,7 @@ crdt::Result<void> LmdbStore::quarantine(const std::string& reason) {
     return crdt::Error(reason + ", and the file cannot be moved aside: " + error.message() + "; " +
                        recovery_advice(options_.dir));
   }
-  std::filesystem::remove(options_.dir + "/lock.mdb", error);  // LMDB's, of that file.
+  std::filesystem::remove(options_.dir + "/lock.mdb", error);  // It belongs to the old file.
   const std::string journals = quarantine_journals(options_.dir, quarantine_path);
   corrupt_commits_ = 0;
   if (const auto made = create_if_missing(); !made) return made;
@@ -124,7 +127,8 @@ LmdbStore::~LmdbStore() {
 
 crdt::Result<void> LmdbStore::create_if_missing() {
   std::error_code error;
-  if (std::filesystem::exists(data_file(), error) || error) return {};  // Opening it tells more.
+  // open_file() reports the error.
+  if (std::filesystem::exists(data_file(), error) || error) return {};
   const crdt::Bytes marker = encode({std::string(kStoreFormat), options_.cluster, options_.node});
   if (const int code = create_lmdb_file(data_file(), options_.map_bytes, kMarkerKey, marker)) {
     return explain(code);
@@ -179,7 +183,7 @@ crdt::Result<void> LmdbStore::check_marker() {
   auto ours = check_store_format("the store in " + options_.dir, marker.format);
   if (ours) ours = check_peer_of_store(marker, options_.dir, options_.cluster, options_.node);
   if (!ours || marker.format == kStoreFormat) return ours;
-  // Before anything is written that the program which made it would misread.
+  // Upgrades the marker before any row is written that an older release would misread.
   marker.format = kStoreFormat;
   return write_metadata(kMarkerKey, encode(marker));
 }
@@ -214,7 +218,7 @@ void LmdbStore::check_file() {
   crdt::Bytes known;
   const int code = read_metadata(kFileKey, known);
   copied_ = code == 0 && known != here;
-  // Where it cannot be written now, the next start writes it.
+  // If the write fails, the next start repeats it.
   if (code == MDB_NOTFOUND) std::ignore = adopt_file();
 }
 
@@ -232,7 +236,7 @@ crdt::Transaction& LmdbStore::begin() {
   if (code != 0) {
     transaction_ = nullptr;
     close_environment();
-    // Its file may be gone: an empty store must not take its place in silence.
+    // The file may have been deleted. open_file() then fails instead of creating an empty store.
     if (const auto opened = open_file(); !opened) throw std::runtime_error(opened.error().message);
     code = mdb_txn_begin(environment_, nullptr, 0, &transaction_);
     if (code != 0) throw std::runtime_error(explain(code).message);
@@ -288,15 +292,15 @@ CommitError LmdbStore::recover(int code) {
   CommitFailure kind = full ? CommitFailure::kDiskFull : CommitFailure::kIo;
   if (code == MDB_MAP_FULL && options_.map_bytes < kMapBytesMax) {
     options_.map_bytes = std::min(options_.map_bytes * 2, kMapBytesMax);
-    kind = CommitFailure::kIo;  // Opened anew, it has room again: nobody needs to wait for a disk.
+    kind = CommitFailure::kIo;  // The reopened map has room, so the caller need not wait for space.
     reason += "; the map was enlarged to " + std::to_string(options_.map_bytes) + " bytes";
   }
   const CommitError error(kind, reason);
   close_environment();
-  // Opened anew it may be sound: what was read may not be what the disk holds.
+  // One bad read may be transient, so the store is quarantined only after a second one.
   corrupt_commits_ += code == MDB_CORRUPTED || code == MDB_PAGE_NOTFOUND ? 1 : 0;
   if (corrupt_commits_ > 1 && options_.on_quarantine && quarantine(reason)) return error;
-  // If this fails, begin() tries again and says why.
+  // If this fails, begin() tries again and throws the error.
   std::ignore = open_file();
   return error;
 }
@@ -317,7 +321,7 @@ StoreSize LmdbStore::size() const {
 
 std::uint64_t LmdbStore::disk_free_bytes() const {
   struct statvfs disk {};
-  // Unknown is not full: LMDB's own write will tell.
+  // If the free space is unknown, let the write itself fail.
   if (::statvfs(options_.dir.c_str(), &disk) != 0) return ~std::uint64_t{0};
   return std::uint64_t{disk.f_bavail} * disk.f_frsize;
 }
@@ -337,8 +341,7 @@ std::optional<crdt::BytesView> LmdbStore::get(crdt::BytesView key) {
   return to_view(value);
 }
 
-// By a cursor that stays where the last change was: rows that come in the order of their keys find
-// their page without a search from the root.
+// The reused cursor stays at the last write, so writes in key order need no search from the root.
 void LmdbStore::put(crdt::BytesView key, crdt::BytesView value) {
   change(key, [&](MDB_cursor* cursor, MDB_val& wanted) {
     MDB_val fresh = to_val(value);

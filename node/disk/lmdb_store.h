@@ -1,19 +1,19 @@
-// LmdbStore: a node's state in one LMDB environment; each commit is on disk when it returns.
+// A Store in one LMDB environment. Not thread-safe. A view is valid until the next write.
 //
-// Shape    <dir>/data.mdb and lock.mdb (LMDB's), <dir>/lock (DirLock). All keys lie in the main
-//          database, where a commit dirties the fewest pages; the one key that begins with a zero
-//          byte is the store's own: format, cluster and node that it belongs to. A data.mdb is
-//          there only whole and with that key (node/disk/lmdb_create.h), so a missing one means a
-//          new store, and an empty one or one without it is refused: it held something, or is not
-//          ours. A second key of its own says which file it was written to: a store that was copied
-//          together with its folder does not find itself there.
-// Size     the map is sparse address space (Options::map_bytes) and doubles when it is ever full.
-//          The disk reserve refuses commits while LMDB, and whoever must clean up, still has room.
-// Errors   see Store. A put that fails inside LMDB is remembered and makes commit() fail. After a
-//          failed commit the environment is closed, looked over and opened again: LMDB forgives no
-//          I/O error. Where its pages are damaged, it is put aside and an empty one begun, if peers
-//          can fill that (Options::on_quarantine). Where nothing helps, begin() throws.
-// Thread   one. Views are valid until the next write.
+// The directory holds LMDB's data.mdb and lock.mdb, and the DirLock's file. All keys are in the
+// main database, where a commit dirties the fewest pages. Two metadata keys start with a zero byte:
+// the StoreMarker, and the identity of the data file, which reveals a copied store.
+//
+// data.mdb is created atomically with its marker (node/disk/lmdb_create.h). A missing file
+// therefore means a new store. An empty file, or one without the marker, has lost data or belongs
+// to another program, and is never adopted.
+//
+// The map is sparse address space and doubles when it is full. Commits are refused below the disk
+// reserve, which leaves room for LMDB and for an operator's cleanup.
+//
+// A failed put makes commit() fail. LMDB cannot continue after an I/O error, so after a failed
+// commit the environment is closed, checked and reopened. A corrupt file is quarantined if
+// Options::on_quarantine is set. begin() throws if the store cannot be reopened.
 #pragma once
 
 #include <lmdb.h>
@@ -35,26 +35,26 @@ class LmdbStore final : public Store, private crdt::Transaction {
     std::string dir;
     std::string cluster;  // A store that belongs to another cluster or node is refused.
     std::string node;
-    // Address space, not disk: far above what an incident log reaches.
+    // Address space, not disk space. Far above the size of a real store.
     std::uint64_t map_bytes = std::uint64_t{64} << 30;
     // Enough for the pages of many batches and for an operator's tools to still write.
     std::uint64_t disk_reserve_bytes = std::uint64_t{64} << 20;
-    // Called where LMDB's own pages are damaged: the file has been put aside under another name and
-    // an empty store begun, which peers fill again; the text says so. Absent: such a store is
-    // refused, because nobody could fill it.
+    // If set, a corrupt store is quarantined: its file is renamed, and an empty store takes its
+    // place and resyncs from other peers. The callback gets a log message. If unset, a corrupt
+    // store is refused. Leave it unset if there is no other peer.
     std::function<void(const std::string& text)> on_quarantine;
   };
 
   [[nodiscard]] static crdt::Result<std::unique_ptr<LmdbStore>> open(const Options& options);
-  // Whether data.mdb is another file than the one that was last adopted: a copy of it, made by
-  // whatever means. Neither a reboot nor a move within the file system makes it one.
+  // Whether data.mdb is a copy of the file that was last adopted. A reboot, or a move within the
+  // file system, does not count as a copy.
   [[nodiscard]] bool copied() const { return copied_; }
-  // From now on this file is the store. REQUIRES no open transaction.
+  // Records the current file as the original, which clears copied(). REQUIRES no open transaction.
   [[nodiscard]] crdt::Result<void> adopt_file();
-  // Puts the store aside, for a reason that ends a sentence, and begins an empty one. REQUIRES
-  // Options::on_quarantine, and no open transaction.
+  // Renames the store's files and starts an empty store. `reason` is a clause for the log message.
+  // REQUIRES Options::on_quarantine, and no open transaction.
   [[nodiscard]] crdt::Result<void> quarantine(const std::string& reason);
-  // What an operator can do about a damaged store in `dir`, as the end of a sentence.
+  // Returns advice for an operator with a corrupt store in `dir`, as the last clause of a message.
   [[nodiscard]] static std::string recovery_advice(const std::string& dir);
   void set_disk_reserve(std::uint64_t bytes) { options_.disk_reserve_bytes = bytes; }
   ~LmdbStore() override;
@@ -81,11 +81,11 @@ class LmdbStore final : public Store, private crdt::Transaction {
 
   [[nodiscard]] std::string data_file() const { return options_.dir + "/data.mdb"; }
   [[nodiscard]] crdt::Result<void> create_if_missing();
-  // Looks the file over first, and puts it aside where it is damaged and peers can fill another.
+  // Checks the file, then opens it. Quarantines a corrupt file if the options allow that.
   [[nodiscard]] crdt::Result<void> open_file();
   [[nodiscard]] crdt::Result<void> open_environment();
   [[nodiscard]] crdt::Result<void> check_marker();
-  // Rows of the store's own, each in a transaction of its own. What LMDB says of the read.
+  // These access a metadata row in a separate transaction. read_metadata() returns LMDB's code.
   [[nodiscard]] int read_metadata(crdt::BytesView metadata_key, crdt::Bytes& row) const;
   [[nodiscard]] crdt::Result<void> write_metadata(crdt::BytesView metadata_key,
                                                   crdt::BytesView row);
@@ -106,9 +106,9 @@ class LmdbStore final : public Store, private crdt::Transaction {
   MDB_env* environment_ = nullptr;
   MDB_dbi database_ = 0;
   MDB_txn* transaction_ = nullptr;
-  MDB_cursor* spare_cursor_ = nullptr;  // Of the open transaction; nested scans open more.
-  int failure_ = 0;                     // The first failed call of the open transaction.
-  int corrupt_commits_ = 0;             // In a row: what LMDB read made no sense to it.
+  MDB_cursor* spare_cursor_ = nullptr;  // Reused within a transaction. Nested scans open more.
+  int failure_ = 0;          // The code of the first failed call in the open transaction.
+  int corrupt_commits_ = 0;  // Consecutive commits in which LMDB reported corruption.
   bool dirty_ = false;
   bool copied_ = false;
   std::uint64_t commits_ = 0;

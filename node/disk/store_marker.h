@@ -1,6 +1,5 @@
-// StoreMarker: which store a data file is: its format, and the cluster and node it belongs to.
-//
-// Shape    one row of the store's own, whose key begins with a zero byte; three lines.
+// The metadata row that identifies a store. It has three lines: the format, the cluster and the
+// peer.
 #pragma once
 
 #include <algorithm>
@@ -14,8 +13,8 @@ namespace node {
 
 inline constexpr crdt::BytesView kMarkerKey("\0muster", 7);
 inline constexpr crdt::BytesView kStoreFormat = "muster store 6";
-// Read as well, so that a cluster can be upgraded peer by peer. Rows change as they are written,
-// and some never are: these forms are read for good.
+// These are read too, so that a cluster can be upgraded one peer at a time. A row is converted only
+// when it is next written, so support for them can never be dropped.
 inline constexpr std::array<crdt::BytesView, 2> kOlderStoreFormats = {"muster store 4",
                                                                       "muster store 5"};
 
@@ -29,7 +28,7 @@ struct StoreMarker {
   return marker.format + "\n" + marker.cluster + "\n" + marker.node;
 }
 
-// Lines that are missing are empty.
+// Missing lines read as empty.
 [[nodiscard]] inline StoreMarker decode_marker(crdt::BytesView bytes) {
   StoreMarker marker;
   for (std::string* line : {&marker.format, &marker.cluster, &marker.node}) {
@@ -40,7 +39,7 @@ struct StoreMarker {
   return marker;
 }
 
-// Whether this program reads `what`, a store or a backup of one.
+// Fails unless this program can read `format`. `what` names the store or backup in the error.
 [[nodiscard]] inline crdt::Result<void> check_store_format(const std::string& what,
                                                            const std::string& format) {
   if (format == kStoreFormat || std::ranges::count(kOlderStoreFormats, format) > 0) return {};
@@ -49,7 +48,7 @@ struct StoreMarker {
                      std::string(kStoreFormat) + "\"; run the version of Muster that wrote it");
 }
 
-// Whether the store in `dir`, so marked, is the one of this peer.
+// Fails unless the marker of the store in `dir` names this cluster and peer.
 [[nodiscard]] inline crdt::Result<void> check_peer_of_store(const StoreMarker& marker,
                                                             const std::string& dir,
                                                             const std::string& cluster,

@@ -5,8 +5,8 @@
 namespace node {
 namespace {
 
-// The place where replaying begins moves a few times a second at most, and reading takes
-// milliseconds: a second attempt is rare already.
+// The replay position moves a few times a second at most, and reading the journal takes
+// milliseconds, so even a second attempt is rare.
 constexpr int kAttempts = 20;
 
 constexpr WriteBehind::Limits kUnlimited{std::numeric_limits<std::size_t>::max(),
@@ -45,7 +45,7 @@ crdt::Result<bool> StoreReader::is_consistent() const {
   if (!newest) return newest.error();
   if (!*newest) return true;  // There is no journal yet.
   const auto position = decode_position(**newest);
-  if (!position) return true;  // Damaged: opening has said so.
+  if (!position) return true;  // The position is corrupt, and open() has reported that.
   return *position == store_.journal_begin();
 }
 

@@ -1,12 +1,9 @@
-// StoreReader: all that a store held at one moment, what waited in its journal included, read while
-// its node goes on, or while none runs.
+// Reads a consistent snapshot of a store, including the changes in its journal. The peer may be
+// running. Not thread-safe.
 //
-// A node may write over pages of its journal as soon as the store says that replaying begins behind
-// them. So where the store still says the same after they were read, they were whole; else another
-// snapshot is taken.
-//
-// Errors   those of node/disk/lmdb_snapshot.h and node/engine/journal.h.
-// Thread   one.
+// A peer may overwrite journal pages once the store's replay position has passed them. The pages
+// that were read are therefore valid if the position is unchanged afterwards. Otherwise open()
+// takes another snapshot.
 #pragma once
 
 #include <memory>
@@ -26,7 +23,7 @@ class StoreReader {
   [[nodiscard]] const LmdbSnapshot& snapshot() const { return *snapshot_; }
 
   [[nodiscard]] crdt::Transaction& begin() { return store_.begin(); }
-  // An Error where any read failed: what was made of it is worth nothing.
+  // Fails if any read has failed. The caller must then discard what it read.
   [[nodiscard]] crdt::Result<void> end();
 
  private:
@@ -36,7 +33,7 @@ class StoreReader {
 
   std::unique_ptr<LmdbSnapshot> snapshot_;
   JournalFile journal_;
-  WriteBehind store_;  // Nothing can be moved: all of the journal waits.
+  WriteBehind store_;  // Never flushes, so the whole journal stays in its memtable.
 };
 
 }  // namespace node

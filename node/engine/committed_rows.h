@@ -31,7 +31,7 @@ class CommittedRows {
   struct Saved {
     const Memtable::Row* row = nullptr;
     State state = State::kAbsent;
-    std::size_t offset = 0;  // Of the value in values_.
+    std::size_t offset = 0;  // The value's offset in values_.
     std::size_t size = 0;
   };
 

@@ -15,8 +15,8 @@
 namespace node {
 namespace {
 
-// A row of the driver's own, behind every row of a Replica (crdt/repository/keyspace.h). Written
-// only to learn whether a write holds.
+// The driver writes this row only to test whether writes succeed. It sorts after all keys of
+// crdt/repository/keyspace.h.
 constexpr crdt::BytesView kProbeKey = "~probe";
 
 bool is_about_a_link(const Event& event) {
@@ -38,8 +38,8 @@ bool is_events_api_request(const Event& event) {
          slack::is_slack_path(request->target);
 }
 
-// What a Replica may still cause when its writes were not committed: answers, but no gossip and no
-// calls. It closes the links that others open.
+// Keeps the effects that are safe without a commit: replies, log lines and the closing of links.
+// Drops everything that would reach peers or outside services.
 Effects answers_of(Effects effects) {
   effects.sends.clear();
   effects.dials.clear();
@@ -70,7 +70,7 @@ bool Driver::submit(Event event) {
     CHECK(request->exchange > newest_exchange_);
     newest_exchange_ = request->exchange;
   }
-  // A Replica that is built anew must know it, too.
+  // Later Replicas must be draining too.
   if (std::holds_alternative<Draining>(event)) config_.draining = true;
   queue_.push_back(std::move(event));
   return true;
@@ -100,7 +100,7 @@ std::optional<crdt::Instant> Driver::wake_at() const {
 }
 
 void Driver::take_batch() {
-  // Nearly always all that waits: the two change places, and both keep their room.
+  // Usually the whole queue fits. The vectors are then swapped, and both keep their capacity.
   std::size_t bytes = 0;
   auto end = queue_.begin();
   for (std::size_t count = 0; end != queue_.end(); ++end, ++count) {
@@ -117,7 +117,7 @@ void Driver::run_batch(const crdt::Now& now) {
   check_clocks(now);
   if (probe_at_ && now.steady >= *probe_at_) probe(now);
   if (built_from_failed_read_)
-    replace_replica(now, Replica::Mode::kReadOnly);  // It may be readable by now.
+    replace_replica(now, Replica::Mode::kReadOnly);  // Reads may work now.
   CHECK(batch_.empty());
   take_batch();
   crdt::Transaction& txn = store_.begin();
@@ -304,11 +304,11 @@ bool Driver::reads_are_reliable() const {
          crdt::injected(crdt::Bug::kMisreadBelieved);
 }
 
-// What was read may be wrong, and the Replica may remember it: nobody gets an answer of it.
+// A read has failed, and the Replica may have cached a wrong result. Drops it and its replies.
 void Driver::discard_unreliable_batch(const crdt::Now& now) {
   batch_.clear();
   replace_replica(now, Replica::Mode::kReadOnly);
-  wake_at_ = now.steady + kProbeEvery;  // Reads that fail again must not make it run for nothing.
+  wake_at_ = now.steady + kProbeEvery;  // Avoids a busy loop while reads keep failing.
 }
 
 void Driver::notify(Level level, std::string text) {

@@ -1,22 +1,21 @@
-// Driver: takes many events into one transaction, commits, and only then performs their effects.
+// Runs batches of events through a Replica. Each batch is one transaction (group commit), and its
+// effects are performed only after the commit. A crash therefore undoes nothing that anyone has
+// seen, and no dot is used twice.
 //
-// This is the group commit, and the rule that keeps a dot from being minted twice: what a crash
-// takes back, nobody has seen.
+// The Driver does no network I/O and is not thread-safe. submit() queues an event, and run_batch()
+// processes the queue. The server (node/server/server.h) calls run_batch() once per turn of its
+// event loop. Tests and the simulator choose their own times.
 //
-// Shape    sans-IO: submit() queues, run_batch() steps the Replica over the queue inside one
-//          transaction. The shell (node/server/server.h) calls run_batch once per turn of its event
-//          loop; tests and the simulator call it when they please.
-// Size     kBatchEventsMax events and some kBatchBytesMax a transaction; kQueueEventsMax waiting,
-//          then submit() refuses.
-// Errors   a failed commit drops the Replica, its effects and all links; a new Replica is built
-//          from the store. The requests of that batch are stepped once more, read-only, in a
-//          transaction that is aborted: reads are answered, changes refused with a sentence. A full
-//          disk, or a second failure within kProbeEvery, leaves the Replica read-only: links stay
-//          down, and a small write is tried every kProbeEvery until one holds. Exchanges that the
-//          dropped Replica still owed an answer are given up. Where a Replica wants a new run
-//          (Effects::new_epoch), it is replaced after its effects, in the same way. After a
-//          suspected VM rollback it is replaced before its next commit (guard_against_rollback).
-// Thread   one.
+// After a failed commit:
+// 1. The Replica is dropped with its effects, its links and its unanswered exchanges.
+// 2. A read-only Replica is built from the store. It repeats the batch's requests in a transaction
+//    that is aborted, so it answers reads and refuses changes.
+// 3. A writable Replica replaces it at once, unless the disk is full or another batch failed within
+//    kProbeEvery. In those cases links stay down, and a small write is tried every kProbeEvery
+//    until one succeeds.
+//
+// The Replica is also replaced after it sets Effects::new_epoch, and before its next commit if a VM
+// rollback is suspected (see guard_against_rollback()).
 #pragma once
 
 #include <functional>
@@ -36,29 +35,29 @@
 
 namespace node {
 
-// What performs effects: sockets in production, queues in tests.
+// Performs effects: on sockets in production, and on queues in tests.
 class Performer {
  public:
   virtual ~Performer() = default;
 
   virtual void perform(Effects&& effects) = 0;
 
-  // Every link is gone: the Replica that held their keys is. No LinkClosed is wanted for them.
+  // Closes all links, because the Replica with their keys is gone. Must not submit LinkClosed.
   virtual void drop_links() = 0;
 
-  // Exchanges below this id that are unanswered or streamed will get nothing more from a Replica:
-  // tell those clients to try again. No HttpGone is wanted for them.
+  // Ends the unanswered and streamed exchanges below `first_kept`, and tells their clients to
+  // retry. Must not submit HttpGone.
   virtual void drop_exchanges(ExchangeId first_kept) = 0;
 };
 
 class Driver {
  public:
-  static constexpr std::size_t kBatchEventsMax = 512;  // A commit of more gains nothing measurable.
-  // Of links, in a transaction: where peers fill a store, its commits are small enough for whoever
-  // else waits for the same disk.
+  static constexpr std::size_t kBatchEventsMax = 512;  // Larger batches gain nothing measurable.
+  // A batch ends once it has this many bytes from links. This keeps commits short during a resync,
+  // for other users of the same disk.
   static constexpr std::size_t kBatchBytesMax = 256 << 10;
-  static constexpr std::size_t kQueueEventsMax =
-      65'536;  // Far above what open connections can hold.
+  // Far above what the open connections can queue.
+  static constexpr std::size_t kQueueEventsMax = 65'536;
   static constexpr std::chrono::seconds kProbeEvery{2};
 
   // Throws what Store::begin throws.
@@ -76,9 +75,9 @@ class Driver {
   using Entropy = std::function<crdt::Rng::Seed()>;
   void guard_against_rollback(RollbackDetector& detector, Entropy entropy);
 
-  // False when the queue is full: the caller refuses the request or closes the link. Only what
-  // carries new work is ever refused; that something has gone always fits. REQUIRES exchange ids
-  // that grow in the order of submission.
+  // Returns false if the queue is full. The caller must then refuse the request or close the link.
+  // Only HttpRequest and LinkBytes can be refused. REQUIRES that exchange ids increase in the order
+  // of submission.
   [[nodiscard]] bool submit(Event event);
 
   // Reconfigures the current Replica and all later ones, and queues a Wake. See
@@ -91,13 +90,13 @@ class Driver {
   [[nodiscard]] bool idle() const { return queue_.empty(); }
   [[nodiscard]] std::size_t queued() const { return queue_.size(); }
 
-  // One transaction over what is queued, as far as the limits go. Does nothing when idle.
+  // Runs one transaction over the queued events, up to the batch limits. Does nothing when idle.
   void run_batch(const crdt::Now& now);
 
-  // When a Wake should be submitted, at the latest.
+  // The latest time at which the caller must submit a Wake.
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 
-  // Changes are refused, because the disk is full or the store fails.
+  // Whether changes are refused because the disk is full or the store is failing.
   [[nodiscard]] bool read_only() const { return probe_at_.has_value(); }
 
  private:
@@ -119,7 +118,7 @@ class Driver {
   void recover(const crdt::Now& now, const CommitError& error);
   // REQUIRES a read-only Replica. Replaces it, unless another batch failed within kProbeEvery.
   void resume_writes(const crdt::Now& now);
-  // Whether what the Replica knows and what this transaction read is what is stored.
+  // Whether all reads succeeded, both in this transaction and while the Replica was built.
   [[nodiscard]] bool reads_are_reliable() const;
   void discard_unreliable_batch(const crdt::Now& now);
   void notify(Level level, std::string text);
@@ -133,12 +132,12 @@ class Driver {
   Entropy entropy_;
   std::unique_ptr<Replica> replica_;
   std::vector<Event> queue_;
-  std::vector<Event> batch_;  // Out of the queue, not yet committed; empty between batches.
+  std::vector<Event> batch_;  // The events being processed. Empty between batches.
   ExchangeId newest_exchange_;
   std::optional<crdt::Instant> wake_at_;
   std::optional<crdt::Instant> probe_at_;   // Set while read-only.
   std::optional<crdt::Instant> failed_at_;  // When a batch last failed, except for a full disk.
-  bool outdated_ = false;                   // The Replica has other webhook endpoints than config_.
+  bool outdated_ = false;  // The Replica's webhook endpoints differ from those in config_.
   std::optional<crdt::Instant> replace_at_;
   bool built_from_failed_read_ = false;  // A read failed while the Replica was built.
 };

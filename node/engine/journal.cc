@@ -21,11 +21,11 @@ constexpr std::uint8_t kEnds = 2;
 constexpr std::uint8_t kPut = 'p';
 constexpr std::uint8_t kErased = 'e';
 
-constexpr std::size_t kChangeHeadBytesMax = 1 + 3 * 10;  // Beside its key: its kind, three varints.
+constexpr std::size_t kChangeHeadBytesMax = 1 + 3 * 10;  // The kind and three varints.
 
-constexpr std::size_t kReadPages = 64;  // At a time.
+constexpr std::size_t kReadPages = 64;  // Pages per read.
 
-// Of what a batch was laid out in, for the next one. Usual ones are far smaller.
+// A larger page buffer is freed. Usual batches are far smaller.
 constexpr std::size_t kReusedBufferBytesMax = std::size_t{1} << 20;
 
 crdt::Error corrupt_journal() { return crdt::Error("the journal of the store is damaged"); }
@@ -40,7 +40,7 @@ struct Page {
   [[nodiscard]] bool ends() const { return (flags & kEnds) != 0; }
 };
 
-// nullopt for what is no page: never written, torn, or damaged.
+// Returns nothing if the page is unwritten, torn or corrupt.
 std::optional<Page> parse_page(crdt::BytesView bytes) {
   const auto intact = crdt::verify_checksum(bytes);
   if (!intact) return std::nullopt;
@@ -55,12 +55,12 @@ std::optional<Page> parse_page(crdt::BytesView bytes) {
   return page;
 }
 
-// Whether `page` is the one to be read at `next`, where a batch begins or goes on.
+// Whether `page` belongs at `next`. `begins` says whether a batch must start there.
 bool follows(const std::optional<Page>& page, const Journal::Position& next, bool begins) {
   return page && page->position == next && page->begins() == begins;
 }
 
-// False at the first thing in a batch that makes no sense.
+// Returns false at the first malformed change.
 [[nodiscard]] bool visit_batch(crdt::BytesView bytes, const Journal::Visit& visit) {
   crdt::ByteReader in(bytes);
   crdt::Bytes key;
@@ -91,12 +91,12 @@ Journal::Batch missing_rows(Memtable& rows, const Memtable& intact) {
   return batch;
 }
 
-// Reads pages one after another, many at a time.
+// Reads pages with read-ahead.
 class PageReader {
  public:
   explicit PageReader(JournalStorage& storage) : storage_(storage) {}
 
-  // Valid until the next call.
+  // The page is valid until the next call.
   [[nodiscard]] crdt::Result<std::optional<Page>> read(std::uint64_t seq) {
     const std::size_t slot = seq % storage_.pages();
     if (slot < first_ || slot >= first_ + read_.size() / kPageBytes) {
@@ -225,7 +225,7 @@ crdt::Result<bool> Journal::verify() const {
   return next == end_;
 }
 
-// Whether a batch begins behind the end: it was written when the one at the end was whole.
+// A batch that starts after end_ proves corruption: the batch at end_ was complete before it.
 crdt::Result<bool> Journal::has_batch_after_end() const {
   PageReader reader(storage_);
   for (std::uint64_t seq = end_.seq + 1; seq < begin_.seq + storage_.pages(); ++seq) {

@@ -1,24 +1,22 @@
-// Journal: the redo log of a WriteBehind store, in pages beside the store.
+// The write-ahead log of a WriteBehind store: a ring of pages, with page `seq` in slot seq %
+// pages(). docs/design/storage.md has the page format.
 //
-// Shape    page `seq` lies at slot seq % pages(): a ring. A batch, one transaction's changes,
-//          fills whole pages, the last one padded, so that no page is written twice. A page is
-//            identity, seq, chain (8 bytes each)    whose it is; what it follows
-//            flags (1), size (2)                     whether a batch begins and ends here
-//            bytes of the batch, zeros, checksum (8)
-//          where the chain is the checksum of the page before it. A change is a byte that says
-//          whether it puts or erases, what its key shares with the one before it in the batch, the
-//          rest of the key, and the value: lengths as varints.
-//          Where replaying begins, a Place, is kept in the store itself: it moves in the very
-//          commit that made the pages before it superfluous.
-// Laws     what is replayed is what was appended and not trimmed, oldest first, whole batches
-//          only. Replaying a change that reached its place long ago is harmless: the newest value
-//          of each key that is replayed at all comes last.
-// Errors   a batch at the end that is not whole was cut short by a crash before it was
-//          acknowledged: it is dropped, and the chain keeps its remains from ever continuing
-//          another one. A page that makes no sense before a batch that does is damage. So a disk
-//          that spoils the very last batch goes unseen here; peers miss it
-//          (crdt/repository/keyspace.h, "k").
-// Source   the chain is that of SQLite's write-ahead log (sqlite.org/fileformat2.html, 4.2).
+// A batch holds one transaction's changes. It fills whole pages, so no page is written twice. Each
+// page has the journal's identity, its sequence number and a `chain`: the checksum of the previous
+// page, as in SQLite's write-ahead log (sqlite.org/fileformat2.html, 4.2). A change is a kind byte
+// (put or erase), the length of the prefix shared with the previous key, the rest of the key, and
+// the value. Lengths are varints.
+//
+// 1. The Position at which replay starts is kept in the store. It advances in the same commit that
+//    makes the earlier pages obsolete.
+// 2. Replay returns the complete batches that were appended and not trimmed, oldest first.
+//    Replaying a change that is already flushed is harmless, because each key's newest value comes
+//    last.
+// 3. An incomplete last batch is a torn write that was never acknowledged, and is dropped. The
+//    chain keeps its pages from being read as part of a later batch.
+// 4. An invalid page before a later batch is corruption.
+// 5. Corruption of the last batch therefore looks like a torn write. Only other peers can reveal
+//    the loss (see "k" in crdt/repository/keyspace.h).
 #pragma once
 
 #include <cstddef>
@@ -36,36 +34,36 @@ namespace node {
 class Journal {
  public:
   struct Position {
-    std::uint64_t identity = 0;  // Of the storage's run.
-    std::uint64_t seq = 0;       // Of the next page.
-    std::uint64_t chain = 0;     // Of that page.
+    std::uint64_t identity = 0;  // Identifies the journal file.
+    std::uint64_t seq = 0;       // The sequence number of the next page.
+    std::uint64_t chain = 0;     // The checksum of the page before it.
 
     bool operator==(const Position&) const = default;
   };
 
-  // What a batch consists of: a key, and its new value or that it is gone.
+  // Receives one change: a key and its new value, or no value if the key was erased.
   using Visit = std::function<void(crdt::BytesView key, std::optional<crdt::BytesView> value)>;
 
   class Batch {
    public:
     void add(crdt::BytesView key, const std::optional<crdt::BytesView>& value);
     [[nodiscard]] std::uint64_t pages() const;
-    void clear();  // Keeps its room.
+    void clear();  // Keeps the capacity.
 
    private:
     friend class Journal;
 
     crdt::Bytes bytes_;
-    crdt::Bytes key_;  // The last one.
+    crdt::Bytes key_;  // The last key added.
   };
 
   explicit Journal(JournalStorage& storage) : storage_(storage) {}
 
-  // Forgets what it knows, reads from `begin` on and calls `visit` for each change of each batch.
-  // After an Error, `visit` has seen a part of them.
+  // Resets the journal, reads it from `begin`, and calls `visit` for each change. After an error,
+  // `visit` may have seen some of the changes.
   [[nodiscard]] crdt::Result<void> replay(const Position& begin, const Visit& visit);
 
-  // Whether every page still is as it was appended.
+  // Rereads the live pages, and returns whether all are intact.
   [[nodiscard]] crdt::Result<bool> verify() const;
 
   // Rewrites a corrupt journal in place, without new disk space. [begin, end) are the pages that
@@ -78,27 +76,26 @@ class Journal {
   [[nodiscard]] crdt::Result<void> repair(const Position& begin, const Position& end,
                                           Memtable& rows);
 
-  // As if nothing was ever read or begun: whose journal it was is none of this store's any more.
+  // Detaches from the current file, and will not remove it later.
   void reset();
 
-  // Durable when it returns. After an error nobody knows what of it is: create_file(). REQUIRES
-  // room for it.
+  // Writes and syncs the batch. After an error, any part of it may be durable, and the caller must
+  // call create_file(). REQUIRES batch.pages() <= room().
   [[nodiscard]] boost::system::result<void, CommitError> append(const Batch& batch);
 
-  // An empty one in a run of its own. Those before it are still there: remove_old_files(), once the
-  // store says durably where this one begins; remove_new_file(), where it is sure that the store
-  // never will.
+  // Switches to a new, empty file, and keeps the old ones. Call remove_old_files() once the store
+  // durably names the new file, or remove_new_file() if it certainly never will.
   [[nodiscard]] boost::system::result<void, CommitError> create_file();
   void remove_old_files();
   void remove_new_file();
 
   void zero_ahead() { storage_.zero_ahead(); }
 
-  // What was appended is superfluous, and so is the place: no later one is equal to it. REQUIRES
-  // pages() == 0.
+  // Skips one page, so that the replay position differs from all earlier ones. REQUIRES pages() ==
+  // 0.
   void advance_position();
 
-  // Pages before `position` may be written over. REQUIRES a place at which a batch ended.
+  // Allows the pages before `position` to be overwritten. REQUIRES the end of a batch.
   void trim(const Position& position) { begin_ = position; }
 
   [[nodiscard]] const Position& begin() const { return begin_; }
@@ -107,8 +104,8 @@ class Journal {
   [[nodiscard]] std::uint64_t room() const { return storage_.pages() - pages(); }
 
  private:
-  // Visits the whole batches from end_ on, and advances end_ past them. Returns the place of the
-  // first page that does not continue the journal.
+  // Visits the complete batches from end_ on, and advances end_ past them. Returns the position of
+  // the first page that does not continue the journal.
   [[nodiscard]] crdt::Result<Position> read_batches(const Visit& visit);
   // Returns the batch as `count` pages that start at end_, and advances end_. The result is valid
   // until the next call. REQUIRES count >= batch.pages().
@@ -121,12 +118,12 @@ class Journal {
   JournalStorage& storage_;
   Position begin_;
   Position end_;
-  bool file_is_new_ = false;   // create_file() was the last to say which run it is,
-  bool has_old_file_ = false;  // and there was one of this store before.
-  crdt::Bytes page_buffer_;    // The last batch; keeps its room.
+  bool file_is_new_ = false;   // The store does not name the file from create_file() yet.
+  bool has_old_file_ = false;  // That file replaces an earlier one.
+  crdt::Bytes page_buffer_;    // The pages of the last batch. Reused.
 };
 
-// As it is kept in the store; the inverse finds damage.
+// The stored form has a checksum, so decoding detects corruption.
 [[nodiscard]] crdt::Bytes encode(const Journal::Position& position);
 [[nodiscard]] crdt::Result<Journal::Position> decode_position(crdt::BytesView bytes);
 

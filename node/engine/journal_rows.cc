@@ -9,8 +9,8 @@ crdt::Bytes JournalRows::key_of(std::size_t slot) const {
          crdt::big_endian(slot);
 }
 
-// The store's own transaction is open: the next number will do, and rows of a run that was never
-// named in the store are written over.
+// The store's transaction is open, so this cannot look for a free identity. Rows of a journal that
+// the store never named are overwritten.
 boost::system::result<std::uint64_t, CommitError> JournalRows::make() { return ++identity_; }
 
 crdt::Result<void> JournalRows::open(std::uint64_t identity) {

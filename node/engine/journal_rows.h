@@ -1,8 +1,8 @@
-// JournalRows: the pages of a journal as rows of a store that fails and forgets, for tests and
-// simulation: its faults are theirs, too.
+// Keeps the pages of a Journal as rows of a Store, so that the faults which tests and the simulator
+// inject into the store affect the journal too.
 //
-// Shape    key ff <identity, 8 bytes> <slot, 8 bytes>; behind every row of a WriteBehind's user.
-//          A sync is a commit of the store: whole pages are there, all or none.
+// A key is the byte 0xff, the identity (8 bytes) and the slot (8 bytes), which sorts after all keys
+// of a WriteBehind's user. sync() is one commit, so it stores all written pages or none.
 #pragma once
 
 #include <utility>
@@ -34,7 +34,8 @@ class JournalRows final : public JournalStorage {
   Store& store_;
   std::size_t pages_;
   std::uint64_t identity_ = 0;
-  std::vector<std::pair<std::size_t, crdt::Bytes>> written_;  // Since the last sync.
+  // Pages written since the last sync().
+  std::vector<std::pair<std::size_t, crdt::Bytes>> written_;
 };
 
 }  // namespace node

@@ -1,9 +1,9 @@
-// JournalStorage: where the pages of a Journal lie. A file in production
-// (node/disk/journal_file.h); rows of a store that fails and forgets in tests and simulation.
+// Stores the pages of a Journal: in a file in production (node/disk/journal_file.h), and in rows of
+// a store in tests and the simulator (node/engine/journal_rows.h).
 //
-// Shape    a run of pages of one size, each at its slot; a page that was never written is all
-//          zeros. What was written is durable when sync() returns; before that any part of it may
-//          be. Each run has an identity of its own: no other one of the same store had it.
+// A journal file is an array of equal-sized pages, indexed by slot. An unwritten page reads as
+// zeros. Writes are durable when sync() returns; before that, any part of them may be. Each file of
+// a store has a unique identity.
 #pragma once
 
 #include <cstddef>
@@ -17,34 +17,34 @@ namespace node {
 
 class JournalStorage {
  public:
-  static constexpr std::size_t kPageBytes = 4'096;  // What disks and file systems write at once.
+  static constexpr std::size_t kPageBytes = 4'096;  // The block size of disks and file systems.
 
   virtual ~JournalStorage() = default;
 
-  // Takes a new, empty run, durably, beside the one before it.
+  // Durably creates an empty file, switches to it and returns its identity. Keeps the old file.
   [[nodiscard]] virtual boost::system::result<std::uint64_t, CommitError> make() = 0;
 
-  // Takes the run of that identity; an Error where there is none.
+  // Switches to the file with this identity. Fails if it does not exist.
   [[nodiscard]] virtual crdt::Result<void> open(std::uint64_t identity) = 0;
 
-  // Nobody needs the run that was taken last, or any other one, any more. Best effort.
+  // These delete the current file, or all other files. Errors are ignored.
   virtual void remove() = 0;
   virtual void remove_others() = 0;
 
   [[nodiscard]] virtual std::size_t pages() const = 0;
 
-  // The pages of `count` slots from `slot` on. REQUIRES that they are there, as do the others.
+  // Reads `count` pages from `slot` on. REQUIRES slot + count <= pages().
   [[nodiscard]] virtual crdt::Result<crdt::Bytes> read(std::size_t slot, std::size_t count) = 0;
 
-  // Whole pages, from `slot` on.
+  // Writes whole pages from `slot` on. REQUIRES that they end at or before pages().
   [[nodiscard]] virtual boost::system::result<void, CommitError> write(std::size_t slot,
                                                                        crdt::BytesView pages) = 0;
   [[nodiscard]] virtual boost::system::result<void, CommitError> sync() = 0;
 
-  // Nobody waits: makes pages ready that the next writes will need. Best effort.
+  // Prepares the pages that the next writes will use. Call it while idle. Errors are ignored.
   virtual void zero_ahead() {}
 
-  // Somebody else writes it meanwhile: what is read behind the end may be newer than the end.
+  // Whether another process may append during a replay.
   [[nodiscard]] virtual bool shared() const { return false; }
 };
 

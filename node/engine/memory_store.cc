@@ -108,7 +108,7 @@ void MemoryStore::put(crdt::BytesView key, crdt::BytesView value) {
   CHECK(open_);
   check_store_key(key);
   const auto found = map_.lower_bound(key);
-  // By value: `value` may be a view into what it replaces.
+  // Copied first, because `value` may point into the value that it replaces.
   crdt::Bytes fresh(value);
   bytes_ += fresh.size();
   if (found == map_.end() || found->first != key) {

@@ -34,7 +34,7 @@ class MemoryStore final : public Store, private crdt::Transaction {
   // While set, commits stay unsynced. The next synced commit, or sync(), covers them.
   void set_lose_syncs(bool lose) { lose_syncs_ = lose; }
   void sync() { unsynced_.clear(); }
-  // While set, reads find nothing, sound() is false and commits fail.
+  // While set, reads find nothing, reads_ok() is false and commits fail.
   void set_fail_reads(bool fail) { fail_reads_ = fail; }
   // Simulates a power loss. Undoes the open transaction, and all but the oldest `kept_percent` of
   // the unsynced commits.
@@ -70,7 +70,7 @@ class MemoryStore final : public Store, private crdt::Transaction {
   bool disk_full_ = false;
   bool lose_syncs_ = false;
   bool fail_reads_ = false;
-  std::uint64_t bytes_ = 0;  // Of all keys and values.
+  std::uint64_t bytes_ = 0;  // The total size of all keys and values.
   std::uint64_t commits_ = 0;
 };
 

@@ -14,10 +14,10 @@
 namespace node {
 namespace {
 
-// Some hundred rows: what is left of the last block is little beside what a table holds.
+// A few hundred rows, so the unused end of the last block is small relative to the table.
 constexpr std::size_t kBlockBytes = 64 << 10;
 
-// Of the rows, and of the room for values: one that grows by a digit keeps its place.
+// Aligns rows, and rounds up value capacities so that a value can often grow in place.
 constexpr std::size_t kAlign = alignof(Memtable::Row);
 
 std::uint16_t kind_of(crdt::BytesView key) {
@@ -29,14 +29,14 @@ std::uint16_t kind_of(crdt::BytesView key) {
 
 constexpr std::size_t align(std::size_t size) { return (size + kAlign - 1) / kAlign * kAlign; }
 
-// The row of `key` among `rows`, which are in order; nullptr where there is none.
+// Returns the row of `key` in the sorted `rows`, or nullptr.
 Memtable::Row* find_sorted(const std::vector<Memtable::Row*>& rows, crdt::BytesView key) {
   if (rows.empty() || rows.back()->key() < key) return nullptr;
   const auto at = std::lower_bound(rows.begin(), rows.end(), key, Memtable::Order());
   return (*at)->key() == key ? *at : nullptr;
 }
 
-// How many bytes all keys have in common at their beginning.
+// Returns the length of the prefix that all keys share.
 std::size_t common_size(const std::vector<Memtable::Row*>& rows) {
   crdt::BytesView common = rows.front()->key();
   for (const Memtable::Row* row : rows) {
@@ -45,8 +45,8 @@ std::size_t common_size(const std::vector<Memtable::Row*>& rows) {
   return common.size();
 }
 
-// Most pairs of keys differ in the first eight bytes that not all have in common: a number that
-// lies beside the row's place, where comparing keys would wait for the memory of both.
+// Sorts by the first eight bytes after the common prefix, which are copied next to each pointer.
+// They decide most comparisons without a cache miss on the rows.
 void sort(std::vector<Memtable::Row*>& rows) {
   if (rows.empty()) return;
   const std::size_t common = common_size(rows);
@@ -134,7 +134,7 @@ Memtable::Row* Memtable::make_row(crdt::BytesView key, std::size_t value_capacit
 char* Memtable::allocate(std::size_t size) {
   bytes_ += size;
   if (size > free_size_) {
-    // What is large gets a block of its own, and rows go on sharing the one before it.
+    // A large allocation gets its own block, and the current block stays in use.
     const bool large = size > kBlockBytes / 4;
     blocks_.push_back(std::make_unique_for_overwrite<char[]>(large ? size : kBlockBytes));
     if (large) return blocks_.back().get();

@@ -1,14 +1,13 @@
-// Memtable: changes of a store that wait in memory, by key: a new value each, or that the key is
-// gone.
+// An in-memory table of changes that are not flushed to the store yet, as in LevelDB. Each key has
+// a new value or is marked as erased.
 //
-// Shape    rows lie one behind another in blocks of memory and go with the table, all at once, each
-//          with its key behind it. The first two bytes of a key are its kind. While the keys of a
-//          kind rise as they come, as those of a log do, their rows are found by halving, and in
-//          order as they are; a hash index finds those of all other kinds, which are sorted when
-//          somebody asks for the order.
-// Size     bytes() is what the table takes, replaced values included: an owner bounds it by taking
-//          a new one.
-// Source   the name is that of LevelDB and its family; the blocks are their arena.
+// Rows and their keys are allocated in an arena, which is freed with the table. The first two bytes
+// of a key are its kind. While the keys of a kind arrive in ascending order, as log keys do, their
+// rows are found by binary search and need no sorting. Rows of other kinds have a hash index, and
+// are sorted on demand.
+//
+// bytes() includes replaced values, so it never shrinks. The owner bounds it by starting a new
+// table.
 #pragma once
 
 #include <absl/container/btree_set.h>
@@ -27,19 +26,19 @@ namespace node {
 
 class Memtable {
  public:
-  // Valid as long as the table; its key never changes.
+  // Lives as long as the table. Its key never changes.
   class Row {
    public:
     [[nodiscard]] crdt::BytesView key() const {
       return {reinterpret_cast<const char*>(this + 1), key_size_};
     }
-    // Absent: the key is gone. Valid until it is set anew.
+    // Returns nothing if the key is erased. The view is valid until the row is next set.
     [[nodiscard]] std::optional<crdt::BytesView> value() const {
       if (erased_) return std::nullopt;
       return crdt::BytesView(value_, value_size_);
     }
 
-    bool touched = false;  // The owner's: set since it last looked.
+    bool touched = false;  // For the table's owner, which marks the rows of its open transaction.
 
    private:
     friend class Memtable;
@@ -61,31 +60,31 @@ class Memtable {
   };
   using Rows = absl::btree_set<Row*, Order>;
 
-  // What a row takes beside its bytes: itself, and its places in the index and in the order.
+  // The overhead of a row: the Row itself, and its entries in index_ and order_.
   static constexpr std::size_t kRowBytes = sizeof(Row) + 24;
 
   [[nodiscard]] bool empty() const { return rows_ == 0; }
   [[nodiscard]] std::size_t rows() const { return rows_; }
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
 
-  // Room in the index for as many rows as that of `other` has, so that it need not grow by halves.
+  // Sizes the index like that of `other`, to avoid rehashing.
   void reserve_like(const Memtable& other) { index_.reserve(other.index_.size()); }
 
   [[nodiscard]] const Row* find(crdt::BytesView key) const;
 
-  // Whether keys of this one's kind rose so far.
+  // Whether the keys of this key's kind have arrived in ascending order so far.
   [[nodiscard]] bool ascending(crdt::BytesView key) const;
 
-  // `value` may be a view of what it replaces. REQUIRES a key of 65,535 bytes at most.
+  // `value` may point into the value that it replaces. REQUIRES key.size() <= 65,535.
   Row& set(crdt::BytesView key, const std::optional<crdt::BytesView>& value);
   // The two halves of set(). A new row is marked as erased and has room for `value_bytes`.
   [[nodiscard]] Row& find_or_add(crdt::BytesView key, std::size_t value_bytes);
   void assign(Row& row, const std::optional<crdt::BytesView>& value);
 
-  // All rows in the order of their keys. Iterators hold until a key comes that was not there.
+  // Returns all rows in key order. Adding a key invalidates the iterators.
   [[nodiscard]] const Rows& in_order();
 
-  // The same as a list, for a table that gets no more keys: a third of the cost of a tree.
+  // Like in_order() at a third of the cost. REQUIRES that no more keys are added.
   [[nodiscard]] std::vector<Row*> list();
 
  private:
@@ -103,23 +102,23 @@ class Memtable {
     bool operator()(crdt::BytesView a, const Row* b) const { return a == b->key(); }
   };
 
-  // Rows of one kind. All of them while they rise; then those that are not in order_ yet.
+  // While `ascending`, `rows` has all rows of the kind. Later it has those not yet in order_.
   struct Kind {
     bool ascending = true;
     std::vector<Row*> rows;
-    std::size_t ordered = 0;  // So many of rows are in order_.
+    std::size_t ordered = 0;  // How many of `rows` are in order_.
   };
 
   [[nodiscard]] Row* make_row(crdt::BytesView key, std::size_t value_capacity);
   [[nodiscard]] char* allocate(std::size_t size);
 
   std::vector<std::unique_ptr<char[]>> blocks_;
-  char* free_ = nullptr;  // In the last block that rows share.
+  char* free_ = nullptr;  // The unused part of the current arena block.
   std::size_t free_size_ = 0;
   std::size_t bytes_ = 0;
   std::size_t rows_ = 0;
   std::map<std::uint16_t, Kind> kinds_;
-  absl::flat_hash_set<Row*, Hash, Equal> index_;  // Rows of kinds that do not rise.
+  absl::flat_hash_set<Row*, Hash, Equal> index_;  // The rows of kinds that are not ascending.
   Rows order_;
 };
 

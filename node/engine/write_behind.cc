@@ -13,28 +13,29 @@
 namespace node {
 namespace {
 
-// At two thirds a table begins to move, and while three bytes of it move for each that is added,
-// what gathers beside it comes to two ninths: both stay within the limit, and there is room for a
-// batch.
+// A flush starts at 2/3 of the memory limit, and writes three bytes for each byte added. The new
+// active memtable thus reaches 2/9 of the limit during the flush, which leaves room for a batch.
 constexpr std::size_t kFlushedPerAdded = 3;
 constexpr std::size_t active_bytes_max(std::size_t memtable_bytes) {
   return memtable_bytes / 3 * 2;
 }
 
-// The same for pages of the journal: half of the limit, and an eighth while the table moves.
+// Likewise, a flush starts at 1/2 of the journal limit, and ends before another 1/8 is appended.
 constexpr std::uint64_t kJournalFlushDivisor = 2;
 constexpr std::uint64_t kJournalDuringFlushDivisor = 8;
 
-// A step costs two syncs and the pages above the leaves, however little moves. Between commits few
-// commands meet one; a commit that finds much undone takes several milliseconds.
+// The sizes of a flush step while idle, and inside a commit. Even a small step costs two syncs and
+// LMDB's branch pages. An idle step delays few commands. A step inside a commit takes several
+// milliseconds.
 constexpr std::size_t kIdleFlushBytes = 256 << 10;
 constexpr std::size_t kCommitFlushBytes = 512 << 10;
-constexpr std::size_t kIdleFlushDivisor = 16;  // Of the limit, where that is small.
+// These divisors of the memory limit cap the steps if the limit is small.
+constexpr std::size_t kIdleFlushDivisor = 16;
 constexpr std::size_t kCommitFlushDivisor = 8;
 
-// What fills a store leaves the journal out, which would only have it written twice, and takes what
-// waits along. With more than this beside it, that would lose its time to gather.
-constexpr std::size_t kBulkLoadDivisor = 20;  // Of the limit.
+// A bulk load bypasses the journal, so that its data is written only once, but it forces a flush.
+// It is therefore used only while the memtables are below the memory limit divided by this.
+constexpr std::size_t kBulkLoadDivisor = 20;
 
 constexpr std::size_t kAll = std::numeric_limits<std::size_t>::max();
 
@@ -42,19 +43,19 @@ std::size_t bytes_of(const Memtable::Row& row) {
   return Memtable::kRowBytes + row.key().size() + row.value().value_or("").size();
 }
 
-// The journal is no part of any range.
+// Keeps the replay position and the journal's rows out of every range.
 crdt::BytesView end_of(crdt::BytesView to) {
   return to.empty() ? WriteBehind::kReplayPositionKey
                     : std::min(to, WriteBehind::kReplayPositionKey);
 }
 
-// Of rows in the order of their keys, the first at or behind `key`.
+// Returns the first of the sorted rows with a key at or after `key`.
 auto first_from(const Memtable::Rows& rows, crdt::BytesView key) { return rows.lower_bound(key); }
 auto first_from(const std::vector<Memtable::Row*>& rows, crdt::BytesView key) {
   return std::lower_bound(rows.begin(), rows.end(), key, Memtable::Order());
 }
 
-// The rows of two tables in the order of their keys: of two with one key, the newer one.
+// Merges two sorted tables. If both have a key, the newer row wins.
 class MergedRows {
  public:
   MergedRows(const Memtable::Rows& newer, const std::vector<Memtable::Row*>& older,
@@ -64,7 +65,7 @@ class MergedRows {
         older_(first_from(older, from)),
         older_end_(older.end()) {}
 
-  // nullptr behind the last one.
+  // Returns nullptr after the last row.
   [[nodiscard]] const Memtable::Row* row() const {
     if (newer_ == newer_end_) return older_ == older_end_ ? nullptr : *older_;
     if (older_ == older_end_) return *newer_;
@@ -82,7 +83,7 @@ class MergedRows {
   std::vector<Memtable::Row*>::const_iterator older_, older_end_;
 };
 
-// The last row before `end`; nullptr where there is none.
+// Returns the last row before `end`, or nullptr.
 template <class Rows>
 const Memtable::Row* last_before(const Rows& rows, crdt::BytesView end) {
   const auto at = first_from(rows, end);
@@ -103,7 +104,7 @@ crdt::Result<void> WriteBehind::open() {
     txn_ = &store_.begin();
     loaded_ = commit_directly().has_value();
   }
-  // It could not be written: what waits can go on waiting, and be read.
+  // The flush failed. The memtables can still serve the journal's changes.
   if (!loaded_) {
     if (const auto read = load(); !read) return read;
   }
@@ -179,7 +180,7 @@ void WriteBehind::note_committed() {
   committed_end_ = journal_.end();
 }
 
-// A commit ends it although nothing was written: it alone tells whether a read failed.
+// Ends the read-only transaction with a commit, because only that reports a failed read.
 crdt::Result<std::optional<Journal::Position>> WriteBehind::read_replay_position() {
   txn_ = &store_.begin();
   const auto stored = txn_->get(kReplayPositionKey);
@@ -201,7 +202,7 @@ crdt::Transaction& WriteBehind::begin() {
   if (!loaded_) {
     if (const auto read = load(); !read) throw std::runtime_error(read.error().message);
   }
-  // Only what is durable may move, so not between here and the commit.
+  // Only durable rows may be flushed, so a flush cannot start once the transaction has written.
   if (immutable_.empty() && should_flush()) begin_flush();
   txn_ = &store_.begin();
   bulk_loading_ = false;
@@ -264,7 +265,7 @@ boost::system::result<void, CommitError> WriteBehind::commit_touched() {
   return appended;
 }
 
-// Everything goes to its place, and what the journal holds is superfluous.
+// Flushes both memtables in the backing store's transaction, which makes the journal obsolete.
 boost::system::result<void, CommitError> WriteBehind::commit_directly() {
   if (!immutable_.empty()) flush_rows(kAll);
   begin_flush();
@@ -277,14 +278,13 @@ boost::system::result<void, CommitError> WriteBehind::commit_directly() {
       return begun;
     }
   } else {
-    // Who reads beside this one sees by the place that there was a commit
-    // (node/disk/store_reader.h).
+    // A concurrent reader (node/disk/store_reader.h) detects the commit by the changed position.
     journal_.advance_position();
   }
   txn_->put(kReplayPositionKey, encode(journal_.begin()));
   auto committed = end_transaction();
   if (!committed) {
-    // Without room nothing was written. After any other failure the store may say so later.
+    // On a full disk nothing was written. After other errors the store may still name the new file.
     if (committed.error().kind == CommitFailure::kDiskFull) journal_.remove_new_file();
     return committed;
   }
@@ -319,7 +319,7 @@ bool WriteBehind::should_flush() const {
 void WriteBehind::begin_flush() {
   CHECK(immutable_.empty());
   immutable_ = std::exchange(active_, Memtable());
-  // About as many rows will come as came. Of what was too large to wait, not.
+  // The next memtable will probably have as many rows, unless this one exceeded the limit.
   if (immutable_.bytes() <= limits_.memtable_bytes) active_.reserve_like(immutable_);
   flush_order_ = immutable_.list();
   flushed_rows_ = 0;
@@ -352,7 +352,7 @@ void WriteBehind::flush_rows(std::size_t bytes) {
   if (flushed_rows_ == flush_order_.size()) end_flush();
 }
 
-// All that waited when it began to move is in its place.
+// Call when all of immutable_ is written to the backing store's transaction.
 void WriteBehind::end_flush() {
   const bool early = crdt::injected(crdt::Bug::kJournalTrimmedEarly);
   journal_.trim(early ? journal_.end() : immutable_end_);
@@ -361,7 +361,7 @@ void WriteBehind::end_flush() {
 }
 
 void WriteBehind::retire_immutable() {
-  flush_order_ = std::vector<Memtable::Row*>();  // Gives its room back, which {} would not.
+  flush_order_ = std::vector<Memtable::Row*>();  // Unlike `= {}`, this frees the memory.
   committed_.retain(std::exchange(immutable_, Memtable()));
   flush_debt_ = 0;
 }
@@ -388,8 +388,8 @@ std::optional<crdt::BytesView> WriteBehind::get(crdt::BytesView key) {
   return row == nullptr ? get_from_store(key) : row->value();
 }
 
-// What lies in the store behind. Whoever numbers rows asks for one new key after another: what is
-// known to hold none of them need not be searched again.
+// Reads from the backing store. Callers that number their rows look up one absent key after
+// another, so the gap after such a key is cached.
 std::optional<crdt::BytesView> WriteBehind::get_from_store(crdt::BytesView key) {
   if (gap_begin_ <= key && key < gap_end_) return std::nullopt;
   const auto value = txn_->get(key);
@@ -412,7 +412,7 @@ void WriteBehind::put(crdt::BytesView key, crdt::BytesView value) {
 void WriteBehind::put_bulk(crdt::BytesView key, crdt::BytesView value) {
   check_key(key);
   bulk_loading_ = bulk_loading_ || memtable_bytes() <= limits_.memtable_bytes / kBulkLoadDivisor;
-  // What waits is newer than what lies in its place.
+  // A row in a memtable would hide the value written to the backing store.
   if (!bulk_loading_ || active_.find(key) != nullptr || immutable_.find(key) != nullptr) {
     return set(key, value);
   }
@@ -431,7 +431,7 @@ void WriteBehind::scan(crdt::BytesView from, crdt::BytesView to,
   to = end_of(to);
   MergedRows rows(active_.in_order(), flush_order_, from);
   bool wanted = true;
-  // Visits what waits before `key`.
+  // Visits the memtables' rows before `key`.
   const auto visit_memtables = [&](crdt::BytesView key) {
     for (; wanted && rows.row() != nullptr && rows.row()->key() < key; rows.next()) {
       if (const auto value = rows.row()->value()) wanted = visit(rows.row()->key(), *value);
@@ -440,7 +440,7 @@ void WriteBehind::scan(crdt::BytesView from, crdt::BytesView to,
   };
   txn_->scan(from, to, [&](crdt::BytesView key, crdt::BytesView value) {
     if (!visit_memtables(key)) return false;
-    // Replaced or gone: the change is visited before the next key.
+    // A memtable replaces or erases this row. The next visit_memtables() covers it.
     if (rows.row() != nullptr && rows.row()->key() == key) return true;
     return wanted = visit(key, value);
   });
@@ -458,7 +458,7 @@ std::optional<crdt::Bytes> WriteBehind::last_key(crdt::BytesView from, crdt::Byt
     if (row == nullptr || row->key() < from || (stored && crdt::BytesView(*stored) > row->key()))
       return stored;
     if (row->value()) return crdt::Bytes(row->key());
-    // Gone: what is stored under it does not count.
+    // The key is erased, so continue below it.
     end = row->key();
     if (stored == end) stored = txn_->last_key(from, end);
   }

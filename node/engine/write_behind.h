@@ -1,31 +1,25 @@
-// WriteBehind: a Store in front of another one, so that a commit is one write in one place.
+// A Store in front of another one, which turns a commit into one sequential write and one sync.
 //
-// A commit appends what it changed to a journal beside the store (node/engine/journal.h), and that
-// is what makes it durable. The changes themselves wait in memory, where later ones replace them.
-// When enough of them wait, they stop growing and move to their own places in the order of keys,
-// in steps of many pages, while later changes gather in a table of their own: what lies on one
-// page is written together, and most commits do not touch the store behind at all.
+// A commit is made durable by appending its changes to a journal (node/engine/journal.h). The
+// changes also collect in the active memtable. When that is full, it becomes the immutable
+// memtable, and is flushed to the backing store in key order, in steps of many pages. Most commits
+// therefore do not touch the backing store. This is a two-level LSM tree (O'Neil, Cheng, Gawlick,
+// O'Neil: "The Log-Structured Merge-Tree", Acta Informatica 33, 1996) with LevelDB's memtables.
 //
-// Shape    two tables: changes gather in one, the other one moves. Reads see the first, then the
-//          second, then the store. When all of a table has moved, the pages of the journal that it
-//          came from are superfluous: the step that moved the last of it also says so, in the row
-//          kReplayPositionKey, where replaying begins. Only what earlier commits made durable
-//          moves.
-// Size     after a commit at most Limits::memtable_bytes wait, and the journal has at most
-//          Limits::journal_pages pages. Moving begins early and is quick enough to end before
-//          either is reached; a commit that is too large for that, or fills a store, brings
-//          everything to its place at once and leaves the journal out, and so does open(). Where
-//          open() cannot write, and after a failed commit, as much waits as the journal holds.
-// Laws     the same as the store behind it: tests/node/disk/store_contract_test.cc runs both.
-// Errors   after a failed commit, or an abort that took changes back, the waiting changes are read
-//          from the journal anew. If the journal has lost committed batches, they are rebuilt from
-//          memory and the journal is repaired. Where the journal could not be written, the next
-//          commit leaves it out and begins another one. What the store behind would refuse is
-//          refused although the journal has room. begin() throws where the store's does, and where
-//          the store cannot be read then.
-// Source   what waits is C0 and the store is C1 of O'Neil, Cheng, Gawlick, O'Neil: "The
-//          Log-Structured Merge-Tree", Acta Informatica 33 (1996); a table that takes no more
-//          changes and moves is LevelDB's immutable memtable.
+// 1. Reads check the active memtable, then the immutable one, then the backing store.
+// 2. Only changes that earlier commits made durable are flushed in steps.
+// 3. The last step of a flush advances the replay position in the same transaction.
+// 4. The Limits hold after each commit. A flush starts early enough to finish before it reaches
+//    them. A commit that would exceed them, or a bulk load, flushes everything at once and bypasses
+//    the journal. open() does the same if the journal exceeds them. If it cannot write, and after a
+//    failed commit, the memtables hold the whole journal.
+// 5. It behaves like the backing store: tests/node/disk/store_contract_test.cc runs on both.
+//
+// After a failed commit, or an abort with writes, the memtables are reloaded from the journal. If
+// the journal has lost committed batches, they are rebuilt from memory and the journal is repaired.
+// After a failed journal write, the next commit bypasses the journal and starts a new one. A commit
+// that the backing store would refuse is refused even if the journal has room. begin() throws if
+// the backing store's begin() does, or if reloading fails.
 #pragma once
 
 #include <algorithm>
@@ -45,24 +39,24 @@ namespace node {
 
 class WriteBehind final : public Store, private crdt::Transaction {
  public:
-  // Where replaying begins lies here: no key of a store's user is at or behind it.
+  // The row that holds the journal's replay position. All other keys must sort before it.
   static constexpr crdt::BytesView kReplayPositionKey = "\xff";
 
   struct Limits {
-    // Some ten thousand commands: enough for a page to gather many of its changes before it is
-    // written, and bearable beside the rest of the process. What Memtable::bytes counts.
+    // The sum of Memtable::bytes(). Tens of thousands of commands: enough to combine many writes to
+    // one LMDB page, and small relative to the rest of the process.
     std::size_t memtable_bytes = std::size_t{10} << 20;
 
-    // Reached where commits are small: each takes a page at least. Replayed in a fraction of a
-    // second. No more than the storage has.
+    // Small commits reach this first, because each takes at least a page. Replay takes a fraction
+    // of a second. The size of the storage caps it.
     std::uint64_t journal_pages = 8'192;
   };
 
-  // REQUIRES that the storage is used with this store alone, and journal_pages > 0.
+  // REQUIRES that `storage` is used only with this store, and limits.journal_pages > 0.
   WriteBehind(Store& store, JournalStorage& storage, Limits limits);
 
-  // Reads the journal; an Error where it is damaged. Throws what the store's begin() throws.
-  // REQUIRES it to have succeeded before the first begin().
+  // Replays the journal, and fails if it is corrupt. Throws what the backing store's begin()
+  // throws. It must succeed before the first begin().
   [[nodiscard]] crdt::Result<void> open();
 
   // Verifies the journal, which takes a few milliseconds. If it is corrupt, flushes the memtables
@@ -70,7 +64,7 @@ class WriteBehind final : public Store, private crdt::Transaction {
   // now or since the last call. REQUIRES no open transaction.
   [[nodiscard]] bool check_journal();
 
-  // No key may be at or behind kReplayPositionKey.
+  // All keys must sort before kReplayPositionKey.
   crdt::Transaction& begin() override;
   [[nodiscard]] boost::system::result<void, CommitError> commit() override;
   void abort() override;
@@ -83,7 +77,7 @@ class WriteBehind final : public Store, private crdt::Transaction {
 
   [[nodiscard]] std::size_t memtable_bytes() const { return active_.bytes() + immutable_.bytes(); }
   [[nodiscard]] std::uint64_t journal_pages() const { return journal_.pages(); }
-  [[nodiscard]] std::uint64_t commits() const { return commits_; }  // That wrote and succeeded.
+  [[nodiscard]] std::uint64_t commits() const { return commits_; }  // Successful ones with writes.
   [[nodiscard]] const Journal::Position& journal_begin() const { return journal_.begin(); }
   [[nodiscard]] const Journal::Position& journal_end() const { return journal_.end(); }
 
@@ -108,7 +102,7 @@ class WriteBehind final : public Store, private crdt::Transaction {
   void check_key(crdt::BytesView key) const;
   void set(crdt::BytesView key, const std::optional<crdt::BytesView>& value);
 
-  // How many bytes of tables the batch takes.
+  // Copies the transaction's changes into batch_. Returns their size in the memtable.
   [[nodiscard]] std::size_t collect_batch();
   [[nodiscard]] std::uint64_t journal_pages_max() const {
     return std::min(limits_.journal_pages, journal_.pages() + journal_.room());
@@ -124,30 +118,31 @@ class WriteBehind final : public Store, private crdt::Transaction {
 
   Store& store_;
   Limits limits_;
-  crdt::Transaction* txn_ = nullptr;  // Of the store behind, while one is open.
+  crdt::Transaction* txn_ = nullptr;  // The backing store's transaction, while one is open.
   bool opened_ = false;
-  bool loaded_ = false;  // The tables and the journal are as the last good commit left them.
-  bool bypass_journal_ = false;  // The last commit failed: the next one leaves the journal out.
-  bool needs_new_journal_ =
-      false;  // And begins another one: there is none, or it could not be written.
+  bool loaded_ = false;  // The memtables and the journal match the last successful commit.
+  // The next commit flushes everything instead of appending. Set after a failed commit.
+  bool bypass_journal_ = false;
+  // The next commit also starts a new journal, because there is none or a write to it failed.
+  bool needs_new_journal_ = false;
   bool corruption_found_ = false;  // Since the last check_journal().
 
   Journal journal_;
-  Journal::Position
-      committed_end_;  // The journal's end after the last successful commit or replay.
+  // The journal's end after the last successful commit or replay.
+  Journal::Position committed_end_;
   CommittedRows committed_;
-  Journal::Batch batch_;  // Empty between commits; keeps its room.
+  Journal::Batch batch_;  // Reused by each commit.
   Memtable active_;
   Memtable immutable_;
-  std::vector<Memtable::Row*> flush_order_;  // The rows of immutable_ in the order of their keys,
-  std::size_t flushed_rows_ = 0;             // and how many of them are in their places.
-  Journal::Position immutable_end_;  // All of immutable_ came from pages of the journal before it.
-  std::size_t flush_debt_ = 0;       // Bytes that should have moved since the last step.
-  crdt::Bytes gap_begin_;            // The store behind has no row from here
-  crdt::Bytes gap_end_;              // to before this key.
+  std::vector<Memtable::Row*> flush_order_;  // The rows of immutable_ in key order.
+  std::size_t flushed_rows_ = 0;             // How many rows of flush_order_ are flushed.
+  Journal::Position immutable_end_;  // The journal's end when immutable_ stopped taking writes.
+  std::size_t flush_debt_ = 0;       // The bytes that the next flush step must write.
+  crdt::Bytes gap_begin_;  // The backing store is known to have no key in [gap_begin_, gap_end_).
+  crdt::Bytes gap_end_;
   std::uint64_t commits_ = 0;
-  std::vector<Memtable::Row*> touched_;  // By the open transaction, each once.
-  bool bulk_loading_ = false;            // It has brought rows to their places: see fill().
+  std::vector<Memtable::Row*> touched_;  // The rows that the open transaction wrote, each once.
+  bool bulk_loading_ = false;  // The open transaction has written directly to the backing store.
 };
 
 }  // namespace node

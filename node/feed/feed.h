@@ -19,7 +19,7 @@ inline constexpr std::string_view kSyncedMessage = "synced";
 inline constexpr std::string_view kEndMessage = "end";
 
 struct FeedMessage {
-  std::string_view event;  // Static.
+  std::string_view event;  // A static string.
   std::string data;        // One line of JSON.
 };
 
@@ -36,7 +36,7 @@ struct Feed {
   enum class Kind { kDocuments, kRecords };
 
   Kind kind = Kind::kDocuments;
-  std::string prefix;   // Of the keys of the documents or records.
+  std::string prefix;   // Selects the keys of the documents or records.
   std::string filters;  // Describes whatever else `read` filters by.
   // Returns the messages for a key, for a reader that has reached log row `seq`.
   std::function<crdt::Result<std::vector<FeedMessage>>(FeedSource& source, const std::string& key,

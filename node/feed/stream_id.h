@@ -19,7 +19,7 @@ struct StreamId {
   bool operator==(const StreamId&) const = default;
 };
 
-// "RUN-ROW-SCOPE", each in hexadecimal.
+// "EPOCH-ROW-SCOPE", each in hexadecimal.
 [[nodiscard]] std::string to_string(const StreamId& id);
 [[nodiscard]] std::optional<StreamId> parse_stream_id(std::string_view text);
 

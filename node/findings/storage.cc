@@ -10,7 +10,7 @@
 namespace node {
 namespace {
 
-// A busy day can fill less than this: a channel with 24 tasks takes about 100 KB.
+// A busy day writes less than this: a channel with 24 tasks takes about 100 KB.
 constexpr std::uint64_t kDiskFreeMin = std::uint64_t{1} << 30;
 // For the store, the log, the listeners, links to 128 peers, and retries.
 constexpr std::uint64_t kDescriptorsOverhead = 256;

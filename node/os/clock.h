@@ -1,4 +1,4 @@
-// Clock: the one place in Muster that asks the machine what time it is.
+// Reads the system's clocks, and formats times. Pure code receives the time as an argument.
 #pragma once
 
 #include <chrono>
@@ -8,13 +8,13 @@
 
 namespace node {
 
-// Both times of this moment.
+// Returns the current monotonic time and wall time.
 [[nodiscard]] crdt::Now read_clock();
 
-// The same moment on the clock that Asio's timers run by.
+// Converts `instant` to the clock of Asio's timers.
 [[nodiscard]] std::chrono::steady_clock::time_point timer_time(crdt::Instant instant);
 
-// As HTTP's Date header wants it: "Fri, 20 Nov 2026 23:24:13 GMT".
+// The format of HTTP's Date header: "Fri, 20 Nov 2026 23:24:13 GMT".
 [[nodiscard]] std::string http_date(crdt::WallTime time);
 
 // "2026-11-20T23:24:13Z".

@@ -1,11 +1,11 @@
-// Creates a folder for its owner alone.
+// Creates a directory that only its owner can access.
 #pragma once
 
 #include <string>
 
 namespace node {
 
-// `dir` with mode 0700, and its parents, where they are missing. 0, or errno.
+// Creates `dir` with mode 0700, and its parents, if they are missing. Returns 0 or an errno.
 [[nodiscard]] int create_dir(const std::string& dir);
 
 }  // namespace node

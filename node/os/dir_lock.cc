@@ -40,10 +40,10 @@ crdt::Result<DirLock> DirLock::acquire(const std::string& dir) {
     return crdt::Error("the store in " + dir + " is already open in " + holder_of(descriptor) +
                        "; stop that process, or give this peer its own data_dir");
   }
-  // Only for the sentence above; the lock does not depend on it.
+  // The pid is only for the error message above. The lock does not depend on it.
   const std::string pid = std::to_string(::getpid()) + "\n";
   if (::ftruncate(descriptor, 0) != 0 || ::pwrite(descriptor, pid.data(), pid.size(), 0) < 0) {
-    // A full disk must not keep a node from starting: its reads still work.
+    // Ignored, so that a peer with a full disk can still start and serve reads.
   }
   return lock;
 }

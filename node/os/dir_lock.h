@@ -1,5 +1,4 @@
-// DirLock: this process, and no other, works in this directory. Ends with the process, however it
-// ends.
+// An exclusive lock on a directory. The kernel releases it if the process dies.
 #pragma once
 
 #include <string>
@@ -11,8 +10,7 @@ namespace node {
 
 class DirLock {
  public:
-  // Creates the directory (mode 0700, parents too) and the file "lock" in it where they are
-  // missing.
+  // Creates the directory (mode 0700), its parents and the file "lock" in it if they are missing.
   [[nodiscard]] static crdt::Result<DirLock> acquire(const std::string& dir);
 
   DirLock(DirLock&& other) noexcept;

@@ -1,4 +1,4 @@
-// Whether an errno says that there is no room, rather than that the disk fails.
+// Distinguishes a lack of space from other disk errors, given an errno.
 #pragma once
 
 #include <cerrno>

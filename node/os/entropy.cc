@@ -14,7 +14,8 @@ crdt::Rng::Seed seed_from_system() {
   do {
     drawn = getrandom(seed.data(), seed.size(), 0);
   } while (drawn < 0 && errno == EINTR);
-  // Up to 256 bytes getrandom gives all or nothing; a kernel without it cannot run Muster.
+  // getrandom() never returns a partial result up to 256 bytes. Muster requires a kernel that has
+  // it.
   CHECK(drawn == static_cast<ssize_t>(seed.size()));
   return seed;
 }

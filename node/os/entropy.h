@@ -1,11 +1,12 @@
-// Entropy: seeds from the kernel, the root of every random number of a production node.
+// Random seeds from the kernel. All random numbers of a production peer derive from them.
 #pragma once
 
 #include "crdt/base/rng.h"
 
 namespace node {
 
-// 32 bytes of getrandom(2). Waits, once after boot, until the kernel has gathered enough.
+// Returns 32 bytes from getrandom(2). Just after boot, it blocks until the kernel has enough
+// entropy.
 [[nodiscard]] crdt::Rng::Seed seed_from_system();
 
 }  // namespace node

@@ -164,7 +164,7 @@ crdt::Result<std::unique_ptr<Log>> Log::open(const LogConfig& config) {
 
 Log::Log() : spdlog_(std::make_unique<Spdlog>()) {
   spdlog_->logger.set_level(spdlog::level::debug);  // writes() does the filtering.
-  // A line that says why a process ends must be there when it has ended.
+  // Flushes every line, so that a crash does not lose the line that explains it.
   spdlog_->logger.flush_on(spdlog::level::debug);
   // Reported once: losing lines is no reason to stop serving.
   spdlog_->logger.set_error_handler(

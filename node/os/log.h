@@ -24,7 +24,7 @@ struct LogConfig {
   LogFormat format = LogFormat::kText;
   std::string file;                     // Empty for no file.
   std::size_t rotate_bytes = 64 << 20;  // One file greps in well under a second.
-  std::size_t rotate_files = 5;         // Then the oldest goes.
+  std::size_t rotate_files = 5;         // Older files are deleted.
   bool standard_output = false;         // In addition to the file.
   bool copied = false;                  // Enables Log::copy_to().
 

@@ -25,13 +25,14 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// Small enough that a node's own fsync on the same disk never waits for much of this.
+// Bytes between syncs. Small, so that a peer's fsync on the same disk never waits long.
 constexpr std::uint64_t kSyncEvery = 4 << 20;
 
 constexpr std::chrono::milliseconds kLockPollInterval{10};
 constexpr std::chrono::seconds kLockWaitMax{2};
 
-// 0 where `path` names the open file. Whoever tries again at once may have another one there.
+// Returns 0 if `path` still names the open file, or else an errno. A retry of the command may have
+// replaced it.
 int check_same_file(const std::string& path, int descriptor) {
   struct stat there {};
   struct stat same {};
@@ -44,17 +45,18 @@ int remove_if_same(const std::string& path, int descriptor) {
   return ::unlink(path.c_str()) == 0 ? 0 : errno;
 }
 
-// Whether somebody writes it, or is about to remove it: not where they were killed a moment ago.
+// Whether another process is writing the file. Waits briefly, because the helper of a killed writer
+// holds the lock until it has removed the file.
 bool is_locked_by_writer(int file) {
   for (auto waited = 0ms; waited < kLockWaitMax; waited += kLockPollInterval) {
     if (::flock(file, LOCK_EX | LOCK_NB) == 0) return false;
-    if (errno != EWOULDBLOCK) return false;  // Its disk knows no locks.
+    if (errno != EWOULDBLOCK) return false;  // The file system does not support locks.
     std::this_thread::sleep_for(kLockPollInterval);
   }
   return true;
 }
 
-// Removes what an earlier attempt left. 0, or why not.
+// Removes the file of an earlier attempt. Returns 0 or an errno.
 int remove_leftover(const std::string& unfinished) {
   const int left = ::open(unfinished.c_str(), O_RDWR | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
   if (left < 0) return ::unlink(unfinished.c_str()) == 0 || errno == ENOENT ? 0 : errno;
@@ -68,7 +70,7 @@ int remove_leftover(const std::string& unfinished) {
 NewFile::~NewFile() {
   if (descriptor_ >= 0) ::close(descriptor_);
   if (helper_ <= 0) return;
-  // Not only closed: a later child of this process may hold it open, too.
+  // close() alone is not enough, because a later child process may have inherited the socket.
   ::shutdown(socket_, SHUT_RDWR);
   ::close(socket_);
   ::waitpid(helper_, nullptr, 0);
@@ -97,7 +99,7 @@ crdt::Result<void> NewFile::open(const std::string& path) {
     }
     descriptor_ = ::open(unfinished_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     if (descriptor_ < 0) return failed("make");
-    static_cast<void>(::flock(descriptor_, LOCK_EX | LOCK_NB));  // The keeper's, too.
+    static_cast<void>(::flock(descriptor_, LOCK_EX | LOCK_NB));  // The helper inherits the lock.
   }
   return start_helper() ? crdt::Result<void>() : failed("make");
 }
@@ -118,11 +120,12 @@ bool NewFile::start_helper() {
   return code == 0;
 }
 
-// Nothing that the peer can reach tells this process more than an Order.
+// The main loop of the privileged helper. It accepts only a Command, so a compromised caller cannot
+// make it touch another path.
 void NewFile::run_helper(int commands) const noexcept {
   sigset_t all{};
   ::sigfillset(&all);
-  ::sigprocmask(SIG_SETMASK, &all, nullptr);  // Ctrl-C is for the writer.
+  ::sigprocmask(SIG_SETMASK, &all, nullptr);  // The helper must survive Ctrl-C to clean up.
   int code = 0;
   try {
     become_owner_of(path_);

@@ -1,12 +1,11 @@
-// NewFile: a file that the command line names. It appears under its name when it is whole, and
-// never replaces one.
+// An output file that a command line names. It appears under its name only when it is complete, and
+// never replaces an existing file. Errors name the file.
 //
-// Shape    written beside it, as PATH.unfinished, for its owner alone (mode 0600): what a peer
-//          holds is theirs to read whose peer it is. What an earlier attempt left is replaced, but
-//          not under the hands of whoever writes it still.
-//          A process of its own keeps the rights that the names need (node/os/privileges.h): the
-//          writer may give its own up, and what it left unfinished goes, however it ends.
-// Errors   one sentence that names the file; nothing is left of it.
+// The data goes to PATH.unfinished, with mode 0600 because it can contain a peer's data. A leftover
+// from an earlier attempt is replaced, unless another process is still writing it.
+//
+// A helper process keeps the privileges to rename and delete the file (node/os/privileges.h), so
+// the caller can drop its own. The helper deletes an unfinished file even if the caller is killed.
 #pragma once
 
 #include <sys/types.h>
@@ -22,15 +21,15 @@ namespace node {
 class NewFile {
  public:
   NewFile() = default;
-  ~NewFile();  // Removes what was not finished.
+  ~NewFile();  // Removes the file unless finish() succeeded.
   NewFile(const NewFile&) = delete;
   NewFile& operator=(const NewFile&) = delete;
 
-  // An Error where `path` is taken, be it by a link to nowhere.
+  // Fails if `path` exists, even as a dangling symlink.
   [[nodiscard]] crdt::Result<void> open(const std::string& path);
   [[nodiscard]] crdt::Result<void> write(std::string_view bytes);
   [[nodiscard]] crdt::Result<void> finish();
-  void unpublish();  // After finish().
+  void unpublish();  // Removes the file after finish().
 
   [[nodiscard]] int descriptor() const { return descriptor_; }
 
@@ -50,7 +49,7 @@ class NewFile {
   std::uint64_t unsynced_ = 0;
 };
 
-// Whether something has this name already, be it a link to nowhere.
+// Also true for a dangling symlink.
 [[nodiscard]] bool path_exists(const std::string& path);
 
 }  // namespace node

@@ -24,30 +24,31 @@ namespace {
 struct Owner {
   uid_t user = 0;
   gid_t group = 0;
-  std::string writable_path;  // A folder or file of root's on the way that others write to.
+  std::string writable_path;  // A component that root owns but others can write to, if any.
 };
 
-constexpr int kLinksMax = 40;  // As the kernel has it.
+constexpr int kLinksMax = 40;  // The kernel's limit on nested symlinks.
 constexpr uid_t kNobody = 65534;
 
-// In a namespace of users root's own files may seem to be nobody's.
+// In a user namespace, root's files can appear to belong to the user "nobody".
 uid_t apparent_root_uid() {
   struct stat info {};
   return ::stat("/", &info) == 0 && info.st_uid == kNobody ? kNobody : 0;
 }
 
-// Whether others than root may change this file, or exchange what lies in this folder.
+// Whether users other than root can change this file, or replace the entries of this directory.
 bool is_writable_by_others(const std::string& path, const struct stat& info) {
   const bool folder = S_ISDIR(info.st_mode);
   if (!folder && !S_ISREG(info.st_mode)) return false;
   if (folder && (info.st_mode & S_ISVTX) != 0) return false;
   if ((info.st_mode & S_IWOTH) != 0) return true;
-  // With an access control list these bits stand for all whom it names.
+  // With an access control list, the group bits are the mask for all users that it names.
   const bool listed = ::lgetxattr(path.c_str(), "system.posix_acl_access", nullptr, 0) > 0;
   return (info.st_mode & S_IWGRP) != 0 && (info.st_gid != 0 || listed);
 }
 
-// The first on the way who is not root: whatever lies behind may be another thing a moment later.
+// Returns the owner of the first component that is not root's. That user can replace any later
+// component at any time, so later owners do not count.
 Owner first_owner(const std::filesystem::path& path, std::string writable_path = {},
                   int links = 0) {
   const uid_t root = apparent_root_uid();
@@ -57,7 +58,7 @@ Owner first_owner(const std::filesystem::path& path, std::string writable_path =
     walked /= *part;
     struct stat info {};
     if (::lstat(walked.c_str(), &info) != 0) {
-      if (errno == ENOENT) break;  // It will be made there.
+      if (errno == ENOENT) break;  // The rest of the path will be created.
       throw std::system_error(errno, std::generic_category(),
                               "cannot determine the owner of " + walked.string());
     }
@@ -71,17 +72,17 @@ Owner first_owner(const std::filesystem::path& path, std::string writable_path =
   return {0, 0, std::move(writable_path)};
 }
 
-// Whose rights root is to take; root's own where it is not root who asks.
+// Returns the user that root should switch to. Returns user 0, for no switch, if not run as root.
 Owner owner_for_root(const std::string& path) {
   std::error_code ignored;
   return ::geteuid() == 0 ? first_owner(std::filesystem::absolute(path, ignored)) : Owner{};
 }
 
-// Until they are given back. With the groups of their account: that of the folder may be root's.
+// Sets the effective ids. Uses the account's groups, because the directory's group may be root.
 void assume_identity(const Owner& owner) {
   const passwd* account = ::getpwuid(owner.user);
   const gid_t group = account != nullptr ? account->pw_gid : owner.group;
-  // Whose groups nobody knows gets that of the folder, but never root's.
+  // A user without an account gets the directory's group, unless that is root.
   if (account == nullptr && group == 0) {
     throw std::runtime_error("user " + std::to_string(owner.user) +
                              " owns these files, but has no account, and their group is root; " +
@@ -124,7 +125,7 @@ void become(const Owner& owner) {
   if (user == 0) return;
   assume_identity(owner);
   const gid_t group = ::getegid();
-  // First, so that no moment is left in which that user could look into this process.
+  // This comes first, so that the user can never attach to this process or read its memory.
   CHECK(::prctl(PR_SET_DUMPABLE, 0) == 0);
   CHECK(::setresgid(group, group, group) == 0 && ::setresuid(user, user, user) == 0);
   forbid_terminal_injection();

@@ -1,12 +1,16 @@
-// Rights: what root does for a peer, it does with the rights of whoever owns that peer's files.
-// The service that owns them may be hostile: no link, no name and no memory that it shares leads to
-// what it could not reach itself, and what is made there is the service's.
+// Drops root's privileges to those of the owner of a peer's files.
 //
-// Shape    a command opens what its line names (node/os/named_file.h, node/os/new_file.h), then
-//          gives root's rights up for good (enter), and only then looks at the peer. The owner is
-//          the first on the way to a path who is not root.
-// Errors   throws where the system refuses.
-// Others than root keep the rights they have: then nothing here does anything.
+// The service account that owns the files may be compromised. Its symlinks, file names and shared
+// memory must not give it access to anything that it could not reach itself, and new files must
+// belong to it. A command therefore:
+//
+// 1. Opens the files on its command line (node/os/named_file.h, node/os/new_file.h).
+// 2. Drops root's privileges permanently with drop_privileges_for().
+// 3. Only then accesses the peer's files.
+//
+// The owner of a path is the owner of its first component that does not belong to root. The
+// functions throw if a system call fails. They change no privileges unless the process runs as
+// root.
 #pragma once
 
 #include <sys/types.h>
@@ -17,29 +21,31 @@
 
 namespace node {
 
-// For good. Of the environment stays what holds no secret: a configuration may name a variable, and
-// have its text sent away. What root knew stays in memory, and nobody else may look there. Nor may
-// they type into its terminal.
+// Permanently switches to the owner of `path`. Keeps only a few harmless environment variables,
+// because a configuration can name any variable and have its value sent out. Also stops the new
+// user from reading this process's memory and from injecting input into its terminal.
 void become_owner_of(const std::string& path);
 
-// Throws where all on the way is root's, and yet others may change or exchange some of it: they
-// would tell root what to read there.
+// Throws if all components of `path` belong to root but other users can write to one of them. They
+// could then control what root reads.
 void check_not_writable_by_others(const std::string& path);
 
-// Both, before a look at a peer's files.
+// Does both of the above. Call it before accessing a peer's files.
 void drop_privileges_for(const std::string& path);
 
-// Whom that would make of root, as sudo -u takes it; empty where nothing would change.
+// Returns the user that become_owner_of() would switch to, in the syntax of `sudo -u`. Returns ""
+// if it would not switch.
 [[nodiscard]] std::string non_root_owner_of(const std::string& path);
 
-// Makes a folder (mode 0700) where it is missing, with the rights of whoever owns its place.
+// Creates a missing directory (mode 0700) with the privileges of the owner of its path.
 [[nodiscard]] crdt::Result<void> make_dir(const std::string& dir);
 
-// The same, and enters it: whose it is can be told for sure once it is there.
+// Calls make_dir(), then drop_privileges_for(). The owner is certain only once the directory
+// exists.
 [[nodiscard]] crdt::Result<void> make_dir_and_drop_privileges(const std::string& dir);
 
-// The rights of whoever owns `path`, for as long as this lives. REQUIRES that no memory is shared
-// with them: it could bring root's back.
+// Has the privileges of the owner of `path` until it is destroyed. REQUIRES that the process shares
+// no memory with that user, who could use it to regain root's privileges.
 class ScopedOwnerPrivileges {
  public:
   explicit ScopedOwnerPrivileges(const std::string& path);

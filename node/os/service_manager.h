@@ -1,9 +1,7 @@
-// ServiceManager: what systemd, or whoever else started the node, wants to hear of it.
+// Reports the peer's state to systemd. See sd_notify(3) and sd_watchdog_enabled(3).
 //
-// Shape    one datagram a fact, to the socket that NOTIFY_SOCKET names. Without one nobody listens,
-//          and nothing is sent.
-// Errors   none: a manager that cannot be told does not keep the node from serving.
-// Source   sd_notify(3), sd_watchdog_enabled(3)
+// Each report is one datagram to the socket that NOTIFY_SOCKET names. Nothing is sent if the
+// variable is unset. Errors are ignored, because they must not stop the peer.
 #pragma once
 
 #include <chrono>
@@ -15,19 +13,19 @@ namespace node {
 
 class ServiceManager {
  public:
-  // From NOTIFY_SOCKET, WATCHDOG_USEC and WATCHDOG_PID.
+  // Reads NOTIFY_SOCKET, WATCHDOG_USEC and WATCHDOG_PID.
   [[nodiscard]] static ServiceManager from_environment();
 
-  // "READY=1", "STOPPING=1", "WATCHDOG=1".
+  // `state` is "READY=1", "STOPPING=1" or "WATCHDOG=1".
   void notify(std::string_view state) const;
 
-  // How often to tell it "WATCHDOG=1": twice in the time after which it would kill the process.
+  // How often to send "WATCHDOG=1": half the watchdog's timeout. Absent if there is no watchdog.
   [[nodiscard]] std::optional<std::chrono::microseconds> watchdog_every() const {
     return watchdog_every_;
   }
 
  private:
-  std::string socket_;  // A path, or '@' and an abstract name; empty for nobody.
+  std::string socket_;  // A path, '@' and an abstract name, or empty.
   std::optional<std::chrono::microseconds> watchdog_every_;
 };
 

@@ -12,7 +12,7 @@ int sync_folder(const std::filesystem::path& folder) {
   if (descriptor < 0) return errno;
   const int code = ::fsync(descriptor) == 0 ? 0 : errno;
   ::close(descriptor);
-  return code == EINVAL ? 0 : code;  // A file system where folders need none.
+  return code == EINVAL ? 0 : code;  // Some file systems do not sync directories.
 }
 
 int publish_file(const std::string& unfinished, const std::string& path) {

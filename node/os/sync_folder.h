@@ -1,4 +1,4 @@
-// Makes durable which files a folder holds.
+// Makes changes to a directory's entries durable.
 #pragma once
 
 #include <filesystem>
@@ -6,10 +6,10 @@
 
 namespace node {
 
-// 0, or what the system says.
+// Returns 0 or an errno.
 [[nodiscard]] int sync_folder(const std::filesystem::path& folder);
 
-// Gives a synced file its name, durably; EEXIST where that is taken. 0, or what the system says.
+// Durably renames a synced file to `path`. Returns 0 or an errno, which is EEXIST if `path` exists.
 [[nodiscard]] int publish_file(const std::string& unfinished, const std::string& path);
 
 }  // namespace node

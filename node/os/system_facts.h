@@ -1,4 +1,4 @@
-// What the kernel says of this process and of the disk below a folder, for SystemFacts.
+// Queries the kernel about this process and its disks, for SystemFacts.
 #pragma once
 
 #include <cstdint>
@@ -7,11 +7,11 @@
 namespace node {
 
 struct DiskSpace {
-  std::uint64_t free_bytes = 0;  // For this user.
+  std::uint64_t free_bytes = 0;  // Available to this user.
   std::uint64_t bytes = 0;
 };
 
-// Zeros where the kernel does not say.
+// These return zero if the kernel does not report the value.
 [[nodiscard]] DiskSpace disk_space_of(const std::string& folder);
 [[nodiscard]] std::uint64_t open_descriptors();
 [[nodiscard]] std::uint64_t descriptors_allowed();

@@ -16,7 +16,7 @@ void forbid_terminal_injection() {
   int error = rules != nullptr ? 0 : -ENOMEM;
   for (const std::uint64_t request : {TIOCSTI, TIOCLINUX}) {
     if (error != 0) break;
-    // The kernel reads 32 bits of it.
+    // The kernel uses only the low 32 bits of the request.
     const scmp_arg_cmp types{1, SCMP_CMP_MASKED_EQ, 0xffff'ffff, request};
     error =
         ::seccomp_rule_add_array(rules.get(), SCMP_ACT_ERRNO(EPERM), SCMP_SYS(ioctl), 1, &types);

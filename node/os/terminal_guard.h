@@ -1,10 +1,9 @@
-// Terminal guard: a process that gave its rights up still has the terminal of whoever started it,
-// and could type a line there for the shell that comes after it.
+// Stops a process that has dropped its privileges from injecting input into its terminal. Root's
+// shell would run that input after the process exits.
 //
-// Shape    from here on the kernel refuses that to this process and its children (EPERM), and new
-//          rights to any program that they start. Reading and writing go on.
-// Errors   throws where the kernel takes no such rule.
-// Source   ioctl_tty(2), TIOCSTI; ioctl_console(2), TIOCLINUX; seccomp(2).
+// A seccomp(2) filter makes TIOCSTI (ioctl_tty(2)) and TIOCLINUX (ioctl_console(2)) fail with EPERM
+// in this process and its children. Programs that they execute cannot gain privileges. Ordinary
+// reads and writes still work. Throws if the kernel rejects the filter.
 #pragma once
 
 namespace node {

@@ -35,7 +35,7 @@ bool write_to_descriptor(int descriptor, std::string_view bytes) {
 }
 
 crdt::Result<TextFile> read_text_file(const std::string& path) {
-  // Without O_NONBLOCK a pipe would hold up whoever looks, until somebody writes to it.
+  // Without O_NONBLOCK, opening a FIFO would block until it has a writer.
   const int descriptor = ::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC);
   if (descriptor < 0) {
     const bool forbidden = errno == EACCES;

@@ -1,4 +1,4 @@
-// TextFile: small files as a whole, with the sentence that an operator needs where one fails.
+// Reads and writes small files in one piece. Errors are messages for an operator.
 #pragma once
 
 #include <string>
@@ -17,7 +17,7 @@ struct TextFile {
   bool world_readable = false;
 };
 
-// An Error where it is a folder, a pipe or a device.
+// Fails unless `path` is a regular file.
 [[nodiscard]] crdt::Result<TextFile> read_text_file(const std::string& path);
 
 using slack::without_padding;
@@ -25,11 +25,10 @@ using slack::without_padding;
 // Returns false, with errno set, if not all of `bytes` could be written.
 [[nodiscard]] bool write_to_descriptor(int descriptor, std::string_view bytes);
 
-// Mode 0600. Never replaces a file: an Error where one is there.
+// Creates the file with mode 0600. Fails if it exists.
 [[nodiscard]] crdt::Result<void> write_new_file(const std::string& path, std::string_view text);
 
-// As write_new_file, and whoever reads `path` meanwhile sees the old text or the new one. REQUIRES
-// one writer at a time.
+// Like write_new_file(), but replaces the file atomically. REQUIRES one writer at a time.
 [[nodiscard]] crdt::Result<void> replace_file(const std::string& path, std::string_view text);
 
 }  // namespace node

@@ -36,7 +36,7 @@ struct ReplicaCore {
   // Returns why operators and background work may not make changes here, or "" if they may.
   [[nodiscard]] std::string_view why_unavailable() const;
 
-  // Returns 64 hexadecimal digits that nobody can guess.
+  // Returns an unpredictable secret of 64 hexadecimal digits.
   [[nodiscard]] std::string draw_secret();
 
   void reply(const HttpRequest& to, int status, std::string body,
@@ -48,10 +48,11 @@ struct ReplicaCore {
   crdt::ReplicaId self;
   Counters counters;
   SlackClock slack_clock;
-  crdt::WallTime newest_record{};            // Of Slack's requests stored since the start.
-  crdt::Now now;                             // Of the current step.
-  Effects effects;                           // Of the current step.
-  crdt::Transaction* transaction = nullptr;  // Of the current step.
+  // The newest Slack timestamp among the records stored since startup.
+  crdt::WallTime newest_record{};
+  crdt::Now now;                             // The time of the current step.
+  Effects effects;                           // The effects of the current step.
+  crdt::Transaction* transaction = nullptr;  // The transaction of the current step.
   crdt::Repository repository;
   std::optional<gossip::Peer> peer;  // Absent while read-only.
 

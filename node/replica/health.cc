@@ -8,7 +8,7 @@ namespace {
 // Requests are refused at an offset of five minutes. A clock this far off is about to cause that.
 constexpr std::chrono::seconds kClockAheadMax{60};
 
-// How long a starting node waits to hear from every peer. Most links open sooner.
+// How long a starting peer waits for a message from every other peer. Most links open sooner.
 constexpr std::chrono::seconds kStartMax{2};
 
 }  // namespace

@@ -21,7 +21,7 @@ class Health {
  private:
   ReplicaCore& core_;
   crdt::Instant began_;
-  bool started_ = false;  // All peers were heard once, or the wait for them has ended.
+  bool started_ = false;  // Every peer has responded once, or the wait for that has ended.
   std::string_view logged_not_ready_ = "starting";
 };
 

@@ -42,7 +42,7 @@ void LogFollower::deliver(slack::Feature& feature, slack::FeatureContext& contex
     return ++rows < kRowsPerDelivery;
   });
   if (!read) paused_until_ = now + kRedeliverAfter;
-  // The last rows may have been swept.
+  // The last rows may have been deleted as obsolete.
   if (read && rows < kRowsPerDelivery) delivered_ = repository_.head();
   for (const auto& [seq, key] : changes) {
     if (feature.changed(context, key, seq)) continue;

@@ -18,8 +18,8 @@ namespace {
 using crdt::Instant;
 using crdt::Now;
 
-// The shortest life of a Replica that corruption ends. Each rebuild drops all links, so one rebuild
-// should cover all documents found in this time.
+// The minimum lifetime of a Replica before a repair may start a new epoch. Each new epoch drops all
+// links, so one should cover all corrupt documents found in this time.
 constexpr std::chrono::seconds kEpochMin{5};
 
 }  // namespace

@@ -1,10 +1,9 @@
-// Replica: the whole node without its I/O. Documents, gossip and Slack composed into one state
-// machine: the same inputs give the same outputs, to the byte.
+// The whole peer without its I/O: storage, replication and the Slack features as one deterministic
+// state machine. Not thread-safe.
 //
-// Shape    step(now, transaction, event) -> Effects. Its memory is a cache of the store or dies
-//          with a link; whoever drops it loses nothing but links and unanswered requests.
-// Errors   bad input is answered, refused or costs a peer its link, with a Notice; it never throws.
-// Thread   one.
+// step() takes the time, a transaction and an event, and returns effects. A Replica's memory holds
+// only cached data and per-link state, so dropping it loses only its links and its unanswered
+// requests. Bad input never throws: it gets an error reply or closes its link, and is logged.
 #pragma once
 
 #include <memory>
@@ -23,7 +22,7 @@ class Replica {
  public:
   enum class Mode { kReadWrite, kReadOnly };
 
-  // Reads what it needs from the store and opens a new run in it (kReadWrite only).
+  // Loads its state from the store. With kReadWrite, also starts a new epoch in it.
   Replica(const ReplicaConfig& config, const crdt::Rng::Seed& seed, const crdt::Now& now,
           crdt::Transaction& txn, Mode mode);
   ~Replica();

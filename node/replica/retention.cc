@@ -40,7 +40,7 @@ void Retention::tick(const crdt::Now& now) {
   limit_cutoff(now);
   repeat_purges(now);
   const auto slack_estimate = slack_now(now);
-  // A slip in one configuration must not take from all peers what the others keep.
+  // Uses the longest period of any peer, so that one wrong configuration cannot purge data.
   const std::chrono::seconds keep = std::max<std::chrono::seconds>(
       core_.config.retention.keep, 24h * core_.peer->keep_days_max());
   const crdt::WallTime before = slack_estimate.value_or(now.wall) - keep;
@@ -50,13 +50,13 @@ void Retention::tick(const crdt::Now& now) {
            core_.repository.cutoff().before() + core_.config.retention.step <= until;
   };
   const bool due = is_due(before);
-  // Two steps late: what one look or a quiet night delays is nothing to tell of.
+  // Reported only when two steps overdue, so that a quiet night raises no finding.
   waits_for_slack_ = !slack_time(core_.slack_clock, now) && (!due || !slack_estimate) &&
                      is_due(now.wall - keep - 2 * core_.config.retention.step);
   std::vector<std::string> missing =
       due ? core_.peer->missing(census_) : std::vector<std::string>();
   std::sort(missing.begin(), missing.end());
-  // Who is only a moment behind at one look is nobody to tell of.
+  // Reports only peers that were missing at two checks in a row, to ignore brief lag.
   waits_for_.clear();
   std::set_intersection(missing.begin(), missing.end(), missing_.begin(), missing_.end(),
                         std::back_inserter(waits_for_));
@@ -70,11 +70,12 @@ void Retention::tick(const crdt::Now& now) {
 
 // Purges data that arrived after its channel was purged, from an absent peer or a concurrent write.
 void Retention::repeat_purges(const crdt::Now& now) {
-  constexpr int kPurgesMax = 8;  // At one look: each may write a document.
+  constexpr int kPurgesMax = 8;  // Per check. Each purge may write a document.
   if (!core_.why_unavailable().empty()) return;
   int checked = 0;
   const auto& documents = core_.repository.cutoff().documents();
-  // On from where the last look ended: what is never done with must not keep others waiting.
+  // Resumes after the last document checked, so that one which keeps failing cannot starve the
+  // others.
   auto next = documents.upper_bound(purged_last_);
   for (std::size_t seen = 0; seen < documents.size() && checked < kPurgesMax; ++seen) {
     if (next == documents.end()) next = documents.begin();

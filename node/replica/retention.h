@@ -17,7 +17,7 @@ class Retention {
   Retention(ReplicaCore& core, crdt::Instant now)
       : core_(core), check_at_(now + core.config.retention.check_interval) {}
 
-  // Tells gossip the newest cutoff to accept from other peers. REQUIRES a writable replica.
+  // Sets the newest cutoff that gossip accepts from other peers. REQUIRES a writable replica.
   void limit_cutoff(const crdt::Now& now);
   void tick(const crdt::Now& now);
 
@@ -39,8 +39,9 @@ class Retention {
   std::vector<std::string> missing_;    // Peers that blocked the cutoff at the last check.
   std::vector<std::string> waits_for_;  // Peers that blocked it at the last two checks.
   bool waits_for_slack_ = false;        // Records are overdue, but only by this peer's own clock.
-  std::map<std::string, std::uint64_t> purged_;  // By document: the row at which it was clean.
-  std::string purged_last_;                      // The document that was checked last.
+  // By document: the log row at which nothing was left to purge.
+  std::map<std::string, std::uint64_t> purged_;
+  std::string purged_last_;  // The document that was checked last.
 };
 
 }  // namespace node

@@ -10,9 +10,9 @@ namespace node {
 namespace {
 
 constexpr int kFailuresToYield = 3;
-// Long enough for peers that stepped aside earlier to see that none is left, and to return.
+// Long enough for peers that yielded earlier to see that no owner is left, and to resume.
 constexpr std::chrono::seconds kYieldMin{1};
-// Each return of a peer that still fails delays work by a few seconds.
+// Each time a peer that still fails resumes ownership, work is delayed by a few seconds.
 constexpr std::chrono::minutes kYieldMax{10};
 constexpr int kUnansweredForOutage = 2;
 constexpr std::chrono::seconds kSlackProbeEvery{5};  // While a console is open.
@@ -136,7 +136,7 @@ void SlackCalls::track_outage(crdt::Instant now, const OutageKey& key, const std
   outage.until = now + slack::work::backoff(++outage.failures, kProbeIntervalMax);
 }
 
-// The probe needs no token, and says nothing about this peer's fitness to own work.
+// The probe needs no token, and its result does not affect ownership.
 bool SlackCalls::is_unreachable(crdt::Instant now) {
   if (!enabled()) return false;
   if (!probe_ && now >= probe_at_) {

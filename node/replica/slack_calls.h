@@ -75,13 +75,14 @@ class SlackCalls {
   std::uint64_t next_id_;
   std::map<ApiCallId, InFlight> in_flight_;
   slack::RateBudget budget_;
-  std::uint64_t takeovers_ = 0;  // At the end of the previous batch.
+  // The peer's count of ownership takeovers after the previous batch.
+  std::uint64_t takeovers_ = 0;
   std::map<OutageKey, Outage> outages_;
-  int failures_in_a_row_ = 0;  // Of the transport or the configured bot token.
+  int failures_in_a_row_ = 0;  // Failures of the transport or of the configured bot token.
   std::optional<crdt::Instant> yielded_at_;
   int unanswered_in_a_row_ = 0;
   crdt::Instant probe_at_ = crdt::Instant::min();
-  std::optional<ApiCallId> probe_;  // In flight.
+  std::optional<ApiCallId> probe_;  // The probe in flight.
   std::uint64_t sent_ = 0;
   std::uint64_t rate_limited_ = 0;
   std::uint64_t unanswered_ = 0;

@@ -9,7 +9,8 @@
 namespace node {
 namespace {
 
-// Counting conflicts reads every channel; beyond this the status would hold up commands.
+// Counting conflicts reads every channel. With more channels, a status request would delay
+// commands.
 constexpr std::uint64_t kCountConflictsMax = 1'000;
 
 }  // namespace

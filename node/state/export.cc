@@ -27,12 +27,11 @@ ordered_json text_of(crdt::BytesView bytes) {
   std::string base64(sodium_base64_ENCODED_LEN(bytes.size(), kBase64), '\0');
   sodium_bin2base64(base64.data(), base64.size(), crdt::unsigned_data(bytes), bytes.size(),
                     kBase64);
-  base64.pop_back();  // The closing zero.
+  base64.pop_back();  // The terminating NUL.
   return {{"base64", std::move(base64)}};
 }
 
-// Reads one line. The first thing that is wrong stays in error(); what is read after it means
-// nothing.
+// Parses one line. error() keeps the first error. If it is set, the result is meaningless.
 class LineReader {
  public:
   [[nodiscard]] const std::string& error() const { return error_; }
@@ -165,7 +164,7 @@ class LineReader {
     }
     std::sort(whole.fresh.begin(), whole.fresh.end(),
               [](const crdt::Leaf& a, const crdt::Leaf& b) { return a.dot < b.dot; });
-    // The judgement that a peer's words meet.
+    // A round trip through the codec applies the validation that data from peers gets.
     auto decoded = crdt::decode_fragment(crdt::encode(whole));
     if (decoded) document.fragment = std::move(*decoded);
     if (!decoded) fail(decoded.error().message);
@@ -245,7 +244,7 @@ crdt::Result<Imported> import_line(crdt::Repository& repository, ExportLine line
   if (auto* document = std::get_if<DocumentImport>(&line)) {
     const auto held = repository.document(document->key);
     if (!held) return held.error();
-    // Dots that this process has yet to mint: nobody else can know them.
+    // No valid file has dots that this replica has not issued yet.
     const crdt::ReplicaId self = repository.epoch();
     if (document->fragment.version.of(self) > (*held)->version().of(self)) {
       return crdt::Error("the document claims changes by this peer that it never made");

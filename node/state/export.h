@@ -1,15 +1,19 @@
-// Export: what a store holds as lines of JSON that people can read, and the way back.
+// The export format: a store's contents as lines of JSON, one object per line.
 //
-// Shape    one object a line. First {"muster_export": 2, "cluster", "node", "made_at"}, then
-//          documents {"document": key, "context": {replica: counter}, "leaves": [{"path", "dot":
-//          [replica, counter], "rank", "request", "author", "value"}]} and records {"record": key,
-//          "value"}, at the end {"end": true, "documents": n, "records": n}. Text that is not UTF-8
-//          stands as {"base64": "..."}. Replica and request ids are hexadecimal. In a file each
-//          line ends with a "sum" (node/backup/export_checksum.h), which is not looked at here.
-// Laws     an import is a join: a document is merged as a peer's would be, a record is added. So
-//          importing twice is importing once, and an old file undoes nothing that is newer.
-// Errors   what a peer could not have sent is refused (crdt/codec/codec.h): one sentence that names
-//          the field.
+// 1. The header is {"muster_export": 2, "cluster", "node", "made_at"}.
+// 2. A document is {"document": key, "context": {replica: counter}, "leaves": [...]}, where
+//    "context" is the version vector. A leaf is {"path", "dot": [replica, counter], "rank",
+//    "request", "author", "value"}, where "rank" is the last-writer-wins timestamp.
+// 3. A record is {"record": key, "value"}.
+// 4. The last line is {"end": true, "documents": n, "records": n}.
+//
+// Bytes that are not UTF-8 are written as {"base64": "..."}. Replica and request ids are
+// hexadecimal. In a file, each line also has a "sum" (node/backup/export_checksum.h), which this
+// code ignores.
+//
+// An import merges each line like data from a peer. It is therefore idempotent, and an old file
+// undoes no newer change. It gets the same validation too (crdt/codec/codec.h), with errors that
+// name the field.
 #pragma once
 
 #include <cstdint>
@@ -41,20 +45,20 @@ struct ExportEnd {
 
 struct DocumentImport {
   std::string key;
-  crdt::Fragment fragment;  // Of the whole document: it was asked for with nothing.
+  crdt::Fragment fragment;  // The whole document, as sent to a peer that has none of it.
 };
 using ExportLine = std::variant<ExportHeader, DocumentImport, crdt::Record, ExportEnd>;
 
 [[nodiscard]] crdt::Result<ExportLine> parse_export(const nlohmann::json& line);
 [[nodiscard]] crdt::Result<ExportLine> parse_export(std::string_view line);
 
-// What an import changed here, to be passed on; seq 0 where it is no news.
+// The change that an import made, for relaying to other peers. `seq` is 0 if nothing changed.
 struct Imported {
   std::uint64_t seq = 0;
   crdt::Change change;
 };
 
-// Joins one document or record. A head or an end changes nothing.
+// Merges one document or record. A header or end line changes nothing.
 [[nodiscard]] crdt::Result<Imported> import_line(crdt::Repository& repository, ExportLine line);
 
 }  // namespace node

@@ -50,7 +50,7 @@ class Exposition {
     out_.append("} ").append(value) += '\n';
   }
 
-  // A line for each peer of which it is known.
+  // Adds a line for each peer for which `value_of` returns a value.
   void add_each(const std::vector<PeerStatus>& peers, const std::string& name,
                 const std::string& help,
                 const std::function<std::optional<std::uint64_t>(const PeerStatus&)>& value_of) {
@@ -71,7 +71,7 @@ class Exposition {
   [[nodiscard]] std::string take() { return std::move(out_); }
 
  private:
-  std::string name_;  // Of the metric that was begun last.
+  std::string name_;  // The metric that was begun last.
   std::string out_;
 };
 

@@ -1,4 +1,4 @@
-// A peer's Status for Prometheus.
+// Renders a peer's Status for Prometheus.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace node {
 
-// The text exposition format, version 0.0.4: every metric with its help and its type, and every
-// name begins with "muster_". What is not known is left out.
+// Returns the text exposition format, version 0.0.4. Every metric has HELP and TYPE lines, and a
+// name that starts with "muster_". Unknown values are omitted.
 [[nodiscard]] std::string to_prometheus(const Status& status);
 
 // Returns the HELP text of one of the peer's own counters, or "" for a feature's counter.

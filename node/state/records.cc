@@ -12,7 +12,7 @@
 namespace node {
 namespace {
 
-constexpr std::size_t kNumbersBytes = 20;  // Two lengths of runs below 2 MiB, time and document.
+constexpr std::size_t kNumbersBytes = 20;  // Two lengths below 2 MiB, a time and a document id.
 
 crdt::Bytes request_key(crdt::ReplicaId handler, crdt::BytesView event) {
   crdt::ByteWriter key;
@@ -20,11 +20,12 @@ crdt::Bytes request_key(crdt::ReplicaId handler, crdt::BytesView event) {
   return key.byte(kRequestKind).number(handler.value).bytes(event).take();
 }
 
-// What follows the answer and the detail; the epoch in records that do not say.
+// Reads the fields after the answer and the detail. Old records have none, and get time zero.
 crdt::RecordOrigin read_origin(crdt::ByteReader& in) {
   crdt::RecordOrigin origin;
   if (in.left() == 0) return origin;
-  constexpr std::uint64_t kSecondsMax = 1ull << 40;  // Later is nobody's clock, and fits.
+  // Beyond any real date, and fits in a WallTime.
+  constexpr std::uint64_t kSecondsMax = 1ull << 40;
   origin.made = crdt::WallTime(std::chrono::seconds(std::min(in.varint(), kSecondsMax)));
   origin.document = in.number();
   return origin;
@@ -32,7 +33,7 @@ crdt::RecordOrigin read_origin(crdt::ByteReader& in) {
 
 std::optional<crdt::RecordOrigin> origin_of_timeline(crdt::BytesView key) {
   if (key.size() < 2 + crdt::kKsuidBytes) return std::nullopt;
-  const std::size_t document = key.size() - 2 - crdt::kKsuidBytes;  // Behind the kind, before 00.
+  const std::size_t document = key.size() - 2 - crdt::kKsuidBytes;  // The document key's length.
   const auto id = crdt::ksuid_from_bytes(key.substr(key.size() - crdt::kKsuidBytes));
   if (!id || key[1 + document] != '\0') return std::nullopt;
   return crdt::RecordOrigin{crdt::time_of(*id), crdt::document_id(key.substr(1, document))};
@@ -72,8 +73,8 @@ std::optional<crdt::RecordOrigin> origin_of(crdt::BytesView key, crdt::BytesView
 crdt::Result<std::optional<HandledRequest>> find_handled_request(crdt::Repository& repository,
                                                                  const crdt::Document& document,
                                                                  const crdt::RequestId& id) {
-  // The mark's dot names the handler and its value the event: together the record's key. Peers
-  // write marks: one that makes no key leads nowhere.
+  // The record's key is the replica id of the marker's dot, and the event number in its value. A
+  // faulty peer can write a malformed marker, which is skipped.
   for (const crdt::Leaf& marker : crdt::markers_of(document, id)) {
     if (marker.value.size() != sizeof(std::uint64_t)) continue;
     const auto value = repository.record(request_key(marker.dot.replica, marker.value));

@@ -1,15 +1,17 @@
-// The records that a Slack request leaves beside the document it changed.
+// The records that a Slack request stores together with its change to a document.
 //
-// Shape    timeline  kind 't', document key, 00, Ksuid: every byte from the request alone, so equal
-//                    on every peer that handles it. Folds read these.
-//          request   kind 'q', replica id, event: the answer given and the old and new values. One
-//                    for each replica that handled the request; no fold counts them. Its place is
-//                    the replica's own count of events, not the request's id, so that a busy peer
-//                    appends to its store instead of scattering; the handled mark leads back to it.
-//          Both say when they were made and to which document they belong: retention goes by that
-//          (crdt/repository/retention_cutoff.h). A request record that does not is of an earlier
-//          version, and kept.
-// Units    replica id and event are 8 bytes big-endian; times are whole seconds, as Slack signed.
+// A timeline record has the key 't', the document key, a zero byte and a KSUID. All of its bytes
+// derive from the request, so every peer that handles the request writes the same record. Folds
+// read these records.
+//
+// A request record has the key 'q', a replica id and an event number, both 8 bytes big-endian. It
+// holds the reply and the old and new values. Each replica that handles the request writes its own,
+// and folds ignore them. The key uses the replica's event number instead of the request id, so that
+// a busy peer writes adjacent keys. The request's idempotency marker points to the record.
+//
+// Both kinds name their document and Slack's timestamp in whole seconds, which retention uses
+// (crdt/repository/retention_cutoff.h). Request records of earlier releases lack both and never
+// expire.
 #pragma once
 
 #include <optional>
@@ -34,9 +36,9 @@ inline constexpr char kRequestKind = 'q';
 [[nodiscard]] crdt::Record timeline_record(std::string_view document_key, crdt::WallTime signed_at,
                                            const crdt::RequestId& id, crdt::Bytes entry);
 
-// What a request record holds.
+// The value of a request record.
 struct HandledRequest {
-  std::string answer;         // What was answered, for slack::reply_again().
+  std::string answer;         // The reply, for slack::reply_again().
   std::string detail;         // What this replica changed.
   crdt::RecordOrigin origin;  // When Slack signed the request, and the document that was changed.
 
@@ -46,12 +48,12 @@ struct HandledRequest {
 [[nodiscard]] crdt::Record request_record(crdt::ReplicaId handler, std::uint64_t event,
                                           const HandledRequest& handled);
 
-// What retention has to know of a record; nothing for kinds that are kept for ever.
+// Returns a record's time and document for retention, or nothing if the record never expires.
 [[nodiscard]] std::optional<crdt::RecordOrigin> origin_of(crdt::BytesView key,
                                                           crdt::BytesView value);
 
-// What was answered when `document` took this request, if it did and the record is here. Where
-// several replicas handled it, every peer picks the same one.
+// Returns the request record of request `id`, if `document` has its idempotency marker and this
+// peer has the record. If several replicas handled the request, every peer picks the same record.
 [[nodiscard]] crdt::Result<std::optional<HandledRequest>> find_handled_request(
     crdt::Repository& repository, const crdt::Document& document, const crdt::RequestId& id);
 

@@ -1,18 +1,16 @@
-// Retention: when the cluster forgets its records (crdt/repository/retention_cutoff.h).
+// The rules for purging expired records. See crdt/repository/retention_cutoff.h.
 //
-// Shape    the peer on duty moves the horizon to the longest RetentionConfig::keep of any peer
-//          before now, a step at a time, and only after it has seen that every peer of the roster
-//          is linked and holds what every other one did: nothing is forgotten that somebody has not
-//          had. A peer that is away, for however long, is waited for until it comes or an operator
-//          removes it. Tasks, who may what, and who belongs to the cluster are no records of this
-//          kind: they stay. What an operator has forgotten of a channel (node/admin/forget.h) the
-//          peer on duty purges again where a peer that was away brings more of it.
-//          "Now" is what the stamps of Slack's requests say (node/state/vitals.h), those that
-//          came here lately or the newest that a record carries, whatever the peer's own clock
-//          says: where nobody types, nothing is forgotten. A peer that moves the horizon further
-//          than anybody may, to less than an hour before now, is refused, and its link with it.
-// Laws     a peer's own clock never makes young records go; a record that any peer of the roster
-//          has not had does not go: tests/node/replica/retention_test.cc, muster-sim.
+// 1. One peer, the owner, advances the cutoff in steps. The target is the current time minus the
+//    longest RetentionConfig::keep of any peer.
+// 2. The owner first checks that every peer in the roster is linked and has what all others had. An
+//    absent peer blocks the purge until it returns or an operator removes it, so no record is
+//    purged before every peer has received it.
+// 3. The current time is Slack's (node/state/vitals.h), from recent requests or else from the
+//    newest record. A fast local clock therefore purges nothing, and neither does an idle cluster.
+// 4. A peer refuses a cutoff that is less than an hour old, and closes the link that sent it.
+// 5. Tasks, grants and the roster never expire.
+// 6. If a returning peer brings more data for a channel that an operator has purged
+//    (node/admin/forget.h), the channel's owner purges it again.
 #pragma once
 
 #include <chrono>
@@ -24,10 +22,10 @@
 
 namespace node {
 
-// Slack sends again within the hour; the rest is for people, who may ask what was answered today.
+// Slack retries requests for up to an hour. The other 24 keep the last day's replies available.
 inline constexpr std::chrono::hours kRetentionMin{25};
 
-// What Slack's stamps say it is now; nothing where none came lately.
+// Returns Slack's current time, or nothing if no recent request showed it.
 [[nodiscard]] std::optional<crdt::WallTime> slack_time(const SlackClock& clock,
                                                        const crdt::Now& now);
 

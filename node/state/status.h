@@ -17,20 +17,20 @@
 
 namespace node {
 
-// What a Replica counts since the process began.
+// Counts since the Replica was built.
 struct Counters {
-  std::uint64_t admin_refused = 0;  // Requests of operators without a token that is known.
+  std::uint64_t admin_refused = 0;  // Admin requests without a valid token.
   std::uint64_t changes = 0;
   std::uint64_t http_requests = 0;
   std::uint64_t peer_warnings = 0;
   std::uint64_t replies_before_every_peer_had_the_change = 0;
   std::uint64_t slack_commands = 0;
   std::uint64_t slack_events = 0;
-  std::uint64_t slack_presses = 0;  // Of the board's buttons.
-  std::uint64_t slack_forged = 0;   // Rejected: the signature was not made with our secret.
+  std::uint64_t slack_presses = 0;  // Button presses.
+  std::uint64_t slack_forged = 0;   // Requests rejected for a wrong signature.
   std::uint64_t slack_rejected = 0;
   std::uint64_t slack_retries = 0;
-  std::uint64_t slack_untimely = 0;  // Rejected: the stamp was minutes away from our clock.
+  std::uint64_t slack_untimely = 0;  // Requests rejected for a timestamp far from the local clock.
   std::uint64_t timeline_events = 0;
 
   [[nodiscard]] std::map<std::string, std::uint64_t> by_name() const;
@@ -42,14 +42,15 @@ struct SignatureCounts {
   std::uint64_t forged = 0;
 };
 
-// What is kept and what is not: node/state/retention.h.
+// See node/state/retention.h.
 struct RetentionStatus {
   std::chrono::seconds keep{0};
-  crdt::WallTime before{};    // Records that were made earlier are forgotten; the epoch: none are.
-  std::size_t documents = 0;  // Those of which somebody had records forgotten.
-  std::optional<crdt::WallTime> oldest;  // Of the records here; absent before they were counted.
-  std::vector<std::string> waits_for;    // Without these peers no record is forgotten that is due.
-  bool waits_for_slack = false;          // Or it is not known, for want of requests, whether it is.
+  crdt::WallTime before{};               // The retention cutoff, or zero if there is none.
+  std::size_t documents = 0;             // Documents with a cutoff of their own.
+  std::optional<crdt::WallTime> oldest;  // The oldest stored record. Absent until it is known.
+  std::vector<std::string> waits_for;    // The peers that block a purge that is due.
+  // A purge seems due, but no recent Slack request confirms the time.
+  bool waits_for_slack = false;
 };
 
 struct BoardStatus : slack::Backlog {
@@ -67,8 +68,8 @@ struct AlertRefusal {
   std::string token;       // Its name, "(none)" or "(unknown)".
   std::string_view cause;  // A static string, such as "too_large".
   std::uint64_t count = 0;
-  std::chrono::seconds age{0};  // Of the last one.
-  std::string error;            // Of the last one.
+  std::chrono::seconds age{0};  // Time since the last refusal.
+  std::string error;            // The error of the last refusal.
 };
 
 struct Status {
@@ -77,33 +78,36 @@ struct Status {
   std::chrono::seconds uptime{0};  // Since the replica was built.
   crdt::ReplicaId epoch;
   bool read_only = false;
-  bool complete = false;              // Every configured peer is linked.
-  std::string catching_up;            // Why it serves nothing yet; empty where it does.
-  std::uint64_t rollbacks_found = 0;  // Peers that knew more of former runs than this store.
-  bool duplicate_identity = false;    // Others see two processes that have its key.
-  std::string unknown_peer;           // The key of who was turned away lately; empty: of nobody.
+  bool complete = false;    // Every other peer is reachable.
+  std::string catching_up;  // Why the store must resync before serving, or empty.
+  // Times that a peer knew more of a past epoch than this store.
+  std::uint64_t rollbacks_found = 0;
+  bool duplicate_identity = false;  // Other peers see two processes with this peer's key.
+  std::string unknown_peer;  // The key of an unknown peer that was refused recently, or empty.
   crdt::Repository::DamageCounts corruption;
-  std::uint64_t unreadable = 0;  // Damaged documents that are not healed yet.
-  char suffix = 'a';             // Of the tasks that it makes.
-  std::string member_state;      // As the roster has it; empty where this node is not in it.
-  std::string member_name;       // The same, where the configuration has another.
-  std::vector<std::string> roster_refused;  // The last entries and joiners that were, and why.
+  std::uint64_t unreadable = 0;  // Corrupt documents that await repair.
+  char suffix = 'a';             // This peer's task-number suffix.
+  std::string member_state;      // This peer's roster state. Empty if it is not in the roster.
+  std::string member_name;       // This peer's name in the roster, if that differs from `name`.
+  // Recently refused roster entries and joins, with the reasons.
+  std::vector<std::string> roster_refused;
   std::uint64_t log_head = 0;
   crdt::StoreDigest digest;
-  std::optional<std::uint64_t>
-      conflicts;  // Tasks in conflict; absent where counting takes too long.
+  // Tasks with conflicting values. Absent if there are too many channels to count them.
+  std::optional<std::uint64_t> conflicts;
   std::vector<gossip::PeerStatus> peers;
   // The roster state of each other peer, such as "draining". Empty in a static cluster.
   std::map<gossip::PublicKey, std::string> member_states;
   TokenCounts tokens;
-  // Of Slack's clock; absent while no request came lately.
+  // How far this peer's clock is ahead of Slack's. Absent without a recent request.
   std::optional<std::chrono::milliseconds> clock_ahead;
-  std::string_view not_ready;  // What /readyz says, static; empty where this peer is ready.
+  // Why /readyz fails, as a static string. Empty if this peer is ready.
+  std::string_view not_ready;
   std::optional<SignatureCounts> since_secret_change;  // Absent until a signing secret changes.
   RetentionStatus retention;
   BoardStatus boards;
-  std::map<std::string, slack::Backlog> backlogs;  // Of other features with unfinished work.
-  std::vector<slack::Gauge> gauges;                // Of all features.
+  std::map<std::string, slack::Backlog> backlogs;  // By feature, for those with unfinished work.
+  std::vector<slack::Gauge> gauges;                // The gauges of all features.
   std::vector<AlertRefusal> refused_alerts;
   std::optional<SystemFacts> system;
   std::map<std::string, std::uint64_t> counters;    // By name.

@@ -56,7 +56,7 @@ void LogHistory::observe(crdt::Instant now, std::uint64_t head) {
   if (!checkpoints_.empty()) {
     Checkpoint& last = checkpoints_.back();
     if (head == last.head) return;
-    // What came within a second of a mark is told as if it had come with it.
+    // Rows within kCheckpointInterval of a checkpoint get its time.
     if (now - last.at < kCheckpointInterval) {
       last.head = head;
       return;
@@ -64,7 +64,7 @@ void LogHistory::observe(crdt::Instant now, std::uint64_t head) {
   }
   checkpoints_.push_back({now, head});
   if (checkpoints_.size() <= kCheckpointsMax) return;
-  // Two become one: a row is told as older than it is, by what lay between them at most.
+  // Merges pairs of checkpoints. A row's age is overstated by at most the time between the two.
   std::deque<Checkpoint> thinned;
   for (std::size_t i = 0; i < checkpoints_.size(); i += 2) {
     thinned.push_back(

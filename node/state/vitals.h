@@ -1,8 +1,4 @@
-// What a Replica keeps watch over for operators: how far its clock is from Slack's, and for how
-// long each peer has lacked what it lacks.
-//
-// Shape    pure: fed by what happens, asked by Status.
-// Units    offsets are positive where the own clock is ahead.
+// Estimates for the status report: the offset from Slack's clock, and the age of a peer's lag.
 #pragma once
 
 #include <chrono>
@@ -14,34 +10,38 @@
 
 namespace node {
 
-// Slack stamps each request with its own time, in whole seconds. What a stamp lags behind is the
-// offset, what was lost of its second, and the way here. Some come late, many at once after an
-// outage; and whoever has the signing secret stamps by another clock. So it is what most of the
-// latest stamps agree on, or, where no more agree on one time than on another, what is nearest to
-// this peer's clock; and of those the least late. Stamps are kept against the steady clock: a
-// wall clock that is set right is right at once.
+// Estimates how far the local clock is ahead of Slack's, from the timestamps of Slack's requests.
 //
-// Size     kSamplesMax, none older than kSampleAgeMax.
+// A timestamp trails the local clock by the offset, the truncated fraction of its second, and the
+// delivery time. Some requests are late, many at once after an outage, and other holders of the
+// signing secret use other clocks. The estimate therefore uses the largest group of recent samples
+// that agree, or on a tie the group nearest to the local clock. Within that group it takes the
+// fastest delivery.
+//
+// Samples are kept relative to the monotonic clock, so correcting the wall clock takes effect at
+// once.
 class SlackClock {
  public:
   static constexpr std::size_t kSamplesMax = 8;
-  static constexpr std::chrono::hours kSampleAgeMax{1};       // No clock drifts a second meanwhile.
-  static constexpr std::chrono::minutes kEstimateExpiry{10};  // Since the last of them.
-  // Slack waits three seconds for an answer, and stamps drop up to one.
+  // Clocks drift less than a second in this time.
+  static constexpr std::chrono::hours kSampleAgeMax{1};
+  static constexpr std::chrono::minutes kEstimateExpiry{10};  // After the last agreeing sample.
+  // Slack waits three seconds for a reply, and a timestamp is truncated by up to one.
   static constexpr std::chrono::seconds kAgreeWithin{5};
 
   static constexpr std::size_t kAgreeMin = 3;
-  // Where nobody is sent to this peer because stamps lag, none come that could prove them wrong.
+  // Late requests make the local clock look fast. The peer then fails /readyz and gets no requests
+  // that could correct the estimate, so is_off() reports a fast clock only for this long.
   static constexpr std::chrono::minutes kFastClockExpiry{1};
 
-  // REQUIRES a stamp whose signature is Slack's. One that comes again says nothing.
+  // REQUIRES a timestamp with a valid signature. Repeated timestamps are ignored.
   void observe(const crdt::Now& now, crdt::WallTime timestamp);
 
-  // nullopt while no request has come lately.
+  // Returns the offset, which is positive if the local clock is ahead. Returns nothing without a
+  // recent request.
   [[nodiscard]] std::optional<std::chrono::milliseconds> ahead(const crdt::Now& now) const;
 
-  // Whether kAgreeMin stamps say that it is further off than this. Of a fast clock nothing is known
-  // after a quiet minute.
+  // Whether at least kAgreeMin samples agree on an offset beyond `tolerance`.
   [[nodiscard]] bool is_off(const crdt::Now& now, std::chrono::milliseconds tolerance) const;
 
  private:
@@ -54,7 +54,7 @@ class SlackClock {
     }
   };
 
-  // What most agree on.
+  // A group of samples that agree.
   struct Estimate {
     std::chrono::microseconds steady_offset{0};
     std::size_t samples = 0;
@@ -67,20 +67,20 @@ class SlackClock {
   std::optional<Estimate> estimate_;
 };
 
-// Where the log stood at which time, so that a lag in rows can be told in seconds.
+// Remembers when the log reached which row, to convert a lag in rows to seconds.
 //
-// Size     kCheckpointsMax; beyond it every other one goes, so that an hour is told to some seconds
-//          and a week to some minutes.
+// Beyond kCheckpointsMax, every second checkpoint is dropped. An hour is then resolved to seconds,
+// and a week to minutes.
 class LogHistory {
  public:
   static constexpr std::size_t kCheckpointsMax = 512;
   static constexpr std::chrono::seconds kCheckpointInterval{1};
 
-  // `head` is where the log stands now. Called often; mostly it costs a comparison.
+  // `head` is the current end of the log. Most calls cost one comparison.
   void observe(crdt::Instant now, std::uint64_t head);
 
-  // For how long the row behind `covered` has been there; zero where all is covered. No more than
-  // since the process began.
+  // Returns the age of the first row after `covered`, or zero if there is none. The result is at
+  // most the time since the first observation.
   [[nodiscard]] std::chrono::seconds age_of_row_after(std::uint64_t covered,
                                                       crdt::Instant now) const;
 

@@ -1,9 +1,9 @@
-// Write concern: how many peers must hold a change durably before its answer leaves, and for how
-// long that is waited for. The change itself is made either way.
+// Write concern: how many peers must have a change durably before an admin request is answered. The
+// change is made even if the wait times out.
 //
-// Shape    in an admin request's query: wait=local (this peer, the default), wait=N (N peers, this
-//          one among them), wait=all (every peer there is); timeout=500ms or 2s. The answer then
-//          says under "wait" who has it and who has not, as far as this peer has heard.
+// The query sets it with wait=local (the default), wait=N (N peers, including this one) or
+// wait=all, and with a timeout such as timeout=500ms or timeout=2s. The reply's "wait" member lists
+// the peers that are known to have the change, and the others.
 #pragma once
 
 #include <chrono>
@@ -19,12 +19,13 @@
 namespace node {
 
 struct WriteConcern {
-  static constexpr std::chrono::milliseconds kTimeout{2'000};  // Some redials of a lost link.
-  // A load balancer, or whoever waits at a terminal, has given up by then.
+  // Allows a few redials of a lost link.
+  static constexpr std::chrono::milliseconds kTimeout{2'000};
+  // A load balancer or a person would give up after this long.
   static constexpr std::chrono::milliseconds kTimeoutMax{60'000};
 
-  std::string requested = "local";  // As it was asked for.
-  std::size_t peers = 1;            // This one among them.
+  std::string requested = "local";  // The value of the "wait" parameter.
+  std::size_t peers = 1;            // Including this peer.
   std::chrono::milliseconds timeout = kTimeout;
 };
 
@@ -32,14 +33,14 @@ struct WriteConcern {
 [[nodiscard]] crdt::Result<std::chrono::milliseconds> parse_timeout(
     const slack::Form& query, std::chrono::milliseconds otherwise);
 
-// `cluster` counts all peers, this one among them: more can never hold a change.
+// `cluster` is the number of peers, including this one. A larger wait is an error.
 [[nodiscard]] crdt::Result<WriteConcern> parse_write_concern(const slack::Form& query,
                                                              std::size_t cluster);
 
-// The peers among `others`, and this one, that hold the change.
+// Counts this peer and those of `others` that have the change.
 [[nodiscard]] std::size_t count_durable_peers(const std::vector<gossip::Holder>& others);
 
-// What stands under "wait" in the answer.
+// Returns the reply's "wait" member.
 [[nodiscard]] nlohmann::json wait_report(const WriteConcern& concern, const std::string& self,
                                          const std::vector<gossip::Holder>& others);
 
