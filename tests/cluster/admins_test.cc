@@ -1,4 +1,4 @@
-// `muster admins` as operators type it, and what commands say when they cannot be tried.
+// `muster admins` against real peers, and the exit code of commands with unusable input.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/stat.h>
@@ -34,7 +34,7 @@ struct Admins : testing::Test {
     return run_muster(std::move(command), expected);
   }
 
-  // A look at another peer, with nothing but its address and a token.
+  // Queries a peer using only its address and a token.
   std::string look(int peer, const std::string& token_file, int expected) {
     const auto port = static_cast<std::uint16_t>(cluster.peers().admin_port(peer));
     return run_muster(
@@ -109,7 +109,7 @@ TEST(Init, KeepsTheOperatorsKeysOutOfThePeersFolder) {
   EXPECT_FALSE(fs::exists(dir));
 }
 
-// Whoever corrects the line and tries again is not stopped by what the first try left.
+// A failed attempt must leave no file that blocks the corrected command.
 TEST(Init, ARefusedInitLeavesNoKey) {
   tests::TemporaryFolder folder;
   const std::string keys = (folder.path() / "keys").string();

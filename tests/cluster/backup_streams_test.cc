@@ -59,7 +59,7 @@ TEST_F(BackupStreams, ExportWarnsWhileThePeerIsCatchingUp) {
               HasSubstr("warning: this peer is still catching up"));
 }
 
-// The data file remembers the 64 GiB that it was created with.
+// The data file records the 64 GiB map size that it was created with.
 TEST_F(BackupStreams, EveryReaderWorksInLessAddressSpaceThanTheStoreOnceHad) {
 #ifdef MUSTER_SANITIZE
   GTEST_SKIP() << "sanitizers need terabytes of address space";

@@ -1,4 +1,4 @@
-// A peer that loses its disk: what its backup, and the others, bring back.
+// Recovery of a peer that loses its disk, from its backup and from the other peers.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -22,7 +22,8 @@ using tests::UserCommand;
 
 std::string load_channel(int peer) { return "load-" + std::to_string(peer); }
 
-// People who add tasks at one peer until they are told to stop, each in the peer's own channel.
+// Threads that keep adding tasks until they are stopped. Each uses one peer and a channel of its
+// own.
 class TaskWriters {
  public:
   TaskWriters(Cluster& cluster, int peer)
@@ -77,7 +78,7 @@ TEST(Backup, RestoreAfterDiskLossKeepsEveryAcknowledgedChange) {
                 AllOf(HasSubstr(R"("running":true)"), HasSubstr(R"("damaged":0)")));
     EXPECT_THAT(run_muster({"backup", "--data", store, "--to", file}, 2),
                 HasSubstr("already exists"));
-    // It would write on to a folder that was moved away.
+    // A running peer would keep writing to the folder after it was moved away.
     EXPECT_THAT(run_muster({"restore", file, "--config", config}, 2),
                 AllOf(HasSubstr("already open in process"), HasSubstr("stop that process")));
     const int at_backup = load.acknowledged();
@@ -89,7 +90,7 @@ TEST(Backup, RestoreAfterDiskLossKeepsEveryAcknowledgedChange) {
   cluster.peers().stop(1);
   fs::copy(store, old_copy, fs::copy_options::recursive);
 
-  // The disk is gone; the others go on.
+  // The disk is lost while the other peers keep serving.
   fs::remove_all(store);
   int second = 0;
   {
@@ -107,7 +108,7 @@ TEST(Backup, RestoreAfterDiskLossKeepsEveryAcknowledgedChange) {
               AllOf(HasSubstr("restored from a backup"), HasSubstr("caught up")));
   EXPECT_THAT(cluster.send(1, UserCommand{.text = "add another"}), HasSubstr("another"));
 
-  // Somebody puts an old copy of the folder in its place and tells nobody.
+  // The folder is replaced with an old copy, without `muster restore`.
   ASSERT_EQ(cluster.settle(), "");
   cluster.peers().stop(1);
   fs::remove_all(store);
@@ -138,7 +139,7 @@ TEST(Backup, ExportsAndImportsAreReadableAndUndoNothing) {
   EXPECT_THAT(run_muster({"import", file, "--config", config}), HasSubstr("0 contained new data"));
   EXPECT_THAT(run_muster({"import", file, "--config", config, "--wait", "all"}, 2),
               HasSubstr("needs a running peer"));
-  // Done, but one of three cannot say that it has it.
+  // The import succeeds, but one of the three peers cannot acknowledge it.
   const std::string other = (cluster.peers().folder_of(2) / "config.json").string();
   const std::vector<std::string> waits{"--config", other, "--wait", "all", "--timeout", "50ms"};
   const auto waiting = [&](std::vector<std::string> command) {
@@ -161,7 +162,7 @@ TEST(Backup, ExportsAndImportsAreReadableAndUndoNothing) {
   EXPECT_THAT(run_muster({"config", "get", "greeting", "--config", other}), HasSubstr("hello"));
 }
 
-// The last copy there is: nobody can vouch for it but the operator.
+// No other peer can confirm that the last copy is current, so the operator must accept it.
 TEST(Backup, ALoneRestoredPeerServesOnceTheOperatorAcceptsItsData) {
   tests::TemporaryFolder folder;
   const std::string dir = (folder.path() / "a").string();

@@ -18,11 +18,11 @@ namespace tests {
 namespace {
 
 constexpr const char* kProgram = "/usr/sbin/haproxy";
-constexpr std::chrono::milliseconds kLookEvery{20};  // Its statistics have no event.
+constexpr std::chrono::milliseconds kLookEvery{20};  // The statistics can only be polled.
 
 void replace(std::string& text, const std::string& from, const std::string& to) {
   const std::size_t at = text.find(from);
-  CHECK(at != std::string::npos);  // The file changed: so must this.
+  CHECK(at != std::string::npos);  // Update this code when haproxy.cfg changes.
   text.replace(at, from.size(), to);
 }
 
@@ -44,7 +44,7 @@ bool wait_for(Look look) {
 }
 
 constexpr std::string_view kPeer = "peer-";
-constexpr std::string_view kConsolePart = "frontend console";  // It ends the file.
+constexpr std::string_view kConsolePart = "frontend console";  // The last section of the file.
 
 std::string name_of(int peer) { return std::string(kPeer) + std::to_string(peer); }
 

@@ -1,9 +1,9 @@
-// Balancer: the real HAProxy with node/deploy/haproxy.cfg in front of peers of this machine.
+// Runs the real HAProxy with node/deploy/haproxy.cfg in front of local peers.
 //
-// Shape    of that file only what belongs to one machine is changed: addresses, the user, the log,
-//          and how often it checks. A second port says what HAProxy thinks of its servers.
-// Errors   one sentence; missing() says why this machine cannot do it.
-// Thread   one, the one that started it; port() from any.
+// Only the machine-specific settings of that file are changed: addresses, user, log and the
+// interval of health checks. A second port serves HAProxy's statistics about its servers.
+//
+// Use it from the thread that started it. port() is thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -21,41 +21,42 @@ namespace tests {
 
 class Balancer {
  public:
-  enum class Channels { kStick, kScatter };  // Whether the file keeps its "stick on".
+  enum class Channels { kStick, kScatter };  // kScatter removes the file's "stick on" rule.
 
-  // What the frontend for the console needs.
+  // Settings for the console's frontend.
   struct Console {
     std::vector<std::uint16_t> admin_ports;
-    std::filesystem::path certificate;  // With its key.
+    std::filesystem::path certificate;  // Includes the private key.
     std::uint16_t port = 0;
   };
 
-  // Empty where HAProxy is there.
+  // Returns why HAProxy cannot run on this machine, or "" if it can.
   [[nodiscard]] static std::string missing();
 
-  // Of peers by their ports for Slack's requests, which they keep; they count from 1. Those up to
-  // `listening` listen already. With `console`, the methods below describe its backend.
+  // `peers` has each peer's Slack port, which must not change. Peers are numbered from 1, and the
+  // first `listening` of them are already up. With `console`, the methods below describe the
+  // console's backend.
   [[nodiscard]] static crdt::Result<std::unique_ptr<Balancer>> start(
       const std::vector<std::uint16_t>& peers, int listening, const std::filesystem::path& folder,
       Channels channels = Channels::kStick, const std::optional<Console>& console = {});
 
   [[nodiscard]] std::uint16_t port() const { return port_; }
 
-  // Waits until it sends requests to this peer, or no more; false if it never does.
+  // Waits until HAProxy considers the peer up or down. Returns false on a timeout.
   [[nodiscard]] bool wait_until(int peer, bool up) const;
   [[nodiscard]] bool wait_until_all_up() const;
 
-  // The peer that the header of an answer names ("x-muster-peer"); 0 where it names none.
+  // Returns the peer that an "x-muster-peer" response header names, or 0.
   [[nodiscard]] static int peer_named(std::string_view header);
 
-  // How often it gave a request to another peer than the first.
+  // The number of requests that HAProxy retried on another peer.
   [[nodiscard]] long redispatched() const;
 
  private:
   Balancer(std::uint16_t port, std::uint16_t stats_port, int peers, node::ChildProcess&& process)
       : port_(port), stats_port_(stats_port), peers_(peers), process_(std::move(process)) {}
 
-  // A column of its statistics; empty where there is none.
+  // Returns a column of HAProxy's statistics, or "" if it is absent.
   [[nodiscard]] std::string ask(const std::string& server, const std::string& column) const;
 
   std::uint16_t port_;
@@ -65,7 +66,7 @@ class Balancer {
   node::ChildProcess process_;
 };
 
-// The part of node/deploy/haproxy.cfg for Slack, with the servers and addresses of a test.
+// Returns the Slack part of node/deploy/haproxy.cfg with a test's servers and addresses.
 [[nodiscard]] std::string adapt_to_test(const std::string& text,
                                         const std::vector<std::uint16_t>& peers, std::uint16_t port,
                                         std::uint16_t stats_port);

@@ -1,4 +1,4 @@
-// Five real peers behind the real HAProxy, under load, while peers are restarted, killed, stopped.
+// Five real peers behind HAProxy, under load, while peers are restarted, killed and stopped.
 #include "tests/cluster/balancer.h"
 
 #include <gmock/gmock.h>
@@ -28,12 +28,12 @@ using namespace std::chrono_literals;
 
 constexpr int kPeers = 5;
 constexpr int kClients = 4;
-constexpr int kTasksPerChannel = 10;  // As incidents have; a list shows them all.
-constexpr int kAttemptsMax = 3;       // A person who gets an error tries again.
+constexpr int kTasksPerChannel = 10;  // Typical for an incident, and fits in one list.
+constexpr int kAttemptsMax = 3;       // A user retries after an error.
 
 std::string channel_of(int number) { return "room-" + std::to_string(number / kTasksPerChannel); }
 
-// No name is the beginning of another.
+// Names have a fixed width, so that none is a prefix of another.
 std::string task_of(int number) {
   char name[16];
   std::snprintf(name, sizeof name, "job-%06d", number);
@@ -43,7 +43,7 @@ std::string task_of(int number) {
 struct BehindBalancer : testing::Test {
   void SetUp() override {
     if (!Balancer::missing().empty()) GTEST_SKIP() << "left out: " << Balancer::missing();
-    // Nobody waits for a drain to be over: a second signal ends it once HAProxy has seen it.
+    // The drain never times out. A second signal ends it once HAProxy has noticed it.
     auto made = DemoCluster::create({.folder = scratch.path() / "peers",
                                      .binary = tests::muster_binary(),
                                      .peers = kPeers,
@@ -59,7 +59,7 @@ struct BehindBalancer : testing::Test {
     proxy = std::move(*balancer);
   }
 
-  // On the port that HAProxy knows.
+  // Starts the peer on the port that HAProxy has for it.
   void start(int peer) {
     const std::uint16_t port = backends->slack_port(peer);
     const auto started = backends->start(peer);
@@ -79,7 +79,7 @@ struct BehindBalancer : testing::Test {
     return call;
   }
 
-  // Which peer the balancer chose for it.
+  // Sends the request and returns the peer that the balancer chose.
   std::string peer_of(const node::HttpCall& call) const {
     node::HttpClient client("127.0.0.1", proxy->port(), 3s);
     const auto answer = client.call(call);
@@ -88,7 +88,7 @@ struct BehindBalancer : testing::Test {
 
   void expect_each_task_once_everywhere(int typed) {
     const auto pause = [](std::chrono::milliseconds time) {
-      std::this_thread::sleep_for(time);  // Between two looks, not instead of one.
+      std::this_thread::sleep_for(time);  // The polling interval.
       return true;
     };
     const auto settled = backends->settle(pause, tests::Process::kPatience);
@@ -114,7 +114,7 @@ struct BehindBalancer : testing::Test {
   std::unique_ptr<Balancer> proxy;
 };
 
-// People who go on typing until they are told to stop.
+// Threads that keep sending commands until they are stopped.
 class Load {
  public:
   Load(Balancer& balancer, const std::string& secret) : port_(balancer.port()), secret_(secret) {
@@ -122,7 +122,7 @@ class Load {
   }
   ~Load() { finish(); }
 
-  // Waits until so many more commands are acknowledged.
+  // Waits until `commands` more commands have been acknowledged.
   bool wait_for_commands(int commands) {
     std::unique_lock lock(mutex_);
     const int wanted = acknowledged_ + commands;
@@ -138,7 +138,7 @@ class Load {
   }
 
   struct Answered {
-    int together = 0;  // By the peer that answered most of their channel's.
+    int together = 0;  // Requests served by the peer that served most of their channel.
     int all = 0;
   };
   [[nodiscard]] Answered answered() {
@@ -155,17 +155,17 @@ class Load {
     return sum;
   }
 
-  // After finish().
+  // Call these after finish().
   [[nodiscard]] int typed() const { return next_; }
   [[nodiscard]] int repeated() const { return repeated_; }
   [[nodiscard]] const std::vector<std::string>& failed() const { return failed_; }
 
  private:
   void run() {
-    node::HttpClient client("127.0.0.1", port_, 3s);  // Slack waits no longer.
+    node::HttpClient client("127.0.0.1", port_, 3s);  // Slack's timeout.
     while (!stopping_) {
       type(client, next_++);
-      std::this_thread::sleep_for(2ms);  // People, not a benchmark.
+      std::this_thread::sleep_for(2ms);  // A moderate load.
     }
   }
 
@@ -175,7 +175,8 @@ class Load {
     std::string why;
     for (int attempt = 1; attempt <= kAttemptsMax; ++attempt) {
       const auto answer = client.call(call);
-      // A refusal is a 200 as well, for a person must read it; an acknowledgement names the task.
+      // A refusal also has status 200, so that Slack shows it. Only an acknowledgement names the
+      // task.
       if (answer && answer->status == 200 && tests::count_of(answer->body, task_of(number)) > 0) {
         const std::lock_guard lock(mutex_);
         ++acknowledged_;
@@ -199,10 +200,10 @@ class Load {
   int acknowledged_ = 0;
   std::map<std::string, std::map<std::string, int>> answered_by_;  // By channel and peer.
   std::vector<std::string> failed_;
-  std::vector<std::thread> threads_;  // Last: they use all of the above.
+  std::vector<std::thread> threads_;  // Declared last, because they use the members above.
 };
 
-// As peers do that were removed, or whose disk is full, until the next check.
+// Peers that were removed or have a full disk refuse changes until the next health check.
 TEST(BehindBalancerWithUnfitPeers, UsersSeeTheReasonIfEveryPeerRefusesChanges) {
   if (!Balancer::missing().empty()) GTEST_SKIP() << "left out: " << Balancer::missing();
   std::atomic<int> asked = 0;
@@ -255,8 +256,8 @@ TEST_F(BehindBalancer, OnlySlacksPathsAreServed) {
   }
 }
 
-// A new one is handed out peer by peer: who has the other one refuses what Slack signs. Where a
-// hash chose the peers, tries took turns between two of them.
+// A new secret is rolled out peer by peer, and a peer with the wrong one refuses Slack's requests.
+// Retries must reach every peer. With a hash they can alternate between two.
 TEST_F(BehindBalancer, NoRequestFailsIfMostPeersHaveAnotherSigningSecret) {
   for (const int peer : {1, 2, 3}) backends->kill(peer);
   // The shared file stays as it is, because the running peers would reload it.
@@ -279,7 +280,7 @@ TEST_F(BehindBalancer, NoRequestFailsIfMostPeersHaveAnotherSigningSecret) {
 
 TEST_F(BehindBalancer, NoRequestFailsOrIsLostWhilePeersAreRestartedKilledAndStopped) {
   constexpr int kAtFirst = 300;
-  // Where a channel stays, HAProxy learns from its first answer.
+  // HAProxy ties a channel to the peer that first answers for it.
   for (int number = 0; number < kAtFirst; number += kTasksPerChannel) {
     const tests::UserCommand input{.text = "list", .channel = channel_of(number)};
     peer_of(node::cli::signed_call(tests::slash(input), backends->signing_secret()));
@@ -323,7 +324,7 @@ TEST_F(BehindBalancer, NoRequestFailsOrIsLostWhilePeersAreRestartedKilledAndStop
   expect_each_task_once_everywhere(load.typed());
 }
 
-// That a channel stays on one peer is a hint: nothing builds on it.
+// Channel affinity is only an optimization. Correctness must not depend on it.
 struct BehindBalancerWithoutAffinity : BehindBalancer {
   BehindBalancerWithoutAffinity() { routing = Balancer::Channels::kScatter; }
 };

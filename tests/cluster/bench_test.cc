@@ -19,7 +19,7 @@ using nlohmann::json;
 using tests::Process;
 using tests::TemporaryFolder;
 
-constexpr std::chrono::minutes kMeasuring{10};  // It makes and fills stores on a slow disk, too.
+constexpr std::chrono::minutes kMeasuring{10};  // Enough to fill stores on a slow disk.
 
 json measured(std::vector<std::string> arguments) {
   const TemporaryFolder folder;
@@ -33,7 +33,7 @@ json measured(std::vector<std::string> arguments) {
   EXPECT_EQ(code, 0) << process.output();
   EXPECT_TRUE(std::filesystem::is_empty(folder.path()));
   EXPECT_TRUE(tests::await_no_process_with(folder.path().string()));
-  // Behind what it says while it runs.
+  // The JSON follows the progress messages.
   const std::size_t begin = process.output().find('{');
   return json::parse(process.output().substr(std::min(begin, process.output().size())), nullptr,
                      false);

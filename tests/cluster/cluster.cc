@@ -73,7 +73,7 @@ std::string Cluster::list(int peer, std::string_view channel) {
 
 std::string Cluster::settle(std::chrono::milliseconds patience) {
   const auto pause = [](std::chrono::milliseconds time) {
-    std::this_thread::sleep_for(time);  // Between two looks, not instead of one.
+    std::this_thread::sleep_for(time);  // The polling interval.
     return true;
   };
   auto settled = peers_->settle(pause, patience);

@@ -1,8 +1,7 @@
-// Cluster: three real peers in a temporary folder, for tests that send them commands.
+// Three real peers in a temporary folder, for tests that send them commands.
 //
-// Shape    node/demo/harness/demo_cluster.h with the few sentences that tests need most. Waiting is
-//          always for an event (equal state hashes), with a deadline that only a hang reaches.
-// Thread   one; sign() from any.
+// Wraps node/demo/harness/demo_cluster.h. Every wait is for a condition, such as equal state
+// hashes, with a deadline that only a hang reaches. Only sign() is thread-safe.
 #pragma once
 
 #include <chrono>
@@ -18,7 +17,7 @@
 
 namespace tests {
 
-// Who says what, where. A fresh trigger id unless one is given.
+// A slash command with its user and channel. It gets a fresh trigger id unless one is given.
 struct UserCommand {
   std::string user = "ann";
   std::string text;
@@ -30,38 +29,38 @@ struct UserCommand {
 
 class Cluster {
  public:
-  static constexpr std::chrono::seconds kPatience{60};  // A sanitizer on a busy machine.
+  static constexpr std::chrono::seconds kPatience{60};  // Enough for a sanitizer on a busy machine.
 
-  // Starts all peers and waits until they are linked. problem() is empty if that went well.
-  // With a URL, the peers call the fake Slack there.
+  // Starts all peers and waits until they are linked. problem() is empty on success. If
+  // `slack_api_url` is set, the peers call the fake Slack there.
   explicit Cluster(const std::string& slack_api_url = {});
 
   [[nodiscard]] const std::string& problem() const { return problem_; }
   [[nodiscard]] node::cli::DemoCluster& peers() { return *peers_; }
 
-  // Signed as of `ago` before now.
+  // Signs the command with a timestamp of `ago` before now.
   [[nodiscard]] node::HttpCall sign(const node::cli::SlashCommand& command,
                                     std::chrono::seconds ago = std::chrono::seconds(0)) const;
 
-  // The answer as text. What is not a 200 is text too, beginning with "FAILED".
+  // Returns the reply as text. Any result other than status 200 begins with "FAILED".
   std::string send(int peer, const node::HttpCall& call);
   std::string send(int peer, const UserCommand& input) { return send(peer, sign(slash(input))); }
 
-  // Every page of `/ir list all` there. Reading changes nothing, whoever asks.
+  // Returns every page of `/ir list all` on that peer. Changes nothing.
   std::string list(int peer, std::string_view channel = "incident");
 
-  // Empty once all is at rest (DemoCluster::settle), or what was in the way at the deadline, and
-  // the ends of the logs.
+  // Waits until the peers have converged (DemoCluster::settle) and returns "". On a timeout,
+  // returns the reason and the tails of the logs.
   std::string settle(std::chrono::milliseconds patience = kPatience);
 
-  // Cuts this peer off from all others, or ends that.
+  // Partitions the peer from all others, or reconnects it.
   void isolate(int peer);
   void rejoin(int peer);
 
-  // The state hash of a peer; "?" if it does not say.
+  // Returns the peer's state hash, or "?" if the peer does not respond.
   std::string hash_of(int peer);
 
-  // The peers' states and the ends of their logs, for failure messages.
+  // The peers' states and the tails of their logs, for failure messages.
   std::string evidence();
 
  private:
@@ -70,10 +69,10 @@ class Cluster {
   std::string problem_;
 };
 
-// Runs `muster` with these words to its end: all that it says.
+// Runs `muster` with these arguments, expects the exit code `expected` and returns the output.
 std::string run_muster(std::vector<std::string> words, int expected = 0);
 
-// How often `part` occurs.
+// Counts the occurrences of `part`.
 [[nodiscard]] int count_of(std::string_view text, std::string_view part);
 
 }  // namespace tests

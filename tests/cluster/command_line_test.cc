@@ -1,4 +1,4 @@
-// What `muster` says to a line that is wrong, and to one that asks for help.
+// Usage errors and help texts of `muster`.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

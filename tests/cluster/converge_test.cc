@@ -1,4 +1,4 @@
-// What peers may never disagree about once they can talk, whatever happened while they could not.
+// Real peers converge once they are connected, whatever happened during a partition.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -32,7 +32,7 @@ TEST(Converge, ACommandSentToOnePeerIsListedByTheOthers) {
   }
 }
 
-// A line that shows task 1 alike on every peer, or what differs.
+// Returns the line of task 1 if it is the same on every peer, or else the difference.
 std::string common_list(Cluster& cluster) {
   std::array<std::string, 3> lists;
   for (int peer = 1; peer <= 3; ++peer) {
@@ -112,15 +112,15 @@ TEST(Converge, OneRequestSentToAllPeersAtOnceAddsOneTask) {
   }
 }
 
-// A verb that one person used, what another changed afterwards, and how the task reads then.
+// A command that is retried, a later change by another user, and the expected result.
 struct Retry {
   const char* name;
-  const char* first;   // Said by ann at T - 120 s and once more at T - 60 s.
-  const char* change;  // Said by bob at T - 90 s.
-  const char* stands;  // In the list at the end, on every peer.
+  const char* first;   // Sent by ann at T - 120 s, and retried at T - 60 s.
+  const char* change;  // Sent by bob at T - 90 s.
+  const char* stands;  // Expected in every peer's final list.
 };
 
-// Task 1 is "target", held by lee, as of T - 150 s.
+// At T - 150 s, task 1 is "target" and is assigned to lee.
 constexpr std::array kRetries = {
     Retry{"Status", "1 !red", "1 !green", "#1 target · !green · @lee"},
     Retry{"Text", "1: first words", "1: second words", "#1 second words · !yellow · @lee"},
@@ -140,7 +140,7 @@ class RetryTest : public testing::TestWithParam<Retry> {
     say(1, "lee", "add target @lee !yellow", 150);
     if (std::string_view(GetParam().name) == "Drop") say(1, "lee", "1 @ann", 149);
     if (std::string_view(GetParam().name) == "Reopen") say(1, "lee", "1 !canceled", 149);
-    say(1, "lee", "add another", 148);  // So that a list ends every line alike.
+    say(1, "lee", "add another", 148);  // So that the line of task 1 ends like any other.
     ASSERT_EQ(nodes.settle(), "");
   }
 
@@ -150,7 +150,7 @@ class RetryTest : public testing::TestWithParam<Retry> {
     return nodes.send(peer, nodes.sign(tests::slash(said), seconds(seconds_ago)));
   }
 
-  // The retrying peer is cut off before it learns of the request: it cannot know better.
+  // The peer that gets the retry is partitioned first, so it has not seen the original request.
   void retry_across_a_cut(int seconds_ago) {
     nodes.isolate(3);
     ASSERT_EQ(nodes.settle(), "");
@@ -187,7 +187,7 @@ TEST_P(RetryTest, ARetryOnAnotherPeerAMinuteLaterChangesNothing) {
 // A load balancer sends the same bytes again.
 TEST_P(RetryTest, AnIdenticalRetryAcrossAPartitionKeepsTheLaterChange) { retry_across_a_cut(120); }
 
-// Slack signs its retries anew.
+// Slack signs each retry with a new timestamp.
 TEST_P(RetryTest, AReSignedRetryAcrossAPartitionKeepsTheLaterChange) { retry_across_a_cut(60); }
 
 INSTANTIATE_TEST_SUITE_P(EveryVerb, RetryTest, testing::ValuesIn(kRetries),
@@ -215,7 +215,7 @@ TEST(Retry, ARetriedAddCreatesNoSecondTask) {
   EXPECT_THAT(list, HasSubstr("retried task · !green · @ann"));
 }
 
-// Never asserts on speed: it prints what this machine did.
+// Prints the latency and asserts nothing about it.
 TEST(Visibility, PrintsHowSoonAChangeIsVisibleOnAllPeers) {
   Cluster cluster;
   ASSERT_EQ(cluster.problem(), "");

@@ -1,4 +1,4 @@
-// `muster demo` as a person or a script meets it: the real program, run as a process.
+// `muster demo` as a real process, driven by scripts and through a terminal.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -21,7 +21,7 @@ using testing::Not;
 using tests::Process;
 using tests::TemporaryFolder;
 
-// A demo in a folder of its own, by whose name its processes are found.
+// A demo in its own folder. Its processes are found by that folder's name.
 struct Demo {
   explicit Demo(Process::Input input = Process::Input::kPipe)
       : process({tests::muster_binary(), "demo", "--dir", folder.path().string()}, input) {}
@@ -48,7 +48,7 @@ TEST(DemoScript, TheFirstDemoMatchesTheReadme) {
   Demo demo;
   EXPECT_EQ(demo.run(demo_script("first_demo.txt")), 0) << demo.process.output();
   EXPECT_THAT(demo.process.output(),
-              HasSubstr("│ Muster, pinned"));  // The board that it waited for.
+              HasSubstr("│ Muster, pinned"));  // The board that the script waited for.
   EXPECT_THAT(demo.process.output(), HasSubstr("All peers have stopped."));
   EXPECT_TRUE(demo.leaves_nothing());
 }
@@ -304,7 +304,7 @@ TEST(DemoTerminal, ShowsAHintAndContinuesAfterAMistake) {
   ASSERT_TRUE(demo.process.read_until("try 1> /ir list, or help")) << demo.process.output();
   demo.process.type("1> /ir add disk full\n");
   ASSERT_TRUE(demo.process.read_until("│")) << demo.process.output();
-  demo.process.type("\x1b[A\x1b[Aen\n");  // The arrow brings earlier lines back.
+  demo.process.type("\x1b[A\x1b[Aen\n");  // The up arrow recalls earlier lines.
   ASSERT_TRUE(demo.process.read_until("ir listen")) << demo.process.output();
   demo.process.type("quit\n");
   EXPECT_EQ(demo.process.finish(), 0) << demo.process.output();

@@ -1,4 +1,4 @@
-// `muster doctor` on broken set-ups, with real processes: what it finds, in which words.
+// The findings of `muster doctor` on misconfigured real peers.
 #include <fcntl.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -49,7 +49,7 @@ struct Diagnosis {
   std::string text;
   json found;
 
-  // The sentences of the finding with this name; empty where there is none.
+  // Returns the text of the finding with this code, or "" if there is none.
   [[nodiscard]] std::string words(const std::string& name) const {
     for (const json& finding : found.value("findings", json::array())) {
       if (finding["name"] == name)
@@ -105,7 +105,7 @@ class Doctor : public testing::Test {
     write(peer.config(), config.dump(2));
   }
 
-  // `peer` lists `other`, which need not know.
+  // Adds `other` to the peer list of `peer`, but not the reverse.
   static void list(const Peer& peer, const Peer& other) {
     edit(peer, "/peers/list/-",
          {{"name", other.name}, {"address", at(other.peers)}, {"public_key", to_hex(other.key)}});
@@ -175,7 +175,7 @@ TEST_F(Doctor, FindsAnUnknownConfigurationKey) {
               AllOf(HasSubstr("slack.lisen"), HasSubstr("did you mean \"listen\"?")));
 }
 
-// A slip in the file stops nobody who has read it.
+// A running peer is unaffected by a later mistake in its file.
 TEST_F(Doctor, DoesNotReportAPeerAsStoppedIfItsConfigurationIsInvalid) {
   const Peer a = make("a");
   Process& serving = start(a);
@@ -244,7 +244,7 @@ TEST_F(Doctor, FindsAWrongSigningSecret) {
               AllOf(HasSubstr("3 requests"), HasSubstr("Signing Secret"), HasSubstr("restart")));
 }
 
-// Nobody sent it anything yet: the others know.
+// The peer has received no Slack request, so the finding relies on the other peers.
 TEST_F(Doctor, FindsThatAPeerHasAnotherSigningSecret) {
   const Peer a = make("a");
   const Peer b = make("b");
@@ -291,7 +291,8 @@ TEST_F(Doctor, FindsASkewedClockThatFailsReadiness) {
   const Peer a = make("a");
   start(a);
   EXPECT_EQ(say(a, kSecret, std::chrono::seconds(102)).status, 200);
-  EXPECT_THAT(examine(a).words("skewed-clock"), Not(HasSubstr("/readyz")));  // It may be late.
+  // The request may just be late.
+  EXPECT_THAT(examine(a).words("skewed-clock"), Not(HasSubstr("/readyz")));
   for (const int late : {101, 100}) {
     EXPECT_EQ(say(a, kSecret, std::chrono::seconds(late)).status, 200);
   }
@@ -357,7 +358,7 @@ TEST_F(Doctor, FindsAPeerWithAnotherKey) {
   const Peer a = make("a");
   Peer b = make("b");
   const gossip::PublicKey key = b.key;
-  b.key.bytes.fill(7);  // As a's configuration still has it.
+  b.key.bytes.fill(7);  // Peer a lists this wrong key.
   list(a, b);
   start(a);
   start(b);

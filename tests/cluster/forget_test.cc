@@ -1,5 +1,5 @@
-// A channel that is forgotten by real peers: by one that was away, and by one that is killed in the
-// middle of it.
+// `muster forget` on real peers, including one that is offline and one that is killed during the
+// purge.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -26,7 +26,7 @@ struct Forget : testing::Test {
     return (cluster.peers().folder_of(peer) / "config.json").string();
   }
 
-  // Whoever waits for a peer that is away need not wait long.
+  // Uses a short timeout if the wait is expected to fail.
   std::string forget(int peer, const std::string& channel, const std::string& wait, int expected) {
     const char* timeout = expected == 0 ? "60s" : "500ms";
     return tests::run_muster({"forget", "--channel", channel, "--yes", "--config", config_of(peer),
@@ -34,7 +34,7 @@ struct Forget : testing::Test {
                              expected);
   }
 
-  // As `muster forget` names it.
+  // Returns the channel in the form that `muster forget` takes.
   static std::string name_of(std::string_view channel) {
     const node::cli::SlashCommand command = tests::slash({.text = "list", .channel = "x"});
     return command.team_id + "/" + node::cli::channel_id_of(channel);
@@ -50,7 +50,7 @@ struct Forget : testing::Test {
     const auto deadline = std::chrono::steady_clock::now() + Cluster::kPatience;
     while (!holds()) {
       if (std::chrono::steady_clock::now() > deadline) return false;
-      std::this_thread::sleep_for(std::chrono::milliseconds(20));  // Between two looks.
+      std::this_thread::sleep_for(std::chrono::milliseconds(20));  // The polling interval.
     }
     return true;
   }
@@ -78,11 +78,11 @@ TEST_F(Forget, APeerThatWasOfflinePurgesTheChannelAndItsOwnWritesToIt) {
   EXPECT_THAT(cluster.list(2, "room"), Not(HasSubstr("secret")));
   EXPECT_THAT(cluster.list(3, "room"), HasSubstr("secret")) << "it has not heard";
 
-  cluster.peers().kill(3);  // And what it held is in its store alone.
+  cluster.peers().kill(3);  // Its data now exists only in its store.
   cluster.rejoin(3);
   ASSERT_TRUE(cluster.peers().start(3));
   ASSERT_EQ(cluster.settle(), "");
-  // The peer on duty looks once a minute for what came late; the channel's old tasks go at once.
+  // The channel's old tasks vanish at once. The owner checks for late writes once a minute.
   EXPECT_THAT(cluster.list(3, "room"), Not(HasSubstr("secret number")));
   EXPECT_THAT(forget(1, name_of("room"), "all", 0), HasSubstr("durable on"));
   for (int peer = 1; peer <= 3; ++peer) {

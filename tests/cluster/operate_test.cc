@@ -1,7 +1,7 @@
-// What operators do to a cluster while people work through the balancer: a peer joins, one is
-// drained and removed and comes back as another, one dies for good and is replaced, one is restored
-// from a backup, all are restarted in turn. Nobody's command fails, nothing acknowledged is lost,
-// and at the end every peer shows every change once.
+// Operates a cluster while users work through the balancer. A peer joins. One is drained, removed
+// and rejoins under a new identity. One dies and is replaced. One is restored from a backup. Then
+// all are restarted in turn. No command may fail, no acknowledged change may be lost, and at the
+// end every peer must show every change once.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <signal.h>
@@ -32,10 +32,10 @@ using tests::People;
 using tests::RosterCluster;
 using tests::TypedCommand;
 
-constexpr int kPlaces = 5;      // What the balancer knows: addresses, whoever listens there.
-constexpr int kCommands = 100;  // Between two steps: a second of four people.
+constexpr int kPlaces = 5;      // The balancer's server addresses. A new peer can reuse one.
+constexpr int kCommands = 100;  // Between two steps: about a second of load.
 
-// The number of a peer is that of its letter, which no other peer gets.
+// Peers are numbered by their task-number suffix, which is never reused.
 int number_of(char suffix) { return 1 + suffix - 'a'; }
 
 struct Operate : testing::Test {
@@ -53,8 +53,8 @@ struct Operate : testing::Test {
     people->wait_for_commands(kCommands);
   }
 
-  // An answer means here that every peer has the change, however busy the machine is: so a peer
-  // may die for good. And nobody waits for a drain to be over: a second signal ends it.
+  // The long reply hold means that an acknowledged change is on every peer even on a busy machine,
+  // so a peer may die permanently. The drain never times out; a second signal ends it.
   void prepare(const std::string& name) {
     cluster.configure(name, "/reply_hold_ms", 2000);
     cluster.configure(name, "/drain_ms", 600'000);
@@ -95,14 +95,14 @@ struct Operate : testing::Test {
     }
   }
 
-  // While people go on.
+  // The workload continues meanwhile.
   void wait_until_served_by(const std::string& name, int place) {
     ASSERT_TRUE(proxy->wait_until(place, true)) << "place " << place;
     ASSERT_NO_FATAL_FAILURE(wait_until_caught_up(name));
     people->wait_for_commands(kCommands);
   }
 
-  // A new node at the address of one that is gone: what it answers counts as another peer's.
+  // Starts a new node at the address of one that is gone. The history counts it as another peer.
   void replace_peer(const std::string& old, const std::string& name, int place, char suffix) {
     at_place[static_cast<std::size_t>(place - 1)] = number_of(suffix);
     cluster.take_over(name, old);
@@ -170,7 +170,7 @@ struct Operate : testing::Test {
     people->wait_for_commands(kCommands);
   }
 
-  // Every command that was not acknowledged, and how many took their author more than one try.
+  // Returns the commands that were never acknowledged. Expects that at most 1% needed a retry.
   std::vector<std::string> failed() {
     std::vector<std::string> failed;
     std::size_t repeated = 0;
@@ -204,7 +204,7 @@ struct Operate : testing::Test {
   std::unique_ptr<Balancer> proxy;
   std::array<std::atomic<int>, kPlaces> at_place{1, 2, 3, 4, 5};
   History history;
-  std::optional<People> people;  // Last: they use all of the above.
+  std::optional<People> people;  // Declared last, because it uses the members above.
 };
 
 TEST_F(Operate, NoCommandFailsOrIsLostWhilePeersJoinLeaveDieAndRestart) {

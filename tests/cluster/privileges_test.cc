@@ -1,4 +1,4 @@
-// What root does in the folder of a service that may be hostile.
+// Commands that root runs in the folder of a service account, which may be hostile.
 #include "node/os/privileges.h"
 
 #include <fcntl.h>
@@ -36,10 +36,10 @@ namespace fs = std::filesystem;
 
 constexpr uid_t kService = 4321;
 constexpr gid_t kGroup = 5432;
-constexpr int kUnsupported = 2;  // How a child ends where the machine lacks what it takes.
+constexpr int kUnsupported = 2;  // A child's exit code if the machine cannot run the test.
 
-// In a process of its own, for rights do not come back; and to the end of all that it started. How
-// it ended.
+// Runs `body` in a child process, because dropped privileges cannot be regained. Waits for the
+// child and all its descendants, and returns its exit status.
 int in_child(const std::function<bool()>& body) {
   std::array<int, 2> ends{};
   CHECK(::pipe(ends.data()) == 0);
@@ -73,7 +73,7 @@ class RootPrivileges : public testing::Test {
     ASSERT_EQ(::lchown(path.c_str(), kService, kGroup), 0) << path;
   }
 
-  // A store of the service, as it has one once it ran.
+  // Creates a store that the service owns, as after its first run.
   std::string make_store() const {
     const std::string dir = service + "/store";
     fs::remove_all(dir);
@@ -82,7 +82,7 @@ class RootPrivileges : public testing::Test {
     return dir;
   }
 
-  // A file of root's that the service would like to have.
+  // Creates a file of root's that the service must not be able to use.
   std::string root_only_file() const {
     const std::string path = scratch.path() / "precious";
     EXPECT_TRUE(node::write_new_file(path, "of root alone\n"));
@@ -139,7 +139,7 @@ TEST_F(RootPrivileges, AServiceSymlinkCannotRedirectRootsWrites) {
   }
 }
 
-// Memory that both map, as LMDB's locks, could have it do anything.
+// The service could control the process through shared memory, such as LMDB's lock file.
 TEST_F(RootPrivileges, DroppedPrivilegesCannotBeRegained) {
   const int ended = in_child([&] {
     ::setenv("BOT_TOKEN", "of root alone", 1);
@@ -158,16 +158,17 @@ TEST_F(RootPrivileges, DroppedPrivilegesCannotBeRegained) {
   EXPECT_EQ(ended, 0);
 }
 
-// A shell that waits behind the command would run the line, as root.
+// Root's shell would run the injected line after the command exits.
 TEST_F(RootPrivileges, AnUnprivilegedProcessCannotTypeIntoRootsTerminal) {
   const int ended = in_child([&] {
-    const int terminal = ::posix_openpt(O_RDWR);  // A new session's first one is its own.
+    // The first terminal that a new session opens becomes its controlling terminal.
+    const int terminal = ::posix_openpt(O_RDWR);
     if (terminal < 0 || ::grantpt(terminal) != 0 || ::unlockpt(terminal) != 0 || ::setsid() < 0) {
       return false;
     }
     const int shell = ::open(::ptsname(terminal), O_RDWR);
     const auto type = [&] { return ::ioctl(shell, TIOCSTI, "x") == 0; };
-    if (!type()) ::_exit(kUnsupported);  // This kernel lets nobody.
+    if (!type()) ::_exit(kUnsupported);  // This kernel disables TIOCSTI.
     node::become_owner_of(service);
     return !type() && errno == EPERM && ::isatty(shell) == 1;
   });
@@ -210,7 +211,7 @@ TEST_F(RootPrivileges, AnOutputFileIsCreatedAsTheOwnerOfItsFolder) {
   tests::run_muster({"import", own + "/export", "--data", restored});
 }
 
-// The folders are closed to each other's owner, and the disk is small.
+// Neither owner can access the other's folder, and the disk is small.
 TEST_F(RootPrivileges, ABackupKeepsTheDiskReserveWhateverTheTargetFoldersOwner) {
   const int ended = in_child([&] {
     const std::string disk = scratch.path();
@@ -271,7 +272,7 @@ TEST_F(RootPrivileges, RootRefusesItsOwnConfigurationIfAServiceCanWriteToIt) {
               HasSubstr("belongs to root but is writable by other users"));
 }
 
-// Backups of all services are gathered there, by a group that root trusts.
+// A trusted group collects the backups of all services there.
 TEST_F(RootPrivileges, RootCanBackUpToItsOwnGroupWritableFolder) {
   const std::string gathered = scratch.path() / "gathered";
   fs::create_directory(gathered);
@@ -290,7 +291,7 @@ TEST_F(RootPrivileges, AServiceSymlinkCannotMakeRootSendItsSecrets) {
               AllOf(HasSubstr("operator.token"), HasSubstr("Permission denied")));
 }
 
-// The service may exchange it for a link while root looks.
+// The service could swap it for a symlink while root uses it.
 TEST_F(RootPrivileges, ARootOwnedFolderInsideAServiceFolderCountsAsTheServices) {
   fs::create_directory(service + "/lost+found");
   EXPECT_THAT(tests::run_muster(
@@ -305,7 +306,7 @@ TEST_F(RootPrivileges, ARootOwnedSymlinkIsFollowedToTheTargetsOwner) {
   EXPECT_EQ(info_of(service + "/a/config.json").st_uid, kService);
 }
 
-// Root could read it, so whoever looks as root would find nothing wrong.
+// Root can read the secret, so a check with root's privileges would find nothing.
 TEST_F(RootPrivileges, TheDoctorFindsASecretThatTheServiceCannotRead) {
   const std::string dir = service + "/a";
   tests::run_muster({"init", "--name", "a", "--cluster", "c", "--dir", dir});

@@ -169,7 +169,7 @@ bool RosterCluster::eventually(const std::function<bool()>& holds) {
   const auto deadline = std::chrono::steady_clock::now() + Process::kPatience;
   while (!holds()) {
     if (std::chrono::steady_clock::now() > deadline) return false;
-    std::this_thread::sleep_for(std::chrono::milliseconds(20));  // Between two looks.
+    std::this_thread::sleep_for(std::chrono::milliseconds(20));  // The polling interval.
   }
   return true;
 }

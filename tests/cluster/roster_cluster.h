@@ -1,9 +1,7 @@
-// RosterCluster: real peers of a cluster with an operator, set up and changed as a person would:
-// by the commands of `muster`.
+// Real peers of a cluster with an operator key, set up and changed only through `muster` commands.
 //
-// Shape    each node has a folder of its own, made by `muster init` or `muster join`; node "a" is
-//          the first. Waiting is for an event, with a deadline that only a hang reaches.
-// Thread   one.
+// Each node has its own folder, created by `muster init` or `muster join`. Node "a" is the first.
+// Every wait is for a condition, with a deadline that only a hang reaches. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -31,43 +29,46 @@ class RosterCluster {
   RosterCluster();
 
   CommandResult muster(std::vector<std::string> arguments);
-  // A command about the cluster, at node "a", as its operator.
+  // Runs a command against node "a" with the operator's key.
   CommandResult operate(std::vector<std::string> arguments);
 
-  // A token, or what `muster invite` said instead.
+  // Returns a join token, or the output of `muster invite` if it failed.
   std::string invite();
   CommandResult join(const std::string& name, const std::string& token);
-  // Starts the node; false where it is not ready.
+  // Starts the node. Returns false if it does not become ready.
   bool serve(const std::string& name);
   void kill(const std::string& name) { running_.erase(name); }
-  // SIGTERM, which ends a drain that another one began; true where it ended well.
+  // Sends SIGTERM, which also ends a drain that an earlier one began. Returns whether the node
+  // exited cleanly.
   bool stop(const std::string& name);
   void signal(const std::string& name, int number) { running_.at(name)->signal(number); }
 
-  // Sets a place of the node's configuration, such as "/drain_ms", for its next start.
+  // Sets a value in the node's configuration for its next start. `place` is a JSON pointer, such as
+  // "/drain_ms".
   void configure(const std::string& name, const std::string& place, const nlohmann::json& value);
   // The new node `name` gets the addresses of `old`, which is gone.
   void take_over(const std::string& name, const std::string& old) { nodes_[name] = nodes_.at(old); }
 
-  // The operator's key and the cluster's secret, to make tokens that `muster invite` never would.
+  // Signs a token with any key, cluster name and lifetime, including ones that `muster invite`
+  // never uses.
   [[nodiscard]] gossip::Token forge(const std::string& cluster, const gossip::SigningSeed& signer,
                                     std::chrono::seconds valid) const;
   [[nodiscard]] gossip::SigningSeed operator_seed() const;
 
-  // `/ir <text>` at the node.
+  // Sends `/ir <text>` to the node.
   std::string say(const std::string& name, const std::string& text);
-  // Body of a plain GET of its admin address.
+  // Returns the body of a plain GET on the node's admin address.
   std::string get(const std::string& name, const std::string& target) const;
   nlohmann::json peers(const std::string& at);
   [[nodiscard]] std::uint16_t slack_port(const std::string& name);
-  // What it says of itself; an Error where it does not.
+  // Returns the node's status, or an error if it does not respond.
   [[nodiscard]] crdt::Result<node::cli::PeerStatus> status(const std::string& name) const;
-  // The state hash that these nodes share, once they do; an Error at the end of kPatience.
+  // Waits until these nodes have the same state hash and returns it. Fails after kPatience.
   [[nodiscard]] crdt::Result<std::string> settle(const std::vector<std::string>& names) const;
 
-  // How many others the node is linked with, by its roster; -1 where it does not say.
+  // Returns the number of roster members that the node is linked to, or -1 if it does not respond.
   int linked(const std::string& at);
-  // Looks again and again until `true`; false once kPatience is over.
+  // Polls until `holds` returns true. Returns false after kPatience.
   static bool eventually(const std::function<bool()>& holds);
 
   static constexpr const char* kSigningSecret = "secret";
@@ -82,7 +83,7 @@ class RosterCluster {
     std::string admin;
   };
 
-  Node& node(const std::string& name);  // Its addresses, drawn when first asked.
+  Node& node(const std::string& name);  // Allocates its addresses on first use.
 
   TemporaryFolder folder_;
   std::map<std::string, Node> nodes_;

@@ -57,7 +57,7 @@ TEST(RosterCluster, PeersJoinByTokenDrainAndAreRemovedWhileItRuns) {
   EXPECT_THAT(cluster.say("d", "add too late"), AllOf(HasSubstr("was removed from its cluster"),
                                                       HasSubstr("muster: the peer answered 503")));
 
-  // It stays out, whoever restarts.
+  // The removal survives a restart of either side.
   ASSERT_TRUE(cluster.serve("d"));
   ASSERT_TRUE(cluster.serve("a"));
   EXPECT_TRUE(cluster.eventually([&] { return cluster.linked("a") == 2; }));
@@ -67,8 +67,8 @@ TEST(RosterCluster, PeersJoinByTokenDrainAndAreRemovedWhileItRuns) {
                     Not(HasSubstr("too late"))));
 }
 
-// Its membership file names nobody but itself: it took its empty store for a new cluster, and
-// acknowledged what nobody else ever heard of.
+// The founder's membership file lists only itself. It must not mistake its empty store for a new
+// cluster and acknowledge writes that no other peer receives.
 TEST(RosterCluster, AFounderThatLostItsStoreServesNothingUntilItHasResynced) {
   RosterCluster cluster;
   ASSERT_TRUE(cluster.serve("a"));
@@ -131,7 +131,7 @@ TEST(RosterCluster, ACleanRestartSurvivesAJournalThatWasCorruptedSinceTheLastChe
   for (int i = 0; i < 5; ++i) EXPECT_THAT(tasks, HasSubstr("task " + std::to_string(i)));
 }
 
-// It held next to nothing, and looked like any other.
+// Such a backup would be nearly empty, yet look valid.
 TEST(RosterCluster, BackupRefusesAJournalThatWasCorruptedWhileThePeerRuns) {
   RosterCluster cluster;
   ASSERT_TRUE(cluster.serve("a"));
@@ -185,7 +185,7 @@ TEST(RosterCluster, ASuffixReservedByATokenGoesToNoOtherPeer) {
 TEST(RosterCluster, AJoinerGetsTheSigningSecretAndTheBotToken) {
   RosterCluster cluster;
   ASSERT_TRUE(node::write_new_file(cluster.dir("a") + "/bot-token", "xoxb-test\n"));
-  cluster.configure("a", "/slack/api_url", "http://127.0.0.1:1/api/");  // Nobody's port.
+  cluster.configure("a", "/slack/api_url", "http://127.0.0.1:1/api/");  // Nothing listens there.
   ASSERT_TRUE(cluster.serve("a"));
   const CommandResult joined = cluster.join("b", cluster.invite());
   ASSERT_EQ(joined.code, 0) << joined.output;
@@ -224,7 +224,7 @@ TEST(RosterCluster, EveryBadTokenIsRefusedWithAReasonAndLeavesNoFiles) {
   const gossip::Token forged = cluster.forge("test", unknown_signer, 3600s);
   const gossip::Token foreign = cluster.forge("other", cluster.operator_seed(), 3601s);
   constexpr int kRefused = 1;
-  constexpr int kUnusable = 2;  // Nobody was asked.
+  constexpr int kUnusable = 2;  // No peer was contacted.
   const std::vector<std::tuple<std::string, int, std::string>> cases = {
       {token, kRefused, "already used by b"},
       {text(expired), kRefused, "expired 2 hours ago"},
@@ -241,12 +241,12 @@ TEST(RosterCluster, EveryBadTokenIsRefusedWithAReasonAndLeavesNoFiles) {
     EXPECT_THAT(refused.output, HasSubstr(sentence));
     EXPECT_FALSE(std::filesystem::exists(cluster.dir(name)));
   }
-  // All that came to the peer are counted and named there.
+  // The peer lists every refused attempt that reached it.
   EXPECT_EQ(cluster.peers("a")["refused"].size(), 4U);
   EXPECT_EQ(cluster.peers("a")["peers"].size(), 2U);
 }
 
-// Given out before anybody joined, both once promised the letter b.
+// Both tokens are issued before either is used, so both could reserve the suffix b.
 TEST(RosterCluster, ConcurrentInvitationsReserveDistinctSuffixesAndCanBeWithdrawn) {
   RosterCluster cluster;
   ASSERT_TRUE(cluster.serve("a"));

@@ -31,9 +31,9 @@ namespace fs = std::filesystem;
 using Clock = std::chrono::steady_clock;
 
 constexpr const char* kStrace = "/usr/bin/strace";
-constexpr std::chrono::milliseconds kPollEvery{5};  // Between looks at what has no event.
+constexpr std::chrono::milliseconds kPollEvery{5};  // The polling interval.
 
-// The variant for programs with threads, where Debian and its relatives put it.
+// Finds the multi-threaded libfaketime in the usual locations.
 std::string fake_clock_library() {
   for (const char* folder : {"/usr/lib/x86_64-linux-gnu/faketime/", "/usr/lib64/faketime/",
                              "/usr/lib/aarch64-linux-gnu/faketime/", "/usr/lib/faketime/"}) {
@@ -43,9 +43,9 @@ std::string fake_clock_library() {
   return {};
 }
 
-// What a command is started behind to read its clock from this file, as in "+30" seconds. The usual
-// allocators come in front of jemalloc, which reads the clock before libfaketime can answer and
-// then waits for itself for ever.
+// Returns a command prefix that makes a process read its clock offset, such as "+30" seconds, from
+// `file`. The standard allocators are preloaded to displace jemalloc, which reads the clock before
+// libfaketime is ready and deadlocks.
 std::vector<std::string> with_clock(const fs::path& file) {
   return {"/usr/bin/env", "LD_PRELOAD=" + fake_clock_library() + " libstdc++.so.6 libc.so.6",
           "FAKETIME_TIMESTAMP_FILE=" + file.string(), "FAKETIME_NO_CACHE=1",
@@ -69,14 +69,14 @@ void write_over(const fs::path& file, const std::string& text) {
   std::ofstream(file, std::ios::trunc) << text;
 }
 
-// Replaced whole: who reads it at any moment finds one of both.
+// Replaces the file atomically, so that a reader sees the old or the new content.
 void replace_file(const fs::path& file, const std::string& text) {
   const fs::path fresh = file.string() + ".new";
   write_over(fresh, text);
   fs::rename(fresh, file);
 }
 
-// True once `look` is, false after kPatience.
+// Polls until `look` returns true. Returns false after kPatience.
 template <class Look>
 bool wait_until(Look look) {
   const auto deadline = Clock::now() + FaultCluster::kPatience;
@@ -93,7 +93,7 @@ bool is_traced(pid_t pid) {
   return text.find("TracerPid:\t0\n") == std::string::npos;
 }
 
-// Makes every fdatasync of the process an I/O error, from when it is traced until it is not.
+// Makes every fdatasync of the process fail with an I/O error while the returned tracer runs.
 crdt::Result<node::ChildProcess> break_syncs_of(pid_t pid) {
   auto tracer =
       node::ChildProcess::start({kStrace, "-f", "-qq", "-o", "/dev/null", "-p", std::to_string(pid),
@@ -182,7 +182,7 @@ crdt::Result<void> FaultCluster::lay_out(std::uint64_t seed) {
   return {};
 }
 
-// A mount namespace of this thread's own, so that no mount is left behind however the test ends.
+// Uses a mount namespace private to this thread, so that no mount outlives the test.
 void FaultCluster::mount_small_disk() {
   Peer& peer = at(small_disk_peer());
   if (::unshare(CLONE_NEWNS) != 0) return;
@@ -191,7 +191,7 @@ void FaultCluster::mount_small_disk() {
   peer.mounted = ::mount("tmpfs", (peer.folder / "store").c_str(), "tmpfs", 0, size.c_str()) == 0;
 }
 
-// Fresh ports for a peer that does not run, and its lanes led there.
+// Gives a stopped peer new ports, and points the relay at them.
 crdt::Result<void> FaultCluster::take_ports(int number) {
   const auto ports = node::cli::free_loopback_ports(3);
   if (!ports) return ports.error();
@@ -208,7 +208,7 @@ crdt::Result<void> FaultCluster::take_ports(int number) {
 
 crdt::Result<void> FaultCluster::write_config(int number) const {
   using node::cli::loopback_address;
-  constexpr std::uint64_t kNeverFree = std::uint64_t{1} << 44;  // The greatest that is accepted.
+  constexpr std::uint64_t kNeverFree = std::uint64_t{1} << 44;  // The largest valid reserve.
   const Peer& peer = at(number);
   nlohmann::json others = nlohmann::json::array();
   for (int other = 1; other <= size(); ++other) {
@@ -262,7 +262,7 @@ crdt::Result<void> FaultCluster::launch(int number) {
   auto process =
       node::ChildProcess::start(command_of(number, ready[1]), peer.folder / "output", ready[1]);
   ::close(ready[1]);
-  char byte = 0;  // "listening ...", or the end of a process that would not start.
+  char byte = 0;  // Reads "listening ...", or end of file if the process failed to start.
   pollfd entry{ready[0], POLLIN, 0};
   constexpr auto kMillis = std::chrono::milliseconds(kPatience).count();
   const bool up = process && ::poll(&entry, 1, static_cast<int>(kMillis)) > 0 &&
@@ -306,7 +306,7 @@ void FaultCluster::join(int a, int b) {
   set_lanes(a, b);
 }
 
-// A peer that would not start has none, and is blamed already.
+// A peer that failed to start has no process. That problem is already recorded.
 void FaultCluster::kill(int peer) {
   if (at(peer).process) at(peer).process->kill();
 }
@@ -350,7 +350,7 @@ void FaultCluster::break_syncs(int number) {
   Peer& peer = at(number);
   if (!peer.process->running()) return;
   auto tracer = break_syncs_of(peer.process->pid());
-  if (!tracer && !peer.process->running()) return;  // It died meanwhile, as others make it.
+  if (!tracer && !peer.process->running()) return;  // Another fault has ended the process.
   if (!tracer) return record_problem(tracer.error().message);
   peer.tracer = std::move(*tracer);
 }
@@ -363,7 +363,7 @@ void FaultCluster::restore_syncs(int number) {
 }
 
 bool FaultCluster::has_faked_clock(int peer) const {
-  // Whoever preloads something else wants it in every peer.
+  // A test that sets LD_PRELOAD needs its library in every peer.
   if (std::getenv("LD_PRELOAD") != nullptr) return false;
   return peer % 2 == 0 && missing_support(FaultKind::kClock).empty();
 }
@@ -406,7 +406,7 @@ crdt::Result<std::string> FaultCluster::settle() {
   const bool settled = wait_until([&] {
     hash.clear();
     for (int peer = 1; peer <= size(); ++peer) {
-      // Whose disk fails on may end by itself, also a little later; systemd starts it again.
+      // A peer whose disk keeps failing may exit, even a little later. Restart it as systemd would.
       auto& process = at(peer).process;
       if (process && !process->running() && process->ending() == "exit code 1") start(peer);
       const auto seen = status(peer);
@@ -427,7 +427,7 @@ crdt::Result<std::string> FaultCluster::settle() {
 std::string FaultCluster::keep() {
   std::error_code ignored;
   for (const Peer& peer : peers_) {
-    // What lies in a mount of this thread's goes with it.
+    // The tmpfs disappears with this thread, so copy the store out of it.
     if (peer.mounted) {
       fs::copy(peer.folder / "store", peer.folder / "store-copy", ignored);
     }

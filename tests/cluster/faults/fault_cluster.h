@@ -1,15 +1,18 @@
-// FaultCluster: real `muster serve` processes on this machine, and every fault that it can do them.
+// Real `muster serve` processes on this machine, and the faults that can be injected into them.
 //
-// Shape    each peer has a folder (config.json, identity.key, store/, log, output) and reaches the
-//          others over lanes of node/demo/harness/relay.h. What a fault needs and the machine
-//          lacks is said in one word by missing_support(); the fault is then never asked for.
-//          The last peer's store lies on a small tmpfs of its own, where one can be mounted; where
-//          none can, a full disk is a disk reserve that is never free, and takes a restart.
-//          Clocks of the peers with even numbers are faked from the start, by nothing, and stepped
-//          while they run. Those peers run on another allocator, the rest as shipped.
-// Units    peers count from 1.
-// Errors   problem() is the first thing that went wrong which no fault explains.
-// Thread   one, that of the mount and of the processes' parent; slack_port() and call any.
+// Peers are numbered from 1. Each has a folder (config.json, identity.key, store/, log, output) and
+// reaches the others through node/demo/harness/relay.h. Callers must not inject a fault for which
+// missing_support() returns a reason.
+//
+// The last peer's store is on a small tmpfs. If none can be mounted, a full disk is simulated with
+// an unsatisfiable disk reserve, which needs a restart. Even-numbered peers run under libfaketime
+// with an initial offset of zero, so that their clocks can be stepped. They also use another
+// allocator. The other peers run as shipped.
+//
+// problem() returns the first failure that no injected fault explains.
+//
+// Use it from one thread, which owns the mount and is the parent of the processes. slack_port() is
+// thread-safe.
 #pragma once
 
 #include <atomic>
@@ -30,16 +33,16 @@ namespace tests {
 
 enum class FaultKind { kCut, kOneWay, kSlow, kLossy, kKill, kStop, kDiskFull, kIoError, kClock };
 
-// Why this machine cannot do it, such as "no strace"; empty where it can.
+// Returns why this machine cannot inject the fault, such as "no strace", or "" if it can.
 [[nodiscard]] std::string missing_support(FaultKind kind);
 
 class FaultCluster {
  public:
-  static constexpr std::chrono::seconds kPatience{60};        // A busy machine.
-  static constexpr std::chrono::seconds kAnswerWithin{3};     // Slack waits no longer.
-  static constexpr std::uint64_t kSmallDiskBytes = 96 << 20;  // Several times a run's store.
+  static constexpr std::chrono::seconds kPatience{60};        // Enough for a busy machine.
+  static constexpr std::chrono::seconds kAnswerWithin{3};     // Slack's timeout.
+  static constexpr std::uint64_t kSmallDiskBytes = 96 << 20;  // Several times the store of one run.
 
-  // Starts all peers and waits until they are equal.
+  // Starts all peers and waits until they have converged.
   FaultCluster(int peers, std::uint64_t seed);
   ~FaultCluster();
 
@@ -53,44 +56,46 @@ class FaultCluster {
   [[nodiscard]] std::uint16_t slack_port(int peer) const { return at(peer).slack_port; }
   [[nodiscard]] std::uint64_t resets_drawn() const { return relay_.resets_drawn(); }
 
-  // One direction, and both at once.
+  // The first method affects one direction of a link. cut() and join() affect both.
   void set_passage(int from, int to, const node::cli::LaneFaults& passage);
   void cut(int a, int b);
   void join(int a, int b);
 
   void kill(int peer);
-  void start(int peer);  // Nothing if it runs.
+  void start(int peer);  // Does nothing if the peer is running.
   void stop(int peer);
   void resume(int peer);
   void fill_disk(int peer);
   void free_disk(int peer);
-  void break_syncs(int peer);  // Until restore_syncs every fdatasync of its store is an I/O error.
+  void break_syncs(int peer);  // Every fdatasync of the peer fails with EIO until restore_syncs().
   void restore_syncs(int peer);
-  void step_clock(int peer, std::chrono::seconds ahead);  // Of an even number, or nothing.
+  void step_clock(int peer, std::chrono::seconds ahead);  // Does nothing for an odd-numbered peer.
 
-  // Ends every fault and starts what does not run.
+  // Ends every fault and starts the peers that are not running.
   void heal_all();
 
   [[nodiscard]] crdt::Result<node::cli::PeerStatus> status(int peer) const;
 
-  // The state hash that all peers share, once they do; an Error at the end of kPatience.
+  // Waits until all peers have the same state hash and returns it. Fails after kPatience.
   [[nodiscard]] crdt::Result<std::string> settle();
 
-  // The folder stays, stores included, for whoever looks into a failure. The answer names it.
+  // Keeps the folder and its stores for debugging, and returns text that names it.
   std::string keep();
 
  private:
   struct Peer {
     std::filesystem::path folder;
-    std::string key;  // The public one, in hex.
+    std::string key;  // The public key, in hex.
     std::atomic<std::uint16_t> slack_port{0};
     std::uint16_t admin_port = 0;
     std::uint16_t peers_port = 0;
-    std::vector<std::uint16_t> lanes;  // By number of the other peer, from 0; its own is 0.
-    std::vector<node::cli::LaneFaults> passages;  // To the others, likewise.
-    std::vector<bool> cut;                        // From the others, likewise.
+    // The relay's port for each other peer, indexed from 0. The peer's own entry is 0.
+    std::vector<std::uint16_t> lanes;
+    // The faults towards each other peer, indexed like `lanes`.
+    std::vector<node::cli::LaneFaults> passages;
+    std::vector<bool> cut;  // Whether the link to each other peer is cut, indexed like `lanes`.
     std::optional<node::ChildProcess> process;
-    std::optional<node::ChildProcess> tracer;  // What breaks its syncs.
+    std::optional<node::ChildProcess> tracer;  // The strace process that fails its syncs.
     bool mounted = false;
     bool disk_full = false;
   };
@@ -114,7 +119,7 @@ class FaultCluster {
   TemporaryFolder folder_;
   std::string signing_secret_;
   node::cli::Relay relay_;
-  std::deque<Peer> peers_;  // After the relay: processes end before their lanes do.
+  std::deque<Peer> peers_;  // Declared after the relay, so that the processes end first.
 };
 
 }  // namespace tests

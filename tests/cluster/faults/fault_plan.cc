@@ -12,18 +12,20 @@ namespace {
 
 using std::chrono::milliseconds;
 
-constexpr milliseconds kShortest{200};    // Longer than a reply waits for other peers.
-constexpr milliseconds kLongest{3000};    // Longer than a client waits, and than probes of a disk.
-constexpr std::uint64_t kDelayMax = 120;  // Milliseconds: to the other side of the world.
-constexpr std::uint64_t kResetsMax = 60;  // Per mille of reads: a connection lasts a few frames.
-constexpr std::uint64_t kStepMax = 50;    // Seconds: below the 60 at which a peer is not ready.
+constexpr milliseconds kShortest{200};  // Longer than a reply waits for other peers.
+// Longer than a client's timeout and the interval of disk probes.
+constexpr milliseconds kLongest{3000};
+constexpr std::uint64_t kDelayMax = 120;  // In ms: an intercontinental link.
+constexpr std::uint64_t kResetsMax = 60;  // Per 1,000 reads: a connection lasts a few frames.
+// In seconds: below the 60 s of skew that make a peer unready.
+constexpr std::uint64_t kStepMax = 50;
 
 bool is_of_a_link(FaultKind kind) {
   return kind == FaultKind::kCut || kind == FaultKind::kOneWay || kind == FaultKind::kSlow ||
          kind == FaultKind::kLossy;
 }
 
-// What two faults may not hold at once.
+// Identifies the resource that the fault occupies. Two faults may not share one.
 std::pair<int, int> held_by(const Fault& fault) {
   if (is_of_a_link(fault.kind)) return std::minmax({fault.peer, fault.other});
   constexpr int kProcess = -1, kDisk = -2, kClock = -3;
@@ -37,7 +39,7 @@ Fault draw_fault(crdt::Rng& rng, FaultKind kind, const FaultPlanOptions& options
   Fault fault{.kind = kind};
   fault.peer = 1 + static_cast<int>(rng.below(peers));
   fault.other = 1 + static_cast<int>((fault.peer + rng.below(peers - 1)) % peers);
-  if (kind == FaultKind::kDiskFull) fault.peer = options.peers;  // The one with a small disk.
+  if (kind == FaultKind::kDiskFull) fault.peer = options.peers;  // The peer with the small disk.
   if (kind == FaultKind::kClock) fault.peer = 2 * (1 + static_cast<int>(rng.below(peers / 2)));
   const auto range = static_cast<std::uint64_t>((kLongest - kShortest).count());
   fault.lasts = kShortest + milliseconds(rng.below(range));
@@ -138,7 +140,7 @@ void end(FaultCluster& cluster, const Fault& fault) {
       return cluster.free_disk(fault.peer);
     case FaultKind::kIoError:
       cluster.restore_syncs(fault.peer);
-      return cluster.start(fault.peer);  // It may have given up, as it may.
+      return cluster.start(fault.peer);  // The peer is allowed to have exited.
     case FaultKind::kClock:
       return cluster.step_clock(fault.peer, std::chrono::seconds(0));
   }

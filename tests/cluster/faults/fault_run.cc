@@ -20,9 +20,9 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 constexpr std::size_t kComplaintsShown = 12;
-constexpr std::size_t kHistoriesShown = 3;  // One broken promise often breaks others.
+constexpr std::size_t kHistoriesShown = 3;  // One violation often causes others.
 
-// "job-000012" of "lost: job-000012 v000034, at the end on peer 2".
+// Extracts "job-000012" from "lost: job-000012 v000034, at the end on peer 2".
 std::string subject_of(const std::string& violation) {
   const std::size_t start = violation.find(": ") + 2;
   const std::string rest = violation.substr(start, violation.find_first_of(" ,", start) - start);
@@ -67,7 +67,7 @@ FaultRun::FaultRun(FaultPlanOptions options, std::vector<Fault> faults)
       cluster_(options_.peers, options_.seed),
       faults_(std::move(faults)) {}
 
-// Begins and ends every fault when its time has come.
+// Begins and ends each fault at its scheduled time.
 void FaultRun::run_faults() {
   std::multimap<std::chrono::milliseconds, std::function<void()>> agenda;
   for (const Fault& fault : faults_) {
@@ -104,8 +104,8 @@ std::vector<std::string> FaultRun::run() {
   return find_violations(history_.commands(), at_the_end_);
 }
 
-// What a stopped peer was sent it may still do after it looked equal; so lists count only if the
-// hash is the same before and after them.
+// A peer that was paused may still process queued requests after the hashes match. The lists
+// therefore count only if the hash is the same before and after reading them.
 std::string FaultRun::collect(const std::vector<std::string>& rooms) {
   const auto deadline = Clock::now() + FaultCluster::kPatience;
   for (;;) {

@@ -1,9 +1,10 @@
-// FaultRun: people at work on real peers while faults come and go, and the verdict on it.
+// Runs a workload on real peers while faults are injected, then checks the history.
 //
-// Shape    construct, run() once, ask for the story if there is one. The seed decides the faults
-//          and what people type; the machine decides how they meet, so a failure's history is worth
-//          more than its seed. Both are in the story.
-// Thread   one, and those of People while run() runs.
+// Call run() once, and failure_report() if it found violations. The seed determines the faults and
+// the commands, but not their interleaving, so the history of a failure is more useful than its
+// seed. The report has both.
+//
+// Not thread-safe. run() starts and joins the threads of People.
 #pragma once
 
 #include <string>
@@ -20,11 +21,11 @@ class FaultRun {
   explicit FaultRun(FaultPlanOptions options) : FaultRun(options, draw_faults(options)) {}
   FaultRun(FaultPlanOptions options, std::vector<Fault> faults);
 
-  // A sentence for each broken promise (tests/cluster/faults/history.h), and for whatever kept the
-  // run from being judged.
+  // Returns one message for each violated invariant (tests/cluster/faults/history.h), and for each
+  // problem that prevented the check.
   [[nodiscard]] std::vector<std::string> run();
 
-  // Everything that somebody needs who looks into what run() returned. Keeps all files.
+  // Returns the details for debugging the result of run(), and keeps all files.
   [[nodiscard]] std::string failure_report(const std::vector<std::string>& violations);
 
  private:
@@ -39,10 +40,10 @@ class FaultRun {
   FinalLists at_the_end_;
 };
 
-// MUSTER_CLUSTER_SEED, or one that no run had.
+// Returns MUSTER_CLUSTER_SEED, or else a fresh seed.
 [[nodiscard]] std::uint64_t cluster_seed();
 
-// MUSTER_CLUSTER_SECONDS, or `otherwise`.
+// Returns MUSTER_CLUSTER_SECONDS, or else `otherwise`.
 [[nodiscard]] std::chrono::seconds cluster_length(std::chrono::seconds otherwise);
 
 }  // namespace tests

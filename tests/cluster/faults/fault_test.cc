@@ -1,10 +1,12 @@
-// What real processes promise under every fault that a test can do to them: no acknowledged change
-// is lost unless one that saw it replaced it, none is done twice, a peer shows again what it has
-// shown, and once everything has healed all peers are equal.
+// Checks these invariants on real processes under every fault that a test can inject:
+// 1. An acknowledged change is never lost, unless a change that saw it replaced it.
+// 2. No change is applied twice.
+// 3. A peer keeps showing a change that it has shown once.
+// 4. All peers converge after the faults end.
 //
-// Each fault has a few seconds to itself, among three peers; then all come together among five.
-//   MUSTER_CLUSTER_SEED     repeats a run's faults and commands, though not how they meet
-//   MUSTER_CLUSTER_SECONDS  is how long AllTogether goes on: 600 and more for a soak
+// Each kind of fault runs alone for a few seconds on three peers. Then all run together on five.
+// - MUSTER_CLUSTER_SEED repeats a run's faults and commands, but not their interleaving.
+// - MUSTER_CLUSTER_SECONDS sets the length of the combined run. Use 600 or more for a soak test.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -66,7 +68,7 @@ TEST(Faults, AllTogetherViolateNoInvariant) {
   EXPECT_TRUE(violations.empty()) << run.failure_report(violations);
 }
 
-// The proof that such a run can fail: peers whose disks keep nothing, all killed at once.
+// Shows that the check can fail: the peers' disks keep nothing, and all peers are killed at once.
 TEST(Faults, TheCheckerDetectsSyncsThatDoNothing) {
   if (tests::power_loss_shim().empty()) {
     GTEST_SKIP() << "a sanitizer's runtime lets nothing be preloaded before it";
@@ -77,7 +79,7 @@ TEST(Faults, TheCheckerDetectsSyncsThatDoNothing) {
     kills.push_back(
         {.kind = FaultKind::kKill, .at = seconds(1), .lasts = seconds(1), .peer = peer});
   }
-  ::setenv("LD_PRELOAD", tests::power_loss_shim().c_str(), 1);  // Of the peers to come.
+  ::setenv("LD_PRELOAD", tests::power_loss_shim().c_str(), 1);  // For the peers started below.
   ::setenv("MUSTER_POWER_LOSS", "swallow", 1);
   FaultRun run({.seed = tests::cluster_seed(), .peers = kPeers, .length = milliseconds(1500)},
                kills);

@@ -11,7 +11,7 @@ bool is_word_byte(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
 }
 
-// "3b" of "🔵 #3b job-00042 · !red".
+// Extracts "3b" from "🔵 #3b job-00042 · !red".
 std::string label_after(std::string_view line, std::size_t hash) {
   std::size_t end = hash + 1;
   while (end < line.size() && is_word_byte(line[end])) ++end;
@@ -31,16 +31,16 @@ std::string line_of(Moment at, const std::string& what) {
   return time + what + "\n";
 }
 
-// One line, whatever it was.
+// Returns the text as one line of bounded length.
 std::string flat(std::string text) {
-  constexpr std::size_t kShown = 400;  // A list of a room is longer than a failure needs.
+  constexpr std::size_t kShown = 400;  // A failure message does not need a whole list.
   std::replace(text.begin(), text.end(), '\n', '|');
   if (text.size() > kShown) text = text.substr(0, kShown) + "...";
   return text;
 }
 
-// Whether an answer says that the change was made: a refusal is a 200 as well, for a person must
-// read it.
+// Whether the reply confirms the change. The status cannot tell, because a refusal also has status
+// 200 so that Slack shows it.
 bool acknowledges(const TypedCommand& command, std::string_view answer) {
   if (command.kind == TypedCommand::Kind::kList) {
     return answer.find("No tasks yet") != std::string_view::npos || !tasks_in(answer).empty();

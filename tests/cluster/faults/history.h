@@ -1,11 +1,10 @@
-// History: who typed what, when, to which peer, and which answer came: all that a run's verdict is
-// drawn from.
+// The record of a fault run: each command with its attempts, their peers, times and replies.
 //
-// Shape    commands and their attempts in the order of typing; notes (what broke, what healed)
-//          beside them. Every command that changes something leaves a mark that no other leaves, so
-//          that a list shows whether it stands.
-// Units    microseconds since the history began, on this process's steady clock.
-// Thread   any; commands() and text() once nobody types any more.
+// Commands are kept in the order of sending. Notes record when faults began and ended. Every
+// command that changes something has a unique marker, so a task list shows whether it took effect.
+// Times are microseconds since the history began, on this process's steady clock.
+//
+// Thread-safe, except that commands() and text() require that the workload has stopped.
 #pragma once
 
 #include <chrono>
@@ -25,8 +24,9 @@ using Moment = std::chrono::microseconds;
 struct Attempt {
   int peer = 0;
   Moment sent{};
-  std::optional<Moment> answered_at;  // Absent: nobody knows whether it was done, or will be.
-  std::string answer;                 // As text; why there is none, if there is none.
+  // Absent if no reply came. The command may have taken effect, or may still do so.
+  std::optional<Moment> answered_at;
+  std::string answer;  // The reply as text, or the reason why none came.
   bool acknowledged = false;
 };
 
@@ -36,19 +36,20 @@ struct TypedCommand {
   Kind kind = Kind::kList;
   std::string room;  // The channel.
   std::string user;
-  std::string text;    // Behind "/ir".
-  std::string job;     // What the task is called, from beginning to end; empty for a list.
-  std::string marker;  // What shows once it is done: the job's name, an assignee, a wording.
+  std::string text;  // The text after "/ir".
+  std::string job;   // The task's name, which never changes. Empty for a list command.
+  // Appears in a list once the command is applied: the task's name, an assignee or a new text.
+  std::string marker;
   std::vector<Attempt> attempts;
 
   [[nodiscard]] bool acknowledged() const;
   [[nodiscard]] Moment first_sent() const { return attempts.front().sent; }
 
-  // When it was done at the latest; absent while an attempt is without an answer.
+  // The latest time at which it can have taken effect. Absent if an attempt got no reply.
   [[nodiscard]] std::optional<Moment> done_by() const;
 };
 
-// One task as a list shows it, with every value of it that the list shows.
+// One task of a list, with all values that the list shows for it.
 struct ShownTask {
   std::string label;  // "3" or "3b"
   std::string text;
@@ -57,10 +58,10 @@ struct ShownTask {
   bool operator==(const ShownTask&) const = default;
 };
 
-// The tasks of an answer, lines in conflict with those that they belong to.
+// Parses the tasks of a reply. A line about a conflict is joined to its task.
 [[nodiscard]] std::vector<ShownTask> tasks_in(std::string_view answer);
 
-// What every peer shows at the end: by peer, by room.
+// Each peer's final task lists, by peer and then by room.
 using FinalLists = std::map<int, std::map<std::string, std::string>>;
 
 class History {
@@ -68,11 +69,12 @@ class History {
   using Handle = std::size_t;
 
   Handle typed(TypedCommand command);
-  std::size_t sent(Handle command, int peer);  // The number of the attempt.
-  // Judges the answer too; nothing of it where `answer` is absent.
+  std::size_t sent(Handle command, int peer);  // Returns the attempt's index.
+  // Records the reply, or `failure` if `answer` is absent. Returns whether the reply acknowledges
+  // the command.
   bool record_response(Handle command, std::size_t attempt,
                        const std::optional<std::string>& answer, const std::string& failure);
-  // Whom a balancer gave the attempt to, as its answer says.
+  // Records the peer that the balancer chose, as named in the response.
   void record_peer(Handle command, std::size_t attempt, int peer);
   void note(const std::string& what);
 
@@ -80,8 +82,8 @@ class History {
   [[nodiscard]] TypedCommand command(Handle command) const;
   [[nodiscard]] const std::vector<TypedCommand>& commands() const { return commands_; }
 
-  // What was said about a task (by its name or a mark of it) or a room, the lists of the room, and
-  // what was done meanwhile: a line each. All, where `about` is empty.
+  // Returns one line for each event about `about`, which is a room, a task's name or a marker.
+  // Includes the room's lists and the notes. An empty `about` selects everything.
   [[nodiscard]] std::string text(std::string_view about) const;
 
  private:
@@ -91,13 +93,13 @@ class History {
   std::vector<std::pair<Moment, std::string>> notes_;
 };
 
-// One sentence for each promise that was broken; each begins with the promise's name and a colon:
-//   lost          an acknowledged change is not there, and nothing that could have seen it is
-//   twice         a task is there more than once
-//   strayed       a value stands on a task that it was not meant for
-//   came back     a wording stands although an acknowledged one has replaced it
-//   forgotten     a peer does not show what it acknowledged, or showed, before
-//   unequal       two peers show different things at the end
+// Returns one message per violation. Each begins with one of these kinds and a colon:
+// - lost: an acknowledged change is missing, as is every change that could have replaced it.
+// - twice: a task appears more than once.
+// - strayed: a value appears on the wrong task.
+// - came back: a text appears although an acknowledged edit replaced it.
+// - forgotten: a peer does not show a change that it acknowledged or showed earlier.
+// - unequal: the final lists of two peers differ.
 [[nodiscard]] std::vector<std::string> find_violations(const std::vector<TypedCommand>& commands,
                                                        const FinalLists& at_the_end);
 

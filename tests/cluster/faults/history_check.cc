@@ -1,9 +1,8 @@
-// The promises of tests/cluster/faults/history.h, held against what peers answered and show at the
-// end.
+// Checks the invariants of tests/cluster/faults/history.h against the replies and the final lists.
 //
-// What could have seen what is judged by time alone, and in the peers' favour: a wording may have
-// replaced another only if it was done after the other was first sent. So every complaint is a
-// broken promise; not every broken promise is found.
+// Causality is inferred from times alone, in the peers' favor: an edit may have replaced another
+// only if it completed after the other was first sent. The checker therefore reports no false
+// violation, but can miss a real one.
 #include <algorithm>
 #include <set>
 
@@ -14,16 +13,16 @@ namespace {
 
 using Kind = TypedCommand::Kind;
 
-// What one peer shows of one room at one time.
+// One peer's task list for one room at one time.
 struct View {
   std::string where;  // "at the end on peer 2"
   int peer = 0;
-  std::optional<Moment> asked;  // Absent: at the end.
+  std::optional<Moment> asked;  // Absent for a final list.
   Moment answered{};
   std::vector<ShownTask> tasks;
 };
 
-// All that was typed about one task.
+// All commands about one task.
 struct Job {
   std::string name;
   const TypedCommand* add = nullptr;
@@ -35,7 +34,8 @@ bool done_once(const TypedCommand& command) {
   return command.attempts.size() == 1 && command.attempts.front().acknowledged;
 }
 
-// Whether `later` was made, once, at a peer that had acknowledged `earlier`, once, before.
+// Whether `later` was sent to a peer that had already acknowledged `earlier`, and both succeeded in
+// a single attempt.
 bool surely_saw(const TypedCommand& later, const TypedCommand& earlier) {
   if (!done_once(later) || !done_once(earlier)) return false;
   const Attempt& first = earlier.attempts.front();
@@ -43,7 +43,7 @@ bool surely_saw(const TypedCommand& later, const TypedCommand& earlier) {
          *first.answered_at < later.attempts.front().sent;
 }
 
-// Whether the view must show what this command did, had nothing replaced it.
+// Whether the view must show the command's effect, unless a later command replaced it.
 bool must_show(const View& view, const TypedCommand& command) {
   if (!view.asked) return command.acknowledged();
   return std::any_of(command.attempts.begin(), command.attempts.end(), [&](const Attempt& attempt) {
@@ -145,8 +145,8 @@ class Checker {
     }
   }
 
-  // A wording carries its job's name, so a stray one is a second task of that name; an assignee
-  // does not.
+  // Checks only assignees. An edited text contains its task's name, so a misplaced one is already
+  // reported as a duplicate task.
   void check_strays(const View& view, const Job& job) {
     for (const ShownTask& task : view.tasks) {
       if (task.shows(job.name)) continue;
@@ -157,8 +157,8 @@ class Checker {
     }
   }
 
-  // What a peer has shown, it shows again: names and assignees, which nobody takes back. Each view
-  // is held against the first that was asked for after it was answered.
+  // A peer must keep showing task names and assignees, which the workload never removes. Compares
+  // each view with the first one that was requested after it was answered.
   void check_monotonic_reads(const std::string& room) {
     for (const View& earlier : views_[room]) {
       const View* next = nullptr;
@@ -199,7 +199,7 @@ class Checker {
 
   const std::vector<TypedCommand>& commands_;
   const FinalLists& at_the_end_;
-  std::map<std::string, std::map<std::string, Job>> jobs_;  // By room, by name.
+  std::map<std::string, std::map<std::string, Job>> jobs_;  // By room and then by name.
   std::map<std::string, std::vector<View>> views_;          // By room.
   std::set<std::string> violations_;
 };

@@ -1,5 +1,5 @@
-// Proves that the checker of recorded histories can fail: each promise is broken once, by hand, and
-// what only looks like a broken one is left alone.
+// Tests the history checker. It must find each kind of violation in a constructed history, and
+// accept legal histories that look similar.
 #include "tests/cluster/faults/history.h"
 
 #include <gmock/gmock.h>

@@ -14,20 +14,20 @@ namespace tests {
 namespace {
 
 constexpr int kClients = 4;
-constexpr int kTasksPerChannel = 10;  // As incidents have; a list shows them all.
+constexpr int kTasksPerChannel = 10;  // Typical for an incident, and fits in one list.
 constexpr int kBetweenKills = KillLoad::kCommands / (KillLoad::kKills + 2);
 
 std::string channel_of(int number) { return "room-" + std::to_string(number / kTasksPerChannel); }
 
-// No name is the beginning of another.
+// Names have a fixed width, so that none is a prefix of another.
 std::string task_of(int number) {
   char name[16];
   std::snprintf(name, sizeof name, "job-%04d", number);
   return name;
 }
 
-// Clients that send every command until somebody acknowledges it. All prefer one peer, the target,
-// so that a kill of the target always meets requests on their way.
+// Clients that retry each command until a peer acknowledges it. All prefer the same target peer, so
+// that killing it always interrupts requests.
 class Clients {
  public:
   explicit Clients(Cluster& cluster) : cluster_(cluster) {
@@ -49,10 +49,10 @@ class Clients {
 
   void aim_at(int peer) { target_ = peer; }
 
-  // A restarted peer may have had to take another port.
+  // A restarted peer may have another port.
   void moved(int peer, std::uint16_t port) { ports_[static_cast<std::size_t>(peer - 1)] = port; }
 
-  // Waits until so many commands are acknowledged; false when one never will be.
+  // Waits until `acknowledged` commands have succeeded. Returns false if a client gave up.
   bool wait_for(int acknowledged) {
     std::unique_lock lock(mutex_);
     changed_.wait(lock, [&] { return acknowledged_ >= acknowledged || given_up_ > 0; });
@@ -79,12 +79,13 @@ class Clients {
       const auto peer = static_cast<std::size_t>(target_ - 1 + attempt) % ports_.size();
       node::HttpClient client("127.0.0.1", ports_[peer], std::chrono::seconds(3));
       const auto answer = client.call(call);
-      // A refusal is a 200 as well, for a person must read it; an acknowledgement names the task.
+      // A refusal also has status 200, so that Slack shows it. Only an acknowledgement names the
+      // task.
       if (answer && answer->status == 200 && count_of(answer->body, task_of(number)) > 0) {
         return true;
       }
       ++retried_;
-      // Nobody is there; the next tries meet their start.
+      // No peer accepted it. Pause briefly, so that retries overlap the restart.
       if (peer + 1 == ports_.size()) std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
     return false;
@@ -98,15 +99,15 @@ class Clients {
   std::condition_variable changed_;
   int acknowledged_ = 0;
   int given_up_ = 0;
-  std::vector<std::thread> threads_;  // Last: they use all of the above.
+  std::vector<std::thread> threads_;  // Declared last, because they use the members above.
 };
 
-// Kills the peer, or all from this one on, and starts again what was killed.
+// Kills and restarts the peer `first`, or all peers beginning with that one.
 std::string restart(node::cli::DemoCluster& peers, int first, bool all) {
   const int count = all ? peers.size() : 1;
   const auto nth = [&](int i) { return 1 + (first - 1 + i) % peers.size(); };
-  for (int i = 0; i < count; ++i) ::kill(peers.pid_of(nth(i)), SIGKILL);  // At once,
-  for (int i = 0; i < count; ++i) peers.kill(nth(i));                     // and waited for.
+  for (int i = 0; i < count; ++i) ::kill(peers.pid_of(nth(i)), SIGKILL);  // Kill all at once.
+  for (int i = 0; i < count; ++i) peers.kill(nth(i));                     // Then reap them.
   for (int i = 0; i < count; ++i) {
     if (auto started = peers.start(nth(i)); !started) return started.error().message;
   }
@@ -126,7 +127,7 @@ std::string KillLoad::run() {
     clients.aim_at(target);
     const int moment = (kill - 1) * kBetweenKills + static_cast<int>(random() % kBetweenKills);
     if (!clients.wait_for(moment)) return "a command found no peer";
-    // Anywhere within a request's few milliseconds, also between its commit and its answer.
+    // Kills at a random point of a request, possibly between its commit and its reply.
     std::this_thread::sleep_for(std::chrono::microseconds(random() % 4000));
     const bool all = options_.all_every > 0 && kill % options_.all_every == 0;
     if (std::string problem = restart(peers, target, all); !problem.empty()) return problem;

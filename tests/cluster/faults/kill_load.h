@@ -1,9 +1,9 @@
-// KillLoad: a thousand commands while the peer that receives them is killed again and again, and
-// what must hold afterwards.
+// Sends a thousand commands while the peer that receives them is killed repeatedly.
 //
-// Shape    run() sends, kills, restarts and waits until the peers are equal; violations() is the
-//          checker. Tests with a disk that lies use the same two, so that they prove the checker.
-// Thread   one; the clients that it starts end with run().
+// run() sends, kills, restarts and waits for convergence. violations() checks the result. Tests
+// with faulty disks use the same two methods to show that the check can fail.
+//
+// Not thread-safe. run() starts and joins its client threads.
 #pragma once
 
 #include <string>
@@ -19,17 +19,17 @@ class KillLoad {
   static constexpr int kKills = 50;
 
   struct Options {
-    int all_every =
-        0;  // Every so many kills, all peers at once, and once more at the end; 0 never.
+    // Every nth kill hits all peers at once, as does a final one. 0 disables both.
+    int all_every = 0;
   };
 
   explicit KillLoad(Options options) : options_(options) {}
 
-  // Empty, or why it could not go on.
+  // Returns "" on success, or the reason for stopping.
   [[nodiscard]] std::string run();
 
-  // One sentence for each acknowledged command that some peer does not list, or lists twice. After
-  // a run() every command was acknowledged.
+  // Returns one message for each command that a peer omits or lists twice. After a successful
+  // run(), every command has been acknowledged.
   [[nodiscard]] std::vector<std::string> violations();
 
  private:

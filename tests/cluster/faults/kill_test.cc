@@ -1,4 +1,4 @@
-// What kill -9 may not take: every acknowledged command, once.
+// Every acknowledged command survives kill -9, exactly once.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

@@ -15,10 +15,10 @@ namespace {
 using Kind = TypedCommand::Kind;
 using std::chrono::milliseconds;
 
-constexpr milliseconds kThinkMax{40};     // Between two commands of one person.
-constexpr std::size_t kRecentTasks = 24;  // What people still work on.
+constexpr milliseconds kThinkMax{40};     // The longest pause between a user's commands.
+constexpr std::size_t kRecentTasks = 24;  // Changes target only the newest tasks.
 
-// No name is the beginning of another.
+// Names have a fixed width, so that none is a prefix of another.
 std::string numbered(const char* before, int number) {
   char name[32];
   std::snprintf(name, sizeof name, "%s%06d", before, number);
@@ -119,7 +119,7 @@ TypedCommand People::draw_command(crdt::Rng& rng) {
   return command;
 }
 
-// REQUIRES the mutex.
+// REQUIRES: mutex_ is held.
 TypedCommand People::draw_add() {
   TypedCommand command{.kind = Kind::kAdd, .user = numbered("UANN", ++markers_)};
   ++jobs_;
@@ -131,10 +131,10 @@ TypedCommand People::draw_add() {
 
 void People::send_command(crdt::Rng& rng, TypedCommand command) {
   const auto listeners = static_cast<std::uint64_t>(listeners_.count);
-  const bool duplicated = rng.below(100) < 5;  // Slack, or a proxy, delivers it twice.
+  const bool duplicated = rng.below(100) < 5;  // Slack or a proxy delivers it twice.
   const bool resigned = rng.below(2) == 0;
   const Kind kind = command.kind;
-  // A peer that cannot answer a list has nothing to answer for; a balancer always has.
+  // A single peer may fail to answer a list, so that is not retried. A balancer must answer.
   const int tries = kind == Kind::kList && listeners > 1 ? 1 : kTriesMax;
   const std::string trigger = node::cli::fresh_trigger_id();
   node::HttpCall call = call_of(command, trigger, listeners_.signing_secret);
@@ -168,7 +168,7 @@ bool People::try_once(History::Handle handle, int listener, const node::HttpCall
 }
 
 void People::remember(const TypedCommand& added) {
-  if (added.attempts.size() != 1) return;  // Two peers may have given it two numbers.
+  if (added.attempts.size() != 1) return;  // After a retry, the task may have two numbers.
   const Attempt& attempt = added.attempts.front();
   std::string label;
   for (const ShownTask& task : tasks_in(attempt.answer)) {

@@ -1,11 +1,12 @@
-// People: who types commands at peers while these are broken, as Slack and a load balancer send
-// them on, and tries elsewhere where nobody answers; behind a balancer, there again.
+// The workload of a fault run: users whose commands are delivered as Slack and a load balancer
+// would deliver them. An unanswered command is retried on another peer, or again on the balancer.
 //
-// Shape    a few threads, each with draws of its own from the seed; what they meet is up to the
-//          machine. Rooms fill one after another; changes aim at tasks that were added in one try,
-//          by a label that names their letter, so that no number can mean two.
-//          Between an unanswered try and the next one half of the commands are signed anew.
-// Thread   its own, joined by finish() or the destructor.
+// Each thread has its own random stream from the seed. The interleaving is not deterministic. Rooms
+// are filled one after another. Changes target only tasks that were added in a single attempt, by a
+// label with its suffix, so no label is ambiguous. Half of the commands are signed again for each
+// retry.
+//
+// finish() and the destructor join the threads.
 #pragma once
 
 #include <atomic>
@@ -24,23 +25,24 @@
 
 namespace tests {
 
-// Where people's commands go in: each peer's own door, or the one of a balancer. Doors count from
-// 1, as peers do; a peer's letter in task numbers is that of its number.
+// Where commands are sent: each peer's Slack listener, or a single balancer. Listeners are numbered
+// from 1, like peers. Peer n has the nth letter as its task-number suffix.
 struct Listeners {
   int count = 0;
   std::string signing_secret;
   std::function<std::uint16_t(int listener)> port;
-  std::function<int(int listener, const node::HttpAnswer&)> peer;  // Who answered there.
+  // Returns the peer that answered.
+  std::function<int(int listener, const node::HttpAnswer&)> peer;
 };
 
 class People {
  public:
-  static constexpr int kPeople = 4;          // Several requests at once, on two cores.
-  static constexpr int kTasksPerRoom = 8;    // As incidents have; a list shows them all.
-  static constexpr int kChangesPerTask = 8;  // Of each sort: a list names ten assignees.
+  static constexpr int kPeople = 4;          // Enough for concurrent requests on two cores.
+  static constexpr int kTasksPerRoom = 8;    // Typical for an incident, and fits in one list.
+  static constexpr int kChangesPerTask = 8;  // Of each kind. A list shows at most ten assignees.
   static constexpr int kTriesMax = 4;
 
-  static constexpr std::chrono::seconds kAnswerWithin{3};  // Slack waits no longer.
+  static constexpr std::chrono::seconds kAnswerWithin{3};  // Slack's timeout.
 
   People(Listeners listeners, History& history, std::uint64_t seed);
   ~People() { finish(); }
@@ -52,7 +54,7 @@ class People {
 
   [[nodiscard]] std::vector<std::string> rooms() const;
 
-  // Waits until so many more commands were typed and had their tries.
+  // Waits until `commands` more commands have finished their attempts.
   void wait_for_commands(int commands) const;
 
  private:
@@ -76,13 +78,13 @@ class People {
   std::atomic<bool> done_{false};
   std::atomic<int> sent_count_{0};
   mutable std::mutex mutex_;
-  int markers_ = 0;  // Of the run so far: names, assignees and wordings count on.
+  int markers_ = 0;  // The counter that makes names, assignees and texts unique within a run.
   int jobs_ = 0;
   std::vector<Task> tasks_;
-  std::vector<std::thread> threads_;  // Last: they use all of the above.
+  std::vector<std::thread> threads_;  // Declared last, because they use the members above.
 };
 
-// `/ir list all` at this port, as text.
+// Returns the reply to `/ir list all` at this port, as text.
 [[nodiscard]] crdt::Result<std::string> list_of(std::uint16_t port, const std::string& secret,
                                                 const std::string& room);
 

@@ -1,4 +1,4 @@
-// Holds the shim that stands for a power cut against what a file may hold after one.
+// Checks that the power-loss shim leaves only file contents that a real power cut could leave.
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -18,7 +18,7 @@
 
 namespace {
 
-// The shim's calls, which LMDB would find instead of the C library's.
+// The shim's functions, which replace those of the C library in LMDB.
 struct Calls {
   template <class F>
   static F* named(void* library, const char* name) {
@@ -41,7 +41,7 @@ struct Calls {
   int (*close)(int);
 };
 
-constexpr int kWrong = 1;  // The exit code of a life that saw what it should not have.
+constexpr int kWrong = 1;  // The exit code of a child whose check failed.
 
 class PowerLossShim : public testing::Test {
  protected:
@@ -51,7 +51,7 @@ class PowerLossShim : public testing::Test {
     }
   }
 
-  // A process that does `body` on such a disk, and then loses its power.
+  // Runs `body` in a child process on a disk of this kind, then cuts the power.
   void run_until_power_loss(const char* kind,
                             const std::function<void(const Calls&, int file)>& body) {
     const pid_t child = ::fork();
@@ -66,7 +66,7 @@ class PowerLossShim : public testing::Test {
     ASSERT_TRUE(WIFSIGNALED(status)) << "the process saw what it should not have";
   }
 
-  // What lies on the disk.
+  // Returns the file's contents on disk.
   [[nodiscard]] std::string left() const {
     std::ifstream file(path, std::ios::binary);
     return {std::istreambuf_iterator<char>(file), {}};
@@ -138,7 +138,7 @@ TEST_F(PowerLossShim, TearsWritesOnlyAtSectorBoundaries) {
     EXPECT_EQ(sector, std::string(kSector, sector[0]));
     if (sector[0] == 'n') ++landed;
   }
-  // Once in 2^63 it is neither.
+  // Fails by chance once in 2^63 runs.
   EXPECT_GT(landed, 0U);
   EXPECT_LT(landed, kSectors);
 }

@@ -1,5 +1,5 @@
-// What a power cut may not take: every acknowledged command, once. And two proofs that this test
-// can fail: the same load on disks that lie about what they hold.
+// Every acknowledged command survives power cuts, exactly once. Two more tests run the same load on
+// disks with faulty syncs, to show that the check can fail.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -17,7 +17,7 @@ using testing::IsEmpty;
 using testing::StartsWith;
 using tests::KillLoad;
 
-constexpr int kAllEvery = 10;  // Where a peer of its own keeps what another loses, all must fail.
+constexpr int kAllEvery = 10;  // A surviving peer would mask lost data, so some cuts hit all peers.
 
 class PowerLoss : public testing::Test {
  protected:
@@ -32,7 +32,7 @@ class PowerLoss : public testing::Test {
     ::unsetenv("MUSTER_POWER_LOSS");
   }
 
-  // Every process started from now on has such a disk (tests/support/power_loss/power_loss.cc).
+  // Gives all later processes a disk of this kind (tests/support/power_loss/power_loss.cc).
   static void give_disks(const char* kind) {
     ::setenv("LD_PRELOAD", tests::power_loss_shim().c_str(), 1);
     ::setenv("MUSTER_POWER_LOSS", kind, 1);
@@ -51,7 +51,7 @@ TEST_F(PowerLoss, FiftyPowerCutsNeitherLoseNorDuplicateAnAcknowledgedCommand) {
   EXPECT_THAT(load.violations(), IsEmpty());
 }
 
-// As if the store did not sync.
+// Simulates a store that does not sync.
 TEST_F(PowerLoss, TheCheckerDetectsSyncsThatDoNothing) {
   give_disks("swallow");
   KillLoad load({.all_every = kAllEvery});
@@ -59,8 +59,8 @@ TEST_F(PowerLoss, TheCheckerDetectsSyncsThatDoNothing) {
   expect_losses(load.violations());
 }
 
-// As if effects left before their commit: whatever a peer says is said while its commit can still
-// be lost.
+// Simulates effects that precede their commit: every message leaves while its commit can still be
+// lost.
 TEST_F(PowerLoss, TheCheckerDetectsEffectsSentBeforeTheCommitIsDurable) {
   give_disks("late:1000");
   KillLoad load({.all_every = kAllEvery});

@@ -25,7 +25,7 @@ class AdminApi : public testing::Test {
     return cluster.ask(0, request);
   }
 
-  // The sentence of a refusal.
+  // Expects a refusal with `status`, and returns its message.
   std::string refusal(const node::HttpReply& reply, int status) {
     EXPECT_EQ(reply.status, status) << reply.body;
     EXPECT_EQ(reply.content_type, node::kJson);

@@ -1,4 +1,4 @@
-// What is forgotten on request is gone at once where it was asked for, and wherever it is heard of.
+// A purge takes effect at once on the peer that is asked, and on every peer that it reaches.
 #include "node/admin/forget.h"
 
 #include <gmock/gmock.h>
@@ -113,7 +113,7 @@ TEST_F(AdminForget, PurgesEarlierWritesThatOnlyAnOfflinePeerHas) {
   cluster.type(2, "add secret of two", "U1", "C1");
   cluster.type(2, "1 !red", "U1", "C1");
   cluster.pass(5s);
-  cluster.type(0, "add of another", "U1", "C2");  // By its stamp node 0 knows what time it is.
+  cluster.type(0, "add of another", "U1", "C2");  // Gives node 0 a Slack timestamp.
   ASSERT_EQ(forget({{"channel", "T1/C1"}}, "?wait=local").status, 200);
   cluster.heal();
   ASSERT_TRUE(cluster.settle());
@@ -125,7 +125,7 @@ TEST_F(AdminForget, PurgesEarlierWritesThatOnlyAnOfflinePeerHas) {
   }
 }
 
-// Whoever read the horizon anew took back what had been forgotten.
+// A repeated request must not lower the cutoff, which would bring purged data back.
 TEST_F(AdminForget, ARepeatOnAPeerWithoutTrustedTimeKeepsTheCutoff) {
   cluster.type(2, "add secret of one", "U1", "C1");
   ASSERT_TRUE(cluster.settle());
@@ -143,7 +143,7 @@ TEST_F(AdminForget, ARepeatOnAPeerWithoutTrustedTimeKeepsTheCutoff) {
   EXPECT_EQ(json::parse(again.body)["before"], json::parse(first.body)["before"]);
 }
 
-// What people add within the next hour would be hidden, and go.
+// A wrong cutoff could hide and purge the tasks that users add within the next hour.
 TEST_F(AdminForget, APeerWithoutTrustedTimePurgesNoChannel) {
   cluster.type(0, "add one", "U1", "C1");
   cluster.set_ahead(0, -1h);
@@ -212,7 +212,7 @@ TEST_F(AdminForget, PurgingByDateCoversAllChannelsAndKeepsTasks) {
   const auto second =
       std::chrono::floor<std::chrono::seconds>(cluster.now().wall.time_since_epoch()).count();
   for (std::size_t node = 0; node < 3; ++node) cluster.set_ahead(node, 48h);
-  // What Slack stamped lately says what time it is; later, the peers' own clocks do.
+  // The time comes from recent Slack timestamps, and later from the peers' own clocks.
   EXPECT_EQ(forget({{"before", second}}).status, 400);
   cluster.pass(11min);
   const auto reply = forget({{"before", second}});

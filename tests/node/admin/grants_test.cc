@@ -1,4 +1,4 @@
-// Tokens that are granted at one peer open all of them, until they are revoked: then for ever.
+// A token granted on one peer works on all of them. A revocation is permanent.
 #include "node/admin/grants.h"
 
 #include <gmock/gmock.h>
@@ -64,8 +64,8 @@ struct AdminGrants : testing::Test {
     }
   }
 
-  // Writes leaves straight into what peer 2 stores, as a member does that wants no good.
-  // `write_leaves` gets a function that writes one, and says whether there was room.
+  // Writes leaves directly into peer 2's store, as a malicious member could. `write_leaves` gets a
+  // function that writes one leaf and returns whether it fit.
   template <class WriteLeaves>
   void forge_at_peer_2(WriteLeaves write_leaves) {
     ASSERT_TRUE(cluster.settle());
@@ -124,7 +124,7 @@ TEST_F(AdminGrants, NoStoreContainsAToken) {
   }
 }
 
-// The price of having no leader: whoever has not heard of it lets the token in.
+// Without a leader, a peer accepts the token until the revocation reaches it.
 TEST_F(AdminGrants, AGrantOnAPartitionedPeerDoesNotReviveARevokedToken) {
   isolate(2);
   ASSERT_EQ(post(0, "/admins/grant", granted("alice", "operator", kAlice)).status, 200);
@@ -171,7 +171,7 @@ TEST_F(AdminGrants, ARevocationCanBeRepeatedToWaitForOfflinePeers) {
   EXPECT_EQ(revoke()["was"], "revoked");
 }
 
-// What it gave meanwhile may be another way in.
+// A token that the revoked admin granted may be a back door.
 TEST_F(AdminGrants, ARevocationListsTheTokensThatTheRevokedAdminGranted) {
   ASSERT_EQ(post(0, "/admins/grant", granted("mal", "operator", "mal.1")).status, 200);
   for (const char* name : {"back", "door"}) {
@@ -213,7 +213,7 @@ TEST_F(AdminGrants, TooManyNamesAreRefusedWithAReason) {
   EXPECT_THAT(reply.body, HasSubstr("at most 1000 names"));
 }
 
-// It made every peer that was asked for the list read a leaf that was not there.
+// Listing the admins must not read a leaf that a malformed grant lacks.
 TEST_F(AdminGrants, MalformedGrantLeavesAuthorizeNobody) {
   ASSERT_EQ(post(0, "/admins/grant?wait=all", granted("alice", "reader", kAlice)).status, 200);
   forge_at_peer_2([](const auto& write) {
@@ -230,7 +230,7 @@ TEST_F(AdminGrants, MalformedGrantLeavesAuthorizeNobody) {
   }
 }
 
-// What somebody grants where it is not known yet that they were revoked would be a way back.
+// Otherwise a revoked operator could regain access through a peer that lacks the revocation.
 TEST_F(AdminGrants, ARevokedOperatorsGrantOnAPartitionedPeerIsVoidAfterASync) {
   ASSERT_EQ(post(0, "/admins/grant", granted("mallory", "operator", "mallory.1")).status, 200);
   ASSERT_TRUE(cluster.settle());
@@ -246,7 +246,7 @@ TEST_F(AdminGrants, ARevokedOperatorsGrantOnAPartitionedPeerIsVoidAfterASync) {
             200);
   cluster.heal();
   ASSERT_TRUE(cluster.settle());
-  // Another word of it makes nothing of that good.
+  // Repeating the revocation does not validate those grants.
   const auto again = post(1, "/admins/revoke", {{"name", "mallory"}});
   EXPECT_EQ(json::parse(again.body)["gave"], json({"bob"})) << again.body;
   ASSERT_TRUE(cluster.settle());
@@ -259,7 +259,7 @@ TEST_F(AdminGrants, ARevokedOperatorsGrantOnAPartitionedPeerIsVoidAfterASync) {
   }
 }
 
-// At the peer that is away she may say herself that she is revoked, after what she granted there.
+// On the partitioned peer, mallory can revoke herself after making grants there.
 TEST_F(AdminGrants, ARevokedOperatorCannotValidateGrantsByRevokingThemselves) {
   ASSERT_EQ(post(0, "/admins/grant", granted("mallory", "operator", "mallory.1")).status, 200);
   ASSERT_TRUE(cluster.settle());
@@ -293,7 +293,7 @@ TEST_F(AdminGrants, AGrantSurvivesTheSuccessiveRevocationOfItsGrantors) {
   EXPECT_EQ(state_of(0, "carol"), "granted");
 }
 
-// It kept the tokens of everybody alive: no peer could add to the document any more.
+// No peer can add to a full document, which must not keep every token valid.
 TEST_F(AdminGrants, RevocationWorksEvenIfAFaultyPeerFilledTheDocument) {
   ASSERT_EQ(post(0, "/admins/grant?wait=all", granted("alice", "reader", kAlice)).status, 200);
   forge_at_peer_2([](const auto& write) {

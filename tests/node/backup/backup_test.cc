@@ -59,7 +59,7 @@ struct BackupTest : testing::Test {
   tests::TemporaryFolder folder;
 };
 
-// In a few commits: each waits for a disk that others use as well.
+// Uses few commits, because each one waits for a shared disk.
 void fill(DiskStore& store, int events, std::size_t value_bytes = 10) {
   constexpr int kEventsPerCommit = 50;
   for (int i = 0; i < events; ++i) {
@@ -103,7 +103,7 @@ TEST_F(BackupTest, BacksUpAStoppedPeer) {
 }
 
 TEST_F(BackupTest, IsWrittenNoFasterThanItsRate) {
-  constexpr std::uint64_t kMebibyte = 1 << 20;  // It waits after each: the rest goes at once.
+  constexpr std::uint64_t kMebibyte = 1 << 20;  // The rate limit applies after each full MiB.
   DiskStore store(path("a"));
   fill(store, 91, 15'000);
   node::NewFile file;
@@ -117,7 +117,7 @@ TEST_F(BackupTest, IsWrittenNoFasterThanItsRate) {
   EXPECT_GE(took, std::chrono::milliseconds(250));
 }
 
-// Each recorded one holds two tasks, as the last program whose stores had that format stored them.
+// Each recorded backup has two tasks, written by the last version that used its format.
 TEST_F(BackupTest, ABackupInAnOlderFormatIsRestoredAndWritable) {
   struct Recorded {
     std::string file;
@@ -161,12 +161,12 @@ TEST_F(BackupTest, OmitsCursorsAndTheCatchingUpFlag) {
   copy.commit();
 }
 
-// A cut through a batch would show here as a digest that no commit had.
+// A copy of part of a batch would have a digest that matches no commit.
 TEST_F(BackupTest, ABackupDuringWritesMatchesOneCommit) {
   DiskStore store(path("a"));
   fill(store, 20);
-  // In a process of its own, as in production: LMDB takes a second opening in one process for the
-  // only one, and makes the locks anew that the first one holds.
+  // Uses a separate process, as in production. If one process opens an environment twice, LMDB
+  // resets the locks that the first handle holds.
   const pid_t copier = ::fork();
   if (copier == 0) {
     for (int i = 0; i < 5; ++i) {
@@ -202,7 +202,7 @@ TEST_F(BackupTest, TruncationAndBitFlipsAreRefusedBeforeAnythingIsWritten) {
   }
   ASSERT_TRUE(backup("a", "b"));
   const std::string sound = text_of(path("b"));
-  constexpr std::size_t kEach = 300;  // Its head byte by byte, then now and then.
+  constexpr std::size_t kEach = 300;  // Try every byte of the header, then every 11th.
   for (std::size_t at = 0; at < sound.size(); at += at < kEach ? 1 : 11) {
     std::string altered = sound;
     altered[at] = static_cast<char>(altered[at] ^ (1 << at % 8));
@@ -285,9 +285,9 @@ TEST_F(BackupTest, AJoiningOrRemovedPeerIsNotASoundSource) {
   EXPECT_THAT(refusal(), HasSubstr("removed"));
 }
 
-// --- what goes wrong on the way ---
+// --- failures ---
 
-// Runs `body` in a process of its own; how it ended.
+// Runs `body` in a child process and returns its exit status.
 int in_child(const std::function<int()>& body) {
   const pid_t child = ::fork();
   if (child == 0) ::_exit(body());
@@ -379,7 +379,7 @@ TEST_F(BackupTest, TheSlotOfAKilledReaderIsReleased) {
   EXPECT_LT(store.lmdb().size().used_bytes, before + (1U << 20)) << "pages are used again";
 }
 
-// --- a copy shows ---
+// --- detecting copies ---
 
 TEST_F(BackupTest, ACopiedFolderIsNoticedAndAMovedOneIsNot) {
   {

@@ -267,7 +267,7 @@ TEST_F(ExportTest, AFileDeclaredAsEditedSkipsOnlyTheChecksums) {
   ASSERT_TRUE(done) << done.error().message;
   DiskStore store(path("b"), 9);
   EXPECT_EQ(store.read("k", "p"), "behind");
-  // Still not what no peer could have sent, and not without an end.
+  // Invalid lines and a missing end line are still refused.
   edited.back() = "{}";
   write_lines("y", edited);
   EXPECT_FALSE(node::check_export(open("y"), "test", node::EditedFiles::kAccept));
@@ -293,7 +293,7 @@ TEST_F(ExportTest, ImportCreatesTheStoreOfAConfiguredPeerThatNeverRan) {
   EXPECT_EQ(store.repository().digest(), digest);
 }
 
-// Its roster and its admins' tokens would rule this cluster.
+// Otherwise the other cluster's roster and admin tokens would control this one.
 TEST_F(ExportTest, DoesNotImportTheRosterOfAnotherClusterWithTheSameName) {
   crdt::Rng rng(node::seed_from_system());
   const gossip::SigningSeed elsewhere = gossip::draw_signing_seed(rng);
@@ -330,7 +330,7 @@ TEST_F(ExportTest, NeitherReplacesAFileNorFollowsALink) {
   for (const std::string file : {"there", "link", "dangling"}) {
     EXPECT_THAT(refusal_to(file), HasSubstr("already exists")) << file;
   }
-  // Where an attempt is written until it is whole, a link is no way to another file either.
+  // Nor does it follow a symlink at the name of the temporary file.
   fs::create_symlink(path("there"), path("x.unfinished"));
   export_to("a", "x");
   EXPECT_EQ(lines("there"), std::vector<std::string>{"kept"});

@@ -109,7 +109,7 @@ TEST_F(ConfigTest, RefusesOnePortForTwoListeners) {
   EXPECT_THAT(refusal_of("/admin/listen", "127.0.0.1:8080"),
               HasSubstr("admin.listen: slack.listen already uses this port"));
   config_json["admin"]["listen"] = "[::1]:8080";
-  EXPECT_TRUE(load());  // The other family.
+  EXPECT_TRUE(load());  // Another address family.
   config_json["slack"]["listen"] = "127.0.0.2:8080";
   config_json["admin"]["listen"] = "127.0.0.1:8080";
   EXPECT_TRUE(load());

@@ -60,7 +60,7 @@ class ConfigTest : public testing::Test {
     return loaded ? "" : loaded.error().message;
   }
 
-  // With one value changed, given as a JSON pointer.
+  // Returns the error of loading with one value changed. `where` is a JSON pointer.
   std::string refusal_of(const char* where, const json& value) {
     const json before = config_json;
     config_json[json::json_pointer(where)] = value;

@@ -16,7 +16,7 @@ TEST(Effects, AppendKeepsTheOrderAndTheNewestWake) {
   all.append(std::move(more));
   EXPECT_EQ(all.sends, (std::vector<node::LinkSend>{{{1}, "a"}, {{1}, "b"}, {{2}, "c"}}));
   EXPECT_EQ(all.notices.size(), 1U);
-  EXPECT_EQ(all.wake_at, std::nullopt);  // The newest value counts, also where it is none.
+  EXPECT_EQ(all.wake_at, std::nullopt);  // The newest value wins, even if it is empty.
 }
 
 TEST(Uuid, IsWrittenInFiveGroups) {

@@ -50,7 +50,8 @@ TEST_F(JournalFileTest, IsFullyAllocatedAtCreation) {
   EXPECT_EQ(std::filesystem::file_size(path_of(*identity)), JournalFile::kPages * kPage);
 }
 
-// The first slot that is only allocated; that of the end where the file system cannot tell.
+// Returns the first slot that is allocated but unwritten, or the end if the file system cannot
+// tell.
 std::size_t first_allocated(const std::string& path, std::size_t from) {
   const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
   const off_t hole = ::lseek(file, static_cast<off_t>(from * kPage), SEEK_HOLE);
@@ -58,7 +59,7 @@ std::size_t first_allocated(const std::string& path, std::size_t from) {
   return static_cast<std::size_t>(hole) / kPage;
 }
 
-// A page that is only allocated costs its sync a commit of the file system's own journal.
+// Syncing the first write to a page also commits the file system's own journal.
 TEST_F(JournalFileTest, FillsPagesAheadOfWritesEvenAfterARestart) {
   const auto identity = opened_file.make();
   ASSERT_TRUE(identity);

@@ -66,7 +66,7 @@ class LmdbStoreTest : public testing::Test {
     ASSERT_TRUE(file.good());
   }
 
-  // As if a program whose stores have another format had written the file.
+  // Overwrites the format marker, as if another version had written the file.
   void set_format(const std::string& format) const {
     std::ifstream file(data(), std::ios::binary);
     const std::string bytes(std::istreambuf_iterator<char>(file), {});
@@ -77,7 +77,7 @@ class LmdbStoreTest : public testing::Test {
     }
   }
 
-  // Points every descriptor of the data file at another file: what is written now fails as it does
+  // Points every descriptor of the data file at the file `with`, so that writes fail as they do
   // there.
   void redirect_data_file(const char* with, int flags) const {
     const int other = ::open(with, flags | O_CLOEXEC);
@@ -157,7 +157,7 @@ TEST_F(LmdbStoreTest, RefusesAnotherFormat) {
   EXPECT_THAT(refusal(), AllOf(HasSubstr("muster store 9"), HasSubstr("muster store 6")));
 }
 
-// Who goes back to the program before this one is told so, instead of misreading what is new.
+// After a downgrade, the older version then refuses the store instead of misreading it.
 TEST_F(LmdbStoreTest, OpensAnOlderFormatAndUpdatesTheFormatMarker) {
   fill();
   for (const crdt::BytesView before : node::kOlderStoreFormats) {
@@ -198,7 +198,7 @@ TEST_F(LmdbStoreTest, RefusesATruncatedFile) {
   EXPECT_THAT(refusal(), HasSubstr("truncated"));
 }
 
-// LMDB itself would end with a signal on most of these.
+// Unchecked, LMDB would crash on most of these.
 TEST_F(LmdbStoreTest, NoCorruptPageCrashesTheProcess) {
   fill();
   const fs::path sound = folder.path() / "sound";
@@ -213,7 +213,7 @@ TEST_F(LmdbStoreTest, NoCorruptPageCrashesTheProcess) {
         ++refused;
         continue;
       }
-      // Not found, so LMDB must be able to read all of it.
+      // The check found no flaw, so LMDB must be able to read the whole store.
       const auto store = LmdbStore::open(options);
       if (!store) continue;
       std::size_t bytes = 0;
@@ -237,7 +237,7 @@ TEST_F(LmdbStoreTest, ACorruptStoreIsSetAsideIfPeersCanRefillANewOne) {
     const std::uintmax_t size = fs::file_size(data());
     fs::resize_file(data(), size / 2);
     const auto store = open();
-    // It knows that it lost what it had acknowledged, and nothing else.
+    // The new store records only that acknowledged data was lost.
     std::vector<crdt::Bytes> rows;
     store->begin().scan("", "", [&](crdt::BytesView key, crdt::BytesView) {
       rows.emplace_back(key);
@@ -246,7 +246,7 @@ TEST_F(LmdbStoreTest, ACorruptStoreIsSetAsideIfPeersCanRefillANewOne) {
     EXPECT_THAT(rows, testing::ElementsAre(crdt::keyspace::catching_up()));
     EXPECT_EQ(fs::file_size(options.dir + "/" + name), size / 2);
     EXPECT_THAT(notices.back(), AllOf(HasSubstr("truncated"), HasSubstr(name)));
-    // What waited in its journal belongs to it, and is named with it.
+    // The journal is set aside with its store, and the notice names both.
     EXPECT_FALSE(fs::exists(options.dir + "/" + journal));
     const std::string file = (name + ".").append(journal);
     EXPECT_TRUE(fs::exists(fs::path(options.dir) / file));
@@ -255,11 +255,11 @@ TEST_F(LmdbStoreTest, ACorruptStoreIsSetAsideIfPeersCanRefillANewOne) {
   EXPECT_EQ(notices.size(), 2u);
 }
 
-// Stops the making of a store after its first page, as a power cut or a full disk can. LMDB alone
-// would leave a file whose second page is missing.
+// Interrupts the creation after the first page, as a power cut or a full disk can. LMDB alone would
+// leave a file without its second page.
 TEST_F(LmdbStoreTest, RecreatesAStoreWhoseCreationWasInterrupted) {
   fs::create_directories(options.dir);
-  std::ofstream(options.dir + "/lock.mdb") << std::string(10'000, '\0');  // LMDB's is as long.
+  std::ofstream(options.dir + "/lock.mdb") << std::string(10'000, '\0');  // The size of LMDB's own.
   const pid_t child = ::fork();
   if (child == 0) {
     const rlimit one_page{4'096, 4'096};
@@ -282,7 +282,7 @@ TEST_F(LmdbStoreTest, LeftoversOfAKilledCreationDoNotBlockTheNext) {
   EXPECT_FALSE(fs::exists(data() + ".new"));
 }
 
-// A store is there only whole, so that these have lost what they held, or are not ours.
+// Stores are created atomically, so these files have lost their data or belong to another program.
 TEST_F(LmdbStoreTest, RefusesAnEmptyFile) {
   fill();
   fs::resize_file(data(), 0);
@@ -370,7 +370,8 @@ TEST_F(LmdbStoreTest, AFullMapRefusesOneCommitAndThenGrows) {
   for (int i = 0; i < 200; ++i) txn.put(std::to_string(i), Bytes(8000, 'v'));
   const auto result = store->commit();
   ASSERT_FALSE(result);
-  EXPECT_EQ(result.error().kind, CommitFailure::kIo);  // No disk is full: it goes on at once.
+  // Not a full disk, so the peer continues at once.
+  EXPECT_EQ(result.error().kind, CommitFailure::kIo);
   crdt::Transaction& again = store->begin();
   EXPECT_EQ(again.get("0"), std::nullopt);
   for (int i = 0; i < 200; ++i) again.put(std::to_string(i), Bytes(8000, 'v'));
@@ -381,7 +382,7 @@ TEST_F(LmdbStoreTest, ThrowsIfItCannotReopen) {
   const auto store = open();
   redirect_data_file("/dev/null", O_RDONLY);
   fs::remove(data());
-  fs::create_directory(data());  // Nothing can be opened there any more.
+  fs::create_directory(data());  // Makes reopening fail.
   store->begin().put("k", Bytes(10'000, 'v'));
   EXPECT_FALSE(store->commit());
   EXPECT_THROW(store->begin(), std::runtime_error);

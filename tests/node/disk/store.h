@@ -1,4 +1,4 @@
-// DiskStore: a peer's store in a folder, written as a peer writes it, without the peer.
+// A store in a folder that tests write as a peer would, without running a peer.
 #pragma once
 
 #include <map>
@@ -43,14 +43,14 @@ class DiskStore {
   void begin() { repository_.use(store_->begin()); }
   void commit() { CHECK(store_->commit()); }
 
-  // One event in a transaction of its own.
+  // Writes one event in its own transaction.
   void write(const std::string& key, const std::string& path, const std::string& value) {
     begin();
     add(key, path, value);
     commit();
   }
 
-  // One event: a field of a document, and a record.
+  // Adds one event: a field of a document, and a record.
   void add(const std::string& key, const std::string& path, const std::string& value) {
     const auto document = repository_.document(key);
     CHECK(document);
@@ -73,7 +73,7 @@ class DiskStore {
     return value;
   }
 
-  // What a backup carries of it.
+  // Returns the rows that a backup contains.
   Rows rows() {
     Rows rows;
     store_->begin().scan("\1", {}, [&](crdt::BytesView key, crdt::BytesView value) {

@@ -1,4 +1,4 @@
-// What every Store promises, held against all.
+// The contract of node::Store, tested on every implementation.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
@@ -33,7 +33,8 @@ std::unique_ptr<Store> open_lmdb(const std::string& dir) {
   return std::move(*store);
 }
 
-// kEager moves all of each commit to its place at once, kLazy nothing that these tests write.
+// Two WriteBehind stores: kEager flushes every commit at once, and kLazy flushes nothing that these
+// tests write.
 enum class StoreKind { kMemory, kLmdb, kEager, kLazy };
 
 class StoreContract : public testing::TestWithParam<StoreKind> {
@@ -169,7 +170,7 @@ TEST_P(StoreContract, OneTransactionAtATime) {
   EXPECT_DEATH(subject->abort(), "CHECK");
 }
 
-// The same random work on both, compared after every step.
+// Runs the same random operations on both stores, and compares them after every step.
 RC_GTEST_PROP(StoreContract, LmdbAndMemoryAgreeOnAnyWork, ()) {
   tests::TemporaryFolder folder;
   const auto lmdb = open_lmdb(folder.path() / "store");

@@ -1,4 +1,4 @@
-// The rows of a store, byte by byte: a program that writes others would mark them as its own.
+// Pins the bytes of a store's rows. If they change, the format version must change too.
 #include <gtest/gtest.h>
 
 #include "crdt/codec/codec.h"
@@ -16,7 +16,7 @@ TEST(StoreFormat, RowBytesChangeOnlyWithTheFormatVersion) {
   const crdt::IdempotencyMarker mark{
       {1, 2}, {{7}, 8}, {900}, crdt::ShortBytes<8>("n"), crdt::ShortBytes<14>("U1")};
   const crdt::LogRow row{{{7}, 0}, {"k"}, {"tkey"}, {1, 2, 3}, {4}};
-  EXPECT_EQ(node::kStoreFormat, "muster store 6");  // Other bytes below need another one.
+  EXPECT_EQ(node::kStoreFormat, "muster store 6");  // Raise it if the bytes below change.
   EXPECT_EQ(
       crdt::to_hex(crdt::encode_leaves(group)),
       "0002000a742f312f737461747573000000000000000705000000000000038400000000000000010000000000"

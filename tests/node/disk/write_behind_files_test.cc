@@ -1,4 +1,4 @@
-// What a WriteBehind leaves in its folder: one journal, whatever failed before.
+// A WriteBehind leaves exactly one journal in its folder, whatever failed before.
 #include <gtest/gtest.h>
 
 #include <cstddef>
@@ -27,7 +27,7 @@ std::ptrdiff_t files_in(const std::filesystem::path& folder) {
   return std::distance(begin(all), end(all));
 }
 
-// Each time somebody made room for one, the next commit took it again, and failed.
+// Otherwise each new journal would use up the space that was just freed, and fail the commit.
 TEST(WriteBehindFiles, ACommitThatFailsOnAFullDiskLeavesNoJournal) {
   const tests::TemporaryFolder folder;
   MemoryStore behind;
@@ -42,7 +42,7 @@ TEST(WriteBehindFiles, ACommitThatFailsOnAFullDiskLeavesNoJournal) {
   EXPECT_EQ(files_in(folder.path()), 1);
 }
 
-// What was put aside with its store belongs to it.
+// A journal that was set aside belongs to the store that was set aside.
 TEST(WriteBehindFiles, ANewStoreKeepsTheJournalOfTheStoreThatWasSetAside) {
   const tests::TemporaryFolder folder;
   const auto files = [&] { return files_in(folder.path()); };

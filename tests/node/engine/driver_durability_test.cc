@@ -1,5 +1,5 @@
-// A thousand commands while the power of the peer that receives them goes again and again: what was
-// acknowledged is there afterwards, on every peer, once. And two proofs that this test can fail.
+// Sends a thousand commands while the receiving peer repeatedly loses power. Every acknowledged
+// command must then be on every peer, exactly once. Two more tests show that the check can fail.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -31,12 +31,12 @@ struct Faults {
   bool late_commits = false;
 };
 
-// So small that changes move in nearly every commit, and journals grow long.
+// Small enough that nearly every commit flushes, and journals reach their limit.
 constexpr node::WriteBehind::Limits kWriteBehind{8'192, 64};
 
 enum class Kind { kStoreAlone, kWriteBehind };
 
-// What must hold at the end; empty where it does. Whoever breaks durability must show here.
+// Checks the final state. Returns one message for each violation of durability.
 std::vector<std::string> violations_in(ReplicaCluster& cluster,
                                        const std::set<std::string>& acknowledged) {
   std::vector<std::string> violations;
@@ -68,7 +68,7 @@ class Scenario {
     for (std::size_t i = 0; i < 3; ++i) cluster_.store(i).set_lose_syncs(faults.lose_syncs);
   }
 
-  // True when everything was acknowledged and all peers became quiet.
+  // Returns true if every command was acknowledged and the cluster settled.
   bool run() {
     for (long step = 0; step < 2'000'000; ++step) {
       if (acknowledged_.size() == kCommands && crashes_ >= kCrashesMin) break;
@@ -78,7 +78,7 @@ class Scenario {
         if (!cluster_.running(i) && cluster_.rng().below(20) == 0) cluster_.start(i);
       }
     }
-    // The last power cut hits everybody at once.
+    // The last power cut hits all peers at once.
     for (std::size_t i = 0; i < 3; ++i) cluster_.crash(i);
     for (std::size_t i = 0; i < 3; ++i) cluster_.start(i);
     return acknowledged_.size() == kCommands && cluster_.settle();
@@ -96,14 +96,15 @@ class Scenario {
   }
 
   struct Client {
-    std::string task;  // Empty while it has nothing to say.
+    std::string task;  // Empty while the client is idle.
     SignedCommand command;
     std::size_t node = 0;
     ExchangeId exchange;
     crdt::Instant sent;
   };
 
-  // Sends, listens, and tries another peer after a refusal, a broken connection or three seconds.
+  // Sends a command and awaits its reply. Retries on another peer after a refusal, a broken
+  // connection or three seconds.
   void act(Client& client) {
     if (client.task.empty()) {
       if (next_ == kCommands) return;
@@ -146,8 +147,8 @@ class Scenario {
     }
   }
 
-  // The receiving peer's power goes, now or between its next commit and what that would have said;
-  // sometimes the power of the whole rack.
+  // Crashes the receiving peer, either now or between its next commit and that commit's effects.
+  // Sometimes crashes all peers.
   void maybe_crash() {
     if (cluster_.rng().below(3) != 0) return;
     ++crashes_;
@@ -180,14 +181,14 @@ TEST_P(DriverDurability, EveryAcknowledgedCommandSurvivesCrashesExactlyOnce) {
   EXPECT_THAT(scenario.violations(), IsEmpty());
 }
 
-// The same without the fsync: the checker must see it.
+// The same scenario without fsync.
 TEST_P(DriverDurability, TheCheckerDetectsLostSyncs) {
   Scenario scenario(1, GetParam(), {.lose_syncs = true, .late_commits = false});
   ASSERT_TRUE(scenario.run());
   EXPECT_THAT(scenario.violations(), Contains(HasSubstr("lost")));
 }
 
-// The same with effects that leave before their commit: the checker must see it.
+// The same scenario with effects that precede their commit.
 TEST_P(DriverDurability, TheCheckerDetectsEffectsSentBeforeTheirCommit) {
   Scenario scenario(1, GetParam(), {.lose_syncs = false, .late_commits = true});
   ASSERT_TRUE(scenario.run());

@@ -44,7 +44,7 @@ class DriverTest : public testing::Test {
     call_log.clear();
   }
 
-  // `/ir <text>` in a channel, signed.
+  // Returns a signed `/ir <text>` request.
   HttpRequest command(std::string text, const std::string& channel = "C1") {
     HttpRequest request;
     request.exchange = ExchangeId{++exchanges};
@@ -77,7 +77,7 @@ class DriverTest : public testing::Test {
     now.wall += time;
   }
 
-  // What a fresh command finds in the channel.
+  // Returns the channel's task list.
   std::string list() {
     submit(command("list"));
     driver->run_batch(now);
@@ -113,7 +113,7 @@ TEST_F(DriverTest, TimesOnlyAuthenticEvents) {
   EXPECT_THAT(performer.parsing_ms, ElementsAre(0.25));
 }
 
-// The store may be another one by then: what the Replica remembers would not be in it.
+// The store may have been replaced, so the replica's cached state may not match it.
 TEST_F(DriverTest, AFailureBetweenCommitsRebuildsTheReplicaFromTheStore) {
   start();
   submit(command("add+one"));
@@ -211,7 +211,7 @@ TEST_F(DriverTest, AFullDiskServesReadsAndRefusesChangesUntilAWriteSucceeds) {
   EXPECT_THAT(performer.replies.back().body, HasSubstr(kRefused));
   EXPECT_THAT(list(), AllOf(HasSubstr("first"), Not(HasSubstr("second"))));
 
-  // Space returns, but nobody looks before it is time.
+  // Space is freed, but the driver does not notice before its next probe.
   memory.set_disk_full(false);
   submit(command("add+third"));
   driver->run_batch(now);
@@ -265,7 +265,7 @@ TEST_F(DriverTest, AnIoErrorOnADiskThatIsAlsoFullEndsReadOnly) {
   EXPECT_EQ(performer.replies.size(), 1U);
 }
 
-// It came back to life with what it had failed to read.
+// The driver must not serve from a replica that was built on failed reads.
 TEST_F(DriverTest, ServesNoDataAfterAFailedReadAtStartup) {
   start();
   submit(command("add+first"));

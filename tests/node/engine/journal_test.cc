@@ -41,14 +41,14 @@ class JournalTest : public testing::Test {
     begin = journal.begin();
   }
 
-  // One change of about that many pages; how many pages it took.
+  // Appends one change of about `pages` pages, and returns how many it took.
   std::uint64_t append(BytesView key, std::size_t pages = 0) {
     const std::uint64_t before = journal.end().seq;
     EXPECT_TRUE(journal.append(batch_of(key, pages)));
     return journal.end().seq - before;
   }
 
-  // What it appends before power goes: only the first `pages` of it reach the disk.
+  // Appends a batch of about `pages` pages, of which only the first `kept` reach the disk.
   void tear(BytesView key, std::size_t pages, std::size_t kept) {
     const auto before = store.contents();
     const std::uint64_t first = journal.end().seq;
@@ -69,7 +69,7 @@ class JournalTest : public testing::Test {
     return storage.key_of(seq % JournalRows::kPages);
   }
 
-  // The keys of what a new process replays and goes on from; "damaged" where it finds an Error.
+  // Replays the journal as a new process would. Returns the keys, or {"damaged"} on an error.
   std::vector<Bytes> replayed() {
     std::vector<Bytes> keys;
     const auto read = journal.replay(
@@ -143,7 +143,8 @@ TEST_F(JournalTest, ATornBatchIsDroppedAndOverwrittenByTheNext) {
   EXPECT_THAT(replayed(), ElementsAre("whole", "next"));
 }
 
-// The first page of what was torn is there no more, those behind it are, and say the same numbers.
+// The torn batch's first page is overwritten. Its later pages remain, with matching sequence
+// numbers.
 TEST_F(JournalTest, LeftoverPagesOfATornBatchNeverExtendAnother) {
   append("whole");
   const std::uint64_t first = journal.end().seq;
@@ -224,7 +225,7 @@ TEST(JournalAtStartup, AMissingJournalIsAnErrorWithRecoveryAdvice) {
   const auto log = node::Log::open({.level = node::Level::kError});
   ASSERT_TRUE(log);
   const auto server = node::Server::open(config, **log);
-  ASSERT_FALSE(server);  // It has no peers that could fill a new store.
+  ASSERT_FALSE(server);  // It has no peers to refill a new store.
   EXPECT_THAT(server.error().error.message,
               AllOf(HasSubstr("the journal of the store"), HasSubstr("No such file"),
                     HasSubstr(config.data_dir), HasSubstr("restore a backup")));

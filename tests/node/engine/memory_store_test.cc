@@ -35,7 +35,7 @@ TEST(MemoryStore, ACrashLosesCommitsWhoseSyncWasLost) {
   put(store, "new", "1");
   store.begin().erase("gone");
   ASSERT_TRUE(store.commit());
-  EXPECT_EQ(get(store, "old"), "3");  // Until the crash, nobody can tell.
+  EXPECT_EQ(get(store, "old"), "3");  // The loss is invisible until the crash.
   store.crash();
   EXPECT_EQ(get(store, "old"), "1");
   EXPECT_EQ(get(store, "new"), std::nullopt);

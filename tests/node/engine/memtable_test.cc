@@ -1,4 +1,4 @@
-// The table of waiting changes against a plain map.
+// Compares Memtable with a std::map.
 #include "node/engine/memtable.h"
 
 #include <gtest/gtest.h>
@@ -35,7 +35,7 @@ List list_of(Memtable& table) {
   return list;
 }
 
-// Of the keys of one kind, and of several that begin alike, some rise and some come late.
+// Draws keys with a few shared prefixes. Some arrive in ascending order and some do not.
 std::string draw_key() {
   const std::string kind = *rc::gen::element<std::string>("l", "rq", "rt", "");
   const std::string middle(*rc::gen::element<std::size_t>(0, 9), 'm');
@@ -55,7 +55,7 @@ RC_GTEST_PROP(Memtable, KeepsTheLatestValuesInKeyOrder, ()) {
     model[key] = value;
     if (*rc::gen::inRange(0, 100) == 0) RC_ASSERT(all_of(table) == model);
   }
-  // Whether somebody asked for the order before or not.
+  // The result must not depend on whether the table was sorted before.
   RC_ASSERT(list_of(table) == List(model.begin(), model.end()));
   RC_ASSERT(all_of(table) == model);
   RC_ASSERT(table.rows() == model.size());

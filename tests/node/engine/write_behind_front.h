@@ -1,4 +1,4 @@
-// A WriteBehind with its journal, over a store in memory, and what lies where.
+// A WriteBehind and its journal over a MemoryStore, with helpers to inspect both layers.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -32,7 +32,7 @@ inline Rows contents_of(node::Store& store) {
   return all;
 }
 
-// What lies in its place in the store behind.
+// Returns the rows that have been flushed to the underlying store.
 inline Rows placed_in(const node::MemoryStore& store) {
   return {store.contents().begin(),
           store.contents().lower_bound(node::WriteBehind::kReplayPositionKey)};
@@ -40,7 +40,8 @@ inline Rows placed_in(const node::MemoryStore& store) {
 
 class Front final : private simulation::Journaled, public simulation::ForwardingStore {
  public:
-  static constexpr std::size_t kJournalPages = 128;  // More than any limit; each start reads all.
+  // Above every test's limit, but small, because each start reads all pages.
+  static constexpr std::size_t kJournalPages = 128;
 
   Front(node::Store& store, node::WriteBehind::Limits limits)
       : Journaled(store, kJournalPages, limits), ForwardingStore(behind) {}

@@ -35,13 +35,13 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::Pair;
 
-// No more than the head of node/engine/write_behind.h says.
+// Checks the limits that node/engine/write_behind.h documents.
 void expect_bounds(const Front& store, WriteBehind::Limits limits) {
   ASSERT_LE(store.memtable_bytes(), limits.memtable_bytes);
   ASSERT_LE(store.journal_pages(), limits.journal_pages);
 }
 
-// --- the same work on it and on a MemoryStore ---------------------------------------------------
+// --- comparison with a MemoryStore ---
 
 Bytes any_key() {
   const int number = *rc::gen::inRange(0, 40);
@@ -50,7 +50,7 @@ Bytes any_key() {
   return "k" + std::to_string(number);
 }
 
-// Empty, within a page, over several rows, above all that may wait.
+// Sizes range from empty to several pages, and beyond the memtable's limit.
 Bytes any_value() {
   const auto size = *rc::gen::element(0, 1, 60, 700, 9'000, 2 * 4'096);
   return Bytes(static_cast<std::size_t>(size), *rc::gen::inRange('a', 'z'));
@@ -72,12 +72,12 @@ class Twins {
     check_after_restart();
   }
 
-  // Nothing that is read changes by it, whether or not it can write.
+  // Background flushing must not change what reads return, even if it fails.
   void do_idle_work() {
     if (std::exchange(fail_next_, false)) behind_.fail_next_commit(CommitFailure::kIo);
     std::ignore = front_->do_idle_work();
     behind_.begin();
-    std::ignore = behind_.commit();  // Fails where there was nothing to do.
+    std::ignore = behind_.commit();  // Consumes the injected failure if nothing was flushed.
     check_after_restart();
   }
 
@@ -125,7 +125,7 @@ class Twins {
       front_->abort();
       return reference_.abort();
     }
-    // A full disk refuses before anything could fail.
+    // A full disk refuses the commit before the injected failure can occur.
     if (std::exchange(fail_next_, false) && !disk_full_) {
       behind_.fail_next_commit(CommitFailure::kIo);
     }
@@ -135,7 +135,7 @@ class Twins {
     if (front_->memtable_bytes() == 0) RC_ASSERT(placed_in(behind_) == contents_of(reference_));
   }
 
-  // Whatever is in the store behind now is what a new process would see.
+  // A new process on a copy of the underlying store must see the same data.
   void check_after_restart() {
     MemoryStore copy = behind_;
     RC_ASSERT(contents_of(*open_on(copy, limits_)) == contents_of(reference_));
@@ -176,7 +176,7 @@ TEST(WriteBehindModel, AgreesWithAMemoryStoreThroughFailuresAbortsAndCrashes) {
       "");
 }
 
-// --- bounds -------------------------------------------------------------------------------------
+// --- bounds ---
 
 TEST(WriteBehind, StaysWithinItsLimitsWithDistinctKeys) {
   MemoryStore behind;
@@ -196,10 +196,10 @@ TEST(WriteBehind, StaysWithinItsLimitsWithOneHotKey) {
     put(*front, "k", std::to_string(i));
     expect_bounds(*front, kSmall);
   }
-  EXPECT_LT(behind.commits(), 1'100U);  // Its place was not written by each.
+  EXPECT_LT(behind.commits(), 1'100U);  // Most commits did not flush the key.
 }
 
-// What waited when the journal became long is not forgotten for the one that is rewritten.
+// The hot key must not starve the keys that were pending when the journal grew long.
 TEST(WriteBehind, StaysWithinItsLimitsWithOneHotKeyAndManyPendingKeys) {
   MemoryStore behind;
   const WriteBehind::Limits limits{100'000, 64};
@@ -215,7 +215,7 @@ TEST(WriteBehind, StaysWithinItsLimitsWithOneHotKeyAndManyPendingKeys) {
   }
 }
 
-// What waits is counted with what the map takes for it, and so must be what moves.
+// Pending bytes include the memtable's overhead per row, so flushed bytes must include it too.
 TEST(WriteBehind, FlushingKeepsUpWithSmallChanges) {
   MemoryStore behind;
   const WriteBehind::Limits limits{4'096, 1'000'000};
@@ -228,12 +228,12 @@ TEST(WriteBehind, FlushingKeepsUpWithSmallChanges) {
   }
 }
 
-// A commit that takes many rows to their places keeps people waiting for them.
+// A commit that flushes many rows delays replies.
 TEST(WriteBehind, CommitsFlushNoRowsIfThereIsIdleTimeBetweenThem) {
   MemoryStore behind;
   const std::size_t scale = tests::case_count(1, 5);  // The checks take quadratic time.
   const auto front = open_on(behind, {20'000 * scale, 1'000'000});
-  put(*front, "first", "");  // It begins the journal.
+  put(*front, "first", "");  // Creates the journal.
   std::size_t moved = 0;
   for (std::size_t i = 0; i < 600 * scale; ++i) {
     const std::size_t before = placed_in(behind).size();
@@ -274,7 +274,7 @@ TEST(WriteBehind, ABulkLoadBypassesTheJournalUnlessMoreDataIsPending) {
   EXPECT_EQ(placed_in(behind).size(), 3U);
 }
 
-// Each life ends before its hand has come round.
+// Each process ends before a flush completes.
 TEST(WriteBehind, FrequentRestartsDoNotLetTheJournalGrow) {
   MemoryStore behind;
   std::uint64_t most = 0;
@@ -303,7 +303,7 @@ TEST(WriteBehind, ALongJournalIsReadableOnAFullDisk) {
   EXPECT_THAT(placed_in(behind), ElementsAre(Pair("a", Bytes(5'000, 'v')), Pair("b", "2")));
 }
 
-// A reader would take the store of before the second one for that of after it.
+// Otherwise a concurrent reader would not notice the second commit.
 TEST(WriteBehind, CommitsThatBypassTheJournalAreDistinguishable) {
   MemoryStore behind;
   const auto front = open_on(behind);
@@ -318,7 +318,7 @@ TEST(WriteBehind, CommitsThatBypassTheJournalAreDistinguishable) {
   EXPECT_EQ(open_on(behind)->begin().get("b"), "1");
 }
 
-// --- rounds -------------------------------------------------------------------------------------
+// --- flushing ---
 
 TEST(WriteBehind, TheFirstCommitCreatesTheJournalAndLaterOnesOnlyAppendToIt) {
   MemoryStore behind;
@@ -346,8 +346,7 @@ TEST(WriteBehind, TrimsTheJournalOnlyAfterItsChangesAreFlushed) {
   EXPECT_GT(trimmed, 200U);
 }
 
-// The next row after an empty journal has the first number again: what was known of old ones must
-// not trim it.
+// An empty journal restarts its numbering, so stale flush state must not trim the new entries.
 TEST(WriteBehind, ReloadingAnEmptyJournalResetsTheFlushState) {
   MemoryStore behind;
   const WriteBehind::Limits limits{300, 1'000};
@@ -377,7 +376,7 @@ TEST(WriteBehind, AFailedCommitDuringAFlushUndoesTheRowsThatItFlushed) {
   EXPECT_THAT(placed_in(behind), testing::SizeIs(testing::Gt(50U)));
 }
 
-// --- reading ------------------------------------------------------------------------------------
+// --- reading ---
 
 TEST(WriteBehind, AViewStaysValidAcrossOtherReads) {
   MemoryStore behind;
@@ -391,7 +390,7 @@ TEST(WriteBehind, AViewStaysValidAcrossOtherReads) {
   EXPECT_EQ(txn.last_key("", ""), "waiting");
   EXPECT_EQ(placed, "1");
   EXPECT_EQ(waiting, "2");
-  // A value that is a view of what it replaces.
+  // The new value is a view of the value that it replaces.
   txn.put("waiting", *txn.get("waiting"));
   txn.put("placed", *txn.get("waiting"));
   EXPECT_EQ(txn.get("placed"), "2");
@@ -428,7 +427,7 @@ TEST(WriteBehindDeathTest, JournalKeysFailACheck) {
   EXPECT_TRUE(front->commit());
 }
 
-// --- errors -------------------------------------------------------------------------------------
+// --- errors ---
 
 TEST(WriteBehindDeathTest, MustBeOpenedFirst) {
   MemoryStore behind;
@@ -465,7 +464,7 @@ TEST(WriteBehind, ReloadingACorruptJournalAtRunTimeIsFatal) {
 TEST(WriteBehind, JournalCorruptionIsDetectedAndRepairedAtRunTime) {
   MemoryStore behind;
   const auto front = open_on(behind);
-  put(*front, "a", "1");  // To its place at once; the journal begins behind it.
+  put(*front, "a", "1");  // Flushed at once. The journal starts after it.
   put(*front, "b", "2");
   EXPECT_TRUE(front->check_journal());
   put(behind, behind.contents().rbegin()->first, "no row");
@@ -474,8 +473,8 @@ TEST(WriteBehind, JournalCorruptionIsDetectedAndRepairedAtRunTime) {
   EXPECT_THAT(contents_of(*open_on(behind)), ElementsAre(Pair("a", "1"), Pair("b", "2")));
 }
 
-// A store says only at the commit that a read has failed: rows that were not seen must not be
-// overwritten by new ones.
+// A store reports a failed read only at the commit. New entries must not overwrite the ones that
+// could not be read.
 TEST(WriteBehind, AReadThatFailsWhileTheJournalIsReadIsAnError) {
   MemoryStore behind;
   put(*open_on(behind), "a", "1");

@@ -149,7 +149,7 @@ TEST(DoctorFindings, NameAPeerWithADuplicateIdentity) {
   EXPECT_THAT(itself[0].what, HasSubstr("identity key of this peer"));
 }
 
-// Of two peers one listed the other, and the other nobody: there doctor found nothing.
+// One peer lists the other, but not the reverse.
 TEST(DoctorFindings, NameAPeerThatIsRejectedForItsKey) {
   const auto fixed = findings_of(R"({"stranger": "0abc"})");
   ASSERT_EQ(fixed.size(), 1U);
@@ -161,7 +161,7 @@ TEST(DoctorFindings, NameAPeerThatIsRejectedForItsKey) {
   EXPECT_THAT(roster[0].todo, HasSubstr("muster invite"));
 }
 
-// Renamed as an error message advised, with a new folder: what only the old one held was missing.
+// A peer that is renamed and given a new folder lacks the data that only its old folder has.
 TEST(DoctorFindings, NameAPeerThatTheClusterKnowsByAnotherName) {
   const auto found =
       findings_of(R"({"name": "hugo", "member_state": "active", "member_name": "h"})");

@@ -18,9 +18,9 @@ using tests::read_some;
 using tests::read_until;
 using tests::write_all;
 
-constexpr std::chrono::seconds kLong{30};  // Never reached where all is well.
+constexpr std::chrono::seconds kLong{30};  // Only a failing test reaches it.
 
-// Reads one request and answers with these pieces, each a write of its own.
+// Reads one request, and responds with one write for each piece.
 LoopbackServer answering(std::vector<std::string> pieces) {
   return LoopbackServer([pieces](int socket, int) {
     (void)read_until(socket, "\r\n\r\n");

@@ -14,7 +14,8 @@ constexpr std::string_view kRequest =
     "Transfer-Encoding: chunked\r\n\r\n5\r\ntoken\r\n20\r\n=xyzzy&team_id=T0001&text=hello!\r\n"
     "0\r\n\r\n";
 
-// Hands `bytes` over in pieces, and what was not taken again with the next, as a connection does.
+// Feeds `bytes` in pieces. As on a connection, unconsumed bytes are offered again with the next
+// piece.
 State feed(HttpParser& parser, std::string_view bytes, const std::vector<std::size_t>& cuts) {
   std::string buffer;
   State state = State::kMore;

@@ -106,7 +106,7 @@ TEST_F(HttpServerTest, AnswersPipelinedRequestsInTheirOrderOneAtATime) {
   for (const char* target : {"/1", "/2", "/3"}) {
     const HttpRequest got = request();
     EXPECT_EQ(got.target, target);
-    EXPECT_EQ(loop.waiting(), 0U);  // The next one is not even looked at.
+    EXPECT_EQ(loop.waiting(), 0U);  // The next request has not been parsed yet.
     answer(got.exchange, got.target);
   }
   for (const char* target : {"/1", "/2", "/3"}) {
@@ -268,7 +268,7 @@ TEST_F(HttpServerTest, AnUnansweredExchangeIsNotTimedOut) {
   RawClient client(address());
   client.send(kGet);
   const ExchangeId exchange = request().exchange;
-  // Another connection is given up meanwhile: many sweeps have passed.
+  // Another connection times out meanwhile, so many sweeps have run.
   RawClient idle(address());
   EXPECT_EQ(idle.read_to_end(), "");
   answer(exchange, "late");

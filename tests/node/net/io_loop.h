@@ -1,8 +1,7 @@
-// IoLoop: an io_context on a thread of its own, and the Intake of the shells that a test runs on
-// it.
+// An io_context on its own thread, and the Intake for the I/O components that a test runs on it.
 //
-// Shape    events wait in a queue until the test takes them; on_loop() runs something on the loop's
-//          thread and returns when it is done.
+// Events are queued until the test takes them. on_loop() runs a function on the loop's thread and
+// waits for it.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -23,12 +22,12 @@ namespace tests {
 
 class IoLoop final : public node::Intake {
  public:
-  static constexpr std::chrono::seconds kPatience{60};  // A sanitizer on a busy machine.
+  static constexpr std::chrono::seconds kPatience{60};  // Enough for a sanitizer on a busy machine.
 
   IoLoop() : work_(boost::asio::make_work_guard(io)), thread_([this] { io.run(); }) {}
   ~IoLoop() override { stop(); }
 
-  // Before anything that runs on it is destroyed.
+  // Call this before destroying anything that runs on the loop.
   void stop() {
     io.stop();
     if (thread_.joinable()) thread_.join();
@@ -79,8 +78,8 @@ class IoLoop final : public node::Intake {
   }
 
   boost::asio::io_context io{1};
-  bool full = false;                  // Refuses requests. Set on the loop.
-  std::vector<node::Notice> notices;  // Read on the loop.
+  bool full = false;  // If true, requests are refused. Set it only on the loop's thread.
+  std::vector<node::Notice> notices;  // Read it only on the loop's thread.
 
  private:
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work_;

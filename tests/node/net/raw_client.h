@@ -1,4 +1,4 @@
-// RawClient: a socket that says exactly what a test tells it, to a server on loopback.
+// A plain socket to a server on loopback, for sending exact bytes.
 #pragma once
 
 #include <arpa/inet.h>
@@ -45,7 +45,7 @@ class RawClient {
     return true;
   }
 
-  // Everything up to and including `text`; what follows stays for the next call.
+  // Reads up to and including `text`. Later bytes are kept for the next call.
   std::string read_until(std::string_view text) {
     std::size_t at = 0;
     while ((at = in_.find(text)) == std::string::npos) {
@@ -67,14 +67,14 @@ class RawClient {
     return taken;
   }
 
-  // Until the server closes.
+  // Reads until the server closes.
   std::string read_to_end() {
     while (read_more()) {
     }
     return std::exchange(in_, "");
   }
 
-  // One answer: its head, and its body by Content-Length.
+  // Reads one response: its head, and a body of Content-Length bytes.
   std::string read_answer() {
     std::string answer = read_until("\r\n\r\n");
     const std::size_t at = answer.find("Content-Length: ");

@@ -82,7 +82,7 @@ class SlackClientTest : public testing::Test {
   std::unique_ptr<SlackClient> slack_client;
 };
 
-// Answers every request of every connection, and remembers them.
+// Answers and records every request on every connection.
 class TlsSlack {
  public:
   explicit TlsSlack(const std::string& names = "DNS:localhost,IP:127.0.0.1")

@@ -1,8 +1,7 @@
-// TlsServer: the server's side of TLS over an accepted socket, with a certificate that it made.
+// The server side of TLS over an accepted socket, with a generated, self-signed certificate.
 //
-// Shape    the certificate says "localhost" and 127.0.0.1 unless told otherwise, and vouches for
-//          itself; whoever is to trust it reads it from a file.
-// Thread   any; a connection belongs to one.
+// By default the certificate is for "localhost" and 127.0.0.1. A client trusts it by reading it
+// from a file. The server is thread-safe, but each Connection belongs to one thread.
 #pragma once
 
 #include <memory>
@@ -13,7 +12,7 @@ namespace tests {
 
 class TlsServer {
  public:
-  // `names` as a certificate's subjectAltName: "DNS:localhost,IP:127.0.0.1".
+  // `names` is the certificate's subjectAltName, such as "DNS:localhost,IP:127.0.0.1".
   explicit TlsServer(const std::string& names = "DNS:localhost,IP:127.0.0.1");
   ~TlsServer();
 
@@ -24,7 +23,7 @@ class TlsServer {
   class Connection {
    public:
     ~Connection();
-    // What comes until `end` is there, or the other side closes.
+    // Reads until `end` has arrived or the client closes.
     [[nodiscard]] std::string read_until(std::string_view end);
     [[nodiscard]] std::string read(std::size_t size);
     void write(std::string_view bytes);
@@ -37,7 +36,7 @@ class TlsServer {
     std::unique_ptr<Impl> impl_;
   };
 
-  // Nothing where the client turned away.
+  // Returns null if the handshake fails.
   [[nodiscard]] std::unique_ptr<Connection> accept(int socket);
 
  private:

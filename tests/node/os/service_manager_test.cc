@@ -25,7 +25,7 @@ struct ServiceManagerTest : testing::Test {
   }
 };
 
-// What is told to a manager that listens where a path or an abstract name says.
+// Listens at a path or an abstract name, sends a notification and returns what arrived.
 std::string received_at(const std::string& where) {
   const int listener = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
   sockaddr_un address{};

@@ -10,7 +10,7 @@ namespace {
 
 using testing::HasSubstr;
 
-// It would wait for somebody to write, for ever.
+// Reading a pipe without a writer would block forever.
 TEST(TextFile, APipeInThePlaceOfAFileIsRefusedAtOnce) {
   const tests::TemporaryFolder folder;
   const std::string pipe = folder.path() / "config.json";

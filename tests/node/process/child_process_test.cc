@@ -19,7 +19,7 @@ bool ends(int reading_fd) {
   return ::poll(&entry, 1, kLongMs) == 1 && (entry.revents & POLLHUP) != 0;
 }
 
-// As a cut of the demo's relay must end a connection that was open when a peer started.
+// Otherwise the demo's relay could not close a connection that was open when a peer started.
 TEST(ChildProcess, InheritsNoDescriptorByDefault) {
   std::array<int, 2> pipe{};
   ASSERT_EQ(::pipe(pipe.data()), 0);

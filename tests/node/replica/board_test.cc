@@ -98,7 +98,7 @@ TEST(BoardKeeper, FindsTheBoardOfAChangeFromAPeerWithAFastClock) {
   const std::size_t right = work.last_caller;
   work.cluster.set_ahead(right, -600s);
   work.slack_behind = 600s;
-  work.cluster.pass(11min);  // Until no stamp says what time it is.
+  work.cluster.pass(11min);  // Until the last Slack timestamp has expired.
   work.slack.fault = ScriptedSlack::Fault::kAnswerLost;
   work.cluster.type(1 - right, "add one");
   work.cluster.pass(60s);
@@ -122,9 +122,10 @@ TEST(BoardKeeper, RepeatsAPostThatNeverArrived) {
   EXPECT_EQ(work.slack.count("chat.postMessage"), 2u);
 }
 
-// Slack may do a call long after nobody waits for its answer any more.
+// Slack may apply a call long after the caller has timed out.
 TEST(BoardKeeper, ShowsTheLastChangeIfSlackAppliesAnUnansweredCallLate) {
-  for (const std::string last : {"1 !yellow", "1 !assigned"}) {  // Another, and what it was before.
+  // A new status, and the original one.
+  for (const std::string last : {"1 !yellow", "1 !assigned"}) {
     Workspace work(2);
     work.cluster.type(0, "add one");
     work.cluster.pass(5s);
@@ -136,7 +137,7 @@ TEST(BoardKeeper, ShowsTheLastChangeIfSlackAppliesAnUnansweredCallLate) {
     work.cluster.type(1, last);
     work.cluster.pass(20s);
     work.board()[0].blocks = late;
-    work.slack.fault = ScriptedSlack::Fault::kRateLimited;  // Then it is still to be said.
+    work.slack.fault = ScriptedSlack::Fault::kRateLimited;  // The correction must be retried.
     work.cluster.pass(60s);
     EXPECT_THAT(work.board()[0].blocks, Not(HasSubstr("!red"))) << last;
   }
@@ -150,7 +151,8 @@ TEST(BoardKeeper, WaitsAsLongAsSlackAsks) {
   EXPECT_THAT(work.slack.called(), SizeIs(1));
   work.cluster.pass(5s);
   EXPECT_THAT(work.board(), SizeIs(1));
-  EXPECT_EQ(work.slack.count("conversations.history"), 0u);  // It is known that nothing was done.
+  // A rate-limited call had no effect, so no search is needed.
+  EXPECT_EQ(work.slack.count("conversations.history"), 0u);
 }
 
 TEST(BoardKeeper, LeavesOneBoardIfAnotherPeerPostsDuringARateLimit) {
@@ -171,8 +173,8 @@ TEST(BoardKeeper, LeavesOneBoardIfAnotherPeerPostsDuringARateLimit) {
   EXPECT_THAT(work.board(), SizeIs(1));
 }
 
-// Posted, pinned, updated: the power goes while one of these calls is under way, and Slack has done
-// it or never heard of it.
+// A peer loses power during the post, the pin or the update, which Slack may or may not have
+// received.
 TEST(BoardKeeper, LeavesOneBoardAfterACrashDuringAnyCall) {
   for (const bool arrives : {false, true}) {
     for (std::size_t calls = 0; calls < 3; ++calls) {

@@ -1,5 +1,4 @@
-// A whole node whose store came back older, copied or empty: it serves nothing before it has caught
-// up, and then everything.
+// A replica whose store is older, copied or empty serves nothing until it has caught up.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -33,7 +32,7 @@ struct RestoredReplica : testing::Test {
     cluster.type(1, "add cable cut");
   }
 
-  // Node 0 comes back with the backup; nobody is told.
+  // Restarts node 0 from the backup, without notifying the others.
   void restore() {
     cluster.crash(0);
     cluster.store(0) = backup;
@@ -60,7 +59,7 @@ TEST_F(RestoredReplica, RefusesCommandsWithAReasonAndIsNotReady) {
               HasSubstr("muster_catching_up 1"));
 }
 
-// Slack shows people the text of a 200 only; a balancer tries another peer on a 503 only.
+// Slack shows the text only of a 200, and a balancer retries only after a 503.
 TEST_F(RestoredReplica, Answers503ToABalancerThatRetries) {
   cluster.cut(0, 1);
   restore();
@@ -106,7 +105,7 @@ TEST_F(RestoredReplica, IsStillCatchingUpAfterACrashInTheMiddle) {
   EXPECT_EQ(readiness(), "catching up\n");
 }
 
-// A session is whole only when its end is durable: what a crash takes back proves nothing.
+// A sync session counts only once its last commit is durable.
 TEST_F(RestoredReplica, KeepsCatchingUpIfTheSessionsLastCommitFails) {
   restore();
   cluster.store(0).set_lose_syncs(true);

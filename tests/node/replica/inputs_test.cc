@@ -1,5 +1,4 @@
-// What lies in a store after a command, and what it depends on: the request and the process, not
-// the peer's own clock.
+// Stored data depends on the request and the replica id, but not on the peer's clock.
 #include <gtest/gtest.h>
 
 #include <set>
@@ -33,7 +32,8 @@ node::HttpRequest signed_add() {
   return request;
 }
 
-// Starts a process on `store` that is `late` behind the request's time, and lets it take it.
+// Starts a replica on `store` and lets it handle the request, with its clock `late` after the
+// request's time.
 void serve(node::MemoryStore& store, std::uint64_t seed, std::chrono::seconds late) {
   node::ReplicaConfig config;
   config.name = "a";

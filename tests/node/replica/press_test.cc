@@ -14,8 +14,8 @@ using nlohmann::json;
 using testing::HasSubstr;
 using tests::Workspace;
 
-// The first button of the board whose words are `words`, pressed by `user`; `trigger` names the
-// press.
+// Returns the request for `user` pressing the board's first button labeled `words`. `trigger`
+// identifies the press.
 tests::SignedCommand press(Workspace& work, const std::string& words, const std::string& user,
                            const std::string& trigger) {
   for (const json& block : json::parse(work.board().at(0).blocks)) {
@@ -101,7 +101,7 @@ TEST(BoardButtons, WaitUntilThePeerHasTheVersionThatTheBoardShows) {
       work.cluster.submit(1, work.cluster.request(press(work, "Done", "U2", "press-1")));
   work.cluster.pass(500ms);
   EXPECT_EQ(work.cluster.reply(1, pressed), nullptr);
-  work.cluster.pass(1s);  // Nobody told it within a second.
+  work.cluster.pass(1s);  // The change does not arrive within a second.
   ASSERT_NE(work.cluster.reply(1, pressed), nullptr);
   EXPECT_EQ(work.slack.count("chat.postEphemeral"), 1u);
   EXPECT_THAT(list(work, 1), testing::Not(HasSubstr("!done")));

@@ -1,4 +1,4 @@
-// Some whole nodes without their I/O: what people were promised.
+// The user-visible guarantees of whole replicas, without real I/O.
 #include "node/replica/replica.h"
 
 #include <gmock/gmock.h>
@@ -46,7 +46,7 @@ struct ThreeReplicas : testing::Test {
   ReplicaCluster cluster;
 };
 
-// --- one command, everywhere ---
+// --- replication ---
 
 TEST_F(ThreeReplicas, ACommandIsListedByTheOthersAsSoonAsItIsAnswered) {
   const auto sent = cluster.now().steady;
@@ -133,7 +133,7 @@ TEST_F(ThreeReplicas, OneRequestSentToAllPeersAtOnceAddsOneTask) {
   EXPECT_THAT(cluster.board(0), ElementsAre(HasSubstr("done disk full")));
 }
 
-// A verb, and how somebody else changes the same field later.
+// A command, and another user's later change to the same field.
 struct Retry {
   std::string verb;
   std::string later;
@@ -181,7 +181,7 @@ TEST(Replica, EveryVerbRetriedAcrossAPartitionAppliesOnceAndKeepsTheLaterChange)
     cluster.type(2, retry.later, "U2");
     const std::size_t tasks = cluster.board(2).size();
     cluster.pass(30s);
-    cluster.ask(1, command);  // It has seen neither: it acts as if this were the first time.
+    cluster.ask(1, command);  // It has seen neither change, so it treats the retry as new.
     cluster.heal();
     ASSERT_TRUE(cluster.settle());
     EXPECT_EQ(cluster.board(0).size(), tasks) << retry.verb;
@@ -194,7 +194,7 @@ TEST(Replica, EveryVerbRetriedAcrossAPartitionAppliesOnceAndKeepsTheLaterChange)
   }
 }
 
-// --- splits ---
+// --- partitions ---
 
 TEST_F(ThreeReplicas, ConflictingEditsAcrossAPartitionConvergeAndAreBothShown) {
   cluster.type(0, "add one");
@@ -256,7 +256,7 @@ TEST_F(ThreeReplicas, AnOfflinePeerDelaysReadinessByOnlyTwoSeconds) {
   EXPECT_EQ(cluster.ask(2, ReplicaCluster::get("/readyz")).status, 200);
 }
 
-// --- damage ---
+// --- corruption ---
 
 TEST_F(ThreeReplicas, ACorruptChannelIsNeverServedAndIsRepairedFromPeers) {
   cluster.type(0, "add kept");
@@ -271,7 +271,7 @@ TEST_F(ThreeReplicas, ACorruptChannelIsNeverServedAndIsRepairedFromPeers) {
   EXPECT_EQ(cluster.ask(0, ReplicaCluster::get("/readyz")).status, 503);
   EXPECT_THAT(cluster.type(0, "add elsewhere", "U1", "C2"), HasSubstr("elsewhere"));
   EXPECT_THAT(cluster.type(1, "list"), HasSubstr("kept"));
-  cluster.pass(7s);  // A run that may have minted in it has ended by then.
+  cluster.pass(7s);  // Any epoch that may have written to the document has ended by then.
   ASSERT_TRUE(cluster.settle());
   EXPECT_EQ(cluster.ask(0, ReplicaCluster::get("/readyz")).status, 200);
   EXPECT_THAT(cluster.type(0, "list"), HasSubstr("kept"));
@@ -294,7 +294,7 @@ TEST_F(ThreeReplicas, ACorruptChannelLeavesTheLastPeerReady) {
   EXPECT_EQ(cluster.ask(0, ReplicaCluster::get("/readyz")).status, 200);
 }
 
-// A page of the store itself cannot be read, and nobody knows of what.
+// A page of the store is unreadable, so the affected documents are unknown.
 TEST_F(ThreeReplicas, AnUnreadableStoreServesNoData) {
   cluster.type(0, "add kept");
   ASSERT_TRUE(cluster.settle());
@@ -316,7 +316,8 @@ TEST_F(ThreeReplicas, AFullDiskRefusesChangesServesListsClosesLinksAndRecovers) 
   cluster.store(0).set_disk_full(true);
   EXPECT_THAT(cluster.type(0, "add refused"), HasSubstr("nothing was changed"));
   EXPECT_THAT(cluster.type(0, "list"), AllOf(HasSubstr("kept"), Not(HasSubstr("refused"))));
-  cluster.pass(1s);  // The others dial again; nobody may stay connected to a peer that is deaf.
+  // The others redial. A read-only peer must refuse them, because it cannot store their changes.
+  cluster.pass(1s);
   EXPECT_EQ(cluster.links(0), 0u);
   EXPECT_EQ(cluster.ask(0, ReplicaCluster::get("/readyz")).status, 503);
   EXPECT_EQ(cluster.ask(0, ReplicaCluster::get("/healthz")).status, 200);
@@ -417,7 +418,7 @@ TEST_F(BadInput, AnUnknownPathIs404AndAWrongMethod405) {
 TEST_F(BadInput, SlacksPathsAreNotOnTheAdminListener) {
   HttpRequest request = good();
   request.listener = Listener::kAdmin;
-  expect_refused(request, 401);  // Slack's signature is no operator's token.
+  expect_refused(request, 401);  // Slack's signature is not an admin token.
   request.authorization = tests::kOperator;
   expect_refused(request, 404);
 }
@@ -452,7 +453,7 @@ TEST_F(BadInput, RefusalsAreCountedAndLoggedWithTheirReason) {
               HasSubstr("\"slack_rejected\":1"));
 }
 
-// --- the same inputs, the same outputs ---
+// --- determinism ---
 
 void play(ReplicaCluster& cluster) {
   for (int step = 0; step < 150; ++step) {

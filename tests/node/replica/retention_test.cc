@@ -1,4 +1,4 @@
-// Three peers that forget what is old: all of them, only that, and behind nobody's back.
+// Retention on three peers: all of them purge old records, and only records that every peer has.
 #include "node/state/retention.h"
 
 #include <gmock/gmock.h>
@@ -36,7 +36,7 @@ ReplicaCluster::Options short_memory() {
 struct ReplicaRetention : testing::Test {
   ReplicaRetention() : cluster(3, 31, short_memory()) { EXPECT_TRUE(cluster.settle()); }
 
-  // People look at the board, at every peer that runs: that is how peers know Slack's time.
+  // Lets time pass, with list commands on every running peer, which supply Slack's time.
   void pass(std::chrono::minutes time) {
     for (std::chrono::minutes passed{0}; passed < time; ++passed) {
       for (std::size_t node = 0; node < cluster.size(); ++node) {
@@ -50,7 +50,7 @@ struct ReplicaRetention : testing::Test {
     return json::parse(cluster.ask(node, ReplicaCluster::get("/status")).body);
   }
 
-  // Rows of records, whether anybody can see them or not.
+  // Counts the stored record rows, including those that the cutoff hides.
   std::size_t rows(std::size_t node) {
     std::size_t count = 0;
     for (const auto& [key, value] : cluster.store(node).contents()) {
@@ -103,7 +103,7 @@ TEST_F(ReplicaRetention, AnOfflinePeerBlocksPurgingAndIsNamedInTheStatus) {
   expect_equal();
 }
 
-// What one peer alone holds is not forgotten before the others had it, however old it is.
+// A record that only one peer has is not purged before the others receive it, however old it is.
 TEST_F(ReplicaRetention, AReturningPeersRecordsReachAllPeersBeforeThePurge) {
   for (const std::size_t other : {0, 1}) cluster.cut(2, other);
   cluster.type(2, "add typed alone");
@@ -159,12 +159,11 @@ TEST_F(ReplicaRetention, StatusReportsAMissingTimeSourceWhenRecordsAreDue) {
   EXPECT_FALSE(status(0)["retention"].contains("waits_for_slack"));
 }
 
-// Whoever is on duty, the balancer may send it nothing: what the others changed tells the time.
 TEST(ReplicaRetentionTime, OnePeersShorterRetentionPurgesNothingThatOthersKeep) {
   ReplicaCluster::Options options;
   options.retention = {48h, 1h, 10min};
   options.retention_of_first = node::RetentionConfig{node::kRetentionMin, 1h, 10min};
-  ReplicaCluster cluster(2, 31, options);  // Its node 0 moves the horizon.
+  ReplicaCluster cluster(2, 31, options);  // Node 0 owns the cutoff.
   ASSERT_TRUE(cluster.settle());
   cluster.type(0, "add one", "U1", "C1");
   for (std::chrono::hours passed{0}; passed < node::kRetentionMin + 3h; ++passed) {
@@ -175,6 +174,8 @@ TEST(ReplicaRetentionTime, OnePeersShorterRetentionPurgesNothingThatOthersKeep) 
   EXPECT_EQ(status["records"], 3);
 }
 
+// The balancer may send nothing to the peer that owns the cutoff. That peer then takes the time
+// from the changes of the others.
 TEST(ReplicaRetentionTime, RequestsToOnePeerAreASufficientTimeSource) {
   for (std::size_t asked = 0; asked < 3; ++asked) {
     ReplicaCluster cluster(3, 31, short_memory());
@@ -191,7 +192,8 @@ TEST(ReplicaRetentionTime, RequestsToOnePeerAreASufficientTimeSource) {
   }
 }
 
-// A clock that is years ahead and an operator who asks for it, or a peer that lies.
+// Such a cutoff comes from a faulty peer, or from an operator's request to a peer whose clock is
+// years ahead.
 TEST_F(ReplicaRetention, ATooRecentCutoffIsRefusedFromPushesAndScans) {
   cluster.type(0, "add disk full");
   ASSERT_TRUE(cluster.settle());
@@ -205,7 +207,7 @@ TEST_F(ReplicaRetention, ATooRecentCutoffIsRefusedFromPushesAndScans) {
     return cluster.ask(node, request).status;
   };
   cluster.set_ahead(2, 24h * 3650);
-  cluster.pass(11min);  // Slack told it the time until then.
+  cluster.pass(11min);  // Until the last Slack timestamp has expired.
   ASSERT_EQ(forget_all_at(2, 1), 400) << "both other peers tell it the time";
   cluster.cut(1, 2);
   cluster.pass(11min);
@@ -246,8 +248,8 @@ TEST_F(ReplicaRetention, APeerThatRestartsBeforeItPurgesStillPurges) {
   expect_equal();
 }
 
-// Everything that goes wrong, by turns, while people type: whatever happens, no store loses what is
-// young, nor what some other peer has not had; and in the end all that is old is gone everywhere.
+// Injects random faults while users send commands. No store may lose a recent record, or one that
+// another peer has not received. In the end, every old record must be purged everywhere.
 class RetentionWorld {
  public:
   static constexpr std::size_t kNodes = 3;

@@ -1,4 +1,4 @@
-// Retries that come when hundreds of other requests have pushed their mark out of the document.
+// Retries that arrive after hundreds of other requests have evicted their idempotency marker.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -18,8 +18,8 @@ using tests::ReplicaCluster;
 using tests::SignedCommand;
 using namespace std::chrono_literals;
 
-// A verb, how somebody else changes the same field later, and what the board says then. # is the
-// number of a task "one" of its own, which is assigned to U8.
+// A command, another user's later change to the same field, and the board's expected text. # stands
+// for the number of a separate task "one", which is assigned to U8.
 struct NumberedRetry {
   std::string verb;
   std::string later;
@@ -56,7 +56,7 @@ class LateRetry : public testing::Test {
       cluster.type(0, "add one <@U8>", "U9");
   }
 
-  // Each verb with its later change, and an "add" with one.
+  // Sends each command and its later change, and the same for an "add".
   void type_all() {
     cluster.pass(2s);
     for (std::size_t i = 0; i < kNumberedRetries.size(); ++i) {
@@ -71,7 +71,7 @@ class LateRetry : public testing::Test {
     cluster.type(0, std::to_string(kAdded) + ": less", "U2");
   }
 
-  // So many other requests that no mark of those before is left.
+  // Sends enough other requests to evict all earlier markers.
   void flood(std::size_t node) {
     const std::string other = std::to_string(kNumberedRetries.size() + 1);
     for (std::size_t i = 0; i < 2 * crdt::kMarkersMax; ++i) {
@@ -106,7 +106,7 @@ TEST_F(LateRetry, AppliesOnceOnEitherPeerAfterHundredsOfRequests) {
     EXPECT_EQ(cluster.board(0), before);
     EXPECT_EQ(cluster.board(1), before);
   }
-  // No mark was left to answer them from, when they came first.
+  // The markers were gone, so no request was recognized as a retry.
   EXPECT_THAT(cluster.ask(0, ReplicaCluster::get("/status")).body,
               HasSubstr(R"("slack_retries":0)"));
 }
@@ -124,7 +124,7 @@ TEST_F(LateRetry, AppliesOnceOnAPeerThatWasPartitioned) {
   EXPECT_EQ(cluster.board(0), cluster.board(1));
 }
 
-// Nobody changed it since: what it did stays as it is, once.
+// Without a later change, the original effect stays and is not repeated.
 TEST_F(LateRetry, LeavesAnUnchangedResultAsItIs) {
   cluster.pass(2s);
   const SignedCommand red = cluster.command("1 !red");

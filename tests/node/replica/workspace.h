@@ -1,4 +1,4 @@
-// Workspace: a cluster whose nodes take on duties, and the Slack that they call.
+// A cluster whose nodes do background work, and the fake Slack that they call.
 #pragma once
 
 #include <chrono>
@@ -42,11 +42,12 @@ struct Workspace {
 
   ScriptedSlack slack;
   decltype(ReplicaCluster::Options::slack) intercept;  // May answer a call in place of Slack.
-  std::chrono::seconds slack_behind{0};  // What stamps requests may be ahead of what posts.
+  // How far the Web API's clock is behind the requests' timestamps.
+  std::chrono::seconds slack_behind{0};
   std::size_t last_caller = 0;
-  std::size_t answered_max = 1'000;  // Later calls are never answered,
-  bool arrives = false;              // and arrive, or do not.
-  bool interrupted = false;          // There was such a call.
+  std::size_t answered_max = 1'000;  // Calls beyond this number are never answered.
+  bool arrives = false;              // Whether Slack still applies an unanswered call.
+  bool interrupted = false;          // Whether the last call went unanswered.
   ReplicaCluster cluster;
 };
 

@@ -62,13 +62,13 @@ class PeerTransportTest : public testing::Test {
     loop.on_loop([&] { from.send(LinkSend{link, bytes}); });
   }
 
-  // From one link, however it was cut on the way.
+  // Collects `size` bytes from one link, however they were split.
   std::string receive(LinkId link, std::size_t size) {
     std::string bytes;
     while (bytes.size() < size) {
       const auto event = loop.next<LinkBytes>();
       EXPECT_EQ(event.link, link);
-      if (event.bytes.empty()) return bytes;  // Nothing came; next() has complained.
+      if (event.bytes.empty()) return bytes;  // next() has already failed the test.
       bytes += event.bytes;
     }
     return bytes;
@@ -107,7 +107,7 @@ TEST_F(PeerTransportTest, ReportsARemoteClose) {
   const auto closed = loop.next<LinkClosed>();
   EXPECT_EQ(closed.link, link.accepted);
   EXPECT_THAT(closed.reason, HasSubstr("the peer closed the connection"));
-  EXPECT_EQ(loop.waiting(), 0U);  // Who closes by order hears nothing.
+  EXPECT_EQ(loop.waiting(), 0U);  // The side that requested the close gets no event.
   send(*a, link.dialled, "into the void");
 }
 
@@ -192,11 +192,11 @@ TEST_F(PeerTransportTest, DropsAllLinksAndDialsWithoutEvents) {
     a->dial(node::to_string(unanswered->local_endpoint()));
     a->drop_links();
   });
-  // b hears of it; a's own events would come before.
+  // b sees the close. Any event of a's would have come first.
   EXPECT_EQ(loop.next<LinkClosed>().link, link.accepted);
 }
 
-// Whoever can reach the port could keep a peer from dialling its own.
+// Otherwise anyone who can reach the port could stop the node from dialling its peers.
 TEST_F(PeerTransportTest, InboundConnectionsDoNotCountAgainstDials) {
   std::vector<std::unique_ptr<RawClient>> clients;
   for (std::size_t i = 0; i < PeerTransport::kAcceptedMax; ++i) {

@@ -19,7 +19,7 @@ constexpr RequestId kHandledRequest{1, 2};
 constexpr std::uint64_t kEvent = 7;
 const WallTime kAsked(1'790'000'000s);
 
-// A document that took kHandledRequest at each of `handlers`, concurrently.
+// Returns a document in which each of `handlers` handled kHandledRequest concurrently.
 crdt::Document handled_by(const std::vector<ReplicaId>& handlers) {
   crdt::Document document;
   std::vector<crdt::Delta> deltas;

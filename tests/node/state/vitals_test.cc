@@ -16,7 +16,7 @@ Now at(std::chrono::milliseconds steady, std::chrono::milliseconds wall) {
 TEST(SlackClock, NeedsATimestampAndUsesTheLeastDelayedOne) {
   node::SlackClock clock;
   EXPECT_FALSE(clock.ahead(at(0s, 100s)));
-  clock.observe(at(1s, 101s), WallTime(97s));  // Three seconds on its way.
+  clock.observe(at(1s, 101s), WallTime(97s));  // Three seconds in transit.
   clock.observe(at(2s, 102s), WallTime(101s));
   EXPECT_EQ(clock.ahead(at(3s, 103s)), 1s);
 }
@@ -38,7 +38,7 @@ TEST(SlackClock, AReplayedRequestLosesToAFreshOneAndExpires) {
   EXPECT_FALSE(clock.ahead(at(11min, 9700s)));
 }
 
-// A peer that had just started was taken out of balancing for ten minutes by one late retry.
+// One late retry must not take a newly started peer out of the balancer for ten minutes.
 TEST(SlackClock, ReportsNoSkewForOneLateRequestHoweverOftenItRepeats) {
   node::SlackClock clock;
   for (int i = 0; i < 5; ++i) clock.observe(at(1s, 1000s), WallTime(900s));
@@ -57,7 +57,7 @@ TEST(SlackClock, ReportsNoSkewForRequestsWithDifferentDelays) {
   EXPECT_FALSE(clock.is_off(at(3s, 9002s), 60s));
 }
 
-// Whoever has the signing secret may send a command from a machine whose clock is fast.
+// Anyone with the signing secret can send a command from a machine whose clock is fast.
 TEST(SlackClock, TrustsTheMajorityOverOneTimestampThatIsAhead) {
   node::SlackClock clock;
   clock.observe(at(1s, 1000s), WallTime(4600s));
@@ -74,7 +74,7 @@ TEST(SlackClock, ReportsSkewWhenRequestsComeFromTheFuture) {
   EXPECT_TRUE(clock.is_off(at(5min, 1300s), 60s));
 }
 
-// As after a machine slept, and its steady clock with it.
+// As after a suspend, during which the steady clock stops.
 TEST(SlackClock, TrustsNewerTimestampsOnceTheyAreTheMajority) {
   node::SlackClock clock;
   for (const auto i : {1s, 2s, 3s, 4s, 5s, 6s, 7s, 8s}) clock.observe(at(i, i), WallTime(i));

@@ -1,4 +1,4 @@
-// Write concern and imports, asked of a running peer.
+// Write concerns and imports on a running peer.
 #include "node/state/write_concern.h"
 
 #include <gmock/gmock.h>
@@ -28,7 +28,7 @@ node::HttpRequest import_request(const std::string& query, const json& lines) {
   return request;
 }
 
-// What node 0 holds, as an export holds it.
+// Returns the node's data as export lines.
 json lines_of(ReplicaCluster& cluster, std::size_t node) {
   json lines = json::array();
   node::MemoryStore store = cluster.placed(node);
@@ -64,7 +64,7 @@ struct WaitTest : testing::Test {
   json lines;
 };
 
-// Peers refuse it from each other; it would be stored here alone.
+// The other peers would refuse the entry, so only this peer would store it.
 TEST_F(WaitTest, AForgedRosterEntryInAFileIsRefusedAndNothingIsImported) {
   const crdt::Record forged = to_record("test", tests::Admissions().founder());
   lines.push_back(json::parse(node::to_line(forged)));

@@ -90,8 +90,8 @@ TEST(BenchLoad, AnOpenLoopCountsTheWaitOfRequestsThatAStallHeldBack) {
       tests::write_all(socket, kOk);
     }
   });
-  // One request falls due each millisecond. Those of the first half of the stall wait for its
-  // second half at least, although they are sent and answered only after it.
+  // One request is due each millisecond. Requests that are due in the first half of the stall count
+  // at least its second half as latency, although they are sent only after it.
   const LoadResult result = load(server, 1'000, {kStall, 1'000});
   EXPECT_EQ(result.completed, 200U);
   EXPECT_EQ(result.errors, 0U) << result.first_error;
@@ -105,7 +105,7 @@ TEST(BenchLoad, AnOpenLoopKeepsItsRate) {
   });
   const LoadResult result = load(server, 1'000, {milliseconds(100), 500});
   EXPECT_EQ(result.completed, 50U);
-  EXPECT_GE(result.seconds, 0.098);  // The 50th falls due 98 ms after the first.
+  EXPECT_GE(result.seconds, 0.098);  // The 50th is due 98 ms after the first.
   EXPECT_FALSE(result.ran_out);
 }
 

@@ -1,4 +1,4 @@
-// Benchmarks leave nothing behind: not even those that were killed, once the next one runs.
+// Benchmarks leave no files behind. The next run removes those of a killed one.
 #include "node/bench/load/scratch.h"
 
 #include <gtest/gtest.h>
@@ -12,7 +12,7 @@ namespace {
 namespace fs = std::filesystem;
 using node::bench::ScratchFolder;
 
-// A process that was here and is not any more.
+// Returns the id of a process that has exited.
 pid_t gone() {
   const pid_t child = ::fork();
   if (child == 0) ::_exit(0);
@@ -21,7 +21,7 @@ pid_t gone() {
 }
 
 TEST(BenchScratch, RemovesOnlyTheFoldersOfDeadBenchmarks) {
-  // Not where temporary files go: that may be in memory, where no benchmark runs.
+  // Avoids the temporary folder, which may be in memory, where benchmarks refuse to run.
   const fs::path base = fs::current_path() / ("scratch-" + std::to_string(::getpid()));
   fs::remove_all(base);
   const std::string stale = "muster-bench-" + std::to_string(gone()) + "-abcdef";

@@ -74,7 +74,7 @@ TEST(BenchSystem, PinsAProcessToAnAvailableCore) {
 }
 
 TEST(BenchSystem, AMissingProcessIsAnError) {
-  // Linux gives no process a number above 4,194,303.
+  // Linux process ids are at most 4,194,303.
   const auto time = cpu_time_of(std::vector<pid_t>{::getpid(), 4'194'304});
   ASSERT_FALSE(time.has_value());
   EXPECT_EQ(time.error().message, "there is no process 4194304");

@@ -19,13 +19,14 @@ Workload incidents(std::uint64_t channels, std::uint64_t tasks) {
 }
 
 TEST(BenchWorkload, EveryCommandChangesSomethingOnARealReplica) {
-  // 20 rounds of each task and adds beyond the first generation of channels; record_writes fails at
-  // the first command that writes nothing.
+  // Covers 20 rounds for each task, and adds beyond the first generation of channels. record_writes
+  // fails at the first command that writes nothing.
   const Workload workload = incidents(5, 4);
   const auto recording = record_writes(workload, 500);
   ASSERT_TRUE(recording.has_value()) << recording.error().message;
   EXPECT_EQ(recording->requests.size(), 500U);
-  // A document's header, a task, the handled mark, a timeline and a request record, a log row.
+  // The document's header, a task, the idempotency marker, a timeline record, a request record and
+  // a log row.
   EXPECT_GE(recording->rows_per_request, 6);
   EXPECT_LT(recording->rows_per_request, 8);
 }
@@ -103,7 +104,7 @@ TEST(BenchSigned, RequestsAreValidlySignedAndInWorkloadOrder) {
     EXPECT_EQ(header(whole, "Content-Length"), std::to_string(body.size()));
     EXPECT_EQ(verifier.check({timestamp, 1}, {signature, 1}, body, read_clock().wall),
               slack::Verdict::kGenuine);
-    // One a second, so each is signed as of a second of its own.
+    // The rate is one per second, so each has its own timestamp.
     if (!previous.empty()) {
       EXPECT_EQ(std::stoll(timestamp), std::stoll(previous) + 1);
     }

@@ -1,4 +1,4 @@
-// The commands of node/cli that run or make a node, each in a process of its own.
+// The commands that create or run a node, each in its own process.
 #include "node/cli/cluster/serve.h"
 
 #include <fcntl.h>
@@ -31,13 +31,13 @@ using testing::HasSubstr;
 using testing::StartsWith;
 namespace fs = std::filesystem;
 
-// `muster <arguments>` in a child, its two outputs as one text.
+// Runs `muster <arguments>` in a child process, and collects standard output and error together.
 class Command {
  public:
   explicit Command(std::vector<std::string> arguments) {
     int ends[2];
     EXPECT_EQ(::pipe2(ends, O_CLOEXEC), 0);
-    std::fflush(nullptr);  // What this process has not written yet must not leave the child, too.
+    std::fflush(nullptr);  // Otherwise the child would also write the buffered output.
     pid_ = ::fork();
     if (pid_ == 0) {
       ::dup2(ends[1], STDOUT_FILENO);
@@ -87,7 +87,7 @@ class Command {
     node::cli::add_init(app, action);
     node::cli::add_serve(app, action);
     node::cli::add_status(app, action);
-    std::reverse(arguments.begin(), arguments.end());  // As CLI11 takes them.
+    std::reverse(arguments.begin(), arguments.end());  // CLI11 takes them in reverse order.
     try {
       app.parse(std::move(arguments));
     } catch (const CLI::ParseError& error) {
@@ -106,7 +106,7 @@ class Command {
 
 class ServeTest : public testing::Test {
  protected:
-  // What `muster init` makes, on free ports, and a signing secret.
+  // Runs `muster init` with free ports, and adds a signing secret.
   ServeTest() : dir((folder.path() / "a").string()) {
     Command init({"init", "--name", "a", "--cluster", "test", "--dir", dir,    //
                   "--listen", "127.0.0.1:0", "--slack-listen", "127.0.0.1:0",  //
@@ -127,7 +127,7 @@ class ServeTest : public testing::Test {
     std::ofstream(config()) << all;
   }
 
-  // Of the line that says where it listens.
+  // Returns the address of the listener `name` from the "listening" line.
   static std::string address_in(const std::string& output, const std::string& name) {
     const std::size_t at = output.find("listening slack=");
     const std::size_t from = output.find(name + "=", at) + name.size() + 1;
@@ -147,7 +147,7 @@ TEST_F(ServeTest, InitCreatesTheFilesForServeAndPrintsTheNextStep) {
   ASSERT_TRUE(identity);
   EXPECT_THAT(init_output, AllOf(HasSubstr(gossip::to_hex(gossip::public_key_of(*identity))),
                                  HasSubstr("signing-secret"), HasSubstr("muster serve")));
-  EXPECT_EQ(init_output.find(hex), std::string::npos);  // The secret half stays in its file.
+  EXPECT_EQ(init_output.find(hex), std::string::npos);  // The private key is not printed.
   struct stat info {};
   ASSERT_EQ(::stat((dir + "/identity.key").c_str(), &info), 0);
   EXPECT_EQ(info.st_mode & 0777, 0600U);
@@ -196,7 +196,7 @@ TEST_F(ServeTest, KeepsServingButIsNotReadyWhileItDrains) {
               AllOf(StartsWith("HTTP/1.1 503"), HasSubstr("Connection: close")));
   EXPECT_THAT(ask(slack, "/healthz"), StartsWith("HTTP/1.1 200 OK"));
   EXPECT_THAT(ask(slack, "/slack/commands"), StartsWith("HTTP/1.1 405"));
-  node.signal(SIGTERM);  // Somebody has had enough of waiting.
+  node.signal(SIGTERM);  // A second signal ends the drain.
   EXPECT_EQ(node.finish(), 0) << node.output;
   EXPECT_THAT(node.output, HasSubstr("stopped"));
 }
@@ -241,7 +241,7 @@ TEST_F(ServeTest, ABadConfigurationExitsWith2AndOneMessage) {
   EXPECT_EQ(std::count(node.output.begin(), node.output.end(), '\n'), 1);
 }
 
-// Service managers start again after any code but 2.
+// Service managers restart the process after any exit code except 2.
 TEST_F(ServeTest, ALockedStoreExitsWithARetryableCodeAndOneMessage) {
   Command first(serve());
   ASSERT_TRUE(first.read_until("listening slack=")) << first.output;
@@ -260,7 +260,7 @@ TEST_F(ServeTest, ACorruptStoreExitsWith2AndOneMessage) {
   EXPECT_EQ(std::count(node.output.begin(), node.output.end(), '\n'), 1);
 }
 
-// It began an empty store without a word.
+// The peer must not silently start with an empty store.
 TEST_F(ServeTest, AJournalWithoutItsDataFileExitsWith2AndOneMessage) {
   Command first(serve());
   ASSERT_TRUE(first.read_until("listening slack=") && first.read_until("\n"));

@@ -4,7 +4,7 @@
 
 namespace {
 
-// It would clear the terminal, or type into it.
+// Escape sequences could clear the terminal or inject input.
 TEST(Command, APeersResponseCannotControlTheTerminal) {
   testing::internal::CaptureStderr();
   EXPECT_EQ(node::cli::failed(crdt::Error("it says \x1b[2J"), node::cli::kUnusable), 2);

@@ -32,7 +32,7 @@ sockaddr_in loopback(std::uint16_t port) {
   return address;
 }
 
-// A blocking socket with the patience of a test.
+// A blocking socket with a timeout.
 class Socket {
  public:
   explicit Socket(int descriptor) : descriptor_(descriptor) {}
@@ -44,7 +44,7 @@ class Socket {
     ::send(descriptor_, text.data(), text.size(), MSG_NOSIGNAL);
   }
 
-  // What comes, at most `count` bytes; "" at an orderly end, "reset" where there was none.
+  // Reads at most `count` bytes. Returns "" after a clean close, and "reset" after a reset.
   [[nodiscard]] std::string receive(std::size_t count) const {
     std::string received;
     while (received.size() < count) {
@@ -102,7 +102,8 @@ class RelayTest : public testing::Test {
     return ::accept4(listener.descriptor(), nullptr, nullptr, SOCK_CLOEXEC);
   }
 
-  static constexpr milliseconds kNothing{60};  // Looks for what must not come: late is no failure.
+  // How long to wait for data that must not arrive. A slow machine cannot fail the test.
+  static constexpr milliseconds kNothing{60};
 
   std::uint16_t target_port = 0;
   Socket listener{listen_on_loopback(target_port)};
@@ -198,7 +199,7 @@ TEST_F(RelayTest, AppliesBackpressureAndLosesNoBytes) {
   relay.set(open_lane, LaneState{.forward = LaneFaults{.held = true}});
   const Socket near(dial(open_lane));
   const Socket far(accepted());
-  // More than the relay and all buffers of the kernel hold: the writer must be kept waiting.
+  // Writes more than the relay and the kernel can buffer, so the writer must block.
   ::fcntl(near.descriptor(), F_SETFL, O_NONBLOCK);
   const std::string block(64 << 10, 'x');
   std::size_t sent = 0;

@@ -16,7 +16,7 @@ using tests::LoopbackServer;
 using tests::read_some;
 using tests::write_all;
 
-// Says back what it hears until the other side ends, then "bye".
+// Echoes bytes until the other side closes, then sends "bye".
 void echo(int socket, int) {
   for (;;) {
     const std::string received = read_some(socket, 1);

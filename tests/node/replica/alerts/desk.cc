@@ -64,7 +64,7 @@ std::string Desk::deliver(const std::vector<json>& alerts, std::size_t peer,
   const json body{{"groupKey", group}, {"groupLabels", {{"service", group}}}, {"alerts", alerts}};
   const node::HttpReply reply = post_alerts(body.dump(), peer);
   EXPECT_EQ(reply.status, 200) << reply.body;
-  cluster.pass(1s);  // Changes are stamped in whole seconds.
+  cluster.pass(1s);  // Changes have timestamps in whole seconds.
   return json::parse(reply.body).value("action", "");
 }
 

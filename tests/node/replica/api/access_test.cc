@@ -179,7 +179,7 @@ TEST(ApiAccess, EachRouteAdmitsExactlyItsRoles) {
       };
       EXPECT_EQ(refusal_for(token), refusal);
       if (role != 'r' && role != 's' && role != 'o') continue;
-      // A cookie has its token's rights below /api/v1, and none elsewhere.
+      // A cookie has its token's role below /api/v1, and none elsewhere.
       const std::string cookie = team.sign_in({{"token", token.substr(7)}});
       EXPECT_EQ(refusal_for(cookie), path.starts_with("//") && !open ? 401 : refusal);
     }

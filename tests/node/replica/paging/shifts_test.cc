@@ -1,4 +1,4 @@
-// Compares shifts_between() with an evaluator that walks through time minute by minute.
+// Compares shifts_between() with an evaluator that steps through time minute by minute.
 #include "slack/oncall/shifts.h"
 
 #include <absl/time/civil_time.h>

@@ -1,11 +1,11 @@
-// How long a session lasts, and which rights it has.
+// How long a session lasts, and which access it grants.
 #include "slack/sign_on/oidc_flow.h"
 #include "tests/node/replica/sign_in/team.h"
 
 namespace tests::sign_in {
 namespace {
 
-// The standing that Ann gets from a page, a requested link, an operator and the identity provider.
+// Ann's access level from a page, a requested link, an operator and the identity provider.
 std::vector<std::string> access_levels_of_ann(SignInTeam& team, const std::string& paged) {
   std::vector<std::string> found{team.access_level(team.by_token(paged))};
   team.ask_for_link("ann@example.com");

@@ -1,4 +1,4 @@
-// A team with paging providers and an identity provider, and the ways into its console.
+// A team with paging providers and an identity provider, and the ways to sign in to its console.
 #pragma once
 
 #include <string>
@@ -21,7 +21,7 @@ using testing::SizeIs;
 [[nodiscard]] json listing(const std::string& user, const std::string& contacts);
 [[nodiscard]] json ann_with_mail();
 
-// Each way in returns the session's cookie, or "" if it is refused.
+// Each sign-in method returns the session's cookie, or "" if it is refused.
 class SignInTeam : public paging::Pager {
  public:
   // With single sign-on, the peers read Slack's member list as they start, when it is still empty.
