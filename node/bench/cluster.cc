@@ -19,9 +19,10 @@
 namespace node::bench {
 namespace {
 
-constexpr std::chrono::milliseconds kStatusPollEvery{100};  // While nothing is measured.
+constexpr std::chrono::milliseconds kStatusPollEvery{100};  // Used between measurements.
 
-// "2026-11-20T23:24:13.120Z": the time of a line of a log; nullopt of any other line.
+// Parses the leading time of a log line, such as "2026-11-20T23:24:13.120Z". Returns nullopt if the
+// line has none.
 std::optional<crdt::WallTime> parse_log_time(std::string_view line) {
   const auto number = [&](std::size_t from, std::size_t size) {
     int value = -1;
@@ -45,7 +46,7 @@ bool is_linked(const nlohmann::json& status, std::size_t others) {
   return static_cast<std::size_t>(linked) >= others;
 }
 
-// Whether nothing is left to be told on its links, either way.
+// Whether all of the peer's links report no lag.
 bool is_settled(const nlohmann::json& status) {
   return std::ranges::all_of(status.at("peers"), [](const auto& peer) {
     return peer.value("state", "") != "linked" || peer.value("lag", std::uint64_t{1}) == 0;
@@ -220,7 +221,7 @@ void BenchCluster::read_logs(const OnLine& on_line) {
     std::ifstream file(peer.folder / "output");
     file.seekg(static_cast<std::streamoff>(peer.log_bytes_read));
     file.read(text.data(), static_cast<std::streamsize>(text.size()));
-    const std::size_t whole = text.rfind('\n') + 1;  // 0 where no line is.
+    const std::size_t whole = text.rfind('\n') + 1;  // 0 if there is no complete line.
     peer.log_bytes_read += whole;
     for (std::size_t from = 0; from < whole;) {
       const std::size_t end = text.find('\n', from);

@@ -1,12 +1,10 @@
-// BenchCluster: many real peers on loopback, each a process with a folder and a store of its own.
+// A cluster of real peer processes on loopback, for benchmarks.
 //
-// Shape    a cluster with an operator, laid out as `muster init` and `muster join` leave it, with
-//          the configuration that ships; peers dial one another. What the peers say is read from
-//          the logs that they write anyway, each line with the peer's own stamp: watching costs
-//          them nothing.
-// Units    peers count from 1; stamps are wall time, to the millisecond.
-// Errors   one sentence; the destructor leaves no process behind.
-// Thread   one.
+// Each peer has its own folder and store, laid out as by `muster init` and `muster join`, and uses
+// the default configuration. Peers dial each other directly. Events are read from the peers'
+// ordinary logs, so observing them adds no load. Log times are wall time in milliseconds.
+//
+// Peers are numbered from 1. The destructor ends every process. Not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -31,11 +29,11 @@ class BenchCluster {
  public:
   static constexpr const char* kCluster = "bench";
 
-  // A hundred processes that start on two processors.
+  // Allows for 100 processes that start on two cores.
   static constexpr std::chrono::seconds kReadyWithin{20};
   static constexpr std::chrono::seconds kAnswerWithin{30};
 
-  // Lays out the folders; starts nothing. An empty `folder` is there.
+  // Creates the peers' folders but starts no process. REQUIRES that `folder` exists and is empty.
   [[nodiscard]] static crdt::Result<std::unique_ptr<BenchCluster>> create(
       const std::filesystem::path& folder, const std::filesystem::path& binary, int peers);
 
@@ -44,31 +42,30 @@ class BenchCluster {
   [[nodiscard]] const std::string& signing_secret() const { return signing_secret_; }
   [[nodiscard]] std::filesystem::path store_of(int peer) const { return at(peer).folder / "store"; }
   [[nodiscard]] std::uint16_t slack_port(int peer) const { return at(peer).slack_port; }
-  [[nodiscard]] pid_t pid_of(int peer) const;  // REQUIRES it was started
+  [[nodiscard]] pid_t pid_of(int peer) const;  // REQUIRES that the peer was started.
   [[nodiscard]] std::vector<pid_t> processes() const;
 
-  // Returns when it listens.
+  // Returns when the peer is listening.
   [[nodiscard]] crdt::Result<void> start(int peer);
   [[nodiscard]] crdt::Result<void> start_all();
-  void kill(int peer);  // SIGKILL
+  void kill(int peer);  // Sends SIGKILL.
 
-  // REQUIRES it was started.
+  // REQUIRES that the peer was started.
   [[nodiscard]] cli::AdminClient& admin(int peer);
   [[nodiscard]] crdt::Result<nlohmann::json> status(int peer) {
     return admin(peer).ask("GET", "/status");
   }
 
-  // Until every running peer is linked with all others that run, and each has taken in what the
-  // others held.
+  // Waits until every running peer is linked to all other running peers, and no link lags.
   [[nodiscard]] crdt::Result<void> await_links(std::chrono::milliseconds timeout);
-  // Until `peer` is linked with all others that run, and holds what peer `reference` does.
+  // Waits until `peer` is linked to all other running peers and has the same state as `reference`.
   [[nodiscard]] crdt::Result<void> await_equal(int peer, int reference,
                                                std::chrono::milliseconds timeout);
 
-  // The roster entry by which the operator removes a peer for ever.
+  // Returns the signed roster entry that removes `peer` permanently.
   [[nodiscard]] crdt::Record removal_of(int peer) const;
 
-  // Hands on what the peers have logged since the last call.
+  // read_logs() calls this for each line that a peer has logged since the previous call.
   using OnLine =
       std::function<void(int peer, crdt::WallTime logged_at, std::string_view level_and_text)>;
   void read_logs(const OnLine& on_line);
@@ -78,7 +75,7 @@ class BenchCluster {
     gossip::Member member;
     std::filesystem::path folder;
     std::uint16_t slack_port = 0;
-    std::uintmax_t log_bytes_read = 0;  // Of its output.
+    std::uintmax_t log_bytes_read = 0;  // Offset in the peer's output file.
     std::optional<ChildProcess> process;
     std::optional<cli::AdminClient> admin;
   };

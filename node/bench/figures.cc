@@ -7,8 +7,8 @@
 namespace node::bench {
 namespace {
 
-constexpr double kDurableShareMin = 0.8;  // Of raw LMDB at the same batch.
-constexpr double kSingleFactorMin = 5;    // Over one commit for each write.
+constexpr double kDurableShareMin = 0.8;  // Relative to raw LMDB with the same batch size.
+constexpr double kSingleFactorMin = 5;    // Relative to raw LMDB with one commit per write.
 constexpr double kQuietPercent = 15;
 
 OrderedJson object(const BenchFigures& figures) {

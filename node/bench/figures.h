@@ -1,6 +1,4 @@
-// BenchFigures: what one benchmark of the request path found, and how it is shown.
-//
-// Shape    JSON for programs, a table for people; both from one value.
+// The results of `muster bench requests`, and their output as JSON or as a table.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +10,7 @@
 
 namespace node::bench {
 
-// What the same machine does without Muster, in the same run.
+// The performance of LMDB and the disk without Muster, measured in the same run.
 struct Baselines {
   double lmdb_group_commit_writes_per_second = 0;
   double lmdb_group_commit_cpu_us_per_write = 0;
@@ -23,34 +21,37 @@ struct Baselines {
 };
 
 struct BenchFigures {
-  std::string target;  // Empty: peers that the benchmark started.
+  std::string target;  // Empty if the benchmark started its own peers.
   std::uint64_t connections = 0;
   std::uint64_t peers = 0;
-  double rate = 0;  // Of an open loop; 0: closed.
+  double rate = 0;  // Requests per second in an open loop, or 0 for a closed loop.
   double seconds = 0;
   std::uint64_t requests = 0;
   std::uint64_t errors = 0;
   std::string first_error;
-  std::uint64_t requests_without_change = 0;  // Answers that the peer did not count as a change.
+  // Successful requests that the peer did not count as a change.
+  std::uint64_t requests_without_change = 0;
   double requests_per_second = 0;
   LatencySummary latency;
   std::optional<double> cpu_us_per_request;
-  std::vector<double> cpu_us_of_runs;  // All runs; these figures are those of the median one.
-  std::optional<double> rss_anon_mib;  // Of all measured processes.
-  std::optional<double> batch_mean;    // Requests to a commit at the loaded peer.
-  double generator_cpu_percent = 0;    // Of one core.
-  double other_cpu_percent = 0;        // What else the machine did: above 15, repeat it.
+  // One value per run. All other fields describe the median run.
+  std::vector<double> cpu_us_of_runs;
+  std::optional<double> rss_anon_mib;  // The sum over all measured processes.
+  std::optional<double> batch_mean;    // Requests per commit on the peer under load.
+  double generator_cpu_percent = 0;    // Percent of one core.
+  // Other processes, in percent of one core. Above 15, repeat the run.
+  double other_cpu_percent = 0;
   std::optional<Baselines> baselines;
 };
 
-// The goal for server CPU a request, and what it must never exceed; nothing where there is none.
+// The goal and the hard limit for server CPU time per request. A limit of 0 means none.
 struct CpuLimit {
   double goal_us = 0;
   double limit_us = 0;
 };
 [[nodiscard]] std::optional<CpuLimit> cpu_limit(const BenchFigures& figures);
 
-// One object; further points of a sweep are in its "sweep".
+// Returns an object for the first point. Its "sweep" array holds any further points.
 [[nodiscard]] std::string to_json(const std::vector<BenchFigures>& points);
 
 [[nodiscard]] std::string to_table(const BenchFigures& figures);

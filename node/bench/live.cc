@@ -44,12 +44,12 @@ crdt::Result<LatencySummary> LiveTraffic::end() {
 
 void LiveTraffic::run() {
   realtime_priority_ = set_realtime_priority();
-  // Of a team's channels that nobody else writes to.
+  // No other traffic writes to these channels.
   const Workload workload({Workload::Kind::kAdds, kLiveChannels, kFilledTasks, "/ir"});
   LoadGenerator::Plan plan;
   plan.rate = kRate;
   plan.duration = std::chrono::milliseconds(500);
-  constexpr auto kCount = static_cast<std::uint64_t>(kRate);  // Twice what that takes.
+  constexpr auto kCount = static_cast<std::uint64_t>(kRate);  // Twice what the plan sends.
   for (; !stopping_; next_ += kCount) {
     const auto requests = SignedRequests::sign(to_, workload, {next_, kCount, kRate});
     const LoadResult result = generator_->run(requests, plan);

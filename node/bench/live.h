@@ -1,8 +1,7 @@
-// LiveTraffic: slash commands at a fixed rate beside whatever else a benchmark does.
+// Sends slash commands at a fixed rate in the background of another benchmark.
 //
-// Shape    a thread of its own, which waits for no core where the system permits that: people wait
-//          on machines of their own, not for a core that busy peers share here.
-// Errors   those of the first request that failed, at the end.
+// The sending thread gets real-time priority if the system permits it. Real clients run on other
+// machines, so waiting for a core that the peers keep busy must not count as latency.
 #pragma once
 
 #include <atomic>
@@ -21,20 +20,19 @@ namespace node::bench {
 
 class LiveTraffic {
  public:
-  static constexpr double kRate = 200;  // Commands a second: a busy hour of a large workspace.
+  static constexpr double kRate = 200;  // Commands per second: a large workspace's busy hour.
 
-  // To `peer`. Of all commands that would come, from number `first` on: what was sent before would
-  // be a retry, which writes nothing.
+  // Starts sending to `peer`, beginning with command number `first`. Numbers must not be reused,
+  // because the peer treats a repeated command as a retry and writes nothing.
   [[nodiscard]] static crdt::Result<std::unique_ptr<LiveTraffic>> start(const BenchCluster& cluster,
                                                                         int peer,
                                                                         std::uint64_t first);
   ~LiveTraffic() { static_cast<void>(end()); }
 
-  // What was measured since the start; an Error where a request failed.
+  // Stops sending. Returns the latencies, or the error of the first request that failed.
   [[nodiscard]] crdt::Result<LatencySummary> end();
 
-  // After the end: the number of the first command that was not sent, and whether the thread waited
-  // for no core.
+  // Call these after end(). sent() returns the number of the first unused command.
   [[nodiscard]] std::uint64_t sent() const { return next_; }
   [[nodiscard]] bool realtime_priority() const { return realtime_priority_; }
 
@@ -55,7 +53,7 @@ class LiveTraffic {
   std::string error_;
   bool realtime_priority_ = false;
   std::atomic<bool> stopping_ = false;
-  std::thread thread_;  // Last: it uses all of them.
+  std::thread thread_;  // Last, because it uses the other members.
 };
 
 }  // namespace node::bench

@@ -95,7 +95,7 @@ void add_requests(CLI::App& bench, cli::Action& action) {
       "requests", "Measure the server CPU, rate and latency of slash commands");
   command->add_flag("--json", options->json, "Print JSON");
   command->add_option("--seconds", to.seconds, "The length of each run (default: 10)")
-      ->check(CLI::Range(0.1, 200.0));  // Signatures last 300 s, the warm-up's included.
+      ->check(CLI::Range(0.1, 200.0));  // With the warm-up, below a signature's 300 s.
   command
       ->add_option("--runs", to.runs,
                    "The number of runs, of which the median is shown (default: 3)")

@@ -21,7 +21,7 @@ crdt::Error network_failed(const char* what) {
   return crdt::Error(std::string(what) + ": " + std::strerror(errno));
 }
 
-// This user stays who it is in a user namespace of its own.
+// Maps the user and group to themselves in the new user namespace.
 crdt::Result<void> keep_identity(uid_t user, gid_t group) {
   std::ofstream("/proc/self/setgroups") << "deny";
   const auto map = [](unsigned id) { return std::to_string(id) + " " + std::to_string(id) + " 1"; };
@@ -59,7 +59,7 @@ std::optional<LoopbackCount> loopback_count_in(std::string_view proc_net_dev) {
   const std::size_t at = proc_net_dev.find("lo:");
   if (at == std::string_view::npos) return std::nullopt;
   std::istringstream line{std::string(proc_net_dev.substr(at + 3))};
-  std::array<std::uint64_t, 10> columns{};  // Eight of what was received, then what was sent.
+  std::array<std::uint64_t, 10> columns{};  // Eight receive columns, then bytes and packets sent.
   for (std::uint64_t& column : columns) {
     if (!(line >> column)) return std::nullopt;
   }

@@ -1,8 +1,5 @@
-// A loopback of one's own: a network namespace in which only this process and its children talk, so
-// that what its counters say is theirs alone.
-//
-// Errors   where the kernel does not let this user make one, the reason; all stays as it was.
-// Thread   the namespace is the calling thread's, and of what it starts from then on.
+// Creates a private network namespace, so that the loopback counters show only the traffic of this
+// process and its children.
 #pragma once
 
 #include <cstdint>
@@ -13,17 +10,18 @@
 
 namespace node::bench {
 
-// REQUIRES that no other thread was started.
+// Moves the calling thread, and all that it starts later, into a new namespace. Returns an Error if
+// the kernel does not allow this user to create one. REQUIRES a single-threaded process.
 [[nodiscard]] crdt::Result<void> enter_private_network();
 
-// What left through the loopback since it is up, headers of IP and TCP included.
+// The traffic sent over the loopback interface since it came up, including IP and TCP headers.
 struct LoopbackCount {
   std::uint64_t bytes = 0;
   std::uint64_t packets = 0;
 };
 
-// Out of the text of /proc/net/dev.
+// Parses the text of /proc/net/dev.
 [[nodiscard]] std::optional<LoopbackCount> loopback_count_in(std::string_view proc_net_dev);
-[[nodiscard]] std::optional<LoopbackCount> loopback_count();  // Of the calling thread's network.
+[[nodiscard]] std::optional<LoopbackCount> loopback_count();  // For this thread's namespace.
 
 }  // namespace node::bench

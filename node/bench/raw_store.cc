@@ -20,9 +20,9 @@ namespace node::bench {
 namespace {
 
 constexpr const char* kSecret = "a secret of this process only";
-constexpr std::size_t kMapBytes = std::size_t{64} << 30;  // As the node's own.
+constexpr std::size_t kMapBytes = std::size_t{64} << 30;  // A peer's default.
 
-// Passes everything on and keeps what was written.
+// Forwards every call to another transaction, and records the writes.
 class Recorder final : public crdt::Transaction {
  public:
   void use(crdt::Transaction& txn) { txn_ = &txn; }
@@ -50,7 +50,7 @@ class Recorder final : public crdt::Transaction {
   RecordedWrites writes_;
 };
 
-// A node without I/O: each request is a transaction of its own.
+// A peer without I/O. Each request has its own transaction.
 class Node {
  public:
   Node() : signer_(kSecret) {
@@ -66,7 +66,7 @@ class Node {
     static_cast<void>(store_.commit());
   }
 
-  // What it wrote; nothing where the command changed nothing.
+  // Returns the command's writes, which are empty if it changed nothing.
   RecordedWrites serve(const cli::SlashCommand& command) {
     const crdt::Now now = read_clock();
     HttpRequest request;
@@ -93,7 +93,7 @@ class Node {
   std::uint64_t exchange_ = 0;
 };
 
-// A bare environment; each failure is kept and ends the loop.
+// An LMDB environment that remembers its first error.
 class Environment {
  public:
   explicit Environment(const std::filesystem::path& folder) {
@@ -112,7 +112,7 @@ class Environment {
     return crdt::Error("the bare LMDB loop: " + std::string(::mdb_strerror(code_)));
   }
 
-  // One transaction, durable when this returns.
+  // Writes `batch` in one durable transaction.
   void commit(std::span<const RecordedWrites* const> batch) {
     MDB_txn* transaction = nullptr;
     MDB_dbi database = 0;
@@ -130,7 +130,7 @@ class Environment {
              const std::optional<crdt::Bytes>& value) {
     MDB_val name{key.size(), const_cast<char*>(key.data())};
     if (!value) {
-      ::mdb_del(transaction, database, &name, nullptr);  // It may be gone since the last round.
+      ::mdb_del(transaction, database, &name, nullptr);  // The key may not exist.
       return;
     }
     MDB_val stored{value->size(), const_cast<char*>(value->data())};

@@ -1,13 +1,8 @@
-// RawStore: the same rows that a node writes, written to a bare LMDB by nothing but a loop.
+// The baseline for durability figures: writes a peer's rows directly to LMDB in a plain loop.
 //
-// The anchor of every durability figure: what the disk and LMDB alone cost on this machine, today.
-//
-// Shape    record_writes() runs the node's own Replica in memory over a workload and keeps what it
-//          put for each request; RawStore replays that, so many requests to a commit.
-// Size     the rows of kRecordedMax requests, about 3 kB each. A replay ends with them: a second
-//          pass would overwrite rows that a node appends, which is cheaper.
-// Errors   what LMDB says, as a sentence.
-// Thread   one.
+// record_writes() runs a Replica in memory over a workload and records the writes of each request,
+// about 3 kB. raw_commit_rate() replays them. A replay makes only one pass, because a second would
+// overwrite rows that a peer appends, which is cheaper.
 #pragma once
 
 #include <chrono>
@@ -23,19 +18,19 @@
 
 namespace node::bench {
 
-// The puts of one request in order; no value: the key is erased.
+// The writes of one request, in order. A missing value erases the key.
 using RecordedWrites = std::vector<std::pair<crdt::Bytes, std::optional<crdt::Bytes>>>;
 
 struct Recording {
-  RecordedWrites base;                   // What the filled channels take.
-  std::vector<RecordedWrites> requests;  // What each further request wrote.
+  RecordedWrites base;                   // The writes that fill the channels.
+  std::vector<RecordedWrites> requests;  // The writes of each later request.
   double rows_per_request = 0;
   double bytes_per_request = 0;  // Keys and values.
 };
 
-inline constexpr std::size_t kRecordedMax = 32'768;  // A second's worth of group commits.
+inline constexpr std::size_t kRecordedMax = 32'768;  // About one second of group commits.
 
-// REQUIRES a workload of kIncidents. An Error if a request was refused or changed nothing.
+// REQUIRES a kIncidents workload. Returns an Error if a request was refused or changed nothing.
 [[nodiscard]] crdt::Result<Recording> record_writes(const Workload& workload, std::size_t requests);
 
 struct RawRate {
@@ -43,8 +38,8 @@ struct RawRate {
   double cpu_us_per_write = 0;
 };
 
-// Replays `recording` in an environment of its own in `folder`, `batch` requests to a commit, each
-// commit durable, until `duration` is over or all are written. REQUIRES 0 < batch
+// Replays `recording` into a new LMDB environment in `folder`, with `batch` requests per durable
+// commit. Stops after `duration` or at the end of the recording. REQUIRES batch > 0.
 [[nodiscard]] crdt::Result<RawRate> raw_commit_rate(const std::filesystem::path& folder,
                                                     const Recording& recording, std::size_t batch,
                                                     std::chrono::milliseconds duration);

@@ -27,13 +27,13 @@ constexpr std::uint64_t kRestarts = 3;
 constexpr std::uint64_t kFills = 3;
 constexpr std::uint64_t kDiffering = 100;
 constexpr std::uint64_t kComparisons = 4;
-constexpr std::uint64_t kTries = 3;  // Of each: probes between peers count, and vary.
+constexpr std::uint64_t kTries = 3;  // Per measurement, because the number of probes varies.
 constexpr std::chrono::seconds kLiveBaselineDuration{5};
 constexpr std::chrono::minutes kEqualWithin{3};
 constexpr std::chrono::milliseconds kFillPollEvery{50};
 constexpr std::chrono::milliseconds kCursorStoreWait =
     gossip::Peer::kStoreCursorsAfter + kFillPollEvery * 10;
-constexpr std::chrono::milliseconds kQuiet{20};  // Much more than an answer takes here.
+constexpr std::chrono::milliseconds kQuiet{20};  // Far above a round trip on loopback.
 
 class RepairBenchmark {
  public:
@@ -74,7 +74,7 @@ class RepairBenchmark {
   BenchProgress& progress_;
   std::unique_ptr<BenchCluster> cluster_;
   RepairFigures figures_;
-  std::uint64_t live_sent_ = 0;  // Commands of all live traffic so far.
+  std::uint64_t live_sent_ = 0;  // The next unused command number for LiveTraffic.
 };
 
 crdt::Result<void> RepairBenchmark::begin(const char* folder) {
@@ -99,8 +99,9 @@ crdt::Result<double> RepairBenchmark::bytes_sent() {
   return sum;
 }
 
-// What both send from their start until they hold the same and fall silent. Not until each knows
-// what the other covers: that is said two seconds later, and probes would count as repair.
+// Restarts both peers. Returns the bytes that they send until their states are equal and the link
+// is quiet. Does not wait for acknowledgements, which follow two seconds later, because probes in
+// that time would count as repair traffic.
 crdt::Result<double> RepairBenchmark::bytes_until_equal() {
   kill_both();
   if (const auto started = cluster_->start_all(); !started) return started.error();
@@ -116,7 +117,7 @@ crdt::Result<double> RepairBenchmark::bytes_until_equal() {
 crdt::Result<void> RepairBenchmark::compare_empty() {
   progress_.part("two empty peers");
   if (const auto begun = begin("empty"); !begun) return begun;
-  // The first time each tells the other how it stands; the second is what every start costs.
+  // The first start also exchanges the peers' initial state. Later starts show the recurring cost.
   if (const auto first = bytes_until_equal(); !first) return first.error();
   for (std::uint64_t i = 0; i < kTries; ++i) {
     const auto bytes = bytes_until_equal();
@@ -139,7 +140,7 @@ crdt::Result<void> RepairBenchmark::fill() {
   return cluster_->start(1);
 }
 
-// Seconds from the start of the process until a command is answered.
+// Starts peer 1 and returns the seconds until it has answered a command.
 crdt::Result<double> RepairBenchmark::first_answer() {
   const crdt::Instant began = read_clock().steady;
   if (const auto started = cluster_->start(1); !started) return started.error();
@@ -168,13 +169,13 @@ crdt::Result<void> RepairBenchmark::restart() {
   return {};
 }
 
-// Each peer has a core of its own, as on a machine of its own: the kernel lets one wait for a core
-// that the other one keeps busy while another core is idle.
+// Pins each peer to its own core, as if on its own machine. Otherwise the kernel can make one wait
+// for the other's core while another core is idle.
 crdt::Result<FillFigures> RepairBenchmark::fill_peer(const std::filesystem::path& store) {
   cluster_->kill(2);
   if (const auto made = make_dir(store); !made) return made.error();
   std::error_code error;
-  // The link alone: the disk would be busy with removing the last store.
+  // Removes only the symbolic link, because deleting the previous store would keep the disk busy.
   std::filesystem::remove(cluster_->store_of(2), error);
   std::filesystem::create_directory_symlink(std::filesystem::absolute(store), cluster_->store_of(2),
                                             error);
@@ -211,8 +212,8 @@ crdt::Result<FillFigures> RepairBenchmark::fill_peer(const std::filesystem::path
   return FillFigures{took.count(), before->p99_ms, during->p99_ms};
 }
 
-// A disk that is busy for others keeps a few requests waiting, which is a p99 of few seconds: so
-// the middle of several fills.
+// Returns the medians of several fills. A fill takes a few seconds, so one stall of a shared disk
+// can determine its p99.
 crdt::Result<FillFigures> RepairBenchmark::fill_peers_in(const std::filesystem::path& folder) {
   std::vector<double> took, alone, during;
   for (std::uint64_t i = 1; i <= kFills; ++i) {
@@ -228,7 +229,7 @@ crdt::Result<FillFigures> RepairBenchmark::fill_peers_in(const std::filesystem::
   return FillFigures{median(took), median(alone), median(during), is_in_memory(folder)};
 }
 
-// On one disk each sync of the first peer waits for what the second one is writing.
+// On a shared disk, each sync of the first peer waits for the second peer's writes.
 crdt::Result<void> RepairBenchmark::fill_peers_on_other_disk() {
   if (options_.other_disk.empty()) return {};
   const auto folder = ScratchFolder::make_anywhere(options_.other_disk, false);
@@ -253,7 +254,7 @@ crdt::Result<void> RepairBenchmark::fill_peers() {
 crdt::Result<void> RepairBenchmark::compare() {
   progress_.part("comparing");
   std::uint64_t comparisons = 0;
-  std::uint64_t rounds = 0;  // Of changes.
+  std::uint64_t rounds = 0;  // Counts the calls of change_store().
   const auto compare_once = [&](bool cursors, bool differ, double& bytes,
                                 double& payload) -> crdt::Result<void> {
     if (cursors) {

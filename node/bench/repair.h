@@ -1,9 +1,11 @@
-// Repair at full size: a peer that restarts, one that is filled, two that compare what they hold.
+// Benchmarks recovery with a large store: a restart after a crash, the fill of an empty peer, and
+// reconciliation between two peers.
 //
-// Shape    two real peers; the first one's store is filled before it starts. Bytes are those that
-//          both peers have sealed and sent from a start of both until they are equal, handshakes
-//          and probes included; two empty peers in the same way stand beside them.
-// Errors   one sentence; no process is left behind.
+// It runs two real peers, and fills the first one's store before it starts. Traffic is the
+// encrypted bytes that both send from their start until their states are equal, including
+// handshakes and probes. Two empty peers provide the baseline.
+//
+// No process is left running, even after an error.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +23,7 @@ struct BenchRepairOptions {
   std::filesystem::path folder;
   std::filesystem::path binary;
   std::uint64_t channels = 100'000;
-  std::string other_disk;  // As in BenchReplicationOptions.
+  std::string other_disk;  // See BenchReplicationOptions::other_disk.
 };
 
 [[nodiscard]] crdt::Result<RepairFigures> bench_repair(const BenchRepairOptions& options,

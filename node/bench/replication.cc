@@ -30,13 +30,13 @@ constexpr std::chrono::milliseconds kSyncBaselineDuration{1000};
 constexpr std::chrono::seconds kLinkedWithin{60};
 constexpr std::chrono::seconds kSeenWithin{30};
 constexpr std::uint64_t kWarmUpWrites = 5;
-constexpr std::size_t kWriteBytes = 200;   // As serf's events.
-constexpr std::uint64_t kSerfEvents = 20;  // A second apart.
+constexpr std::size_t kWriteBytes = 200;   // The same size as the serf events.
+constexpr std::uint64_t kSerfEvents = 20;  // Sent one second apart.
 constexpr std::chrono::milliseconds kBetweenWrites{100};
 constexpr std::uint64_t kCopiesWrites = 20;
-constexpr std::size_t kCopiesBytes = 8'192;  // Beside it, what goes with a write is little.
-constexpr std::chrono::milliseconds kQuietAfterWrites{1'000};  // Later offers are over.
-constexpr std::chrono::milliseconds kLogPollEvery{20};         // No peer notices.
+constexpr std::size_t kCopiesBytes = 8'192;  // Large enough to dwarf a write's overhead.
+constexpr std::chrono::milliseconds kQuietAfterWrites{1'000};  // Lets late offers finish.
+constexpr std::chrono::milliseconds kLogPollEvery{20};  // Reading logs does not affect the peers.
 
 class ReplicationBenchmark {
  public:
@@ -98,13 +98,13 @@ crdt::Result<void> ReplicationBenchmark::start() {
   }
   if (const auto linked = cluster_->await_links(kLinkedWithin); !linked) return linked;
   linked_at_ = read_clock().steady;
-  cluster_->read_logs(
-      [](int, crdt::WallTime, std::string_view) {});  // Who starts late was not there.
+  // Discards the logs so far, which can report a peer that started late as dead.
+  cluster_->read_logs([](int, crdt::WallTime, std::string_view) {});
   figures_.start_s = Seconds(linked_at_ - began).count();
   return {};
 }
 
-// Every look at the logs passes here, so that no death goes unseen.
+// All log reads go through this function, so that it counts every false death.
 void ReplicationBenchmark::watch(const BenchCluster::OnLine& on_line) {
   const std::string crashed =
       crashed_ > 0 ? " " + cluster_->name_of(crashed_) + " is dead:" : std::string("\n");
@@ -115,7 +115,8 @@ void ReplicationBenchmark::watch(const BenchCluster::OnLine& on_line) {
   });
 }
 
-// When each of the peers `from` logged a line with `text`; who did not in time is absent.
+// Returns the time at which each peer in `from` logged a line containing `text`. Omits the peers
+// that did not do so within kSeenWithin.
 std::map<int, crdt::WallTime> ReplicationBenchmark::await_line(std::set<int> from,
                                                                const std::string& text) {
   std::map<int, crdt::WallTime> seen;
@@ -130,7 +131,7 @@ std::map<int, crdt::WallTime> ReplicationBenchmark::await_line(std::set<int> fro
   return seen;
 }
 
-// Milliseconds from the request to the answer that all have it; less than 0 where not all do.
+// Writes a value and returns the milliseconds until all peers had it, or -1 if some did not.
 crdt::Result<double> ReplicationBenchmark::write_everywhere(std::size_t bytes) {
   std::string value = std::to_string(++written_) + " ";
   value.resize(bytes, 'x');
@@ -186,7 +187,7 @@ crdt::Result<void> ReplicationBenchmark::write() {
   return {};
 }
 
-// What all peers together have sent on their links.
+// Returns the total bytes that all peers have sent on their links.
 crdt::Result<std::uint64_t> ReplicationBenchmark::encrypted_bytes() {
   std::uint64_t sum = 0;
   for (int peer = 1; peer <= cluster_->size(); ++peer) {
@@ -267,7 +268,7 @@ crdt::Result<void> ReplicationBenchmark::crash() {
   return {};
 }
 
-// The crashed peer comes back first: a removal is to reach all.
+// Restarts the crashed peer first, because the removal must reach all peers.
 crdt::Result<void> ReplicationBenchmark::revoke() {
   progress_.part("removal");
   if (const auto back = cluster_->start(crashed_); !back) return back;
@@ -276,7 +277,7 @@ crdt::Result<void> ReplicationBenchmark::revoke() {
   const int removed = std::max(2, cluster_->size() - 1);
   const auto status = cluster_->status(removed);
   if (!status) return status.error();
-  std::set<std::string> linked;  // In a large cluster, its neighbours alone.
+  std::set<std::string> linked;  // In a large cluster, only the peer's neighbours.
   for (const auto& peer : status->at("peers")) {
     if (peer.at("state") == "linked") linked.insert(peer.at("name").get<std::string>());
   }
@@ -296,7 +297,7 @@ crdt::Result<void> ReplicationBenchmark::revoke() {
     figures_.revoke.all_s = std::max(figures_.revoke.all_s, Seconds(logged_at - began).count());
   }
   watch([](int, crdt::WallTime, std::string_view) {});
-  cluster_.reset();  // What follows has the machine for itself.
+  cluster_.reset();  // Frees the machine for the remaining parts.
   return {};
 }
 

@@ -1,12 +1,14 @@
-// `muster bench replication`: how soon peers know of a write, a crash and a removal, and what that
-// takes on the wire.
+// `muster bench replication`: measures how quickly a write, a crash and a removal reach all peers,
+// and the network traffic involved.
 //
-// Shape    N real peers on loopback (node/bench/cluster.h), in a network of their own where the
-//          kernel allows one. One part after another: start, writes, copies, idle, crash, removal.
-//          Nothing polls a peer while it is measured: a write is timed by the writer's own answer
-//          to wait=all, crashes and removals by the stamps in the logs that peers write anyway,
-//          traffic by the loopback's counters and the peers' own.
-// Errors   one sentence; no process and no folder is left behind.
+// It runs real peers on loopback (node/bench/cluster.h), in a private network namespace if the
+// kernel allows one. The parts run in order: start, writes, copies, idle, crash, removal.
+//
+// No peer is polled during a measurement. A write is timed by its response to wait=all. Crashes and
+// removals are timed from the peers' logs. Traffic comes from the counters of the loopback
+// interface and the peers.
+//
+// No process or folder is left behind, even after an error.
 #pragma once
 
 #include <cstdint>
@@ -22,13 +24,13 @@ struct BenchReplicationOptions {
   std::filesystem::path binary;  // The `muster` program that the peers run.
   std::uint64_t peers = 3;
   std::uint64_t writes = 100;
-  double idle_seconds = 20;  // 0 leaves the idle peers out.
-  std::string other_disk;    // A folder where new peers are filled as well; empty: nowhere.
-  std::string dir;           // Where the folder of a run is made; empty: where temporary files go.
+  double idle_seconds = 20;  // 0 skips the idle measurement.
+  std::string other_disk;    // If set, new peers are also filled in this folder.
+  std::string dir;  // The parent of the scratch folder. Empty selects the temporary directory.
   bool keep = false;
-  std::string serf;  // Its program; empty: the one on PATH.
+  std::string serf;  // The path of serf. If empty, PATH is searched.
   bool compare_with_serf = true;
-  std::uint64_t channels = 0;  // Of the repair part; 0 leaves it out.
+  std::uint64_t channels = 0;  // The store size for the repair part. 0 skips that part.
 };
 
 [[nodiscard]] crdt::Result<ReplicationFigures> bench_replication(

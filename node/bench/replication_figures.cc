@@ -14,10 +14,10 @@ constexpr double kRevokeSecondsMax = 1;
 constexpr double kRestartSecondsMax = 0.3;
 constexpr double kFillSecondsMax = 10;
 constexpr double kLiveFactorMax = 2;
-// Bytes of anti-entropy above what two empty peers say to each other.
+// The goals for reconciliation traffic, in bytes above the traffic of two empty peers.
 constexpr double kCursorSameMax = 24;
 constexpr double kNoCursorSameMax = 64;
-constexpr double kNoCursorDigestMax = 6'144;  // And above the changes themselves.
+constexpr double kNoCursorDigestMax = 6'144;  // Also excludes the changes themselves.
 
 OrderedJson object(const PropagationFigures& propagation) {
   return {{"writes", propagation.writes},
@@ -163,7 +163,7 @@ void add_bytes(Table& table, const RepairFigures& repair) {
   const auto row = [&](const char* name, double bytes, double limit) {
     table.row(name, format("%.0f B", bytes - empty), goal_text(bytes - empty, limit, "%.0f"));
   };
-  // What the changes do not take, nor two that are in sync.
+  // Shows the overhead beyond the changes and the traffic of two peers that are in sync.
   const auto digest = [&](const char* name, double bytes, double changes, double same,
                           double limit) {
     const double above = bytes - changes - same;

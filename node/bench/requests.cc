@@ -24,8 +24,8 @@ namespace {
 using std::chrono::microseconds;
 
 constexpr std::chrono::seconds kWarmUp{1};
-constexpr std::uint64_t kWarmUpRequests = 60'000;  // A second of the fastest server seen.
-constexpr double kSpareRequestFactor = 1.5;        // Of the warm-up's rate: caches still warm.
+constexpr std::uint64_t kWarmUpRequests = 60'000;  // One second at the highest rate measured.
+constexpr double kSpareRequestFactor = 1.5;        // The rate can still rise after the warm-up.
 constexpr std::chrono::milliseconds kBaselineDuration{1500};
 constexpr std::chrono::seconds kSettle{30};
 
@@ -36,7 +36,7 @@ struct Measured {
   double other_percent = 0;
 };
 
-// One run of the generator, with the meters read right before and after it.
+// Runs the generator once, and reads the CPU clocks immediately before and after.
 crdt::Result<Measured> measure(LoadGenerator& generator, const SignedRequests& requests,
                                const LoadGenerator::Plan& plan, const std::vector<pid_t>& servers) {
   const auto server_began = cpu_time_of(servers);
@@ -59,7 +59,7 @@ crdt::Result<Measured> measure(LoadGenerator& generator, const SignedRequests& r
   };
   measured.generator_percent = percent(*own_ended - *own_began);
   const double busy = percent(*busy_ended - *busy_began);
-  // Ticks round both ways; less than nothing is nothing.
+  // System CPU time is rounded to ticks, so the difference can be negative.
   measured.other_percent = std::max(0.0, busy - measured.generator_percent - percent(server));
   return measured;
 }
@@ -95,7 +95,7 @@ LoadGenerator::Plan plan_of(const BenchRequestsOptions& options) {
   return plan;
 }
 
-// Warm-up, then the measured run behind it. `on_warm` is called between the two.
+// Runs the warm-up, calls `on_warm`, and then runs the measurement.
 template <class OnWarm>
 crdt::Result<Measured> warm_up_and_measure(const BenchRequestsOptions& options,
                                            LoadGenerator& generator,
@@ -116,7 +116,7 @@ crdt::Result<Measured> warm_up_and_measure(const BenchRequestsOptions& options,
   return measure(generator, requests, plan_of(options), servers);
 }
 
-// --- a cluster of its own ---
+// The peers that the benchmark starts when it has no --target.
 
 class OwnCluster {
  public:
@@ -158,7 +158,7 @@ class OwnCluster {
         kSettle);
   }
 
-  // What the loaded peer has counted since it began: "/counters/changes", "/system/commits".
+  // Reads a counter from the status of the peer under load, such as "/system/commits".
   crdt::Result<std::uint64_t> counter(const char* pointer) const {
     const auto answer = cluster_->status_text(1);
     if (!answer) return answer.error();
@@ -221,7 +221,7 @@ crdt::Result<BenchFigures> run_own(const BenchRequestsOptions& options) {
   return figures;
 }
 
-// --- a server that runs ---
+// Measures the running server that --target names.
 
 crdt::Result<BenchFigures> run_target(const BenchRequestsOptions& options) {
   const auto url = parse_url(options.target);

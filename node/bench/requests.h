@@ -1,11 +1,11 @@
-// `muster bench requests`: what a durable slash command costs the server that takes it.
+// `muster bench requests`: measures the server's cost of a durable slash command.
 //
-// Shape    a cluster of its own (real `muster serve` processes, direct links, shipped config) in a
-//          fresh folder for each run, or a server that runs already (--target).
-//          fill -> warm-up -> measured run, each with requests signed before its clock starts.
-// Units    CPU is that of the server processes alone (user and system time), over the requests
-//          answered with 200.
-// Errors   one sentence; no process and no folder is left behind.
+// Each run starts real `muster serve` processes with direct links and the default configuration in
+// a new folder, unless --target names a running server. A run fills the channels, warms up and then
+// measures. Each phase signs its requests before its clock starts.
+//
+// CPU time is the user and system time of the server processes, divided by the number of responses
+// with status 200. No process or folder is left behind, even after an error.
 #pragma once
 
 #include <cstdint>
@@ -27,18 +27,18 @@ struct BenchRequestsOptions {
   std::uint64_t tasks = 16;
   double rate = 0;
   std::uint64_t runs = 3;
-  std::string dir;  // Where the folder of a run is made; empty: where temporary files go.
+  std::string dir;  // The parent of the scratch folder. Empty selects the temporary directory.
   bool keep = false;
   bool baselines = true;
 
-  std::string target;  // URL of a server that runs; the rest is about that one.
+  std::string target;  // The URL of a running server. The fields below apply only with a target.
   std::string secret_file;
   std::string command = "/ir";
   std::vector<int> pids;
 };
 
-// Measures `runs` times and returns the figures of the run with the median CPU time (without CPU
-// times: the median rate).
+// Measures `runs` times. Returns the run with the median CPU time, or with the median rate if CPU
+// time is unavailable.
 [[nodiscard]] crdt::Result<BenchFigures> bench_requests(const BenchRequestsOptions& options);
 
 }  // namespace node::bench

@@ -26,7 +26,7 @@ constexpr std::chrono::seconds kStartWithin{90};
 constexpr std::chrono::seconds kDeliveredWithin{15};
 constexpr std::chrono::seconds kEventWithin{60};
 constexpr std::chrono::milliseconds kFirstAgentLead{500};  // The others join the first agent.
-constexpr std::chrono::seconds kGossipSettleTime{8};  // Until what the start stirred up is told.
+constexpr std::chrono::seconds kGossipSettleTime{8};  // Lets the gossip about the joins die down.
 constexpr std::chrono::milliseconds kBetweenEvents{1'000};
 constexpr std::size_t kPayloadBytes = 200;
 
@@ -76,7 +76,8 @@ class Agents {
     return pids;
   }
 
-  // When each of the first `count` agents told of an event that `matches`; who did not is absent.
+  // Returns the time at which each of the first `count` agents reported an event that `matches`.
+  // Omits the agents that did not do so in time.
   template <class Matches>
   std::map<std::size_t, crdt::Instant> await(std::size_t count, std::chrono::milliseconds timeout,
                                              Matches matches) {

@@ -1,10 +1,11 @@
-// serf beside Muster: the same number of its agents on the same machine, told and killed alike.
+// Runs the replication benchmark's events and crash against the same number of serf agents.
 //
-// Shape    agents with their LAN settings on loopback. Each is watched over its RPC connection,
-//          which streams what it sees to whoever asked: nothing is polled, and no handler process
-//          is started for an event.
-// Errors   whoever has no serf gets figures that say so, and no Error.
-// Source   serf 0.9's RPC: a stream of MessagePack, https://github.com/hashicorp/serf
+// The agents use serf's LAN profile on loopback. Each streams its events over an RPC connection, so
+// nothing is polled and no handler process is started. If serf is missing or fails,
+// SerfFigures::absent gives the reason.
+//
+// The RPC protocol is that of serf 0.9, a stream of MessagePack values:
+// https://github.com/hashicorp/serf
 #pragma once
 
 #include <cstdint>
@@ -16,12 +17,12 @@
 namespace node::bench {
 
 struct BenchSerfOptions {
-  std::string program;  // Empty: the one on PATH.
+  std::string program;  // If empty, PATH is searched.
   std::filesystem::path folder;
   std::uint64_t nodes = 3;
   std::uint64_t events = 20;
-  double idle_seconds = 20;      // 0 leaves the idle agents out.
-  bool private_network = false;  // Nobody else is on the loopback.
+  double idle_seconds = 20;      // 0 skips the idle measurement.
+  bool private_network = false;  // No other process uses the loopback interface.
 };
 
 [[nodiscard]] SerfFigures bench_serf(const BenchSerfOptions& options);

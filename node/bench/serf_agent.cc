@@ -20,7 +20,7 @@ constexpr std::chrono::milliseconds kAgentPollEvery{50};
 constexpr std::chrono::seconds kAnswerWithin{10};
 constexpr const char* kHost = "127.0.0.1";
 
-// Of a header; 0 of what is a body.
+// Returns the sequence number of a header, or 0 for a body.
 std::uint64_t sequence_in(const json& value) {
   return value.is_object() ? value.value("Seq", std::uint64_t{0}) : 0;
 }
@@ -90,7 +90,7 @@ crdt::Result<void> SerfAgent::send(const char* command, const json& body) {
   return {};
 }
 
-// Takes whole values out of what came.
+// Moves the complete values from bytes_ to values_.
 void SerfAgent::take_values() {
   std::istringstream stream(bytes_);
   std::size_t taken = 0;
@@ -113,16 +113,16 @@ std::vector<json> SerfAgent::take_events() {
   std::vector<json> events;
   while (!values_.empty()) {
     const bool event = stream_ > 0 && sequence_in(values_.front()) == stream_;
-    if (event && values_.size() == 1) break;  // Its body is still to come.
+    if (event && values_.size() == 1) break;  // The event's body has not arrived yet.
     if (!event && awaiting_response_) break;
-    // What is neither an event nor awaited: answers that nobody reads, and serf gives some twice.
+    // Other responses are discarded: no caller awaits them, and serf sends some twice.
     if (event) events.push_back(std::move(values_[1]));
     values_.erase(values_.begin(), values_.begin() + (event ? 2 : 1));
   }
   return events;
 }
 
-// The header that answers the last request. What is streamed meanwhile is passed over.
+// Returns the header of the response to the last request. Discards events that arrive before it.
 crdt::Result<json> SerfAgent::answer(std::chrono::milliseconds timeout) {
   const auto deadline = read_clock().steady + timeout;
   for (;;) {

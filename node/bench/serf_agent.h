@@ -1,7 +1,5 @@
-// SerfAgent: one `serf agent` process and the RPC connection that watches it.
-//
-// Errors   one sentence; no process is left behind.
-// Thread   one.
+// One `serf agent` process and an RPC connection to it. The destructor ends the process. Not
+// thread-safe.
 #pragma once
 
 #include <chrono>
@@ -25,7 +23,7 @@ class SerfAgent {
     std::string name;
     std::string bind;  // "host:port"
     std::uint16_t rpc_port = 0;
-    std::string join;  // Of another agent; empty for the first one.
+    std::string join;  // The address of another agent. Empty for the first agent.
   };
 
   [[nodiscard]] static crdt::Result<std::unique_ptr<SerfAgent>> start(const Options& options);
@@ -37,14 +35,14 @@ class SerfAgent {
   [[nodiscard]] pid_t pid() const { return process_.pid(); }
   void kill() { process_.kill(); }
 
-  // Connects to its RPC, as often as that takes, and has it tell of all events from then on.
+  // Connects to the RPC port, retrying until the timeout, and subscribes to all events.
   [[nodiscard]] crdt::Result<void> watch(std::chrono::milliseconds timeout);
-  // How many members it believes to be alive.
+  // Returns the number of members that the agent considers alive.
   [[nodiscard]] crdt::Result<std::size_t> alive(std::chrono::milliseconds timeout);
   [[nodiscard]] crdt::Result<void> send_event(const std::string& event, const std::string& payload);
 
   [[nodiscard]] int socket() const { return socket_; }
-  // What it told since the last call: the bodies of streamed events. Does not wait.
+  // Returns the bodies of the events that were streamed since the last call. Does not block.
   [[nodiscard]] std::vector<nlohmann::json> take_events();
 
  private:
@@ -60,10 +58,10 @@ class SerfAgent {
   Options options_;
   ChildProcess process_;
   int socket_ = -1;
-  std::uint64_t sequence_ = 0;      // Of the last request.
-  std::uint64_t stream_ = 0;        // Of the one whose answers are events.
-  bool awaiting_response_ = false;  // Somebody waits for an answer.
-  std::string bytes_;               // That came and make no whole value yet.
+  std::uint64_t sequence_ = 0;  // The sequence number of the last request.
+  std::uint64_t stream_ = 0;    // The sequence number of the event subscription.
+  bool awaiting_response_ = false;
+  std::string bytes_;  // Received bytes that do not form a complete value yet.
   std::vector<nlohmann::json> values_;
 };
 

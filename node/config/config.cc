@@ -93,7 +93,8 @@ class Loader {
   }
 
   void load_retention() {
-    // Slack and people may still ask about what is younger; the most is a hundred years.
+    // The minimum exceeds kRetentionMin, within which Slack and users may still need a stored
+    // reply. The maximum is 100 years.
     constexpr std::uint64_t kLeast = kRetentionMin / std::chrono::hours(24) + 1;
     const auto kept = root_.number_or("retention_days", kRetentionDays, kLeast, kRetentionDaysMax);
     config.replica.retention.keep = std::chrono::hours(24) * kept;

@@ -26,22 +26,23 @@ namespace node {
 struct Config {
   ReplicaConfig replica;
   std::string data_dir;
-  std::string membership_file;  // Empty where `peers.list` says who belongs to the cluster.
-  std::string slack_listen;     // "host:port", as the other two.
+  std::string membership_file;  // Empty if `peers.list` defines the members.
+  std::string slack_listen;     // All listen addresses are "host:port".
   SlackApiConfig slack_api;
-  std::string admin_listen = "127.0.0.1:8081";  // Not beyond this machine unless somebody says so.
+  std::string admin_listen = "127.0.0.1:8081";  // Loopback only by default.
   std::string peers_listen;
-  std::size_t body_bytes_max = 1 << 20;  // Slack's largest payloads are well below.
-  std::size_t connections_max = 4096;    // A load balancer's pool, many times over.
+  std::size_t body_bytes_max = 1 << 20;  // Well above Slack's largest payloads.
+  std::size_t connections_max = 4096;    // Many times a load balancer's pool.
   std::uint64_t map_bytes = std::uint64_t{64} << 30;
   std::uint64_t disk_reserve_bytes = std::uint64_t{64} << 20;
-  // From SIGTERM until the listeners close, for load balancers to see /readyz. Five seconds are a
-  // few checks of most of them; what is sent meanwhile is served.
+  // The time from SIGTERM until the listeners close, so that load balancers notice /readyz. Five
+  // seconds cover a few health checks of most of them. Requests are served meanwhile.
   std::chrono::milliseconds drain{5'000};
   LogConfig log;
   TelemetryConfig telemetry;
   std::optional<S3Config> s3;
-  bool accept_restored = false;  // On the command line only: serve a copy although nobody vouches.
+  // Set only by --accept-restored: serves a restored or copied store without catching up first.
+  bool accept_restored = false;
   std::vector<std::string> warnings;
   std::string file;            // Its absolute path.
   slack::SettingTexts values;  // Secrets appear only as fingerprints.
@@ -65,12 +66,12 @@ inline constexpr const char* kNoWorkspaceWarning =
 // Also adds the files that it tried to read to `inputs`, even if it fails.
 [[nodiscard]] crdt::Result<Config> load_config(const std::string& path, ConfigInputs& inputs);
 
-// Whose store a configuration is about. Its secrets may not be readable for whoever asks.
+// Where a peer's store is and which peer owns it. Reading this needs no access to secrets.
 struct StoreLocation {
   std::string data_dir;
   std::string node;
   std::string cluster;
-  std::string membership_file;  // Empty where the configuration lists the peers.
+  std::string membership_file;  // Empty if the configuration lists the peers.
 };
 [[nodiscard]] crdt::Result<StoreLocation> read_store_location(const std::string& path);
 

@@ -82,7 +82,7 @@ crdt::Result<void> publish_admin_address(const std::string& data_dir, const std:
   const std::string file = admin_address_file(data_dir);
   const std::string text = to_string(*parsed) + "\n";
   const auto before = read_text_file(file);
-  if (before && before->text == text) return {};  // Nothing to write, nothing to fail.
+  if (before && before->text == text) return {};  // Avoids a write that could fail.
   return replace_file(file, text);
 }
 

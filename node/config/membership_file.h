@@ -1,9 +1,10 @@
-// MembershipFile: what a node was told of its cluster when it was set up: `muster init` and
-// `muster join` write it, and it is read at every start.
+// The membership file: the operators and roster entries that a peer received when it was set up.
 //
-// Shape    text, one line each: "operator" and a key, "entry" and a signed roster entry, in
-//          hexadecimal digits; "#" begins a comment. What the cluster says later is in the store.
-// Errors   one sentence that names the line.
+// `muster init` and `muster join` write it, and every start reads it. Later roster changes are in
+// the store.
+//
+// Each line is "operator" and a key, or "entry" and a signed roster entry, in hexadecimal. "#"
+// starts a comment. Errors name the line.
 #pragma once
 
 #include <set>
@@ -27,7 +28,7 @@ struct Membership {
 [[nodiscard]] std::string membership_text(const Membership& membership);
 [[nodiscard]] crdt::Result<Membership> read_membership(std::string_view text,
                                                        const std::string& cluster);
-// Of the file at `path`, which an Error names.
+// Reads and parses the file at `path`. Errors name the file.
 [[nodiscard]] crdt::Result<Membership> load_membership(const std::string& path,
                                                        const std::string& cluster);
 

@@ -28,7 +28,7 @@
 namespace node::cli {
 namespace {
 
-constexpr int kInterrupted = 130;  // As a shell reports an end by SIGINT.
+constexpr int kInterrupted = 130;  // The shell's exit code for SIGINT.
 
 struct DemoOptions {
   std::string dir;
@@ -37,7 +37,7 @@ struct DemoOptions {
   bool serve = false;
 };
 
-// The demo's folder; a fresh one goes with the demo unless it is to be kept.
+// The demo's folder. A temporary one is deleted on destruction unless it is kept.
 class DemoFolder {
  public:
   static crdt::Result<DemoFolder> choose(const DemoOptions& options) {
@@ -92,7 +92,7 @@ void introduce(const DemoFolder& folder, DemoCluster& cluster, const std::string
             << std::flush;
 }
 
-// One types; a failure is shown and one types on.
+// Runs the interactive prompt. A line that fails is reported, and the prompt continues.
 int run_prompt(LineInput& input, DemoSession& session, const DemoCluster& cluster) {
   std::cout << "Try 1> /ir add disk full on db-3 @ann !red   then   2> /ir list   or help.\n"
                "For personas, try 1> /persona   then   2> status :palm_tree:\n";
@@ -109,7 +109,7 @@ int run_prompt(LineInput& input, DemoSession& session, const DemoCluster& cluste
   return kDone;
 }
 
-// A script: the first failure ends it.
+// Runs a script from standard input, and stops at the first line that fails.
 int run_script(LineInput& input, DemoSession& session, DemoCluster& cluster) {
   const auto pause = [&input](std::chrono::milliseconds time) { return input.pause(time); };
   for (int number = 1; !session.chat().quit(); ++number) {
@@ -170,7 +170,7 @@ crdt::Result<void> configure_peers(const DemoOptions& options, const DemoFolder&
 }
 
 int demo(const DemoOptions& options) {
-  LineInput input;  // Before any thread: see there.
+  LineInput input;  // Must be constructed before any thread starts.
   const auto server = find_server();
   if (!server) return failed(server.error(), kUnusable);
   auto folder = DemoFolder::choose(options);

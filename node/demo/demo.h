@@ -1,4 +1,4 @@
-// `muster demo`: three peers on this machine and a prompt that plays Slack.
+// `muster demo`: runs three local peers and a prompt that acts as Slack.
 #pragma once
 
 #include "node/cli/common/command.h"

@@ -1,4 +1,4 @@
-// The separately compiled halves of Asio and Beast, once for the whole program.
+// Compiles the non-template parts of Asio and Beast once for the whole program.
 #include <boost/asio/impl/src.hpp>
 #include <boost/asio/ssl/impl/src.hpp>
 #include <boost/beast/src.hpp>

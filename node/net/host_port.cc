@@ -14,7 +14,7 @@ crdt::Result<HostPort> parse_host_port(std::string_view text) {
   if (host.size() >= 2 && host.front() == '[' && host.back() == ']') {
     host = host.substr(1, host.size() - 2);
   } else if (host.find(':') != std::string_view::npos) {
-    return wrong;  // IPv6 without brackets: where does the port begin?
+    return wrong;  // Without brackets, the port of an IPv6 address is ambiguous.
   }
   const auto number = crdt::parse_integer<std::uint16_t>(port);
   if (host.empty() || host.find_first_of(" \t\r\n/") != std::string_view::npos || !number) {
@@ -24,7 +24,7 @@ crdt::Result<HostPort> parse_host_port(std::string_view text) {
 }
 
 bool collide(const HostPort& one, const HostPort& other) {
-  // "::" takes the addresses of both families.
+  // "::" covers both IPv4 and IPv6.
   const auto holds = [](const HostPort& any, const HostPort& address) {
     const bool same_family = any.host == "::" || address.host.find(':') == std::string::npos;
     return any.host == address.host || (is_wildcard(any) && same_family);

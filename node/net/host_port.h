@@ -1,4 +1,4 @@
-// HostPort: "host:port" as operators write it; "[::1]:7100" for IPv6 addresses.
+// Parses and formats "host:port". An IPv6 address needs brackets, as in "[::1]:7100".
 #pragma once
 
 #include <cstdint>
@@ -18,12 +18,12 @@ struct HostPort {
 
 [[nodiscard]] crdt::Result<HostPort> parse_host_port(std::string_view text);
 
-// Whether who listens there listens at all addresses of the machine.
+// Whether a listener on this address accepts connections on all interfaces.
 [[nodiscard]] inline bool is_wildcard(const HostPort& address) {
   return address.host == "0.0.0.0" || address.host == "::";
 }
 
-// Whether two cannot listen at these at once.
+// Whether two listeners could not bind these addresses at the same time.
 [[nodiscard]] bool collide(const HostPort& one, const HostPort& other);
 
 // The inverse of parse_host_port().

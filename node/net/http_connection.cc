@@ -19,7 +19,8 @@ namespace asio = boost::asio;
 
 namespace {
 
-constexpr std::size_t kOutBytesKept = 64 << 10;  // Larger answers are rare: give their buffer back.
+// Larger responses are rare, so a larger buffer is freed.
+constexpr std::size_t kOutBytesKept = 64 << 10;
 constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
 constexpr std::string_view kAbandonedBody =
     "{\"error\":\"the peer restarted before it could respond; try again\"}";
@@ -75,7 +76,7 @@ void HttpConnection::on_read(error_code error, std::size_t count) {
   if (error) return close();
   if (stage_ == Stage::kLinger) return on_linger(count);
   in_end_ += count;
-  // An answer to what was refused is on its way: whatever comes now is not a request.
+  // In any other stage, a refusal is being sent and further input is ignored.
   if (stage_ == Stage::kIdle || stage_ == Stage::kHead || stage_ == Stage::kBody) parse();
 }
 
@@ -112,7 +113,7 @@ void HttpConnection::parse() {
   }
 }
 
-// Each stage has one deadline from its beginning: bytes that trickle in do not move it.
+// Each stage gets one deadline when it begins, so a slow sender cannot extend it.
 void HttpConnection::mark_progress() {
   if (parser_.head_done()) {
     if (stage_ != Stage::kBody) deadline_ = host_.deadline(HttpHost::TimeoutKind::kBody);
@@ -203,7 +204,7 @@ void HttpConnection::part(const StreamPart& part) {
   if (part.last) {
     keep_alive_ = keep_alive_ && chunked_ && !host_.draining();
     end_exchange();
-    stage_ = Stage::kExchange;  // Answered; flushed() goes on from here.
+    stage_ = Stage::kExchange;  // The response is complete. flushed() continues from here.
   }
   flush();
 }
@@ -284,8 +285,8 @@ void HttpConnection::next_request() {
   parse();
 }
 
-// Behind the answers to all others of the batch: by then most clients have sent what comes next,
-// where a look right behind the answer finds nothing and costs a system call.
+// Defers the read until all responses of the batch are written. By then most clients have sent
+// their next request, whereas an immediate read would waste a system call.
 void HttpConnection::read_soon() {
   ++handlers_;
   asio::post(socket_.get_executor(), [this] {
@@ -315,7 +316,7 @@ void HttpConnection::sweep() {
   if (open && !watching_ && !has_pipelined_input_ && host_.tick() > began_) watch_for_disconnect();
 }
 
-// Costs a system call, so only exchanges that outlast a sweep get it.
+// This costs a system call, so it is used only for exchanges that outlast a sweep.
 void HttpConnection::watch_for_disconnect() {
   watching_ = true;
   ++handlers_;

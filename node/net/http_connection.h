@@ -1,12 +1,13 @@
-// HttpConnection: one client's socket, from accepting to closing, one exchange at a time.
+// One client connection of an HttpServer. It carries one exchange (request and response) at a time.
 //
-// Shape    plain callbacks over a fixed read buffer. While an exchange is unanswered nothing is
-//          read: pipelined requests wait in the buffer and in the kernel. Answers leave by one
-//          write, tried at once. A recycled object keeps its buffers.
-// Size     kReadBytes in; kStreamBacklogBytesMax of a stream that its client does not read.
-// Errors   what cannot be parsed is answered once, then the connection lingers: it takes and
-//          forgets what still arrives, so that the answer is not lost with a reset, and closes.
-// Thread   one.
+// It reads into a fixed buffer, and not at all while an exchange is unanswered: pipelined requests
+// wait in the buffer and in the kernel. A response is written immediately, normally in one call. A
+// recycled object keeps its buffers.
+//
+// An invalid request gets one error response and a lingering close: the connection discards further
+// input for a while, so that a reset does not destroy the response.
+//
+// Use it only on the loop's thread.
 #pragma once
 
 #include <array>
@@ -24,33 +25,34 @@ namespace node {
 
 class HttpConnection;
 
-// What a connection needs of its server.
+// The interface through which a connection uses its server.
 class HttpHost {
  public:
   virtual ~HttpHost() = default;
 
   virtual Intake& intake() = 0;
   [[nodiscard]] virtual Listener listener() const = 0;
-  [[nodiscard]] virtual bool draining() const = 0;  // An answer ends its connection.
+  [[nodiscard]] virtual bool draining() const = 0;  // If true, responses close the connection.
   [[nodiscard]] virtual bool logs_requests() const = 0;
   [[nodiscard]] virtual std::string_view date() const = 0;
-  [[nodiscard]] virtual std::uint64_t tick() const = 0;  // Counts sweeps.
+  [[nodiscard]] virtual std::uint64_t tick() const = 0;  // The number of sweeps so far.
 
-  // The tick by which something that begins now must be over.
+  // deadline() returns the tick at which a timeout of this kind expires if it starts now.
   enum class TimeoutKind { kIdle, kHead, kBody, kWrite, kLinger };
   [[nodiscard]] virtual std::uint64_t deadline(TimeoutKind timeout_kind) const = 0;
 
   virtual void exchange_began(ExchangeId exchange, HttpConnection& connection) = 0;
   virtual void exchange_ended(ExchangeId exchange) = 0;
-  // Closed, and no handler refers to it any more. It may be reused, not before the next sweep.
+  // Reports that the connection is closed and has no pending handler. The server must not reuse it
+  // before the next sweep.
   virtual void retired(HttpConnection& connection) = 0;
 };
 
 class HttpConnection {
  public:
-  static constexpr std::size_t kReadBytes = 16 << 10;  // A whole head, and Slack's usual body.
-  static constexpr std::size_t kStreamBacklogBytesMax = 1
-                                                        << 20;  // A client this far behind is gone.
+  static constexpr std::size_t kReadBytes = 16 << 10;  // Fits a head and a typical Slack body.
+  // A stream with more unsent data is closed.
+  static constexpr std::size_t kStreamBacklogBytesMax = 1 << 20;
   // Many clients read no response until they have sent the whole body, so this much of a refused
   // one is discarded. It is twice the largest limit that can be configured.
   static constexpr std::size_t kLingerBytesMax = 128 << 20;
@@ -65,17 +67,17 @@ class HttpConnection {
   void open(TcpSocket socket);
   void refuse(int status, std::string_view text);
 
-  // Of the exchange that this connection carries.
+  // These two respond to the current exchange.
   void reply(HttpReply&& reply);
   void part(const StreamPart& part);
-  void abandon_exchange();  // No Replica will answer it.
+  void abandon_exchange();  // Responds with 503 or ends the stream, because no Replica will answer.
 
-  void sweep();  // Once a tick.
+  void sweep();  // Enforces deadlines. Call it once per tick.
   // Closes an idle connection now, and any other after its answer. Ends streams and long polls.
   void stop();
   void close();
 
-  std::size_t index = 0;  // In the server's list.
+  std::size_t index = 0;  // The position in the server's list of connections.
 
  private:
   enum class Stage { kIdle, kHead, kBody, kExchange, kStream, kLinger, kClosed };
@@ -105,8 +107,8 @@ class HttpConnection {
   TcpSocket socket_;
   HttpParser parser_;
   Stage stage_ = Stage::kClosed;
-  std::uint64_t deadline_ = 0;  // A tick; 0 for none.
-  int handlers_ = 0;            // Started and not yet called.
+  std::uint64_t deadline_ = 0;  // A tick, or 0 for no deadline.
+  int handlers_ = 0;            // The number of pending Asio handlers.
 
   std::array<char, kReadBytes> in_;
   std::size_t in_begin_ = 0;
@@ -121,15 +123,15 @@ class HttpConnection {
 
   ExchangeId exchange_;  // Zero outside of kExchange and kStream.
   Uuid uuid_;
-  std::uint64_t began_ = 0;  // Tick of the exchange.
-  std::string line_;         // "POST /slack/commands", only where requests are logged.
+  std::uint64_t began_ = 0;  // The tick at which the exchange began.
+  std::string line_;         // Such as "POST /slack/commands". Set only if requests are logged.
   bool long_poll_ = false;
   bool is_head_ = false;
   bool may_stream_ = false;
   bool keep_alive_ = false;
   bool chunked_ = false;
   bool watching_ = false;
-  bool has_pipelined_input_ = false;  // Pipelined bytes hide whether the client is still there.
+  bool has_pipelined_input_ = false;  // Unread input prevents detecting a disconnect.
 };
 
 }  // namespace node

@@ -89,7 +89,7 @@ void append_head(std::string& out, const HttpHead& head) {
   if (head.bearer_challenge) out += "\r\nWWW-Authenticate: Bearer realm=\"muster\"";
   out += "\r\nDate: ";
   out += head.date;
-  // Answers show what is true now, and to one person.
+  // Responses are specific to the moment and the caller.
   out += "\r\nCache-Control: no-store";
   if (!head.content_type.empty()) out += "\r\nX-Content-Type-Options: nosniff";
   for (const auto& [name, value] : head.extra) {

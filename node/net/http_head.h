@@ -1,4 +1,4 @@
-// HttpHead: the first lines of an answer, written straight into a connection's buffer.
+// Writes the status line and headers of a response directly into a connection's buffer.
 #pragma once
 
 #include <cstdint>
@@ -13,19 +13,20 @@ namespace node {
 
 struct HttpHead {
   int status = 200;
-  std::string_view content_type;        // None where empty.
-  std::string_view date;                // As http_date writes it.
-  Uuid uuid;                            // X-Request-Id; none where zero.
-  std::optional<std::uint64_t> length;  // Without: chunks, or everything until the end.
+  std::string_view content_type;  // Omitted if empty.
+  std::string_view date;          // In the format of http_date().
+  Uuid uuid;                      // X-Request-Id. Omitted if zero.
+  // If unset, the body is chunked or ends with the connection.
+  std::optional<std::uint64_t> length;
   bool chunked = false;
-  bool bearer_challenge = false;  // Says so, as a 401 must.
-  std::string_view connection;    // "close", "keep-alive" (asked for by HTTP/1.0), or none.
+  bool bearer_challenge = false;  // Adds WWW-Authenticate, which a 401 requires.
+  std::string_view connection;    // "close", "keep-alive" (for HTTP/1.0), or empty.
   HttpHeaders extra;              // Those that fail is_safe_header() are omitted.
 };
 
 void append_head(std::string& out, const HttpHead& head);
 
-// One chunk of a chunked body; nothing for no bytes, because an empty chunk ends the body.
+// Appends one chunk. Does nothing if `bytes` is empty, because an empty chunk ends the body.
 void append_chunk(std::string& out, std::string_view bytes);
 void append_last_chunk(std::string& out);
 

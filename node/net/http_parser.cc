@@ -19,8 +19,7 @@ using boost::beast::iequals;
 using boost::beast::string_view;
 using boost::system::error_code;
 
-// Where an attacker repeats a header for ever, the head's own limit ends it; this keeps what is
-// handed on small. Two are enough to see that it was doubled.
+// The number of values kept for a repeated header. Two are enough to detect a duplicate.
 constexpr std::size_t kRepeatsMax = 2;
 
 class Sink final : public http::basic_parser<true> {
@@ -103,7 +102,7 @@ class Sink final : public http::basic_parser<true> {
   void on_header_impl(error_code&) override {}
 
   void on_body_init_impl(const boost::optional<std::uint64_t>& length, error_code&) override {
-    // Within the limit: longer ones were refused with the header.
+    // A length above the limit was already refused with the head.
     if (length) request.body.reserve(*length);
   }
 
@@ -179,7 +178,7 @@ HttpParser::State HttpParser::put(std::string_view bytes, std::size_t& taken) {
     bytes.remove_prefix(count);
     if (error && error != http::error::need_more) return beast_->refuse(error);
     if (in_head && !sink.is_header_done()) {
-      // Beast limits what it has not yet taken; lines that came one by one add up here.
+      // Beast limits only unconsumed input, so this adds up header lines that arrive separately.
       beast_->head_bytes += count;
       if (beast_->head_bytes + bytes.size() > kHeadBytesMax) {
         return beast_->refuse(http::error::header_limit);

@@ -1,13 +1,11 @@
-// HttpParser: reads one HTTP/1 request after the other out of the bytes of a connection.
+// An incremental parser for the HTTP/1 requests on a connection (RFC 9112). Performs no I/O.
 //
-// Shape    sans-IO. put() takes bytes and says how far it came; after kDone, take() gives the
-//          request and reset() makes it ready for the next one. Beast's parser, fed by hand: it
-//          keeps of the header only what an HttpRequest has room for, and allocates nothing else.
-// Size     a head of kHeadBytesMax; a body of body_bytes_max, judged by Content-Length before any
-//          of it is read, and chunk by chunk where there is none.
-// Errors   Refusal: the status to answer before the connection is closed. Nothing after it can be
-//          trusted to be where a request begins.
-// Source   RFC 9112.
+// Call put() until it returns kDone, then take() and reset(). The class feeds Beast's parser
+// directly, and stores only the headers for which HttpRequest has a field.
+//
+// The body limit is checked against Content-Length before the body is read, or else chunk by chunk.
+// After kRefused, send refusal() and close the connection, because the start of the next request is
+// unknown.
 #pragma once
 
 #include <cstddef>
@@ -27,11 +25,12 @@ using FindBodyLimit = std::function<BodyLimit(const HttpRequest& head)>;
 
 class HttpParser {
  public:
-  static constexpr std::size_t kHeadBytesMax = 8 << 10;  // Slack sends one; proxies add another.
+  // Slack sends about 1 KiB, and proxies add as much.
+  static constexpr std::size_t kHeadBytesMax = 8 << 10;
 
   enum class State {
-    kMore,      // Everything usable was taken: more bytes are needed.
-    kContinue,  // As kMore, and the client waits for "100 Continue" before it sends the body.
+    kMore,      // All usable input was consumed, and more is needed.
+    kContinue,  // Like kMore, but the client awaits "100 Continue" before it sends the body.
     kDone,
     kRefused,
   };
@@ -47,22 +46,22 @@ class HttpParser {
   HttpParser(const HttpParser&) = delete;
   HttpParser& operator=(const HttpParser&) = delete;
 
-  // Takes a prefix of `bytes` and adds its length to `taken`; the caller hands in the rest again
-  // with what follows. REQUIRES the request is not done and not refused.
+  // Consumes a prefix of `bytes` and adds its length to `taken`. The caller must pass the rest
+  // again, followed by new input. REQUIRES that the request is neither done nor refused.
   State put(std::string_view bytes, std::size_t& taken);
 
-  // The caller's buffer is full, and put() still wants the rest of a line.
+  // Call this if the input buffer is full and put() still needs the rest of a line.
   State refuse_long_line();
 
-  // Of the request that is done. Fields that only a server knows are left alone.
+  // Returns the completed request. The server fills in the listener, the exchange and the UUID.
   [[nodiscard]] HttpRequest take();
   // What has been read of a request that is unfinished or refused.
   [[nodiscard]] const HttpRequest& partial() const;
   [[nodiscard]] bool keep_alive() const;
-  [[nodiscard]] bool is_head() const;  // HEAD: take() says GET, the answer goes without its body.
-  [[nodiscard]] bool may_stream() const;  // HTTP/1.1 knows chunks.
+  [[nodiscard]] bool is_head() const;     // For HEAD, take() reports GET. Omit the response body.
+  [[nodiscard]] bool may_stream() const;  // True for HTTP/1.1, which supports chunks.
   [[nodiscard]] Refusal refusal() const;
-  [[nodiscard]] bool untouched() const;  // Not a byte of a request yet.
+  [[nodiscard]] bool untouched() const;  // No byte of the request has been parsed.
   [[nodiscard]] bool head_done() const;
 
   void reset();

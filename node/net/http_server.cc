@@ -14,7 +14,7 @@ using boost::system::error_code;
 
 namespace {
 
-constexpr std::size_t kPooledMax = 256;  // Recycled connections: some 5 MB.
+constexpr std::size_t kPooledMax = 256;  // Connections kept for reuse: about 5 MB.
 
 }  // namespace
 
@@ -96,7 +96,8 @@ class HttpServer::Impl final : public HttpHost {
   [[nodiscard]] std::size_t connections() const { return connections_.size(); }
 
  private:
-  // Closing changes connections_; what is retired stays alive until the next sweep.
+  // Returns a copy, because closing changes connections_. A retired connection stays valid until
+  // the next sweep.
   [[nodiscard]] std::vector<HttpConnection*> snapshot() const {
     std::vector<HttpConnection*> all;
     for (const auto& connection : connections_) all.push_back(connection.get());
@@ -111,7 +112,7 @@ class HttpServer::Impl final : public HttpHost {
   void on_accept(error_code error, TcpSocket socket) {
     if (stopping_ || error == boost::asio::error::operation_aborted) return;
     if (error && error != boost::asio::error::connection_aborted) {
-      // Out of descriptors, most likely. The sweep tries again: by then some may be free.
+      // The likely cause is a lack of descriptors. The next sweep tries again.
       intake_.note({Level::kWarning, {}, "cannot accept a connection: " + error.message()});
       accept_paused_ = true;
       return;
@@ -121,7 +122,8 @@ class HttpServer::Impl final : public HttpHost {
   }
 
   void take(TcpSocket socket) {
-    if (connections_.size() >= options_.connections_max + kRefusedMax) return;  // Closes it.
+    // Closes the socket.
+    if (connections_.size() >= options_.connections_max + kRefusedMax) return;
     std::unique_ptr<HttpConnection> connection;
     if (pool_.empty()) {
       connection = std::make_unique<HttpConnection>(*this, options_.body_bytes_max,
@@ -163,7 +165,7 @@ class HttpServer::Impl final : public HttpHost {
   }
 
   [[nodiscard]] std::uint64_t ticks_of(std::chrono::milliseconds time) const {
-    // One more: the tick that now belongs to is already under way.
+    // Adds one, because the current tick is partly over.
     return static_cast<std::uint64_t>((time + options_.sweep_every) / options_.sweep_every) + 1;
   }
 
@@ -175,13 +177,13 @@ class HttpServer::Impl final : public HttpHost {
   const std::string address_;
   std::string date_;
   std::uint64_t tick_ = 1;
-  // By Patience.
+  // The timeouts in ticks, indexed by TimeoutKind.
   const std::array<std::uint64_t, 5> ticks_{
       ticks_of(options_.idle_timeout), ticks_of(options_.head_timeout),
       ticks_of(options_.body_timeout), ticks_of(options_.write_timeout),
       ticks_of(options_.linger_timeout)};
   std::vector<std::unique_ptr<HttpConnection>> connections_;
-  std::vector<std::unique_ptr<HttpConnection>> retired_;  // Since the last sweep.
+  std::vector<std::unique_ptr<HttpConnection>> retired_;  // Closed since the last sweep.
   std::vector<std::unique_ptr<HttpConnection>> pool_;
   std::unordered_map<std::uint64_t, HttpConnection*> exchanges_;
   bool draining_ = false;

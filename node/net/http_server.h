@@ -1,13 +1,14 @@
-// HttpServer: one listener for HTTP/1.1. What is well-formed becomes an HttpRequest event; what a
-// Replica answers goes back over the same connection. Paths are the Replica's matter.
+// One HTTP/1.1 listener. It submits each valid request as an HttpRequest event, and sends the
+// Replica's reply over the same connection. The Replica does all routing.
 //
-// Shape    one HttpConnection per client; one timer sweeps them all every Options::sweep_every, so
-//          that no request pays for a timer. HEAD is handed on as GET and answered without a body.
-// Size     connections_max clients; kRefusedMax more are told 503, and beyond that none is spoken
-//          to.
-// Errors   malformed 400, too slow 408, too large 413 (judged before the body is read)
-//          or 431; each closes the connection.
-// Thread   one: the io_context's, which must not run any more when this is destroyed.
+// Each client has an HttpConnection. One timer sweeps all of them for expired deadlines, so no
+// request needs its own timer. HEAD is submitted as GET and answered without a body.
+//
+// Above connections_max, up to kRefusedMax further clients get 503, and the rest are closed at
+// once. A malformed request gets 400, a slow one 408, and an oversized one 413 or 431. Each of
+// these closes the connection.
+//
+// Use it only on the loop's thread. The loop must not run after the server is destroyed.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -28,13 +29,13 @@ class HttpServer {
   struct Options {
     std::string address;  // "host:port"
     Listener listener = Listener::kPublic;
-    bool log_requests = false;  // A debug line each.
+    bool log_requests = false;  // Logs one debug line per request.
     std::size_t body_bytes_max = 1 << 20;
     FindBodyLimit body_limit{};  // Lowers body_bytes_max for each request, if it is set.
     std::size_t connections_max = 4096;
 
-    // A client that is honest sends a head at once; a minute is what load balancers keep idle
-    // connections for, so they close first.
+    // A well-behaved client sends its head at once. The idle timeout exceeds the 60 s for which
+    // load balancers keep idle connections, so that they close first.
     std::chrono::milliseconds head_timeout{10'000};
     std::chrono::milliseconds body_timeout{30'000};
     std::chrono::milliseconds idle_timeout{75'000};
@@ -53,25 +54,25 @@ class HttpServer {
   HttpServer(const HttpServer&) = delete;
   HttpServer& operator=(const HttpServer&) = delete;
 
-  [[nodiscard]] std::string address() const;  // With the port that was bound.
+  [[nodiscard]] std::string address() const;  // Includes the port that was bound.
   [[nodiscard]] std::size_t connections() const;
 
-  // False, and nothing happens, where the exchange is not, or no longer, open here; else `reply` is
-  // taken over.
+  // Sends the reply and moves from it. Returns false and does nothing if the exchange is not open
+  // on this server.
   bool reply(HttpReply& reply);
   bool part(const StreamPart& part);
-  void drop_exchanges(ExchangeId first_kept);  // See Performer.
+  void drop_exchanges(ExchangeId first_kept);  // See Performer::drop_exchanges.
 
   // Requests that have begun keep their body limit, and open connections stay open.
   void set_limits(std::size_t body_bytes_max, std::size_t connections_max);
   void set_log_requests(bool log_requests);
 
-  // From now on every answer is the last on its connection, so that clients who keep theirs look
-  // for another node. New connections are taken as before.
+  // Makes every later response close its connection, so that clients with persistent connections
+  // move to another peer. New connections are still accepted.
   void drain();
 
-  // Accepts no more, ends streams, lets open exchanges be answered. `done` is called once no
-  // connection is left.
+  // Stops accepting, ends streams and lets open exchanges finish. Calls `done` when no connection
+  // is left.
   void stop(std::function<void()> done);
 
  private:

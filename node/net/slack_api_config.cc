@@ -13,7 +13,7 @@ bool is_this_machine(std::string_view host) {
   return host == "127.0.0.1" || host == "::1" || host == "localhost";
 }
 
-// Of a header: what could end it would begin another one.
+// Such text cannot end a header line and inject another.
 bool is_visible_ascii(std::string_view text) {
   return std::all_of(text.begin(), text.end(), [](char c) { return c > ' ' && c < 0x7f; });
 }
@@ -63,7 +63,7 @@ crdt::Result<ApiUrl> parse_api_url(std::string_view text) {
 }
 
 crdt::Result<void> check_token(std::string_view token) {
-  // One that expires begins with the second.
+  // A rotating token starts with "xoxe.".
   const bool bot = token.starts_with("xoxb-") || token.starts_with("xoxe.xoxb-");
   if (bot && is_visible_ascii(token)) return {};
   return crdt::Error(

@@ -1,6 +1,6 @@
-// Where Slack's Web API is, the tokens for it, and which URLs from Slack a peer may use.
+// The address of Slack's Web API, the tokens for it, and the rules for URLs that Slack sends.
 //
-// Errors   sentences that never hold the token.
+// Errors never contain a token.
 #pragma once
 
 #include <cstdint>
@@ -13,14 +13,13 @@ namespace node {
 
 struct SlackApiConfig {
   std::string url = "https://slack.com/api/";
-  std::string proxy;  // "host:port", where this network has no other way out; empty: none.
-  std::string token;  // Of the app's bot user, "xoxb-...". Empty if none is configured.
-  std::string missing_token_reason;  // Why there is no token where one was to be; a sentence.
+  std::string proxy;                 // "host:port" of an HTTP proxy, or empty for none.
+  std::string token;                 // The bot token, "xoxb-...". Empty if none is configured.
+  std::string missing_token_reason;  // Set if a token is configured but unavailable.
   std::string app_token{};           // "xapp-...". If set, the peer uses Socket Mode.
 };
 
-// Without TLS only on this machine, as for a pretend Slack: else whoever is on the way could read
-// the token.
+// Plain HTTP is allowed only on loopback, as for the fake Slack, because it exposes the token.
 struct ApiUrl {
   bool tls = true;
   std::string host;
@@ -31,7 +30,7 @@ struct ApiUrl {
 };
 [[nodiscard]] crdt::Result<ApiUrl> parse_api_url(std::string_view text);
 
-// An Error where no header could carry it.
+// Fails unless the token has a bot token's prefix and is safe to send in a header.
 [[nodiscard]] crdt::Result<void> check_token(std::string_view token);
 [[nodiscard]] crdt::Result<void> check_app_token(std::string_view token);
 

@@ -34,7 +34,7 @@ std::string to_string(const tcp::endpoint& endpoint) {
 }
 
 void set_socket_options(TcpSocket& socket) {
-  // Failures show at the next read or write.
+  // A broken socket is reported by the next read or write.
   error_code ignored;
   socket.set_option(tcp::no_delay(true), ignored);
   socket.non_blocking(true, ignored);

@@ -1,5 +1,5 @@
-// Tcp: Asio's TCP types on one io_context, without the type-erased executor that costs each
-// operation a few allocations; and how a listener is opened.
+// Asio's TCP types for one io_context, and helpers for sockets and listeners. The types avoid the
+// type-erased executor, which costs a few allocations per operation.
 #pragma once
 
 #include <boost/asio/basic_socket_acceptor.hpp>
@@ -20,14 +20,14 @@ using TcpAcceptor = boost::asio::basic_socket_acceptor<boost::asio::ip::tcp, Tcp
 using Timer = boost::asio::basic_waitable_timer<
     std::chrono::steady_clock, boost::asio::wait_traits<std::chrono::steady_clock>, TcpExecutor>;
 
-// Listens on the first address that "host:port" resolves to; port 0 takes a free one.
+// Listens on the first address that "host:port" resolves to. Port 0 selects a free port.
 [[nodiscard]] crdt::Result<TcpAcceptor> listen_on(boost::asio::io_context& io,
                                                   const std::string& address);
 
-// "host:port" of an endpoint, as parse_host_port reads it.
+// Returns "host:port" in the form that parse_host_port() accepts.
 [[nodiscard]] std::string to_string(const boost::asio::ip::tcp::endpoint& endpoint);
 
-// What accepted and dialled sockets have in common: no delay of small writes, no blocking calls.
+// Sets TCP_NODELAY and non-blocking mode on an accepted or dialled socket.
 void set_socket_options(TcpSocket& socket);
 
 }  // namespace node

@@ -21,24 +21,24 @@ namespace asio = boost::asio;
 
 namespace {
 
-constexpr std::size_t kGatherMax = 16;  // Buffers of one write; Asio passes on 64 at most.
+constexpr std::size_t kGatherMax = 16;  // Buffers per write. Asio passes at most 64 to the kernel.
 constexpr std::chrono::milliseconds kCloseFlushTimeout{3000};
 constexpr std::chrono::milliseconds kAcceptPause{500};  // After running out of descriptors.
 
 using Resolver = asio::ip::basic_resolver<tcp, TcpExecutor>;
 
-// Shared with its handlers. Once closed, no handler touches the transport.
+// Shared with its handlers. Once `closed` is set, they must not use the transport.
 struct Link {
   Link(gossip::LinkId name, TcpSocket connected)
       : id(name), socket(std::move(connected)), timer(socket.get_executor()) {}
 
   const gossip::LinkId id;
   TcpSocket socket;
-  Timer timer;  // For the last words.
+  Timer timer;  // Limits how long a closing link may send its queued data.
   std::vector<char> in = std::vector<char>(PeerTransport::kReadBytes);
   std::deque<crdt::Bytes> out;
-  std::size_t out_bytes = 0;   // Of all in `out`, the sent part of the first included.
-  std::size_t first_sent = 0;  // Bytes of the first that have left.
+  std::size_t out_bytes = 0;   // The size of `out`, including `first_sent`.
+  std::size_t first_sent = 0;  // The bytes of out.front() that have been sent.
   bool writing = false;
   bool closing = false;
   bool closed = false;
@@ -187,7 +187,7 @@ class PeerTransport::Impl {
     read(link);
   }
 
-  // "10.0.0.7:40112"; empty where it is gone already.
+  // Returns an address such as "10.0.0.7:40112", or "" if the socket is no longer connected.
   static std::string remote_address_of(const TcpSocket& socket) {
     error_code gone;
     const tcp::endpoint origin = socket.remote_endpoint(gone);
@@ -203,7 +203,7 @@ class PeerTransport::Impl {
             return fail(link, error == asio::error::eof ? "the peer closed the connection"
                                                         : error.message());
           bytes_received_ += count;
-          // Whoever is being closed by order is not listened to any more.
+          // Input on a link that the Replica has closed is discarded.
           if (!link->closing &&
               !intake_.submit(LinkBytes{link->id, crdt::Bytes(link->in.data(), count)})) {
             return fail(link, "this peer is overloaded");
@@ -342,7 +342,7 @@ class PeerTransport::Impl {
     shut(*link);
   }
 
-  // A link that was already being closed has no reader for its reason.
+  // Closes a link, and submits LinkClosed unless the Replica had already closed it.
   void fail(const LinkPtr& link, const std::string& reason) {
     const bool wanted = !link->closing;
     remove_link(link);

@@ -1,12 +1,10 @@
-// PeerTransport: TCP connections between peers, as the Replica asks for them. It knows addresses
-// and bytes; who is at the other end, and whether to believe it, is the Replica's matter.
+// The TCP connections between peers. It moves bytes only; the Replica authenticates the other end.
 //
-// Shape    LinkOpened, LinkBytes, LinkClosed and DialFailed go in; sends, closes and dials come
-//          out. What is queued for a link leaves in gathered writes.
-// Size     kLinksMax links and dials; kBacklogBytesMax of outgoing bytes a link: above it the link
-//          is closed, and the cursors make that harmless.
-// Errors   a link that was closed by order gets no LinkClosed: who ordered it knows.
-// Thread   one: the io_context's, which must not run any more when this is destroyed.
+// It performs the Replica's sends, closes and dials, and submits LinkOpened, LinkBytes, LinkClosed
+// and DialFailed events. A link that the Replica closes produces no LinkClosed. Queued data is sent
+// with gathered writes.
+//
+// Use it only on the loop's thread. The loop must not run after it is destroyed.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -24,18 +22,20 @@ namespace node {
 
 class PeerTransport {
  public:
-  static constexpr std::size_t kLinksMax = 256;  // Every peer twice over, and strangers that knock.
-  // Of them; the others are for dials, so that no number of strangers keeps this peer alone.
+  // Links and dials together. Allows two per peer, plus connections from unknown peers.
+  static constexpr std::size_t kLinksMax = 256;
+  // At this total, incoming connections are refused, so that they cannot crowd out outgoing dials.
   static constexpr std::size_t kAcceptedMax = 192;
-  static constexpr std::size_t kBacklogBytesMax = 8 << 20;  // A peer this far behind asks anew.
-  static constexpr std::size_t kReadBytes = 64 << 10;       // A frame's limit is of this order.
-  static constexpr std::chrono::milliseconds kConnectTimeout{3000};  // One lost SYN, sent again.
+  // A link with more unsent data is closed. The other peer then catches up from its cursor.
+  static constexpr std::size_t kBacklogBytesMax = 8 << 20;
+  static constexpr std::size_t kReadBytes = 64 << 10;  // About the size of one encrypted message.
+  static constexpr std::chrono::milliseconds kConnectTimeout{3000};  // Allows for one lost SYN.
   // Concurrent connection attempts to seeds. The other addresses wait, so that a name with many
   // addresses leaves room for ordinary dials.
   static constexpr std::size_t kSeedDialsMax = 16;
   static constexpr std::size_t kSeedAddressesMax = 1'024;  // Waiting or connecting; one per peer.
 
-  // An empty address listens nowhere: such a node only dials.
+  // With an empty address, the transport only dials.
   [[nodiscard]] static crdt::Result<std::unique_ptr<PeerTransport>> listen(
       boost::asio::io_context& io, const std::string& address, Intake& intake);
   ~PeerTransport();
@@ -43,13 +43,13 @@ class PeerTransport {
   PeerTransport(const PeerTransport&) = delete;
   PeerTransport& operator=(const PeerTransport&) = delete;
 
-  [[nodiscard]] std::string address() const;  // With the port that was bound.
-  // Handed to the kernel and taken from it, on all links there ever were.
+  [[nodiscard]] std::string address() const;  // Includes the port that was bound.
+  // The totals over all links since the start, as passed to and from the kernel.
   [[nodiscard]] std::uint64_t bytes_sent() const;
   [[nodiscard]] std::uint64_t bytes_received() const;
 
   void send(LinkSend&& send);
-  void close(gossip::LinkId link);  // After what is queued has left, or 3 s.
+  void close(gossip::LinkId link);  // Sends queued data first, for at most 3 s.
   // An ordinary dial yields one LinkOpened or DialFailed. A seed dial (gossip/protocol/seed_dial.h)
   // yields one for each address of the host that is not already being tried.
   void dial(const std::string& address);

@@ -23,10 +23,10 @@ using boost::system::error_code;
 
 namespace {
 
-// For so long a page of the journal may lie there altered. Each is read from the disk once.
+// Bounds how long corruption in the journal goes unnoticed. A check reads each page from disk once.
 constexpr std::chrono::minutes kCheckJournalEvery{10};
 
-constexpr std::size_t kAdminConnectionsMax = 256;  // People, a scraper, and their mistakes.
+constexpr std::size_t kAdminConnectionsMax = 256;  // Enough for operators, a scraper and leaks.
 
 }  // namespace
 
@@ -42,7 +42,7 @@ Server::Server(const Config& config, Log& log)
       service_manager_(ServiceManager::from_environment()) {
   struct sigaction before {};
   const bool ignored = ::sigaction(SIGHUP, nullptr, &before) == 0 && before.sa_handler == SIG_IGN;
-  if (!ignored) signals_.add(SIGHUP);  // Under nohup it goes on.
+  if (!ignored) signals_.add(SIGHUP);  // Under nohup, SIGHUP stays ignored.
 }
 
 Server::~Server() = default;
@@ -84,7 +84,7 @@ void Server::start_driver(const Config& config) {
   driver_->guard_against_rollback(rollback_detector_.emplace(now), entropy);
 }
 
-// A peer that operators cannot ask still serves: a full disk is the likely reason.
+// Failures are only warnings, so that the peer still serves Slack. The likely cause is a full disk.
 std::vector<AdminToken> Server::open_admin_access(const std::string& data_dir) {
   std::vector<std::string> warnings;
   const auto warn = [&warnings](const crdt::Error& error) {
@@ -215,7 +215,7 @@ bool Server::submit(Event event) {
   return true;
 }
 
-// It is read after a crash alone: altered by then, what waits in it would be lost.
+// The journal is otherwise read only after a crash, when corruption would lose its pending changes.
 void Server::check_journal(crdt::Instant now) {
   if (now < journal_due_) return;
   journal_due_ = now + kCheckJournalEvery;
@@ -232,7 +232,7 @@ void Server::schedule_turn() {
 }
 
 void Server::turn() {
-  // What has come in the meantime joins the batch: a commit costs nearly the same for more.
+  // Defers the batch while events keep arriving, because a larger commit costs almost the same.
   if (driver_->queued() > queued_at_last_check_) {
     queued_at_last_check_ = driver_->queued();
     return boost::asio::post(io_, [this] { turn(); });
@@ -247,8 +247,8 @@ void Server::turn() {
   arm_wake();
 }
 
-// Setting a timer costs a system call, and deadlines move with every batch: a timer that is early
-// looks again, and only an earlier deadline sets it anew.
+// Setting a timer costs a system call, and the deadline moves with every batch. The timer is
+// therefore reset only for an earlier deadline. If it fires too early, on_wake() arms it again.
 void Server::arm_wake() {
   const std::optional<crdt::Instant> wanted = driver_->wake_at();
   if (!wanted || (armed_for_ && *armed_for_ <= *wanted)) return;
@@ -300,7 +300,7 @@ void Server::drop_exchanges(ExchangeId first_kept) {
   if (socket_mode_) socket_mode_->drop_exchanges(first_kept);
 }
 
-// From the event loop, so that a loop that hangs is noticed.
+// Runs on the event loop, so that the service manager notices if the loop hangs.
 void Server::ping_watchdog() {
   if (!service_manager_.watchdog_every()) return;
   service_manager_.notify("WATCHDOG=1");
@@ -342,7 +342,7 @@ void Server::begin_drain() {
   const std::chrono::milliseconds drain = reloader_.running().drain;
   log_.write(Level::kInfo, "draining: /readyz now returns 503; serving requests for another " +
                                std::to_string(drain.count()) + " ms");
-  static_cast<void>(submit(Draining{}));  // Never refused: it is no work.
+  static_cast<void>(submit(Draining{}));  // The driver never refuses this event.
   slack_->drain();
   if (socket_mode_) socket_mode_->stop([] {});
   wait_then(drain, [this] { begin_stop(); });

@@ -1,10 +1,10 @@
-// Server: a node with its I/O: store, listeners, links, timer and driver on one event loop.
+// Runs a peer: its store, listeners, links, timers and driver, all on one event loop.
 //
-// Shape    one thread. The first event of a turn posts run_batch behind everything that is already
-//          ready, so whatever arrives together is committed together.
-// Errors   open() says in one sentence what keeps the node from starting. run() throws what the
-//          store throws when it is lost.
-// Thread   one: the caller of run().
+// A turn runs one batch of events. The first event posts the turn behind all handlers that are
+// already ready, so events that arrive together are committed together.
+//
+// Everything runs on the thread that calls run(). If the store becomes unusable, run() passes on
+// its exception.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -35,16 +35,16 @@
 
 namespace node {
 
-// What keeps a node from starting.
+// Why a peer could not start.
 struct StartFailure {
   crdt::Error error;
   bool permanent =
-      false;  // The store is damaged or another peer's: another start will not mend it.
+      false;  // A retry will not help: the store is corrupt or belongs to another peer.
 };
 
 class Server final : private Performer, private Intake {
  public:
-  // Open exchanges are answered within milliseconds; whoever sent SIGTERM often waits only 5 s.
+  // Open exchanges take milliseconds, and a supervisor often waits only 5 s after SIGTERM.
   static constexpr std::chrono::seconds kGracePeriod{4};
 
   // Opens the store, binds all listeners and builds the Replica. `log` outlives the server.
@@ -56,10 +56,13 @@ class Server final : private Performer, private Intake {
   [[nodiscard]] std::string admin_address() const { return admin_->address(); }
   [[nodiscard]] std::string peers_address() const { return peers_->address(); }
 
-  // Serves until it is told to stop, and returns. SIGTERM, SIGHUP: for Config::drain all is served
-  // as before while /readyz says 503; then nothing more is accepted, and what is open is answered
-  // for at most kGracePeriod. SIGINT, from somebody who waits, does without the draining. Each
-  // further signal ends the wait at hand. SIGUSR1 reopens the log file.
+  // Serves until a signal stops the peer.
+  //
+  // - SIGTERM and SIGHUP: keeps serving for Config::drain while /readyz returns 503. Then stops
+  //   accepting, and gives open exchanges up to kGracePeriod to finish.
+  // - SIGINT: the same without the drain, because a person is waiting.
+  // - Any of these during a stop: skips the current wait.
+  // - SIGUSR1: reopens the log file.
   void run();
 
  private:
@@ -83,7 +86,7 @@ class Server final : private Performer, private Intake {
   [[nodiscard]] crdt::Result<void> reconfigure(const Config& config);
   void poll_config();
   [[nodiscard]] SystemFacts measure(const HttpRequest& request);
-  // REQUIRES the store is open and all listen.
+  // Loads the local tokens and publishes the admin address. REQUIRES the store and the listeners.
   [[nodiscard]] std::vector<AdminToken> open_admin_access(const std::string& data_dir);
   void check_journal(crdt::Instant now);
   void start_driver(const Config& config);
@@ -100,7 +103,7 @@ class Server final : private Performer, private Intake {
   void ping_watchdog();
 
   Log& log_;
-  boost::asio::io_context io_{1};  // One thread: no need to wake others.
+  boost::asio::io_context io_{1};  // The concurrency hint: one thread runs the loop.
   crdt::Rng rng_;
   LocalStore store_;
   std::unique_ptr<HttpServer> slack_;
@@ -112,23 +115,25 @@ class Server final : private Performer, private Intake {
   std::unique_ptr<Driver> driver_;
   boost::asio::signal_set signals_;
   ConfigReloader reloader_;          // Holds the settings that are in effect.
-  std::vector<AdminToken> tokens_;   // Those beside the store.
-  std::vector<AdminToken> granted_;  // For the body limits only.
+  std::vector<AdminToken> tokens_;   // The tokens in the data directory.
+  std::vector<AdminToken> granted_;  // Cluster-wide tokens, used only for body limits.
   Timer wake_timer_;
   Timer stop_timer_;
   Timer watchdog_timer_;
   Timer reload_timer_;
-  std::optional<crdt::Instant> armed_for_;  // Never later than the driver's wake_at.
+  // When wake_timer_ fires. Never later than the driver's wake_at().
+  std::optional<crdt::Instant> armed_for_;
   std::uint64_t exchanges_ = 0;
   std::uint64_t links_ = 0;
   bool turn_posted_ = false;
-  crdt::Instant journal_due_{};           // To be looked at.
-  std::size_t queued_at_last_check_ = 0;  // How much was queued when the turn at hand last looked.
+  crdt::Instant journal_due_{};  // The time of the next journal check.
+  // The driver's queue length when turn() last deferred itself.
+  std::size_t queued_at_last_check_ = 0;
   enum class Stage { kServing, kDraining, kStopping };
   Stage stage_ = Stage::kServing;
   ServiceManager service_manager_;
   DescriptorCount descriptors_;
-  int still_open_ = 0;  // HTTP servers and clients with connections, while stopping.
+  int still_open_ = 0;  // While stopping: the servers and clients that still have connections.
 };
 
 }  // namespace node

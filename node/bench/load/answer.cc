@@ -14,7 +14,7 @@ constexpr std::string_view kEndOfHead = "\r\n\r\n";
 constexpr std::string_view kHttpVersion = "HTTP/1.";
 constexpr std::size_t kStatusAt = sizeof("HTTP/1.1 ") - 1;
 
-// `word` is in lower case.
+// Compares without regard to case. REQUIRES that `word` is in lower case.
 bool is_word(std::string_view text, std::string_view word) {
   return std::equal(text.begin(), text.end(), word.begin(), word.end(),
                     [](char a, char b) { return slack::to_lower(a) == b; });
@@ -56,7 +56,7 @@ AnswerReader::State AnswerReader::read() {
     if (end == std::string::npos) return State::kMore;
     if (const State state = read_head(end); state != State::kDone) return state;
     if (status_ >= 200) break;
-    const std::string rest = bytes_.substr(head_bytes_);  // Behind an interim answer.
+    const std::string rest = bytes_.substr(head_bytes_);  // Skips a 1xx response.
     reset();
     bytes_ = rest;
   }
@@ -66,7 +66,7 @@ AnswerReader::State AnswerReader::read() {
   return bytes_.size() == whole ? State::kDone : State::kMore;
 }
 
-// kDone: the head is understood.
+// Returns kDone if the head is valid.
 AnswerReader::State AnswerReader::read_head(std::size_t end) {
   const std::string_view head = std::string_view(bytes_).substr(0, end + kEndOfLine.size());
   if (!head.starts_with(kHttpVersion) || head.size() < kStatusAt + 3) {

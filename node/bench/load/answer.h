@@ -1,13 +1,10 @@
-// AnswerReader: finds the end of one HTTP/1.1 answer in the bytes of a connection.
+// An incremental parser for one HTTP/1.1 response (RFC 9112, sections 4, 6 and 7). Performs no I/O.
 //
-// For the load generator, which shares two cores with the server that it measures: no parser tree,
-// no allocation after the first answers.
+// The load generator shares its cores with the server under test, so this parser builds no tree and
+// reuses its buffer. It supports Content-Length and chunked bodies, and skips 1xx responses.
 //
-// Shape    sans-IO. put() until kDone, then status() and body(), then reset() for the next one.
-//          Content-Length or chunks; interim answers (100) are skipped.
-// Size     an answer of kAnswerBytesMax at most.
-// Errors   kInvalid, and problem() says why in one phrase; nothing after it can be trusted.
-// Source   RFC 9112, sections 4, 6 and 7.
+// Call put() until it returns kDone, read status() and body(), then call reset(). After kInvalid,
+// problem() gives the reason and the connection is unusable.
 #pragma once
 
 #include <cstddef>
@@ -18,18 +15,17 @@ namespace node::bench {
 
 class AnswerReader {
  public:
-  // Far above any answer of a slash command: Slack takes less than 100 kB.
+  // Slack accepts responses of less than 100 kB, so this is ample.
   static constexpr std::size_t kAnswerBytesMax = 1 << 20;
 
   enum class State { kMore, kDone, kInvalid };
 
-  // REQUIRES the answer is neither done nor broken. Bytes behind its end make it broken: nobody
-  // asked for them.
+  // REQUIRES that the response is neither done nor invalid. Bytes after its end make it invalid.
   State put(std::string_view bytes);
 
   [[nodiscard]] int status() const { return status_; }
-  [[nodiscard]] bool closes() const { return closes_; }  // The server will not keep the connection.
-  [[nodiscard]] std::string_view body() const;  // Of chunks, with their frames around them.
+  [[nodiscard]] bool closes() const { return closes_; }  // The response has "Connection: close".
+  [[nodiscard]] std::string_view body() const;           // A chunked body includes its framing.
   [[nodiscard]] std::string_view problem() const { return problem_; }
 
   void reset();
@@ -41,9 +37,9 @@ class AnswerReader {
   State invalid(std::string_view problem);
 
   std::string bytes_;
-  std::size_t head_bytes_ = 0;  // 0 until the head is whole.
+  std::size_t head_bytes_ = 0;  // 0 until the head is complete.
   std::size_t body_bytes_ = 0;
-  std::size_t chunk_at_ = 0;  // Where the next chunk's size line begins.
+  std::size_t chunk_at_ = 0;  // Offset of the next chunk's size line.
   bool chunked_ = false;
   bool closes_ = false;
   int status_ = 0;

@@ -1,5 +1,5 @@
-// Channel: one replica's copy of an incident channel, changed by real `/ir` commands, without a
-// store: what benchmarks fill stores with, and measure.
+// One replica's in-memory copy of an incident channel, changed by real `/ir` commands. Benchmarks
+// use it to fill stores and to measure command handling.
 #pragma once
 
 #include <memory>
@@ -36,7 +36,7 @@ class Channel {
   const crdt::Document& document() const { return document_; }
   crdt::ReplicaId self() const { return self_; }
 
-  // What `/ir text` comes to here; nothing is changed yet.
+  // Returns the result of `/ir text` without applying it.
   slack::fake::Served handle(const std::string& text, std::uint64_t trigger) const {
     return handle(channel_command(text, trigger));
   }

@@ -17,7 +17,7 @@
 namespace node::bench {
 namespace {
 
-constexpr std::size_t kPageBytes = 4096;  // What LMDB and the disk write at once.
+constexpr std::size_t kPageBytes = 4096;  // The write unit of LMDB and the disk.
 constexpr std::chrono::milliseconds kSyncEvery{3};
 
 crdt::Error cannot_write(const std::filesystem::path& path) {

@@ -1,6 +1,6 @@
-// What the disk beneath a benchmark does by itself: the figures of whoever waits for it follow.
+// Measures the sync performance of the disk under a benchmark, which bounds durable writes.
 //
-// Errors   a folder that cannot be written to is an Error.
+// Each function returns an Error if it cannot write to the folder.
 #pragma once
 
 #include <atomic>
@@ -13,11 +13,11 @@
 
 namespace node::bench {
 
-// Whether a folder is on a disk at all: on a tmpfs, a benchmark of durability means nothing.
+// Whether the folder is on tmpfs or ramfs, where a durability benchmark is meaningless.
 [[nodiscard]] bool is_in_memory(const std::filesystem::path& folder);
 
-// A file of one page that is overwritten and synced, so that no sync has to allocate. It is gone
-// with this object.
+// A one-page file that is overwritten and synced, so that no sync has to allocate blocks. The
+// destructor deletes the file.
 class SyncedPage {
  public:
   [[nodiscard]] static crdt::Result<std::unique_ptr<SyncedPage>> make(
@@ -36,19 +36,19 @@ class SyncedPage {
   char count_ = 0;
 };
 
-// How often a second that can be done.
+// Returns how many times per second a SyncedPage can be written.
 [[nodiscard]] crdt::Result<double> fdatasync_per_second(const std::filesystem::path& folder,
                                                         std::chrono::milliseconds duration);
 
-// Does it every few milliseconds beside what is measured, from a thread of its own: a disk that
-// others use, too, stands still now and then, whoever asks.
+// Writes a SyncedPage every few milliseconds on its own thread. This shows whether a shared disk
+// stalled during a measurement.
 class SyncLatencyMonitor {
  public:
   [[nodiscard]] static crdt::Result<std::unique_ptr<SyncLatencyMonitor>> start(
       const std::filesystem::path& folder);
   ~SyncLatencyMonitor() { static_cast<void>(end()); }
 
-  // How long the slowest sync since the start took; an Error where one failed.
+  // Stops the thread. Returns the duration of the slowest sync, or an Error if one failed.
   crdt::Result<std::chrono::nanoseconds> end();
 
  private:
@@ -59,7 +59,7 @@ class SyncLatencyMonitor {
   std::chrono::nanoseconds slowest_{0};
   crdt::Result<void> written_;
   std::atomic<bool> stopping_ = false;
-  std::thread thread_;  // Last: it uses all of them.
+  std::thread thread_;  // Last, because it uses the other members.
 };
 
 }  // namespace node::bench

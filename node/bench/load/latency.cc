@@ -9,7 +9,7 @@ namespace node::bench {
 namespace {
 
 std::size_t nearest_rank(std::size_t count, double share) {
-  // 0.99 * 100 is a little above 99: what is that close to a whole number is meant to be one.
+  // A product such as 0.99 * 100 can come out slightly above a whole number, and must not round up.
   constexpr double kRounding = 1e-9;
   const double rank = std::ceil(static_cast<double>(count) * share - kRounding);
   return std::clamp<std::size_t>(static_cast<std::size_t>(rank), 1, count) - 1;

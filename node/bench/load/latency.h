@@ -1,8 +1,7 @@
-// Latencies: how long each request took, and what that says.
+// Collects request latencies and computes percentiles.
 //
-// Shape    every sample is kept: a percentile is one that was measured, not the edge of a bucket.
-// Size     8 bytes a sample; room is made before the clock starts, so that adding never allocates.
-// Units    microseconds inside, milliseconds outside.
+// Every sample is kept (8 bytes each), so a percentile is a measured value and not a bucket
+// boundary. Call reserve() before the measurement, so that add() does not allocate.
 #pragma once
 
 #include <chrono>
@@ -30,8 +29,8 @@ class Latencies {
 
   [[nodiscard]] std::size_t count() const { return samples_.size(); }
 
-  // The smallest sample that at least `share` of all samples do not exceed (nearest rank); 0 where
-  // there are none. REQUIRES 0 < share <= 1.
+  // Returns the smallest sample that is at least as large as `share` of all samples (nearest rank),
+  // or 0 if there are none. REQUIRES 0 < share <= 1.
   [[nodiscard]] std::chrono::microseconds percentile(double share) const;
 
   [[nodiscard]] LatencySummary summary() const;
@@ -40,7 +39,7 @@ class Latencies {
   std::vector<std::chrono::microseconds> samples_;
 };
 
-// The middle one; the lower of the two middle ones; 0 where there are none.
+// Returns the lower middle value if the count is even, and 0 if `values` is empty.
 [[nodiscard]] double median(std::vector<double> values);
 
 }  // namespace node::bench

@@ -24,8 +24,8 @@ namespace {
 
 using std::chrono::microseconds;
 
-constexpr std::size_t kReceiveBytes = 64 << 10;  // A whole answer in one call.
-constexpr int kEventsMax = 64;                   // One turn; more wait for the next.
+constexpr std::size_t kReceiveBytes = 64 << 10;  // Fits a whole response.
+constexpr int kEventsMax = 64;  // Per epoll call. Further events wait for the next call.
 
 crdt::Result<int> connect_to(const std::string& host, std::uint16_t port) {
   addrinfo hints{};
@@ -55,7 +55,7 @@ crdt::Result<int> connect_to(const std::string& host, std::uint16_t port) {
 LoadGenerator::LoadGenerator(std::string host, std::uint16_t port)
     : host_(std::move(host)), port_(port), epoll_(::epoll_create1(EPOLL_CLOEXEC)) {
   buffer_.resize(kReceiveBytes);
-  ::prctl(PR_SET_TIMERSLACK, 1);  // The default lets an arrival come 50 us late.
+  ::prctl(PR_SET_TIMERSLACK, 1);  // The default slack can delay a request by 50 us.
 }
 
 LoadGenerator::~LoadGenerator() {
@@ -125,7 +125,7 @@ crdt::Instant LoadGenerator::due_at(std::uint64_t arrival) const {
          microseconds(static_cast<std::int64_t>(static_cast<double>(arrival) * 1e6 / plan_.rate));
 }
 
-// An open loop sends what fell due within its time even when that is over: it was asked for.
+// An open loop sends every request that became due within the duration, even after it is over.
 bool LoadGenerator::has_more(crdt::Instant now) const {
   return result_.sent < planned_ && (plan_.rate > 0 || now < ends_);
 }
@@ -153,7 +153,7 @@ void LoadGenerator::send(std::size_t index, crdt::Instant due) {
   message.msg_iov = pieces.data();
   message.msg_iovlen = pieces.size();
   const ssize_t count = ::sendmsg(connection.socket, &message, MSG_NOSIGNAL);
-  // The socket's buffer is empty: a request that does not fit is a connection that is gone.
+  // The send buffer was empty, so a partial write means that the connection is unusable.
   if (count == static_cast<ssize_t>(head.size() + rest.size())) return;
   failed(index, count < 0 ? std::strerror(errno) : "a request did not fit into the socket");
 }
@@ -231,7 +231,7 @@ void LoadGenerator::failed(std::size_t index, const std::string& why) {
   idle_.push_back(index);
 }
 
-// What is still open, or was due and never sent, had no answer.
+// Counts requests in flight, and those that were due but never sent, as errors.
 void LoadGenerator::give_up_waiting() {
   const bool open_loop = plan_.rate > 0;
   const std::uint64_t unanswered = busy_ + (open_loop ? planned_ - result_.sent : 0);

@@ -1,14 +1,14 @@
-// LoadGenerator: sends signed requests over kept connections and measures how long answers take.
+// Sends signed requests over persistent connections and measures their latency.
 //
-// Shape    closed loop: each connection sends its next request when its answer is there.
-//          Open loop: requests fall due at a fixed rate whatever the server does. One that finds no
-//          idle connection waits, and its latency counts from the moment it was due: a server that
-//          stalls cannot hide the requests that it kept from being sent.
-// Errors   an answer other than 200, a lost connection, an answer that never comes: each counts as
-//          one error, and the first is kept as a sentence. A server that takes no connection any
-//          more ends the run.
-// Size     one thread, one epoll; a request costs a send, a receive and two looks at the clock.
-// Thread   one.
+// In a closed loop, each connection sends its next request as soon as it has a response. In an open
+// loop, requests become due at a fixed rate. A request that finds no idle connection waits, and its
+// latency counts from the time it was due, which avoids coordinated omission.
+//
+// A status other than 200, a lost connection and a missing response each count as one error. The
+// run ends early if the server stops accepting connections.
+//
+// The generator uses one thread and one epoll instance. A request costs one send, one receive and
+// two clock reads. Not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -26,12 +26,12 @@
 namespace node::bench {
 
 struct LoadResult {
-  std::uint64_t sent = 0;  // Also what had no answer.
+  std::uint64_t sent = 0;  // Includes requests that got no response.
   std::uint64_t completed = 0;
   std::uint64_t errors = 0;
   std::string first_error;
-  double seconds = 0;    // From the first request to the last answer.
-  bool ran_out = false;  // Of requests, before the time was over.
+  double seconds = 0;    // From the first request to the last response.
+  bool ran_out = false;  // The requests ran out before the planned duration was over.
   Latencies latencies;
 
   [[nodiscard]] double requests_per_second() const {
@@ -41,12 +41,12 @@ struct LoadResult {
 
 class LoadGenerator {
  public:
-  static constexpr std::size_t kConnectionsMax = 4096;      // As the server's own default.
-  static constexpr std::chrono::seconds kDrainTimeout{10};  // Slack gave up long before.
+  static constexpr std::size_t kConnectionsMax = 4096;      // The server's default limit.
+  static constexpr std::chrono::seconds kDrainTimeout{10};  // Far above Slack's own timeout.
 
   struct Plan {
     std::chrono::microseconds duration{std::chrono::seconds(10)};
-    double rate = 0;  // Arrivals a second; 0: closed loop.
+    double rate = 0;  // Requests per second in an open loop, or 0 for a closed loop.
   };
 
   // REQUIRES 0 < connections <= kConnectionsMax
@@ -57,14 +57,14 @@ class LoadGenerator {
   LoadGenerator(const LoadGenerator&) = delete;
   LoadGenerator& operator=(const LoadGenerator&) = delete;
 
-  // Sends `requests` from the first on, until the time is over or they run out.
+  // Sends `requests` in order, until the duration is over or none are left.
   [[nodiscard]] LoadResult run(const SignedRequests& requests, const Plan& plan);
 
  private:
   struct Connection {
     int socket = -1;
     bool busy = false;
-    crdt::Instant due;  // Of the request that is under way.
+    crdt::Instant due;  // When the request in flight was due.
     AnswerReader answer;
   };
 
@@ -87,10 +87,10 @@ class LoadGenerator {
   std::vector<Connection> connections_;
   std::vector<char> buffer_;
 
-  // Of the current run.
+  // The state of the current run.
   const SignedRequests* requests_ = nullptr;
   Plan plan_;
-  std::uint64_t planned_ = 0;  // Arrivals of an open loop; all requests of a closed one.
+  std::uint64_t planned_ = 0;  // The most requests that this run may send.
   crdt::Instant began_;
   crdt::Instant ends_;
   std::vector<std::size_t> idle_;

@@ -1,4 +1,4 @@
-// BenchProgress: what a long benchmark is doing, on stderr: nothing of one that is soon over.
+// Prints a benchmark's progress to standard error. Prints nothing during the first kSilentPeriod.
 #pragma once
 
 #include <chrono>
@@ -14,13 +14,13 @@ class BenchProgress {
   static constexpr std::chrono::seconds kSilentPeriod{3};
   static constexpr std::chrono::seconds kLineEvery{5};
 
-  // `bench` begins each line.
+  // `bench` is the prefix of each line.
   explicit BenchProgress(std::string bench);
 
-  // What follows is `what`, until the next call.
+  // Starts the part named `what`.
   void part(std::string what);
 
-  // How far that is, now and then.
+  // Prints the progress of the current part, at most once per kLineEvery.
   void show(std::uint64_t done, std::uint64_t total);
 
  private:

@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::string_view kScratchPrefix = "muster-bench-";
 
-// The process in "muster-bench-<process>-XXXXXX"; 0 where the name holds none.
+// Returns the pid in "muster-bench-<pid>-XXXXXX", or 0 if the name has none.
 pid_t owner_in(std::string_view name) {
   pid_t owner = 0;
   if (!name.starts_with(kScratchPrefix)) return 0;
@@ -26,7 +26,7 @@ pid_t owner_in(std::string_view name) {
   return named ? owner : 0;
 }
 
-// What a benchmark that was killed has left there: gigabytes, sometimes.
+// A benchmark that was killed can leave gigabytes behind.
 void remove_abandoned_folders(const std::filesystem::path& in) {
   std::error_code ignored;
   for (const auto& entry : std::filesystem::directory_iterator(in, ignored)) {

@@ -1,7 +1,7 @@
-// ScratchFolder: where a benchmark's peers keep their files; it goes with its owner.
+// A temporary folder for a benchmark's peers, named "muster-bench-<pid>-XXXXXX".
 //
-// Shape    "muster-bench-<process>-XXXXXX"; those of processes that are gone go with the next one.
-// Errors   one sentence; a folder in memory is refused, where nothing is durable.
+// The destructor deletes the folder. Creating one also deletes the folders of processes that no
+// longer exist.
 #pragma once
 
 #include <filesystem>
@@ -14,10 +14,11 @@ namespace node::bench {
 
 class ScratchFolder {
  public:
-  // In `base`, or where temporary files go; `keep` leaves it there.
+  // Creates the folder in `base`, or in the temporary directory if `base` is empty. With `keep`, it
+  // is never deleted. Fails on a filesystem in memory, where writes are not durable.
   [[nodiscard]] static crdt::Result<std::unique_ptr<ScratchFolder>> make(const std::string& base,
                                                                          bool keep);
-  // The same, be it in memory.
+  // Like make(), but accepts a filesystem in memory.
   [[nodiscard]] static crdt::Result<std::unique_ptr<ScratchFolder>> make_anywhere(
       const std::string& base, bool keep);
   ~ScratchFolder();

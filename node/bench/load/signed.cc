@@ -8,7 +8,7 @@
 namespace node::bench {
 namespace {
 
-constexpr std::size_t kRestBytes = 512;  // A guess that spares most of the growing.
+constexpr std::size_t kRestBytes = 512;  // An estimate that avoids most reallocation.
 
 std::chrono::seconds unix_time() {
   return std::chrono::floor<std::chrono::seconds>(read_clock().wall.time_since_epoch());

@@ -1,10 +1,10 @@
-// SignedRequests: many signed HTTP requests, ready to be sent.
+// A batch of signed HTTP requests that are ready to send.
 //
-// Shape    what all have in common is kept once; each has the rest as one run of bytes, so that a
-//          request is sent as two pieces and nothing is formatted while the clock runs.
-// Units    each is signed as of the second in which it is expected to be sent, as Slack's are; a
-//          server takes it for five minutes before and after (slack/inbound/signature.h).
-// Size     about 500 bytes a request, and no more of them than fit into kBytesMax.
+// The common head is stored once, and the rest of each request is contiguous. Sending a request
+// therefore takes two buffers and no formatting. A request needs about 500 bytes.
+//
+// Each signature carries the second in which the request is expected to be sent. A server accepts
+// it for five minutes before and after that time (slack/inbound/signature.h).
 #pragma once
 
 #include <cstdint>
@@ -23,15 +23,15 @@ class SignedRequests {
   static constexpr std::size_t kBytesMax = std::size_t{1} << 30;  // Two million requests.
 
   struct Destination {
-    std::string host;  // As the Host header wants it.
+    std::string host;  // The value of the Host header.
     std::string path;
     std::string secret;
   };
 
   struct Batch {
-    std::uint64_t from = 0;   // Of the workload's commands.
-    std::uint64_t count = 0;  // Fewer are signed where kBytesMax is reached.
-    double per_second = 0;    // How fast they will be sent, as far as anybody knows.
+    std::uint64_t from = 0;   // The index of the first command.
+    std::uint64_t count = 0;  // Fewer are signed if kBytesMax is reached.
+    double per_second = 0;    // The expected sending rate.
   };
 
   // REQUIRES batch.per_second > 0
@@ -43,7 +43,7 @@ class SignedRequests {
       const Destination& destination,
       const std::function<cli::SlashCommand(std::uint64_t)>& command, const Batch& batch);
 
-  // The commands that fill the workload's channels.
+  // Signs the commands that fill the workload's channels.
   [[nodiscard]] static SignedRequests sign_fill(const Destination& destination,
                                                 const Workload& workload);
 

@@ -19,7 +19,7 @@
 namespace node::bench {
 namespace {
 
-constexpr std::uint64_t kCommitChannels = 1'000;  // Some megabytes a commit.
+constexpr std::uint64_t kCommitChannels = 1'000;  // A few megabytes per commit.
 constexpr std::size_t kFrameOverheadBytes =
     2 + 1 + gossip::kTagBytes;  // The length, the kind and the tag.
 
@@ -40,7 +40,7 @@ crdt::Error store_failed(const BenchStore& store, const std::string& why) {
   return crdt::Error("cannot prepare the store in " + store.folder.string() + ": " + why);
 }
 
-// One transaction on the store as its node would open it.
+// Runs `body` in one transaction, through the journal as a peer would.
 crdt::Result<void> change(const BenchStore& store,
                           const std::function<crdt::Result<void>(crdt::Transaction&)>& body) {
   auto lmdb = open_lmdb(store);
@@ -72,7 +72,7 @@ crdt::Result<void> fill_store(const BenchStore& store, std::uint64_t channels,
   const crdt::ReplicaId self = draw_replica();
   Channel channel(self.value);
   channel.add_tasks(kFilledTasks, 1);
-  // Every channel holds the same, under dots of its own context.
+  // All channels get the same content. Each has its own version vector, so the dots can repeat.
   const crdt::Fragment whole = channel.document().fragment({});
   crdt::Repository repository;
   repository.use((*lmdb)->begin());
@@ -121,8 +121,7 @@ crdt::Result<std::uint64_t> change_store(const BenchStore& store, std::uint64_t 
       const gossip::FragmentPart part{key, 0, true, crdt::encode(changes)};
       bytes += gossip::encode(gossip::Message(part)).size();
     }
-    bytes += (bytes / gossip::Peer::kAnswerBytesPerBatch + 1) *
-             kFrameOverheadBytes;  // Of as many frames.
+    bytes += (bytes / gossip::Peer::kAnswerBytesPerBatch + 1) * kFrameOverheadBytes;  // Per frame.
     return {};
   };
   if (const auto done = change(store, body); !done) return done.error();

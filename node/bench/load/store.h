@@ -1,6 +1,6 @@
-// The store of a peer that does not run, as a benchmark prepares it.
+// Prepares the store of a stopped peer for a benchmark.
 //
-// Errors   one sentence; a store that cannot be opened, written or read is left as it was.
+// A transaction that fails leaves the store unchanged.
 #pragma once
 
 #include <cstdint>
@@ -18,20 +18,20 @@ struct BenchStore {
   std::string node;
 };
 
-// Makes a store that holds so many channels of kFilledTasks tasks each. REQUIRES that none is
-// there.
+// fill_store() creates a store with `channels` channels of this many tasks each. It REQUIRES that
+// the store does not exist.
 inline constexpr std::uint64_t kFilledTasks = 12;
 [[nodiscard]] crdt::Result<void> fill_store(
     const BenchStore& store, std::uint64_t channels,
     const std::function<void(std::uint64_t done)>& on_progress);
 
-// Changes a task in each of `count` filled channels, spread over all of them; `round` numbers such
-// calls. Returns the bytes of the sealed messages that bring just that.
+// Changes one task in each of `count` evenly spaced channels. `round` counts the calls from 0.
+// Returns the encrypted size of the messages that carry exactly these changes.
 [[nodiscard]] crdt::Result<std::uint64_t> change_store(const BenchStore& store,
                                                        std::uint64_t channels, std::uint64_t count,
                                                        std::uint64_t round);
 
-// Forgets how far it covers other peers' logs.
+// Erases the store's cursors for other peers' logs.
 [[nodiscard]] crdt::Result<void> erase_cursors(const BenchStore& store);
 
 }  // namespace node::bench

@@ -11,13 +11,13 @@
 namespace node::bench {
 namespace {
 
-// Files of /proc have no size, so they are read to their end.
+// Files in /proc report no size, so this reads until the end.
 std::string read_proc_file(const std::string& path) {
   std::ifstream file(path);
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
-// Decimal numbers of one line, from `text` on, up to the line's end or what is no number.
+// Parses the decimal numbers at the start of `text`, up to a line end or any other word.
 std::vector<std::uint64_t> numbers_in(std::string_view text) {
   std::vector<std::uint64_t> numbers;
   for (;;) {

@@ -1,7 +1,7 @@
-// What the machine says about a benchmark: CPU time, memory, cores.
+// Reads CPU time and memory use from the operating system, and pins processes to cores.
 //
-// Errors   what cannot be read is nullopt or an Error, never 0: a missing figure must not look like
-//          a splendid one.
+// A value that cannot be read is nullopt or an Error. It is never 0, which would look like a good
+// result.
 #pragma once
 
 #include <sys/types.h>
@@ -17,25 +17,25 @@
 
 namespace node::bench {
 
-// User and system time of all threads of a process, to the nanosecond (its CPU clock; the ticks of
-// /proc/PID/stat are 10 ms). What the kernel does for it elsewhere, such as writing its pages back,
-// is not in it.
+// Returns the user and system time of all threads of a process. Uses the process's CPU clock,
+// because /proc/PID/stat counts in ticks of 10 ms. Excludes kernel work in other threads, such as
+// page writeback.
 [[nodiscard]] std::optional<std::chrono::nanoseconds> cpu_time_of(pid_t process);
 
-// Of all of them.
+// Returns the sum over all processes.
 [[nodiscard]] crdt::Result<std::chrono::nanoseconds> cpu_time_of(
     const std::vector<pid_t>& processes);
 
-// RssAnon out of the text of /proc/PID/status: memory that is not a mapped file, in MiB.
+// Parses RssAnon, the resident memory not backed by files, from /proc/PID/status. Returns MiB.
 [[nodiscard]] std::optional<double> rss_anon_mib_in(std::string_view proc_status);
 [[nodiscard]] std::optional<double> rss_anon_mib(pid_t process);
 
-// Time that all processors together were busy since boot, out of the text of /proc/stat.
+// Parses the total busy time of all cores since boot from the text of /proc/stat.
 [[nodiscard]] std::optional<std::chrono::milliseconds> busy_time_in(std::string_view proc_stat);
 [[nodiscard]] std::optional<std::chrono::milliseconds> busy_time();
 
-// From now on a process runs on one core alone: the one so far down the list of those that this
-// program may use. False where there is none, or it is not permitted.
+// Pins a process to one of the cores that this program may use. `number` counts those cores from 0.
+// Returns false if there is no such core or pinning is not permitted.
 [[nodiscard]] bool pin_to_core(pid_t process, int number);
 
 }  // namespace node::bench

@@ -1,4 +1,4 @@
-// What a benchmark says to people: rows of a name, a figure and the limit it is held against.
+// Formats benchmark results as a table. Each row has a name, a value and an optional limit.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -10,13 +10,13 @@ namespace node::bench {
 
 using OrderedJson = nlohmann::ordered_json;
 
-inline constexpr double kRssMibMax = 40;  // What a peer may hold of memory.
+inline constexpr double kRssMibMax = 40;  // The goal for a peer's anonymous memory.
 
-// To three decimals: more is noise, and would be printed as 17 digits.
+// Rounds to three decimals. Further digits are noise, and JSON would print 17 of them.
 [[nodiscard]] double rounded(double value);
-[[nodiscard]] OrderedJson rounded(const std::optional<double>& value);  // null for nothing.
+[[nodiscard]] OrderedJson rounded(const std::optional<double>& value);  // nullopt becomes null.
 
-// By a pattern of printf for one double.
+// `pattern` is a printf format for one double.
 [[nodiscard]] std::string format(const char* pattern, double value);
 
 // "met" or "MISSED".

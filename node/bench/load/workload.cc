@@ -9,15 +9,15 @@ namespace node::bench {
 namespace {
 
 constexpr std::uint64_t kFillTriggers = std::uint64_t{1} << 48;  // Above every index of a run.
-constexpr std::uint64_t kAssignee = 7;  // Whoever is assigned; not among the authors.
+constexpr std::uint64_t kAssignee = 7;  // Not one of the commands' authors.
 
-// Slack's ids: a letter and eight to ten upper-case characters.
+// A Slack id is a letter followed by eight to ten upper-case characters.
 std::string slack_id(char kind, std::uint64_t number) {
   std::string digits = std::to_string(number);
   return kind + std::string(9 - std::min<std::size_t>(digits.size(), 9), '0') + digits;
 }
 
-// Between 60 and 80 characters, as people write tasks, some of which Slack escapes.
+// Returns 60 to 80 characters, like a typical task, including some that Slack escapes.
 std::string task_text(std::uint64_t number) {
   return "replica lag on db-" + std::to_string(number) +
          " is above 30 s &amp; grows, look at the \"orders\" table";
@@ -55,8 +55,8 @@ cli::SlashCommand Workload::command(std::uint64_t index) const {
     command.text = "add " + task_text(index);
     return command;
   }
-  // Each block of T + 1 rounds visits every task of the channel once and adds one elsewhere; the
-  // channels are shifted against one another, so that every moment sees the same mix.
+  // Each block of T + 1 rounds visits every task of the channel once and adds one task elsewhere.
+  // Channels are offset from each other, so the mix of commands is the same at all times.
   const std::uint64_t block = round / (options_.tasks + 1);
   const std::uint64_t slot = (round + channel) % (options_.tasks + 1);
   if (slot < options_.tasks) {

@@ -1,15 +1,16 @@
-// Workload: which slash command the load generator sends as its i-th.
+// Generates the slash commands that the load generator sends.
 //
-// Shape    a pure function of the index, so that commands can be signed before the clock starts and
-//          a run can go on where another stopped.
-//          kIncidents  every command changes something. Of T + 1 commands in a channel of T tasks,
-//                      T - 2 set a task's status (to red, to yellow, to red, ...), one rewrites a
-//                      text, one assigns or takes off a person, and one adds a task. Adds go to
-//                      channels of their own, T to each, so that no channel outgrows T tasks.
-//          kAdds       "add" only, into C channels that grow: for servers that know nothing else.
-//          Channels take turns, tasks within a channel too: C * T commands lie between two of one
-//          task, so answers may overtake one another and each is still a change.
-// Size     C * T >= kInFlightMax * the connections, where that must hold (checked by who calls).
+// A command depends only on its index, so commands can be signed in advance and one run can
+// continue where another stopped. There are C channels with T tasks each.
+//
+// - kIncidents: every command is a change. Of T + 1 commands for a channel, T - 2 alternate a
+//   task's status between red and yellow, one edits a text, one assigns or unassigns a user, and
+//   one adds a task. The adds go to separate channels, T to each, so no channel exceeds T tasks.
+// - kAdds: only "add" commands, into C growing channels. For servers that support nothing else.
+//
+// Channels and their tasks are visited round-robin, so at least C * T commands separate two updates
+// of one task. Each is then a change even if requests overtake each other. The caller must ensure
+// that C * T >= kTasksPerConnectionMin * connections.
 #pragma once
 
 #include <cstdint>
@@ -30,14 +31,14 @@ class Workload {
     std::string command = "/ir";
   };
 
-  // The text and the people of a task's kinds need three tasks.
+  // kIncidents needs one task each for status, text and assignee changes.
   static constexpr std::uint64_t kTasksMin = 3;
-  // Connections are served in turn; four times as many commands between two of one task is ample.
+  // Connections are served in turn, so this margin keeps two updates of one task apart.
   static constexpr std::uint64_t kTasksPerConnectionMin = 4;
 
   explicit Workload(Options options);
 
-  // The commands that bring channels to the state that kIncidents begins with.
+  // The commands that create the initial tasks for kIncidents.
   [[nodiscard]] std::uint64_t fill_size() const { return options_.channels * options_.tasks; }
   [[nodiscard]] cli::SlashCommand fill(std::uint64_t index) const;
 

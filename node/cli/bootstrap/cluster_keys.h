@@ -18,7 +18,7 @@
 
 namespace node::cli {
 
-// Each peer gets a task-number letter of its own.
+// Each peer needs its own task-number suffix, from a to z.
 inline constexpr std::size_t kBootstrapPeersMax = 26;
 // A single peer could not tell its first start from the loss of its volume.
 inline constexpr std::size_t kBootstrapPeersMin = 2;
@@ -56,7 +56,7 @@ struct ClusterKeys {
                                             const std::set<gossip::VerifyKey>& operators,
                                             crdt::Rng& rng);
 
-// Gives a peer a new key. Its name, address and letter stay.
+// Gives a peer a new key. Its name, address and suffix stay.
 [[nodiscard]] crdt::Result<void> replace_peer_key(ClusterKeys& keys, const std::string& name,
                                                   const gossip::SigningSeed& signer,
                                                   crdt::Rng& rng);

@@ -32,7 +32,7 @@ struct AdminsOptions {
   bool json = false;
 };
 
-// The answer to a change, and the exit code where it is no good one.
+// Posts a change and returns the response. Sets `code` to the exit code to use if it failed.
 crdt::Result<HttpAnswer> send(const AdminsOptions& options, const char* target, const json& body,
                               int& code) {
   code = kUnusable;
@@ -52,8 +52,8 @@ int report_unknown_outcome(const AdminsOptions& options, const crdt::Error& erro
   return failed(crdt::Error(what), kFailed);
 }
 
-// A token that is lost is revoked; so it is written before it is granted, and stays unless it was
-// refused.
+// A lost token can only be revoked. The token file is therefore written before the grant, and is
+// removed only if the grant certainly failed.
 int grant(const AdminsOptions& options) {
   const std::string role = !options.role.empty() ? options.role
                            : options.routing_key ? "alerts"

@@ -1,4 +1,4 @@
-// `muster admins`: who may what at every peer of a cluster (node/admin/grants.h).
+// `muster admins`: grants, lists and revokes cluster-wide access tokens (node/admin/grants.h).
 #pragma once
 
 #include "node/cli/common/command.h"

@@ -1,4 +1,4 @@
-// `muster init`: makes a node's identity and a configuration to start from.
+// `muster init`: creates a peer's identity and initial configuration.
 #pragma once
 
 #include "node/cli/common/command.h"

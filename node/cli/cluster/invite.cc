@@ -22,9 +22,9 @@ namespace {
 
 using Json = nlohmann::json;
 
-constexpr int kAttempts = 3;                  // Of operators who invite at the same moment.
-constexpr std::size_t kIdCharsMin = 4;        // Of a token's id: enough to be meant.
-constexpr std::uint64_t kHoursMax = 24 * 30;  // A token is a password: it should not lie around.
+constexpr int kAttempts = 3;                  // Concurrent invitations can choose the same suffix.
+constexpr std::size_t kIdCharsMin = 4;        // The shortest accepted prefix of a token id.
+constexpr std::uint64_t kHoursMax = 24 * 30;  // A token is a credential, so it must expire.
 
 struct InviteOptions {
   AdminOptions peer;
@@ -35,8 +35,9 @@ struct InviteOptions {
   bool json = false;
 };
 
-// What the peer knows, where this key may speak for its cluster. A joiner trusts the operators that
-// its token names: they are those of the key's file, whatever the peer says.
+// Fetches the roster. Fails unless `key` is an operator key of the cluster and its file lists all
+// of the peer's operators. A token names the operators from that file, never from the peer, because
+// the joiner trusts them.
 crdt::Result<Json> roster_for(const OperatorKey& key, AdminClient& client) {
   auto roster = client.ask("GET", "/peers");
   if (!roster) return roster;
@@ -61,7 +62,7 @@ crdt::Result<Json> roster_for(const OperatorKey& key, AdminClient& client) {
   return roster;
 }
 
-// All but what the peer adds.
+// Creates a token without the pre-shared key and the sponsors, which the peer supplies.
 crdt::Result<gossip::Token> draw_token(const InviteOptions& options, const OperatorKey& key,
                                        const Json& roster) {
   const std::string suffix =
@@ -108,14 +109,14 @@ crdt::Result<gossip::Token> make_token(const InviteOptions& options, const Opera
       return token;
     }
     refusal = refusal_in(*answer);
-    // Another invitation took the letter between the question and the answer.
+    // Another invitation took the suffix after the roster was fetched.
     const bool again = answer->status == 409 && options.suffix.empty();
     if (!again) break;
   }
   return refusal;
 }
 
-// Of a whole token, or of the beginning of the id of one that the peer knows.
+// Returns the id of a token, given the whole token or a prefix of an id in the roster.
 crdt::Result<gossip::TokenId> id_of(const std::string& text, const Json& roster) {
   if (const auto token = gossip::token_from_text(text)) return token->permit.id;
   std::string found;

@@ -1,4 +1,4 @@
-// `muster invite`: a token with which one new node may join.
+// `muster invite`: prints a token that lets one new peer join.
 #pragma once
 
 #include "node/cli/common/command.h"

@@ -24,7 +24,7 @@
 namespace node::cli {
 namespace {
 
-constexpr std::chrono::seconds kSponsorTimeout{5};  // The sponsor gives up after as long.
+constexpr std::chrono::seconds kSponsorTimeout{5};  // Equal to the sponsor's own timeout.
 
 struct JoinOptions {
   std::string token = "-";
@@ -39,8 +39,8 @@ crdt::Error unreachable(const gossip::Sponsor& sponsor, const std::string& why) 
   return crdt::Error("no answer from " + sponsor.address + " (" + why + ")");
 }
 
-// One sponsor's answer. An Error where it gave none; `folder` is kept where it may have taken the
-// request all the same.
+// Returns one sponsor's answer, or an Error if it gave none. Keeps `folder` if the connection ended
+// after the request was sent, because the sponsor may have accepted it.
 crdt::Result<gossip::JoinAnswer> ask_sponsor(const gossip::Token& token,
                                              const gossip::Sponsor& sponsor,
                                              const gossip::PrivateKey& identity,
@@ -74,7 +74,7 @@ crdt::Result<gossip::JoinAnswer> ask_sponsor(const gossip::Token& token,
   return *joiner.answer();
 }
 
-// The first answer of any sponsor that speaks for the cluster: a refusal is one, too.
+// Tries the sponsors in order, and returns the first final answer, which may be a refusal.
 crdt::Result<gossip::JoinAnswer> ask_sponsors(const gossip::Token& token,
                                               const gossip::PrivateKey& identity,
                                               const gossip::JoinRequest& request,
@@ -126,7 +126,7 @@ std::vector<std::string> apply_join_answer(gossip::JoinAnswer answer, NodeFiles&
           "s3"};
 }
 
-// What the options say.
+// Builds the new peer's settings from the command line and the token.
 crdt::Result<NodeFiles> files_of(const JoinOptions& options, const gossip::Token& token) {
   NodeFiles files;
   const auto dir = peer_dir_or_default(options.dir);

@@ -1,4 +1,4 @@
-// `muster join`: makes this machine a member of a cluster, with a token.
+// `muster join`: uses an invitation token to create a peer that joins an existing cluster.
 #pragma once
 
 #include "node/cli/common/command.h"

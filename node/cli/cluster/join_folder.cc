@@ -40,7 +40,7 @@ crdt::Result<gossip::PrivateKey> JoinFolder::open() {
     made_marker_ = true;
   }
   auto key = load_or_create_identity(dir_);
-  if (!key) made_key_ = false;  // Whatever lies there is not this join's.
+  if (!key) made_key_ = false;  // Any file at that path was not created by this join.
   return key;
 }
 
@@ -56,7 +56,7 @@ JoinFolder::~JoinFolder() {
   if (made_key_) remove(kKey);
   if (made_key_ || made_marker_) remove(kJoiningMarker);
   std::error_code ignored;
-  if (made_dir_) std::filesystem::remove(dir_, ignored);  // Where it is empty.
+  if (made_dir_) std::filesystem::remove(dir_, ignored);  // Only if it is empty.
 }
 
 }  // namespace node::cli

@@ -1,10 +1,11 @@
-// JoinFolder: the folder of a node that is joining, until it is whole. A join that ends in between
-// can be run again; one that nobody heard of leaves nothing behind.
+// Manages the folder of a joining peer until the join is complete.
 //
-// Shape    a file `joining` says whose the others are: with it, what is there but config.json is
-//          this join's, and the next try writes it anew. The node's key alone stays as it is: a
-//          token may be bound to it by then.
-// Errors   a folder that holds another node is refused; nothing of it is changed.
+// An interrupted join can be repeated. While the marker file `joining` exists and config.json does
+// not, the folder's files belong to that join, and the next attempt rewrites them. Only the
+// identity key is reused, because the token may already be bound to it.
+//
+// Unless keep() was called, the destructor removes what this object created. A folder that holds
+// another peer is refused and left unchanged.
 #pragma once
 
 #include <string>
@@ -22,11 +23,12 @@ class JoinFolder {
   JoinFolder(const JoinFolder&) = delete;
   JoinFolder& operator=(const JoinFolder&) = delete;
 
-  // Makes and enters it (make_dir_and_drop_privileges), or goes on with what an interrupted join
-  // left. The node's key.
+  // Creates and enters the folder (make_dir_and_drop_privileges), or resumes an interrupted join.
+  // Returns the identity.
   [[nodiscard]] crdt::Result<gossip::PrivateKey> open();
 
-  // A peer may have let this key in: from here on it stays, whatever comes.
+  // Keeps the identity key even if the join fails. Call it once a sponsor may have admitted the
+  // key.
   void keep() { kept_ = true; }
 
   // REQUIRES open().

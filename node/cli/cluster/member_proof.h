@@ -1,6 +1,6 @@
-// Member proof: what operators signed about a member, read from a peer's answer.
+// Verifies a member's roster entries before an operator signs a change to it.
 //
-// An operator who signs what a peer merely says would let in whatever key a hostile one names.
+// Signing a peer's unverified description would admit any key that a hostile peer names.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -12,8 +12,8 @@
 
 namespace node::cli {
 
-// The member of `key` as `entries` (GET /peers/KEY) prove it, with its next version. An Error where
-// they do not lead from one of `operators` to it.
+// Returns the member with this `key`, with its next version number. `entries` comes from GET
+// /peers/KEY. Fails unless they form a chain of signatures from one of `operators` to the key.
 [[nodiscard]] crdt::Result<gossip::Member> read_member_proof(
     const nlohmann::json& entries, const std::string& cluster,
     const std::set<gossip::VerifyKey>& operators, const gossip::PublicKey& key);

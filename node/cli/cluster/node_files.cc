@@ -186,11 +186,11 @@ crdt::Result<void> write_files(const NodeFiles& files) {
   for (const auto& [name, secret] : secrets) {
     std::error_code ignored;
     const bool present = std::filesystem::exists(files.dir + "/" + name, ignored);
-    if (secret.empty() || present) continue;  // Whoever put one there before knows why.
+    if (secret.empty() || present) continue;  // An operator's own file takes precedence.
     if (const auto done = write(files, name.c_str(), secret + "\n"); !done) return done;
   }
   return write(files, "config.json",
-               config_text(files, sections));  // Last: with it the folder is whole.
+               config_text(files, sections));  // Last, because it marks the folder as complete.
 }
 
 }  // namespace node::cli

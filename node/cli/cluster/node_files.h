@@ -25,12 +25,12 @@ struct NodeFiles {
   std::string dir;
   std::string name;
   std::string cluster;
-  std::string address;  // Where peers dial it; only of a cluster with operators.
+  std::string address;  // The advertised address. Written only with `membership`.
   char suffix = 'a';
   ListenAddresses listen_addresses;
   gossip::PrivateKey identity;
   std::optional<Membership> membership;
-  gossip::PreSharedKey cluster_secret;  // Where there is a membership.
+  gossip::PreSharedKey cluster_secret;  // Written only with `membership`.
   // Slack's secrets. An empty one is not written.
   std::string signing_secret;
   std::string bot_token;
@@ -41,15 +41,15 @@ struct NodeFiles {
   bool socket_mode = false;
 };
 
-// What is wrong with the names and addresses that were asked for.
+// Validates the names and listen addresses, and checks that no two listeners collide.
 [[nodiscard]] crdt::Result<void> check_names(const std::string& name, const std::string& cluster,
                                              const ListenAddresses& listen_addresses);
 
-// This machine's name and the port of `listen`: where peers dial unless somebody says otherwise.
+// Returns the default advertised address: `listen`, with the host name in place of a wildcard.
 [[nodiscard]] std::string default_address(const std::string& listen);
 [[nodiscard]] std::string default_name();
 
-// The letter of `name` in task numbers: the one its number or its last letter stands for.
+// Derives a task-number suffix from the trailing number of `name`, or else from its last letter.
 [[nodiscard]] char default_suffix(const std::string& name);
 
 // Returns " --config DIR/config.json", or nothing if that is the default configuration.
@@ -61,14 +61,14 @@ struct NodeFiles {
 // Fails if the effective user cannot create files in `dir`.
 [[nodiscard]] crdt::Result<void> require_writable(const std::string& dir);
 
-// An Error where the folder holds a configuration already.
+// Fails if the folder already holds a peer's configuration.
 [[nodiscard]] crdt::Result<void> refuse_existing(const std::string& dir);
 
-// The identity in the folder, or a new one that is now there: a joiner that was interrupted goes on
-// with the key that its token may be bound to.
+// Reads the folder's identity key, or creates it. An interrupted join must reuse its key, because
+// the token may be bound to it.
 [[nodiscard]] crdt::Result<gossip::PrivateKey> load_or_create_identity(const std::string& dir);
 
-// All but the identity.
+// Writes every file except the identity key.
 [[nodiscard]] crdt::Result<void> write_files(const NodeFiles& files);
 
 }  // namespace node::cli

@@ -1,8 +1,8 @@
-// Operator keys: the files that hold them. They belong to whoever runs the cluster and lie apart
-// from the nodes, which know only the public halves.
+// Reads and writes operator key files. Operators keep them apart from the peers, which know only
+// the public keys.
 //
-// Shape    a line: the secret half, and the public half of the cluster's other key, by which either
-//          knows what the other one signed.
+// A file has one line: the secret key, then the public key of the cluster's other operator key.
+// Either file can therefore verify the other's signatures.
 #pragma once
 
 #include <set>
@@ -19,12 +19,12 @@ struct OperatorKeys {
   gossip::SigningSeed recovery;  // recovery.key
 };
 
-// Makes both files in `dir`. Never replaces one.
+// Creates both files in `dir`. Fails if either exists.
 [[nodiscard]] crdt::Result<OperatorKeys> make_operator_keys(const std::string& dir);
 
 struct OperatorKey {
   gossip::SigningSeed seed;
-  std::set<gossip::VerifyKey> operators;  // Whose signatures count: its own and the other's.
+  std::set<gossip::VerifyKey> operators;  // The trusted public keys: this one and the other one.
 };
 
 // Returns ~/muster-operator, or an empty string if HOME is not set.

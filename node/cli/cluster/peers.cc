@@ -36,7 +36,7 @@ std::string time_left_text(std::uint64_t seconds) {
   return seconds < 7'200 ? plural(seconds / 60, "minute") : plural(seconds / 3'600, "hour");
 }
 
-// Whatever a peer answers goes to a terminal.
+// Escapes control characters, because the peer's response is printed to a terminal.
 std::string escaped_field(const Json& object, const char* key, const char* otherwise = "") {
   return escape_control(object.value(key, otherwise));
 }
@@ -92,8 +92,7 @@ int list(const PeersOptions& options) {
 
 bool is_removed(const Json& peer) { return peer.value("state", "") == "removed"; }
 
-// The peer that goes by this name, or whose key begins so. Of one name, it is the one that is not
-// removed.
+// Finds a peer by name or key prefix. If several match, prefers the one that is not removed.
 crdt::Result<Json> find(const Json& peers, const std::string& name) {
   Json found;
   for (const Json& peer : peers) {
@@ -120,7 +119,7 @@ crdt::Result<Json> find(const Json& peers, const std::string& name) {
   return {boost::system::in_place_value, std::move(found)};
 }
 
-// The member that `peer` is, by what operators signed, with its next version.
+// Returns the verified roster member for `peer`, with its next version number.
 crdt::Result<gossip::Member> member_of(const Json& peer, const std::string& cluster,
                                        const OperatorKey& key, AdminClient& client) {
   const std::string name = peer.value("name", "");
@@ -136,8 +135,8 @@ crdt::Result<gossip::Member> member_of(const Json& peer, const std::string& clus
   return member;
 }
 
-// The figures of a link are old by the time that they are read, so they never prove that nothing is
-// lost.
+// Always warns. A link's counters are stale when they are read, so they cannot prove that nothing
+// is lost.
 void warn_of_loss(const Json& peer) {
   const auto number = [&](const char* key) {
     return peer[key].is_number() ? peer[key].get<std::uint64_t>() : 0;
@@ -179,14 +178,14 @@ crdt::Result<void> require_free_suffix(const Json& roster, const gossip::Member&
   return {};
 }
 
-// What is to become of a peer: its state, or its letter.
+// Changes a member's state or suffix.
 using MemberEdit = std::function<void(gossip::Member&)>;
 
 struct MemberChange {
   gossip::Member member;
-  bool already_removed = false;  // It was removed before.
+  bool already_removed = false;  // The peer was removed before this command.
   bool no_other_active = false;  // No other peer is active.
-  bool took_effect = true;       // Nobody signed a later entry meanwhile.
+  bool took_effect = true;       // No concurrent entry took precedence.
   bool last = false;             // All other peers were removed before.
 };
 
@@ -200,7 +199,7 @@ crdt::Result<MemberChange> change(const PeersOptions& options, AdminClient& clie
   const std::string cluster = roster->at("cluster").get<std::string>();
   auto member = member_of(*peer, cluster, key, client);
   if (!member) return member.error();
-  const bool gone = member->state == RosterState::kRemoved;  // As operators signed it.
+  const bool gone = member->state == RosterState::kRemoved;  // From the verified entries.
   edit(*member);
   const bool removes = member->state == RosterState::kRemoved;
   if (gone) {
@@ -223,12 +222,12 @@ crdt::Result<MemberChange> change(const PeersOptions& options, AdminClient& clie
   });
   const auto remains = [](const Json& other) { return other.value("state", "") != "removed"; };
   const bool last = std::ranges::count_if(peers, remains) == 1;
-  // An older peer tells of the state alone.
+  // An older release omits "counts" and reports only the state.
   const bool state_matches = taken->value("state", "") == gossip::name_of(member->state);
   return MemberChange{*member, false, !others, taken->value("counts", state_matches), last};
 }
 
-// Whoever is changed may itself sign something at the same time, such as that it has joined.
+// Retries, because the peer may concurrently sign its own entry, for example on joining.
 crdt::Result<MemberChange> change_with_retries(const PeersOptions& options, AdminClient& client,
                                                const OperatorKey& key, const MemberEdit& edit) {
   constexpr int kTries = 5;

@@ -1,4 +1,4 @@
-// `muster peers`: who belongs to the cluster, and who is to leave it.
+// `muster peers`: lists, drains, activates and removes peers, and changes their suffixes.
 #pragma once
 
 #include "node/cli/common/command.h"

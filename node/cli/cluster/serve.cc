@@ -29,10 +29,10 @@ struct ServeOptions {
 };
 
 void prepare_process() {
-  // A broken pipe and a file-size limit are errors of one write, not the end of the node.
+  // A broken pipe or the file size limit must fail one write, not end the process.
   std::signal(SIGPIPE, SIG_IGN);
   std::signal(SIGXFSZ, SIG_IGN);
-  // Connections are bounded by the configuration, not by the shell's habit of 1024 descriptors.
+  // The configuration limits connections, so the usual soft limit of 1,024 descriptors must not.
   raise_descriptor_limit();
 }
 
@@ -47,22 +47,23 @@ int serve_failed(const crdt::Error& error, int code) {
   return code;
 }
 
-// Whoever started the node waits for this line: from here on all listeners answer.
+// Writes the line that tells the parent process that all listeners are ready.
 void announce_listening(const ServeOptions& options, const std::string& addresses,
                         bool log_on_terminal, StreamWriter& output) {
   const std::string line = "listening " + addresses + "\n";
   if (options.ready_fd == kStdout) {
-    const bool logged = log_on_terminal && ::isatty(kStdout) == 1;  // Then it has been read there.
+    const bool logged = log_on_terminal && ::isatty(kStdout) == 1;  // The log has shown the line.
     if (!logged) output.write(line);
     return;
   }
   if (::write(options.ready_fd, line.data(), line.size()) < 0) {
-    // Nobody waits any more; the node serves all the same.
+    // The reader has gone. The peer serves anyway.
   }
   ::close(options.ready_fd);
 }
 
-// A peer talks to everybody, and the owner of its folder would tell root what to read and write.
+// Refuses to run as root on another user's files. That user could direct what root reads and
+// writes, and a peer is exposed to the network.
 crdt::Result<void> refuse_root(const ServeOptions& options, const std::string& path) {
   const std::string owner = non_root_owner_of(path);
   if (owner.empty()) return {};

@@ -1,4 +1,4 @@
-// `muster serve`: one node, until it is told to stop.
+// `muster serve`: runs a peer until a signal stops it.
 #pragma once
 
 #include "node/cli/common/command.h"

@@ -21,7 +21,7 @@ crdt::Result<HostPort> address_of(const AdminOptions& options, const std::string
   return crdt::Error("name a peer with --config, --data or --address");
 }
 
-// Its first word.
+// Returns the first word of the file.
 std::string named_token(const std::string& file) {
   const auto line = read_first_line(file);
   if (!line) throw CLI::ValidationError("--token-file", line.error().message);
@@ -39,7 +39,7 @@ crdt::Result<std::string> token_of(const AdminOptions& options, const std::strin
   }
   auto token = read_token(operator_token_file(data_dir));
   if (token) return token;
-  // Whoever may only look has only been given the other one.
+  // A user with read-only access can read only reader.token.
   auto reader = read_token(reader_token_file(data_dir));
   return reader ? reader : token;
 }
@@ -99,7 +99,7 @@ crdt::Result<HttpAnswer> AdminClient::call(std::string_view method, std::string_
 
 crdt::Result<HttpAnswer> AdminClient::send(const HttpCall& call) {
   auto answer = http_.call(call);
-  failure_ = answer && answer->status == 400 ? kUnusable : kFailed;  // It made no sense.
+  failure_ = answer && answer->status == 400 ? kUnusable : kFailed;  // 400 is a usage error.
   if (!answer) {
     return crdt::Error(
         answer.error().message +

@@ -1,10 +1,10 @@
-// AdminClient: how commands reach a running peer's admin API.
+// The client through which commands call a running peer's admin API.
 //
-// Shape    --data or --config names the peer's folder, where its address and a token lie
-//          (node/config/local_access.h), and this process has the rights of its owner from then on;
-//          --address and --token-file say them outright, or instead of what lies there.
-// Errors   one sentence: what could not be found, reached, or what the peer refused.
-// Thread   one.
+// --data or --config locates the peer's data directory, which holds its address and tokens
+// (node/config/local_access.h). The process then drops its privileges to the owner of that
+// directory. --address and --token-file replace the values from there.
+//
+// Not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -20,9 +20,9 @@ namespace node::cli {
 
 struct AdminOptions {
   std::string data;     // The peer's data_dir.
-  std::string config;   // Its configuration, which names that.
+  std::string config;   // The peer's configuration file, which names data_dir.
   std::string address;  // "host:port"
-  std::string token;    // From --token-file, which is read with the line: before the peer's folder.
+  std::string token;    // Read from --token-file during parsing, before privileges are dropped.
 
   [[nodiscard]] bool names_peer() const {
     return !data.empty() || !config.empty() || !address.empty();
@@ -35,23 +35,23 @@ void add_admin_options(CLI::App& command, AdminOptions& options);
 // For a command's callback. If the line names no peer, uses require_default_config().
 void require_peer(AdminOptions& options);
 
-// options.data, or what options.config says; empty where neither is given.
+// Returns options.data, or the data_dir in options.config. Returns "" if neither is set.
 [[nodiscard]] crdt::Result<std::string> data_dir_of(const AdminOptions& options);
 
 class AdminClient {
  public:
   static constexpr std::chrono::seconds kAnswerWithin{10};  // A person waits at the terminal.
-  // For what is answered once others have it: above the longest that can be waited for.
+  // For requests that wait for replication. Above the largest --timeout.
   static constexpr std::chrono::seconds kWriteConcernTimeout{90};
 
   [[nodiscard]] static crdt::Result<AdminClient> open(
       const AdminOptions& options, std::chrono::milliseconds timeout = kAnswerWithin);
 
-  // Any answer; an Error where there is none.
+  // Returns the response, whatever its status. Fails only if there is none.
   [[nodiscard]] crdt::Result<HttpAnswer> call(std::string_view method, std::string_view target,
                                               const nlohmann::json& body = {});
 
-  // The body of an answer of 200. A refusal is an Error, in the peer's words.
+  // Returns the JSON body of a successful response. Otherwise fails with the peer's error message.
   [[nodiscard]] crdt::Result<nlohmann::json> ask(std::string_view method, std::string_view target,
                                                  const nlohmann::json& body = {});
 
@@ -74,11 +74,11 @@ class AdminClient {
                                                 const std::string& last_event_id,
                                                 const HttpClient::OnPart& on_part);
 
-  // Returns a client that shows the same token to another peer.
+  // Returns a client that uses the same token with another peer.
   [[nodiscard]] crdt::Result<AdminClient> at(const std::string& address,
                                              std::chrono::milliseconds timeout) const;
 
-  // The exit code where the last call or ask did not bring what was wanted.
+  // The exit code to use if the last request failed.
   [[nodiscard]] int failure() const { return failure_; }
 
   [[nodiscard]] const std::string& address() const { return address_; }
@@ -97,7 +97,8 @@ class AdminClient {
   int failure_ = kFailed;
 };
 
-// The body of an answer of 200; an Error, in the peer's words, where it refused. `who` answered.
+// Returns the JSON body of a 200 or 201 response. Otherwise fails with the peer's error message.
+// `who` names the peer in errors.
 [[nodiscard]] crdt::Result<nlohmann::json> body_in(const HttpAnswer& answer,
                                                    const std::string& who);
 
@@ -105,7 +106,7 @@ class AdminClient {
 [[nodiscard]] crdt::Result<nlohmann::json> exact_json_from(std::string_view text,
                                                            const std::string& who);
 
-// What the peer said where it refused.
+// Returns the error message in a response that is not a success.
 [[nodiscard]] crdt::Error refusal_in(const HttpAnswer& answer);
 
 }  // namespace node::cli

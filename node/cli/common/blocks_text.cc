@@ -10,10 +10,10 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::size_t kRuleWidth = 48;    // A divider; fits any terminal.
+constexpr std::size_t kRuleWidth = 48;    // The width of a divider. Fits any terminal.
 constexpr std::size_t kColumnWidth = 34;  // Slack shows a section's fields in two columns.
 
-// Somebody else wrote it: of all that is no letter only the end of a line reaches the terminal.
+// Escapes all control characters except line feeds, because the text is untrusted.
 std::string lines_in(std::string_view text) {
   std::string out;
   for (std::size_t end = 0; (end = text.find('\n')) != std::string_view::npos;) {
@@ -29,7 +29,7 @@ std::string text_at(const json& object, const char* key) {
   return lines_in(found->get_ref<const std::string&>());
 }
 
-// A text object (plain_text or mrkdwn), or a bare string.
+// Renders a text object (plain_text or mrkdwn), or a bare string.
 std::string text_object(const json& text, const TextStyle& style) {
   if (text.is_string()) return mrkdwn_to_text(lines_in(text.get<std::string>()), style);
   if (!text.is_object()) return {};
@@ -43,7 +43,7 @@ std::string member_text(const json& object, const char* key, const TextStyle& st
   return found == object.end() ? std::string() : text_object(*found, style);
 }
 
-// A button, an image or another element, in one line.
+// Renders a button, an image or another element on one line.
 std::string element(const json& item, const TextStyle& style) {
   if (!item.is_object()) return {};
   const std::string type = text_at(item, "type");
@@ -70,7 +70,7 @@ std::string elements(const json& block, std::string_view between, const TextStyl
   return out;
 }
 
-// Columns are measured without escape sequences, so the plain rendering is measured.
+// Measures the plain rendering, because escape sequences take up no columns.
 std::string fields(const json& items, const TextStyle& style) {
   std::string out;
   const TextStyle plain{false, style.names};
@@ -98,7 +98,7 @@ std::string section(const json& block, const TextStyle& style) {
   return out;
 }
 
-// Rich text nests; what it shows is the text, links and mentions in order.
+// Renders the nested text, links and mentions in order.
 std::string rich_text(const json& item, const TextStyle& style) {
   const std::string type = text_at(item, "type");
   if (type == "user") return mrkdwn_to_text("<@" + text_at(item, "user_id") + ">", style);

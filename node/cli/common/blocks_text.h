@@ -1,7 +1,7 @@
-// Block Kit, drawn for a terminal: what a person would see in Slack.
+// Renders Block Kit messages as text for a terminal.
 //
-// Shape    lines without a trailing newline. A block kind it does not know becomes its fallback
-//          text in brackets, so that nothing an answer says is silently dropped.
+// The results have no trailing newline. An unknown block is shown as its type in brackets, so no
+// content is dropped silently.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -12,10 +12,10 @@
 
 namespace node::cli {
 
-// A whole answer: its blocks, or its text where it has none.
+// Renders a message's blocks, or its text if it has none.
 [[nodiscard]] std::string draw_message(const nlohmann::json& message, const TextStyle& style);
 
-// A response body as it came. What is not JSON is shown as it is.
+// Renders a response body. A body that is not JSON is shown as text.
 [[nodiscard]] std::string draw_body(std::string_view body, const TextStyle& style);
 
 }  // namespace node::cli

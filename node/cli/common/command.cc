@@ -7,7 +7,7 @@
 namespace node::cli {
 
 int failed(const crdt::Error& error, int code) {
-  // Part of it may be what a peer answered.
+  // The message may quote a peer's response.
   std::cerr << "muster: " << escape_control(error.message) << "\n";
   return code;
 }

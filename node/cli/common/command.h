@@ -1,9 +1,12 @@
-// Command: how a subcommand of `muster` presents itself to node/main.cc.
+// The interface between a subcommand of `muster` and node/main.cc.
 //
-// Shape    add_<name>(app, action) adds the subcommand and its options to `app`. When its line is
-//          parsed, it puts into `action` what is to be run; main runs it. Exit codes: 0 done, 1 it
-//          was tried and failed, 2 it cannot be tried (usage, configuration, store), 3 done, but
-//          not on as many peers as --wait asks for.
+// add_<name>(app, action) adds the subcommand and its options to `app`. When the subcommand is
+// parsed, it stores a function in `action`. main() runs that function, which returns an exit code:
+//
+// - 0: success.
+// - 1: the command was attempted and failed.
+// - 2: the arguments, the configuration or the store are invalid.
+// - 3: the change was made, but fewer peers confirmed it than --wait requires.
 #pragma once
 
 #include <functional>
@@ -11,7 +14,7 @@
 #include "crdt/base/result.h"
 
 namespace CLI {
-class App;  // CLI11's headers take seconds to compile: only who adds options includes them.
+class App;  // Forward-declared, because CLI11's headers take seconds to compile.
 }
 
 namespace node::cli {
@@ -23,7 +26,7 @@ inline constexpr int kTooFew = 3;
 
 using Action = std::function<int()>;
 
-// Says on standard error what went wrong, and returns `code`.
+// Prints the error to standard error and returns `code`.
 int failed(const crdt::Error& error, int code = kFailed);
 
 }  // namespace node::cli

@@ -4,7 +4,8 @@
 
 namespace node::cli {
 
-// What an option excludes its description says; CLI11 would push that to a line of its own for it.
+// Omits CLI11's "Excludes:" note, which would push the description to the next line. Descriptions
+// name such conflicts themselves.
 std::string HelpFormat::make_option_opts(const CLI::Option* option) const {
   const std::string all = Formatter::make_option_opts(option);
   return all.substr(0, all.find(" Excludes:"));
@@ -27,7 +28,7 @@ std::string HelpFormat::make_expanded(const CLI::App* group) const {
   return out;
 }
 
-// Descriptions stand behind the column of names.
+// Wraps a description to fit beside the column of names.
 std::string HelpFormat::wrapped(const std::string& description) const {
   const std::size_t room = kColumnsMax - get_column_width();
   std::istringstream words(description);

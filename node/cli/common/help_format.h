@@ -1,4 +1,4 @@
-// HelpFormat: how `muster --help`, and that of every command, looks: within a hundred columns.
+// Formats the --help text of all commands to fit 100 columns.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -14,7 +14,7 @@ class HelpFormat final : public CLI::Formatter {
   std::string make_option_desc(const CLI::Option* option) const override;
   std::string make_subcommand(const CLI::App* command) const override;
   std::string make_expanded(
-      const CLI::App* group) const override;  // Options of which one is needed.
+      const CLI::App* group) const override;  // For a group of alternative options.
 
  private:
   [[nodiscard]] std::string wrapped(const std::string& description) const;

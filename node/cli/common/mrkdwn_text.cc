@@ -49,7 +49,7 @@ bool is_word(char c) {
   return std::isalnum(static_cast<unsigned char>(c)) != 0 || static_cast<unsigned char>(c) >= 0x80;
 }
 
-// ":name:" at the front of `text`, as its glyph and its length.
+// Returns the glyph and the length of the ":name:" at the start of `text`.
 std::optional<std::pair<std::string_view, std::size_t>> emoji_at(std::string_view text) {
   const std::size_t end = text.find(':', 1);
   if (end == std::string_view::npos) return std::nullopt;
@@ -66,7 +66,7 @@ std::optional<Pair> entity_at(std::string_view text) {
   return std::nullopt;
 }
 
-// What stands between < and >.
+// Renders the text between < and >.
 std::string reference(std::string_view inside, const TextStyle& style) {
   const std::size_t bar = inside.find('|');
   const std::string_view id = inside.substr(0, bar);
@@ -86,8 +86,8 @@ std::string reference(std::string_view inside, const TextStyle& style) {
   return paint(style, "4", plain_to_text(label.empty() ? id : std::string_view(label)));
 }
 
-// The end of the run that the marker at `start` opens, or npos: a marker opens before and closes
-// behind something, at the edge of a word, within one line.
+// Returns the position of the marker that closes the one at `start`, or npos. Markers must be at
+// word boundaries, adjacent to the enclosed text, and on the same line.
 std::size_t closing_marker(std::string_view text, std::size_t start) {
   const char marker = text[start];
   if (start > 0 && is_word(text[start - 1])) return std::string_view::npos;
@@ -104,7 +104,7 @@ std::string emphasised(char marker, std::string_view inside, const TextStyle& st
   const std::string text = mrkdwn_to_text(inside, style);
   if (marker == '*') return paint(style, "1", text);
   if (marker == '_') return paint(style, "3", text);
-  return style.colours ? paint(style, "9", text) : "~" + text + "~";  // Struck out means something.
+  return style.colours ? paint(style, "9", text) : "~" + text + "~";  // Keeps the meaning visible.
 }
 
 }  // namespace

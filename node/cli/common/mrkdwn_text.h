@@ -1,8 +1,8 @@
-// Slack's mrkdwn, as a terminal can show it.
+// Renders Slack's mrkdwn as text for a terminal.
 //
-// Shape    <@U1> becomes @name, <#C1|x> #x, <url|label> the label, <!date^...|x> x, :red_circle: a
-//          glyph, *bold* _italic_ ~strike~ `code` escapes on a terminal; &amp; &lt; &gt; are undone
-//          last, so that what a person typed never turns into markup.
+// <@U1> becomes @name, <#C1|x> becomes #x, <url|label> becomes the label, <!date^...|x> becomes x,
+// and :red_circle: becomes a glyph. *bold*, _italic_, ~strike~ and `code` become escape sequences.
+// &amp;, &lt; and &gt; are decoded last, so typed text never turns into markup.
 #pragma once
 
 #include <map>
@@ -13,19 +13,18 @@
 
 namespace node::cli {
 
-// How the terminal at hand shows text.
 struct TextStyle {
-  bool colours = false;  // Escape sequences; only where a person watches.
-  std::map<std::string, std::string, std::less<>> names;  // "U0ANN" to "ann".
+  bool colours = false;  // Use escape sequences. Set it only for a terminal.
+  std::map<std::string, std::string, std::less<>> names;  // By user id.
 };
 
-// Wraps text in an escape sequence such as "1" (bold) or "31" (red), where colours are on.
+// Wraps text in an escape sequence such as "1" (bold) or "31" (red), if colours are on.
 [[nodiscard]] std::string paint(const TextStyle& style, std::string_view code,
                                 std::string_view text);
 
 [[nodiscard]] std::string mrkdwn_to_text(std::string_view mrkdwn, const TextStyle& style);
 
-// plain_text objects: emoji and entities only.
+// Renders a plain_text object, which has only emoji and entities.
 [[nodiscard]] std::string plain_to_text(std::string_view plain);
 
 // The emoji that these functions replace: pairs of a name without colons and its glyph.

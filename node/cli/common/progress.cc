@@ -18,7 +18,7 @@ constexpr std::uint64_t kPercent = 100;
 
 Progress::Progress(std::string label)
     : label_(std::move(label)), terminal_(::isatty(STDERR_FILENO) == 1) {
-  // Whatever is over at once needs no line.
+  // A command that ends quickly prints no line.
   if (!terminal_) next_ = read_clock().steady + kLineEvery;
 }
 

@@ -1,5 +1,5 @@
-// Progress: how far a long command is, on stderr: a bar where a person watches, else a line now and
-// then for the log that it goes to.
+// Shows a long command's progress on standard error: a bar on a terminal, and otherwise an
+// occasional line.
 #pragma once
 
 #include <chrono>
@@ -15,14 +15,14 @@ class Progress {
   static constexpr std::chrono::milliseconds kBarEvery{100};
   static constexpr std::chrono::seconds kLineEvery{10};
 
-  // `label` begins each line: "backup".
+  // `label` is the prefix of each line, such as "backup".
   explicit Progress(std::string label);
   ~Progress();  // Ends the bar's line.
 
   Progress(const Progress&) = delete;
   Progress& operator=(const Progress&) = delete;
 
-  // `done` of about `total`. `bytes` is omitted if it is 0.
+  // `total` may be an estimate. `bytes` is omitted if it is 0.
   void show(std::uint64_t done, std::uint64_t total, std::uint64_t bytes);
 
  private:

@@ -1,8 +1,8 @@
-// SlashCommand: a slash command as Slack would send it, signature included.
+// Builds and signs a slash command request as Slack does.
 //
-// Shape    the form fields of Slack's own payload, in its order. Sending the same signed request
-//          again, to any peer, is a retry; a new trigger id is a new command.
-// Source   docs.slack.dev/interactivity/implementing-slash-commands
+// The form has Slack's fields in Slack's order; see
+// docs.slack.dev/interactivity/implementing-slash-commands. Sending the same request again, to any
+// peer, is a retry. A new trigger id makes it a new command.
 #pragma once
 
 #include <chrono>
@@ -27,17 +27,17 @@ struct SlashCommand {
   std::string trigger_id;
 };
 
-// Never the same twice, in the shape of Slack's.
+// Returns a unique trigger id in Slack's format.
 [[nodiscard]] std::string fresh_trigger_id();
 
-// The form body.
+// Returns the form-encoded body.
 [[nodiscard]] std::string form_of(const SlashCommand& command);
 
-// The whole request, signed as of `when` (Unix time).
+// Returns the whole request, signed with the Unix time `when`.
 [[nodiscard]] HttpCall signed_call(const SlashCommand& command, std::string_view signing_secret,
                                    std::chrono::seconds when);
 
-// The same, signed now.
+// Signs with the current time.
 [[nodiscard]] HttpCall signed_call(const SlashCommand& command, std::string_view signing_secret);
 
 }  // namespace node::cli

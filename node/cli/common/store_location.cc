@@ -9,7 +9,7 @@
 namespace node::cli {
 namespace {
 
-// The folder that `muster init` made is easily taken for the data_dir in it.
+// Users easily confuse the folder from `muster init` with the data_dir inside it.
 crdt::Result<StoreLocation> store_location_at(const std::string& data_dir) {
   const std::string config = data_dir + "/config.json";
   std::error_code unknown;

@@ -1,4 +1,4 @@
-// StoreLocation: which store a command is about: a folder, or the configuration that names it.
+// The options that select a store: its data directory, or the configuration that names it.
 #pragma once
 
 #include <string>
@@ -17,8 +17,8 @@ struct StoreLocationOptions {
 // Adds --config and --data, or else uses the default configuration. `options` outlives `command`.
 void add_store_location_options(CLI::App& command, StoreLocationOptions& options);
 
-// Finds the store, and becomes its owner (node/os/privileges.h): what else the line names is opened
-// before. With --data, cluster and node are empty.
+// Finds the store and drops privileges to its owner (node/os/privileges.h). Open any other files
+// from the command line first. With --data, the result has no cluster or node name.
 [[nodiscard]] crdt::Result<StoreLocation> enter_store_location(const StoreLocationOptions& options);
 
 }  // namespace node::cli

@@ -19,7 +19,7 @@ struct StreamOptions {
 // Like add_admin_options(), but --address can be repeated. `options` outlives `command`.
 void add_stream_options(CLI::App& command, StreamOptions& options);
 
-// What a command's help says about failover, ending in an empty line.
+// Returns the help text about failover, ending in an empty line.
 [[nodiscard]] const char* failover_help();
 
 struct StreamRequest {

@@ -40,7 +40,8 @@ than --wait requires. The other peers receive it when they are reachable.
 crdt::Result<std::string> wait_query(const WaitOptions& options) {
   std::string query = slack::form_encode("wait", options.wait) + "&" +
                       slack::form_encode("timeout", options.timeout);
-  // What the peer will say of it, before anything is done; how many peers there are only it knows.
+  // Validates as the peer will, before anything changes. Only the peer can check the number of
+  // peers.
   const auto form = slack::Form::parse(query);
   if (!form) return form.error();
   if (const auto parsed = parse_write_concern(*form, gossip::Config::kPeersMax + 1); !parsed) {
@@ -50,7 +51,7 @@ crdt::Result<std::string> wait_query(const WaitOptions& options) {
 }
 
 void print_wait(const nlohmann::json& wait, const WaitOptions& options, std::ostream& to) {
-  if (!options.waits_for_others()) return;  // Nobody asked, so nobody's silence means anything.
+  if (!options.waits_for_others()) return;  // No other peer was asked to confirm.
   print_names(to, "durable on", wait.at("durable_on"));
   print_names(to, "not known to be durable on", wait.at("not_on"));
 }

@@ -1,7 +1,7 @@
-// WaitOptions: --wait and --timeout of commands that change something through a running peer: how
-// many peers are to have it durably, and how long that is waited for (node/state/write_concern.h).
+// The options --wait and --timeout: how many peers must store a change durably, and how long the
+// command waits for that (node/state/wait.h).
 //
-// Errors   a change that too few have in time is made all the same: kTooFew says so to scripts.
+// A change that too few peers confirm in time is still made. The exit code is then kTooFew.
 #pragma once
 
 #include <iostream>
@@ -23,18 +23,18 @@ struct WaitOptions {
 // `options` outlives `command`.
 void add_wait_options(CLI::App& command, WaitOptions& options);
 
-// What a command's help says of kTooFew, ending in a new line.
+// Returns the help text about kTooFew, ending in a newline.
 [[nodiscard]] const char* wait_help();
 
-// "?wait=all&timeout=2s", or what is wrong with either.
+// Validates both options and returns a query such as "?wait=all&timeout=2s".
 [[nodiscard]] crdt::Result<std::string> wait_query(const WaitOptions& options);
 
-// Prints who has it, and who is not known to, of what the peer answered under "wait"; nothing where
-// only the peer itself was to have it.
+// Prints which peers have confirmed the change and which have not. `wait` is the "wait" member of
+// the response. Prints nothing for a local wait.
 void print_wait(const nlohmann::json& wait, const WaitOptions& options,
                 std::ostream& to = std::cout);
 
-// kDone, or kTooFew after saying so on stderr.
+// Returns kDone, or prints a message to standard error and returns kTooFew.
 [[nodiscard]] int wait_outcome(const nlohmann::json& wait, const WaitOptions& options);
 
 }  // namespace node::cli

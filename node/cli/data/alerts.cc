@@ -101,7 +101,7 @@ std::string predicted_result(const nlohmann::json& plan) {
 }
 
 int run_alert_test(const AlertTestOptions& options) {
-  const auto body = delivery_to_test(options);  // Before the client takes the owner's rights.
+  const auto body = delivery_to_test(options);  // Before the client drops privileges.
   if (!body) return failed(body.error(), kUnusable);
   auto client = AdminClient::open(options.admin);
   if (!client) return failed(client.error(), kUnusable);

@@ -76,7 +76,7 @@ void print_plan(const nlohmann::json& plan) {
 int run_apply(const ApplyOptions& options) {
   auto query = wait_query(options.wait);
   if (!query) return failed(query.error(), kUnusable);
-  // Before the client takes the rights of the peer's owner.
+  // Read the file before the client drops privileges.
   const auto file = read_apply_file(options.file);
   if (!file) return failed(file.error(), kUnusable);
   for (const auto& [name, value] : std::initializer_list<std::pair<const char*, std::string>>{

@@ -26,7 +26,7 @@
 namespace node::cli {
 namespace {
 
-constexpr int kNice = 10;  // The peer comes first.
+constexpr int kNice = 10;  // Gives the running peer priority.
 constexpr std::uint64_t kMegabyte = 1'000'000;
 
 struct BackupOptions {

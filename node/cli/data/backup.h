@@ -1,4 +1,4 @@
-// muster backup: one file from a peer, running or not.
+// `muster backup`: writes a backup of a running or stopped peer's store.
 #pragma once
 
 #include "node/cli/common/command.h"

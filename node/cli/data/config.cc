@@ -40,7 +40,7 @@ std::string target_of(const std::string& key) {
   return "/config/" + slack::form_encode("", key).substr(1);
 }
 
-// What is no JSON is a string, so that people need no quotes inside quotes.
+// Text that is not JSON becomes a string, so that users need no nested quotes.
 crdt::Result<json> value_of(const std::string& text) {
   if (slack::to_valid_utf8(text) != text) return crdt::Error("the value is not valid UTF-8");
   if (!json::accept(text)) return {boost::system::in_place_value, json(text)};

@@ -1,4 +1,4 @@
-// muster export: what a store holds, as lines of JSON that people can read.
+// `muster export`: writes a store's contents as readable JSON lines.
 #pragma once
 
 #include "node/cli/common/command.h"

@@ -42,7 +42,7 @@ importing it into another cluster, brings the data back.
 
 )";
 
-// The first second of a day, "2026-01-31", in UTC.
+// Returns the Unix time at which a UTC date such as "2026-01-31" starts.
 crdt::Result<std::int64_t> first_second_of(const std::string& date) {
   if (const auto day = slack::parse_date(date)) {
     return std::chrono::sys_seconds(*day).time_since_epoch().count();
@@ -50,7 +50,7 @@ crdt::Result<std::int64_t> first_second_of(const std::string& date) {
   return crdt::Error("\"" + date + "\" is not a valid date; use the form 2026-01-31");
 }
 
-// Whether the person at the terminal means it.
+// Asks the user to confirm the purge, unless --yes was given.
 crdt::Result<void> confirm(const ForgetOptions& options) {
   if (options.yes) return {};
   const std::string& what = options.channel.empty() ? options.before : options.channel;
@@ -112,7 +112,7 @@ void add_forget(CLI::App& app, Action& action) {
   what->add_option("--channel", options->channel,
                    "Purge one channel, given as WORKSPACE/CHANNEL, such as T024BE7LD/C061EG9T2");
   what->require_option(1);
-  what->set_help_flag();  // The command has one.
+  what->set_help_flag();  // The parent command already has --help.
   command->add_flag("--yes", options->yes, "Do not ask for confirmation");
   command->add_flag("--json", options->json, "Print the peer's response as JSON");
   add_wait_options(*command, options->wait);

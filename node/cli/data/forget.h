@@ -1,4 +1,4 @@
-// `muster forget`: forgets events and answers before their time is over, or all of one channel.
+// `muster forget`: purges events and stored replies before a date, or all data of one channel.
 #pragma once
 
 #include "node/cli/common/command.h"

@@ -19,7 +19,7 @@
 namespace node::cli {
 namespace {
 
-// Several lines a request: each costs the peer a commit.
+// Lines are batched, because each request costs the peer a commit.
 constexpr std::size_t kRequestBytes = 256 << 10;
 
 struct ImportOptions {
@@ -47,7 +47,7 @@ the first and last.
 
 struct Outcome {
   ImportReport report;
-  nlohmann::json wait;  // What a running peer said of the others; null for a stopped one.
+  nlohmann::json wait;  // The "wait" member of a running peer's response. Null for a stopped peer.
 };
 
 void print(const Outcome& outcome, const ImportOptions& options) {
@@ -67,7 +67,7 @@ ImportScope taken_by(const ImportOptions& options) {
   return options.channels_only ? ImportScope::kChannels : ImportScope::kAll;
 }
 
-// `code` becomes that of what it returns, where this is an Error.
+// On an error, `code` holds the exit code.
 crdt::Result<Outcome> import_into_peer(const NamedFile& file, const ImportOptions& options,
                                        const std::string& data_dir, const std::string& query,
                                        const OnProgress& on_progress, int& code) {
@@ -89,7 +89,7 @@ crdt::Result<Outcome> import_into_peer(const NamedFile& file, const ImportOption
     on_progress({outcome.report.lines, outcome.report.lines + 1, 0});
     return {};
   };
-  // Nothing yet, and at once: whether there are as many peers as are to have it.
+  // An empty request with no timeout checks that the cluster has as many peers as --wait requires.
   WaitOptions none = options.wait;
   none.timeout = "0s";
   if (const auto checked = send(*wait_query(none)); !checked) {
@@ -103,19 +103,19 @@ crdt::Result<Outcome> import_into_peer(const NamedFile& file, const ImportOption
         return bytes < kRequestBytes ? crdt::Result<void>() : send("");
       });
   if (!sent) return sent.error();
-  // The last one waits for all of them: whoever has its row has those before it.
+  // Only the last request waits. A peer that has its log row also has all earlier rows.
   const auto last = send(query);
   if (!last) return last.error();
   return outcome;
 }
 
-// Whether a peer has it open. A store that cannot be read says why when it is opened for good.
+// Whether a peer has the store open. An unreadable store is reported later, by the import.
 bool is_running(const std::string& data_dir) {
   const auto snapshot = LmdbSnapshot::open(data_dir);
   return snapshot && (*snapshot)->live();
 }
 
-// `query` asks a running peer to wait; empty for one that does not run.
+// `query` is the result of wait_query() for a running peer, and empty for a stopped one.
 crdt::Result<Outcome> import(const NamedFile& file, const ImportOptions& options,
                              const StoreLocation& place, const std::string& query,
                              std::uint64_t lines, int& code) {

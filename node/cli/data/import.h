@@ -1,4 +1,4 @@
-// muster import: joins what an export holds into a running peer or a stopped one's store.
+// `muster import`: merges an export file into a running or stopped peer.
 #pragma once
 
 #include "node/cli/common/command.h"

@@ -1,4 +1,4 @@
-// muster restore: a store from a backup.
+// `muster restore`: creates a store from a backup.
 #pragma once
 
 #include "node/cli/common/command.h"

@@ -50,7 +50,7 @@ bool wait_for(int socket, short events, crdt::Instant deadline) {
   return ::poll(&entry, 1, static_cast<int>(ms)) > 0;
 }
 
-// 0, or the errno of the failure.
+// Returns 0, or the errno of the failure.
 int connect_within(int socket, const addrinfo& to, crdt::Instant deadline) {
   if (::connect(socket, to.ai_addr, to.ai_addrlen) == 0) return 0;
   if (errno != EINPROGRESS) return errno;
@@ -88,7 +88,7 @@ crdt::Result<Descriptor> dial(const std::string& address, crdt::Instant deadline
   return crdt::Error(std::strerror(error));
 }
 
-// The handshake as an initiator, up to the responder's key.
+// Runs the handshake as the initiator until the responder has proven its key.
 class ProbeHandshake {
  public:
   ProbeHandshake(const std::string& cluster, const std::optional<gossip::PublicKey>& expected)
@@ -122,7 +122,7 @@ class ProbeHandshake {
     config.handshake.static_key = gossip::draw_private_key(rng_);
     config.allowed = [this](const gossip::PublicKey& key, crdt::BytesView) {
       proven_ = key;
-      return false;  // So the own key is never shown.
+      return false;  // Ends the handshake before the probe's key is sent.
     };
     return config;
   }

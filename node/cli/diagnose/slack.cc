@@ -18,14 +18,15 @@ namespace {
 struct SlackOptions {
   std::string url;
   std::string secret_file;
-  std::vector<std::string> words;  // One, where it was quoted as it should be.
+  std::vector<std::string> words;  // A single element if the command was quoted.
   SlashCommand command;
   bool json = false;
 };
 
-constexpr std::chrono::seconds kSlackTimeout{3};  // Slack waits no longer.
+constexpr std::chrono::seconds kSlackTimeout{3};  // Slack's own timeout.
 
-// As Slack's ids look. A name is not taken for one: the peer would open a channel of its own.
+// Whether `text` looks like a Slack id. A channel name must be rejected, because the peer would
+// treat it as the id of a new channel.
 bool is_id(const std::string& text) {
   return text.size() >= 2 && std::all_of(text.begin(), text.end(), [](char c) {
            return (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
@@ -58,7 +59,7 @@ std::string joined(const std::vector<std::string>& words) {
   return line;
 }
 
-// "/ir add x" into the command and its text.
+// Splits a line such as "/ir add x" into the command and its text.
 crdt::Result<void> split(const std::string& line, SlashCommand& command) {
   if (!line.starts_with('/') || line.size() < 2) {
     return crdt::Error("the command must start with a slash, as in '/ir list'");
@@ -85,7 +86,7 @@ crdt::Result<Prepared> prepare(SlackOptions& options) {
   if (options.command.user_name.empty()) options.command.user_name = options.command.user_id;
   if (options.command.trigger_id.empty()) options.command.trigger_id = fresh_trigger_id();
   HttpCall call = signed_call(options.command, *secret);
-  call.headers.emplace_back("X-Muster-Balanced", "1");  // Or a peer that declines says 200.
+  call.headers.emplace_back("X-Muster-Balanced", "1");  // Otherwise a declining peer returns 200.
   if (url->target != "/") call.target = url->target;
   return Prepared{std::move(*url), std::move(call)};
 }
@@ -93,7 +94,7 @@ crdt::Result<Prepared> prepare(SlackOptions& options) {
 std::string hint(const HttpAnswer& answer) {
   if (answer.status == 503) return "; try another peer";
   if (answer.status != 401) return "";
-  // Only admin addresses answer with JSON then.
+  // Only the admin listener sends a 401 with a JSON body.
   if (answer.body.starts_with('{'))
     return "; this is the admin listener, but --url needs the address in slack.listen";
   return "; check the secret file and this machine's clock";

@@ -1,4 +1,4 @@
-// `muster slack`: one slash command to any peer, signed as Slack would, and the answer drawn.
+// `muster slack`: sends one signed slash command to a peer and renders the response.
 #pragma once
 
 #include "node/cli/common/command.h"

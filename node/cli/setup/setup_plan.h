@@ -15,7 +15,7 @@
 
 namespace node::cli {
 
-// What the command line says. An empty value was not given.
+// The command line's options. An empty value was not given.
 struct SetupRequest {
   NewPeer peer;
   std::string url;

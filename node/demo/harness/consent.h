@@ -1,5 +1,5 @@
-// Walks through the OAuth flow as a browser does. It connects only to loopback: the caller chooses
-// the peers that stand for the app's public URL.
+// Follows the OAuth flow as a browser does. It connects only to loopback: the caller chooses the
+// peers that stand for the app's public URL.
 #pragma once
 
 #include <cstdint>

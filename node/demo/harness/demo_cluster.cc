@@ -13,14 +13,14 @@
 namespace node::cli {
 namespace {
 
-// Asking costs a peer some microseconds, and people wait for the answer.
+// A poll costs a peer only microseconds, and a user is waiting.
 constexpr std::chrono::milliseconds kSettlePollEvery{3};
 
 std::pair<int, int> ordered(std::pair<int, int> pair) {
   return pair.first < pair.second ? pair : std::pair(pair.second, pair.first);
 }
 
-// What the file holds; if there is none, it is written with `fresh`.
+// Returns the file's contents. Creates the file with `fresh` if it is missing.
 crdt::Result<TextFile> read_or_write(const std::filesystem::path& file, const std::string& fresh) {
   if (!std::filesystem::exists(file)) {
     if (auto written = write_new_file(file, fresh + "\n"); !written) return written.error();
@@ -106,7 +106,7 @@ crdt::Result<void> DemoCluster::lay_out() {
   return {};
 }
 
-// Fresh ports for a peer that does not run, and its lanes led there.
+// Assigns new ports to a stopped peer, and points the other peers' lanes at it.
 crdt::Result<void> DemoCluster::take_ports(int number) {
   const auto ports = free_loopback_ports(3);
   if (!ports) return ports.error();
@@ -194,7 +194,7 @@ bool DemoCluster::stop(int peer) { return !running(peer) || at(peer).process->st
 
 void DemoCluster::stop_all() {
   for (Peer& peer : peers_) {
-    if (peer.process) peer.process->signal(SIGTERM);  // All at once, then wait for each.
+    if (peer.process) peer.process->signal(SIGTERM);  // Lets all peers stop in parallel.
   }
   for (int number = 1; number <= size(); ++number) stop(number);
 }
@@ -206,7 +206,7 @@ void DemoCluster::kill(int peer) {
 bool DemoCluster::running(int peer) { return at(peer).process && at(peer).process->running(); }
 
 void DemoCluster::cut(std::pair<int, int> pair) {
-  CHECK(options_.relayed);  // Otherwise nothing that could be cut lies between the peers.
+  CHECK(options_.relayed);  // Only relayed links can be cut.
   const auto [a, b] = ordered(pair);
   cuts_.insert({a, b});
   relay_.set(at(a).lanes[static_cast<std::size_t>(b - 1)], {.cut = true});
@@ -252,7 +252,7 @@ std::vector<std::vector<int>> DemoCluster::groups() {
   while (!left.empty()) {
     std::vector<int> group = {*left.begin()};
     left.erase(left.begin());
-    for (std::size_t i = 0; i < group.size(); ++i) {  // Grows while it is walked.
+    for (std::size_t i = 0; i < group.size(); ++i) {  // A breadth-first search: `group` grows.
       std::erase_if(left, [&](int other) {
         if (is_cut(group[i], other)) return false;
         group.push_back(other);
@@ -264,7 +264,7 @@ std::vector<std::vector<int>> DemoCluster::groups() {
   return groups;
 }
 
-// What is still in the way, as an Error.
+// Returns an Error that says why the cluster has not settled yet.
 crdt::Result<void> DemoCluster::settled_now() {
   for (const std::vector<int>& group : groups()) {
     std::string first_hash;

@@ -1,11 +1,10 @@
-// DemoCluster: a few real peers on loopback, each a process of its own, whose links can be cut.
+// A small cluster of real peer processes on loopback, whose links can be cut.
 //
-// Shape    every peer has a folder (config.json, identity.key, signing-secret, store/, log, output)
-//          and three ports. A peer reaches another through a lane of the relay
-//          (node/demo/harness/relay.h); the peers are plain `muster serve` and know nothing of it.
-// Units    peers count from 1.
-// Errors   one sentence; the cluster stays usable, and its destructor leaves no process behind.
-// Thread   one.
+// Each peer is an ordinary `muster serve` with its own folder and three ports. Peers reach each
+// other through the lanes of a relay (node/demo/harness/relay.h).
+//
+// Peers are numbered from 1. The cluster remains usable after an error. The destructor ends every
+// process. Not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -28,27 +27,29 @@
 
 namespace node::cli {
 
-// As people call it.
+// Returns the name that messages use for a peer.
 [[nodiscard]] inline std::string name_of(int peer) { return "peer " + std::to_string(peer); }
 
 class DemoCluster {
  public:
-  static constexpr std::chrono::seconds kReadyWithin{10};   // A slow disk under a sanitizer.
-  static constexpr std::chrono::seconds kStopWithin{5};     // Above the server's own grace period.
-  static constexpr std::chrono::seconds kAnswerWithin{3};   // Slack waits no longer.
-  static constexpr std::chrono::seconds kSettleWithin{30};  // Several redials on a busy machine.
+  // Allows for a slow disk and a sanitizer.
+  static constexpr std::chrono::seconds kReadyWithin{10};
+  static constexpr std::chrono::seconds kStopWithin{5};    // Above the server's grace period.
+  static constexpr std::chrono::seconds kAnswerWithin{3};  // Slack's own timeout.
+  // Allows several redials on a busy machine.
+  static constexpr std::chrono::seconds kSettleWithin{30};
 
   struct Options {
-    std::filesystem::path folder;    // Made if missing, reused if there.
+    std::filesystem::path folder;    // Created if it is missing, and otherwise reused.
     std::filesystem::path binary{};  // The `muster` program.
     int peers = 3;
-    std::chrono::milliseconds drain{0};  // No load balancer looks at /readyz, unless one does.
-    std::string slack_api_url;  // Where peers call Slack, with `bot_token`; empty: nowhere.
+    std::chrono::milliseconds drain{0};  // The peers' drain_ms. Needed only with a load balancer.
+    std::string slack_api_url;  // The peers call it with `bot_token`. Empty disables Slack calls.
     std::string bot_token;
-    bool relayed = true;  // False: peers dial one another; links cannot be cut, and cost no relay.
+    bool relayed = true;  // If false, peers dial each other directly and links cannot be cut.
   };
 
-  // Lays out the folders; starts nothing.
+  // Creates the peers' folders but starts no process.
   [[nodiscard]] static crdt::Result<std::unique_ptr<DemoCluster>> create(const Options& options);
 
   [[nodiscard]] int size() const { return static_cast<int>(peers_.size()); }
@@ -56,8 +57,9 @@ class DemoCluster {
   [[nodiscard]] std::filesystem::path folder_of(int peer) const;
   [[nodiscard]] std::uint16_t slack_port(int peer) const { return at(peer).slack_port; }
   [[nodiscard]] std::uint16_t admin_port(int peer) const { return at(peer).admin_port; }
-  [[nodiscard]] AdminClient& admin(int peer) { return *at(peer).admin; }  // REQUIRES it runs
-  [[nodiscard]] pid_t pid_of(int peer) const;                             // REQUIRES it was started
+  // REQUIRES a running peer.
+  [[nodiscard]] AdminClient& admin(int peer) { return *at(peer).admin; }
+  [[nodiscard]] pid_t pid_of(int peer) const;  // REQUIRES that the peer was started.
 
   // Gives the peers a cluster secret and merges `settings` into their configurations. Call it
   // before any peer starts.
@@ -68,11 +70,11 @@ class DemoCluster {
   // Returns when the peer listens.
   [[nodiscard]] crdt::Result<void> start(int peer);
 
-  // SIGTERM and patience; false if it had to be killed.
+  // Sends SIGTERM and waits. Returns false if the peer had to be killed.
   bool stop(int peer);
   void stop_all();
 
-  // SIGKILL.
+  // Sends SIGKILL.
   void kill(int peer);
 
   [[nodiscard]] bool running(int peer);
@@ -81,18 +83,18 @@ class DemoCluster {
   void heal(std::pair<int, int> pair);
   [[nodiscard]] bool is_cut(int a, int b) const;
 
-  // Through the Slack door, over a kept connection.
+  // Sends a request to the peer's Slack listener over a persistent connection.
   [[nodiscard]] crdt::Result<HttpAnswer> send(int peer, const HttpCall& call);
   [[nodiscard]] crdt::Result<PeerStatus> status(int peer);
-  [[nodiscard]] crdt::Result<std::string> status_text(int peer);  // As it came: JSON.
+  [[nodiscard]] crdt::Result<std::string> status_text(int peer);  // The raw JSON.
 
-  // Waits until every running peer sees the links that are there and all that reach one another, if
-  // over others, hold the same. `pause` sleeps and says false to give up early.
+  // settle() waits until every running peer reports exactly the links that are not cut, and the
+  // peers in each group have the same state. `pause` sleeps, and returns false to give up early.
   using Pause = std::function<bool(std::chrono::milliseconds)>;
   [[nodiscard]] crdt::Result<void> settle(const Pause& pause,
                                           std::chrono::milliseconds timeout = kSettleWithin);
 
-  // The running peers in groups that reach one another, if over others.
+  // Returns the groups of running peers that reach each other, directly or through other peers.
   [[nodiscard]] std::vector<std::vector<int>> groups();
 
  private:
@@ -103,7 +105,7 @@ class DemoCluster {
     std::uint16_t slack_port = 0;
     std::uint16_t admin_port = 0;
     std::uint16_t peers_port = 0;
-    std::vector<std::uint16_t> lanes;  // By number of the other peer, from 0; its own is 0.
+    std::vector<std::uint16_t> lanes;  // Indexed by the other peer's number - 1. 0 for this peer.
     std::optional<ChildProcess> process;
     std::optional<HttpClient> slack;
     std::optional<AdminClient> admin;
@@ -122,8 +124,8 @@ class DemoCluster {
   std::string signing_secret_;
   nlohmann::json settings_ = nlohmann::json::object();
   Relay relay_;
-  std::set<std::pair<int, int>> cuts_;  // The smaller number first.
-  std::vector<Peer> peers_;             // After the relay: processes end before their lanes do.
+  std::set<std::pair<int, int>> cuts_;  // Each pair has the smaller number first.
+  std::vector<Peer> peers_;             // Declared after relay_, so that the processes end first.
 };
 
 }  // namespace node::cli

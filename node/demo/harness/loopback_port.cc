@@ -11,11 +11,11 @@
 namespace node::cli {
 namespace {
 
-// A socket bound to the port (0: any) as a server would bind it, or -1.
+// Returns a socket bound to the port as a server would bind it, or -1. Port 0 selects any port.
 int bind_loopback(std::uint16_t port, sockaddr_in& address) {
   const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
   if (socket < 0) return -1;
-  const int on = 1;  // As servers do: without it a named port in TIME_WAIT would look taken.
+  const int on = 1;  // Without SO_REUSEADDR, a port in TIME_WAIT would appear to be in use.
   if (port != 0) ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
   address = {};
   address.sin_family = AF_INET;
@@ -50,7 +50,7 @@ void reserve_port(int listener, const sockaddr_in& address) {
 
 crdt::Result<std::vector<std::uint16_t>> free_loopback_ports(std::size_t count) {
   std::vector<std::uint16_t> ports;
-  std::vector<int> sockets;  // All open until the end, so that no port comes twice.
+  std::vector<int> sockets;  // All stay open until the end, so that no port repeats.
   while (ports.size() < count) {
     sockaddr_in address;
     const int socket = bind_loopback(0, address);

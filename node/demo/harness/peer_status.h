@@ -1,6 +1,6 @@
-// PeerStatus: what a peer's GET /status says, as far as clients care.
+// The fields of a peer's GET /status that the demo and the tests use.
 //
-// Errors   an answer that lacks a field is an Error; unknown fields are ignored.
+// Parsing fails if a field is missing, and ignores unknown fields.
 #pragma once
 
 #include <cstdint>
@@ -23,8 +23,8 @@ struct PeerStatus {
   std::uint64_t log_head = 0;
   std::uint64_t documents = 0;
   std::uint64_t records = 0;
-  std::uint64_t conflicts = 0;  // 0 as well where the peer did not count them.
-  std::string state_hash;       // Equal on two peers exactly when they hold the same.
+  std::uint64_t conflicts = 0;  // Also 0 if the peer did not count them.
+  std::string state_hash;       // Equal on two peers exactly if their states are equal.
   bool read_only = false;
   std::vector<LinkStatus> peers;
 };

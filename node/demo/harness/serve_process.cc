@@ -13,9 +13,9 @@
 namespace node::cli {
 namespace {
 
-constexpr std::chrono::seconds kStopWithin{5};  // Above the server's own grace period.
+constexpr std::chrono::seconds kStopWithin{5};  // Above the server's grace period.
 
-// The last line of what a peer printed: its reason, if it would not start.
+// If a peer fails to start, its last line gives the reason.
 std::string last_output_line(const std::filesystem::path& output) {
   const auto file = read_text_file(output);
   const std::string_view text = file ? without_padding(file->text) : std::string_view();
@@ -23,7 +23,7 @@ std::string last_output_line(const std::filesystem::path& output) {
   return std::string(text.substr(text.rfind('\n') + 1));
 }
 
-// Whether the peer said that it listens, before it ended and within `timeout`.
+// Returns whether the peer wrote its "listening" line before it exited or the timeout expired.
 bool await_ready_line(int ready, std::chrono::milliseconds timeout) {
   const auto deadline = read_clock().steady + timeout;
   std::string received;

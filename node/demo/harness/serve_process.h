@@ -1,8 +1,4 @@
-// A peer as a child process: `muster serve` with a folder of its own.
-//
-// Errors   a peer that does not come to listen is an Error with the last line that it printed; no
-//          process is left behind.
-// Thread   one: see ChildProcess.
+// Starts `muster serve` as a child process. The threading rules of ChildProcess apply.
 #pragma once
 
 #include <chrono>
@@ -13,7 +9,8 @@
 
 namespace node::cli {
 
-// Starts the peer of `config` and returns when it listens. What it prints goes to `output`.
+// Starts the peer of `config`, and returns when it listens. Its output goes to the file `output`.
+// If it does not listen in time, stops it and returns an Error with its last line of output.
 [[nodiscard]] crdt::Result<ChildProcess> start_serving(const std::filesystem::path& binary,
                                                        const std::filesystem::path& config,
                                                        const std::filesystem::path& output,

@@ -15,8 +15,9 @@ namespace {
 
 using Words = std::vector<std::string_view>;
 
-constexpr std::chrono::milliseconds kSleepMax = std::chrono::minutes(10);  // Longer is a typo.
-constexpr std::size_t kChannelNameMax = 80;                                // Slack's limit.
+// A longer sleep is a typo.
+constexpr std::chrono::milliseconds kSleepMax = std::chrono::minutes(10);
+constexpr std::size_t kChannelNameMax = 80;  // Slack's limit.
 constexpr std::size_t kDemoAlertNameMax = 200;
 
 std::string_view trim(std::string_view text) {
@@ -26,7 +27,7 @@ std::string_view trim(std::string_view text) {
   return text.substr(first, text.find_last_not_of(kSpace) - first + 1);
 }
 
-// The first word; `text` keeps what follows it.
+// Removes the first word from `text` and returns it.
 std::string_view take_word(std::string_view& text) {
   const std::size_t end = text.find_first_of(" \t");
   const std::string_view word = text.substr(0, end);
@@ -94,7 +95,7 @@ crdt::Result<DemoLine> parse_submission(const AddressedLine& to, std::string_vie
   return DemoLine(line);
 }
 
-// `to` is what stands before the '>', `rest` what follows it.
+// `to` is the text before the '>', and `rest` the text after it.
 crdt::Result<DemoLine> parse_slack(std::string_view to, std::string_view rest, int peers) {
   AddressedLine line;
   Words words = words_of(to);
@@ -215,7 +216,7 @@ crdt::Result<DemoLine> parse_setting(std::string_view verb, std::string_view res
 }  // namespace
 
 crdt::Result<DemoLine> parse_demo_line(std::string_view line, int peers) {
-  // A remark may stand behind a command: "#3" in a text is none, nor is "a # b".
+  // A trailing comment needs two spaces before its "#", so "#3" and "a # b" are not comments.
   line = trim(line.substr(0, line.find("  # ")));
   if (line.empty() || line.starts_with('#')) return DemoLine(BlankLine{});
   std::string_view rest = line;

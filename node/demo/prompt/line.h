@@ -1,7 +1,6 @@
-// DemoLine: what one line typed at the demo's prompt, or one line of a script, asks for.
+// Parses one line of the demo's prompt or of a script into a DemoLine.
 //
-// Shape    a plain value. Peers count from 1.
-// Errors   a line that means nothing is an Error that teaches the right form.
+// Peers are numbered from 1. The error for an invalid line shows the correct form.
 #pragma once
 
 #include <chrono>
@@ -18,7 +17,7 @@ namespace node::cli {
 
 struct BlankLine {};  // Empty, or a comment.
 
-// What stands before the ">": who acts, and which peer Slack's request reaches.
+// The part before the ">": the acting user, and the peer that receives Slack's request.
 struct AddressedLine {
   std::optional<std::string> user;
   int peer = 0;
@@ -71,7 +70,7 @@ struct ProfileLine {
   std::optional<std::string> user;
 };
 
-// "again 2": the last request once more, byte for byte, as a retry.
+// "again 2": resends the last request unchanged, as a retry.
 struct AgainLine {
   int peer = 0;
 };
@@ -81,7 +80,7 @@ struct CutLine {
 };
 
 struct HealLine {
-  std::optional<std::pair<int, int>> pair;  // None: every cut.
+  std::optional<std::pair<int, int>> pair;  // If unset, heals every cut.
 };
 
 enum class PeerAction { kKill, kStart, kStop };
@@ -122,10 +121,10 @@ struct ChannelLine {
   std::string name;  // Without the '#'.
 };
 
-// "channel": what people see there.
+// "channel": shows the current channel's messages.
 struct ShowChannelLine {};
 
-// Whether the last answer holds this text; after a look, whether the channel soon does.
+// Checks that the last answer contains this text. After "channel", waits for the text to appear.
 struct ExpectLine {
   std::string text;
   bool wanted = true;
@@ -137,10 +136,10 @@ using DemoLine =
                  EmojiLine, ConnectLine, SubmitLine, ProfileLine, PressLine, SayLine, PinLine,
                  DirectLine, ChannelsLine, OutageLine, AlertLine>;
 
-// `peers` is how many there are.
+// `peers` is the number of peers.
 [[nodiscard]] crdt::Result<DemoLine> parse_demo_line(std::string_view line, int peers);
 
-// The words of the prompt, for `help`.
+// Returns the text that `help` prints.
 [[nodiscard]] std::string_view demo_help();
 
 }  // namespace node::cli

@@ -30,12 +30,12 @@ LineInput::LineInput() {
   CHECK(::pthread_sigmask(SIG_BLOCK, &stops, nullptr) == 0);
   signals_ = ::signalfd(-1, &stops, SFD_NONBLOCK | SFD_CLOEXEC);
   CHECK(signals_ >= 0);
-  std::signal(SIGPIPE, SIG_IGN);  // A reader that has gone is no reason to skip the clean-up.
+  std::signal(SIGPIPE, SIG_IGN);  // A closed output pipe must not prevent the cleanup.
   if (::isatty(STDIN_FILENO) == 1 && ::isatty(STDOUT_FILENO) == 1) edit();
 }
 
 void LineInput::edit() {
-  // What is no UTF-8 would be shown as numbers.
+  // Without a UTF-8 locale, libedit shows other characters as numeric escapes.
   if (std::setlocale(LC_CTYPE, "") == nullptr || MB_CUR_MAX == 1) {
     std::setlocale(LC_CTYPE, "C.UTF-8");
   }
@@ -58,7 +58,7 @@ char* LineInput::prompt_of(EditLine* editor) {
   return self->prompt_.data();
 }
 
-// One character, however many bytes it has. 0 is the end.
+// Reads one character, which may have several bytes. Returns 0 at the end of the input.
 int LineInput::read_key(EditLine* editor, wchar_t* key) {
   LineInput* self = nullptr;
   el_get(editor, EL_CLIENTDATA, &self);
@@ -89,7 +89,7 @@ std::optional<std::string> LineInput::next_edited() {
 
 LineInput::~LineInput() { ::close(signals_); }
 
-// True when there is input (if asked for); notes a signal on the way.
+// Returns true if `for_input` is set and input is ready. Also records a pending signal.
 bool LineInput::wait(bool for_input, int timeout_ms) {
   if (work_) {
     work_();

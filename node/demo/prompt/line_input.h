@@ -1,10 +1,9 @@
-// LineInput: lines from standard input, and the wish to stop, in one place. On a terminal they can
-// be edited, and the arrows bring earlier ones back.
+// Reads lines from standard input and handles termination signals. On a terminal it provides line
+// editing and history.
 //
-// Shape    from construction on, SIGINT, SIGTERM and SIGHUP no longer end the process: they end the
-//          input. Construct before any thread starts, or that thread may take the signal.
-// Size     a line of kLineBytesMax; what is longer counts as the end.
-// Thread   one.
+// From construction on, SIGINT, SIGTERM and SIGHUP end the input instead of the process. Construct
+// it before any thread starts, or that thread may receive the signal. A line longer than
+// kLineBytesMax ends the input. Not thread-safe.
 #pragma once
 
 #include <histedit.h>
@@ -20,7 +19,7 @@ namespace node::cli {
 
 class LineInput {
  public:
-  static constexpr std::size_t kLineBytesMax = 64 << 10;  // Slack cuts a message at 40,000.
+  static constexpr std::size_t kLineBytesMax = 64 << 10;  // Slack truncates at 40,000 characters.
 
   LineInput();
   ~LineInput();
@@ -28,17 +27,17 @@ class LineInput {
   LineInput(const LineInput&) = delete;
   LineInput& operator=(const LineInput&) = delete;
 
-  // Waits for a line, without its end; `prompt` is for a terminal. None at the end of the input or
-  // once interrupted.
+  // Waits for a line and returns it without its newline. Shows `prompt` on a terminal. Returns
+  // nullopt at the end of the input or after a signal.
   [[nodiscard]] std::optional<std::string> next(const std::string& prompt = "");
 
   // Calls `work` every few milliseconds during each wait. It must not call this object.
   void while_waiting(std::function<void()> work) { work_ = std::move(work); }
 
-  // Sleeps. False, at once, when interrupted.
+  // Sleeps. Returns false as soon as a signal has arrived.
   [[nodiscard]] bool pause(std::chrono::milliseconds time);
 
-  // True for good after the first signal.
+  // Stays true after the first signal.
   [[nodiscard]] bool interrupted();
 
  private:
@@ -51,7 +50,7 @@ class LineInput {
   static char* prompt_of(EditLine* editor);
   static int read_key(EditLine* editor, wchar_t* key);
 
-  Editor editor_{nullptr, &el_end};  // On a terminal.
+  Editor editor_{nullptr, &el_end};  // Null unless there is a terminal.
   HistoryPtr history_{nullptr, &history_end};
   std::function<void()> work_;
   std::string prompt_;

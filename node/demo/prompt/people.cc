@@ -15,7 +15,7 @@ std::string upper(std::string_view text) {
   return out;
 }
 
-// The name that stands at the front of `text`; a name ends where letters and digits do.
+// Returns the letters and digits at the start of `text`.
 std::string_view leading_name(std::string_view text) {
   const auto end = std::ranges::find_if_not(text, [](unsigned char c) { return std::isalnum(c); });
   return text.substr(0, static_cast<std::size_t>(end - text.begin()));
@@ -36,7 +36,7 @@ std::map<std::string, std::string, std::less<>> demo_names() {
 }
 
 std::string channel_id_of(std::string_view name) {
-  constexpr std::size_t kDigits = 9;  // Behind "C0": Slack's ids have eleven characters.
+  constexpr std::size_t kDigits = 9;  // With "C0", this gives the 11 characters of a Slack id.
   return "C0" + upper(crdt::to_string(crdt::request_id_of({name}))).substr(0, kDigits);
 }
 

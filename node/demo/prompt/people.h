@@ -1,4 +1,4 @@
-// The people and channels of the demo's pretend Slack.
+// The users and channels of the demo's fake Slack.
 #pragma once
 
 #include <array>
@@ -15,17 +15,17 @@ inline constexpr std::array<std::string_view, 4> kDemoUsers = {"ann", "bob", "da
 
 [[nodiscard]] bool is_demo_user(std::string_view name);
 
-// "ann" to "U0ANN".
+// Maps "ann" to "U0ANN".
 [[nodiscard]] std::string user_id_of(std::string_view name);
 
-// The reverse of all of them, for drawing.
+// Returns the users' names by id, for rendering.
 [[nodiscard]] std::map<std::string, std::string, std::less<>> demo_names();
 
-// The same id for the same name, for ever.
+// The same name always yields the same id.
 [[nodiscard]] std::string channel_id_of(std::string_view name);
 
-// What Slack makes of typed text where a command has should_escape: & < > become entities and the
-// @name of somebody it knows becomes <@U0ANN|ann>. @muster and #announcements become links too.
+// Escapes typed text as Slack does for a command with should_escape. &, < and > become entities,
+// and a known @name becomes <@U0ANN|ann>. @muster and #announcements become links too.
 [[nodiscard]] std::string escape_typed(std::string_view text);
 
 }  // namespace node::cli

@@ -56,7 +56,7 @@ std::string DemoSession::draw_peer(int peer, const TextStyle& style,
     const bool linked = link.state == "linked";
     links += "  " + link.name + " ";
     links += paint(style, linked ? "32" : "31", link.state);
-    // A peer says a little later what it has: where all hold the same, nobody is behind.
+    // Acknowledgements are delayed, so lag is hidden when all states are equal.
     if (linked && link.lag > 0 && !equal) links += ", " + std::to_string(link.lag) + " behind";
   }
   char counts[96];
