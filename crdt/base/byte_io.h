@@ -1,10 +1,12 @@
-// ByteWriter, ByteReader: numbers and runs of bytes, one after another. For the store's own rows,
-// and for what peers say about every change (crdt/codec/compact_delta.h).
+// Sequential binary encoding, for stored rows and for compact deltas (crdt/codec/compact_delta.h).
 //
-// Units    a number is 8 bytes big-endian; a run is its length as a number, then its bytes; a
-//          short run is its length as a varint, then its bytes. A varint is 7 bits a byte, the
-//          lowest first, with the top bit set on all but the last; one number has one form.
-// Errors   reading past the end makes the reader bad() for good and yields zeros and empty runs.
+//   number             8 bytes, big-endian
+//   varint             7 bits per byte, lowest first; the top bit is set on all but the last byte
+//   length_prefixed    the length as a varint, then the bytes
+//   length_prefixed64  the length as a number, then the bytes
+//
+// Each value has exactly one valid varint encoding. A read past the end makes the reader bad()
+// permanently, and returns zero or an empty view.
 #pragma once
 
 #include <algorithm>
@@ -15,7 +17,8 @@
 
 namespace crdt {
 
-// A difference, modulo 2^64, as a number that is small where the difference is near 0 either way.
+// Maps a signed difference (modulo 2^64) to an unsigned number that is small if the difference is
+// near zero.
 [[nodiscard]] inline std::uint64_t zigzag(std::uint64_t difference) {
   return difference << 1 ^ (difference >> 63 != 0 ? ~std::uint64_t{0} : 0);
 }
@@ -69,13 +72,13 @@ class ByteReader {
   }
   [[nodiscard]] BytesView length_prefixed64() { return bytes(number()); }
   [[nodiscard]] BytesView length_prefixed() { return bytes(varint()); }
-  // One that is longer than `size_max` makes the reader bad().
+  // Makes the reader bad() if the length exceeds `size_max`.
   [[nodiscard]] BytesView length_prefixed(std::size_t size_max) {
     const std::uint64_t size = varint();
     if (size > size_max) fail();
     return bytes(size);
   }
-  // All of `out`, or nothing of it.
+  // Reads out.size() bytes into `out`. Leaves `out` unchanged if the input is too short.
   ByteReader& fill(std::span<std::uint8_t> out) {
     const BytesView read = bytes(out.size());
     std::copy(read.begin(), read.end(), out.begin());
@@ -86,10 +89,10 @@ class ByteReader {
     std::uint64_t value = 0;
     for (int shift = 0; shift < 64; shift += 7) {
       const std::uint64_t byte = this->byte();
-      if (shift == 63 && byte > 1) break;  // Past 64 bits.
+      if (shift == 63 && byte > 1) break;  // Overflows 64 bits.
       value |= (byte & 127) << shift;
       if (byte < 128) {
-        if (byte == 0 && shift > 0) break;  // A longer form of the same number.
+        if (byte == 0 && shift > 0) break;  // Not the shortest encoding.
         return value;
       }
     }
@@ -110,7 +113,7 @@ class ByteReader {
     return out;
   }
 
-  // What was read makes no sense: as if it had ended here.
+  // Makes the reader bad(). Callers use it when a value that they have read is invalid.
   void fail() { bad_ = true; }
 
   [[nodiscard]] std::size_t left() const { return in_.size(); }

@@ -1,5 +1,5 @@
-// Bytes: an owned run of bytes. A std::string, because LMDB, Cap'n Proto, JSON and sockets all
-// take one without a copy; text and bytes are told apart by name, not by type.
+// Byte strings. They are std::string because LMDB, Cap'n Proto, JSON and sockets all accept one
+// without a copy. Only the name of the type distinguishes bytes from text.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@ namespace crdt {
 using Bytes = std::string;
 using BytesView = std::string_view;
 
-// As cryptographic libraries want them.
+// Returns the pointer type that C libraries expect.
 [[nodiscard]] inline const unsigned char* unsigned_data(BytesView bytes) {
   return reinterpret_cast<const unsigned char*>(bytes.data());
 }
@@ -19,10 +19,10 @@ using BytesView = std::string_view;
 // Lower-case hexadecimal, two characters per byte.
 [[nodiscard]] std::string to_hex(BytesView bytes);
 
-// The inverse of to_hex; upper case is accepted. Empty on anything that is not hexadecimal.
+// The inverse of to_hex(). Accepts upper case. Returns an empty result for invalid input.
 [[nodiscard]] Bytes from_hex(std::string_view text);
 
-// 64-bit numbers as 8 big-endian bytes, so that keys sort as the numbers do.
+// Converts between a number and 8 big-endian bytes, which sort in numeric order.
 [[nodiscard]] Bytes big_endian(std::uint64_t value);
 [[nodiscard]] std::uint64_t from_big_endian(BytesView eight);  // REQUIRES eight.size() == 8
 

@@ -1,12 +1,12 @@
-// CHECK: a broken invariant is a bug, and a bug stops the process in every build.
+// CHECK aborts the process if an invariant is broken. It is enabled in every build, so that a bug
+// stops a peer before it writes wrong data, and the simulator can replay the failure from its seed.
 //
-// Bad input is never a CHECK: it is a Result (crdt/base/result.h). The simulator finds a failed
-// CHECK by seed; a production process stops before it can write what it no longer understands.
+// Report bad input with a Result (crdt/base/result.h), never with CHECK.
 #pragma once
 
 namespace crdt {
 
-// Prints the condition and its place to standard error, then aborts.
+// Prints the condition and its source location to standard error, then aborts.
 [[noreturn]] void check_failed(const char* condition, const char* file, int line);
 
 }  // namespace crdt

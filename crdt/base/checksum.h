@@ -1,8 +1,7 @@
-// Checksum: finds stored values that a disk, a bad copy or a stray write has changed.
+// Checksums that detect accidental corruption of stored values.
 //
-// Shape    value, then the 8 bytes of its hash64 (crdt/base/hash64.h), big-endian. It guards
-//          against accidents, not against people: whoever can write the store can write the sum.
-// Errors   a value too short to hold a sum, or with a wrong one, is an Error: the store is damaged.
+// A stored value is followed by its hash64 (crdt/base/hash64.h), big-endian. This is no defense
+// against an attacker, who could write a matching checksum.
 #pragma once
 
 #include "crdt/base/bytes.h"
@@ -10,15 +9,16 @@
 
 namespace crdt {
 
-inline constexpr std::size_t kChecksumBytes = 8;  // 1 damage in 2^64 goes unseen.
+inline constexpr std::size_t kChecksumBytes = 8;  // Misses one corruption in 2^64.
 
-// `value` with its checksum behind it.
+// Returns `value` followed by its checksum.
 [[nodiscard]] Bytes with_checksum(Bytes value);
 
-// Puts the checksum of what lies behind byte `from` at its end.
+// Appends the checksum of out.substr(from) to `out`.
 void append_checksum(Bytes& out, std::size_t from);
 
-// The value inside `raw`: a view of it, valid as long as `raw` is.
+// Returns a view of `raw` without its checksum. Returns an error if the checksum is missing or
+// wrong.
 [[nodiscard]] Result<BytesView> verify_checksum(BytesView raw);
 
 }  // namespace crdt

@@ -1,6 +1,5 @@
-// common_prefix_size: how many bytes two strings both begin with.
-//
-// Shape    by words first: neighbouring keys and paths share most of their bytes.
+// Computes the length of the common prefix of two strings. It compares words first, because
+// adjacent keys and paths share most of their bytes.
 #pragma once
 
 #include <algorithm>

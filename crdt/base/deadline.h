@@ -1,4 +1,4 @@
-// Deadlines that may be there or not: which of them comes first.
+// Finds the earliest of several optional deadlines.
 #pragma once
 
 #include <optional>

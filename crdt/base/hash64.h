@@ -1,9 +1,8 @@
-// Hash64: 64 bits of XXH3 over bytes, for checksums and digests.
+// A fast 64-bit hash for checksums and digests: XXH3_64bits of xxHash without a seed. Its output is
+// stable since xxHash 0.8.0.
 //
-// It finds accidents, not attackers: whoever wants two values of one hash can make them. It is read
-// over every byte that is stored, and costs a tenth of what SipHash does.
-//
-// Source   xxHash 0.8, XXH3_64bits without a seed: its output is fixed for ever since 0.8.0.
+// It is not collision resistant, so it detects accidents but not attacks. It runs over every stored
+// byte, and costs a tenth as much as SipHash.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +13,7 @@ namespace crdt {
 
 [[nodiscard]] std::uint64_t hash64(BytesView bytes);
 
-// The finisher of SplitMix64: every bit of the input moves every bit of the output.
+// The finalizer of SplitMix64. Every input bit affects every output bit.
 [[nodiscard]] constexpr std::uint64_t mix64(std::uint64_t value) {
   value = (value ^ value >> 30) * 0xbf58476d1ce4e5b9;
   value = (value ^ value >> 27) * 0x94d049bb133111eb;

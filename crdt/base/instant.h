@@ -1,9 +1,9 @@
-// Time that can only be handed in: neither clock has a now(), so pure code cannot read one.
+// Monotonic time and wall time, in microseconds. Neither clock has a now(), so pure code can only
+// receive the time as an argument.
 //
-// Shape    Now carries two times of one moment. `steady` never goes back: deadlines live on it.
-//          `wall` is what people's calendars say, may step either way, and decides no causality: it
-//          only ranks writes, dates records and judges the age of signatures.
-// Units    microseconds; wall counts from the Unix epoch, steady from an arbitrary start.
+// `steady` counts from an arbitrary start and never decreases. Deadlines use it. `wall` counts from
+// the Unix epoch and can jump in either direction. It provides last-writer-wins timestamps, the
+// dates of records and the age of signatures, and never determines causality.
 #pragma once
 
 #include <chrono>

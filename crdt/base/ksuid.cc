@@ -38,7 +38,7 @@ std::uint32_t divide(Words& words, std::uint32_t divisor) {
   return static_cast<std::uint32_t>(rest);
 }
 
-// words = words * factor + addend; false where that needs more than 160 bits.
+// Computes words = words * factor + addend. Returns false if the result exceeds 160 bits.
 bool multiply_add(Words& words, std::uint32_t factor, std::uint32_t addend) {
   std::uint64_t carry = addend;
   for (auto word = words.rbegin(); word != words.rend(); ++word) {

@@ -1,10 +1,9 @@
-// Ksuid: an identifier that sorts by the second it was made in.
+// KSUIDs: identifiers that sort by their creation time. See segmentio/ksuid, README and base62.go.
 //
-// Shape    20 bytes: seconds since kKsuidEpochSeconds as 4 big-endian bytes, then 16 of payload,
-//          here a RequestId, so that every peer that handles a request makes the same Ksuid.
-//          As text 27 base-62 digits (0-9A-Za-z), which sort as the bytes do.
-// Units    whole seconds, from May 2014 to 2150; what lies outside is moved to the nearer end.
-// Source   segmentio/ksuid, README and base62.go.
+// A KSUID has 20 bytes: the seconds since kKsuidEpochSeconds (4 bytes, big-endian) and a payload.
+// The payload here is a RequestId, so all peers that handle a request compute the same KSUID. The
+// text form has 27 base-62 digits (0-9A-Za-z) and sorts like the bytes. Times are clamped to the
+// range from May 2014 to 2150.
 #pragma once
 
 #include <compare>
@@ -20,7 +19,7 @@
 
 namespace crdt {
 
-inline constexpr std::int64_t kKsuidEpochSeconds = 1'400'000'000;  // As the source has it.
+inline constexpr std::int64_t kKsuidEpochSeconds = 1'400'000'000;  // Fixed by the KSUID format.
 inline constexpr std::size_t kKsuidBytes = 20;
 inline constexpr std::size_t kKsuidTextBytes = 27;  // 62^27 is the first power above 256^20.
 

@@ -1,4 +1,4 @@
-// parse_integer: a text that is a number and nothing else.
+// Strict parsing of integers.
 #pragma once
 
 #include <charconv>
@@ -9,7 +9,8 @@
 
 namespace crdt {
 
-// Nothing where `text` is empty, holds anything else, even a space or '+', or does not fit Number.
+// Returns nothing if `text` is empty, has any other character (even a space or '+'), or is out of
+// range for Number.
 template <std::integral Number>
 [[nodiscard]] std::optional<Number> parse_integer(std::string_view text, int base = 10) {
   Number number{};

@@ -1,7 +1,7 @@
-// RequestId: the identity of one Slack request, equal on every peer that handles it or its retry.
+// The identity of a Slack request. It is the same on every peer, and for every retry.
 //
-// Shape    128 bits of BLAKE2b over (api_app_id, team or enterprise, trigger_id or event_id), each
-//          with its length before it. Everything a request creates takes its name from here.
+// It is a 128-bit BLAKE2b hash of api_app_id, the team or enterprise, and trigger_id or event_id.
+// The ids of everything that the request creates derive from it.
 #pragma once
 
 #include <compare>
@@ -19,7 +19,7 @@ struct RequestId {
   auto operator<=>(const RequestId&) const = default;
 };
 
-// The id that names `parts`. Parts are length-prefixed, so ("ab","c") and ("a","bc") differ.
+// Hashes `parts`. Each is length-prefixed, so ("ab","c") and ("a","bc") differ.
 [[nodiscard]] RequestId request_id_of(std::initializer_list<std::string_view> parts);
 
 // 32 lower-case hexadecimal digits.

@@ -1,7 +1,7 @@
-// Result<T>: a value, or an Error that says in one sentence what was wrong with the input.
+// Result<T> holds a value, or an Error that describes bad input from a peer, Slack, a file or an
+// operator. Use CHECK for bugs.
 //
-// Errors   an Error is about input (a peer, Slack, a file, an operator), never about a bug: bugs
-//          CHECK. A function that returns an Error has changed nothing unless its comment says so.
+// A function that returns an Error has changed nothing, unless its comment says otherwise.
 #pragma once
 
 #include <boost/system/result.hpp>
@@ -11,12 +11,12 @@
 
 namespace crdt {
 
-// Has a constructor on purpose: as an aggregate, g++ 12 lets any value become an Error.
+// The constructors are needed: g++ 12 would convert any value to an aggregate Error.
 struct Error {
   Error() = default;
   explicit Error(std::string what) : message(std::move(what)) {}
 
-  std::string message;  // One sentence for people, without a full stop.
+  std::string message;  // One human-readable sentence, without a final period.
 
   bool operator==(const Error&) const = default;
 };
@@ -24,7 +24,7 @@ struct Error {
 template <class T>
 using Result = boost::system::result<T, Error>;
 
-// What Result::value() does where nobody asked first; only tests and main rely on it.
+// Result::value() calls this if it holds an Error. Only tests and main() rely on the exception.
 [[noreturn]] inline void throw_exception_from_error(const Error& error,
                                                     const boost::source_location&) {
   throw std::runtime_error(error.message);

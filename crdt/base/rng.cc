@@ -11,7 +11,7 @@
 namespace crdt {
 
 void Rng::refill() {
-  // The nonce counts blocks of kBlockBytes: 2^64 of them outlast any process.
+  // The nonce is the block number, which cannot overflow during the life of a process.
   std::array<std::uint8_t, crypto_stream_chacha20_NONCEBYTES> nonce{};
   static_assert(sizeof(blocks_drawn_) == crypto_stream_chacha20_NONCEBYTES);
   for (std::size_t i = 0; i < nonce.size(); ++i) nonce[i] = (blocks_drawn_ >> (8 * i)) & 255;
@@ -40,7 +40,8 @@ std::uint64_t Rng::next() {
 
 std::uint64_t Rng::below(std::uint64_t bound) {
   CHECK(bound > 0);
-  // Values past the last whole multiple of bound would favour small results: draw again.
+  // Values from the last multiple of `bound` upward would favor small results, so they are
+  // rejected.
   const std::uint64_t limit = std::numeric_limits<std::uint64_t>::max() / bound * bound;
   std::uint64_t value = next();
   while (value >= limit) value = next();

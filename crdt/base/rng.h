@@ -1,8 +1,8 @@
-// Rng: the only source of randomness in the pure set, handed in at construction.
+// A seeded random stream. It is the only source of randomness in pure code.
 //
-// Shape    ChaCha20 (IETF, libsodium) in counter mode under a 32-byte seed. In production the seed
-//          comes from getrandom, in simulation from the run's seed: the same bytes, the same run.
-// Laws     two Rngs of one seed give one stream, however it is cut into calls.
+// The stream is ChaCha20 (libsodium) keyed with the seed. In production the seed comes from
+// getrandom, and in the simulator from the run's seed. Equal seeds give equal streams, however the
+// calls divide them.
 #pragma once
 
 #include <array>
@@ -26,7 +26,7 @@ class Rng {
   std::uint64_t below(std::uint64_t bound);
 
  private:
-  static constexpr std::size_t kBlockBytes = 512;  // A few requests' worth; one cipher call each.
+  static constexpr std::size_t kBlockBytes = 512;  // One cipher call; enough for a few requests.
 
   void refill();
 

@@ -1,4 +1,4 @@
-// A seed for one Rng, drawn from another: so that what the one draws does not depend on the other.
+// Draws the seed for a child Rng, whose stream is then independent of later draws from the parent.
 #pragma once
 
 #include "crdt/base/rng.h"

@@ -12,9 +12,9 @@ namespace {
 
 constexpr std::uint8_t kOne = 1;
 constexpr std::uint8_t kMinusOne = 255;
-constexpr int kCheckBits = 24;  // Of a self-checked item.
+constexpr int kCheckBits = 24;  // The width of the checksum in a self_checked() item.
 
-// Independent of the choice of symbols.
+// The checksum of an item. It is independent of SymbolIndices.
 std::uint32_t check_of(std::uint64_t item) {
   return static_cast<std::uint32_t>(mix64(item ^ 0x9e3779b97f4a7c15) >> 32);
 }
@@ -62,8 +62,8 @@ Result<std::vector<CodedSymbol>> decode_symbols(BytesView bytes, SymbolForm form
 
 SymbolIndices::SymbolIndices(std::uint64_t item) : random_(mix64(item) | 1) {}
 
-// The distance to the next symbol, by the inverse of its distribution. Every operation is one that
-// IEEE 754 rounds exactly, so that all machines agree.
+// Draws the distance to the next index by inverse transform sampling. IEEE 754 specifies the exact
+// result of every operation used, so all machines agree.
 void SymbolIndices::advance() {
   random_ *= 0xda942042e4dd58b5;
   const double root = std::sqrt(static_cast<double>(random_) + 1);
@@ -135,13 +135,13 @@ void SetDecoder::take(const std::vector<CodedSymbol>& theirs) {
   for (std::size_t i = first; i < symbols_.size(); ++i) {
     if (is_pure(symbols_[i])) pure.push_back(i);
   }
-  // Who is honest has no more items than symbols to say them with.
+  // Valid symbols never yield more items than there are symbols.
   while (!pure.empty() && found_.size() <= symbols_.size()) {
     const CodedSymbol symbol = symbols_[pure.back()];
     pure.pop_back();
-    if (!is_pure(symbol)) continue;  // It was found elsewhere meanwhile.
+    if (!is_pure(symbol)) continue;  // Another symbol has yielded its item since.
     auto& side = is_theirs(symbol) ? only_theirs_ : only_ours_;
-    if (!side.insert(symbol.items).second) continue;  // A liar's symbols may say it for ever.
+    if (!side.insert(symbol.items).second) continue;  // Invalid symbols can yield one item forever.
     found_.push_back({symbol.items, symbol.count, SymbolIndices(symbol.items)});
     subtract(found_.back(), pure);
   }

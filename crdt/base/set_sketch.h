@@ -1,17 +1,17 @@
-// SetSketch: tells two peers in which 64-bit items their sets differ, at a cost of what differs.
+// Set reconciliation: finds the symmetric difference of two peers' sets of 64-bit items, with
+// traffic proportional to the size of the difference.
 //
-// A rateless invertible Bloom lookup table: an endless row of coded symbols, each the sum of some
-// items. The receiver takes off its own items' symbols and peels what is left; it says when it has
-// had enough.
+// This is a rateless invertible Bloom lookup table. The sender produces an endless sequence of
+// coded symbols, each the XOR of some items. Symbol i includes an item with probability 1 / (1 +
+// i/2). That choice depends only on the item, so both sides make the same one. The receiver
+// subtracts its own symbols, and repeatedly removes the item of any *pure* symbol, which is one
+// with a single item left. It requests more symbols until the first one is empty.
 //
-// Shape    symbol i holds an item with probability 1 / (1 + i/2); which symbols hold an item is
-//          drawn from the item alone, so both sides agree.
-// Size     some 1.35 to 1.7 symbols for each item that differs; 13 bytes each on the wire, 8 where
-//          they are bare.
-// Laws     what a decoder that is done tells apart is exactly the symmetric difference:
-//          tests/crdt/base/set_sketch_law_test.cc.
-// Source   Yang, Gilad, Alizadeh: "Practical Rateless Set Reconciliation", SIGCOMM 2024
-//          (arXiv 2402.02668).
+// Decoding takes about 1.35 to 1.7 symbols per differing item. A symbol takes 13 bytes on the wire,
+// or 8 in the form kBare. tests/crdt/base/set_sketch_law_test.cc checks that the result is exact.
+//
+// See Yang, Gilad and Alizadeh, "Practical Rateless Set Reconciliation", SIGCOMM 2024 (arXiv
+// 2402.02668).
 #pragma once
 
 #include <cstddef>
@@ -25,23 +25,24 @@
 namespace crdt {
 
 struct CodedSymbol {
-  std::uint64_t items = 0;  // Exclusive or of the items,
-  std::uint32_t check = 0;  // of their checks,
-  std::uint8_t count = 0;   // and how many there are, modulo 256: of a difference, 1 or -1 matter.
+  std::uint64_t items = 0;  // The XOR of the items.
+  std::uint32_t check = 0;  // The XOR of the items' checksums.
+  std::uint8_t count = 0;   // The number of items, modulo 256. Decoding looks only for 1 and -1.
 
   bool operator==(const CodedSymbol&) const = default;
 };
 
-inline constexpr std::size_t kSymbolsMax = 4'096;  // In one message.
+inline constexpr std::size_t kSymbolsMax = 4'096;  // Per message.
 
 enum class SymbolForm {
   kCounted,
-  kBare,  // Of self_checked() items: the sum of them alone.
+  kBare,  // Only CodedSymbol::items is sent. Every item must be self_checked().
 };
 
-// The upper 40 bits of a hash, and 24 that check them. Enough where something else finds what a
-// sketch has missed: with 200 of 100,000 items that differ, one in 50,000 misses some, which equal
-// another item there; and one in some 10,000 never ends, as several items looked like one.
+// Returns the upper 40 bits of `hash`, followed by a 24-bit checksum of them. Use it only if
+// another mechanism finds what the sketch misses. If 200 of 100,000 items differ, one sketch in
+// 50,000 misses an item because of a collision. About one in 10,000 never finishes, because a
+// symbol with several items looks pure.
 [[nodiscard]] std::uint64_t self_checked(std::uint64_t hash);
 
 [[nodiscard]] Bytes encode(const std::vector<CodedSymbol>& symbols,
@@ -49,7 +50,7 @@ enum class SymbolForm {
 [[nodiscard]] Result<std::vector<CodedSymbol>> decode_symbols(
     BytesView bytes, SymbolForm form = SymbolForm::kCounted);
 
-// The symbols that hold one item, in order; the first is symbol 0.
+// Iterates over the indices of the symbols that include an item, in ascending order from 0.
 class SymbolIndices {
  public:
   explicit SymbolIndices(std::uint64_t item);
@@ -62,10 +63,10 @@ class SymbolIndices {
   std::uint64_t symbol_ = 0;
 };
 
-// A set's symbols, from the first on.
+// Generates the symbols of a set, in order.
 class SymbolSource {
  public:
-  explicit SymbolSource(std::vector<std::uint64_t> items);  // In any order, doubles allowed.
+  explicit SymbolSource(std::vector<std::uint64_t> items);  // Accepts any order and duplicates.
 
   [[nodiscard]] std::vector<CodedSymbol> next(std::size_t count);
   [[nodiscard]] std::uint64_t made() const { return generated_; }
@@ -85,10 +86,10 @@ class SetDecoder {
   explicit SetDecoder(std::vector<std::uint64_t> ours, SymbolForm form = SymbolForm::kCounted)
       : form_(form), ours_(std::move(ours)) {}
 
-  // The other set's next symbols.
+  // Adds the next symbols of the other peer's set.
   void take(const std::vector<CodedSymbol>& theirs);
 
-  // The difference is known.
+  // Returns true if the whole difference is known.
   [[nodiscard]] bool done() const { return !symbols_.empty() && symbols_[0] == CodedSymbol{}; }
   [[nodiscard]] std::size_t symbols() const { return symbols_.size(); }
 
@@ -108,7 +109,8 @@ class SetDecoder {
 
   SymbolForm form_;
   SymbolSource ours_;
-  // Theirs without ours and what was found. Bare ones have neither check nor count.
+  // The other peer's symbols, minus ours and minus found_. In the form kBare, `check` and `count`
+  // are zero.
   std::vector<CodedSymbol> symbols_;
   std::vector<Found> found_;
   std::set<std::uint64_t> only_theirs_;

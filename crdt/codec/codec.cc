@@ -19,21 +19,21 @@ namespace {
 using DotsBuilder = capnp::List<std::uint64_t>::Builder;
 using LeavesBuilder = capnp::List<wire::Leaf>::Builder;
 
-// Most messages on the request path fit: 2 KiB on the stack, and no allocation but the result.
+// 2 KiB of stack. Most messages on the request path fit, so only the result is allocated.
 constexpr std::size_t kScratchWords = 256;
 
-// Where a document is asked for, the asker's context is named beside its own.
+// A document of the maximum size must fit in a fragment, which holds two version vectors.
 static_assert(Document::kBytesMax <= kMessageBytesMax);
 static_assert(Document::kBytesMax / Document::kLeafBytes <= kLeavesMax);
 static_assert(2 * Document::kBytesMax / Document::kEntryBytes <= kReplicasMax);
 
-constexpr std::size_t kStoredLeafBytes = 96;  // A usual one: room for it is made at once.
+constexpr std::size_t kStoredLeafBytes = 96;  // A typical size, used to reserve memory.
 
 capnp::Data::Reader to_data(BytesView bytes) { return {unsigned_data(bytes), bytes.size()}; }
 
 unsigned size_of(const auto& list) { return static_cast<unsigned>(list.size()); }
 
-// `fill` builds the message below its root.
+// `fill` builds the message from its root.
 template <class Root, class Fill>
 Bytes encode_with(const Fill& fill) {
   capnp::word scratch[kScratchWords] = {};
@@ -46,15 +46,15 @@ Bytes encode_with(const Fill& fill) {
   return bytes;
 }
 
-// `read` turns the root into a Result<T>; whatever the reader throws becomes an Error.
+// `read` converts the root to a Result<T>. Exceptions from Cap'n Proto become errors.
 template <class T, class Root, class Read>
 Result<T> decode_with(BytesView bytes, const Read& read) {
   if (bytes.size() > kMessageBytesMax) return Error("message is over the size limit");
   if (bytes.size() % sizeof(capnp::word) != 0)
     return Error("message is not a whole number of words");
   const std::size_t count = bytes.size() / sizeof(capnp::word);
-  // Numbers of a word's size and alignment: capnp::word itself cannot be assigned, which a vector
-  // of any kind may want to.
+  // The elements have the size and alignment of capnp::word. That type cannot be used, because it
+  // is not assignable.
   boost::container::small_vector<std::uint64_t, kScratchWords> words(
       count, boost::container::default_init);
   if (count > 0) std::memcpy(words.data(), bytes.data(), bytes.size());
@@ -93,7 +93,7 @@ void fill_leaves(LeavesBuilder out, const std::vector<Leaf>& leaves, const NameT
   }
 }
 
-// Whether one replica wrote both for one request, at one rank.
+// Returns true if both leaves have the same replica, origin and timestamp.
 bool same_write(const Leaf& a, const Leaf& b) {
   return a.dot.replica == b.dot.replica && a.timestamp == b.timestamp && a.origin == b.origin;
 }
@@ -103,7 +103,7 @@ bool ascend(const std::vector<Leaf>& leaves) {
                         [](const Leaf& a, const Leaf& b) { return a.dot <= b.dot; });
 }
 
-// Each group is in the order of paths, so equal dots need not be neighbours.
+// A group is sorted by path, so equal dots need not be adjacent.
 bool any_dot_twice(const std::vector<Leaf>& leaves) {
   std::vector<Dot> dots;
   for (const Leaf& leaf : leaves) dots.push_back(leaf.dot);
@@ -148,7 +148,7 @@ const char* fault_of(const Delta& delta) {
     }
   }
   for (const Dot& dot : delta.killed) {
-    // `after` leaves out replicas that did not move, but never one that `advance` names.
+    // `after` may omit unchanged replicas, but never one that `advance` lists.
     const std::uint64_t known = delta.after.of(dot.replica);
     const bool exact = known > 0 || delta.advance.of(dot.replica) > 0;
     if (exact && dot.counter > known) return "killed dot lies past what the delta follows";
@@ -206,9 +206,14 @@ Bytes encode(const Record& record) {
   });
 }
 
-// A group is 0, the number of its leaves, and the leaves. A leaf is: twice what its path shares
-// with the one before it, and 1 where the same request wrote both at once; the rest of its path;
-// replica, unless so; counter; rank and stamp, unless so; value.
+// A group is a zero, the number of leaves, and the leaves. Each leaf has these fields:
+//
+//   2 * (length of the prefix shared with the previous path) + (1 if same_write())
+//   the rest of the path
+//   replica id, omitted if same_write()
+//   counter
+//   timestamp and origin, omitted if same_write()
+//   value
 Bytes encode_leaves(std::span<const Leaf> group) {
   ByteWriter out;
   out.reserve(group.size() * kStoredLeafBytes).varint(0).varint(group.size());
@@ -283,7 +288,7 @@ Result<Record> decode_record(BytesView bytes) {
   return decode_with<Record, wire::Record>(bytes, read);
 }
 
-// No group is empty, so one that begins with its number of leaves is of a store of format 4.
+// Format 4 starts with the number of leaves, which is never zero.
 LeafReader::LeafReader(BytesView group) : in_(group), left_(in_.varint()), format4_(left_ != 0) {
   if (!format4_) left_ = in_.varint();
 }

@@ -1,15 +1,19 @@
-// Codec: the bytes of what crdt/ sends and stores, by the schema crdt/codec/document.capnp.
+// Encodes and validates version vectors, deltas, fragments, records and stored groups of leaves.
 //
-// Shape    one unpacked Cap'n Proto message each, stored leaves apart. Input need not be aligned:
-//          it is copied into words.
-// Size     the bounds below hold for decoding, where bytes come from peers and disks. Encoding
-//          checks only what the form cannot express: who builds documents keeps them within bounds.
-// Laws     decode(encode(x)) == x. What decodes is safe to apply: lists ascend and hold nothing
-//          twice, counters are above 0, replica ids are not nobody's, written dots lie in (after,
-//          advance], fresh dots in (asker, context], kept dots under both. A killed dot lies at or
-//          below `after` where `after` names its replica; elsewhere only Document::apply can judge
-//          it, by its own context, and answers kGap.
-// Errors   decoding is the only place that catches kj::Exception; every fault is an Error.
+// All but groups are unpacked Cap'n Proto messages (crdt/codec/document.capnp). Input need not be
+// aligned. decode(encode(x)) == x.
+//
+// The decoders read bytes from peers and disks. They enforce the limits below, and turn every
+// failure, including a kj::Exception, into an Error. The encoders check only what the format cannot
+// represent, so callers must keep documents within the limits.
+//
+// A decoded value is safe to apply, because it satisfies these invariants:
+// 1. Lists are sorted and have no duplicates.
+// 2. Counters and replica ids are not zero.
+// 3. Delta: written dots lie in (after, advance].
+// 4. Delta: `after` covers each killed dot whose replica it lists. Document::apply() checks the
+//    other killed dots against the document's version, and returns kGap if they are unknown.
+// 5. Fragment: fresh dots lie in (requester, version], and both vectors cover the kept dots.
 #pragma once
 
 #include <cstddef>
@@ -26,27 +30,28 @@
 
 namespace crdt {
 
-// A document of 1,000 tasks takes about 1.5 MB; a hostile message is refused before it is copied.
+// A document of 1,000 tasks takes about 1.5 MB. A larger message is rejected before it is copied.
 inline constexpr std::size_t kMessageBytesMax = 16'777'216;
 
-// 8,000 tasks of 8 leaves: far past any channel, small enough to be walked at once.
+// 8,000 tasks of 8 leaves. That exceeds any real channel, and can still be processed in one step.
 inline constexpr std::size_t kLeavesMax = 65'536;
 
-// Places in a message's table of replicas have 16 bits.
+// An index into a message's table of replica ids has 16 bits.
 inline constexpr std::size_t kReplicasMax = 65'536;
 
-// Counters have 48 bits in a message: 10,000 writes a second for 890 years of one process.
+// An encoded counter has 48 bits, which lasts 890 years at 10,000 writes per second.
 inline constexpr std::uint64_t kCounterMax = (std::uint64_t{1} << 48) - 1;
 
-// What a reader may walk, in multiples of the message: each word is read once, and pointers that
-// overlap to make a small message large run into it.
+// Cap'n Proto's traversal limit, as a multiple of the message size. A valid message reads each word
+// once. One that amplifies its size with overlapping pointers exceeds the limit.
 inline constexpr std::uint64_t kTraversalFactor = 2;
 
-// Message, names, list of stamps, stamp, author: five deep, and room for later fields.
+// The schema nests five deep (message, names, origin list, origin, author). The rest is for future
+// fields.
 inline constexpr int kNestingMax = 8;
 
-// Which of these Laws `delta` breaks as a whole, as a sentence; nullptr where it keeps them. Judges
-// every form that a delta arrives in.
+// Checks the invariants above that relate the parts of `delta` to each other. Returns a description
+// of the first violation, or nullptr. Every decoder of deltas calls it.
 [[nodiscard]] const char* fault_of(const Delta& delta);
 
 [[nodiscard]] Bytes encode(const VersionVector& vector);
@@ -54,21 +59,21 @@ inline constexpr int kNestingMax = 8;
 [[nodiscard]] Bytes encode(const Fragment& fragment);
 [[nodiscard]] Bytes encode(const Record& record);
 
-// One group of a document (crdt/document/leaf.h), in the order given: only ever stored, so not
-// Cap'n Proto but crdt/base/byte_io.h, which is a third as long and several times as fast. What a
-// leaf shares with the one before it is said once: the begin of its path, and the request that
-// wrote both. Groups of a store of format 4 are read, too.
+// Encodes a group of leaves (crdt/document/leaf.h) for the store, in the given order. It uses
+// crdt/base/byte_io.h, which takes a third of the space of Cap'n Proto and is several times faster.
+// Each leaf omits the path prefix and the request that it shares with the previous one.
 [[nodiscard]] Bytes encode_leaves(std::span<const Leaf> group);
 
-// The leaves of such a group one by one. Whoever only judges them needs no memory for each.
+// Decodes a stored group one leaf at a time, so that validation needs no memory per leaf. Also
+// reads store format 4.
 class LeafReader {
  public:
   explicit LeafReader(BytesView group);
 
-  // Makes the next leaf of `leaf`, which holds the one before it, or at first one without a path.
-  // False where there is none, or it makes no sense.
+  // Updates `leaf` to the next leaf. It must hold the previous leaf, or have an empty path on the
+  // first call. Returns false at the end, or if the leaf is invalid.
   [[nodiscard]] bool next(Leaf& leaf);
-  // nullptr unless a leaf made no sense. Whether a dot occurs twice is not looked at.
+  // Describes the invalid leaf, or returns nullptr. Duplicate dots are not detected.
   [[nodiscard]] const char* fault() const { return fault_; }
 
  private:
@@ -79,7 +84,7 @@ class LeafReader {
 
   ByteReader in_;
   std::uint64_t left_;
-  bool format4_;  // Each leaf says all of itself: so a store of format 4 holds it.
+  bool format4_;  // In store format 4, every leaf has all of its metadata.
   const char* fault_ = nullptr;
 };
 

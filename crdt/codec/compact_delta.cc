@@ -12,36 +12,38 @@
 namespace crdt {
 namespace {
 
-// Inline room for what one event touches: three peers, a few restarts each.
+// The inline capacity covers a typical event: three peers with a few epochs each.
 using Replicas = boost::container::small_vector<ReplicaId, 16>;
 
-// The byte that begins a leaf. Others are refused: they would be of another wire version.
+// The first byte of a leaf. Unknown flags are rejected, because they belong to another wire
+// version.
 enum LeafFlags : std::uint8_t {
-  kNextDot = 1,        // The dot is one after that of the leaf before.
-  kSameOrigin = 2,     // As the leaf before.
-  kSameTimestamp = 4,  // As the leaf before.
-  kMarkerPath = 8,     // The path is the handled mark of the stamp's request.
+  kNextDot = 1,        // The dot directly follows the previous leaf's.
+  kSameOrigin = 2,     // The origin equals the previous leaf's.
+  kSameTimestamp = 4,  // The timestamp equals the previous leaf's.
+  kMarkerPath = 8,     // The path is marker_path() of the origin's request.
   kAllFlags = 15,
 };
 
-// What the shortest of each takes.
-constexpr std::size_t kLeafBytesMin = 2;     // Its flags, and the length of an empty value.
-constexpr std::size_t kDotBytesMin = 2;      // A place and a counter.
+// Minimum encoded sizes.
+constexpr std::size_t kLeafBytesMin = 2;     // The flags, and the length of an empty value.
+constexpr std::size_t kDotBytesMin = 2;      // A replica index and a counter.
 constexpr std::size_t kReplicaBytesMin = 3;  // A reference and two counters.
 
-// Where the dots of written leaves begin: the first one of `advance` follows it.
+// Returns the dot just before the first new dot of `delta`. The first leaf is encoded relative to
+// it.
 Dot before_first(const Delta& delta) {
   if (delta.advance.empty()) return {};
   const ReplicaId replica = delta.advance.entries().front().first;
   return {replica, delta.after.of(replica)};
 }
 
-// How much of a path is its group, with the slash behind it.
+// Returns the length of the path's group, including the trailing slash.
 std::size_t group_size(std::string_view path) {
   return std::min(path.size(), group_of(path).size() + 1);
 }
 
-// --- writing ---
+// --- Writing ---
 
 Replicas replicas_of(const Delta& delta) {
   Replicas replicas;
@@ -127,7 +129,7 @@ class Writer {
   Replicas replicas_;
 };
 
-// --- reading: after the first fault only harmless rubbish follows, and the caller drops it ---
+// --- Reading. After an error, reads return meaningless values, which the caller discards. ---
 
 class Reader {
  public:
@@ -153,7 +155,7 @@ class Reader {
   }
 
  private:
-  // What cannot be there is refused before any of it is read.
+  // Reads a count. Rejects it if it exceeds `most`, or if the remaining input is too short for it.
   std::uint64_t count(std::size_t most, std::size_t bytes_each) {
     const std::uint64_t count = in_.varint();
     if (count > most || count * bytes_each > in_.left()) in_.fail();

@@ -1,27 +1,26 @@
-// CompactDelta: the bytes of a Delta on a link that carries thousands like it. What a link has
-// carried before is a reference (crdt/codec/compact_names.h), and what follows from the rest is
-// left out. The stored form, and that of what is sent once, is crdt/codec/codec.h's.
+// The encoding of pushed deltas. A link carries thousands of similar ones, so repeated names become
+// references (crdt/codec/compact_names.h) and derivable fields are omitted. A typical event in a
+// cluster of three takes about 50 bytes plus its values. Other messages use crdt/codec/codec.h.
 //
-// Shape    numbers are varints, a `name` is a reference or the name itself.
-//            count, and each replica that the delta names: its name of 8 bytes; ascending
-//            for each of them: its counter in `after`, 0 where absent
-//            for each of them: how far `advance` is above that, 0 where absent
-//            count, and each killed dot
-//            count, and each written leaf: one byte of LeafFlags, then what these do not say:
-//              dot      see below
-//              stamp    16 bytes of request id, the author's name
-//              path     the name of its group (crdt/document/leaf.h) with the slash behind it, and
-//              the name
-//                       of the rest
-//              rank     minus that of the leaf before, zigzag
-//              value    length, bytes
-//          A dot is its replica's place minus that of the dot before it in its list, then the
-//          counter, less that of the dot before where the replica is the same.
-//          "The leaf before" of the first: rank 0, nobody's stamp, and a dot that the first dot of
-//          `advance` follows.
-// Size     a delta of one event by one of three writers: about 50 bytes and its values.
-// Laws     read(write(x)) == x for whatever decode_delta of crdt/codec/codec.h accepts. What is
-//          read obeys the Laws there: the same bounds, the same judgement.
+// Numbers are varints. A *name* is a reference or a literal. A delta consists of:
+//
+//   a count, then the 8-byte name of each replica id in the delta, in ascending order
+//   for each of them, its counter in `after`, or 0
+//   for each of them, the amount by which `advance` exceeds `after`, or 0
+//   a count, then each killed dot
+//   a count, then each written leaf: a byte of LeafFlags, and the fields that they do not imply
+//     dot
+//     origin     the request id (16 bytes) and the author's name
+//     path       two names: the group (crdt/document/leaf.h) with its trailing slash, and the rest
+//     timestamp  the difference from the previous leaf's, zigzag-encoded
+//     value      length-prefixed
+//
+// A dot is relative to the previous dot in its list. It has the difference of the replica indices,
+// then the counter. If the replica is the same, the counter is a difference too. The first leaf is
+// relative to one with timestamp 0, an empty origin, and the dot just before the first new dot.
+//
+// Every delta that decode_delta() accepts survives a round trip. read_compact() enforces the same
+// limits and invariants as decode_delta().
 #pragma once
 
 #include "crdt/base/byte_io.h"
@@ -33,7 +32,7 @@ namespace crdt {
 
 void write_compact(ByteWriter& out, const Delta& delta, SentNames& names);
 
-// Takes one delta from the front of `in`.
+// Consumes one delta from `in`.
 [[nodiscard]] Result<Delta> read_compact(ByteReader& in, const ReceivedNames& names);
 
 }  // namespace crdt

@@ -1,18 +1,19 @@
-// SentNames, DefinedNames, ReceivedNames: names that a link carries once and only refers to
-// afterwards.
+// Dictionary compression for peer links: a name is sent once, and later referenced by its slot.
 //
-// Shape    a name is any run of bytes that comes again: a replica id, an author, a document's key,
-//          a half of a path. A message refers to it by slot. The sender has one SentNames for all
-//          its links, so that one encoding of a message serves them all; DefinedNames is what one
-//          link still has to be told before that message, ReceivedNames what its other end was
-//          told. Both are forgotten with the link.
-//            reference    varint: 2 * slot + 1; or 2 * length, and the bytes: spelt out
-//            definitions  slot, length (varints), bytes; one after another
-// Size     kNameSlots slots of at most kNameBytesMax bytes. The name used longest ago makes room,
-//          but never one that the message at hand refers to; a name without a slot is spelt out.
-// Laws     a definition says nothing about what a name is good for: whoever reads a reference
-//          judges it as if it had been spelt out.
-// Source   as the dynamic table of QPACK (RFC 9204), with the sender choosing the slot.
+// A *name* is any byte string that recurs, such as a replica id, an author, a document key or half
+// of a path. The sender has one SentNames for all its links, so it encodes each message only once.
+// Each link has a DefinedNames at the sender and a ReceivedNames at the receiver, which track the
+// definitions sent on that link and end with it.
+//
+//   reference    varint 2 * slot + 1
+//   literal      varint 2 * length, then the bytes
+//   definitions  a sequence of: varint slot, varint length, bytes
+//
+// A new name evicts the least recently used one, unless the current message refers to that. A name
+// without a slot is sent as a literal. Definitions are untyped, so the receiver must validate a
+// referenced name just like a literal.
+//
+// This resembles the dynamic table of QPACK (RFC 9204), except that the sender chooses the slot.
 #pragma once
 
 #include <cstdint>
@@ -26,27 +27,26 @@
 
 namespace crdt {
 
-// A thousand channels that change at the same time, and the tasks that change in them. Typically
-// 100 KB on either side.
+// Enough for a thousand active channels and their active tasks. A table typically takes 100 KB.
 inline constexpr std::uint32_t kNameSlots = 2'048;
 
-// A longer name is rare, and this bounds what a peer can make a link hold: 256 KB.
+// Longer names are rare. This limits the memory that a peer can make a link use to 256 KB.
 inline constexpr std::size_t kNameBytesMax = 128;
 
-// A reference takes up to two bytes, and spelling out one more than the name.
+// Shorter names gain nothing: a reference takes up to two bytes, and a literal its length plus one.
 inline constexpr std::size_t kNameBytesMin = 2;
 
 class SentNames {
  public:
-  // Uses so many slots, from 1 to kNameSlots.
+  // REQUIRES 1 <= slots <= kNameSlots.
   explicit SentNames(std::uint32_t slots = kNameSlots) : slots_(slots) {}
-  SentNames(const SentNames&) = delete;  // The index points into the names.
+  SentNames(const SentNames&) = delete;  // by_bytes_ points into names_.
   SentNames& operator=(const SentNames&) = delete;
 
-  // From here on another message refers to names.
+  // Starts a new current message.
   void begin_message();
 
-  // Writes a reference to `name`, which may take the slot of another.
+  // Writes a reference to `name`, or a literal. May evict another name.
   void refer(ByteWriter& out, BytesView name);
 
  private:
@@ -55,41 +55,42 @@ class SentNames {
   struct Name {
     Bytes bytes;
     std::uint32_t slot = 0;
-    std::uint64_t version = 0;  // Of what the slot holds; counts all definitions from 1.
-    std::uint64_t message = 0;  // The last one that referred to it.
+    std::uint64_t version = 0;  // Identifies this definition. Counts from 1 across all slots.
+    std::uint64_t message = 0;  // The last message that referred to the name.
   };
   using Names = std::list<Name>;
 
-  Names::iterator define(BytesView name);  // end() where no slot may be taken.
+  Names::iterator define(BytesView name);  // Returns end() if no slot can be reused.
 
   std::uint32_t slots_;
   Names names_;                                    // The most recently used first.
-  std::map<BytesView, Names::iterator> by_bytes_;  // Into names_.
-  std::vector<Names::iterator> used_;              // By the message at hand.
+  std::map<BytesView, Names::iterator> by_bytes_;  // An index of names_.
+  std::vector<Names::iterator> used_;              // The names that the current message refers to.
   std::uint64_t versions_ = 0;
   std::uint64_t message_ = 1;
 };
 
 class DefinedNames {
  public:
-  // Definitions of what the message at hand refers to and this link has not been told; empty where
-  // it has been told all. The caller sends them, before that message.
+  // Returns the definitions that the current message needs and this link lacks, and records them as
+  // sent. The caller must send them before the message, unless they are empty.
   [[nodiscard]] Bytes take_definitions(const SentNames& sent);
 
  private:
-  std::vector<std::uint64_t> versions_;  // By slot; 0: nothing was told.
+  std::vector<std::uint64_t> versions_;  // The Name::version last sent for each slot, or 0.
 };
 
 class ReceivedNames {
  public:
-  // False where they are malformed or break a bound; those before the fault count.
+  // Returns false if a definition is malformed or exceeds a limit. Earlier ones still take effect.
   [[nodiscard]] bool define(BytesView definitions);
 
-  // The name that `in` refers to, until the next define(). `in` becomes bad() where there is none.
+  // Reads a reference or a literal. The result is valid until the next define(). Makes `in` bad()
+  // if the slot is undefined.
   [[nodiscard]] BytesView name(ByteReader& in) const;
 
  private:
-  std::vector<Bytes> names_;  // By slot; empty: nothing was told.
+  std::vector<Bytes> names_;  // Indexed by slot. Empty if the slot is undefined.
 };
 
 }  // namespace crdt

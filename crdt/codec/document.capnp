@@ -1,13 +1,15 @@
-# What crdt/ sends and stores. crdt/codec/codec.h encodes and judges it.
+# The messages that crdt/ sends and stores. crdt/codec/codec.h encodes and validates them, and
+# defines their limits.
 #
-# Rule     a field of version 1 keeps its number and its meaning for ever; new ones are added
-#          behind.
-# Shape    every message begins with the ids that it names, once each and in ascending order; the
-#          rest refers to them by place. A dot is one word: the replica's place in `replicas` in its
-#          upper 16 bits, the counter in its lower 48. A list of dots ascends, so it is in order of
-#          (replica, counter) and holds none twice. A version vector is a list of dots of which each
-#          covers those before it of the same replica.
-# Size     the bounds are in crdt/codec/codec.h.
+# Existing fields never change their number or meaning. New fields are appended.
+#
+# Every message begins with `names`: sorted tables of the distinct replica ids and origins that it
+# uses. The rest of the message refers to them by index. A dot is one word, with the index into
+# `replicas` in its upper 16 bits and the counter in its lower 48. A list of dots is sorted and has
+# no duplicates. A version vector is a list with the highest dot of each replica.
+#
+# Some names differ from those in C++: stamp is Origin, rank is the last-writer-wins timestamp,
+# asker is Fragment::requester, and context is Fragment::version.
 
 @0xc4d5a1b06fe23987;
 
@@ -17,19 +19,19 @@ $Cxx.namespace("crdt::wire");
 struct Stamp {
   requestHigh @0 :UInt64;
   requestLow @1 :UInt64;
-  author @2 :Data;  # Data and not Text wherever bytes come from people: no closing zero to check.
+  author @2 :Data;  # User input is Data, because Text would need a terminating zero.
 }
 
 struct Leaf {
   dot @0 :UInt64;
   rank @1 :Int64;   # Microseconds since the Unix epoch.
-  stamp @2 :UInt32;  # Place in `stamps`.
+  stamp @2 :UInt32;  # An index into `stamps`.
   path @3 :Data;
   value @4 :Data;
 }
 
 struct Names {
-  replicas @0 :List(UInt64);  # None is 0.
+  replicas @0 :List(UInt64);  # Never zero.
   stamps @1 :List(Stamp);     # Ordered by request, then author.
 }
 
@@ -55,6 +57,6 @@ struct Fragment {
 }
 
 struct Record {
-  key @0 :Data;  # Its first byte is the kind.
+  key @0 :Data;  # The first byte is the kind.
   value @1 :Data;
 }

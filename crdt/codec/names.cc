@@ -135,7 +135,7 @@ std::vector<Dot> NameReader::dots(capnp::List<std::uint64_t>::Reader list) {
 std::vector<Leaf> NameReader::leaves(capnp::List<wire::Leaf>::Reader list) {
   std::vector<Leaf> leaves;
   if (list.size() > kLeavesMax) fail("message has too many leaves");
-  // A list can claim more elements than it has bytes for; memory is spent as leaves prove real.
+  // A list can claim more elements than it has bytes, so its size must not decide the allocation.
   constexpr unsigned kInitialCapacity = 64;
   leaves.reserve(std::min(list.size(), kInitialCapacity));
   for (const auto in : list) {

@@ -1,10 +1,11 @@
-// NameTable, NameReader: the ids that a message names, once each; the two halves of
-// crdt/codec/codec.cc that know how document.capnp refers to them.
+// The tables of replica ids and origins at the start of each message in document.capnp. NameTable
+// writes them and NameReader reads them, for crdt/codec/codec.cc.
 //
-// Shape    replicas and stamps ascend, so places sort as what they stand for, and a list of packed
-//          dots ascends exactly where the dots do.
-// Errors   NameReader fails on the first fault and keeps its sentence; what it returns after a
-//          fault is meaningless but harmless, so that readers need not check at every field.
+// The rest of the message refers to an entry by its index. Both tables are sorted, so packed dots
+// sort like the dots that they represent.
+//
+// NameReader records its first error. After that it returns meaningless but safe values, so the
+// caller needs to check fault() only once.
 #pragma once
 
 #include <boost/container/small_vector.hpp>
@@ -27,7 +28,7 @@ class NameTable {
   void add(const std::vector<Dot>& dots);
   void add(const std::vector<Leaf>& leaves);
 
-  // Sorts; nothing may be added after it, nothing looked up before.
+  // Sorts the tables. Call it after the last add() and before the first index_of().
   void finish();
 
   [[nodiscard]] std::uint64_t index_of(const Dot& dot) const;
@@ -35,8 +36,8 @@ class NameTable {
   void write(wire::Names::Builder out) const;
 
  private:
-  // Inline room for what one request touches: three peers, a few restarts each; its stamp and those
-  // that a restore rewrites.
+  // The inline capacity covers a typical request: three peers with a few epochs each, the request's
+  // origin, and the origins of the leaves that it restores.
   boost::container::small_vector<ReplicaId, 16> replicas_;
   boost::container::small_vector<const Origin*, 16> origins_;
 };
@@ -52,7 +53,7 @@ class NameReader {
   void fail(const char* why) {
     if (fault_ == nullptr) fault_ = why;
   }
-  [[nodiscard]] const char* fault() const { return fault_; }  // nullptr: none so far.
+  [[nodiscard]] const char* fault() const { return fault_; }  // The first error, or nullptr.
 
  private:
   void read_replicas(capnp::List<std::uint64_t>::Reader list);

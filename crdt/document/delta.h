@@ -1,25 +1,17 @@
-// Delta: what moves a document from one causal context to a later one. Fragment: what brings any
-// older context up to date.
+// The two forms in which changes to a document travel between peers.
 //
-// A Delta is an *interval*. One event's delta is the interval of that event; what a fragment
-// brought, and a batch, are intervals too, so one type and one rule serve all three.
+// A Delta covers an *interval* of a document's history: the dots in (after, advance]. One event, a
+// batch of events and the result of merging a fragment are all intervals, so one type serves them
+// all. A dot in the interval that is not in `written` has been removed. For one event, `after`
+// holds only the entries that changed since the writer's previous event in the document, and
+// causality implies the others.
 //
-// Shape    Delta     after    the context this follows; for one event only the entries that moved
-//                             since its writer's previous event in this document (closure implies
-//                             the rest). Exact for every replica that `advance` names; absent is 0.
-//                    advance  the entries that the interval raises, with their new counters.
-//                    written  the leaves born in the interval and alive at its end.
-//                    killed   the dots at or below the whole `after` that died in it.
-//          Fragment  asker    the context that was asked with; merged only where it is covered.
-//                    context  the sender's whole context.
-//                    fresh    the sender's live leaves that `requester` does not cover.
-//                    kept     the sender's live dots that `requester` covers; every other dot under
-//                             `version` is dead.
-//          All four lists are in the order of dots, without doubles. A dot in (after, advance] that
-//          is not in `written` is dead.
-// Laws     applying is associative, commutative where both orders apply, and idempotent:
-//          tests/crdt/document/schedule_law_test.cc.
-// Source   Almeida, Shoker, Baquero (2018), section 6, "causal delta-merging condition".
+// A Fragment answers a request. It brings any document that covers `requester` up to `version`. A
+// dot that `version` covers and that is in neither `fresh` nor `kept` has been removed.
+//
+// All lists are sorted by dot and have no duplicates. Applying deltas is associative, idempotent,
+// and commutative if both orders are applicable (tests/crdt/document/schedule_law_test.cc). See the
+// "causal delta-merging condition" in Almeida, Shoker and Baquero (2018), section 6.
 #pragma once
 
 #include <vector>
@@ -31,19 +23,21 @@
 namespace crdt {
 
 struct Delta {
+  // The version that the interval starts from. It is exact for every replica in `advance`, where an
+  // absent entry means 0.
   VersionVector after;
-  VersionVector advance;
-  std::vector<Leaf> written;
-  std::vector<Dot> killed;
+  VersionVector advance;      // The new counters of the replicas that have dots in the interval.
+  std::vector<Leaf> written;  // The leaves that were written in the interval and outlive it.
+  std::vector<Dot> killed;    // The older dots that were replaced or removed in the interval.
 
   bool operator==(const Delta&) const = default;
 };
 
 struct Fragment {
-  VersionVector requester;
-  VersionVector version;
-  std::vector<Leaf> fresh;
-  std::vector<Dot> kept;
+  VersionVector requester;  // The version that the requester had.
+  VersionVector version;    // The sender's whole version.
+  std::vector<Leaf> fresh;  // The sender's live leaves that `requester` does not cover.
+  std::vector<Dot> kept;    // The sender's live dots that `requester` covers.
 
   bool operator==(const Fragment&) const = default;
 };

@@ -13,18 +13,18 @@ namespace {
 
 bool dot_before(const Leaf& leaf, const Dot& dot) { return leaf.dot < dot; }
 
-// REQUIRES `leaves` in the order of their dots.
+// REQUIRES that `leaves` is sorted by dot.
 bool holds(const std::vector<Leaf>& leaves, const Dot& dot) {
   const auto found = std::lower_bound(leaves.begin(), leaves.end(), dot, dot_before);
   return found != leaves.end() && found->dot == dot;
 }
 
-// Dots that die in `delta` are its own past: one that is not covered here means a gap.
+// A delta depends on the dots that it kills, so an uncovered one means that a change is missing.
 bool covers_all(const VersionVector& version, const std::vector<Dot>& dots) {
   return std::all_of(dots.begin(), dots.end(), [&](const Dot& dot) { return version.covers(dot); });
 }
 
-// What planted bugs take for the same thing: a path, and an event.
+// Only injected bugs use these two. They confuse a dot with its path, or with its event.
 bool holds_path(const std::vector<Leaf>& leaves, std::string_view path) {
   return std::any_of(leaves.begin(), leaves.end(), [&](const Leaf& l) { return l.path == path; });
 }
@@ -88,7 +88,7 @@ std::size_t Document::estimated_size_of(const Delta& delta) {
   return sum;
 }
 
-// Tries the cheaper places first. The last one loads every group.
+// Tries the cheaper indexes first. The last one loads every group.
 bool Document::is_live(const Dot& dot) const {
   return groups_.is_loaded(dot) || markers_.dots().find(dot) != nullptr ||
          groups_.dots().find(dot) != nullptr;
@@ -149,8 +149,8 @@ std::vector<Dot> Document::killed_by(const Delta& delta) const {
   for (const Dot& dot : delta.killed) {
     if (is_live(dot)) killed.push_back(dot);
   }
-  // `after` is exact for every replica that `advance` names, so these are the interval's own dots.
-  // They are live here only where a part of the interval came by another way.
+  // `after` is exact for every replica in `advance`, so these dots belong to the interval. They can
+  // be live here only if part of the interval has already arrived in another delta.
   for (const auto& [replica, counter] : delta.advance.entries()) {
     const std::uint64_t after = delta.after.of(replica);
     if (injected(Bug::kAkka22648) || version_.of(replica) <= after) continue;

@@ -74,7 +74,7 @@ class Document {
 
   [[nodiscard]] const VersionVector& version() const { return version_; }
   [[nodiscard]] bool empty() const { return version_.empty(); }
-  // Returns true if a group has a core leaf (crdt/types/entity.h).
+  // Returns true if a group has an existence marker (crdt/types/entity.h).
   [[nodiscard]] bool has_entities() const { return groups_.has_entities(); }
   [[nodiscard]] std::size_t leaf_count() const { return groups_.leaf_count() + markers_.size(); }
   // The sum of the hashes of all live leaves, modulo 2^64.
@@ -86,22 +86,22 @@ class Document {
 
   // --- Lookups. Their cost does not depend on the number of other entities. ---
 
-  // Returns the live leaves of `path`, except for packed marks.
+  // Returns the live leaves of `path`, except for packed idempotency markers.
   [[nodiscard]] Siblings at(std::string_view path) const;
-  // Returns the leaf of at(path) with the greatest (rank, value, dot), or nullptr.
+  // Returns the leaf of at(path) with the greatest (timestamp, value, dot), or nullptr.
   [[nodiscard]] const Leaf* winner(std::string_view path) const;
-  // Returns nullptr if the group has no leaves other than packed marks.
+  // Returns nullptr if the group has no leaves other than packed markers.
   [[nodiscard]] const NamedGroup* find_group(std::string_view name) const {
     return groups_.find(name);
   }
-  // Returns a copy of a group's leaves, including packed marks, ordered by path and dot.
+  // Returns a copy of a group's leaves, including packed markers, ordered by path and dot.
   [[nodiscard]] std::vector<Leaf> group(std::string_view name) const;
   // Returns the groups whose name starts with `prefix`, ordered by name.
   [[nodiscard]] std::vector<const NamedGroup*> groups_starting_with(std::string_view prefix) const {
     return groups_.starting_with(prefix);
   }
-  // Returns the groups with a core leaf whose value starts with a decimal number in [first, last],
-  // ordered by name.
+  // Returns the groups with an existence marker whose value starts with a decimal number in [first,
+  // last], ordered by name.
   [[nodiscard]] std::vector<const NamedGroup*> entities_numbered(std::uint32_t first,
                                                                  std::uint32_t last) const {
     return groups_.entities_numbered(first, last);
@@ -112,12 +112,13 @@ class Document {
 
   // Every live leaf is in exactly one of groups() and markers().
   [[nodiscard]] const Groups& groups() const { return groups_.all(); }
-  // Returns every live leaf, including marks, ordered by dot.
+  // Returns every live leaf, including markers, ordered by dot.
   [[nodiscard]] std::vector<Leaf> leaves() const;
-  // Returns what a document with the vector `requester` needs to reach this state.
+  // Returns what a document at the version `requester` needs to reach this state.
   [[nodiscard]] Fragment fragment(const VersionVector& requester) const;
-  // Returns the delta that `fragment` brings; its `advance` is empty if it brings nothing. Returns
-  // nullopt if this document does not cover `fragment.asker`, and the caller must ask again.
+  // Returns the delta that merging `fragment` would apply. Its `advance` is empty if nothing is
+  // new. Returns nullopt if this document does not cover `fragment.requester`; the caller must then
+  // request another fragment.
   [[nodiscard]] std::optional<Delta> delta_from(const Fragment& fragment) const;
 
   bool operator==(const Document& other) const {
@@ -129,7 +130,7 @@ class Document {
 
   // Returns true if no change is missing between this state and `delta`.
   [[nodiscard]] bool follows(const Delta& delta) const;
-  // Applies a delta of any origin. If the vector already covers part of its interval, a covered
+  // Applies a local or remote delta. If the vector already covers part of its interval, a covered
   // leaf that is not live here stays removed, and a live one that the delta omits is removed.
   Applied apply(const Delta& delta, Touched* touched = nullptr);
   // Applies delta_from(fragment) and returns it.
@@ -137,7 +138,7 @@ class Document {
 
   // --- Memory ---
 
-  // Frees the leaves of all entities and marks. `source` must outlive the document, and must
+  // Frees the leaves of all entities and markers. `source` must outlive the document, and must
   // receive the touched rows of each apply() before the next call of any other method that reads.
   void unload(RowSource& source);
   [[nodiscard]] bool fully_loaded() const;

@@ -1,9 +1,9 @@
-// Dot: the name of one write. ReplicaId: who made it.
+// A dot identifies one write or removal in a document.
 //
-// Shape    a replica id is 64 random bits drawn at every process start, so a restored or cloned
-//          store can never mint a dot twice. A dot is (replica, counter).
-// Units    counter counts one replica's dots in one document, from 1, without gaps.
-// Source   Almeida, Shoker, Baquero, "Delta state replicated data types", JPDC 111 (2018).
+// A replica id is 64 random bits, drawn anew for every epoch, so a restored or cloned store never
+// reuses a dot. The counter numbers one replica's dots in one document, from 1 and without gaps.
+//
+// See Almeida, Shoker and Baquero, "Delta state replicated data types", JPDC 111 (2018).
 #pragma once
 
 #include <compare>
@@ -12,7 +12,7 @@
 namespace crdt {
 
 struct ReplicaId {
-  std::uint64_t value = 0;  // 0 is never drawn: it means "nobody".
+  std::uint64_t value = 0;  // Zero is never drawn, and means "no replica".
 
   auto operator<=>(const ReplicaId&) const = default;
 };

@@ -1,9 +1,8 @@
-// DotIndex: where each live dot of a document is to be found.
+// Maps each live dot of a document to the location of its leaf.
 //
-// Shape    for each replica an array of its live counters in order, each with its place. A replica
-//          counts upwards, so what it writes goes to the end of its array; what dies leaves no gap.
-// Size     16 bytes a dot where a Place has 8: one that is looked up costs a few misses of the
-//          cache, and a document of thousands of leaves moves some kilobytes when one dies.
+// Each replica has a sorted array of its live counters. Counters increase, so insertions normally
+// append. With an 8-byte Location, a dot takes 16 bytes. A lookup costs a few cache misses, and an
+// erase moves a few kilobytes in a document with thousands of leaves.
 #pragma once
 
 #include <algorithm>
@@ -18,7 +17,7 @@ namespace crdt {
 template <class Location>
 class DotIndex {
  public:
-  // False, and nothing changes, where the dot is there already.
+  // Returns false, and changes nothing, if the dot is already present.
   bool insert(const Dot& dot, Location location) {
     auto replica_dots = lower_bound_of(dot.replica);
     if (replica_dots == replicas_.end() || replica_dots->replica != dot.replica)
@@ -30,7 +29,7 @@ class DotIndex {
     return true;
   }
 
-  // REQUIRES the dot to be there.
+  // REQUIRES that the dot is present.
   void erase(const Dot& dot) {
     const auto replica_dots = lower_bound_of(dot.replica);
     replica_dots->entries.erase(position_in(replica_dots->entries, dot.counter));
@@ -38,7 +37,7 @@ class DotIndex {
     --size_;
   }
 
-  // nullptr where the dot is not there. Valid until the index changes.
+  // Returns nullptr if the dot is absent. The result is valid until the index changes.
   [[nodiscard]] const Location* find(const Dot& dot) const {
     const auto replica_dots = lower_bound_of(dot.replica);
     if (replica_dots == replicas_.end() || replica_dots->replica != dot.replica) return nullptr;
@@ -53,7 +52,7 @@ class DotIndex {
     return replicas_.capacity() * sizeof(ReplicaDots) + size_ * sizeof(Entry) * 3 / 2;
   }
 
-  // The dots in order, behind those that `dots` holds.
+  // Appends all dots to `dots`, in order.
   void append_dots(std::vector<Dot>& dots) const {
     for (const ReplicaDots& replica_dots : replicas_) {
       for (const Entry& entry : replica_dots.entries)
@@ -61,7 +60,7 @@ class DotIndex {
     }
   }
 
-  // The dots of `replica` with a counter in [first, last], in order, behind those in `dots`.
+  // Appends the dots of `replica` with a counter in [first, last] to `dots`, in order.
   void append_dots(ReplicaId replica, std::uint64_t first, std::uint64_t last,
                    std::vector<Dot>& dots) const {
     const auto replica_dots = lower_bound_of(replica);
@@ -85,7 +84,7 @@ class DotIndex {
   template <class Entries>
   static auto position_in(Entries& entries, std::uint64_t counter) {
     const auto before = [](const Entry& entry, std::uint64_t c) { return entry.counter < c; };
-    // Most often it is behind all others.
+    // Fast path for a new counter.
     if (entries.empty() || entries.back().counter < counter) return entries.end();
     return std::lower_bound(entries.begin(), entries.end(), counter, before);
   }
@@ -99,7 +98,7 @@ class DotIndex {
   auto lower_bound_of(ReplicaId replica) { return lower_bound_in(replicas_, replica); }
   auto lower_bound_of(ReplicaId replica) const { return lower_bound_in(replicas_, replica); }
 
-  std::vector<ReplicaDots> replicas_;  // In the order of their replicas.
+  std::vector<ReplicaDots> replicas_;  // Sorted by replica.
   std::size_t size_ = 0;
 };
 

@@ -10,8 +10,8 @@
 namespace crdt {
 namespace {
 
-// One more, but never around the end: a peer may send the greatest rank there is, and a write still
-// replaces it, because it kills what it saw.
+// Saturates, because a peer can send the maximum timestamp. A write still replaces such a leaf,
+// since it kills the leaf's dot.
 LwwTimestamp next_after(LwwTimestamp timestamp) {
   if (timestamp.micros == std::numeric_limits<std::int64_t>::max()) return timestamp;
   return LwwTimestamp{timestamp.micros + 1};

@@ -1,12 +1,8 @@
-// Edit: collects the writes of one event against one document and turns them into its delta.
+// Collects the writes of one event to one document, and produces their delta.
 //
-// The document is const and stays as it is: whoever holds it applies the delta, stores it and
-// gossips it, so that local and remote changes share one path.
-//
-// Shape    each write and each remove mints its own dot, even a remove that finds nothing. The
-//          delta lists its leaves and its killed dots in the order of dots.
-// Laws     a later write to a path in one Edit replaces the earlier one; finish() of an Edit
-//          without operations is a delta with an empty `advance`.
+// An Edit does not modify the document. The caller applies the delta, so local and remote changes
+// take the same path. Every write and every removal uses a new dot, even the removal of an absent
+// path. A later write to a path replaces an earlier one in the same Edit.
 #pragma once
 
 #include <cstdint>
@@ -22,31 +18,32 @@ namespace crdt {
 
 class Edit {
  public:
-  // `previous`: the document's context after this replica's previous event in it; only entries that
-  // moved since then travel. Pass an empty vector to send the whole context (always safe).
+  // `previous` is the document's version after this replica's previous event in it. The delta's
+  // `after` holds only the entries that have changed since. An empty vector is always safe.
   Edit(const Document& document, ReplicaId self, Origin origin, LwwTimestamp time,
        VersionVector previous = {});
 
-  // Replaces every live leaf of `path`. Rank = max(time, 1 + the greatest rank replaced).
-  // REQUIRES path and value within kPathBytesMax and kValueBytesMax, as do the next two.
+  // Replaces every live leaf of `path`. The timestamp is time(), or one more than the greatest
+  // replaced timestamp if that is later. REQUIRES, as do the next two methods, a path within
+  // kPathBytesMax and a value within kValueBytesMax.
   void write(std::string_view path, Bytes value);
 
-  // As write, with a rank and author of the caller's choice: a create (kCreationTimestamp), or a
-  // restore that must keep the old ones.
+  // Like write(), with a given timestamp and origin. It is for creating an entity
+  // (kCreationTimestamp) and for restoring an old leaf.
   void write_with_timestamp(std::string_view path, Bytes value, LwwTimestamp timestamp,
                             Origin origin);
 
-  // Kills every live leaf of `path`; mints a dot even where there is none.
+  // Removes every live leaf of `path`.
   void remove(std::string_view path);
 
-  // The same for a packed mark that is alone under its path. REQUIRES it to be the document's, and
-  // nothing to be written to its path.
+  // Removes a packed marker. REQUIRES that it is the only leaf of its path in the document, and
+  // that this Edit does not write to that path.
   void remove(const IdempotencyMarker& marker);
 
-  // Lets a leaf that an earlier operation of this Edit has replaced live on as a sibling.
+  // Keeps a leaf that an earlier operation of this Edit replaced. It becomes a sibling.
   void keep(const Dot& dot) { std::erase(killed_, dot); }
 
-  // What this Edit has written to `path` so far, or nullptr: for values that build on themselves.
+  // Returns the leaf that this Edit has written to `path`, or nullptr.
   [[nodiscard]] const Leaf* written(std::string_view path) const;
 
   [[nodiscard]] bool empty() const { return dots_used_ == 0; }
@@ -55,12 +52,13 @@ class Edit {
   [[nodiscard]] LwwTimestamp time() const { return time_; }
   [[nodiscard]] ReplicaId self() const { return self_; }
 
-  // `after` carries this replica's own earlier entry whatever `previous` says: a receiver must know
-  // where the event's dots begin. The Edit is spent.
+  // Returns the delta, which is empty if there were no operations. Its `after` always includes this
+  // replica's counter, so that receivers know where the event's dots begin. The Edit must not be
+  // used afterwards.
   [[nodiscard]] Delta finish();
 
  private:
-  // The dot of the next operation, after killing what is live at `path`.
+  // Kills the live leaves of `path`, and returns the dot for the operation that replaces them.
   Dot next_dot(std::string_view path);
 
   const Document& document_;

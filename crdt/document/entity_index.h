@@ -1,8 +1,8 @@
 // Finds a document's entities by group name or by number, in about 40 bytes per entity.
 //
-// An entity is a group that has a core leaf (crdt/types/entity.h). Its number is the decimal
-// number at the start of that leaf's value, or 0 if there is none. The index has one entry for each
-// core leaf, so an entity whose core leaf has siblings is listed several times.
+// An entity is a group that has an existence marker (crdt/types/entity.h). Its number is the
+// decimal number at the start of the marker's value, or 0 if there is none. The index has one entry
+// for each marker, so an entity whose marker has siblings is listed several times.
 #pragma once
 
 #include <cstddef>
@@ -20,9 +20,9 @@ namespace crdt {
 // Returned names are valid until the index changes.
 class EntityIndex {
  public:
-  // Requires is_existence_marker(core).
+  // Requires is_existence_marker(marker).
   void insert(const Leaf& marker);
-  // Requires an earlier insert(core).
+  // Requires an earlier insert(marker).
   void erase(const Leaf& marker);
 
   [[nodiscard]] bool empty() const { return by_number_.empty(); }

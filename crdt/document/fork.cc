@@ -13,7 +13,7 @@ namespace {
 
 using Written = std::map<std::uint64_t, const Leaf*>;
 
-// Live leaves of `epoch` in (after, to], by counter.
+// Returns the leaves of `epoch` with a counter in (after, to], keyed by counter.
 Written written(const std::vector<Leaf>& leaves, ReplicaId epoch, std::uint64_t after,
                 std::uint64_t to) {
   Written found;
@@ -24,7 +24,8 @@ Written written(const std::vector<Leaf>& leaves, ReplicaId epoch, std::uint64_t 
   return found;
 }
 
-// Marks live long: one that only one side holds is another event's, where fields are replaced.
+// Returns true if `some` has a leaf that contradicts `others`. A missing field may simply have been
+// overwritten. Idempotency markers are long-lived, so a missing one indicates a different event.
 bool holds_other(const Written& some, const Written& others) {
   return std::any_of(some.begin(), some.end(), [&](const auto& entry) {
     const auto other = others.find(entry.first);

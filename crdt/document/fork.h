@@ -1,8 +1,7 @@
-// Fork: what one replica id wrote twice, because its machine's memory was put back while it ran.
+// Detects and repairs a *fork*: two histories under one replica id, after a VM snapshot rollback.
 //
-// Up to some dot both histories are one. Behind it, what was written before and what was written
-// since are different things under the same dots: no merge can tell them apart, so one of them has
-// to go under another id.
+// The histories agree up to some counter, called `after` below. Above it, the same dots name
+// different writes. No merge can distinguish them, so one history must move to another replica id.
 #pragma once
 
 #include <cstdint>
@@ -14,18 +13,21 @@
 
 namespace crdt {
 
-// `version` without the dots of `epoch` behind `after`.
+// Returns `version` without the dots of `epoch` above `after`.
 [[nodiscard]] VersionVector truncate_version(const VersionVector& version, ReplicaId epoch,
                                              std::uint64_t after);
 
-// Whether `theirs`, of a peer, is of another history than `ours`: under a dot of `epoch` behind
-// `after` it holds another value, or marks another request as handled; or it knows dots of `epoch`
-// that `ours`, which is that run's own, does not. REQUIRES theirs.asker not to cover those dots.
+// Returns true if a peer's fragment `theirs` has another history of `epoch` than `ours`, the
+// document of the peer that runs `epoch`. That is so if, above `after`:
+// - one dot has different leaves on the two sides,
+// - only one side has an idempotency marker under a dot that both cover, or
+// - `theirs` covers a dot of `epoch` that `ours` does not.
+// REQUIRES that theirs.requester covers no dot of `epoch` above `after`.
 [[nodiscard]] bool forked(const Document& ours, const Fragment& theirs, ReplicaId epoch,
                           std::uint64_t after);
 
-// `document` as if `new_id` had written what `epoch` did behind `after`: each of its dots there,
-// live or dead, is one of `new_id`. REQUIRES an `new_id` that `document` does not know.
+// Returns `document` with the dots of `epoch` above `after`, live or removed, reassigned to
+// `new_id`. REQUIRES that the document has no dots of `new_id`.
 [[nodiscard]] Document reassign_dots(const Document& document, ReplicaId epoch, std::uint64_t after,
                                      ReplicaId new_id);
 

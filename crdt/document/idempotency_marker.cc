@@ -10,11 +10,11 @@ namespace crdt {
 namespace {
 
 constexpr std::string_view kPrefix = "h/";
-constexpr std::size_t kWordDigits = 16;  // Of 64 bits in hexadecimal.
+constexpr std::size_t kWordDigits = 16;  // Hexadecimal digits in 64 bits.
 
 constexpr std::string_view kHexDigits = "0123456789abcdef";
 
-constexpr std::uint8_t kNoDigit = 16;  // The bit that no digit has.
+constexpr std::uint8_t kNoDigit = 16;  // A bit that no digit's value has.
 constexpr auto kValues = [] {
   std::array<std::uint8_t, 256> values{};
   values.fill(kNoDigit);
@@ -24,7 +24,7 @@ constexpr auto kValues = [] {
   return values;
 }();
 
-// Lower-case digits only: each request has one path.
+// Accepts only lower-case digits, so that each request has one path.
 std::optional<std::uint64_t> parse_word(std::string_view digits) {
   std::uint64_t word = 0;
   unsigned all = 0;

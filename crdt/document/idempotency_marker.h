@@ -1,11 +1,9 @@
-// IdempotencyMarker: the leaf that marks a request as handled (crdt/types/idempotency.h), packed.
+// The packed form of an idempotency marker (crdt/types/idempotency.h).
 //
-// Marks are by far the most numerous leaves of a busy document and all alike, so a Document keeps
-// them in a quarter of a Leaf's memory. pack() and unpack() are inverse; a leaf under a mark's path
-// that no mark can express stays a Leaf.
-//
-// Shape    ordered by request, then dot. The path is "h/<32 hex digits of the request id>".
-// Size     64 bytes.
+// Markers are by far the most numerous leaves of a busy document and have a uniform shape, so a
+// Document packs each into 64 bytes, a quarter of a Leaf's memory. pack() and unpack() are
+// inverses. A marker that does not fit the packed form stays a Leaf. The path of a marker is
+// "h/<request id in 32 hex digits>".
 #pragma once
 
 #include <array>
@@ -22,7 +20,7 @@
 
 namespace crdt {
 
-// Up to `kMax` bytes in place.
+// Stores up to `kMax` bytes inline.
 template <std::size_t kMax>
 class ShortBytes {
   static_assert(kMax <= 255);
@@ -44,8 +42,8 @@ class ShortBytes {
 };
 
 struct IdempotencyMarker {
-  static constexpr std::size_t kNoteBytesMax = 8;           // The number of an event.
-  static constexpr std::size_t kPackedAuthorBytesMax = 14;  // What is left of the 64 bytes.
+  static constexpr std::size_t kNoteBytesMax = 8;           // Fits an event number.
+  static constexpr std::size_t kPackedAuthorBytesMax = 14;  // The remainder of the 64 bytes.
 
   RequestId request;
   Dot dot;
@@ -57,7 +55,7 @@ struct IdempotencyMarker {
 };
 static_assert(sizeof(IdempotencyMarker) == 64);
 
-// Also finds all marks of one request.
+// Orders markers by request, then by dot. Also supports lookup by request.
 struct MarkerOrder {
   using is_transparent = void;
 
@@ -71,17 +69,17 @@ struct MarkerOrder {
 
 [[nodiscard]] std::string marker_path(const RequestId& request);
 
-// The inverse; nullopt for every other path.
+// The inverse of marker_path(). Returns nullopt for any other path.
 [[nodiscard]] std::optional<RequestId> marker_request(std::string_view path);
 
 [[nodiscard]] std::optional<IdempotencyMarker> pack(const Leaf& leaf);
 [[nodiscard]] Leaf unpack(const IdempotencyMarker& marker);
 
-// A hash of all of it, for digests. What a mark can express is never a Leaf, so it need not be the
-// hash of one.
+// Hashes all fields, for digests. A packable marker is never kept as a Leaf, so this need not equal
+// the hash of the unpacked leaf.
 [[nodiscard]] std::uint64_t hash_of(const IdempotencyMarker& marker);
 
-// As it is stored, in the form of crdt/base/byte_io.h.
+// The stored form, written with crdt/base/byte_io.h.
 [[nodiscard]] Bytes encode(const IdempotencyMarker& marker);
 [[nodiscard]] Result<IdempotencyMarker> decode_marker(BytesView bytes);
 

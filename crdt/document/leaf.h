@@ -1,14 +1,15 @@
-// Leaf: one live value of one field of a document.
+// A leaf is one live value of one field of a document.
 //
-// Shape    path   '/'-separated field name, such as "t/3f9c.../status"; its first two parts name
-//                 the group that is stored together (group_of).
-//          dot    who wrote it, and as which of their writes.
-//          rank   decides which of several live leaves of a path is shown: the greatest wins.
-//          stamp  the request that caused it and the person who asked.
-//          value  the field's value, as its type encodes it.
-// Units    rank is in microseconds since the Unix epoch: the request's own time as Slack signed it,
-//          or one more than the greatest rank that the write replaced, whichever is greater.
-// Size     kPathBytesMax and kValueBytesMax bound what a peer may send.
+//   path       The field's name, such as "t/3f9c.../status". Its first two parts name its *group*,
+//              the leaves that are stored in one row.
+//   dot        Identifies the write.
+//   timestamp  Selects the winner among siblings: the greatest is shown.
+//   origin     The request that caused the write, and the user who sent it.
+//   value      The value, encoded by the field's type.
+//
+// A last-writer-wins timestamp is in microseconds since the Unix epoch. It is the time at which
+// Slack signed the request, or one more than the greatest timestamp that the write replaced if that
+// is later. The limits below also apply to leaves from peers.
 #pragma once
 
 #include <compare>
@@ -22,7 +23,7 @@
 
 namespace crdt {
 
-inline constexpr std::size_t kPathBytesMax = 256;      // Three ids and a field name, with room.
+inline constexpr std::size_t kPathBytesMax = 256;      // Three ids and a field name, with a margin.
 inline constexpr std::size_t kAuthorBytesMax = 64;     // Slack ids have 9 to 11 characters today.
 inline constexpr std::size_t kValueBytesMax = 16'384;  // A task's text is at most 3,000 characters.
 
@@ -32,12 +33,12 @@ struct LwwTimestamp {
   auto operator<=>(const LwwTimestamp&) const = default;
 };
 
-// The rank of what a create writes: any edit beats it, whatever the clocks said.
+// The timestamp of an entity's initial values. Any edit beats it, whatever the clocks show.
 inline constexpr LwwTimestamp kCreationTimestamp{0};
 
 struct Origin {
   RequestId request;
-  std::string author;  // Slack user id; empty for what a machine wrote.
+  std::string author;  // A Slack user id, or empty for an automatic write.
 
   auto operator<=>(const Origin&) const = default;
 };
@@ -52,10 +53,10 @@ struct Leaf {
   bool operator==(const Leaf&) const = default;
 };
 
-// A hash of all of it, for digests.
+// Hashes all fields, for digests.
 [[nodiscard]] std::uint64_t hash_of(const Leaf& leaf);
 
-// The first two parts of a path: "t/3f9c/status" -> "t/3f9c", "n" -> "n".
+// Returns the first two parts of a path: "t/3f9c/status" -> "t/3f9c", "n" -> "n".
 [[nodiscard]] std::string_view group_of(std::string_view path);
 
 }  // namespace crdt

@@ -1,4 +1,4 @@
-// The leaves of a document other than its packed marks, in the groups that are stored together.
+// The leaves of a document other than its packed markers, in the groups that are stored together.
 //
 // unload() drops the leaves of all entities (crdt/document/entity_index.h) and keeps their names
 // and numbers. Each accessor reads back the groups that it returns, one row each. Reading a group

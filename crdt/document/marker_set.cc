@@ -113,7 +113,7 @@ void MarkerSet::insert(const std::vector<IdempotencyMarker>& markers) {
   loaded_.insert(markers.begin(), markers.end());
 }
 
-// Makes one pass, because erasing the marks one by one would move the others each time.
+// Makes one pass, because erasing the markers one by one would move the others each time.
 void MarkerSet::erase(const std::vector<Dot>& dots) {
   if (dots.empty()) return;
   load();

@@ -1,7 +1,7 @@
 // The packed idempotency markers of a document, ordered by request and indexed by dot.
 //
-// unload() reduces each mark to a four-byte hash of its request. That is enough to tell that a new
-// request has no mark, and to add one. Other uses read all marks back from the RowSource.
+// unload() reduces each marker to a four-byte hash of its request. That is enough to tell that a
+// new request has no marker, and to add one. Other uses read all markers back from the RowSource.
 // Returned references are valid until the set changes or is unloaded.
 #pragma once
 
@@ -41,7 +41,7 @@ class MarkerSet {
   [[nodiscard]] std::size_t memory_bytes() const;
 
   [[nodiscard]] const Markers& all() const;
-  // Maps the dot of each mark to the high half of its request id.
+  // Maps the dot of each marker to the high half of its request id.
   [[nodiscard]] const DotIndex<std::uint64_t>& dots() const;
   [[nodiscard]] std::optional<IdempotencyMarker> find(const Dot& dot) const;
   [[nodiscard]] std::span<const IdempotencyMarker> of(const RequestId& request) const;
@@ -54,7 +54,7 @@ class MarkerSet {
   // Requires distinct dots that are in the set.
   void erase(const std::vector<Dot>& dots);
 
-  // Requires `source` to hold exactly the marks of this set whenever it is read.
+  // Requires `source` to hold exactly the markers of this set whenever it is read.
   void unload(RowSource& source);
 
  private:
@@ -63,7 +63,7 @@ class MarkerSet {
   [[nodiscard]] Markers::const_iterator loaded_from(const RequestId& request) const;
   [[nodiscard]] const IdempotencyMarker* find_loaded(const Dot& dot) const;
 
-  // Each mark is either in loaded_ and index_, or in unloaded_.
+  // Each marker is either in loaded_ and index_, or in unloaded_.
   mutable Markers loaded_;
   mutable DotIndex<std::uint64_t> index_;
   mutable std::vector<std::uint32_t> unloaded_;

@@ -12,7 +12,7 @@ namespace {
 
 bool by_dot(const Leaf& a, const Leaf& b) { return a.dot < b.dot; }
 
-// Those of `some` that `others` does not hold just so. Both in the order of dots.
+// Returns the leaves of `some` that have no identical leaf in `others`. Both are sorted by dot.
 std::vector<Leaf> only_in(const std::vector<Leaf>& some, const std::vector<Leaf>& others) {
   std::vector<Leaf> only;
   for (const Leaf& leaf : some) {

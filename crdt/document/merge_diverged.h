@@ -1,7 +1,7 @@
-// Unite: what makes two documents one whose vectors are equal and whose states are not.
+// Merges two copies of a document that have equal version vectors but different leaves.
 //
-// That cannot happen by the rules; it does where a machine's memory went back in time while it ran,
-// so that it minted dots anew. Which state is right nobody can tell: what either holds is kept.
+// That happens only if dots were reused after an undetected VM snapshot rollback. Neither copy is
+// known to be right, so the leaves of both are kept.
 #pragma once
 
 #include <optional>
@@ -11,9 +11,9 @@
 
 namespace crdt {
 
-// An event of `self` that leads from either state, and from any third one under this vector, to
-// their union: leaves that only one of them holds are written anew under fresh dots. nullopt where
-// the states are equal. REQUIRES equal contexts.
+// Returns a delta of `self` that turns either copy into their union. It kills the leaves that
+// differ and writes them again with new dots, and any copy with the same vector can apply it.
+// Returns nullopt if the copies are equal. REQUIRES equal version vectors.
 [[nodiscard]] std::optional<Delta> merge_diverged(const Document& a, const Document& b,
                                                   ReplicaId self);
 

@@ -1,8 +1,8 @@
-// Path: how names of any bytes become parts of a leaf's path, and how to walk what lies below one.
+// Builds leaf paths from arbitrary names, and iterates over the paths below a prefix.
 //
-// Shape    parts are joined by '/'. In a part '/' and '%' stand as %2F and %25, and the empty part
-//          as a lone '%', so that a name can neither end its part nor begin another.
-// Laws     unescape_part(escape_part(x)) == x; different names give different parts.
+// A path consists of parts separated by '/'. Within a part, '/' and '%' are escaped as %2F and %25,
+// and the empty name is a lone '%'. Different names therefore give different parts, and no name can
+// span two parts.
 #pragma once
 
 #include <algorithm>
@@ -16,17 +16,16 @@ namespace crdt {
 
 [[nodiscard]] std::string escape_part(BytesView name);
 
-// The same at the end of `path`.
+// Appends escape_part(name) to `path`.
 void append_part(std::string& path, BytesView name);
 
-// The inverse of escape_part; a part that escape_part never makes comes back as it is.
+// The inverse of escape_part(). Leaves unknown escape sequences unchanged.
 [[nodiscard]] Bytes unescape_part(std::string_view part);
 
-// "<prefix>/<escaped name>".
+// Returns "<prefix>/<escaped name>".
 [[nodiscard]] std::string child_path(std::string_view prefix, BytesView name);
 
-// Calls `visit(path, siblings, rest)` for every path below "<prefix>/", in the order of groups,
-// then paths; `rest` is what follows that slash.
+// Calls visit(path, siblings, rest) for every path "<prefix>/<rest>", ordered by group, then path.
 template <class Visit>
 void for_each_below(const Document& document, std::string_view prefix, Visit visit) {
   const std::string start = std::string(prefix) + '/';

@@ -1,12 +1,11 @@
-// Record: an immutable fact under an ordered key: a timeline event, a request record, a picture.
+// A record is an immutable key-value pair, such as a timeline event, a request record or a picture.
 //
-// Shape    the key's first byte is the record's kind; the rest sorts as the records should be read
-//          (a KSUID, a content hash). The value is the kind's own. Records replicate by union of
-//          keys.
-// Size     kRecordKeyBytesMax and kRecordValueBytesMax bound what a peer may send.
-// Laws     union commutes, associates and is idempotent even where a peer breaks the rule that
-//          equal keys have equal values; then the greater value wins:
-//          tests/crdt/document/record_test.cc.
+// The first byte of the key is the record's kind. The rest, such as a KSUID or a content hash,
+// defines the order for reading. The kind defines the format of the value.
+//
+// Records merge by union. If a faulty peer sends another value for a key, the greater value wins,
+// so the union stays commutative, associative and idempotent (tests/crdt/document/record_test.cc).
+// The limits below also apply to records from peers.
 #pragma once
 
 #include <cstddef>
@@ -15,8 +14,9 @@
 
 namespace crdt {
 
-inline constexpr std::size_t kRecordKeyBytesMax = 255;  // LMDB keys end at 511; room for a prefix.
-// A 1,024 x 1,024 picture fits, and a record fits a frame (gossip/crypto/secure_channel.h).
+// Leaves room for a prefix in LMDB's 511 bytes.
+inline constexpr std::size_t kRecordKeyBytesMax = 255;
+// Fits a 1,024 x 1,024 picture, and fits in a frame (gossip/crypto/secure_channel.h).
 inline constexpr std::size_t kRecordValueBytesMax = 1'048'576;
 
 struct Record {
@@ -30,11 +30,10 @@ struct Record {
   return Bytes(1, kind) += ordered;
 }
 
-// REQUIRES a key that is not empty, which the codec has seen to.
+// REQUIRES a non-empty key. The codec guarantees that.
 [[nodiscard]] inline char kind_of(BytesView key) { return key.front(); }
 
-// Whether `candidate` takes the place of `held` under their common key. False for equal values: a
-// record that is already there is no news.
+// Returns true if the value `candidate` replaces the stored value `held` of the same key.
 [[nodiscard]] inline bool replaces(BytesView candidate, BytesView held) { return candidate > held; }
 
 }  // namespace crdt

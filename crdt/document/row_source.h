@@ -28,7 +28,7 @@ class RowSource {
   [[nodiscard]] virtual std::string_view document_key() const = 0;
   // Returns the leaves of a group, in any order.
   [[nodiscard]] virtual std::vector<Leaf> read_group(std::string_view name) = 0;
-  // Returns all packed marks, in any order.
+  // Returns all packed markers, in any order.
   [[nodiscard]] virtual std::vector<IdempotencyMarker> read_markers() = 0;
 };
 

@@ -1,9 +1,9 @@
-// StateHash: equal for equal documents. Peers with equal vectors and unequal hashes have found a
-// bug or a forged dot.
+// A hash of a document's whole state. Equal version vectors with different hashes reveal a bug or a
+// reused dot.
 //
-// Shape    128 bits of BLAKE2b over the context, then every live leaf in the order of dots; each
-//          number as 8 big-endian bytes, each string with its length before it. The form is part
-//          of the wire version: peers compare it.
+// It is a 128-bit BLAKE2b hash of the version vector and of all live leaves in dot order. Numbers
+// are 8 bytes, big-endian, and strings are length-prefixed. The admin API exposes the hash, so its
+// definition must not change between releases.
 #pragma once
 
 #include <compare>

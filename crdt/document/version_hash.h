@@ -1,5 +1,5 @@
-// Equal for equal states of a document: what its context comes to in eight bytes. Peers say it to
-// each other, and a board's record says it of what the board shows.
+// Returns a hash of a document's version vector, which identifies its state. Peers compare these
+// hashes, and a board's record stores the hash of the state that it shows.
 #pragma once
 
 #include <cstdint>

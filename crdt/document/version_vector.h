@@ -1,9 +1,7 @@
-// VersionVector: for each replica, how many of its dots are covered. A document's causal context.
+// The highest counter that a document has seen from each replica.
 //
-// Shape    replica -> greatest counter, sorted, zero entries absent. Causally closed: an entry n
-//          says that dots 1..n are all covered; there is no cloud of single dots beside it.
-// Size     16 bytes an entry; a document gains one entry per process run that wrote to it.
-// Laws     join is the least upper bound: tests/crdt/document/version_vector_test.cc.
+// An entry n covers all of that replica's dots from 1 to n, so there are no gaps. An entry takes 16
+// bytes, and a document has one for each epoch that wrote to it.
 #pragma once
 
 #include <cstdint>
@@ -21,18 +19,18 @@ class VersionVector {
   VersionVector() = default;
   VersionVector(std::initializer_list<Entry> entries);
 
-  // How many dots of `replica` are covered; 0 for an unknown one.
+  // Returns the counter of `replica`, or 0 if it is unknown.
   [[nodiscard]] std::uint64_t of(ReplicaId replica) const;
   [[nodiscard]] bool covers(const Dot& dot) const { return dot.counter <= of(dot.replica); }
   [[nodiscard]] bool covers(const VersionVector& other) const;
 
-  // Raises one entry to `counter`. REQUIRES counter >= of(replica): a vector never shrinks.
+  // Raises one entry to `counter`. REQUIRES counter >= of(replica).
   void advance(ReplicaId replica, std::uint64_t counter);
 
-  // Becomes the least upper bound of both. True if any entry rose.
+  // Raises this vector to the least upper bound of both. Returns true if any entry grew.
   bool join(const VersionVector& other);
 
-  // The entries in which `this` is ahead of `base`.
+  // Returns the entries that are greater than those of `base`.
   [[nodiscard]] VersionVector ahead_of(const VersionVector& base) const;
 
   [[nodiscard]] const std::vector<Entry>& entries() const { return entries_; }

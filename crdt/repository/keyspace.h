@@ -1,24 +1,26 @@
-// Keyspace: which ordered keys of a store hold what. One letter names the kind of row.
+// The row keys of a store. The first byte gives the kind of row, and numbers are 8 bytes,
+// big-endian.
 //
-//   d <document key> 00 h// <dot: 8 each>  one packed mark (crdt/document/idempotency_marker.h)
-//   d <document key> 00 h0//               header: log seq, context; no group has two slashes
-//   d <document key> 00 <group>            the leaves of one group
-//   r <record key>                         one record
-//   l <seq, 8 bytes big-endian>            one row of the replication log
-//   c <peer public key>                    how far this store covers that peer's log
-//   u <ordinal, first seq, run: 8 each>    a run, and where in the log it began
-//   k                                      why this store is catching up; absent where it is not
-//   w                                      who says that the last run wrote two histories, if any
-//   j                                      by what the owner judged what peers sent
-//   q                                      that the digest is to be counted; absent where it is
-//   x <document key>                       that the document was found damaged
-//   f <feature name>                       the log row up to which a feature has finished its work
-//   m <owner> 00 <key>                     local data that can be rebuilt (local_rows.h)
+//   d <document key> 00 h// <dot>    a packed idempotency marker
+//   d <document key> 00 h0//         the document's header: its last log row and its version
+//   d <document key> 00 <group>      the leaves of one group
+//   r <record key>                   a record
+//   l <seq>                          a log row
+//   c <peer public key>              this store's cursor into that peer's log
+//   u <ordinal> <first seq> <epoch>  the start of an epoch
+//   k                                the reason why this store is catching up, if it is
+//   w                                the peer that detected a rollback of the last epoch, if any
+//   j                                identifies the rules that validated the peers' changes
+//   q                                present while the digest needs a recount
+//   x <document key>                 the repair state of a corrupt document
+//   f <feature name>                 the last log row that a feature has processed
+//   m <owner> 00 <key>               local data that can be rebuilt (local_rows.h)
 //
-// Shape    the header lies behind the handled marks and before the tasks ("t/..."), so that what
-//          one command changes lies on few pages. Marks are named by their dots, so that those
-//          which one peer wrote, and sweeps, one after another are neighbours.
-// Laws     a document key holds no 00 byte, so no document's rows reach into another's.
+// A document key has no 00 byte, so the row ranges of documents do not overlap. No group name has
+// two slashes, so none collides with a marker or the header.
+//
+// The header sorts between the markers and the tasks ("t/..."), so a command changes few pages.
+// Markers are keyed by dot, so those that a peer writes or expires in sequence are adjacent.
 #pragma once
 
 #include <cstdint>
@@ -30,15 +32,16 @@
 
 namespace crdt::keyspace {
 
-inline constexpr std::size_t kDocumentKeyBytesMax = 200;  // LMDB keys end at 511 with the group.
+// With a group name, fits LMDB's 511 bytes.
+inline constexpr std::size_t kDocumentKeyBytesMax = 200;
 
 [[nodiscard]] bool valid_document_key(std::string_view key);
 
-[[nodiscard]] Bytes document_begin(std::string_view key);  // No row of `key` is before it.
+[[nodiscard]] Bytes document_begin(std::string_view key);  // A lower bound of the rows of `key`.
 [[nodiscard]] Bytes document_header(std::string_view key);
 [[nodiscard]] Bytes document_group(std::string_view key, std::string_view group);
 [[nodiscard]] Bytes document_marker(std::string_view key, const Dot& dot);
-[[nodiscard]] bool is_marker(BytesView row);  // Of a row of a document.
+[[nodiscard]] bool is_marker(BytesView row);  // REQUIRES the key of a document's row.
 [[nodiscard]] bool is_marker_of(BytesView row, const Dot& dot);
 [[nodiscard]] Bytes documents_end();
 [[nodiscard]] Bytes document_end(std::string_view key);  // Just past the last row of `key`.
@@ -63,13 +66,13 @@ inline constexpr std::size_t kDocumentKeyBytesMax = 200;  // LMDB keys end at 51
 [[nodiscard]] Bytes corruption_flags();
 [[nodiscard]] Bytes corruption_flags_end();
 
-// Whether a row goes into a backup: what this store covers of others, and how it stands, do not.
+// Returns true if backups include the row. Cursors, recovery state and local rows are excluded.
 [[nodiscard]] bool is_backed_up(BytesView key);
 
-// The part behind the kind letter.
+// Returns the key without its first byte.
 [[nodiscard]] inline BytesView tail_of(BytesView key) { return key.substr(1); }
 
-// Of a row of a document: the key of the document, and the group.
+// Extract the document key and the group name from the key of a document's row.
 [[nodiscard]] std::string_view document_of(BytesView row);
 [[nodiscard]] std::string_view group_of_row(BytesView row);
 

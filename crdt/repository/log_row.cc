@@ -5,7 +5,7 @@
 namespace crdt {
 
 Bytes encode(const LogRow& row) {
-  constexpr std::size_t kUsualBytes = 256;  // A document and two records, by name.
+  constexpr std::size_t kUsualBytes = 256;  // Fits the keys of a document and two records.
   ByteWriter out;
   out.reserve(kUsualBytes).number(row.source.epoch.value).varint(row.source.seq);
   out.varint(row.digest.documents).varint(row.digest.records).number(row.digest.hash);
@@ -31,7 +31,7 @@ Result<LogRow> decode_log_row(BytesView bytes) {
   for (std::uint64_t left = in.varint(); left > 0 && !in.bad(); --left) {
     row.records.emplace_back(in.length_prefixed());
   }
-  // Missing in rows of others, and in all of stores before format 6.
+  // Only rows of local changes have counters, and only since store format 6.
   const bool own = !in.at_end();
   for (std::size_t i = 0; own && i < row.documents.size(); ++i)
     row.previous_counters.push_back(in.varint());

@@ -1,10 +1,10 @@
-// LogRow: one row of the replication log, and the digest of the store when it was written.
+// The rows of the replication log, and cursors into it.
 //
-// Shape    the log is an index by sequence number, as CouchDB's _changes: each change appends a row
-//          that names what it touched. A row whose document has a later row is stale: skipped, and
-//          swept by the next walk over the store.
-// Units    seq counts from 1 over the life of a store, through all its runs; swept rows leave gaps.
-// Source   CouchDB's by_seq index; /_changes.
+// The log is an index by sequence number, like CouchDB's by_seq index behind /_changes. Each change
+// appends a row that names the documents and records that it touched. A row is stale once later
+// rows supersede it. Readers skip stale rows, and the next scrub purges them.
+//
+// Sequence numbers count from 1 across all epochs of a store. Purged rows leave gaps.
 #pragma once
 
 #include <compare>
@@ -18,7 +18,7 @@
 
 namespace crdt {
 
-// A place in a store's log. A run is one process start of that store and has its replica id.
+// A position in a store's log, together with the epoch of that store in which it was read.
 struct Cursor {
   ReplicaId epoch;
   std::uint64_t seq = 0;
@@ -26,25 +26,28 @@ struct Cursor {
   auto operator<=>(const Cursor&) const = default;
 };
 
-// What a whole store holds, for comparing peers: equal digests mean, but for a chance of 2^-64,
-// equal documents and records.
+// A summary of a whole store. Stores with equal digests have the same documents and records, except
+// with a probability of 2^-64.
 struct StoreDigest {
   std::uint64_t documents = 0;
   std::uint64_t records = 0;
-  std::uint64_t hash = 0;  // Sum, modulo 2^64, of their hashes (store_digest.h).
+  std::uint64_t hash = 0;  // The sum of all items' hashes (store_digest.h), modulo 2^64.
 
   bool operator==(const StoreDigest&) const = default;
 };
 
 struct LogRow {
-  // The first-hand push that brought this. With seq 0: the run that held all of what the row names,
-  // as it was then; nobody's for everything else.
+  // Where the change came from:
+  // - {epoch, seq}: its author pushed it, and has it in that row of its own log.
+  // - {epoch, 0}: that epoch had the whole state of the row's items when the row was written.
+  // - {}: anything else.
   Cursor source;
   std::vector<std::string> documents;
   std::vector<Bytes> records;  // Record keys.
-  StoreDigest digest;          // After this row.
-  // Where `source` itself wrote the documents, and nobody else: its counter in each before it did.
-  // Whoever covers the log up to here lacks just the dots behind it. Else empty.
+  StoreDigest digest;          // The store's digest after this change.
+  // Empty unless the store's own epoch, `source`, wrote the whole change. Then it holds that
+  // epoch's counter in each of `documents` before the change. A peer that has all earlier rows
+  // lacks only the dots above these counters.
   std::vector<std::uint64_t> previous_counters;
 
   bool operator==(const LogRow&) const = default;

@@ -57,7 +57,7 @@ struct Change {
   bool operator==(const Change&) const = default;
 };
 
-// Returns true if every new dot in `change` belongs to the epoch `epoch`, or if it has no deltas.
+// Returns true if every new dot in `change` belongs to `epoch`, or if it has no deltas.
 [[nodiscard]] bool is_written_by(const Change& change, ReplicaId epoch);
 
 class Repository {
@@ -97,7 +97,7 @@ class Repository {
   // Voids this store's peer cursors and all cursors into this epoch when the next epoch begins.
   // `witness` is the peer that detected the rollback.
   void record_rollback(BytesView witness);
-  // The witness against the previous epoch, or empty if it was not disowned.
+  // The peer that detected a rollback of the previous epoch, or empty.
   [[nodiscard]] const Bytes& witness() const;
   // The reason why this store is catching up, such as a restore, or empty. While it is set, the
   // owner must not write, sponsor or serve.

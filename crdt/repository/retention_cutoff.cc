@@ -20,7 +20,8 @@ std::string text_of(WallTime time) {
 }
 
 std::optional<WallTime> time_in(const Bytes& text) {
-  constexpr std::int64_t kSecondsMax = std::int64_t{1} << 40;  // Later is nobody's clock, and fits.
+  // Far beyond any real clock, and still fits a WallTime.
+  constexpr std::int64_t kSecondsMax = std::int64_t{1} << 40;
   const auto seconds = parse_integer<std::int64_t>(text);
   if (!seconds || *seconds < 0 || *seconds > kSecondsMax) return std::nullopt;
   return WallTime(std::chrono::seconds(*seconds));

@@ -1,16 +1,17 @@
-// Horizon: from when on a cluster keeps records.
+// The retention cutoff: the time before which records are expired.
 //
-// Shape    a document of its own, under kCutoffKey, that every peer holds and follows as soon as
-//          it changes:
-//            before      records that were made earlier are forgotten, whatever they are about
-//            of/<key>    those that belong to the document `key`, and were made earlier than this
-//          Each is a time as text, and of several values the latest counts: it only grows.
-// Units    seconds since the Unix epoch, as Slack counts them: records carry what Slack signed.
-// Size     some forty bytes for each document that somebody had forgotten.
-// Laws     a record is judged by what it says itself, never by when it came, so that peers with
-//          equal documents hold equal records: tests/crdt/repository/retention_test.cc.
-// Errors   values that are no time, and keys that are no document's, are passed over: peers write
-//          them.
+// It is replicated in the document kCutoffKey, and takes effect on each peer as soon as that
+// document changes. Each value is a decimal number of seconds since the Unix epoch, in Slack's
+// time.
+//
+//   before    the cutoff for all records
+//   of/<key>  the cutoff for the records that belong to the document <key>; about 40 bytes each
+//
+// Invariants (tests/crdt/repository/retention_test.cc):
+// 1. A cutoff never decreases. Of several values, the latest time applies.
+// 2. Expiry depends only on a record's content, not on when it arrived. Peers with the same cutoffs
+//    therefore expire the same records.
+// 3. Invalid times and document keys are ignored, because any peer can write them.
 #pragma once
 
 #include <cstdint>
@@ -26,10 +27,10 @@ namespace crdt {
 
 inline constexpr std::string_view kCutoffKey = "cluster/horizon";
 
-// What a record says of itself.
+// The creation time and the document of a record, as read from its key and value.
 struct RecordOrigin {
   WallTime made;
-  std::uint64_t document = 0;  // document_id() of the one it belongs to.
+  std::uint64_t document = 0;  // The document_id() of the document that the record belongs to.
 
   bool operator==(const RecordOrigin&) const = default;
 };
@@ -41,17 +42,17 @@ class RetentionCutoff {
   RetentionCutoff() = default;
   explicit RetentionCutoff(const Document& document);
 
-  // Whether anything is forgotten at all.
+  // Returns true if no cutoff is set.
   [[nodiscard]] bool empty() const { return before_ == WallTime{} && by_document_id_.empty(); }
   [[nodiscard]] bool has_expired(const RecordOrigin& origin) const;
 
   [[nodiscard]] WallTime before() const { return before_; }
-  // Since when the records of this document are kept: the later of both times.
+  // Returns the effective cutoff for a document's records: the later of before() and its own.
   [[nodiscard]] WallTime of(std::string_view document_key) const;
-  // The documents of which records were forgotten, by key, and until when.
+  // The cutoffs of individual documents, by document key.
   [[nodiscard]] const std::map<std::string, WallTime>& documents() const { return documents_; }
 
-  // The later time of each. True where that is another than before.
+  // Raises each cutoff to that of `other`. Returns true if anything changed.
   bool join(const RetentionCutoff& other);
 
   bool operator==(const RetentionCutoff&) const = default;
@@ -59,20 +60,20 @@ class RetentionCutoff {
  private:
   WallTime before_{};
   std::map<std::string, WallTime> documents_;
-  std::map<std::uint64_t, WallTime> by_document_id_;  // The same by document_id().
+  std::map<std::uint64_t, WallTime> by_document_id_;  // The same entries as documents_.
 };
 
-// How far a horizon may have come by now, for all records and for those of one document.
+// The latest acceptable values of the cutoff for all records, and of the cutoff for one document.
 struct CutoffLimit {
   WallTime before = WallTime::max();
   WallTime of = WallTime::max();
 };
 
-// Whether this leaf, of the document under kCutoffKey, would forget more than that.
+// Returns true if `leaf`, from the document kCutoffKey, sets a cutoff later than `limit` allows.
 [[nodiscard]] bool exceeds_limit(const Leaf& leaf, const CutoffLimit& limit);
 
-// Moves it in `edit`, which is of the document under kCutoffKey: for all records, or for those of
-// one document. REQUIRES a document key of keyspace::kDocumentKeyBytesMax at most.
+// Write the cutoff for all records, or for one document's records. `edit` must be an edit of the
+// document kCutoffKey. REQUIRES document_key.size() <= keyspace::kDocumentKeyBytesMax.
 void advance_cutoff(Edit& edit, WallTime before);
 void advance_document_cutoff(Edit& edit, std::string_view document_key, WallTime before);
 

@@ -20,12 +20,12 @@ constexpr const char* kTooLarge = "it exceeds the document size limit";
 
 struct StoredDocument::Validation {
   std::vector<Dot> dots;
-  Leaf leaf;              // The last one, whose memory serves for the next.
-  std::string path;       // Of the one before it.
-  std::size_t bytes = 0;  // As Document::estimated_size() counts them.
+  Leaf leaf;              // The current leaf. Its memory is reused for the next one.
+  std::string path;       // The path of the previous leaf.
+  std::size_t bytes = 0;  // The size so far, as Document::estimated_size() counts it.
 };
 
-// nullptr where the row makes sense.
+// Returns a description of the error, or nullptr if the row is valid.
 const char* StoredDocument::validate_row(const Row& row, Validation& validation) {
   if (keyspace::is_marker(row.name)) {
     const Result<IdempotencyMarker> marker = decode_marker(row.value);
@@ -49,7 +49,7 @@ const char* StoredDocument::validate_row(const Row& row, Validation& validation)
         has_local_layout_ && rises && group_of(leaf.path) == row.name.substr(1) && !pack(leaf);
     validation.dots.push_back(leaf.dot);
     validation.bytes += Document::kLeafBytes + leaf.path.size() + leaf.value.size();
-    // At once: what a leaf shares with the one before it takes the sender nothing.
+    // Checked for each leaf, because prefix compression lets a small row expand greatly.
     if (validation.bytes > Document::kBytesMax) return kTooLarge;
     leaf_sum_ += hash_of(leaf);
     validation.path = leaf.path;

@@ -1,13 +1,12 @@
-// StoredDocument: a document as its rows are stored, for a peer that holds nothing of it. Neither
-// side makes a Document of it: one passes its rows on, the other judges them and puts them down.
+// A document in the form of its stored rows, for transfer to a peer that does not have it. Neither
+// side builds a Document: the sender copies its rows, and the receiver validates and stores them.
 //
-// Shape    the header (crdt/repository/document_rows.h), then each other row in their order: what
-//          stands behind the document's key, from the 00 byte on (crdt/repository/keyspace.h), and
-//          the value.
-// Laws     where has_local_layout(), the rows hold what a Repository here would store of
-//          fragment(), by the same names. Another release may lay them out otherwise: then
-//          fragment() is merged.
-// Errors   what no document can be is an Error, with a sentence.
+// The encoding is the header (crdt/repository/document_rows.h), then the name and the value of each
+// other row in key order. All are length-prefixed. A row's name is its key from the 00 byte on
+// (crdt/repository/keyspace.h).
+//
+// Another release may divide a document into rows differently. The receiver then merges fragment()
+// instead of copying the rows.
 #pragma once
 
 #include <cstdint>
@@ -23,28 +22,28 @@ namespace crdt {
 
 class StoredDocument {
  public:
-  // Both are views of the bytes that were read.
+  // Both fields point into the bytes that were passed to read().
   struct Row {
     BytesView name;
     BytesView value;
   };
 
-  // `bytes` must outlive what is returned.
+  // Returns an error unless `bytes` holds a valid document. `bytes` must outlive the result.
   [[nodiscard]] static Result<StoredDocument> read(BytesView bytes);
 
   [[nodiscard]] const VersionVector& version() const { return version_; }
   [[nodiscard]] const std::vector<Row>& rows() const { return rows_; }
-  // As Document::leaf_sum().
+  // Equals Document::leaf_sum().
   [[nodiscard]] std::uint64_t leaf_sum() const { return leaf_sum_; }
 
-  // Whether the rows are laid out as here.
+  // Returns true if this release would store fragment() in rows with the same names and leaves.
   [[nodiscard]] bool has_local_layout() const { return has_local_layout_; }
 
-  // What whoever holds something of it merges.
+  // Returns the whole document as a fragment, for merging.
   [[nodiscard]] Fragment fragment() const;
 
  private:
-  struct Validation;  // What the rows so far held.
+  struct Validation;  // State that is carried from row to row.
   [[nodiscard]] const char* validate_row(const Row& row, Validation& validation);
 
   VersionVector version_;

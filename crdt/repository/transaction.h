@@ -1,10 +1,10 @@
-// Transaction: what pure code sees of a store: ordered keys and values, all or nothing.
+// An atomic transaction on an ordered key-value store. It is pure code's only access to storage.
 //
-// LMDB in production; in simulation a store that forgets commits that were not synced.
+// Production uses LMDB. The simulator uses a store that loses unsynced commits in a crash. There is
+// one transaction at a time, on the driver's thread.
 //
-// Thread   one transaction at a time, on the driver's thread.
-// Errors   a store that fails (disk full, I/O error) makes the *commit* fail: after a failed call
-//          reads may return nothing, and the driver drops all that was computed in the batch.
+// Errors such as a full disk are reported by the commit, not by these methods. After an error,
+// reads may return nothing, and the driver discards everything that the batch computed.
 #pragma once
 
 #include <functional>
@@ -19,12 +19,12 @@ class Transaction {
  public:
   virtual ~Transaction() = default;
 
-  // The view is valid until the next put, fill or erase.
+  // The view is valid until the next write.
   [[nodiscard]] virtual std::optional<BytesView> get(BytesView key) = 0;
   virtual void put(BytesView key, BytesView value) = 0;
   virtual void erase(BytesView key) = 0;
 
-  // As put(), of what is new and lies side by side with more of it: it may go to its place at once.
+  // Like put(), for bulk loads of new, adjacent keys. May bypass the journal.
   virtual void put_bulk(BytesView key, BytesView value) { put(key, value); }
 
   // Calls `visit(key, value)` for keys in [from, to) in order, until it returns false. `visit` must
@@ -32,7 +32,7 @@ class Transaction {
   virtual void scan(BytesView from, BytesView to,
                     const std::function<bool(BytesView key, BytesView value)>& visit) = 0;
 
-  // The last key in [from, to), if any.
+  // Returns the last key in [from, to), if any.
   [[nodiscard]] virtual std::optional<Bytes> last_key(BytesView from, BytesView to) = 0;
 };
 

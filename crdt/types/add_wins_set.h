@@ -1,9 +1,9 @@
-// AddWinsSet: a set in which an add beside a concurrent remove stays.
+// A set in which an add wins over a concurrent remove. A remove affects only the adds that it has
+// seen.
 //
-// Shape    element -> path "<prefix>/<escaped element>" (crdt/document/path.h); present while a
-//          leaf is live. An element may carry bytes of its own: they read as a register.
-// Size     prefix and escaped element together stay within kPathBytesMax.
-// Laws     a remove takes away only the adds that it saw: tests/crdt/document/schedule_law_test.cc.
+// An element is present while the path "<prefix>/<escaped element>" (crdt/document/path.h) has a
+// live leaf. That path must fit kPathBytesMax. An element can have a value, which behaves like a
+// register.
 #pragma once
 
 #include <string>
@@ -24,10 +24,10 @@ class AddWinsSet {
     return !document.at(path(element)).empty();
   }
 
-  // In the order of their paths.
+  // Returns the elements, ordered by path.
   [[nodiscard]] std::vector<Bytes> elements(const Document& document) const;
 
-  // Adds anew even where the element is present: a concurrent remove then does not take it.
+  // Writes even if the element is present, so that it survives a concurrent remove.
   void add(Edit& edit, BytesView element, Bytes value = {}) const {
     edit.write(path(element), std::move(value));
   }

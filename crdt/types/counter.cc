@@ -22,13 +22,13 @@ std::uint64_t add_up(std::uint64_t a, std::uint64_t b) {
 
 constexpr std::size_t kSumsBytes = 16;  // Two 64-bit sums.
 
-// What a peer garbles counts as nothing.
+// A malformed value counts as zero.
 Sums decode_sums(BytesView value) {
   if (value.size() != kSumsBytes) return {};
   return {from_big_endian(value.substr(0, 8)), from_big_endian(value.substr(8))};
 }
 
-// Sums only grow, so where a path has siblings the greater of each is the later.
+// Sums only grow, so among siblings the greatest of each sum is the latest.
 Sums sums_of(Document::Siblings siblings) {
   Sums sums;
   for (const Leaf& leaf : siblings) {
@@ -38,7 +38,7 @@ Sums sums_of(Document::Siblings siblings) {
   return sums;
 }
 
-// a - b, where a >= b, or the greatest that an int64 holds.
+// Returns a - b, limited to the maximum of int64. REQUIRES a >= b.
 std::int64_t clamped_difference(std::uint64_t a, std::uint64_t b) {
   constexpr std::uint64_t kMost = std::numeric_limits<std::int64_t>::max();
   return static_cast<std::int64_t>(std::min(a - b, kMost));
@@ -64,7 +64,7 @@ void Counter::add(Edit& edit, std::int64_t amount) const {
   const std::string own = path(injected(Bug::kCounterRewritten) ? ReplicaId{} : edit.self());
   const Leaf* earlier = edit.written(own);
   Sums sums = earlier ? decode_sums(earlier->value) : sums_of(edit.document().at(own));
-  // 0 - amount in unsigned arithmetic: -INT64_MIN does not fit an int64.
+  // The negation is unsigned, because -INT64_MIN overflows.
   if (amount >= 0) {
     sums.added = add_up(sums.added, static_cast<std::uint64_t>(amount));
   } else {

@@ -1,12 +1,11 @@
-// Counter: a sum that many peers raise and lower at once.
+// A counter that peers can increment and decrement concurrently (a PN-counter).
 //
-// Shape    one leaf per (path, replica id), at "<prefix>/<16 hex digits of the id>": what that id
-//          has added and what it has taken, both since its first write. Only the id itself replaces
-//          it. There is no reset, no remove and no rewrite on purpose: a reset beside +1 gives back
-//          what it reset, a leaf rewritten beside +1 counts twice. What is purged has no counter:
-//          count its records instead.
-// Units    sums stop at 2^64 - 1 and totals at the ends of int64, rather than wrap.
-// Laws     total = every add once, in any order: tests/crdt/document/schedule_law_test.cc.
+// Each replica writes only its own leaf, "<prefix>/<replica id in 16 hex digits>", which holds the
+// sum of its increments and the sum of its decrements. The sums saturate at 2^64 - 1, and the total
+// at the limits of int64.
+//
+// A counter cannot be reset, removed or compacted. A concurrent increment would undo a reset, and
+// would count a compacted leaf twice. To count data that can be purged, count its records instead.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +23,7 @@ class Counter {
 
   [[nodiscard]] std::int64_t total(const Document& document) const;
 
-  // Adds to what the Edit's own id has; several adds in one Edit add up.
+  // Adds `amount` to the leaf of edit.self(). Several calls in one Edit accumulate.
   void add(Edit& edit, std::int64_t amount) const;
 
   [[nodiscard]] std::string path(ReplicaId replica) const;

@@ -1,9 +1,9 @@
-// CoreLeaf: what makes an entity (a task) exist.
+// Entities, such as tasks: groups of fields that are created and purged as a whole.
 //
-// Shape    an entity "<kind>/<id>" exists while its leaf "<kind>/<id>/core" is live. Its other
-//          leaves may be live without it, where somebody wrote a field beside a concurrent purge:
-//          such orphans are invisible, and the peer on duty sweeps them.
-// Laws     no schedule of purges shows half an entity: tests/crdt/document/schedule_law_test.cc.
+// The entity "<kind>/<id>" exists while its *existence marker*, the leaf "<kind>/<id>/core", is
+// live. A write that is concurrent with a purge can leave fields without that marker. Such
+// *orphans* are invisible, so no order of merges shows part of an entity
+// (tests/crdt/document/schedule_law_test.cc). One peer removes them later.
 #pragma once
 
 #include <string>
@@ -15,21 +15,21 @@
 
 namespace crdt {
 
-// "<kind>/<escaped id>/core".
+// Returns the path of the existence marker: "<kind>/<escaped id>/core".
 [[nodiscard]] std::string existence_path(std::string_view kind, BytesView id);
 
-// "<kind>/<escaped id>/<field>"; the field is taken as it is, slashes and all.
+// Returns "<kind>/<escaped id>/<field>". `field` is not escaped and may contain slashes.
 [[nodiscard]] std::string field_path(std::string_view kind, BytesView id, std::string_view field);
 
 [[nodiscard]] bool entity_exists(const Document& document, std::string_view kind, BytesView id);
 
-// The ids of the entities that exist, in the order of their paths.
+// Returns the ids of the existing entities, ordered by path.
 [[nodiscard]] std::vector<Bytes> entities(const Document& document, std::string_view kind);
 
-// The paths below "<kind>/" whose entity does not exist, in order: what a sweep removes.
+// Returns the paths below "<kind>/" whose entity does not exist, in order.
 [[nodiscard]] std::vector<std::string> orphans(const Document& document, std::string_view kind);
 
-// Removes every live leaf of the entity, the core leaf among them.
+// Removes every live leaf of the entity, including its existence marker.
 void purge_entity(Edit& edit, std::string_view kind, BytesView id);
 
 }  // namespace crdt

@@ -13,17 +13,16 @@
 namespace crdt {
 namespace {
 
-// About a page of a store. More at a time would be much work for one request, and where many
-// documents are flooded alike, for one commit.
+// An eighth of the markers have adjacent rows that fill about one page of the store. Evicting more
+// would slow down the request, and the commit if many documents are flooded at once.
 constexpr std::size_t kEvictOneIn = 8;
 
 constexpr std::string_view kMarkerPrefix = "h/";
 
-// The groups of marks that could not be packed (crdt/document/idempotency_marker.h).
+// The groups of markers that do not fit the packed form (crdt/document/idempotency_marker.h).
 using UnpackedMarkers = std::vector<const Document::NamedGroup*>;
 
-// Calls `visit` for entries from `start` on, around the end [first, last) to the beginning, until
-// kSweepEntries were seen.
+// Visits up to kSweepEntries entries of [first, last), starting at `start` and wrapping around.
 template <class Entry, class Visit>
 void sweep(Entry first, Entry start, Entry last, Visit visit) {
   std::size_t seen = 0;
@@ -55,7 +54,7 @@ std::size_t expire_packed(Edit& edit, LwwTimestamp now) {
   const Document& document = edit.document();
   const MarkerSet& markers = document.markers();
   const bool full = markers.size() >= kMarkersMax;
-  // Checked first, because the sweep would load the marks of an unloaded document.
+  // Checked first, because the sweep would load the markers of an unloaded document.
   if (!full && !is_old(markers.oldest().value_or(now), now)) return 0;
   const RequestId& own = edit.origin().request;
   const bool any_unpacked = !document.groups_starting_with(kMarkerPrefix).empty();
@@ -109,7 +108,8 @@ bool is_handled(const Document& document, const RequestId& request) {
 std::vector<Leaf> markers_of(const Document& document, const RequestId& request) {
   const std::string path = marker_path(request);
   std::vector<Leaf> markers = document.group(path);
-  std::erase_if(markers, [&](const Leaf& leaf) { return leaf.path != path; });  // Below it.
+  // Drops deeper paths.
+  std::erase_if(markers, [&](const Leaf& leaf) { return leaf.path != path; });
   return markers;
 }
 
@@ -138,7 +138,7 @@ std::size_t expire_all_markers(Edit& edit, LwwTimestamp now) {
   for (const IdempotencyMarker& marker : markers) {
     if (!is_old(marker.timestamp, now)) continue;
     const auto [first, last] = markers.equal_range(marker.request);
-    if (std::next(first) != last) continue;  // Handled on several peers: kept.
+    if (std::next(first) != last) continue;  // Several replicas handled the request.
     edit.remove(marker_path(marker.request));
     --left;
   }

@@ -1,17 +1,17 @@
-// HandledSet: which requests a document has taken, so that a retry on any peer changes nothing.
+// Idempotency markers record the requests that a document has handled, so that a retry changes
+// nothing on any peer.
 //
-// Shape    path "h/<32 hex digits of the request id>", ranked by the request's time. Its value is
-//          what the caller wants to find again by request: the number of its request record.
-//          It is added in the delta of the change itself, so whoever has the change has the mark.
-// Size     an hour of requests: every add looks at kSweepEntries others and removes the old ones,
-//          and at as many of those that no mark can express (crdt/document/idempotency_marker.h).
-//          Where there are kMarkersMax, it removes the oldest eighth of them at once, however
-//          young: what lies side by side in a store goes together.
-//          No state is kept for that: the sweep starts behind the new request's own id, and ids are
-//          hashes, so it visits every entry alike. A request that several replicas handled keeps
-//          its marks: they tell what it wrote twice from what two people wrote.
-// Laws     a late retry never beats a change that saw the original:
-//          tests/crdt/types/idempotency_test.cc.
+// A marker is a leaf at "h/<request id in 32 hex digits>" with the request's time as its timestamp.
+// Its value is a note from the caller: the number of the request's record. The marker is in the
+// same delta as the request's change, so a peer that has the change also has the marker.
+//
+// Each request sweeps a few markers and removes the expired ones. The sweep needs no state: it
+// starts after the request's own id, and ids are hashes, so all markers are visited equally often.
+// Markers of a request that several replicas handled never expire. They distinguish that request's
+// duplicate writes from conflicting writes of two users.
+//
+// tests/crdt/types/idempotency_test.cc checks that a late retry never beats a change that saw the
+// original request.
 #pragma once
 
 #include <cstddef>
@@ -24,37 +24,38 @@
 
 namespace crdt {
 
-// Slack retries within the hour; after it the request record still answers.
+// Slack retries within an hour. Later retries are answered from the request record.
 inline constexpr std::int64_t kMarkerLifetimeMicros = 3'600'000'000;
 
-// Each add brings one entry and may remove eight, so a burst is gone eight times as fast as it
-// came, at the price of eight map steps a request.
+// Each request adds one marker and can remove eight, so the markers of a burst disappear eight
+// times as fast as they arrived.
 inline constexpr std::size_t kSweepEntries = 8;
 
-// A few dozen changes an hour are usual in a channel. A program that floods one shall not make
-// every read of its document long; of what it sent, retries that come hundreds of requests later
-// lose their answer, and by its rank none of them beats a later change.
+// A channel typically has a few dozen changes per hour. The limit keeps a flood from slowing every
+// read of its document. A retry that arrives hundreds of requests later then misses its stored
+// reply, but its timestamp still stops it from beating a later change.
 inline constexpr std::size_t kMarkersMax = 256;
 
 [[nodiscard]] bool is_handled(const Document& document, const RequestId& request);
 
-// The marks of `request`: one for each time that it was handled, as far as the document knows.
+// Returns the markers of `request`, one for each known time that it was handled.
 [[nodiscard]] std::vector<Leaf> markers_of(const Document& document, const RequestId& request);
 
-// The newest rank of any mark; zero where there is none.
+// Returns the newest timestamp of any marker, or zero if there is none.
 [[nodiscard]] LwwTimestamp last_handled(const Document& document);
 
-// Marks the Edit's own request as handled, at the Edit's time.
+// Adds a marker for the request of `edit`, with the timestamp edit.time().
 void add_marker(Edit& edit, Bytes note = {});
 
-// Looks at the kSweepEntries entries behind the Edit's own request, around the end to the
-// beginning, and removes those older than kMarkerLifetimeMicros at `now`, or the oldest eighth of
-// all where there are kMarkersMax; likewise the old ones among those that are not packed. Returns
-// how many it removed.
+// Examines the kSweepEntries packed markers that follow the request of `edit`, wrapping around, and
+// removes those that have expired at `now`. At kMarkersMax markers, removes the oldest eighth
+// instead, whatever their age. Then sweeps the unpacked markers
+// (crdt/document/idempotency_marker.h) for expired ones in the same way. Returns the number
+// removed.
 std::size_t expire_markers(Edit& edit, LwwTimestamp now);
 
-// Removes every packed mark older than kMarkerLifetimeMicros at `now`: of a document that nobody
-// adds to. Returns how many are left.
+// Removes all packed markers that have expired at `now`. It is for idle documents, which no request
+// sweeps. Returns the number of packed markers left.
 std::size_t expire_all_markers(Edit& edit, LwwTimestamp now);
 
 }  // namespace crdt

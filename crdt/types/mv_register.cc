@@ -6,7 +6,7 @@
 namespace crdt {
 namespace {
 
-// The zero request is nobody's: machine writes that name no request are told apart by value.
+// Automatic writes have the zero request id, so only their values are compared.
 bool one_value(const Leaf& a, const Leaf& b) {
   return a.value == b.value ||
          (a.origin.request == b.origin.request && a.origin.request != RequestId{});

@@ -1,9 +1,8 @@
-// MvRegister: one field. Concurrent writers leave siblings; everybody sees the same one in front.
+// A multi-value register: the live leaves of one path.
 //
-// Shape    the live leaves of one path. Leaves of one value, and leaves of one request (handled on
-//          two peers), are one value: shown once, by the one of greatest rank.
-// Laws     a read depends on the state alone; siblings are bounded by concurrent writers:
-//          tests/crdt/document/schedule_law_test.cc.
+// Concurrent writes remain as siblings, at most one per concurrent writer, and every peer selects
+// the same winner. Siblings count as one value if their values are equal, or if they come from one
+// request that two peers handled. The one with the greatest timestamp represents them.
 #pragma once
 
 #include <string>
@@ -19,17 +18,17 @@ class MvRegister {
  public:
   explicit MvRegister(std::string path) : path_(std::move(path)) {}
 
-  // What people are shown: the leaf of greatest (rank, value, dot), or nullptr.
+  // Returns the leaf with the greatest (timestamp, value, dot), or nullptr.
   [[nodiscard]] const Leaf* winner(const Document& document) const {
     return document.winner(path_);
   }
 
-  // One leaf per different value, greatest rank first; each names its author and request. The
-  // pointers live until the document changes. A leaf is told apart from those in front of it only:
-  // where request q left both v and w, a w that somebody else asked for is still shown beside v.
+  // Returns one leaf per distinct value, greatest timestamp first. The pointers are valid until the
+  // document changes. Each leaf is compared only with those already selected. If one request wrote
+  // both v and w and is shown as v, another request's w is therefore still listed.
   [[nodiscard]] std::vector<const Leaf*> values(const Document& document) const;
 
-  // Whether two people asked for different values without seeing each other.
+  // Returns true if concurrent requests wrote different values.
   [[nodiscard]] bool is_conflict(const Document& document) const {
     return document.at(path_).size() > 1 && values(document).size() > 1;
   }

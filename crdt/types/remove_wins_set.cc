@@ -10,7 +10,7 @@ namespace {
 constexpr std::string_view kIn = "in";
 constexpr std::string_view kOut = "out";
 
-// A vote that is neither counts as "out": what a peer garbles grants nothing.
+// A malformed vote counts as "out".
 bool unanimous(Document::Siblings votes) {
   return !votes.empty() && std::all_of(votes.begin(), votes.end(),
                                        [](const Leaf& vote) { return vote.value == kIn; });

@@ -1,11 +1,12 @@
-// RemoveWinsSet: a set in which a revocation beside a concurrent grant stands. For privileges.
+// A set in which a revocation wins over a concurrent grant. It is meant for privileges.
 //
-// Shape    element -> path "<prefix>/<escaped element>" (crdt/document/path.h) whose live leaves
-//          are votes, "in" or "out". A member has live votes, and all of them are "in". A
-//          revocation is a live leaf, replaced only by a later grant that saw it. It is never
-//          purged, however many peers have seen it: a purged one let revoked members come back.
-// Size     one leaf per element that was ever granted or revoked, for ever.
-// Laws     tests/crdt/document/schedule_law_test.cc.
+// The live leaves of "<prefix>/<escaped element>" (crdt/document/path.h) are votes, "in" or "out".
+// An element is a member if it has votes and all are "in". Only a later grant that has seen a
+// revocation replaces it.
+//
+// A revocation is never purged, even after all peers have seen it, because a concurrent grant would
+// then take effect. The set therefore keeps a leaf for every element that was ever granted or
+// revoked.
 #pragma once
 
 #include <string>
@@ -24,7 +25,7 @@ class RemoveWinsSet {
 
   [[nodiscard]] bool contains(const Document& document, BytesView element) const;
 
-  // Members only, in the order of their paths.
+  // Returns the members, ordered by path.
   [[nodiscard]] std::vector<Bytes> elements(const Document& document) const;
 
   void grant(Edit& edit, BytesView element) const;

@@ -27,7 +27,7 @@ class EpochTable {
   // Records that the peer `witness` detected a VM snapshot rollback of the current epoch. The next
   // begin() voids all cursors into this epoch and erases this store's peer cursors.
   static void record_rollback(Transaction& txn, BytesView witness);
-  // The witness against the previous epoch, or empty if it was not disowned.
+  // The peer that detected a rollback of the previous epoch, or empty.
   [[nodiscard]] const Bytes& witness() const { return witness_; }
 
   // Asks the repository's owner to restart it with a new epoch.

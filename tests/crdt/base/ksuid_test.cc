@@ -23,7 +23,7 @@ TEST(Ksuid, MatchesThePublishedMinimumAndMaximum) {
   EXPECT_EQ(crdt::parse_ksuid("aWgEPTl1tmebfsQzFP4bxwgy80V").value(), kGreatest);
 }
 
-// The example of the source's README: its raw form, its text and its time.
+// The example from the README of segmentio/ksuid.
 TEST(Ksuid, ReadsThePublishedExample) {
   const Ksuid id = crdt::parse_ksuid("0ujtsYcgvSTl8PAuAdqWYSMnLOv").value();
   EXPECT_EQ(crdt::to_hex(crdt::to_bytes(id)), "0669f7efb5a1cd34b5f99d1154fb6853345c9735");

@@ -1,4 +1,4 @@
-// What two sets differ in, from symbols whose number depends on that alone.
+// The sketch finds the difference of two sets, at a cost that depends only on that difference.
 #include "crdt/base/set_sketch.h"
 
 #include <gmock/gmock.h>
@@ -21,7 +21,7 @@ struct Sets {
   std::set<std::uint64_t> ours;
 };
 
-// Any items will do for either form, if they are self-checked.
+// The items are self-checked, so they suit both symbol forms.
 Sets draw_sets(crdt::Rng& rng, std::size_t common, std::size_t theirs, std::size_t ours) {
   Sets sets;
   const auto draw = [&rng] { return crdt::self_checked(rng.next()); };
@@ -40,7 +40,7 @@ struct Cost {
   std::size_t bytes = 0;
 };
 
-// Through the wire, some symbols at a time; what is found must be the difference.
+// Sends encoded symbols in batches until the decoder is done, and checks the result.
 Cost expect_difference_decoded(const Sets& sets, std::size_t symbols_at_a_time, SymbolForm form) {
   SymbolSource source({sets.theirs.begin(), sets.theirs.end()});
   SetDecoder decoder({sets.ours.begin(), sets.ours.end()}, form);
@@ -84,13 +84,13 @@ TEST_P(SetSketchForms, EqualSetsNeedOneSymbol) {
   EXPECT_EQ(expect_difference_decoded(Sets{}, 1, GetParam()).symbols, 1u);
 }
 
-// A document that differs is an item on either side.
+// A document that differs contributes one item to each side.
 TEST_P(SetSketchForms, AHundredOfAHundredThousandDifferingDocumentsCostAFewKilobytes) {
   crdt::Rng rng(tests::seed_of(3));
   std::size_t most = 0;
   for (int round = 0; round < 5; ++round) {
     const Cost cost = expect_difference_decoded(draw_sets(rng, 99'900, 100, 100), 16, GetParam());
-    EXPECT_LT(cost.symbols, 400u);  // Two for each item would be 400.
+    EXPECT_LT(cost.symbols, 400u);  // Fewer than two per item.
     most = std::max(most, cost.bytes);
   }
   EXPECT_LE(most, GetParam() == SymbolForm::kBare ? 3'200u : 6'000u);
@@ -112,7 +112,7 @@ TEST(SetSketch, RejectsTruncatedOrTooManySymbols) {
   EXPECT_FALSE(crdt::decode_symbols(encode(SymbolSource({1}).next(crdt::kSymbolsMax + 1))));
 }
 
-// Whoever lies gets a wrong difference, never an endless loop.
+// A faulty peer can cause a wrong difference, but not an endless loop.
 TEST_P(SetSketchForms, DecodingTerminatesOnInvalidSymbols) {
   crdt::Rng rng(tests::seed_of(4));
   for (int round = 0; round < 200; ++round) {

@@ -36,7 +36,7 @@ Leaf leaf(const Dot& dot, const std::string& path = "p") {
   return Leaf{path, dot, LwwTimestamp{-5}, {{1, 2}, "U1"}, "value"};
 }
 
-// after {A:1}, advance {A:3, B:2}: something of each kind, all of it valid.
+// A valid delta in which every field is used.
 Delta sample_delta() {
   Delta delta;
   delta.after = {{kA, 1}};
@@ -95,8 +95,7 @@ TEST(Codec, RefusesEveryTruncation) {
   }
 }
 
-// What a changed byte leaves decodable must still keep every rule: encoding it again shows none
-// lost.
+// If a corrupted message still decodes, the result must be valid, so it must survive a round trip.
 TEST(Codec, SurvivesEveryChangedByte) {
   const Bytes encoded = crdt::encode(sample_delta());
   std::size_t refused = 0;
@@ -220,7 +219,7 @@ TEST(Codec, EnforcesMessageSizeLimits) {
       crdt::decode_leaves(crdt::encode_leaves(std::vector{leaf({kA, 1}), leaf({kA, 1}, "q")})));
 }
 
-// Builds messages that the encoder never makes, in one segment.
+// Builds a single-segment message by hand, to get input that the encoder never produces.
 template <class Root>
 Bytes forged(const std::function<void(typename Root::Builder)>& fill) {
   capnp::MallocMessageBuilder message(100'000);
@@ -243,7 +242,7 @@ TEST(Codec, RejectsUnsortedOrZeroReplicaIdsAndCounters) {
   };
   constexpr std::uint64_t kSecond = std::uint64_t{1} << 48;
   EXPECT_TRUE(with({4, 5}, {1, kSecond + 1}));
-  EXPECT_FALSE(with({0, 5}, {1, kSecond + 1}));   // Nobody's id.
+  EXPECT_FALSE(with({0, 5}, {1, kSecond + 1}));   // A zero id.
   EXPECT_FALSE(with({5, 4}, {1, kSecond + 1}));   // Descending ids.
   EXPECT_FALSE(with({4, 4}, {1, kSecond + 1}));   // One id twice.
   EXPECT_FALSE(with({4, 5}, {kSecond + 1, 1}));   // Descending entries.
@@ -252,7 +251,7 @@ TEST(Codec, RejectsUnsortedOrZeroReplicaIdsAndCounters) {
   EXPECT_FALSE(with({4, 5}, {2 * kSecond + 1}));  // Past the table.
 }
 
-// A list of empty structs costs no bytes an element: the count alone must not cost memory or time.
+// A list of empty structs takes no bytes per element. Its count alone must not cost memory or time.
 TEST(Codec, RejectsALongListOfEmptyLeaves) {
   const Bytes bytes = forged<crdt::wire::Fragment>([](crdt::wire::Fragment::Builder out) {
     out.initNames().initReplicas(1).set(0, 1);
@@ -262,7 +261,7 @@ TEST(Codec, RejectsALongListOfEmptyLeaves) {
   EXPECT_FALSE(crdt::decode_fragment(bytes));
 }
 
-// One stored value, pointed at by many leaves: small on the wire, large in memory.
+// Many leaves point at one value, so the message is small on the wire and large in memory.
 TEST(Codec, RefusesAMessageThatIsMadeLargeByOverlappingPointers) {
   constexpr unsigned kLeaves = 60;
   Bytes bytes = forged<crdt::wire::Fragment>([](crdt::wire::Fragment::Builder out) {
@@ -278,11 +277,13 @@ TEST(Codec, RefusesAMessageThatIsMadeLargeByOverlappingPointers) {
     leaves[0].initValue(crdt::kValueBytesMax);
   });
   ASSERT_TRUE(crdt::decode_fragment(bytes));
-  // Leaf 0's value pointer is a list pointer: bits 2 to 31 are the offset in words from its own
-  // end. The leaves lie five words apart, so the same list is five words nearer for each next leaf.
+  // The value of leaf 0 is a list pointer, whose bits 2 to 31 are an offset in words from the end
+  // of the pointer. Leaves are five words apart, so the offset shrinks by five for each further
+  // leaf.
   std::vector<std::uint64_t> words(bytes.size() / 8);
   std::memcpy(words.data(), bytes.data(), bytes.size());
-  const std::uint64_t length = crdt::kValueBytesMax << 3 | 2;  // Bytes, as a pointer counts them.
+  // The size field of a pointer to a byte list.
+  const std::uint64_t length = crdt::kValueBytesMax << 3 | 2;
   const auto first = std::find_if(words.begin(), words.end(), [&](std::uint64_t word) {
     return word >> 32 == length && (word & 3) == 1;
   });
@@ -302,7 +303,7 @@ TEST(StoredLeaves, RejectsTruncatedInputAndTrailingBytes) {
   EXPECT_FALSE(crdt::decode_leaves(encoded + '\0'));
 }
 
-// Most of a task's leaves come with its creation: it is said once who made it, when and where.
+// Most of a task's leaves are written at its creation, and share one origin, timestamp and replica.
 TEST(StoredLeaves, LeavesOfOneRequestShareTheirMetadata) {
   const Leaf first = leaf({kA, 1});
   Leaf second = first;
@@ -314,7 +315,7 @@ TEST(StoredLeaves, LeavesOfOneRequestShareTheirMetadata) {
   EXPECT_LE(size({first, second}) - size({first}), 2 + second.value.size() + 4);
 }
 
-// Peers are upgraded one by one, each with the store that it has.
+// An upgraded peer keeps its old store.
 TEST(StoredLeaves, ReadsStoreFormatFour) {
   std::vector<Leaf> group = {leaf({kA, 1}), leaf({kA, 2}, "p/q"), leaf({kB, 300}, "p/r")};
   group[2].origin.author = "U2";
@@ -335,7 +336,7 @@ TEST(StoredLeaves, ReadsStoreFormatFour) {
 TEST(StoredLeaves, AFirstLeafThatRefersToOneBeforeItIsRefused) {
   Bytes encoded = crdt::encode_leaves(std::vector{leaf({kA, 1})});
   ASSERT_TRUE(crdt::decode_leaves(encoded));
-  encoded[2] = static_cast<char>(encoded[2] | 1);  // What it shares with the one before it.
+  encoded[2] = static_cast<char>(encoded[2] | 1);  // Sets the same_write() flag.
   EXPECT_FALSE(crdt::decode_leaves(encoded));
 }
 
@@ -379,7 +380,7 @@ TEST(Codec, EncodesEachReplicaIdAndOriginOnce) {
     return crdt::encode(delta).size();
   };
   size_of(9);
-  // Each leaf costs its five words, its path and its value: nothing of its author or request.
+  // Each further leaf costs five words, its path and its value, but no author or request id.
   const std::size_t one = size_of(1);
   EXPECT_LE(size_of(9), one + 8 * 7 * 8 + 8 * 8);
 }

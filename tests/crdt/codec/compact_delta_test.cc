@@ -49,7 +49,7 @@ const ReplicaId kPeerA{0xa0a1a2a3a4a5a6a7};
 const ReplicaId kPeerB{0xb0b1b2b3b4b5b6b7};
 const ReplicaId kPeerC{0xc0c1c2c3c4c5c6c7};
 
-// As one `/ir 5 !done` of three writers makes it.
+// The delta of `/ir 5 !done` in a document with three writers.
 Delta status_change(std::uint64_t counter) {
   const crdt::Origin origin{{0x0123456789abcdef, counter}, "U002000000"};
   Delta delta;
@@ -74,7 +74,7 @@ TEST(CompactDelta, TakesAFewDozenBytesOnceItsNamesAreDefined) {
   EXPECT_LE(link.written(status_change(102)).size(), 44 + 4 + 8u);
 }
 
-// The receiver derives it; a mark of another request in the same delta is spelt out.
+// The receiver derives a marker's path from its origin. Any other path must be sent.
 TEST(CompactDelta, AMarkerUnderAnotherRequestsPathKeepsItsPath) {
   CompactLink link;
   Delta delta = status_change(9);
@@ -82,11 +82,11 @@ TEST(CompactDelta, AMarkerUnderAnotherRequestsPathKeepsItsPath) {
   EXPECT_EQ(link.carry(delta).value(), delta);
 }
 
-// --- any delta that the codec accepts ---
+// --- Random valid deltas ---
 
 class DeltaGenerator {
  public:
-  // `spread`: from how many replicas, authors and entities names are drawn.
+  // `spread` is the number of distinct replicas, authors and entities.
   DeltaGenerator(Choices& choices, std::uint64_t spread) : choices_(choices), spread_(spread) {}
 
   Delta delta() {
@@ -100,7 +100,7 @@ class DeltaGenerator {
         delta.killed.push_back({replica, last});
       }
     }
-    if (choices_.percent(20)) {  // Of a replica that did not move since.
+    if (choices_.percent(20)) {  // Kills a dot of a replica that `after` omits.
       const Dot dot{{~std::uint64_t{0} - below(5)}, 1 + below(crdt::kCounterMax)};
       if (delta.after.of(dot.replica) == 0 && delta.advance.of(dot.replica) == 0) {
         delta.killed.push_back(dot);
@@ -115,7 +115,7 @@ class DeltaGenerator {
   std::uint64_t below(std::uint64_t bound) { return choices_.below(bound); }
   std::uint64_t number() { return below(~std::uint64_t{0}) >> below(64); }
 
-  // Names of every length that is special, and ids that come again.
+  // Returns names of boundary lengths, from a small alphabet so that they recur.
   std::string name(std::size_t most) {
     static const std::size_t kLengths[] = {0, 1, 2, 3, 8, 63, 64, 127, 128, 129, 200};
     const std::size_t length = std::min(most, kLengths[below(std::size(kLengths))]);
@@ -184,7 +184,7 @@ class DeltaGenerator {
   std::uint64_t spread_;
 };
 
-// A few ids on one link, and so many on another that its table overflows again and again.
+// The smallest spread fits the name table, and the largest overflows it repeatedly.
 TEST(CompactDeltaLaw, ValidDeltasRoundTripOnALongLivedLink) {
   for (const std::uint64_t spread : {3, 20, 100'000}) {
     CompactLink link;
@@ -209,9 +209,10 @@ TEST(CompactDelta, NamesBeyondTheTableSizeAreSentAsLiterals) {
   EXPECT_EQ(link.carry(status_change(9)).value(), status_change(9));
 }
 
-// --- bytes that nobody honest sends ---
+// --- Invalid input ---
 
-// What is read obeys all the Laws of crdt/codec/codec.h: its own decoder takes it unchanged.
+// An accepted delta must satisfy the invariants of crdt/codec/codec.h, so decode_delta() accepts
+// it.
 void expect_valid(const crdt::Result<Delta>& delta) {
   if (!delta) return;
   const auto decoded = crdt::decode_delta(crdt::encode(*delta));
@@ -276,7 +277,7 @@ TEST(CompactDeltaLaw, RandomBytesAreRejectedOrValid) {
             "");
 }
 
-// A delta with one replica, one leaf and nothing else, from its bytes, as a faulty peer sends it.
+// Encodes a delta with one replica and one leaf by hand, as a faulty peer might.
 Bytes by_hand(const Bytes& replica, std::uint64_t after, std::uint64_t rise, const Bytes& leaf) {
   return ByteWriter()
       .varint(1)
@@ -316,9 +317,9 @@ TEST(CompactDelta, EnforcesEachLimitExactly) {
   const auto taken = [&](const Bytes& bytes) { return link.read(bytes).has_value(); };
   const Bytes good = leaf_by_hand(kNextDot, "U1", "t/1/", "text", "v");
   EXPECT_TRUE(taken(by_hand(id, 3, 1, good)));
-  EXPECT_FALSE(taken(by_hand(id.substr(1), 3, 1, good)));         // An id of seven bytes,
-  EXPECT_FALSE(taken(by_hand(id + "x", 3, 1, good)));             // of nine,
-  EXPECT_FALSE(taken(by_hand(crdt::big_endian(0), 3, 1, good)));  // and nobody's.
+  EXPECT_FALSE(taken(by_hand(id.substr(1), 3, 1, good)));         // A 7-byte id.
+  EXPECT_FALSE(taken(by_hand(id + "x", 3, 1, good)));             // A 9-byte id.
+  EXPECT_FALSE(taken(by_hand(crdt::big_endian(0), 3, 1, good)));  // A zero id.
   EXPECT_FALSE(taken(by_hand(id, 3, 0, good)));                   // Written past `advance`.
   EXPECT_TRUE(taken(by_hand(id, crdt::kCounterMax - 1, 1, good)));
   EXPECT_FALSE(taken(by_hand(id, crdt::kCounterMax, 1, good)));
@@ -343,7 +344,7 @@ TEST(CompactDelta, RejectsAReferenceToAnUndefinedName) {
   EXPECT_FALSE(other.read(bytes));
 }
 
-// A name that was told as one thing may be used as another, and is judged there.
+// Definitions are untyped, so a name must be validated where it is used.
 TEST(CompactDelta, RejectsAnAuthorNameAsAReplicaId) {
   CompactLink link;
   ASSERT_TRUE(link.received.define(ByteWriter().varint(0).varint(2).bytes("U1").take()));

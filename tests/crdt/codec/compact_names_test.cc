@@ -18,7 +18,7 @@ class CompactNames : public testing::Test {
   crdt::DefinedNames defined;
   crdt::ReceivedNames received;
 
-  // One message that refers to `names`; the definitions it needed first.
+  // Sends one message that refers to `names`. Returns the definitions that had to precede it.
   Bytes carry(const std::vector<std::string>& names) {
     sent.begin_message();
     ByteWriter out;
@@ -35,7 +35,7 @@ class CompactNames : public testing::Test {
 
   static std::string numbered(std::uint64_t number) { return "name " + std::to_string(number); }
 
-  std::size_t size = 0;  // Of the last message.
+  std::size_t size = 0;  // The size of the last message.
 };
 
 TEST_F(CompactNames, ANameIsDefinedOncePerLink) {
@@ -82,7 +82,7 @@ TEST_F(CompactNames, VeryLongAndVeryShortNamesAreSentAsLiterals) {
   EXPECT_TRUE(carry({"", "x"}).empty());
 }
 
-// --- definitions that nobody honest sends ---
+// --- Invalid definitions ---
 
 Bytes definition(std::uint64_t slot, const Bytes& name) {
   return ByteWriter().varint(slot).varint(name.size()).bytes(name).take();

@@ -1,5 +1,5 @@
-// The rules of the document model that were found by breaking looser ones. Each test keeps the rule
-// and shows beside it what the looser rule would have done.
+// The rules of the document model. Each test checks one rule, and shows how a looser one would
+// fail.
 #include <gtest/gtest.h>
 
 #include <map>
@@ -22,7 +22,7 @@ using crdt::Fragment;
 using crdt::VersionVector;
 using Values = std::vector<std::string>;
 
-// Deltas that carry only the dots they name, taken in any order: what the design rules out.
+// A rejected design: it applies deltas in any order, and tracks only the dots that they list.
 struct NaiveReplica {
   void take(const Delta& delta) {
     for (const crdt::Leaf& leaf : delta.written) {
@@ -51,7 +51,7 @@ TEST(DesignRule, ADeltaWaitsForItsCausalPredecessors) {
   b.learn_from(a);
   EXPECT_EQ(b.values("x"), Values{"3"});
 
-  // The third names the second as killed, so the vector looks complete, and yet the first lives on.
+  // The third delta kills the second, so all three dots are known, but the first value stays live.
   NaiveReplica naive;
   naive.take(first);
   naive.take(third);
@@ -72,7 +72,7 @@ TEST(DesignRule, AFragmentIsMergedOnlyIfTheRequestersVersionIsCovered) {
   unchecked.requester = {};
   ASSERT_TRUE(c.document.merge(unchecked).has_value());
   EXPECT_EQ(c.document.version(), a.document.version());
-  EXPECT_NE(c.document, a.document);  // x is lost for good, and no vector ever shows it.
+  EXPECT_NE(c.document, a.document);  // x is lost, and the vectors do not reveal it.
 }
 
 TEST(DesignRule, AMergedFragmentIsForwardedAsAnInterval) {
@@ -82,12 +82,13 @@ TEST(DesignRule, AMergedFragmentIsForwardedAsAnInterval) {
   d.take(first);
   a.write("x", "2");
   const Delta interval = *b.document.merge(a.document.fragment({}));
-  EXPECT_TRUE(interval.killed.empty());  // The first was born and died inside the interval.
+  // The first value was written and replaced in the interval.
+  EXPECT_TRUE(interval.killed.empty());
 
   EXPECT_EQ(c.take(interval), Applied::kApplied);
   EXPECT_EQ(c.document, a.document);
 
-  // Taking the written and the killed alone leaves both values under one vector.
+  // Applying only `written` and `killed` keeps both values, although the vectors are equal.
   Delta naive = interval;
   naive.after = {{a.id, 1}};
   EXPECT_EQ(d.take(naive), Applied::kApplied);
@@ -103,7 +104,7 @@ TEST(DesignRule, AnIntervalDoesNotRestoreALocallyRemovedLeaf) {
   c.remove("x");
   a.write("y", "2");
   Delta longer = *b.document.merge(a.document.fragment(b.document.version()));
-  longer.after = interval.after;  // Both intervals in one, as a batch.
+  longer.after = interval.after;  // Combines both intervals into one batch.
   longer.written.insert(longer.written.begin(), interval.written[0]);
   EXPECT_EQ(c.take(longer), Applied::kApplied);
   EXPECT_TRUE(c.values("x").empty());
@@ -122,7 +123,7 @@ TEST(DesignRule, AnIntervalIsAppliedOnlyWhereItsStartIsCovered) {
   unchecked.after = {};
   EXPECT_EQ(d.take(unchecked), Applied::kApplied);
   EXPECT_EQ(d.document.version(), a.document.version());
-  EXPECT_TRUE(d.values("x").empty());  // Lost for good.
+  EXPECT_TRUE(d.values("x").empty());  // The value is lost permanently.
 }
 
 TEST(DesignRule, ACompressedDeltaKeepsItsWritersPreviousCounter) {
@@ -148,7 +149,7 @@ TEST(DesignRule, ARestoredStoreWritesUnderANewId) {
   kept_id.document = backup;
   kept_id.write("x", "after");
   EXPECT_EQ(kept_id.document.version(), b.document.version());
-  EXPECT_NE(kept_id.document, b.document);  // One dot, two values: for ever.
+  EXPECT_NE(kept_id.document, b.document);  // One dot has two values, and no merge fixes that.
 
   CrdtPeer new_id(5);
   new_id.document = backup;
@@ -168,7 +169,7 @@ TEST(DesignRule, ACounterIsNeverResetOrRewritten) {
   a.learn_from(b);
   EXPECT_EQ(counter.total(a.document), 8);
 
-  // A reset beside +1 gives back all that b had; a rewrite beside +1 counts it twice.
+  // A concurrent increment restores b's whole count after a reset, and doubles it after a rewrite.
   CrdtPeer reset = a, beside = b, rewriting(2);
   rewriting.document = a.document;
   beside.edit([&](Edit& edit) { counter.add(edit, 1); });
@@ -194,7 +195,7 @@ TEST(DesignRule, ARevocationIsNeverPurged) {
   granting.learn_from(revoking);
   EXPECT_FALSE(admins.contains(granting.document, "ann"));
 
-  // Everybody has seen the revocation. Purging it brings ann back without a grant that saw it.
+  // Every peer has seen the revocation. Purging it still lets the concurrent grant take effect.
   purging.remove(admins.path("ann"));
   granting.learn_from(purging);
   EXPECT_TRUE(admins.contains(granting.document, "ann"));
@@ -215,7 +216,8 @@ TEST(DesignRule, ATaskExistsOnlyWithItsExistenceMarker) {
   EXPECT_FALSE(crdt::entity_exists(a.document, "t", "7"));
   EXPECT_TRUE(crdt::entities(a.document, "t").empty());
   EXPECT_EQ(crdt::orphans(a.document, "t"), Values{"t/7/text"});
-  EXPECT_FALSE(a.document.leaves().empty());  // "Any leaf" would show a task without a status.
+  // Without the marker rule, this orphan would be a task.
+  EXPECT_FALSE(a.document.leaves().empty());
 
   a.edit([&](Edit& edit) {
     for (const std::string& path : crdt::orphans(a.document, "t")) edit.remove(path);
@@ -232,7 +234,7 @@ TEST(DesignRule, ARemovedDocumentKeepsItsVector) {
   EXPECT_FALSE(a.document.empty());
   b.learn_from(a);
   EXPECT_TRUE(b.document.leaves().empty());
-  // With the vector dropped, the next write would be dot 1 again, which b knows as dead.
+  // If the vector were dropped, the next write would reuse dot 1, which b regards as removed.
   CrdtPeer dropped(0);
   EXPECT_EQ(b.take(dropped.write("x", "new")), Applied::kDuplicate);
 }

@@ -12,7 +12,7 @@ using crdt::Dot;
 using crdt::DotIndex;
 using crdt::ReplicaId;
 
-// Few of each, so that dots meet.
+// The ranges are small, so that dots collide.
 Dot draw_dot() {
   return {ReplicaId{*rc::gen::inRange<std::uint64_t>(1, 4)},
           *rc::gen::inRange<std::uint64_t>(1, 12)};

@@ -28,15 +28,16 @@ struct Fork : testing::Test {
     write(after, "t/3/text", "since");
   }
 
-  Document shared;  // As it was put back to;
-  Document before;  // what others hold, and
-  Document after;   // what was written since.
+  Document shared;  // The state in the VM snapshot.
+  Document before;  // The history before the rollback, which other peers have.
+  Document after;   // The history after the rollback.
 };
 
 TEST_F(Fork, IsDetectedIfOneDotHasTwoValues) {
   EXPECT_TRUE(crdt::forked(after, before.fragment(shared.version()), kForkedEpoch, 1));
   EXPECT_TRUE(
-      crdt::forked(before, after.fragment(shared.version()), kForkedEpoch, 1));  // It knows more.
+      // Covers more dots.
+      crdt::forked(before, after.fragment(shared.version()), kForkedEpoch, 1));
 }
 
 TEST_F(Fork, IsNotReportedIfThePeerHasTheSameOrOlderState) {

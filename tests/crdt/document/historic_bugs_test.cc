@@ -1,4 +1,4 @@
-// Bugs that other replicated maps and sets had, as regression tests: each trace follows its report.
+// Regression tests for bugs in other replicated maps and sets. Each test follows the bug's report.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -14,15 +14,15 @@ using crdt::Delta;
 using crdt::Edit;
 using Values = std::vector<std::string>;
 
-// basho/riak_dt #82: an element on both sides of a merge was taken as present, though each side had
-// removed what the other still held.
+// basho/riak_dt #82: a merge kept an element that both sides had, although each side had removed
+// the other's copy.
 TEST(HistoricBug, RiakDt82PresentOnBothSidesIsNotPresent) {
   const crdt::AddWinsSet set("s");
   CrdtPeer a(0), b(1), c(2);
   a.edit([&](Edit& edit) { set.add(edit, "x"); });
   b.edit([&](Edit& edit) { set.add(edit, "x"); });
   c.learn_from(a);
-  // The report's a removes before it learns b's add.
+  // As in the report, a removes the element before it receives b's add.
   a.edit([&](Edit& edit) { set.remove(edit, "x"); });
   a.learn_from(b);
   b.edit([&](Edit& edit) { set.remove(edit, "x"); });
@@ -38,8 +38,8 @@ TEST(HistoricBug, RiakDt82PresentOnBothSidesIsNotPresent) {
   EXPECT_EQ(ca.document, b.document);
 }
 
-// basho/riak_dt #90: many fields of one event shared a dot, and the merge took the dot for the key,
-// so fields of one event were mistaken for each other.
+// basho/riak_dt #90: the fields of one event shared a dot, and the merge used the dot as a key, so
+// it confused those fields.
 TEST(HistoricBug, RiakDt90FieldsOfOneEventHaveDistinctDots) {
   CrdtPeer a(0), b(1);
   const Delta both = a.edit([](Edit& edit) {
@@ -57,8 +57,8 @@ TEST(HistoricBug, RiakDt90FieldsOfOneEventHaveDistinctDots) {
   EXPECT_EQ(a.values("f/two"), Values{"3"});
 }
 
-// akka/akka-core #22648: node 2 adds to key b and removes the key; merging the *deltas* gave
-// another map than merging the states.
+// akka/akka-core #22648: node 2 adds to key b and removes the key. Merging the deltas gave a
+// different map than merging the states.
 TEST(HistoricBug, Akka22648DeltasOfAMapMergeAsItsStatesDo) {
   const crdt::AddWinsSet bindings("b");
   CrdtPeer one(0), two(1);
@@ -81,14 +81,14 @@ TEST(HistoricBug, Akka22648DeltasOfAMapMergeAsItsStatesDo) {
   EXPECT_EQ(by_state_1.document, by_delta_1.document);
   EXPECT_EQ(by_state_1.document, by_delta_2.document);
 
-  // The delta group of the report's fix: the remove alone, without the add before it, is a gap.
+  // As in the report's fix, the remove cannot be applied without the preceding add.
   CrdtPeer skipped = one;
   EXPECT_EQ(skipped.take(remove_2), Applied::kGap);
   EXPECT_EQ(bindings.elements(skipped.document), Values{"B1"});
 }
 
-// akka/akka-core #22631, the same fix: a remove merged with its writer's *whole* vector took
-// elements that the writer had never seen live at the receiver.
+// akka/akka-core #22631, with the same fix: a remove was merged with its writer's whole vector, so
+// it also removed other elements at the receiver.
 TEST(HistoricBug, Akka22631ARemoveTakesOnlyWhatItNames) {
   const crdt::AddWinsSet set("s");
   CrdtPeer a(0), b(1);
@@ -106,8 +106,7 @@ TEST(HistoricBug, Akka22631ARemoveTakesOnlyWhatItNames) {
 }
 
 // vlcn-io/cr-sqlite #299: rows were versioned as a whole but merged cell by cell, and a delete
-// dropped the cells' clocks, so that delete, re-insert and a cell of the earlier life did not
-// commute.
+// dropped the cells' clocks. A delete, a re-insert and an edit of the old row did not commute.
 TEST(HistoricBug, CrSqlite299DeleteAndReinsertCommuteCellByCell) {
   CrdtPeer a(0), b(1);
   const auto insert = [](const std::string& text) {
@@ -129,13 +128,13 @@ TEST(HistoricBug, CrSqlite299DeleteAndReinsertCommuteCellByCell) {
   for (const Delta* delta : {&inserted, &removed, &cell, &reinserted}) third.take(*delta);
   EXPECT_EQ(first.document, second.document);
   EXPECT_EQ(first.document, third.document);
-  // The edit saw neither the delete nor the new life: it stands beside the new value, for people to
-  // choose, and nothing of the first life is left.
+  // The edit saw neither the delete nor the re-insert, so it becomes a sibling of the new value.
+  // Nothing else of the old row remains.
   EXPECT_EQ(first.document.at(crdt::field_path("t", "row", "text")).size(), 2u);
   EXPECT_EQ(first.document.at(crdt::field_path("t", "row", "status")).size(), 1u);
 }
 
-// The same report, other half: a delete beside an edit must not depend on who arrives first.
+// From the same report: a concurrent delete and edit must give the same result in either order.
 TEST(HistoricBug, CrSqlite299ConcurrentDeleteAndEditCommute) {
   CrdtPeer a(0), b(1), c(2), d(3);
   const Delta inserted = a.edit([](Edit& edit) {
@@ -151,8 +150,8 @@ TEST(HistoricBug, CrSqlite299ConcurrentDeleteAndEditCommute) {
   EXPECT_FALSE(crdt::entity_exists(c.document, "t", "row"));
 }
 
-// basho/riak_kv #746: one vector stood for all values of a key, so a write that had missed one of
-// them replaced none. Two writers that took turns piled up values until nodes ran out of memory.
+// basho/riak_kv #746: one vector covered all values of a key, so a write that had missed one value
+// replaced none. Two alternating writers accumulated siblings until nodes ran out of memory.
 TEST(HistoricBug, RiakKv746WritersThatTakeTurnsPileUpNoSiblings) {
   CrdtPeer a(0), b(1), server(2);
   server.take(b.write("x", "b0"));
@@ -166,8 +165,8 @@ TEST(HistoricBug, RiakKv746WritersThatTakeTurnsPileUpNoSiblings) {
   }
 }
 
-// basho/riak_dt #99, #113: a remove that came before its add waited inside the entry, and was
-// dropped with the entry; then the add came, and stayed.
+// basho/riak_dt #99, #113: a remove that overtook its add was buffered in the entry, and was
+// dropped with that entry. The add then arrived and was never removed.
 TEST(HistoricBug, RiakDt99ARemoveThatOvertookItsAddOutlivesTheEntry) {
   CrdtPeer a(0), b(1), c(2);
   const Delta added = a.write("x", "1");
@@ -181,8 +180,8 @@ TEST(HistoricBug, RiakDt99ARemoveThatOvertookItsAddOutlivesTheEntry) {
   EXPECT_EQ(c.values("x"), Values{});
 }
 
-// basho/riak_dt #53, #92, #93: two replicas agreed that an entry was removed and forgot it, while
-// a third changed it. That brought back what had been removed.
+// basho/riak_dt #53, #92, #93: two replicas agreed that an entry was removed and purged it, while a
+// third updated it. The update restored the removed data.
 TEST(HistoricBug, RiakDt53AConcurrentUpdateDoesNotUndoARemove) {
   const crdt::AddWinsSet set("s");
   CrdtPeer a(0), b(1), c(2);
@@ -197,8 +196,8 @@ TEST(HistoricBug, RiakDt53AConcurrentUpdateDoesNotUndoARemove) {
   EXPECT_EQ(a.document, c.document);
 }
 
-// basho/riak_core #613: long vectors were pruned, so a value that had been replaced looked
-// concurrent, and came back as a sibling with every handoff.
+// basho/riak_core #613: long vectors were pruned, so a replaced value looked concurrent and
+// returned as a sibling with every handoff.
 TEST(HistoricBug, RiakCore613AValueStaysReplacedHoweverManyWritersFollow) {
   CrdtPeer first(0), all(1);
   all.take(first.write("x", "first"));
@@ -214,7 +213,7 @@ TEST(HistoricBug, RiakCore613AValueStaysReplacedHoweverManyWritersFollow) {
   EXPECT_EQ(first.document, all.document);
 }
 
-// akka/akka-core #22606: a map's delta carried those of its earlier changes once more.
+// akka/akka-core #22606: a map's delta repeated the deltas of earlier changes.
 TEST(HistoricBug, Akka22606ADeltaRepeatsNoEarlierOne) {
   CrdtPeer a(0);
   a.write("x", "1");
@@ -225,8 +224,8 @@ TEST(HistoricBug, Akka22606ADeltaRepeatsNoEarlierOne) {
   EXPECT_TRUE(last.killed.empty());
 }
 
-// vlcn-io/cr-sqlite #405: a cell took the version of its database, so whoever had written much
-// elsewhere won over changes that it had never seen.
+// vlcn-io/cr-sqlite #405: a cell took its database's version, so a site with many unrelated writes
+// beat changes that it had never seen.
 TEST(HistoricBug, CrSqlite405WritingMuchElsewhereWinsNoField) {
   CrdtPeer busy(0), quiet(1);
   for (int i = 0; i < 100; ++i) busy.write("elsewhere", "v");
@@ -238,8 +237,7 @@ TEST(HistoricBug, CrSqlite405WritingMuchElsewhereWinsNoField) {
   EXPECT_EQ(busy.document.winner("x")->value, "later");
 }
 
-// vlcn-io/cr-sqlite #422: between equal values of equal versions, sites did not agree on whose
-// write had won.
+// vlcn-io/cr-sqlite #422: for equal values with equal versions, sites disagreed on the winner.
 TEST(HistoricBug, CrSqlite422ATieHasTheSameWinnerEverywhere) {
   CrdtPeer a(0), b(1);
   const Delta of_a = a.write("x", "same");

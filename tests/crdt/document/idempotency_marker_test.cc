@@ -38,7 +38,7 @@ Leaf marker_leaf() {
   return {kPath, {{7}, 1}, LwwTimestamp{5}, {kRequest, "U12345678"}, Bytes("\0event1", 7)};
 }
 
-// Leaves under a mark's path, or nearly, that no mark can express.
+// Leaves at or near a marker's path that do not fit the packed form.
 std::vector<Leaf> unpackable_leaves() {
   std::vector<Leaf> all(8, marker_leaf());
   all[0].origin.author = Bytes(IdempotencyMarker::kPackedAuthorBytesMax + 1, 'U');
@@ -52,7 +52,7 @@ std::vector<Leaf> unpackable_leaves() {
   return all;
 }
 
-// A document with these leaves, their dots made different.
+// Returns a document with these leaves, under distinct dots.
 Document document_of(std::vector<Leaf> leaves) {
   VersionVector version;
   for (std::size_t i = 0; i < leaves.size(); ++i) leaves[i].dot = {{7}, i + 1};
@@ -60,7 +60,7 @@ Document document_of(std::vector<Leaf> leaves) {
   return Document(version, std::move(leaves));
 }
 
-// Removes what is old as a request of another id would, a thousand hours later.
+// Expires markers as another request would, a thousand hours later.
 std::size_t sweep(Document& document) {
   const LwwTimestamp later{1'000 * crdt::kMarkerLifetimeMicros};
   Edit edit(document, crdt::ReplicaId{9}, {RequestId{1, 1}, ""}, later);
@@ -96,7 +96,7 @@ TEST(IdempotencyMarker, UnpacksToTheLeafThatWasPacked) {
   }
 }
 
-// Ids are guessed to be spread evenly; peers may send others.
+// The search assumes evenly distributed ids, but must also work if a peer sends others.
 RC_GTEST_PROP(IdempotencyMarkerLaw, IsFoundEvenIfRequestIdsAreClustered, ()) {
   const auto draw_id = [] {
     const auto high =
@@ -222,9 +222,9 @@ TEST(IdempotencyMarker, ADocumentFindsEachMarkerByItsDot) {
   EXPECT_EQ(document.markers().find({crdt::ReplicaId{77}, 1}), std::nullopt);
 }
 
-// --- one state, several ways to it ---------------------------------------------------------------
+// --- Convergence ---
 
-// As a store holds it: one row for each group, and one for each mark.
+// Returns `document` after a round trip through its stored rows.
 Document stored_and_read(const Document& document) {
   std::vector<Leaf> leaves;
   for (const auto& [name, stored] : document.groups()) {
@@ -241,7 +241,7 @@ Document stored_and_read(const Document& document) {
   return Document(document.version(), std::move(leaves), markers);
 }
 
-// An event that marks its request, sometimes with what no mark can express, writes, and sweeps.
+// An event that adds a marker (sometimes an unpackable one), writes a field and expires markers.
 Delta any_event(CrdtPeer& peer, Choices& choices, std::uint64_t request) {
   return peer.edit(
       [&](Edit& edit) {

@@ -1,6 +1,6 @@
-// The laws of every replicated type over random schedules (tests/support/crdt/schedule.h),
-// kLawCases of them each; and again under RapidCheck, which shrinks the script of a schedule that
-// fails.
+// Checks the laws of every replicated type on kLawCases random schedules
+// (tests/support/crdt/schedule.h). They also run under RapidCheck, which shrinks a failing
+// schedule.
 #include <gtest/gtest.h>
 
 #include "tests/support/case_count.h"
@@ -10,7 +10,7 @@
 namespace tests {
 namespace {
 
-constexpr std::size_t kScriptBytes = 160;  // What an average schedule decides.
+constexpr std::size_t kScriptBytes = 160;  // Enough choices for an average schedule.
 
 class ScheduleLaw : public testing::TestWithParam<const Subject*> {};
 

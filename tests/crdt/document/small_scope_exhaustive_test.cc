@@ -1,10 +1,11 @@
-// Exhaustive search of 3 replicas with 2 operations each, for every replicated type. What was
-// searched and what was cut is printed.
+// Exhaustive search over 3 replicas with up to 2 operations each, for every replicated type.
 //
-// Size     the whole space, with a fragment under way on each of the six ordered pairs, has more
-//          than 10^9 states. It is cut in two symmetric ways: every mix of operations without
-//          fragments under way, and a fixed order of kinds with one; and with one operation each up
-//          to two fragments. The two bounds keep a type within a minute.
+// The full space, with a fragment in flight on each of the six ordered pairs, has more than 10^9
+// states. The test searches three symmetric subspaces, and prints whether each search was complete:
+// 1. Any mix of operations, and no fragment in flight.
+// 2. A fixed order of operation kinds, and one fragment in flight.
+// 3. One operation per replica, and up to two fragments in flight.
+// The two state limits keep each type under a minute.
 #include <gtest/gtest.h>
 
 #include <cstdio>

@@ -16,7 +16,7 @@ constexpr ReplicaId kEpochA{1};
 constexpr ReplicaId kEpochB{2};
 constexpr ReplicaId kEpochC{3};
 
-// Counters 0 to 3 of five replicas: small enough that vectors meet.
+// The ranges are small, so that vectors are often comparable.
 VersionVector any_vector() {
   VersionVector vector;
   for (std::uint64_t id = 1; id <= 5; ++id) {

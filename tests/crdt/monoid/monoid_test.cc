@@ -37,7 +37,7 @@ void feed(M& value, std::uint64_t input) {
   }
 }
 
-// Of all magnitudes, so that sums overflow and small values repeat.
+// Draws inputs of all magnitudes, so that sums overflow and small values repeat.
 std::vector<std::uint64_t> draw_inputs(Rng& rng, std::size_t count) {
   std::vector<std::uint64_t> inputs(count);
   for (std::uint64_t& input : inputs) input = rng.next() >> rng.below(64);

@@ -38,7 +38,7 @@ TEST(LogRow, RejectsTruncatedCounters) {
 
 TEST(LogRow, RejectsAHugeCountQuickly) {
   const Bytes bytes = encode(LogRow{});
-  for (std::size_t left : {1, 2}) {  // Before the numbers of documents and of records.
+  for (std::size_t left : {1, 2}) {  // Replaces the count of records, then of documents.
     const Bytes before = bytes.substr(0, bytes.size() - left);
     EXPECT_FALSE(crdt::decode_log_row(before + crdt::ByteWriter().varint(1ull << 63).take()));
   }

@@ -24,7 +24,7 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
-// A Repository and its store; every call is inside one open transaction until commit().
+// A Repository and its store. All calls share one transaction until reopen().
 struct OpenRepository {
   explicit OpenRepository(ReplicaId self = {1}) { open(self); }
 
@@ -64,7 +64,7 @@ struct OpenRepository {
   std::uint64_t requests = 0;
 };
 
-// What the digest must be, from the store itself: an empty repository is given all of it anew.
+// Computes the expected digest by copying all data into an empty repository.
 crdt::StoreDigest recomputed(Repository& from) {
   OpenRepository fresh({99});
   EXPECT_TRUE(from.scan_documents([&](const std::string& key, const Document& document) {
@@ -87,11 +87,11 @@ TEST(Repository, TheDigestMatchesTheContentAfterAnyHistory) {
     for (int step = 0; step < 60; ++step) {
       OpenRepository& local = choices.percent(50) ? a : b;
       OpenRepository& other = &local == &a ? b : a;
-      local.requests += 100;  // Requests of the two never share an id.
+      local.requests += 100;  // Keeps the two stores' request ids apart.
       const std::string key = "k" + std::to_string(choices.below(3));
       if (choices.percent(40)) {
         changes.push_back(local.write(key, "p/" + std::to_string(choices.below(4)), "v"));
-      } else if (choices.percent(40) && !changes.empty()) {  // Any order, any number of times.
+      } else if (choices.percent(40) && !changes.empty()) {  // Reorders and duplicates.
         ASSERT_TRUE(local.repository->apply(changes[choices.below(changes.size())]));
       } else if (choices.percent(50)) {
         ASSERT_TRUE(local.repository->merge(key, other.at(key).fragment(local.at(key).version())));
@@ -235,13 +235,13 @@ TEST(Repository, ALogRowListsItsItemsAndItsSource) {
   EXPECT_EQ(local.repository->last_touched("nothing").value(), 0u);
 }
 
-// --- cursors ---
+// --- Cursors ---
 
 TEST(Repository, ACursorIsLimitedToItsEpochAndIsZeroForAnUnknownOne) {
   OpenRepository local({1});
   for (int i = 0; i < 5; ++i) local.write("k", "p", "v");
   local.reopen({2});
-  local.reopen({3});  // Run 2 wrote nothing.
+  local.reopen({3});  // Epoch 2 wrote nothing.
   for (int i = 0; i < 4; ++i) local.write("k", "p", "v");
   Repository& repository = *local.repository;
   EXPECT_EQ(repository.usable({{1}, 3}), 3u);
@@ -255,7 +255,7 @@ TEST(Repository, ACursorIsLimitedToItsEpochAndIsZeroForAnUnknownOne) {
   EXPECT_EQ(local.repository->usable({{3}, 99}), 9u);
 }
 
-// Runs that begin at one row were listed in the order of their random ids.
+// The order must not depend on the epochs' random ids.
 TEST(Repository, EpochsThatBeginAtOneRowKeepTheirStartOrder) {
   OpenRepository local({9});
   local.reopen({5});
@@ -279,10 +279,10 @@ TEST(Repository, CursorsAreKeptPerPeer) {
   EXPECT_EQ(local.repository->cursors().size(), 2u);
 }
 
-// --- damage ---
+// --- Corruption ---
 
-// Every byte of every stored value, flipped: what is read afterwards is equal or an Error. A
-// damaged cursor may only claim less.
+// Flips a bit in every byte of every stored value. Each read must then return the original or an
+// error. A corrupt cursor may also read as zero.
 TEST(Repository, AFlippedByteIsAnErrorAndNeverAWrongAnswer) {
   OpenRepository local;
   local.write("k", "t/1/text", "disk full");
@@ -342,7 +342,7 @@ TEST(Repository, AMergeLogsItsSourceOnlyIfThatHadTheWholeDocument) {
   OpenRepository local;
   ASSERT_TRUE(local.repository->merge("k", other.at("k").fragment({}), kHolder));
   EXPECT_EQ(local.repository->log_row(1)->source, (Cursor{kHolder, 0}));
-  // Of what is here the other one lacks a part now: it holds not all of it.
+  // After a local write, the sender no longer has the whole document.
   local.write("k", "q", "v");
   const auto known = local.at("k").version();
   other.write("k", "r", "v");
@@ -360,7 +360,7 @@ TEST(Repository, ReadsAVersionWithoutLoadingTheDocument) {
   EXPECT_EQ(*local.repository->version("k"), written);
 }
 
-// A document that changes all the time, without records, must not make the log grow for ever.
+// Frequent changes to a document, without records, must not grow the log without bound.
 TEST(Repository, AScrubPurgesSupersededLogRows) {
   OpenRepository local;
   const auto change = [&](const std::string& key) {
@@ -379,10 +379,10 @@ TEST(Repository, AScrubPurgesSupersededLogRows) {
   local.write("with a record", "p", "v");
   change("k0");
   change("with a record");
-  local.reopen({2});  // Rows of the moment are in memory, too.
+  local.reopen({2});  // Drops the cached tail of the log.
   while (!local.repository->scrub(100)) {
   }
-  EXPECT_LE(rows().size(), 10u + 2);  // One for each document, and the record's.
+  EXPECT_LE(rows().size(), 10u + 2);  // One per document, and one for the record.
   EXPECT_EQ(local.repository->head(), 1'003u);
   EXPECT_EQ(rows().back(), 1'003u);
   EXPECT_THAT(rows(), testing::Contains(1'001u));
@@ -404,7 +404,7 @@ TEST(Repository, APushedChangeDoesNotSupersedeAnEarlierLogRow) {
   EXPECT_TRUE(local.repository->log_row(2));
 }
 
-// What others write meanwhile must still fit, and a purge must still be possible.
+// Concurrent writes of other peers must still fit, and a purge must still be possible.
 TEST(Repository, ANearlyFullDocumentAcceptsOnlyRemoteOrShrinkingChanges) {
   OpenRepository local;
   const std::string value(crdt::kValueBytesMax, 'x');
@@ -430,7 +430,7 @@ TEST(Repository, AMergedDocumentIsReadBackFromItsRows) {
   other.write("k", "p", "v");
   OpenRepository local;
   ASSERT_TRUE(local.repository->merge("k", other.at("k").fragment({})));
-  EXPECT_EQ(local.at("k"), other.at("k"));  // Read from its rows.
+  EXPECT_EQ(local.at("k"), other.at("k"));  // Not cached by merge(), so read from its rows.
   EXPECT_EQ(*local.repository->fragment("k", {}), other.at("k").fragment({}));
 }
 

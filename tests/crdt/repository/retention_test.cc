@@ -1,4 +1,4 @@
-// What is forgotten is not held from that moment on, and erasing its rows changes nothing.
+// A record is absent as soon as the cutoff passes it, and purging its row has no visible effect.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -18,8 +18,8 @@ using crdt::Repository;
 using crdt::WallTime;
 using namespace std::chrono_literals;
 
-// A record says in its value at which second it was made, and to which document it belongs; one
-// that says nothing stays.
+// The first byte of a value is its time in seconds, and the rest is its document key. A record with
+// an empty value never expires.
 std::optional<RecordOrigin> origin_in(crdt::BytesView, crdt::BytesView value) {
   if (value.empty()) return std::nullopt;
   return RecordOrigin{WallTime(std::chrono::seconds(static_cast<unsigned char>(value.front()))),
@@ -101,8 +101,8 @@ TEST_F(RepositoryRetention, RecordsExpireAsSoonAsTheCutoffPassesThem) {
   EXPECT_THAT(scanned(), testing::ElementsAre("for ever", "young"));
 }
 
-// What is hidden was counted in the sums that peers compare until a walk that began five minutes
-// after the start.
+// Otherwise the digest would include expired records until the regular scrub, five minutes after
+// startup.
 TEST_F(RepositoryRetention, ADueScrubStaysDueAfterARestart) {
   insert("old", 10);
   insert("young", 20);
@@ -206,14 +206,14 @@ TEST_F(RepositoryRetention, AfterAScrubTheDigestExcludesExpiredRecords) {
   EXPECT_TRUE(repository->counted());
   EXPECT_EQ(repository->digest(), without.digest());
   reopen({2});
-  EXPECT_EQ(repository->digest(), without.digest());  // The log says so, too.
+  EXPECT_EQ(repository->digest(), without.digest());  // The log has the new digest.
 }
 
 TEST_F(RepositoryRetention, ARestartDuringAPurgeGivesTheSameResult) {
   for (int i = 0; i < 20; ++i) insert("old" + std::to_string(i), 10);
   insert("young", 20);
   move_to(15s);
-  ASSERT_FALSE(repository->scrub(9));  // Some rows are gone, and the digest says nothing of it.
+  ASSERT_FALSE(repository->scrub(9));  // Purges some rows without updating the digest.
   reopen({2});
   EXPECT_THAT(scanned(), testing::ElementsAre("young"));
   EXPECT_EQ(insert("old1", 10), Applied::kDuplicate);
@@ -228,7 +228,7 @@ TEST_F(RepositoryRetention, ARestartDuringAPurgeGivesTheSameResult) {
 TEST_F(RepositoryRetention, ACutoffChangeDuringAScrubMakesAnotherDue) {
   for (char i = 0; i < 10; ++i) insert("old" + std::to_string(i), 10);
   scrub();
-  ASSERT_FALSE(repository->scrub(13));  // Has counted some of them.
+  ASSERT_FALSE(repository->scrub(13));  // Counts some of the records.
   move_to(15s);
   scrub();
   EXPECT_FALSE(repository->counted());

@@ -37,7 +37,7 @@ struct RowsRepository {
     EXPECT_TRUE(repository.apply({{{"k", edit.finish()}}, {}}));
   }
 
-  // What is stored of documents.
+  // Returns the rows of all documents.
   std::map<Bytes, Bytes> rows() {
     std::map<Bytes, Bytes> all;
     repository.use(store.commit() ? store.begin() : store.begin());
@@ -52,7 +52,7 @@ struct RowsRepository {
   Repository repository;
 };
 
-// Some tasks, some marks, something removed.
+// Writes and overwrites a few tasks, and adds idempotency markers.
 void write_sample(RowsRepository& local, std::uint64_t seed) {
   tests::SeededChoices choices(seed);
   for (std::uint64_t i = 1; i < 40; ++i) {
@@ -97,7 +97,7 @@ TEST(StoredDocument, IsNotImportedOverAnExistingDocument) {
   EXPECT_EQ(*from.repository.stored("nobody's"), std::nullopt);
 }
 
-// The walk heals such rows from memory; peers would bring a former state of what is written to.
+// The scrub repairs such rows from the cache. A peer's copy could lack the latest writes.
 TEST(StoredDocument, ACorruptRowOfACachedDocumentIsNotRequestedFromPeers) {
   RowsRepository local(1);
   write_sample(local, 1);
@@ -111,7 +111,7 @@ TEST(StoredDocument, ACorruptRowOfACachedDocumentIsNotRequestedFromPeers) {
   EXPECT_TRUE(local.repository.corrupt_documents().empty());
 }
 
-// A row as a peer might lay it out.
+// Encodes a StoredDocument with one row under an arbitrary name.
 Bytes document_of(const crdt::VersionVector& version, const Bytes& name,
                   const std::vector<crdt::Leaf>& leaves) {
   crdt::ByteWriter out;
@@ -138,7 +138,8 @@ TEST(StoredDocument, RejectsAnInvalidDocument) {
   again.path = "t/1/zone";
   EXPECT_TRUE(StoredDocument::read(document_of({{{1}, 1}}, "t/1", {leaf})));
   EXPECT_FALSE(StoredDocument::read(document_of({{{2}, 1}}, "t/1", {leaf})));  // Not covered.
-  EXPECT_FALSE(StoredDocument::read(document_of({{{1}, 1}}, "t/1", {leaf, again})));  // One dot.
+  // A duplicate dot.
+  EXPECT_FALSE(StoredDocument::read(document_of({{{1}, 1}}, "t/1", {leaf, again})));
   const crdt::VersionVector beyond{{{1}, crdt::kCounterMax + 1}};
   EXPECT_FALSE(StoredDocument::read(document_of(beyond, "t/1", {leaf})));
   const Bytes whole = document_of({{{1}, 1}}, "t/1", {leaf});
@@ -147,12 +148,12 @@ TEST(StoredDocument, RejectsAnInvalidDocument) {
     const Bytes part = whole.substr(0, size);
     if (StoredDocument::read(part)) ++taken;
   }
-  EXPECT_EQ(taken, 1);  // The header alone: all of it was removed.
+  EXPECT_EQ(taken, 1);  // The header alone is a valid document without leaves.
   EXPECT_FALSE(StoredDocument::read(whole + whole));
 }
 
-// Stored leaves of one path name it once; in messages and in memory each has its own. Whoever took
-// such a document could never pass it on.
+// A row stores a repeated path once, but messages and memory hold it for each leaf. A peer that
+// accepted such a document could never send it on.
 TEST(StoredDocument, RejectsRowsThatExpandBeyondTheSizeLimit) {
   const std::string path = "t/1/" + std::string(250, 'x');
   const auto with = [&](std::uint64_t leaves) {
@@ -172,7 +173,8 @@ TEST(StoredDocument, RejectsRowsThatExpandBeyondTheSizeLimit) {
   EXPECT_EQ(with(45'000), "it exceeds the document size limit");
 }
 
-// A damaged record waited for a peer that was removed: only a restart ended that.
+// The repair of a corrupt record must finish without a restart when the last awaited peer is
+// removed.
 TEST(RepositoryRepair, DoesNotWaitForARemovedPeer) {
   RowsRepository local(1);
   EXPECT_TRUE(local.repository.apply({{}, {{"t1", "v"}}}));

@@ -87,7 +87,7 @@ TEST(Idempotency, KeepsTheMarkersOfARequestThatTwoReplicasHandled) {
   EXPECT_FALSE(crdt::is_handled(a.document, request_id(2)));
 }
 
-// A request every 20 minutes for as long as you like: the set stays near an hour's worth.
+// With a request every 20 minutes, the document keeps about an hour of markers.
 TEST(Idempotency, StaysSmallUnderLoad) {
   CrdtPeer a(0);
   std::size_t most = 0;
@@ -103,7 +103,7 @@ TEST(Idempotency, StaysSmallUnderLoad) {
   EXPECT_LE(most, 5u);
 }
 
-// A flood within a minute: the newest are known, and the document stays small.
+// In a flood, the newest requests keep their markers and the document stays small.
 TEST(Idempotency, EvictsTheOldestMarkersAtTheLimit) {
   CrdtPeer a(0);
   constexpr std::uint64_t kRequests = 4 * crdt::kMarkersMax;
@@ -121,14 +121,14 @@ TEST(Idempotency, EvictsTheOldestMarkersAtTheLimit) {
   }
 }
 
-// --- the late retry
-// -------------------------------------------------------------------------------
+// --- Late retries ---
 
 enum class Rule { kHandled, kNoMarkers };
 
 struct Request {
   std::uint64_t id = 0;
-  std::set<std::uint64_t> saw;  // Requests whose change its first handling had seen.
+  // The requests whose changes were visible when it was first handled.
+  std::set<std::uint64_t> saw;
 };
 
 struct Requests {
@@ -136,7 +136,7 @@ struct Requests {
   std::vector<std::set<std::uint64_t>> seen;
 };
 
-// A request under today's rules, or processed anew at every peer that gets it, at that peer's time.
+// Handles a request. With kNoMarkers, every retry is handled again with the current time.
 void process(CrdtPeer& peer, std::set<std::uint64_t>& seen, Requests& all, std::uint64_t id,
              std::uint64_t now, Rule rule) {
   if (rule == Rule::kHandled && crdt::is_handled(peer.document, request_id(id))) return;
@@ -144,7 +144,7 @@ void process(CrdtPeer& peer, std::set<std::uint64_t>& seen, Requests& all, std::
   seen.insert(id);
   const LwwTimestamp time{request_time(rule == Rule::kHandled ? id : now)};
   const crdt::Leaf* shown = peer.document.winner("x");
-  // A live value above the request's time stays, and the author is told.
+  // A value with a later timestamp than the request is not replaced.
   const bool late = rule == Rule::kHandled && shown != nullptr && shown->timestamp > time;
   peer.edit(
       [&](Edit& edit) {
@@ -154,7 +154,7 @@ void process(CrdtPeer& peer, std::set<std::uint64_t>& seen, Requests& all, std::
       id);
 }
 
-// True where the value shown at the end is one that a later change had seen and replaced.
+// Returns true if the final winner is a value that a later change had seen and replaced.
 bool retry_wins(std::uint64_t seed, Rule rule) {
   SeededChoices choices(seed);
   std::vector<CrdtPeer> peers;

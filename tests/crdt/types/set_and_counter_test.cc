@@ -1,4 +1,4 @@
-// The named cases of sets, counters, registers and paths; their laws are in schedule_law_test.cc.
+// Example tests for sets, counters, registers and paths. schedule_law_test.cc checks their laws.
 #include <gtest/gtest.h>
 
 #include <limits>
