@@ -110,9 +110,9 @@ struct PurgePlan {
 crdt::Result<crdt::Delta> cutoff_delta(AdminContext& context, const AdminRequest& request,
                                        const std::map<std::string, WallTime>& cutoffs) {
   const std::string key(crdt::kCutoffKey);
-  const auto horizon = context.repository.document(key);
-  if (!horizon) return horizon.error();
-  crdt::Edit edit = begin_purge_edit(context, request, key, **horizon, request.token.name);
+  const auto cutoffs_document = context.repository.document(key);
+  if (!cutoffs_document) return cutoffs_document.error();
+  crdt::Edit edit = begin_purge_edit(context, request, key, **cutoffs_document, request.token.name);
   for (const auto& [document_key, before] : cutoffs) {
     if (document_key.empty()) {
       crdt::advance_cutoff(edit, before);
@@ -145,10 +145,10 @@ crdt::Result<std::map<std::string, WallTime>> cutoffs_of(AdminContext& context,
 crdt::Result<PurgePlan> plan_channel_purge(AdminContext& context, const AdminRequest& request,
                                            const std::string& channel_key,
                                            const std::map<std::string, WallTime>& cutoffs) {
-  auto horizon = cutoff_delta(context, request, cutoffs);
-  if (!horizon) return horizon.error();
+  auto delta = cutoff_delta(context, request, cutoffs);
+  if (!delta) return delta.error();
   PurgePlan plan;
-  plan.change.emplace().deltas.push_back({std::string(crdt::kCutoffKey), std::move(*horizon)});
+  plan.change.emplace().deltas.push_back({std::string(crdt::kCutoffKey), std::move(*delta)});
   std::map<std::uint32_t, std::size_t> tasks_by_incident;
   WallTime latest;
   for (const auto& [key, before] : cutoffs) {

@@ -29,8 +29,8 @@ void add_link(json& row, const gossip::PeerStatus* link) {
   row["lag"] = link ? json(link->lag) : json();
 }
 
-json row_of(const gossip::RosterStatus& standing, const gossip::PeerStatus* link, bool self) {
-  const gossip::Member& member = standing.member;
+json row_of(const gossip::RosterStatus& roster_status, const gossip::PeerStatus* link, bool self) {
+  const gossip::Member& member = roster_status.member;
   json row{{"name", member.name},
            {"key", to_hex(member.node_key)},
            {"signing_key", to_hex(member.signing_key)},
@@ -38,8 +38,8 @@ json row_of(const gossip::RosterStatus& standing, const gossip::PeerStatus* link
            {"letter", std::string(1, member.suffix)},
            {"state", gossip::name_of(member.state)},
            {"version", member.version},
-           {"signed_by", standing.signed_by},
-           {"flags", standing.flags},
+           {"signed_by", roster_status.signed_by},
+           {"flags", roster_status.flags},
            {"self", self}};
   add_link(row, link);
   return row;
@@ -73,10 +73,10 @@ json rows_of(const gossip::Peer& peer, const ReplicaConfig& config) {
   for (gossip::PeerStatus& status : peer.status()) links[status.public_key] = std::move(status);
   json rows = json::array();
   if (peer.self() == nullptr) rows.push_back(own_row(config));
-  for (const auto& [key, standing] : peer.roster().members()) {
+  for (const auto& [key, roster_status] : peer.roster().members()) {
     const auto link = links.find(key);
-    rows.push_back(
-        row_of(standing, link == links.end() ? nullptr : &link->second, &standing == peer.self()));
+    rows.push_back(row_of(roster_status, link == links.end() ? nullptr : &link->second,
+                          &roster_status == peer.self()));
     if (link != links.end()) links.erase(link);
   }
   for (const auto& [key, status] : links) rows.push_back(row_of(status));
@@ -89,15 +89,15 @@ json rows_of(const gossip::Peer& peer, const ReplicaConfig& config) {
 // Lists this peer first, because the caller is known to reach it.
 json sponsors_of(const gossip::Peer& peer) {
   json sponsors = json::array();
-  const auto add = [&](const gossip::RosterStatus& standing) {
-    if (standing.member.state != RosterState::kActive) return;
+  const auto add = [&](const gossip::RosterStatus& roster_status) {
+    if (roster_status.member.state != RosterState::kActive) return;
     if (sponsors.size() == gossip::kSponsorsMax) return;
-    sponsors.push_back(
-        {{"address", standing.member.address}, {"key", to_hex(standing.member.node_key)}});
+    sponsors.push_back({{"address", roster_status.member.address},
+                        {"key", to_hex(roster_status.member.node_key)}});
   };
   if (peer.self() != nullptr) add(*peer.self());
-  for (const auto& [key, standing] : peer.roster().members()) {
-    if (&standing != peer.self()) add(standing);
+  for (const auto& [key, roster_status] : peer.roster().members()) {
+    if (&roster_status != peer.self()) add(roster_status);
   }
   return sponsors;
 }
@@ -211,10 +211,10 @@ void serve_peers_entry(AdminContext& context, const AdminRequest& request) {
     return refuse(context, request, 400,
                   submitted ? entry.error().message : submitted.error().message);
   }
-  const gossip::RosterStatus* standing = context.peer->roster().find(entry->member.node_key);
+  const gossip::RosterStatus* roster_status = context.peer->roster().find(entry->member.node_key);
   answer(context, request,
-         {{"state", standing ? gossip::name_of(standing->member.state) : "unknown"},
-          {"counts", standing && standing->member == entry->member}});
+         {{"state", roster_status ? gossip::name_of(roster_status->member.state) : "unknown"},
+          {"counts", roster_status && roster_status->member == entry->member}});
 }
 
 void serve_peers_remove(AdminContext& context, const AdminRequest& request) {

@@ -26,9 +26,9 @@ crdt::Result<void> check_is_member(crdt::Transaction& txn, const StoreLocation& 
       });
   if (!scanned) return scanned.error();
   std::optional<gossip::RosterState> state;  // A removed peer's name can be reused.
-  for (const auto& [key, standing] : roster.members()) {
-    if (standing.member.name != place.node) continue;
-    if (!state || *state == gossip::RosterState::kRemoved) state = standing.member.state;
+  for (const auto& [key, roster_status] : roster.members()) {
+    if (roster_status.member.name != place.node) continue;
+    if (!state || *state == gossip::RosterState::kRemoved) state = roster_status.member.state;
   }
   if (state == gossip::RosterState::kJoining) return crdt::Error("this peer is still joining");
   if (state == gossip::RosterState::kRemoved) return crdt::Error("this peer has been removed");

@@ -12,11 +12,11 @@ namespace {
 // Sorts the records of one request as slack::incident::ActivityOrder prefers them.
 std::string request_version(crdt::BytesView key, const slack::incident::Activity& activity) {
   const auto four_bytes = [](std::uint64_t number) { return crdt::big_endian(number).substr(4); };
-  const crdt::Bytes rank =
+  const crdt::Bytes sort_key =
       four_bytes(activity.order.second) + four_bytes(activity.order.clock) +
       four_bytes(static_cast<std::uint64_t>(slack::incident::unix_seconds(activity.time))) +
       crdt::Bytes(key.substr(key.size() - 8));
-  return crdt::to_hex(activity.command ? crdt::Bytes(rank.size(), '\xff') : rank);
+  return crdt::to_hex(activity.command ? crdt::Bytes(sort_key.size(), '\xff') : sort_key);
 }
 
 }  // namespace

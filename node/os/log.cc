@@ -168,8 +168,8 @@ Log::Log() : spdlog_(std::make_unique<Spdlog>()) {
   spdlog_->logger.flush_on(spdlog::level::debug);
   // Reported once: losing lines is no reason to stop serving.
   spdlog_->logger.set_error_handler(
-      [&error = spdlog_->standard_error, said = false](const std::string& what) mutable {
-        if (!std::exchange(said, true)) error.write("cannot write to the log: " + what + "\n");
+      [&error = spdlog_->standard_error, reported = false](const std::string& what) mutable {
+        if (!std::exchange(reported, true)) error.write("cannot write to the log: " + what + "\n");
       });
 }
 

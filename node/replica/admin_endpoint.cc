@@ -84,11 +84,11 @@ void AdminEndpoint::publish_grants() {
   crdt::Repository& repository = core_.repository;
   if (std::exchange(grants_checked_at_, repository.head()) == repository.head()) return;
   const std::string key(kGrantsKey);
-  const auto context = repository.version(key);
-  if (!context || *context == grants_published_) return;
+  const auto version = repository.version(key);
+  if (!version || *version == grants_published_) return;
   const auto grants = repository.copy_of(key);
   if (!grants) return;
-  grants_published_ = *context;
+  grants_published_ = *version;
   core_.effects.granted = granted_tokens(*grants);
 }
 

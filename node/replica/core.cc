@@ -78,8 +78,8 @@ void ReplicaCore::on_insert(const crdt::Record& record) {
 }
 
 std::optional<gossip::RosterState> ReplicaCore::member_state() const {
-  const gossip::RosterStatus* standing = peer ? peer->self() : nullptr;
-  return standing ? std::optional(standing->member.state) : std::nullopt;
+  const gossip::RosterStatus* roster_status = peer ? peer->self() : nullptr;
+  return roster_status ? std::optional(roster_status->member.state) : std::nullopt;
 }
 
 std::string_view ReplicaCore::why_unavailable() const {
@@ -100,8 +100,8 @@ std::string_view ReplicaCore::why_unavailable() const {
 }
 
 char ReplicaCore::suffix() const {
-  const gossip::RosterStatus* standing = peer ? peer->self() : nullptr;
-  return standing ? standing->member.suffix : config.suffix;
+  const gossip::RosterStatus* roster_status = peer ? peer->self() : nullptr;
+  return roster_status ? roster_status->member.suffix : config.suffix;
 }
 
 void ReplicaCore::note(Level level, const Uuid& request, std::string text) {

@@ -111,9 +111,9 @@ std::vector<std::string> FeatureHost::document_keys(std::string_view prefix, std
 }
 
 crdt::Result<std::uint64_t> FeatureHost::version(const std::string& key) {
-  const auto context = core_.repository.version(key);
-  if (!context) return context.error();
-  return crdt::version_hash(*context);
+  const auto version = core_.repository.version(key);
+  if (!version) return version.error();
+  return crdt::version_hash(*version);
 }
 
 crdt::Result<std::optional<crdt::Bytes>> FeatureHost::record(crdt::BytesView key) {

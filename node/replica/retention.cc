@@ -127,9 +127,9 @@ void Retention::move_cutoff(const crdt::Now& now, crdt::WallTime before,
 }
 
 RetentionStatus Retention::status() const {
-  const crdt::RetentionCutoff& horizon = core_.repository.cutoff();
-  return {core_.config.retention.keep,      horizon.before(), horizon.documents().size(),
-          core_.repository.oldest_record(), waits_for_,       waits_for_slack_};
+  const crdt::RetentionCutoff& cutoff = core_.repository.cutoff();
+  return {core_.config.retention.keep,      cutoff.before(), cutoff.documents().size(),
+          core_.repository.oldest_record(), waits_for_,      waits_for_slack_};
 }
 
 }  // namespace node

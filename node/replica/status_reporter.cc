@@ -68,8 +68,8 @@ Status StatusReporter::status(const crdt::Now& now) {
   for (gossip::PeerStatus& peer : status.peers) {
     if (peer.lag > 0) peer.lag_age = log_history_.age_of_row_after(peer.their_cursor, now.steady);
     peer.clock_ahead = core_.peer->clock_ahead(now, peer.public_key);
-    if (const gossip::RosterStatus* standing = core_.peer->roster().find(peer.public_key)) {
-      status.member_states.emplace(peer.public_key, gossip::name_of(standing->member.state));
+    if (const gossip::RosterStatus* roster_status = core_.peer->roster().find(peer.public_key)) {
+      status.member_states.emplace(peer.public_key, gossip::name_of(roster_status->member.state));
     }
   }
   status.clock_ahead = core_.slack_clock.ahead(now);

@@ -131,18 +131,18 @@ class LineReader {
     return leaf;
   }
 
-  crdt::VersionVector context(const json& value) {
-    crdt::VersionVector context;
+  crdt::VersionVector version(const json& value) {
+    crdt::VersionVector version;
     if (!value.is_object()) fail("\"context\" is not an object");
-    if (!value.is_object() || !error_.empty()) return context;
+    if (!value.is_object() || !error_.empty()) return version;
     for (const auto& [name, count] : value.items()) {
       const crdt::ReplicaId id = replica(name, "context");
       const std::uint64_t covered = counter(count, "context");
-      if (context.of(id) != 0) fail("\"context\" names a replica twice");
-      if (!error_.empty()) return context;
-      context.advance(id, covered);
+      if (version.of(id) != 0) fail("\"context\" names a replica twice");
+      if (!error_.empty()) return version;
+      version.advance(id, covered);
     }
-    return context;
+    return version;
   }
 
   DocumentImport document(const json& line) {
@@ -150,7 +150,7 @@ class LineReader {
     document.key = bytes(line, "document");
     if (!crdt::keyspace::valid_document_key(document.key)) fail("\"document\" is not a valid key");
     crdt::Fragment whole;
-    whole.version = context(field(line, "context"));
+    whole.version = version(field(line, "context"));
     const json& leaves = field(line, "leaves");
     if (!leaves.is_array() || leaves.size() > crdt::kLeavesMax) {
       fail("\"leaves\" is not a list, or is too long");
@@ -200,9 +200,9 @@ std::string to_line(const ExportHeader& head) {
 }
 
 std::string to_line(const std::string& key, const crdt::Document& document) {
-  ordered_json context = ordered_json::object();
+  ordered_json version = ordered_json::object();
   for (const auto& [replica, counter] : document.version().entries()) {
-    context[crdt::to_hex(crdt::big_endian(replica.value))] = counter;
+    version[crdt::to_hex(crdt::big_endian(replica.value))] = counter;
   }
   ordered_json leaves = ordered_json::array();
   for (const crdt::Leaf& leaf : document.leaves()) {
@@ -215,7 +215,7 @@ std::string to_line(const std::string& key, const crdt::Document& document) {
                       {"value", text_of(leaf.value)}});
   }
   return ordered_json{
-      {"document", text_of(key)}, {"context", std::move(context)}, {"leaves", std::move(leaves)}}
+      {"document", text_of(key)}, {"context", std::move(version)}, {"leaves", std::move(leaves)}}
       .dump();
 }
 

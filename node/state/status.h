@@ -84,7 +84,7 @@ struct Status {
   std::uint64_t rollbacks_found = 0;
   bool duplicate_identity = false;  // Other peers see two processes with this peer's key.
   std::string unknown_peer;  // The key of an unknown peer that was refused recently, or empty.
-  crdt::Repository::DamageCounts corruption;
+  crdt::CorruptionCounts corruption;
   std::uint64_t unreadable = 0;  // Corrupt documents that await repair.
   char suffix = 'a';             // This peer's task-number suffix.
   std::string member_state;      // This peer's roster state. Empty if it is not in the roster.
