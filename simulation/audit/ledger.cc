@@ -103,15 +103,16 @@ std::optional<std::string> AuditLedger::violation(
   return std::nullopt;
 }
 
-std::optional<std::string> AuditLedger::check(Cluster& cluster, const std::vector<NodeIndex>& peers,
+std::optional<std::string> AuditLedger::check(Machines& machines,
+                                              const std::vector<NodeIndex>& peers,
                                               bool durable) const {
   std::map<NodeIndex, std::uint64_t> survivors;
   for (const NodeIndex peer : peers) {
-    if (durable) survivors[peer] = cluster.store_generation(peer);
+    if (durable) survivors[peer] = machines[peer].store_generation();
   }
-  const std::vector<node::AuditEntry> first = audit_entries_of(cluster.store(peers.front()));
+  const std::vector<node::AuditEntry> first = audit_entries_of(machines[peers.front()].store());
   for (const NodeIndex peer : peers) {
-    if (audit_entries_of(cluster.store(peer)) == first) continue;
+    if (audit_entries_of(machines[peer].store()) == first) continue;
     return std::string("the logs of ") + letter_of(peers.front()) + " and " + letter_of(peer) +
            " differ";
   }

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "node/audit/entry.h"
-#include "simulation/cluster/cluster.h"
+#include "simulation/cluster/machine.h"
 
 namespace simulation {
 
@@ -34,7 +34,7 @@ class AuditLedger {
 
   // Checks the logs of the converged `peers`. After a VM rollback, which can lose acknowledged
   // changes on any peer, pass false for `durable`.
-  [[nodiscard]] std::optional<std::string> check(Cluster& cluster,
+  [[nodiscard]] std::optional<std::string> check(Machines& machines,
                                                  const std::vector<NodeIndex>& peers,
                                                  bool durable) const;
 

@@ -231,14 +231,14 @@ std::optional<std::string> Archive::lacking(const StoreView& view,
   return std::nullopt;
 }
 
-void Archive::check_kept(const StoreView& view, Cluster& cluster,
+void Archive::check_kept(const StoreView& view, Machines& machines,
                          const std::vector<NodeIndex>& nodes, bool nothing_lost) {
-  const auto lacks = lacking(view, cutoff_of(cluster.store(nodes.front())));
+  const auto lacks = lacking(view, cutoff_of(machines[nodes.front()].store()));
   if (lacks && nothing_lost) {
     verdict_.fail({"safety", "nothing young is forgotten", *lacks, scheduler_.now()});
   }
   for (const NodeIndex node : nodes) {
-    const std::size_t hidden = unpurged_rows(cluster.store(node));
+    const std::size_t hidden = unpurged_rows(machines[node].store());
     if (hidden == 0) continue;
     verdict_.fail({"liveness", "what is forgotten is erased",
                    std::to_string(hidden) + " records are left on " + letter_of(node),

@@ -18,7 +18,7 @@
 #include <vector>
 
 #include "crdt/repository/retention_cutoff.h"
-#include "simulation/cluster/cluster.h"
+#include "simulation/cluster/machine.h"
 #include "simulation/cluster/store_view.h"
 #include "simulation/core/coverage.h"
 #include "simulation/core/failure.h"
@@ -67,7 +67,7 @@ class Archive {
                                                    const crdt::RetentionCutoff& cutoff) const;
   // Checks that `nodes`, whose stores equal `view`, have erased the records below the cutoff. If
   // `nothing_lost`, also checks that they have every record above it.
-  void check_kept(const StoreView& view, Cluster& cluster, const std::vector<NodeIndex>& nodes,
+  void check_kept(const StoreView& view, Machines& machines, const std::vector<NodeIndex>& nodes,
                   bool nothing_lost);
 
  private:

@@ -19,8 +19,8 @@ std::optional<std::string> CursorChecker::lacking(NodeIndex holder, NodeIndex ot
   if (holder == other || corrupted.contains(holder) || corrupted.contains(other))
     return std::nullopt;
   if (nemesis_.hidden_rollbacks() > 0) return std::nullopt;
-  const auto missing = missing_below_cursor(cluster_.store(holder), cluster_.store(other),
-                                            cluster_.public_key(other), rows);
+  const auto missing = missing_below_cursor(machines_[holder].store(), machines_[other].store(),
+                                            machines_[other].public_key(), rows);
   if (!missing) return std::nullopt;
   return std::string(1, letter_of(holder)) + " lacks what it claims to cover of " +
          letter_of(other) + ": " + *missing;
@@ -29,7 +29,8 @@ std::optional<std::string> CursorChecker::lacking(NodeIndex holder, NodeIndex ot
 // Starts over after a crash or a failed commit, because either can lose rows.
 CheckedRows& CursorChecker::unchecked_rows(NodeIndex holder, NodeIndex other) {
   Seen& seen = seen_[{holder, other}];
-  const auto epochs = std::pair(cluster_.running_epoch(holder), cluster_.running_epoch(other));
+  const auto epochs = std::pair(machines_[holder].process().running_epoch(),
+                                machines_[other].process().running_epoch());
   const bool same_epochs =
       epochs.first && epochs.second && epochs == std::pair(seen.holder, seen.other);
   if (!same_epochs) seen = {epochs.first, epochs.second, CheckedRows{.newest = kRowsChecked}};
@@ -39,8 +40,8 @@ CheckedRows& CursorChecker::unchecked_rows(NodeIndex holder, NodeIndex other) {
 std::optional<std::string> CursorChecker::check_stored_cursors() {
   for (const Archive::StoredCursor& stored : archive_.take_cursors()) {
     if (random_.below(kCheckOneIn) != 0) continue;
-    for (NodeIndex other = 0; other < cluster_.size(); ++other) {
-      if (gossip::view_of(cluster_.public_key(other).bytes) != stored.peer) continue;
+    for (NodeIndex other = 0; other < machines_.size(); ++other) {
+      if (gossip::view_of(machines_[other].public_key().bytes) != stored.peer) continue;
       if (auto missing = lacking(stored.holder, other, unchecked_rows(stored.holder, other))) {
         return missing;
       }

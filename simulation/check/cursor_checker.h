@@ -12,7 +12,7 @@
 
 #include "simulation/check/archive.h"
 #include "simulation/check/cursor_coverage.h"
-#include "simulation/cluster/cluster.h"
+#include "simulation/cluster/machine.h"
 #include "simulation/cluster/nemesis.h"
 #include "simulation/core/random_stream.h"
 
@@ -20,8 +20,8 @@ namespace simulation {
 
 class CursorChecker {
  public:
-  CursorChecker(std::uint64_t seed, Cluster& cluster, Archive& archive, const Nemesis& nemesis)
-      : cluster_(cluster), archive_(archive), nemesis_(nemesis), random_(seed, "cursors") {}
+  CursorChecker(std::uint64_t seed, Machines& machines, Archive& archive, const Nemesis& nemesis)
+      : machines_(machines), archive_(archive), nemesis_(nemesis), random_(seed, "cursors") {}
 
   // Describes data of `other` that `holder` lacks although its cursor covers it. Returns nothing if
   // either store is corrupted or after a hidden VM rollback, because one epoch can then have two
@@ -42,7 +42,7 @@ class CursorChecker {
                                                    CheckedRows& rows);
   [[nodiscard]] CheckedRows& unchecked_rows(NodeIndex holder, NodeIndex other);
 
-  Cluster& cluster_;
+  Machines& machines_;
   Archive& archive_;
   const Nemesis& nemesis_;
   RandomStream random_;

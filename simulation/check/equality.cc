@@ -6,10 +6,10 @@
 
 namespace simulation {
 
-bool equal(Cluster& cluster, const std::vector<NodeIndex>& nodes) {
+bool equal(Machines& machines, const std::vector<NodeIndex>& nodes) {
   std::optional<crdt::StoreDigest> first;
   for (const NodeIndex node : nodes) {
-    const auto digest = digest_of(cluster.store(node));
+    const auto digest = digest_of(machines[node].store());
     if (!digest || (first && *first != *digest)) return false;
     first = digest;
   }
@@ -18,7 +18,7 @@ bool equal(Cluster& cluster, const std::vector<NodeIndex>& nodes) {
 
 std::string unlinked(const Cluster& cluster, const std::vector<NodeIndex>& nodes) {
   std::string text;
-  if (cluster.sparse()) return text;  // Each node links with only a few others.
+  if (cluster.options().sparse()) return text;  // Each node links with only a few others.
   for (const NodeIndex a : nodes) {
     for (const NodeIndex b : nodes) {
       if (a >= b || cluster.network().linked(a, b)) continue;
@@ -33,7 +33,7 @@ std::string differences(Cluster& cluster, const std::vector<NodeIndex>& nodes) {
   std::string text = unlinked(cluster, nodes);
   if (text.empty()) text = "all linked;";
   for (const NodeIndex node : nodes) {
-    const auto digest = digest_of(cluster.store(node));
+    const auto digest = digest_of(cluster.machine(node).store());
     text += std::string(" ") + letter_of(node) + " holds ";
     text += !digest ? "a damaged log"
                     : std::to_string(digest->documents) + " documents and " +
@@ -41,9 +41,9 @@ std::string differences(Cluster& cluster, const std::vector<NodeIndex>& nodes) {
                           std::to_string(digest->hash % 10'000);
     text += ";";
   }
-  const StoreView first = view_of(cluster.store(nodes.front()));
+  const StoreView first = view_of(cluster.machine(nodes.front()).store());
   for (const NodeIndex node : nodes) {
-    const std::string differs = first_difference(first, view_of(cluster.store(node)));
+    const std::string differs = first_difference(first, view_of(cluster.machine(node).store()));
     if (differs.empty()) continue;
     text.append(" ").append(1, letter_of(nodes.front())).append(" and ");
     text.append(1, letter_of(node)).append(" differ in ").append(differs);

@@ -9,7 +9,7 @@
 namespace simulation {
 
 // Compares the stores' digests. REQUIRES no open transactions.
-[[nodiscard]] bool equal(Cluster& cluster, const std::vector<NodeIndex>& nodes);
+[[nodiscard]] bool equal(Machines& machines, const std::vector<NodeIndex>& nodes);
 
 // Lists the pairs that should be linked and are not, or returns "".
 [[nodiscard]] std::string unlinked(const Cluster& cluster, const std::vector<NodeIndex>& nodes);

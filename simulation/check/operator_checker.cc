@@ -66,8 +66,8 @@ void OperatorChecker::removed(NodeIndex machine, const gossip::PublicKey& key,
                               const crdt::Bytes& entry) {
   coverage_.reach(Mark::kNodeRemoved);
   // The key may belong to an earlier node of this machine.
-  const bool on_machine =
-      cluster_.role(machine) != MachineRole::kEmpty && cluster_.public_key(machine) == key;
+  const bool on_machine = cluster_.placement().role(machine) != MachineRole::kEmpty &&
+                          cluster_.machine(machine).public_key() == key;
   removals_.push_back({machine, key, entry, on_machine, {}});
 }
 
@@ -80,7 +80,8 @@ bool OperatorChecker::removal_is_stored(NodeIndex machine) {
   return std::any_of(removals_.begin(), removals_.end(), [&](const Removal& removal) {
     if (removal.machine != machine || !removal.on_machine) return false;
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
-      if (cluster_.is_member(node) && holds_record(cluster_.store(node), removal.entry))
+      if (cluster_.placement().is_member(node) &&
+          holds_record(cluster_.machine(node).store(), removal.entry))
         return true;
     }
     return false;
@@ -93,14 +94,14 @@ void OperatorChecker::replaced(NodeIndex machine) {
 }
 
 void OperatorChecker::revoked(const std::string& name, NodeIndex by) {
-  revoked_[name][by] = cluster_.store_generation(by);
+  revoked_[name][by] = cluster_.machine(by).store_generation();
 }
 
 bool OperatorChecker::knows_revoked(const std::string& name, NodeIndex node) const {
   const auto found = revoked_.find(name);
   if (found == revoked_.end()) return false;
   const auto by = found->second.find(node);
-  return by != found->second.end() && by->second == cluster_.store_generation(node);
+  return by != found->second.end() && by->second == cluster_.machine(node).store_generation();
 }
 
 void OperatorChecker::revoked_token_accepted(const std::string& name, NodeIndex by) {
@@ -122,14 +123,15 @@ void OperatorChecker::poll_disks() {
   for (NodeIndex node = 0; node < cluster_.size(); ++node) {
     // Initially no disk has lost data.
     const auto seen = disks_.try_emplace(node, 0, Time::min() / 2).first;
-    const std::uint64_t store_generation = cluster_.store_generation(node);
+    const std::uint64_t store_generation = cluster_.machine(node).store_generation();
     if (seen->second.first != store_generation) seen->second = {store_generation, scheduler_.now()};
   }
 }
 
 Time OperatorChecker::intact_since(NodeIndex node) const {
   const auto seen = disks_.find(node);
-  const bool same = seen != disks_.end() && seen->second.first == cluster_.store_generation(node);
+  const bool same =
+      seen != disks_.end() && seen->second.first == cluster_.machine(node).store_generation();
   return same ? seen->second.second : scheduler_.now();
 }
 
@@ -144,8 +146,8 @@ void OperatorChecker::poll() {
 
 void OperatorChecker::poll_node(Removal& removal, NodeIndex node) {
   // A node acts on a stored removal only after it has performed the batch's effects.
-  const bool able = cluster_.running(node) && !cluster_.busy(node);
-  if (!able || !holds_record(cluster_.store(node), removal.entry)) {
+  const bool able = cluster_.machine(node).running() && !cluster_.machine(node).process().busy();
+  if (!able || !holds_record(cluster_.machine(node).store(), removal.entry)) {
     removal.known.erase(node);
     return;
   }
@@ -211,7 +213,8 @@ void OperatorChecker::check_rosters(const std::map<NodeIndex, json>& rosters) {
       }
     }
     for (const Removal& removal : removals_) {
-      if (!holds_record(cluster_.store(node), removal.entry)) continue;  // Lost with a disk.
+      if (!holds_record(cluster_.machine(node).store(), removal.entry))
+        continue;  // Lost with a disk.
       const auto listed = std::find_if(rows.begin(), rows.end(), [&](const json& row) {
         return row.value("key", "") == to_hex(removal.key);
       });

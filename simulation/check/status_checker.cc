@@ -67,7 +67,7 @@ std::string StatusChecker::status_of(NodeIndex node) {
   request.target = "/status";
   request.authorization = std::string("Bearer ") + kReaderToken;
   const auto parsed = std::make_shared<std::string>();
-  cluster_.request(node, std::move(request), [parsed](const auto& reply) {
+  machines_[node].process().request(std::move(request), [parsed](const auto& reply) {
     if (reply) *parsed = reply->body;
   });
   static_cast<void>(pass(kStatusReplyWait));
@@ -102,8 +102,8 @@ std::optional<std::string> StatusChecker::error_after(Duration time,
 std::optional<std::string> StatusChecker::removed_but_ready_after(Duration time,
                                                                   const Removed& removed) {
   return poll_until_clear(time, [&]() -> std::optional<std::string> {
-    for (NodeIndex node = 0; node < cluster_.size(); ++node) {
-      if (!cluster_.running(node) || !removed(node)) continue;
+    for (NodeIndex node = 0; node < machines_.size(); ++node) {
+      if (!machines_[node].running() || !removed(node)) continue;
       if (is_ready(status_of(node))) return letter_of(node) + std::string(" says it is ready");
     }
     return std::nullopt;

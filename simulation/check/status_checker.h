@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "simulation/cluster/cluster.h"
+#include "simulation/cluster/machine.h"
 
 namespace simulation {
 
@@ -25,8 +25,8 @@ namespace simulation {
 class StatusChecker {
  public:
   // `pass` runs the cluster for some time. It returns false if the run has ended.
-  StatusChecker(Cluster& cluster, std::function<bool(Duration time)> pass)
-      : cluster_(cluster), pass_(std::move(pass)) {}
+  StatusChecker(Machines& machines, std::function<bool(Duration time)> pass)
+      : machines_(machines), pass_(std::move(pass)) {}
 
   // Polls `nodes` until their statuses are correct. Returns the error that remains after `time`.
   [[nodiscard]] std::optional<std::string> error_after(Duration time,
@@ -45,7 +45,7 @@ class StatusChecker {
   [[nodiscard]] std::string status_of(NodeIndex node);
   [[nodiscard]] bool pass(Duration time);
 
-  Cluster& cluster_;
+  Machines& machines_;
   std::function<bool(Duration time)> pass_;
   std::map<NodeIndex, std::string> statuses_;
   Duration passed_{};  // The total time for which this object has run the cluster.

@@ -6,10 +6,11 @@
 
 namespace simulation {
 
-JoinClient::JoinClient(Cluster& cluster, Scheduler& scheduler, NodeIndex machine,
+JoinClient::JoinClient(Machine& host, Network& network, Scheduler& scheduler, NodeIndex machine,
                        Parameters parameters, const crdt::Rng::Seed& seed, OnStep on_step,
                        OnEnd on_end)
-    : cluster_(cluster),
+    : host_(host),
+      network_(network),
       scheduler_(scheduler),
       machine_(machine),
       parameters_(std::move(parameters)),
@@ -18,8 +19,7 @@ JoinClient::JoinClient(Cluster& cluster, Scheduler& scheduler, NodeIndex machine
       on_end_(std::move(on_end)) {}
 
 void JoinClient::start() {
-  cluster_.run_program(machine_,
-                       [self = shared_from_this()](const node::Event& event) { self->on(event); });
+  host_.run_program([self = shared_from_this()](const node::Event& event) { self->on(event); });
   next("");
 }
 
@@ -31,27 +31,27 @@ void JoinClient::next(const std::string& why) {
   const gossip::Sponsor& sponsor = parameters_.token.sponsors[sponsors_tried_++];
   sponsor_ = static_cast<NodeIndex>(sponsor.address.front() - 'a');
   joiner_.emplace(parameters_.token, sponsor, parameters_.identity, parameters_.request, rng_);
-  cluster_.network().dial(machine_, sponsor_, sponsor.address);
+  network_.dial(machine_, sponsor_, sponsor.address);
   on_step_(sponsor_);
   scheduler_.after(kAnswerWithin, [self = shared_from_this(), sponsors_tried = sponsors_tried_] {
     if (!self->joiner_ || self->sponsors_tried_ != sponsors_tried) return;
-    if (!self->cluster_.has_program(self->machine_))
+    if (!self->host_.has_program())
       return self->end(crdt::Error(std::string(kUnanswered) + ": interrupted"));
     self->next("no answer in time");
   });
 }
 
 void JoinClient::disconnect() {
-  if (link_) cluster_.network().close(machine_, *link_);
+  if (link_) network_.close(machine_, *link_);
   link_.reset();
 }
 
 void JoinClient::on(const node::Event& event) {
   if (const auto* opened = std::get_if<node::LinkOpened>(&event)) {
     const bool wanted = !link_ && opened->address.starts_with(name_of(sponsor_));
-    if (!wanted) return cluster_.network().close(machine_, opened->link);
+    if (!wanted) return network_.close(machine_, opened->link);
     link_ = opened->link;
-    cluster_.network().send(machine_, *link_, joiner_->start());
+    network_.send(machine_, *link_, joiner_->start());
     on_step_(sponsor_);
   } else if (const auto* bytes = std::get_if<node::LinkBytes>(&event)) {
     if (link_ == bytes->link) take(bytes->bytes);
@@ -67,7 +67,7 @@ void JoinClient::on(const node::Event& event) {
 void JoinClient::take(const crdt::Bytes& bytes) {
   auto out = joiner_->receive(bytes);
   if (!out) return next(out.error().message);
-  cluster_.network().send(machine_, *link_, std::move(*out));
+  network_.send(machine_, *link_, std::move(*out));
   on_step_(sponsor_);
   if (!joiner_ || !joiner_->answer()) return;
   const gossip::JoinAnswer answer = *joiner_->answer();
@@ -79,7 +79,7 @@ void JoinClient::take(const crdt::Bytes& bytes) {
 void JoinClient::end(const crdt::Result<gossip::JoinAnswer>& answer) {
   disconnect();
   joiner_.reset();
-  cluster_.end_program(machine_);
+  host_.end_program();
   on_end_(answer);
 }
 

@@ -11,7 +11,7 @@
 #include <string>
 
 #include "gossip/roster/join.h"
-#include "simulation/cluster/cluster.h"
+#include "simulation/cluster/machine.h"
 
 namespace simulation {
 
@@ -28,8 +28,8 @@ class JoinClient : public std::enable_shared_from_this<JoinClient> {
   static constexpr std::string_view kUnanswered = "no answer";
   using OnEnd = std::function<void(const crdt::Result<gossip::JoinAnswer>& answer)>;
 
-  JoinClient(Cluster& cluster, Scheduler& scheduler, NodeIndex machine, Parameters parameters,
-             const crdt::Rng::Seed& seed, OnStep on_step, OnEnd on_end);
+  JoinClient(Machine& host, Network& network, Scheduler& scheduler, NodeIndex machine,
+             Parameters parameters, const crdt::Rng::Seed& seed, OnStep on_step, OnEnd on_end);
 
   // REQUIRES that no node runs on the machine.
   void start();
@@ -43,7 +43,8 @@ class JoinClient : public std::enable_shared_from_this<JoinClient> {
   void disconnect();
   void end(const crdt::Result<gossip::JoinAnswer>& answer);
 
-  Cluster& cluster_;
+  Machine& host_;
+  Network& network_;
   Scheduler& scheduler_;
   NodeIndex machine_;
   Parameters parameters_;

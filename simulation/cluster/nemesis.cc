@@ -36,8 +36,8 @@ void Nemesis::schedule(const std::vector<Fault>& faults) {
     // The snapshot is taken `lasts` before the fault.
     scheduler_.at(std::max(Time{}, fault.at - fault.lasts), [this, fault] {
       for (const NodeIndex node : fault.nodes) {
-        snapshots_[node] = {cluster_.disk(node).contents(), cluster_.memory(node), scheduler_.now(),
-                            cluster_.clock(node).at(scheduler_.now())};
+        snapshots_[node] = {cluster_.machine(node).disk().contents(), process_of(node).memory(),
+                            scheduler_.now(), cluster_.machine(node).clock().at(scheduler_.now())};
       }
     });
   }
@@ -184,9 +184,9 @@ void Nemesis::begin_link_fault(const Fault& fault) {
   for (const NodeIndex node : fault.nodes) {
     if (fault.kind == FaultKind::kHalfOpen) {
       // The host restarts so quickly that no peer notices.
-      if (!cluster_.running(node)) continue;
+      if (!process_of(node).running()) continue;
       kill(node, CrashKind::kHost);
-      cluster_.start(node);
+      process_of(node).start();
       continue;
     }
     if (fault.kind == FaultKind::kProtocolViolation) {
@@ -260,22 +260,22 @@ void Nemesis::begin_slack_fault(const Fault& fault) {
 void Nemesis::kill(NodeIndex node, CrashKind crash_kind) {
   if ((crash_kind == CrashKind::kHost && lying_.contains(node)) || corrupted_.contains(node)) {
     on_loss_(node);
-    cluster_.record_data_loss(node);
+    cluster_.machine(node).record_data_loss();
   }
-  cluster_.crash(node, crash_kind);
+  process_of(node).crash(crash_kind);
 }
 
 void Nemesis::take_down(NodeIndex node, CrashKind crash_kind, Duration lasts) {
-  if (!cluster_.running(node)) return;
+  if (!process_of(node).running()) return;
   coverage_.reach(Mark::kCrashBetweenBatches);
   kill(node, crash_kind);
-  later(std::max(lasts, kDownMin), [this, node] { cluster_.start(node); });
+  later(std::max(lasts, kDownMin), [this, node] { process_of(node).start(); });
 }
 
 // `fault.amount` selects the moment: at once, within a batch, before or after a commit, or before a
 // commit's effects.
 void Nemesis::crash(const Fault& fault, NodeIndex node) {
-  if (!cluster_.running(node)) return;
+  if (!process_of(node).running()) return;
   const std::uint64_t count = 1 + fault.salt % kOperationsMax;
   const Duration down = std::max(fault.lasts / 4, kDownMin);
   if (corrupted_.contains(node)) return take_down(node, CrashKind::kProcess, down);
@@ -283,24 +283,24 @@ void Nemesis::crash(const Fault& fault, NodeIndex node) {
     case 0:
       return take_down(node, CrashKind::kProcess, down);
     case 5:  // Crashes now, and again during the restart.
-      cluster_.crash(node, CrashKind::kProcess);
+      process_of(node).crash(CrashKind::kProcess);
       return later(down, [this, node, count, down] {
-        cluster_.crash_at(node, Disk::Moment::kOperation, 1 + count % 4, down);
-        cluster_.start(node);
+        faults_of(node).crash_at(Disk::Moment::kOperation, 1 + count % 4, down);
+        process_of(node).start();
       });
     case 1:
-      cluster_.crash_at(node, Disk::Moment::kOperation, count, down);
+      faults_of(node).crash_at(Disk::Moment::kOperation, count, down);
       break;
     case 2:
-      cluster_.crash_at(node, Disk::Moment::kBeforeCommit, 1 + count % 4, down);
+      faults_of(node).crash_at(Disk::Moment::kBeforeCommit, 1 + count % 4, down);
       break;
     case 3:
-      cluster_.crash_at(node, Disk::Moment::kAfterCommit, 1 + count % 4, down);
+      faults_of(node).crash_at(Disk::Moment::kAfterCommit, 1 + count % 4, down);
       break;
     default:
-      cluster_.crash_before_effects(node, down);
+      faults_of(node).crash_before_effects(down);
   }
-  later(fault.lasts, [this, node] { cluster_.cancel_crash(node); });
+  later(fault.lasts, [this, node] { faults_of(node).cancel_crash(); });
 }
 
 void Nemesis::replace_store(const Fault& fault, NodeIndex node) {
@@ -309,20 +309,20 @@ void Nemesis::replace_store(const Fault& fault, NodeIndex node) {
   const bool cut_off = fault.amount % 2 == 1;
   if (cut_off) cut(across({node}), half, false);
   later(cut_off ? half : 0us, [this, fault, node, half] {
-    if (!cluster_.running(node)) return;
+    if (!process_of(node).running()) return;
     if (restores_memory(fault.kind)) return roll_back_vm(fault, node);
     on_loss_(node);
-    cluster_.crash(node, CrashKind::kHost);
+    process_of(node).crash(CrashKind::kHost);
     Disk::Contents contents;
     if (fault.kind == FaultKind::kStoreRollback) contents = snapshots_[node].contents;
     if (fault.kind == FaultKind::kClone) {
-      contents = cluster_.disk((node + 1) % cluster_.size()).contents();
+      contents = cluster_.machine((node + 1) % cluster_.size()).disk().contents();
     }
-    cluster_.replace_contents(node, std::move(contents));
+    cluster_.machine(node).replace_contents(std::move(contents));
     // A node that is isolated afterwards serves requests from the replaced store before it can
     // catch up.
     if (fault.amount % 4 >= 2) cut(across({node}), fault.lasts, false);
-    later(std::max(half, kDownMin), [this, node] { cluster_.start(node); });
+    later(std::max(half, kDownMin), [this, node] { process_of(node).start(); });
   });
 }
 
@@ -336,17 +336,17 @@ void Nemesis::roll_back_vm(const Fault& fault, NodeIndex node) {
   if (stale || now - then.taken < kVisibleRollbackMin) ++hidden_rollbacks_;
   on_loss_(node);
   coverage_.reach(Mark::kVmRollback);
-  cluster_.crash(node, CrashKind::kHost);
-  cluster_.replace_contents(node, then.contents);
+  process_of(node).crash(CrashKind::kHost);
+  cluster_.machine(node).replace_contents(then.contents);
   if (fault.amount % 4 >= 2) cut(across({node}), fault.lasts, false);
-  NodeClock& clock = cluster_.clock(node);
+  NodeClock& clock = cluster_.machine(node).clock();
   const bool steady_counts = !stale && fault.salt % 2 == 0;
   clock.set_steady(now, then.clocks.steady + (steady_counts ? now - then.taken : 0us));
   if (stale) {
     clock.set_wall(now, then.clocks.wall);
     later(fault.lasts, [&clock] { clock.correct(); });
   }
-  cluster_.restore(node, *then.memory);
+  process_of(node).restore(*then.memory);
 }
 
 void Nemesis::begin_node_fault(const Fault& fault, NodeIndex node) {
@@ -357,12 +357,12 @@ void Nemesis::begin_node_fault(const Fault& fault, NodeIndex node) {
     case FaultKind::kAllDown:
       return take_down(node, CrashKind::kHost, fault.lasts);
     case FaultKind::kMove:
-      if (!cluster_.running(node)) return;
+      if (!process_of(node).running()) return;
       take_down(node, CrashKind::kProcess, fault.lasts);
-      return cluster_.move(node);
+      return cluster_.machine(node).move();
     case FaultKind::kPause:
       coverage_.reach(Mark::kNodePaused);
-      return cluster_.pause(node, scheduler_.now() + fault.lasts);
+      return process_of(node).pause(scheduler_.now() + fault.lasts);
     default:
       return replace_store(fault, node);
   }
@@ -385,15 +385,15 @@ void Nemesis::disrupt_join(const Fault& fault, NodeIndex joiner, NodeIndex spons
   const Duration down = std::max(fault.lasts / 4, kDownMin);
   switch (fault.amount % 6) {
     case 0:
-      return cluster_.end_program(joiner);  // The operator interrupts the command.
+      return cluster_.machine(joiner).end_program();  // The operator interrupts the command.
     case 1:
       return cluster_.network().reset_links(joiner);
     case 2:
       return take_down(sponsor, CrashKind::kHost, down);
     case 3:
-      if (!cluster_.running(sponsor)) return;
-      cluster_.crash_at(sponsor, Disk::Moment::kOperation, 1 + fault.salt % kOperationsMax, down);
-      return later(fault.lasts, [this, sponsor] { cluster_.cancel_crash(sponsor); });
+      if (!process_of(sponsor).running()) return;
+      faults_of(sponsor).crash_at(Disk::Moment::kOperation, 1 + fault.salt % kOperationsMax, down);
+      return later(fault.lasts, [this, sponsor] { faults_of(sponsor).cancel_crash(); });
     case 4:
       return cut(across({joiner}), fault.lasts, true);
     default:
@@ -411,14 +411,14 @@ void Nemesis::break_permanently(const Fault& fault) {
   const Time never = Time::max() / 2;
   switch (fault.amount % kBrokenModes) {
     case kBrokenGone:
-      for (const NodeIndex node : side) cluster_.stop_permanently(node);
+      for (const NodeIndex node : side) process_of(node).stop_permanently();
       break;
     case kBrokenHung:
-      for (const NodeIndex node : side) cluster_.pause(node, never);
+      for (const NodeIndex node : side) process_of(node).pause(never);
       break;
     case kBrokenGoneWhileSending:
       for (const NodeIndex node : side) {
-        cluster_.stop_permanently_at(node, 1 + fault.salt % kOperationsMax);
+        faults_of(node).stop_permanently_at(1 + fault.salt % kOperationsMax);
       }
       break;
     case 2:  // The nodes receive but cannot send.
@@ -438,19 +438,19 @@ void Nemesis::heal() {
   cluster_.api().reset_conditions();
   lying_.clear();
   for (NodeIndex node = 0; node < cluster_.size(); ++node) {
-    cluster_.cancel_crash(node);
-    Disk& disk = cluster_.disk(node);
+    faults_of(node).cancel_crash();
+    Disk& disk = cluster_.machine(node).disk();
     disk.set_full(false);
     disk.set_lying(false);
     disk.fail_reads(0);
     disk.fail_commits(0, Disk::CommitOutcome::kNothing);
-    cluster_.set_commit_mean(node, commit_mean_);
-    cluster_.clock(node).correct();
-    cluster_.resume(node);
+    faults_of(node).set_commit_mean(commit_mean_);
+    cluster_.machine(node).clock().correct();
+    process_of(node).resume();
     // An operator wipes the unreadable store, and the node resyncs from its peers.
-    if (cluster_.unreadable(node) && corrupted_.erase(node) > 0)
-      cluster_.replace_contents(node, {});
-    cluster_.start(node);
+    if (process_of(node).unreadable() && corrupted_.erase(node) > 0)
+      cluster_.machine(node).replace_contents({});
+    process_of(node).start();
   }
   for (const Fault& fault : permanent_faults_) {
     broken_.insert(fault.nodes.begin(), fault.nodes.end());

@@ -58,13 +58,16 @@ class Nemesis {
   // Whether the node is a member with a reliable store. A corrupted store may be lost as soon as
   // its process reopens it.
   [[nodiscard]] bool retains_data(NodeIndex node) const {
-    return cluster_.is_member(node) && !corrupted_.contains(node);
+    return cluster_.placement().is_member(node) && !corrupted_.contains(node);
   }
 
  private:
   static constexpr Duration kDownMin = 100ms;
 
   using Pairs = std::vector<std::pair<NodeIndex, NodeIndex>>;
+
+  NodeProcess& process_of(NodeIndex node) { return cluster_.machine(node).process(); }
+  MachineFaults& faults_of(NodeIndex node) { return cluster_.machine(node).faults(); }
 
   void begin(const Fault& fault);
   [[nodiscard]] bool may_corrupt(NodeIndex node) const;

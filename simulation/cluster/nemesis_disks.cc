@@ -25,7 +25,7 @@ bool Nemesis::may_corrupt(NodeIndex node) const {
 }
 
 void Nemesis::begin_disk_fault(const Fault& fault, NodeIndex node) {
-  Disk& disk = cluster_.disk(node);
+  Disk& disk = cluster_.machine(node).disk();
   RandomStream random(fault.salt, "disk");
   // The process reopens its store after a disk fault, which can fail if the store is corrupted.
   if (corrupted_.contains(node)) on_loss_(node);
@@ -51,8 +51,9 @@ void Nemesis::begin_disk_fault(const Fault& fault, NodeIndex node) {
       disk.set_full(true);
       return later(fault.lasts, [&disk] { disk.set_full(false); });
     case FaultKind::kSlowDisk:
-      cluster_.set_commit_mean(node, kSlowCommit * static_cast<int>(fault.amount % kPercent) / 100);
-      return later(fault.lasts, [this, node] { cluster_.set_commit_mean(node, commit_mean_); });
+      faults_of(node).set_commit_mean(kSlowCommit * static_cast<int>(fault.amount % kPercent) /
+                                      100);
+      return later(fault.lasts, [this, node] { faults_of(node).set_commit_mean(commit_mean_); });
     case FaultKind::kCorruptStore:
       if (!may_corrupt(node)) return;
       on_loss_(node);  // The corrupted value may be the only copy.
@@ -63,7 +64,7 @@ void Nemesis::begin_disk_fault(const Fault& fault, NodeIndex node) {
       disk.set_lying(true, fault.amount % 2 == 1 ? fault.salt % kPercent : 0);
       return later(fault.lasts, [this, node] {
         take_down(node, CrashKind::kHost, kDownMin);
-        cluster_.disk(node).set_lying(false);
+        cluster_.machine(node).disk().set_lying(false);
         lying_.erase(node);
       });
     case FaultKind::kClockStep:
@@ -71,8 +72,9 @@ void Nemesis::begin_disk_fault(const Fault& fault, NodeIndex node) {
       coverage_.reach(Mark::kClockStepped);
       const Duration step = random.between(1s, 10min);
       const Duration signed_step = fault.amount % 2 == 1 ? -step : step;
-      cluster_.clock(node).jump(fault.kind == FaultKind::kFarClock ? kTenYears : signed_step);
-      return later(fault.lasts, [this, node] { cluster_.clock(node).correct(); });
+      cluster_.machine(node).clock().jump(fault.kind == FaultKind::kFarClock ? kTenYears
+                                                                             : signed_step);
+      return later(fault.lasts, [this, node] { cluster_.machine(node).clock().correct(); });
     }
     default:
       CHECK(false);

@@ -98,19 +98,20 @@ void FollowWorkload::operate(const std::string& method, const std::string& targe
       };
   scheduler_.after(2min, [ended] { ended(std::nullopt); });  // Longer than a node is paused.
   constexpr std::uint64_t kUuidHigh = 0xF0110;
-  cluster_.request(cluster_.route(random_.below(cluster_.size())),
-                   {.uuid = {kUuidHigh, ++drawn_},
-                    .listener = node::Listener::kAdmin,
-                    .method = method,
-                    .target = target,
-                    .authorization = std::string("Bearer ") + kOperatorToken,
-                    .body = method == "PUT" ? R"({"value": )" + body + '}' : body},
-                   ended);
+  cluster_.machine(cluster_.placement().route(random_.below(cluster_.size())))
+      .process()
+      .request({.uuid = {kUuidHigh, ++drawn_},
+                .listener = node::Listener::kAdmin,
+                .method = method,
+                .target = target,
+                .authorization = std::string("Bearer ") + kOperatorToken,
+                .body = method == "PUT" ? R"({"value": )" + body + '}' : body},
+               ended);
 }
 
 std::optional<Failure> FollowWorkload::check_peer(NodeIndex node) {
   if (!runs_in(options_)) return std::nullopt;
-  for (const auto& [key, value] : cluster_.disk(node).contents()) {
+  for (const auto& [key, value] : cluster_.machine(node).disk().contents()) {
     if (value.find(kBrokenName) == std::string::npos) continue;
     return Failure{"safety", "a broken users.json changes nothing",
                    std::string("on ") + letter_of(node)};

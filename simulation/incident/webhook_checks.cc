@@ -110,15 +110,15 @@ std::optional<Failure> check_webhook(const slack::WebhookEndpoint& endpoint,
   return std::nullopt;
 }
 
-std::optional<Failure> audit_webhooks(const Plan& plan, Cluster& cluster, NodeIndex peer,
-                                      bool nothing_lost,
+std::optional<Failure> audit_webhooks(const Plan& plan, const WebhookReceiver& receiver,
+                                      Machine& peer, bool nothing_lost,
                                       const std::function<void(Duration)>& pass) {
   if (plan.options.webhooks == 0) return std::nullopt;
   const WebhookRules rules{nothing_lost, plan.faults.empty() && plan.options.members == 0};
-  const std::vector<WebhookRequest>& requests = cluster.webhooks().requests();
+  const std::vector<WebhookRequest>& requests = receiver.requests();
   for (int poll = 0;; ++poll) {
     pass(kWebhookPoll);
-    const StoreView store = view_of(cluster.store(peer));
+    const StoreView store = view_of(peer.store());
     std::optional<Failure> failure;
     for (const slack::WebhookEndpoint& endpoint : webhook_endpoints(plan.options)) {
       if (!failure) failure = check_webhook(endpoint, requests, store, rules);

@@ -10,7 +10,7 @@
 #include <optional>
 #include <vector>
 
-#include "simulation/cluster/cluster.h"
+#include "simulation/cluster/machine.h"
 #include "simulation/cluster/store_view.h"
 #include "simulation/core/failure.h"
 #include "simulation/plan/plan.h"
@@ -27,8 +27,9 @@ struct WebhookRules {
                                                    const StoreView& store, WebhookRules rules);
 
 // Lets the healed cluster finish its retries, then checks all endpoints against `peer`.
-[[nodiscard]] std::optional<Failure> audit_webhooks(const Plan& plan, Cluster& cluster,
-                                                    NodeIndex peer, bool nothing_lost,
+[[nodiscard]] std::optional<Failure> audit_webhooks(const Plan& plan,
+                                                    const WebhookReceiver& receiver, Machine& peer,
+                                                    bool nothing_lost,
                                                     const std::function<void(Duration)>& pass);
 
 }  // namespace simulation

@@ -74,7 +74,8 @@ void IncidentWorkload::schedule() {
   cluster_.api().observe_sending([this](NodeIndex from, const node::ApiCall& call, bool refused) {
     note_call(from, call, refused);
   });
-  for (const Time at : kConfiguredAt) scheduler_.at(at, [this] { configure(cluster_.route(0)); });
+  for (const Time at : kConfiguredAt)
+    scheduler_.at(at, [this] { configure(cluster_.placement().route(0)); });
   for (const Command& step : plan_.incidents) {
     scheduler_.at(step.at, [this, &step] { perform(step); });
   }
@@ -82,7 +83,7 @@ void IncidentWorkload::schedule() {
 
 void IncidentWorkload::configure(NodeIndex node) {
   for (const auto& [key, value] : incident_config()) {
-    const auto stored = stored_document(cluster_.store(node), "config/" + key);
+    const auto stored = stored_document(cluster_.machine(node).store(), "config/" + key);
     if (stored && !stored->empty()) continue;
     node::HttpRequest request;
     request.method = "PUT";
@@ -91,7 +92,7 @@ void IncidentWorkload::configure(NodeIndex node) {
     request.authorization = std::string("Bearer ") + kOperatorToken;
     request.content_type = "application/json";
     request.body = R"({"value":)" + value + '}';
-    cluster_.request(node, std::move(request), [](const auto&) {});
+    cluster_.machine(node).process().request(std::move(request), [](const auto&) {});
   }
 }
 
@@ -148,7 +149,7 @@ void IncidentWorkload::deliver(const Parcel& parcel, const Delivery& delivery,
                                std::optional<std::size_t> attempt) {
   const slack::fake::SignedRequest sent =
       delivery.signed_again ? signer_.sign_body(parcel.first.body, now()) : parcel.first;
-  const NodeIndex node = cluster_.route(delivery.node);
+  const NodeIndex node = cluster_.placement().route(delivery.node);
   note_delivery(parcel.id, node);
   on_sent_(parcel.id, std::stoll(sent.timestamp));
   const auto finish = [this, parcel, attempt, over = std::make_shared<bool>()](
@@ -164,7 +165,7 @@ void IncidentWorkload::deliver(const Parcel& parcel, const Delivery& delivery,
                      [this, parcel, next] { deliver(parcel, parcel.step->attempts[next], next); });
   };
   scheduler_.after(slack::fake::kAnswerMax, [finish] { finish(std::nullopt); });
-  cluster_.request(node, http_request_of(sent), finish);
+  cluster_.machine(node).process().request(http_request_of(sent), finish);
 }
 
 void IncidentWorkload::note_delivery(const crdt::RequestId& id, NodeIndex node) {
@@ -173,8 +174,9 @@ void IncidentWorkload::note_delivery(const crdt::RequestId& id, NodeIndex node) 
   const auto own = slack::incident::ChannelId::placeholder(slack_.setup().team, id);
   decltype(request.predecessors) applied;
   for (const std::string& key : keys_) {
-    const auto document =
-        cluster_.running(node) ? stored_document(cluster_.store(node), key) : std::nullopt;
+    const auto document = cluster_.machine(node).running()
+                              ? stored_document(cluster_.machine(node).store(), key)
+                              : std::nullopt;
     if (!document || document->empty()) continue;
     const auto incident = slack::incident::ChannelId::from_key(key).value();
     keys_.insert(incident.numbered(incident.number() + 1).incident_key());
@@ -214,14 +216,14 @@ void IncidentWorkload::note_call(NodeIndex from, const node::ApiCall& call, bool
                   fault_free_()};
   if (!has_text(post.id, "-") || !(channels_.contains(to) || to.starts_with("UI"))) return;
   for (const std::string& key : keys_) {
-    const auto document = stored_document(cluster_.store(from), notice_key_of(key));
+    const auto document = stored_document(cluster_.machine(from).store(), notice_key_of(key));
     const crdt::Leaf* intent = document ? document->winner("intent/" + post.id) : nullptr;
     if (intent == nullptr) continue;
     post.document = key;
     post.notices = slack::incident::read_notice_record(*document).intents.at(post.id).notice_ids();
     post.intent = intent->dot;
     post.known = document->version();
-    if (const auto incident = stored_document(cluster_.store(from), key))
+    if (const auto incident = stored_document(cluster_.machine(from).store(), key))
       post.incident_known = incident->version();
     break;
   }
@@ -260,7 +262,7 @@ void IncidentWorkload::lost(const StoreView& view, const std::vector<Outline>& o
 IncidentEvidence IncidentWorkload::evidence(NodeIndex node) {
   IncidentEvidence evidence = observed_;
   for (const std::string& key : keys_) {
-    evidence.incidents.push_back(stored_incident(cluster_.store(node), key));
+    evidence.incidents.push_back(stored_incident(cluster_.machine(node).store(), key));
   }
   for (const std::string& channel : channels_)
     evidence.messages[channel] = slack_.messages(channel);
@@ -269,7 +271,7 @@ IncidentEvidence IncidentWorkload::evidence(NodeIndex node) {
     evidence.messages[responder(i)] = slack_.direct_messages(responder(i));
     const slack::fake::SlackUser& user = slack_.users().at(responder(i));
     const std::string key = std::string(slack::users::kPersonKeyPrefix) + user.id;
-    if (auto document = stored_document(cluster_.store(node), key)) {
+    if (auto document = stored_document(cluster_.machine(node).store(), key)) {
       evidence.people[user.id] = {user.real_name, user.time_zone, *std::move(document)};
     }
   }

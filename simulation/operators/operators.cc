@@ -54,9 +54,9 @@ NodeIndex Operators::peer_for(std::size_t step) const {
   const std::vector<NodeIndex>& peers = plan_.operator_steps[step].peers;
   for (std::size_t i = 0; i < peers.size(); ++i) {
     const NodeIndex peer = peers[(states_[step].tries + i) % peers.size()];
-    if (cluster_.role(peer) == MachineRole::kServing) return peer;
+    if (cluster_.placement().role(peer) == MachineRole::kServing) return peer;
   }
-  return cluster_.route(peers.front());
+  return cluster_.placement().route(peers.front());
 }
 
 void Operators::execute(std::size_t step) {
@@ -130,17 +130,18 @@ void Operators::ask(NodeIndex peer, const Question& question, OnAnswer then) {
     if (!std::exchange(*over, true)) then(answer);
   };
   scheduler_.after(kAnswerWithin, [once] { once({}); });
-  audit_ledger_.sent(request, peer, cluster_.store_generation(peer));
+  audit_ledger_.sent(request, peer, cluster_.machine(peer).store_generation());
   const node::Uuid uuid = request.uuid;
-  cluster_.request(peer, std::move(request), [this, uuid, once](const auto& reply) {
-    if (!reply) return once({});
-    Answer answer{reply->status, json::parse(reply->body, nullptr, false)};
-    audit_ledger_.answered(uuid, answer.status, answer.body);
-    for (const auto& [name, value] : reply->headers) {
-      if (name == "Set-Cookie") answer.cookie = value.substr(0, value.find(';'));
-    }
-    once(answer);
-  });
+  cluster_.machine(peer).process().request(
+      std::move(request), [this, uuid, once](const auto& reply) {
+        if (!reply) return once({});
+        Answer answer{reply->status, json::parse(reply->body, nullptr, false)};
+        audit_ledger_.answered(uuid, answer.status, answer.body);
+        for (const auto& [name, value] : reply->headers) {
+          if (name == "Set-Cookie") answer.cookie = value.substr(0, value.find(';'));
+        }
+        once(answer);
+      });
 }
 
 std::string Operators::Answer::error_text() const {
@@ -194,11 +195,11 @@ void Operators::use_token(std::size_t step) {
   const auto tokens = operator_checker_.tokens().find(name);
   if (tokens == operator_checker_.tokens().end()) return;
   const bool known = operator_checker_.knows_revoked(name, peer);
-  const std::uint64_t store_generation = cluster_.store_generation(peer);
+  const std::uint64_t store_generation = cluster_.machine(peer).store_generation();
   for (const std::string& token : tokens->second) {
     ask(peer, {"GET", "/", {}, token},
         [this, name, peer, known, store_generation](const Answer& response) {
-          if (!known || cluster_.store_generation(peer) != store_generation) return;
+          if (!known || cluster_.machine(peer).store_generation() != store_generation) return;
           if (response.status == 401) coverage_.reach(Mark::kAdminRefused);
           if (response.status == 200) operator_checker_.revoked_token_accepted(name, peer);
         });

@@ -43,7 +43,7 @@ std::string lacking(const Outline& held, const Outline& file) {
 }  // namespace
 
 void Operators::write_file(std::size_t step) {
-  node::Store& store = cluster_.store(peer_for(step));
+  node::Store& store = cluster_.machine(peer_for(step)).store();
   auto lines = lines_of(store);
   if (!lines) return retry(step, "its store cannot be read");
   files_[plan_.operator_steps[step].subject] = {std::move(*lines), outline_of(store)};
@@ -64,15 +64,15 @@ void Operators::import_file(std::size_t step) {
   const auto file = files_.find(plan_.operator_steps[step].subject);
   if (file == files_.end()) return done(step);
   const NodeIndex peer = peer_for(step);
-  const std::uint64_t store_generation = cluster_.store_generation(peer);
+  const std::uint64_t store_generation = cluster_.machine(peer).store_generation();
   const auto then = [this, step, peer, store_generation, outline = file->second.outline](
                         const Answer& answer, const std::vector<NodeIndex>& holders) {
     if (answer.status != 200) return retry(step, answer.error_text());
-    if (cluster_.store_generation(peer) != store_generation)
+    if (cluster_.machine(peer).store_generation() != store_generation)
       return retry(step, "its disk was lost");
     coverage_.reach(Mark::kFileImported);
     for (const NodeIndex holder : holders) {
-      const std::string key = lacking(outline_of(cluster_.store(holder)), outline);
+      const std::string key = lacking(outline_of(cluster_.machine(holder).store()), outline);
       if (!key.empty())
         operator_checker_.missing_durable_change(holder, key + " of an imported file");
     }
@@ -86,7 +86,7 @@ void Operators::ask_and_wait(std::size_t step, NodeIndex peer, Question question
   RandomStream random(plan_.options.seed, "write concern", step << 16 | states_[step].tries);
   question.target += "?wait=" + random.pick(std::vector<std::string>{"local", "2", "all"});
   const Time asked = scheduler_.now();
-  const std::uint64_t store_generation = cluster_.store_generation(peer);
+  const std::uint64_t store_generation = cluster_.machine(peer).store_generation();
   ask(peer, question, [this, peer, asked, store_generation, then](const Answer& answer) {
     std::vector<NodeIndex> holders;
     if (answer.status != 200) return then(answer, holders);
@@ -95,7 +95,7 @@ void Operators::ask_and_wait(std::size_t step, NodeIndex peer, Question question
       const auto node = static_cast<NodeIndex>(name.get<std::string>().front() - 'a');
       // The answering peer learns only after a while that another peer has lost its disk.
       const bool intact = node == peer
-                              ? cluster_.store_generation(peer) == store_generation
+                              ? cluster_.machine(peer).store_generation() == store_generation
                               : operator_checker_.intact_since(node) + kRecoveryTime < asked;
       if (intact) holders.push_back(node);
       if (node != peer) coverage_.reach(Mark::kDurableOnOtherPeer);

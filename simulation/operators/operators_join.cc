@@ -71,9 +71,10 @@ void Operators::join(std::size_t step) {
   State& state = states_[step];
   if (state.removes_previous_node) return change_state(step, gossip::RosterState::kRemoved);
   // An earlier, delayed step has already put a member on the machine.
-  if (cluster_.is_member(machine) && expedited_) return done(step);
+  if (cluster_.placement().is_member(machine) && expedited_) return done(step);
   // The machine's node must be removed first, or another join is in progress there.
-  if (cluster_.is_member(machine) || joining_.contains(machine) || leaving_.contains(machine)) {
+  if (cluster_.placement().is_member(machine) || joining_.contains(machine) ||
+      leaving_.contains(machine)) {
     return retry(step, "the machine is a member's");
   }
   if (state.folder == 0) state.folder = ++folders_;
@@ -90,10 +91,12 @@ void Operators::join(std::size_t step) {
 
 // Stops the machine's process and erases its disk.
 void Operators::wipe(NodeIndex machine) {
-  if (force_removed_.erase(machine) > 0 || cluster_.is_member(machine)) hooks_.on_loss(machine);
-  if (cluster_.running(machine)) cluster_.crash(machine, CrashKind::kProcess);
-  cluster_.replace_contents(machine, {});
-  cluster_.set_role(machine, MachineRole::kEmpty);
+  if (force_removed_.erase(machine) > 0 || cluster_.placement().is_member(machine))
+    hooks_.on_loss(machine);
+  if (cluster_.machine(machine).running())
+    cluster_.machine(machine).process().crash(CrashKind::kProcess);
+  cluster_.machine(machine).replace_contents({});
+  cluster_.placement().set_role(machine, MachineRole::kEmpty);
   drained_.erase(machine);
   versions_.erase(machine);
   operator_checker_.replaced(machine);
@@ -101,7 +104,7 @@ void Operators::wipe(NodeIndex machine) {
 
 void Operators::join_with(std::size_t step, const gossip::Token& token) {
   const NodeIndex machine = machine_of(step);
-  if (cluster_.role(machine) == MachineRole::kRemoved) {
+  if (cluster_.placement().role(machine) == MachineRole::kRemoved) {
     wipe(machine);
     coverage_.reach(Mark::kNodeReplaced);
   }
@@ -110,7 +113,7 @@ void Operators::join_with(std::size_t step, const gossip::Token& token) {
   const crdt::Rng::Seed seed =
       RandomStream(plan_.options.seed, "join", step << 16 | state.tries).seed();
   const auto joining = std::make_shared<JoinClient>(
-      cluster_, scheduler_, machine,
+      cluster_.machine(machine), cluster_.network(), scheduler_, machine,
       JoinClient::Parameters{
           token, request_to_join(token, identity, name_of(machine), name_of(machine)), identity},
       seed, [this, machine](NodeIndex sponsor) { hooks_.on_join_step(machine, sponsor); },
@@ -163,13 +166,13 @@ void Operators::set_up(std::size_t step, const gossip::Token& token,
   operator_checker_.joined(gossip::short_id(token.permit.id), machine, key);
   const auto [owner, fresh] = suffixes_.try_emplace(setup.suffix, key);
   if (!fresh && owner->second != key) hooks_.on_shared_suffix();
-  cluster_.set_up(machine, setup);
+  cluster_.machine(machine).set_up(setup);
   if (operator_checker_.was_removed(key)) {  // It was removed while the answer was in flight.
-    cluster_.set_role(machine, MachineRole::kRemoved);
+    cluster_.placement().set_role(machine, MachineRole::kRemoved);
   } else {
     entries_[machine] = {answer.entries.front().key, step};
   }
-  cluster_.start(machine);
+  cluster_.machine(machine).process().start();
   done(step);
 }
 

@@ -33,15 +33,15 @@ constexpr const char* kRemoveTarget = "/peers/remove?timeout=4s";
 // Whether the member on `machine` has the key `node`. False for a node that was admitted without
 // learning so, and for a replaced node that a stale roster still lists.
 bool Operators::runs_on(NodeIndex machine, const gossip::PublicKey& node) const {
-  return cluster_.is_member(machine) && cluster_.public_key(machine) == node;
+  return cluster_.placement().is_member(machine) && cluster_.machine(machine).public_key() == node;
 }
 
 void Operators::change_state(std::size_t step, RosterState state) {
   const NodeIndex machine = machine_of(step);
   // As `muster peers remove` advises, the operator looks for a peer that is linked to the machine.
   const NodeIndex other = states_[step].tries % cluster_.size();
-  const bool tries_other_peer =
-      states_[step].last_error == kNotANeighbor && other != machine && cluster_.is_member(other);
+  const bool tries_other_peer = states_[step].last_error == kNotANeighbor && other != machine &&
+                                cluster_.placement().is_member(other);
   const NodeIndex peer = tries_other_peer ? other : peer_for(step);
   if (peer == machine) return retry(step, "the peer that is asked cannot speak for itself");
   const bool drains_first = state == RosterState::kRemoved && !states_[step].forced &&
@@ -73,7 +73,7 @@ void Operators::change_state(std::size_t step, RosterState state) {
       return sign(step, peer, row, state, kRemoveTarget);
     }
     // The node is already removed, or this peer does not know it yet.
-    if (cluster_.is_member(machine) || !gone) return retry(step, "nobody is called so");
+    if (cluster_.placement().is_member(machine) || !gone) return retry(step, "nobody is called so");
     leaving_.erase(machine);
     drained_.erase(machine);
     done(step);
@@ -90,7 +90,7 @@ void Operators::sign(std::size_t step, NodeIndex peer, const json& row, RosterSt
   const bool removes = state == RosterState::kRemoved;
   const bool runs_there = runs_on(machine, member.node_key);
   if (state == RosterState::kDraining && runs_there) {
-    cluster_.set_role(machine, MachineRole::kDraining);
+    cluster_.placement().set_role(machine, MachineRole::kDraining);
     drained_.insert(machine);
   }
   if (state == RosterState::kActive) drained_.erase(machine);
@@ -98,7 +98,7 @@ void Operators::sign(std::size_t step, NodeIndex peer, const json& row, RosterSt
   if (removes) {
     if (plan_.operator_steps[step].kind == OperatorAction::kForceRemove)
       force_removed_.insert(machine);
-    if (runs_there) cluster_.set_role(machine, MachineRole::kRemoved);
+    if (runs_there) cluster_.placement().set_role(machine, MachineRole::kRemoved);
     leaving_.insert_or_assign(machine, member.node_key);
     operator_checker_.removed(machine, member.node_key, entry.key);
   }
@@ -120,8 +120,8 @@ void Operators::sign(std::size_t step, NodeIndex peer, const json& row, RosterSt
 
 void Operators::on_entry_accepted(std::size_t step, RosterState state, const crdt::Bytes& entry) {
   const NodeIndex machine = machine_of(step);
-  if (state == RosterState::kActive && cluster_.is_member(machine)) {
-    cluster_.set_role(machine, MachineRole::kServing);
+  if (state == RosterState::kActive && cluster_.placement().is_member(machine)) {
+    cluster_.placement().set_role(machine, MachineRole::kServing);
   }
   if (state == RosterState::kRemoved) {
     entries_[machine] = {entry, step};
@@ -139,8 +139,9 @@ void Operators::watch_drained(NodeIndex machine, const crdt::Bytes& entry, std::
   scheduler_.after(kDrainNoticedWithin, [this, machine, entry, version] {
     // An entry with a higher version may exist, even if the asked peer did not know it.
     if (version != versions_[machine]) return;
-    const bool able = cluster_.running(machine) && !cluster_.busy(machine);
-    if (!able || !holds_record(cluster_.store(machine), entry)) return;
+    const bool able =
+        cluster_.machine(machine).running() && !cluster_.machine(machine).process().busy();
+    if (!able || !holds_record(cluster_.machine(machine).store(), entry)) return;
     ask(machine, {"GET", "/status", {}}, [this, machine](const Answer& answer) {
       if (answer.status != 200 || !drained_.contains(machine)) return;
       if (answer.body.value("ready", false)) operator_checker_.ready_although_drained(machine);
@@ -151,8 +152,8 @@ void Operators::watch_drained(NodeIndex machine, const crdt::Bytes& entry, std::
 // Whether any other member has the roster entry about this machine.
 bool Operators::known_elsewhere(NodeIndex machine, const crdt::Bytes& entry) {
   for (NodeIndex node = 0; node < cluster_.size(); ++node) {
-    if (node == machine || !cluster_.is_member(node)) continue;
-    if (holds_record(cluster_.store(node), entry)) return true;
+    if (node == machine || !cluster_.placement().is_member(node)) continue;
+    if (holds_record(cluster_.machine(node).store(), entry)) return true;
   }
   return false;
 }

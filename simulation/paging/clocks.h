@@ -1,7 +1,7 @@
 // The times that peers can take for the present.
 #pragma once
 
-#include "simulation/cluster/cluster.h"
+#include "simulation/cluster/machine.h"
 
 namespace simulation {
 
@@ -12,8 +12,8 @@ struct ClockRange {
 
 // A peer uses its own clock, or that of a majority if it knows that they differ. The range has
 // both.
-[[nodiscard]] ClockRange clock_range_of(Cluster& cluster, NodeIndex peer, Time now);
+[[nodiscard]] ClockRange clock_range_of(Machines& machines, NodeIndex peer, Time now);
 // Returns by how much the clocks of two peers differ at most.
-[[nodiscard]] Duration clock_spread(Cluster& cluster, Time now);
+[[nodiscard]] Duration clock_spread(Machines& machines, Time now);
 
 }  // namespace simulation

@@ -50,14 +50,14 @@ void PagingSenders::retry(const PagingStep& step, std::size_t attempt) {
 void PagingSenders::perform(const PagingStep& step, std::size_t attempt) {
   const NodeIndex peer = step.peers[attempt];
   const Time now = scheduler_.now();
-  PagingAttempt sent{.step = step, .sent = now, .clock = clock_range_of(cluster_, peer, now)};
+  PagingAttempt sent{.step = step, .sent = now, .clock = clock_range_of(machines_, peer, now)};
   if (step.action == PagingAction::kEnd) {
     sent.window = window_ids_[step.name];
     if (sent.window.empty()) return retry(step, attempt);
     pages_.ended_early(sent.window);
   }
-  if (!configured_[peer] || !cluster_.running(peer)) return retry(step, attempt);
-  sent.before = read_key_version(cluster_.store(peer), step.name);
+  if (!configured_[peer] || !machines_[peer].running()) return retry(step, attempt);
+  sent.before = read_key_version(machines_[peer].store(), step.name);
   operators_.ask(peer, paging_request(plan_, step, sent.window),
                  [this, sent, peer, attempt](const Operators::Answer& answer) {
                    answered(sent, peer, answer);
@@ -68,7 +68,7 @@ void PagingSenders::perform(const PagingStep& step, std::size_t attempt) {
 void PagingSenders::answered(PagingAttempt attempt, NodeIndex peer,
                              const Operators::Answer& answer) {
   const PagingStep step = attempt.step;
-  const ClockRange clock = clock_range_of(cluster_, peer, scheduler_.now());
+  const ClockRange clock = clock_range_of(machines_, peer, scheduler_.now());
   attempt.clock = {std::min(attempt.clock.low, clock.low),
                    std::max(attempt.clock.high, clock.high)};
   attempt.accepted = answer.status / 100 == 2;
@@ -89,14 +89,14 @@ void PagingSenders::answered(PagingAttempt attempt, NodeIndex peer,
 // A peer that is paused or waits for its disk handles a request after the sender has given up.
 void PagingSenders::record(PagingAttempt attempt, NodeIndex peer, bool answered) {
   attempt.done = scheduler_.now();
-  const ClockRange clock = clock_range_of(cluster_, peer, attempt.done);
+  const ClockRange clock = clock_range_of(machines_, peer, attempt.done);
   attempt.clock = {std::min(attempt.clock.low, clock.low),
                    std::max(attempt.clock.high, clock.high)};
-  if (!answered && cluster_.running(peer)) {
-    const bool idle = !cluster_.busy(peer);
+  if (!answered && machines_[peer].running()) {
+    const bool idle = !machines_[peer].process().busy();
     return scheduler_.after(100ms, [this, attempt, peer, idle] { record(attempt, peer, idle); });
   }
-  attempt.after = read_key_version(cluster_.store(peer), attempt.step.name);
+  attempt.after = read_key_version(machines_[peer].store(), attempt.step.name);
   attempts_.push_back(std::move(attempt));
 }
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "simulation/cluster/machine.h"
 #include "simulation/operators/operators.h"
 #include "simulation/paging/heartbeat_checks.h"
 #include "simulation/paging/ledger.h"
@@ -14,16 +15,16 @@ namespace simulation {
 
 class PagingSenders {
  public:
-  PagingSenders(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Operators& operators,
+  PagingSenders(const Plan& plan, Machines& machines, Scheduler& scheduler, Operators& operators,
                 Verdict& verdict, PagingChecks& pages, HeartbeatChecks& heartbeats)
       : plan_(plan),
-        cluster_(cluster),
+        machines_(machines),
         scheduler_(scheduler),
         operators_(operators),
         verdict_(verdict),
         pages_(pages),
         heartbeats_(heartbeats),
-        configured_(cluster.size()) {}
+        configured_(machines.size()) {}
 
   void schedule();
   void perform(const PagingStep& step, std::size_t attempt = 0);
@@ -38,7 +39,7 @@ class PagingSenders {
   void record(PagingAttempt attempt, NodeIndex peer, bool answered);
 
   const Plan& plan_;
-  Cluster& cluster_;
+  Machines& machines_;
   Scheduler& scheduler_;
   Operators& operators_;
   Verdict& verdict_;

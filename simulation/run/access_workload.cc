@@ -47,7 +47,7 @@ void AccessWorkload::schedule() {
 }
 
 NodeIndex AccessWorkload::any_peer() {
-  return context_.cluster.route(random_.below(context_.plan.options.nodes));
+  return context_.cluster.placement().route(random_.below(context_.plan.options.nodes));
 }
 
 crdt::WallTime AccessWorkload::now() const { return kRunBegins + context_.scheduler.now(); }
@@ -60,9 +60,10 @@ void AccessWorkload::fail(std::string kind, std::string property, std::string de
 void AccessWorkload::send(const std::string& body, NodeIndex peer, const OnBody& on_reply) {
   const slack::fake::SignedRequest sent = signer_.sign_body(body, now());
   context_.oracle.sent(request_id_in(body), std::stoll(sent.timestamp));
-  context_.cluster.request(peer, http_request_of(sent), [on_reply](const auto& reply) {
-    if (on_reply) on_reply(reply && reply->status == 200 ? reply->body : "");
-  });
+  context_.cluster.machine(peer).process().request(
+      http_request_of(sent), [on_reply](const auto& reply) {
+        if (on_reply) on_reply(reply && reply->status == 200 ? reply->body : "");
+      });
 }
 
 void AccessWorkload::declare(const std::string& channel) {

@@ -70,7 +70,7 @@ void AlertWorkload::configure(NodeIndex peer) {
                  [this, peer](const Operators::Answer& answer) {
                    if (answer.status == 200) return;
                    scheduler_.after(kAlertRetryPause,
-                                    [this, peer] { configure((peer + 1) % cluster_.size()); });
+                                    [this, peer] { configure((peer + 1) % machines_.size()); });
                  });
 }
 
@@ -79,7 +79,7 @@ void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
   const std::string incident =
       delivers ? "" : targets_.try_emplace(step.text, newest_[step.group]).first->second;
   if (!delivers && incident.empty()) return;
-  const NodeIndex peer = cluster_.route(step.peers[attempt]);
+  const NodeIndex peer = placement_.route(step.peers[attempt]);
   const auto on_answer = [this, &step, attempt, delivers, incident, peer](const auto& answer) {
     if (step.action == AlertAction::kResolve) note_resolution(incident, peer, answer.status);
     // A peer does not find an incident that has not reached it yet.
@@ -102,13 +102,13 @@ void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
 void AlertWorkload::note_resolution(const std::string& incident, NodeIndex peer, int status) {
   if (status == 404) return;
   AlertResolution& resolution = resolutions_.emplace_back(AlertResolution{incident});
-  if (status != 200 || !cluster_.running(peer)) return;
+  if (status != 200 || !machines_[peer].running()) return;
   try {
-    for (const AlertIncident& stored : read_alert_incidents(cluster_.store(peer))) {
+    for (const AlertIncident& stored : read_alert_incidents(machines_[peer].store())) {
       if (stored.names.contains(incident)) resolution.shown = stored.fired;
     }
   } catch (const std::exception&) {
-    cluster_.store(peer).abort();  // It is corrupt, so what it showed is unknown.
+    machines_[peer].store().abort();  // It is corrupt, so what it showed is unknown.
   }
 }
 
@@ -119,7 +119,7 @@ void AlertWorkload::audit(const HealedCluster& healed) {
   const bool clocks_jump = std::ranges::any_of(plan_.faults, [](const Fault& fault) {
     return fault.kind == FaultKind::kClockStep || fault.kind == FaultKind::kFarClock;
   });
-  const auto incidents = read_alert_incidents(cluster_.store(healed.peers.front()));
+  const auto incidents = read_alert_incidents(machines_[healed.peers.front()].store());
   auto failure = check_alert_incidents(incidents, acknowledged_, clocks_jump);
   if (!failure) failure = check_firing_alerts(incidents, acknowledged_, resolutions_, clocks_jump);
   if (!failure) return;

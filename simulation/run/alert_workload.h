@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "simulation/cluster/machine.h"
 #include "simulation/incident/alert_checks.h"
 #include "simulation/operators/operators.h"
 #include "simulation/run/sign_in_workload.h"
@@ -15,10 +16,11 @@ namespace simulation {
 
 class AlertWorkload final : public Workload {
  public:
-  AlertWorkload(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Verdict& verdict,
-                Operators& operators)
+  AlertWorkload(const Plan& plan, Machines& machines, const Placement& placement,
+                Scheduler& scheduler, Verdict& verdict, Operators& operators)
       : plan_(plan),
-        cluster_(cluster),
+        machines_(machines),
+        placement_(placement),
         scheduler_(scheduler),
         verdict_(verdict),
         operators_(operators) {}
@@ -32,7 +34,8 @@ class AlertWorkload final : public Workload {
   void note_resolution(const std::string& incident, NodeIndex peer, int status);
 
   const Plan& plan_;
-  Cluster& cluster_;
+  Machines& machines_;
+  const Placement& placement_;
   Scheduler& scheduler_;
   Verdict& verdict_;
   Operators& operators_;

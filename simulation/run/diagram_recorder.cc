@@ -33,17 +33,17 @@ void add_fields(const std::string& key, const crdt::Document& document, Diagram:
 
 }  // namespace
 
-DiagramRecorder::DiagramRecorder(Diagram& diagram, Cluster& cluster)
-    : diagram_(diagram), cluster_(cluster), seen_(cluster.size()) {
-  diagram_.stores.resize(cluster.size());
+DiagramRecorder::DiagramRecorder(Diagram& diagram, Machines& machines)
+    : diagram_(diagram), machines_(machines), seen_(machines.size()) {
+  diagram_.stores.resize(machines.size());
 }
 
 void DiagramRecorder::poll(Time now) {
-  for (NodeIndex node = 0; node < cluster_.size(); ++node) {
+  for (NodeIndex node = 0; node < machines_.size(); ++node) {
     Seen& seen = seen_[node];
-    const std::uint64_t writes = cluster_.disk(node).writes();
-    const std::uint64_t store_generation = cluster_.store_generation(node);
-    const bool running = cluster_.running(node);
+    const std::uint64_t writes = machines_[node].disk().writes();
+    const std::uint64_t store_generation = machines_[node].store_generation();
+    const bool running = machines_[node].running();
     if (seen.writes == writes && seen.store_generation == store_generation &&
         seen.running == running) {
       continue;
@@ -56,13 +56,13 @@ void DiagramRecorder::poll(Time now) {
 }
 
 void DiagramRecorder::finish(Time now) {
-  for (NodeIndex node = 0; node < cluster_.size(); ++node) read(now, node, true);
+  for (NodeIndex node = 0; node < machines_.size(); ++node) read(now, node, true);
   sample(now);
 }
 
 node::Store* DiagramRecorder::store_of(NodeIndex node) {
   try {
-    return &cluster_.store(node);
+    return &machines_[node].store();
   } catch (const std::runtime_error&) {  // The checkers decide whether that is a failure.
     return nullptr;
   }
@@ -122,11 +122,11 @@ void DiagramRecorder::compare(Time now, NodeIndex node, const Diagram::Fields& f
 void DiagramRecorder::sample(Time now) {
   DiagramSample sample{now, 0, {}};
   std::set<std::uint64_t> hashes;
-  for (NodeIndex node = 0; node < cluster_.size(); ++node) {
+  for (NodeIndex node = 0; node < machines_.size(); ++node) {
     node::Store* const store = store_of(node);
     const auto digest = store == nullptr ? std::nullopt : digest_of(*store);
     hashes.insert(digest ? digest->hash : 0);
-    const crdt::WallTime wall = cluster_.clock(node).at(now).wall;
+    const crdt::WallTime wall = machines_[node].clock().at(now).wall;
     sample.skew_us.push_back((wall - (kRunBegins + now)).count());
   }
   sample.digests = hashes.size();

@@ -7,7 +7,7 @@
 #include <set>
 #include <vector>
 
-#include "simulation/cluster/cluster.h"
+#include "simulation/cluster/machine.h"
 #include "simulation/core/diagram.h"
 
 namespace simulation {
@@ -16,7 +16,7 @@ class DiagramRecorder {
  public:
   static constexpr Duration kSampleEvery = 100ms;  // For clocks and digests.
 
-  DiagramRecorder(Diagram& diagram, Cluster& cluster);
+  DiagramRecorder(Diagram& diagram, Machines& machines);
 
   void poll(Time now);
   // Reads every store in full, to find changes that bypassed the log.
@@ -38,7 +38,7 @@ class DiagramRecorder {
   void sample(Time now);
 
   Diagram& diagram_;
-  Cluster& cluster_;
+  Machines& machines_;
   std::vector<Seen> seen_;
   Time next_sample_{};
 };

@@ -56,7 +56,7 @@ void ModelWorkload::fail(std::string kind, std::string property, std::string det
 }
 
 void ModelWorkload::perform(const ModelStep& step, std::size_t attempt) {
-  const NodeIndex node = cluster_.route(step.peers[attempt]);
+  const NodeIndex node = cluster_.placement().route(step.peers[attempt]);
   const auto asked = step.action == ModelAction::kShow ? version_of(node) : std::nullopt;
   const auto on_answer = [this, &step, attempt, node, asked](const Operators::Answer& answer) {
     if (answer.status == 0 || answer.status == 503) {
@@ -86,9 +86,9 @@ void ModelWorkload::note_success(const ModelStep& step) {
 }
 
 void ModelWorkload::note_crash(NodeIndex node) {
-  if (cluster_.running(node) || !cluster_.is_member(node)) return;
+  if (cluster_.machine(node).running() || !cluster_.placement().is_member(node)) return;
   try {
-    node::Store& store = cluster_.store(node);
+    node::Store& store = cluster_.machine(node).store();
     const auto state = crdt::LocalRows(store.begin(), "models").get(slack::models::kStateRow);
     store.abort();
     if (state && *state && slack::models::ReplayState::decode(**state).back_filling()) {
@@ -100,13 +100,14 @@ void ModelWorkload::note_crash(NodeIndex node) {
 }
 
 std::optional<ModelWorkload::Version> ModelWorkload::version_of(NodeIndex node) {
-  const auto digest = cluster_.running(node) ? digest_of(cluster_.store(node)) : std::nullopt;
+  const auto digest =
+      cluster_.machine(node).running() ? digest_of(cluster_.machine(node).store()) : std::nullopt;
   if (!digest) return std::nullopt;
-  return Version{cluster_.epoch(node), *digest};
+  return Version{cluster_.machine(node).process().epoch(), *digest};
 }
 
 std::optional<ReferenceFacts> ModelWorkload::facts_of(NodeIndex node) {
-  auto facts = read_reference_facts(cluster_.store(node));
+  auto facts = read_reference_facts(cluster_.machine(node).store());
   if (!facts) return facts;
   if (facts->definitions_conflict) coverage_.reach(Mark::kModelInConflict);
   std::map<std::string, std::vector<std::int64_t>> durations;
@@ -129,7 +130,7 @@ void ModelWorkload::check(NodeIndex node, const ReferenceFacts& facts, const std
   const std::string wrong = missing ? "is missing" : wrong_result(facts, name, answer.body);
   if (wrong.empty()) {
     if (!facts.events.empty()) coverage_.reach(Mark::kLiveResultChecked);
-  } else if (cluster_.lost_record(node)) {
+  } else if (cluster_.observations().lost_record.contains(node)) {
     coverage_.reach(Mark::kResultKeptLostRecord);
   } else {
     fail("safety", "a live result equals the fold of the store",
@@ -139,7 +140,7 @@ void ModelWorkload::check(NodeIndex node, const ReferenceFacts& facts, const std
 
 std::string ModelWorkload::compare(const std::vector<NodeIndex>& peers,
                                    const std::function<void(Duration)>& pass) {
-  if (!equal(cluster_, peers)) return "the stores differ";
+  if (!equal(cluster_.machines(), peers)) return "the stores differ";
   const auto asked = version_of(peers.front());
   std::set<std::string> names{"stats"};
   for (const ModelStep& step : plan_.models) names.insert(step.name);
@@ -155,7 +156,8 @@ std::string ModelWorkload::compare(const std::vector<NodeIndex>& peers,
     }
   }
   while (!verdict_.failure() && answers->size() < names.size() * peers.size()) pass(kPoll);
-  if (version_of(peers.front()) != asked || !equal(cluster_, peers)) return "the stores change";
+  if (version_of(peers.front()) != asked || !equal(cluster_.machines(), peers))
+    return "the stores change";
   const auto facts = facts_of(peers.front());
   if (verdict_.failure() || !facts) return "a store is corrupt";
   for (const auto& [question, answer] : *answers) {

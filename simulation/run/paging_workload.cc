@@ -23,15 +23,16 @@ PagingWorkload::PagingWorkload(WorkloadContext context)
       random_(context_.plan.options.seed, "paging"),
       checks_(context_.cluster.size(), context_.scheduler, context_.coverage, context_.verdict),
       heartbeats_(context_.scheduler, context_.coverage, context_.verdict),
-      senders_(context_.plan, context_.cluster, context_.scheduler, context_.operators,
+      senders_(context_.plan, context_.cluster.machines(), context_.scheduler, context_.operators,
                context_.verdict, checks_, heartbeats_),
       peers_(context_.cluster.size()) {}
 
 void PagingWorkload::schedule() {
   if (context_.plan.options.pages == 0) return;
-  context_.cluster.set_pager([this](NodeIndex sender, const auto& call, const auto& on_result) {
-    receive(sender, call, on_result);
-  });
+  context_.cluster.outbound().set_pager(
+      [this](NodeIndex sender, const auto& call, const auto& on_result) {
+        receive(sender, call, on_result);
+      });
   senders_.schedule();
   context_.scheduler.at(1s, [this] { sample(); });
 }
@@ -69,7 +70,8 @@ Time PagingWorkload::clock_set_at() const {
 }
 
 PagingView PagingWorkload::view_of_peer(NodeIndex peer) const {
-  return read_paging_view(context_.plan, context_.cluster.store(peer)).value_or(PagingView());
+  return read_paging_view(context_.plan, context_.cluster.machine(peer).store())
+      .value_or(PagingView());
 }
 
 void PagingWorkload::receive(NodeIndex sender, const slack::HttpCall& call,
@@ -103,7 +105,7 @@ void PagingWorkload::sample() {
   const Time now = context_.scheduler.now();
   const bool fault_free = context_.fault_free();
   heartbeats_.sample_cluster(fault_free || (settled_at_ && now >= *settled_at_),
-                             clock_spread(context_.cluster, now));
+                             clock_spread(context_.cluster.machines(), now));
   for (NodeIndex peer = 0; peer < peers_.size(); ++peer) {
     if (!fault_free || reach_of(peer) != Reach::kWorks) checks_.troubled();
     sample_peer(peer);
@@ -112,24 +114,24 @@ void PagingWorkload::sample() {
 }
 
 void PagingWorkload::sample_peer(NodeIndex peer) {
-  Cluster& cluster = context_.cluster;
+  Machine& machine = context_.cluster.machine(peer);
   const Time now = context_.scheduler.now();
   PeerState& state = peers_[peer];
-  const auto epoch = cluster.running_epoch(peer);
-  if (state.epoch != epoch || !epoch || cluster.paused(peer) || has_disk_fault(peer)) {
+  const auto epoch = machine.process().running_epoch();
+  if (state.epoch != epoch || !epoch || machine.process().paused() || has_disk_fault(peer)) {
     state = {epoch, now, now};
     return;
   }
   if (reach_of(peer) != Reach::kWorks) state.sends_since = now;
-  if (cluster.busy(peer)) return;
-  const std::uint64_t writes = cluster.disk(peer).writes();
+  if (machine.process().busy()) return;
+  const std::uint64_t writes = machine.disk().writes();
   if (std::exchange(state.writes, writes) != writes || !state.view) {
-    state.view = read_paging_view(context_.plan, cluster.store(peer));
+    state.view = read_paging_view(context_.plan, machine.store());
   }
   if (!state.view) return;
   const PeerSample sample{peer,
                           *state.view,
-                          clock_range_of(cluster, peer, now),
+                          clock_range_of(context_.cluster.machines(), peer, now),
                           state.works_since,
                           state.sends_since,
                           clock_set_at()};
@@ -159,7 +161,7 @@ void PagingWorkload::end_windows(NodeIndex peer) {
 }
 
 std::optional<Failure> PagingWorkload::check_healed(NodeIndex peer) {
-  auto firing = read_firing_alerts(context_.cluster.store(peer));
+  auto firing = read_firing_alerts(context_.cluster.machine(peer).store());
   const PagingView view = view_of_peer(peer);
   auto expected = expected_firing(senders_.attempts());
   for (const auto& [name, zone] : zones_by_name(context_.plan, PagingAction::kBeat)) {

@@ -42,8 +42,8 @@ void PersonaAudit::act(PersonaAction action, const std::string& user, const std:
 
 void PersonaAudit::check_disk(NodeIndex node) {
   if (workload_.members().empty()) return;
-  const std::string token =
-      token_in_clear(cluster_.disk(node).contents(), cluster_.api().slack().oauth().issued());
+  const std::string token = token_in_clear(cluster_.machine(node).disk().contents(),
+                                           cluster_.api().slack().oauth().issued());
   if (token.empty()) return;
   verdict_.fail({"safety", "no token is stored in clear", token + " on " + letter_of(node),
                  scheduler_.now()});
@@ -58,7 +58,7 @@ void PersonaAudit::settle(const char* property) {
     if (!failure) failure = inspect_store();
     if (!failure) break;
     failure->at = last_wrong = scheduler_.now();
-    const bool may_wait = cluster_.has_operators() && failure->property == kDisconnectionEnds;
+    const bool may_wait = cluster_.options().members > 0 && failure->property == kDisconnectionEnds;
     if (last_wrong > deadline + (may_wait ? kAbsentMemberWait : 0s)) verdict_.fail(*failure);
   }
   for (NodeIndex node = 0; node < cluster_.size(); ++node) check_disk(node);
@@ -106,7 +106,7 @@ std::optional<Failure> PersonaAudit::inspect_user(const std::string& id, const c
 }
 
 std::optional<Failure> PersonaAudit::inspect_store() {
-  const StoreView view = view_of(cluster_.store(cluster_.route(0)));
+  const StoreView view = view_of(cluster_.machine(cluster_.placement().route(0)).store());
   const std::string lost = claimed_picture_without_bytes(view, workload_.labels());
   if (!lost.empty()) return Failure{"safety", "a picture in use keeps its bytes", lost};
   const std::string picture = unreferenced_picture(view, workload_.labels());

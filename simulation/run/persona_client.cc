@@ -51,7 +51,7 @@ void PersonaClient::send(NodeIndex node, node::HttpRequest request, Duration tim
   };
   scheduler_.after(timeout, [once] { once(std::nullopt); });
   request.uuid = {1, ++requests_};
-  cluster_.request(cluster_.route(node), std::move(request), once);
+  cluster_.machine(cluster_.placement().route(node)).process().request(std::move(request), once);
 }
 
 node::HttpRequest PersonaClient::from_slack(std::string body) {
@@ -78,7 +78,7 @@ void PersonaClient::post_event(NodeIndex node, const std::string& body, bool ret
 
 NodeIndex PersonaClient::writer_of(const PersonaStep& step) const {
   const NodeIndex offset = step.action == PersonaAction::kConsent ? 1 : 0;
-  return cluster_.route((step.node + offset) % cluster_.size());
+  return cluster_.placement().route((step.node + offset) % cluster_.size());
 }
 
 void PersonaClient::perform(const PersonaStep& step, const OnEnd& on_end) {

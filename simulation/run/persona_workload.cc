@@ -89,10 +89,10 @@ void PersonaWorkload::request(const PersonaStep& step) {
 
 // Whether the node has every change to the user's data that any node has.
 bool PersonaWorkload::is_current(NodeIndex node, const std::string& user) {
-  const std::vector<Outline> own{outline_of(cluster_.store(node))};
+  const std::vector<Outline> own{outline_of(cluster_.machine(node).store())};
   for (NodeIndex other = 0; other < cluster_.size(); ++other) {
-    if (other == node || cluster_.role(other) == MachineRole::kEmpty) continue;
-    if (unreplicated_persona_data(outline_of(cluster_.store(other)), own).contains(user))
+    if (other == node || cluster_.placement().role(other) == MachineRole::kEmpty) continue;
+    if (unreplicated_persona_data(outline_of(cluster_.machine(other).store()), own).contains(user))
       return false;
   }
   return true;
@@ -134,12 +134,12 @@ void PersonaWorkload::executed(const ExecutedCall& sent) {
 // It is also lost if the caller was removed without hearing of it, because members refuse links
 // from a removed peer.
 void PersonaWorkload::watch_refresh(const ExecutedCall& sent, Member& member) {
-  const bool removed = cluster_.role(sent.from) == MachineRole::kRemoved;
-  if (!sent.answered || cluster_.epoch(sent.from) != sent.epoch || removed) {
+  const bool removed = cluster_.placement().role(sent.from) == MachineRole::kRemoved;
+  if (!sent.answered || cluster_.machine(sent.from).process().epoch() != sent.epoch || removed) {
     coverage_.reach(Mark::kRefreshLost);
     member.token_lost = true;
     member.settings.token_lost();
-  } else if (scheduler_.now() <= *sent.answered || cluster_.busy(sent.from)) {
+  } else if (scheduler_.now() <= *sent.answered || cluster_.machine(sent.from).process().busy()) {
     scheduler_.after(50ms, [this, sent, &member] { watch_refresh(sent, member); });
   } else {
     coverage_.reach(Mark::kTokenRefreshed);
@@ -148,7 +148,8 @@ void PersonaWorkload::watch_refresh(const ExecutedCall& sent, Member& member) {
 
 void PersonaWorkload::lost(NodeIndex node, const std::vector<Outline>& others) {
   if (members_.empty()) return;
-  const auto unreplicated = unreplicated_persona_data(outline_of(cluster_.store(node)), others);
+  const auto unreplicated =
+      unreplicated_persona_data(outline_of(cluster_.machine(node).store()), others);
   for (auto& [id, member] : members_) {
     if (!unreplicated.contains(id)) continue;
     coverage_.reach(Mark::kPersonaDataLost);

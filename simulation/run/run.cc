@@ -14,8 +14,8 @@
 #include "simulation/check/oracle.h"
 #include "simulation/check/status_checker.h"
 #include "simulation/cluster/nemesis.h"
-#include "simulation/cluster/shared_secret_cache.h"
-#include "simulation/cluster/signature_cache.h"
+#include "simulation/core/shared_secret_cache.h"
+#include "simulation/core/signature_cache.h"
 #include "simulation/operators/operators.h"
 #include "simulation/run/diagram_recorder.h"
 #include "simulation/run/faulty_peers.h"
@@ -40,19 +40,20 @@ class Runner {
                  [this](NodeIndex node) { on_loss(node); }),
         operator_checker_(cluster_, scheduler_, coverage_, verdict_),
         operators_(plan_, cluster_, scheduler_, coverage_, operator_checker_, hooks()),
-        cursors_(plan.options.seed, cluster_, archive_, nemesis_),
-        status_checker_(cluster_, [this](Duration time) { return pass(time), passing(); }),
+        cursors_(plan.options.seed, cluster_.machines(), archive_, nemesis_),
+        status_checker_(cluster_.machines(),
+                        [this](Duration time) { return pass(time), passing(); }),
         faulty_peers_(plan, scheduler_, coverage_, verdict_),
         workloads_(make_workloads({plan, cluster_, scheduler_, coverage_, verdict_, operators_,
                                    oracle_, [this] { return fault_free(); },
                                    [this](Duration time) { pass(time); }})),
         check_random_(plan.options.seed, "looks") {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
-      archive_.add_node(cluster_.disk(node));
+      archive_.add_node(cluster_.machine(node).disk());
     }
     cluster_.network().set_interceptor(settings.interceptor != nullptr ? *settings.interceptor
                                                                        : faulty_peers_);
-    if (settings.diagram != nullptr) recorder_.emplace(*settings.diagram, cluster_);
+    if (settings.diagram != nullptr) recorder_.emplace(*settings.diagram, cluster_.machines());
   }
 
   Report run() {
@@ -117,7 +118,8 @@ class Runner {
   // Stops the removed nodes, which have been refused for long enough to test that.
   void stop_removed_nodes() {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
-      if (cluster_.role(node) == MachineRole::kRemoved) cluster_.stop_permanently(node);
+      if (cluster_.placement().role(node) != MachineRole::kRemoved) continue;
+      cluster_.machine(node).process().stop_permanently();
     }
   }
 
@@ -126,12 +128,13 @@ class Runner {
     pass(kInspectionTime);
   }
 
+  [[nodiscard]] node::Store& store(NodeIndex node) { return cluster_.machine(node).store(); }
   [[nodiscard]] bool passing() const { return !verdict_.failure(); }
 
   // Clock drift alone can make a node suspect a VM rollback and replace its Replica.
   [[nodiscard]] bool fault_free() const {
     const Time earliest = scheduler_.now() - Nemesis::kRecoveryTime;
-    return nemesis_.fault_free() && operators_.fault_free() && cluster_.rebuilt_at() < earliest;
+    return nemesis_.fault_free() && operators_.fault_free() && observed_.rebuilt_at < earliest;
   }
 
   void fail(std::string kind, std::string property, std::string detail) {
@@ -143,19 +146,19 @@ class Runner {
     while (passing() && scheduler_.step(until)) {
       if (recorder_) recorder_->poll(scheduler_.now());
       report_cursor_gap(cursors_.check_stored_cursors());
-      if (cluster_.queue_max() > kQueueMax) {
-        fail("bounds", "a node's queue stays short", std::to_string(cluster_.queue_max()));
+      if (observed_.queue_max > kQueueMax) {
+        fail("bounds", "a node's queue stays short", std::to_string(observed_.queue_max));
       }
-      if (!cluster_.spinning_node().empty()) {
-        fail("bounds", "nobody is woken again and again for nothing", cluster_.spinning_node());
+      if (!observed_.spinning_node.empty()) {
+        fail("bounds", "nobody is woken again and again for nothing", observed_.spinning_node);
       }
       // Anti-entropy repairs this divergence, which would hide its cause.
       const bool sound = nemesis_.corrupted().empty() && nemesis_.hidden_rollbacks() == 0;
-      if (!cluster_.divergence_notice().empty() && sound) {
-        fail("safety", "two states have two vectors", cluster_.divergence_notice());
+      if (!observed_.divergence_notice.empty() && sound) {
+        fail("safety", "two states have two vectors", observed_.divergence_notice);
       }
-      if (!cluster_.rollback_notice().empty() && nemesis_.hidden_rollbacks() == 0) {
-        fail("safety", "nobody takes itself for put back who was not", cluster_.rollback_notice());
+      if (!observed_.rollback_notice.empty() && nemesis_.hidden_rollbacks() == 0) {
+        fail("safety", "nobody takes itself for put back who was not", observed_.rollback_notice);
       }
     }
   }
@@ -167,7 +170,7 @@ class Runner {
     std::vector<NodeIndex> nodes;
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
       if (nemesis_.broken().contains(node) || nemesis_.corrupted().contains(node)) continue;
-      if (!cluster_.is_member(node)) continue;
+      if (!cluster_.placement().is_member(node)) continue;
       nodes.push_back(node);
     }
     CHECK(!nodes.empty());  // Otherwise every check would pass.
@@ -184,8 +187,8 @@ class Runner {
   void converge() {
     const Time begin = scheduler_.now();
     const bool slow = nemesis_.hidden_rollbacks() > 0 || scans_slowly(plan_.options);
-    while (passing() &&
-           !(unlinked(cluster_, healthy_members()).empty() && equal(cluster_, healthy_members()))) {
+    while (passing() && !(unlinked(cluster_, healthy_members()).empty() &&
+                          equal(cluster_.machines(), healthy_members()))) {
       if (scheduler_.now() - begin > (slow ? kSlowConvergeMax : kConvergeMax)) {
         return fail("liveness", "after healing all peers become equal",
                     differences(cluster_, healthy_members()));
@@ -204,7 +207,7 @@ class Runner {
   }
 
   void check_audit_log() {
-    const auto wrong = operators_.audit_ledger().check(cluster_, healthy_members(),
+    const auto wrong = operators_.audit_ledger().check(cluster_.machines(), healthy_members(),
                                                        nemesis_.hidden_rollbacks() == 0);
     if (wrong) fail("safety", "every audited change has one entry on every peer", *wrong);
   }
@@ -215,16 +218,15 @@ class Runner {
     // After a lost disk, a clock years ahead or a message from a removed node, a board may be stale
     // until its channel changes again.
     const bool far = plan_.options.faults.contains(FaultKind::kFarClock);
-    ExpectedBoards wanted{cluster_.members(), {}, plan_.options.members > 0 ? cluster_.size() : 0U};
+    ExpectedBoards wanted{
+        cluster_.placement().members(), {}, plan_.options.members > 0 ? cluster_.size() : 0U};
     if (!nemesis_.broken().empty()) wanted = {0, channels_after_loss(plan_)};
     const bool known = wanted.channels ? !wanted.channels->empty() && nemesis_.corrupted().empty()
                                        : nothing_lost() && operators_.force_removed().empty();
     if (far || !known) return wait_until_idle();
     const slack::fake::SlackWebApi& slack = cluster_.api().slack();
     const Time begin = scheduler_.now();
-    const auto wrong = [&] {
-      return wrong_board(slack, cluster_.store(healthy_members().front()), wanted);
-    };
+    const auto wrong = [&] { return wrong_board(slack, store(healthy_members().front()), wanted); };
     for (std::string found = wrong(); passing() && !found.empty(); found = wrong()) {
       if (scheduler_.now() - begin > kBoardsMax) {
         return fail("liveness", "after healing every channel has its board", found);
@@ -251,7 +253,7 @@ class Runner {
 
   [[nodiscard]] std::uint64_t writes() {
     std::uint64_t sum = 0;
-    for (const NodeIndex node : healthy_members()) sum += cluster_.disk(node).writes();
+    for (const NodeIndex node : healthy_members()) sum += cluster_.machine(node).disk().writes();
     return sum;
   }
 
@@ -306,14 +308,14 @@ class Runner {
       fail("liveness", "after healing everybody believes everybody alive", *wrong);
     }
     for (const NodeIndex node : healthy_members())
-      faulty_peers_.check(cluster_.store(node), status_checker_.last_status(node));
+      faulty_peers_.check(store(node), status_checker_.last_status(node));
   }
 
   // Checks that a node that was removed while offline learns of it.
   void check_removed() {
     const auto still_ready =
         status_checker_.removed_but_ready_after(kRemovalNoticedWithin, [this](NodeIndex node) {
-          return cluster_.role(node) == MachineRole::kRemoved &&
+          return cluster_.placement().role(node) == MachineRole::kRemoved &&
                  operator_checker_.removal_is_stored(node);
         });
     if (still_ready && passing())
@@ -322,7 +324,7 @@ class Runner {
 
   void check_node(NodeIndex node) {
     if (nemesis_.corrupted().contains(node)) return;
-    oracle_.check_store(scheduler_.now(), node, view_of(cluster_.store(node)), cluster_.replicas());
+    oracle_.check_store(scheduler_.now(), node, view_of(store(node)), observed_.replicas);
     for (const auto& workload : workloads_) workload->check_peer(node);
     report_cursor_gap(cursors_.lacking(node, check_random_.below(cluster_.size())));
   }
@@ -344,7 +346,7 @@ class Runner {
   template <class Seen>
   [[nodiscard]] Seen readable(NodeIndex node, Seen (*read)(node::Store& store)) {
     try {
-      return read(cluster_.store(node));
+      return read(store(node));
     } catch (const std::runtime_error&) {
       if (passing() && !nemesis_.corrupted().contains(node)) throw;
       return {};
@@ -375,28 +377,28 @@ class Runner {
       // It may hold unreplicated changes.
       if (corrupted && broken) rest.push_back(readable(node, view_of));
       if (corrupted) continue;
-      if (!broken && !cluster_.is_member(node)) continue;
-      const auto rows = rows_hash(cluster_.store(node));
+      if (!broken && !cluster_.placement().is_member(node)) continue;
+      const auto rows = rows_hash(store(node));
       // Equal to a store that was checked.
       if (!broken && first && rows && rows == first_rows) continue;
-      StoreView view = view_of(cluster_.store(node));
+      StoreView view = view_of(store(node));
       if (!view.corruption.empty()) fail("safety", "stores stay sound", view.corruption);
       if (!broken && first) {
         if (view == *first) continue;
         return fail("safety", "equal digests mean equal stores",
                     letter_of(node) + (": " + first_difference(*first, view)));
       }
-      oracle_.check_store(scheduler_.now(), node, view, cluster_.replicas());
+      oracle_.check_store(scheduler_.now(), node, view, observed_.replicas);
       if (broken) {
         rest.push_back(std::move(view));
       } else {
         first = std::move(view);
         first_rows = rows;
-        shown = visible_values(cluster_.store(node));
+        shown = visible_values(store(node));
       }
     }
     if (first && passing() && plan_.options.retention > 0us) {
-      archive_.check_kept(*first, cluster_, healthy_members(), nothing_lost());
+      archive_.check_kept(*first, cluster_.machines(), healthy_members(), nothing_lost());
     }
     if (first && passing()) {
       const StoreView known = archive_.with_purged(std::move(*first));
@@ -408,7 +410,7 @@ class Runner {
   [[nodiscard]] bool nothing_lost() const {
     if (!nemesis_.broken().empty() || !nemesis_.corrupted().empty()) return false;
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
-      if (cluster_.store_generation(node) > 0) return false;
+      if (cluster_.machine(node).store_generation() > 0) return false;
     }
     return true;
   }
@@ -418,9 +420,9 @@ class Runner {
     const auto changes = plan_.commands.size() + plan_.personas.size() + plan_.incidents.size() +
                          plan_.alerts.size() + plan_.paging.size() -
                          static_cast<std::size_t>(beats);
-    if (cluster_.disk(node).bytes() <= kBytesFixed + kBytesPerChange * changes) return;
+    if (cluster_.machine(node).disk().bytes() <= kBytesFixed + kBytesPerChange * changes) return;
     fail("bounds", "stores grow with what they hold",
-         std::to_string(cluster_.disk(node).bytes()) + " bytes on " + letter_of(node));
+         std::to_string(cluster_.machine(node).disk().bytes()) + " bytes on " + letter_of(node));
   }
 
   void add_contents() {
@@ -449,12 +451,12 @@ class Runner {
     report.acknowledged = oracle_.acknowledged();
     report.faults = nemesis_.injected();
     report.events = scheduler_.ran();
-    report.batches = cluster_.batches();
+    report.batches = observed_.batches;
     report.bytes_sent = cluster_.network().bytes_sent();
-    report.queue_max = cluster_.queue_max();
+    report.queue_max = observed_.queue_max;
     report.converged_after = converged_after_;
     report.coverage = coverage_;
-    if (report.failure) report.notices.assign(cluster_.notices().begin(), cluster_.notices().end());
+    if (report.failure) report.notices.assign(observed_.notices.begin(), observed_.notices.end());
     return report;
   }
 
@@ -465,6 +467,7 @@ class Runner {
   Verdict verdict_;
   Archive archive_;
   Cluster cluster_;
+  const Observations& observed_ = cluster_.observations();
   Oracle oracle_;
   Traffic traffic_;
   Nemesis nemesis_;

@@ -121,13 +121,13 @@ void Traffic::deliver(std::size_t index, std::optional<std::size_t> attempt,
   request.timestamps = {signature.timestamp};
   request.signatures = {signature.signature};
   request.body = signature.body;
-  const NodeIndex node = cluster_.route(delivery.node);
+  const NodeIndex node = cluster_.placement().route(delivery.node);
   const auto state = std::make_shared<Attempt>();
   state->sent = scheduler_.now();
   state->fault_free = fault_free_();
   const std::int64_t second = std::stoll(signature.timestamp);
   state->asked = crdt::WallTime(std::chrono::seconds(second));
-  state->expectation = oracle_.sent(index, node, cluster_.store_generation(node), second);
+  state->expectation = oracle_.sent(index, node, cluster_.machine(node).store_generation(), second);
   state->expectation.needs_clarification = state->expectation.first && ambiguous(index, node);
   if (state->expectation.first) state->conflicting = conflicting(index, node, state->asked);
   if (pressed(index)) state->ephemerals_before = ephemeral_count(index);
@@ -135,12 +135,12 @@ void Traffic::deliver(std::size_t index, std::optional<std::size_t> attempt,
     if (!std::exchange(state->over, true)) failed(index, attempt);
   };
   scheduler_.after(slack::fake::kAnswerMax, give_up);
-  cluster_.request(node, std::move(request),
-                   [this, state, give_up, index, attempt, node](const auto& reply) {
-                     if (!reply) return give_up();
-                     if (std::exchange(state->over, true)) return;  // The attempt has timed out.
-                     on_answer(index, attempt, node, *state, *reply);
-                   });
+  cluster_.machine(node).process().request(
+      std::move(request), [this, state, give_up, index, attempt, node](const auto& reply) {
+        if (!reply) return give_up();
+        if (std::exchange(state->over, true)) return;  // The attempt has timed out.
+        on_answer(index, attempt, node, *state, *reply);
+      });
 }
 
 void Traffic::observe(const node::HttpReply& reply) {
@@ -167,7 +167,7 @@ void Traffic::on_answer(std::size_t index, std::optional<std::size_t> attempt, N
   ++answered_;
   coverage_.reach(Mark::kCommandAnswered);
   const Oracle::StoredAt found = kept(index, node, state);
-  oracle_.answered(scheduler_.now(), index, node, cluster_.store_generation(node),
+  oracle_.answered(scheduler_.now(), index, node, cluster_.machine(node).store_generation(),
                    state.expectation, reply.body, found);
   if (pressed(index)) coverage_.reach(Mark::kButtonPressed);
   if (pressed(index) && !found.here && state.expectation.first && state.fault_free) {
@@ -175,7 +175,8 @@ void Traffic::on_answer(std::size_t index, std::optional<std::size_t> attempt, N
   }
   if (state.expectation.first && state.fault_free && checks_propagation_)
     expect_propagation(index, node, state.asked);
-  const bool same_store = cluster_.store_generation(node) == state.expectation.store_generation;
+  const bool same_store =
+      cluster_.machine(node).store_generation() == state.expectation.store_generation;
   if (!state.conflicting.empty() && same_store &&
       reply.body.find(" is already ") != std::string::npos &&
       conflicting(index, node, state.asked) == state.conflicting) {
@@ -207,9 +208,9 @@ void Traffic::expect_explanation(std::size_t index, NodeIndex node, std::size_t 
 }
 
 std::set<crdt::Dot> Traffic::conflicting(std::size_t index, NodeIndex node, crdt::WallTime asked) {
-  if (!cluster_.running(node) || pressed(index)) return {};
+  if (!cluster_.machine(node).running() || pressed(index)) return {};
   const Command& command = plan_.commands[index];
-  return conflicting_status_dots(cluster_.store(node),
+  return conflicting_status_dots(cluster_.machine(node).store(),
                                  slack::fake::SlackWorkspace::document_key(command.channel),
                                  command.text, asked);
 }
@@ -222,7 +223,7 @@ void Traffic::expect_propagation(std::size_t index, NodeIndex node, crdt::WallTi
     if (!fault_free_()) return;
     coverage_.reach(Mark::kPropagationChecked);
     for (NodeIndex other = 0; other < cluster_.size(); ++other) {
-      if (!cluster_.is_member(other)) continue;
+      if (!cluster_.placement().is_member(other)) continue;
       if (!holds(other, index, asked)) oracle_.propagated_late(scheduler_.now(), index, other);
     }
   });
@@ -235,7 +236,7 @@ bool Traffic::holds(NodeIndex node, std::size_t index, crdt::WallTime asked) {
   const crdt::RequestId request = slack::fake::SlackWorkspace::request_id(command.trigger);
   const crdt::Bytes key = node::timeline_record(document, asked, request, "").key;
   try {
-    return holds_record(cluster_.store(node), key);
+    return holds_record(cluster_.machine(node).store(), key);
   } catch (const std::runtime_error&) {
     return !pressed(index);  // The store is corrupted, so assume the result that fails no check.
   }
@@ -245,7 +246,7 @@ bool Traffic::holds(NodeIndex node, std::size_t index, crdt::WallTime asked) {
 Oracle::StoredAt Traffic::kept(std::size_t index, NodeIndex node, const Attempt& state) {
   Oracle::StoredAt kept;
   const Duration held = scheduler_.now() - state.sent;
-  const bool same = cluster_.store_generation(node) == state.expectation.store_generation;
+  const bool same = cluster_.machine(node).store_generation() == state.expectation.store_generation;
   // The answer to a press does not show whether it changed anything, but the store does.
   if (pressed(index)) kept.here = same && holds(node, index, state.asked);
   if (!state.expectation.first || !same) return kept;
@@ -255,7 +256,8 @@ Oracle::StoredAt Traffic::kept(std::size_t index, NodeIndex node, const Attempt&
   if (scans_slowly(plan_.options)) return kept;  // Replies do not wait for a scanning peer.
   coverage_.reach(Mark::kReplicatedReplyChecked);
   for (NodeIndex other = 0; other < cluster_.size(); ++other) {
-    if (cluster_.is_member(other) && !holds(other, index, state.asked)) kept.missing = other;
+    if (cluster_.placement().is_member(other) && !holds(other, index, state.asked))
+      kept.missing = other;
   }
   return kept;
 }
@@ -263,10 +265,10 @@ Oracle::StoredAt Traffic::kept(std::size_t index, NodeIndex node, const Attempt&
 bool Traffic::ambiguous(std::size_t index, NodeIndex node) {
   if (pressed(index)) return false;  // A button identifies its task.
   const auto number = oracle_.ambiguous_number(index);
-  if (!number || !cluster_.running(node)) return false;
+  if (!number || !cluster_.machine(node).running()) return false;
   const std::string document =
       slack::fake::SlackWorkspace::document_key(plan_.commands[index].channel);
-  if (tasks_numbered(cluster_.store(node), document, *number) < 2) return false;
+  if (tasks_numbered(cluster_.machine(node).store(), document, *number) < 2) return false;
   coverage_.reach(Mark::kAmbiguousNumberUsed);
   return true;
 }

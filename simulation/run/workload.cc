@@ -82,7 +82,8 @@ class AuditedWebhooks final : public Workload {
   explicit AuditedWebhooks(WorkloadContext context) : context_(std::move(context)) {}
 
   void audit(const HealedCluster& healed) override {
-    report_now(context_, audit_webhooks(context_.plan, context_.cluster, healed.peers.front(),
+    report_now(context_, audit_webhooks(context_.plan, context_.cluster.outbound().webhooks(),
+                                        context_.cluster.machine(healed.peers.front()),
                                         healed.nothing_lost, healed.pass));
   }
 
@@ -94,7 +95,8 @@ class AuditedWebhooks final : public Workload {
 
 std::vector<std::unique_ptr<Workload>> make_workloads(const WorkloadContext& context) {
   std::vector<std::unique_ptr<Workload>> all;
-  all.push_back(std::make_unique<AlertWorkload>(context.plan, context.cluster, context.scheduler,
+  all.push_back(std::make_unique<AlertWorkload>(context.plan, context.cluster.machines(),
+                                                context.cluster.placement(), context.scheduler,
                                                 context.verdict, context.operators));
   all.push_back(std::make_unique<AccessWorkload>(context));
   all.push_back(std::make_unique<PagingWorkload>(context));

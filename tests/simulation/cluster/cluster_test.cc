@@ -38,14 +38,16 @@ class ThreeNodes : public testing::Test {
     request.signatures = {made.signature};
     request.body = made.body;
     std::string answer;
-    cluster->request(node, request, [&answer](const auto& reply) {
+    cluster->machine(node).process().request(request, [&answer](const auto& reply) {
       if (reply) answer = reply->body;
     });
     pass(1s);
     return answer;
   }
 
-  std::size_t documents(NodeIndex node) { return view_of(cluster->store(node)).documents.size(); }
+  std::size_t documents(NodeIndex node) {
+    return view_of(cluster->machine(node).store()).documents.size();
+  }
 
   Options options;
   Scheduler scheduler;
@@ -65,17 +67,17 @@ TEST_F(ThreeNodes, LinkAndReplicateACommand) {
 
 TEST_F(ThreeNodes, ACrashedNodeKeepsItsDataAndCatchesUp) {
   ask(0, "add disk full");
-  cluster->crash(0, CrashKind::kProcess);
+  cluster->machine(0).process().crash(CrashKind::kProcess);
   EXPECT_EQ(ask(0, "list"), "");
   EXPECT_EQ(documents(0), 1u);
   ask(1, "done 1");
-  cluster->start(0);
+  cluster->machine(0).process().start();
   pass(5s);
-  EXPECT_EQ(view_of(cluster->store(0)), view_of(cluster->store(1)));
+  EXPECT_EQ(view_of(cluster->machine(0).store()), view_of(cluster->machine(1).store()));
 }
 
 TEST_F(ThreeNodes, AHostWithoutPowerIsMissedOnceItsSuspicionEnds) {
-  cluster->crash(2, CrashKind::kHost);
+  cluster->machine(2).process().crash(CrashKind::kHost);
   EXPECT_TRUE(cluster->network().connections() > 1);
   pass(2s);
   EXPECT_GT(cluster->network().connections(), 1u);
@@ -84,16 +86,16 @@ TEST_F(ThreeNodes, AHostWithoutPowerIsMissedOnceItsSuspicionEnds) {
 }
 
 TEST_F(ThreeNodes, APausedNodeAnswersWhenItResumes) {
-  cluster->pause(0, scheduler.now() + 500ms);
+  cluster->machine(0).process().pause(scheduler.now() + 500ms);
   EXPECT_NE(ask(0, "list"), "");
-  cluster->pause(0, scheduler.now() + 10s);
+  cluster->machine(0).process().pause(scheduler.now() + 10s);
   EXPECT_EQ(ask(0, "list"), "");
 }
 
 TEST_F(ThreeNodes, ACrashAfterACommitKeepsTheChangeAndSendsNothing) {
-  cluster->crash_before_effects(0, 1min);
+  cluster->machine(0).faults().crash_before_effects(1min);
   EXPECT_EQ(ask(0, "add disk full"), "");
-  EXPECT_FALSE(cluster->running(0));
+  EXPECT_FALSE(cluster->machine(0).running());
   EXPECT_EQ(documents(0), 1u);
   EXPECT_EQ(documents(1), 0u);
   pass(2min);
@@ -102,16 +104,16 @@ TEST_F(ThreeNodes, ACrashAfterACommitKeepsTheChangeAndSendsNothing) {
 
 TEST_F(ThreeNodes, AnEmptyDiskIsFilledByTheOthers) {
   ask(0, "add disk full");
-  cluster->crash(0, CrashKind::kHost);
-  cluster->replace_contents(0, {});
+  cluster->machine(0).process().crash(CrashKind::kHost);
+  cluster->machine(0).replace_contents({});
   EXPECT_EQ(documents(0), 0u);
-  cluster->start(0);
+  cluster->machine(0).process().start();
   pass(20s);
-  EXPECT_EQ(view_of(cluster->store(0)), view_of(cluster->store(1)));
+  EXPECT_EQ(view_of(cluster->machine(0).store()), view_of(cluster->machine(1).store()));
 }
 
 TEST_F(ThreeNodes, AClockTenYearsAheadRejectsSignaturesOnlyOnItsNode) {
-  cluster->clock(0).jump(std::chrono::hours(24 * 3653));
+  cluster->machine(0).clock().jump(std::chrono::hours(24 * 3653));
   EXPECT_EQ(slack::fake::SlackWorkspace::classify_reply(401, ask(0, "add disk full")),
             slack::fake::Answer::kRefused);
   EXPECT_EQ(documents(0), 0u);

@@ -199,8 +199,9 @@ options nodes=3 incidents=1 length_us=90000000
 TEST(IncidentReminder, MayHaveTheOldTextOnlyIfItsSenderLackedTheEdit) {
   const auto stop_until_retry = [](Cluster& cluster, Scheduler& scheduler) {
     for (const NodeIndex node : {0U, 1U}) {
-      scheduler.at(12s, [&cluster, node] { cluster.crash(node, CrashKind::kProcess); });
-      scheduler.at(30s, [&cluster, node] { cluster.start(node); });
+      scheduler.at(
+          12s, [&cluster, node] { cluster.machine(node).process().crash(CrashKind::kProcess); });
+      scheduler.at(30s, [&cluster, node] { cluster.machine(node).process().start(); });
     }
   };
   const std::string plan = R"(
@@ -389,8 +390,9 @@ TEST(IncidentSummary, IsCorrectedAfterAnUpdateWhoseSenderCrashed) {
       if (!has_text(sent.call.body, "CANNOUNCE") || !has_text(sent.call.body, "Wrong")) return;
       if (std::exchange(done, true)) return;
       for (const NodeIndex node : {0U, 1U}) {
-        scheduler.after(1ms, [&cluster, node] { cluster.crash(node, CrashKind::kProcess); });
-        scheduler.after(1s, [&cluster, node] { cluster.start(node); });
+        scheduler.after(
+            1ms, [&cluster, node] { cluster.machine(node).process().crash(CrashKind::kProcess); });
+        scheduler.after(1s, [&cluster, node] { cluster.machine(node).process().start(); });
         cluster.api().conditions(node).down = true;
       }
       scheduler.at(40s, [&cluster] { cluster.api().reset_conditions(); });

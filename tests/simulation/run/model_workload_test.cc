@@ -58,7 +58,7 @@ class ModelChecks : public testing::Test {
   void erase_shares(NodeIndex node) {
     const crdt::Bytes shares =
         crdt::keyspace::local_rows("models").append(slack::models::kShareRows);
-    node::Store& store = cluster.store(node);
+    node::Store& store = cluster.machine(node).store();
     for (const auto& [key, value] : rows_of(store)) {
       if (!key.starts_with(shares)) continue;
       store.begin().erase(key);
@@ -106,7 +106,7 @@ TEST_F(ModelChecks, NoticeAWrongResultOnOnePeerAfterHealing) {
 }
 
 TEST_F(ModelChecks, NoticeAPeerThatNeverAnswers) {
-  cluster.pause(1, 1h);
+  cluster.machine(1).process().pause(1h);
   EXPECT_EQ(audit(), "after healing every model is live");
 }
 

@@ -1,4 +1,4 @@
-#include "simulation/cluster/signature_cache.h"
+#include "simulation/core/signature_cache.h"
 
 #include <gtest/gtest.h>
 #include <sodium.h>

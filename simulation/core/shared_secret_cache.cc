@@ -1,4 +1,4 @@
-#include "simulation/cluster/shared_secret_cache.h"
+#include "simulation/core/shared_secret_cache.h"
 
 #include <sodium.h>
 

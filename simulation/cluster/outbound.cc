@@ -1,0 +1,89 @@
+#include "simulation/cluster/outbound.h"
+
+#include "gossip/protocol/seed_dial.h"
+#include "simulation/plan/setup.h"
+
+namespace simulation {
+
+void Outbound::perform(const Caller& caller, node::Effects& effects) {
+  perform_on_links(caller, effects);
+  perform_calls(caller, effects);
+}
+
+void Outbound::perform_on_links(const Caller& caller, node::Effects& effects) {
+  for (node::LinkSend& send : effects.sends) {
+    trace_step(caller, "sends", send.bytes);
+    network_.send(caller.node, send.link, std::move(send.bytes));
+  }
+  for (const node::LinkClose& close : effects.closes) {
+    trace_step(caller, "closes a link", "");
+    network_.close(caller.node, close.link);
+  }
+  for (const node::Dial& wanted : effects.dials) {
+    trace_step(caller, "dials", wanted.address);
+    dial(caller, wanted.address);
+  }
+}
+
+void Outbound::perform_calls(const Caller& caller, node::Effects& effects) {
+  const auto& on_result = caller.on_result;
+  for (node::ApiCall& call : effects.calls) {
+    trace_step(caller, "calls Slack", call.body);
+    api_.call(caller.node, caller.epoch, std::move(call), on_result, caller.commit_wait);
+  }
+  for (node::PictureCall& call : effects.pictures) {
+    trace_step(caller, "fetches a picture", call.job.source);
+    api_.fetch(caller.node, std::move(call), on_result);
+  }
+  for (node::PostCall& call : effects.posts) {
+    if (call.request.read) {
+      trace_step(caller, "reads a bucket", call.request.read->key);
+      api_.read(caller.node, call, on_result);
+      continue;
+    }
+    trace_step(caller, "posts a webhook", call.request.body);
+    if (call.request.url != kPagerUrl) {
+      webhooks_.post(caller.node, std::move(call), on_result);
+      continue;
+    }
+    pager_(caller.node, call.request, [on_result, id = call.call](const slack::HttpResult& result) {
+      on_result(node::PostAnswer{id, result});
+    });
+  }
+}
+
+// A dial to an address that its node has left times out.
+void Outbound::dial(const Caller& caller, const std::string& address) {
+  const std::string target = gossip::seed_of_dial(address).value_or(address);
+  if (target == kSeedName) {
+    for (const NodeIndex to : resolve_seed()) {
+      network_.dial(caller.node, to, gossip::seed_dial(placement_.address_of(to)));
+    }
+    return;
+  }
+  const auto to = static_cast<NodeIndex>(target.front() - 'a');
+  if (target == placement_.address_of(to)) return network_.dial(caller.node, to, address);
+  scheduler_.after(Network::kConnectTimeout, [on_result = caller.on_result, address] {
+    on_result(node::DialFailed{address, "connection timed out"});
+  });
+}
+
+// In half of the runs, the name resolves to every running node, including removed ones. In the
+// others it resolves to one member. That member must be reachable, which kBroken could prevent.
+std::vector<NodeIndex> Outbound::resolve_seed() const {
+  const bool single = !options_.faults.contains(FaultKind::kBroken) &&
+                      RandomStream(options_.seed, "seed name").chance(1, 2);
+  std::vector<NodeIndex> found;
+  for (NodeIndex node = 0; node < options_.nodes; ++node) {
+    if (!hosts_.listens(node)) continue;
+    if (single && placement_.is_member(node)) return {node};
+    found.push_back(node);
+  }
+  return found;
+}
+
+void Outbound::trace_step(const Caller& caller, std::string_view what, std::string_view bytes) {
+  trace_.add(scheduler_.now(), caller.node, what, bytes);
+}
+
+}  // namespace simulation
