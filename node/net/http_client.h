@@ -36,7 +36,6 @@ struct HttpCall {
 class HttpClient {
  public:
   static constexpr std::size_t kAnswerBytesMax = 16 << 20;  // Far above any answer of a peer.
-  static constexpr std::size_t kHeaderBytesMax = kResponseHeaderBytesMax;
 
   HttpClient(std::string host, std::uint16_t port, std::chrono::milliseconds timeout);
   ~HttpClient();

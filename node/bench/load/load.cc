@@ -115,7 +115,6 @@ LoadResult LoadGenerator::run(const SignedRequests& requests, const Plan& plan) 
     now = read_clock().steady;
   }
   result_.seconds = std::chrono::duration<double>(read_clock().steady - began_).count();
-  result_.ran_out = plan.rate <= 0 && result_.sent >= planned_ && now < ends_;
   give_up_waiting();
   return std::move(result_);
 }

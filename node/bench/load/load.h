@@ -30,8 +30,7 @@ struct LoadResult {
   std::uint64_t completed = 0;
   std::uint64_t errors = 0;
   std::string first_error;
-  double seconds = 0;    // From the first request to the last response.
-  bool ran_out = false;  // The requests ran out before the planned duration was over.
+  double seconds = 0;  // From the first request to the last response.
   Latencies latencies;
 
   [[nodiscard]] double requests_per_second() const {

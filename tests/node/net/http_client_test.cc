@@ -130,7 +130,8 @@ TEST(HttpClient, AMalformedResponseIsAnError) {
 
 TEST(HttpClient, GivesUpOnEndlessHeaders) {
   LoopbackServer server([](int socket, int) {
-    write_all(socket, "HTTP/1.1 200 OK\r\nX: " + std::string(HttpClient::kHeaderBytesMax * 2, 'x'));
+    write_all(socket,
+              "HTTP/1.1 200 OK\r\nX: " + std::string(node::kResponseHeaderBytesMax * 2, 'x'));
     (void)read_some(socket, 1 << 20);
   });
   HttpClient client("127.0.0.1", server.port(), kLong);

@@ -49,7 +49,6 @@ TEST(BenchLoad, AClosedLoopSendsEveryRequestOnceAndMeasuresIt) {
   EXPECT_EQ(result.completed, 300U);
   EXPECT_EQ(result.errors, 0U) << result.first_error;
   EXPECT_EQ(result.latencies.count(), 300U);
-  EXPECT_TRUE(result.ran_out);
   EXPECT_EQ(served, 300);
 }
 
@@ -106,7 +105,6 @@ TEST(BenchLoad, AnOpenLoopKeepsItsRate) {
   const LoadResult result = load(server, 1'000, {milliseconds(100), 500});
   EXPECT_EQ(result.completed, 50U);
   EXPECT_GE(result.seconds, 0.098);  // The 50th is due 98 ms after the first.
-  EXPECT_FALSE(result.ran_out);
 }
 
 TEST(BenchLoad, AConnectionFailureNamesTheAddress) {
