@@ -113,7 +113,8 @@ void add_requests(CLI::App& bench, cli::Action& action) {
   command->add_option("--rate", to.rate, "Send this many requests per second, in an open loop")
       ->check(CLI::Range(0.1, 1e6));
   command->add_flag("--sweep", options->sweep, "Repeat with 8 connections and with 1");
-  command->add_flag("!--no-anchors", to.baselines, "Skip the LMDB and disk baselines");
+  command->add_flag("!--no-anchors,!--no-baselines", to.baselines,
+                    "Skip the LMDB and disk baselines");
   command->add_option("--dir", to.dir, "The directory for the peers' files (default: /tmp)");
   command->add_flag("--keep", to.keep, "Keep the peers' files");
   command->add_option("--target", to.target, "The URL of a running server to measure instead");

@@ -87,6 +87,20 @@ void check_help_of(const std::vector<std::string>& command) {
 
 TEST(CommandLine, AllHelpStartsWithASentenceAndFitsAHundredColumns) { check_help_of({}); }
 
+TEST(CommandLine, AnAliasReachesTheSameCommandOrOption) {
+  for (const auto& [line, text] : std::vector<std::pair<std::vector<std::string>, std::string>>{
+           {{"purge", "--data", "x"}, "see muster forget --help"},
+           {{"peers", "suffix", "b", "xy", "--data", "x"}, "a to z; see muster peers letter"},
+           {{"invite", "--suffix", "ab", "--data", "x"}, "one letter, a to z; see muster invite"},
+           {{"init", "--help"}, "--letter,--suffix"},
+           {{"bench", "requests", "--help"}, "--no-baselines"},
+           {{"peers", "--help"}, "(alias: suffix)"},
+           {{"__complete", "pur"}, "purge\t"},
+           {{"__complete", "purge", "--bef"}, "--before\t"}}) {
+    EXPECT_THAT(say(line).text, HasSubstr(text));
+  }
+}
+
 TEST(CommandLine, FailsIfStandardOutputIsAFullDisk) {
   Process shell({"/bin/sh", "-c", tests::muster_binary() + " --version >/dev/full"});
   shell.end_input();

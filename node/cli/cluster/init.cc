@@ -98,7 +98,7 @@ void add_init(CLI::App& app, Action& action) {
   command->add_option("--operator-dir", options->operator_dir,
                       "Create a cluster that peers can join, and store its operator keys here. "
                       "Without it, each configuration must list the other peers");
-  command->add_option("--letter", options->suffix,
+  command->add_option("--letter,--suffix", options->suffix,
                       "Suffix of task numbers created during a partition (default: from the name)");
   add_address_options(*command, options->address, options->listen_addresses);
   command->add_flag("--socket-mode", options->socket_mode,

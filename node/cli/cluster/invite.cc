@@ -210,7 +210,7 @@ void add_invite(CLI::App& app, Action& action) {
   add_admin_options(*command, options->peer);
   add_operator_option(*command, options->operator_key);
   command
-      ->add_option("--letter", options->suffix,
+      ->add_option("--letter,--suffix", options->suffix,
                    "Task-number suffix of the new peer (default: an unused letter)")
       ->check([](const std::string& suffix) {
         const bool one = suffix.size() == 1 && suffix[0] >= 'a' && suffix[0] <= 'z';

@@ -51,7 +51,8 @@ crdt::Result<void> complete_new_peer(NewPeer& peer) {
     return good;
   if (peer.suffix.empty()) peer.suffix = default_suffix(peer.name);
   if (peer.suffix.size() != 1 || peer.suffix[0] < 'a' || peer.suffix[0] > 'z') {
-    return crdt::Error("--letter must be one letter, a to z, that no other peer uses");
+    return crdt::Error(
+        "--letter (or --suffix) must be one letter, a to z, that no other peer uses");
   }
   if (!peer.operator_dir.empty() && lies_in(peer.operator_dir, peer.dir)) {
     return crdt::Error(peer.operator_dir + " is inside the peer's directory, where a compromised " +

@@ -322,6 +322,7 @@ void add_suffix_command(CLI::App& peers, Action& action) {
   };
   CLI::App* command =
       add_change(peers, action, "letter", "Change a peer's task-number suffix", options, edit);
+  command->alias("suffix");
   command->add_option("LETTER", options->suffix, "A letter that no other peer uses")
       ->required()
       ->check([](const std::string& text) {

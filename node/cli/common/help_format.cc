@@ -16,9 +16,10 @@ std::string HelpFormat::make_option_desc(const CLI::Option* option) const {
 }
 
 std::string HelpFormat::make_subcommand(const CLI::App* command) const {
+  std::string description = command->get_description();
+  for (const std::string& alias : command->get_aliases()) description += " (alias: " + alias + ")";
   std::ostringstream out;
-  CLI::detail::format_help(out, command->get_name(), wrapped(command->get_description()),
-                           get_column_width());
+  CLI::detail::format_help(out, command->get_name(), wrapped(description), get_column_width());
   return out.str();
 }
 

@@ -106,6 +106,7 @@ int forget(const ForgetOptions& options) {
 void add_forget(CLI::App& app, Action& action) {
   auto options = std::make_shared<ForgetOptions>();
   CLI::App* command = app.add_subcommand("forget", "Purge old events or a channel from every peer");
+  command->alias("purge");
   auto* what = command->add_option_group("what", "Data to purge");
   what->add_option("--before", options->before,
                    "Purge events and replies from before this UTC date, such as 2026-01-31");

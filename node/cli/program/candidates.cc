@@ -51,6 +51,9 @@ std::vector<Completion> arguments_of_command(const CLI::App& command) {
   std::vector<Completion> arguments;
   for (const CLI::App* subcommand : listed_subcommands(command)) {
     arguments.push_back({subcommand->get_name(), subcommand->get_description()});
+    for (const std::string& alias : subcommand->get_aliases()) {
+      arguments.push_back({alias, subcommand->get_description()});
+    }
   }
   for (const CLI::Option* option : command.get_options()) {
     if (option->nonpositional()) continue;
@@ -74,7 +77,7 @@ LinePosition position_after(const CLI::App& program, std::span<const std::string
       if (named && option->get_items_expected_max() > 0) at.awaits_value = option;
     }
     for (const CLI::App* subcommand : listed_subcommands(*at.command)) {
-      if (subcommand->get_name() == word) at.command = subcommand;
+      if (subcommand->check_name(word)) at.command = subcommand;
     }
   }
   return at;

@@ -34,7 +34,9 @@ std::optional<std::string> find_unknown_command(const CLI::App& app,
     if (typed.starts_with('-')) break;
     std::vector<std::string> known;
     for (const CLI::App* command : parent->get_subcommands({})) {
-      if (!command->get_name().empty()) known.push_back(command->get_name());  // No option group.
+      if (command->get_name().empty()) continue;  // An option group.
+      known.push_back(command->get_name());
+      known.insert(known.end(), command->get_aliases().begin(), command->get_aliases().end());
     }
     if (known.empty()) break;
     if (std::find(known.begin(), known.end(), typed) == known.end()) {
