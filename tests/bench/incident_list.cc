@@ -108,20 +108,21 @@ std::vector<std::string> draw_script(Prose& prose, std::size_t index, std::strin
   constexpr const char* kServices[] = {"checkout", "search", "billing", "login", "the mobile api"};
   constexpr const char* kFaults[] = {"is slow", "returns errors", "is down", "loses events"};
   constexpr const char* kVerbs[] = {"inspect", "restart", "measure", "repair", "compare"};
-  const auto say = [&](const std::string& words) {
+  const auto indexed = [&](const std::string& words) {
     text.append(" ").append(words);
     return words;
   };
   const std::string title =
       std::string(kServices[index % 5]) + ' ' + kFaults[index % 4] + " on " + prose.host();
-  std::vector<std::string> script{"declare " + say(title) + " sev " +
+  std::vector<std::string> script{"declare " + indexed(title) + " sev " +
                                   std::to_string(1 + index % 3) + " me"};
   for (std::size_t i = 0; i < kTasksAndNotes; ++i) {
-    script.push_back("add --text " + say(kVerbs[prose.below(5)] + (' ' + prose.sentence(3, 11))));
-    script.push_back("note: " + say(prose.sentence(6, 30)));
+    script.push_back("add --text " +
+                     indexed(kVerbs[prose.below(5)] + (' ' + prose.sentence(3, 11))));
+    script.push_back("note: " + indexed(prose.sentence(6, 30)));
   }
   script.emplace_back("done 1 2 3 4 5 6 7 8 9");
-  script.push_back("update: " + say(prose.sentence(6, 30)));
+  script.push_back("update: " + indexed(prose.sentence(6, 30)));
   return script;
 }
 

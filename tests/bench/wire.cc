@@ -141,9 +141,9 @@ void costs() {
   bench::row("encode its stored form", bench::microseconds_of(stored), "us", 0,
              "crdt/codec/codec.h");
   crdt::ReceivedNames received_names;
-  crdt::DefinedNames anew;
+  crdt::DefinedNames new_link;
   push(0);
-  CHECK(received_names.define(anew.take_definitions(names)));
+  CHECK(received_names.define(new_link.take_definitions(names)));
   const auto decode = [&](std::uint64_t) {
     bench::keep(gossip::decode_frame(encoded, received_names));
   };

@@ -298,9 +298,9 @@ class Content {
     std::uint64_t written = 0;
     for (std::size_t leaves = 1 + fuzz::take_byte(bytes_) % 8; leaves > 0; --leaves) {
       const std::size_t copies = fuzz::take_byte(bytes_) % 16 == 15 ? kCopiesMax : 1;
-      const BytesView said = bytes_;
+      const BytesView start = bytes_;
       for (std::size_t number = 0; number < copies; ++number) {
-        bytes_ = said;
+        bytes_ = start;
         delta.written.push_back(leaf(bytes_, {writer, ++written}, number));
         if (delta.written.back().path.empty()) delta.written.back().path = "n";
       }
@@ -353,8 +353,8 @@ class Content {
   }
 
   void ask_in_slack(std::size_t node, const tests::SignedCommand& command) {
-    const std::string said = ask(node, cluster_.request(command));
-    CHECK(said.empty() || slack::check_message(said));
+    const std::string reply = ask(node, cluster_.request(command));
+    CHECK(reply.empty() || slack::check_message(reply));
   }
 
   void ask_as_operator(std::size_t node) {

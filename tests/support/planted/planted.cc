@@ -9,9 +9,9 @@ namespace {
 
 [[maybe_unused]] const bool kBugInjected = [] {
   const char* name = std::getenv("MUSTER_PLANT");
-  const auto planted = simulation::inject(name == nullptr ? "" : name);
-  if (planted) return true;
-  std::fprintf(stderr, "MUSTER_PLANT: %s\n", planted.error().message.c_str());
+  const auto injected = simulation::inject(name == nullptr ? "" : name);
+  if (injected) return true;
+  std::fprintf(stderr, "MUSTER_PLANT: %s\n", injected.error().message.c_str());
   std::exit(2);
 }();
 
