@@ -205,6 +205,7 @@ TEST_F(Doctor, FindsWorldReadableSecrets) {
   const Diagnosis found = examine(a);
   EXPECT_EQ(found.code, 1);
   EXPECT_EQ(found.found["findings"].size(), 2U);
+  for (const json& finding : found.found["findings"]) EXPECT_EQ(finding["name"], "exposed-secret");
   EXPECT_THAT(found.text, AllOf(HasSubstr("signing-secret"), HasSubstr("operator.token"),
                                 HasSubstr("chmod 600")));
 }

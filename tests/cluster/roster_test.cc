@@ -106,7 +106,7 @@ TEST(RosterCluster, AStoreWithCorruptPagesIsSetAsideAndResynced) {
   EXPECT_THAT(cluster.say("b", "list all"), HasSubstr("disk full"));
   const CommandResult doctor =
       cluster.muster({"doctor", "--config", cluster.dir("b") + "/config.json"});
-  EXPECT_THAT(doctor.output, HasSubstr("put aside"));
+  EXPECT_THAT(doctor.output, HasSubstr("store-put-aside"));
 }
 
 void corrupt_journal(const std::string& peer_dir) {

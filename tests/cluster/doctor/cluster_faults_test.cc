@@ -53,7 +53,7 @@ struct DoctorOnACluster : testing::Test {
 
 TEST_F(DoctorOnACluster, ReportsDrainedAndUnreachablePeers) {
   operate("drain", "b");
-  EXPECT_THAT(doctor(0, 0), AllOf(HasSubstr("Note: drained-peer"), HasSubstr("Peer b is drained")));
+  EXPECT_THAT(doctor(0, 0), AllOf(HasSubstr("Note: drained-peer"), HasSubstr("Peer b ")));
   EXPECT_THAT(tests::run_muster({"status", "--config", cluster.config(0)}),
               AllOf(HasSubstr("Peer b is drained"), HasSubstr("  drained  ")));
   await_in_status(0, "/peers/0/member_state", "draining");
@@ -61,14 +61,13 @@ TEST_F(DoctorOnACluster, ReportsDrainedAndUnreachablePeers) {
   operate("drain", "a");
   EXPECT_THAT(doctor(0, 0), AllOf(HasSubstr("NOT READY (draining)"), HasSubstr("Note: draining")));
   operate("drain", "c");
-  EXPECT_THAT(doctor(0, 1),
-              AllOf(HasSubstr("Problem: no-active-peer"), HasSubstr("Every peer is drained")));
+  EXPECT_THAT(doctor(0, 1), HasSubstr("Problem: no-active-peer"));
 
   operate("activate", "a");
   cluster.kill(1);
   cluster.kill(2);
   tests::await(cluster, "both links to close", [&] { return cluster.converged({0}); });
-  EXPECT_THAT(doctor(0, 1), AllOf(HasSubstr("cannot reach any other peer"),
+  EXPECT_THAT(doctor(0, 1), AllOf(HasSubstr("peers-unreachable"), HasSubstr("any other peer"),
                                   HasSubstr("peers.seeds"), Not(HasSubstr("no-active-peer"))));
 }
 
@@ -87,12 +86,12 @@ TEST_F(DoctorOnACluster, ReportsAWrongClusterSecretAtEveryStage) {
   cluster.start(1);
   await_in_status(1, "/peers/0/other_cluster_secret", true);
   await_in_status(1, "/peers/1/other_cluster_secret", true);
-  EXPECT_THAT(doctor(1, 1), AllOf(HasSubstr("Peers a, c have a different cluster secret"),
-                                  HasSubstr("this peer's is probably wrong"),
-                                  HasSubstr("cannot decrypt 1 of 1 stored OAuth token"),
-                                  Not(HasSubstr("refused-call"))));
+  EXPECT_THAT(doctor(1, 1),
+              AllOf(HasSubstr("different-cluster-secrets"), HasSubstr("Peers a, c "),
+                    HasSubstr("this peer's is probably wrong"), HasSubstr("undecryptable-tokens"),
+                    HasSubstr("1 of 1"), Not(HasSubstr("refused-call"))));
   await_in_status(0, "/peers/0/other_cluster_secret", true);
-  EXPECT_THAT(doctor(0, 1), AllOf(HasSubstr("Peer b has a different cluster secret"),
+  EXPECT_THAT(doctor(0, 1), AllOf(HasSubstr("different-cluster-secrets"), HasSubstr("Peer b "),
                                   Not(HasSubstr("undecryptable-tokens"))));
 
   ASSERT_TRUE(cluster.stop(1));

@@ -147,7 +147,7 @@ void FaultRun::print_figures() const {
 }
 
 std::string FaultRun::failure_report(const std::vector<std::string>& violations) {
-  std::string out = std::to_string(violations.size()) + " broken promises:\n";
+  std::string out = std::to_string(violations.size()) + " violations:\n";
   std::vector<std::string> subjects;
   for (std::size_t i = 0; i < std::min(violations.size(), kComplaintsShown); ++i) {
     out += "  " + violations[i] + "\n";

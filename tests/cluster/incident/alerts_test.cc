@@ -47,8 +47,8 @@ TEST_F(AlertCommands, AGrantedSenderDeliversMegabytesAndDoctorNamesARefusal) {
   EXPECT_THAT(muster({"ir", "list", "--since", "7d"}), HasSubstr("Slow"));
   EXPECT_THAT(muster({"events", "--since", "7d"}), HasSubstr("alert.fired"));
   EXPECT_NE(deliver(1, 16 << 20), 200);
-  EXPECT_THAT(muster({"doctor"}, 1),
-              AllOf(HasSubstr("token grafana"), HasSubstr("16777216 bytes")));
+  EXPECT_THAT(muster({"doctor"}, 1), AllOf(HasSubstr("refused-alerts"), HasSubstr("token grafana"),
+                                           HasSubstr("16777216 bytes")));
 }
 
 TEST_F(AlertCommands, RulesInYamlAndUtf16CanBeTried) {

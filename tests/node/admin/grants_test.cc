@@ -102,8 +102,7 @@ TEST_F(AdminGrants, ATokenGrantedOnOnePeerHasItsRoleOnAllPeers) {
     EXPECT_EQ(look(peer, "alicia.8899"), 401);
     EXPECT_EQ(look(peer, "alice"), 401);
   }
-  EXPECT_THAT(post(1, "/admins/revoke", {{"name", "alice"}}, bearer(kAlice)).body,
-              HasSubstr("needs the role operator"));
+  EXPECT_EQ(post(1, "/admins/revoke", {{"name", "alice"}}, bearer(kAlice)).status, 403);
   EXPECT_EQ(post(1, "/admins/grant", granted("bob", "operator", "bob.1")).status, 200);
   ASSERT_TRUE(cluster.settle());
   EXPECT_EQ(post(2, "/admins/revoke", {{"name", "alice"}}, bearer("bob.1")).status, 200);
@@ -275,7 +274,7 @@ TEST_F(AdminGrants, ARevokedOperatorCannotValidateGrantsByRevokingThemselves) {
   for (std::size_t peer = 0; peer < 3; ++peer) {
     EXPECT_EQ(look(peer, "zz.1"), 401);
     EXPECT_EQ(look(peer, "bob.2"), 401);
-    EXPECT_EQ(look(peer, "bob.1"), 200) << "of the same name, by somebody who might";
+    EXPECT_EQ(look(peer, "bob.1"), 200) << "the same name, granted by a valid operator";
   }
 }
 

@@ -45,7 +45,7 @@ TEST(DoctorFindings, ReportARestoreAndUseTheSingularForOne) {
       R"({"catching_up": "it was restored from a backup of yesterday", "rollbacks_found": 0})");
   ASSERT_EQ(restored.size(), 1U);
   EXPECT_EQ(restored.front().name, "catching-up");
-  EXPECT_THAT(findings_of(R"({"rollbacks_found": 1})").front().what, HasSubstr("rolled back"));
+  EXPECT_EQ(names_of(R"({"rollbacks_found": 1})"), Names{"rolled-back"});
   EXPECT_THAT(findings_of(R"({"damage_found": 1, "unreadable": 1})").front().what,
               HasSubstr("1 stored value failed a checksum (repaired: 0, unrecoverable: 0). "
                         "Awaiting repair: 1 document"));
@@ -56,6 +56,7 @@ TEST(DoctorFindings, GiveAdviceWhenSlackRefusesABoard) {
       findings_of(R"({"boards": {"kept": true,)"
                   R"( "refused": {"T1": "invalid_auth", "T1/C1": "not_in_channel"}}})");
   ASSERT_EQ(found.size(), 2U);
+  for (const Finding& finding : found) EXPECT_EQ(finding.name, "refused-board");
   EXPECT_THAT(found[0].todo, HasSubstr("Install the app in that workspace again"));
   EXPECT_EQ(found[1].what, "Slack refuses board updates for T1/C1: not_in_channel");
   EXPECT_THAT(found[1].todo, HasSubstr("Invite the app"));
@@ -72,7 +73,8 @@ TEST(DoctorFindings, NameTheScopesThatTheBotTokenLacks) {
 TEST(DoctorFindings, ReportTheRefusedCallsOfAnyFeature) {
   const auto found = findings_of(R"({"backlogs": {"poll": {"refused": {"T1": "invalid_auth"}}}})");
   ASSERT_EQ(found.size(), 1U);
-  EXPECT_EQ(found[0].what, "Slack refuses poll calls for T1: invalid_auth");
+  EXPECT_EQ(found[0].name, "refused-call");
+  EXPECT_THAT(found[0].what, testing::AllOf(HasSubstr("poll"), HasSubstr("T1: invalid_auth")));
 }
 
 nlohmann::json status_with_suffixes(const std::string& own, const std::string& theirs) {

@@ -305,7 +305,9 @@ TEST_F(WebClientTest, NoProxyVariableDoesNotBypassTheConfiguredProxy) {
 TEST_F(WebClientTest, LimitsTheBodyAndTheHeaders) {
   const auto server = responding("HTTP/1.1 200 OK\r\n\r\n12345");
   EXPECT_EQ(text({.url = url_of(server), .response_bytes_max = 5}), "12345");
-  EXPECT_THAT(text({.url = url_of(server), .response_bytes_max = 4}), HasSubstr("too long"));
+  const WebResult too_long = fetch({.url = url_of(server), .response_bytes_max = 4});
+  ASSERT_FALSE(too_long);
+  EXPECT_TRUE(too_long.error().too_long());
 
   std::string head = "HTTP/1.1 200 OK\r\n";
   while (head.size() <= node::kResponseHeaderBytesMax) head += "X-Padding: 0123456789\r\n";

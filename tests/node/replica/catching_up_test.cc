@@ -50,7 +50,7 @@ TEST_F(RestoredReplica, RefusesCommandsWithAReasonAndIsNotReady) {
   restore();
   EXPECT_THAT(cluster.type(0, "add another"),
               AllOf(HasSubstr("older copy of its data"), HasSubstr("Please try again")));
-  EXPECT_THAT(cluster.type(0, "list"), Not(HasSubstr("disk full"))) << "an old board is a lie";
+  EXPECT_THAT(cluster.type(0, "list"), Not(HasSubstr("disk full"))) << "stale data was served";
   EXPECT_EQ(cluster.ask(0, ReplicaCluster::get("/readyz")).status, 503);
   EXPECT_EQ(readiness(), "catching up\n");
   EXPECT_THAT(cluster.ask(0, ReplicaCluster::get("/status")).body,

@@ -208,7 +208,7 @@ TEST_F(ReplicaRetention, ATooRecentCutoffIsRefusedFromPushesAndScans) {
   };
   cluster.set_ahead(2, 24h * 3650);
   cluster.pass(11min);  // Until the last Slack timestamp has expired.
-  ASSERT_EQ(forget_all_at(2, 1), 400) << "both other peers tell it the time";
+  ASSERT_EQ(forget_all_at(2, 1), 400) << "both other peers supply the time";
   cluster.cut(1, 2);
   cluster.pass(11min);
   ASSERT_EQ(forget_all_at(2, 2), 200);
