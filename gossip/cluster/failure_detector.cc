@@ -40,12 +40,13 @@ void FailureDetector::on_swim(Instant now, const Link& link, const Swim& message
 }
 
 std::optional<Instant> FailureDetector::wake_at() const {
-  return peers_.all().empty() ? std::nullopt : swim_.wake_at();
+  if (peers_.all().empty()) return std::nullopt;
+  return swim_.wake_at();
 }
 
 std::vector<MemberId> FailureDetector::flush(crdt::WallTime wall) {
   MembershipOutput pending = swim_.take_output();
-  for (MembershipOutput::Send& send : pending.sends) {
+  for (SwimSend& send : pending.sends) {
     send.message.clock_ms = PeerClocks::encode(wall);
     if (Link* link = link_to(send.to)) link->send(send.message);
   }
@@ -64,7 +65,7 @@ std::vector<MemberId> FailureDetector::flush(crdt::WallTime wall) {
 
 Link* FailureDetector::apply_change(MemberId id) {
   const RemotePeer* peer = peers_.find(id);
-  const Membership::Member* member = swim_.find(id);
+  const RemoteMember* member = members().find(id);
   if (peer == nullptr || member == nullptr) return nullptr;
   if (member->state == Liveness::kDead && !peer->dead) {
     peers_.set_dead(peer->key(), true);
@@ -80,13 +81,13 @@ Link* FailureDetector::apply_change(MemberId id) {
 
 // A release without SWIM counts as alive while it is linked.
 bool FailureDetector::alive(const PublicKey& key) const {
-  const Membership::Member* member = swim_.find(member_of(key));
+  const RemoteMember* member = members().find(member_of(key));
   if (member == nullptr) return false;
   return member->state == Liveness::kAlive || (member->linked && member->incarnation == 0);
 }
 
 bool FailureDetector::lacks_swim(const PublicKey& key) const {
-  const Membership::Member* member = swim_.find(member_of(key));
+  const RemoteMember* member = members().find(member_of(key));
   return member != nullptr && member->incarnation == 0;
 }
 

@@ -41,7 +41,7 @@ class FailureDetector {
   [[nodiscard]] bool alive(const PublicKey& key) const;
   // Whether the peer has not taken part in SWIM. Such a peer is pinged instead.
   [[nodiscard]] bool lacks_swim(const PublicKey& key) const;
-  [[nodiscard]] const Membership& membership() const { return swim_; }
+  [[nodiscard]] const MemberTable& members() const { return swim_.table(); }
   [[nodiscard]] const PeerClocks& clocks() const { return clocks_; }
 
  private:

@@ -15,7 +15,7 @@ bool WorkOwnership::update(crdt::Instant now, bool eligible) {
   if (readiness_.announced() && !announced) {
     if (std::exchange(was_ready_, true) || self_.config.starts > 1) ++takeovers_;
   }
-  const auto& members = detector_.membership().members();
+  const auto& members = detector_.members().all();
   const auto has_left = [&](const MemberId& id) {
     const auto member = members.find(id);
     return member == members.end() || !is_candidate(id, member->second);
@@ -38,7 +38,7 @@ OwnerRank WorkOwnership::owner_rank(std::string_view key, const Requirement& req
   return {members_before(key, members, member_of(self_.key)), members.size(), working()};
 }
 
-bool WorkOwnership::is_candidate(const MemberId& id, const Membership::Member& member) const {
+bool WorkOwnership::is_candidate(const MemberId& id, const RemoteMember& member) const {
   if (!member.ready || member.state == Liveness::kDead) return false;
   if (member.state == Liveness::kAlive) return true;
   // A linked suspect has usually only answered a probe late, and is still doing its work.
@@ -47,18 +47,18 @@ bool WorkOwnership::is_candidate(const MemberId& id, const Membership::Member& m
 }
 
 std::vector<MemberId> WorkOwnership::candidates(const Requirement& required) const {
-  const Membership& membership = detector_.membership();
+  const MemberTable& members = detector_.members();
   std::vector<MemberId> ready{member_of(self_.key)};
-  for (const auto& [id, member] : membership.members()) {
+  for (const auto& [id, member] : members.all()) {
     if (is_candidate(id, member)) ready.push_back(id);
   }
-  return qualified(std::move(ready), membership.features(), required);
+  return qualified(std::move(ready), members.features(), required);
 }
 
 bool WorkOwnership::has_substitute() const {
-  const Membership& membership = detector_.membership();
-  return std::ranges::any_of(membership.members(), [&](const auto& entry) {
-    const FeatureVersions& theirs = membership.features().of(entry.first);
+  const MemberTable& members = detector_.members();
+  return std::ranges::any_of(members.all(), [&](const auto& entry) {
+    const FeatureVersions& theirs = members.features().of(entry.first);
     const auto supports = [&](const auto& own) {
       return version_of(theirs, own.first) >= own.second;
     };
@@ -68,14 +68,14 @@ bool WorkOwnership::has_substitute() const {
 }
 
 bool WorkOwnership::all_support(std::string_view feature, std::uint16_t version) const {
-  const FeatureDirectory& features = detector_.membership().features();
+  const FeatureDirectory& features = detector_.members().features();
   return std::ranges::all_of(peers_.all(), [&](const auto& entry) {
     return version_of(features.of(member_of(entry.first)), feature) >= version;
   });
 }
 
 bool WorkOwnership::knows_older(std::string_view feature, std::uint16_t version) const {
-  const FeatureDirectory& features = detector_.membership().features();
+  const FeatureDirectory& features = detector_.members().features();
   return std::ranges::any_of(peers_.all(), [&](const auto& entry) {
     const std::uint16_t theirs = version_of(features.of(member_of(entry.first)), feature);
     return theirs > 0 && theirs < version;

@@ -39,7 +39,7 @@ class WorkOwnership {
  private:
   // A link may have closed earlier in this batch, after readiness was last updated.
   [[nodiscard]] bool working() const { return readiness_.working() && caught_up(); }
-  [[nodiscard]] bool is_candidate(const MemberId& id, const Membership::Member& member) const;
+  [[nodiscard]] bool is_candidate(const MemberId& id, const RemoteMember& member) const;
   // Returns the ready members, including this node, that meet the requirement.
   [[nodiscard]] std::vector<MemberId> candidates(const Requirement& required) const;
   // Whether every live neighbor has been scanned to the end of its log.

@@ -260,7 +260,7 @@ std::uint64_t Peer::takeovers() const { return parts_->ownership.takeovers(); }
 std::vector<PeerStatus> Peer::status() const { return parts_->status.build(last_event_); }
 const Roster& Peer::roster() const { return parts_->roster; }
 const RosterStatus* Peer::self() const { return parts_->roster_sync.own_status(); }
-std::uint64_t Peer::incarnation() const { return parts_->detector.membership().incarnation(); }
+std::uint64_t Peer::incarnation() const { return parts_->detector.members().self().incarnation; }
 bool Peer::duplicate_identity() const { return parts_->profiles.self_duplicated(last_event_); }
 std::uint64_t Peer::rollbacks_found() const {
   return parts_->replicator.catch_up().rollbacks_found();

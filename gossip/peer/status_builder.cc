@@ -29,8 +29,8 @@ PeerStatus StatusBuilder::status_of(crdt::Instant now, const RemotePeer& peer) c
   status.skipped = peer.skipped_messages;
   status.keep_days = profiles_.keep_days(key);
   status.duplicate_identity = profiles_.duplicated(now, key);
-  status.features = detector_.membership().features().of(member_of(key));
-  if (const Membership::Member* member = detector_.membership().find(member_of(key))) {
+  status.features = detector_.members().features().of(member_of(key));
+  if (const RemoteMember* member = detector_.members().find(member_of(key))) {
     status.member = name_of(member->state);
     status.member_for = std::chrono::duration_cast<std::chrono::seconds>(now - member->since);
     status.incarnation = member->incarnation;

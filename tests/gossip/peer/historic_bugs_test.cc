@@ -135,8 +135,8 @@ TEST(HistoricOutage, Cassandra10969TheIncarnationGuardAcceptsALinkedMember) {
   ASSERT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));
   world.kill_process(3);
   ASSERT_TRUE(world.run_until(20s, [&] { return world.all_believe(3, Liveness::kDead); }));
-  world.roll_back(3, 2 * Membership::kJumpMax);
-  ASSERT_GT(world.member(3).incarnation(), Membership::kJumpMax);
+  world.roll_back(3, 2 * MemberTable::kJumpMax);
+  ASSERT_GT(world.table(3).self().incarnation, MemberTable::kJumpMax);
   EXPECT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));
   world.restart(0);  // Node 0 forgets the incarnations of the others.
   world.run_for(30s);

@@ -70,12 +70,12 @@ TEST(Membership, AMemberPausedForTwoSecondsRefutesAnySuspicion) {
   std::uint64_t refuted = 0;
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     SettledWorld world(32, seed);
-    const std::uint64_t before = world.member(5).incarnation();
+    const std::uint64_t before = world.table(5).self().incarnation;
     world.pause(5, 2s);
     world.run_for(2s);
     EXPECT_TRUE(world.run_until(1s, [&] { return world.all_alive(); })) << "seed " << seed;
     EXPECT_EQ(world.deaths(), 0u) << "seed " << seed;
-    refuted += world.member(5).incarnation() - before;
+    refuted += world.table(5).self().incarnation - before;
   }
   EXPECT_GE(refuted, 5u);
 }
@@ -86,7 +86,7 @@ TEST(Membership, APausedMemberDoesNotDeclareOthersDead) {
   world.run_for(31s);
   for (std::size_t node = 0; node < world.size(); ++node) {
     if (node == 5) continue;
-    EXPECT_NE(world.member(5).find(MemberWorld::id(node))->state, Liveness::kDead);
+    EXPECT_NE(world.table(5).find(MemberWorld::id(node))->state, Liveness::kDead);
   }
   EXPECT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));
 }
@@ -112,11 +112,11 @@ TEST(Membership, ReadinessReachesAllAtOnceAndEndsWithTheLink) {
   SettledWorld world(4, 6);
   world.member(1).set_ready(world.now(), true);
   world.run_for(2s);
-  EXPECT_TRUE(world.member(3).find(MemberWorld::id(1))->ready);
+  EXPECT_TRUE(world.table(3).find(MemberWorld::id(1))->ready);
   world.cut(1, 3);
   world.run_for(1s);
-  EXPECT_FALSE(world.member(3).find(MemberWorld::id(1))->ready);
-  EXPECT_TRUE(world.member(2).find(MemberWorld::id(1))->ready);
+  EXPECT_FALSE(world.table(3).find(MemberWorld::id(1))->ready);
+  EXPECT_TRUE(world.table(2).find(MemberWorld::id(1))->ready);
 }
 
 TEST(Membership, ARemovedMemberIsDroppedAndUpdatesAboutItAreIgnored) {
@@ -124,8 +124,8 @@ TEST(Membership, ARemovedMemberIsDroppedAndUpdatesAboutItAreIgnored) {
   for (std::size_t node = 0; node < 3; ++node) world.member(node).remove(MemberWorld::id(3));
   world.run_for(30s);
   for (std::size_t node = 0; node < 3; ++node) {
-    EXPECT_EQ(world.member(node).find(MemberWorld::id(3)), nullptr);
-    EXPECT_EQ(world.member(node).members().size(), 2u);
+    EXPECT_EQ(world.table(node).find(MemberWorld::id(3)), nullptr);
+    EXPECT_EQ(world.table(node).all().size(), 2u);
   }
 }
 
@@ -138,7 +138,7 @@ TEST(Membership, AnAckFromTheWrongMemberDoesNotClearASuspicion) {
     }
     world.run_for(50ms);
   }
-  EXPECT_EQ(world.member(2).find(MemberWorld::id(3))->state, Liveness::kDead);
+  EXPECT_EQ(world.table(2).find(MemberWorld::id(3))->state, Liveness::kDead);
 }
 
 // --- Bugs reported against HashiCorp's memberlist ---
@@ -180,7 +180,7 @@ TEST(Memberlist, Bug222ANodeThatWasCutOffForAnHourComesBack) {
   world.run_for(1h);
   EXPECT_TRUE(world.all_believe(15, Liveness::kDead));
   for (std::size_t other = 0; other < 15; ++other) {
-    EXPECT_EQ(world.member(15).find(MemberWorld::id(other))->state, Liveness::kDead);
+    EXPECT_EQ(world.table(15).find(MemberWorld::id(other))->state, Liveness::kDead);
   }
   world.heal();
   EXPECT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));
@@ -206,7 +206,8 @@ TEST(Memberlist, Bug358AnUpdateWithAHugeIncarnationIsRefusedAndCounted) {
 TEST(OwnIncarnation, AJumpIsRefusedAndCountedOnce) {
   SettledWorld world(8, 14);
   world.inject(1, 0, update_message(std::uint64_t{1} << 40, {}));
-  EXPECT_EQ(world.member(0).find(MemberWorld::id(1))->incarnation, world.member(1).incarnation());
+  EXPECT_EQ(world.table(0).find(MemberWorld::id(1))->incarnation,
+            world.table(1).self().incarnation);
   world.run_for(30s);
   EXPECT_EQ(world.violations(), 1u);
   EXPECT_TRUE(world.all_alive());
@@ -217,7 +218,7 @@ TEST(OwnIncarnation, AJumpOnANewLinkIsNotBlamedOnTheMembersThatRelayIt) {
   world.cut(1, 2);
   world.roll_back(1, std::uint64_t{1} << 40);
   world.run_for(30s);
-  EXPECT_TRUE(world.member(0).alive(MemberWorld::id(1)));
+  EXPECT_EQ(world.table(0).find(MemberWorld::id(1))->state, Liveness::kAlive);
   EXPECT_EQ(world.violations(), 0u);
 }
 
@@ -225,7 +226,7 @@ TEST(OwnIncarnation, AJumpOnANewLinkIsNotBlamedOnTheMembersThatRelayIt) {
 TEST(Memberlist, Bug359RepeatedFalseAccusationsDoNotEvictALinkedMember) {
   SettledWorld world(8, 15);
   for (int minute = 0; minute < 60; ++minute) {
-    const std::uint64_t above = world.member(3).incarnation() + Membership::kJumpMax - 1;
+    const std::uint64_t above = world.table(3).self().incarnation + MemberTable::kJumpMax - 1;
     const MembershipUpdate forged{MemberWorld::id(3), above, Liveness::kDead, MemberWorld::id(1)};
     for (std::size_t node = 0; node < 8; ++node) {
       if (node != 3) world.inject(1, node, update_message(1, {forged}));
@@ -241,10 +242,10 @@ TEST(Memberlist, Bug178AMessageWithoutAnIncarnationIsIgnored) {
   SettledWorld world(4, 16);
   world.inject(1, 0,
                update_message(0, {{MemberWorld::id(2), 5, Liveness::kDead, MemberWorld::id(1)}}));
-  EXPECT_EQ(world.member(0).find(MemberWorld::id(2))->state, Liveness::kAlive);
+  EXPECT_EQ(world.table(0).find(MemberWorld::id(2))->state, Liveness::kAlive);
   world.inject(1, 0,
                update_message(1, {{MemberWorld::id(2), 0, Liveness::kDead, MemberWorld::id(1)}}));
-  EXPECT_EQ(world.member(0).find(MemberWorld::id(2))->state, Liveness::kAlive);
+  EXPECT_EQ(world.table(0).find(MemberWorld::id(2))->state, Liveness::kAlive);
 }
 
 // The converse of #345: updates about unlisted members must not spread.
@@ -252,7 +253,7 @@ TEST(Memberlist, Bug345AnUpdateAboutAnUnknownMemberIsNotForwarded) {
   SettledWorld world(4, 17);
   const std::uint64_t before = world.messages();
   world.inject(1, 0, update_message(1, {{{4'711}, 5, Liveness::kAlive, MemberWorld::id(1)}}));
-  EXPECT_EQ(world.member(0).find({4'711}), nullptr);
+  EXPECT_EQ(world.table(0).find({4'711}), nullptr);
   EXPECT_EQ(world.messages(), before);
 }
 
@@ -266,11 +267,11 @@ TEST(Memberlist, Bug197ADeathUnderAGreaterIncarnationOutweighsAnOlderClaim) {
   const auto inject_update = [&](std::uint64_t incarnation, Liveness state) {
     world.inject(1, 0,
                  update_message(1, {{MemberWorld::id(7), incarnation, state, MemberWorld::id(1)}}));
-    return world.member(0).find(MemberWorld::id(7))->state;
+    return world.table(0).find(MemberWorld::id(7))->state;
   };
   EXPECT_EQ(inject_update(10, Liveness::kDead), Liveness::kDead);
   EXPECT_EQ(inject_update(2, Liveness::kAlive), Liveness::kDead);
-  EXPECT_EQ(world.member(0).find(MemberWorld::id(7))->incarnation, 10u);
+  EXPECT_EQ(world.table(0).find(MemberWorld::id(7))->incarnation, 10u);
 }
 
 // A store restored from a backup has a lower incarnation than the other members remember.
@@ -284,7 +285,7 @@ TEST(Membership, AMemberWhoseStoreWasRolledBackIsAliveAgainUnderAGreaterIncarnat
   EXPECT_TRUE(world.run_until(10s, [&] { return world.all_believe(3, Liveness::kDead); }));
   world.roll_back(3, 1);
   EXPECT_TRUE(world.run_until(3s, [&] { return world.all_alive(); }));
-  EXPECT_GT(world.member(3).incarnation(), 5u);
+  EXPECT_GT(world.table(3).self().incarnation, 5u);
 }
 
 }  // namespace

@@ -57,7 +57,7 @@ TEST(SparseMembership, ReadinessReachesEveryMember) {
   SparseWorld world(1);
   const auto known = [&](bool ready) {
     for (std::size_t node = 0; node < world.size(); ++node) {
-      if (node != 7 && world.member(node).find(MemberWorld::id(7))->ready != ready) return false;
+      if (node != 7 && world.table(node).find(MemberWorld::id(7))->ready != ready) return false;
     }
     return true;
   };

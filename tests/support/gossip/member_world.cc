@@ -74,7 +74,7 @@ void MemberWorld::deliver(std::size_t index, std::function<void()> event) {
 void MemberWorld::settle(std::size_t index) {
   Node& node = nodes_[index];
   gossip::MembershipOutput output = node.membership->take_output();
-  node.incarnation = std::max(node.incarnation, node.membership->incarnation());
+  node.incarnation = std::max(node.incarnation, table(index).self().incarnation);
   violations_ += output.violators.size();
   for (auto& send : output.sends) {
     const std::size_t to = send.to.value - 1'000;
@@ -91,11 +91,11 @@ void MemberWorld::settle(std::size_t index) {
   }
   for (const MemberId changed : output.changed) {
     const std::size_t other = changed.value - 1'000;
-    if (node.membership->find(changed)->state != Liveness::kDead) continue;
+    if (table(index).find(changed)->state != Liveness::kDead) continue;
     if (nodes_[other].membership) ++deaths_;
     if (links_[index * size() + other] != 0) close(index, other);
   }
-  const Instant due = std::max(node.membership->wake_at().value_or(now_ + 1h), now_);
+  const Instant due = std::max(node.membership->wake_at(), now_);
   if (node.tick_at > now_ && node.tick_at <= due) return;
   node.tick_at = due;
   const std::uint64_t life = node.life;
@@ -203,7 +203,7 @@ bool MemberWorld::run_until(Duration time, const std::function<bool()>& conditio
 bool MemberWorld::all_believe(std::size_t about, Liveness state) const {
   for (std::size_t node = 0; node < size(); ++node) {
     if (node == about || !nodes_[node].membership) continue;
-    if (nodes_[node].membership->find(id(about))->state != state) return false;
+    if (table(node).find(id(about))->state != state) return false;
   }
   return true;
 }

@@ -31,6 +31,9 @@ class MemberWorld {
   [[nodiscard]] crdt::Instant now() const { return now_; }
   [[nodiscard]] static gossip::MemberId id(std::size_t node);
   [[nodiscard]] gossip::Membership& member(std::size_t node) { return *nodes_[node].membership; }
+  [[nodiscard]] const gossip::MemberTable& table(std::size_t node) const {
+    return nodes_[node].membership->table();
+  }
 
   // Whether the topology has a link between the two nodes.
   [[nodiscard]] bool links(std::size_t a, std::size_t b) const;
