@@ -56,19 +56,6 @@ void read_records(crdt::Repository& repository, StoreView& view) {
              view);
 }
 
-using Read = std::function<void(crdt::Repository& repository, StoreView& view)>;
-
-StoreView read(node::Store& store, const Read& read_rows) {
-  StoreView view;
-  crdt::Repository repository({}, node::origin_of);
-  repository.use(store.begin());
-  note_error(repository.open(), view);
-  read_rows(repository, view);
-  view.digest = repository.digest();
-  store.abort();
-  return view;
-}
-
 // Returns the request of a timeline record. The key ends with a Ksuid, whose payload is the request
 // id (node/state/records.h).
 std::optional<crdt::RequestId> request_of(crdt::BytesView timeline_key) {
@@ -108,13 +95,16 @@ bool may_have_siblings(node::Store& store, const std::string& key) {
 }  // namespace
 
 StoreView view_of(node::Store& store) {
-  return read(store, [](crdt::Repository& repository, StoreView& view) {
-    read_documents(repository, view);
-    read_records(repository, view);
-  });
+  StoreView view;
+  crdt::Repository repository({}, node::origin_of);
+  repository.use(store.begin());
+  note_error(repository.open(), view);
+  read_documents(repository, view);
+  read_records(repository, view);
+  view.digest = repository.digest();
+  store.abort();
+  return view;
 }
-
-StoreView records_of(node::Store& store) { return read(store, read_records); }
 
 Outline outline_of(node::Store& store) {
   Outline outline;

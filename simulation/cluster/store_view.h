@@ -52,8 +52,6 @@ struct StoreView {
 [[nodiscard]] StoreView view_of(node::Store& store);
 // Names the first document, record or path that differs, or returns "".
 [[nodiscard]] std::string first_difference(const StoreView& left, const StoreView& right);
-// Like view_of(), but reads only the records, which is many times faster.
-[[nodiscard]] StoreView records_of(node::Store& store);
 
 // The keys and version vectors of a store, without the values.
 struct Outline {

@@ -65,7 +65,8 @@ class Diagram {
   // --- Input from Trace and Network ---
   void on_step(Time time, std::size_t node, std::string_view what, std::string_view bytes);
   // Returns the message's id, which is never 0.
-  [[nodiscard]] std::uint64_t on_send(Time time, std::size_t from, std::size_t to, std::size_t raw);
+  [[nodiscard]] std::uint64_t on_send(Time time, std::size_t from, std::size_t to,
+                                      std::size_t bytes);
   void on_arrival(Time time, std::uint64_t message);
 
   // --- Input from DiagramRecorder ---

@@ -10,7 +10,6 @@ void Disk::end_process() {
 
 bool Disk::loses_power_at(Moment moment) {
   if (!node_active_) return false;
-  ++operations_;
   if (!loss_ || loss_->first != moment || --loss_->second > 0) return false;
   loss_.reset();
   return true;

@@ -73,7 +73,6 @@ class Disk {
   virtual void replace(Contents contents) = 0;
 
   [[nodiscard]] std::uint64_t writes() const { return writes_; }  // Commits that wrote.
-  [[nodiscard]] std::uint64_t operations() const { return operations_; }
   [[nodiscard]] virtual std::uint64_t bytes() const = 0;
 
  protected:
@@ -97,7 +96,6 @@ class Disk {
   std::uint64_t misread_every_ = 0;
   std::uint64_t reads_ = 0;
   std::uint64_t writes_ = 0;
-  std::uint64_t operations_ = 0;
 };
 
 }  // namespace simulation
