@@ -16,7 +16,7 @@
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/instant.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 #include "gossip/link/link.h"
 #include "gossip/protocol/output.h"
 #include "gossip/receive/scan_starter.h"
@@ -27,7 +27,7 @@ namespace gossip {
 
 class Departure {
  public:
-  Departure(const crdt::Repository& repository, LinkTable& links, OfferSender& offers,
+  Departure(const crdt::ReadView& repository, LinkTable& links, OfferSender& offers,
             ScanStarter& scans, RosterSync& roster, Output& output)
       : repository_(repository),
         links_(links),
@@ -57,7 +57,7 @@ class Departure {
   void commit(Link& link);
   void abandon();
 
-  const crdt::Repository& repository_;
+  const crdt::ReadView& repository_;
   LinkTable& links_;
   OfferSender& offers_;
   ScanStarter& scans_;

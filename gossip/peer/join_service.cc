@@ -70,7 +70,7 @@ crdt::Result<void> JoinService::admit(const crdt::Bytes& encoded, const PublicKe
     return crdt::Error(std::string("this peer is not an active member").append(kAskAnother));
   }
   // An incomplete store may not know that the token was used or that its sponsor was removed.
-  if (!repository_.catching_up().empty()) {
+  if (!recovery_.catching_up().empty()) {
     return crdt::Error(std::string("this peer is catching up with the others").append(kAskAnother));
   }
   const auto request = decode_join_request(encoded);

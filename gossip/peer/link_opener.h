@@ -6,7 +6,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/rng.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 #include "gossip/cluster/dialer.h"
 #include "gossip/cluster/peer_profiles.h"
 #include "gossip/cluster/peer_table.h"
@@ -23,7 +23,7 @@ namespace gossip {
 
 class LinkOpener {
  public:
-  LinkOpener(const LocalNode& self, const crdt::Repository& repository, const Roster& roster,
+  LinkOpener(const LocalNode& self, const crdt::ReadView& repository, const Roster& roster,
              LinkTable& links, const PeerTable& peers, const Dialer& dialer,
              const PeerProfiles& profiles, UnknownPeers& unknown, Authorizer& authorizer,
              JoinService& joins, LinkSupervisor& supervisor, crdt::Rng& rng, Output& output)
@@ -58,7 +58,7 @@ class LinkOpener {
   void send_removal_notice(crdt::Instant now, Link& link);
 
   const LocalNode& self_;
-  const crdt::Repository& repository_;
+  const crdt::ReadView& repository_;
   const Roster& roster_;
   LinkTable& links_;
   const PeerTable& peers_;

@@ -51,7 +51,7 @@ struct Peer::Components {
   RosterFollower follower{self,       roster,   links, peers,
                           dialer,     detector, seeds, replicator.repairer(),
                           supervisor, output};
-  JoinService joins{self, repository, roster_sync, refusals, rng, output};
+  JoinService joins{self, repository.recovery(), roster_sync, refusals, rng, output};
   Authorizer authorizer{peers, detector, seeds, unknown, roster_sync, follower};
   LinkOpener opener{self,    repository, roster, links,      peers, dialer, profiles,
                     unknown, authorizer, joins,  supervisor, rng,   output};
@@ -59,7 +59,8 @@ struct Peer::Components {
                      seeds, profiles, replicator, supervisor, output};
   WriteTracker writes{
       repository, roster, links, peers, topology, detector, replicator.holder_query()};
-  StatusBuilder status{repository, roster, peers, dialer, detector, profiles, refusals};
+  StatusBuilder status{repository, repository.cursors(), roster, peers, dialer, detector, profiles,
+                       refusals};
 };
 
 Peer::Peer(Config config, std::string name, const crdt::Rng::Seed& seed, crdt::ReplicaId self,
@@ -71,7 +72,7 @@ Peer::Peer(Config config, std::string name, const crdt::Rng::Seed& seed, crdt::R
   parts_->replicator.load();
   parts_->follower.apply_additions(Instant{});
   parts_->follower.apply_removals(Instant{});
-  report_fork_witness(repository, parts_->peers, parts_->refusals);
+  report_fork_witness(repository.recovery(), parts_->peers, parts_->refusals);
 }
 
 Peer::~Peer() = default;
@@ -126,7 +127,9 @@ void Peer::batch_end(Instant now) {
   update_topology(now);
   parts_->seeds.end_batch(now);
   parts_->replicator.send(now);
-  for (std::string& text : parts_->repository.take_messages()) parts_->output.warn(std::move(text));
+  for (std::string& text : parts_->repository.repairs().take_messages()) {
+    parts_->output.warn(std::move(text));
+  }
   parts_->follower.apply_removals(now);
 }
 
@@ -152,7 +155,7 @@ void Peer::update_topology(Instant now) {
 void Peer::update_liveness(Instant now) {
   const PublicKey& key = parts_->self.key;
   const bool eligible = !roster().joining(key) && !roster().removed(key) && !leaving() &&
-                        parts_->repository.catching_up().empty();
+                        parts_->repository.recovery().catching_up().empty();
   parts_->detector.set_ready(now, parts_->ownership.update(now, eligible));
   for (const MemberId member : parts_->detector.flush(wall_)) {
     Link* link = parts_->detector.apply_change(member);

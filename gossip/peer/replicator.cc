@@ -21,22 +21,25 @@ Replicator::Replicator(const LocalNode& self, crdt::Repository& repository, Link
       offers_(self.config, repository, links, topology, answers_, rng, output),
       tree_(links, peers, topology, offers_),
       pushes_(self, links, peers, topology, tree_, offers_, unacknowledged_),
-      announcer_(self.config, repository, links, topology, tree_, profiles),
+      announcer_(self.config, repository.recovery(), links, topology, tree_, profiles),
       roster_sync_(self, repository, pushes_, refusals, output),
-      catch_up_(repository, links, peers, roster_sync_.roster(), announcer_, output),
+      catch_up_(repository, repository.recovery(), links, peers, roster_sync_.roster(), announcer_,
+                output),
       forks_(self, repository, unacknowledged_, answers_, offers_, announcer_, rng, output),
       reconciler_(self, repository, links, unacknowledged_, offers_, forks_),
-      repairer_(repository, peers, output),
+      repairer_(repository, repository.repairs(), peers),
       anti_entropy_(self, repository, links, peers, pushes_, forks_, repairer_, output),
       buffer_(self.config.push_buffer_timeout),
-      cursors_(repository),
-      scans_(repository, buffer_, assembler_, repairer_, anti_entropy_, forks_, reconciler_),
+      cursors_(repository, repository.cursors()),
+      scans_(repository, repository.cursors(), buffer_, assembler_, repairer_, anti_entropy_,
+             forks_, reconciler_),
       push_receiver_(repository, links, retention_, roster_sync_, forks_, buffer_, scans_, tree_,
                      pushes_),
-      offer_receiver_(repository, cursors_, buffer_, forks_, scans_, tree_),
+      offer_receiver_(repository, repository.repairs(), cursors_, buffer_, forks_, scans_, tree_),
       answer_receiver_(self.epoch, repository, retention_, roster_sync_, assembler_, buffer_,
                        scans_, repairer_, anti_entropy_, forks_, pushes_, refusals),
-      holder_query_(member_of(self.key), repository, links, peers, tree_, buffer_, offers_, rng),
+      holder_query_(member_of(self.key), repository, repository.recovery(), links, peers, tree_,
+                    buffer_, offers_, rng),
       departure_(repository, links, offers_, scans_, roster_sync_, output),
       removal_(links, departure_) {}
 
@@ -200,7 +203,7 @@ void Replicator::fill_outbox(Instant now, Link& link) {
 // This store may have lost data that its cursors cover. A new epoch is needed too, because peers do
 // not offer back what they received from the current one.
 void Replicator::rescan_all(Instant now) {
-  repository_.request_new_epoch();
+  repository_.recovery().request_new_epoch();
   cursors_.reset(peers_);
   for (auto& [id, link] : links_) {
     if (link.hello) scans_.restart(now, link);

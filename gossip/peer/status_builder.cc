@@ -65,7 +65,7 @@ void StatusBuilder::add_link(const Link& link, PeerStatus& status) const {
 // Until the first scan ends, the stored cursor may belong to an epoch with other row numbers. It is
 // capped, so that an operator does not think that all data of a rolled-back peer is here.
 std::uint64_t StatusBuilder::cursor_for(const RemotePeer& peer) const {
-  const std::uint64_t stored = repository_.cursor(view_of(peer.key().bytes)).seq;
+  const std::uint64_t stored = stored_cursors_.peer(view_of(peer.key().bytes)).seq;
   if (peer.link == nullptr) return stored;
   if (peer.link->receiver.live()) return peer.link->receiver.position();
   return peer.link->their_head == 0 ? 0 : std::min(stored, peer.link->their_head - 1);

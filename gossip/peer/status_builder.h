@@ -5,7 +5,8 @@
 #include <vector>
 
 #include "crdt/base/instant.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/cursor_table.h"
+#include "crdt/repository/read_view.h"
 #include "gossip/cluster/dialer.h"
 #include "gossip/cluster/failure_detector.h"
 #include "gossip/cluster/peer_profiles.h"
@@ -18,10 +19,12 @@ namespace gossip {
 
 class StatusBuilder {
  public:
-  StatusBuilder(crdt::Repository& repository, const Roster& roster, const PeerTable& peers,
-                const Dialer& dialer, const FailureDetector& detector, const PeerProfiles& profiles,
+  StatusBuilder(crdt::ReadView& repository, const crdt::CursorTable& stored_cursors,
+                const Roster& roster, const PeerTable& peers, const Dialer& dialer,
+                const FailureDetector& detector, const PeerProfiles& profiles,
                 const Refusals& refusals)
       : repository_(repository),
+        stored_cursors_(stored_cursors),
         roster_(roster),
         peers_(peers),
         dialer_(dialer),
@@ -37,7 +40,8 @@ class StatusBuilder {
   void add_link(const Link& link, PeerStatus& status) const;
   [[nodiscard]] std::uint64_t cursor_for(const RemotePeer& peer) const;
 
-  crdt::Repository& repository_;
+  crdt::ReadView& repository_;
+  const crdt::CursorTable& stored_cursors_;
   const Roster& roster_;
   const PeerTable& peers_;
   const Dialer& dialer_;

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "crdt/base/instant.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 #include "gossip/cluster/failure_detector.h"
 #include "gossip/cluster/peer_table.h"
 #include "gossip/cluster/topology.h"
@@ -20,7 +20,7 @@ namespace gossip {
 
 class WriteTracker {
  public:
-  WriteTracker(const crdt::Repository& repository, const Roster& roster, const LinkTable& links,
+  WriteTracker(const crdt::ReadView& repository, const Roster& roster, const LinkTable& links,
                const PeerTable& peers, const Topology& topology, const FailureDetector& detector,
                HolderQuery& query)
       : repository_(repository),
@@ -44,7 +44,7 @@ class WriteTracker {
   [[nodiscard]] std::vector<std::string> missing_in_mesh(Census& census) const;
   [[nodiscard]] std::vector<std::string> missing_by_query(crdt::Instant now, Census& census);
 
-  const crdt::Repository& repository_;
+  const crdt::ReadView& repository_;
   const Roster& roster_;
   const LinkTable& links_;
   const PeerTable& peers_;

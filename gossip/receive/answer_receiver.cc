@@ -94,7 +94,7 @@ LinkResult AnswerReceiver::on_stored_document(Instant now, Link& link, const std
   const bool has_local_dots = stored->version().of(epoch_) > 0;
   std::uint64_t seq = 0;
   if (!requested_outside_scan(link, key) && !has_local_dots && !pushes_.forwards_from(link)) {
-    seq = repository_.adopt(key, *stored, link.hello->epoch);
+    seq = repository_.import_rows(key, *stored, link.hello->epoch);
   }
   if (seq == 0) return on_fragment(now, link, key, stored->fragment());
   link.receiver.got_document(key);
@@ -144,7 +144,7 @@ void AnswerReceiver::merge(Instant now, Link& link, const std::string& key,
   if (repairer_.awaits(link, key)) repair(link, key, &fragment);
   if (merged->seq == 0) return;
   buffer_.on_store_changed();
-  pushes_.forward(link, merged->seq, merged->brought);
+  pushes_.forward(link, merged->seq, merged->change);
 }
 
 void AnswerReceiver::repair(const Link& link, const std::string& key,

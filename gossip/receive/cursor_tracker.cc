@@ -8,14 +8,14 @@
 namespace gossip {
 
 void CursorTracker::load() {
-  for (const auto& [peer, cursor] : repository_.cursors()) covered_[cursor.epoch] = cursor.seq;
+  for (const auto& [peer, cursor] : stored_cursors_.peers()) covered_[cursor.epoch] = cursor.seq;
 }
 
 void CursorTracker::advance(crdt::Instant now, const Link& link) {
   const crdt::Cursor cursor{link.hello->epoch, link.receiver.position()};
   const crdt::BytesView peer = view_of(link.key().bytes);
   std::optional<crdt::Cursor>& stored = stored_[link.id];
-  if (!stored) stored = repository_.cursor(peer);
+  if (!stored) stored = stored_cursors_.peer(peer);
   if (*stored == cursor) return;
   const bool new_epoch = stored->epoch != cursor.epoch;
   if (new_epoch) covered_.erase(stored->epoch);
@@ -24,7 +24,7 @@ void CursorTracker::advance(crdt::Instant now, const Link& link) {
     if (!store_at_) store_at_ = now + PeerLimits::kStoreCursorsAfter;
     if (now < *store_at_) return;
   }
-  repository_.set_cursor(peer, cursor);
+  stored_cursors_.set_peer(peer, cursor);
   stored = cursor;
 }
 
@@ -34,7 +34,7 @@ void CursorTracker::end_batch(crdt::Instant now) {
 
 void CursorTracker::reset(const PeerTable& peers) {
   covered_.clear();
-  for (const auto& [key, peer] : peers.all()) repository_.set_cursor(view_of(key.bytes), {});
+  for (const auto& [key, peer] : peers.all()) stored_cursors_.set_peer(view_of(key.bytes), {});
 }
 
 bool CursorTracker::covers(const std::vector<crdt::Cursor>& sources) {

@@ -10,7 +10,8 @@
 #include <vector>
 
 #include "crdt/base/instant.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/cursor_table.h"
+#include "crdt/repository/read_view.h"
 #include "gossip/cluster/peer_table.h"
 #include "gossip/link/link.h"
 #include "gossip/link/state_map.h"
@@ -19,7 +20,8 @@ namespace gossip {
 
 class CursorTracker {
  public:
-  explicit CursorTracker(crdt::Repository& repository) : repository_(repository) {}
+  CursorTracker(crdt::ReadView& repository, crdt::CursorTable& stored_cursors)
+      : repository_(repository), stored_cursors_(stored_cursors) {}
 
   void load();
   // Records the link's position. REQUIRES link.receiver.live().
@@ -35,7 +37,8 @@ class CursorTracker {
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const { return store_at_; }
 
  private:
-  crdt::Repository& repository_;
+  crdt::ReadView& repository_;
+  crdt::CursorTable& stored_cursors_;
   std::map<crdt::ReplicaId, std::uint64_t> covered_;  // Includes positions that are not stored yet.
   PerLink<std::optional<crdt::Cursor>> stored_;
   std::optional<crdt::Instant> store_at_;

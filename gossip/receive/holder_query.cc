@@ -49,7 +49,7 @@ bool HolderQuery::has_log_of(const Link& link, std::uint64_t seq) const {
 
 void HolderQuery::advance(const QueryId& id, Query& query) {
   std::vector<MemberId> holders;
-  if (!query.forwarded && repository_.catching_up().empty() &&
+  if (!query.forwarded && recovery_.catching_up().empty() &&
       (!query.parent || has_log_of(links_.at(*query.parent), query.seq))) {
     query.forwarded = true;
     holders.push_back(self_);

@@ -15,7 +15,8 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/rng.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
+#include "crdt/repository/recovery_state.h"
 #include "gossip/cluster/peer_table.h"
 #include "gossip/link/link.h"
 #include "gossip/link/state_map.h"
@@ -38,11 +39,12 @@ class HolderQuery {
     std::uint32_t query = 0;  // The number of the last query that it answered.
   };
 
-  HolderQuery(MemberId self, const crdt::Repository& repository, LinkTable& links,
-              const PeerTable& peers, const BroadcastTree& tree, const PushBuffer& buffer,
-              OfferSender& offers, crdt::Rng& rng)
+  HolderQuery(MemberId self, const crdt::ReadView& repository, const crdt::RecoveryState& recovery,
+              LinkTable& links, const PeerTable& peers, const BroadcastTree& tree,
+              const PushBuffer& buffer, OfferSender& offers, crdt::Rng& rng)
       : self_(self),
         repository_(repository),
+        recovery_(recovery),
         links_(links),
         peers_(peers),
         tree_(tree),
@@ -82,7 +84,8 @@ class HolderQuery {
   void report(const QueryId& id, const Query& query, std::vector<MemberId> holders);
 
   MemberId self_;
-  const crdt::Repository& repository_;
+  const crdt::ReadView& repository_;
+  const crdt::RecoveryState& recovery_;
   LinkTable& links_;
   const PeerTable& peers_;
   const BroadcastTree& tree_;

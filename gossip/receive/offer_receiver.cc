@@ -43,7 +43,7 @@ void OfferReceiver::request_missing(Link& link, const Offer& offer) {
     const crdt::Result<crdt::VersionVector> local = repository_.version(offered.key);
     if (!local) {
       // The repair will request this document. It must not hold up the rest of the offer.
-      repository_.ask_again(offered.key, link.store_key());
+      repairs_.ask_again(offered.key, link.store_key());
       continue;
     }
     if (crdt::version_hash(*local) == offered.hash) continue;

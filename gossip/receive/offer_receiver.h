@@ -3,7 +3,8 @@
 #pragma once
 
 #include "crdt/base/instant.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
+#include "crdt/repository/repair_queue.h"
 #include "gossip/link/link.h"
 #include "gossip/receive/cursor_tracker.h"
 #include "gossip/receive/push_buffer.h"
@@ -15,9 +16,11 @@ namespace gossip {
 
 class OfferReceiver {
  public:
-  OfferReceiver(crdt::Repository& repository, CursorTracker& cursors, const PushBuffer& buffer,
-                const ForkDetector& forks, ScanStarter& scans, BroadcastTree& tree)
+  OfferReceiver(crdt::ReadView& repository, crdt::RepairQueue& repairs, CursorTracker& cursors,
+                const PushBuffer& buffer, const ForkDetector& forks, ScanStarter& scans,
+                BroadcastTree& tree)
       : repository_(repository),
+        repairs_(repairs),
         cursors_(cursors),
         buffer_(buffer),
         forks_(forks),
@@ -31,7 +34,8 @@ class OfferReceiver {
  private:
   void request_missing(Link& link, const Offer& offer);
 
-  crdt::Repository& repository_;
+  crdt::ReadView& repository_;
+  crdt::RepairQueue& repairs_;
   CursorTracker& cursors_;
   const PushBuffer& buffer_;
   const ForkDetector& forks_;

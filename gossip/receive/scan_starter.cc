@@ -18,7 +18,7 @@ void ScanStarter::restart(crdt::Instant now, Link& link) {
 }
 
 void ScanStarter::send_resume(Link& link) {
-  const crdt::Cursor cursor = repository_.cursor(view_of(link.key().bytes));
+  const crdt::Cursor cursor = stored_cursors_.peer(view_of(link.key().bytes));
   Resume resume = link.receiver.resume(cursor);
   // Only a link's first scan accepts unrequested data. If that does not fit, the next uses names.
   resume.takes_missed = link.resume_sent.scan == 0 && cursor.seq != 0;

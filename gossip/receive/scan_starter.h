@@ -3,7 +3,8 @@
 #pragma once
 
 #include "crdt/base/instant.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/cursor_table.h"
+#include "crdt/repository/read_view.h"
 #include "gossip/link/link.h"
 #include "gossip/receive/fragment_assembler.h"
 #include "gossip/receive/push_buffer.h"
@@ -16,10 +17,11 @@ namespace gossip {
 
 class ScanStarter {
  public:
-  ScanStarter(crdt::Repository& repository, PushBuffer& buffer, FragmentAssembler& assembler,
-              Repairer& repairer, AntiEntropy& anti_entropy, ForkDetector& forks,
-              Reconciler& reconciler)
+  ScanStarter(crdt::ReadView& repository, const crdt::CursorTable& stored_cursors,
+              PushBuffer& buffer, FragmentAssembler& assembler, Repairer& repairer,
+              AntiEntropy& anti_entropy, ForkDetector& forks, Reconciler& reconciler)
       : repository_(repository),
+        stored_cursors_(stored_cursors),
         buffer_(buffer),
         assembler_(assembler),
         repairer_(repairer),
@@ -33,7 +35,8 @@ class ScanStarter {
  private:
   void send_resume(Link& link);
 
-  crdt::Repository& repository_;
+  crdt::ReadView& repository_;
+  const crdt::CursorTable& stored_cursors_;
   PushBuffer& buffer_;
   FragmentAssembler& assembler_;
   Repairer& repairer_;

@@ -48,7 +48,8 @@ bool AntiEntropy::merge_diverged(const Link& link, const std::string& key,
   if (requested_[link.id].erase(key) == 0 || !fragment.requester.empty()) return false;
   const auto document = repository_.document(key);
   if (!document || (*document)->version() != fragment.version) return false;
-  if (!repository_.catching_up().empty()) return false;  // Such a store must not create dots.
+  // A store that is catching up must not create dots.
+  if (!repository_.recovery().catching_up().empty()) return false;
   crdt::Document theirs;
   theirs.merge(fragment);
   std::optional<crdt::Delta> united = crdt::merge_diverged(**document, theirs, self_.epoch);
@@ -65,7 +66,7 @@ bool AntiEntropy::merge_diverged(const Link& link, const std::string& key,
 }
 
 void AntiEntropy::end_batch(Instant now) {
-  if (repository_.scrub_due()) {
+  if (repository_.scrub().due()) {
     crdt::keep_earliest(scrub_at_, now + PeerLimits::kScrubStep);
   } else if (!scrub_at_) {
     scrub_at_ = now + self_.config.scrub_after;
@@ -81,7 +82,7 @@ void AntiEntropy::end_batch(Instant now) {
     if (message.step != Compare::Step::kNames) bytes_sent_ += size;
   }
   if (!checker_.take_scrub_request()) return;
-  repository_.restart_scrub();
+  repository_.scrub().restart();
   scrub_at_ = now;
 }
 
@@ -95,9 +96,9 @@ std::optional<Instant> AntiEntropy::wake_at() const {
 void AntiEntropy::scrub(Instant now) {
   if (!scrub_at_ || *scrub_at_ > now) return;
   const bool for_check = checker_.scrubbing();
-  const auto collect = [this](const crdt::Repository::Item& item) { checker_.on_item(item); };
+  const auto collect = [this](const crdt::DigestItem& item) { checker_.on_item(item); };
   const bool finished =
-      repository_.scrub(kScrubRowsMax, for_check ? collect : crdt::Repository::OnItem());
+      repository_.scrub().step(kScrubRowsMax, for_check ? collect : crdt::DigestItemVisitor());
   scrub_at_ = now + (finished ? self_.config.scrub_every : PeerLimits::kScrubStep);
   if (!finished) return;
   if (for_check) checker_.on_scrub_finished(now);

@@ -42,7 +42,7 @@ class AntiEntropy {
         forks_(forks),
         repairer_(repairer),
         output_(output),
-        checker_(repository) {}
+        checker_(repository, repository.scrub()) {}
 
   // Runs a scrub step and starts a round of checks, if they are due.
   void tick(crdt::Instant now);

@@ -8,7 +8,7 @@ namespace gossip {
 // After the first catch-up the lost data is back, so a later report is only logged. A faulty peer
 // therefore cannot keep this node from serving.
 void CatchUpState::check_cursor(crdt::Instant now, const Link& link, const crdt::Cursor& cursor) {
-  if (!repository_.lost(cursor)) return;
+  if (!recovery_.has_lost_rows(cursor)) return;
   const std::string finding =
       link.name + " has replicated this peer's log up to row " + std::to_string(cursor.seq) +
       ", but this store has that log only up to row " + std::to_string(repository_.usable(cursor));
@@ -17,17 +17,17 @@ void CatchUpState::check_cursor(crdt::Instant now, const Link& link, const crdt:
   output_.warn("this store was rolled back or replaced: " + finding +
                (caught_up_ ? "; it already has the other peers' data"
                            : "; catching up from the other peers"));
-  if (caught_up_ || !repository_.catching_up().empty()) return;
-  repository_.set_catching_up(finding);
+  if (caught_up_ || !recovery_.catching_up().empty()) return;
+  recovery_.set_catching_up(finding);
   announcer_.announce_now(now);
 }
 
 void CatchUpState::update(crdt::Instant now) {
-  if (caught_up_ && repository_.catching_up().empty()) return;
+  if (caught_up_ && recovery_.catching_up().empty()) return;
   if (!has_complete_source() && (peers_.all().empty() || !peers_.synchronized())) return;
   caught_up_ = true;
-  if (repository_.catching_up().empty()) return;
-  repository_.set_catching_up("");
+  if (recovery_.catching_up().empty()) return;
+  recovery_.set_catching_up("");
   output_.info("caught up: this peer is serving requests again");
   announcer_.announce_now(now);
 }

@@ -1,11 +1,12 @@
 // Detects that the store was rolled back while the process was down, and decides when a store that
-// is catching up is complete again. The flag itself is stored: Repository::catching_up().
+// is catching up is complete again. The flag itself is stored: RecoveryState::catching_up().
 #pragma once
 
 #include <cstdint>
 
 #include "crdt/base/instant.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
+#include "crdt/repository/recovery_state.h"
 #include "gossip/cluster/peer_table.h"
 #include "gossip/link/link.h"
 #include "gossip/protocol/output.h"
@@ -16,15 +17,16 @@ namespace gossip {
 
 class CatchUpState {
  public:
-  CatchUpState(crdt::Repository& repository, const LinkTable& links, const PeerTable& peers,
-               const Roster& roster, Announcer& announcer, Output& output)
+  CatchUpState(crdt::ReadView& repository, crdt::RecoveryState& recovery, const LinkTable& links,
+               const PeerTable& peers, const Roster& roster, Announcer& announcer, Output& output)
       : repository_(repository),
+        recovery_(recovery),
         links_(links),
         peers_(peers),
         roster_(roster),
         announcer_(announcer),
         output_(output),
-        restored_(!repository.catching_up().empty()) {}
+        restored_(!recovery.catching_up().empty()) {}
 
   // Starts catching up if the peer's cursor refers to log rows that this store has lost.
   void check_cursor(crdt::Instant now, const Link& link, const crdt::Cursor& cursor);
@@ -37,7 +39,8 @@ class CatchUpState {
   [[nodiscard]] std::uint64_t rollbacks_found() const { return rollbacks_found_; }
 
  private:
-  crdt::Repository& repository_;
+  crdt::ReadView& repository_;
+  crdt::RecoveryState& recovery_;
   const LinkTable& links_;
   const PeerTable& peers_;
   const Roster& roster_;

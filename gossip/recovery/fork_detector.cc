@@ -85,7 +85,8 @@ bool ForkDetector::proves_fork(const Link& link, const std::string& key,
 }
 
 LinkResult ForkDetector::recover(Instant now, const Link& witness) {
-  const int factor = witness.store_key() == repository_.witness() ? kSameWitnessFactor : 1;
+  crdt::RecoveryState& recovery = repository_.recovery();
+  const int factor = witness.store_key() == recovery.witness() ? kSameWitnessFactor : 1;
   if (!started_at_ || now - *started_at_ < factor * self_.config.epoch_age_min) {
     return LinkError{"it reported changes that this process never made"};
   }
@@ -94,15 +95,14 @@ LinkResult ForkDetector::recover(Instant now, const Link& witness) {
   for (const auto& [key, writes] : unacknowledged_.entries())
     common.emplace(key, writes.acknowledged_counter);
   const crdt::ReplicaId new_author{rng_.next() | 1};
-  if (!common.empty())
-    repository_.reassign_writes(common, unacknowledged_.oldest_row(), new_author);
+  if (!common.empty()) recovery.reassign_writes(common, unacknowledged_.oldest_row(), new_author);
   unacknowledged_ = {};
-  repository_.record_rollback(witness.store_key());
-  repository_.request_new_epoch();
+  recovery.record_rollback(witness.store_key());
+  recovery.request_new_epoch();
   const std::string finding = "this machine was restored from a memory snapshot, or " +
                               witness.name +
                               " is faulty: it has changes by this process that are missing here";
-  repository_.set_catching_up(finding);
+  recovery.set_catching_up(finding);
   announcer_.announce_now(now);
   output_.warn(finding + "; keeping recent writes and starting a new epoch");
   return std::nullopt;
@@ -156,10 +156,10 @@ void ForkDetector::request(Link& link, const std::string& key) {
   link.send(Want{{{key, std::move(common)}}, {}});
 }
 
-void report_fork_witness(const crdt::Repository& repository, const PeerTable& peers,
+void report_fork_witness(const crdt::RecoveryState& recovery, const PeerTable& peers,
                          Refusals& refusals) {
   for (const auto& [key, peer] : peers.all()) {
-    if (view_of(key.bytes) != repository.witness()) continue;
+    if (view_of(key.bytes) != recovery.witness()) continue;
     refusals.record(peer.config.name +
                     " reported changes by this peer that were missing here, so a new epoch began; "
                     "unless this machine was restored from a snapshot, that peer is faulty");

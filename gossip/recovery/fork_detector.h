@@ -15,6 +15,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/rng.h"
+#include "crdt/repository/recovery_state.h"
 #include "crdt/repository/repository.h"
 #include "gossip/cluster/peer_table.h"
 #include "gossip/link/link.h"
@@ -123,7 +124,7 @@ class ForkDetector {
 
 // Records a refusal that names the peer whose report ended the previous epoch, if there is one.
 // Only an operator can know whether that report was true.
-void report_fork_witness(const crdt::Repository& repository, const PeerTable& peers,
+void report_fork_witness(const crdt::RecoveryState& recovery, const PeerTable& peers,
                          Refusals& refusals);
 
 }  // namespace gossip

@@ -8,7 +8,7 @@
 #include <optional>
 
 #include "crdt/base/instant.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 #include "gossip/link/link.h"
 #include "gossip/link/link_error.h"
 #include "gossip/link/local_node.h"
@@ -24,7 +24,7 @@ class Reconciler {
   // Names read per batch. This delays requests by a millisecond and reads 200,000 names a second.
   static constexpr std::size_t kNamesPerBatch = 256;
 
-  Reconciler(const LocalNode& self, crdt::Repository& repository, LinkTable& links,
+  Reconciler(const LocalNode& self, crdt::ReadView& repository, LinkTable& links,
              const UnacknowledgedWrites& unacknowledged, OfferSender& offers, ForkDetector& forks)
       : self_(self),
         repository_(repository),
@@ -55,7 +55,7 @@ class Reconciler {
   LinkResult finish(crdt::Instant now, Link& link, const Reconciliation& session);
 
   const LocalNode& self_;
-  crdt::Repository& repository_;
+  crdt::ReadView& repository_;
   LinkTable& links_;
   const UnacknowledgedWrites& unacknowledged_;
   OfferSender& offers_;

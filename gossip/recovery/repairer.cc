@@ -5,11 +5,11 @@
 namespace gossip {
 
 void Repairer::request(Link& link) {
-  if (repository_.corrupt_documents().empty() && repository_.corrupt_records().empty()) return;
+  if (repairs_.documents().empty() && repairs_.records().empty()) return;
   const crdt::Bytes peer = link.store_key();
   Requests& open = states_[link.id];
   Want want;
-  for (const auto& [key, corruption] : repository_.corrupt_documents()) {
+  for (const auto& [key, corruption] : repairs_.documents()) {
     if (open.documents.size() >= kRequestsMax) break;
     if (corruption.answered.contains(peer) || open.documents.contains(key)) continue;
     crdt::VersionVector version;  // Empty while nothing of the document can be trusted.
@@ -21,7 +21,7 @@ void Repairer::request(Link& link) {
     want.documents.push_back({key, std::move(version)});
     open.documents.insert(key);
   }
-  for (const auto& [key, lacking] : repository_.corrupt_records()) {
+  for (const auto& [key, lacking] : repairs_.records()) {
     if (!lacking.contains(peer) && open.records.insert(key).second) want.records.push_back(key);
   }
   link.request(std::move(want));
@@ -30,13 +30,12 @@ void Repairer::request(Link& link) {
 void Repairer::on_document(const Link& link, const std::string& key,
                            const crdt::Fragment* fragment) {
   states_[link.id].documents.erase(key);
-  const auto repaired = repository_.repair_document(key, link.store_key(), sources(), fragment);
-  if (!repaired) output_.warn("cannot repair document " + key + ": " + repaired.error().message);
+  repairs_.receive_document(key, link.store_key(), sources(), fragment);
 }
 
 void Repairer::on_merge_failed(const Link& link, const std::string& key) {
   states_[link.id].documents.erase(key);
-  repository_.ask_again(key, link.store_key());
+  repairs_.ask_again(key, link.store_key());
 }
 
 bool Repairer::on_record(const Link& link, const crdt::Bytes& key) {
@@ -44,12 +43,12 @@ bool Repairer::on_record(const Link& link, const crdt::Bytes& key) {
 }
 
 void Repairer::on_record_lacking(const Link& link, const crdt::Bytes& key) {
-  if (on_record(link, key)) repository_.note_missing_record(key, link.store_key(), sources());
+  if (on_record(link, key)) repairs_.receive_record_miss(key, link.store_key(), sources());
 }
 
 bool Repairer::unreadable(const std::string& key) const {
-  const auto corruption = repository_.corrupt_documents().find(key);
-  return corruption != repository_.corrupt_documents().end() && !corruption->second.repaired;
+  const auto corruption = repairs_.documents().find(key);
+  return corruption != repairs_.documents().end() && !corruption->second.repaired;
 }
 
 std::set<crdt::Bytes> Repairer::sources() const {

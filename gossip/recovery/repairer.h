@@ -6,7 +6,8 @@
 #include <set>
 #include <string>
 
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
+#include "crdt/repository/repair_queue.h"
 #include "gossip/cluster/peer_table.h"
 #include "gossip/link/link.h"
 #include "gossip/link/state_map.h"
@@ -19,8 +20,8 @@ class Repairer {
   // Open document requests per link. Each answer may take PeerLimits::kFragmentBytesMax.
   static constexpr std::size_t kRequestsMax = 16;
 
-  Repairer(crdt::Repository& repository, const PeerTable& peers, Output& output)
-      : repository_(repository), peers_(peers), output_(output) {}
+  Repairer(crdt::ReadView& repository, crdt::RepairQueue& repairs, const PeerTable& peers)
+      : repository_(repository), repairs_(repairs), peers_(peers) {}
 
   // Requests the corrupt items that this peer has not been asked for.
   void request(Link& link);
@@ -37,7 +38,7 @@ class Repairer {
   bool on_record(const Link& link, const crdt::Bytes& key);
   void on_record_lacking(const Link& link, const crdt::Bytes& key);
   // Stops waiting for answers from peers that have left the cluster.
-  void on_peers_removed() { repository_.reconsider_repairs(sources()); }
+  void on_peers_removed() { repairs_.reconsider(sources()); }
   // Discards the link's open requests.
   void forget(LinkId link) { states_.erase(link); }
 
@@ -55,9 +56,9 @@ class Repairer {
 
   [[nodiscard]] std::set<crdt::Bytes> sources() const;
 
-  crdt::Repository& repository_;
+  crdt::ReadView& repository_;
+  crdt::RepairQueue& repairs_;
   const PeerTable& peers_;
-  Output& output_;
   PerLink<Requests> states_;
 };
 

@@ -9,7 +9,7 @@ void Announcer::on_established(crdt::Instant now, Link& link) {
   on_links_changed();
   link.outbox.mark_state_changed();
   // The peer must know this before the first offer, or it would regard the scan as complete data.
-  if (!repository_.catching_up().empty()) link.send(state_for(now, link));
+  if (!recovery_.catching_up().empty()) link.send(state_for(now, link));
 }
 
 // In a sparse cluster, Linked does not list the links.
@@ -37,7 +37,7 @@ void Announcer::end_batch(crdt::Instant now, Link& link) {
 
 Linked Announcer::state_for(crdt::Instant now, const Link& link) const {
   Linked linked;
-  linked.catching_up = !repository_.catching_up().empty();
+  linked.catching_up = !recovery_.catching_up().empty();
   linked.feed = tree_.requested_feed(link);
   profiles_.describe(now, link.key(), linked);
   if (topology_.sparse()) return linked;

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "crdt/base/instant.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/recovery_state.h"
 #include "gossip/cluster/peer_profiles.h"
 #include "gossip/cluster/topology.h"
 #include "gossip/link/link.h"
@@ -13,10 +13,10 @@ namespace gossip {
 
 class Announcer {
  public:
-  Announcer(const Config& config, const crdt::Repository& repository, LinkTable& links,
+  Announcer(const Config& config, const crdt::RecoveryState& recovery, LinkTable& links,
             const Topology& topology, const BroadcastTree& tree, const PeerProfiles& profiles)
       : config_(config),
-        repository_(repository),
+        recovery_(recovery),
         links_(links),
         topology_(topology),
         tree_(tree),
@@ -37,7 +37,7 @@ class Announcer {
   [[nodiscard]] Linked state_for(crdt::Instant now, const Link& link) const;
 
   const Config& config_;
-  const crdt::Repository& repository_;
+  const crdt::RecoveryState& recovery_;
   LinkTable& links_;
   const Topology& topology_;
   const BroadcastTree& tree_;

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <deque>
 
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 #include "gossip/link/link.h"
 #include "gossip/link/state_map.h"
 #include "gossip/protocol/message.h"
@@ -15,7 +15,7 @@ namespace gossip {
 
 class AnswerSender {
  public:
-  explicit AnswerSender(crdt::Repository& repository) : repository_(repository) {}
+  explicit AnswerSender(crdt::ReadView& repository) : repository_(repository) {}
 
   // Returns false if the peer has requested more than an offer can cause.
   [[nodiscard]] bool enqueue(const Link& link, const Want& want);
@@ -52,7 +52,7 @@ class AnswerSender {
     std::uint64_t pongs = 0;
   };
 
-  crdt::Repository& repository_;
+  crdt::ReadView& repository_;
   PerLink<State> states_;
   bool postponed_ = false;
 };

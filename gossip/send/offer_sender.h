@@ -12,7 +12,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/rng.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 #include "gossip/cluster/topology.h"
 #include "gossip/link/link.h"
 #include "gossip/link/link_error.h"
@@ -28,7 +28,7 @@ class OfferSender {
   // Pause after the log could not be read. Each attempt logs a warning.
   static constexpr std::chrono::seconds kRetryAfter{10};
 
-  OfferSender(const Config& config, crdt::Repository& repository, const LinkTable& links,
+  OfferSender(const Config& config, crdt::ReadView& repository, const LinkTable& links,
               const Topology& topology, AnswerSender& answers, crdt::Rng& rng, Output& output)
       : config_(config),
         repository_(repository),
@@ -75,7 +75,7 @@ class OfferSender {
   [[nodiscard]] std::chrono::milliseconds random_delay();
 
   const Config& config_;
-  crdt::Repository& repository_;
+  crdt::ReadView& repository_;
   const LinkTable& links_;
   const Topology& topology_;
   AnswerSender& answers_;

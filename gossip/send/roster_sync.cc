@@ -13,7 +13,7 @@ void RosterSync::load() {
   const Config& config = self_.config;
   // This drops all cursors, so that entries refused under the old keys are offered again.
   const OperatorsHash hash = hash_of(config.operators);
-  if (!config.operators.empty() && repository_.set_validation_basis(view_of(hash))) {
+  if (!config.operators.empty() && repository_.cursors().set_validation_basis(view_of(hash))) {
     output_.info("the operator keys changed since the last start; rescanning all peers");
   }
   for (const char kind : {kRosterKind, kInvitationKind}) {
@@ -102,7 +102,7 @@ void RosterSync::on_stored(const crdt::Change& change) {
 
 bool RosterSync::awaits_activation() const {
   const RosterStatus* own = own_status();
-  if (own == nullptr || !repository_.catching_up().empty()) return false;
+  if (own == nullptr || !repository_.recovery().catching_up().empty()) return false;
   return own->member.state == RosterState::kJoining ||
          (crdt::injected(crdt::Bug::kDrainUndone) && own->member.state != RosterState::kActive);
 }

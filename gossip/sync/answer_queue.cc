@@ -54,7 +54,7 @@ FragmentPart AnswerQueue::next_part() {
   return part;
 }
 
-Records AnswerQueue::next_records(crdt::Repository& repository) {
+Records AnswerQueue::next_records(crdt::ReadView& repository) {
   Records answer{{}, missed_records_ > 0};
   std::size_t bytes = 0;
   for (; !records_.empty() && answer.missed == (missed_records_ > 0); records_.pop_front()) {
@@ -74,12 +74,12 @@ Records AnswerQueue::next_records(crdt::Repository& repository) {
   return answer;
 }
 
-bool AnswerQueue::begin(crdt::Repository& repository, const DocumentVersion& wanted) {
+bool AnswerQueue::begin(crdt::ReadView& repository, const DocumentVersion& wanted) {
   key_ = wanted.key;
   part_ = 0;
   as_stored_ = false;
   if (stored_ && wanted.version.empty()) {
-    auto stored = repository.stored(wanted.key);
+    auto stored = repository.export_rows(wanted.key);
     if (!stored) return false;
     // Corrupt rows are not sent. Repository::fragment() detects them below.
     as_stored_ = *stored && (*stored)->size() <= crdt::kMessageBytesMax &&
@@ -92,7 +92,7 @@ bool AnswerQueue::begin(crdt::Repository& repository, const DocumentVersion& wan
   return fragment.has_value();
 }
 
-Message AnswerQueue::next(crdt::Repository& repository) {
+Message AnswerQueue::next(crdt::ReadView& repository) {
   CHECK(!empty());
   if (fragment_.empty() && !documents_.empty()) {
     const DocumentVersion wanted = std::move(documents_.front());

@@ -10,7 +10,7 @@
 #include <optional>
 
 #include "crdt/base/result.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 #include "gossip/protocol/message.h"
 
 namespace gossip {
@@ -41,12 +41,12 @@ class AnswerQueue {
   }
 
   // Returns the next FragmentPart, Records or Lacking message. REQUIRES !empty().
-  [[nodiscard]] Message next(crdt::Repository& repository);
+  [[nodiscard]] Message next(crdt::ReadView& repository);
 
  private:
   FragmentPart next_part();
-  [[nodiscard]] bool begin(crdt::Repository& repository, const DocumentVersion& wanted);
-  Records next_records(crdt::Repository& repository);
+  [[nodiscard]] bool begin(crdt::ReadView& repository, const DocumentVersion& wanted);
+  Records next_records(crdt::ReadView& repository);
 
   std::deque<DocumentVersion> documents_;
   std::deque<crdt::Bytes> records_;

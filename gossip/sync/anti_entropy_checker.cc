@@ -11,13 +11,12 @@ namespace gossip {
 namespace {
 
 using crdt::Instant;
-using crdt::Repository;
 using Step = Compare::Step;
 
-static_assert(Repository::kParts <= Compare::kNumbersMax && Repository::kParts <= 64);
+static_assert(crdt::kDigestParts <= Compare::kNumbersMax && crdt::kDigestParts <= 64);
 
 bool in_mask(std::uint64_t mask, crdt::BytesView key) {
-  return (mask >> Repository::part_of(key) & 1) != 0;
+  return (mask >> crdt::digest_part_of(key) & 1) != 0;
 }
 
 }  // namespace
@@ -40,7 +39,7 @@ void AntiEntropyChecker::next(Instant now) {
 void AntiEntropyChecker::send_digests(Instant now) {
   session_->try_at.reset();
   session_->deadline = now + kReplyTimeout;
-  if (!repository_.counted()) {
+  if (!scrub_.counted()) {
     busy_ = true;
     return end(now);
   }
@@ -50,7 +49,7 @@ void AntiEntropyChecker::send_digests(Instant now) {
     question.numbers = {repository_.digest().hash};
   } else {
     question.step = Step::kSums;
-    question.numbers = {repository_.parts().begin(), repository_.parts().end()};
+    question.numbers = {scrub_.digest_parts().begin(), scrub_.digest_parts().end()};
   }
   send(std::move(question));
 }
@@ -109,7 +108,7 @@ void AntiEntropyChecker::find_names(Instant now) {
   start_scrub(now, Phase::kFindingNames);
 }
 
-void AntiEntropyChecker::on_item(const Repository::Item& item) {
+void AntiEntropyChecker::on_item(const crdt::DigestItem& item) {
   if (!in_mask(session_->mask, item.key)) return;
   if (session_->phase == Phase::kCollecting) {
     session_->items.push_back(item.hash);
@@ -196,12 +195,12 @@ void AntiEntropyChecker::give_up(Instant now) {
 // the round, so later checks cover the rest.
 std::uint64_t AntiEntropyChecker::mask_of(const Compare& sums) const {
   const crdt::StoreDigest& digest = repository_.digest();
-  const std::uint64_t each = (digest.documents + digest.records) / Repository::kParts + 1;
+  const std::uint64_t each = (digest.documents + digest.records) / crdt::kDigestParts + 1;
   std::uint64_t room = std::max<std::uint64_t>(1, kItemsMax / each);
   std::uint64_t mask = 0;
-  for (std::size_t i = 0; i < Repository::kParts && room > 0; ++i) {
-    const std::size_t part = (i + sums.round) % Repository::kParts;
-    if (sums.numbers.at(part) == repository_.parts().at(part)) continue;
+  for (std::size_t i = 0; i < crdt::kDigestParts && room > 0; ++i) {
+    const std::size_t part = (i + sums.round) % crdt::kDigestParts;
+    if (sums.numbers.at(part) == scrub_.digest_parts().at(part)) continue;
     mask |= std::uint64_t{1} << part;
     --room;
   }
@@ -211,9 +210,9 @@ std::uint64_t AntiEntropyChecker::mask_of(const Compare& sums) const {
 AntiEntropyChecker::ProtocolError AntiEntropyChecker::on_digests(Instant now, LinkId link,
                                                                  const Compare& compare) {
   const bool sums = compare.step == Step::kSums;
-  if (compare.numbers.size() != (sums ? Repository::kParts : 1))
+  if (compare.numbers.size() != (sums ? crdt::kDigestParts : 1))
     return "it sent the wrong number of digests";
-  if (!repository_.counted()) {
+  if (!scrub_.counted()) {
     answer(link, compare.round, Step::kBusy);
     return std::nullopt;
   }

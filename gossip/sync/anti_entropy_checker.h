@@ -34,7 +34,8 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/set_sketch.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
+#include "crdt/repository/scrub.h"
 #include "gossip/protocol/link_id.h"
 #include "gossip/protocol/message.h"
 
@@ -57,7 +58,8 @@ class AntiEntropyChecker {
   static constexpr std::chrono::minutes kReplyTimeout{1};
   static constexpr int kSlowPeerFactor = 10;
 
-  explicit AntiEntropyChecker(crdt::Repository& repository) : repository_(repository) {}
+  AntiEntropyChecker(const crdt::ReadView& repository, const crdt::Scrub& scrub)
+      : repository_(repository), scrub_(scrub) {}
 
   // Checks the peers on these links one after another. Discards the links of an earlier call that
   // are still waiting.
@@ -79,7 +81,7 @@ class AntiEntropyChecker {
   // Whether the current scrub serves this check. If so, the caller must pass every item to
   // on_item() and then call on_scrub_finished().
   [[nodiscard]] bool scrubbing() const;
-  void on_item(const crdt::Repository::Item& item);
+  void on_item(const crdt::DigestItem& item);
   void on_scrub_finished(crdt::Instant now);
 
   // Each of these returns the requests since its last call. The caller must restart the scrub from
@@ -140,7 +142,8 @@ class AntiEntropyChecker {
   ProtocolError on_digest_reply(crdt::Instant now, const Compare& compare);
   ProtocolError on_symbols(crdt::Instant now, const Compare& compare);
 
-  crdt::Repository& repository_;
+  const crdt::ReadView& repository_;
+  const crdt::Scrub& scrub_;
   std::optional<Session> session_;
   std::vector<LinkId> waiting_links_;  // The last link is checked next.
   std::uint32_t round_ = 0;

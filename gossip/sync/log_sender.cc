@@ -15,7 +15,7 @@ namespace {
 
 // Returns whether a row after `seq` will offer `key` by name, so that row `seq` need not. A row
 // that came from a peer does not count, because it may be omitted or offered by its source.
-crdt::Result<bool> offered_later(crdt::Repository& repository, const std::string& key,
+crdt::Result<bool> offered_later(crdt::ReadView& repository, const std::string& key,
                                  std::uint64_t seq,
                                  const std::function<bool(std::uint64_t)>& peer_has) {
   const crdt::Result<std::uint64_t> last = repository.last_touched(key);
@@ -75,7 +75,7 @@ void LogSender::acknowledged(const Pushed& pushed) {
   for (const std::uint64_t seq : pushed.seqs) unacked_.erase(seq);
 }
 
-crdt::Result<Offer> LogSender::build(crdt::Repository& repository, crdt::ReplicaId receiver,
+crdt::Result<Offer> LogSender::build(crdt::ReadView& repository, crdt::ReplicaId receiver,
                                      Naming naming) {
   const auto is_skipped = [&](std::uint64_t seq) {
     return naming == Naming::kSkipKnown && peer_has(seq);
@@ -128,14 +128,14 @@ crdt::Result<Offer> LogSender::build(crdt::Repository& repository, crdt::Replica
   return offer;
 }
 
-crdt::Result<Offer> LogSender::next_offer(crdt::Repository& repository, crdt::ReplicaId receiver,
+crdt::Result<Offer> LogSender::next_offer(crdt::ReadView& repository, crdt::ReplicaId receiver,
                                           Naming naming) {
   CHECK(has_room());
   truncated_ = false;
   return build(repository, receiver, expanding_ ? Naming::kByName : naming);
 }
 
-crdt::Result<std::optional<Offer>> LogSender::expand(crdt::Repository& repository,
+crdt::Result<std::optional<Offer>> LogSender::expand(crdt::ReadView& repository,
                                                      crdt::ReplicaId receiver,
                                                      const Expand& expand) {
   const auto unresolved = offers_max_ == 1

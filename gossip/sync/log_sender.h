@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "crdt/base/result.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 #include "gossip/protocol/message.h"
 
 namespace gossip {
@@ -88,8 +88,7 @@ class LogSender {
 
   // Builds and opens the next offer. `receiver` is the peer's epoch. REQUIRES behind() or
   // scanning().
-  [[nodiscard]] crdt::Result<Offer> next_offer(crdt::Repository& repository,
-                                               crdt::ReplicaId receiver,
+  [[nodiscard]] crdt::Result<Offer> next_offer(crdt::ReadView& repository, crdt::ReplicaId receiver,
                                                Naming naming = Naming::kBySource);
 
   // Records that the change of row `seq` came from this peer.
@@ -101,7 +100,7 @@ class LogSender {
   // Repeats an open offer with all items named, because the peer does not cover one of its sources.
   // It probably lacks others too, so the rest of the scan also uses names. Later open offers are
   // withdrawn. Returns nullopt for a request of an earlier scan.
-  [[nodiscard]] crdt::Result<std::optional<Offer>> expand(crdt::Repository& repository,
+  [[nodiscard]] crdt::Result<std::optional<Offer>> expand(crdt::ReadView& repository,
                                                           crdt::ReplicaId receiver,
                                                           const Expand& expand);
 
@@ -116,7 +115,7 @@ class LogSender {
 
  private:
   // Builds and opens an offer of the rows after all open offers.
-  crdt::Result<Offer> build(crdt::Repository& repository, crdt::ReplicaId receiver, Naming naming);
+  crdt::Result<Offer> build(crdt::ReadView& repository, crdt::ReplicaId receiver, Naming naming);
   // Whether the peer is known to have the change of row `seq`, which is beyond sent_through().
   [[nodiscard]] bool peer_has(std::uint64_t seq) const {
     return from_peer_.contains(seq) || (pushed_.contains(seq) && !awaits(seq));

@@ -41,7 +41,7 @@ crdt::VersionVector version_at_cursor(const crdt::VersionVector& now, const Writ
 
 }  // namespace
 
-Missed missed_since(crdt::Repository& repository, std::uint64_t cursor, crdt::ReplicaId receiver) {
+Missed missed_since(crdt::ReadView& repository, std::uint64_t cursor, crdt::ReplicaId receiver) {
   Documents documents;
   Rows own;
   std::uint64_t last = cursor;

@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <set>
 
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 #include "gossip/protocol/message.h"
 
 namespace gossip {
@@ -24,7 +24,7 @@ struct Missed {
 };
 
 // `cursor` is the peer's position in the local log. Rows from its epoch `receiver` are skipped.
-[[nodiscard]] Missed missed_since(crdt::Repository& repository, std::uint64_t cursor,
+[[nodiscard]] Missed missed_since(crdt::ReadView& repository, std::uint64_t cursor,
                                   crdt::ReplicaId receiver);
 
 }  // namespace gossip

@@ -68,7 +68,7 @@ crdt::SymbolForm Reconciliation::form() const {
 
 // --- Reading the store ---
 
-void Reconciliation::collect(Instant now, crdt::Repository& repository, std::size_t count_max) {
+void Reconciliation::collect(Instant now, crdt::ReadView& repository, std::size_t count_max) {
   deadline_ = now + kTimeout;
   if (next_.empty()) {
     next_ = crdt::keyspace::documents();
@@ -130,7 +130,7 @@ void Reconciliation::end_part() {
 
 // --- Decoding the difference ---
 
-void Reconciliation::decode_difference(crdt::Repository& repository) {
+void Reconciliation::decode_difference(crdt::ReadView& repository) {
   if (early_symbols_.empty()) return;
   decoder_->take(std::exchange(early_symbols_, {}));
   if (!decoder_->done()) {
@@ -146,7 +146,7 @@ void Reconciliation::decode_difference(crdt::Repository& repository) {
 
 // Lists the items of this part that have the short hashes in `wanted`. A collision adds an item,
 // which is harmless. Returns nullopt if the list exceeds a limit.
-std::optional<Bytes> Reconciliation::encode_items(crdt::Repository& repository,
+std::optional<Bytes> Reconciliation::encode_items(crdt::ReadView& repository,
                                                   std::vector<std::uint32_t> wanted) {
   std::sort(wanted.begin(), wanted.end());
   ItemList items;
@@ -176,7 +176,7 @@ std::optional<Bytes> Reconciliation::encode_items(crdt::Repository& repository,
 
 // --- Incoming messages ---
 
-Reconciliation::ProtocolError Reconciliation::on_symbols(crdt::Repository& repository,
+Reconciliation::ProtocolError Reconciliation::on_symbols(crdt::ReadView& repository,
                                                          BytesView encoded) {
   const auto symbols = crdt::decode_symbols(encoded, form());
   if (!symbols) return "it sent " + symbols.error().message;
@@ -189,7 +189,7 @@ Reconciliation::ProtocolError Reconciliation::on_symbols(crdt::Repository& repos
   return std::nullopt;
 }
 
-Reconciliation::ProtocolError Reconciliation::on_part(crdt::Repository& repository,
+Reconciliation::ProtocolError Reconciliation::on_part(crdt::ReadView& repository,
                                                       const Compare& part) {
   crdt::ByteReader in(part.symbols);
   Bytes end(in.length_prefixed(kRowBytesMax));
@@ -213,7 +213,7 @@ Reconciliation::ProtocolError Reconciliation::on_names(const Compare& compare) {
   return std::nullopt;
 }
 
-Reconciliation::ProtocolError Reconciliation::on_message(Instant now, crdt::Repository& repository,
+Reconciliation::ProtocolError Reconciliation::on_message(Instant now, crdt::ReadView& repository,
                                                          const Compare& compare) {
   if (compare.round != options_.round || ended()) return std::nullopt;
   // Other sessions wait while this one holds names, so messages do not extend a part's deadline.

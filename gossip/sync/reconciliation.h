@@ -34,7 +34,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/set_sketch.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 #include "gossip/protocol/message.h"
 #include "gossip/protocol/reconciliation_wire.h"
 #include "gossip/sync/unacknowledged_writes.h"
@@ -72,9 +72,9 @@ class Reconciliation {
   // one session should read at a time.
   [[nodiscard]] bool collecting() const { return phase_ == Phase::kCollecting; }
   [[nodiscard]] bool holds_names() const { return !hashes_.empty(); }
-  void collect(crdt::Instant now, crdt::Repository& repository, std::size_t count_max);
+  void collect(crdt::Instant now, crdt::ReadView& repository, std::size_t count_max);
 
-  std::optional<std::string> on_message(crdt::Instant now, crdt::Repository& repository,
+  std::optional<std::string> on_message(crdt::Instant now, crdt::ReadView& repository,
                                         const Compare& compare);
   [[nodiscard]] std::vector<Compare> take_messages() { return std::exchange(messages_, {}); }
   [[nodiscard]] crdt::Instant deadline() const { return deadline_; }
@@ -93,13 +93,13 @@ class Reconciliation {
   using ProtocolError = std::optional<std::string>;
 
   void send(Compare::Step step, crdt::Bytes body = {}, std::vector<std::uint32_t> wanted = {});
-  void decode_difference(crdt::Repository& repository);
+  void decode_difference(crdt::ReadView& repository);
   void end_part();
   [[nodiscard]] crdt::SymbolForm form() const;
-  [[nodiscard]] std::optional<crdt::Bytes> encode_items(crdt::Repository& repository,
+  [[nodiscard]] std::optional<crdt::Bytes> encode_items(crdt::ReadView& repository,
                                                         std::vector<std::uint32_t> wanted);
-  ProtocolError on_symbols(crdt::Repository& repository, crdt::BytesView encoded);
-  ProtocolError on_part(crdt::Repository& repository, const Compare& part);
+  ProtocolError on_symbols(crdt::ReadView& repository, crdt::BytesView encoded);
+  ProtocolError on_part(crdt::ReadView& repository, const Compare& part);
   ProtocolError on_names(const Compare& compare);
 
   Options options_;

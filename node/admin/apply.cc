@@ -20,7 +20,7 @@ namespace {
 constexpr std::size_t kApplyUserBytesMax = 24;  // With a token's name, fits crdt::kAuthorBytesMax.
 constexpr std::size_t kApplyNoteBytesMax = 500;
 
-crdt::Result<StoredSettings> read_stored_settings(crdt::Repository& repository) {
+crdt::Result<StoredSettings> read_stored_settings(crdt::ReadView& repository) {
   StoredSettings stored;
   for (const slack::SharedKey& shared : slack::app_hooks().shared_keys) {
     for (const std::string& document_key :

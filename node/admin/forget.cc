@@ -75,7 +75,7 @@ constexpr std::chrono::minutes kCutoffLeadMax{5};
 crdt::Result<std::optional<WallTime>> purge_cutoff_for(AdminContext& context,
                                                        const slack::PurgeRule& rule,
                                                        const std::string& key) {
-  crdt::Repository& repository = context.repository;
+  crdt::ReadView& repository = context.repository;
   std::optional<WallTime> newest;
   const auto observe = [&](WallTime made) { newest = std::max(newest.value_or(made), made); };
   const crdt::Bytes prefix = crdt::record_key(kTimelineKind, key + '\0');

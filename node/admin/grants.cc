@@ -116,7 +116,7 @@ std::vector<GrantLink> grant_chain(const crdt::Document& grants, const crdt::Lea
 }
 
 // Whether every grant in the chain was made before its grantor was revoked.
-bool is_valid_chain(crdt::Repository& repository, const std::vector<GrantLink>& chain) {
+bool is_valid_chain(crdt::ReadView& repository, const std::vector<GrantLink>& chain) {
   return std::all_of(chain.begin(), chain.end(), [&](const GrantLink& link) {
     return revocations_of(repository, link.grantor).all_cover(link.dot);
   });
@@ -140,7 +140,7 @@ std::vector<GrantEntry> read_grant_entries(const crdt::Document& grants) {
   return all;
 }
 
-std::string_view state_of(crdt::Repository& repository, const GrantEntry& entry) {
+std::string_view state_of(crdt::ReadView& repository, const GrantEntry& entry) {
   const bool revoked = revocations_of(repository, entry.row["name"].get<std::string>()).any();
   if (revoked || entry.row["state"] == "revoked") return "revoked";
   const bool valid = std::any_of(entry.chains.begin(), entry.chains.end(), [&](const auto& chain) {
@@ -150,7 +150,7 @@ std::string_view state_of(crdt::Repository& repository, const GrantEntry& entry)
 }
 
 // Returns the names with a valid token from `grantor`, who may have kept a copy of it.
-json valid_names_granted_by(crdt::Repository& repository, const std::vector<GrantEntry>& all,
+json valid_names_granted_by(crdt::ReadView& repository, const std::vector<GrantEntry>& all,
                             const std::string& grantor) {
   json names = json::array();
   for (const GrantEntry& entry : all) {
@@ -236,7 +236,7 @@ void change_grants(AdminContext& context, const AdminRequest& request, const crd
 
 // Returns the token of `name` that `matches` accepts, unless it is revoked or void.
 template <class Matches>
-std::optional<AdminToken> find_valid_grant(crdt::Repository& repository, const std::string& name,
+std::optional<AdminToken> find_valid_grant(crdt::ReadView& repository, const std::string& name,
                                            Matches matches) {
   const auto grants = repository.document(std::string(kGrantsKey));
   if (!grants || !slack::is_name(name) || !kGrantedNames.contains(**grants, name))
@@ -276,7 +276,7 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
 
 }  // namespace
 
-std::string name_of_token(crdt::Repository& repository, std::string_view token) {
+std::string name_of_token(crdt::ReadView& repository, std::string_view token) {
   if (!is_routing_key(token)) return std::string(token.substr(0, token.rfind('.')));
   const auto grants = repository.document(std::string(kGrantsKey));
   if (!grants) return {};
@@ -290,15 +290,14 @@ std::string name_of_token(crdt::Repository& repository, std::string_view token) 
   return name;
 }
 
-std::optional<AdminToken> find_granted(crdt::Repository& repository,
-                                       std::string_view authorization) {
+std::optional<AdminToken> find_granted(crdt::ReadView& repository, std::string_view authorization) {
   const std::string name = name_of_token(repository, bearer_token(authorization));
   return find_valid_grant(repository, name, [&](const AdminToken& token) {
     return find_token(authorization, {token}) != nullptr;
   });
 }
 
-bool is_granted(crdt::Repository& repository, const AdminToken& token) {
+bool is_granted(crdt::ReadView& repository, const AdminToken& token) {
   const auto matches = [&](const AdminToken& granted) { return granted == token; };
   return find_valid_grant(repository, token.name, matches).has_value();
 }
@@ -312,7 +311,7 @@ std::vector<AdminToken> granted_tokens(const crdt::Document& grants) {
   return tokens;
 }
 
-std::optional<AdminRole> role_of_name(crdt::Repository& repository, std::string_view name) {
+std::optional<AdminRole> role_of_name(crdt::ReadView& repository, std::string_view name) {
   if (is_local_name(name)) return name == "operator" ? AdminRole::kOperator : AdminRole::kReader;
   if (!slack::is_name(name)) return std::nullopt;
   const auto grants = repository.document(std::string(kGrantsKey));

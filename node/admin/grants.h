@@ -35,20 +35,20 @@ inline constexpr std::size_t kGrantsMax = 1'000;
 
 // Returns the granted token that an Authorization header holds, if it is valid. Returns nothing if
 // the grants are unreadable.
-[[nodiscard]] std::optional<AdminToken> find_granted(crdt::Repository& repository,
+[[nodiscard]] std::optional<AdminToken> find_granted(crdt::ReadView& repository,
                                                      std::string_view authorization);
 
 // Returns the name that a token begins with, or that a routing key was granted under, even if it is
 // revoked. The token need not be valid.
-[[nodiscard]] std::string name_of_token(crdt::Repository& repository, std::string_view token);
+[[nodiscard]] std::string name_of_token(crdt::ReadView& repository, std::string_view token);
 
 // Whether a token that find_granted() returned is still valid, with the same role.
-[[nodiscard]] bool is_granted(crdt::Repository& repository, const AdminToken& token);
+[[nodiscard]] bool is_granted(crdt::ReadView& repository, const AdminToken& token);
 
 // Returns every token that was ever granted and that the document does not list as revoked.
 [[nodiscard]] std::vector<AdminToken> granted_tokens(const crdt::Document& grants);
 // Returns the role of a peer's own token or of one that was granted, even if it is revoked.
-[[nodiscard]] std::optional<AdminRole> role_of_name(crdt::Repository& repository,
+[[nodiscard]] std::optional<AdminRole> role_of_name(crdt::ReadView& repository,
                                                     std::string_view name);
 
 void serve_admins(AdminContext& context, const AdminRequest& request);

@@ -38,7 +38,7 @@ crdt::Result<std::set<incident::EventType>> parse_event_types(std::string_view l
 }
 
 // Returns the activity of a timeline record, unless another record of its request takes precedence.
-crdt::Result<std::optional<incident::Activity>> read_activity(crdt::Repository& repository,
+crdt::Result<std::optional<incident::Activity>> read_activity(crdt::ReadView& repository,
                                                               crdt::BytesView key) {
   // The keys of one request's records differ only in their last eight bytes.
   std::vector<crdt::Bytes> records;
@@ -57,7 +57,7 @@ crdt::Result<std::optional<incident::Activity>> read_activity(crdt::Repository& 
   return std::optional(std::move(own.front()));
 }
 
-crdt::Result<std::vector<FeedMessage>> read_incident_events(crdt::Repository& repository,
+crdt::Result<std::vector<FeedMessage>> read_incident_events(crdt::ReadView& repository,
                                                             crdt::BytesView key,
                                                             const EventFilter& filter) {
   std::vector<FeedMessage> messages;

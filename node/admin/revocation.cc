@@ -28,7 +28,7 @@ bool Revocations::all_cover(const crdt::Dot& dot) const {
          });
 }
 
-Revocations revocations_of(crdt::Repository& repository, std::string_view name) {
+Revocations revocations_of(crdt::ReadView& repository, std::string_view name) {
   Revocations found;
   if (!slack::is_name(name)) return found;
   for (const crdt::Bug bug : {crdt::Bug::kRevokedGrantedAgain, crdt::Bug::kRevocationPurged}) {

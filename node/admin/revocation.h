@@ -10,7 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "crdt/repository/repository.h"
+#include "crdt/document/record.h"
+#include "crdt/repository/read_view.h"
 
 namespace node {
 
@@ -30,6 +31,6 @@ struct Revocations {
   [[nodiscard]] bool all_cover(const crdt::Dot& dot) const;
 };
 
-[[nodiscard]] Revocations revocations_of(crdt::Repository& repository, std::string_view name);
+[[nodiscard]] Revocations revocations_of(crdt::ReadView& repository, std::string_view name);
 
 }  // namespace node

@@ -28,7 +28,7 @@ class AdminStreams {
   static constexpr std::chrono::seconds kKeepAliveEvery{5};
 
   // The arguments must outlive this object.
-  AdminStreams(crdt::Repository& repository, const ReplicaConfig& config, Effects& effects)
+  AdminStreams(crdt::ReadView& repository, const ReplicaConfig& config, Effects& effects)
       : repository_(repository), config_(config), effects_(effects) {}
 
   // Answers `request` with a stream of `feed`, or refuses it. Unless `follow` is set, the stream
@@ -69,7 +69,7 @@ class AdminStreams {
   void end(ExchangeId exchange, std::string_view code, std::string_view why);
   void end_all(std::string_view why);
 
-  crdt::Repository& repository_;
+  crdt::ReadView& repository_;
   const ReplicaConfig& config_;
   Effects& effects_;
   std::map<ExchangeId, Stream> streams_;

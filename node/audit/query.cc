@@ -71,7 +71,7 @@ crdt::Result<AuditQuery> parse_audit_query(const slack::Form& parameters) {
   return query;
 }
 
-crdt::Result<AuditPage> read_audit_page(crdt::Repository& repository, const AuditQuery& query) {
+crdt::Result<AuditPage> read_audit_page(crdt::ReadView& repository, const AuditQuery& query) {
   AuditPage page;
   std::size_t examined = 0;
   std::string last;  // The id of the last entry that this page covers.

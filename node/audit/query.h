@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "crdt/base/result.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 #include "node/audit/entry.h"
 #include "slack/text/form.h"
 
@@ -38,7 +38,7 @@ struct AuditPage {
 [[nodiscard]] crdt::Result<AuditQuery> parse_audit_query(const slack::Form& parameters);
 
 // Returns an error while a record on the page is corrupt.
-[[nodiscard]] crdt::Result<AuditPage> read_audit_page(crdt::Repository& repository,
+[[nodiscard]] crdt::Result<AuditPage> read_audit_page(crdt::ReadView& repository,
                                                       const AuditQuery& query);
 
 }  // namespace node

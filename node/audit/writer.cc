@@ -30,7 +30,7 @@ AuditWriter::AuditWriter(const std::string& peer_name, const HttpRequest& http,
       reported_user_(bounded_audit_text(slack::trim(http.reported_user), kAuditUserBytesMax)) {}
 
 AuditEntry AuditWriter::entry(const slack::AuditEvent& event, crdt::WallTime now,
-                              const crdt::Repository& repository) const {
+                              const crdt::ReadView& repository) const {
   const std::string& user = event.slack_user.empty() ? slack_user_ : event.slack_user;
   AuditEntry entry{audit_id(now, repository.epoch(), repository.head() + 1),
                    now,

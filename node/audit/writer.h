@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 
+#include "crdt/repository/read_view.h"
 #include "crdt/repository/repository.h"
 #include "gossip/peer/peer.h"
 #include "node/audit/entry.h"
@@ -25,7 +26,7 @@ class AuditWriter {
 
   // Returns the entry for the next change that `repository` applies. Add its record to that change.
   [[nodiscard]] AuditEntry entry(const slack::AuditEvent& event, crdt::WallTime now,
-                                 const crdt::Repository& repository) const;
+                                 const crdt::ReadView& repository) const;
   [[nodiscard]] Notice log_line(const AuditEntry& entry) const;
 
   // Stores, pushes and logs an entry as a change of its own, and returns its log row. Unlike other

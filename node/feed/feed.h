@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 
 namespace node {
 
@@ -25,7 +25,7 @@ struct FeedMessage {
 
 // The store as all streams see it at the end of one batch.
 struct FeedSource {
-  crdt::Repository& repository;
+  crdt::ReadView& repository;
   // By document key, so that many watchers share the work of formatting a change.
   std::map<std::string, FeedMessage> formatted{};
 };

@@ -17,8 +17,7 @@ void append_message(std::string& out, const FeedMessage& message, std::string_vi
   out.append("\ndata: ").append(message.data).append("\n\n");
 }
 
-FeedReader::FeedReader(Feed feed, crdt::Repository& repository,
-                       const std::optional<StreamId>& resume)
+FeedReader::FeedReader(Feed feed, crdt::ReadView& repository, const std::optional<StreamId>& resume)
     : feed_(std::move(feed)),
       epoch_(repository.epoch()),
       scope_(static_cast<std::uint32_t>(crdt::hash64(feed_.prefix + '\n' + feed_.filters))),
@@ -53,14 +52,14 @@ crdt::Result<bool> FeedReader::fill(FeedSource& source, FeedSlice& slice) {
   return false;
 }
 
-void FeedReader::load_snapshot_page(crdt::Repository& repository) {
+void FeedReader::load_snapshot_page(crdt::ReadView& repository) {
   const auto page = repository.document_keys(feed_.prefix, *snapshot_after_, kSnapshotPageKeys);
   pending_.assign(page.begin(), page.end());
   snapshot_after_ = page.empty() ? std::nullopt : std::optional(page.back());
 }
 
 // Advances to the next row that concerns the feed, or as far as the slice allows.
-crdt::Result<void> FeedReader::load_log_row(crdt::Repository& repository, FeedSlice& slice) {
+crdt::Result<void> FeedReader::load_log_row(crdt::ReadView& repository, FeedSlice& slice) {
   std::uint64_t reached = repository.head();
   const auto scanned = repository.scan_log(seq_, [&](std::uint64_t seq, const crdt::LogRow& row) {
     for (const std::string& key : kind() == Feed::Kind::kDocuments ? row.documents : row.records) {

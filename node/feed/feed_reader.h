@@ -32,7 +32,7 @@ class FeedReader {
  public:
   // Continues after `resume` if this store issued it for the same feed. With any other id, starts
   // over and includes deleted documents, because the client may still hold their values.
-  FeedReader(Feed feed, crdt::Repository& repository, const std::optional<StreamId>& resume);
+  FeedReader(Feed feed, crdt::ReadView& repository, const std::optional<StreamId>& resume);
 
   // Returns true if the reader has reached the end of the log. Fails if stored data is corrupt.
   [[nodiscard]] crdt::Result<bool> fill(FeedSource& source, FeedSlice& slice);
@@ -47,8 +47,8 @@ class FeedReader {
 
  private:
   [[nodiscard]] std::string id_at(std::uint64_t seq) const;
-  void load_snapshot_page(crdt::Repository& repository);
-  [[nodiscard]] crdt::Result<void> load_log_row(crdt::Repository& repository, FeedSlice& slice);
+  void load_snapshot_page(crdt::ReadView& repository);
+  [[nodiscard]] crdt::Result<void> load_log_row(crdt::ReadView& repository, FeedSlice& slice);
   [[nodiscard]] crdt::Result<void> read_pending(FeedSource& source, FeedSlice& slice);
 
   Feed feed_;

@@ -81,7 +81,7 @@ void AdminEndpoint::tick(const crdt::Now& now) {
 }
 
 void AdminEndpoint::publish_grants() {
-  crdt::Repository& repository = core_.repository;
+  crdt::ReadView& repository = core_.repository;
   if (std::exchange(grants_checked_at_, repository.head()) == repository.head()) return;
   const std::string key(kGrantsKey);
   const auto version = repository.version(key);

@@ -83,7 +83,7 @@ std::optional<gossip::RosterState> ReplicaCore::member_state() const {
 }
 
 std::string_view ReplicaCore::why_unavailable() const {
-  if (!repository.catching_up().empty()) {
+  if (!repository.recovery().catching_up().empty()) {
     return "this peer is catching up with the others; use another peer, or restart this one with "
            "--accept-restored if no other is left";
   }

@@ -55,7 +55,7 @@ FeatureHost::FeatureHost(ReplicaCore& core, SlackCalls& calls,
       calls_(core, calls, *this),
       feature_(std::move(feature)),
       manifest_(feature_->manifest()),
-      log_(core.repository, manifest_) {
+      log_(core.repository, core.repository.cursors(), manifest_) {
   for (const slack::CounterInfo& counter : manifest_.counters) counters_[counter.name] = 0;
   feature_->start(*this);
 }

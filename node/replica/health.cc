@@ -37,9 +37,10 @@ std::string_view Health::why_not_ready(const crdt::Now& now) {
   }
   if (core_.leaving()) return "leaving";
   if (core_.read_only()) return "read-only";
-  if (!core_.repository.catching_up().empty()) return "catching up";
+  if (!core_.repository.recovery().catching_up().empty()) return "catching up";
   // Other peers can serve the corrupt channels. A peer without links keeps serving the rest.
-  if (core_.repository.unreadable() > 0 && core_.peer && core_.peer->reach().linked > 0)
+  if (core_.repository.repairs().unreadable_documents() > 0 && core_.peer &&
+      core_.peer->reach().linked > 0)
     return "damaged";
   if (!started_) return "starting";
   if (core_.slack_clock.is_off(now, kClockAheadMax)) return "clock";

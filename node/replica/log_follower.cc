@@ -14,11 +14,13 @@ constexpr std::chrono::seconds kCheckpointEvery{5};
 
 }  // namespace
 
-LogFollower::LogFollower(crdt::Repository& repository, const slack::Manifest& manifest)
+LogFollower::LogFollower(crdt::ReadView& repository, crdt::CursorTable& cursors,
+                         const slack::Manifest& manifest)
     : repository_(repository),
+      cursors_(cursors),
       manifest_(manifest),
       last_head_(repository.head()),
-      delivered_(repository.feature_cursor(manifest.name)
+      delivered_(cursors.feature(manifest.name)
                      .value_or(last_head_ - std::min(last_head_, manifest.initial_rows))) {}
 
 bool LogFollower::behind() const {
@@ -57,8 +59,7 @@ void LogFollower::checkpoint(crdt::Instant now, const slack::Feature& feature) {
   if (manifest_.key_prefixes.empty() || !appended || now < checkpoint_at_) return;
   checkpoint_at_ = now + kCheckpointEvery;
   const auto pending = feature.oldest_pending_row();
-  repository_.set_feature_cursor(manifest_.name,
-                                 pending ? std::min(*pending - 1, delivered_) : delivered_);
+  cursors_.set_feature(manifest_.name, pending ? std::min(*pending - 1, delivered_) : delivered_);
 }
 
 std::optional<crdt::Instant> LogFollower::wake_at(crdt::Instant now) const {

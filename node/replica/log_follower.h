@@ -7,7 +7,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "crdt/repository/repository.h"
+#include "crdt/repository/cursor_table.h"
+#include "crdt/repository/read_view.h"
 #include "slack/feature/feature.h"
 
 namespace node {
@@ -15,7 +16,8 @@ namespace node {
 class LogFollower {
  public:
   // Both arguments must outlive this object.
-  LogFollower(crdt::Repository& repository, const slack::Manifest& manifest);
+  LogFollower(crdt::ReadView& repository, crdt::CursorTable& cursors,
+              const slack::Manifest& manifest);
 
   // Reports a bounded number of new rows to the feature.
   void deliver(slack::Feature& feature, slack::FeatureContext& context);
@@ -28,7 +30,8 @@ class LogFollower {
  private:
   [[nodiscard]] bool behind() const;
 
-  crdt::Repository& repository_;
+  crdt::ReadView& repository_;
+  crdt::CursorTable& cursors_;
   const slack::Manifest& manifest_;
   std::uint64_t last_head_;  // The end of the log after the previous batch.
   std::uint64_t delivered_;

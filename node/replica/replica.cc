@@ -154,7 +154,7 @@ class Replica::Impl {
       keep_earliest(wake_at, core_.peer->wake_at());
       keep_earliest(wake_at, retention_.wake_at());
     }
-    if (core_.repository.needs_new_epoch() && held_.empty() && admin_.idle()) {
+    if (core_.repository.recovery().needs_new_epoch() && held_.empty() && admin_.idle()) {
       core_.effects.new_epoch = now.steady >= began_ + kEpochMin;
       keep_earliest(wake_at, began_ + kEpochMin);
     }

@@ -118,7 +118,7 @@ const crdt::Document* RequestRouter::admit(const Delivery& delivery, const std::
     decline(delivery, kLeavingText);
   } else if (state == gossip::RosterState::kJoining) {
     decline(delivery, kJoiningText);
-  } else if (!core_.repository.catching_up().empty()) {
+  } else if (!core_.repository.recovery().catching_up().empty()) {
     decline(delivery, kCatchingUpText);
   } else if (const auto document = core_.repository.document(key)) {
     return *document;

@@ -44,7 +44,7 @@ void Retention::tick(const crdt::Now& now) {
   const std::chrono::seconds keep = std::max<std::chrono::seconds>(
       core_.config.retention.keep, 24h * core_.peer->keep_days_max());
   const crdt::WallTime before = slack_estimate.value_or(now.wall) - keep;
-  const auto oldest = core_.repository.oldest_record();
+  const auto oldest = core_.repository.scrub().oldest_record();
   const auto is_due = [&](crdt::WallTime until) {
     return oldest && *oldest < until &&
            core_.repository.cutoff().before() + core_.config.retention.step <= until;
@@ -128,8 +128,12 @@ void Retention::move_cutoff(const crdt::Now& now, crdt::WallTime before,
 
 RetentionStatus Retention::status() const {
   const crdt::RetentionCutoff& cutoff = core_.repository.cutoff();
-  return {core_.config.retention.keep,      cutoff.before(), cutoff.documents().size(),
-          core_.repository.oldest_record(), waits_for_,      waits_for_slack_};
+  return {core_.config.retention.keep,
+          cutoff.before(),
+          cutoff.documents().size(),
+          core_.repository.scrub().oldest_record(),
+          waits_for_,
+          waits_for_slack_};
 }
 
 }  // namespace node

@@ -17,7 +17,7 @@ constexpr std::uint64_t kCountConflictsMax = 1'000;
 
 std::optional<std::uint64_t> StatusReporter::count_conflicts() {
   constexpr std::string_view kPrefix = slack::incident::kChannelKeyPrefix;
-  crdt::Repository& repository = core_.repository;
+  crdt::ReadView& repository = core_.repository;
   if (repository.document_keys(kPrefix, {}, kCountConflictsMax + 1).size() > kCountConflictsMax) {
     return std::nullopt;
   }
@@ -44,13 +44,13 @@ Status StatusReporter::status(const crdt::Now& now) {
   status.epoch = core_.self;
   status.read_only = core_.read_only();
   status.complete = core_.peer && core_.peer->complete();
-  status.corruption = core_.repository.corruption_counts();
-  status.unreadable = core_.repository.unreadable();
+  status.corruption = core_.repository.repairs().counts();
+  status.unreadable = core_.repository.repairs().unreadable_documents();
   status.log_head = core_.repository.head();
   status.digest = core_.repository.digest();
   status.conflicts = count_conflicts();
   status.tokens = check_tokens(core_.repository, core_.config.gossip);
-  status.catching_up = core_.repository.catching_up();
+  status.catching_up = core_.repository.recovery().catching_up();
   if (core_.peer) {
     status.peers = core_.peer->status();
     status.roster_refused = {core_.peer->last_refusals().begin(),
@@ -76,7 +76,7 @@ Status StatusReporter::status(const crdt::Now& now) {
   status.features = core_.config.gossip.features;
   status.system = system_;
   status.counters = core_.counters.by_name();
-  status.counters["records_purged"] = core_.repository.purged_records();
+  status.counters["records_purged"] = core_.repository.scrub().purged_records();
   status.counters["roster_refused"] = core_.peer ? core_.peer->refusal_count() : 0;
   if (core_.peer) {
     const gossip::AntiEntropyChecker::Counts& compared =

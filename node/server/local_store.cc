@@ -105,17 +105,17 @@ crdt::Result<void> update_catch_up_state(LocalStore& store, const Config& config
   crdt::Repository repository;
   repository.use(store.front->begin());
   const auto opened = repository.open();  // The Replica repairs a corrupt log.
-  std::string why = repository.catching_up();
+  std::string why = repository.recovery().catching_up();
   if (why.empty() && opened && repository.head() == 0) why = empty_store_reason(config);
   if (store.lmdb->copied()) why = "its data file is a copy of the one that it last used";
   if (config.accept_restored && !why.empty()) {
     log.write(Level::kWarning, "serving because of --accept-restored, although " + why);
     why.clear();
   }
-  if (why == repository.catching_up()) {
+  if (why == repository.recovery().catching_up()) {
     store.front->abort();
   } else {
-    repository.set_catching_up(why);
+    repository.recovery().set_catching_up(why);
     if (const auto marked = store.front->commit(); !marked) {
       return crdt::Error("cannot mark the store in " + config.data_dir +
                          " as a copy: " + marked.error().message);

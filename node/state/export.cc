@@ -252,7 +252,7 @@ crdt::Result<Imported> import_line(crdt::Repository& repository, ExportLine line
     auto merged = repository.merge(document->key, document->fragment);
     if (!merged) return merged.error();
     if (merged->too_large) return crdt::Error("the merged document would exceed the size limit");
-    return Imported{merged->seq, std::move(merged->brought)};
+    return Imported{merged->seq, std::move(merged->change)};
   }
   if (auto* record = std::get_if<crdt::Record>(&line)) {
     crdt::Change change{{}, {std::move(*record)}};

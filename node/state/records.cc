@@ -70,7 +70,7 @@ std::optional<crdt::RecordOrigin> origin_of(crdt::BytesView key, crdt::BytesView
   return origin;
 }
 
-crdt::Result<std::optional<HandledRequest>> find_handled_request(crdt::Repository& repository,
+crdt::Result<std::optional<HandledRequest>> find_handled_request(crdt::ReadView& repository,
                                                                  const crdt::Document& document,
                                                                  const crdt::RequestId& id) {
   // The record's key is the replica id of the marker's dot, and the event number in its value. A

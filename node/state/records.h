@@ -24,7 +24,7 @@
 #include "crdt/document/document.h"
 #include "crdt/document/dot.h"
 #include "crdt/document/record.h"
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 #include "crdt/repository/retention_cutoff.h"
 #include "slack/feature/timeline_key.h"
 
@@ -55,6 +55,6 @@ struct HandledRequest {
 // Returns the request record of request `id`, if `document` has its idempotency marker and this
 // peer has the record. If several replicas handled the request, every peer picks the same record.
 [[nodiscard]] crdt::Result<std::optional<HandledRequest>> find_handled_request(
-    crdt::Repository& repository, const crdt::Document& document, const crdt::RequestId& id);
+    crdt::ReadView& repository, const crdt::Document& document, const crdt::RequestId& id);
 
 }  // namespace node

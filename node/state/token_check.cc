@@ -15,7 +15,7 @@ constexpr std::string_view kEncryptedTokenPath = "token";
 
 }  // namespace
 
-TokenCounts check_tokens(crdt::Repository& repository, const gossip::Config& config) {
+TokenCounts check_tokens(crdt::ReadView& repository, const gossip::Config& config) {
   const auto& secret = config.cluster_secret;
   const slack::Vault vault(secret ? gossip::view_of(secret->bytes) : crdt::BytesView());
   TokenCounts counts;

@@ -3,7 +3,7 @@
 
 #include <cstddef>
 
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 #include "gossip/protocol/config.h"
 #include "node/state/status.h"
 
@@ -13,6 +13,6 @@ namespace node {
 inline constexpr std::size_t kTokensCheckedMax = 64;
 
 // Uses `config.cluster_secret`. Skips corrupt documents and those without a token.
-[[nodiscard]] TokenCounts check_tokens(crdt::Repository& repository, const gossip::Config& config);
+[[nodiscard]] TokenCounts check_tokens(crdt::ReadView& repository, const gossip::Config& config);
 
 }  // namespace node

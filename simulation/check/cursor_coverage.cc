@@ -64,7 +64,7 @@ std::optional<std::string> missing_below_cursor(node::Store& holder, node::Store
   crdt::Transaction& txn = holder.begin();
   repository.use(txn);
   const bool readable = repository.open().has_value();
-  const crdt::Cursor cursor = repository.cursor(gossip::view_of(key.bytes));
+  const crdt::Cursor cursor = repository.cursors().peer(gossip::view_of(key.bytes));
   std::optional<std::string> missing;
   if (readable && cursor.seq > 0) {
     const Referenced referenced = referenced_below(other, cursor, rows, txn);

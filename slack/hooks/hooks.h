@@ -22,7 +22,7 @@
 namespace crdt {
 class Document;
 class Edit;
-class Repository;
+class ReadView;
 }  // namespace crdt
 
 namespace slack {
@@ -115,7 +115,7 @@ struct PurgeRule {
   std::string_view key_prefix;
   // Returns the keys of the channel's documents. They start with `key_prefix`, and need not exist.
   // A channel such as "C1~2" selects one of its incidents.
-  crdt::Result<std::vector<std::string>> (*documents)(crdt::Repository&,
+  crdt::Result<std::vector<std::string>> (*documents)(crdt::ReadView&,
                                                       const std::string& installation,
                                                       const std::string& channel) = nullptr;
   // Returns the time of the newest content that `purge` could remove.

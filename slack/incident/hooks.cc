@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
-#include "crdt/repository/repository.h"
+#include "crdt/repository/read_view.h"
 #include "slack/incident/change/purge.h"
 #include "slack/incident/links/links.h"
 #include "slack/incident/links/series.h"
@@ -16,7 +16,7 @@ namespace {
 
 // A channel has several first incidents after a merge, and one under another name if its id has
 // changed or Muster has created it. `name` ends with a number for one incident of the channel.
-crdt::Result<std::vector<std::string>> incident_keys_of(crdt::Repository& repository,
+crdt::Result<std::vector<std::string>> incident_keys_of(crdt::ReadView& repository,
                                                         const std::string& installation,
                                                         const std::string& name) {
   const ChannelId asked{installation, name};

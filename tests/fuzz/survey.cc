@@ -47,7 +47,7 @@ void read_document(BytesView bytes) {
   const bool merged = merges.repository.merge("k", document->fragment(), {1}).has_value();
   if (!document->has_local_layout()) return;
   EmptyStore adopts;
-  CHECK(merged && adopts.repository.adopt("k", *document, {1}) == 1);
+  CHECK(merged && adopts.repository.import_rows("k", *document, {1}) == 1);
   CHECK(adopts.document() == merges.document());
   CHECK(adopts.repository.digest() == merges.repository.digest());
 }

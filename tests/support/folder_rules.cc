@@ -80,10 +80,10 @@ bool is_pure(std::string_view path) {
 
 bool may_include(std::string_view path, std::string_view header) {
   if (path.starts_with("tests/")) return true;
-  // Repository assembles its components, and nothing else may use them.
+  // Only the implementations of Repository and its parts may use its components.
   if (header.starts_with("crdt/repository/components/") &&
       !path.starts_with("crdt/repository/components/")) {
-    return path == "crdt/repository/repository.cc";
+    return path.starts_with("crdt/repository/") && path.ends_with(".cc");
   }
   if (path.starts_with("slack/") && header.starts_with("gossip/")) return false;
   const bool between_features = !feature_of(path).empty() && !feature_of(header).empty();

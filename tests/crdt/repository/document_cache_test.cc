@@ -154,11 +154,11 @@ TEST_F(DocumentCaching, ACorruptUnloadedRowThrowsAndANewRepositoryReportsIt) {
   use_other_documents();
   txn.put(crdt::keyspace::document_group("k", "t/3"), "rubbish");
   EXPECT_THROW(std::ignore = repository->fragment("k", {}), crdt::UnreadableRow);
-  EXPECT_THROW(std::ignore = repository->scrub(1000), crdt::UnreadableRow);
+  EXPECT_THROW(std::ignore = repository->scrub().step(1000), crdt::UnreadableRow);
   EXPECT_THROW(std::ignore = at("k").at("t/3/core"), crdt::UnreadableRow);
   reopen();
   EXPECT_FALSE(repository->document("k"));
-  EXPECT_EQ(repository->unreadable(), 1U);
+  EXPECT_EQ(repository->repairs().unreadable_documents(), 1U);
 }
 
 TEST(DocumentCache, EmptyDocumentsCountTowardTheLimit) {

@@ -215,7 +215,7 @@ TEST(Repository, AFragmentWithoutNewDotsAddsNoLogRow) {
   const auto merged = reader.repository->merge("k", writer.at("k").fragment({}));
   ASSERT_TRUE(merged && !merged->refused);
   EXPECT_EQ(merged->seq, 0u);
-  EXPECT_THAT(merged->brought.deltas, IsEmpty());
+  EXPECT_THAT(merged->change.deltas, IsEmpty());
 }
 
 TEST(Repository, ALogRowListsItsItemsAndItsSource) {
@@ -270,13 +270,13 @@ TEST(Repository, EpochsThatBeginAtOneRowKeepTheirStartOrder) {
 
 TEST(Repository, CursorsAreKeptPerPeer) {
   OpenRepository local;
-  local.repository->set_cursor("peer-1", {{5}, 7});
-  local.repository->set_cursor("peer-2", {{6}, 8});
-  local.repository->set_cursor("peer-1", {{5}, 9});
+  local.repository->cursors().set_peer("peer-1", {{5}, 7});
+  local.repository->cursors().set_peer("peer-2", {{6}, 8});
+  local.repository->cursors().set_peer("peer-1", {{5}, 9});
   local.reopen({2});
-  EXPECT_EQ(local.repository->cursor("peer-1"), (Cursor{{5}, 9}));
-  EXPECT_EQ(local.repository->cursor("peer-3"), Cursor{});
-  EXPECT_EQ(local.repository->cursors().size(), 2u);
+  EXPECT_EQ(local.repository->cursors().peer("peer-1"), (Cursor{{5}, 9}));
+  EXPECT_EQ(local.repository->cursors().peer("peer-3"), Cursor{});
+  EXPECT_EQ(local.repository->cursors().peers().size(), 2u);
 }
 
 // --- Corruption ---
@@ -287,7 +287,7 @@ TEST(Repository, AFlippedByteIsAnErrorAndNeverAWrongAnswer) {
   OpenRepository local;
   local.write("k", "t/1/text", "disk full");
   local.write("k", "t/2/text", "db down");
-  local.repository->set_cursor("peer-1", {{5}, 7});
+  local.repository->cursors().set_peer("peer-1", {{5}, 7});
   const Document document = local.at("k");
   ASSERT_TRUE(local.store.commit());
   const auto contents = local.store.contents();
@@ -320,7 +320,7 @@ TEST(Repository, AFlippedByteIsAnErrorAndNeverAWrongAnswer) {
           ASSERT_EQ(**record, kept);
         }
       }
-      ASSERT_THAT(repository.cursor("peer-1"), testing::AnyOf(Cursor{}, Cursor{{5}, 7}));
+      ASSERT_THAT(repository.cursors().peer("peer-1"), testing::AnyOf(Cursor{}, Cursor{{5}, 7}));
       corrupt.abort();
     }
   }
@@ -380,16 +380,16 @@ TEST(Repository, AScrubPurgesSupersededLogRows) {
   change("k0");
   change("with a record");
   local.reopen({2});  // Drops the cached tail of the log.
-  while (!local.repository->scrub(100)) {
+  while (!local.repository->scrub().step(100)) {
   }
   EXPECT_LE(rows().size(), 10u + 2);  // One per document, and one for the record.
   EXPECT_EQ(local.repository->head(), 1'003u);
   EXPECT_EQ(rows().back(), 1'003u);
   EXPECT_THAT(rows(), testing::Contains(1'001u));
-  while (!local.repository->scrub(100)) {
+  while (!local.repository->scrub().step(100)) {
   }
   EXPECT_LE(rows().size(), 10u + 2);
-  EXPECT_TRUE(local.repository->counted());
+  EXPECT_TRUE(local.repository->scrub().counted());
 }
 
 TEST(Repository, APushedChangeDoesNotSupersedeAnEarlierLogRow) {
@@ -398,7 +398,7 @@ TEST(Repository, APushedChangeDoesNotSupersedeAnEarlierLogRow) {
   const auto pushed = local.edit("k", "q", "v");
   ASSERT_TRUE(local.repository->apply({{pushed}, {}}, {{5}, 7}));
   ASSERT_TRUE(local.repository->apply({{local.edit("other", "p", "v")}, {}}));
-  while (!local.repository->scrub(100)) {
+  while (!local.repository->scrub().step(100)) {
   }
   EXPECT_TRUE(local.repository->log_row(1));
   EXPECT_TRUE(local.repository->log_row(2));

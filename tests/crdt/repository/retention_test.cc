@@ -70,7 +70,7 @@ struct RepositoryRetention : testing::Test {
   }
 
   void scrub(std::size_t rows = 2) {
-    while (!repository->scrub(rows)) {
+    while (!repository->scrub().step(rows)) {
     }
   }
 
@@ -109,23 +109,23 @@ TEST_F(RepositoryRetention, ADueScrubStaysDueAfterARestart) {
   scrub();
   move_to(15s);
   reopen({2});
-  EXPECT_TRUE(repository->scrub_due());
+  EXPECT_TRUE(repository->scrub().due());
   EXPECT_FALSE(repository->digest_known());
   scrub();
   EXPECT_EQ(repository->digest().records, 1U);
   reopen({3});
-  EXPECT_FALSE(repository->scrub_due()) << "once is enough";
+  EXPECT_FALSE(repository->scrub().due()) << "once is enough";
   EXPECT_TRUE(repository->digest_known());
 }
 
 TEST_F(RepositoryRetention, ACutoffChangeDuringAScrubIsRecountedAfterARestart) {
   for (const char* key : {"a", "b", "c", "d"}) insert(key, 10);
   move_to(5s);
-  EXPECT_FALSE(repository->scrub(2));
+  EXPECT_FALSE(repository->scrub().step(2));
   move_to(15s);
   scrub();
   reopen({2});
-  EXPECT_TRUE(repository->scrub_due());
+  EXPECT_TRUE(repository->scrub().due());
   scrub();
   EXPECT_EQ(repository->digest().records, 0U);
 }
@@ -162,13 +162,13 @@ TEST_F(RepositoryRetention, AScrubPurgesAndCountsExpiredRecords) {
   insert("older", 9);
   insert("young", 20);
   scrub();
-  EXPECT_EQ(repository->oldest_record(), WallTime(9s));
+  EXPECT_EQ(repository->scrub().oldest_record(), WallTime(9s));
   move_to(15s);
-  EXPECT_FALSE(repository->counted());
-  EXPECT_TRUE(repository->scrub_due());
+  EXPECT_FALSE(repository->scrub().counted());
+  EXPECT_TRUE(repository->scrub().due());
   scrub();
-  EXPECT_EQ(repository->purged_records(), 2u);
-  EXPECT_EQ(repository->oldest_record(), WallTime(20s));
+  EXPECT_EQ(repository->scrub().purged_records(), 2u);
+  EXPECT_EQ(repository->scrub().oldest_record(), WallTime(20s));
   ASSERT_TRUE(store.commit());
   EXPECT_FALSE(store.contents().contains(crdt::keyspace::record("old")));
   EXPECT_FALSE(store.contents().contains(crdt::keyspace::record("older")));
@@ -180,11 +180,11 @@ TEST_F(RepositoryRetention, AScrubStepErasesNoMoreRowsThanItReads) {
   for (std::size_t i = 0; i < kRecords; ++i) insert("old" + std::to_string(i), 10);
   move_to(15s);
   std::uint64_t purged = 0;
-  while (!repository->scrub(7)) {
-    EXPECT_LE(repository->purged_records() - purged, 7u);
-    purged = repository->purged_records();
+  while (!repository->scrub().step(7)) {
+    EXPECT_LE(repository->scrub().purged_records() - purged, 7u);
+    purged = repository->scrub().purged_records();
   }
-  EXPECT_EQ(repository->purged_records(), kRecords);
+  EXPECT_EQ(repository->scrub().purged_records(), kRecords);
 }
 
 TEST_F(RepositoryRetention, AfterAScrubTheDigestExcludesExpiredRecords) {
@@ -203,7 +203,7 @@ TEST_F(RepositoryRetention, AfterAScrubTheDigestExcludesExpiredRecords) {
   scrub();
   ASSERT_TRUE(repository->apply(move));
   scrub();
-  EXPECT_TRUE(repository->counted());
+  EXPECT_TRUE(repository->scrub().counted());
   EXPECT_EQ(repository->digest(), without.digest());
   reopen({2});
   EXPECT_EQ(repository->digest(), without.digest());  // The log has the new digest.
@@ -213,7 +213,7 @@ TEST_F(RepositoryRetention, ARestartDuringAPurgeGivesTheSameResult) {
   for (int i = 0; i < 20; ++i) insert("old" + std::to_string(i), 10);
   insert("young", 20);
   move_to(15s);
-  ASSERT_FALSE(repository->scrub(9));  // Purges some rows without updating the digest.
+  ASSERT_FALSE(repository->scrub().step(9));  // Purges some rows without updating the digest.
   reopen({2});
   EXPECT_THAT(scanned(), testing::ElementsAre("young"));
   EXPECT_EQ(insert("old1", 10), Applied::kDuplicate);
@@ -228,12 +228,12 @@ TEST_F(RepositoryRetention, ARestartDuringAPurgeGivesTheSameResult) {
 TEST_F(RepositoryRetention, ACutoffChangeDuringAScrubMakesAnotherDue) {
   for (char i = 0; i < 10; ++i) insert("old" + std::to_string(i), 10);
   scrub();
-  ASSERT_FALSE(repository->scrub(13));  // Counts some of the records.
+  ASSERT_FALSE(repository->scrub().step(13));  // Counts some of the records.
   move_to(15s);
   scrub();
-  EXPECT_FALSE(repository->counted());
+  EXPECT_FALSE(repository->scrub().counted());
   scrub();
-  EXPECT_TRUE(repository->counted());
+  EXPECT_TRUE(repository->scrub().counted());
   EXPECT_EQ(repository->digest().records, 0u);
 }
 

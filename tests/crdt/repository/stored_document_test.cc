@@ -67,7 +67,7 @@ TEST(StoredDocument, ImportingAndMergingGiveTheSameRows) {
   for (std::uint64_t seed = 0; seed < 50; ++seed) {
     RowsRepository from(1);
     write_sample(from, seed);
-    const auto bytes = from.repository.stored("k");
+    const auto bytes = from.repository.export_rows("k");
     ASSERT_TRUE(bytes && *bytes);
     const auto stored = StoredDocument::read(**bytes);
     ASSERT_TRUE(stored) << stored.error().message;
@@ -78,7 +78,7 @@ TEST(StoredDocument, ImportingAndMergingGiveTheSameRows) {
 
     RowsRepository adopts(2);
     RowsRepository merges(2);
-    EXPECT_EQ(adopts.repository.adopt("k", *stored, {1}), 1u);
+    EXPECT_EQ(adopts.repository.import_rows("k", *stored, {1}), 1u);
     EXPECT_TRUE(merges.repository.merge("k", stored->fragment(), {1}));
     EXPECT_EQ(adopts.rows(), merges.rows());
     EXPECT_EQ(adopts.repository.digest(), merges.repository.digest());
@@ -89,12 +89,12 @@ TEST(StoredDocument, ImportingAndMergingGiveTheSameRows) {
 TEST(StoredDocument, IsNotImportedOverAnExistingDocument) {
   RowsRepository from(1);
   write_sample(from, 1);
-  const Bytes bytes = **from.repository.stored("k");
+  const Bytes bytes = **from.repository.export_rows("k");
   const auto stored = StoredDocument::read(bytes);
   RowsRepository other(2);
   other.write("t/1/text", "mine", 1);
-  EXPECT_EQ(other.repository.adopt("k", *stored, {1}), 0u);
-  EXPECT_EQ(*from.repository.stored("nobody's"), std::nullopt);
+  EXPECT_EQ(other.repository.import_rows("k", *stored, {1}), 0u);
+  EXPECT_EQ(*from.repository.export_rows("nobody's"), std::nullopt);
 }
 
 // The scrub repairs such rows from the cache. A peer's copy could lack the latest writes.
@@ -107,8 +107,8 @@ TEST(StoredDocument, ACorruptRowOfACachedDocumentIsNotRequestedFromPeers) {
   crdt::Transaction& txn = local.store.begin();
   txn.put(row, value);
   local.repository.use(txn);
-  EXPECT_EQ(*local.repository.stored("k"), std::nullopt);
-  EXPECT_TRUE(local.repository.corrupt_documents().empty());
+  EXPECT_EQ(*local.repository.export_rows("k"), std::nullopt);
+  EXPECT_TRUE(local.repository.repairs().documents().empty());
 }
 
 // Encodes a StoredDocument with one row under an arbitrary name.
@@ -129,7 +129,7 @@ TEST(StoredDocument, RowsWithAnotherLayoutMustBeMerged) {
   EXPECT_FALSE(stored->has_local_layout());
   EXPECT_EQ(stored->fragment().fresh, std::vector{leaf});
   RowsRepository local(2);
-  EXPECT_EQ(local.repository.adopt("k", *stored, {1}), 0u);
+  EXPECT_EQ(local.repository.import_rows("k", *stored, {1}), 0u);
 }
 
 TEST(StoredDocument, RejectsAnInvalidDocument) {
@@ -183,11 +183,11 @@ TEST(RepositoryRepair, DoesNotWaitForARemovedPeer) {
   txn.put(crdt::keyspace::record("t1"), "rubbish");
   local.repository.use(txn);
   EXPECT_FALSE(local.repository.record("t1"));
-  local.repository.note_missing_record("t1", "b", {"b", "c"});
-  EXPECT_FALSE(local.repository.corrupt_records().empty());
-  local.repository.reconsider_repairs({"b"});
-  EXPECT_TRUE(local.repository.corrupt_records().empty());
-  EXPECT_EQ(local.repository.corruption_counts().lost, 1u);
+  local.repository.repairs().receive_record_miss("t1", "b", {"b", "c"});
+  EXPECT_FALSE(local.repository.repairs().records().empty());
+  local.repository.repairs().reconsider({"b"});
+  EXPECT_TRUE(local.repository.repairs().records().empty());
+  EXPECT_EQ(local.repository.repairs().counts().lost, 1u);
 }
 
 }  // namespace

@@ -66,7 +66,8 @@ class World {
     for (Peer& peer : peers_) {
       if (!(document(peer) == document(peers_[0]))) return "documents differ";
       if (!(peer.repository->digest() == peers_[0].repository->digest())) return "digests differ";
-      if (!peer.repository->catching_up().empty()) return "a peer is catching up for ever";
+      if (!peer.repository->recovery().catching_up().empty())
+        return "a peer is catching up for ever";
     }
     return dot_reused_ ? "a dot was minted twice" : "";
   }
@@ -85,7 +86,7 @@ class World {
     peer.repository->use(peer.store.begin());
     ASSERT_TRUE(peer.repository->open());
     peer.repository->begin_epoch({rng_.next() | 1});
-    if (catch_up_reason != nullptr) peer.repository->set_catching_up(catch_up_reason);
+    if (catch_up_reason != nullptr) peer.repository->recovery().set_catching_up(catch_up_reason);
     ASSERT_TRUE(peer.store.commit());
     peer.had_session = false;
     peer.synced_with.clear();
@@ -111,7 +112,7 @@ class World {
   void write(std::size_t index) {
     Peer& peer = peers_[index];
     crdt::Repository& repository = *peer.repository;
-    if (!repository.catching_up().empty()) {
+    if (!repository.recovery().catching_up().empty()) {
       ++counts_.refused;
       return;
     }
@@ -138,8 +139,8 @@ class World {
     // As on a real link, both peers send their cursors before any data.
     send_cursor(one, a, other, b);
     send_cursor(other, b, one, a);
-    const bool one_caught_up = one.repository->catching_up().empty();
-    const bool other_caught_up = other.repository->catching_up().empty();
+    const bool one_caught_up = one.repository->recovery().catching_up().empty();
+    const bool other_caught_up = other.repository->recovery().catching_up().empty();
     pull(one, other, b);
     pull(other, one, a);
     finish_catch_up(one, other, other_caught_up);
@@ -152,12 +153,13 @@ class World {
   // gossip::CatchUpState::check_cursor() does.
   void send_cursor(Peer& requester, std::size_t, Peer& responder, std::size_t responder_index) {
     requester.repository->use(requester.store.begin());
-    const crdt::Cursor cursor = requester.repository->cursor(name_of(responder_index));
+    const crdt::Cursor cursor = requester.repository->cursors().peer(name_of(responder_index));
     requester.store.abort();
     responder.repository->use(responder.store.begin());
-    if (responder.repository->lost(cursor)) {
+    if (responder.repository->recovery().has_lost_rows(cursor)) {
       ++counts_.found;
-      if (!responder.had_session) responder.repository->set_catching_up("a peer knows more");
+      if (!responder.had_session)
+        responder.repository->recovery().set_catching_up("a peer knows more");
     }
     EXPECT_TRUE(responder.store.commit());
   }
@@ -166,9 +168,9 @@ class World {
     peer.synced_with.insert(&other);
     if (!other_caught_up && peer.synced_with.size() < kPeers - 1) return;
     peer.had_session = true;
-    if (peer.repository->catching_up().empty()) return;
+    if (peer.repository->recovery().catching_up().empty()) return;
     peer.repository->use(peer.store.begin());
-    peer.repository->set_catching_up("");
+    peer.repository->recovery().set_catching_up("");
     EXPECT_TRUE(peer.store.commit());
   }
 
@@ -180,7 +182,7 @@ class World {
     sender.use(from.store.begin());
     gossip::LogReceiver log;
     gossip::LogSender rows{gossip::Config().offer_rows_max};
-    const gossip::Resume resume = log.resume(receiver.cursor(name_of(from_index)));
+    const gossip::Resume resume = log.resume(receiver.cursors().peer(name_of(from_index)));
     rows.resume(resume.scan, sender.usable(resume.cursor), resume.offers_max);
     while (!log.live()) {
       const auto offer = rows.next_offer(sender, receiver.epoch());
@@ -196,7 +198,7 @@ class World {
       ASSERT_TRUE(resolved);
       rows.resolved(*resolved);
     }
-    receiver.set_cursor(name_of(from_index), {sender.epoch(), log.position()});
+    receiver.cursors().set_peer(name_of(from_index), {sender.epoch(), log.position()});
     ASSERT_TRUE(to.store.commit());
     from.store.abort();
   }

@@ -50,8 +50,8 @@ TEST_F(PeerRepair, RepairsACorruptGroupFromAPeer) {
   mesh.write(0, "other", "p", "v");
   mesh.pass(6min);  // Only the scrub reads the group.
   ASSERT_TRUE(mesh.settle());
-  EXPECT_EQ(mesh.repository(0).corruption_counts().repaired, 1u);
-  EXPECT_EQ(mesh.repository(0).corruption_counts().lost, 0u);
+  EXPECT_EQ(mesh.repository(0).repairs().counts().repaired, 1u);
+  EXPECT_EQ(mesh.repository(0).repairs().counts().lost, 0u);
   expect_both_hold_all();
 }
 
@@ -156,7 +156,7 @@ TEST_F(PeerRepair, RequestsManyCorruptDocumentsInSmallBatches) {
   });
   mesh.pass(6min);
   ASSERT_TRUE(mesh.settle());
-  EXPECT_EQ(mesh.repository(0).corruption_counts().repaired, kDocuments);
+  EXPECT_EQ(mesh.repository(0).repairs().counts().repaired, kDocuments);
   EXPECT_GT(most, 1u);
   EXPECT_LE(most, 16u);
   expect_both_hold_all();
@@ -207,7 +207,8 @@ TEST(PeerRepairOfThree, DoesNotRepairFromAStalePeer) {
   mesh.corrupt(0, group("t/1"));
   mesh.heal(0, 1);
   mesh.pass(6min);
-  EXPECT_EQ(mesh.repository(0).unreadable(), 1u);  // The stale value is not served.
+  EXPECT_EQ(mesh.repository(0).repairs().unreadable_documents(),
+            1u);  // The stale value is not served.
   mesh.heal();
   ASSERT_TRUE(mesh.settle());
   for (const std::size_t node : {0, 1, 2}) EXPECT_EQ(mesh.read(node, "k", "t/1/text"), "second");

@@ -205,7 +205,7 @@ TEST(PeerCursor, IsStoredAfterAnOfferWithTheNextPushOrAfterADelay) {
     std::uint64_t seq = 0;
     victim.batch([&](Peer&, crdt::Repository& repository) {
       const auto key = public_key_of(test::hostile_key(1));
-      seq = repository.cursor(gossip::view_of(key.bytes)).seq;
+      seq = repository.cursors().peer(gossip::view_of(key.bytes)).seq;
     });
     return seq;
   };

@@ -40,13 +40,13 @@ class PeerViolation : public testing::Test {
     witness.begin();
     witness.send(gossip::Push{1, false, test::forged_change(epoch, 1, "never written")});
     bool ends = false;
-    victim.batch([&](gossip::Peer&, crdt::Repository& held) { ends = held.needs_new_epoch(); });
+    victim.batch(
+        [&](gossip::Peer&, crdt::Repository& held) { ends = held.recovery().needs_new_epoch(); });
     return ends;
   }
 
   std::optional<Compare::Step> answer_to_other_sums(HostilePeer& peer) {
-    peer.send(
-        Compare{Compare::Step::kSums, 1, std::vector<std::uint64_t>(crdt::Repository::kParts)});
+    peer.send(Compare{Compare::Step::kSums, 1, std::vector<std::uint64_t>(crdt::kDigestParts)});
     victim.pass(1ms);
     const auto answer = peer.receive_first<Compare>();
     return answer ? std::optional(answer->step) : std::nullopt;
@@ -110,7 +110,9 @@ TEST_F(PeerViolation, RefusesToAbandonASketchThatWasNeverSent) {
   ASSERT_EQ(answer_to_other_sums(mallory), Compare::Step::kMask);
   mallory.send(Compare{Compare::Step::kAll, 1});
   expect_reported("mallory violated the protocol: it abandoned");
-  victim.batch([](gossip::Peer&, crdt::Repository& held) { EXPECT_FALSE(held.needs_new_epoch()); });
+  victim.batch([](gossip::Peer&, crdt::Repository& held) {
+    EXPECT_FALSE(held.recovery().needs_new_epoch());
+  });
 }
 
 TEST_F(PeerViolation, OnePeerCannotMonopolizeTheScrub) {

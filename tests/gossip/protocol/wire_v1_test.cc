@@ -206,9 +206,9 @@ TEST(WireV1, PinsHashesOfDocumentsAndRecords) {
       {"context", hex_of(crdt::version_hash({{kEpochA, 3}, {kEpochB, 9}}))},
       {"state", hex_of(state.high) + hex_of(state.low)},
       {"leaves", hex_of(document().leaf_sum())},
-      {"document", hex_of(crdt::Repository::digest_of("channel/T/C", document()))},
-      {"record", hex_of(crdt::Repository::digest_of("tkey", BytesView("value")))},
-      {"part", std::to_string(crdt::Repository::part_of("channel/T/C"))},
+      {"document", hex_of(crdt::document_hash("channel/T/C", document()))},
+      {"record", hex_of(crdt::record_hash("tkey", BytesView("value")))},
+      {"part", std::to_string(crdt::digest_part_of("channel/T/C"))},
       {"handled", crdt::marker_path({11, 12})},
   };
   const std::map<std::string, std::string> frozen{

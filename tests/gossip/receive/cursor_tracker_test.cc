@@ -14,9 +14,9 @@ struct CursorTrackerTest : testing::Test, test::ComponentRig {
     link.receiver.cover(seq);
     cursors.advance(now, link);
   }
-  std::uint64_t stored() { return repository.cursor(link.store_key()).seq; }
+  std::uint64_t stored() { return repository.cursors().peer(link.store_key()).seq; }
 
-  CursorTracker cursors{repository};
+  CursorTracker cursors{repository, repository.cursors()};
   Link& link = connect_live(2);
 };
 
@@ -36,7 +36,7 @@ TEST_F(CursorTrackerTest, StoresTheCursorWithAnAcknowledgedPushAndReloadsIt) {
   receive(1);
   link.outbox.acknowledge(2);
   receive(2);
-  CursorTracker restarted(repository);
+  CursorTracker restarted(repository, repository.cursors());
   restarted.load();
   EXPECT_TRUE(restarted.covers({{link.hello->epoch, 2}}));
   restarted.reset(peers);

@@ -23,7 +23,7 @@ struct ForkDetectorTest : testing::Test, test::ComponentRig {
   AnswerSender answers{repository};
   OfferSender offers{self.config, repository, links, topology, answers, rng, output};
   BroadcastTree tree{links, peers, topology, offers};
-  Announcer announcer{self.config, repository, links, topology, tree, profiles};
+  Announcer announcer{self.config, repository.recovery(), links, topology, tree, profiles};
   ForkDetector forks{self, repository, unacknowledged, answers, offers, announcer, rng, output};
   Link& link = connect(2);
 };
@@ -59,10 +59,10 @@ TEST_F(ForkDetectorTest, EndsTheEpochOnlyWhenItIsOldEnough) {
   ASSERT_EQ(forks.check_resume(now, link, {1, {self.epoch, 2}}),
             ForkDetector::ResumeCheck::kForked);
   EXPECT_TRUE(forks.recover(now, link));
-  EXPECT_FALSE(repository.needs_new_epoch());
+  EXPECT_FALSE(repository.recovery().needs_new_epoch());
 
   EXPECT_FALSE(forks.recover(now + self.config.epoch_age_min, link));
-  EXPECT_TRUE(repository.needs_new_epoch());
+  EXPECT_TRUE(repository.recovery().needs_new_epoch());
   EXPECT_EQ(repository.version("k").value().of(self.epoch), 0u);
   const std::vector<Linked> announced = sent<Linked>(link);
   ASSERT_THAT(announced, SizeIs(1));

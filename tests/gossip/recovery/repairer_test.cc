@@ -13,7 +13,7 @@ using testing::ElementsAre;
 using testing::SizeIs;
 
 struct RepairerTest : testing::Test, test::ComponentRig {
-  Repairer repairer{repository, peers, output};
+  Repairer repairer{repository, repository.repairs(), peers};
 };
 
 TEST_F(RepairerTest, RequestsACorruptDocumentOncePerScanAndRestoresIt) {

@@ -17,8 +17,8 @@ struct AntiEntropyCheckerTest : testing::Test {
     EXPECT_TRUE(repository.open());
     repository.begin_epoch({1});
     EXPECT_TRUE(repository.apply({{}, {{"record", "value"}}}));
-    EXPECT_TRUE(repository.scrub(100));
-    EXPECT_TRUE(repository.counted());
+    EXPECT_TRUE(repository.scrub().step(100));
+    EXPECT_TRUE(repository.scrub().counted());
   }
   ~AntiEntropyCheckerTest() override { store.abort(); }
 
@@ -26,14 +26,14 @@ struct AntiEntropyCheckerTest : testing::Test {
   void differ(gossip::LinkId link) {
     Compare sums;
     sums.step = Compare::Step::kSums;
-    sums.numbers.assign(crdt::Repository::kParts, 0);
+    sums.numbers.assign(crdt::kDigestParts, 0);
     bool accepted = false;
     EXPECT_FALSE(checker.on_message(now, link, sums, accepted));
   }
 
   node::MemoryStore store;
   crdt::Repository repository;
-  AntiEntropyChecker checker{repository};
+  AntiEntropyChecker checker{repository, repository.scrub()};
   crdt::Instant now{};
 };
 

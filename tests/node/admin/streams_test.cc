@@ -77,8 +77,8 @@ TEST(AdminStreams, APeerWhoseDataMayBeStaleRefuses) {
   cluster.store(0).set_disk_full(true);
   EXPECT_EQ(tests::ask_admin(cluster, 0, "PUT", "/config/k", R"({"value":1})").status, 503);
   EXPECT_EQ(StreamProbe(cluster, 0, "/watch").reply().status, 503);
-  tests::restart_with(cluster, 1,
-                      [](crdt::Repository& store) { store.set_catching_up("restored"); });
+  tests::restart_with(
+      cluster, 1, [](crdt::Repository& store) { store.recovery().set_catching_up("restored"); });
   EXPECT_EQ(StreamProbe(cluster, 1, "/events").reply().status, 503);
 }
 

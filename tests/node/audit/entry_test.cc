@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "crdt/repository/repository.h"
 #include "node/audit/query.h"
 #include "node/audit/text.h"
 #include "node/core/display_text.h"

@@ -84,7 +84,8 @@ TEST_F(BackupTest, IncludesTheJournalOfARunningPeerAndRestoresTheSameRows) {
   const DiskStore::Rows rows = store.rows();
   DiskStore copy(path("c"), 8);
   EXPECT_EQ(copy.repository().digest(), store.repository().digest());
-  EXPECT_THAT(copy.repository().catching_up(), HasSubstr("restored from a backup of 20"));
+  EXPECT_THAT(copy.repository().recovery().catching_up(),
+              HasSubstr("restored from a backup of 20"));
   EXPECT_EQ(copy.rows().size(), rows.size() + 1) << "a run of its own, and nothing else";
   EXPECT_EQ(copy.read("channel/T/C0", "t/0/status"), store.read("channel/T/C0", "t/0/status"));
 }
@@ -148,8 +149,8 @@ TEST_F(BackupTest, OmitsCursorsAndTheCatchingUpFlag) {
     DiskStore store(path("a"));
     store.write("k", "p", "v");
     store.begin();
-    store.repository().set_cursor("peer", {{9}, 5});
-    store.repository().set_catching_up("why");
+    store.repository().cursors().set_peer("peer", {{9}, 5});
+    store.repository().recovery().set_catching_up("why");
     store.commit();
   }
   ASSERT_TRUE(backup("a", "b"));
@@ -157,7 +158,7 @@ TEST_F(BackupTest, OmitsCursorsAndTheCatchingUpFlag) {
   ASSERT_TRUE(restore("b", "c"));
   DiskStore copy(path("c"), 8);
   copy.begin();
-  EXPECT_EQ(copy.repository().cursor("peer"), crdt::Cursor{});
+  EXPECT_EQ(copy.repository().cursors().peer("peer"), crdt::Cursor{});
   copy.commit();
 }
 

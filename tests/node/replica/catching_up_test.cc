@@ -19,7 +19,7 @@ void flag_as_restored(node::MemoryStore& store) {
   crdt::Repository repository;
   repository.use(store.begin());
   ASSERT_TRUE(repository.open());
-  repository.set_catching_up("it was restored");
+  repository.recovery().set_catching_up("it was restored");
   ASSERT_TRUE(store.commit());
 }
 

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "crdt/document/edit.h"
+#include "crdt/repository/repository.h"
 #include "crdt/types/idempotency.h"
 #include "node/engine/memory_store.h"
 

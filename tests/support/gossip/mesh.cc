@@ -103,7 +103,7 @@ void Mesh::run(Node& node, Body body) {
   CHECK(node.store.commit());
   if (nodes_.size() > kWakeAllMax) node.wake_at = node.peer->wake_at();
   perform(node, node.peer->take_output());
-  if (node.repository->needs_new_epoch()) restart(node.index);
+  if (node.repository->recovery().needs_new_epoch()) restart(node.index);
 }
 
 void Mesh::act(std::size_t index, const std::function<void(gossip::Peer&)>& event) {
@@ -344,7 +344,7 @@ void Mesh::roll_back_vm(std::size_t index, const node::MemoryStore& snapshot) {
 void Mesh::mark_catching_up(std::size_t index) {
   Node& node = *nodes_[index];
   node.repository->use(node.store.begin());
-  node.repository->set_catching_up("it was restored");
+  node.repository->recovery().set_catching_up("it was restored");
   CHECK(node.store.commit());
 }
 
@@ -397,8 +397,8 @@ void Mesh::pass_time() {
 
 bool Mesh::intact(std::size_t index) const {
   const crdt::Repository& repository = *nodes_[index]->repository;
-  return repository.corrupt_documents().empty() && repository.corrupt_records().empty() &&
-         !repository.scrub_due();
+  return repository.repairs().documents().empty() && repository.repairs().records().empty() &&
+         !repository.scrub().due();
 }
 
 void Mesh::pass(std::chrono::seconds time) {

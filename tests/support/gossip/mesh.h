@@ -111,7 +111,7 @@ class Mesh {
     return nodes_[node]->repository->digest();
   }
   const std::string& catching_up(std::size_t node) const {
-    return nodes_[node]->repository->catching_up();
+    return nodes_[node]->repository->recovery().catching_up();
   }
   // Marks the store as catching up, as `muster restore` does.
   void mark_catching_up(std::size_t node);
