@@ -1,16 +1,13 @@
-// KSUIDs: identifiers that sort by their creation time. See segmentio/ksuid, README and base62.go.
+// KSUIDs: identifiers that sort by their creation time. See segmentio/ksuid, README.
 //
 // A KSUID has 20 bytes: the seconds since kKsuidEpochSeconds (4 bytes, big-endian) and a payload.
-// The payload here is a RequestId, so all peers that handle a request compute the same KSUID. The
-// text form has 27 base-62 digits (0-9A-Za-z) and sorts like the bytes. Times are clamped to the
-// range from May 2014 to 2150.
+// The payload here is a RequestId, so all peers that handle a request compute the same KSUID. Times
+// are clamped to the range from May 2014 to 2150.
 #pragma once
 
 #include <compare>
 #include <cstddef>
 #include <cstdint>
-#include <string>
-#include <string_view>
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/instant.h"
@@ -21,7 +18,6 @@ namespace crdt {
 
 inline constexpr std::int64_t kKsuidEpochSeconds = 1'400'000'000;  // Fixed by the KSUID format.
 inline constexpr std::size_t kKsuidBytes = 20;
-inline constexpr std::size_t kKsuidTextBytes = 27;  // 62^27 is the first power above 256^20.
 
 struct Ksuid {
   std::uint32_t seconds = 0;  // Since kKsuidEpochSeconds.
@@ -35,8 +31,5 @@ struct Ksuid {
 
 [[nodiscard]] Bytes to_bytes(const Ksuid& id);
 [[nodiscard]] Result<Ksuid> ksuid_from_bytes(BytesView bytes);
-
-[[nodiscard]] std::string to_string(const Ksuid& id);
-[[nodiscard]] Result<Ksuid> parse_ksuid(std::string_view text);
 
 }  // namespace crdt

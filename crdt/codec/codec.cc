@@ -199,13 +199,6 @@ Bytes encode(const Fragment& fragment) {
   });
 }
 
-Bytes encode(const Record& record) {
-  return encode_with<wire::Record>([&](wire::Record::Builder out) {
-    out.setKey(to_data(record.key));
-    out.setValue(to_data(record.value));
-  });
-}
-
 // A group is a zero, the number of leaves, and the leaves. Each leaf has these fields:
 //
 //   2 * (length of the prefix shared with the previous path) + (1 if same_write())
@@ -273,19 +266,6 @@ Result<Fragment> decode_fragment(BytesView bytes) {
     return fragment;
   };
   return decode_with<Fragment, wire::Fragment>(bytes, read);
-}
-
-Result<Record> decode_record(BytesView bytes) {
-  const auto read = [](wire::Record::Reader in) -> Result<Record> {
-    const auto key = in.getKey();
-    const auto value = in.getValue();
-    if (key.size() == 0 || key.size() > kRecordKeyBytesMax) {
-      return Error("record key is empty or too long");
-    }
-    if (value.size() > kRecordValueBytesMax) return Error("record is over the size limit");
-    return Record{to_bytes(key), to_bytes(value)};
-  };
-  return decode_with<Record, wire::Record>(bytes, read);
 }
 
 // Format 4 starts with the number of leaves, which is never zero.

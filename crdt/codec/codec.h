@@ -1,4 +1,4 @@
-// Encodes and validates version vectors, deltas, fragments, records and stored groups of leaves.
+// Encodes and validates version vectors, deltas, fragments and stored groups of leaves.
 //
 // All but groups are unpacked Cap'n Proto messages (crdt/codec/document.capnp). Input need not be
 // aligned. decode(encode(x)) == x.
@@ -25,7 +25,6 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/result.h"
 #include "crdt/document/delta.h"
-#include "crdt/document/record.h"
 #include "crdt/document/version_vector.h"
 
 namespace crdt {
@@ -57,7 +56,6 @@ inline constexpr int kNestingMax = 8;
 [[nodiscard]] Bytes encode(const VersionVector& vector);
 [[nodiscard]] Bytes encode(const Delta& delta);
 [[nodiscard]] Bytes encode(const Fragment& fragment);
-[[nodiscard]] Bytes encode(const Record& record);
 
 // Encodes a group of leaves (crdt/document/leaf.h) for the store, in the given order. It uses
 // crdt/base/byte_io.h, which takes a third of the space of Cap'n Proto and is several times faster.
@@ -91,7 +89,6 @@ class LeafReader {
 [[nodiscard]] Result<VersionVector> decode_version_vector(BytesView bytes);
 [[nodiscard]] Result<Delta> decode_delta(BytesView bytes);
 [[nodiscard]] Result<Fragment> decode_fragment(BytesView bytes);
-[[nodiscard]] Result<Record> decode_record(BytesView bytes);
 [[nodiscard]] Result<std::vector<Leaf>> decode_leaves(BytesView bytes);
 
 }  // namespace crdt

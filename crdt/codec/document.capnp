@@ -55,8 +55,3 @@ struct Fragment {
   fresh @3 :List(Leaf);
   kept @4 :List(UInt64);
 }
-
-struct Record {
-  key @0 :Data;  # The first byte is the kind.
-  value @1 :Data;
-}

@@ -28,11 +28,6 @@ class MvRegister {
   // both v and w and is shown as v, another request's w is therefore still listed.
   [[nodiscard]] std::vector<const Leaf*> values(const Document& document) const;
 
-  // Returns true if concurrent requests wrote different values.
-  [[nodiscard]] bool is_conflict(const Document& document) const {
-    return document.at(path_).size() > 1 && values(document).size() > 1;
-  }
-
   void write(Edit& edit, Bytes value) const { edit.write(path_, std::move(value)); }
   void clear(Edit& edit) const { edit.remove(path_); }
 

@@ -71,6 +71,7 @@ FUZZ_TARGET(deltas) {
     const auto again = decode(crdt::encode(*decoded));
     CHECK(again && *again == *decoded);
   };
+  // The corpus depends on these numbers.
   switch (fuzz::take_byte(bytes) % 6) {
     case 0:
       if (const auto delta = crdt::decode_delta(bytes)) {
@@ -88,9 +89,6 @@ FUZZ_TARGET(deltas) {
       if (const auto vector = crdt::decode_version_vector(bytes)) {
         comes_back(vector, crdt::decode_version_vector);
       }
-      return;
-    case 3:
-      if (const auto record = crdt::decode_record(bytes)) comes_back(record, crdt::decode_record);
       return;
     case 4:
       if (const auto group = crdt::decode_leaves(bytes)) {

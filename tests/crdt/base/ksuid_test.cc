@@ -17,27 +17,15 @@ using std::chrono::seconds;
 constexpr std::uint64_t kAllOnes = std::numeric_limits<std::uint64_t>::max();
 constexpr Ksuid kGreatest{std::numeric_limits<std::uint32_t>::max(), {kAllOnes, kAllOnes}};
 
-TEST(Ksuid, MatchesThePublishedMinimumAndMaximum) {
-  EXPECT_EQ(crdt::to_string(Ksuid{}), "000000000000000000000000000");
-  EXPECT_EQ(crdt::to_string(kGreatest), "aWgEPTl1tmebfsQzFP4bxwgy80V");
-  EXPECT_EQ(crdt::parse_ksuid("aWgEPTl1tmebfsQzFP4bxwgy80V").value(), kGreatest);
-}
-
 // The example from the README of segmentio/ksuid.
 TEST(Ksuid, ReadsThePublishedExample) {
-  const Ksuid id = crdt::parse_ksuid("0ujtsYcgvSTl8PAuAdqWYSMnLOv").value();
-  EXPECT_EQ(crdt::to_hex(crdt::to_bytes(id)), "0669f7efb5a1cd34b5f99d1154fb6853345c9735");
+  const crdt::Bytes bytes = crdt::from_hex("0669f7efb5a1cd34b5f99d1154fb6853345c9735");
+  const Ksuid id = crdt::ksuid_from_bytes(bytes).value();
+  EXPECT_EQ(crdt::to_bytes(id), bytes);
   EXPECT_EQ(id.seconds, 107'608'047u);
 }
 
-TEST(Ksuid, RejectsInvalidInput) {
-  EXPECT_FALSE(crdt::parse_ksuid(""));
-  EXPECT_FALSE(crdt::parse_ksuid("00000000000000000000000000"));
-  EXPECT_FALSE(crdt::parse_ksuid("00000000000000000000000000-"));
-  EXPECT_FALSE(crdt::parse_ksuid("aWgEPTl1tmebfsQzFP4bxwgy80W"));  // One past the greatest.
-  EXPECT_FALSE(crdt::parse_ksuid("zzzzzzzzzzzzzzzzzzzzzzzzzzz"));
-  EXPECT_FALSE(crdt::ksuid_from_bytes(crdt::Bytes(19, 'x')));
-}
+TEST(Ksuid, RejectsInvalidInput) { EXPECT_FALSE(crdt::ksuid_from_bytes(crdt::Bytes(19, 'x'))); }
 
 TEST(Ksuid, ClampsTimesToItsRange) {
   EXPECT_EQ(crdt::ksuid_at(WallTime{}, {}).seconds, 0u);
@@ -47,15 +35,13 @@ TEST(Ksuid, ClampsTimesToItsRange) {
   EXPECT_EQ(crdt::time_of(id), WallTime(seconds(1'400'000'005)));
 }
 
-TEST(KsuidLaw, TextAndBytesRoundTripAndPreserveOrder) {
+TEST(KsuidLaw, BytesRoundTripAndPreserveOrder) {
   Ksuid last;
   for (std::uint64_t seed = 0; seed < kLawCases; ++seed) {
     SeededChoices choices(seed);
     const Ksuid id{static_cast<std::uint32_t>(choices.below(std::uint64_t{1} << 32)),
                    {choices.below(kAllOnes), choices.below(kAllOnes)}};
-    ASSERT_EQ(crdt::parse_ksuid(crdt::to_string(id)).value(), id);
     ASSERT_EQ(crdt::ksuid_from_bytes(crdt::to_bytes(id)).value(), id);
-    ASSERT_EQ(id < last, crdt::to_string(id) < crdt::to_string(last));
     ASSERT_EQ(id < last, crdt::to_bytes(id) < crdt::to_bytes(last));
     last = id;
   }

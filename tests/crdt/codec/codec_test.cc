@@ -26,7 +26,6 @@ using crdt::Edit;
 using crdt::Fragment;
 using crdt::Leaf;
 using crdt::LwwTimestamp;
-using crdt::Record;
 using crdt::VersionVector;
 
 const crdt::ReplicaId kA{10};
@@ -72,8 +71,6 @@ TEST(Codec, EveryMessageTypeRoundTrips) {
   EXPECT_EQ(crdt::decode_delta(crdt::encode(Delta{})).value(), Delta{});
   const Fragment fragment = sample_fragment();
   EXPECT_EQ(crdt::decode_fragment(crdt::encode(fragment)).value(), fragment);
-  const Record record{"e\x01\x02", Bytes("\0x\0", 3)};
-  EXPECT_EQ(crdt::decode_record(crdt::encode(record)).value(), record);
   const VersionVector vector{{kA, crdt::kCounterMax}, {kB, 1}};
   EXPECT_EQ(crdt::decode_version_vector(crdt::encode(vector)).value(), vector);
   const std::vector<Leaf> group = {leaf({kB, 9}, "a"), leaf({kA, 1}, "b")};
@@ -123,13 +120,12 @@ TEST(CodecLaw, RandomBytesNeverCrashADecoder) {
                              (void)crdt::decode_delta(bytes);
                              (void)crdt::decode_fragment(bytes);
                              (void)crdt::decode_leaves(bytes);
-                             (void)crdt::decode_record(bytes);
                              (void)crdt::decode_version_vector(bytes);
                            }),
             "");
 }
 
-TEST(CodecLaw, RecordsAndGroupsRoundTrip) {
+TEST(CodecLaw, GroupsRoundTrip) {
   for (std::uint64_t seed = 0; seed < kLawCases; ++seed) {
     SeededChoices choices(seed);
     const auto any_bytes = [&](std::size_t most) {
@@ -137,8 +133,6 @@ TEST(CodecLaw, RecordsAndGroupsRoundTrip) {
       for (char& c : bytes) c = static_cast<char>(choices.below(256));
       return bytes;
     };
-    const Record record{"k" + any_bytes(20), any_bytes(40)};
-    ASSERT_EQ(crdt::decode_record(crdt::encode(record)).value(), record) << seed;
     std::vector<Leaf> group;
     for (std::uint64_t i = choices.below(5); i > 0; --i) {
       const Dot dot{{1 + choices.below(3)}, i};
@@ -208,13 +202,6 @@ TEST(Codec, EnforcesMessageSizeLimits) {
   EXPECT_NE(refusal(fragment), "");
 
   EXPECT_FALSE(crdt::decode_delta(Bytes(crdt::kMessageBytesMax + 8, '\0')));
-  const auto record_of = [](std::size_t key, std::size_t value) {
-    return crdt::decode_record(crdt::encode(Record{Bytes(key, 'k'), Bytes(value, 'v')}));
-  };
-  EXPECT_TRUE(record_of(crdt::kRecordKeyBytesMax, crdt::kRecordValueBytesMax));
-  EXPECT_FALSE(record_of(0, 1));
-  EXPECT_FALSE(record_of(crdt::kRecordKeyBytesMax + 1, 1));
-  EXPECT_FALSE(record_of(1, crdt::kRecordValueBytesMax + 1));
   EXPECT_FALSE(
       crdt::decode_leaves(crdt::encode_leaves(std::vector{leaf({kA, 1}), leaf({kA, 1}, "q")})));
 }

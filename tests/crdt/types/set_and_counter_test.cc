@@ -39,9 +39,8 @@ TEST(MvRegister, ShowsEachDifferentValueOnceAndItsAuthors) {
   b.write("x", "red", 2);
   c.write("x", "blue", 3);
   a.learn_from(b);
-  EXPECT_FALSE(field.is_conflict(a.document));
+  EXPECT_EQ(field.values(a.document).size(), 1u);
   a.learn_from(c);
-  EXPECT_TRUE(field.is_conflict(a.document));
   const auto values = field.values(a.document);
   ASSERT_EQ(values.size(), 2u);
   EXPECT_EQ(values[0]->value, "blue");
@@ -54,7 +53,6 @@ TEST(MvRegister, TwoLeavesOfOneRequestAreOneValue) {
   a.write("x", "7", 4);
   b.write("x", "8", 4);
   a.learn_from(b);
-  EXPECT_FALSE(field.is_conflict(a.document));
   EXPECT_EQ(field.values(a.document).size(), 1u);
 }
 
@@ -64,7 +62,7 @@ TEST(MvRegister, WritesWithoutARequestAreComparedByValue) {
   a.write("x", "7", 0);
   b.write("x", "8", 0);
   a.learn_from(b);
-  EXPECT_TRUE(field.is_conflict(a.document));
+  EXPECT_EQ(field.values(a.document).size(), 2u);
 }
 
 TEST(MvRegister, SiblingsAreBoundedByConcurrentWriters) {

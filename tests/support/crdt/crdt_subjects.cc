@@ -96,7 +96,6 @@ void mv_register_check(const crdt::Document& document, const ReferenceDocument& 
   }
   const std::vector<const crdt::Leaf*> values = field.values(document);
   require(values.size() == shown.size(), "another number of different values");
-  require(field.is_conflict(document) == (shown.size() > 1), "wrong about the conflict");
   for (std::size_t i = 0; i < shown.size(); ++i) {
     require(values[i]->value == shown[i]->value, "different values in another order");
   }
