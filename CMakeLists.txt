@@ -194,7 +194,7 @@ muster_library(maelstrom "${maelstrom_sources}" replica nlohmann_json::nlohmann_
 add_executable(muster-maelstrom simulation/maelstrom/main.cc)
 target_link_libraries(muster-maelstrom PRIVATE maelstrom simulation)
 
-if(NOT MUSTER_SANITIZE AND NOT MUSTER_PLANTED AND NOT MUSTER_FUZZ)
+if(NOT MUSTER_SANITIZE AND NOT MUSTER_PLANT_IN_TESTS AND NOT MUSTER_FUZZ)
   include(node/deploy/package.cmake)  # Before tests/, which tests the package if it exists.
 endif()
 

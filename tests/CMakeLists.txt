@@ -32,7 +32,7 @@ endfunction()
 
 # In the planted preset, makes `program` enable the bug named by MUSTER_PLANT.
 function(muster_plantable program)
-  if(MUSTER_PLANTED)
+  if(MUSTER_PLANT_IN_TESTS)
     target_sources(${program} PRIVATE support/planted/planted.cc)
     target_link_libraries(${program} PRIVATE simulation)
   endif()

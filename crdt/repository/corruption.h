@@ -41,4 +41,10 @@ struct CorruptionCounts {
   std::uint64_t lost = 0;      // Documents and records of which no peer had a complete copy.
 };
 
+// A line for the operator's log about corruption or its repair.
+struct CorruptionMessage {
+  std::string text;
+  bool record_lost = false;  // It reports a record of which no peer has an intact copy.
+};
+
 }  // namespace crdt

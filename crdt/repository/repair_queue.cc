@@ -14,7 +14,9 @@ std::size_t RepairQueue::unreadable_documents() const {
   return state_.corruption.unreadable_documents();
 }
 
-std::vector<std::string> RepairQueue::take_messages() { return state_.corruption.take_messages(); }
+std::vector<CorruptionMessage> RepairQueue::take_messages() {
+  return state_.corruption.take_messages();
+}
 
 void RepairQueue::receive_document(const std::string& key, const Bytes& peer,
                                    const std::set<Bytes>& peers, const Fragment* copy) {

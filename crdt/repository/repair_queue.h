@@ -29,7 +29,7 @@ class RepairQueue {
   // The number of corrupt documents that are not yet repaired.
   [[nodiscard]] std::size_t unreadable_documents() const;
   // Returns the messages for the operator since the last call.
-  [[nodiscard]] std::vector<std::string> take_messages();
+  [[nodiscard]] std::vector<CorruptionMessage> take_messages();
 
   // Handles the answer of `peer` for a corrupt document. `copy` is its whole copy, or nullptr if it
   // has none. If the document is already repaired, the caller must have merged the copy.

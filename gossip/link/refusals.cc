@@ -22,7 +22,7 @@ void Refusals::report(std::string reason) {
 
 void Refusals::record_violation(const PeerConfig& peer, const std::string& reason) {
   ++violations_[peer.public_key];
-  record(peer.name + " violated the protocol: " + reason);
+  record(peer.name + kViolated + reason);
 }
 
 std::uint64_t Refusals::violations() const {

@@ -16,6 +16,8 @@ namespace gossip {
 class Refusals {
  public:
   static constexpr std::size_t kRecentMax = 16;  // The log has the older ones.
+  // In recent(), this stands between a faulty peer's name and its violation.
+  static constexpr const char* kViolated = " violated the protocol: ";
 
   explicit Refusals(Output& output) : output_(output) {}
 

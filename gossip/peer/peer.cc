@@ -127,8 +127,9 @@ void Peer::batch_end(Instant now) {
   update_topology(now);
   parts_->seeds.end_batch(now);
   parts_->replicator.send(now);
-  for (std::string& text : parts_->repository.repairs().take_messages()) {
-    parts_->output.warn(std::move(text));
+  for (crdt::CorruptionMessage& message : parts_->repository.repairs().take_messages()) {
+    parts_->output.warn(std::move(message.text),
+                        message.record_lost ? NoticeCode::kRecordLost : NoticeCode::kNone);
   }
   parts_->follower.apply_removals(now);
 }

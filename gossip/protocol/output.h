@@ -7,6 +7,7 @@
 
 #include "crdt/base/bytes.h"
 #include "gossip/protocol/link_id.h"
+#include "gossip/protocol/notice_code.h"
 
 namespace gossip {
 
@@ -20,11 +21,17 @@ enum class Severity { kInfo, kWarning };
 struct Notice {
   Severity severity = Severity::kInfo;
   std::string text;
+  NoticeCode code = NoticeCode::kNone;
+  std::string document{};  // The key of the document, with NoticeCode::kDiverged.
 };
 
 struct Output {
-  void info(std::string text) { notices.push_back({Severity::kInfo, std::move(text)}); }
-  void warn(std::string text) { notices.push_back({Severity::kWarning, std::move(text)}); }
+  void info(std::string text, NoticeCode code = NoticeCode::kNone) {
+    notices.push_back({Severity::kInfo, std::move(text), code});
+  }
+  void warn(std::string text, NoticeCode code = NoticeCode::kNone, std::string document = {}) {
+    notices.push_back({Severity::kWarning, std::move(text), code, std::move(document)});
+  }
 
   std::vector<Send> sends;
   std::vector<LinkId> closes;

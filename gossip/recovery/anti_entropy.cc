@@ -60,8 +60,9 @@ bool AntiEntropy::merge_diverged(const Link& link, const std::string& key,
   ++documents_united_;
   pushes_.push(outcome->seq, change);
   output_.warn("document " + key + " differed on " + link.name +
-               " under the same version vector, which indicates a VM snapshot rollback " +
-               "or faulty memory; both versions were merged");
+                   " under the same version vector, which indicates a VM snapshot rollback " +
+                   "or faulty memory; both versions were merged",
+               NoticeCode::kDiverged, key);
   return true;
 }
 

@@ -28,7 +28,7 @@ void CatchUpState::update(crdt::Instant now) {
   caught_up_ = true;
   if (recovery_.catching_up().empty()) return;
   recovery_.set_catching_up("");
-  output_.info("caught up: this peer is serving requests again");
+  output_.info("caught up: this peer is serving requests again", NoticeCode::kCaughtUp);
   announcer_.announce_now(now);
 }
 

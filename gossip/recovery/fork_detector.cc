@@ -104,7 +104,8 @@ LinkResult ForkDetector::recover(Instant now, const Link& witness) {
                               " is faulty: it has changes by this process that are missing here";
   recovery.set_catching_up(finding);
   announcer_.announce_now(now);
-  output_.warn(finding + "; keeping recent writes and starting a new epoch");
+  output_.warn(finding + "; keeping recent writes and starting a new epoch",
+               NoticeCode::kVmRollback);
   return std::nullopt;
 }
 

@@ -192,8 +192,7 @@ std::optional<RosterStatus> Roster::status_of(const Entries& entries) const {
       });
   RosterStatus status{best->member, signer_of(*best), {}};
   if (contested && best->member.state != RosterState::kRemoved) {
-    status.flags.push_back("two entries of version " + std::to_string(best->member.version) +
-                           " differ; sign a later one to settle it");
+    status.flags.push_back(RosterFlag::kVersionConflict);
   }
   return status;
 }
@@ -214,19 +213,17 @@ void Roster::flag_shared() {
       if (token != nullptr && admits(entry)) tokens[token->permit.id].insert(node);
     }
   }
-  const auto flag = [&](const auto& shared, const std::string& text) {
+  const auto flag = [&](const auto& shared, RosterFlag conflict) {
     for (const auto& [what, nodes] : shared) {
       if (nodes.size() < 2) continue;
-      for (const PublicKey& node : nodes) members_.at(node).flags.push_back(text);
+      for (const PublicKey& node : nodes) members_.at(node).flags.push_back(conflict);
     }
   };
   if (crdt::injected(crdt::Bug::kSharedTokenUnflagged)) tokens.clear();
-  flag(tokens, "another key joined with the same token; remove the peer that you do not recognize");
-  flag(names, "another peer has the same name; refer to them by key");
-  flag(addresses, "another peer has the same address, so one of them is unreachable");
-  flag(suffixes,
-       "another peer has the same letter, so task numbers may collide during a network partition; "
-       "change one with `muster peers letter`");
+  flag(tokens, RosterFlag::kSharedToken);
+  flag(names, RosterFlag::kSharedName);
+  flag(addresses, RosterFlag::kSharedAddress);
+  flag(suffixes, RosterFlag::kSharedSuffix);
 }
 
 Member Roster::successor(const PublicKey& key) const {

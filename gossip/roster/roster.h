@@ -26,6 +26,7 @@
 
 #include "crdt/document/record.h"
 #include "gossip/roster/entry.h"
+#include "gossip/roster/flag.h"
 #include "gossip/roster/invitation.h"
 
 namespace gossip {
@@ -34,7 +35,7 @@ namespace gossip {
 struct RosterStatus {
   Member member;
   std::string signed_by;  // For display: "operator KEY", "token ID, sponsor KEY" or "itself".
-  std::vector<std::string> flags;  // Conflicts that an operator should resolve.
+  std::vector<RosterFlag> flags;  // Conflicts that an operator should resolve.
 
   bool operator==(const RosterStatus&) const = default;
 };

@@ -39,8 +39,13 @@ json row_of(const gossip::RosterStatus& roster_status, const gossip::PeerStatus*
            {"state", gossip::name_of(member.state)},
            {"version", member.version},
            {"signed_by", roster_status.signed_by},
-           {"flags", roster_status.flags},
+           {"flags", json::array()},
+           {"flag_codes", json::array()},
            {"self", self}};
+  for (const gossip::RosterFlag flag : roster_status.flags) {
+    row["flags"].push_back(gossip::describe(flag, member));
+    row["flag_codes"].push_back(gossip::code_of(flag));
+  }
   add_link(row, link);
   return row;
 }

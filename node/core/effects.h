@@ -14,6 +14,7 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/instant.h"
 #include "gossip/protocol/link_id.h"
+#include "gossip/protocol/notice_code.h"
 #include "node/core/admin_token.h"
 #include "node/core/event.h"
 #include "slack/feature/sample.h"
@@ -100,6 +101,8 @@ struct Notice {
   Level level = Level::kInfo;
   Uuid request;  // The request that it belongs to, or zero.
   std::string text;
+  gossip::NoticeCode code = gossip::NoticeCode::kNone;
+  std::string document{};  // As in gossip::Notice.
 
   bool operator==(const Notice&) const = default;
 };

@@ -28,6 +28,8 @@ struct RetentionConfig {
   std::chrono::seconds step{std::chrono::hours(24)};
   // How often to check whether every peer is reachable and has all changes.
   std::chrono::seconds check_interval{60};
+  // Another peer's cutoff is refused if it purges younger records, which Slack may still retry.
+  std::chrono::seconds purge_age_min{std::chrono::hours(1)};
 };
 
 struct ReplicaConfig {

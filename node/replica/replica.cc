@@ -171,7 +171,9 @@ class Replica::Impl {
     for (gossip::Notice& notice : output.notices) {
       const bool warning = notice.severity == gossip::Severity::kWarning;
       if (warning) ++core_.counters.peer_warnings;
-      core_.note(warning ? Level::kWarning : Level::kInfo, {}, std::move(notice.text));
+      core_.effects.notices.push_back({warning ? Level::kWarning : Level::kInfo, Uuid{},
+                                       std::move(notice.text), notice.code,
+                                       std::move(notice.document)});
     }
   }
 

@@ -8,6 +8,7 @@
 #include "crdt/types/idempotency.h"
 #include "node/state/records.h"
 #include "slack/outbound/reply.h"
+#include "slack/outbound/reply_phrases.h"
 
 namespace node {
 namespace {
@@ -16,21 +17,6 @@ constexpr std::size_t kDeferredMax = 256;  // More button presses than arrive in
 // Replication takes milliseconds, and Slack gives up after three seconds.
 constexpr std::chrono::seconds kDeferFor{1};
 
-constexpr const char* kReadOnlyText =
-    "This peer cannot store changes at the moment (its disk is full or failing), so nothing was "
-    "changed. Please try again: the next attempt may reach another peer.";
-constexpr const char* kCatchingUpText =
-    "This peer came back with an older copy of its data and is still fetching what it missed, so "
-    "nothing was changed. Please try again: the next attempt may reach another peer.";
-constexpr const char* kRemovedText =
-    "This peer was removed from its cluster, so nothing was changed. Please tell your Muster "
-    "operator, and try again: the next attempt may reach another peer.";
-constexpr const char* kLeavingText =
-    "This peer is being removed from its cluster, so nothing was changed. Please try again: the "
-    "next attempt may reach another peer.";
-constexpr const char* kJoiningText =
-    "This peer is joining its cluster and does not hold all of it yet, so nothing was changed. "
-    "Please try again: the next attempt may reach another peer.";
 constexpr const char* kCorruptText =
     "This peer's copy of the channel is damaged, so nothing was changed. It is being fetched from "
     "the other peers: please try again in a moment.";
@@ -103,7 +89,7 @@ bool RequestRouter::dispatch(const crdt::Now& now, const Delivery& delivery, boo
   if (retry || !outcome.changes() || crdt::injected(crdt::Bug::kCanary)) {
     held_.send_after(head, respond_with(delivery, outcome));
   } else if (core_.read_only()) {
-    decline(delivery, kReadOnlyText);
+    decline(delivery, slack::phrase::kReadOnly);
   } else {
     store(now, delivery, key, outcome);
   }
@@ -113,13 +99,13 @@ bool RequestRouter::dispatch(const crdt::Now& now, const Delivery& delivery, boo
 const crdt::Document* RequestRouter::admit(const Delivery& delivery, const std::string& key) {
   const auto state = core_.member_state();
   if (state == gossip::RosterState::kRemoved) {
-    decline(delivery, kRemovedText);
+    decline(delivery, slack::phrase::kRemoved);
   } else if (core_.leaving()) {
-    decline(delivery, kLeavingText);
+    decline(delivery, slack::phrase::kLeaving);
   } else if (state == gossip::RosterState::kJoining) {
-    decline(delivery, kJoiningText);
+    decline(delivery, slack::phrase::kJoining);
   } else if (!core_.repository.recovery().catching_up().empty()) {
-    decline(delivery, kCatchingUpText);
+    decline(delivery, slack::phrase::kCatchingUp);
   } else if (const auto document = core_.repository.document(key)) {
     return *document;
   } else {
@@ -189,7 +175,7 @@ void RequestRouter::store(const crdt::Now& now, const Delivery& delivery, const 
 
 HttpReply RequestRouter::respond_with(const Delivery& delivery, slack::Outcome& outcome) {
   if (outcome.overload != slack::Overload::kNone) {
-    HttpReply reply{delivery.exchange, 503, "text/plain", "The event cannot be queued.\n"};
+    HttpReply reply{delivery.exchange, 503, "text/plain", slack::kOverloadText};
     if (outcome.overload == slack::Overload::kNoRetry)
       reply.headers.emplace_back("X-Slack-No-Retry", "1");
     return reply;

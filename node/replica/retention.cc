@@ -25,13 +25,9 @@ std::optional<crdt::WallTime> Retention::slack_now(const crdt::Now& now) const {
 // the local clock plus a day, because refusing a correct peer's cutoff closes the link to it.
 void Retention::limit_cutoff(const crdt::Now& now) {
   constexpr std::chrono::hours kDay{24};
-  // Only simulations keep records for less than a day. Delayed requests can then set the estimate
-  // of Slack's time back by most of the retention period.
-  const std::chrono::seconds youngest =
-      std::min<std::chrono::seconds>(std::chrono::hours(1), core_.config.retention.keep / 8);
   const auto timestamp = slack_time(core_.slack_clock, now);
   const crdt::WallTime time = timestamp.value_or(now.wall + kDay);
-  core_.peer->limit_retention_cutoff({time - youngest, time + kDay});
+  core_.peer->limit_retention_cutoff({time - core_.config.retention.purge_age_min, time + kDay});
 }
 
 void Retention::tick(const crdt::Now& now) {

@@ -4,12 +4,11 @@
 #include <utility>
 
 #include "slack/json/json_writer.h"
+#include "slack/outbound/reply_phrases.h"
 
 namespace node {
 namespace {
 
-constexpr std::string_view kSocketBusyText =
-    "Muster is busy, so nothing was changed. Please try again.";
 constexpr std::string_view kSocketUnconfirmedText =
     "Muster could not confirm that command. Please check whether it took effect before you repeat "
     "it.";
@@ -55,7 +54,7 @@ bool SocketModeClient::reply(const HttpReply& reply) {
   const auto entry = pending_.extract(reply.exchange);
   if (entry.empty()) return false;
   if (reply.status >= 500 && !forbids_retry(reply)) {
-    decline(entry.mapped(), kSocketBusyText);
+    decline(entry.mapped(), slack::phrase::kBusy);
   } else {
     // A malformed request is acknowledged too, because a retry would be just as malformed.
     const bool has_response = reply.status == 200 && reply.content_type == kJson;
@@ -112,7 +111,7 @@ void SocketModeClient::submit(SocketConnector::ConnectionId connection,
   const ExchangeId exchange = request.exchange;
   Pending pending{connection, std::move(envelope)};
   if (pending_.size() >= pending_max_ || !intake_.submit(std::move(request))) {
-    return decline(pending, kSocketBusyText);
+    return decline(pending, slack::phrase::kBusy);
   }
   pending_.emplace(exchange, std::move(pending));
 }

@@ -38,6 +38,9 @@ class AuditLedger {
                                                  const std::vector<NodeIndex>& peers,
                                                  bool durable) const;
 
+  // Returns the number of requests, other than reads, that were sent.
+  [[nodiscard]] std::size_t size() const { return requests_.size(); }
+
  private:
   enum class Expected { kNone, kOptional, kOne };
 

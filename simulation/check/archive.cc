@@ -10,11 +10,22 @@
 #include "crdt/repository/repository.h"
 #include "node/state/records.h"
 #include "simulation/cluster/store_view.h"
+#include "simulation/core/node_clock.h"
 #include "simulation/disk/forwarding_store.h"
 #include "slack/feature/timeline_key.h"
 
 namespace simulation {
 namespace {
+
+// A receipt with this much of its retention period left must reach every node.
+constexpr Duration kReceiptSpreadsWithin = 1min;
+
+bool has_moved(const crdt::RetentionCutoff& cutoff) { return cutoff != crdt::RetentionCutoff{}; }
+
+bool is_request_or_timeline(crdt::BytesView key) {
+  const char kind = crdt::kind_of(key);
+  return kind == node::kTimelineKind || kind == node::kRequestKind;
+}
 
 bool is_record(crdt::BytesView row) {
   return row >= crdt::keyspace::records() && row < crdt::keyspace::records_end();
@@ -160,7 +171,9 @@ std::unique_ptr<node::Store> Archive::watch(std::unique_ptr<node::Store> store, 
 }
 
 void Archive::holds(const Disk& disk, crdt::BytesView key, crdt::BytesView value) {
-  Entry& entry = records_[crdt::Bytes(key)];
+  const auto [found, fresh] = records_.try_emplace(crdt::Bytes(key));
+  Entry& entry = found->second;
+  if (fresh) entry.first_stored = scheduler_.now();
   entry.value = crdt::Bytes(value);
   entry.holders.insert(&disk);
 }
@@ -177,8 +190,9 @@ void Archive::committed(const Disk& disk, const Batch& batch, const crdt::Retent
     cutoff_moved_at_ = scheduler_.now();
     coverage_.reach(Mark::kCutoffAdvanced);
   }
+  if (has_moved(before)) coverage_.ran(Check::kPurgedRecordStaysPurged, batch.put.size());
   for (const auto& [key, value] : batch.put) {
-    if (has_expired(before, key, value)) fail("nothing that is forgotten comes back", key);
+    if (has_expired(before, key, value)) fail(Check::kPurgedRecordStaysPurged, key);
     holds(disk, key, value);
   }
   // The repository can move a record to another key. That is not a purge.
@@ -196,18 +210,26 @@ void Archive::committed(const Disk& disk, const Batch& batch, const crdt::Retent
 void Archive::purge(const crdt::Bytes& key, const crdt::Bytes& value,
                     const crdt::RetentionCutoff& cutoff) {
   Entry& entry = records_.at(key);
-  if (!has_expired(cutoff, key, value)) fail("only what is below the horizon is forgotten", key);
+  coverage_.ran(Check::kOnlyExpiredRecordsArePurged);
+  if (!has_expired(cutoff, key, value)) fail(Check::kOnlyExpiredRecordsArePurged, key);
   if (std::exchange(entry.purged, true)) return;
   coverage_.reach(Mark::kRecordPurged);
-  if (is_receipt(key)) return;
+  if (!coverage_.runs_unless(is_late_receipt(key, entry), Check::kPurgedRecordReachedAllPeers))
+    return;
   const bool seen = std::all_of(nodes_.begin(), nodes_.end(),
                                 [&](const Disk* node) { return entry.holders.contains(node); });
-  if (!seen) fail("nothing is forgotten that somebody never had", key);
+  if (!seen) fail(Check::kPurgedRecordReachedAllPeers, key);
 }
 
-void Archive::fail(std::string property, const crdt::Bytes& key) {
-  verdict_.fail(
-      {"safety", std::move(property), "the record " + crdt::to_hex(key), scheduler_.now()});
+bool Archive::is_late_receipt(const crdt::Bytes& key, const Entry& entry) const {
+  if (!is_receipt(key) || retention_ == 0us) return false;
+  const auto origin = node::origin_of(key, entry.value);
+  return origin &&
+         kRunBegins + entry.first_stored - origin->made > retention_ - kReceiptSpreadsWithin;
+}
+
+void Archive::fail(Check check, const crdt::Bytes& key) {
+  verdict_.fail({check, "the record " + crdt::to_hex(key), scheduler_.now()});
 }
 
 StoreView Archive::with_purged(StoreView view) const {
@@ -224,8 +246,7 @@ std::optional<std::string> Archive::lacking(const StoreView& view,
                                             const crdt::RetentionCutoff& cutoff) const {
   for (const auto& [key, entry] : records_) {
     if (view.timeline.contains(key) || view.requests.contains(key)) continue;
-    const char kind = crdt::kind_of(key);
-    if (kind != node::kTimelineKind && kind != node::kRequestKind) continue;
+    if (!is_request_or_timeline(key)) continue;
     if (!has_expired(cutoff, key, entry.value)) return "the record " + crdt::to_hex(key);
   }
   return std::nullopt;
@@ -233,14 +254,20 @@ std::optional<std::string> Archive::lacking(const StoreView& view,
 
 void Archive::check_kept(const StoreView& view, Machines& machines,
                          const std::vector<NodeIndex>& nodes, bool nothing_lost) {
-  const auto lacks = lacking(view, cutoff_of(machines[nodes.front()].store()));
+  const crdt::RetentionCutoff cutoff = cutoff_of(machines[nodes.front()].store());
+  for (const auto& [key, entry] : records_) {
+    if (!is_request_or_timeline(key) || has_expired(cutoff, key, entry.value)) continue;
+    static_cast<void>(coverage_.runs_unless(!nothing_lost, Check::kRecentRecordsAreKept));
+  }
+  const auto lacks = lacking(view, cutoff);
   if (lacks && nothing_lost) {
-    verdict_.fail({"safety", "nothing young is forgotten", *lacks, scheduler_.now()});
+    verdict_.fail({Check::kRecentRecordsAreKept, *lacks, scheduler_.now()});
   }
   for (const NodeIndex node : nodes) {
+    if (has_moved(cutoff)) coverage_.ran(Check::kExpiredRecordsAreErased);
     const std::size_t hidden = unpurged_rows(machines[node].store());
     if (hidden == 0) continue;
-    verdict_.fail({"liveness", "what is forgotten is erased",
+    verdict_.fail({Check::kExpiredRecordsAreErased,
                    std::to_string(hidden) + " records are left on " + letter_of(node),
                    scheduler_.now()});
   }

@@ -6,7 +6,8 @@
 //
 // 1. A store never puts a record that is below its retention cutoff.
 // 2. A store never erases a record that is above its cutoff.
-// 3. Every node has held a record before the first store erases it.
+// 3. Every node has held a record before the first store erases it. An outbox receipt has the
+//    time of its message, so one that is written after a late delivery is excused.
 //
 // A record that is lost with a disk does not count as purged.
 #pragma once
@@ -28,8 +29,9 @@ namespace simulation {
 
 class Archive {
  public:
-  Archive(const Scheduler& scheduler, Coverage& coverage, Verdict& verdict)
-      : scheduler_(scheduler), coverage_(coverage), verdict_(verdict) {}
+  // `retention` is Options::retention. Zero means a period that is longer than any run.
+  Archive(const Scheduler& scheduler, Coverage& coverage, Verdict& verdict, Duration retention)
+      : scheduler_(scheduler), coverage_(coverage), verdict_(verdict), retention_(retention) {}
 
   // Returns the wrapper that a process on `disk` must use in place of `store`.
   [[nodiscard]] std::unique_ptr<node::Store> watch(std::unique_ptr<node::Store> store,
@@ -74,15 +76,19 @@ class Archive {
   struct Entry {
     crdt::Bytes value;
     std::set<const Disk*> holders;
+    Time first_stored{};
     bool purged = false;
   };
 
   void purge(const crdt::Bytes& key, const crdt::Bytes& value, const crdt::RetentionCutoff& cutoff);
-  void fail(std::string property, const crdt::Bytes& key);
+  // Whether the record is a receipt that was about to expire when it was first stored.
+  [[nodiscard]] bool is_late_receipt(const crdt::Bytes& key, const Entry& entry) const;
+  void fail(Check check, const crdt::Bytes& key);
 
   const Scheduler& scheduler_;
   Coverage& coverage_;
   Verdict& verdict_;
+  Duration retention_;
   std::vector<const Disk*> nodes_;
   std::map<crdt::Bytes, Entry> records_;  // By key.
   std::vector<StoredCursor> cursors_;

@@ -1,11 +1,13 @@
 #include "simulation/check/boards.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <vector>
 
 #include "crdt/repository/repository.h"
+#include "slack/fake/workspace.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/model/tasks.h"
 #include "slack/incident/view/board.h"
@@ -80,6 +82,34 @@ std::string board_error(const std::vector<const slack::fake::ChannelMessage*>& b
   return wrong;
 }
 
+bool has_key_with_prefix(const AffectedDocuments& affected, std::string_view prefix) {
+  return std::ranges::any_of(std::array{&affected.lost, &affected.corrupted, &affected.forked},
+                             [&](const AffectedDocuments::Keys* keys) {
+                               const auto first = keys->lower_bound(prefix);
+                               return first != keys->end() && first->starts_with(prefix);
+                             });
+}
+
+// Whether the incident, its board's record, or those of the next incident in its channel are.
+bool is_board_affected(const AffectedDocuments& affected, const slack::incident::ChannelId& id) {
+  return std::ranges::any_of(std::array{id, id.numbered(id.number() + 1)}, [&](const auto& one) {
+    const std::string key = one.incident_key();
+    return affected.contains(key) || affected.contains("board" + key.substr(key.find('/')));
+  });
+}
+
+// A notice may go to a user or to the channel for announcements, and a channel that the app has
+// created does not name its incident.
+bool is_post_affected(const AffectedDocuments& affected,
+                      const slack::fake::SlackWebApi::Posted& posted) {
+  if (post_id(posted.metadata).find('-') != std::string::npos) {
+    return has_key_with_prefix(affected, "notice/");
+  }
+  if (posted.channel.starts_with("CNEW")) return has_key_with_prefix(affected, "board/");
+  const std::string key = slack::fake::SlackWorkspace::document_key(posted.channel);
+  return is_board_affected(affected, slack::incident::ChannelId::from_key(key).value());
+}
+
 }  // namespace
 
 std::string post_id(std::string_view metadata) {
@@ -100,7 +130,8 @@ std::set<std::string, std::less<>> channels_after_loss(const Plan& plan) {
 }
 
 std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& store,
-                        const ExpectedBoards& wanted) {
+                        const ExpectedBoards& wanted, const AffectedDocuments& affected,
+                        Coverage& coverage) {
   const std::string prefix = std::string("channel/") + slack::fake::SlackWebApi::kTeam + "/";
   std::string wrong;
   crdt::Repository repository;
@@ -112,7 +143,9 @@ std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& stor
         const auto incident = slack::incident::read_incident(document, id);
         if (!incident.channel || incident.merged_into) return;
         const std::string& channel = incident.channel->channel;
-        if (wanted.channels && !wanted.channels->contains(channel)) return;
+        const bool excused = (wanted.channels && !wanted.channels->contains(channel)) ||
+                             is_board_affected(affected, id);
+        if (!coverage.runs_unless(excused, Check::kBoardsAreCurrent)) return;
         std::vector<const slack::fake::ChannelMessage*> boards;
         bool followed = false;
         for (const slack::fake::ChannelMessage& message : slack.messages(channel)) {
@@ -150,13 +183,16 @@ std::size_t ephemeral_count(const slack::fake::SlackWebApi& slack, std::string_v
       [&](const slack::fake::ChannelMessage& message) { return message.seen_by == user; }));
 }
 
-std::string posted_twice(const slack::fake::SlackWebApi& slack) {
+std::string posted_twice(const slack::fake::SlackWebApi& slack, const AffectedDocuments& affected,
+                         Coverage& coverage) {
   std::map<std::string, std::string> seen;  // By metadata: where it was posted.
   for (const slack::fake::SlackWebApi::Posted& posted : slack.posted()) {
     if (posted.metadata.empty()) continue;
     const std::string where = posted.channel + " at " + posted.ts;
     const auto [first, fresh] = seen.emplace(posted.metadata, where);
-    if (!fresh) return posted.metadata + " in " + first->second + " and in " + where;
+    const bool excused = !fresh && is_post_affected(affected, posted);
+    if (!coverage.runs_unless(excused, Check::kMessageIsPostedOnce) || fresh) continue;
+    return posted.metadata + " in " + first->second + " and in " + where;
   }
   return "";
 }

@@ -8,6 +8,8 @@
 #include <string_view>
 
 #include "node/core/store.h"
+#include "simulation/cluster/affected_documents.h"
+#include "simulation/core/coverage.h"
 #include "simulation/plan/plan.h"
 #include "slack/fake/web_api.h"
 
@@ -30,10 +32,11 @@ struct ExpectedBoards {
 // Returns the channels that get commands after healing, if the plan stops some nodes permanently.
 [[nodiscard]] std::set<std::string, std::less<>> channels_after_loss(const Plan& plan);
 
-// Describes the first board that differs from its document, or returns "". REQUIRES no open
-// transaction.
+// Describes the first board that differs from its document, or returns "". Excuses the channels of
+// the `affected` documents. REQUIRES no open transaction.
 [[nodiscard]] std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& store,
-                                      const ExpectedBoards& wanted);
+                                      const ExpectedBoards& wanted,
+                                      const AffectedDocuments& affected, Coverage& coverage);
 
 // Returns the id of the block that holds the button with `value` on the channel's board, or "".
 [[nodiscard]] std::string block_id_of_button(const slack::fake::SlackWebApi& slack,
@@ -42,7 +45,9 @@ struct ExpectedBoards {
 [[nodiscard]] std::size_t ephemeral_count(const slack::fake::SlackWebApi& slack,
                                           std::string_view channel, std::string_view user);
 
-// Describes a message that was posted twice for one cause, or returns "".
-[[nodiscard]] std::string posted_twice(const slack::fake::SlackWebApi& slack);
+// Describes a message that was posted twice for one cause, or returns "". Excuses it if the record
+// of the first post may be among the `affected` documents.
+[[nodiscard]] std::string posted_twice(const slack::fake::SlackWebApi& slack,
+                                       const AffectedDocuments& affected, Coverage& coverage);
 
 }  // namespace simulation

@@ -23,8 +23,15 @@ inline constexpr Duration kQuiet = 10s;  // Stores must not change for this long
 // After the quiet period every link has been probed. If a minority stays broken, it can make a peer
 // suspected at any time. Refuting that takes one or two rounds of membership updates.
 inline constexpr Duration kStatusCorrectWithin = 10s;
+// A node that has replaced its Replica is redialled within 2 s, and its peers then scan its log.
+inline constexpr Duration kRelinkedWithin = 5s;
 // A peer that was offline is linked within 10 s.
 inline constexpr Duration kRemovalNoticedWithin = 30s;
+// Covers these in sequence, with a margin: 6 s to notice the links of a dead host, 2 s to redial,
+// and 30 s to abandon a stalled scan.
+inline constexpr Duration kConvergeMax = 60s;
+// Beyond kConvergeMax, a slow scan must advance this often. It covers a delayed offer.
+inline constexpr Duration kScanStallMax = 10s;
 // Covers the repair of reused dots: two anti-entropy checks, at most a minute apart, and two new
 // epochs.
 inline constexpr Duration kSlowConvergeMax = 5min;

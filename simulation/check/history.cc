@@ -15,6 +15,7 @@ History::History(const Plan& plan, const Details& details) {
       for (const slack::incident::FieldChange& change : detail.changes) {
         auto& [writer, olds] = values_[key][change.dot];
         writer = command;
+        contents_.emplace(key, change.path, change.value);
         for (const slack::incident::OldValue& old_value : change.old_values) {
           olds.push_back(old_value.dot);
           replaced_[{key, old_value.dot}].insert(change.dot);
@@ -73,13 +74,15 @@ std::optional<std::size_t> History::writer(const std::string& document,
   return values_.at(document).at(dot).first;
 }
 
-std::optional<std::size_t> History::done_twice() const {
+std::map<std::size_t, bool> History::applied_twice() const {
+  std::map<std::size_t, bool> commands;
   for (const auto& [document, values] : values_) {
     for (const auto& [dot, value] : values) {
-      if (descends(values, dot, value.first)) return value.first;
+      bool& twice = commands[value.first];
+      twice = twice || descends(values, dot, value.first);
     }
   }
-  return std::nullopt;
+  return commands;
 }
 
 std::vector<std::pair<std::size_t, std::size_t>> History::replacements() const {

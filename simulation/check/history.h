@@ -10,6 +10,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -32,9 +33,15 @@ class History {
                                                            const crdt::Dot& dot) const;
   [[nodiscard]] std::vector<crdt::Dot> live_dots(const std::string& document) const;
 
-  // Returns a command that was applied again by a peer that had already seen it: one handling
-  // replaced, directly or transitively, a value that another handling wrote.
-  [[nodiscard]] std::optional<std::size_t> done_twice() const;
+  // Whether any request wrote `value` at `path`.
+  [[nodiscard]] bool written(const std::string& document, const std::string& path,
+                             const std::string& value) const {
+    return contents_.contains({document, path, value});
+  }
+
+  // Returns each command that wrote a value, and whether a peer that had already seen it applied it
+  // again: one handling replaced, directly or transitively, a value that another handling wrote.
+  [[nodiscard]] std::map<std::size_t, bool> applied_twice() const;
 
   // Whether the write of `dot` replaced a value of `command`, directly or transitively.
   [[nodiscard]] bool saw(const std::string& document, const crdt::Dot& dot,
@@ -57,6 +64,7 @@ class History {
   std::map<std::string, Values> values_;
   // By value: the dots that replaced it.
   std::map<std::pair<std::string, crdt::Dot>, std::set<crdt::Dot>> replaced_;
+  std::set<std::tuple<std::string, std::string, std::string>> contents_;  // Document, path, value.
 };
 
 }  // namespace simulation

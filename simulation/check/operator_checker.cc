@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "gossip/roster/flag.h"
 #include "simulation/cluster/store_view.h"
 
 namespace simulation {
@@ -38,17 +39,15 @@ std::set<std::string> reserved_suffixes(const json& roster) {
 
 bool is_removed(const json& row) { return row.value("state", "") == "removed"; }
 
-bool flagged(const json& row, std::string_view what) {
-  const json& flags = row.at("flags");
-  return std::any_of(flags.begin(), flags.end(), [&](const json& flag) {
-    return flag.get<std::string>().find(what) != std::string::npos;
-  });
+bool flagged(const json& row, gossip::RosterFlag flag) {
+  const json& codes = row.at("flag_codes");
+  return std::find(codes.begin(), codes.end(), json(gossip::code_of(flag))) != codes.end();
 }
 
 }  // namespace
 
-void OperatorChecker::fail(std::string property, std::string detail) {
-  verdict_.fail({"safety", std::move(property), std::move(detail), scheduler_.now()});
+void OperatorChecker::fail(Check check, std::string detail) {
+  verdict_.fail({check, std::move(detail), scheduler_.now()});
 }
 
 void OperatorChecker::joined(const std::string& token, NodeIndex machine,
@@ -68,7 +67,7 @@ void OperatorChecker::removed(NodeIndex machine, const gossip::PublicKey& key,
   // The key may belong to an earlier node of this machine.
   const bool on_machine = cluster_.placement().role(machine) != MachineRole::kEmpty &&
                           cluster_.machine(machine).public_key() == key;
-  removals_.push_back({machine, key, entry, on_machine, {}});
+  removals_.push_back({machine, key, entry, on_machine, {}, {}});
 }
 
 bool OperatorChecker::was_removed(const gossip::PublicKey& key) const {
@@ -105,11 +104,11 @@ bool OperatorChecker::knows_revoked(const std::string& name, NodeIndex node) con
 }
 
 void OperatorChecker::revoked_token_accepted(const std::string& name, NodeIndex by) {
-  fail("who was revoked is never let in again", name_of(by) + " took a token of " + name);
+  fail(Check::kRevokedTokenIsRefused, name_of(by) + " took a token of " + name);
 }
 
 void OperatorChecker::missing_durable_change(NodeIndex node, const std::string& what) {
-  fail("who is said to have a change has it", name_of(node) + " lacks " + what);
+  fail(Check::kWriteConcernIsTrue, name_of(node) + " lacks " + what);
 }
 
 void OperatorChecker::schedule() {
@@ -153,9 +152,10 @@ void OperatorChecker::poll_node(Removal& removal, NodeIndex node) {
   }
   const auto [since, fresh] = removal.known.try_emplace(node, scheduler_.now());
   if (fresh || scheduler_.now() - since->second < kClosesWithin) return;
+  if (removal.checked.insert(node).second) coverage_.ran(Check::kRemovedPeerIsDisconnected);
   const std::uint64_t sent_bytes = cluster_.network().bytes_sent_between(node, removal.machine);
   if (sent_bytes <= kHandshakeBytesMax) return;
-  fail("links of a removed node close within a second",
+  fail(Check::kRemovedPeerIsDisconnected,
        name_of(node) + " knows that " + name_of(removal.machine) + " was removed and has said " +
            std::to_string(sent_bytes) + " bytes to it on a link that stands");
 }
@@ -166,8 +166,9 @@ void OperatorChecker::check_row(const json& row, const json& rows) {
     return other != row && !is_removed(other) && other.at("letter") == row.at("letter");
   };
   const std::string name = row.value("name", "") + " (" + row.value("key", "").substr(0, 16) + ")";
-  if (std::any_of(rows.begin(), rows.end(), shared) && !flagged(row, "same letter")) {
-    fail("a letter that two nodes have is flagged", name);
+  if (std::any_of(rows.begin(), rows.end(), shared)) {
+    coverage_.ran(Check::kSharedSuffixIsFlagged);
+    if (!flagged(row, gossip::RosterFlag::kSharedSuffix)) fail(Check::kSharedSuffixIsFlagged, name);
   }
   for (const auto& joined : joined_) {
     const auto& keys = joined.second;  // clang cannot capture structured bindings.
@@ -177,30 +178,35 @@ void OperatorChecker::check_row(const json& row, const json& rows) {
     if (!keys.contains(row.value("key", "")) || !std::any_of(rows.begin(), rows.end(), twin)) {
       continue;
     }
-    if (!flagged(row, "same token")) fail("two nodes of one token are flagged", name);
+    coverage_.ran(Check::kSharedTokenIsFlagged);
+    if (!flagged(row, gossip::RosterFlag::kSharedToken)) fail(Check::kSharedTokenIsFlagged, name);
   }
 }
 
 void OperatorChecker::ready_although_drained(NodeIndex machine) {
-  fail("who is drained sends people elsewhere", name_of(machine));
+  fail(Check::kDrainedPeerIsNotReady, name_of(machine));
 }
 
 void OperatorChecker::roster_unanswered(NodeIndex node) {
-  fail("every peer says who belongs to the cluster", name_of(node));
+  fail(Check::kRosterIsServed, name_of(node));
 }
 
 void OperatorChecker::check_rosters(const std::map<NodeIndex, json>& rosters) {
   std::optional<json> first;
   const std::set<std::string> reserved = reserved_suffixes(rosters.begin()->second);
   for (const auto& [node, roster] : rosters) {
+    if (first) {
+      coverage_.ran(Check::kInvitationsAreEqual);
+      coverage_.ran(Check::kRostersAreEqual);
+    }
     if (reserved_suffixes(roster) != reserved) {
-      fail("after healing all peers promise the same letters",
-           name_of(node) + " says " + roster.at("invitations").dump() + ", another one " +
-               rosters.begin()->second.at("invitations").dump());
+      fail(Check::kInvitationsAreEqual, name_of(node) + " says " + roster.at("invitations").dump() +
+                                            ", another one " +
+                                            rosters.begin()->second.at("invitations").dump());
     }
     const json rows = roster_rows(roster);
     if (first && *first != rows) {
-      fail("after healing all rosters are equal",
+      fail(Check::kRostersAreEqual,
            name_of(node) + " says " + rows.dump() + ", another one " + first->dump());
     }
     if (first) continue;
@@ -208,19 +214,28 @@ void OperatorChecker::check_rosters(const std::map<NodeIndex, json>& rosters) {
     for (const json& row : rows) {
       if (is_removed(row)) continue;
       check_row(row, rows);
+      const auto has_row = [&](const auto& joined) {
+        return joined.second.contains(row.value("key", ""));
+      };
+      if (std::ranges::any_of(joined_, has_row)) coverage_.ran(Check::kJoinedPeerBecomesActive);
       if (row.value("state", "") == "joining") {
-        fail("who joined becomes a full member", row.value("name", ""));
+        fail(Check::kJoinedPeerBecomesActive, row.value("name", ""));
       }
     }
-    for (const Removal& removal : removals_) {
-      if (!holds_record(cluster_.machine(node).store(), removal.entry))
-        continue;  // Lost with a disk.
-      const auto listed = std::find_if(rows.begin(), rows.end(), [&](const json& row) {
-        return row.value("key", "") == to_hex(removal.key);
-      });
-      if (listed != rows.end() && is_removed(*listed)) continue;
-      fail("who was removed stays removed", name_of(removal.machine) + " is back");
-    }
+    check_removals(node, rows);
+  }
+}
+
+// Checks that the roster `rows` of `node` list every removal that its store has.
+void OperatorChecker::check_removals(NodeIndex node, const json& rows) {
+  for (const Removal& removal : removals_) {
+    const bool lost = !holds_record(cluster_.machine(node).store(), removal.entry);
+    if (!coverage_.runs_unless(lost, Check::kRemovedPeerStaysRemoved)) continue;
+    const auto listed = std::find_if(rows.begin(), rows.end(), [&](const json& row) {
+      return row.value("key", "") == to_hex(removal.key);
+    });
+    if (listed != rows.end() && is_removed(*listed)) continue;
+    fail(Check::kRemovedPeerStaysRemoved, name_of(removal.machine) + " is back");
   }
 }
 

@@ -68,13 +68,15 @@ class OperatorChecker {
     crdt::Bytes entry;
     bool on_machine = true;           // The removed node still occupies its machine.
     std::map<NodeIndex, Time> known;  // By node: since when it has stored the removal.
+    std::set<NodeIndex> checked;      // The nodes whose links to it were checked.
   };
 
   void poll();
   void poll_node(Removal& removal, NodeIndex node);
   void poll_disks();
   void check_row(const nlohmann::json& row, const nlohmann::json& rows);
-  void fail(std::string property, std::string detail);
+  void check_removals(NodeIndex node, const nlohmann::json& rows);
+  void fail(Check check, std::string detail);
 
   Cluster& cluster_;
   Scheduler& scheduler_;

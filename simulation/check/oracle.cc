@@ -1,7 +1,6 @@
 #include "simulation/check/oracle.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "crdt/types/idempotency.h"
 #include "simulation/check/requested_writes.h"
@@ -14,22 +13,6 @@
 
 namespace simulation {
 namespace {
-
-// In the answer about two changes within one second, this precedes the value that won.
-constexpr std::string_view kTie = " in the same second. Kept: ";
-
-// Returns 12 for "*3 tasks* of 12".
-std::optional<std::size_t> tasks_known(std::string_view body) {
-  for (const std::string_view before : {"task* of ", "tasks* of "}) {
-    const std::size_t at = body.find(before);
-    if (at == std::string_view::npos) continue;
-    const std::string_view digits = body.substr(at + before.size());
-    std::size_t count = 0;
-    std::from_chars(digits.data(), digits.data() + digits.size(), count);
-    return count;
-  }
-  return std::nullopt;
-}
 
 // Returns 7 for "7 !done", "done 7" and "7: text".
 std::optional<std::uint32_t> bare_number(const std::string& text) {
@@ -44,12 +27,15 @@ std::optional<std::uint32_t> bare_number(const std::string& text) {
 
 }  // namespace
 
-Oracle::Oracle(const Plan& plan, Coverage& coverage, Verdict& verdict)
-    : plan_(plan), coverage_(coverage), verdict_(verdict) {
+Oracle::Oracle(const Plan& plan, Coverage& coverage, Verdict& verdict,
+               const AffectedDocuments& affected)
+    : plan_(plan),
+      coverage_(coverage),
+      verdict_(verdict),
+      affected_(affected),
+      lost_(plan, affected) {
   std::set<std::string> texts;
-  for (std::size_t i = 0; i < plan.commands.size(); ++i) {
-    const Command& command = plan.commands[i];
-    by_request_.emplace(slack::fake::SlackWorkspace::request_id(command.trigger), i);
+  for (const Command& command : plan.commands) {
     for (const RequestedWrite& field : requested_writes(command)) {
       if (!field.path_end.ends_with("/text")) continue;
       const bool fresh = texts.insert(field.value).second;
@@ -59,8 +45,16 @@ Oracle::Oracle(const Plan& plan, Coverage& coverage, Verdict& verdict)
   }
 }
 
-void Oracle::fail(Time at, std::string property, std::string detail) {
-  verdict_.fail({"safety", std::move(property), std::move(detail), at});
+void Oracle::fail(Time at, Check check, std::string detail) {
+  verdict_.fail({check, std::move(detail), at});
+}
+
+std::string Oracle::document_of(std::size_t command) const {
+  return slack::fake::SlackWorkspace::document_key(plan_.commands[command].channel);
+}
+
+crdt::RequestId Oracle::request_of(std::size_t command) const {
+  return slack::fake::SlackWorkspace::request_id(plan_.commands[command].trigger);
 }
 
 // --- Requests and answers ---
@@ -87,35 +81,29 @@ std::optional<std::uint32_t> Oracle::ambiguous_number(std::size_t index) const {
 void Oracle::answered(Time at, std::size_t index, NodeIndex node, std::uint64_t store_generation,
                       const Expectation& expectation, std::string_view body, const StoredAt& kept) {
   const Command& command = plan_.commands[index];
-  if (is_forgotten(index)) return;
-  check_tie(at, index, body);
-  check_clarification(at, index, body);
-  const auto known = tasks_known(body);
+  const slack::fake::ReplyFacts reply = slack::fake::read_reply(body);
   const bool same_store = expectation.store_generation == store_generation;
-  const auto where = [&] {
-    return " in " + command.channel + " on " + letter_of(node) + ", asked \"" + command.text + '"';
-  };
-  if (known && same_store && *known < expectation.tasks) {
-    fail(at, "a peer shows again what it has shown",
-         std::to_string(*known) + " tasks" + where() + ", after " +
-             std::to_string(expectation.tasks));
+  const bool excuse = !same_store || is_forgotten(index);
+  if (reply.tie_winner) check_tie(at, index, *reply.tie_winner, body);
+  if (reply.asks_which_task) check_clarification(at, index, body);
+  check_reads(at, index, node, expectation, reply, excuse);
+  const bool changed = command.board_age ? kept.here : reply.kind == slack::fake::Answer::kChanged;
+  if (changed && !command.board_age) {
+    // The store is read only after a first delivery. For a press, it is what defines `changed`.
+    static_cast<void>(
+        coverage_.runs_unless(excuse || !expectation.first, Check::kReplyFollowsCommit));
   }
-  for (const std::uint32_t number : same_store ? expectation.numbers : std::set<std::uint32_t>{}) {
-    const std::string denial = "There is no task #" + std::to_string(number) + " in";
-    if (body.find(denial) == std::string_view::npos) continue;
-    fail(at, "a peer shows again what it has shown", "no task " + std::to_string(number) + where());
-  }
+  if (expectation.needs_clarification)
+    static_cast<void>(coverage_.runs_unless(excuse, Check::kAmbiguousNumberGetsQuestion));
+  if (is_forgotten(index)) return;
   ShownTasks& shown = shown_[{node, command.channel}];
-  if (same_store && shown.store_generation == store_generation && known) {
-    shown.tasks_max = std::max(shown.tasks_max, *known);
+  if (same_store && shown.store_generation == store_generation && reply.tasks_known) {
+    shown.tasks_max = std::max(shown.tasks_max, *reply.tasks_known);
   }
-  const bool changed = command.board_age ? kept.here
-                                         : slack::fake::SlackWorkspace::classify_reply(200, body) ==
-                                               slack::fake::Answer::kChanged;
   if (!changed) return;
-  compare_answers(index, node, store_generation, body);
+  if (!reply.partitioned) compare_answers(index, node, store_generation, body);
   const bool first = acknowledged_.try_emplace(index, at, node).second;
-  const auto label = slack::fake::SlackWorkspace::added_label(body);
+  const auto& label = reply.added_label;
   if (same_store) check_answer(at, index, node, expectation, kept);
   if (label && labels_.try_emplace(index, *label).second) {
     if (const auto number = label_number(*label)) ++numbered_[{command.channel, *number}];
@@ -125,73 +113,96 @@ void Oracle::answered(Time at, std::size_t index, NodeIndex node, std::uint64_t 
   if (const auto number = label_number(*label)) shown.numbers.insert(*number);
 }
 
-// Notes a retry whose answer differs, unless the answer has the partition warning.
-// check_acknowledged() excuses the difference if two nodes handled the request.
+// A node must not show fewer tasks than it has shown, or deny a task that it has added.
+void Oracle::check_reads(Time at, std::size_t index, NodeIndex node, const Expectation& expectation,
+                         const slack::fake::ReplyFacts& reply, bool excuse) {
+  const Command& command = plan_.commands[index];
+  const auto number = reply.unknown_number ? reply.unknown_number : bare_number(command.text);
+  const bool names_shown_task = number && expectation.numbers.contains(*number);
+  const bool counts_tasks = reply.tasks_known && expectation.tasks > 0;
+  if (!names_shown_task && !counts_tasks) return;
+  if (!coverage_.runs_unless(excuse, Check::kReadsAreMonotonic)) return;
+  const auto where = [&] {
+    return " in " + command.channel + " on " + letter_of(node) + ", asked \"" + command.text + '"';
+  };
+  if (counts_tasks && *reply.tasks_known < expectation.tasks) {
+    fail(at, Check::kReadsAreMonotonic,
+         std::to_string(*reply.tasks_known) + " tasks" + where() + ", after " +
+             std::to_string(expectation.tasks));
+  }
+  if (names_shown_task && reply.unknown_number) {
+    fail(at, Check::kReadsAreMonotonic, "no task " + std::to_string(*number) + where());
+  }
+}
+
+// Notes whether a retry got the first answer again. check_records() excuses a difference if two
+// nodes handled the request.
 void Oracle::compare_answers(std::size_t index, NodeIndex node, std::uint64_t store_generation,
                              std::string_view body) {
-  if (body.find("Some peers are out of reach") != std::string_view::npos) return;
   const FirstAnswer given{store_generation, std::string(body)};
-  FirstAnswer& before = first_answers_.try_emplace({index, node}, given).first->second;
-  if (before.first != store_generation) before = given;
-  if (before == given) return;
-  changed_answers_.try_emplace(index,
-                               " was answered " + before.second + " and then " + given.second);
+  const auto [found, fresh] = first_answers_.try_emplace({index, node}, given);
+  FirstAnswer& before = found->second;
+  if (fresh || before.first != store_generation) {
+    before = given;
+    return;
+  }
+  std::string& difference = repeated_answers_[index];
+  if (before == given || !difference.empty()) return;
+  difference = " was answered " + before.second + " and then " + given.second;
 }
 
 // A change may lose a tie only to a change that was requested later.
-void Oracle::check_tie(Time at, std::size_t index, std::string_view body) {
-  const std::size_t tie = body.find(kTie);
-  if (tie == std::string_view::npos) return;
-  const std::string_view kept = body.substr(tie + kTie.size());
-  if (kept.starts_with("<@")) return;  // For assignees, the answer does not name the requester.
+void Oracle::check_tie(Time at, std::size_t index, std::string_view winner, std::string_view body) {
+  // For assignees, the answer does not name the requester.
+  const bool excuse = winner.starts_with("<@") || is_forgotten(index);
+  if (!coverage_.runs_unless(excuse, Check::kTieGoesToLastArrival)) return;
   const std::vector<RequestedWrite> asked = requested_writes(plan_.commands[index]);
   const bool own = std::any_of(asked.begin(), asked.end(), [&](const RequestedWrite& field) {
     constexpr std::size_t kPrefixMax = 4;  // "!" or an opening quote.
-    return kept.substr(0, field.value.size() + kPrefixMax).find(field.value) != kept.npos;
+    return winner.substr(0, field.value.size() + kPrefixMax).find(field.value) != winner.npos;
   });
   if (own) return;
-  fail(at, "of two changes in one second the one that came last stands",
+  fail(at, Check::kTieGoesToLastArrival,
        description_of(plan_.commands[index]) + " was answered " + std::string(body));
 }
 
 // A question about an ambiguous number has buttons, and none of them repeats the command.
 void Oracle::check_clarification(Time at, std::size_t index, std::string_view body) {
   const Command& command = plan_.commands[index];
-  const bool needs_clarification = body.find("tasks are numbered") != std::string_view::npos;
-  if (!needs_clarification) return;
+  if (!coverage_.runs_unless(is_forgotten(index), Check::kQuestionOffersOtherCommands)) return;
   const auto offers = slack::fake::SlackWorkspace::offered_commands(body);
   const auto typed = slack::incident::parse(command.text);
   const auto repeats = [&](const std::string& offer) {
     return slack::incident::parse(offer) == typed;
   };
   if (!offers.empty() && std::ranges::none_of(offers, repeats)) return;
-  fail(at, "what is offered leads on",
+  fail(at, Check::kQuestionOffersOtherCommands,
        description_of(command) + " was answered " + std::string(body));
 }
 
 void Oracle::check_answer(Time at, std::size_t index, NodeIndex node,
                           const Expectation& expectation, const StoredAt& kept) {
   const std::string what = description_of(plan_.commands[index]);
-  if (!kept.here) fail(at, "nothing is answered before it is stored", what);
+  if (!kept.here) fail(at, Check::kReplyFollowsCommit, what);
   if (kept.missing) {
-    fail(at, "a change answered at once is on every peer",
+    fail(at, Check::kEarlyReplyIsReplicated,
          what + ", and " + letter_of(*kept.missing) + " does not have it");
   }
   if (!expectation.needs_clarification) return;
-  fail(at, "of two tasks with one number Muster asks which",
+  fail(at, Check::kAmbiguousNumberGetsQuestion,
        what + ", and " + letter_of(node) + " changed one of them");
 }
 
 void Oracle::propagated_late(Time at, std::size_t command, NodeIndex node) {
   if (is_forgotten(command)) return;
-  fail(at, "in calm a change is soon on every peer",
+  fail(at, Check::kChangeSpreadsQuickly,
        description_of(plan_.commands[command]) + ", and " + letter_of(node) +
            " still does not have it");
 }
 
 void Oracle::conflict_unresolved(Time at, std::size_t command, NodeIndex node) {
   if (is_forgotten(command)) return;
-  fail(at, "who sets a contested value settles it",
+  fail(at, Check::kSettingAValueResolvesConflict,
        description_of(plan_.commands[command]) + ", and " + letter_of(node) + " left it contested");
 }
 
@@ -201,20 +212,29 @@ void Oracle::pressed(std::size_t command, slack::incident::Seen seen) {
 
 void Oracle::press_unexplained(Time at, std::size_t command, NodeIndex node) {
   if (is_forgotten(command)) return;
-  fail(at, "who presses a button in vain is told why",
+  fail(at, Check::kIneffectiveButtonIsExplained,
        description_of(plan_.commands[command]) + ", and " + letter_of(node) + " said nothing");
 }
 
 // --- Stores ---
 
+void Oracle::lost(const StoreView& node, const std::vector<Outline>& others) {
+  if (lost_.add_store(node, others)) coverage_.reach(Mark::kWipedWithUnreplicatedChanges);
+  for (const auto& [index, label] : labels_) lost_.add_task(request_of(index), node, others);
+}
+
 void Oracle::check_store(Time at, NodeIndex node, const StoreView& view, std::uint64_t replicas) {
   for (const auto& [key, document] : view.documents) {
     const std::string where = " in " + key + " on " + letter_of(node);
-    if (!is_of_incident_workload(key)) check_tasks(at, key, where, document);
-    if (!dots_reused_) check_dots(at, key, document);
-    if (!dots_reused_ && document.version.entries().size() > replicas) {
-      verdict_.fail({"bounds", "a vector has at most an entry for each Replica",
-                     std::to_string(document.version.entries().size()) + where, at});
+    if (!is_of_incident_workload(key)) {
+      check_tasks(at, key, where, document);
+      check_unique_labels(at, key, where, document);
+    }
+    check_dots(at, key, document);
+    const std::size_t entries = document.version.entries().size();
+    if (coverage_.runs_unless(affected_.forked.contains(key), Check::kVersionVectorIsBounded) &&
+        entries > replicas) {
+      fail(at, Check::kVersionVectorIsBounded, std::to_string(entries) + where);
     }
   }
   check_timeline(at, std::string(" on ") + letter_of(node), view);
@@ -223,55 +243,67 @@ void Oracle::check_store(Time at, NodeIndex node, const StoreView& view, std::ui
 void Oracle::check_tasks(Time at, const std::string& key, const std::string& where,
                          const DocumentView& document) {
   // A write that is concurrent with `forget` stays in the store, invisible, until the next purge.
-  const bool may_be_partial = dots_reused_ || is_forgotten(key);
-  std::set<std::string_view> halves;
+  const bool may_be_partial = is_unmodelled(key);
   std::map<std::string_view, std::string_view> texts;
-  Labels labels;
+  std::optional<std::string_view> previous_id;
   const auto end = document.leaves.lower_bound(kPastTaskPaths);
   for (auto leaf = document.leaves.lower_bound(kTaskPaths); leaf != end; ++leaf) {
     const std::string_view path = leaf->first;
     const std::string_view id = task_in(path);
-    if (!may_be_partial && !document.leaves.contains(slack::incident::existence_path(id))) {
-      fail(at, "no half task", "task " + std::string(id) + " has no core" + where);
+    const bool next_task = std::exchange(previous_id, id) != id;
+    if (next_task && coverage_.runs_unless(may_be_partial, Check::kTaskIsComplete) &&
+        !document.leaves.contains(slack::incident::existence_path(id))) {
+      fail(at, Check::kTaskIsComplete, "task " + std::string(id) + " has no core" + where);
     }
+    coverage_.ran(Check::kSiblingsAreBounded);
     if (leaf->second.size() > document.version.entries().size()) {
-      verdict_.fail(
-          {"bounds", "a path has at most a value for each writer", std::string(path) + where, at});
-    }
-    if (path.ends_with("/core")) {
-      for (const crdt::Leaf& header : leaf->second)
-        check_label(at, where, id, header.value, labels);
+      fail(at, Check::kSiblingsAreBounded, std::string(path) + where);
     }
     if (!path.ends_with("/text")) continue;
     for (const crdt::Leaf& text : leaf->second) {
       const auto [held, fresh] = texts.try_emplace(text.value, id);
-      if (fresh || held->second == id) continue;
+      const bool repeated = !fresh && held->second != id;
       if (created_.contains(text.value)) {
-        fail(at, "nothing is done twice", "\"" + text.value + "\" is two tasks" + where);
-      } else {
+        coverage_.ran(Check::kRequestIsAppliedOnce);
+        if (!repeated) continue;
+        fail(at, Check::kRequestIsAppliedOnce, "\"" + text.value + "\" is two tasks" + where);
+      } else if (repeated) {
         coverage_.reach(Mark::kBareNumberChangedTwoTasks);  // See the known limits.
+        coverage_.excused(Check::kRequestIsAppliedOnce);
       }
     }
   }
 }
 
-// Unless a store was lost, each number and suffix belong to one task.
-void Oracle::check_label(Time at, const std::string& where, std::string_view id,
-                         std::string_view value, Labels& labels) {
-  const auto header = slack::incident::decode_task_header(value);
-  if (!header || any_loss_ || suffix_shared_) return;
-  const auto [held, fresh] = labels.try_emplace({header->number, header->suffix}, id);
-  if (fresh || held->second == id) return;
-  fail(at, "a label is one task's",
-       "#" + std::to_string(header->number) + header->suffix + " is two tasks" + where);
+// Each number and suffix belong to one task, unless their node can have forgotten assigning them.
+void Oracle::check_unique_labels(Time at, const std::string& key, const std::string& where,
+                                 const DocumentView& document) {
+  const bool damaged = affected_.corrupted.contains(key) || affected_.forked.contains(key);
+  std::map<std::pair<std::uint32_t, char>, std::string_view> tasks;  // Ids by number and suffix.
+  for (const auto& [path, siblings] : document.leaves) {
+    if (!path.starts_with(kTaskPaths) || !path.ends_with("/core")) continue;
+    for (const crdt::Leaf& leaf : siblings) {
+      const auto header = slack::incident::decode_task_header(leaf.value);
+      if (!header) continue;
+      const bool excuse =
+          damaged || shared_suffixes_.contains(header->suffix) || lost_.has_label(key, *header);
+      if (!coverage_.runs_unless(excuse, Check::kLabelIsUnique)) continue;
+      const auto [held, fresh] = tasks.try_emplace({header->number, header->suffix}, task_in(path));
+      if (fresh || held->second == task_in(path)) continue;
+      fail(at, Check::kLabelIsUnique,
+           "#" + std::to_string(header->number) + header->suffix + " is two tasks" + where);
+    }
+  }
 }
 
 void Oracle::check_dots(Time at, const std::string& key, const DocumentView& document) {
+  const bool forked = affected_.forked.contains(key);
   for (const auto& [path, siblings] : document.leaves) {
     for (const crdt::Leaf& leaf : siblings) {
       const auto [held, fresh] = dots_.try_emplace({key, leaf.dot}, leaf);
-      if (fresh || held->second == leaf) continue;
-      fail(at, "every dot is unique", describe_value("one dot is " + held->second.path, path, key));
+      if (fresh || !coverage_.runs_unless(forked, Check::kDotIsUnique)) continue;
+      if (held->second == leaf) continue;
+      fail(at, Check::kDotIsUnique, describe_value("one dot is " + held->second.path, path, key));
     }
   }
 }
@@ -283,8 +315,10 @@ void Oracle::check_timeline(Time at, const std::string& where, const StoreView& 
     // Known limit: a request that both sides of a partition handled has a record for each
     // signature.
     const std::size_t most = signed_at == signed_at_.end() ? 0 : signed_at->second.size();
+    static_cast<void>(
+        coverage_.runs_unless(count > 1 && count <= most, Check::kRequestIsAppliedOnce));
     if (count <= most) continue;
-    fail(at, "nothing is done twice",
+    fail(at, Check::kRequestIsAppliedOnce,
          std::to_string(count) + " timeline records of one request that was signed " +
              std::to_string(most) + " times" + where);
   }

@@ -17,6 +17,9 @@
 // - After a disk is lost, a value may lack its request record or the reverse, because they
 //   replicate separately. A store that lost its tasks may also assign a label again while the peers
 //   that know the label are unreachable.
+// - In a document that a hidden VM rollback has forked, one dot may have two values, an unrequested
+//   later value may replace both, and part of a change may hide the rest. Its request records no
+//   longer model it, so they are not compared. Its acknowledged changes must still be kept.
 #pragma once
 
 #include <cstdint>
@@ -26,22 +29,24 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "simulation/check/history.h"
+#include "simulation/check/lost_data.h"
 #include "simulation/cluster/store_view.h"
 #include "simulation/core/coverage.h"
 #include "simulation/core/failure.h"
 #include "simulation/plan/plan.h"
+#include "slack/fake/reply_facts.h"
 #include "slack/incident/model/click.h"
 
 namespace simulation {
 
 class Oracle {
  public:
-  Oracle(const Plan& plan, Coverage& coverage, Verdict& verdict);
+  // The caller keeps `affected` current.
+  Oracle(const Plan& plan, Coverage& coverage, Verdict& verdict, const AffectedDocuments& affected);
 
   // --- Requests and answers ---
   // What a client may rely on when it sends a command to a node: everything that the node has
@@ -81,17 +86,15 @@ class Oracle {
 
   // An operator has asked to forget the channel, which is then exempt from the checks.
   void channel_forgotten(const std::string& channel) { forgotten_channels_.insert(channel); }
-  // Two nodes have the same task-number suffix, so two tasks may have the same label.
-  void suffix_shared() { suffix_shared_ = true; }
+  [[nodiscard]] bool is_forgotten(std::size_t command) const {
+    return forgotten_channels_.contains(plan_.commands[command].channel);
+  }
+  // Two nodes have this task-number suffix, so two tasks with it may have the same number.
+  void suffix_shared(char suffix) { shared_suffixes_.insert(suffix); }
 
   // --- Stores ---
   // The store `node` is about to be lost. `others` are the stores that remain.
   void lost(const StoreView& node, const std::vector<Outline>& others);
-  // Called after a hidden VM rollback. One dot may then have two values, an unrequested later value
-  // may replace both, part of a change may hide the rest, and rewritten values get new replica ids.
-  // The dots in request records no longer model the documents, so the oracle stops comparing them.
-  // It still checks that no acknowledged change is lost.
-  void dots_reused() { dots_reused_ = true; }
   // Checks the invariants that hold in any store at any time.
   void check_store(Time at, NodeIndex node, const StoreView& view, std::uint64_t replicas);
   // Checks the state of the converged nodes. `rest` are the stores of permanently broken nodes.
@@ -101,10 +104,6 @@ class Oracle {
   [[nodiscard]] std::uint64_t acknowledged() const { return acknowledged_.size(); }
 
  private:
-  using Values = std::set<std::pair<std::string, crdt::Dot>>;  // Document key and dot.
-  // The document key, path and value of each write.
-  using WrittenValues = std::set<std::tuple<std::string, std::string, std::string>>;
-
   // What one node has shown of one channel, in one store generation.
   struct ShownTasks {
     std::uint64_t store_generation = 0;
@@ -113,72 +112,51 @@ class Oracle {
     std::set<std::uint32_t> numbers;
   };
 
-  void lost_tasks(const StoreView& node, const std::vector<Outline>& others);
-  void lost_records(const StoreView& node, const std::vector<Outline>& others);
-  // Excuses the values that only those request records explain which are not `elsewhere`.
-  void excuse_lost_records(const StoreView& node,
-                           const std::function<bool(const crdt::Bytes& record_key)>& elsewhere);
-  void lost_values(const StoreView& node, const std::vector<Outline>& others);
-  // Whether the value was lost before it reached any remaining store.
-  [[nodiscard]] bool is_gone(const std::string& key, const crdt::Dot& dot) const;
-  // Excuses values that only `rest` has although their records reached the converged nodes, and the
-  // reverse.
-  void excuse_unreachable(const StoreView& converged, const History::Details& details,
-                          const std::vector<StoreView>& rest);
-  // Excuses values that only a corrupted store may have held. That covers the dots that the repair
-  // dropped, and the dots under which it rewrote the values.
-  void excuse_repaired(const StoreView& converged, const History::Details& details);
-  // Returns the document key of the request's channel, or nothing if the plan has no such request.
-  [[nodiscard]] std::optional<std::string> document_of(const crdt::RequestId& request) const;
-  // Calls `visit` with the document key for every change. Skips requests that are not in the plan.
-  using OnChange = std::function<void(const std::string&, const slack::incident::FieldChange&)>;
-  void each_change(const crdt::RequestId& request,
-                   const std::vector<slack::incident::Detail>& details,
-                   const OnChange& visit) const;
-  [[nodiscard]] Values values_of(const crdt::RequestId& request,
-                                 const std::vector<slack::incident::Detail>& details) const;
-  [[nodiscard]] Values replaced_by(const crdt::RequestId& request,
-                                   const std::vector<slack::incident::Detail>& details) const;
-  [[nodiscard]] WrittenValues written_values(const History::Details& details) const;
+  void check_reads(Time at, std::size_t command, NodeIndex node, const Expectation& expectation,
+                   const slack::fake::ReplyFacts& reply, bool excuse);
   void compare_answers(std::size_t command, NodeIndex node, std::uint64_t store_generation,
                        std::string_view body);
-  void check_tie(Time at, std::size_t command, std::string_view body);
+  void check_tie(Time at, std::size_t command, std::string_view winner, std::string_view body);
   void check_clarification(Time at, std::size_t command, std::string_view body);
   void check_answer(Time at, std::size_t command, NodeIndex node, const Expectation& expectation,
                     const StoredAt& kept);
   void check_tasks(Time at, const std::string& key, const std::string& where,
                    const DocumentView& document);
-  using Labels = std::map<std::pair<std::uint32_t, char>, std::string_view>;
-  void check_label(Time at, const std::string& where, std::string_view id, std::string_view core,
-                   Labels& labels);
+  void check_unique_labels(Time at, const std::string& key, const std::string& where,
+                           const DocumentView& document);
   void check_labels(Time at, const StoreView& converged, const std::vector<StoreView>& rest);
   void check_dots(Time at, const std::string& key, const DocumentView& document);
   void check_timeline(Time at, const std::string& where, const StoreView& view);
   void check_acknowledged(Time at, const StoreView& converged, const History::Details& details,
                           const std::vector<StoreView>& rest);
+  void check_records(Time at, const StoreView& converged, const History& history,
+                     const History::Details& details);
   void check_effect(Time at, std::size_t command,
                     const std::vector<slack::incident::Detail>& details);
   void check_all_done(Time at, std::size_t command,
-                      const std::vector<slack::incident::Detail>& details,
-                      const WrittenValues& written_anywhere);
+                      const std::vector<slack::incident::Detail>& details, const History& history);
   void check_presses(Time at, const History::Details& details);
   void check_model(Time at, const StoreView& converged, const History& history);
+  void check_value(Time at, const std::string& key, const crdt::Leaf& leaf, const History& history);
   void check_shown(Time at, const StoreView& converged, const VisibleValues& shown,
                    const History& history, const History::Details& details);
   void check_history(Time at, const History& history);
   void check_tasks_kept(Time at, const StoreView& converged, const std::vector<StoreView>& rest);
-  void fail(Time at, std::string property, std::string detail);
-  [[nodiscard]] bool is_forgotten(std::size_t command) const {
-    return forgotten_channels_.contains(plan_.commands[command].channel);
-  }
-  [[nodiscard]] bool is_forgotten(std::string_view document) const {
-    return forgotten_channels_.contains(document.substr(document.rfind('/') + 1));
+  void fail(Time at, Check check, std::string detail);
+
+  [[nodiscard]] std::string document_of(std::size_t command) const;
+  [[nodiscard]] crdt::RequestId request_of(std::size_t command) const;
+  // Whether the document is forgotten or forked, so that its request records do not describe it.
+  [[nodiscard]] bool is_unmodelled(std::string_view document) const {
+    return forgotten_channels_.contains(document.substr(document.rfind('/') + 1)) ||
+           affected_.forked.contains(document);
   }
 
   const Plan& plan_;
   Coverage& coverage_;
   Verdict& verdict_;
-  std::map<crdt::RequestId, std::size_t> by_request_;
+  const AffectedDocuments& affected_;
+  LostData lost_;
   std::set<std::string, std::less<>> created_;  // Texts that exactly one command adds.
   std::map<crdt::RequestId, std::set<std::int64_t>> signed_at_;
   std::map<std::pair<NodeIndex, std::string>, ShownTasks> shown_;
@@ -187,30 +165,17 @@ class Oracle {
   using FirstAnswer = std::pair<std::uint64_t, std::string>;  // Store generation and body.
   // By command and node: the first answer in the latest store generation.
   std::map<std::pair<std::size_t, NodeIndex>, FirstAnswer> first_answers_;
-  std::map<std::size_t, std::string> changed_answers_;  // By command: both answers.
+  // By command that one node answered twice: both answers if they differ, or "".
+  std::map<std::size_t, std::string> repeated_answers_;
   // How many added tasks have each channel and number.
   std::map<std::pair<std::string, std::uint32_t>, std::size_t> numbered_;
   std::map<std::size_t, slack::incident::Seen> pressed_;  // By command.
   // By command: the label that an added task was first shown with.
   std::map<std::size_t, std::string> labels_;
 
-  // Data that only lost disks had:
-  // - excused_: requests
-  // - unrecorded_: request records
-  // - values_without_record_: the values that those records name
-  // - lost_values_: values that only those disks knew to be replaced
-  // - lost_ranges_: inclusive ranges of counters, by document and replica id
-  std::set<crdt::RequestId> excused_;
-  std::set<crdt::RequestId> unrecorded_;
-  Values values_without_record_;
-  Values lost_values_;
-  using Range = std::pair<std::uint64_t, std::uint64_t>;
-  std::map<std::pair<std::string, crdt::ReplicaId>, std::vector<Range>> lost_ranges_;
   std::map<std::pair<std::string, crdt::Dot>, crdt::Leaf> dots_;
-  bool dots_reused_ = false;
   std::set<std::string, std::less<>> forgotten_channels_;
-  bool suffix_shared_ = false;
-  bool any_loss_ = false;  // A store was lost, with the task numbers that it had assigned.
+  std::set<char> shared_suffixes_;
 };
 
 }  // namespace simulation

@@ -49,17 +49,23 @@ std::string unreferenced_picture(const StoreView& view, const PictureLabels& lab
   return "";
 }
 
-std::string claimed_picture_without_bytes(const StoreView& view, const PictureLabels& labels) {
+PictureLabels claimed_pictures(const StoreView& view, const PictureLabels& labels) {
+  PictureLabels found;
   for (const auto& [hash, label] : labels) {
-    const std::string key = slack::persona::picture_key(hash);
-    const auto document = view.documents.find(key);
+    const auto document = view.documents.find(slack::persona::picture_key(hash));
     if (document == view.documents.end()) continue;
     const bool claimed = std::ranges::any_of(document->second.leaves, [](const auto& entry) {
       return entry.first.starts_with("claim/");
     });
-    if (claimed &&
-        stored_values(view, key, "data/").find(picture_of_label(label)) == std::string::npos)
-      return label;
+    if (claimed) found.emplace(hash, label);
+  }
+  return found;
+}
+
+std::string claimed_picture_without_bytes(const StoreView& view, const PictureLabels& labels) {
+  for (const auto& [hash, label] : claimed_pictures(view, labels)) {
+    const std::string data = stored_values(view, slack::persona::picture_key(hash), "data/");
+    if (data.find(picture_of_label(label)) == std::string::npos) return label;
   }
   return "";
 }

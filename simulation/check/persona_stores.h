@@ -18,6 +18,9 @@ namespace simulation {
 // Finds a picture whose bytes are stored although it is neither in a pair nor a saved photo.
 [[nodiscard]] std::string unreferenced_picture(const StoreView& view, const PictureLabels& labels);
 
+// Returns the labels of the pictures that have a claim, by hash.
+[[nodiscard]] PictureLabels claimed_pictures(const StoreView& view, const PictureLabels& labels);
+
 // Finds a picture that has a claim although its bytes are deleted.
 [[nodiscard]] std::string claimed_picture_without_bytes(const StoreView& view,
                                                         const PictureLabels& labels);

@@ -70,6 +70,18 @@ bool ProfileOracle::shows_own(std::size_t half) const {
   return false;
 }
 
+bool ProfileOracle::needs_excuse(const ListedUser& user, const std::string& emoji) const {
+  const auto pair = user.pairs.find(user.pairs.contains(emoji) ? emoji : "default");
+  const Look persona =
+      user.state == "active" && pair != user.pairs.end() ? pair->second.look : Look();
+  for (const std::size_t half : {0, 1}) {
+    const Choice& last = choices_[half].back();
+    if (!persona[half].empty() && shown_[half] == persona[half]) continue;
+    if (shown_[half] != last.value || (!persona[half].empty() && last.emoji != emoji)) return true;
+  }
+  return false;
+}
+
 std::string ProfileOracle::wrong(const ListedUser& user, const std::string& emoji) const {
   const auto pair = user.pairs.find(user.pairs.contains(emoji) ? emoji : "default");
   Look persona;

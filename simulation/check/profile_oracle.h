@@ -51,6 +51,8 @@ class ProfileOracle {
 
   // Returns what is wrong with the profile, or an empty string.
   [[nodiscard]] std::string wrong(const ListedUser& user, const std::string& emoji) const;
+  // Whether the profile is right only if one of the excuses above applies.
+  [[nodiscard]] bool needs_excuse(const ListedUser& user, const std::string& emoji) const;
 
  private:
   struct Choice {

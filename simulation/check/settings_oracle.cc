@@ -37,6 +37,12 @@ void SettingsOracle::confirmed(const PersonaStep& step) {
   for (const auto& [field, value] : effects_of(step)) possible(field) = {value};
 }
 
+bool SettingsOracle::needs_excuse(const ListedUser& user) const {
+  SettingsOracle strict = *this;
+  strict.data_lost_ = false;
+  return !strict.wrong(user).empty();
+}
+
 std::string SettingsOracle::wrong(const ListedUser& user) const {
   std::map<std::string, std::string> listed;
   for (const auto& [field, values] : possible_) listed[field] = "";

@@ -24,6 +24,8 @@ class SettingsOracle {
 
   // Returns what is wrong with the listed settings, or an empty string.
   [[nodiscard]] std::string wrong(const ListedUser& user) const;
+  // Whether the listed settings would be wrong if no data had been lost.
+  [[nodiscard]] bool needs_excuse(const ListedUser& user) const;
 
  private:
   using Values = std::set<std::string>;  // Every field starts empty.

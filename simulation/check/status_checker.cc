@@ -12,12 +12,18 @@ namespace {
 constexpr Duration kStatusReplyWait = 100ms;
 // A node that has recently received only delayed requests may suspect its clock for this long.
 constexpr Duration kClockSuspicionMax = node::SlackClock::kFastClockExpiry + 1s;
-constexpr std::string_view kClockNotReady = " is not ready: clock";
 
 // Whether the status tells load balancers to send requests to the node.
 bool is_ready(std::string_view status) {
   const auto parsed = nlohmann::json::parse(status, nullptr, false);
   return parsed.is_object() && parsed.value("ready", false);
+}
+
+// Whether the node has caught up, and reports its clock as the reason for not being ready.
+bool suspects_its_clock(std::string_view status) {
+  const auto parsed = nlohmann::json::parse(status, nullptr, false);
+  return parsed.is_object() && parsed.value("catching_up", "").empty() &&
+         parsed.value("not_ready", "") == "clock";
 }
 
 }  // namespace
@@ -88,15 +94,18 @@ std::optional<std::string> StatusChecker::error_after(Duration time,
                                                       const std::vector<NodeIndex>& nodes) {
   std::set<std::string> names;
   for (const NodeIndex node : nodes) names.insert(std::string(1, letter_of(node)));
+  NodeIndex asked_last = 0;
   const Probe probe = [&]() -> std::optional<std::string> {
     for (const NodeIndex node : nodes) {
+      asked_last = node;
       if (auto wrong = find_status_error(status_of(node), names)) return wrong;
     }
     return std::nullopt;
   };
   auto wrong = poll_until_clear(time, probe);
-  return wrong && wrong->ends_with(kClockNotReady) ? poll_until_clear(kClockSuspicionMax, probe)
-                                                   : wrong;
+  return wrong && suspects_its_clock(last_status(asked_last))
+             ? poll_until_clear(kClockSuspicionMax, probe)
+             : wrong;
 }
 
 std::optional<std::string> StatusChecker::removed_but_ready_after(Duration time,

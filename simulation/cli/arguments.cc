@@ -32,26 +32,33 @@ const std::vector<Conflict>& conflicts() {
       {"--pages",
        {"--members", "--incidents", "--personas", "--alerts"},
        "pages are the main workload"},
+      {"--all-features",
+       {"--replay", "--members", "--webhooks", "--personas", "--incidents", "--models", "--alerts",
+        "--pages", "--planted-table"},
+       "the seed selects the workloads"},
+      {"--replay-bugs",
+       {"--replay", "--seed", "--seeds", "--for", "--plan", "--shrink", "--planted-table",
+        "--all-features", "--json"},
+       "the saved plans are run"},
       {"--hours", {"--minutes"}, "both say how long a run is"},
       {"--webhooks", {"--replay"}, "the plan in the file says it"},
       {"--for", {"--seeds"}, "both say when to stop"},
       {"--html", {"--seeds", "--for"}, "a page shows one run"},
       {"--shrink",
-       {"--seeds", "--for", "--json", "--twice", "--against", "--all", "--marks", "--every-mark"},
+       {"--seeds", "--for", "--json", "--twice", "--against", "--all", "--marks", "--every-mark",
+        "--checks", "--every-check"},
        "one failing run is thinned, and only its plan is printed"},
       {"--plan",
        {"--seeds", "--for", "--html", "--json", "--shrink", "--twice", "--against", "--all",
-        "--marks", "--every-mark", "--jobs", "--plant"},
+        "--marks", "--every-mark", "--checks", "--every-check", "--jobs", "--plant"},
        "nothing is run"},
-      {"--plant",
-       {"--test"},
-       "only a build of preset planted has the bug, and tests run in others"},
+      {"--plant", {"--test"}, "the test would run without the bug"},
       {"--list-planted",
        {"--replay", "--plan", "--shrink", "--plant", "--planted-table"},
        "nothing is run"},
       {"--planted-table",
        {"--replay", "--plan", "--shrink", "--for", "--html", "--twice", "--against", "--all",
-        "--marks", "--every-mark", "--json"},
+        "--marks", "--every-mark", "--checks", "--every-check", "--json"},
        "it runs seeds until each bug is found, and thins what found it"},
   };
   return kConflicts;
@@ -88,6 +95,9 @@ std::optional<std::string> validate_arguments(const Arguments& arguments) {
   if (!arguments.test.empty() && !arguments.shrink) {
     return "--test writes a shrunk run: add --shrink";
   }
+  if (!arguments.bug_table && !(arguments.save_plans.empty() && arguments.shrink_for.empty())) {
+    return "--save-plans and --shrink-for need --bug-table";
+  }
   for (const std::string& path : {arguments.html, arguments.test}) {
     if (!path.empty() && !can_write(path)) return "cannot write " + path;
   }
@@ -112,6 +122,7 @@ crdt::Result<WorkerRequest> request_of(const Arguments& arguments) {
   const double minutes = arguments.hours > 0 ? arguments.hours * 60 : arguments.minutes;
   options.length = Duration(static_cast<std::int64_t>(minutes * 60e6));
   request.html = arguments.html;
+  request.all_features = arguments.all_features;
   request.injected_bug = arguments.injected_bug;
   auto faults = parse_faults(arguments.faults);
   if (!faults) return faults.error();
@@ -155,6 +166,7 @@ std::string replay_line(const Arguments& arguments, std::uint64_t seed) {
   }
   const Arguments usual;
   if (arguments.nodes != usual.nodes) line += " --nodes " + std::to_string(arguments.nodes);
+  if (arguments.all_features) line += " --all-features";
   if (arguments.members > 0) line += " --members " + std::to_string(arguments.members);
   if (arguments.webhooks > 0) line += " --webhooks " + std::to_string(arguments.webhooks);
   if (arguments.personas) line += " --personas " + std::to_string(*arguments.personas);

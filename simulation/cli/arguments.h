@@ -37,6 +37,9 @@ struct Arguments {
   std::string test;
   std::string injected_bug;
   std::string against;
+  std::string save_plans;   // A folder.
+  std::string replay_bugs;  // A folder.
+  std::string shrink_for;
   std::size_t jobs = 1;
   bool twice = false;
   bool all = false;
@@ -45,6 +48,9 @@ struct Arguments {
   bool shrink = false;
   bool marks = false;
   bool every_mark = false;
+  bool checks = false;
+  bool every_check = false;
+  bool all_features = false;
   bool list_injected_bugs = false;
   bool bug_table = false;
   bool worker = false;

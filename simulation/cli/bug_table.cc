@@ -22,15 +22,15 @@ void shrink_into(TableRow& row, const CampaignOptions& campaign, const WorkerReq
   row.events_before = events_of(*plan);
   PlanRunner attempts(campaign.program, campaign.jobs, failing.injected_bug);
   const Try attempt = [&](const std::vector<Plan>& plans) {
-    return stopped && stopped() ? Failures{} : attempts.run(plans);
+    return stopped() ? Failures{} : attempts.run(plans);
   };
-  const Shrunk shrunk = shrink(*plan, *row.failure, attempt, campaign.jobs);
-  row.events_after = events_of(shrunk.plan);
+  row.shrunk = shrink(*plan, *row.failure, attempt, campaign.jobs).plan;
 }
 
 }  // namespace
 
-TableRow table_row(const InjectedBug& bug, CampaignOptions campaign) {
+TableRow table_row(const InjectedBug& bug, CampaignOptions campaign,
+                   std::optional<std::chrono::seconds> shrink_for) {
   TableRow row;
   row.bug = &bug;
   campaign.first.injected_bug = bug.name;
@@ -51,7 +51,11 @@ TableRow table_row(const InjectedBug& bug, CampaignOptions campaign) {
     row.seeds = totals.seeds;
     return row;
   }
-  shrink_into(row, campaign, failing, stopped);
+  const auto begin = std::chrono::steady_clock::now();
+  shrink_into(row, campaign, failing, [&] {
+    return (stopped && stopped()) ||
+           (shrink_for && std::chrono::steady_clock::now() - begin > *shrink_for);
+  });
   return row;
 }
 
@@ -68,8 +72,9 @@ std::string line_of(const TableRow& row) {
     seeds += " (`" + flags + "`)";
   }
   if (!row.failure) return line + "not in " + seeds + " | " + std::string(row.bug->needs) + " | |";
-  line += seeds + " | " + row.failure->property + " | " + std::to_string(row.events_before) + ", ";
-  return line + std::to_string(row.events_after) + " |";
+  line += seeds + " | " + std::string(info_of(row.failure->check).code) + " | " +
+          std::to_string(row.events_before) + ", ";
+  return line + std::to_string(events_of(row.shrunk)) + " |";
 }
 
 }  // namespace simulation

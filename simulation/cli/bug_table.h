@@ -21,11 +21,13 @@ struct TableRow {
   std::uint64_t seeds = 0;         // Seeds run. If the bug was found, the last one found it.
   std::optional<Failure> failure;  // Absent if the bug was not found.
   std::size_t events_before = 0;   // The size of the failing plan, by events_of().
-  std::size_t events_after = 0;    // The size of the shrunk plan.
+  Plan shrunk{};
 };
 
-// Runs at most `campaign.seeds` seeds, starting with the campaign's first.
-[[nodiscard]] TableRow table_row(const InjectedBug& bug, CampaignOptions campaign);
+// Runs at most `campaign.seeds` seeds, starting with the campaign's first. Shrinking ends after
+// `shrink_for`, if that is set.
+[[nodiscard]] TableRow table_row(const InjectedBug& bug, CampaignOptions campaign,
+                                 std::optional<std::chrono::seconds> shrink_for);
 
 // Return a row and the header of a Markdown table.
 [[nodiscard]] std::string line_of(const TableRow& row);

@@ -14,8 +14,6 @@
 namespace simulation {
 namespace {
 
-constexpr const char* kUnknown = "unknown";  // A kind of failure.
-
 std::vector<std::uint64_t> digests_of(WorkerProcess& worker, WorkerRequest request) {
   request.keep_digests = true;
   worker.ask(request);
@@ -127,7 +125,7 @@ class Campaign {
       first.failure->detail.insert(0, "in the second process: ");
     }
     if (!first.failure && first.digest != report.digest) {
-      first.failure = Failure{"determinism", "one seed is one run",
+      first.failure = Failure{Check::kRunIsDeterministic,
                               first_difference(lane.first, lane.second, lane.request), Time{}};
     }
     end(lane, std::move(first));
@@ -136,7 +134,7 @@ class Campaign {
   void end(Lane& lane, Report report) {
     ++totals_.seeds;
     totals_.failed += report.failure ? 1 : 0;
-    totals_.unknown += report.failure && report.failure->kind == kUnknown ? 1 : 0;
+    totals_.unknown += check_of(report.failure) == Check::kRunCanStart ? 1 : 0;
     totals_.faults += report.faults;
     totals_.commands += report.commands;
     const auto runs = static_cast<std::int64_t>(report.nodes * (options_.twice ? 2 : 1));
@@ -164,10 +162,10 @@ Report report_of(const WorkerRequest& request, const crdt::Result<std::string>& 
     if (parsed) return std::move(*parsed);
     const auto json = nlohmann::json::parse(*answer, nullptr, false);
     const bool has_error = json.is_object() && json.contains("error");
-    report.failure = Failure{kUnknown, "a run can be made",
+    report.failure = Failure{Check::kRunCanStart,
                              has_error ? json["error"].get<std::string>() : *answer, Time{}};
   } else {
-    report.failure = Failure{"crash", "no check fails", answer.error().message, Time{}};
+    report.failure = Failure{Check::kProcessSurvives, answer.error().message, Time{}};
   }
   report.seed = request.options.seed;
   report.nodes = request.options.nodes;

@@ -26,6 +26,18 @@ std::string rounded(const char* format, double value) {
   return text;
 }
 
+std::string check_summary_of(const Coverage& coverage) {
+  std::size_t used = 0;
+  CheckCount sum;
+  for (std::size_t i = 0; i < kCountedChecks; ++i) {
+    const CheckCount& count = coverage.count(static_cast<Check>(i));
+    used += count.ran > 0 ? 1 : 0;
+    sum = {sum.ran + count.ran, sum.excused + count.excused};
+  }
+  return std::to_string(used) + " of " + std::to_string(kCountedChecks) + " checks ran, on " +
+         plural(sum.ran, "case") + "; " + std::to_string(sum.excused) + " more were excused";
+}
+
 }  // namespace
 
 void Console::show(const Report& report, const Totals& totals) {
@@ -36,7 +48,7 @@ void Console::show(const Report& report, const Totals& totals) {
   if (report.failure) {
     clear_progress();
     if (failed_.size() < kFailedNamed) failed_.push_back(report.seed);
-    if (seen_.insert(report.failure->kind + report.failure->property).second) explain(report);
+    if (seen_.insert(report.failure->check).second) explain(report);
     return;
   }
   if (arguments_.one_run()) {
@@ -55,6 +67,7 @@ void Console::end(const Totals& totals) {
       << rounded("%.2f", hours_per_cpu_second(totals))
       << " node-hours per CPU-second; marks reached: " << totals.coverage.reached() << " of "
       << kMarks << std::endl;
+  out << check_summary_of(totals.coverage) << std::endl;
   if (totals.failed > 1) {
     out << "failed:";
     for (const std::uint64_t seed : failed_) out << " " << seed;
@@ -66,9 +79,21 @@ void Console::end(const Totals& totals) {
     out << "stopped before all " << plural(arguments_.seeds, "seed") << " were run" << std::endl;
   }
   if (arguments_.marks) out << table_of(totals.coverage);
+  if (arguments_.checks || arguments_.every_check) out << check_table_of(totals.coverage);
 }
 
-bool Console::show_missing(const Coverage& coverage) {
+bool Console::show_unused_checks(const Coverage& coverage) {
+  bool complete = true;
+  for (std::size_t i = 0; i < kCountedChecks; ++i) {
+    const auto check = static_cast<Check>(i);
+    if (coverage.count(check).ran > 0) continue;
+    std::cerr << "never ran: " << info_of(check).code << "\n";
+    complete = false;
+  }
+  return complete;
+}
+
+bool Console::show_missing_marks(const Coverage& coverage) {
   bool complete = true;
   for (std::size_t i = 0; i < kRequiredMarks; ++i) {
     const Mark mark = static_cast<Mark>(i);

@@ -24,7 +24,9 @@ class Console {
   void show(const Report& report, const Totals& totals);
   void end(const Totals& totals);
   // Prints the required marks that were never reached. Returns true if there are none.
-  bool show_missing(const Coverage& coverage);
+  bool show_missing_marks(const Coverage& coverage);
+  // Prints the checks that never ran. Returns true if there are none.
+  bool show_unused_checks(const Coverage& coverage);
 
  private:
   void explain(const Report& report);
@@ -35,7 +37,7 @@ class Console {
   const WorkerRequest& request_;
   std::string commit_;
   std::chrono::steady_clock::time_point began_;
-  std::set<std::string> seen_;         // The properties for which a failure has been shown.
+  std::set<Check> seen_;               // The checks of which a failure has been shown.
   std::vector<std::uint64_t> failed_;  // The first seeds that failed.
   bool progress_shown_ = false;
 };

@@ -13,6 +13,7 @@
 #include <thread>
 
 #include "simulation/cli/arguments.h"
+#include "simulation/cli/bug_plans.h"
 #include "simulation/cli/bug_table.h"
 #include "simulation/cli/campaign.h"
 #include "simulation/cli/commit.h"
@@ -97,8 +98,9 @@ Examples
   muster-sim --seed 7 --shrink --test tests/simulation/lost_test.cc    and write it as a test
 
 Injected bugs
-  The preset `planted` (./run build planted) includes deliberate bugs. --list-planted describes
-  them, --plant NAME enables one, and --planted-table reports how many seeds it takes to find each.
+  The presets `test` and `planted` (./run build planted) include deliberate bugs. --list-bugs
+  describes them, --inject NAME enables one, and --bug-table reports how many seeds it takes to find
+  each. --replay-bugs tests/simulation/injected checks that a saved plan still finds each one.
 
 Ctrl-C prints the totals so far, or the smallest plan so far.
 
@@ -250,7 +252,9 @@ int run_seeds(const Arguments& arguments, const WorkerRequest& request) {
   if (totals.failed > 0) return kInvalid;
   // An interrupted campaign must not count as a pass for all requested seeds.
   if (stop_requested != 0 && arguments.wall_clock.empty()) return kUnknown;
-  return arguments.every_mark && !console.show_missing(totals.coverage) ? kInvalid : kValid;
+  const bool marks = !arguments.every_mark || console.show_missing_marks(totals.coverage);
+  const bool checks = !arguments.every_check || console.show_unused_checks(totals.coverage);
+  return marks && checks ? kValid : kInvalid;
 }
 
 int list_injected_bugs() {
@@ -268,15 +272,58 @@ int print_bug_table(const Arguments& arguments, const WorkerRequest& request) {
   }
   CampaignOptions campaign = campaign_of(arguments, request);
   if (!arguments.named.contains("--seeds")) campaign.seeds = kTableSeeds;
+  const auto shrink_for = parse_duration(arguments.shrink_for);
+  if (!shrink_for && !arguments.shrink_for.empty()) {
+    return refuse("--shrink-for takes \"90s\", \"10m\" or \"2h\"");
+  }
   stop_on_signals();
   std::cout << table_head() << std::flush;
   for (const InjectedBug& bug : injected_bugs()) {
     if (!arguments.injected_bug.empty() && arguments.injected_bug != bug.name) continue;
-    const TableRow row = table_row(bug, campaign);
+    const TableRow row = table_row(bug, campaign, shrink_for);
     if (stop_requested != 0) return kUnknown;
     std::cout << line_of(row) << std::endl;
+    if (!row.failure || arguments.save_plans.empty()) continue;
+    const auto saved = save_bug_plan(arguments.save_plans, bug, row.shrunk, row.failure->check);
+    if (!saved) return refuse(saved.error().message);
   }
   return kValid;
+}
+
+int replay_bugs(const Arguments& arguments) {
+  if (const auto enabled = inject(injected_bugs().front().name); !enabled) {
+    return refuse(enabled.error().message);
+  }
+  BugReplayer replayer(program_path());
+  std::uint64_t found = 0;
+  std::uint64_t missed = 0;
+  for (const InjectedBug& bug : injected_bugs()) {
+    if (!arguments.injected_bug.empty() && arguments.injected_bug != bug.name) continue;
+    const crdt::Result<Check> check = replayer.replay(arguments.replay_bugs, bug);
+    ++(check ? found : missed);
+    std::cout << bug.name << (check ? ": found by " : ": MISSED: ")
+              << (check ? info_of(*check).code : check.error().message) << std::endl;
+  }
+  std::cout << plural(found, "injected bug") << " found, " << missed << " missed\n";
+  if (missed == 0) return kValid;
+  std::cout << "To search for a new plan: " << arguments.program
+            << " --bug-table --minutes 2 --save-plans " << arguments.replay_bugs
+            << " --inject NAME\n";
+  return kInvalid;
+}
+
+void add_bug_options(CLI::App& app, Arguments& to) {
+  app.add_option("--plant,--inject", to.injected_bug, "enable this injected bug");
+  app.add_flag("--list-planted,--list-bugs", to.list_injected_bugs, "describe the injected bugs");
+  app.add_flag("--planted-table,--bug-table", to.bug_table,
+               "run seeds until each injected bug is found");
+  app.add_option("--save-plans", to.save_plans, "with --bug-table: write the shrunk plans here")
+      ->check(CLI::ExistingDirectory);
+  app.add_option("--shrink-for", to.shrink_for,
+                 "with --bug-table: shrink each plan this long, such as 30s");
+  app.add_option("--replay-bugs", to.replay_bugs,
+                 "check that the plans here find the injected bugs")
+      ->check(CLI::ExistingDirectory);
 }
 
 void add_options(CLI::App& app, Arguments& to) {
@@ -303,6 +350,7 @@ void add_options(CLI::App& app, Arguments& to) {
       ->check(CLI::Range(std::uint64_t{0}, kAlertGroupsMax));
   app.add_option("--pages", to.pages, "pages per minute; default: 0")
       ->check(CLI::Range(std::uint64_t{1}, kPagesPerMinuteMax));
+  app.add_flag("--all-features", to.all_features, "let the seeds take turns through all workloads");
   app.add_option("--faults", to.faults, "the faults to inject; default: default");
   app.add_option("--store", to.store, "the nodes' store: memory (default) or lmdb");
   app.add_option("--replay", to.replay, "run the plan in this file")->check(CLI::ExistingFile);
@@ -320,9 +368,9 @@ void add_options(CLI::App& app, Arguments& to) {
   app.add_flag("--marks", to.marks, "print how often each rare path was reached");
   app.add_flag("--every-mark", to.every_mark, "fail if a rare path was never reached");
   app.add_flag("--json", to.json, "print a JSON object for each seed");
-  app.add_option("--plant", to.injected_bug, "enable this injected bug (needs the preset planted)");
-  app.add_flag("--list-planted", to.list_injected_bugs, "describe the injected bugs");
-  app.add_flag("--planted-table", to.bug_table, "run seeds until each injected bug is found");
+  app.add_flag("--checks", to.checks, "print how often each check ran and was excused");
+  app.add_flag("--every-check", to.every_check, "like --checks, and fail if a check never ran");
+  add_bug_options(app, to);
   app.add_flag("--worker", to.worker)->group("");
   app.footer(kFooter);
 }
@@ -347,6 +395,7 @@ int run(int argc, char** argv) {
     return refuse(arguments.against + " is no program that can be run");
   }
   if (arguments.list_injected_bugs) return list_injected_bugs();
+  if (!arguments.replay_bugs.empty()) return replay_bugs(arguments);
   const auto request = request_of(arguments);
   if (!request) return refuse(request.error().message);
   if (arguments.bug_table) return print_bug_table(arguments, *request);

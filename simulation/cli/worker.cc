@@ -42,6 +42,7 @@ crdt::Result<WorkerRequest> parse_request(const std::string& line) {
   request.incidents_by_chance = in.value("incidents_by_chance", false);
   request.models_by_chance = in.value("models_by_chance", false);
   request.alerts_by_chance = in.value("alerts_by_chance", false);
+  request.all_features = in.value("all_features", false);
   request.plan = in.value("plan", "");
   request.keep_digests = in.value("keep", false);
   request.html = in.value("html", "");
@@ -82,10 +83,33 @@ std::string answer(const WorkerRequest& request, std::string_view commit) {
   return with_digests.dump();
 }
 
+// Any 12 consecutive seeds have every workload and both stores. One in 24 has no faults.
+WorkerRequest with_features_of_seed(WorkerRequest request) {
+  constexpr std::uint64_t kFeatureTurns = 12;
+  request.all_features = false;
+  request.personas_by_chance = request.incidents_by_chance = request.alerts_by_chance = false;
+  request.models_by_chance = true;
+  Options& options = request.options;
+  const std::uint64_t turn = options.seed % kFeatureTurns;
+  // The turns from 0 to 3 have only task commands, under every kind of fault.
+  if (turn == 3) options.store = StoreKind::kLmdb;
+  if (turn == 4 || turn == 5) options.members = std::min<std::uint64_t>(3, options.nodes);
+  if (turn == 5 || turn == 6 || turn == 7) options.webhooks = 2;
+  if (turn == 6 || turn == 7) options.incidents = 3;
+  if (turn == 7 && options.seed / kFeatureTurns % 2 == 0) options.faults.clear();
+  if (turn == 8) options.personas = 4;
+  if (turn == 9) options.alerts = 3;
+  if (turn >= 10) options.pages = 4;
+  if (options.members < kMembersMin) options.members = 0;
+  if (options.alerts + options.pages > 0) request.models_by_chance = false;
+  return request;
+}
+
 }  // namespace
 
 crdt::Result<Plan> WorkerRequest::make_plan() const {
   if (!plan.empty()) return parse_plan(plan);
+  if (all_features) return with_features_of_seed(*this).make_plan();
   Options drawn = draw_options(options, exactly);
   if (drawn.personas > 0) focus_on_personas(drawn);
   if (drawn.incidents > 0) focus_on_incidents(drawn);
@@ -104,6 +128,7 @@ std::string to_json(const WorkerRequest& request) {
   if (request.incidents_by_chance) out["incidents_by_chance"] = true;
   if (request.models_by_chance) out["models_by_chance"] = true;
   if (request.alerts_by_chance) out["alerts_by_chance"] = true;
+  if (request.all_features) out["all_features"] = true;
   if (request.keep_digests) out["keep"] = true;
   if (!request.html.empty()) out["html"] = request.html;
   if (!request.injected_bug.empty()) out["planted"] = request.injected_bug;

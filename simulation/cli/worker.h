@@ -32,6 +32,9 @@ struct WorkerRequest {
   bool models_by_chance = false;     // The seed decides whether it has read models.
   bool alerts_by_chance = false;     // The seed decides whether it has the alert workload.
 
+  // Consecutive seeds take turns through all workloads.
+  bool all_features = false;
+
   [[nodiscard]] crdt::Result<Plan> make_plan() const;
 };
 

@@ -78,6 +78,10 @@ void ApiNetwork::call(NodeIndex from, std::uint64_t epoch, node::ApiCall call, O
   const Time now = scheduler_.now();
   const bool early = backoff != backoffs_.end() && now - commit_wait > backoff->second.from &&
                      now < backoff->second.until;
+  if (backoff != backoffs_.end() && !backoff->second.checked) {
+    const bool within_grace = !early && now < backoff->second.until;
+    backoff->second.checked = coverage_.runs_unless(within_grace, Check::kRetryAfterIsObeyed);
+  }
   if (early && early_call_.empty()) {
     early_call_ = std::string(1, letter_of(from)) + " calls " + std::get<2>(key) + " " +
                   to_text(backoff->second.until - now) + " too early";
@@ -193,8 +197,9 @@ void ApiNetwork::check_rate_limits(Duration length, Verdict& verdict) const {
   constexpr std::uint64_t kLimitedMax = 10;
   const Time now = scheduler_.now();
   if (!early_call_.empty()) {
-    verdict.fail({"safety", "nobody calls before Slack allows it", early_call_, now});
+    verdict.fail({Check::kRetryAfterIsObeyed, early_call_, now});
   }
+  if (calls_ > 0) coverage_.ran(Check::kRateLimitsAreKept);
   std::uint64_t refused = 0;
   std::string methods;
   for (const auto& [method, count] : rate_limited_) {
@@ -202,7 +207,7 @@ void ApiNetwork::check_rate_limits(Duration length, Verdict& verdict) const {
     methods.append(" ").append(method).append("=").append(std::to_string(count));
   }
   if (refused * 10min > kLimitedMax * (10min + length)) {
-    verdict.fail({"bounds", "nodes keep to what Slack allows",
+    verdict.fail({Check::kRateLimitsAreKept,
                   std::to_string(refused) + " calls were rate-limited:" + methods, now});
   }
 }

@@ -115,6 +115,7 @@ class ApiNetwork {
   struct Backoff {
     Time from{};
     Time until{};
+    bool checked = false;  // A later call was compared with it.
   };
   std::map<RateLimitKey, Backoff> backoffs_;
   std::string early_call_;

@@ -259,7 +259,7 @@ void Nemesis::begin_slack_fault(const Fault& fault) {
 // writes, and a process cannot restart from a corrupted journal.
 void Nemesis::kill(NodeIndex node, CrashKind crash_kind) {
   if ((crash_kind == CrashKind::kHost && lying_.contains(node)) || corrupted_.contains(node)) {
-    on_loss_(node);
+    hooks_.on_loss(node);
     cluster_.machine(node).record_data_loss();
   }
   process_of(node).crash(crash_kind);
@@ -311,7 +311,7 @@ void Nemesis::replace_store(const Fault& fault, NodeIndex node) {
   later(cut_off ? half : 0us, [this, fault, node, half] {
     if (!process_of(node).running()) return;
     if (restores_memory(fault.kind)) return roll_back_vm(fault, node);
-    on_loss_(node);
+    hooks_.on_loss(node);
     process_of(node).crash(CrashKind::kHost);
     Disk::Contents contents;
     if (fault.kind == FaultKind::kStoreRollback) contents = snapshots_[node].contents;
@@ -333,8 +333,9 @@ void Nemesis::roll_back_vm(const Fault& fault, NodeIndex node) {
   if (!then.memory) return;
   const Time now = scheduler_.now();
   const bool stale = fault.kind == FaultKind::kVmRollbackStale;
-  if (stale || now - then.taken < kVisibleRollbackMin) ++hidden_rollbacks_;
-  on_loss_(node);
+  const bool hidden = stale || now - then.taken < kVisibleRollbackMin;
+  const Outline before = hidden ? outline_of(cluster_.machine(node).store()) : Outline{};
+  hooks_.on_loss(node);
   coverage_.reach(Mark::kVmRollback);
   process_of(node).crash(CrashKind::kHost);
   cluster_.machine(node).replace_contents(then.contents);
@@ -347,6 +348,7 @@ void Nemesis::roll_back_vm(const Fault& fault, NodeIndex node) {
     later(fault.lasts, [&clock] { clock.correct(); });
   }
   process_of(node).restore(*then.memory);
+  if (hidden) hooks_.on_hidden_rollback(node, before);
 }
 
 void Nemesis::begin_node_fault(const Fault& fault, NodeIndex node) {
@@ -425,6 +427,7 @@ void Nemesis::break_permanently(const Fault& fault) {
       for (const auto& [from, to] : outwards) cluster_.network().block(from, to);
       break;
     default:  // The nodes' links flap.
+      flapping_ = true;
       flap(across(side), never, kFlapPeriod);
   }
 }
@@ -432,6 +435,7 @@ void Nemesis::break_permanently(const Fault& fault) {
 void Nemesis::heal() {
   coverage_.reach(Mark::kHealed);
   ++heal_count_;
+  busy_until_ = scheduler_.now();
   Network& network = cluster_.network();
   network.unblock_all();
   network.reset_conditions();

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "simulation/cluster/cluster.h"
+#include "simulation/cluster/store_view.h"
 #include "simulation/core/scheduler.h"
 #include "simulation/plan/plan.h"
 
@@ -23,16 +24,22 @@ class Nemesis {
   // s.
   static constexpr Duration kRecoveryTime = 40s;
 
-  // Called before the node's store is replaced or may lose data.
-  using OnLoss = std::function<void(NodeIndex node)>;
+  struct Hooks {
+    // Called before the node's store is replaced or may lose data.
+    std::function<void(NodeIndex)> on_loss;
+    std::function<void(NodeIndex, crdt::BytesView row)> on_corruption;
+    // Called after a VM rollback that the node's clocks need not reveal, with what its store held
+    // before. All other VM rollbacks are checked as strictly as a disk rollback.
+    std::function<void(NodeIndex, const Outline& before)> on_hidden_rollback;
+  };
 
   Nemesis(const Options& options, Cluster& cluster, Scheduler& scheduler, Coverage& coverage,
-          OnLoss on_loss)
+          Hooks hooks)
       : commit_mean_(options.commit_mean),
         cluster_(cluster),
         scheduler_(scheduler),
         coverage_(coverage),
-        on_loss_(std::move(on_loss)) {}
+        hooks_(std::move(hooks)) {}
 
   void schedule(const std::vector<Fault>& faults);
 
@@ -43,16 +50,16 @@ class Nemesis {
   void on_join_step(NodeIndex joiner, NodeIndex sponsor);
 
   [[nodiscard]] std::uint64_t injected() const { return injected_; }
-  // Whether no fault has been active for kRecoveryTime. False after heal() and once a store is
-  // corrupted.
-  [[nodiscard]] bool fault_free() const {
-    return heal_count_ == 0 && corrupted_.empty() && scheduler_.now() > busy_until_ + kRecoveryTime;
+  // Whether a fault, or the healing, was less than kRecoveryTime ago.
+  [[nodiscard]] bool recently_active() const {
+    return scheduler_.now() <= busy_until_ + kRecoveryTime;
   }
+  // False during and shortly after a fault, and from heal() on.
+  [[nodiscard]] bool fault_free() const { return heal_count_ == 0 && !recently_active(); }
+  // Whether the links of the broken nodes come and go forever.
+  [[nodiscard]] bool is_flapping() const { return flapping_; }
   // The nodes that never recover.
   [[nodiscard]] const std::set<NodeIndex>& broken() const { return broken_; }
-  // Counts the VM rollbacks that a peer's clocks need not reveal. After one, a dot may have two
-  // values. All other VM rollbacks are checked as strictly as a disk rollback.
-  [[nodiscard]] std::uint64_t hidden_rollbacks() const { return hidden_rollbacks_; }
   // The nodes whose stores were corrupted. They may not be repaired by the end of the run.
   [[nodiscard]] const std::set<NodeIndex>& corrupted() const { return corrupted_; }
   // Whether the node is a member with a reliable store. A corrupted store may be lost as soon as
@@ -100,7 +107,7 @@ class Nemesis {
   Cluster& cluster_;
   Scheduler& scheduler_;
   Coverage& coverage_;
-  OnLoss on_loss_;
+  Hooks hooks_;
   std::vector<Fault> permanent_faults_;
   // By joiner: the fault, and the join steps until it starts.
   std::map<NodeIndex, std::pair<Fault, std::uint64_t>> join_faults_;
@@ -115,7 +122,7 @@ class Nemesis {
   std::set<NodeIndex> corrupted_;
   std::set<NodeIndex> lying_;  // Nodes whose disks acknowledge syncs that they do not perform.
   std::uint64_t injected_ = 0;
-  std::uint64_t hidden_rollbacks_ = 0;
+  bool flapping_ = false;
   Time busy_until_{};
   std::uint64_t heal_count_ = 0;
 };

@@ -28,7 +28,7 @@ void Nemesis::begin_disk_fault(const Fault& fault, NodeIndex node) {
   Disk& disk = cluster_.machine(node).disk();
   RandomStream random(fault.salt, "disk");
   // The process reopens its store after a disk fault, which can fail if the store is corrupted.
-  if (corrupted_.contains(node)) on_loss_(node);
+  if (corrupted_.contains(node)) hooks_.on_loss(node);
   switch (fault.kind) {
     case FaultKind::kDiskError: {
       const bool kept = fault.amount % 2 == 1;
@@ -56,8 +56,11 @@ void Nemesis::begin_disk_fault(const Fault& fault, NodeIndex node) {
       return later(fault.lasts, [this, node] { faults_of(node).set_commit_mean(commit_mean_); });
     case FaultKind::kCorruptStore:
       if (!may_corrupt(node)) return;
-      on_loss_(node);  // The corrupted value may be the only copy.
-      if (disk.flip_bit(random.rng())) corrupted_.insert(node);
+      hooks_.on_loss(node);  // The corrupted value may be the only copy.
+      if (const auto row = disk.flip_bit(random.rng())) {
+        corrupted_.insert(node);
+        hooks_.on_corruption(node, *row);
+      }
       return;
     case FaultKind::kLyingDisk:
       lying_.insert(node);

@@ -80,6 +80,11 @@ void Network::open(NodeIndex from, NodeIndex to, const std::string& address) {
   transmit(id, std::move(first));
 }
 
+bool Network::is_open(ConnectionId id) const {
+  const auto found = connections_.find(id);
+  return found != connections_.end() && found->second.ends[0].open && found->second.ends[1].open;
+}
+
 bool Network::linked(NodeIndex a, NodeIndex b) const {
   return std::any_of(connections_.begin(), connections_.end(), [&](const auto& entry) {
     const auto& ends = entry.second.ends;
@@ -118,6 +123,7 @@ void Network::send(NodeIndex node, gossip::LinkId link, crdt::Bytes bytes) {
   const auto found = by_link_.find({node, link});
   if (found == by_link_.end()) return;
   const auto [id, end] = found->second;
+  if (observer_) observer_({id, node, connections_.at(id).ends[1 - end].node, bytes});
   if (interceptor_ == nullptr) return transmit(id, end, std::move(bytes));
   transmit(id, interceptor_->bytes(id, end == 0, std::move(bytes)));
 }

@@ -14,8 +14,10 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "crdt/base/bytes.h"
@@ -78,6 +80,15 @@ class Diagram;
 
 class Network {
  public:
+  using ConnectionId = std::uint64_t;
+  // Bytes as a node sends them, before an interceptor or a fault changes them.
+  struct Send {
+    ConnectionId connection = 0;
+    NodeIndex from = 0;
+    NodeIndex to = 0;
+    crdt::BytesView bytes;
+  };
+
   static constexpr std::size_t kBacklogBytesMax = 8 << 20;
   static constexpr Duration kConnectTimeout = 3s;
   // Enough to split frame headers and ends. Splitting all bytes would take hours.
@@ -115,12 +126,16 @@ class Network {
 
   // Routes all connections through `interceptor`, which must outlive this object.
   void set_interceptor(Interceptor& interceptor) { interceptor_ = &interceptor; }
+  void observe(std::function<void(const Send&)> observer) { observer_ = std::move(observer); }
 
   // Records sends and arrivals in `diagram`, which must outlive this object.
   void set_diagram(Diagram& diagram) { diagram_ = &diagram; }
 
   [[nodiscard]] std::uint64_t bytes_sent() const { return bytes_sent_; }
   [[nodiscard]] std::size_t connections() const { return connections_.size(); }
+  // A connection is open while both ends hold it, and exists while either does.
+  [[nodiscard]] bool is_open(ConnectionId id) const;
+  [[nodiscard]] bool exists(ConnectionId id) const { return connections_.contains(id); }
   [[nodiscard]] bool linked(NodeIndex a, NodeIndex b) const;
   // Returns the most bytes that `from` has sent to `to` on any connection that `from` still has
   // open.
@@ -151,7 +166,6 @@ class Network {
   struct Connection {
     std::vector<End> ends;  // Two ends, the dialler's first. An unknown peer's end is never open.
   };
-  using ConnectionId = std::uint64_t;
 
   void transmit(ConnectionId id, std::size_t end, crdt::Bytes bytes);
   void transmit(ConnectionId id, Interceptor::Out out);
@@ -183,6 +197,7 @@ class Network {
   std::map<std::pair<NodeIndex, gossip::LinkId>, std::pair<ConnectionId, std::size_t>> by_link_;
   Diagram* diagram_ = nullptr;
   Interceptor* interceptor_ = nullptr;
+  std::function<void(const Send&)> observer_;
   bool records_traffic_;
   std::vector<std::deque<crdt::Bytes>> recorded_;  // By receiver, newest last.
   ConnectionId next_connection_ = 1;

@@ -37,6 +37,7 @@ void NodeProcess::start() {
   const bool empty = context_.placement.role(host_.index) == MachineRole::kEmpty;
   if (running() || stopped_permanently_ || empty) return;
   host_.config.gossip.epoch_age_min = gossip::Config{}.epoch_age_min;
+  ++context_.observations.processes;
   ++context_.observations.replicas;
   const std::uint64_t stream = host_.index << 32 | ++starts_;
   memory_ = {RandomStream(context_.options.seed, "process", stream).seed(),
@@ -69,7 +70,7 @@ void NodeProcess::launch() {
     driver_ = std::make_unique<node::Driver>(store, performer, host_.config, memory_->seed,
                                              host_.clock.at(now()));
     driver_->guard_against_rollback(memory_->detector, [this] {
-      context_.observations.rebuilt_at = now();
+      context_.observations.rebuilds.emplace_back(host_.index, now());
       const crdt::Rng::Seed drawn = crdt::draw_seed(memory_->kernel);
       return memory_->seed = node::mix_with_clocks(drawn, host_.clock.at(now()));
     });
@@ -260,7 +261,7 @@ void NodeProcess::release(node::Effects& effects) {
   context_.outbound.perform({host_.index, epoch(), commit_took_, on_result}, effects);
   for (const node::Notice& notice : effects.notices) {
     trace_step("notes", notice.text);
-    if (notice.text.starts_with("caught up")) context_.coverage.reach(Mark::kCaughtUp);
+    if (notice.code == gossip::NoticeCode::kCaughtUp) context_.coverage.reach(Mark::kCaughtUp);
     context_.observations.add_notice(now(), host_.index, notice);
   }
 }

@@ -6,12 +6,10 @@ namespace simulation {
 
 void Observations::add_notice(Time at, NodeIndex node, const node::Notice& notice) {
   const std::string line = name_of(node) + ": " + notice.text;
-  if (notice.text.ends_with("is lost: no peer has an intact copy")) lost_record.insert(node);
-  if (notice.text.find("under the same version vector") != std::string::npos) {
-    divergence_notice = line;
-  }
-  if (notice.text.starts_with("this machine was restored from a memory snapshot")) {
-    rollback_notice = line;
+  if (notice.code == gossip::NoticeCode::kRecordLost) lost_record.insert(node);
+  if (notice.code == gossip::NoticeCode::kDiverged ||
+      notice.code == gossip::NoticeCode::kVmRollback) {
+    alarms.push_back({node, notice});
   }
   if (notice.level == node::Level::kDebug) return;
   if (notices.size() == kNoticesMax) notices.pop_front();

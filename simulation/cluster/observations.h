@@ -6,6 +6,8 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "node/core/effects.h"
 #include "simulation/plan/plan.h"
@@ -20,16 +22,14 @@ struct Observations {
 
   std::size_t queue_max = 0;  // The longest event queue of any driver.
   std::uint64_t batches = 0;
-  std::uint64_t replicas = 0;  // How many Replicas have been built. Each draws a replica id.
-  // When a running node last replaced its Replica because it suspected a VM rollback. That closes
-  // its links.
-  std::optional<Time> rebuilt_at;
+  std::uint64_t processes = 0;  // How many have been started.
+  std::uint64_t replicas = 0;   // How many Replicas have been built. Each draws a replica id.
+  // Each time that a running node replaced its Replica, which closes its links. Oldest first.
+  std::vector<std::pair<NodeIndex, Time>> rebuilds;
   std::deque<std::string> notices;  // The latest log lines above debug level, oldest first.
 
-  // The latest report of two states under one version vector, or empty.
-  std::string divergence_notice;
-  // The latest report of a restored memory snapshot, or empty.
-  std::string rollback_notice;
+  // The log lines with the code kDiverged or kVmRollback, oldest first.
+  std::vector<std::pair<NodeIndex, node::Notice>> alarms;
   // The name of a node that keeps asking to be woken for the same past deadline, or empty.
   std::string spinning_node;
   // The nodes that have reported a corrupt record that no peer could repair.

@@ -1,6 +1,5 @@
-// Coverage marks count how often a run takes rare paths. If no seed of a long campaign reaches a
-// mark, the simulator does not test that path. All marks are declared here, so that an unreached
-// one shows as 0.
+// Counts how often a run takes rare paths (marks), and how often it applies each check. If no seed
+// of a long campaign reaches a mark or applies a check, the simulator does not test it.
 //
 // Modelled on FoundationDB's CODE_PROBE and Antithesis's "sometimes" assertions.
 #pragma once
@@ -8,6 +7,8 @@
 #include <array>
 #include <cstdint>
 #include <string_view>
+
+#include "simulation/core/checks.h"
 
 namespace simulation {
 
@@ -154,6 +155,14 @@ inline constexpr std::size_t kRequiredMarks = static_cast<std::size_t>(Mark::kUn
 
 [[nodiscard]] std::string_view name_of(Mark mark);
 
+// Each case that a check applies to is counted once, as one of these.
+struct CheckCount {
+  std::uint64_t ran = 0;      // The case was tested, and could have failed.
+  std::uint64_t excused = 0;  // A fault explains a violation, or the case was skipped for one.
+
+  bool operator==(const CheckCount&) const = default;
+};
+
 class Coverage {
  public:
   void reach(Mark mark) { ++counts_[static_cast<std::size_t>(mark)]; }
@@ -161,8 +170,24 @@ class Coverage {
   [[nodiscard]] std::uint64_t count(Mark mark) const {
     return counts_[static_cast<std::size_t>(mark)];
   }
+
+  void ran(Check check, std::uint64_t cases = 1) { count_of(check).ran += cases; }
+  void excused(Check check, std::uint64_t cases = 1) { count_of(check).excused += cases; }
+  // Counts one case, and returns whether the caller must test it.
+  [[nodiscard]] bool runs_unless(bool excuse, Check check) {
+    ++(excuse ? count_of(check).excused : count_of(check).ran);
+    return !excuse;
+  }
+  [[nodiscard]] const CheckCount& count(Check check) const {
+    return checks_[static_cast<std::size_t>(check)];
+  }
+
   void add(const Coverage& other) {
     for (std::size_t i = 0; i < kMarks; ++i) counts_[i] += other.counts_[i];
+    for (std::size_t i = 0; i < kChecks; ++i) {
+      checks_[i].ran += other.checks_[i].ran;
+      checks_[i].excused += other.checks_[i].excused;
+    }
   }
   [[nodiscard]] std::size_t reached() const {
     std::size_t marks = 0;
@@ -171,7 +196,10 @@ class Coverage {
   }
 
  private:
+  CheckCount& count_of(Check check) { return checks_[static_cast<std::size_t>(check)]; }
+
   std::array<std::uint64_t, kMarks> counts_{};
+  std::array<CheckCount, kChecks> checks_{};
 };
 
 }  // namespace simulation

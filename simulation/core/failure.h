@@ -1,23 +1,30 @@
-// A violated property, as reported by a run.
+// The result of a run's checks.
 #pragma once
 
 #include <optional>
 #include <string>
+#include <utility>
 
+#include "simulation/core/checks.h"
 #include "simulation/core/virtual_time.h"
 
 namespace simulation {
 
 struct Failure {
-  std::string kind;      // "safety", "liveness", "bounds", "crash", "determinism", "unknown"
-  std::string property;  // Identifies the check. Failures with equal properties count as the same.
+  Check check;  // Two failures of one check count as the same failure.
   std::string detail;
   Time at{};
+  FailureKind kind = info_of(check).kind;
 
   bool operator==(const Failure&) const = default;
 };
 
-// Keeps only the first failure of a run, because later ones may be its consequences.
+// Returns the check that failed, if any.
+[[nodiscard]] inline std::optional<Check> check_of(const std::optional<Failure>& failure) {
+  return failure ? std::optional(failure->check) : std::nullopt;
+}
+
+// Keeps the first failure of a run, because later ones may be its consequences.
 class Verdict {
  public:
   void fail(Failure failure) {

@@ -64,9 +64,9 @@ class Disk {
   // A power loss keeps the first `kept_percent` of the commits made while the disk lies. They all
   // become durable when it stops lying.
   virtual void set_lying(bool lying, std::uint64_t kept_percent = 0) = 0;
-  // Flips one bit of one stored value. Returns false if there is none. The journal is spared,
+  // Flips one bit of one stored value, and returns its key if there is one. The journal is spared,
   // because a node with a corrupted journal must not start and cannot be repaired.
-  virtual bool flip_bit(crdt::Rng& rng) = 0;
+  virtual std::optional<crdt::Bytes> flip_bit(crdt::Rng& rng) = 0;
 
   // Both functions REQUIRE no open transaction. replace() also REQUIRES no open store.
   [[nodiscard]] virtual Contents contents() const = 0;

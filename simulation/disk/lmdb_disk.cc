@@ -211,7 +211,7 @@ std::uint64_t LmdbDisk::free_bytes() const { return full() && !faults_suspended_
 
 // --- Contents ---
 
-bool LmdbDisk::flip_bit(crdt::Rng& rng) {
+std::optional<crdt::Bytes> LmdbDisk::flip_bit(crdt::Rng& rng) {
   std::unique_ptr<node::Store> opened;
   faults_suspended_ = true;
   if (process_ == nullptr) opened = open();
@@ -222,13 +222,15 @@ bool LmdbDisk::flip_bit(crdt::Rng& rng) {
              if (!value.empty()) rows.emplace_back(key, value);
              return true;
            });
+  std::optional<crdt::Bytes> flipped;
   if (!rows.empty()) {
     auto& [key, value] = rows[rng.below(rows.size())];
     const std::uint64_t bit = rng.below(value.size() * 8);
     value[bit / 8] = static_cast<char>(value[bit / 8] ^ 1 << bit % 8);
     txn.put(key, value);
+    flipped = key;
   }
-  const bool flipped = process_->lmdb().commit().has_value() && !rows.empty();
+  if (!process_->lmdb().commit()) flipped.reset();
   faults_suspended_ = false;
   return flipped;
 }

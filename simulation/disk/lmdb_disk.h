@@ -37,7 +37,7 @@ class LmdbDisk final : public Disk, private UnsyncedFiles::FaultPolicy {
   void recover() override;
   void set_lying(bool lying, std::uint64_t kept_percent = 0) override;
   // Affects only values in LMDB.
-  bool flip_bit(crdt::Rng& rng) override;
+  std::optional<crdt::Bytes> flip_bit(crdt::Rng& rng) override;
   [[nodiscard]] Contents contents() const override;
   void replace(Contents contents) override;
   [[nodiscard]] std::uint64_t bytes() const override;  // The size of LMDB's file.

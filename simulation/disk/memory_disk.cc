@@ -88,15 +88,16 @@ void MemoryDisk::recover() {
   rows_.crash(kept_percent_);
 }
 
-bool MemoryDisk::flip_bit(crdt::Rng& rng) {
+std::optional<crdt::Bytes> MemoryDisk::flip_bit(crdt::Rng& rng) {
   const Contents& all = rows_.contents();
   const auto journal = all.lower_bound(node::WriteBehind::kReplayPositionKey);
   const auto rows = static_cast<std::uint64_t>(std::distance(all.begin(), journal));
-  if (rows == 0) return false;
+  if (rows == 0) return std::nullopt;
   const auto& [key, value] = *std::next(all.begin(), static_cast<std::ptrdiff_t>(rng.below(rows)));
-  if (value.empty()) return false;
-  rows_.flip_bit(key, rng.below(value.size() * 8));
-  return true;
+  if (value.empty()) return std::nullopt;
+  crdt::Bytes flipped = key;
+  rows_.flip_bit(flipped, rng.below(value.size() * 8));
+  return flipped;
 }
 
 bool MemoryDisk::read_fails() {

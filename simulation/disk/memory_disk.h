@@ -34,7 +34,7 @@ class MemoryDisk final : public Disk, public node::Store, private crdt::Transact
   void end_process() override;
   void recover() override;
   void set_lying(bool lying, std::uint64_t kept_percent = 0) override;
-  bool flip_bit(crdt::Rng& rng) override;
+  std::optional<crdt::Bytes> flip_bit(crdt::Rng& rng) override;
   [[nodiscard]] Contents contents() const override { return rows_.contents(); }
   void replace(Contents contents) override { rows_.replace(std::move(contents)); }
   // Excludes the journal, which is a ring of fixed size.

@@ -1,8 +1,11 @@
 #include "simulation/follow/workload.h"
 
+#include <algorithm>
 #include <memory>
 #include <nlohmann/json.hpp>
 
+#include "slack/persona/follow/source.h"
+#include "slack/persona/model/user.h"
 #include "slack/text/sha256.h"
 
 namespace simulation {
@@ -76,6 +79,7 @@ void FollowWorkload::publish(bool broken) {
       users[user][emoji] = {{"name", look[0]}, {"picture", look[1]}};
   }
   if (broken) {
+    published_broken_ = true;
     users[kKeptUser][":house:"]["name"] = kBrokenName;
     users["UF9"][":house:"]["nmae"] = "misspelled";
   }
@@ -111,10 +115,10 @@ void FollowWorkload::operate(const std::string& method, const std::string& targe
 
 std::optional<Failure> FollowWorkload::check_peer(NodeIndex node) {
   if (!runs_in(options_)) return std::nullopt;
+  if (published_broken_) coverage_.ran(Check::kBrokenFileChangesNothing);
   for (const auto& [key, value] : cluster_.machine(node).disk().contents()) {
     if (value.find(kBrokenName) == std::string::npos) continue;
-    return Failure{"safety", "a broken users.json changes nothing",
-                   std::string("on ") + letter_of(node)};
+    return Failure{Check::kBrokenFileChangesNothing, std::string("on ") + letter_of(node)};
   }
   return std::nullopt;
 }
@@ -151,19 +155,29 @@ std::string FollowWorkload::await_file(const Pass& pass, bool needs_own_pair) {
   return wrong;
 }
 
-std::optional<Failure> FollowWorkload::audit(const Pass& pass, bool nothing_lost) {
+std::optional<Failure> FollowWorkload::audit(const Pass& pass, const AffectedDocuments& affected) {
   if (!runs_in(options_)) return std::nullopt;
-  if (!nothing_lost) operate("PUT", "/config/incident/personas", kFollowConfig, {});
+  if (affected.lost.contains(slack::persona::kFollowDocument)) {
+    operate("PUT", "/config/incident/personas", kFollowConfig, {});
+  }
+  const bool own_pair_lost = std::ranges::any_of(affected.lost, [](const std::string& key) {
+    return key.starts_with(slack::persona::kUserKeyPrefix) &&
+           key.ends_with(std::string("/") + kKeptUser);
+  });
+  const bool needs_own_pair = coverage_.runs_unless(own_pair_lost, Check::kPairsEqualFollowedFile);
+  for (const auto& [user, pairs] : file_)
+    coverage_.ran(Check::kPairsEqualFollowedFile, pairs.size());
   for (const auto& [key, label] : picture_labels_)
     cluster_.api().bucket().objects[key] = picture_of_label(label);
   publish(false);
-  if (const std::string wrong = await_file(pass, nothing_lost); !wrong.empty())
-    return Failure{"liveness", "after healing the pairs equal the followed file", wrong};
+  if (const std::string wrong = await_file(pass, needs_own_pair); !wrong.empty())
+    return Failure{Check::kPairsEqualFollowedFile, wrong};
   operate("POST", std::string("/personas/remove?user=") + kKeptUser + "&emoji=coffee", "", {});
+  coverage_.ran(Check::kUsersLeaveWithFollowedFile, file_.size());
   file_.clear();
   publish(false);
   if (const std::string wrong = await_file(pass, false); !wrong.empty())
-    return Failure{"liveness", "users leave with the followed file", wrong};
+    return Failure{Check::kUsersLeaveWithFollowedFile, wrong};
   return std::nullopt;
 }
 

@@ -10,7 +10,9 @@
 #include <string>
 
 #include "simulation/check/persona_listing.h"
+#include "simulation/cluster/affected_documents.h"
 #include "simulation/cluster/cluster.h"
+#include "simulation/core/coverage.h"
 #include "simulation/core/failure.h"
 #include "simulation/core/random_stream.h"
 
@@ -20,17 +22,17 @@ class FollowWorkload {
  public:
   using Pass = std::function<void(Duration)>;
 
-  FollowWorkload(const Options& options, Cluster& cluster, Scheduler& scheduler)
-      : options_(options), cluster_(cluster), scheduler_(scheduler) {}
+  FollowWorkload(const Options& options, Cluster& cluster, Scheduler& scheduler, Coverage& coverage)
+      : options_(options), cluster_(cluster), scheduler_(scheduler), coverage_(coverage) {}
 
   [[nodiscard]] static bool runs_in(const Options& options);
 
   void schedule();
   // No part of a broken file may ever be stored.
   [[nodiscard]] std::optional<Failure> check_peer(NodeIndex node);
-  // On the healed cluster, the pairs must equal the file, and an operator's pair must be kept if
-  // `nothing_lost`. Then it empties the file, which must remove its users.
-  [[nodiscard]] std::optional<Failure> audit(const Pass& pass, bool nothing_lost);
+  // On the healed cluster, the pairs must equal the file, and an operator's pair must be kept
+  // unless a change to its user was lost. Then it empties the file, which must remove its users.
+  [[nodiscard]] std::optional<Failure> audit(const Pass& pass, const AffectedDocuments& affected);
 
  private:
   // The second half of a Look is the key of an object.
@@ -49,11 +51,13 @@ class FollowWorkload {
   const Options& options_;
   Cluster& cluster_;
   Scheduler& scheduler_;
+  Coverage& coverage_;
   RandomStream random_{options_.seed, "followed file"};
   File file_;
   std::map<std::string, std::string> picture_labels_;  // By key.
   PictureLabels labels_;
   std::uint64_t drawn_ = 0;
+  bool published_broken_ = false;
   std::uint64_t open_ = 0;  // Requests in progress.
 };
 

@@ -24,6 +24,14 @@ std::string text_between(const std::string& text, std::string_view before, char 
   return text.substr(start, text.find(after, start) - start);
 }
 
+// Returns the word of `text` that is a firing's name, or "".
+std::string firing_name_in(const std::string& text) {
+  const std::size_t at = text.find('@');
+  if (at == std::string::npos) return {};
+  const std::size_t start = text.rfind(' ', at) + 1;  // 0 if it is the first word.
+  return text.substr(start, text.find(' ', at) - start);
+}
+
 // Whether the product has taken a repeat of an ended alert for a new firing.
 bool is_resumed(const std::string& subject, const std::string& name) {
   const auto id = slack::alerts::FiringId::from_text(subject);
@@ -48,7 +56,7 @@ void read_alert_history(const slack::incident::History& history,
       } else if (event.type == EventType::kAlertFired) {
         const std::string name = event.after.substr(0, event.after.find('\n'));
         const std::string group = text_between(name, "(", ')');
-        names[event.subject] = group.empty() ? text_between(name, " on ", ' ') : group;
+        names[event.subject] = group.empty() ? firing_name_in(name) : group;
         if (group.empty() && is_resumed(event.subject, names[event.subject])) {
           names[event.subject] += '+' + event.subject;
           out.resumed = names[event.subject];
@@ -111,15 +119,17 @@ bool is_same_episode(const AlertIncident& a, const AlertIncident& b) {
   return !a.group.empty() && overlap && !follows_resolution(a, b) && !follows_resolution(b, a);
 }
 
-std::optional<Failure> check_alert_timeline(const AlertIncident& incident) {
+std::optional<Failure> check_alert_timeline(const AlertIncident& incident, Coverage& coverage) {
   const std::string where = " in " + *incident.names.begin();
   if (incident.title_conflicts_with_alert) {
-    return Failure{"safety", "an alert undoes nothing that people set", "a conflict" + where};
+    return Failure{Check::kAlertKeepsEdits, "a conflict" + where};
   }
   for (const auto* entries : {&incident.fired, &incident.ended, &incident.tasks}) {
+    if (incident.group.empty() && entries != &incident.tasks) continue;
+    coverage.ran(Check::kAlertTakesEffectOnce, entries->size());
     const auto twice = std::ranges::adjacent_find(*entries);
-    if (twice == entries->end() || (incident.group.empty() && entries != &incident.tasks)) continue;
-    return Failure{"safety", "a repeated request takes effect once", *twice + where};
+    if (twice == entries->end()) continue;
+    return Failure{Check::kAlertTakesEffectOnce, *twice + where};
   }
   return std::nullopt;
 }
@@ -145,7 +155,7 @@ bool may_be_forgotten(const AlertIncident& incident, const std::vector<AlertInci
 
 // Returns what is missing, or "".
 std::string missing_of_delivery(const AlertStep& step, const std::vector<AlertIncident>& incidents,
-                                std::size_t remembered) {
+                                std::size_t remembered, Coverage& coverage) {
   const auto listed = [&](const std::string& name) {
     return std::ranges::any_of(incidents,
                                [&](const AlertIncident& one) { return one.fired.contains(name); });
@@ -153,10 +163,13 @@ std::string missing_of_delivery(const AlertStep& step, const std::vector<AlertIn
   for (const PlannedAlert& alert :
        parse_planned_alerts(step.text).value_or(std::vector<PlannedAlert>())) {
     const std::string name = firing_name(step.group, alert);
+    if (!alert.end) coverage.ran(Check::kAcknowledgedAlertIsKept);
     if (!alert.end && !listed(name) && !listed(step.group)) return name;
     for (const AlertIncident& incident : incidents) {
-      if (alert.end && incident.fired.contains(name) && !incident.ended.contains(name) &&
-          !may_be_forgotten(incident, incidents, step.at, remembered)) {
+      if (!alert.end || !incident.fired.contains(name)) continue;
+      const bool missing = !incident.ended.contains(name);
+      const bool excused = missing && may_be_forgotten(incident, incidents, step.at, remembered);
+      if (coverage.runs_unless(excused, Check::kAcknowledgedAlertIsKept) && missing) {
         return "the end of " + name + " in " + *incident.names.begin();
       }
     }
@@ -166,13 +179,12 @@ std::string missing_of_delivery(const AlertStep& step, const std::vector<AlertIn
 
 std::optional<Failure> check_acknowledged_step(const AcknowledgedAlertStep& done,
                                                const std::vector<AlertIncident>& incidents,
-                                               std::size_t remembered) {
+                                               std::size_t remembered, Coverage& coverage) {
   const AlertStep& step = done.step;
   if (step.action == AlertAction::kDeliver) {
-    const std::string missing = missing_of_delivery(step, incidents, remembered);
+    const std::string missing = missing_of_delivery(step, incidents, remembered, coverage);
     if (missing.empty()) return std::nullopt;
-    return Failure{"safety", "no acknowledged alert is lost",
-                   missing + ": " + description_of(step)};
+    return Failure{Check::kAcknowledgedAlertIsKept, missing + ": " + description_of(step)};
   }
   const auto kept = [&](const AlertIncident& incident) {
     if (!incident.names.contains(done.incident)) return false;
@@ -180,9 +192,9 @@ std::optional<Failure> check_acknowledged_step(const AcknowledgedAlertStep& done
     if (step.action == AlertAction::kRename) return !incident.title.starts_with("Alert");
     return incident.tasks.contains(step.text);
   };
+  coverage.ran(Check::kAlertKeepsEdits);
   if (std::ranges::any_of(incidents, kept)) return std::nullopt;
-  return Failure{"safety", "an alert undoes nothing that people set",
-                 done.incident + ": " + description_of(step)};
+  return Failure{Check::kAlertKeepsEdits, done.incident + ": " + description_of(step)};
 }
 
 // Returns the names of the firings and the summarized groups that a resolver may have seen.
@@ -235,23 +247,25 @@ std::vector<AlertIncident> read_alert_incidents(node::Store& store) {
 
 std::optional<Failure> check_alert_incidents(const std::vector<AlertIncident>& incidents,
                                              const std::vector<AcknowledgedAlertStep>& acknowledged,
-                                             bool clocks_jump) {
+                                             Coverage& coverage, bool clocks_jump) {
   // A clock jump can make one newer incident appear older.
   const std::size_t remembered = slack::alerts::kEpisodesKept - (clocks_jump ? 1 : 0);
   for (auto one = incidents.begin(); one != incidents.end(); ++one) {
-    if (auto failure = check_alert_timeline(*one)) return failure;
+    if (auto failure = check_alert_timeline(*one, coverage)) return failure;
     // No repeat is five minutes late, so only a wrong clock can make it look like a new firing.
-    if (!one->resumed.empty() && !clocks_jump) {
-      return Failure{"safety", "a repeated request takes effect once", one->resumed};
+    if (!one->resumed.empty() && coverage.runs_unless(clocks_jump, Check::kAlertTakesEffectOnce)) {
+      return Failure{Check::kAlertTakesEffectOnce, one->resumed};
     }
+    coverage.ran(Check::kEpisodeHasOneIncident);
     for (auto other = incidents.begin(); other != one; ++other) {
       if (!is_same_episode(*one, *other)) continue;
-      return Failure{"safety", "an episode has one incident",
+      return Failure{Check::kEpisodeHasOneIncident,
                      *one->names.begin() + " and " + *other->names.begin() + " of " + one->group};
     }
   }
   for (const AcknowledgedAlertStep& done : acknowledged) {
-    if (auto failure = check_acknowledged_step(done, incidents, remembered)) return failure;
+    if (auto failure = check_acknowledged_step(done, incidents, remembered, coverage))
+      return failure;
   }
   return std::nullopt;
 }
@@ -259,7 +273,7 @@ std::optional<Failure> check_alert_incidents(const std::vector<AlertIncident>& i
 std::optional<Failure> check_firing_alerts(const std::vector<AlertIncident>& incidents,
                                            const std::vector<AcknowledgedAlertStep>& acknowledged,
                                            const std::vector<AlertResolution>& resolutions,
-                                           bool clocks_jump) {
+                                           Coverage& coverage, bool clocks_jump) {
   constexpr Time kEndOfRun = 24h * 365;
   const std::size_t remembered = slack::alerts::kEpisodesKept - (clocks_jump ? 1 : 0);
   std::map<std::string, std::pair<std::string, int>> firing;  // The group and the severity.
@@ -286,9 +300,14 @@ std::optional<Failure> check_firing_alerts(const std::vector<AlertIncident>& inc
       if (incident.resolved) return may_be_forgotten(incident, incidents, kEndOfRun, remembered);
       return crdt::parse_integer<int>(incident.severity).value_or(9) <= entry.second.second;
     };
-    if (std::ranges::any_of(incidents, accounts_for_it)) continue;
-    if (was_shown_unended(name, shown, incidents)) continue;
-    return Failure{"safety", "a firing alert is on an open incident of its severity", name};
+    const auto is_open_for_it = [&](const AlertIncident& one) {
+      return !one.resolved && accounts_for_it(one);
+    };
+    const bool open = std::ranges::any_of(incidents, is_open_for_it);
+    const bool excused = !open && (std::ranges::any_of(incidents, accounts_for_it) ||
+                                   was_shown_unended(name, shown, incidents));
+    if (!coverage.runs_unless(excused, Check::kFiringAlertHasOpenIncident) || open) continue;
+    return Failure{Check::kFiringAlertHasOpenIncident, name};
   }
   return std::nullopt;
 }

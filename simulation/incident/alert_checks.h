@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "node/core/store.h"
+#include "simulation/core/coverage.h"
 #include "simulation/core/failure.h"
 #include "simulation/plan/alerts.h"
 
@@ -62,12 +63,13 @@ struct AcknowledgedAlertStep {
 // `clocks_jump` tells whether the run has a fault that sets a clock.
 [[nodiscard]] std::optional<Failure> check_alert_incidents(
     const std::vector<AlertIncident>& incidents,
-    const std::vector<AcknowledgedAlertStep>& acknowledged, bool clocks_jump = false);
+    const std::vector<AcknowledgedAlertStep>& acknowledged, Coverage& coverage,
+    bool clocks_jump = false);
 
 // Checks rule 4.
 [[nodiscard]] std::optional<Failure> check_firing_alerts(
     const std::vector<AlertIncident>& incidents,
     const std::vector<AcknowledgedAlertStep>& acknowledged,
-    const std::vector<AlertResolution>& resolutions, bool clocks_jump = false);
+    const std::vector<AlertResolution>& resolutions, Coverage& coverage, bool clocks_jump = false);
 
 }  // namespace simulation

@@ -22,9 +22,10 @@ std::optional<Failure> inspect_incidents(IncidentWorkload& workload,
   if (auto failure = check_incident_records(evidence, coverage)) return failure;
   if (auto failure = check_postmortems(evidence, coverage)) return failure;
   if (auto failure = check_incident_messages(evidence, coverage)) return failure;
-  if (auto failure = check_people(evidence)) return failure;
+  if (auto failure = check_people(evidence, coverage)) return failure;
   for (std::size_t i = 1; i < peers.size(); ++i) {
-    if (auto failure = compare_histories(evidence, workload.evidence(peers[i]))) return failure;
+    if (auto failure = compare_histories(evidence, workload.evidence(peers[i]), coverage))
+      return failure;
   }
   return std::nullopt;
 }
@@ -43,16 +44,18 @@ std::optional<Failure> audit_incidents(IncidentWorkload& workload,
     Coverage reached;
     auto failure = inspect_incidents(workload, peers, reached);
     if (!failure) coverage.add(reached);
-    if (!failure || failure->kind == "safety" || poll == kIncidentPollsMax) return failure;
+    if (!failure || failure->kind == FailureKind::kSafety || poll == kIncidentPollsMax)
+      return failure;
     pass(kIncidentPoll);
   }
 }
 
-std::optional<Failure> compare_histories(const IncidentEvidence& one,
-                                         const IncidentEvidence& other) {
+std::optional<Failure> compare_histories(const IncidentEvidence& one, const IncidentEvidence& other,
+                                         Coverage& coverage) {
   for (std::size_t i = 0; i < one.incidents.size(); ++i) {
+    if (!one.incidents[i].history.empty()) coverage.ran(Check::kHistoriesAreEqual);
     if (one.incidents[i].history == other.incidents.at(i).history) continue;
-    return Failure{"liveness", "all peers show the same history", one.incidents[i].key};
+    return Failure{Check::kHistoriesAreEqual, one.incidents[i].key};
   }
   return std::nullopt;
 }

@@ -20,6 +20,7 @@ namespace simulation {
 
 // Returns a failure if two peers show different histories.
 [[nodiscard]] std::optional<Failure> compare_histories(const IncidentEvidence& one,
-                                                       const IncidentEvidence& other);
+                                                       const IncidentEvidence& other,
+                                                       Coverage& coverage);
 
 }  // namespace simulation

@@ -35,6 +35,10 @@ class EventChecker {
       if (verdict_.failure()) return verdict_.failure();
       check_history(incident);
       check_creations(incident);
+      if (!evidence_.is_whole(incident)) {
+        coverage_.excused(Check::kHistoryIsCausal, incident.history.size());
+        coverage_.excused(Check::kEventsReplayToFields, replay_events(incident.handlings).size());
+      }
       if (evidence_.lost_documents.contains(incident.key)) {
         coverage_.reach(Mark::kIncidentDataLost);
       } else if (incident.merged) {
@@ -52,9 +56,7 @@ class EventChecker {
   }
 
  private:
-  void fail(std::string property, std::string detail) {
-    verdict_.fail({"safety", std::move(property), std::move(detail)});
-  }
+  void fail(Check check, std::string detail) { verdict_.fail({check, std::move(detail)}); }
 
   [[nodiscard]] std::string words(const crdt::RequestId& id) const {
     const Command& step = evidence_.requests.at(id).step;
@@ -62,9 +64,10 @@ class EventChecker {
   }
 
   void check_handling(const StoredIncident& incident, const Activity& activity) {
+    coverage_.ran(Check::kEventWasRequested);
     const auto request = evidence_.requests.find(activity.request);
     if (request == evidence_.requests.end() || request->second.step.user != activity.actor) {
-      return fail("every event was requested", "by " + activity.actor + " in " + incident.key);
+      return fail(Check::kEventWasRequested, "by " + activity.actor + " in " + incident.key);
     }
     handlings_[activity.request].push_back(&activity);
     const std::string_view allowed = verb_of_step(request->second.step).events;
@@ -73,8 +76,10 @@ class EventChecker {
       if (event.type == EventType::kMessagePinned) coverage_.reach(Mark::kMessagePinned);
       // Any change can settle a conflict, and a change to the incident declares it.
       if (event.type == EventType::kConflictSettled || event.type == EventType::kDeclared) continue;
-      if (allowed.empty() || allowed.find(name_of(event.type)) != std::string_view::npos) continue;
-      fail("a request causes the events of its verb",
+      if (allowed.empty()) continue;
+      coverage_.ran(Check::kEventsFitTheVerb);
+      if (allowed.find(name_of(event.type)) != std::string_view::npos) continue;
+      fail(Check::kEventsFitTheVerb,
            words(activity.request) + " caused " + std::string(name_of(event.type)));
     }
   }
@@ -83,10 +88,10 @@ class EventChecker {
     std::map<crdt::RequestId, std::size_t> counts;
     for (const Activity& activity : incident.history) ++counts[activity.request];
     for (const Activity& activity : incident.handlings) {
+      coverage_.ran(Check::kHistoryHasRequestOnce);
       if (counts[activity.request] == 1) continue;
-      fail("each request appears once in the history",
-           words(activity.request) + " appears " + std::to_string(counts[activity.request]) +
-               " times");
+      fail(Check::kHistoryHasRequestOnce, words(activity.request) + " appears " +
+                                              std::to_string(counts[activity.request]) + " times");
     }
   }
 
@@ -98,8 +103,9 @@ class EventChecker {
         const bool is_task = event.type == EventType::kTaskAdded;
         if (!is_task && event.type != EventType::kNoteAdded) continue;
         const std::string& id = is_task ? event.task : event.subject;
+        coverage_.ran(Check::kRequestCreatesOneItem);
         if (ids.try_emplace(event.after, id).first->second == id) continue;
-        fail("a request creates one task or note", '"' + event.after + "\" in " + incident.key);
+        fail(Check::kRequestCreatesOneItem, '"' + event.after + "\" in " + incident.key);
       }
     }
   }
@@ -111,9 +117,14 @@ class EventChecker {
       later.erase(activity.request);
       const auto request = evidence_.requests.find(activity.request);
       if (request == evidence_.requests.end()) continue;
+      const auto is_here = [&](const auto& predecessor) {
+        return predecessor.second == incident.key;
+      };
+      if (std::ranges::any_of(request->second.predecessors, is_here))
+        coverage_.ran(Check::kHistoryIsCausal);
       for (const auto& [predecessor, key] : request->second.predecessors) {
         if (key != incident.key || !later.contains(predecessor)) continue;
-        fail("the history is in causal order",
+        fail(Check::kHistoryIsCausal,
              words(activity.request) + " is listed before " + words(predecessor));
       }
     }
@@ -125,31 +136,39 @@ class EventChecker {
     auto expected = replay_events(incident.handlings);
     for (const crdt::Leaf& leaf : incident.document.leaves()) {
       if (!slack::incident::FieldId::from_path(leaf.path) || expected.contains(leaf.path)) continue;
-      fail("replaying the events gives the stored fields",
+      fail(Check::kEventsReplayToFields,
            "no event sets " + describe_value(leaf.path, leaf.value, incident.key));
     }
     for (const auto& [path, value] : expected) {
       const auto is_stored = [&, &at = path](const std::string& wanted) {
         return std::ranges::count(incident.document.at(at), wanted, &crdt::Leaf::value) > 0;
       };
-      if (shown.contains(path) && is_stored(shown.at(path))) continue;
+      if (shown.contains(path) && is_stored(shown.at(path))) {
+        coverage_.ran(Check::kEventsReplayToFields);
+        continue;
+      }
       // The history shows only the first of a request's concurrent handlings.
       if (is_stored(value) && incident.handlings.size() > incident.history.size()) {
         coverage_.reach(Mark::kReplayNeededSecondHandling);
+        coverage_.excused(Check::kEventsReplayToFields);
         continue;
       }
-      fail("replaying the events gives the stored fields",
+      fail(Check::kEventsReplayToFields,
            "the store lacks " + describe_value(path, value, incident.key));
     }
   }
 
   void check_request(const crdt::RequestId& id, const SentRequest& request) {
     const std::vector<const Activity*>& handlings = handlings_[id];
-    if (handlings.empty() && request.acknowledged && !evidence_.lost_requests.contains(id)) {
-      fail("an acknowledged request has events", words(id));
+    const bool lost = handlings.empty() && evidence_.lost_requests.contains(id);
+    if (request.acknowledged && coverage_.runs_unless(lost, Check::kAcknowledgedRequestHasEvents) &&
+        handlings.empty()) {
+      fail(Check::kAcknowledgedRequestHasEvents, words(id));
     }
+    if (request.deliveries > request.fresh_deliveries)
+      coverage_.ran(Check::kKnownRequestIsNotReapplied);
     if (handlings.size() > request.fresh_deliveries) {
-      fail("a peer that knows a request does not apply it again", words(id));
+      fail(Check::kKnownRequestIsNotReapplied, words(id));
     }
     if (handlings.empty()) return;
     coverage_.reach(Mark::kIncidentChanged);
@@ -169,14 +188,20 @@ class EventChecker {
     const auto count = std::ranges::count_if(evidence_.created, [&](const CreatedChannel& channel) {
       return channel.name.find(key) != std::string::npos;
     });
+    if (count > 0) coverage_.ran(Check::kDeclarationCreatesOneChannel);
     if (count == 1) return coverage_.reach(Mark::kChannelCreated);
-    if (count > 1) return fail("a declaration creates one channel", words(id) + " created several");
+    if (count > 1)
+      return fail(Check::kDeclarationCreatesOneChannel, words(id) + " created several");
     const std::string document = slack::incident::ChannelId::placeholder("T1", id).incident_key();
-    if (handlings_[id].empty() || evidence_.lost_documents.contains(document)) return;
+    if (handlings_[id].empty()) return;
+    if (evidence_.lost_documents.contains(document)) {
+      return coverage_.excused(Check::kDeclarationCreatesOneChannel);
+    }
     if (evidence_.was_refused("conversations.create", "")) {
+      coverage_.excused(Check::kDeclarationCreatesOneChannel);
       return coverage_.reach(Mark::kChannelRefused);
     }
-    fail("a declaration creates one channel", words(id) + " created none");
+    fail(Check::kDeclarationCreatesOneChannel, words(id) + " created none");
   }
 
   const IncidentEvidence& evidence_;

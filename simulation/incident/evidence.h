@@ -25,6 +25,7 @@ struct SentRequest {
   std::size_t fresh_deliveries = 0;
   // Each of those peers had already applied these requests to these documents.
   std::set<std::pair<crdt::RequestId, std::string>> predecessors{};
+  std::size_t deliveries = 0;  // Includes the fresh ones.
 };
 
 struct StoredIncident {

@@ -7,10 +7,13 @@
 #include "simulation/check/boards.h"
 #include "simulation/incident/notice_tally.h"
 #include "simulation/plan/incidents.h"
+#include "slack/chat/notify/notice_phrases.h"
 #include "slack/feature/field_write.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/model/messages.h"
 #include "slack/incident/model/tasks.h"
+#include "slack/incident/view/task_lines.h"
+#include "slack/incident/vocabulary/severity.h"
 #include "slack/text/ascii.h"
 
 namespace simulation {
@@ -34,24 +37,57 @@ class MessageChecker {
         return stored->channel.empty() || stored->state().merged_into;
       });
       const auto is_split = [&](const StoredIncident* stored) { return may_be_split(*stored); };
-      if (series.empty() || std::ranges::any_of(series, is_split)) continue;
+      if (series.empty()) continue;
+      if (std::ranges::any_of(series, is_split)) {
+        excuse_summaries(series);
+        excuse_notices(series);
+        for (const StoredIncident* stored : series) {
+          if (stored->state().open()) coverage_.excused(Check::kRemindersAreDelivered);
+        }
+        continue;
+      }
       check_summaries(series);
       const auto is_whole = [&](const StoredIncident* stored) {
         return evidence_.is_whole(*stored);
       };
-      if (std::ranges::all_of(series, is_whole) && !has_lost_successor(series))
+      if (std::ranges::all_of(series, is_whole) && !has_lost_successor(series)) {
         check_notices(series);
+      } else {
+        excuse_notices(series);
+      }
       for (const StoredIncident* stored : series) {
         const auto incident = stored->state();
-        if (is_whole(stored) && incident.open()) check_reminders(*stored, incident);
+        if (!incident.open()) continue;
+        if (is_whole(stored)) {
+          check_reminders(*stored, incident);
+        } else {
+          coverage_.excused(Check::kRemindersAreDelivered);
+        }
       }
     }
     return verdict_.failure();
   }
 
  private:
-  void fail(std::string kind, std::string property, std::string detail) {
-    verdict_.fail({std::move(kind), std::move(property), std::move(detail)});
+  void fail(Check check, std::string detail) { verdict_.fail({check, std::move(detail)}); }
+
+  void count_cases(Check check, bool excused, std::uint64_t cases = 1) {
+    excused ? coverage_.excused(check, cases) : coverage_.ran(check, cases);
+  }
+
+  void excuse_summaries(const Series& series) {
+    if (evidence_.private_channels.contains(series.front()->channel)) {
+      return coverage_.excused(Check::kPrivateIncidentHasNoSummary);
+    }
+    coverage_.excused(Check::kPublicIncidentHasOneSummary);
+    coverage_.excused(Check::kSummaryIsCurrent, series.size());
+  }
+
+  void excuse_notices(const Series& series) {
+    for (const auto& [key, count] : tally_notices(evidence_, series)) {
+      coverage_.excused(Check::kNoticesAreDelivered, count.least);
+      if (key.kind != NoticeKind::kConflict) coverage_.excused(Check::kNoExtraNotices, count.seen);
+    }
   }
 
   // Whether the only copy of a later incident was destroyed. Its messages remain in Slack.
@@ -101,26 +137,29 @@ class MessageChecker {
       }
       // The addresses are in one vector, so the order is deterministic.
       for (const NoticePost* original : originals) check_duplicate(*original, post);
+      if (originals.empty()) count_cases(Check::kNoticeIsPostedOnce, post.notices.empty());
     }
   }
 
   void check_duplicate(const NoticePost& first, const NoticePost& second) {
     duplicated_.insert(second.to);
     if (!second.known.covers(first.intent) && !(first.fault_free && second.fault_free)) {
+      coverage_.excused(Check::kNoticeIsPostedOnce);
       const bool reminder = second.id.starts_with("reminder-");
       return coverage_.reach(reminder ? Mark::kReminderFromTwoOwners : Mark::kNoticeFromTwoOwners);
     }
     if (was_search_refused(second.to, first.sent, second.sent)) {
+      coverage_.excused(Check::kNoticeIsPostedOnce);
       return coverage_.reach(Mark::kRepostedWithoutSearch);
     }
-    fail("safety", "a notice is posted once",
-         first.id + " at " + to_text(first.sent) + " and " + second.id + " at " +
-             to_text(second.sent) + " to " + second.to);
+    coverage_.ran(Check::kNoticeIsPostedOnce);
+    fail(Check::kNoticeIsPostedOnce, first.id + " at " + to_text(first.sent) + " and " + second.id +
+                                         " at " + to_text(second.sent) + " to " + second.to);
   }
 
   [[nodiscard]] bool is_abridged(const std::string& to, std::string_view kind) const {
     return std::ranges::any_of(lines_shown(evidence_, to, kind), [](const ShownLine& line) {
-      return line.text.starts_with("… and ");
+      return line.text.starts_with(slack::chat::kLinesOmittedPhrase);
     });
   }
 
@@ -131,15 +170,25 @@ class MessageChecker {
       const std::string detail = key.to + " has " + std::to_string(count.seen) + ' ' +
                                  kNoticeKindNames.at(kind) + " about " + key.channel + ' ' +
                                  key.actor + " instead of ";
-      if (count.seen > count.most && !duplicated_.contains(key.to)) {
-        fail("safety", "no notice is shown too often", detail + std::to_string(count.most));
+      if (key.kind != NoticeKind::kConflict) {  // These have no upper bound.
+        count_cases(Check::kNoExtraNotices, count.seen > count.most && duplicated_.contains(key.to),
+                    count.seen);
       }
-      if (count.seen >= count.least || is_abridged(key.to, "notice-")) continue;
-      if (key.kind != NoticeKind::kChange && evidence_.was_refused("chat.postMessage", key.to)) {
-        coverage_.reach(Mark::kDirectMessageRefused);
+      if (count.seen > count.most && !duplicated_.contains(key.to)) {
+        fail(Check::kNoExtraNotices, detail + std::to_string(count.most));
+      }
+      coverage_.ran(Check::kNoticesAreDelivered, std::min(count.seen, count.least));
+      if (count.seen >= count.least) continue;
+      if (is_abridged(key.to, "notice-")) {
+        coverage_.excused(Check::kNoticesAreDelivered, count.least - count.seen);
         continue;
       }
-      fail("liveness", "every notice is delivered", detail + std::to_string(count.least));
+      if (key.kind != NoticeKind::kChange && evidence_.was_refused("chat.postMessage", key.to)) {
+        coverage_.reach(Mark::kDirectMessageRefused);
+        coverage_.excused(Check::kNoticesAreDelivered, count.least - count.seen);
+        continue;
+      }
+      fail(Check::kNoticesAreDelivered, detail + std::to_string(count.least));
     }
   }
 
@@ -177,18 +226,22 @@ class MessageChecker {
       const bool found = std::ranges::any_of(lines, [&](const ShownLine& line) {
         return has_text(line.text, text) && slack::incident::time_of_ts(line.ts) >= since;
       });
+      const bool abridged = !found && is_abridged(stored.channel, "reminder-");
+      count_cases(Check::kRemindersAreDelivered,
+                  abridged || (!found && has_yielded_reminder(stored)));
       if (found) return coverage_.reach(Mark::kReminderSeen);
-      if (is_abridged(stored.channel, "reminder-")) return;
+      if (abridged) return;
       if (has_yielded_reminder(stored)) return coverage_.reach(Mark::kReminderYielded);
-      fail("liveness", "every reminder is delivered", '"' + text + "\" in " + stored.channel);
+      fail(Check::kRemindersAreDelivered, '"' + text + "\" in " + stored.channel);
     };
-    if (incident.lead.value().empty()) expect("has no lead", incident.lead.time());
-    expect("no status update", incident.update.time());
+    if (incident.lead.value().empty())
+      expect(slack::chat::kNoLeadReminderPhrase, incident.lead.time());
+    expect(slack::chat::kUpdateReminderPhrase, incident.update.time());
     const slack::incident::TaskList list = slack::incident::read_tasks(stored.document);
     for (const slack::incident::Task& task : list.tasks) {
       if (!task.open(slack::incident::StatusSet::standard())) continue;
       const bool any_text = task.text.in_conflict() || was_reminded_before_edit(stored, task);
-      expect(any_text ? "No change for" : "* " + task.markup(), task.last_changed);
+      expect(any_text ? slack::chat::kTaskReminderPhrase : "* " + task.markup(), task.last_changed);
     }
   }
 
@@ -196,9 +249,13 @@ class MessageChecker {
                                  const slack::incident::Incident& incident) {
     const std::string lead(incident.lead.value());
     const std::string severity(incident.severity.value());
-    return has_text(blocks, incident.title.value().empty() ? "Untitled" : incident.title.value()) &&
-           has_text(blocks, lead.empty() ? "No lead" : "Lead: <@" + lead + '>') &&
-           (severity.empty() ? !has_text(blocks, "SEV") : has_text(blocks, "SEV" + severity)) &&
+    const std::string label = slack::incident::Settings::standard().severity_label(severity);
+    return has_text(blocks, incident.title.value().empty() ? slack::incident::kUntitledPhrase
+                                                           : incident.title.value()) &&
+           has_text(blocks, lead.empty() ? slack::incident::kNoLeadPhrase
+                                         : slack::incident::kLeadPhrase + ("<@" + lead) + '>') &&
+           (severity.empty() ? !has_text(blocks, slack::incident::kSeverityLabelPrefix)
+                             : has_text(blocks, label)) &&
            has_text(slack::to_lower(blocks), incident.phase_name()) &&
            has_text(blocks, incident.update.value());
   }
@@ -215,8 +272,9 @@ class MessageChecker {
     const std::string count = channel + " has " + std::to_string(summaries.size()) + " for " +
                               std::to_string(declared.size());
     if (evidence_.private_channels.contains(channel)) {
-      if (!summaries.empty()) fail("safety", "a private incident has no summary", count);
+      if (!summaries.empty()) fail(Check::kPrivateIncidentHasNoSummary, count);
       if (!declared.empty()) coverage_.reach(Mark::kPrivateIncidentChecked);
+      coverage_.ran(Check::kPrivateIncidentHasNoSummary, declared.size());
       return;
     }
     const auto lost_notices = [&](const StoredIncident* stored) {
@@ -225,21 +283,25 @@ class MessageChecker {
     // The cluster cannot delete a summary of which it has no record.
     const bool orphans = std::ranges::any_of(series, lost_notices) || has_lost_successor(series) ||
                          was_search_refused(announcements);
+    count_cases(Check::kPublicIncidentHasOneSummary, summaries.size() > declared.size() && orphans,
+                declared.size());
     if (summaries.size() > declared.size() && orphans) {
       coverage_.reach(Mark::kSummaryOrphaned);
     } else if (summaries.size() != declared.size()) {
-      return fail("liveness", "a public incident has one summary", count);
+      return fail(Check::kPublicIncidentHasOneSummary, count);
     }
     for (const StoredIncident* stored : declared) {
       const auto is_current = [incident = stored->state()](const auto& blocks) {
         return is_current_summary(blocks, incident);
       };
-      if (std::ranges::any_of(summaries, is_current)) {
+      const bool current = std::ranges::any_of(summaries, is_current);
+      count_cases(Check::kSummaryIsCurrent, !current && lost_notices(stored));
+      if (current) {
         coverage_.reach(Mark::kSummaryChecked);
       } else if (lost_notices(stored)) {  // No peer can know what Slack shows.
         coverage_.reach(Mark::kSummaryOrphaned);
       } else {
-        fail("liveness", "a summary is current", stored->key + " has " + summaries.front());
+        fail(Check::kSummaryIsCurrent, stored->key + " has " + summaries.front());
       }
     }
   }

@@ -7,6 +7,7 @@
 
 #include "simulation/check/boards.h"
 #include "simulation/plan/incidents.h"
+#include "slack/chat/notify/notice_phrases.h"
 #include "slack/incident/model/postmortem_parts.h"
 #include "slack/json/json_reader.h"
 
@@ -70,14 +71,15 @@ std::string first_mention_in(const std::string& line) {
 
 void count_direct_messages(const IncidentEvidence& evidence, const std::string& user,
                            const std::string& channel, std::map<NoticeKey, NoticeCount>& tally) {
-  const std::string where = " in <#" + channel + '>';
+  const std::string where = std::string(slack::chat::kPlacePhrase) + "<#" + channel + '>';
   for (const ShownLine& line : lines_shown(evidence, user, "notice-")) {
     if (!has_text(line.text, where)) continue;
-    if (has_text(line.text, " assigned you task ") || has_text(line.text, " gave you the ")) {
+    if (has_text(line.text, slack::chat::kTaskAssignedPhrase) ||
+        has_text(line.text, slack::chat::kRoleGivenPhrase)) {
       ++tally[{NoticeKind::kAppointment, user, channel, first_mention_in(line.text)}].seen;
-    } else if (has_text(line.text, " right after. ")) {
+    } else if (has_text(line.text, slack::chat::kValueReplacedPhrase)) {
       ++tally[{NoticeKind::kReplacement, user, channel}].seen;
-    } else if (has_text(line.text, " without seeing that. ")) {
+    } else if (has_text(line.text, slack::chat::kValueInConflictPhrase)) {
       ++tally[{NoticeKind::kConflict, user, channel}].seen;
     }
   }
@@ -92,7 +94,7 @@ void tally_section_conflicts(const IncidentEvidence& evidence, const StoredIncid
     const auto versions = slack::incident::section_versions(incident.document, section);
     const std::string& author = versions.back()->origin.author;
     const std::string link = '/' + incident.id().name() + "/postmortem|";
-    const std::string what = "edited the " + std::string(section);
+    const std::string what = slack::chat::kSectionEditedPhrase + std::string(section);
     const bool asked =
         std::ranges::any_of(lines_shown(evidence, author, "notice-"), [&](const ShownLine& line) {
           return has_text(line.text, what) && has_text(line.text, link);

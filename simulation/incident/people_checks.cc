@@ -27,23 +27,25 @@ std::set<std::string> open_participants(const IncidentEvidence& evidence) {
 
 }  // namespace
 
-std::optional<Failure> check_people(const IncidentEvidence& evidence) {
+std::optional<Failure> check_people(const IncidentEvidence& evidence, Coverage& coverage) {
   const bool refused = evidence.was_refused(slack::kUserInfo, "");
   const std::set<std::string> participants = open_participants(evidence);
   for (const auto& [user, stored] : evidence.people) {
     const auto entries = slack::users::read_person_entries(stored.document);
     for (const auto& [path, person] : entries) {
-      if (person.name.empty() && person.time_zone.empty() && refused) continue;
+      const bool unknown = person.name.empty() && person.time_zone.empty() && refused;
+      if (!coverage.runs_unless(unknown, Check::kDirectoryMatchesSlack)) continue;
       if (person.name == stored.name && person.time_zone == stored.time_zone) continue;
-      return Failure{"safety", "the directory holds what Slack said", user + ": " + person.name};
+      return Failure{Check::kDirectoryMatchesSlack, user + ": " + person.name};
     }
     for (const auto& [replica, writes] : stored.document.version().entries()) {
-      if (writes <= kPersonWritesMax || evidence.far_clocks) continue;
-      return Failure{"safety", "the directory is written only for a change", user};
+      if (!coverage.runs_unless(evidence.far_clocks, Check::kDirectoryWritesAreBounded)) continue;
+      if (writes <= kPersonWritesMax) continue;
+      return Failure{Check::kDirectoryWritesAreBounded, user};
     }
-    if (entries.empty() && participants.contains(user)) {
-      return Failure{"liveness", "every participant is in the directory", user};
-    }
+    if (!participants.contains(user)) continue;
+    coverage.ran(Check::kParticipantsAreInDirectory);
+    if (entries.empty()) return Failure{Check::kParticipantsAreInDirectory, user};
   }
   return std::nullopt;
 }

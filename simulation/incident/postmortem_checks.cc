@@ -32,18 +32,22 @@ std::optional<Failure> check_postmortems(const IncidentEvidence& evidence, Cover
   }
   for (const StoredIncident& incident : evidence.incidents) {
     const StoredIncident* remaining = remaining_incident(evidence, incident);
-    if (remaining == nullptr) continue;
     for (const auto& activity : incident.handlings) {
       const Command& step = evidence.requests.at(activity.request).step;
       const auto paragraph = paragraph_of_step(step);
       if (!paragraph || undone.contains(activity.request)) continue;
+      if (remaining == nullptr) {
+        coverage.excused(Check::kPostmortemKeepsParagraphs);
+        continue;
+      }
+      coverage.ran(Check::kPostmortemKeepsParagraphs);
       const crdt::Document& document = remaining->document;
       const std::string shown = slack::incident::section_markup(document, paragraph->section);
       if (!has_text("\n\n" + shown + "\n\n", "\n\n" + paragraph->text + "\n\n")) {
         // A merge may still be under way.
-        return Failure{incident.merged ? "liveness" : "safety",
-                       "a postmortem keeps every paragraph",
-                       remaining->key + " lacks " + description_of_incident_step(step)};
+        return Failure{Check::kPostmortemKeepsParagraphs,
+                       remaining->key + " lacks " + description_of_incident_step(step), Time{},
+                       incident.merged ? FailureKind::kLiveness : FailureKind::kSafety};
       }
       const auto versions = slack::incident::section_versions(document, paragraph->section);
       coverage.reach(versions.size() > 1 ? Mark::kParagraphInConflict : Mark::kParagraphKept);

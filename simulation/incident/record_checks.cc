@@ -31,35 +31,37 @@ class RecordChecker {
   std::optional<Failure> run() {
     for (const Series& series : evidence_.series()) {
       for (std::size_t i = 0; i < series.size(); ++i) {
-        if (!evidence_.is_whole(*series[i])) continue;
         check_undone_reopenings(*series[i]);
         check_notes(*series[i]);
-        if (i > 0 && evidence_.is_whole(*series[i - 1]))
-          check_succession(*series[i - 1], *series[i]);
+        if (i > 0) check_succession(*series[i - 1], *series[i]);
       }
     }
     return verdict_.failure();
   }
 
  private:
-  void fail(std::string property, std::string detail) {
-    verdict_.fail({"safety", std::move(property), std::move(detail)});
-  }
+  void fail(Check check, std::string detail) { verdict_.fail({check, std::move(detail)}); }
 
   void check_succession(const StoredIncident& earlier, const StoredIncident& later) {
     if (later.history.empty() || later.id().number() != earlier.id().number() + 1) return;
+    const bool whole = evidence_.is_whole(earlier) && evidence_.is_whole(later);
+    if (!coverage_.runs_unless(!whole, Check::kIncidentFollowsResolvedOne)) {
+      return coverage_.excused(Check::kCommandChangesCurrentIncident);
+    }
     coverage_.reach(Mark::kNextIncidentDeclared);
     if (!has_event(earlier, EventType::kResolved) || later.channel != earlier.channel) {
-      fail("an incident follows a resolved one in its channel", later.key);
+      fail(Check::kIncidentFollowsResolvedOne, later.key);
     }
     if (has_event(later, EventType::kWithdrawn)) return;
-    for (const Activity& activity : earlier.history) {
-      const SentRequest& request = evidence_.requests.at(activity.request);
-      const std::string& text = request.step.text;
-      const bool typed = text.starts_with("/ir ") || text.starts_with("@app ");
-      const bool may_reach_back = has_text(text, " previous ") || text.ends_with(" undo");
-      if (typed && !may_reach_back && follows_declaration(activity, later)) {
-        fail("a command changes its channel's current incident", text + " in " + earlier.key);
+    for (const StoredIncident* changed : {&earlier, &later}) {
+      for (const Activity& activity : changed->history) {
+        const std::string& text = evidence_.requests.at(activity.request).step.text;
+        const bool typed = text.starts_with("/ir ") || text.starts_with("@app ");
+        const bool may_reach_back = has_text(text, " previous ") || text.ends_with(" undo");
+        if (!typed || may_reach_back || !follows_declaration(activity, later)) continue;
+        coverage_.ran(Check::kCommandChangesCurrentIncident);
+        if (changed == &earlier)
+          fail(Check::kCommandChangesCurrentIncident, text + " in " + earlier.key);
       }
     }
   }
@@ -81,6 +83,8 @@ class RecordChecker {
     for (const Activity& undo : incident.handlings) {
       if (undo.undoes == crdt::RequestId{} || find_event(undo, EventType::kResolved) == nullptr)
         continue;
+      if (!coverage_.runs_unless(!evidence_.is_whole(incident), Check::kUndoRestoresResolutionTime))
+        continue;
       const Event* corrected = find_event(undo, EventType::kResolutionCorrected);
       const std::string restored =
           corrected != nullptr ? corrected->after : slack::timestamp_text(undo.time);
@@ -91,8 +95,7 @@ class RecordChecker {
         return undone.request == undo.undoes && reopened != nullptr && reopened->at == restored;
       });
       if (!fits || !was_resolved_at(incident, restored, undo.request)) {
-        fail("undoing a reopening restores the time of the resolution",
-             incident.key + " is resolved at " + restored);
+        fail(Check::kUndoRestoresResolutionTime, incident.key + " is resolved at " + restored);
       }
     }
   }
@@ -111,6 +114,11 @@ class RecordChecker {
   }
 
   void check_notes(const StoredIncident& incident) {
+    if (!evidence_.is_whole(incident)) {
+      if (has_event(incident, EventType::kNoteAdded))
+        coverage_.excused(Check::kTimelineShowsNotesOnce);
+      return;
+    }
     std::map<std::string, std::string> texts;
     std::set<std::string> removed;
     for (const Activity& activity : incident.history) {
@@ -126,6 +134,7 @@ class RecordChecker {
           texts[event.subject] = event.after;
       }
     }
+    if (!texts.empty()) coverage_.ran(Check::kTimelineShowsNotesOnce);
     std::erase_if(texts, [&](const auto& note) { return removed.contains(note.first); });
     std::multimap<std::string, std::string> shown;
     const auto state = incident.state();
@@ -134,8 +143,7 @@ class RecordChecker {
                                      {slack::incident::Settings::standard()})) {
       if (!moment.note_id.empty()) shown.emplace(moment.note_id, moment.note_text);
     }
-    if (!std::ranges::equal(shown, texts))
-      fail("the timeline shows each remaining note once, with its latest text", incident.key);
+    if (!std::ranges::equal(shown, texts)) fail(Check::kTimelineShowsNotesOnce, incident.key);
   }
 
   const IncidentEvidence& evidence_;

@@ -8,6 +8,7 @@
 #include "simulation/incident/notice_tally.h"
 #include "simulation/incident/slack_requests.h"
 #include "simulation/plan/incidents.h"
+#include "slack/chat/front/new_channel.h"
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/notice_record.h"
 #include "slack/json/json_reader.h"
@@ -170,6 +171,7 @@ void IncidentWorkload::deliver(const Parcel& parcel, const Delivery& delivery,
 
 void IncidentWorkload::note_delivery(const crdt::RequestId& id, NodeIndex node) {
   SentRequest& request = observed_.requests.at(id);
+  ++request.deliveries;
   const bool new_channel = has_text(request.step.text, "declare --");
   const auto own = slack::incident::ChannelId::placeholder(slack_.setup().team, id);
   decltype(request.predecessors) applied;
@@ -195,7 +197,7 @@ bool IncidentWorkload::accept(const Parcel& parcel, const node::HttpReply& reply
   const Command& step = *parcel.step;
   // The response to an event has no body, but adding a task always changes something.
   if (answer == slack::fake::Answer::kChanged || step.text.starts_with("@app add ") ||
-      has_text(reply.body, "You declared the incident.")) {
+      has_text(reply.body, slack::chat::kDeclaredElsewherePhrase)) {
     observed_.requests.at(parcel.id).acknowledged = true;
   }
   if (step.text.starts_with("/ir ")) {

@@ -199,7 +199,9 @@ void Operators::use_token(std::size_t step) {
   for (const std::string& token : tokens->second) {
     ask(peer, {"GET", "/", {}, token},
         [this, name, peer, known, store_generation](const Answer& response) {
-          if (!known || cluster_.machine(peer).store_generation() != store_generation) return;
+          if (!known || !response.shows_authentication()) return;
+          const bool lost = cluster_.machine(peer).store_generation() != store_generation;
+          if (!coverage_.runs_unless(lost, Check::kRevokedTokenIsRefused)) return;
           if (response.status == 401) coverage_.reach(Mark::kAdminRefused);
           if (response.status == 200) operator_checker_.revoked_token_accepted(name, peer);
         });
@@ -211,6 +213,7 @@ void Operators::inspect(const std::vector<NodeIndex>& nodes) {
   for (const NodeIndex node : nodes) {
     ask(node, {"GET", "/peers", {}},
         [this, node, rosters, all = nodes.size()](const Answer& response) {
+          coverage_.ran(Check::kRosterIsServed);
           if (response.status != 200) return operator_checker_.roster_unanswered(node);
           (*rosters)[node] = response.body;
           if (rosters->size() == all) operator_checker_.check_rosters(*rosters);
@@ -222,6 +225,7 @@ void Operators::inspect(const std::vector<NodeIndex>& nodes) {
       });
       for (const std::string& token : revoked ? granted.second : std::vector<std::string>{}) {
         ask(node, {"GET", "/", {}, token}, [this, name, node](const Answer& response) {
+          if (response.shows_authentication()) coverage_.ran(Check::kRevokedTokenIsRefused);
           if (response.status == 200) operator_checker_.revoked_token_accepted(name, node);
         });
       }

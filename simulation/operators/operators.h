@@ -36,7 +36,8 @@ class Operators {
     std::function<void(NodeIndex machine)> on_loss;
     std::function<void(NodeIndex joiner, NodeIndex sponsor)> on_join_step;
     std::function<void(const std::string& channel)> on_forget;
-    std::function<void()> on_shared_suffix;  // Two nodes have or had the same task-number suffix.
+    // Two nodes have or had this task-number suffix.
+    std::function<void(char suffix)> on_shared_suffix;
   };
 
   Operators(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Coverage& coverage,
@@ -65,6 +66,8 @@ class Operators {
     std::string cookie{};  // The name and value that it sets.
 
     [[nodiscard]] std::string error_text() const;  // The error in the response, or "no answer".
+    // Whether the status shows that the token was accepted or refused.
+    [[nodiscard]] bool shows_authentication() const { return status == 200 || status == 401; }
   };
   using OnAnswer = std::function<void(const Answer&)>;
   struct Question {

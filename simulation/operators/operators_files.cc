@@ -71,6 +71,9 @@ void Operators::import_file(std::size_t step) {
     if (cluster_.machine(peer).store_generation() != store_generation)
       return retry(step, "its disk was lost");
     coverage_.reach(Mark::kFileImported);
+    coverage_.ran(Check::kWriteConcernIsTrue, outline.versions.empty() ? 0 : holders.size());
+    coverage_.excused(Check::kWriteConcernIsTrue,
+                      answer.body.at("wait").at("durable_on").size() - holders.size());
     for (const NodeIndex holder : holders) {
       const std::string key = lacking(outline_of(cluster_.machine(holder).store()), outline);
       if (!key.empty())

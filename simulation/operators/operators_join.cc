@@ -165,7 +165,7 @@ void Operators::set_up(std::size_t step, const gossip::Token& token,
   const gossip::PublicKey key = public_key_of(setup.identity);
   operator_checker_.joined(gossip::short_id(token.permit.id), machine, key);
   const auto [owner, fresh] = suffixes_.try_emplace(setup.suffix, key);
-  if (!fresh && owner->second != key) hooks_.on_shared_suffix();
+  if (!fresh && owner->second != key) hooks_.on_shared_suffix(setup.suffix);
   cluster_.machine(machine).set_up(setup);
   if (operator_checker_.was_removed(key)) {  // It was removed while the answer was in flight.
     cluster_.placement().set_role(machine, MachineRole::kRemoved);

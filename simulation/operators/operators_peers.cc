@@ -141,9 +141,12 @@ void Operators::watch_drained(NodeIndex machine, const crdt::Bytes& entry, std::
     if (version != versions_[machine]) return;
     const bool able =
         cluster_.machine(machine).running() && !cluster_.machine(machine).process().busy();
-    if (!able || !holds_record(cluster_.machine(machine).store(), entry)) return;
+    if (!able || !holds_record(cluster_.machine(machine).store(), entry)) {
+      return coverage_.excused(Check::kDrainedPeerIsNotReady);
+    }
     ask(machine, {"GET", "/status", {}}, [this, machine](const Answer& answer) {
-      if (answer.status != 200 || !drained_.contains(machine)) return;
+      if (!drained_.contains(machine)) return;
+      if (!coverage_.runs_unless(answer.status != 200, Check::kDrainedPeerIsNotReady)) return;
       if (answer.body.value("ready", false)) operator_checker_.ready_although_drained(machine);
     });
   });

@@ -24,8 +24,13 @@ bool follows_fast_clock(const PagingView& view, const StoredPage& stored) {
 
 }  // namespace
 
-void PagingChecks::fail(const char* kind, const char* property, const std::string& detail) {
-  verdict_.fail({kind, property, detail, scheduler_.now()});
+void PagingChecks::fail(Check check, const std::string& detail) {
+  verdict_.fail({check, detail, scheduler_.now()});
+}
+
+void PagingChecks::count_once(Check check, const std::string& subject, bool excused) {
+  if (!counted_.emplace(check, subject).second) return;
+  excused ? coverage_.excused(check) : coverage_.ran(check);
 }
 
 void PagingChecks::attempted(const PageMessage& message, const PagingView& view, bool accepted) {
@@ -34,8 +39,9 @@ void PagingChecks::attempted(const PageMessage& message, const PagingView& view,
                              message.label + ") the page " + name.page + " of " + name.incident;
     for (const StoredPage& stored : view.pages) {
       if (stored.incident != name.incident || stored.page.id != name.page) continue;
+      coverage_.ran(Check::kNoPageAfterAcknowledgement);
       if (!stored.page.acknowledgements.empty()) {
-        fail("safety", "no peer pages after it knows of the acknowledgement", what);
+        fail(Check::kNoPageAfterAcknowledgement, what);
       }
       PagingView known{{}, view.windows, {}};
       std::erase_if(known.windows, [&](const slack::oncall::Window& one) {
@@ -45,16 +51,18 @@ void PagingChecks::attempted(const PageMessage& message, const PagingView& view,
         return known.covers(alert.second, std::max(message.time, stored.page.start.at),
                             std::max(message.time + 1s, stored.page.start.at));
       };
+      if (!stored.firing.empty() && !known.windows.empty())
+        coverage_.ran(Check::kNoPageDuringWindow);
       if (!stored.firing.empty() && std::ranges::all_of(stored.firing, is_covered)) {
-        fail("safety", "no peer pages during a window that it knows", what + ", " + stored.source);
+        fail(Check::kNoPageDuringWindow, what + ", " + stored.source);
       }
     }
     if (!accepted) continue;
     const auto [first, added] =
         accepted_at_.try_emplace({name.page, message.person, message.label}, scheduler_.now());
-    if (added || troubled_at_ + kPagingCalmAfter > first->second) continue;
-    fail("safety", "without faults, a page is sent once",
-         what + ", which was accepted at " + to_text(first->second));
+    const bool troubled = troubled_at_ + kPagingCalmAfter > first->second;
+    if (!coverage_.runs_unless(troubled, Check::kPageIsSentOnce) || added) continue;
+    fail(Check::kPageIsSentOnce, what + ", which was accepted at " + to_text(first->second));
   }
 }
 
@@ -108,11 +116,15 @@ void PagingChecks::check_bound(const PeerSample& sample, const StoredPage& store
     for (const auto& [label, after] : kPagedContacts) {
       const Time due = since + kPagingStepWait * step + after;
       if (accepted_at_.contains({stored.page.id, kPagedPeople.at(step), label})) continue;
+      if (scheduler_.now() >= due) {
+        count_once(Check::kDuePageIsSent,
+                   stored.page.id + ' ' + kPagedPeople.at(step) + ' ' + label);
+      }
       if (scheduler_.now() <= due + send_bound(peers_)) continue;
-      fail("liveness", "a page that is due is sent",
-           std::string(kPagedPeople.at(step)) + " (" + label + ") was not paged for " +
-               stored.source + ", although " + names_of({sample.peer}) + " could send since " +
-               to_text(since));
+      fail(Check::kDuePageIsSent, std::string(kPagedPeople.at(step)) + " (" + label +
+                                      ") was not paged for " + stored.source + ", although " +
+                                      names_of({sample.peer}) + " could send since " +
+                                      to_text(since));
     }
   }
 }
@@ -122,10 +134,11 @@ void PagingChecks::check_release(const PeerSample& sample, const StoredPage& sto
   if (sample.clock_set_at > Time{}) {
     since = std::max(since, sample.clock_set_at + kClockNoticedWithin);
   }
+  count_once(Check::kHeldPageIsReleased, stored.page.id);
   if (scheduler_.now() <= since + kReleasedWithin) return;
-  fail("liveness", "an alert that outlasts its window is paged",
-       names_of({sample.peer}) + " still holds the page " + stored.page.id + " of " +
-           stored.source + ", which has been due since " + to_text(since));
+  fail(Check::kHeldPageIsReleased, names_of({sample.peer}) + " still holds the page " +
+                                       stored.page.id + " of " + stored.source +
+                                       ", which has been due since " + to_text(since));
 }
 
 void PagingChecks::check_holds(const PagingView& view) {
@@ -140,14 +153,17 @@ void PagingChecks::check_holds(const PagingView& view) {
     for (const std::string& alert : stored.alerts) {
       AlertPages& pages = alerts_[alert];
       if (!released) pages.first.insert(page.id);
-      if (!page.hold || follows_fast_clock(view, stored)) continue;
+      if (!page.hold) continue;
+      const bool fast_clock = follows_fast_clock(view, stored);
+      count_once(Check::kWindowHoldsAlertOnce, page.id + ' ' + alert,
+                 fast_clock || held_by_[page.id].size() > 1);
+      if (fast_clock) continue;
       std::set<std::uint32_t>& held = pages.held[page.hold->window];
       if (held_by_[page.id].size() == 1) held.insert(page.start.generation);
       if (held_by_[page.id].size() > 1) held.erase(page.start.generation);
       if (held.size() <= std::max<std::size_t>(pages.first.size(), 1)) continue;
-      fail("safety", "a window holds an alert once",
-           page.hold->window + " has held " + stored.source + " on " + std::to_string(held.size()) +
-               " pages");
+      fail(Check::kWindowHoldsAlertOnce, page.hold->window + " has held " + stored.source + " on " +
+                                             std::to_string(held.size()) + " pages");
     }
   }
 }

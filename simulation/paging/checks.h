@@ -90,7 +90,9 @@ class PagingChecks {
   void check_bound(const PeerSample& sample, const StoredPage& stored, Time since);
   void check_release(const PeerSample& sample, const StoredPage& stored, Time since);
   void check_holds(const PagingView& view);
-  void fail(const char* kind, const char* property, const std::string& detail);
+  // Counts a case that many samples test.
+  void count_once(Check check, const std::string& subject, bool excused = false);
+  void fail(Check check, const std::string& detail);
 
   std::size_t peers_;
   const Scheduler& scheduler_;
@@ -106,6 +108,7 @@ class PagingChecks {
   std::map<std::string, AlertPages> alerts_;
   std::map<std::string, std::set<std::string>> held_by_;  // The windows, by page.
   std::set<std::string> released_pages_;
+  std::set<std::pair<Check, std::string>> counted_;
   Time troubled_at_{};
 };
 

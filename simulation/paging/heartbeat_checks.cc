@@ -1,6 +1,7 @@
 #include "simulation/paging/heartbeat_checks.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "simulation/plan/paging.h"
 
@@ -51,8 +52,9 @@ void HeartbeatChecks::sample(const PeerSample& sample) {
     check_raised(sample, name, firing);
     if (!keeps_arriving(name)) continue;
     coverage_.reach(Mark::kHeartbeatQuietChecked);
+    coverage_.ran(Check::kLiveHeartbeatHasNoAlert);
     if (!firing && !is_new) continue;
-    verdict_.fail({"safety", "a heartbeat that keeps arriving has no alert",
+    verdict_.fail({Check::kLiveHeartbeatHasNoAlert,
                    name + " has one on " + names_of({sample.peer}) + ", after a beat at " +
                        to_text(streaks_.at(name).last),
                    scheduler_.now()});
@@ -65,11 +67,16 @@ void HeartbeatChecks::check_raised(const PeerSample& sample, const std::string& 
   if (firing) silence.alert_seen_at = fired_at_[name] = now;
   const bool raised_elsewhere =
       sample.view.missed.contains(name) && fired_at_[name] > silence.since;
-  if (raised_elsewhere && !silence.alert_seen_at) return;
+  const bool excused = raised_elsewhere && !silence.alert_seen_at;
   Time due = std::max(silence.since, sample.works_since) + kBeatSilenceMax;
+  if (now > due && !std::exchange(silence.counted, true)) {
+    excused ? coverage_.excused(Check::kMissedHeartbeatHasAlert)
+            : coverage_.ran(Check::kMissedHeartbeatHasAlert);
+  }
+  if (excused) return;
   if (silence.alert_seen_at) due = std::max(due, *silence.alert_seen_at + kHeartbeatRechecksEvery);
   if (now <= due + kHeartbeatActsWithin) return;
-  verdict_.fail({"liveness", "a heartbeat that stops raises an alert",
+  verdict_.fail({Check::kMissedHeartbeatHasAlert,
                  names_of({sample.peer}) + " has none for " + name +
                      ", and has seen no beat since " + to_text(silence.since),
                  now});

@@ -35,6 +35,7 @@ class HeartbeatChecks {
     std::string beat;
     Time since{};
     std::optional<Time> alert_seen_at{};  // The last time that it had an alert for this silence.
+    bool counted = false;                 // It is a case in the Coverage.
   };
 
   void check_raised(const PeerSample& sample, const std::string& name, bool firing);

@@ -68,16 +68,17 @@ std::map<std::string, std::optional<std::size_t>> expected_firing(
 }
 
 std::optional<Failure> check_windows(const std::vector<PagingAttempt>& attempts,
-                                     const PagingView& view) {
+                                     const PagingView& view, Coverage& coverage) {
   for (const PagingAttempt& attempt : attempts) {
     if (!attempt.accepted || attempt.step.action < PagingAction::kStart) continue;
+    coverage.ran(Check::kWindowHasItsLength);
     const slack::oncall::Window* window = view.window(attempt.window);
     const bool ends = attempt.step.action == PagingAction::kEnd;
     if (window != nullptr && window->end >= earliest_window_end(attempt.step.name, attempts) &&
         (!ends || window->end <= attempt.clock.high + kEventClockError)) {
       continue;
     }
-    return Failure{"safety", "a window lasts as long as was asked", description_of(attempt.step)};
+    return Failure{Check::kWindowHasItsLength, description_of(attempt.step)};
   }
   return std::nullopt;
 }

@@ -39,6 +39,6 @@ struct PagingAttempt {
     const std::vector<PagingAttempt>& attempts);
 
 [[nodiscard]] std::optional<Failure> check_windows(const std::vector<PagingAttempt>& attempts,
-                                                   const PagingView& view);
+                                                   const PagingView& view, Coverage& coverage);
 
 }  // namespace simulation

@@ -72,8 +72,9 @@ void PagingSenders::answered(PagingAttempt attempt, NodeIndex peer,
   attempt.clock = {std::min(attempt.clock.low, clock.low),
                    std::max(attempt.clock.high, clock.high)};
   attempt.accepted = answer.status / 100 == 2;
-  if (!attempt.accepted && !is_valid_refusal(attempt, answer.status)) {
-    return verdict_.fail({"safety", "a valid request about paging is served",
+  const bool excused = !attempt.accepted && is_valid_refusal(attempt, answer.status);
+  if (coverage_.runs_unless(excused, Check::kPagingRequestIsServed) && !attempt.accepted) {
+    return verdict_.fail({Check::kPagingRequestIsServed,
                           description_of(step) + ": " + answer.error_text(), scheduler_.now()});
   }
   if (step.action == PagingAction::kBeat) {

@@ -16,11 +16,13 @@ namespace simulation {
 class PagingSenders {
  public:
   PagingSenders(const Plan& plan, Machines& machines, Scheduler& scheduler, Operators& operators,
-                Verdict& verdict, PagingChecks& pages, HeartbeatChecks& heartbeats)
+                Coverage& coverage, Verdict& verdict, PagingChecks& pages,
+                HeartbeatChecks& heartbeats)
       : plan_(plan),
         machines_(machines),
         scheduler_(scheduler),
         operators_(operators),
+        coverage_(coverage),
         verdict_(verdict),
         pages_(pages),
         heartbeats_(heartbeats),
@@ -42,6 +44,7 @@ class PagingSenders {
   Machines& machines_;
   Scheduler& scheduler_;
   Operators& operators_;
+  Coverage& coverage_;
   Verdict& verdict_;
   PagingChecks& pages_;
   HeartbeatChecks& heartbeats_;

@@ -141,6 +141,8 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
   if (options.pages > 0) config.app.paging.webhook.url = kPagerUrl;
   if (options.retention == 0us) return config;
   config.retention.keep = duration_cast<std::chrono::seconds>(options.retention);
+  // Delayed requests can set a peer's estimate of Slack's time back by most of this short period.
+  config.retention.purge_age_min = config.retention.keep / 8;
   config.retention.step = kCutoffStep;
   config.retention.check_interval = kCutoffCheckEvery;
   return config;

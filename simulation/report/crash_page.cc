@@ -54,7 +54,7 @@ void CrashPage::draw() const {
   report.seed = plan_.options.seed;
   report.nodes = plan_.options.nodes;
   report.length = end_of(diagram_);
-  report.failure = Failure{"crash", "no check fails",
+  report.failure = Failure{Check::kProcessSurvives,
                            "The failed check is on standard error. The timeline ends at the crash.",
                            report.length};
   static_cast<void>(write(path_, page_of(diagram_, plan_, report)));

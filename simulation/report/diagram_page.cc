@@ -133,8 +133,8 @@ json data_of(const Diagram& diagram, const Plan& plan, const Report& report) {
   if (report.failure) {
     const Failure& failure = *report.failure;
     data["failure"] = {{"at", failure.at.count()},
-                       {"kind", failure.kind},
-                       {"property", failure.property},
+                       {"kind", name_of(failure.kind)},
+                       {"property", info_of(failure.check).property},
                        {"detail", failure.detail}};
   }
   data["faults"] = faults_of(plan);

@@ -32,6 +32,11 @@ void for_each_count(Subject& report, Field field) {
   field("queue_max", report.queue_max);
 }
 
+std::string count_column(const std::string& text) {
+  constexpr std::size_t kColumns = 12;
+  return std::string(kColumns - std::min(kColumns, text.size()), ' ') + text;
+}
+
 }  // namespace
 
 std::string to_json(const Report& report) {
@@ -44,9 +49,16 @@ std::string to_json(const Report& report) {
   for (std::size_t i = 0; i < kMarks; ++i) {
     out["marks"].push_back(report.coverage.count(static_cast<Mark>(i)));
   }
+  for (std::size_t i = 0; i < kCountedChecks; ++i) {
+    const auto check = static_cast<Check>(i);
+    const CheckCount& count = report.coverage.count(check);
+    if (count == CheckCount{}) continue;
+    out["checks"][info_of(check).code] = {{"ran", count.ran}, {"excused", count.excused}};
+  }
   if (report.failure) {
-    out["failure"] = {{"kind", report.failure->kind},
-                      {"property", report.failure->property},
+    out["failure"] = {{"kind", name_of(report.failure->kind)},
+                      {"check", info_of(report.failure->check).code},
+                      {"property", info_of(report.failure->check).property},
                       {"detail", report.failure->detail},
                       {"at_us", report.failure->at.count()}};
     out["notices"] = report.notices;
@@ -68,10 +80,20 @@ crdt::Result<Report> parse_report(std::string_view text) {
     for (std::size_t i = 0; i < kMarks; ++i) {
       report.coverage.add(static_cast<Mark>(i), in.at("marks").at(i).get<std::uint64_t>());
     }
+    const json checks = in.value("checks", json::object());
+    for (const auto& [code, count] : checks.items()) {
+      const std::optional<Check> check = parse_check(code);
+      if (!check) return crdt::Error("there is no check called " + code);
+      report.coverage.ran(*check, count.at("ran"));
+      report.coverage.excused(*check, count.at("excused"));
+    }
     if (!in.contains("failure")) return report;
     const json& failure = in.at("failure");
-    report.failure = Failure{failure.at("kind"), failure.at("property"), failure.at("detail"),
-                             Time(failure.at("at_us").get<std::int64_t>())};
+    const auto check = parse_check(failure.at("check").get<std::string>());
+    const auto kind = parse_failure_kind(failure.at("kind").get<std::string>());
+    if (!check || !kind) return crdt::Error("unknown failure: " + failure.dump());
+    report.failure =
+        Failure{*check, failure.at("detail"), Time(failure.at("at_us").get<std::int64_t>()), *kind};
     report.notices = in.at("notices").get<std::vector<std::string>>();
   } catch (const json::exception& error) {
     return crdt::Error(error.what());
@@ -92,8 +114,14 @@ std::string summary_of(const Report& report) {
                          : "equal " + to_text(report.converged_after) + " after healing");
 }
 
+std::string headline_of(const Failure& failure) {
+  const CheckInfo& info = info_of(failure.check);
+  std::string line(name_of(failure.kind));
+  return line.append(": ").append(info.property).append(" [").append(info.code).append("]");
+}
+
 std::string line_of(const Failure& failure, std::uint64_t seed, std::string_view commit) {
-  return failure.kind + ": " + failure.property + " (seed " + std::to_string(seed) + ", commit " +
+  return headline_of(failure) + " (seed " + std::to_string(seed) + ", commit " +
          std::string(commit) + ", at " + to_text(failure.at) + "): " + failure.detail;
 }
 
@@ -133,12 +161,20 @@ std::string table_of(const Coverage& coverage) {
   }
   std::stable_sort(rows.begin(), rows.end(),
                    [](const auto& a, const auto& b) { return a.first < b.first; });
-  constexpr std::size_t kCountColumns = 12;
   std::string table;
   for (const auto& [count, name] : rows) {
-    const std::string digits = std::to_string(count);
-    table += std::string(kCountColumns - std::min(kCountColumns, digits.size()), ' ') + digits;
-    table.append("  ").append(name).append("\n");
+    table.append(count_column(std::to_string(count))).append("  ").append(name).append("\n");
+  }
+  return table;
+}
+
+std::string check_table_of(const Coverage& coverage) {
+  std::string table = count_column("ran") + count_column("excused") + "  check\n";
+  for (std::size_t i = 0; i < kCountedChecks; ++i) {
+    const auto check = static_cast<Check>(i);
+    const CheckCount& count = coverage.count(check);
+    table += count_column(std::to_string(count.ran)) + count_column(std::to_string(count.excused));
+    table.append("  ").append(info_of(check).code).append("\n");
   }
   return table;
 }

@@ -21,7 +21,10 @@ namespace simulation {
 // Returns a one-line summary: "seed 7: 5 nodes for 10:00.000000, ...".
 [[nodiscard]] std::string summary_of(const Report& report);
 
-// "safety: <property> (seed 7, commit 1234abc, at 3:07.250000): <detail>".
+// Returns "safety: <property> [<code>]".
+[[nodiscard]] std::string headline_of(const Failure& failure);
+
+// Returns "<headline> (seed 7, commit 1234abc, at 3:07.250000): <detail>".
 [[nodiscard]] std::string line_of(const Failure& failure, std::uint64_t seed,
                                   std::string_view commit);
 
@@ -30,5 +33,8 @@ namespace simulation {
 
 // Lists each mark with its count, in ascending order.
 [[nodiscard]] std::string table_of(const Coverage& coverage);
+
+// Lists how often each check ran and was excused.
+[[nodiscard]] std::string check_table_of(const Coverage& coverage);
 
 }  // namespace simulation

@@ -70,8 +70,7 @@ class Shrinker {
       }
       const Failures failures = attempt_(plans);
       const auto same = std::find_if(failures.begin(), failures.end(), [this](const auto& failure) {
-        return failure && failure->kind == best_.failure.kind &&
-               failure->property == best_.failure.property;
+        return check_of(failure) == best_.failure.check;
       });
       if (same == failures.end()) {
         best_.tries += plans.size();

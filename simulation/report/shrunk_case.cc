@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t kColumnsMax = 100;  // The repository's line limit.
 constexpr std::string_view kIndent = "    ";
 
-// "no half task" -> "NoHalfTask"
+// Check::kTaskIsComplete -> "NoHalfTask"
 std::string camel(std::string_view words) {
   std::string name;
   bool begins = true;
@@ -76,7 +76,7 @@ std::string comments_of(std::string_view text, std::string_view head) {
 
 std::string test_of(const Plan& plan, const Failure& failure) {
   return "// A run that failed, shrunk to what the failure needs.\n" +
-         comments_of(failure.kind + ": " + failure.property + "\n", "// ") + "//\n" +
+         comments_of(headline_of(failure) + "\n", "// ") + "//\n" +
          comments_of(story_of(plan), "//   ") +
          "#include <gtest/gtest.h>\n\n"
          "#include \"simulation/plan/plan.h\"\n"
@@ -85,7 +85,7 @@ std::string test_of(const Plan& plan, const Failure& failure) {
          "namespace {\n\n"
          "constexpr const char* kPlan =\n" +
          literals_of(to_text(plan)) + "\nTEST(Shrunk, Seed" + std::to_string(plan.options.seed) +
-         camel(failure.property) +
+         camel(info_of(failure.check).code) +
          ") {\n"
          "  const auto plan = simulation::parse_plan(kPlan);\n"
          "  ASSERT_TRUE(plan) << plan.error().message;\n"

@@ -52,9 +52,8 @@ NodeIndex AccessWorkload::any_peer() {
 
 crdt::WallTime AccessWorkload::now() const { return kRunBegins + context_.scheduler.now(); }
 
-void AccessWorkload::fail(std::string kind, std::string property, std::string detail) {
-  context_.verdict.fail(
-      {std::move(kind), std::move(property), std::move(detail), context_.scheduler.now()});
+void AccessWorkload::fail(Check check, std::string detail) {
+  context_.verdict.fail({check, std::move(detail), context_.scheduler.now()});
 }
 
 void AccessWorkload::send(const std::string& body, NodeIndex peer, const OnBody& on_reply) {
@@ -140,8 +139,11 @@ void AccessWorkload::probe(const std::string& user) {
   if (signed_in) question.cookie = cookies_.at(user);
   if (!signed_in) sign_in(user, any_peer());
   context_.operators.ask(any_peer(), question, [this, user, signed_in](const auto& answer) {
-    if (answer.status != 200 || (signed_in && ever_belonged_.contains(user))) return;
-    fail("safety", "a private incident is hidden from outsiders", signed_in ? user : "a reader");
+    if (signed_in && ever_belonged_.contains(user)) return;
+    const bool unanswered = answer.status == 0 || answer.status == 503;
+    if (!context_.coverage.runs_unless(unanswered, Check::kPrivateIncidentIsHidden)) return;
+    if (answer.status != 200) return;
+    fail(Check::kPrivateIncidentIsHidden, signed_in ? user : "a reader");
   });
 }
 
@@ -165,7 +167,7 @@ std::optional<std::set<std::string>> AccessWorkload::expected_audience(
 
 void AccessWorkload::check_audience(const std::string& channel, const HealedCluster& healed) {
   const auto audience = expected_audience(channel, healed);
-  if (!audience) return;
+  if (!audience) return context_.coverage.excused(Check::kPrivateIncidentAudience);
   std::map<std::string, std::string> requesters = cookies_;
   requesters["a reader"] = "";
   for (const NodeIndex peer : healed.peers) {
@@ -179,8 +181,9 @@ void AccessWorkload::check_audience(const std::string& channel, const HealedClus
                               .token = kReaderToken,
                               .cookie = cookie},
                              [this, who, expected](const Operators::Answer& answer) {
+                               context_.coverage.ran(Check::kPrivateIncidentAudience);
                                if (answer.status == expected) return;
-                               fail("safety", "a private incident is for its members and holders",
+                               fail(Check::kPrivateIncidentAudience,
                                     who + " gets " + std::to_string(answer.status));
                              });
     }
@@ -194,8 +197,9 @@ void AccessWorkload::audit(const HealedCluster& healed) {
   cookies_.clear();
   for (const char* user : kAccessUsers) sign_in(user, healed.peers.front());
   healed.pass(kAccessAnswerWait);
+  context_.coverage.ran(Check::kUsersCanSignIn, kAccessUsers.size());
   if (cookies_.size() < kAccessUsers.size()) {
-    return fail("liveness", "after healing users can sign in", "a link from /ir web failed");
+    return fail(Check::kUsersCanSignIn, "a link from /ir web failed");
   }
   for (const char* channel : {kPrivateChannel, kTurningChannel}) check_audience(channel, healed);
 }

@@ -46,7 +46,7 @@ class AccessWorkload final : public Workload {
   [[nodiscard]] std::optional<std::set<std::string>> expected_audience(const std::string& channel,
                                                                        const HealedCluster& healed);
   void check_audience(const std::string& channel, const HealedCluster& healed);
-  void fail(std::string kind, std::string property, std::string detail);
+  void fail(Check check, std::string detail);
 
   WorkloadContext context_;
   RandomStream random_{context_.plan.options.seed, "access"};

@@ -84,12 +84,14 @@ void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
     if (step.action == AlertAction::kResolve) note_resolution(incident, peer, answer.status);
     // A peer does not find an incident that has not reached it yet.
     if (answer.status == 0 || answer.status == 503 || (answer.status == 404 && !delivers)) {
+      coverage_.excused(Check::kAlertRequestIsServed);
       if (attempt + 1 == step.peers.size()) return;
       return scheduler_.after(kAlertRetryPause,
                               [this, &step, attempt] { perform(step, attempt + 1); });
     }
+    coverage_.ran(Check::kAlertRequestIsServed);
     if (answer.status / 100 != 2) {
-      return verdict_.fail({"safety", "a valid request about alerts is served",
+      return verdict_.fail({Check::kAlertRequestIsServed,
                             description_of(step) + ": " + answer.error_text(), scheduler_.now()});
     }
     acknowledged_.push_back({step, incident});
@@ -120,8 +122,9 @@ void AlertWorkload::audit(const HealedCluster& healed) {
     return fault.kind == FaultKind::kClockStep || fault.kind == FaultKind::kFarClock;
   });
   const auto incidents = read_alert_incidents(machines_[healed.peers.front()].store());
-  auto failure = check_alert_incidents(incidents, acknowledged_, clocks_jump);
-  if (!failure) failure = check_firing_alerts(incidents, acknowledged_, resolutions_, clocks_jump);
+  auto failure = check_alert_incidents(incidents, acknowledged_, coverage_, clocks_jump);
+  if (!failure)
+    failure = check_firing_alerts(incidents, acknowledged_, resolutions_, coverage_, clocks_jump);
   if (!failure) return;
   failure->at = scheduler_.now();
   verdict_.fail(*std::move(failure));

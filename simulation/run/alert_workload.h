@@ -17,11 +17,12 @@ namespace simulation {
 class AlertWorkload final : public Workload {
  public:
   AlertWorkload(const Plan& plan, Machines& machines, const Placement& placement,
-                Scheduler& scheduler, Verdict& verdict, Operators& operators)
+                Scheduler& scheduler, Coverage& coverage, Verdict& verdict, Operators& operators)
       : plan_(plan),
         machines_(machines),
         placement_(placement),
         scheduler_(scheduler),
+        coverage_(coverage),
         verdict_(verdict),
         operators_(operators) {}
 
@@ -37,13 +38,14 @@ class AlertWorkload final : public Workload {
   Machines& machines_;
   const Placement& placement_;
   Scheduler& scheduler_;
+  Coverage& coverage_;
   Verdict& verdict_;
   Operators& operators_;
   std::map<std::string, std::string> newest_;   // By group: the incident of its last delivery.
   std::map<std::string, std::string> targets_;  // By idempotency key: the incident.
   std::vector<AcknowledgedAlertStep> acknowledged_;
   std::vector<AlertResolution> resolutions_;
-  SignInWorkload sign_ins_{plan_.options, scheduler_, verdict_, operators_};
+  SignInWorkload sign_ins_{plan_.options, scheduler_, coverage_, verdict_, operators_};
 };
 
 }  // namespace simulation

@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "simulation/check/persona_listing.h"
+#include "slack/feature/outcome.h"
 
 namespace simulation {
 
@@ -50,7 +51,7 @@ void EventCourier::deliver(const Parcel& parcel) {
 void EventCourier::retry(Parcel parcel, const node::HttpReply& reply) {
   if (response_header(reply, "X-Slack-No-Retry") == "1")
     return coverage_.reach(Mark::kBothQueuesFull);
-  if (reply.body.find("queue") != std::string::npos) coverage_.reach(Mark::kQueueFull);
+  if (reply.body == slack::kOverloadText) coverage_.reach(Mark::kQueueFull);
   if (++parcel.attempt == slack::fake::kAttemptsMax) return;
   coverage_.reach(Mark::kEventRetried);
   dispatch(parcel, slack::fake::pause_before(parcel.attempt));

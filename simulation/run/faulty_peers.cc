@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "gossip/link/refusals.h"
 #include "simulation/cluster/store_view.h"
 
 namespace simulation {
@@ -79,32 +80,37 @@ crdt::Bytes FaultyPeers::rewrite_frame(NodeIndex from, NodeIndex to, crdt::Bytes
 void FaultyPeers::check(node::Store& store, std::string_view status) {
   check_accusations(status);
   if (faults_.empty()) return;
+  if (!violators_.empty()) coverage_.ran(Check::kForgedDataIsRejected);
   for (const auto& [key, version] : outline_of(store).versions) {
     const bool forged = key == kForgedKey || version.of(kForger) > 0;
-    if (forged) fail("nothing of a lie is stored", "document " + key);
+    if (forged) fail(Check::kForgedDataIsRejected, "document " + key);
   }
 }
 
 void FaultyPeers::check_accusations(std::string_view status) {
   using nlohmann::json;
   const json parsed = json::parse(status, nullptr, false);
+  if (!parsed.is_object()) return;
   // A faulty peer does not know what the tap sent in its name, and accuses peers that repeat it.
-  if (!parsed.is_object() || violators_.contains(parsed.value("name", ""))) return;
+  const bool reporter_is_faulty = violators_.contains(parsed.value("name", ""));
   const std::string refused = parsed.value("roster_refused", json::array()).dump();
   for (const json& peer : parsed.at("peers")) {
-    if (!peer.contains("lies")) continue;
     const std::string name = peer.at("name");
+    const bool blamed = peer.contains("lies");
     if (violators_.contains(name)) {
-      if (refused.find(name + " violated the protocol") != std::string::npos)
-        coverage_.reach(Mark::kFaultyPeerReported);
-    } else if (!false_accusations_possible_) {
-      fail("nobody honest is called a liar", std::string(name).append(", of ").append(refused));
+      const bool reported = refused.find(name + gossip::Refusals::kViolated) != std::string::npos;
+      if (blamed && reported && !reporter_is_faulty) coverage_.reach(Mark::kFaultyPeerReported);
+      continue;
+    }
+    const bool excuse = reporter_is_faulty || false_accusations_possible_;
+    if (coverage_.runs_unless(excuse, Check::kCorrectPeerIsNotBlamed) && blamed) {
+      fail(Check::kCorrectPeerIsNotBlamed, std::string(name).append(", of ").append(refused));
     }
   }
 }
 
-void FaultyPeers::fail(std::string property, std::string detail) {
-  verdict_.fail({"safety", std::move(property), std::move(detail), scheduler_.now()});
+void FaultyPeers::fail(Check check, std::string detail) {
+  verdict_.fail({check, std::move(detail), scheduler_.now()});
 }
 
 }  // namespace simulation

@@ -39,7 +39,7 @@ class FaultyPeers final : public Interceptor {
   [[nodiscard]] std::optional<Violation> violation_of(NodeIndex node) const;
   [[nodiscard]] crdt::Bytes rewrite_frame(NodeIndex from, NodeIndex to, crdt::BytesView frame);
   void check_accusations(std::string_view status);
-  void fail(std::string property, std::string detail);
+  void fail(Check check, std::string detail);
 
   const Scheduler& scheduler_;
   Coverage& coverage_;

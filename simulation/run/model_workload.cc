@@ -51,23 +51,23 @@ void ModelWorkload::schedule() {
   }
 }
 
-void ModelWorkload::fail(std::string kind, std::string property, std::string detail) {
-  verdict_.fail({std::move(kind), std::move(property), std::move(detail), scheduler_.now()});
+void ModelWorkload::fail(Check check, std::string detail) {
+  verdict_.fail({check, std::move(detail), scheduler_.now()});
 }
 
 void ModelWorkload::perform(const ModelStep& step, std::size_t attempt) {
   const NodeIndex node = cluster_.placement().route(step.peers[attempt]);
   const auto asked = step.action == ModelAction::kShow ? version_of(node) : std::nullopt;
   const auto on_answer = [this, &step, attempt, node, asked](const Operators::Answer& answer) {
-    if (answer.status == 0 || answer.status == 503) {
+    if (!coverage_.runs_unless(answer.status == 0 || answer.status == 503,
+                               Check::kModelRequestIsServed)) {
       if (attempt + 1 == step.peers.size()) return;
       coverage_.reach(Mark::kModelStepRetried);
       return scheduler_.after(kModelRetryPause,
                               [this, &step, attempt] { perform(step, attempt + 1); });
     }
     if (answer.status != 200 && answer.status != 404) {
-      return fail("safety", "a valid request about a model is served",
-                  description_of(step) + ": " + answer.error_text());
+      return fail(Check::kModelRequestIsServed, description_of(step) + ": " + answer.error_text());
     }
     if (answer.status == 200) note_success(step);
     if (!asked || !is_conclusive(answer) || version_of(node) != asked) return;
@@ -129,12 +129,15 @@ void ModelWorkload::check(NodeIndex node, const ReferenceFacts& facts, const std
   if (missing && name != "stats" && !facts.definitions.contains(name)) return;
   const std::string wrong = missing ? "is missing" : wrong_result(facts, name, answer.body);
   if (wrong.empty()) {
-    if (!facts.events.empty()) coverage_.reach(Mark::kLiveResultChecked);
+    if (facts.events.empty()) return;
+    coverage_.reach(Mark::kLiveResultChecked);
+    coverage_.ran(Check::kModelEqualsFold);
   } else if (cluster_.observations().lost_record.contains(node)) {
     coverage_.reach(Mark::kResultKeptLostRecord);
+    coverage_.excused(Check::kModelEqualsFold);
   } else {
-    fail("safety", "a live result equals the fold of the store",
-         name + " on " + letter_of(node) + ' ' + wrong);
+    coverage_.ran(Check::kModelEqualsFold);
+    fail(Check::kModelEqualsFold, name + " on " + letter_of(node) + ' ' + wrong);
   }
 }
 
@@ -169,7 +172,13 @@ std::string ModelWorkload::compare(const std::vector<NodeIndex>& peers,
     const Operators::Answer& first = answers->at({name, peers.front()});
     if (node != peers.front() && answer.body == first.body) continue;
     check(node, *facts, name, answer);
-    if (node != peers.front()) fail("safety", "all peers give the same result", subject);
+    if (node != peers.front()) fail(Check::kModelResultsAreEqual, subject);
+  }
+  // Only the last poll gets here.
+  for (const auto& [question, answer] : *answers) {
+    if (answer.status != 200) continue;
+    coverage_.ran(Check::kModelsBecomeLive);
+    if (question.second != peers.front()) coverage_.ran(Check::kModelResultsAreEqual);
   }
   return {};
 }
@@ -179,7 +188,7 @@ void ModelWorkload::audit(const HealedCluster& healed) {
   const Time until = scheduler_.now() + kModelsLiveMax;
   for (std::string why = compare(healed.peers, healed.pass); !why.empty() && !verdict_.failure();
        why = compare(healed.peers, healed.pass)) {
-    if (scheduler_.now() > until) return fail("liveness", "after healing every model is live", why);
+    if (scheduler_.now() > until) return fail(Check::kModelsBecomeLive, why);
     healed.pass(kModelRetryPause);
   }
 }

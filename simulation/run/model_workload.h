@@ -54,7 +54,7 @@ class ModelWorkload final : public Workload {
   // Returns why the results cannot be compared yet, or an empty string after comparing them.
   [[nodiscard]] std::string compare(const std::vector<NodeIndex>& peers,
                                     const std::function<void(Duration)>& pass);
-  void fail(std::string kind, std::string property, std::string detail);
+  void fail(Check check, std::string detail);
 
   const Plan& plan_;
   Cluster& cluster_;

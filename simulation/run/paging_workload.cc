@@ -24,7 +24,7 @@ PagingWorkload::PagingWorkload(WorkloadContext context)
       checks_(context_.cluster.size(), context_.scheduler, context_.coverage, context_.verdict),
       heartbeats_(context_.scheduler, context_.coverage, context_.verdict),
       senders_(context_.plan, context_.cluster.machines(), context_.scheduler, context_.operators,
-               context_.verdict, checks_, heartbeats_),
+               context_.coverage, context_.verdict, checks_, heartbeats_),
       peers_(context_.cluster.size()) {}
 
 void PagingWorkload::schedule() {
@@ -160,7 +160,7 @@ void PagingWorkload::end_windows(NodeIndex peer) {
   }
 }
 
-std::optional<Failure> PagingWorkload::check_healed(NodeIndex peer) {
+std::optional<Failure> PagingWorkload::check_healed(NodeIndex peer, Coverage& coverage) {
   auto firing = read_firing_alerts(context_.cluster.machine(peer).store());
   const PagingView view = view_of_peer(peer);
   auto expected = expected_firing(senders_.attempts());
@@ -168,25 +168,36 @@ std::optional<Failure> PagingWorkload::check_healed(NodeIndex peer) {
     expected[name] = 1;
   }
   for (const auto& [source, count] : expected) {
-    if (count && firing[source].size() < *count) {
-      return Failure{"liveness", "an accepted alert fires until it is resolved", source};
+    if (!count) {
+      coverage.excused(Check::kAlertFiresUntilResolved);
+      coverage.excused(Check::kResolvedKeyDoesNotFire);
+      continue;
+    }
+    coverage.ran(*count == 0 ? Check::kResolvedKeyDoesNotFire : Check::kAlertFiresUntilResolved);
+    if (firing[source].size() < *count) {
+      return Failure{Check::kAlertFiresUntilResolved, source};
     }
     if (count == 0U && !firing[source].empty()) {
-      return Failure{"liveness", "a resolved key does not fire", source};
+      return Failure{Check::kResolvedKeyDoesNotFire, source};
     }
   }
   for (const auto& [source, alerts] : firing) {
     for (const std::string& alert : alerts) {
+      coverage.ran(Check::kDuePageIsSent);
       if (checks_.is_paged(view, source, alert)) continue;
-      return Failure{"liveness", "a page that is due is sent",
+      return Failure{Check::kDuePageIsSent,
                      source + " fires, but no page about it has reached everyone"};
     }
   }
   for (const StoredPage& stored : view.pages) {
+    const auto has_ended = [&](const std::string& alert) {
+      return !firing[stored.source].contains(alert);
+    };
+    if (!stored.merged && std::ranges::any_of(stored.alerts, has_ended))
+      coverage.ran(Check::kPageStopsWithItsAlerts);
     for (const auto& [alert, zone] : stored.firing) {
       if (stored.merged || firing[stored.source].contains(alert)) continue;
-      return Failure{"liveness", "a page stops when its alerts have ended",
-                     stored.page.id + " of " + stored.source};
+      return Failure{Check::kPageStopsWithItsAlerts, stored.page.id + " of " + stored.source};
     }
   }
   return std::nullopt;
@@ -197,12 +208,14 @@ void PagingWorkload::audit(const HealedCluster& healed) {
   const NodeIndex peer = healed.peers.front();
   settled_at_ = context_.scheduler.now() + kPagingSettles;
   beat_again(healed);
-  auto failure = check_windows(senders_.attempts(), view_of_peer(peer));
+  auto failure = check_windows(senders_.attempts(), view_of_peer(peer), context_.coverage);
   end_windows(peer);
   const Duration limit = 2 * (send_bound(peers_.size()) + kPagingStepWait * kPagedPeople.size());
   for (Duration waited{}; !failure; waited += 5s) {
     healed.pass(5s);
-    auto open = check_healed(peer);
+    Coverage counted;
+    auto open = check_healed(peer, counted);
+    if (!open || waited >= limit) context_.coverage.add(counted);
     if (!open) break;
     if (waited >= limit) failure = std::move(open);
   }

@@ -43,7 +43,7 @@ class PagingWorkload final : public Workload {
   void sample_peer(NodeIndex peer);
   void beat_again(const HealedCluster& healed);
   void end_windows(NodeIndex peer);
-  [[nodiscard]] std::optional<Failure> check_healed(NodeIndex peer);
+  [[nodiscard]] std::optional<Failure> check_healed(NodeIndex peer, Coverage& coverage);
 
   WorkloadContext context_;
   RandomStream random_;

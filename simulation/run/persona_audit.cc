@@ -15,23 +15,22 @@ constexpr Duration kAuditStageMax = 15min;
 // A disconnection waits this long for an unreachable member. One stays for good if its machine was
 // reused and the only store that held its removal was lost.
 constexpr Duration kAbsentMemberWait = 1h;
-constexpr const char* kDisconnectionEnds = "every disconnection ends";
 
 }  // namespace
 
 void PersonaAudit::run() {
   if (workload_.members().empty()) return;
-  settle("after healing every profile matches its last emoji");
+  settle(Check::kProfileMatchesEmoji);
   for (const auto& [id, member] : workload_.members()) {
     if (listing_[id].state == "pending" || member.token_lost) act(PersonaAction::kConsent, id);
     if (listing_[id].pairs.contains("default")) act(PersonaAction::kRemove, id, "default");
     act(PersonaAction::kStatus, id);
   }
   reconnected_ = true;
-  settle("without a status every user has their own name and photo");
+  settle(Check::kOwnProfileIsRestored);
   for (const auto& [id, member] : workload_.members()) act(PersonaAction::kDisconnect, id);
   all_disconnected_ = true;
-  settle("disconnecting leaves the user's own name and photo");
+  settle(Check::kDisconnectionRestoresProfile);
 }
 
 void PersonaAudit::act(PersonaAction action, const std::string& user, const std::string& emoji) {
@@ -42,78 +41,106 @@ void PersonaAudit::act(PersonaAction action, const std::string& user, const std:
 
 void PersonaAudit::check_disk(NodeIndex node) {
   if (workload_.members().empty()) return;
-  const std::string token = token_in_clear(cluster_.machine(node).disk().contents(),
-                                           cluster_.api().slack().oauth().issued());
+  const auto& issued = cluster_.api().slack().oauth().issued();
+  coverage_.ran(Check::kTokensAreEncrypted, issued.size());
+  const std::string token = token_in_clear(cluster_.machine(node).disk().contents(), issued);
   if (token.empty()) return;
-  verdict_.fail({"safety", "no token is stored in clear", token + " on " + letter_of(node),
-                 scheduler_.now()});
+  verdict_.fail({Check::kTokensAreEncrypted, token + " on " + letter_of(node), scheduler_.now()});
 }
 
-void PersonaAudit::settle(const char* property) {
+void PersonaAudit::settle(Check profile_check) {
   const Time deadline = scheduler_.now() + kAuditStageMax;
   Time last_wrong = scheduler_.now();
   while (!verdict_.failure()) {
-    std::optional<Failure> failure = inspect(property);
+    std::optional<Failure> failure = inspect(profile_check);
     if (!failure && scheduler_.now() <= last_wrong + kAuditStable) continue;
     if (!failure) failure = inspect_store();
     if (!failure) break;
     failure->at = last_wrong = scheduler_.now();
-    const bool may_wait = cluster_.options().members > 0 && failure->property == kDisconnectionEnds;
+    const bool may_wait =
+        cluster_.options().members > 0 && failure->check == Check::kDisconnectionsEnd;
     if (last_wrong > deadline + (may_wait ? kAbsentMemberWait : 0s)) verdict_.fail(*failure);
   }
+  coverage_.add(std::exchange(last_poll_, {}));
   for (NodeIndex node = 0; node < cluster_.size(); ++node) check_disk(node);
 }
 
 // One node is enough, because the run later checks that all stores are equal.
-std::optional<Failure> PersonaAudit::inspect(const char* property) {
+std::optional<Failure> PersonaAudit::inspect(Check profile_check) {
   const auto body = std::make_shared<std::string>();
   workload_.client().list(0, [body](const node::HttpReply& reply) { *body = reply.body; });
   pass_(kAuditPoll);
+  last_poll_ = {};
+  last_poll_.ran(Check::kPersonasAreListed);
   auto listing = parse_listing(*body, workload_.labels());
-  if (!listing) return Failure{"liveness", "personas can be listed", *body};
+  if (!listing) return Failure{Check::kPersonasAreListed, *body};
   listing_ = std::move(*listing);
   for (const auto& [id, member] : workload_.members()) {
-    auto failure = inspect_user(id, property);
+    auto failure = inspect_user(id, profile_check);
     if (!failure) continue;
     failure->detail.insert(0, id + ' ');
     return failure;
   }
+  last_poll_.ran(Check::kProfilesSettle);
   if (workload_.idle()) return std::nullopt;
-  return Failure{"liveness", "profiles stop changing", "events are still being delivered"};
+  return Failure{Check::kProfilesSettle, "events are still being delivered"};
 }
 
-std::optional<Failure> PersonaAudit::inspect_user(const std::string& id, const char* property) {
+std::optional<Failure> PersonaAudit::inspect_user(const std::string& id, Check profile_check) {
   const PersonaWorkload::Member& member = workload_.members().at(id);
   const ListedUser& user = listing_[id];
+  if (!user.state.empty()) last_poll_.ran(Check::kPersonaQueuesDrain);
   if (!user.queue.empty())
-    return Failure{"liveness", "persona queues drain", "is in the queue " + user.queue};
+    return Failure{Check::kPersonaQueuesDrain, "is in the queue " + user.queue};
   // Muster cannot change this profile until the user consents again, in the next stage.
   const bool waits = user.state == "pending" || user.state == "disconnecting";
-  if (waits && member.token_lost && !reconnected_) return std::nullopt;
+  if (waits && member.token_lost && !reconnected_) {
+    if (user.state == "disconnecting") last_poll_.excused(Check::kDisconnectionsEnd);
+    last_poll_.excused(Check::kPersonaSettingsAreKept);
+    last_poll_.excused(profile_check);
+    return std::nullopt;
+  }
+  if (all_disconnected_) last_poll_.ran(Check::kDisconnectionsEnd);
   if (user.state == "disconnecting" || (all_disconnected_ && !user.state.empty())) {
-    return Failure{"liveness", kDisconnectionEnds, "is " + user.state};
+    return Failure{Check::kDisconnectionsEnd, "is " + user.state};
   }
   for (const auto& [emoji, pair] : user.pairs) {
+    if (!pair.look[1].empty()) listed_pictures_.insert(pair.look[1]);
+    if (!pair.look[1].empty() || pair.picture_state == "failed")
+      last_poll_.ran(Check::kPictureImportsEnd);
     if (pair.picture_state != "fetching") continue;
-    return Failure{"liveness", "every picture import ends", "waits for " + emoji};
+    return Failure{Check::kPictureImportsEnd, "waits for " + emoji};
   }
+  const auto count = [&](Check check, bool excused) {
+    excused ? last_poll_.excused(check) : last_poll_.ran(check);
+  };
   std::string wrong = member.settings.wrong(user);
-  if (!wrong.empty()) return Failure{"safety", "confirmed persona settings are kept", wrong};
-  wrong = member.profile.wrong(user, cluster_.api().slack().users().at(id).emoji);
+  count(Check::kPersonaSettingsAreKept, wrong.empty() && member.settings.needs_excuse(user));
+  if (!wrong.empty()) return Failure{Check::kPersonaSettingsAreKept, wrong};
+  const std::string& status = cluster_.api().slack().users().at(id).emoji;
+  wrong = member.profile.wrong(user, status);
+  count(profile_check, wrong.empty() && member.profile.needs_excuse(user, status));
   if (wrong.empty()) return std::nullopt;
-  return Failure{"safety", property,
-                 wrong + " while " + (user.state.empty() ? "absent" : user.state)};
+  return Failure{profile_check, wrong + " while " + (user.state.empty() ? "absent" : user.state)};
 }
 
 std::optional<Failure> PersonaAudit::inspect_store() {
   const StoreView view = view_of(cluster_.machine(cluster_.placement().route(0)).store());
+  const PictureLabels claimed = claimed_pictures(view, workload_.labels());
+  last_poll_.ran(Check::kPictureInUseIsKept, claimed.size());
+  for (const auto& [hash, label] : workload_.labels()) {
+    if (listed_pictures_.contains(label) && !claimed.contains(hash))
+      last_poll_.ran(Check::kUnusedPicturesAreDeleted);
+  }
+  if (all_disconnected_)
+    last_poll_.ran(Check::kDisconnectionDeletesData, workload_.members().size());
   const std::string lost = claimed_picture_without_bytes(view, workload_.labels());
-  if (!lost.empty()) return Failure{"safety", "a picture in use keeps its bytes", lost};
+  if (!lost.empty()) return Failure{Check::kPictureInUseIsKept, lost};
   const std::string picture = unreferenced_picture(view, workload_.labels());
-  if (!picture.empty()) return Failure{"liveness", "unreferenced pictures are deleted", picture};
+  if (!picture.empty()) return Failure{Check::kUnusedPicturesAreDeleted, picture};
   const std::string left = all_disconnected_ ? remaining_user_data(view) : "";
   if (left.empty()) return std::nullopt;
-  return Failure{"liveness", "disconnecting deletes the user's data", left};
+  return Failure{Check::kDisconnectionDeletesData, left};
 }
 
 }  // namespace simulation

@@ -8,6 +8,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -19,11 +20,12 @@ namespace simulation {
 class PersonaAudit {
  public:
   // `pass` runs the cluster for some time.
-  PersonaAudit(PersonaWorkload& workload, Cluster& cluster, Scheduler& scheduler, Verdict& verdict,
-               std::function<void(Duration)> pass)
+  PersonaAudit(PersonaWorkload& workload, Cluster& cluster, Scheduler& scheduler,
+               Coverage& coverage, Verdict& verdict, std::function<void(Duration)> pass)
       : workload_(workload),
         cluster_(cluster),
         scheduler_(scheduler),
+        coverage_(coverage),
         verdict_(verdict),
         pass_(std::move(pass)) {}
 
@@ -33,18 +35,21 @@ class PersonaAudit {
 
  private:
   void act(PersonaAction action, const std::string& user, const std::string& emoji = {});
-  // Waits until nothing has been wrong for a while. `property` names what profiles must show.
-  void settle(const char* property);
-  [[nodiscard]] std::optional<Failure> inspect(const char* property);
-  [[nodiscard]] std::optional<Failure> inspect_user(const std::string& id, const char* property);
+  // Waits until nothing has been wrong for a while. `profile_check` names what profiles must show.
+  void settle(Check profile_check);
+  [[nodiscard]] std::optional<Failure> inspect(Check profile_check);
+  [[nodiscard]] std::optional<Failure> inspect_user(const std::string& id, Check profile_check);
   [[nodiscard]] std::optional<Failure> inspect_store();
 
   PersonaWorkload& workload_;
   Cluster& cluster_;
   Scheduler& scheduler_;
+  Coverage& coverage_;
   Verdict& verdict_;
   std::function<void(Duration)> pass_;
   PersonaListing listing_;
+  Coverage last_poll_;                     // Only the last poll of a stage is counted.
+  std::set<std::string> listed_pictures_;  // The labels of those that any listing has had.
   bool reconnected_ = false;
   bool all_disconnected_ = false;
 };

@@ -1,11 +1,14 @@
 #include "simulation/run/persona_client.h"
 
+#include <algorithm>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <utility>
+#include <vector>
 
 #include "simulation/check/persona_listing.h"
 #include "slack/json/json_reader.h"
+#include "slack/persona/front/self_service.h"
 
 namespace simulation {
 namespace {
@@ -28,9 +31,14 @@ node::HttpRequest operator_request(std::string target) {
   return request;
 }
 
-PersonaClient::OnResponse confirmed_by(const char* text, const PersonaClient::OnEnd& on_end) {
+// The response must have one of `texts`. An empty text matches any body.
+PersonaClient::OnResponse confirmed_by(const std::vector<const char*>& texts,
+                                       const PersonaClient::OnEnd& on_end) {
   return [=](const node::HttpReply& reply) {
-    on_end(reply.status == 200 && reply.body.find(text) != std::string::npos);
+    const auto is_shown = [&](const char* text) {
+      return reply.body.find(text) != std::string::npos;
+    };
+    on_end(reply.status == 200 && std::ranges::any_of(texts, is_shown));
   };
 }
 
@@ -93,14 +101,18 @@ void PersonaClient::perform(const PersonaStep& step, const OnEnd& on_end) {
         scheduler_.after(kFormFillTime, [=, this] { submit_pair(step, on_end); });
       });
     case PersonaAction::kRemove:
-      return command(step, "remove " + step.emoji, confirmed_by("Removed", on_end));
+      return command(step, "remove " + step.emoji,
+                     confirmed_by({slack::persona::kPairRemovedText}, on_end));
     case PersonaAction::kPause:
-      return command(step, "pause", confirmed_by("Paused", on_end));
+      return command(step, "pause", confirmed_by({slack::persona::kPersonaPausedText}, on_end));
     case PersonaAction::kResume:
-      return command(step, "resume", confirmed_by("Resumed", on_end));
+      return command(step, "resume", confirmed_by({slack::persona::kPersonaResumedText}, on_end));
     default:
       CHECK(step.action == PersonaAction::kDisconnect);
-      return command(step, "disconnect", confirmed_by("your pairs", on_end));
+      return command(
+          step, "disconnect",
+          confirmed_by({slack::persona::kDisconnectingText, slack::persona::kDeletingPairsText},
+                       on_end));
   }
 }
 
@@ -121,7 +133,7 @@ void PersonaClient::onboard(const PersonaStep& step, const OnEnd& on_end) {
   request.method = "POST";
   request.content_type = "application/json";
   request.body = file.dump();
-  send(step.node, std::move(request), kStepTimeout, confirmed_by("", on_end));
+  send(step.node, std::move(request), kStepTimeout, confirmed_by({""}, on_end));
 }
 
 void PersonaClient::submit_pair(const PersonaStep& step, const OnEnd& on_end) {
@@ -135,7 +147,8 @@ void PersonaClient::submit_pair(const PersonaStep& step, const OnEnd& on_end) {
   // The modal offers to remove the picture only if the pair has one.
   if (!body && input.erase("photo") > 0) body = slack_.client().submit(now(), step.user, input);
   if (!body) return on_end(false);
-  send(step.node, from_slack(*body), kStepTimeout, confirmed_by("Saved", on_end));
+  send(step.node, from_slack(*body), kStepTimeout,
+       confirmed_by({slack::persona::kPairSavedText}, on_end));
 }
 
 void PersonaClient::consent(const PersonaStep& step, const OnEnd& on_end) {
@@ -145,7 +158,7 @@ void PersonaClient::consent(const PersonaStep& step, const OnEnd& on_end) {
     node::HttpRequest callback = browser_request(slack::fake::url_target(*url));
     const std::string cookie = response_header(reply, "Set-Cookie");
     callback.cookie = cookie.substr(0, cookie.find(';'));
-    send(writer_of(step), std::move(callback), kStepTimeout, confirmed_by("", on_end));
+    send(writer_of(step), std::move(callback), kStepTimeout, confirmed_by({""}, on_end));
   };
   send(step.node, browser_request("/slack/install?for=persona"), slack::fake::kAnswerMax,
        redirected);

@@ -5,18 +5,18 @@
 #include <set>
 #include <stdexcept>
 
-#include "crdt/base/check.h"
 #include "simulation/check/archive.h"
 #include "simulation/check/boards.h"
 #include "simulation/check/bounds.h"
-#include "simulation/check/cursor_checker.h"
-#include "simulation/check/equality.h"
 #include "simulation/check/oracle.h"
 #include "simulation/check/status_checker.h"
 #include "simulation/cluster/nemesis.h"
 #include "simulation/core/shared_secret_cache.h"
 #include "simulation/core/signature_cache.h"
 #include "simulation/operators/operators.h"
+#include "simulation/replication/cursor_checker.h"
+#include "simulation/replication/process_checker.h"
+#include "simulation/replication/recovery_checker.h"
 #include "simulation/run/diagram_recorder.h"
 #include "simulation/run/faulty_peers.h"
 #include "simulation/run/run_settings.h"
@@ -31,21 +31,25 @@ class Runner {
   Runner(const Plan& plan, const RunSettings& settings)
       : plan_(plan),
         trace_(trace_of(settings)),
-        archive_(scheduler_, coverage_, verdict_),
+        archive_(scheduler_, coverage_, verdict_, plan.options.retention),
         cluster_(plan.options, scheduler_, trace_, coverage_,
                  storage_of(plan.options, settings, archive_)),
-        oracle_(plan_, coverage_, verdict_),
-        traffic_(plan_, cluster_, scheduler_, coverage_, oracle_, [this] { return fault_free(); }),
-        nemesis_(plan.options, cluster_, scheduler_, coverage_,
-                 [this](NodeIndex node) { on_loss(node); }),
+        acknowledgements_(cluster_, losses_, scheduler_, coverage_, verdict_),
+        oracle_(plan_, coverage_, verdict_, losses_.documents()),
+        traffic_(plan_, cluster_, scheduler_, coverage_, oracle_, acknowledgements_, losses_,
+                 [this] { return fault_free(kRelinkedWithin); }),
+        nemesis_(plan.options, cluster_, scheduler_, coverage_, nemesis_hooks()),
         operator_checker_(cluster_, scheduler_, coverage_, verdict_),
-        operators_(plan_, cluster_, scheduler_, coverage_, operator_checker_, hooks()),
-        cursors_(plan.options.seed, cluster_.machines(), archive_, nemesis_),
+        operators_(plan_, cluster_, scheduler_, coverage_, operator_checker_, operator_hooks()),
+        cursors_(plan.options.seed, cluster_.machines(), archive_, losses_, coverage_),
+        processes_(cluster_, nemesis_, losses_, coverage_, verdict_),
+        recovery_({cluster_, nemesis_, losses_, acknowledgements_, archive_, scheduler_, coverage_,
+                   verdict_, [this](Duration time) { pass(time); }}),
         status_checker_(cluster_.machines(),
                         [this](Duration time) { return pass(time), passing(); }),
         faulty_peers_(plan, scheduler_, coverage_, verdict_),
         workloads_(make_workloads({plan, cluster_, scheduler_, coverage_, verdict_, operators_,
-                                   oracle_, [this] { return fault_free(); },
+                                   oracle_, [this] { return fault_free(Nemesis::kRecoveryTime); },
                                    [this](Duration time) { pass(time); }})),
         check_random_(plan.options.seed, "looks") {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
@@ -60,8 +64,9 @@ class Runner {
     try {
       play();
     } catch (const std::runtime_error& error) {  // Thrown for an unreadable store.
-      fail("safety", "stores stay readable", error.what());
+      fail(Check::kStoreIsReadable, error.what());
     }
+    processes_.finish();
     if (recorder_) recorder_->finish(scheduler_.now());
     return report();
   }
@@ -82,37 +87,48 @@ class Runner {
     operators_.expedite();
     if (passing()) finish_operator_steps();
     if (passing()) finish_traffic();
-    if (passing()) converge();
+    if (passing()) recovery_.converge();
     for (const NodeIndex node : operators_.force_removed()) on_loss(node);
+    if (passing()) note_broken_stores();
     if (passing()) check_removed();
     audit_workloads(&Workload::audit);
     if (passing()) check_boards();
-    if (passing()) converge();
-    if (passing()) check_quiescence();
+    if (passing()) recovery_.converge();
+    if (passing()) stop_removed_nodes();
+    if (passing()) recovery_.check_quiescence();
     if (passing()) check_statuses();
     if (passing() && plan_.options.members > 0) inspect();
-    if (passing()) wait_for_purge();
+    if (passing()) recovery_.wait_for_purge();
     audit_workloads(&Workload::audit_after_expiry);
     if (passing()) check_cursors();
-    if (passing())
-      converge();  // A late answer from Slack may have caused a change that is still replicating.
+    // A late answer from Slack may have caused a change that is still replicating.
+    if (passing()) recovery_.converge();
     if (passing()) check_all();
     if (passing()) check_audit_log();
     if (passing()) check_calls();
   }
 
-  Operators::Hooks hooks() {
+  Nemesis::Hooks nemesis_hooks() {
+    return {[this](NodeIndex node) { on_loss(node); },
+            [this](NodeIndex node, crdt::BytesView row) { losses_.row_corrupted(node, row); },
+            [this](NodeIndex node, const Outline& before) {
+              losses_.hidden_rollback(node, cluster_.machine(node), before);
+            }};
+  }
+
+  Operators::Hooks operator_hooks() {
     return {[this](NodeIndex node) { on_loss(node); },
             [this](NodeIndex joiner, NodeIndex sponsor) { nemesis_.on_join_step(joiner, sponsor); },
             [this](const std::string& channel) { oracle_.channel_forgotten(channel); },
-            [this] { oracle_.suffix_shared(); }};
+            [this](char suffix) { oracle_.suffix_shared(suffix); }};
   }
 
   void finish_operator_steps() {
     const Time until = scheduler_.now() + kOperatorStepsMax;
     while (passing() && !operators_.idle() && scheduler_.now() < until) pass(kPoll);
+    coverage_.ran(Check::kOperationsComplete, plan_.operator_steps.size());
     if (!passing() || operators_.idle()) return;
-    fail("liveness", "after healing every order is carried out", operators_.unfinished_steps());
+    fail(Check::kOperationsComplete, operators_.unfinished_steps());
   }
 
   // Stops the removed nodes, which have been refused for long enough to test that.
@@ -131,181 +147,89 @@ class Runner {
   [[nodiscard]] node::Store& store(NodeIndex node) { return cluster_.machine(node).store(); }
   [[nodiscard]] bool passing() const { return !verdict_.failure(); }
 
-  // Clock drift alone can make a node suspect a VM rollback and replace its Replica.
-  [[nodiscard]] bool fault_free() const {
-    const Time earliest = scheduler_.now() - Nemesis::kRecoveryTime;
-    return nemesis_.fault_free() && operators_.fault_free() && observed_.rebuilt_at < earliest;
+  // Clock drift alone can make a node replace its Replica. ProcessChecker limits how often.
+  [[nodiscard]] bool fault_free(Duration after_rebuild) const {
+    const auto& rebuilds = observed_.rebuilds;
+    return nemesis_.fault_free() && operators_.fault_free() &&
+           (rebuilds.empty() || rebuilds.back().second + after_rebuild < scheduler_.now());
   }
 
-  void fail(std::string kind, std::string property, std::string detail) {
-    verdict_.fail({std::move(kind), std::move(property), std::move(detail), scheduler_.now()});
+  [[nodiscard]] std::vector<NodeIndex> healthy_members() const {
+    return recovery_.healthy_members();
+  }
+
+  void fail(Check check, std::string detail) {
+    verdict_.fail({check, std::move(detail), scheduler_.now()});
   }
 
   void pass(Duration time) {
     const Time until = scheduler_.now() + time;
     while (passing() && scheduler_.step(until)) {
       if (recorder_) recorder_->poll(scheduler_.now());
+      losses_.poll();
       report_cursor_gap(cursors_.check_stored_cursors());
-      if (observed_.queue_max > kQueueMax) {
-        fail("bounds", "a node's queue stays short", std::to_string(observed_.queue_max));
-      }
-      if (!observed_.spinning_node.empty()) {
-        fail("bounds", "nobody is woken again and again for nothing", observed_.spinning_node);
-      }
-      // Anti-entropy repairs this divergence, which would hide its cause.
-      const bool sound = nemesis_.corrupted().empty() && nemesis_.hidden_rollbacks() == 0;
-      if (!observed_.divergence_notice.empty() && sound) {
-        fail("safety", "two states have two vectors", observed_.divergence_notice);
-      }
-      if (!observed_.rollback_notice.empty() && nemesis_.hidden_rollbacks() == 0) {
-        fail("safety", "nobody takes itself for put back who was not", observed_.rollback_notice);
-      }
+      processes_.poll(scheduler_.now());
     }
-  }
-
-  // Returns the nodes that must agree at the end. Corrupted stores are left out. They are repaired
-  // only when a read or a scrub finds the corruption, which may be after the run, and their
-  // unreplicated data cannot be repaired.
-  [[nodiscard]] std::vector<NodeIndex> healthy_members() const {
-    std::vector<NodeIndex> nodes;
-    for (NodeIndex node = 0; node < cluster_.size(); ++node) {
-      if (nemesis_.broken().contains(node) || nemesis_.corrupted().contains(node)) continue;
-      if (!cluster_.placement().is_member(node)) continue;
-      nodes.push_back(node);
-    }
-    CHECK(!nodes.empty());  // Otherwise every check would pass.
-    return nodes;
   }
 
   void finish_traffic() {
     const Time until = scheduler_.now() + kTrafficMax;
     while (passing() && !traffic_.idle() && scheduler_.now() < until) pass(kPoll);
-    if (passing() && !traffic_.idle())
-      fail("liveness", "every command ends", "some are still open");
-  }
-
-  void converge() {
-    const Time begin = scheduler_.now();
-    const bool slow = nemesis_.hidden_rollbacks() > 0 || scans_slowly(plan_.options);
-    while (passing() && !(unlinked(cluster_, healthy_members()).empty() &&
-                          equal(cluster_.machines(), healthy_members()))) {
-      if (scheduler_.now() - begin > (slow ? kSlowConvergeMax : kConvergeMax)) {
-        return fail("liveness", "after healing all peers become equal",
-                    differences(cluster_, healthy_members()));
-      }
-      pass(kPoll);
-    }
-    converged_after_ = std::max(converged_after_, scheduler_.now() - begin);
+    coverage_.ran(Check::kCommandsEnd, plan_.commands.size());
+    if (passing() && !traffic_.idle()) fail(Check::kCommandsEnd, "some are still open");
   }
 
   void audit_workloads(void (Workload::*audit)(const HealedCluster&)) {
     for (const auto& workload : workloads_) {
       if (!passing()) return;
-      const bool whole = nothing_lost() && operators_.force_removed().empty();
-      (*workload.*audit)({healthy_members(), [this](Duration time) { pass(time); }, whole});
+      (*workload.*
+       audit)({healthy_members(), [this](Duration time) { pass(time); }, losses_.documents()});
     }
   }
 
   void check_audit_log() {
     const auto wrong = operators_.audit_ledger().check(cluster_.machines(), healthy_members(),
-                                                       nemesis_.hidden_rollbacks() == 0);
-    if (wrong) fail("safety", "every audited change has one entry on every peer", *wrong);
+                                                       !losses_.has_fork());
+    coverage_.ran(Check::kAuditLogIsComplete, operators_.audit_ledger().size());
+    if (wrong) fail(Check::kAuditLogIsComplete, *wrong);
   }
 
   // Waits until every channel has one board that matches its document.
   void check_boards() {
     if (plan_.options.slack_calls == 0) return;
-    // After a lost disk, a clock years ahead or a message from a removed node, a board may be stale
-    // until its channel changes again.
-    const bool far = plan_.options.faults.contains(FaultKind::kFarClock);
     ExpectedBoards wanted{
         cluster_.placement().members(), {}, plan_.options.members > 0 ? cluster_.size() : 0U};
     if (!nemesis_.broken().empty()) wanted = {0, channels_after_loss(plan_)};
-    const bool known = wanted.channels ? !wanted.channels->empty() && nemesis_.corrupted().empty()
-                                       : nothing_lost() && operators_.force_removed().empty();
-    if (far || !known) return wait_until_idle();
-    const slack::fake::SlackWebApi& slack = cluster_.api().slack();
     const Time begin = scheduler_.now();
-    const auto wrong = [&] { return wrong_board(slack, store(healthy_members().front()), wanted); };
-    for (std::string found = wrong(); passing() && !found.empty(); found = wrong()) {
-      if (scheduler_.now() - begin > kBoardsMax) {
-        return fail("liveness", "after healing every channel has its board", found);
+    while (passing()) {
+      Coverage counted;
+      const std::string wrong =
+          wrong_board(cluster_.api().slack(), store(healthy_members().front()), wanted,
+                      losses_.documents(), counted);
+      if (wrong.empty()) {
+        coverage_.add(counted);
+        // The boards that were excused may still be changing.
+        if (counted.count(Check::kBoardsAreCurrent).excused > 0) recovery_.wait_until_idle();
+        return;
       }
+      if (scheduler_.now() - begin > kBoardsMax) return fail(Check::kBoardsAreCurrent, wrong);
       pass(kBoardsPoll);
-    }
-  }
-
-  // Waits until the stores stop changing, so that no node has calls to Slack left.
-  void wait_until_idle() {
-    const Time until = scheduler_.now() + kBoardsMax;
-    for (std::uint64_t seen = 0; passing() && writes() != seen && scheduler_.now() < until;) {
-      seen = writes();
-      pass(kBoardsIdleTime);
     }
   }
 
   // Checks the rules for calls to Slack that hold under any fault.
   void check_calls() {
     cluster_.api().check_rate_limits(plan_.options.length, verdict_);
-    const std::string twice = posted_twice(cluster_.api().slack());
-    if (!twice.empty() && nothing_lost()) fail("safety", "one cause posts one message", twice);
-  }
-
-  [[nodiscard]] std::uint64_t writes() {
-    std::uint64_t sum = 0;
-    for (const NodeIndex node : healthy_members()) sum += cluster_.machine(node).disk().writes();
-    return sum;
-  }
-
-  // Checks that the stores stop changing and that links carry only probes.
-  void check_quiescence() {
-    stop_removed_nodes();
-    pass(kSettle + cluster_.size() * kProbedEvery);
-    // Those nodes keep retrying.
-    if (!nemesis_.broken().empty() || !nemesis_.corrupted().empty()) return;
-    std::uint64_t written = 0;
-    std::uint64_t sent = 0;
-    Time begin{};
-    // Each node may still sweep its log and update its incident index, once each.
-    std::size_t late_writes = 2 * cluster_.size();
-    const auto changed = [&] { return writes() != written && late_writes-- > 0; };
-    // Every board shows the latest change of membership, and Slack accepts only a few updates a
-    // minute.
-    std::uint64_t calls = 0;
-    const Time boards_until = scheduler_.now() + kBoardsMax;
-    const ApiNetwork& api = cluster_.api();
-    const auto still_calling = [&] {
-      return api.calls() != calls && scheduler_.now() < boards_until;
-    };
-    do {
-      wait_for_purge();
-      begin = scheduler_.now();
-      written = writes();
-      calls = api.calls();
-      sent = cluster_.network().bytes_sent();
-      pass(kQuiet);
-    } while (passing() && (archive_.cutoff_moved_at() >= begin || still_calling() || changed()));
-    if (writes() != written) fail("liveness", "equal peers are quiet", "stores still change");
-    const std::uint64_t ends = cluster_.size() * (cluster_.size() - 1);
-    const std::uint64_t seconds =
-        static_cast<std::uint64_t>(kQuiet / 1s) * std::max<std::uint64_t>(ends, 1);
-    const std::uint64_t rate = (cluster_.network().bytes_sent() - sent) / seconds;
-    if (rate > kQuietBytesMax) {
-      fail("liveness", "equal peers are quiet",
-           std::to_string(rate) + " bytes a link's end and second");
-    }
-  }
-
-  // Waits until all nodes have purged the records below the latest cutoff. It moves once a minute.
-  void wait_for_purge() {
-    while (passing() && scheduler_.now() - archive_.cutoff_moved_at() < kPurgeWithin) pass(kPoll);
+    const std::string twice = posted_twice(cluster_.api().slack(), losses_.documents(), coverage_);
+    if (!twice.empty()) fail(Check::kMessageIsPostedOnce, twice);
   }
 
   // Checks that every healthy member reports all the others as alive.
   void check_statuses() {
     const auto wrong = status_checker_.error_after(kStatusCorrectWithin, healthy_members());
+    coverage_.ran(Check::kPeersSeeEachOtherAlive, healthy_members().size());
     if (wrong && passing()) {
-      fail("liveness", "after healing everybody believes everybody alive", *wrong);
+      fail(Check::kPeersSeeEachOtherAlive, *wrong);
     }
     for (const NodeIndex node : healthy_members())
       faulty_peers_.check(store(node), status_checker_.last_status(node));
@@ -313,13 +237,16 @@ class Runner {
 
   // Checks that a node that was removed while offline learns of it.
   void check_removed() {
+    std::set<NodeIndex> removed;
     const auto still_ready =
-        status_checker_.removed_but_ready_after(kRemovalNoticedWithin, [this](NodeIndex node) {
-          return cluster_.placement().role(node) == MachineRole::kRemoved &&
-                 operator_checker_.removal_is_stored(node);
+        status_checker_.removed_but_ready_after(kRemovalNoticedWithin, [&](NodeIndex node) {
+          if (cluster_.placement().role(node) != MachineRole::kRemoved) return false;
+          if (!operator_checker_.removal_is_stored(node)) return false;
+          removed.insert(node);
+          return true;
         });
-    if (still_ready && passing())
-      fail("liveness", "who was removed sends people elsewhere", *still_ready);
+    coverage_.ran(Check::kRemovedPeerIsNotReady, removed.size());
+    if (still_ready && passing()) fail(Check::kRemovedPeerIsNotReady, *still_ready);
   }
 
   void check_node(NodeIndex node) {
@@ -330,7 +257,7 @@ class Runner {
   }
 
   void report_cursor_gap(const std::optional<std::string>& lacking) {
-    if (lacking) fail("safety", "a cursor vouches for what is there", *lacking);
+    if (lacking) fail(Check::kCursorIsCovered, *lacking);
   }
 
   // Checks the cursors for permanently broken nodes, whose data cannot be requested again.
@@ -354,15 +281,22 @@ class Runner {
   }
 
   void on_loss(NodeIndex node) {
-    if (nemesis_.hidden_rollbacks() > 0) oracle_.dots_reused();
     std::vector<Outline> others = operators_.files_to_import();
     for (NodeIndex other = 0; other < cluster_.size(); ++other) {
       if (other != node && nemesis_.retains_data(other))
         others.push_back(readable(other, outline_of));
     }
     const StoreView view = readable(node, view_of);
+    losses_.store_lost(view, others);
     oracle_.lost(view, others);
     for (const auto& workload : workloads_) workload->lost(node, view, others);
+  }
+
+  // What only a permanently broken node has is lost to the others.
+  void note_broken_stores() {
+    for (const NodeIndex node : nemesis_.broken()) {
+      losses_.store_lost(readable(node, view_of), {outline_of(store(healthy_members().front()))});
+    }
   }
 
   void check_all() {
@@ -376,16 +310,20 @@ class Runner {
       const bool corrupted = nemesis_.corrupted().contains(node);
       // It may hold unreplicated changes.
       if (corrupted && broken) rest.push_back(readable(node, view_of));
+      for (const Check check : {Check::kStoreIsReadable, Check::kStoreIsIntact}) {
+        corrupted ? coverage_.excused(check) : coverage_.ran(check);
+      }
       if (corrupted) continue;
       if (!broken && !cluster_.placement().is_member(node)) continue;
       const auto rows = rows_hash(store(node));
+      if (!broken && first) coverage_.ran(Check::kEqualDigestsHaveEqualStores);
       // Equal to a store that was checked.
       if (!broken && first && rows && rows == first_rows) continue;
       StoreView view = view_of(store(node));
-      if (!view.corruption.empty()) fail("safety", "stores stay sound", view.corruption);
+      if (!view.corruption.empty()) fail(Check::kStoreIsIntact, view.corruption);
       if (!broken && first) {
         if (view == *first) continue;
-        return fail("safety", "equal digests mean equal stores",
+        return fail(Check::kEqualDigestsHaveEqualStores,
                     letter_of(node) + (": " + first_difference(*first, view)));
       }
       oracle_.check_store(scheduler_.now(), node, view, observed_.replicas);
@@ -420,8 +358,9 @@ class Runner {
     const auto changes = plan_.commands.size() + plan_.personas.size() + plan_.incidents.size() +
                          plan_.alerts.size() + plan_.paging.size() -
                          static_cast<std::size_t>(beats);
+    coverage_.ran(Check::kStoreSizeIsBounded);
     if (cluster_.machine(node).disk().bytes() <= kBytesFixed + kBytesPerChange * changes) return;
-    fail("bounds", "stores grow with what they hold",
+    fail(Check::kStoreSizeIsBounded,
          std::to_string(cluster_.machine(node).disk().bytes()) + " bytes on " + letter_of(node));
   }
 
@@ -454,7 +393,7 @@ class Runner {
     report.batches = observed_.batches;
     report.bytes_sent = cluster_.network().bytes_sent();
     report.queue_max = observed_.queue_max;
-    report.converged_after = converged_after_;
+    report.converged_after = recovery_.longest_convergence();
     report.coverage = coverage_;
     if (report.failure) report.notices.assign(observed_.notices.begin(), observed_.notices.end());
     return report;
@@ -468,18 +407,21 @@ class Runner {
   Archive archive_;
   Cluster cluster_;
   const Observations& observed_ = cluster_.observations();
+  LossTracker losses_;
+  AcknowledgementChecker acknowledgements_;
   Oracle oracle_;
   Traffic traffic_;
   Nemesis nemesis_;
   OperatorChecker operator_checker_;
   Operators operators_;
   CursorChecker cursors_;
+  ProcessChecker processes_;
+  RecoveryChecker recovery_;
   StatusChecker status_checker_;
   FaultyPeers faulty_peers_;
   std::vector<std::unique_ptr<Workload>> workloads_;
   RandomStream check_random_;
   std::optional<DiagramRecorder> recorder_;
-  Duration converged_after_{};
 };
 
 }  // namespace

@@ -10,16 +10,13 @@
 #include <string>
 #include <vector>
 
+#include "simulation/check/bounds.h"
 #include "simulation/cluster/cluster.h"
 #include "simulation/core/coverage.h"
 #include "simulation/core/failure.h"
 #include "simulation/plan/plan.h"
 
 namespace simulation {
-
-// Covers these in sequence, with a margin: 6 s to notice the links of a dead host, 2 s to redial,
-// and 30 s to abandon a stalled scan.
-inline constexpr Duration kConvergeMax = 60s;
 
 struct RunSettings {
   bool keep_digests = false;              // Keep the digest of every step.

@@ -64,14 +64,14 @@ void SignInWorkload::audit(const std::function<void(Duration)>& pass) {
   for (std::size_t i = 0; i < browsers_.size(); ++i) {
     const std::set<int>& seen = (*statuses)[i];
     const SessionState state = browsers_[i].state;
+    coverage_.ran(Check::kSessionLastsUntilEnded);
     if ((seen == std::set{200} && state != SessionState::kEnded) ||
         (seen == std::set{401} && state != SessionState::kValid))
       continue;
     std::string detail = "session " + std::to_string(i) +
                          (state == SessionState::kEnded ? ", which has ended," : "") + " gets";
     for (const int status : seen) detail.append(" ").append(std::to_string(status));
-    return verdict_.fail(
-        {"safety", "every peer accepts a session until it is ended", detail, scheduler_.now()});
+    return verdict_.fail({Check::kSessionLastsUntilEnded, detail, scheduler_.now()});
   }
 }
 

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "simulation/core/coverage.h"
 #include "simulation/core/random_stream.h"
 #include "simulation/operators/operators.h"
 
@@ -14,9 +15,13 @@ namespace simulation {
 
 class SignInWorkload {
  public:
-  SignInWorkload(const Options& options, Scheduler& scheduler, Verdict& verdict,
+  SignInWorkload(const Options& options, Scheduler& scheduler, Coverage& coverage, Verdict& verdict,
                  Operators& operators)
-      : options_(options), scheduler_(scheduler), verdict_(verdict), operators_(operators) {}
+      : options_(options),
+        scheduler_(scheduler),
+        coverage_(coverage),
+        verdict_(verdict),
+        operators_(operators) {}
 
   void schedule();
 
@@ -39,6 +44,7 @@ class SignInWorkload {
 
   const Options& options_;
   Scheduler& scheduler_;
+  Coverage& coverage_;
   Verdict& verdict_;
   Operators& operators_;
   RandomStream random_{options_.seed, "sign-ins"};

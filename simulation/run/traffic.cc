@@ -15,24 +15,27 @@ namespace {
 
 // Less than the time for which a Replica holds a reply, at any clock drift.
 const Duration kReplyHoldMin = node::ReplicaConfig{}.reply_hold_max * 9 / 10;
-// Covers the 100 ms for which an out-of-order push is buffered, and four short round trips.
+// Covers the 100 ms for which an out-of-order push is buffered, and four round trips on links whose
+// mean latency is kFastLinkDelayMax. Slower links get proportionally longer.
 constexpr Duration kPropagationMax = 1s;
-constexpr Duration kFastLinkDelayMax = 10ms;  // The mean latency of a link.
-constexpr Duration kExplainedWithin = 10s;    // Covers a commit and a call to Slack.
+constexpr Duration kFastLinkDelayMax = 10ms;
+constexpr Duration kScanEndArrivesWithin = 2s;  // At the sender, on the slowest links.
+constexpr Duration kExplainedWithin = 10s;      // Covers a commit and a call to Slack.
 constexpr Duration kRedispatch = 50ms;  // A load balancer's pause before it tries another peer.
 
 }  // namespace
 
 Traffic::Traffic(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Coverage& coverage,
-                 Oracle& oracle, std::function<bool()> fault_free)
+                 Oracle& oracle, const AcknowledgementChecker& acknowledgements,
+                 const LossTracker& losses, std::function<bool()> fault_free)
     : plan_(plan),
       cluster_(cluster),
       scheduler_(scheduler),
       coverage_(coverage),
       oracle_(oracle),
+      acknowledgements_(acknowledgements),
+      losses_(losses),
       fault_free_(std::move(fault_free)),
-      checks_propagation_(plan.options.delay_mean <= kFastLinkDelayMax &&
-                          plan.options.offer_after > kPropagationMax + 500ms),
       slack_(kSigningSecret) {}
 
 void Traffic::schedule() {
@@ -144,14 +147,12 @@ void Traffic::deliver(std::size_t index, std::optional<std::size_t> attempt,
 }
 
 void Traffic::observe(const node::HttpReply& reply) {
-  const auto has = [&](std::string_view text) {
-    return reply.body.find(text) != std::string::npos;
-  };
+  const slack::fake::ReplyFacts facts = slack::fake::read_reply(reply.body);
   if (reply.status == 401) coverage_.reach(Mark::kSignatureRefused);
-  if (has("cannot store changes at the moment")) coverage_.reach(Mark::kReadOnlyAnswer);
-  if (has("tasks are numbered")) coverage_.reach(Mark::kClarificationAsked);
-  if (has(" had several values")) coverage_.reach(Mark::kConflictShown);
-  const auto label = slack::fake::SlackWorkspace::added_label(reply.body);
+  if (facts.read_only) coverage_.reach(Mark::kReadOnlyAnswer);
+  if (facts.asks_which_task) coverage_.reach(Mark::kClarificationAsked);
+  if (facts.conflict_resolved) coverage_.reach(Mark::kConflictShown);
+  const auto& label = facts.added_label;
   if (label && !label->empty() && label->back() >= 'a') coverage_.reach(Mark::kTaskShownWithSuffix);
 }
 
@@ -173,12 +174,13 @@ void Traffic::on_answer(std::size_t index, std::optional<std::size_t> attempt, N
   if (pressed(index) && !found.here && state.expectation.first && state.fault_free) {
     expect_explanation(index, node, state.ephemerals_before);
   }
-  if (state.expectation.first && state.fault_free && checks_propagation_)
-    expect_propagation(index, node, state.asked);
+  if (state.expectation.first) expect_propagation(index, node, state);
   const bool same_store =
       cluster_.machine(node).store_generation() == state.expectation.store_generation;
-  if (!state.conflicting.empty() && same_store &&
-      reply.body.find(" is already ") != std::string::npos &&
+  if (!state.conflicting.empty() &&
+      coverage_.runs_unless(!same_store || oracle_.is_forgotten(index),
+                            Check::kSettingAValueResolvesConflict) &&
+      slack::fake::read_reply(reply.body).already_set &&
       conflicting(index, node, state.asked) == state.conflicting) {
     oracle_.conflict_unresolved(scheduler_.now(), index, node);
   }
@@ -195,12 +197,15 @@ void Traffic::expect_explanation(std::size_t index, NodeIndex node, std::size_t 
   const auto may_interfere = [&](const Fault& fault) {
     return is_about_slack(fault.kind) && fault.at <= scheduler_.now() + kExplainedWithin;
   };
-  if (std::any_of(plan_.faults.begin(), plan_.faults.end(), may_interfere)) return;
+  if (std::any_of(plan_.faults.begin(), plan_.faults.end(), may_interfere)) {
+    return coverage_.excused(Check::kIneffectiveButtonIsExplained);
+  }
   ++explanations_due_;
   scheduler_.after(kExplainedWithin, [this, index, node, ephemerals_before] {
     // Peers drop explanations that would exceed the rate limit.
-    if (--explanations_due_ >= slack::RateBudget::kBurst) return;
-    if (!fault_free_()) return;
+    const bool limited = --explanations_due_ >= slack::RateBudget::kBurst;
+    const bool excuse = limited || !fault_free_() || oracle_.is_forgotten(index);
+    if (!coverage_.runs_unless(excuse, Check::kIneffectiveButtonIsExplained)) return;
     coverage_.reach(Mark::kPressWithoutEffect);
     if (ephemeral_count(index) <= ephemerals_before)
       oracle_.press_unexplained(scheduler_.now(), index, node);
@@ -215,28 +220,50 @@ std::set<crdt::Dot> Traffic::conflicting(std::size_t index, NodeIndex node, crdt
                                  command.text, asked);
 }
 
-// Checks that, without faults, every peer has the change within a second. A peer that gets a push
-// out of order must request the gap itself, and not wait for a third peer's offer.
-void Traffic::expect_propagation(std::size_t index, NodeIndex node, crdt::WallTime asked) {
-  if (!holds(node, index, asked)) return;
-  scheduler_.after(kPropagationMax, [this, index, asked] {
-    if (!fault_free_()) return;
-    coverage_.reach(Mark::kPropagationChecked);
+// A corrupted store may refuse a push. Only in a run with slow scans may a peer still be scanning
+// when the faults have been over for a while.
+bool Traffic::gets_pushes(NodeIndex sender, NodeIndex receiver, Time since) const {
+  if (losses_.is_unreliable(sender) || losses_.is_unreliable(receiver)) return false;
+  return !scans_slowly(plan_.options) ||
+         !acknowledgements_.scanned_since(sender, receiver, since - kScanEndArrivesWithin);
+}
+
+// Checks that, without faults, every peer soon has the change. A peer that gets a push out of order
+// must request the gap itself, and not wait for a third peer's offer.
+void Traffic::expect_propagation(std::size_t index, NodeIndex node, const Attempt& state) {
+  if (oracle_.is_forgotten(index) || !holds(node, index, state.asked)) return;
+  const Duration limit = kPropagationMax *
+                         std::max(plan_.options.delay_mean, kFastLinkDelayMax).count() /
+                         kFastLinkDelayMax.count();
+  scheduler_.after(limit, [this, index, node, state] {
+    const bool fault_free = state.fault_free && fault_free_();
+    if (fault_free) coverage_.reach(Mark::kPropagationChecked);
     for (NodeIndex other = 0; other < cluster_.size(); ++other) {
-      if (!cluster_.placement().is_member(other)) continue;
-      if (!holds(other, index, asked)) oracle_.propagated_late(scheduler_.now(), index, other);
+      if (other == node || !cluster_.placement().is_member(other)) continue;
+      bool excused = !fault_free || !gets_pushes(node, other, state.sent);
+      // In a tree, the change may have to pass any other peer.
+      for (NodeIndex via = 0; via < cluster_.size() && plan_.options.sparse(); ++via) {
+        excused =
+            excused || !gets_pushes(node, via, state.sent) || !gets_pushes(via, other, state.sent);
+      }
+      if (!coverage_.runs_unless(excused, Check::kChangeSpreadsQuickly)) continue;
+      if (!holds(other, index, state.asked))
+        oracle_.propagated_late(scheduler_.now(), index, other);
     }
   });
 }
 
-// Whether the node's store has the command's timeline record.
-bool Traffic::holds(NodeIndex node, std::size_t index, crdt::WallTime asked) {
+crdt::Bytes Traffic::timeline_key(std::size_t index, crdt::WallTime asked) const {
   const Command& command = plan_.commands[index];
   const std::string document = slack::fake::SlackWorkspace::document_key(command.channel);
   const crdt::RequestId request = slack::fake::SlackWorkspace::request_id(command.trigger);
-  const crdt::Bytes key = node::timeline_record(document, asked, request, "").key;
+  return node::timeline_record(document, asked, request, "").key;
+}
+
+// Whether the node's store has the command's timeline record.
+bool Traffic::holds(NodeIndex node, std::size_t index, crdt::WallTime asked) {
   try {
-    return holds_record(cluster_.machine(node).store(), key);
+    return holds_record(cluster_.machine(node).store(), timeline_key(index, asked));
   } catch (const std::runtime_error&) {
     return !pressed(index);  // The store is corrupted, so assume the result that fails no check.
   }
@@ -251,13 +278,18 @@ Oracle::StoredAt Traffic::kept(std::size_t index, NodeIndex node, const Attempt&
   if (pressed(index)) kept.here = same && holds(node, index, state.asked);
   if (!state.expectation.first || !same) return kept;
   if (!pressed(index)) kept.here = holds(node, index, state.asked);
-  if (!state.fault_free || !fault_free_() || held >= kReplyHoldMin) return kept;
-  if (plan_.options.sparse()) return kept;       // Only linked peers have the change by then.
-  if (scans_slowly(plan_.options)) return kept;  // Replies do not wait for a scanning peer.
-  coverage_.reach(Mark::kReplicatedReplyChecked);
+  if (!kept.here || oracle_.is_forgotten(index) || held >= kReplyHoldMin) return kept;
+  const bool fault_free = state.fault_free && fault_free_();
+  if (fault_free) coverage_.reach(Mark::kReplicatedReplyChecked);
   for (NodeIndex other = 0; other < cluster_.size(); ++other) {
-    if (cluster_.placement().is_member(other) && !holds(other, index, state.asked))
-      kept.missing = other;
+    if (other == node || !cluster_.placement().is_member(other)) continue;
+    const bool excused = !fault_free || !gets_pushes(node, other, state.sent);
+    if (!coverage_.runs_unless(excused, Check::kEarlyReplyIsReplicated)) continue;
+    // In a tree, a reply waits only for the peers to which the node has pushed the change.
+    const bool lacks = plan_.options.sparse()
+                           ? acknowledgements_.awaits(node, other, timeline_key(index, state.asked))
+                           : !holds(other, index, state.asked);
+    if (lacks) kept.missing = other;
   }
   return kept;
 }

@@ -16,6 +16,7 @@
 #include "simulation/check/oracle.h"
 #include "simulation/cluster/cluster.h"
 #include "simulation/plan/plan.h"
+#include "simulation/replication/acknowledgement_checker.h"
 #include "slack/fake/workspace.h"
 
 namespace simulation {
@@ -23,7 +24,8 @@ namespace simulation {
 class Traffic {
  public:
   Traffic(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Coverage& coverage,
-          Oracle& oracle, std::function<bool()> fault_free);
+          Oracle& oracle, const AcknowledgementChecker& acknowledgements, const LossTracker& losses,
+          std::function<bool()> fault_free);
 
   void schedule();
 
@@ -56,7 +58,9 @@ class Traffic {
   void observe(const node::HttpReply& reply);
   [[nodiscard]] std::set<crdt::Dot> conflicting(std::size_t command, NodeIndex node,
                                                 crdt::WallTime asked);
-  void expect_propagation(std::size_t command, NodeIndex node, crdt::WallTime asked);
+  void expect_propagation(std::size_t command, NodeIndex node, const Attempt& state);
+  [[nodiscard]] bool gets_pushes(NodeIndex sender, NodeIndex receiver, Time since) const;
+  [[nodiscard]] crdt::Bytes timeline_key(std::size_t command, crdt::WallTime asked) const;
   void sign_when_typed(std::size_t command);
   [[nodiscard]] bool pressed(std::size_t command) const {
     return plan_.commands[command].board_age.has_value();
@@ -76,9 +80,9 @@ class Traffic {
   Scheduler& scheduler_;
   Coverage& coverage_;
   Oracle& oracle_;
+  const AcknowledgementChecker& acknowledgements_;
+  const LossTracker& losses_;
   std::function<bool()> fault_free_;  // Whether no fault is active or recent.
-  // Links are fast, and third peers' offers come too late to hide a missed push.
-  bool checks_propagation_;
   slack::fake::SlackWorkspace slack_;
   // By command: the block id of the pressed button.
   std::map<std::size_t, std::string> button_blocks_;

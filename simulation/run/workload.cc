@@ -25,7 +25,8 @@ class AuditedPersonas final : public Workload {
  public:
   explicit AuditedPersonas(const WorkloadContext& context)
       : traffic_(context.plan, context.cluster, context.scheduler, context.coverage),
-        audit_(traffic_, context.cluster, context.scheduler, context.verdict, context.pass) {}
+        audit_(traffic_, context.cluster, context.scheduler, context.coverage, context.verdict,
+               context.pass) {}
 
   void schedule() override { traffic_.schedule(); }
   void lost(NodeIndex node, const StoreView&, const std::vector<Outline>& others) override {
@@ -42,12 +43,13 @@ class AuditedPersonas final : public Workload {
 class AuditedFollowing final : public Workload {
  public:
   explicit AuditedFollowing(const WorkloadContext& context)
-      : context_(context), traffic_(context.plan.options, context.cluster, context.scheduler) {}
+      : context_(context),
+        traffic_(context.plan.options, context.cluster, context.scheduler, context.coverage) {}
 
   void schedule() override { traffic_.schedule(); }
   void check_peer(NodeIndex node) override { report_now(context_, traffic_.check_peer(node)); }
   void audit(const HealedCluster& healed) override {
-    report_now(context_, traffic_.audit(healed.pass, healed.nothing_lost));
+    report_now(context_, traffic_.audit(healed.pass, healed.affected));
   }
 
  private:
@@ -84,7 +86,7 @@ class AuditedWebhooks final : public Workload {
   void audit(const HealedCluster& healed) override {
     report_now(context_, audit_webhooks(context_.plan, context_.cluster.outbound().webhooks(),
                                         context_.cluster.machine(healed.peers.front()),
-                                        healed.nothing_lost, healed.pass));
+                                        healed.affected, healed.pass, context_.coverage));
   }
 
  private:
@@ -95,9 +97,9 @@ class AuditedWebhooks final : public Workload {
 
 std::vector<std::unique_ptr<Workload>> make_workloads(const WorkloadContext& context) {
   std::vector<std::unique_ptr<Workload>> all;
-  all.push_back(std::make_unique<AlertWorkload>(context.plan, context.cluster.machines(),
-                                                context.cluster.placement(), context.scheduler,
-                                                context.verdict, context.operators));
+  all.push_back(std::make_unique<AlertWorkload>(
+      context.plan, context.cluster.machines(), context.cluster.placement(), context.scheduler,
+      context.coverage, context.verdict, context.operators));
   all.push_back(std::make_unique<AccessWorkload>(context));
   all.push_back(std::make_unique<PagingWorkload>(context));
   all.push_back(std::make_unique<ModelWorkload>(context.plan, context.cluster, context.scheduler,

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "simulation/check/oracle.h"
+#include "simulation/cluster/affected_documents.h"
 #include "simulation/cluster/cluster.h"
 #include "simulation/cluster/store_view.h"
 #include "simulation/core/failure.h"
@@ -18,7 +19,7 @@ namespace simulation {
 struct HealedCluster {
   std::vector<NodeIndex> peers;        // Those that must agree. Never empty.
   std::function<void(Duration)> pass;  // Runs the cluster for some time.
-  bool nothing_lost = true;            // No disk was lost, and no peer was removed by force.
+  AffectedDocuments affected{};
 };
 
 // Every method does nothing if the plan does not enable the workload. Failures go to the Verdict.

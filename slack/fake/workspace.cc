@@ -13,9 +13,6 @@ namespace {
 
 constexpr std::string_view kApp = "A1";
 constexpr std::string_view kTeam = "T1";
-constexpr std::string_view kAdded = "\"text\":\"Added *#";
-constexpr std::string_view kChanged = "\"text\":\"Changed ";
-constexpr std::string_view kTryAgain = "so nothing was changed. Please t";
 
 }  // namespace
 
@@ -83,17 +80,11 @@ std::string SlackWorkspace::document_key(std::string_view channel) {
 }
 
 Answer SlackWorkspace::classify_reply(int status, std::string_view body) {
-  if (status != 200 || body.find(kTryAgain) != std::string_view::npos) return Answer::kRefused;
-  const bool changed =
-      body.find(kAdded) != std::string_view::npos || body.find(kChanged) != std::string_view::npos;
-  return changed ? Answer::kChanged : Answer::kUnchanged;
+  return status == 200 ? read_reply(body).kind : Answer::kRefused;
 }
 
 std::optional<std::string> SlackWorkspace::added_label(std::string_view body) {
-  const std::size_t at = body.find(kAdded);
-  if (at == std::string_view::npos) return std::nullopt;
-  const std::string_view rest = body.substr(at + kAdded.size());
-  return std::string(rest.substr(0, rest.find('*')));
+  return read_reply(body).added_label;
 }
 
 std::vector<std::string> SlackWorkspace::offered_commands(std::string_view body) {

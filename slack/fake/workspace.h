@@ -15,6 +15,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/request_id.h"
+#include "slack/fake/reply_facts.h"
 #include "slack/inbound/signature.h"
 
 namespace slack::fake {
@@ -45,13 +46,6 @@ struct SignedRequest {
   [[nodiscard]] std::string content_type() const;
 };
 
-// What an answer means to the one who typed.
-enum class Answer {
-  kChanged,    // It says that it changed something.
-  kUnchanged,  // A list, a question, or nothing to change.
-  kRefused,    // Try again, on another peer.
-};
-
 class SlackWorkspace {
  public:
   explicit SlackWorkspace(std::string_view signing_secret) : signer_(signing_secret) {}
@@ -65,7 +59,7 @@ class SlackWorkspace {
 
   [[nodiscard]] static Answer classify_reply(int status, std::string_view body);
 
-  // "#7b" of "Added *#7b*".
+  // Returns ReplyFacts::added_label.
   [[nodiscard]] static std::optional<std::string> added_label(std::string_view body);
   // The commands that a reply's buttons run.
   [[nodiscard]] static std::vector<std::string> offered_commands(std::string_view body);

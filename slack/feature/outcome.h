@@ -16,6 +16,8 @@ namespace slack {
 
 // Whether an event is refused with status 503, and whether Slack should send it again.
 enum class Overload { kNone, kRetry, kNoRetry };
+// The body of the response to an overload. The simulator tells it from other 503s by this.
+inline constexpr const char* kOverloadText = "The event cannot be queued.\n";
 
 // Who is shown the reply to an event.
 struct ReplyTarget {

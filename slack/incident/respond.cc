@@ -12,6 +12,7 @@
 #include "slack/incident/view/reports.h"
 #include "slack/incident/view/settings_report.h"
 #include "slack/incident/view/task_lines.h"
+#include "slack/outbound/reply_phrases.h"
 
 namespace slack::incident {
 namespace {
@@ -25,7 +26,7 @@ MessageBuilder begin_reply(const crdt::Document& document, const Situation& situ
 
 Message finish_reply(MessageBuilder& out, const Situation& situation) {
   if (situation.partitioned) {
-    out.footer("Some peers are out of reach, so changes made there don't show here yet.");
+    out.footer(std::string(phrase::kPartitioned) + ", so changes made there don't show here yet.");
   }
   return out.finish();
 }

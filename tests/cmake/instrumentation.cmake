@@ -1,4 +1,4 @@
-# Options that instrument every target for testing: sanitizers, planted bugs and fuzzing.
+# Options that instrument every target for testing: sanitizers, injected bugs and fuzzing.
 
 # "address" enables ASan and UBSan. "thread" enables TSan.
 set(MUSTER_SANITIZE "" CACHE STRING "empty, address or thread")
@@ -19,8 +19,10 @@ elseif(MUSTER_SANITIZE)
   message(FATAL_ERROR "MUSTER_SANITIZE is '${MUSTER_SANITIZE}'; it can be empty, address or thread")
 endif()
 
-# Deliberate bugs that muster-sim must find (crdt/base/injected_bugs.h). They are never packaged.
-option(MUSTER_PLANTED "let muster-sim switch planted bugs on" OFF)
+# Deliberate bugs that muster-sim must find (crdt/base/injected_bugs.h). Only muster-sim and tests can
+# enable one, and the release build has none.
+option(MUSTER_PLANTED "let muster-sim enable injected bugs" OFF)
+option(MUSTER_PLANT_IN_TESTS "let MUSTER_PLANT enable an injected bug in the test programs" OFF)
 if(MUSTER_PLANTED)
   add_compile_definitions(MUSTER_PLANTED)
 endif()

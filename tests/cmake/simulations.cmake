@@ -16,12 +16,16 @@ set_tests_properties(@name@ PROPERTIES LABELS slow TIMEOUT 2400 COST 150 PROCESS
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${file})
 endfunction()
 
-# Only the full number of seeds reaches every coverage mark.
-muster_simulation(simulation.seeds 20 "500 --every-mark" --minutes 5)
-# Every command that changes an incident, delivered to several peers.
-muster_simulation(simulation.incident_seeds 4 100 --incidents 3 --minutes 3)
-# Pages, heartbeats and maintenance, with a provider that fails for some peers.
-muster_simulation(simulation.page_seeds 8 200 --pages 4 --minutes 3)
+# All workloads under all faults. Only the full number of seeds reaches every coverage mark.
+muster_simulation(simulation.seeds 36 "600 --every-mark" --all-features --faults=all --minutes 4
+                  --every-check)
+# Each injected bug has a plan that finds it.
+if(MUSTER_PLANTED)
+  add_test(NAME simulation.injected_bugs
+           COMMAND muster-sim --replay-bugs ${CMAKE_CURRENT_SOURCE_DIR}/simulation/injected)
+  set_tests_properties(simulation.injected_bugs PROPERTIES LABELS slow TIMEOUT 1200 COST 150
+                                                           PROCESSORS 2)
+endif()
 # Released pages reach some peers long before the early end of their window does.
 muster_simulation(simulation.early_end_seed 1 1 --seed 46120002 --pages 4 --minutes 3 --faults=all)
 # A standby's clock is two seconds ahead of the owner's when a delayed message falls due.
@@ -30,13 +34,6 @@ muster_simulation(simulation.fast_standby_seed 1 1 --seed 46130031 --pages 4 --m
 # A peer that has stepped aside hears late that the owner is sending.
 muster_simulation(simulation.stepped_aside_seed 1 1 --seed 46200004 --pages 4 --minutes 3
                   --faults=all)
-# The same workload must find the injected bugs of its features. The program compiles those folders
-# again with the bugs, so the linker does not take them from the library.
-muster_sources(planted_sources ../slack/alerts ../slack/paging ../slack/work planted)
-muster_test_program(planted_test ${planted_sources})
-target_compile_definitions(planted_test PRIVATE MUSTER_PLANTED)
-target_link_libraries(planted_test PRIVATE simulation)
-muster_entries(planted_test planted case "${slow_properties}")
 # An operator removes a peer that holds the only copy of a task, shortly after it has reconnected.
 muster_simulation(simulation.removal_seed 1 1 --seed 771000765 --webhooks 2 --minutes 5 --faults=all)
 # An operator keeps trying to remove a joining peer whose set reconciliation outlasts one attempt.

@@ -9,7 +9,7 @@ option(MUSTER_LARGE_UNITS "compile most targets as one file, instead of one file
 set(large_unit_patterns
     slack/incident "slack/(chat|api|models)" "slack/(persona|install)" node/cli "simulation/(run|incident|report|cli)" tests/node/replica
     tests/simulation/maelstrom
-    "slack/(alerts|paging|work)")  # planted_test replaces this unit, so it must stay separate.
+    "slack/(alerts|paging|work)")
 
 # Unlike batches of a fixed size, these units do not change when a file is added to another one, so
 # ccache keeps its results.

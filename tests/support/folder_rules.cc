@@ -43,8 +43,8 @@ const std::vector<std::string_view> kFolderOrder = {
     "node/bench/load", "node/bench",
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
-    "simulation/check", "simulation/audit", "simulation/incident", "simulation/operators",
-    "simulation/paging", "simulation/follow", "simulation/run",
+    "simulation/check", "simulation/replication", "simulation/audit", "simulation/incident",
+    "simulation/operators", "simulation/paging", "simulation/follow", "simulation/run",
     "simulation/report", "simulation/cli", "simulation/maelstrom",
 };
 // clang-format on

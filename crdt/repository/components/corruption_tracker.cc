@@ -71,7 +71,7 @@ Error CorruptionTracker::report_document(Transaction& txn, const std::string& ke
   CorruptDocument state{epoch_, remains.header_lost, false, std::move(remains.known), {}, {}};
   documents_.insert_or_assign(key, std::move(state));
   save(txn, key);
-  messages_.push_back(error.message + "; requesting it from other peers");
+  messages_.push_back({error.message + "; requesting it from other peers"});
   return error;
 }
 
@@ -81,7 +81,7 @@ Error CorruptionTracker::report_record(BytesView key) {
   if (epoch_ == ReplicaId{} || records_.size() >= kRecordsMax) return error;
   if (!records_.try_emplace(Bytes(key)).second) return error;
   ++counts_.found;
-  messages_.push_back(error.message + "; requesting it from other peers");
+  messages_.push_back({error.message + "; requesting it from other peers"});
   return error;
 }
 
@@ -91,7 +91,7 @@ Error CorruptionTracker::report_log_row(std::uint64_t seq) {
   if (!log_rows_.insert(seq).second) return error;
   ++counts_.found;
   scrub_due_ = true;
-  messages_.push_back(error.message + "; rewriting it");
+  messages_.push_back({error.message + "; rewriting it"});
   return error;
 }
 
@@ -113,7 +113,8 @@ void CorruptionTracker::document_repaired(Transaction& txn, const std::string& k
   save(txn, key);
   ++counts_.repaired;
   if (!complete) ++counts_.lost;
-  messages_.push_back("document " + key + " was repaired" + repair_outcome(complete, lost_groups));
+  messages_.push_back(
+      {"document " + key + " was repaired" + repair_outcome(complete, lost_groups)});
 }
 
 void CorruptionTracker::stop_tracking(Transaction& txn, const std::string& key) {
@@ -129,19 +130,20 @@ void CorruptionTracker::remove_answer(Transaction& txn, const std::string& key, 
 void CorruptionTracker::document_restored_from_cache(const std::string& key) {
   ++counts_.found;
   ++counts_.repaired;
-  messages_.push_back("document " + key +
-                      " was damaged in this peer's store; it was repaired from memory");
+  messages_.push_back(
+      {"document " + key + " was damaged in this peer's store; it was repaired from memory"});
 }
 
 void CorruptionTracker::record_repaired(const Bytes& key) {
   ++counts_.repaired;
   if (records_.erase(key) == 0) ++counts_.found;
-  messages_.push_back("record " + printable_key(key) + " was repaired from another peer");
+  messages_.push_back({"record " + printable_key(key) + " was repaired from another peer"});
 }
 
 void CorruptionTracker::record_lost(const Bytes& key) {
   ++counts_.lost;
-  messages_.push_back("record " + printable_key(key) + " is lost: no peer has an intact copy");
+  messages_.push_back({"record " + printable_key(key) + " is lost: no peer has an intact copy",
+                       /*record_lost=*/true});
   records_.erase(key);
 }
 

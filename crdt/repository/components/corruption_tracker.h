@@ -61,7 +61,9 @@ class CorruptionTracker {
   [[nodiscard]] std::size_t unreadable_documents() const;
   [[nodiscard]] const CorruptionCounts& counts() const { return counts_; }
   // Returns the messages for the operator since the last call.
-  [[nodiscard]] std::vector<std::string> take_messages() { return std::exchange(messages_, {}); }
+  [[nodiscard]] std::vector<CorruptionMessage> take_messages() {
+    return std::exchange(messages_, {});
+  }
 
   // True if a log row was reported, or stored state was loaded, since the last scrub started.
   [[nodiscard]] bool scrub_due() const { return scrub_due_; }
@@ -75,7 +77,7 @@ class CorruptionTracker {
   CorruptRecords records_;
   std::set<std::uint64_t> log_rows_;
   CorruptionCounts counts_;
-  std::vector<std::string> messages_;
+  std::vector<CorruptionMessage> messages_;
   bool scrub_due_ = false;
 };
 

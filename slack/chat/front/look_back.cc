@@ -6,6 +6,7 @@
 #include "slack/incident/view/past_board.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/stats_report.h"
+#include "slack/outbound/reply_phrases.h"
 
 namespace slack::chat {
 namespace {
@@ -74,7 +75,8 @@ Outcome show_stats(Session& session, const ShowStats& show) {
   if (answer.result->partial) {
     out.footer("⚠️ These figures are partial, because I am still reading the history.");
   } else if (session.situation().partitioned) {
-    out.footer("⚠️ Some peers are out of reach, so changes made there are not counted yet.");
+    out.footer(std::string("⚠️ ") + phrase::kPartitioned +
+               ", so changes made there are not counted yet.");
   }
   return {.reply = out.finish(), .verb = "stats"};
 }

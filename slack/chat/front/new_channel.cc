@@ -39,7 +39,7 @@ std::optional<Message> confirm_new_incident(Session& session, const Declare& dec
       session.services().shared.calls_slack
           ? "I'm creating " + channel + " and will invite you."
           : "This peer has no bot token, so " + channel + " appears only if another peer has one.";
-  return reply_with("You declared the incident. " + creation + " To withdraw it, type " +
+  return reply_with(kDeclaredElsewherePhrase + creation + " To withdraw it, type " +
                     typed(sender.command, "undo") + " there.")
       .reply;
 }

@@ -10,6 +10,8 @@ namespace slack::chat {
 
 // The Outcome::verb of a declaration that has succeeded.
 inline constexpr std::string_view kDeclaredElsewhereVerb = "declare elsewhere";
+// Begins the reply to such a declaration. The simulator recognizes the reply by it.
+inline constexpr const char* kDeclaredElsewherePhrase = "You declared the incident. ";
 
 // Returns the refusal, if there is one. A retry finds the same incident and changes nothing.
 [[nodiscard]] std::optional<Question> store_new_incident(Session& session, const Declare& declare);

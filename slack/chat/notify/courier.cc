@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "slack/chat/notify/notice_phrases.h"
 #include "slack/inbound/signature.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/links/series.h"
@@ -46,7 +47,7 @@ MessageText compose(const Turn& turn, const Batch& batch) {
   }
   for (std::size_t i = 0; i < batch.size(); ++i) {
     if (batch[i]->write(out)) continue;
-    out.last_line("… and " + std::to_string(batch.size() - i) + " more in " +
+    out.last_line(kLinesOmittedPhrase + std::to_string(batch.size() - i) + " more in " +
                   channel_mention(turn.address().channel) + '.');
     break;
   }

@@ -4,6 +4,7 @@
 
 #include "slack/chat/notify/announcer.h"
 #include "slack/chat/notify/courier.h"
+#include "slack/chat/notify/notice_phrases.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/model/postmortem_parts.h"
@@ -128,16 +129,17 @@ Press press_on(const Turn& turn, const FieldId& field, std::string_view value) {
 bool write_appointment(MessageBuilder& out, const Turn& turn, const Activity& activity,
                        const Event& event, bool is_public) {
   const std::string actor = mention(activity.actor);
-  const std::string where = turn.incident.direct ? " in a direct message"
-                                                 : " in " + channel_mention(turn.address().channel);
+  const std::string where = turn.incident.direct
+                                ? " in a direct message"
+                                : kPlacePhrase + channel_mention(turn.address().channel);
   if (event.type != EventType::kTaskAssigned) {
     const std::string role = event.subject.empty() ? "lead" : escaped(event.subject, kRoleCharsMax);
     const bool shown = is_public && turn.incident.declared;
-    return out.line(actor + " gave you the " + role + " role" + where + '.' +
+    return out.line(actor + kRoleGivenPhrase + role + " role" + where + '.' +
                     (shown ? '\n' + incident_headline(turn.incident, turn.settings) : ""));
   }
   const auto task = is_public ? find_task(turn.document, event.task) : std::nullopt;
-  const std::string line = actor + " assigned you task #" + event.label + where + '.';
+  const std::string line = actor + kTaskAssignedPhrase + event.label + where + '.';
   if (!out.line(task ? line + '\n' + task_line(*task, turn.settings) : line)) return false;
   if (task && task->open(turn.settings.statuses)) {
     out.buttons({{"Done", press_on(turn, {FieldKind::kStatus, event.task}, std::string(kDone))},
@@ -161,10 +163,11 @@ bool write_collision(MessageBuilder& out, const Turn& turn, const Collision& col
   const std::string line =
       "⚠️ " + field_phrase(collision.field, task ? task->label() : "") +
       (shows_text ? ' ' + in_quotes(task->markup(), 60) : "") +
-      (turn.incident.direct ? "" : " in " + channel_mention(turn.address().channel)) +
+      (turn.incident.direct ? "" : kPlacePhrase + channel_mention(turn.address().channel)) +
       ": you set " + value_phrase(collision.field, collision.lost, turn.settings) + "; " +
       mention(collision.winner) + " set " + kept +
-      (collision.concurrent ? " without seeing that" : " right after") + ". Kept: " + kept + '.';
+      (collision.concurrent ? kValueInConflictPhrase : kValueReplacedPhrase) + "Kept: " + kept +
+      '.';
   if (!out.line(line)) return false;
   out.buttons({{"Use mine", press_on(turn, collision.field, collision.lost)},
                {"Keep", collision.concurrent ? press_on(turn, collision.field, collision.kept)
@@ -245,7 +248,7 @@ void collect_section_conflicts(Turn& turn, std::vector<Notice>& notices) {
       continue;
     }
     std::string line =
-        "📝 Someone else edited the " + std::string(section) + " of <" +
+        std::string("📝 Someone else ") + kSectionEditedPhrase + std::string(section) + " of <" +
         escape(postmortem_url(turn.handle.context.settings(), turn.handle.id)) +
         "|a postmortem> at the same time as you. Both versions are kept. Please combine them.";
     notices.push_back({notice_id({"section", latest.path, to_string(latest.origin.request)}),

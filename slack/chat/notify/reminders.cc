@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "slack/chat/notify/courier.h"
+#include "slack/chat/notify/notice_phrases.h"
 #include "slack/chat/notify/notices.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
@@ -39,7 +40,10 @@ void remind_of_lead(Turn& turn, std::vector<Notice>& notices) {
   const Field& lead = turn.incident.lead;
   if (!lead.value().empty()) return;
   const auto write = [&turn](MessageBuilder& out) {
-    if (!out.line("⏰ This incident has no lead. Who will take it?")) return false;
+    if (!out.line(std::string("⏰ This incident ") + kNoLeadReminderPhrase +
+                  ". Who will take it?")) {
+      return false;
+    }
     out.buttons({{"Take the lead", {set_if_unchanged(turn.document, {FieldKind::kLead}, kMe)}}},
                 true);
     return true;
@@ -53,8 +57,9 @@ void remind_of_update(Turn& turn, std::vector<Notice>& notices) {
       std::max({incident.declared_at, incident.update.time(), incident.phase.time()});
   const auto write = [&turn, since](MessageBuilder& out) {
     const std::string_view lead = turn.incident.lead.value();
-    if (!out.line("⏰ There has been no status update for " + duration_text(turn.now - since) +
-                  ". " + (lead.empty() ? "Please" : mention(lead) + ", please") + " post one.")) {
+    if (!out.line(std::string("⏰ There has been ") + kUpdateReminderPhrase + " for " +
+                  duration_text(turn.now - since) + ". " +
+                  (lead.empty() ? "Please" : mention(lead) + ", please") + " post one.")) {
       return false;
     }
     out.buttons({offer_command("Post an update", "update")}, true);
@@ -70,7 +75,8 @@ void remind_of_tasks(Turn& turn, std::vector<Notice>& notices) {
     if (!task.open(turn.settings.statuses)) continue;
     const crdt::WallTime since = std::max(task.last_changed, crdt::WallTime(task.header.created));
     const auto write = [&turn, since, id = std::string(task.id)](MessageBuilder& out) {
-      return out.line("⏰ No change for " + duration_text(turn.now - since) + ": " +
+      return out.line(std::string("⏰ ") + kTaskReminderPhrase + ' ' +
+                      duration_text(turn.now - since) + ": " +
                       task_line(*find_task(turn.document, id), turn.settings));
     };
     remind(turn, notices, {std::string(task.id), since, turn.settings.reminders.stale_task, 1},

@@ -7,6 +7,7 @@
 #include "slack/incident/model/incident.h"
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
+#include "slack/outbound/reply_phrases.h"
 #include "slack/text/calendar.h"
 
 namespace slack::incident {
@@ -30,7 +31,7 @@ Command with_task(Command command, const TaskRef& from, const TaskRef& to) {
 Question which_task(const TaskRef& ref, const std::vector<const Task*>& found,
                     const Command& command) {
   constexpr std::size_t kTasksOfferedMax = 10;
-  Question question{std::to_string(found.size()) + " tasks are numbered " + to_text(ref) +
+  Question question{std::to_string(found.size()) + phrase::kSharedNumber + to_text(ref) +
                     ". Which one do you mean?"};
   for (const Task* task : found) {
     const auto exact = parse_ref(task->label());
@@ -84,7 +85,7 @@ void act_on_task(Draft& draft, Action action, const Task& task) {
         return set(FieldKind::kStatus, statuses.initial().name);
       }
       draft.show(task.id);
-      return draft.tell('#' + task.label() + " is already open.");
+      return draft.tell('#' + task.label() + phrase::kAlready + "open.");
     case Action::kTake:
       return set_assignee(draft, task, draft.actor(), kOn);
     case Action::kDrop:
@@ -128,7 +129,7 @@ const Task* resolve_task(Draft& draft, const TaskRef& ref, const Command& comman
   const bool guess = crdt::injected(crdt::Bug::kGuessInsteadOfAsking) && !found.empty();
   if (found.size() == 1 || guess) return found.front();
   if (found.empty()) {
-    draft.refuse({"There is no task #" + to_text(ref) + " in this channel.",
+    draft.refuse({phrase::kNoSuchTask + to_text(ref) + " in this channel.",
                   {offer_command("Show all tasks", "list all")}});
   } else {
     draft.refuse(which_task(ref, found, command));

@@ -151,7 +151,7 @@ std::size_t Settings::severity_position(std::string_view name) const {
 std::string Settings::severity_label(std::string_view name) const {
   const auto found = std::ranges::find(severities, name, &Severity::name);
   if (found != severities.end()) return found->label;
-  return name.empty() ? "" : "SEV" + std::string(name);
+  return name.empty() ? "" : kSeverityLabelPrefix + std::string(name);
 }
 
 const Severity* find_severity(const Settings& settings, std::string_view word) {

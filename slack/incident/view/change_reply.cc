@@ -7,6 +7,7 @@
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
 #include "slack/outbound/block_limits.h"
+#include "slack/outbound/reply_phrases.h"
 #include "slack/text/utf8.h"
 
 namespace slack::incident {
@@ -37,12 +38,12 @@ std::string already_sentence(const Remark& remark, const std::string& name,
       return on ? "That message is already on the timeline."
                 : "That message is not on the timeline.";
     default:
-      return name + " is already " + value + '.';
+      return name + phrase::kAlready + value + '.';
   }
 }
 
 std::string time_apart(std::chrono::seconds apart, std::string_view direction) {
-  return apart.count() == 0 ? "in the same second"
+  return apart.count() == 0 ? phrase::kSameSecond
                             : duration_text(apart) + ' ' + std::string(direction);
 }
 
@@ -75,16 +76,17 @@ void write_deeds(MessageBuilder& out, Draft& draft) {
   std::vector<std::string> added;
   for (const Event& event : draft.activity().events) {
     if (event.type != EventType::kTaskAdded || !event.subject.empty()) continue;
-    added.push_back("*#" + event.label + '*');
+    added.push_back(phrase::kLabelBegin + event.label + phrase::kLabelEnd);
     std::erase_if(rest.events, [&](const Event& other) { return other.task == event.task; });
   }
-  if (!added.empty()) out.line("Added " + listed(added));
+  if (!added.empty()) out.line(phrase::kAdded + listed(added));
   const Narrator narrator{.settings = draft.settings(), .local_times = true};
   for (const std::string& deed : narrator.deeds(rest)) {
     out.line((draft.undoing() ? "Reverted. You " : "You ") + deed + '.');
   }
   if (!added.empty()) return;
-  std::string summary = draft.shown_tasks().empty() ? "Changed the incident" : "Changed";
+  std::string summary = phrase::kChanged;
+  if (draft.shown_tasks().empty()) summary += " the incident";
   for (const std::string& id : draft.shown_tasks()) summary += " #" + draft.task(id)->label();
   out.set_fallback(std::move(summary));
 }
@@ -139,11 +141,12 @@ std::string remark_sentence(const Remark& remark, std::string_view label, const 
   const std::string both = name + ": you set " + yours + "; " + other + " set " + theirs + ' ';
   switch (remark.kind) {
     case Remark::Kind::kReplaced:
-      return both + time_apart(remark.apart, "before") + ". Kept: " + yours + '.';
+      return both + time_apart(remark.apart, "before") + phrase::kKept + yours + '.';
     case Remark::Kind::kKeptNewer:
-      return both + time_apart(remark.apart, "after") + ". Kept: " + theirs + '.';
+      return both + time_apart(remark.apart, "after") + phrase::kKept + theirs + '.';
     case Remark::Kind::kSettled:
-      return name + " had several values. " + yours + " replaces " + theirs + " by " + other + '.';
+      return name + phrase::kSeveralValues + ". " + yours + " replaces " + theirs + " by " + other +
+             '.';
     default:
       return name + " has changed in the meantime: " + other + " set " + theirs +
              ". I kept that instead of " + yours + '.';

@@ -9,6 +9,7 @@
 #include "slack/incident/view/moments.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
+#include "slack/outbound/reply_phrases.h"
 
 namespace slack::incident {
 namespace {
@@ -183,9 +184,9 @@ void write_list(MessageBuilder& out, Draft& draft, const List& list,
   const std::size_t known = count_tasks(all, draft.settings().statuses).known;
   const std::vector<const Task*> tasks = select_tasks(draft, all, list);
   if (!tasks.empty()) {
-    out.line(list.scope == Scope::kRemoved
-                 ? '*' + count_of(tasks.size(), "removed task") + '*'
-                 : '*' + count_of(tasks.size(), "task") + "* of " + std::to_string(known));
+    out.line(list.scope == Scope::kRemoved ? '*' + count_of(tasks.size(), "removed task") + '*'
+                                           : '*' + count_of(tasks.size(), phrase::kTask) +
+                                                 phrase::kOfTotal + std::to_string(known));
     return write_task_page(out, tasks, list, draft.settings());
   }
   for (const std::string& user : list.users) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "slack/incident/view/phrases.h"
+#include "slack/outbound/reply_phrases.h"
 
 namespace slack::incident {
 namespace {
@@ -89,7 +90,7 @@ std::string incident_headline(const Incident& incident, const Settings& settings
     out += value_phrase({FieldKind::kSeverity}, severity, settings) + " · ";
   }
   const std::string_view title = incident.title.value();
-  return out + (title.empty() ? "Untitled incident" : excerpt(title, kTitleCharsMax)) + '*';
+  return out + (title.empty() ? kUntitledPhrase : excerpt(title, kTitleCharsMax)) + '*';
 }
 
 std::string earlier_incident_heading(const Incident& incident) {
@@ -103,7 +104,7 @@ std::string incident_facts(const Incident& incident) {
     out += " after " + duration_text(incident.resolved_at - incident.started_at);
   }
   out +=
-      incident.lead.value().empty() ? " · No lead" : " · Lead: " + mention(incident.lead.value());
+      incident.lead.value().empty() ? kNoLeadPhrase : kLeadPhrase + mention(incident.lead.value());
   for (std::size_t i = 0; i < std::min(incident.roles.size(), kRolesShownMax); ++i) {
     const auto& [role, user] = incident.roles[i];
     out.append(" · ").append(capitalized(escaped(role, kRoleCharsMax)));
@@ -142,8 +143,8 @@ std::string counts_headline(const TaskCounts& counts, bool resolved) {
   if (counts.unfinished > 0 && resolved)
     return '*' + count_of(counts.unfinished, "follow-up") + '*';
   if (counts.unfinished > 0) {
-    return '*' + count_of(counts.unfinished, "unfinished task") + "* of " +
-           std::to_string(counts.known);
+    return '*' + count_of(counts.unfinished, std::string("unfinished ") + phrase::kTask) +
+           phrase::kOfTotal + std::to_string(counts.known);
   }
   return counts.known == 1
              ? "Nothing left to do: the only task is finished"

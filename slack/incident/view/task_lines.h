@@ -11,6 +11,11 @@
 
 namespace slack::incident {
 
+// The simulator reads an incident's summary by these phrases.
+inline constexpr const char* kUntitledPhrase = "Untitled incident";
+inline constexpr const char* kNoLeadPhrase = " · No lead";
+inline constexpr const char* kLeadPhrase = " · Lead: ";
+
 inline constexpr std::size_t kListedCharsMax = 300;  // Of a task's text in a list.
 
 // "🔴 *#3* disk full · !red · <@U1>". REQUIRES text_chars_max <= 1000.

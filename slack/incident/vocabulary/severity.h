@@ -15,6 +15,9 @@ struct Severity {
   bool operator==(const Severity&) const = default;
 };
 
+// Begins the label of each standard severity, and of one that the settings do not define.
+inline constexpr const char* kSeverityLabelPrefix = "SEV";
+
 // "1" to "4", labelled "SEV1" to "SEV4". The most severe comes first.
 [[nodiscard]] std::span<const Severity> standard_severities();
 

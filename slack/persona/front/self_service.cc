@@ -92,7 +92,7 @@ class Dialogue {
     const auto emoji = parse_pair_key(argument);
     if (!emoji) return refuse(emoji.error());
     const bool removed = user_.pairs.erase(*emoji) > 0;
-    return say((removed ? "Removed your pair for " : "You have no pair for ") + *emoji);
+    return say((removed ? kPairRemovedText : "You have no pair for ") + *emoji);
   }
 
   Outcome set_paused(bool paused) {
@@ -100,8 +100,7 @@ class Dialogue {
       return say("You have no pairs. Type /persona add to create one.");
     user_.mode = paused ? Mode::kPaused : Mode::kActive;
     user_.refusals.clear();
-    return say(paused ? "Paused. Your profile shows your own name and photo until you resume."
-                      : "Resumed. Your name and picture follow your status emoji again.");
+    return say(paused ? kPersonaPausedText : kPersonaResumedText);
   }
 
   Outcome connect() {
@@ -123,18 +122,15 @@ class Dialogue {
           "instead, type /persona disconnect anyway");
     }
     user_.disconnect({overview().now, anyway});
-    return say(connected ? "Disconnecting. Muster restores your own name and photo, and then "
-                           "deletes your pairs, pictures and token."
-                         : "Muster is deleting your pairs and pictures. It has no access to your "
-                           "profile, which stays as it is.");
+    return say(connected ? kDisconnectingText : kDeletingPairsText);
   }
 
   Outcome submit(const ViewSubmission& submission) {
     const FormErrors errors = submit_pair_form(submission, user_);
     if (!errors.empty())
       return {.body = json_text({{"response_action", "errors"}, {"errors", errors}})};
-    return {.body = json_text(
-                {{"response_action", "update"}, {"view", list_modal(overview(), "", "Saved.")}})};
+    return {.body = json_text({{"response_action", "update"},
+                               {"view", list_modal(overview(), "", kPairSavedText)}})};
   }
 
   Outcome refuse(const crdt::Error& error) {

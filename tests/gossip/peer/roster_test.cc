@@ -316,7 +316,7 @@ TEST(PeerRoster, FlagsBothKeysThatUsedOneTokenDuringAPartition) {
     for (const char* name : {"x", "y"}) {
       const auto* status = roster.mesh.peer(at).roster().find(public_key_of(tests::identity(name)));
       ASSERT_NE(status, nullptr);
-      EXPECT_THAT(status->flags, Contains(HasSubstr("same token")));
+      EXPECT_THAT(status->flags, Contains(gossip::RosterFlag::kSharedToken));
     }
   }
 }

@@ -120,7 +120,7 @@ TEST(Roster, FlagsAnAddressThatTwoNodesHave) {
   Member twin = member("b", RosterState::kActive);
   twin.address = "a:7100";
   const Roster roster = roster_of({world.founder(), world.by_operator(twin)});
-  EXPECT_THAT(roster.find(kA)->flags, ElementsAre(HasSubstr("same address")));
+  EXPECT_THAT(roster.find(kA)->flags, ElementsAre(RosterFlag::kSharedAddress));
 }
 
 TEST(Roster, ANodeCannotRenameItself) {
@@ -172,7 +172,9 @@ TEST(Roster, FlagsTwoEntriesOfOneVersionUntilALaterOneSettlesThem) {
   Member there = here;
   there.address = "there:1";
   Roster roster = roster_of({world.founder(), world.by_operator(here), world.by_operator(there)});
-  EXPECT_THAT(roster.find(kA)->flags, ElementsAre(HasSubstr("version 2 differ")));
+  EXPECT_THAT(roster.find(kA)->flags, ElementsAre(RosterFlag::kVersionConflict));
+  EXPECT_THAT(describe(RosterFlag::kVersionConflict, roster.find(kA)->member),
+              HasSubstr("version 2"));
   here.version = 3;
   roster.insert(to_record(kCluster, world.by_operator(here)));
   EXPECT_THAT(roster.find(kA)->flags, IsEmpty());
@@ -182,8 +184,8 @@ TEST(Roster, FlagsTwoEntriesOfOneVersionUntilALaterOneSettlesThem) {
 TEST(Roster, TwoKeysUnderOneTokenBothStayFlaggedUntilOneIsRemoved) {
   const Admissions world;
   Roster roster = roster_of({world.founder(), world.joined("b", 1), world.joined("c", 1)});
-  EXPECT_THAT(roster.find(kB)->flags, Contains(HasSubstr("same token")));
-  EXPECT_THAT(roster.find(kC)->flags, Contains(HasSubstr("same token")));
+  EXPECT_THAT(roster.find(kB)->flags, Contains(RosterFlag::kSharedToken));
+  EXPECT_THAT(roster.find(kC)->flags, Contains(RosterFlag::kSharedToken));
   EXPECT_THAT(roster.joined_with(world.permit(1).id), SizeIs(2));
   Member gone = roster.find(kC)->member;
   gone.state = RosterState::kRemoved;

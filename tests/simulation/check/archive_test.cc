@@ -43,12 +43,21 @@ class ArchiveTest : public testing::Test {
     return {{}, {{record.key, record.value}}};
   }
 
-  std::string property() { return verdict.failure() ? verdict.failure()->property : ""; }
+  [[nodiscard]] std::optional<Check> failed_check() const { return check_of(verdict.failure()); }
+
+  // One node stores a receipt for a message of this age, and later purges it.
+  void purge_unreplicated_receipt(Duration age) {
+    const crdt::Record receipt = node::timeline_record("webhook/hook", kOld, {1, 2}, "w");
+    scheduler.step(age);
+    archive.committed(one, put(receipt), none, none);
+    scheduler.step(age + 10min);
+    archive.committed(one, erased(receipt), none, later);
+  }
 
   Scheduler scheduler;
   Coverage coverage;
   Verdict verdict;
-  Archive archive{scheduler, coverage, verdict};
+  Archive archive{scheduler, coverage, verdict, 4min};
   MemoryDisk one;
   MemoryDisk other;
   const crdt::RetentionCutoff none;
@@ -59,34 +68,40 @@ TEST_F(ArchiveTest, AcceptsPurgingARecordThatEveryNodeHad) {
   archive.committed(one, put(record(kOld)), none, none);
   archive.committed(other, put(record(kOld)), none, none);
   archive.committed(one, erased(record(kOld)), none, later);
-  EXPECT_EQ(property(), "");
+  EXPECT_EQ(failed_check(), std::nullopt);
   EXPECT_EQ(archive.with_purged({}).timeline.size(), 1u);
   EXPECT_FALSE(archive.lacking({}, later));
+  EXPECT_EQ(coverage.count(Check::kPurgedRecordReachedAllPeers), (CheckCount{1, 0}));
+  EXPECT_EQ(coverage.count(Check::kPurgedRecordStaysPurged), CheckCount{});
 }
 
 TEST_F(ArchiveTest, DetectsAnErasedRecordAboveTheCutoff) {
   archive.committed(one, put(record(kYoung)), none, none);
   archive.committed(other, put(record(kYoung)), none, none);
   archive.committed(one, erased(record(kYoung)), later, later);
-  EXPECT_EQ(property(), "only what is below the horizon is forgotten");
+  EXPECT_EQ(failed_check(), Check::kOnlyExpiredRecordsArePurged);
 }
 
 TEST_F(ArchiveTest, DetectsPurgingARecordThatANodeNeverHad) {
   archive.committed(one, put(record(kOld)), none, none);
   archive.committed(one, erased(record(kOld)), none, later);
-  EXPECT_EQ(property(), "nothing is forgotten that somebody never had");
+  EXPECT_EQ(failed_check(), Check::kPurgedRecordReachedAllPeers);
 }
 
-TEST_F(ArchiveTest, LetsAnUnreplicatedWebhookReceiptExpireWithItsEvent) {
-  const crdt::Record receipt = node::timeline_record("webhook/hook", kOld, {1, 2}, "w");
-  archive.committed(one, put(receipt), none, none);
-  archive.committed(one, erased(receipt), none, later);
-  EXPECT_EQ(property(), "");
+TEST_F(ArchiveTest, ExcusesAnUnreplicatedReceiptOfALateDelivery) {
+  purge_unreplicated_receipt(3min + 1s);
+  EXPECT_EQ(failed_check(), std::nullopt);
+  EXPECT_EQ(coverage.count(Check::kPurgedRecordReachedAllPeers), (CheckCount{0, 1}));
+}
+
+TEST_F(ArchiveTest, DetectsPurgingATimelyReceiptThatANodeNeverHad) {
+  purge_unreplicated_receipt(3min);
+  EXPECT_EQ(failed_check(), Check::kPurgedRecordReachedAllPeers);
 }
 
 TEST_F(ArchiveTest, DetectsAPurgedRecordThatReturns) {
   archive.committed(one, put(record(kOld)), later, later);
-  EXPECT_EQ(property(), "nothing that is forgotten comes back");
+  EXPECT_EQ(failed_check(), Check::kPurgedRecordStaysPurged);
 }
 
 TEST_F(ArchiveTest, DetectsAMissingRecordAboveTheCutoff) {

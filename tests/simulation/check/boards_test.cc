@@ -20,11 +20,15 @@ void post(SlackWebApi& slack, const std::string& channel, std::string_view cause
 
 TEST(Boards, FindAMessagePostedTwice) {
   SlackWebApi slack("t");
+  simulation::Coverage coverage;
   post(slack, "C1", "first");
   post(slack, "C1", "second");
-  EXPECT_EQ(simulation::posted_twice(slack), "");
+  EXPECT_EQ(simulation::posted_twice(slack, {}, coverage), "");
   post(slack, "C1", "first");
-  EXPECT_THAT(simulation::posted_twice(slack), testing::HasSubstr("first"));
+  EXPECT_THAT(simulation::posted_twice(slack, {}, coverage), testing::HasSubstr("first"));
+  EXPECT_NE(simulation::posted_twice(slack, {.lost = {"board/T1/C2"}}, coverage), "");
+  EXPECT_EQ(simulation::posted_twice(slack, {.lost = {"board/T1/C1"}}, coverage), "");
+  EXPECT_EQ(coverage.count(simulation::Check::kMessageIsPostedOnce).excused, 1U);
 }
 
 TEST(Boards, FindTheBlockIdOfAButton) {

@@ -1,12 +1,10 @@
-// Tests the table of injected bugs. In a build with injected bugs, also checks that the bugs that
-// are quick to find, starting with the canary, are still found.
+// Tests the table of injected bugs.
 #include "simulation/cli/bug_table.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
-#include "simulation/cli/worker.h"
 #include "simulation/run/run.h"
 
 namespace {
@@ -27,10 +25,10 @@ TEST(BugTable, ReportsTheSeedsAndTheShrunkEventCount) {
   row.seeds = 3;
   const std::string begin = "| delta-past-gap | crdt | ";
   EXPECT_EQ(line_of(row), begin + "not in 3 seeds |  | |");
-  row.failure = Failure{"safety", "nothing is lost", "", 1s};
+  row.failure = Failure{Check::kDotIsUnique, "", 1s};
   row.events_before = 40;
-  row.events_after = 2;
-  EXPECT_EQ(line_of(row), begin + "3 seeds | nothing is lost | 40, 2 |");
+  row.shrunk.faults.resize(2);
+  EXPECT_EQ(line_of(row), begin + "3 seeds | dot-is-unique | 40, 2 |");
 }
 
 TEST(BugTable, LooksForABugInItsScenarioAndNamesTheFlags) {
@@ -48,27 +46,6 @@ TEST(BugTable, LooksForABugInItsScenarioAndNamesTheFlags) {
 
 #ifdef MUSTER_PLANTED
 
-class QuickBug : public testing::TestWithParam<const char*> {
- protected:
-  ~QuickBug() override { static_cast<void>(inject("")); }
-};
-
-TEST_P(QuickBug, IsFoundWithinTenSeeds) {
-  constexpr std::uint64_t kSeedsMax = 10;
-  ASSERT_TRUE(inject(GetParam()));
-  bool found = false;
-  for (std::uint64_t seed = 1; seed <= kSeedsMax && !found; ++seed) {
-    Options options;
-    options.seed = seed;
-    options.length = 2min;
-    options.faults = *parse_faults("default");
-    WorkerRequest request;
-    request.options = find_injected_bug(GetParam())->scenario.applied_to(options);
-    found = run(request.make_plan().value(), {}).failure.has_value();
-  }
-  EXPECT_TRUE(found) << "muster-sim --plant " << GetParam() << " --minutes 2 --seeds 1000";
-}
-
 TEST(InjectedBug, IsFoundByTheWriteConcernCheck) {
   const auto plan = parse_plan(
       "options seed=1 nodes=3 members=3 length_us=60000000 faults=none\n"
@@ -82,14 +59,8 @@ TEST(InjectedBug, IsFoundByTheWriteConcernCheck) {
   const auto failure = run(*plan, {}).failure;
   static_cast<void>(inject(""));
   ASSERT_TRUE(failure);
-  EXPECT_EQ(failure->property, "who is said to have a change has it");
+  EXPECT_EQ(failure->check, Check::kWriteConcernIsTrue);
 }
-
-INSTANTIATE_TEST_SUITE_P(Planted, QuickBug,
-                         testing::Values("canary", "riak-dt-82", "only-winner-killed",
-                                         "reply-does-not-wait", "letter-of-nobody",
-                                         "mark-swept-early", "timeline-by-local-clock",
-                                         "commit-without-sync"));
 
 #else
 

@@ -7,6 +7,7 @@
 #include <fstream>
 #include <iterator>
 
+#include "simulation/core/checks.h"
 #include "simulation/plan/options.h"
 #include "tests/support/process.h"
 
@@ -108,7 +109,7 @@ TEST_F(CommandLine, FailsIfAnotherBuildDiffers) {
       script("exec " + program() + R"( --worker | sed -u 's/"digest":[0-9]*/"digest":7/')");
   const Ended run = ran({"--seed", "3", "--minutes", "0.5", "--against", other});
   EXPECT_EQ(run.code, kInvalid);
-  EXPECT_THAT(run.output, HasSubstr("one seed is one run"));
+  EXPECT_THAT(run.output, HasSubstr("[run-is-deterministic]"));
 }
 
 TEST_F(CommandLine, ABuildOfAnotherCommitIsNotCompared) {
@@ -178,11 +179,38 @@ TEST_F(CommandLine, ListsInjectedBugsAndNamesTheBuildThatHasThem) {
 #endif
 }
 
+TEST_F(CommandLine, CountsEachCheckAndFailsOnRequestIfOneNeverRan) {
+  const Ended json = ran({"--minutes", "0.2", "--faults", "none", "--json"});
+  EXPECT_THAT(json.output,
+              testing::ContainsRegex(R"("acknowledged-push-is-stored":."excused":0,"ran":[1-9])"));
+  const Ended run = ran({"--minutes", "0.2", "--faults", "none", "--every-check"});
+  EXPECT_EQ(run.code, kInvalid) << run.output;
+  EXPECT_THAT(run.output, HasSubstr("never ran: due-page-is-sent\n"));
+  EXPECT_THAT(run.output, Not(HasSubstr("never ran: acknowledged-push-is-stored")));
+}
+
+#ifdef MUSTER_PLANTED
+TEST_F(CommandLine, SavesAPlanThatFindsABugAndNoticesWhenItNoLongerDoes) {
+  const std::string folder = in_folder("");
+  const std::vector<std::string> replay{"--replay-bugs", folder, "--inject", "canary"};
+  EXPECT_EQ(ran(replay).code, kInvalid);  // There is no plan yet.
+  const Ended saved = ran({"--bug-table", "--inject", "canary", "--minutes", "0.1", "--save-plans",
+                           folder, "--shrink-for", "1s"});
+  ASSERT_EQ(saved.code, kValid) << saved.output;
+  EXPECT_EQ(ran(replay).code, kValid);
+  std::ofstream(in_folder("canary.plan"))
+      << "\xEF\xBB\xBF# check: dot-is-unique \r\noptions nodes=1 length_us=1000000 faults=none\r\n";
+  const Ended missed = ran(replay);
+  EXPECT_EQ(missed.code, kInvalid);
+  EXPECT_THAT(missed.output, HasSubstr("no longer makes dot-is-unique fail"));
+}
+#endif
+
 TEST_F(CommandLine, EndsAFailingPlanWithExitCodeOneAndTheLineThatReplaysIt) {
   const std::string plan = failing_plan();
   const Ended run = ran({"--replay", plan});
   EXPECT_EQ(run.code, kInvalid) << run.output;
-  EXPECT_THAT(run.output, HasSubstr("liveness: every command ends (seed 3, commit "));
+  EXPECT_THAT(run.output, HasSubstr("[commands-end] (seed 3, commit "));
   EXPECT_THAT(run.output, HasSubstr("see it again: " + program() + " --replay " + plan + "\n"));
 }
 
@@ -191,7 +219,8 @@ TEST_F(CommandLine, DrawsAFailingPlanIntoAPage) {
   EXPECT_EQ(run.code, kInvalid) << run.output;
   EXPECT_THAT(run.output, HasSubstr("drawn in " + in_folder("run.html")));
   const std::string page = content_of(in_folder("run.html"));
-  EXPECT_THAT(page, HasSubstr("every command ends"));
+  EXPECT_THAT(
+      page, HasSubstr(std::string(simulation::info_of(simulation::Check::kCommandsEnd).property)));
   EXPECT_THAT(page, HasSubstr("</html>"));
 }
 
@@ -202,7 +231,7 @@ TEST_F(CommandLine, ShrinksAFailingPlanIntoAStoryAPlanATestAndAPage) {
   EXPECT_THAT(run.output, HasSubstr("# From 2 commands and 0 faults to 1 and 0"));
   EXPECT_THAT(run.output, HasSubstr("types \"/ir list\""));
   EXPECT_THAT(run.output, Not(HasSubstr("disk full")));
-  EXPECT_THAT(content_of(in_folder("late_test.cc")), HasSubstr("TEST(Shrunk, Seed3EveryCommand"));
+  EXPECT_THAT(content_of(in_folder("late_test.cc")), HasSubstr("TEST(Shrunk, Seed3CommandsEnd"));
   EXPECT_THAT(content_of(in_folder("run.html")), HasSubstr("</html>"));
 }
 

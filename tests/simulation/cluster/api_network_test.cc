@@ -67,6 +67,7 @@ TEST_F(ApiNetworkTest, DetectsACallBeforeRetryAfterHasPassed) {
   EXPECT_EQ(network.early_call(), "");
   call(2);  // The node may have made this call before it handled the 429.
   EXPECT_EQ(network.early_call(), "");
+  EXPECT_EQ(coverage.count(Check::kRetryAfterIsObeyed), (CheckCount{1, 1}));
   scheduler.after(200ms, [] {});
   scheduler.step(scheduler.now() + 1s);
   call(2);

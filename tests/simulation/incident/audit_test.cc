@@ -16,6 +16,7 @@
 #include "simulation/incident/record_checks.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/run/run.h"
+#include "slack/chat/notify/notice_phrases.h"
 
 namespace {
 
@@ -64,11 +65,11 @@ options nodes=2 incidents=2 length_us=30000000
 
 class IncidentChecks : public testing::Test {
  protected:
-  [[nodiscard]] std::string violated() const {
+  [[nodiscard]] std::optional<Check> violated() const {
     Coverage coverage;
     auto failure = check_incident_events(evidence, coverage);
     if (!failure) failure = check_incident_messages(evidence, coverage);
-    return failure.value_or(Failure{}).property;
+    return check_of(failure);
   }
 
   StoredIncident& incident() {
@@ -122,12 +123,10 @@ options nodes=2 incidents=1 length_us=30000000
       std::erase_if(activity.events, [&](const auto& event) { return event.type == type; });
     }
     Coverage coverage;
-    return check_incident_records(evidence, coverage).value_or(Failure{}).property;
+    return check_of(check_incident_records(evidence, coverage));
   };
-  EXPECT_EQ(violated_without(EventType::kResolved),
-            "an incident follows a resolved one in its channel");
-  EXPECT_EQ(violated_without(EventType::kResolutionCorrected),
-            "undoing a reopening restores the time of the resolution");
+  EXPECT_EQ(violated_without(EventType::kResolved), Check::kIncidentFollowsResolvedOne);
+  EXPECT_EQ(violated_without(EventType::kResolutionCorrected), Check::kUndoRestoresResolutionTime);
 }
 
 TEST(PostmortemChecks, FindALostParagraphUnlessItWasUndoneOrItsDiskWasLost) {
@@ -142,26 +141,25 @@ options nodes=2 incidents=1 length_us=30000000
   ASSERT_EQ(played.failure.value_or(Failure{}).detail, "");
   IncidentEvidence evidence = played.evidence;
   Coverage coverage;
-  const auto violated = [&] {
-    return check_postmortems(evidence, coverage).value_or(Failure{}).property;
-  };
-  EXPECT_EQ(violated(), "");
+  const auto violated = [&] { return check_of(check_postmortems(evidence, coverage)); };
+  EXPECT_EQ(violated(), std::nullopt);
   EXPECT_EQ(coverage.count(Mark::kParagraphInConflict), 2U);
+  EXPECT_EQ(coverage.count(Check::kPostmortemKeepsParagraphs), (CheckCount{.ran = 2}));
 
   std::erase_if(evidence.messages.at("UI2"), [](const ChannelMessage& message) {
-    return has_text(message.blocks, "Please combine them");
+    return has_text(message.blocks, slack::chat::kSectionEditedPhrase);
   });
-  EXPECT_EQ(check_incident_messages(evidence, coverage).value_or(Failure{}).property,
-            "every notice is delivered");
+  EXPECT_EQ(check_of(check_incident_messages(evidence, coverage)), Check::kNoticesAreDelivered);
 
   StoredIncident& incident = evidence.incidents.front();
   crdt::Edit edit(incident.document, {77}, {}, {1});
   edit.write("i/postmortem/impact", "users saw k4x");
   edit.write("i/postmortem/cause", "users saw k5x");
   std::ignore = incident.document.apply(edit.finish());
-  EXPECT_EQ(violated(), "a postmortem keeps every paragraph");
+  EXPECT_EQ(violated(), Check::kPostmortemKeepsParagraphs);
   evidence.lost_documents.insert(incident.key);
-  EXPECT_EQ(violated(), "");
+  EXPECT_EQ(violated(), std::nullopt);
+  EXPECT_EQ(coverage.count(Check::kPostmortemKeepsParagraphs).excused, 2U);
 }
 
 // The two handlings of the last request have different texts.
@@ -220,24 +218,25 @@ options nodes=2 incidents=1 length_us=120000000
   for (NoticePost& post : evidence.posts)
     post.incident_known = evidence.incidents.front().document.version();
   Coverage coverage;
-  EXPECT_EQ(check_incident_messages(evidence, coverage).value_or(Failure{}).property,
-            "every reminder is delivered");
+  EXPECT_EQ(check_of(check_incident_messages(evidence, coverage)), Check::kRemindersAreDelivered);
 }
 
 TEST_F(IncidentChecks, FindAWrongMissingOrRewrittenName) {
-  const auto violation = [&] { return check_people(evidence).value_or(Failure{}).property; };
-  EXPECT_EQ(violation(), "");
+  Coverage coverage;
+  const auto violation = [&] { return check_of(check_people(evidence, coverage)); };
+  EXPECT_EQ(violation(), std::nullopt);
+  EXPECT_GT(coverage.count(Check::kDirectoryMatchesSlack).ran, 0U);
   StoredPerson& person = evidence.people.at("UI2");
   for (int write = 0; write < 4; ++write) {
     crdt::Edit edit(person.document, {77}, {}, {1});
     edit.write("facts", person.document.winner("facts")->value);
     std::ignore = person.document.apply(edit.finish());
   }
-  EXPECT_EQ(violation(), "the directory is written only for a change");
+  EXPECT_EQ(violation(), Check::kDirectoryWritesAreBounded);
   person.time_zone = "Asia/Tokyo";
-  EXPECT_EQ(violation(), "the directory holds what Slack said");
+  EXPECT_EQ(violation(), Check::kDirectoryMatchesSlack);
   person.document = {};
-  EXPECT_EQ(violation(), "every participant is in the directory");
+  EXPECT_EQ(violation(), Check::kParticipantsAreInDirectory);
 }
 
 TEST_F(IncidentChecks, AcceptARunWithoutFaults) {
@@ -248,22 +247,22 @@ TEST_F(IncidentChecks, AcceptARunWithoutFaults) {
 
 TEST_F(IncidentChecks, FindAnEventThatNobodyRequested) {
   incident().handlings[0].actor = "UI2";
-  EXPECT_EQ(violated(), "every event was requested");
+  EXPECT_EQ(violated(), Check::kEventWasRequested);
 }
 
 TEST_F(IncidentChecks, FindAnEventOfAnotherVerb) {
   request(1).step.text = "/ir done 1";
-  EXPECT_EQ(violated(), "a request causes the events of its verb");
+  EXPECT_EQ(violated(), Check::kEventsFitTheVerb);
 }
 
 TEST_F(IncidentChecks, FindARequestListedTwice) {
   incident().history.push_back(incident().history.back());
-  EXPECT_EQ(violated(), "each request appears once in the history");
+  EXPECT_EQ(violated(), Check::kHistoryHasRequestOnce);
 }
 
 TEST_F(IncidentChecks, FindARequestAppliedAgain) {
   incident().handlings.push_back(incident().handlings[2]);
-  EXPECT_EQ(violated(), "a peer that knows a request does not apply it again");
+  EXPECT_EQ(violated(), Check::kKnownRequestIsNotReapplied);
 }
 
 TEST_F(IncidentChecks, FindASecondTaskOrNote) {
@@ -272,102 +271,105 @@ TEST_F(IncidentChecks, FindASecondTaskOrNote) {
     auto again = incident().handlings[index];
     again.events[0].task = again.events[0].subject = "another";
     incident().handlings.push_back(again);
-    EXPECT_EQ(violated(), "a request creates one task or note");
+    EXPECT_EQ(violated(), Check::kRequestCreatesOneItem);
   }
 }
 
 TEST_F(IncidentChecks, FindAnAcknowledgedRequestWithoutEventsUnlessItsDiskWasLost) {
   evidence.requests[{1, 2}] = request(1);
-  EXPECT_EQ(violated(), "an acknowledged request has events");
+  EXPECT_EQ(violated(), Check::kAcknowledgedRequestHasEvents);
   evidence.lost_requests.insert({1, 2});
-  EXPECT_EQ(violated(), "");
+  EXPECT_EQ(violated(), std::nullopt);
 }
 
 TEST_F(IncidentChecks, FindAHistoryOutOfOrder) {
   std::swap(incident().history[1], incident().history[2]);
-  EXPECT_EQ(violated(), "the history is in causal order");
+  EXPECT_EQ(violated(), Check::kHistoryIsCausal);
 }
 
 TEST_F(IncidentChecks, FindPeersWithDifferentHistories) {
-  EXPECT_FALSE(compare_histories(evidence, sample_incidents().evidence));
+  Coverage coverage;
+  EXPECT_FALSE(compare_histories(evidence, sample_incidents().evidence, coverage));
   incident().history.pop_back();
-  EXPECT_TRUE(compare_histories(evidence, sample_incidents().evidence));
+  EXPECT_TRUE(compare_histories(evidence, sample_incidents().evidence, coverage));
 }
 
 TEST_F(IncidentChecks, FindAFieldThatTheEventsDoNotExplain) {
   incident().history[0].events.back().after = "another title";
-  EXPECT_EQ(violated(), "replaying the events gives the stored fields");
+  EXPECT_EQ(violated(), Check::kEventsReplayToFields);
   evidence = sample_incidents().evidence;
   incident().handlings[0].events.pop_back();
-  EXPECT_EQ(violated(), "replaying the events gives the stored fields");
+  EXPECT_EQ(violated(), Check::kEventsReplayToFields);
 }
 
 TEST_F(IncidentChecks, FindASecondOrMissingChannel) {
   evidence.created.push_back(evidence.created.at(0));
-  EXPECT_EQ(violated(), "a declaration creates one channel");
+  EXPECT_EQ(violated(), Check::kDeclarationCreatesOneChannel);
   evidence.created.clear();
-  EXPECT_EQ(violated(), "a declaration creates one channel");
+  EXPECT_EQ(violated(), Check::kDeclarationCreatesOneChannel);
   evidence.refusals.push_back({"conversations.create", ""});
-  EXPECT_EQ(violated(), "");
+  EXPECT_EQ(violated(), std::nullopt);
 }
 
 TEST_F(IncidentChecks, ExcuseADuplicateOnlyFromASecondOwnerOrAfterARefusedSearch) {
   NoticePost& again = post_again("CI1");
   again.fault_free = false;
-  EXPECT_EQ(violated(), "a notice is posted once");
+  EXPECT_EQ(violated(), Check::kNoticeIsPostedOnce);
   again.known = {};
-  EXPECT_EQ(violated(), "");
+  EXPECT_EQ(violated(), std::nullopt);
   again.fault_free = true;
-  EXPECT_EQ(violated(), "a notice is posted once");
+  EXPECT_EQ(violated(), Check::kNoticeIsPostedOnce);
   evidence.refusals.push_back({"conversations.history", "CI1", again.sent});
-  EXPECT_EQ(violated(), "");
+  EXPECT_EQ(violated(), std::nullopt);
 }
 
 TEST_F(IncidentChecks, FindADuplicateUnderAnotherNoticeId) {
   post_again("UI2").notices = {1};
-  EXPECT_EQ(violated(), "no notice is shown too often");
+  EXPECT_EQ(violated(), Check::kNoExtraNotices);
 }
 
 TEST_F(IncidentChecks, FindAMissingChannelNotice) {
   erase_messages("CI1", "declared the incident");
-  EXPECT_EQ(violated(), "every notice is delivered");
+  EXPECT_EQ(violated(), Check::kNoticesAreDelivered);
 }
 
 TEST_F(IncidentChecks, FindAMissingAssignmentUnlessSlackRefusedIt) {
-  erase_messages("UI2", "assigned you");
-  EXPECT_EQ(violated(), "every notice is delivered");
+  erase_messages("UI2", slack::chat::kTaskAssignedPhrase);
+  EXPECT_EQ(violated(), Check::kNoticesAreDelivered);
   evidence.refusals.push_back({"chat.postMessage", "UI2"});
-  EXPECT_EQ(violated(), "");
+  EXPECT_EQ(violated(), std::nullopt);
 }
 
 TEST_F(IncidentChecks, FindAnUnreportedConflict) {
-  erase_messages(evidence.messages.at("UI3").empty() ? "UI4" : "UI3", "without seeing that");
-  EXPECT_EQ(violated(), "every notice is delivered");
+  erase_messages(evidence.messages.at("UI3").empty() ? "UI4" : "UI3",
+                 slack::chat::kValueInConflictPhrase);
+  EXPECT_EQ(violated(), Check::kNoticesAreDelivered);
 }
 
 TEST_F(IncidentChecks, FindAMissingReminder) {
-  for (const char* text : {"has no lead", "no status update", "No change for"}) {
+  for (const char* text : {slack::chat::kNoLeadReminderPhrase, slack::chat::kUpdateReminderPhrase,
+                           slack::chat::kTaskReminderPhrase}) {
     evidence = sample_incidents().evidence;
     erase_messages("CI1", text);
-    EXPECT_EQ(violated(), "every reminder is delivered") << text;
+    EXPECT_EQ(violated(), Check::kRemindersAreDelivered) << text;
   }
 }
 
 TEST_F(IncidentChecks, FindASecondOrMissingSummary) {
   summaries().push_back(summaries().at(0));
-  EXPECT_EQ(violated(), "a public incident has one summary");
+  EXPECT_EQ(violated(), Check::kPublicIncidentHasOneSummary);
   summaries().clear();
-  EXPECT_EQ(violated(), "a public incident has one summary");
+  EXPECT_EQ(violated(), Check::kPublicIncidentHasOneSummary);
 }
 
 TEST_F(IncidentChecks, FindAStaleSummary) {
   summaries().at(0).blocks = "Another title in <#CI1>";
-  EXPECT_EQ(violated(), "a summary is current");
+  EXPECT_EQ(violated(), Check::kSummaryIsCurrent);
 }
 
 TEST_F(IncidentChecks, FindTheSummaryOfAPrivateIncident) {
   summaries().push_back({.blocks = "<#CI2>"});
-  EXPECT_EQ(violated(), "a private incident has no summary");
+  EXPECT_EQ(violated(), Check::kPrivateIncidentHasNoSummary);
 }
 
 TEST(IncidentChannel, HasOneIncidentAfterACommandToAPeerThatLackedItsLink) {

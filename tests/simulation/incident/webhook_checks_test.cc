@@ -8,6 +8,7 @@
 #include "simulation/run/run.h"
 #include "slack/feature/packed.h"
 #include "slack/incident/model/events.h"
+#include "slack/incident/model/incident.h"
 
 namespace simulation {
 namespace {
@@ -40,34 +41,94 @@ TEST(WebhookRun, DeliversEveryEventOnceWhereANodeCannotReachAnEndpoint) {
   }
 }
 
-TEST(WebhookChecks, NoticeALostEventASecondIdAndARepeat) {
-  const slack::incident::Activity activity{{1, 2}, kRunBegins, "U1", {}, {}, {{.task = "t"}}};
-  const crdt::Record record = slack::incident::activity_record("channel/T1/C1", activity);
-  StoreView store;
-  store.timeline[record.key] = record.value;
-  store.documents["webhook/hook"].leaves["since/task.added"].push_back(
-      {.value = slack::pack(kRunBegins)});
-  const auto request = [&](const char* id, bool accepted, const char* task = "t",
-                           const char* time = "12:00:00") {
+class WebhookChecks : public testing::Test {
+ protected:
+  WebhookChecks() {
+    store_event("channel/T1/C1", kRunBegins);
+    store.documents["webhook/hook"].leaves["since/task.added"].push_back(
+        {.value = slack::pack(kRunBegins)});
+  }
+
+  void store_event(const std::string& key, crdt::WallTime time) {
+    const slack::incident::Activity activity{request_id, time, "U1", {}, {}, {{.task = "t"}}};
+    const crdt::Record record = slack::incident::activity_record(key, activity);
+    store.timeline[record.key] = record.value;
+  }
+
+  struct Payload {
+    const char* type = "task.added";
+    const char* incident = "T1/C1";
+    const char* task = "t";
+    const char* time = "12:00:00";
+  };
+
+  [[nodiscard]] WebhookRequest sent(const char* id, const Payload& payload,
+                                    bool accepted = true) const {
     const nlohmann::json event{
-        {"request", to_string(activity.request)}, {"task", task}, {"subject", nullptr}};
-    const nlohmann::json body{
-        {"type", "task.added"}, {"timestamp", time}, {"data", {{"event", event}}}};
-    return WebhookRequest{"url", id, body.dump(), accepted, true};
-  };
-  const auto verdict = [&](const std::vector<WebhookRequest>& requests) {
-    return check_webhook({"hook", "url"}, requests, store, {true, true})
-        .value_or(Failure{})
-        .property;
-  };
-  EXPECT_EQ(verdict({request("a", false), request("a", true)}), "");
-  EXPECT_EQ(verdict({request("a", false)}), "every event reaches its webhooks");
-  EXPECT_EQ(verdict({request("a", false), request("b", true)}), "an event has one webhook id");
-  EXPECT_EQ(verdict({request("a", true), request("a", true, "u")}), "a webhook id names one event");
-  EXPECT_EQ(verdict({request("a", true), request("a", true)}),
-            "without faults no webhook is repeated");
-  EXPECT_EQ(verdict({request("a", true), request("a", true, "t", "12:00:01")}),
-            "without faults no webhook is repeated");
+        {"request", to_string(request_id)}, {"task", payload.task}, {"subject", nullptr}};
+    const nlohmann::json data{{"incident", {{"id", payload.incident}}}, {"event", event}};
+    const nlohmann::json body{{"type", payload.type}, {"timestamp", payload.time}, {"data", data}};
+    return {"url", id, body.dump(), accepted, true};
+  }
+
+  std::optional<Check> violated(const std::vector<WebhookRequest>& requests) {
+    coverage = {};
+    return check_of(check_webhook({"hook", "url"}, requests, store, rules, coverage));
+  }
+
+  crdt::RequestId request_id{1, 2};
+  StoreView store;
+  WebhookRules rules{.faultless = true};
+  Coverage coverage;
+};
+
+TEST_F(WebhookChecks, NoticeALostEventASecondIdAndARepeat) {
+  EXPECT_EQ(violated({sent("a", {}, false), sent("a", {})}), std::nullopt);
+  EXPECT_EQ(coverage.count(Check::kWebhookIsNotRepeated), (CheckCount{.ran = 2}));
+  EXPECT_EQ(coverage.count(Check::kWebhooksAreDelivered), (CheckCount{.ran = 1}));
+  EXPECT_EQ(violated({sent("a", {}, false)}), Check::kWebhooksAreDelivered);
+  EXPECT_EQ(violated({sent("a", {}, false), sent("b", {})}), Check::kEventHasOneWebhookId);
+  EXPECT_EQ(violated({sent("a", {}), sent("a", {.task = "u"})}), Check::kWebhookIdHasOneEvent);
+  EXPECT_EQ(violated({sent("a", {}), sent("a", {})}), Check::kWebhookIsNotRepeated);
+  EXPECT_EQ(violated({sent("a", {}), sent("a", {.time = "12:00:01"})}),
+            Check::kWebhookIsNotRepeated);
+}
+
+TEST_F(WebhookChecks, ExcuseASecondIdOnlyForAnIncidentThatLostData) {
+  const std::vector requests{sent("a", {}), sent("b", {})};
+  rules.lost = {"channel/T1/C2", "webhook/hook"};
+  EXPECT_EQ(violated(requests), Check::kEventHasOneWebhookId);
+  rules.lost = {"channel/T1/C1"};
+  EXPECT_EQ(violated(requests), std::nullopt);
+  EXPECT_EQ(coverage.count(Check::kEventHasOneWebhookId), (CheckCount{.excused = 1}));
+}
+
+TEST_F(WebhookChecks, ExcuseAnEarlierEventOnlyIfTheStartOfTheSubscriptionWasLost) {
+  store_event("channel/T1/C2", kRunBegins - 1s);
+  const std::vector requests{sent("a", {}), sent("b", {.incident = "T1/C2"})};
+  EXPECT_EQ(violated(requests), Check::kEventHasOneWebhookId);
+  rules.lost = {"webhook/hook"};
+  EXPECT_EQ(violated(requests), std::nullopt);
+}
+
+TEST_F(WebhookChecks, AllowAFollowUpOneIdForEachIncident) {
+  for (const char* type : {"followup.created", "followup.finished"}) {
+    const WebhookRequest first = sent("b", {type});
+    EXPECT_EQ(violated({sent("a", {}), first, sent("c", {type, "T1/C2"})}), std::nullopt);
+    EXPECT_EQ(coverage.count(Check::kEventHasOneWebhookId), (CheckCount{.ran = 3}));
+    EXPECT_EQ(violated({sent("a", {}), first, sent("c", {type})}), Check::kEventHasOneWebhookId);
+  }
+}
+
+TEST_F(WebhookChecks, CountMergedIncidentsTogether) {
+  store.documents["channel/T1/C1"].leaves[std::string(slack::incident::kMergedPath)].push_back(
+      {.value = "T1/C2"});
+  const Payload follow_up{"followup.created", "T1/C2"};
+  std::vector requests{sent("a", {.incident = "T1/C2"}), sent("b", follow_up),
+                       sent("c", follow_up)};
+  EXPECT_EQ(violated(requests), std::nullopt);
+  requests.push_back(sent("d", follow_up));
+  EXPECT_EQ(violated(requests), Check::kEventHasOneWebhookId);
 }
 
 }  // namespace

@@ -39,6 +39,7 @@ TEST(Operators, RemoveADrainedNodeAndLetItsMachineReturnWithANewKey) {
   EXPECT_EQ(why(report), "");
   EXPECT_EQ(report.coverage.count(Mark::kNodeRemoved), 1u);
   EXPECT_EQ(report.coverage.count(Mark::kNodeReplaced), 1u);
+  EXPECT_GE(report.coverage.count(Check::kRemovedPeerStaysRemoved).ran, 1u);
 }
 
 // After any fault at any step, the join can be retried and completes.
@@ -90,6 +91,7 @@ TEST(Operators, RefuseARevokedAdmin) {
       "0:03.000000 order knock about=alice token= to=b\n");
   EXPECT_EQ(why(report), "");
   EXPECT_GE(report.coverage.count(Mark::kAdminRefused), 1u);
+  EXPECT_GE(report.coverage.count(Check::kRevokedTokenIsRefused).ran, 1u);
 }
 
 TEST(Operators, CompleteTheirStepsInTheShortestRun) {

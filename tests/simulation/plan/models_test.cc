@@ -31,7 +31,7 @@ TEST(ModelPlan, LeavesTheOtherEventsAloneAndSurvivesItsText) {
 TEST(ModelPlan, ShrinksToTheStepThatAFailureNeeds) {
   using namespace simulation;
   const Plan plan = draw_plan(options_with_models(1));
-  const Failure failure{"safety", "wrong", "", plan.options.length};
+  const Failure failure{Check::kModelEqualsFold, "", plan.options.length};
   const Shrunk shrunk = shrink(plan, failure, [&](const std::vector<Plan>& plans) {
     Failures failures;
     for (const Plan& one : plans) {

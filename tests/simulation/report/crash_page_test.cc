@@ -33,7 +33,8 @@ TEST(CrashPage, IsWrittenWhenACheckAbortsTheRun) {
   EXPECT_DEATH(die(), "nodes == 3");
   const std::string page = read(path);
   EXPECT_NE(page.find("4711"), std::string::npos);
-  EXPECT_NE(page.find("no check fails"), std::string::npos);
+  EXPECT_NE(page.find(simulation::info_of(simulation::Check::kProcessSurvives).property),
+            std::string::npos);
   EXPECT_NE(page.find("is asked"), std::string::npos);
   std::filesystem::remove(path);
 }

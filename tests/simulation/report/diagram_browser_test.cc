@@ -92,7 +92,8 @@ TEST_F(DiagramBrowser, ShowsThePathAndBothValuesAtTheFirstDivergence) {
   EXPECT_EQ(text_of(dom, "difference-right"), shown(expected->right_value));
   EXPECT_THAT(text_of(dom, "difference-left-name"), testing::StrCaseEq(expected->left));
   EXPECT_EQ(text_of(dom, "when"), to_text(expected->at));
-  EXPECT_THAT(text_of(dom, "failure"), HasSubstr(report.failure->property));
+  EXPECT_THAT(text_of(dom, "failure"),
+              HasSubstr(std::string(simulation::info_of(report.failure->check).property)));
 }
 
 TEST_F(DiagramBrowser, DrawsLanesMessagesMarksAndStripsOfTheWindow) {

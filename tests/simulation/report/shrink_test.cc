@@ -15,7 +15,7 @@ Plan big_plan() {
   return draw_plan(options);
 }
 
-const Failure kLost{"safety", "lost", "", 1s};
+const Failure kLost{Check::kAcknowledgedChangeIsKept, "", 1s};
 
 bool typed(const Plan& plan, std::uint64_t trigger) {
   return std::any_of(plan.commands.begin(), plan.commands.end(),
@@ -53,7 +53,7 @@ TEST(Shrink, KeepsOnlyTheStepsThatTheFailureNeeds) {
 TEST(Shrink, TakesNoPlanThatFailsInAnotherWay) {
   const Plan plan = big_plan();
   const Try attempt = each([&](const Plan& smaller) -> std::optional<Failure> {
-    return smaller.commands.size() < 10 ? Failure{"crash", "no check fails", "", 1s} : kLost;
+    return smaller.commands.size() < 10 ? Failure{Check::kProcessSurvives, "", 1s} : kLost;
   });
   EXPECT_EQ(shrink(plan, kLost, attempt).plan.commands.size(), 10u);
 }

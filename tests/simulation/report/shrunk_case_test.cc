@@ -48,7 +48,7 @@ Plan small_plan() {
   return plan;
 }
 
-const Failure kFailure{"safety", "no acknowledged change is lost", "any", 3s};
+const Failure kFailure{Check::kAcknowledgedChangeIsKept, "any", 3s};
 
 TEST(ShrunkCase, EscapesAnyCommandText) {
   EXPECT_EQ(plan_in(test_of(small_plan(), kFailure)), to_text(small_plan()));

@@ -1,5 +1,5 @@
 // A run that failed, shrunk to what the failure needs.
-// safety: no acknowledged change is lost
+// safety: no acknowledged change is lost [acknowledged-change-is-kept]
 //
 //   2 nodes:
 //     0:01.000000  U1 in C1 types "/ir add a "disk" is full \ what??! ..", sent to a
@@ -25,7 +25,7 @@ constexpr const char* kPlan =
     "0:01.500000 fault partition for=0:03.000000 nodes=a amount=0 salt=9\n"
     "0:02.000000 command trigger=2 user=U2 channel=C1 to=b* doubles= text=1 !red\n";
 
-TEST(Shrunk, Seed4NoAcknowledgedChangeIsLost) {
+TEST(Shrunk, Seed4AcknowledgedChangeIsKept) {
   const auto plan = simulation::parse_plan(kPlan);
   ASSERT_TRUE(plan) << plan.error().message;
   const simulation::Report report = simulation::run(*plan, {});

@@ -125,9 +125,10 @@ TEST(AlertChecks, ExcuseAMissingResolutionOnlyInAnIncidentThatPeersHaveForgotten
                          .first_resolved = start,
                          .fired = {name}});
   };
+  Coverage coverage;
   const auto fails = [&](bool clocks_jump) {
     const AlertStep end{AlertAction::kDeliver, 100s, "g", {0}, "web@5-100"};
-    return check_alert_incidents(incidents, {{end, ""}}, clocks_jump).has_value();
+    return check_alert_incidents(incidents, {{end, ""}}, coverage, clocks_jump).has_value();
   };
   for (const std::int64_t start : {20, 30, 40, 500}) add_incident(start);
   EXPECT_TRUE(fails(/*clocks_jump=*/true));
@@ -145,32 +146,34 @@ TEST(AlertChecks, NoticeEachKindOfViolation) {
                             .resolved = true,
                             .first_resolved = 10,
                             .fired = {"g/web@5"}};
+  Coverage coverage;
   const auto verdict = [&](const AlertIncident& second, AlertAction action, const char* text) {
-    return check_alert_incidents({first, second}, {{{action, 0s, "g", {0}, text}, "b"}})
-        .value_or(Failure{})
-        .property;
+    return check_of(
+        check_alert_incidents({first, second}, {{{action, 0s, "g", {0}, text}, "b"}}, coverage));
   };
   AlertIncident second{.names = {"b"}, .group = "g", .title = "Alert (g)", .fired = {"g/web@5"}};
-  EXPECT_EQ(verdict(second, AlertAction::kDeliver, "web@5"), "an episode has one incident");
+  EXPECT_EQ(verdict(second, AlertAction::kDeliver, "web@5"), Check::kEpisodeHasOneIncident);
   second.fired.insert("g/db@12");
-  EXPECT_EQ(verdict(second, AlertAction::kDeliver, "web@5 db@12"), "");
+  EXPECT_EQ(verdict(second, AlertAction::kDeliver, "web@5 db@12"), std::nullopt);
   for (const char* lost : {"db@13", "db@12-14"}) {
-    EXPECT_EQ(verdict(second, AlertAction::kDeliver, lost), "no acknowledged alert is lost");
+    EXPECT_EQ(verdict(second, AlertAction::kDeliver, lost), Check::kAcknowledgedAlertIsKept);
   }
   for (const auto action : {AlertAction::kResolve, AlertAction::kRename, AlertAction::kAdd}) {
-    EXPECT_EQ(verdict(second, action, "k"), "an alert undoes nothing that people set");
+    EXPECT_EQ(verdict(second, action, "k"), Check::kAlertKeepsEdits);
   }
   second.tasks = {"k", "k"};
-  EXPECT_EQ(verdict(second, AlertAction::kAdd, "k"), "a repeated request takes effect once");
+  EXPECT_EQ(verdict(second, AlertAction::kAdd, "k"), Check::kAlertTakesEffectOnce);
 }
 
 TEST(AlertChecks, RequireAnOpenIncidentOfTheSeverityUnlessTheResolverSawTheAlert) {
   AlertIncident incident{.names = {"a"}, .group = "g", .fired = {"g/web2@5"}, .severity = "1"};
+  Coverage coverage;
   const auto fails = [&](const std::vector<AlertResolution>& resolutions) {
     const AlertStep delivery{AlertAction::kDeliver, 5s, "g", {0}, "web2@5"};
-    return check_firing_alerts({incident}, {{delivery, ""}}, resolutions).has_value();
+    return check_firing_alerts({incident}, {{delivery, ""}}, resolutions, coverage).has_value();
   };
   EXPECT_FALSE(fails({}));
+  EXPECT_EQ(coverage.count(Check::kFiringAlertHasOpenIncident), (CheckCount{.ran = 1}));
   incident.severity = "3";
   EXPECT_TRUE(fails({}));
   incident.resolved = true;

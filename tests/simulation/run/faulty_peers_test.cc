@@ -22,26 +22,27 @@ TEST(FaultyPeers, AreRejectedCountedAndReportedForEveryViolation) {
     const Report report = run(plan, {});
     ASSERT_FALSE(report.failure) << "lie " << violation << ": " << line_of(*report.failure, 1, "");
     EXPECT_EQ(report.coverage.count(Mark::kFaultyPeerReported), 2U) << "lie " << violation;
+    EXPECT_EQ(report.coverage.count(Check::kForgedDataIsRejected).ran, 3U);
     EXPECT_GT(report.acknowledged, 0U);
   }
 }
 
-// Returns the property that the checker finds violated, or "".
-std::string failed_property(node::Store& store, std::string_view status) {
+// Returns the check that fails, if any.
+std::optional<Check> failed_peer_check(node::Store& store, std::string_view status) {
   const Scheduler scheduler;
   Coverage coverage;
   Verdict verdict;
   Plan plan;
   plan.faults = {{FaultKind::kProtocolViolation}};
   FaultyPeers(plan, scheduler, coverage, verdict).check(store, status);
-  return verdict.failure().value_or(Failure{}).property;
+  return check_of(verdict.failure());
 }
 
 TEST(FaultyPeers, FailARunThatAccusesACorrectPeer) {
   node::MemoryStore store;
-  EXPECT_EQ(failed_property(store, R"({"peers":[{"name":"b"}]})"), "");
-  EXPECT_EQ(failed_property(store, R"({"peers":[{"name":"b","lies":1}]})"),
-            "nobody honest is called a liar");
+  EXPECT_EQ(failed_peer_check(store, R"({"peers":[{"name":"b"}]})"), std::nullopt);
+  EXPECT_EQ(failed_peer_check(store, R"({"peers":[{"name":"b","lies":1}]})"),
+            Check::kCorrectPeerIsNotBlamed);
 }
 
 TEST(FaultyPeers, FailARunThatStoresForgedData) {
@@ -53,7 +54,7 @@ TEST(FaultyPeers, FailARunThatStoresForgedData) {
   repository.begin_epoch({1});
   ASSERT_TRUE(repository.apply(std::get<gossip::Push>(response->front()).change));
   ASSERT_TRUE(store.commit());
-  EXPECT_EQ(failed_property(store, ""), "nothing of a lie is stored");
+  EXPECT_EQ(failed_peer_check(store, ""), Check::kForgedDataIsRejected);
 }
 
 }  // namespace

@@ -66,9 +66,9 @@ class ModelChecks : public testing::Test {
     }
   }
 
-  std::string audit() {
+  std::optional<Check> audit() {
     workload.audit({{0, 1}, [this](Duration time) { pass(time); }});
-    return verdict.failure().value_or(Failure{}).property;
+    return check_of(verdict.failure());
   }
 
   // The model is applied after a round has passed over the event.
@@ -89,8 +89,9 @@ options nodes=2 models=1 length_us=70000000
 };
 
 TEST_F(ModelChecks, ABackFillCountsEventsThatArrivedBeforeTheirDocument) {
-  EXPECT_EQ(audit(), "");
+  EXPECT_EQ(audit(), std::nullopt);
   EXPECT_GT(coverage.count(Mark::kLiveResultChecked), 0U);
+  EXPECT_EQ(coverage.count(Check::kModelResultsAreEqual).ran, 2U);  // m1 and stats, on b.
 }
 
 TEST_F(ModelChecks, NoticeAWrongResultDuringTheRun) {
@@ -102,12 +103,12 @@ TEST_F(ModelChecks, NoticeAWrongResultDuringTheRun) {
 
 TEST_F(ModelChecks, NoticeAWrongResultOnOnePeerAfterHealing) {
   erase_shares(1);
-  EXPECT_EQ(audit(), "a live result equals the fold of the store");
+  EXPECT_EQ(audit(), Check::kModelEqualsFold);
 }
 
 TEST_F(ModelChecks, NoticeAPeerThatNeverAnswers) {
   cluster.machine(1).process().pause(1h);
-  EXPECT_EQ(audit(), "after healing every model is live");
+  EXPECT_EQ(audit(), Check::kModelsBecomeLive);
 }
 
 }  // namespace

@@ -13,8 +13,7 @@ namespace {
 
 Coverage run_paging_plan(std::string_view text) {
   const Report report = run(parse_plan(text).value(), {});
-  const Failure failure = report.failure.value_or(Failure{});
-  EXPECT_EQ(failure.property, "") << failure.detail;
+  EXPECT_EQ(check_of(report.failure), std::nullopt) << report.failure.value_or(Failure{}).detail;
   return report.coverage;
 }
 
@@ -118,11 +117,13 @@ TEST(PagingLedger, NoticesAWindowThatIsLostShortOrNotEnded) {
   const auto ending_at = [](Time time) {
     return PagingView{{}, {{"id", kRunBegins + 10s, kRunBegins + time}}, {}};
   };
-  EXPECT_FALSE(check_windows({start}, ending_at(40s)));
-  EXPECT_FALSE(check_windows({start, end}, ending_at(20s)));
-  EXPECT_TRUE(check_windows({start}, {}));
-  EXPECT_TRUE(check_windows({start}, ending_at(20s)));
-  EXPECT_TRUE(check_windows({start, end}, ending_at(40s)));
+  Coverage coverage;
+  EXPECT_FALSE(check_windows({start}, ending_at(40s), coverage));
+  EXPECT_FALSE(check_windows({start, end}, ending_at(20s), coverage));
+  EXPECT_EQ(coverage.count(Check::kWindowHasItsLength).ran, 3U);
+  EXPECT_TRUE(check_windows({start}, {}, coverage));
+  EXPECT_TRUE(check_windows({start}, ending_at(20s), coverage));
+  EXPECT_TRUE(check_windows({start, end}, ending_at(40s), coverage));
 }
 
 }  // namespace

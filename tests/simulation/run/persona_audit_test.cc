@@ -37,7 +37,7 @@ TEST(PersonaRun, SurvivesPartitionsCrashesAndRateLimits) {
 }
 
 TEST(PersonaRun, ShrinksToTheStepsThatAFailureNeeds) {
-  const Failure failure{"safety", "example", "UP2", 1h};
+  const Failure failure{Check::kProfileMatchesEmoji, "UP2", 1h};
   const auto needed = [](const PersonaStep& step) {
     return step.user == "UP2" && step.action == PersonaAction::kConsent;
   };
@@ -49,8 +49,8 @@ TEST(PersonaRun, ShrinksToTheStepsThatAFailureNeeds) {
   EXPECT_EQ(events_of(shrink(drawn_persona_plan(1), failure, attempt, 1).plan), 1u);
 }
 
-// Returns the property that the audit finds violated if Slack refuses `method` from `start` on.
-std::string violated_by_refusing(const char* method, Time start) {
+// Returns the check that the audit finds violated if Slack refuses `method` from `start` on.
+std::optional<Check> violated_by_refusing(const char* method, Time start) {
   const Plan plan =
       parse_plan(
           "options nodes=1 personas=1 length_us=20000000\n"
@@ -71,16 +71,15 @@ std::string violated_by_refusing(const char* method, Time start) {
   scheduler.at(start, [&] { cluster.api().slack().refuse(method, "no_permission"); });
   workload.schedule();
   pass(plan.options.length);
-  PersonaAudit(workload, cluster, scheduler, verdict, pass).run();
-  return verdict.failure().value_or(Failure{}).property;
+  PersonaAudit(workload, cluster, scheduler, coverage, verdict, pass).run();
+  EXPECT_EQ(coverage.count(Check::kProfileMatchesEmoji), (CheckCount{.ran = 1}));  // The last poll.
+  return check_of(verdict.failure());
 }
 
 TEST(PersonaAudit, FindsAPersonaThatIsNotAppliedOrNotRemoved) {
-  EXPECT_EQ(violated_by_refusing("pins.add", 0s), "");
-  EXPECT_EQ(violated_by_refusing("users.setPhoto", 0s),
-            "after healing every profile matches its last emoji");
-  EXPECT_EQ(violated_by_refusing("users.profile.set", 20s),
-            "without a status every user has their own name and photo");
+  EXPECT_EQ(violated_by_refusing("pins.add", 0s), std::nullopt);
+  EXPECT_EQ(violated_by_refusing("users.setPhoto", 0s), Check::kProfileMatchesEmoji);
+  EXPECT_EQ(violated_by_refusing("users.profile.set", 20s), Check::kOwnProfileIsRestored);
 }
 
 }  // namespace

@@ -150,7 +150,7 @@ TEST(VmRollback, SlacksTimestampRevealsWhatTheClocksHide) {
 TEST(VmRollback, ADelayedRequestGivesNoSignal) {
   const simulation::Report report = simulation::run(stale_clock_plan(std::chrono::seconds(14)), {});
   ASSERT_TRUE(report.failure);
-  EXPECT_EQ(report.failure->property, "no acknowledged change is lost");
+  EXPECT_EQ(report.failure->check, Check::kAcknowledgedChangeIsKept);
 }
 
 // The clock of b is 2 s slow when its first request arrives. It answers without links.

@@ -4,6 +4,7 @@
 
 #include "slack/inbound/http.h"
 #include "slack/inbound/request.h"
+#include "slack/outbound/reply_phrases.h"
 
 namespace {
 
@@ -35,9 +36,7 @@ TEST(SlackWorkspace, TellsChangesFromAnswersFromRefusals) {
   EXPECT_EQ(SlackWorkspace::classify_reply(200, R"({"text":"Nothing changed #7"})"),
             Answer::kUnchanged);
   EXPECT_EQ(SlackWorkspace::classify_reply(401, "Refused"), Answer::kRefused);
-  EXPECT_EQ(SlackWorkspace::classify_reply(
-                200, "This peer cannot store changes, so nothing was changed. Please try again"),
-            Answer::kRefused);
+  EXPECT_EQ(SlackWorkspace::classify_reply(200, slack::phrase::kReadOnly), Answer::kRefused);
   EXPECT_EQ(SlackWorkspace::added_label(R"({"text":"Added *#7b*"})"), "7b");
 }
 

@@ -1,4 +1,4 @@
-#include "simulation/check/cursor_checker.h"
+#include "simulation/replication/cursor_checker.h"
 
 namespace simulation {
 namespace {
@@ -15,12 +15,17 @@ std::optional<std::string> CursorChecker::lacking(NodeIndex holder, NodeIndex ot
 
 std::optional<std::string> CursorChecker::lacking(NodeIndex holder, NodeIndex other,
                                                   CheckedRows& rows) {
-  const auto& corrupted = nemesis_.corrupted();
-  if (holder == other || corrupted.contains(holder) || corrupted.contains(other))
-    return std::nullopt;
-  if (nemesis_.hidden_rollbacks() > 0) return std::nullopt;
-  const auto missing = missing_below_cursor(machines_[holder].store(), machines_[other].store(),
-                                            machines_[other].public_key(), rows);
+  if (holder == other) return std::nullopt;
+  const bool excused = losses_.is_unreliable(holder) || losses_.is_unreliable(other);
+  if (!coverage_.runs_unless(excused, Check::kCursorIsCovered)) return std::nullopt;
+  node::Store& store = machines_[holder].store();
+  crdt::Repository repository;
+  repository.use(store.begin());
+  const gossip::PublicKey key = machines_[other].public_key();
+  const crdt::Cursor cursor = repository.cursors().peer(gossip::view_of(key.bytes));
+  store.abort();
+  const auto missing =
+      missing_of_log(store, machines_[other].store(), {cursor}, rows, losses_.documents());
   if (!missing) return std::nullopt;
   return std::string(1, letter_of(holder)) + " lacks what it claims to cover of " +
          letter_of(other) + ": " + *missing;

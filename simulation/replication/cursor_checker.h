@@ -1,7 +1,10 @@
-// Checks that each store holds everything that its cursors claim to cover.
+// Checks a stored cursor's guarantee: its holder has everything that the other store held when that
+// store's log was at the cursor's position. Covered data is never requested again.
 //
 // In runs that purge records, cursors are also checked right after they are stored. A cursor that
 // claims too much usually becomes correct within moments, when the skipped data arrives anyway.
+//
+// Excused: a pair in which either peer has a corrupted store or had a hidden VM rollback.
 #pragma once
 
 #include <cstdint>
@@ -11,21 +14,24 @@
 #include <utility>
 
 #include "simulation/check/archive.h"
-#include "simulation/check/cursor_coverage.h"
 #include "simulation/cluster/machine.h"
-#include "simulation/cluster/nemesis.h"
 #include "simulation/core/random_stream.h"
+#include "simulation/replication/loss_tracker.h"
+#include "simulation/replication/stored_changes.h"
 
 namespace simulation {
 
 class CursorChecker {
  public:
-  CursorChecker(std::uint64_t seed, Machines& machines, Archive& archive, const Nemesis& nemesis)
-      : machines_(machines), archive_(archive), nemesis_(nemesis), random_(seed, "cursors") {}
+  CursorChecker(std::uint64_t seed, Machines& machines, Archive& archive, const LossTracker& losses,
+                Coverage& coverage)
+      : machines_(machines),
+        archive_(archive),
+        losses_(losses),
+        coverage_(coverage),
+        random_(seed, "cursors") {}
 
-  // Describes data of `other` that `holder` lacks although its cursor covers it. Returns nothing if
-  // either store is corrupted or after a hidden VM rollback, because one epoch can then have two
-  // logs.
+  // Describes data of `other` that `holder` lacks although its cursor covers it.
   [[nodiscard]] std::optional<std::string> lacking(NodeIndex holder, NodeIndex other);
 
   // Like lacking(), for a sample of the cursors stored since the last call. It checks only rows
@@ -44,7 +50,8 @@ class CursorChecker {
 
   Machines& machines_;
   Archive& archive_;
-  const Nemesis& nemesis_;
+  const LossTracker& losses_;
+  Coverage& coverage_;
   RandomStream random_;
   std::map<std::pair<NodeIndex, NodeIndex>, Seen> seen_;  // By holder and other.
 };

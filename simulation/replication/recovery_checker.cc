@@ -1,0 +1,123 @@
+#include "simulation/replication/recovery_checker.h"
+
+#include <algorithm>
+#include <string>
+#include <tuple>
+
+#include "crdt/base/check.h"
+#include "simulation/check/bounds.h"
+#include "simulation/check/equality.h"
+
+namespace simulation {
+namespace {
+
+// A node may still sweep its log and update its incident index, once each.
+constexpr std::size_t kLateWritesMax = 2;
+
+}  // namespace
+
+std::vector<NodeIndex> RecoveryChecker::healthy_members() const {
+  std::vector<NodeIndex> nodes;
+  for (NodeIndex node = 0; node < context_.cluster.size(); ++node) {
+    if (context_.nemesis.retains_data(node) && !context_.nemesis.broken().contains(node)) {
+      nodes.push_back(node);
+    }
+  }
+  CHECK(!nodes.empty());  // Otherwise every check would pass.
+  return nodes;
+}
+
+void RecoveryChecker::converge() {
+  Cluster& cluster = context_.cluster;
+  const std::vector<NodeIndex> nodes = healthy_members();
+  const Time begin = now();
+  while (passing() && !(unlinked(cluster, nodes).empty() && equal(cluster.machines(), nodes))) {
+    if (is_overdue(begin)) {
+      context_.verdict.fail({Check::kPeersConverge, differences(cluster, nodes), now()});
+    }
+    context_.pass(kPoll);
+  }
+  std::ignore = context_.coverage.runs_unless(passing() && now() - begin > kConvergeMax + kPoll,
+                                              Check::kPeersConverge);
+  longest_convergence_ = std::max(longest_convergence_, now() - begin);
+}
+
+bool RecoveryChecker::is_overdue(Time begin) const {
+  if (now() - begin <= kConvergeMax) return false;
+  if (now() - begin > kSlowConvergeMax) return true;
+  if (context_.losses.has_fork()) return false;
+  if (!scans_slowly(context_.cluster.options())) return true;
+  const std::vector<NodeIndex> nodes = healthy_members();
+  for (const NodeIndex sender : nodes) {
+    for (const NodeIndex receiver : nodes) {
+      const Time advanced = context_.acknowledgements.scan_advanced_at(sender, receiver);
+      if (now() - advanced < kScanStallMax) return false;
+    }
+  }
+  return true;
+}
+
+std::vector<std::uint64_t> RecoveryChecker::writes() const {
+  std::vector<std::uint64_t> counts = healthy_members();
+  for (std::uint64_t& count : counts) count = context_.cluster.machine(count).disk().writes();
+  return counts;
+}
+
+void RecoveryChecker::wait_until_idle() {
+  const Time until = now() + kBoardsMax;
+  for (std::vector<std::uint64_t> seen; passing() && writes() != seen && now() < until;) {
+    seen = writes();
+    context_.pass(kBoardsIdleTime);
+  }
+}
+
+void RecoveryChecker::wait_for_purge() {
+  while (passing() && now() - context_.archive.cutoff_moved_at() < kPurgeWithin) {
+    context_.pass(kPoll);
+  }
+}
+
+void RecoveryChecker::check_quiescence() {
+  Cluster& cluster = context_.cluster;
+  context_.pass(kSettle + cluster.size() * kProbedEvery);
+  // A peer whose links come and go keeps taking over work, and its changes reach the others.
+  if (!context_.coverage.runs_unless(context_.nemesis.is_flapping(), Check::kStoresAreQuiet)) {
+    return context_.coverage.excused(Check::kLinksAreQuiet);
+  }
+  const std::vector<NodeIndex> nodes = healthy_members();
+  std::vector<std::size_t> late_writes(nodes.size());
+  // Every board shows the latest change of membership, and Slack accepts only a few updates a
+  // minute.
+  const Time boards_until = now() + kBoardsMax;
+  while (passing()) {
+    wait_for_purge();
+    const Time begin = now();
+    const std::vector<std::uint64_t> before = writes();
+    const std::uint64_t calls = cluster.api().calls();
+    const std::uint64_t sent = cluster.network().bytes_sent();
+    context_.pass(kQuiet);
+    if (context_.archive.cutoff_moved_at() >= begin) continue;
+    if (cluster.api().calls() != calls && now() < boards_until) continue;
+    const std::vector<std::uint64_t> after = writes();
+    if (after == before) return check_links(cluster.network().bytes_sent() - sent);
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+      if (after[i] == before[i] || ++late_writes[i] <= kLateWritesMax) continue;
+      context_.verdict.fail({Check::kStoresAreQuiet, name_of(nodes[i]) + " keeps writing", now()});
+    }
+  }
+}
+
+// Peers keep dialling a broken node, and probe it through others.
+void RecoveryChecker::check_links(std::uint64_t bytes) {
+  const bool excused = !context_.nemesis.broken().empty();
+  if (!context_.coverage.runs_unless(excused, Check::kLinksAreQuiet)) return;
+  const std::uint64_t size = context_.cluster.size();
+  const std::uint64_t ends = std::max<std::uint64_t>(size * (size - 1), 1);
+  const std::uint64_t rate = bytes / (static_cast<std::uint64_t>(kQuiet / 1s) * ends);
+  if (rate <= kQuietBytesMax) return;
+  context_.verdict.fail({Check::kLinksAreQuiet,
+                         "each end of a link sends " + std::to_string(rate) + " bytes a second",
+                         now()});
+}
+
+}  // namespace simulation
