@@ -14,6 +14,22 @@ void count(slack::JsonWriter& json, std::string_view name, std::uint64_t value) 
   json.key(name).number(static_cast<std::int64_t>(value));
 }
 
+// These three also write each key's older name, which existing clients read.
+void count_as(slack::JsonWriter& json, std::initializer_list<std::string_view> names,
+              std::uint64_t value) {
+  for (const std::string_view name : names) count(json, name, value);
+}
+
+void write_suffix(slack::JsonWriter& json, char suffix) {
+  const std::string_view text(&suffix, 1);
+  json.field("task_suffix", text).field("letter", text);
+}
+
+void write_duplicate_identity(slack::JsonWriter& json) {
+  json.key("duplicate_identity").boolean(true);
+  json.key("doubled").boolean(true);
+}
+
 // Omits an empty list.
 void write_list(slack::JsonWriter& json, std::string_view name, const auto& strings) {
   if (strings.empty()) return;
@@ -89,13 +105,13 @@ void write(slack::JsonWriter& json, const gossip::PeerStatus& peer, std::string_
   json.key("incarnation").number(static_cast<std::int64_t>(peer.incarnation));
   if (peer.clock_ahead) json.key("clock_ahead_ms").number(peer.clock_ahead->count());
   if (!peer.dial_error.empty()) json.field("trouble", peer.dial_error);
-  if (peer.violations > 0) json.key("lies").number(static_cast<std::int64_t>(peer.violations));
-  if (peer.duplicate_identity) json.key("doubled").boolean(true);
+  if (peer.violations > 0) count_as(json, {"protocol_violations", "lies"}, peer.violations);
+  if (peer.duplicate_identity) write_duplicate_identity(json);
   if (peer.other_signing_secret) json.key("other_signing_secret").boolean(true);
   if (peer.other_cluster_secret) json.key("other_cluster_secret").boolean(true);
   if (peer.skipped > 0) count(json, "skipped_messages", peer.skipped);
   json.key("catching_up").boolean(peer.catching_up);
-  if (peer.suffix != 0) json.field("letter", std::string_view(&peer.suffix, 1));
+  if (peer.suffix != 0) write_suffix(json, peer.suffix);
   if (!peer.software.empty()) json.field("software", peer.software);
   if (peer.keep_days > 0) json.key("retention_days").number(peer.keep_days);
   write_features(json, peer.features);
@@ -214,17 +230,19 @@ std::string to_json(const Status& status) {
   json.key("complete").boolean(status.complete);
   json.field("catching_up", status.catching_up);
   json.key("rollbacks_found").number(static_cast<std::int64_t>(status.rollbacks_found));
-  if (status.duplicate_identity) json.key("doubled").boolean(true);
-  if (!status.unknown_peer.empty()) json.field("stranger", status.unknown_peer);
-  json.key("damage_found").number(static_cast<std::int64_t>(status.corruption.found));
-  json.key("damage_healed").number(static_cast<std::int64_t>(status.corruption.repaired));
-  json.key("damage_lost").number(static_cast<std::int64_t>(status.corruption.lost));
+  if (status.duplicate_identity) write_duplicate_identity(json);
+  if (!status.unknown_peer.empty()) {
+    json.field("unknown_peer", status.unknown_peer).field("stranger", status.unknown_peer);
+  }
+  count_as(json, {"corruption_found", "damage_found"}, status.corruption.found);
+  count_as(json, {"corruption_repaired", "damage_healed"}, status.corruption.repaired);
+  count_as(json, {"corruption_lost", "damage_lost"}, status.corruption.lost);
   json.key("unreadable").number(static_cast<std::int64_t>(status.unreadable));
   if (status.conflicts) {
     json.key("conflicts").number(static_cast<std::int64_t>(*status.conflicts));
   }
   if (status.clock_ahead) json.key("clock_ahead_ms").number(status.clock_ahead->count());
-  json.field("letter", std::string_view(&status.suffix, 1));
+  write_suffix(json, status.suffix);
   if (!status.member_state.empty()) json.field("member_state", status.member_state);
   if (!status.member_name.empty()) json.field("member_name", status.member_name);
   json.key("peers").begin_array();
