@@ -89,6 +89,9 @@ void SlackCalls::complete(const crdt::Now& now, const ApiAnswer& answer) {
     // A first failure is checked at once.
     probe_at_ = unanswered_in_a_row_ == 1 ? now.steady : now.steady + kSlackProbeEvery;
   }
+  if (probed && answer.status == 429) {
+    budget_.refused({}, slack::kTestApi, now.steady + answer.retry_after);
+  }
   if (!entry) return;
   const auto& [target, configured_token, on_result] = entry.mapped();
   auto outcome = answer.unsent        ? slack::ApiOutcome{ApiVerdict::kUnsent, "not sent"}
@@ -139,7 +142,7 @@ void SlackCalls::track_outage(crdt::Instant now, const OutageKey& key, const std
 // The probe needs no token, and its result does not affect ownership.
 bool SlackCalls::is_unreachable(crdt::Instant now) {
   if (!enabled()) return false;
-  if (!probe_ && now >= probe_at_) {
+  if (!probe_ && now >= probe_at_ && budget_.held_until(now, {}, slack::kTestApi) <= now) {
     probe_ = draw_id();
     core_.effects.calls.push_back({*probe_, "", slack::kTestApi, "{}", ""});
   }

@@ -64,5 +64,20 @@ TEST(ApiSlackState, IsProbedOnlyOnDemandAndOneFailureIsNoOutage) {
   EXPECT_EQ(slack_state_on(team, 0)["unreachable"], false);
 }
 
+TEST(ApiSlackState, TheProbeObeysRetryAfter) {
+  ApiTeam team;
+  team.rate_limited = slack::kTestApi;
+  team.retry_after = 30s;
+  const auto probes_after = [&](int seconds) {
+    for (int poll = 0; poll < seconds; ++poll) {
+      team.read("/session");
+      team.cluster.pass(1s);
+    }
+    return std::ranges::count(team.calls, slack::kTestApi, &node::ApiCall::method);
+  };
+  EXPECT_EQ(probes_after(29), 1);
+  EXPECT_EQ(probes_after(5), 2);
+}
+
 }  // namespace
 }  // namespace tests::api

@@ -37,7 +37,7 @@ ReplicaCluster::Options World::options(const std::function<void(slack::AppSettin
   options.slack = [this](std::size_t, const node::ApiCall& call) -> node::ApiAnswer {
     calls.push_back(call);
     if (outage) return {.call = call.call, .unsent = true};
-    if (call.method == rate_limited) return {call.call, 429, 5s};
+    if (call.method == rate_limited) return {call.call, 429, retry_after};
     const auto reply =
         slack.perform(now(), call.method, call.body, call.token, call.image, call.url);
     EXPECT_NE(reply.status, 429) << call.method;

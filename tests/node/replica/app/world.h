@@ -69,6 +69,7 @@ struct World {
   bool outage = false;         // No call reaches Slack.
   std::string loses_response;  // Of the next call of this method.
   std::string rate_limited;    // All calls of this method.
+  std::chrono::seconds retry_after{5};
   std::size_t deliveries = 0;
   ReplicaCluster cluster;
 
