@@ -27,7 +27,6 @@ enum class Bug {
   kTurso8129,
   kUnknownRunTrusted,
   kMarkSweptEarly,
-  kCounterRewritten,
   kRevocationPurged,
   kNameKeepsVersion,
   // gossip/

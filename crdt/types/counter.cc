@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <limits>
 
-#include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
 
 namespace crdt {
@@ -61,7 +60,7 @@ std::int64_t Counter::total(const Document& document) const {
 }
 
 void Counter::add(Edit& edit, std::int64_t amount) const {
-  const std::string own = path(injected(Bug::kCounterRewritten) ? ReplicaId{} : edit.self());
+  const std::string own = path(edit.self());
   const Leaf* earlier = edit.written(own);
   Sums sums = earlier ? decode_sums(earlier->value) : sums_of(edit.document().at(own));
   // The negation is unsigned, because -INT64_MIN overflows.

@@ -184,7 +184,7 @@ std::string replay_line(const Arguments& arguments, std::uint64_t seed) {
   }
   if (arguments.faults != usual.faults) line += " --faults=" + arguments.faults;
   if (arguments.store != usual.store) line += " --store " + arguments.store;
-  if (!arguments.injected_bug.empty()) line += " --plant " + arguments.injected_bug;
+  if (!arguments.injected_bug.empty()) line += " --inject " + arguments.injected_bug;
   if (arguments.twice) line += " --twice";
   if (!arguments.against.empty()) line += " --against " + arguments.against;
   return line;

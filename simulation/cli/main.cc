@@ -84,6 +84,7 @@ Workloads
   --alerts 3     Three groups of alerts fire and resolve. Deliveries repeat on several peers.
   --pages 4      Four alerts a minute page two people, whose provider fails for some peers.
                  Events with a key, heartbeats and maintenance windows come with them.
+  With --all-features, any 12 consecutive seeds have all of these, webhooks and both stores.
 
 Examples
   muster-sim --seed 7                            one run, with details
@@ -202,7 +203,7 @@ int shrink_failing(const Arguments& arguments, WorkerRequest request) {
                     ? " tries, which are all: another failing seed may shrink better. "
                     : " tries. ")
             << "Below the story is the plan, for --replay"
-            << (arguments.injected_bug.empty() ? "" : " with --plant " + arguments.injected_bug)
+            << (arguments.injected_bug.empty() ? "" : " with --inject " + arguments.injected_bug)
             << ".\n";
   std::string comments;
   for (const char c : story_of(shrunk.plan)) {

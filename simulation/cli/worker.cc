@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "simulation/plan/alerts.h"
+#include "simulation/plan/all_features.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/plan/injected_bugs.h"
 #include "simulation/plan/models.h"
@@ -83,33 +84,11 @@ std::string answer(const WorkerRequest& request, std::string_view commit) {
   return with_digests.dump();
 }
 
-// Any 12 consecutive seeds have every workload and both stores. One in 24 has no faults.
-WorkerRequest with_features_of_seed(WorkerRequest request) {
-  constexpr std::uint64_t kFeatureTurns = 12;
-  request.all_features = false;
-  request.personas_by_chance = request.incidents_by_chance = request.alerts_by_chance = false;
-  request.models_by_chance = true;
-  Options& options = request.options;
-  const std::uint64_t turn = options.seed % kFeatureTurns;
-  // The turns from 0 to 3 have only task commands, under every kind of fault.
-  if (turn == 3) options.store = StoreKind::kLmdb;
-  if (turn == 4 || turn == 5) options.members = std::min<std::uint64_t>(3, options.nodes);
-  if (turn == 5 || turn == 6 || turn == 7) options.webhooks = 2;
-  if (turn == 6 || turn == 7) options.incidents = 3;
-  if (turn == 7 && options.seed / kFeatureTurns % 2 == 0) options.faults.clear();
-  if (turn == 8) options.personas = 4;
-  if (turn == 9) options.alerts = 3;
-  if (turn >= 10) options.pages = 4;
-  if (options.members < kMembersMin) options.members = 0;
-  if (options.alerts + options.pages > 0) request.models_by_chance = false;
-  return request;
-}
-
 }  // namespace
 
 crdt::Result<Plan> WorkerRequest::make_plan() const {
   if (!plan.empty()) return parse_plan(plan);
-  if (all_features) return with_features_of_seed(*this).make_plan();
+  if (all_features) return draw_all_features_plan(options, exactly);
   Options drawn = draw_options(options, exactly);
   if (drawn.personas > 0) focus_on_personas(drawn);
   if (drawn.incidents > 0) focus_on_incidents(drawn);

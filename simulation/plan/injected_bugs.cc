@@ -17,7 +17,7 @@ constexpr std::array kBugs{
                 "version vector"},
     InjectedBug{Bug::kFragmentWithoutAsker, "fragment-without-asker", "crdt",
                 "a fragment is merged into a state that does not cover the vector of its request",
-                "a fragment that is delivered to the wrong peer"},
+                "protocol violations"},
     InjectedBug{Bug::kIntervalFromAsker, "interval-from-asker", "crdt",
                 "a fragment's interval starts at the vector of its request, although more changes "
                 "have arrived since"},
@@ -58,9 +58,6 @@ constexpr std::array kBugs{
                 "a cursor is accepted although this store never had its replica epoch"},
     InjectedBug{Bug::kMarkSweptEarly, "mark-swept-early", "crdt",
                 "idempotency markers expire after 30 seconds, before Slack's last retry"},
-    InjectedBug{Bug::kCounterRewritten, "counter-rewritten", "crdt",
-                "the writers of a counter share one leaf and overwrite each other's sums",
-                "a counter"},
     InjectedBug{Bug::kRevocationPurged, "revocation-purged", "crdt",
                 "a revocation leaves no tombstone, so a concurrent grant wins"},
     InjectedBug{Bug::kNameKeepsVersion, "name-keeps-version", "crdt",
@@ -349,7 +346,7 @@ crdt::Result<void> inject(std::string_view name) {
   const InjectedBug* found = find_injected_bug(name);
   if (found == nullptr && !name.empty()) {
     return crdt::Error("there is no injected bug called \"" + std::string(name) +
-                       "\"; --list-planted lists them");
+                       "\"; --list-bugs lists them");
   }
 #ifdef MUSTER_PLANTED
   crdt::injected_bug.reset();

@@ -12,7 +12,7 @@
 
 namespace simulation {
 
-// The options with which --planted-table looks for a bug. Zero means that any value will do.
+// The options with which --bug-table looks for a bug. Zero means that any value will do.
 struct BugScenario {
   std::uint64_t minutes = 0;  // The shortest run.
   std::uint64_t members = 0;
@@ -34,7 +34,7 @@ struct BugScenario {
 
 struct InjectedBug {
   crdt::Bug bug;
-  std::string_view name;    // For --plant.
+  std::string_view name;    // For --inject.
   std::string_view folder;  // "crdt", "gossip", "slack" or "node".
   std::string_view description;
   std::string_view needs = "";  // A condition without which the bug has no effect.

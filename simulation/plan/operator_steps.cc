@@ -32,12 +32,6 @@ constexpr Duration kConcurrentWithin = 12ms;  // A few one-way latencies.
 constexpr NodeIndex kSuffixes = 26;
 constexpr Duration kTail = 16s;  // Lets the last episode end before the plan does.
 
-// Whether the fault loses a disk or acknowledged writes.
-bool loses_disk(FaultKind kind) {
-  return kind == FaultKind::kWipe || kind == FaultKind::kStoreRollback ||
-         kind == FaultKind::kClone || kind == FaultKind::kLyingDisk;
-}
-
 class OperatorPlanner {
  public:
   explicit OperatorPlanner(Plan& plan) : plan_(plan), random_(plan.options.seed, "orders") {
@@ -193,6 +187,11 @@ std::string replace_placeholder(std::string text, std::string_view placeholder,
 }
 
 }  // namespace
+
+bool loses_disk(FaultKind kind) {
+  return kind == FaultKind::kWipe || kind == FaultKind::kStoreRollback ||
+         kind == FaultKind::kClone || kind == FaultKind::kLyingDisk;
+}
 
 std::span<const OperatorActionInfo> all_operator_actions() { return kOperatorActions; }
 

@@ -11,6 +11,9 @@
 
 namespace simulation {
 
+// Whether the fault loses a disk or acknowledged writes.
+[[nodiscard]] bool loses_disk(FaultKind kind);
+
 // REQUIRES plan.options.members > 0, and that the plan's faults are drawn.
 void draw_operator_steps(Plan& plan);
 

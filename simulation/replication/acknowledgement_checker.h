@@ -5,8 +5,8 @@
 // 2. Resolved, Resume and Holding: the store has the changes that the other peer's log names, up to
 //    the acknowledged row.
 //
-// Excused: a peer with a corrupted store or a hidden VM rollback, and for rule 2 also a claim about
-// the log of such a peer.
+// Excused: corrupted and forked documents, a peer that has any other corrupted row or had a hidden
+// VM rollback, and for rule 2 also a claim about the log of such a peer.
 #pragma once
 
 #include <cstdint>

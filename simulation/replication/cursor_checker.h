@@ -4,7 +4,8 @@
 // In runs that purge records, cursors are also checked right after they are stored. A cursor that
 // claims too much usually becomes correct within moments, when the skipped data arrives anyway.
 //
-// Excused: a pair in which either peer has a corrupted store or had a hidden VM rollback.
+// Excused: corrupted and forked documents, and a pair in which either peer has any other corrupted
+// row or had a hidden VM rollback.
 #pragma once
 
 #include <cstdint>

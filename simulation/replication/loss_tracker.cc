@@ -53,6 +53,8 @@ void LossTracker::row_corrupted(NodeIndex node, crdt::BytesView row) {
   corrupted_.insert(node);
   if (row.starts_with(crdt::keyspace::documents())) {
     documents_.corrupted.emplace(crdt::keyspace::document_of(row));
+  } else {
+    corrupted_outside_documents_.insert(node);
   }
 }
 

@@ -30,9 +30,10 @@ class LossTracker {
   // Whether a process went on writing in its old epoch after a VM rollback.
   [[nodiscard]] bool has_fork() const { return has_fork_; }
   [[nodiscard]] bool had_hidden_rollback(NodeIndex node) const { return restored_.contains(node); }
-  // Whether the node's log or its cursors may be wrong through no fault of the product.
+  [[nodiscard]] bool is_corrupted(NodeIndex node) const { return corrupted_.contains(node); }
+  // Whether the node's log, records or cursors may be wrong through no fault of the product.
   [[nodiscard]] bool is_unreliable(NodeIndex node) const {
-    return corrupted_.contains(node) || restored_.contains(node);
+    return corrupted_outside_documents_.contains(node) || restored_.contains(node);
   }
 
  private:
@@ -48,6 +49,7 @@ class LossTracker {
 
   AffectedDocuments documents_;
   std::set<NodeIndex> corrupted_;
+  std::set<NodeIndex> corrupted_outside_documents_;
   std::set<NodeIndex> restored_;
   std::vector<Continuation> continuations_;
   bool has_fork_ = false;

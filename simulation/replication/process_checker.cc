@@ -48,7 +48,8 @@ void ProcessChecker::check_alarm(Time now, NodeIndex node, const node::Notice& n
 // so that needs more than one second of drift.
 void ProcessChecker::check_rebuild(Time now, NodeIndex node) {
   constexpr std::uint64_t kPerMillion = 1'000'000;
-  if (nemesis_.recently_active() || losses_.is_unreliable(node)) {
+  if (nemesis_.recently_active() || losses_.is_corrupted(node) ||
+      losses_.had_hidden_rollback(node)) {
     return coverage_.excused(Check::kEpochsAreBounded);
   }
   const auto seconds = static_cast<std::uint64_t>(now / 1s);

@@ -13,6 +13,9 @@ namespace {
 
 // A node may still sweep its log and update its incident index, once each.
 constexpr std::size_t kLateWritesMax = 2;
+// An operator's purge is repeated for changes that arrived after it. That is a write on every node,
+// and another sweep.
+constexpr std::size_t kLateWritesAfterPurgeMax = 2 * kLateWritesMax;
 
 }  // namespace
 
@@ -86,6 +89,9 @@ void RecoveryChecker::check_quiescence() {
   }
   const std::vector<NodeIndex> nodes = healthy_members();
   std::vector<std::size_t> late_writes(nodes.size());
+  std::size_t busy_periods = 0;
+  const std::size_t late_writes_max =
+      cluster.options().members > 0 ? kLateWritesAfterPurgeMax : kLateWritesMax;
   // Every board shows the latest change of membership, and Slack accepts only a few updates a
   // minute.
   const Time boards_until = now() + kBoardsMax;
@@ -99,24 +105,30 @@ void RecoveryChecker::check_quiescence() {
     if (context_.archive.cutoff_moved_at() >= begin) continue;
     if (cluster.api().calls() != calls && now() < boards_until) continue;
     const std::vector<std::uint64_t> after = writes();
-    if (after == before) return check_links(cluster.network().bytes_sent() - sent);
+    if (after == before) return check_links(begin, sent);
+    const bool too_long = ++busy_periods > kLateWritesMax * cluster.size();
     for (std::size_t i = 0; i < nodes.size(); ++i) {
-      if (after[i] == before[i] || ++late_writes[i] <= kLateWritesMax) continue;
+      if (after[i] == before[i] || (++late_writes[i] <= late_writes_max && !too_long)) continue;
       context_.verdict.fail({Check::kStoresAreQuiet, name_of(nodes[i]) + " keeps writing", now()});
     }
   }
 }
 
-// Peers keep dialling a broken node, and probe it through others.
-void RecoveryChecker::check_links(std::uint64_t bytes) {
+void RecoveryChecker::check_links(Time begin, std::uint64_t sent_before) {
+  // Peers keep dialling a broken node, and probe it through others.
   const bool excused = !context_.nemesis.broken().empty();
   if (!context_.coverage.runs_unless(excused, Check::kLinksAreQuiet)) return;
   const std::uint64_t size = context_.cluster.size();
   const std::uint64_t ends = std::max<std::uint64_t>(size * (size - 1), 1);
-  const std::uint64_t rate = bytes / (static_cast<std::uint64_t>(kQuiet / 1s) * ends);
-  if (rate <= kQuietBytesMax) return;
+  const auto rate = [&] {
+    const std::uint64_t bytes = context_.cluster.network().bytes_sent() - sent_before;
+    return bytes / (static_cast<std::uint64_t>((now() - begin) / 1s) * ends);
+  };
+  // On slow links a probe is sometimes late. Refuting the suspicion causes a short burst.
+  if (rate() > kQuietBytesMax) context_.pass(kQuietAveragedOver - kQuiet);
+  if (rate() <= kQuietBytesMax) return;
   context_.verdict.fail({Check::kLinksAreQuiet,
-                         "each end of a link sends " + std::to_string(rate) + " bytes a second",
+                         "each end of a link sends " + std::to_string(rate()) + " bytes a second",
                          now()});
 }
 

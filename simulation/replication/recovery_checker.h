@@ -51,7 +51,8 @@ class RecoveryChecker {
   [[nodiscard]] bool is_overdue(Time begin) const;
   // Returns each healthy member's number of commits.
   [[nodiscard]] std::vector<std::uint64_t> writes() const;
-  void check_links(std::uint64_t bytes);
+  // `sent_before` is the number of bytes that the network had carried at `begin`.
+  void check_links(Time begin, std::uint64_t sent_before);
 
   Context context_;
   Duration longest_convergence_{};

@@ -223,7 +223,9 @@ std::set<crdt::Dot> Traffic::conflicting(std::size_t index, NodeIndex node, crdt
 // A corrupted store may refuse a push. Only in a run with slow scans may a peer still be scanning
 // when the faults have been over for a while.
 bool Traffic::gets_pushes(NodeIndex sender, NodeIndex receiver, Time since) const {
-  if (losses_.is_unreliable(sender) || losses_.is_unreliable(receiver)) return false;
+  for (const NodeIndex node : {sender, receiver}) {
+    if (losses_.is_corrupted(node) || losses_.had_hidden_rollback(node)) return false;
+  }
   return !scans_slowly(plan_.options) ||
          !acknowledgements_.scanned_since(sender, receiver, since - kScanEndArrivesWithin);
 }

@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "crdt/codec/codec.h"
 #include "crdt/repository/retention_cutoff.h"
 #include "gossip/protocol/wire.h"
 
@@ -45,6 +46,13 @@ crdt::Bytes messages_of(Violation violation, gossip::MemberId receiver) {
     case Violation::kEndlessDocument:
       return encode(gossip::Offer{1, 0, 0, false, {}, {{kForgedKey, 1}}, {}}) +
              encode(gossip::FragmentPart{kForgedKey, 0, false, "x"});
+    case Violation::kUnfittingFragment: {
+      const crdt::VersionVector version =
+          forged_push(kForgedKey, false).change.deltas.front().delta.advance;
+      const crdt::Bytes fragment = crdt::encode(crdt::Fragment{version, version, {}, {}});
+      return encode(gossip::Offer{1, 0, 0, false, {}, {{kForgedKey, 1}}, {}}) +
+             encode(gossip::FragmentPart{kForgedKey, 0, true, fragment});
+    }
   }
   return {};
 }

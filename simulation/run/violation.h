@@ -17,9 +17,10 @@ enum class Violation : std::uint8_t {
   kReceiverIncarnationJump,  // The receiver is declared dead at a huge incarnation.
   kOwnIncarnationJump,       // The sender declares itself alive at a huge incarnation.
   kEndlessDocument,          // A document is offered, and then sent a byte at a time.
+  kUnfittingFragment,        // A fragment builds on a version that the receiver does not have.
 };
 inline constexpr std::uint64_t kViolationKinds =
-    static_cast<std::uint64_t>(Violation::kEndlessDocument) + 1;
+    static_cast<std::uint64_t>(Violation::kUnfittingFragment) + 1;
 
 // The replica id of all forged writes, and the key of the forged document.
 inline constexpr crdt::ReplicaId kForger{0xBAD};

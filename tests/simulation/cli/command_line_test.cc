@@ -172,7 +172,7 @@ TEST_F(CommandLine, ListsInjectedBugsAndNamesTheBuildThatHasThem) {
   const Ended run = ran({"--plant", "canary", "--seed", "1", "--minutes", "1"});
 #ifdef MUSTER_PLANTED
   EXPECT_EQ(run.code, kInvalid) << run.output;
-  EXPECT_THAT(run.output, HasSubstr(" --minutes 1 --plant canary\n"));
+  EXPECT_THAT(run.output, HasSubstr(" --minutes 1 --inject canary\n"));
 #else
   EXPECT_EQ(run.code, kUnknown) << run.output;
   EXPECT_THAT(run.output, HasSubstr("./run build planted"));

@@ -26,8 +26,9 @@ TEST(LossTracker, AttributesACorruptRowToItsDocumentAndItsNode) {
   losses.row_corrupted(1, crdt::keyspace::document_header("channel/T1/C1"));
   losses.row_corrupted(2, crdt::keyspace::log(7));
   EXPECT_EQ(losses.documents().corrupted, AffectedDocuments::Keys{"channel/T1/C1"});
-  EXPECT_FALSE(losses.is_unreliable(0));
-  EXPECT_TRUE(losses.is_unreliable(1));
+  EXPECT_FALSE(losses.is_corrupted(0));
+  EXPECT_TRUE(losses.is_corrupted(1));
+  EXPECT_FALSE(losses.is_unreliable(1));
   EXPECT_TRUE(losses.is_unreliable(2));
 }
 

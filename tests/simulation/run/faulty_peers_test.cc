@@ -20,8 +20,10 @@ TEST(FaultyPeers, AreRejectedCountedAndReportedForEveryViolation) {
     Plan plan = draw_plan(options);
     plan.faults = {{FaultKind::kProtocolViolation, 5s, 30s, {1}, violation}};
     const Report report = run(plan, {});
-    ASSERT_FALSE(report.failure) << "lie " << violation << ": " << line_of(*report.failure, 1, "");
-    EXPECT_EQ(report.coverage.count(Mark::kFaultyPeerReported), 2U) << "lie " << violation;
+    ASSERT_FALSE(report.failure) << violation << ": " << line_of(*report.failure, 1, "");
+    // After a repair, a correct peer's fragment may not fit either.
+    const bool provable = static_cast<Violation>(violation) != Violation::kUnfittingFragment;
+    EXPECT_EQ(report.coverage.count(Mark::kFaultyPeerReported), provable ? 2U : 0U) << violation;
     EXPECT_EQ(report.coverage.count(Check::kForgedDataIsRejected).ran, 3U);
     EXPECT_GT(report.acknowledged, 0U);
   }

@@ -1,0 +1,76 @@
+#include "simulation/plan/all_features.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "simulation/plan/alerts.h"
+#include "simulation/plan/incidents.h"
+#include "simulation/plan/models.h"
+#include "simulation/plan/operator_steps.h"
+#include "simulation/plan/personas.h"
+
+namespace simulation {
+namespace {
+
+constexpr std::uint64_t kFeatureTurns = 12;
+
+// The turns from 0 to 3 have only task commands, under every kind of fault.
+void select_workload(Options& options, std::uint64_t turn) {
+  if (turn == 3) options.store = StoreKind::kLmdb;
+  if (turn == 4 || turn == 5) options.members = std::min<std::uint64_t>(3, options.nodes);
+  if (turn == 5 || turn == 6 || turn == 7) options.webhooks = 2;
+  if (turn == 6 || turn == 7) options.incidents = 3;
+  if (turn == 8) options.personas = 4;
+  if (turn == 9) options.alerts = 3;
+  if (turn >= 10) options.pages = 4;
+  if (options.members < kMembersMin) options.members = 0;
+}
+
+// Some guarantees about buttons hold only while Slack works.
+void focus_on_buttons(Options& options) {
+  std::erase_if(options.faults, is_about_slack);
+  options.slack_calls = 1;
+  options.pressed_percent = 50;
+  options.channels = 6;
+  options.fault_every = 2min;
+}
+
+// Replaces all changes of membership with two nodes that use one invitation during a partition.
+void share_one_invitation(Plan& plan) {
+  const auto first = static_cast<NodeIndex>(plan.options.members);
+  const NodeIndex second = first + 1;
+  if (first == 0 || second >= plan.options.nodes || plan.options.length < 30s) return;
+  std::erase_if(plan.operator_steps,
+                [](const OperatorStep& step) { return step.kind <= OperatorAction::kForceRemove; });
+  std::erase_if(plan.faults, [](const Fault& fault) {
+    return fault.at < 25s || loses_disk(fault.kind) || fault.kind == FaultKind::kDuringJoin;
+  });
+  plan.faults.insert(plan.faults.begin(), {FaultKind::kPartition, 9s, 15s, {1, second}});
+  plan.operator_steps.push_back({OperatorAction::kInvite, 5s, "t1", "", {0}});
+  plan.operator_steps.push_back({OperatorAction::kJoin, 10s, {letter_of(first)}, "t1", {0}});
+  plan.operator_steps.push_back({OperatorAction::kJoin, 10s, {letter_of(second)}, "t1", {1}});
+  std::ranges::stable_sort(plan.operator_steps, {}, &OperatorStep::at);
+}
+
+}  // namespace
+
+Plan draw_all_features_plan(Options asked, bool exactly) {
+  const std::uint64_t turn = asked.seed % kFeatureTurns;
+  const bool special = asked.seed / kFeatureTurns % 2 == 0;
+  select_workload(asked, turn);
+  if (special && turn == 7) asked.faults.clear();
+  Options drawn = draw_options(asked, exactly);
+  if (special && turn == 2) focus_on_buttons(drawn);
+  if (drawn.personas > 0) focus_on_personas(drawn);
+  if (drawn.incidents > 0) focus_on_incidents(drawn);
+  if (drawn.alerts + drawn.pages > 0) {
+    focus_on_alerts(drawn);
+  } else {
+    add_models_by_chance(drawn);
+  }
+  Plan plan = draw_plan(drawn);
+  if (special && turn == 4) share_one_invitation(plan);
+  return plan;
+}
+
+}  // namespace simulation
