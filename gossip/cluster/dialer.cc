@@ -41,8 +41,8 @@ void Dialer::on_neighbors_changed(Instant now, const std::vector<PublicKey>& add
     if (peers_.find(key)->link != nullptr || state.dialling) continue;
     state.backoff.reset();
     state.dial_at = state.initiates ? now : now + PeerLimits::kFirstFallbackDialAfter;
-    // If it failed together with all its old neighbors, no other peer would notice.
-    state.newly_lost = true;
+    // Its previous neighbors may be down too. Then no other peer would notice that it is.
+    state.report_next_failure = true;
   }
 }
 
@@ -51,16 +51,18 @@ void Dialer::on_established(const PublicKey& key) {
   state.dial_at.reset();
   state.error.clear();
   state.unconfirmed_error.clear();
-  state.newly_lost = false;
+  state.report_next_failure = false;
 }
 
 void Dialer::on_closed(Instant now, const Link& link, const RemotePeer* lost) {
-  if (lost != nullptr) states_.at(lost->key()).newly_lost = true;
+  if (lost != nullptr) states_.at(lost->key()).report_next_failure = true;
   // A link that breaks right after it is established does not reset the backoff.
-  const bool was_stable = link.hello && link.opened + self_.config.redial_max <= now;
+  const bool established = link.hello.has_value();
+  const bool outbound = !link.address.empty();
+  const bool was_stable = established && link.opened + self_.config.redial_max <= now;
   for (const auto& [key, peer] : peers_.all()) {
     State& state = states_.at(key);
-    if (!link.address.empty() && peer.config.address == link.address) state.dialling = false;
+    if (outbound && peer.config.address == link.address) state.dialling = false;
     if (!peer.neighbor || peer.link != nullptr || state.dialling || state.dial_at) continue;
     if (was_stable) state.backoff.emplace(self_.config.redial_min, self_.config.redial_max);
     schedule(now, state);
@@ -79,7 +81,7 @@ std::vector<PublicKey> Dialer::on_dial_failed(Instant now, const std::string& ad
     log_failure(peer, reason);
     back_off(state);
     if (peer.neighbor) schedule(now, state);
-    if (std::exchange(state.newly_lost, false)) unreachable.push_back(key);
+    if (std::exchange(state.report_next_failure, false)) unreachable.push_back(key);
   }
   return unreachable;
 }
@@ -119,8 +121,9 @@ const RemotePeer* Dialer::dialled_at(const std::string& address) const {
   return dialled;
 }
 
-// Fallback dials come later, because two simultaneous links would replace each other. They still
-// come early, because the other peers may be in a long backoff when this node restarts.
+// The first fallback dial waits for the other side's dial, because two simultaneous links would
+// replace each other. It does not wait for the usual fallback interval, because the other peers may
+// be in a long backoff when this node restarts.
 void Dialer::stagger(Instant now) {
   Instant at = now;
   for (auto& [key, state] : states_) {

@@ -2,6 +2,9 @@
 //
 // In each pair, the peer with the smaller public key dials, with exponential backoff. The other one
 // makes occasional fallback dials, because the first may not know it or may be unable to reach it.
+//
+// A node's *neighbors* are the peers to which it keeps links. Those are all peers, except in a
+// *sparse* cluster, which is too large for a full mesh.
 #pragma once
 
 #include <chrono>
@@ -39,7 +42,7 @@ class Dialer {
                             const std::vector<PublicKey>& dropped);
 
   void on_established(const PublicKey& key);
-  // Schedules new dials. `lost` is the result of PeerTable::detach() for this link.
+  // Schedules new dials. `lost` is the peer that has no link any more, or null.
   void on_closed(crdt::Instant now, const Link& link, const RemotePeer* lost);
   // Returns the peers for which this was the first failure since their link was lost. Later
   // failures say nothing new about their liveness.
@@ -67,8 +70,8 @@ class Dialer {
     // Absent while the next dial needs no pause.
     std::optional<crdt::Backoff<std::chrono::milliseconds>> backoff;
     std::string error;
-    std::string unconfirmed_error;  // A different error that has occurred once.
-    bool newly_lost = false;        // No dial has failed since the peer began to need a link.
+    std::string unconfirmed_error;     // A different error that has occurred once.
+    bool report_next_failure = false;  // No dial has failed since the peer needed a link.
   };
 
   void stagger(crdt::Instant now);

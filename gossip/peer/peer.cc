@@ -236,8 +236,8 @@ void Peer::set_may_own_work(bool may_own_work) { parts_->ownership.set_may_own_w
 
 bool Peer::awaited(std::uint64_t seq) const { return parts_->writes.awaited(seq); }
 std::vector<Holder> Peer::holders(std::uint64_t seq) const { return parts_->writes.holders(seq); }
-std::vector<std::string> Peer::missing(Census& census) {
-  return parts_->writes.missing(last_event_, census);
+std::vector<std::string> Peer::unconfirmed_peers(ReplicationCheck& check) {
+  return parts_->writes.unconfirmed_peers(last_event_, check);
 }
 void Peer::cancel_removal() { parts_->replicator.removal().cancel(); }
 RemovalProgress Peer::removal_progress() const { return parts_->replicator.removal().progress(); }

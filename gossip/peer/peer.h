@@ -92,10 +92,10 @@ class Peer : public PeerLimits {
   void inquire(crdt::Instant now, std::uint64_t seq);
   // Returns every other peer and whether it has stored the log up to row `seq`.
   [[nodiscard]] std::vector<Holder> holders(std::uint64_t seq) const;
-  // Checks that every peer has stored all that any peer had when `census` began, and returns the
-  // names of those not yet confirmed. Start with an empty census, and call again until the result
-  // is empty. A peer that is unreachable or catching up restarts the census.
-  [[nodiscard]] std::vector<std::string> missing(Census& census);
+  // Checks that every peer has stored all that any peer had when `check` began, and returns the
+  // names of those not yet confirmed. Start with an empty check, and call again until the result
+  // is empty. A peer that is unreachable or catching up restarts the check.
+  [[nodiscard]] std::vector<std::string> unconfirmed_peers(ReplicationCheck& check);
 
   // --- Removal without data loss (gossip/peer/departure.h) ---
 

@@ -56,9 +56,9 @@ struct RemovalProgress {
   bool link_closed = false;  // This also happens when the removal succeeds.
 };
 
-// The progress of Peer::missing().
-struct Census {
-  std::map<PublicKey, std::uint64_t> heads;  // The peers' log heads when the census began.
+// The progress of Peer::unconfirmed_peers().
+struct ReplicationCheck {
+  std::map<PublicKey, std::uint64_t> heads;  // The peers' log heads when the check began.
   std::optional<std::uint64_t> local_head;   // The local log head once all that data had arrived.
   std::optional<std::uint32_t> first_query;  // In a sparse cluster, the number of the first query.
 };

@@ -43,8 +43,9 @@ bool WriteTracker::pushes_to_all() const {
   });
 }
 
-std::vector<std::string> WriteTracker::missing(crdt::Instant now, Census& census) {
-  return topology_.sparse() ? missing_by_query(now, census) : missing_in_mesh(census);
+std::vector<std::string> WriteTracker::unconfirmed_peers(crdt::Instant now,
+                                                         ReplicationCheck& check) {
+  return topology_.sparse() ? unconfirmed_by_query(now, check) : unconfirmed_in_mesh(check);
 }
 
 bool WriteTracker::counts(const RemotePeer& peer) const {
@@ -53,7 +54,7 @@ bool WriteTracker::counts(const RemotePeer& peer) const {
 
 // First this node receives every peer's log up to its recorded head. Then every peer must store the
 // local log up to the head that it had at that moment.
-std::vector<std::string> WriteTracker::missing_in_mesh(Census& census) const {
+std::vector<std::string> WriteTracker::unconfirmed_in_mesh(ReplicationCheck& check) const {
   std::vector<std::string> unavailable;
   std::vector<std::string> behind;
   bool all_recorded = true;
@@ -66,43 +67,44 @@ std::vector<std::string> WriteTracker::missing_in_mesh(Census& census) const {
       continue;
     }
     heads[key] = link->their_head;
-    const auto head = census.heads.find(key);
-    all_recorded = all_recorded && head != census.heads.end();
-    const bool received = head != census.heads.end() && link->receiver.position() >= head->second;
-    if (!received || (census.local_head && !link->sender.has_confirmed(*census.local_head))) {
+    const auto head = check.heads.find(key);
+    all_recorded = all_recorded && head != check.heads.end();
+    const bool received = head != check.heads.end() && link->receiver.position() >= head->second;
+    if (!received || (check.local_head && !link->sender.has_confirmed(*check.local_head))) {
       behind.push_back(peer.config.name);
     }
   }
   if (!unavailable.empty() || !all_recorded) {
-    census = unavailable.empty() ? Census{std::move(heads), {}} : Census{};
+    check = unavailable.empty() ? ReplicationCheck{std::move(heads), {}} : ReplicationCheck{};
     return unavailable.empty() ? behind : unavailable;
   }
-  if (census.local_head || !behind.empty()) return behind;
-  census.local_head = repository_.head();
-  return missing_in_mesh(census);
+  if (check.local_head || !behind.empty()) return behind;
+  check.local_head = repository_.head();
+  return unconfirmed_in_mesh(check);
 }
 
 // The same two phases: a reply to the first query proves that the peer's data has arrived.
-std::vector<std::string> WriteTracker::missing_by_query(crdt::Instant now, Census& census) {
+std::vector<std::string> WriteTracker::unconfirmed_by_query(crdt::Instant now,
+                                                            ReplicationCheck& check) {
   std::vector<std::string> unavailable;
   std::vector<std::string> behind;
   for (const auto& [key, peer] : peers_.all()) {
     if (!counts(peer)) continue;
     if (!detector_.alive(key)) unavailable.push_back(peer.config.name);
     const HolderQuery::Confirmed& confirmed = query_.confirmed(key);
-    const bool received = census.first_query && confirmed.query >= *census.first_query;
-    if (!received || (census.local_head && confirmed.seq < *census.local_head))
+    const bool received = check.first_query && confirmed.query >= *check.first_query;
+    if (!received || (check.local_head && confirmed.seq < *check.local_head))
       behind.push_back(peer.config.name);
   }
   if (!unavailable.empty()) {
-    census = {};
+    check = {};
     return unavailable;
   }
-  if (behind.empty() && census.local_head) return {};
-  if (behind.empty()) census.local_head = repository_.head();
+  if (behind.empty() && check.local_head) return {};
+  if (behind.empty()) check.local_head = repository_.head();
   const std::uint32_t number = query_.start(now);
-  if (!census.first_query) census.first_query = number;
-  return behind.empty() ? missing_by_query(now, census) : behind;
+  if (!check.first_query) check.first_query = number;
+  return behind.empty() ? unconfirmed_by_query(now, check) : behind;
 }
 
 }  // namespace gossip

@@ -36,13 +36,15 @@ class WriteTracker {
   [[nodiscard]] std::vector<Holder> holders(std::uint64_t seq) const;
   [[nodiscard]] bool complete() const;
   [[nodiscard]] bool pushes_to_all() const;
-  [[nodiscard]] std::vector<std::string> missing(crdt::Instant now, Census& census);
+  [[nodiscard]] std::vector<std::string> unconfirmed_peers(crdt::Instant now,
+                                                           ReplicationCheck& check);
 
  private:
   // A joining peer counts only while it is linked.
   [[nodiscard]] bool counts(const RemotePeer& peer) const;
-  [[nodiscard]] std::vector<std::string> missing_in_mesh(Census& census) const;
-  [[nodiscard]] std::vector<std::string> missing_by_query(crdt::Instant now, Census& census);
+  [[nodiscard]] std::vector<std::string> unconfirmed_in_mesh(ReplicationCheck& check) const;
+  [[nodiscard]] std::vector<std::string> unconfirmed_by_query(crdt::Instant now,
+                                                              ReplicationCheck& check);
 
   const crdt::ReadView& repository_;
   const Roster& roster_;

@@ -59,6 +59,10 @@ void set_keys(List list, const std::vector<Bytes>& keys) {
   for (unsigned i = 0; i < keys.size(); ++i) list.set(i, data_of(keys[i]));
 }
 
+// gossip/protocol/message.h describes each message and field. The schema has older names for some:
+// run for epoch, letter for task-number suffix, mark for fingerprint, holds for digest hash,
+// context for version vector, doubled for duplicate identity, and news for membership updates.
+
 void build(wire::Message::Builder out, const Hello& hello) {
   auto to = out.initHello();
   to.setVersion(hello.version);
@@ -198,7 +202,7 @@ void build(wire::Message::Builder out, const Holding& holding) {
   for (unsigned i = 0; i < holding.members.size(); ++i) members.set(i, holding.members[i].value);
 }
 
-// --- Decoding. Each function returns nullopt if its input exceeds a limit. ---
+// --- Decoding. Each function returns nullopt if its input is invalid or exceeds a limit. ---
 
 std::optional<std::string> document_key(capnp::Data::Reader in) {
   std::string key = bytes_of(in);
@@ -266,8 +270,8 @@ std::optional<Message> read(wire::Message::Resume::Reader in) {
 
 std::optional<Message> read(wire::Message::Linked::Reader in) {
   if (in.getRuns().size() > kListMax) return std::nullopt;
-  Linked linked{
-      {}, in.getCatchingUp(), static_cast<Feed>(std::min<int>(in.getFeed(), 2)), in.getDoubled()};
+  const Feed feed = std::min(static_cast<Feed>(in.getFeed()), Feed::kGrafted);
+  Linked linked{{}, in.getCatchingUp(), feed, in.getDoubled()};
   linked.signing_fingerprint = in.getSigningMark();
   for (const std::uint64_t epoch : in.getRuns()) linked.epochs.push_back({epoch});
   return linked;
@@ -373,7 +377,7 @@ std::optional<Message> read(wire::Message::Holding::Reader in) {
   return holding;
 }
 
-// Returns nullopt if the message exceeds a limit. Sets `known` to false for an unknown kind.
+// Sets `known` to false for a kind of message that this release does not know.
 std::optional<Message> read(wire::Message::Reader in, bool& known) {
   known = true;
   switch (in.which()) {
@@ -426,15 +430,16 @@ using Decoded = Result<std::optional<Message>>;
 
 capnp::ReaderOptions limits(std::size_t bytes) {
   capnp::ReaderOptions limits;
-  limits.traversalLimitInWords = 2 * bytes / sizeof(capnp::word) + 64;  // Each word, and pointers.
-  limits.nestingLimit = 8;                                              // The schema is four deep.
+  // Allows each word to be read twice, with a margin for small messages.
+  limits.traversalLimitInWords = 2 * bytes / sizeof(capnp::word) + 64;
+  limits.nestingLimit = 8;  // The schema is four deep.
   return limits;
 }
 
 Decoded message_of(capnp::MessageReader& reader) {
   bool known = false;
   std::optional<Message> message = read(reader.getRoot<wire::Message>(), known);
-  if (!message && known) return Error("a message exceeds a limit");
+  if (!message && known) return Error("a message is invalid or exceeds a limit");
   return message;
 }
 
@@ -450,15 +455,15 @@ Decoded decode_packed(BytesView body) {
   kj::ArrayInputStream in(data_of(body));
   capnp::word scratch[kPackedBytesMax / sizeof(capnp::word)];
   Decoded message = std::optional<Message>();
-  bool rest = false;
+  bool has_trailing_bytes = false;
   {
     // The limit also bounds the unpacked size in advance. The reader's destructor throws if an
-    // unreferenced segment is missing, so it must run before the return value exists and can leak.
+    // unreferenced segment is missing, which would leak a return value. It therefore runs first.
     capnp::PackedMessageReader reader(in, limits(kPackedBytesMax), scratch);
     message = message_of(reader);
-    rest = in.tryGetReadBuffer().size() > 0;
+    has_trailing_bytes = in.tryGetReadBuffer().size() > 0;
   }
-  if (rest) return Error("a message has trailing bytes");
+  if (has_trailing_bytes) return Error("a message has trailing bytes");
   return message;
 }
 

@@ -27,7 +27,9 @@ void Retention::limit_cutoff(const crdt::Now& now) {
   constexpr std::chrono::hours kDay{24};
   const auto timestamp = slack_time(core_.slack_clock, now);
   const crdt::WallTime time = timestamp.value_or(now.wall + kDay);
-  core_.peer->limit_retention_cutoff({time - core_.config.retention.purge_age_min, time + kDay});
+  // An operator purges one document up to the present, so its cutoff may be ahead of this clock.
+  core_.peer->limit_retention_cutoff(
+      {.before = time - core_.config.retention.purge_age_min, .of = time + kDay});
 }
 
 void Retention::tick(const crdt::Now& now) {
@@ -46,19 +48,20 @@ void Retention::tick(const crdt::Now& now) {
            core_.repository.cutoff().before() + core_.config.retention.step <= until;
   };
   const bool due = is_due(before);
-  // Reported only when two steps overdue, so that a quiet night raises no finding.
-  waits_for_slack_ = !slack_time(core_.slack_clock, now) && (!due || !slack_estimate) &&
-                     is_due(now.wall - keep - 2 * core_.config.retention.step);
-  std::vector<std::string> missing =
-      due ? core_.peer->missing(census_) : std::vector<std::string>();
-  std::sort(missing.begin(), missing.end());
-  // Reports only peers that were missing at two checks in a row, to ignore brief lag.
+  // Reported only when two steps overdue, so that `doctor` does not warn after an idle night.
+  needs_slack_time_ = !slack_time(core_.slack_clock, now) && (!due || !slack_estimate) &&
+                      is_due(now.wall - keep - 2 * core_.config.retention.step);
+  std::vector<std::string> unconfirmed =
+      due ? core_.peer->unconfirmed_peers(replication_check_) : std::vector<std::string>();
+  std::sort(unconfirmed.begin(), unconfirmed.end());
+  // Reports only peers that were unconfirmed at two checks in a row, to ignore brief lag.
   waits_for_.clear();
-  std::set_intersection(missing.begin(), missing.end(), missing_.begin(), missing_.end(),
-                        std::back_inserter(waits_for_));
-  missing_ = std::move(missing);
-  if (!due || !missing_.empty()) return;
-  census_ = {};
+  std::set_intersection(unconfirmed.begin(), unconfirmed.end(), unconfirmed_.begin(),
+                        unconfirmed_.end(), std::back_inserter(waits_for_));
+  unconfirmed_ = std::move(unconfirmed);
+  if (!due || !unconfirmed_.empty()) return;
+  replication_check_ = {};
+  // Each key has one owner among the live peers, and only that peer moves the cutoff.
   if (slack_estimate && core_.why_unavailable().empty() && core_.peer->owns(crdt::kCutoffKey)) {
     move_cutoff(now, before, keep);
   }
@@ -72,16 +75,18 @@ void Retention::repeat_purges(const crdt::Now& now) {
   const auto& documents = core_.repository.cutoff().documents();
   // Resumes after the last document checked, so that one which keeps failing cannot starve the
   // others.
-  auto next = documents.upper_bound(purged_last_);
+  auto next = documents.upper_bound(last_checked_key_);
   for (std::size_t seen = 0; seen < documents.size() && checked < kPurgesMax; ++seen) {
     if (next == documents.end()) next = documents.begin();
     const auto& [key, before] = *next++;
+    // An error means that the document is corrupt, and row 0 that it does not exist.
     const auto touched = core_.repository.last_touched(key);
-    if (!touched || *touched == 0 || purged_[key] == *touched || !core_.peer->owns(key)) continue;
+    if (!touched || *touched == 0 || purged_at_row_[key] == *touched || !core_.peer->owns(key))
+      continue;
     ++checked;
-    purged_last_ = key;
+    last_checked_key_ = key;
     if (!purge(now, key, before)) continue;
-    if (const auto last = core_.repository.last_touched(key)) purged_[key] = *last;
+    if (const auto last = core_.repository.last_touched(key)) purged_at_row_[key] = *last;
   }
 }
 
@@ -89,33 +94,33 @@ bool Retention::update(const crdt::Now& now, const std::string& key, const crdt:
                        const std::function<void(crdt::Edit&)>& write) {
   const auto document = core_.repository.document(key);
   if (!document) return false;
-  crdt::Edit edit(**document, core_.self, {id, ""}, {now.wall.time_since_epoch().count()},
-                  core_.repository.previous_version(key));
+  crdt::Edit edit(**document, core_.self, {id, /*author=*/""},
+                  {now.wall.time_since_epoch().count()}, core_.repository.previous_version(key));
   write(edit);
   if (edit.empty()) return true;
   const auto outcome = core_.commit({{{key, edit.finish()}}, {}});
-  return outcome && outcome->seq != 0;
+  return outcome && outcome->seq != 0;  // A refused change has no log row.
 }
 
 // Returns whether nothing is left to purge in the document.
 bool Retention::purge(const crdt::Now& now, const std::string& key, crdt::WallTime before) {
   const auto slack_estimate = slack_now(now).value_or(crdt::WallTime{});
   const auto id = crdt::request_id_of({"purge", key, std::to_string(core_.repository.head())});
-  std::size_t markers = 0;
+  std::size_t markers_left = 0;
   const bool stored = update(now, key, id, [&](crdt::Edit& edit) {
     if (const auto* rule = slack::app_hooks().purge_rule(key)) rule->purge(edit, before);
-    markers = crdt::expire_all_markers(edit, {slack_estimate.time_since_epoch().count()});
+    markers_left = crdt::expire_all_markers(edit, {slack_estimate.time_since_epoch().count()});
   });
-  return stored && markers == 0;
+  return stored && markers_left == 0;
 }
 
 void Retention::move_cutoff(const crdt::Now& now, crdt::WallTime before,
                             std::chrono::seconds keep) {
-  const std::string since = std::to_string(before.time_since_epoch().count());
+  // "horizon" is the stored name of this request.
+  const auto id =
+      crdt::request_id_of({"horizon", std::to_string(before.time_since_epoch().count())});
   const auto move = [before](crdt::Edit& edit) { crdt::advance_cutoff(edit, before); };
-  if (!update(now, std::string(crdt::kCutoffKey), crdt::request_id_of({"horizon", since}), move)) {
-    return;
-  }
+  if (!update(now, std::string(crdt::kCutoffKey), id, move)) return;
   core_.note(Level::kInfo, {},
              "purged events and replies older than " +
                  std::to_string(keep / std::chrono::hours(24)) +
@@ -129,7 +134,7 @@ RetentionStatus Retention::status() const {
           cutoff.documents().size(),
           core_.repository.scrub().oldest_record(),
           waits_for_,
-          waits_for_slack_};
+          needs_slack_time_};
 }
 
 }  // namespace node

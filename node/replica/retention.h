@@ -35,13 +35,13 @@ class Retention {
 
   ReplicaCore& core_;
   crdt::Instant check_at_;
-  gossip::Census census_;
-  std::vector<std::string> missing_;    // Peers that blocked the cutoff at the last check.
-  std::vector<std::string> waits_for_;  // Peers that blocked it at the last two checks.
-  bool waits_for_slack_ = false;        // Records are overdue, but only by this peer's own clock.
+  gossip::ReplicationCheck replication_check_;
+  std::vector<std::string> unconfirmed_;  // Peers that blocked the cutoff at the last check.
+  std::vector<std::string> waits_for_;    // Peers that blocked it at the last two checks.
+  bool needs_slack_time_ = false;         // Records are overdue, but only by this peer's own clock.
   // By document: the log row at which nothing was left to purge.
-  std::map<std::string, std::uint64_t> purged_;
-  std::string purged_last_;  // The document that was checked last.
+  std::map<std::string, std::uint64_t> purged_at_row_;
+  std::string last_checked_key_;  // Where repeat_purges() resumes.
 };
 
 }  // namespace node

@@ -132,21 +132,21 @@ TEST(PeerTree, AnInquiryFindsHoldersThatAreNotLinked) {
   EXPECT_TRUE(mesh.peer(3).holders(seq + 1).size() == 39u);
 }
 
-TEST(PeerTree, ACensusCompletesOnceAllPeersHaveAllChanges) {
+TEST(PeerTree, AReplicationCheckCompletesOnceAllPeersHaveAllChanges) {
   SparseMesh mesh(40, 9, 8);
   mesh.pass(15s);
   mesh.write(30, "k", "p", "v");
-  gossip::Census census;
+  gossip::ReplicationCheck check;
   std::vector<std::string> missing;
   for (int look = 0; look < 4; ++look) {
-    missing = mesh.peer(3).missing(census);
+    missing = mesh.peer(3).unconfirmed_peers(check);
     mesh.pass(2s);
   }
   EXPECT_TRUE(missing.empty());
   mesh.isolate(9);
   mesh.pass(10s);
-  census = {};
-  EXPECT_EQ(mesh.peer(3).missing(census).size(), 1u);
+  check = {};
+  EXPECT_EQ(mesh.peer(3).unconfirmed_peers(check).size(), 1u);
 }
 
 TEST(PeerTree, AClusterAboveTheMeshLimitSwitchesToATree) {
