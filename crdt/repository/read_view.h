@@ -86,7 +86,9 @@ class ReadView {
   // no more than the last row of a known one.
   [[nodiscard]] std::uint64_t usable(const Cursor& cursor);
 
- protected:
+ private:
+  friend class Repository;
+
   explicit ReadView(RepositoryState& state) : state_(state) {}
   ~ReadView() = default;
 

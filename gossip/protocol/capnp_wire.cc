@@ -59,10 +59,6 @@ void set_keys(List list, const std::vector<Bytes>& keys) {
   for (unsigned i = 0; i < keys.size(); ++i) list.set(i, data_of(keys[i]));
 }
 
-// gossip/protocol/message.h describes each message and field. The schema has older names for some:
-// run for epoch, letter for task-number suffix, mark for fingerprint, holds for digest hash,
-// context for version vector, doubled for duplicate identity, and news for membership updates.
-
 void build(wire::Message::Builder out, const Hello& hello) {
   auto to = out.initHello();
   to.setVersion(hello.version);

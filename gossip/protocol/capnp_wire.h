@@ -1,5 +1,7 @@
 // Encodes the infrequent messages with Cap'n Proto (gossip/protocol/wire.capnp).
 // gossip/protocol/wire.h describes errors.
+//
+// message.h describes each message and field. The schema explains the older wire names of some.
 #pragma once
 
 #include <optional>

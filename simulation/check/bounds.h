@@ -45,8 +45,10 @@ inline constexpr Duration kBoardsIdleTime = 1min;  // Longer than any timeout fo
 inline constexpr Duration kTrafficMax = 60s;  // For the last commands to be answered after healing.
 // Per second and end of a link. Two peers send 1.25 encrypted probes and as many replies.
 inline constexpr std::uint64_t kQuietBytesMax = 150;
-inline constexpr Duration kQuietAveragedOver = 1min;  // If the rate during kQuiet is higher.
-inline constexpr std::uint64_t kQueueMax = 8'192;     // Events. Far more than arrive in a second.
+// On links with this mean delay, the rate may be higher for kQuiet, but not for kQuietAveragedOver.
+inline constexpr Duration kSlowLink = 20ms;
+inline constexpr Duration kQuietAveragedOver = 1min;
+inline constexpr std::uint64_t kQueueMax = 8'192;  // Events. Far more than arrive in a second.
 inline constexpr std::uint64_t kBytesFixed = 256 << 10;
 // The stored document, log row, records and idempotency marker.
 inline constexpr std::uint64_t kBytesPerChange = 24 << 10;

@@ -27,39 +27,42 @@ const std::vector<Conflict>& conflicts() {
       {"--replay",
        {"--seed", "--seeds", "--for", "--minutes", "--hours", "--nodes", "--members", "--faults",
         "--store", "--personas", "--incidents", "--models", "--alerts", "--pages"},
-       "the plan in the file says it"},
+       "the plan sets it"},
       {"--alerts", {"--members", "--incidents", "--personas"}, "alerts are the main workload"},
       {"--pages",
        {"--members", "--incidents", "--personas", "--alerts"},
        "pages are the main workload"},
       {"--all-features",
        {"--replay", "--members", "--webhooks", "--personas", "--incidents", "--models", "--alerts",
-        "--pages", "--planted-table"},
-       "the seed selects the workloads"},
+        "--pages", "--store", "--bug-table"},
+       "the seed selects the workloads and the store"},
       {"--replay-bugs",
-       {"--replay", "--seed", "--seeds", "--for", "--plan", "--shrink", "--planted-table",
-        "--all-features", "--json"},
+       {"--replay",    "--seed",         "--seeds",      "--for",    "--plan",        "--shrink",
+        "--bug-table", "--all-features", "--json",       "--html",   "--twice",       "--against",
+        "--all",       "--marks",        "--every-mark", "--checks", "--every-check", "--minutes",
+        "--hours",     "--nodes",        "--faults",     "--store",  "--members",     "--webhooks",
+        "--personas",  "--incidents",    "--models",     "--alerts", "--pages"},
        "the saved plans are run"},
       {"--hours", {"--minutes"}, "both say how long a run is"},
-      {"--webhooks", {"--replay"}, "the plan in the file says it"},
+      {"--webhooks", {"--replay"}, "the plan sets it"},
       {"--for", {"--seeds"}, "both say when to stop"},
       {"--html", {"--seeds", "--for"}, "a page shows one run"},
       {"--shrink",
        {"--seeds", "--for", "--json", "--twice", "--against", "--all", "--marks", "--every-mark",
         "--checks", "--every-check"},
-       "one failing run is thinned, and only its plan is printed"},
+       "one failing run is shrunk, and only its plan is printed"},
       {"--plan",
        {"--seeds", "--for", "--html", "--json", "--shrink", "--twice", "--against", "--all",
-        "--marks", "--every-mark", "--checks", "--every-check", "--jobs", "--plant"},
+        "--marks", "--every-mark", "--checks", "--every-check", "--jobs", "--inject"},
        "nothing is run"},
-      {"--plant", {"--test"}, "the test would run without the bug"},
-      {"--list-planted",
-       {"--replay", "--plan", "--shrink", "--plant", "--planted-table"},
+      {"--inject", {"--test"}, "the test would run without the bug"},
+      {"--list-bugs",
+       {"--replay", "--plan", "--shrink", "--inject", "--bug-table"},
        "nothing is run"},
-      {"--planted-table",
+      {"--bug-table",
        {"--replay", "--plan", "--shrink", "--for", "--html", "--twice", "--against", "--all",
         "--marks", "--every-mark", "--checks", "--every-check", "--json"},
-       "it runs seeds until each bug is found, and thins what found it"},
+       "it runs seeds until each bug is found, and shrinks the failure"},
   };
   return kConflicts;
 }
@@ -88,8 +91,8 @@ std::optional<std::string> validate_arguments(const Arguments& arguments) {
     if (conflict.option == "--alerts" && arguments.alerts == 0U) continue;
     for (const std::string_view other : conflict.others) {
       if (!arguments.named.contains(std::string(other))) continue;
-      return std::string(other) + " says nothing beside " + std::string(conflict.option) + ": " +
-             std::string(conflict.why) + ". Leave one of them out.";
+      return std::string(other) + " cannot be combined with " + std::string(conflict.option) +
+             ": " + std::string(conflict.why) + ". Leave one of them out.";
     }
   }
   if (!arguments.test.empty() && !arguments.shrink) {

@@ -84,7 +84,8 @@ Workloads
   --alerts 3     Three groups of alerts fire and resolve. Deliveries repeat on several peers.
   --pages 4      Four alerts a minute page two people, whose provider fails for some peers.
                  Events with a key, heartbeats and maintenance windows come with them.
-  With --all-features, any 12 consecutive seeds have all of these, webhooks and both stores.
+  With --all-features, any 12 consecutive seeds have all of these, webhooks and both stores. One
+  seed in 12 has no faults.
 
 Examples
   muster-sim --seed 7                            one run, with details
@@ -279,16 +280,23 @@ int print_bug_table(const Arguments& arguments, const WorkerRequest& request) {
   }
   stop_on_signals();
   std::cout << table_head() << std::flush;
+  bool all_saved = true;
   for (const InjectedBug& bug : injected_bugs()) {
     if (!arguments.injected_bug.empty() && arguments.injected_bug != bug.name) continue;
     const TableRow row = table_row(bug, campaign, shrink_for);
     if (stop_requested != 0) return kUnknown;
     std::cout << line_of(row) << std::endl;
-    if (!row.failure || arguments.save_plans.empty()) continue;
+    if (arguments.save_plans.empty()) continue;
+    if (!row.failure) {
+      std::cerr << "muster-sim: no plan was saved for " << bug.name
+                << "; try more --seeds, or fewer --faults\n";
+      all_saved = false;
+      continue;
+    }
     const auto saved = save_bug_plan(arguments.save_plans, bug, row.shrunk, row.failure->check);
     if (!saved) return refuse(saved.error().message);
   }
-  return kValid;
+  return all_saved ? kValid : kInvalid;
 }
 
 int replay_bugs(const Arguments& arguments) {
@@ -314,9 +322,9 @@ int replay_bugs(const Arguments& arguments) {
 }
 
 void add_bug_options(CLI::App& app, Arguments& to) {
-  app.add_option("--plant,--inject", to.injected_bug, "enable this injected bug");
-  app.add_flag("--list-planted,--list-bugs", to.list_injected_bugs, "describe the injected bugs");
-  app.add_flag("--planted-table,--bug-table", to.bug_table,
+  app.add_option("--inject,--plant", to.injected_bug, "enable this injected bug");
+  app.add_flag("--list-bugs,--list-planted", to.list_injected_bugs, "describe the injected bugs");
+  app.add_flag("--bug-table,--planted-table", to.bug_table,
                "run seeds until each injected bug is found");
   app.add_option("--save-plans", to.save_plans, "with --bug-table: write the shrunk plans here")
       ->check(CLI::ExistingDirectory);

@@ -36,7 +36,7 @@ void WebhookReceiver::post(std::size_t sender, node::PostCall call,
   }
   requests_.push_back({std::move(call.request.url), call.request.headers.at(0).second,
                        std::move(call.request.body), lost || result.status == 204,
-                       result.status != 0});
+                       result.status != 0, now});
   scheduler_.after(delay, [answer = node::PostAnswer{call.call, std::move(result)},
                            on_answer = std::move(on_answer)] { on_answer(answer); });
 }

@@ -21,6 +21,7 @@ struct WebhookRequest {
   std::string body;
   bool accepted = false;  // The endpoint processed it.
   bool answered = false;  // An answer left for the sender.
+  Time at{};
 };
 
 class WebhookReceiver {

@@ -185,7 +185,7 @@ std::optional<Failure> check_webhook(const slack::WebhookEndpoint& endpoint,
   std::map<std::string, std::string> names;  // By id.
   WebhookIds sent;
   std::map<std::string, std::set<std::string>> accepted;
-  std::set<std::string> confirmed;  // Ids.
+  std::map<std::string, Time> confirmed;  // By id: the latest request that succeeded.
   for (const WebhookRequest& request : requests) {
     if (request.url != endpoint.url) continue;
     const nlohmann::json body = nlohmann::json::parse(request.body);
@@ -194,15 +194,17 @@ std::optional<Failure> check_webhook(const slack::WebhookEndpoint& endpoint,
     if (names.emplace(request.id, name).first->second != name) {
       return Failure{Check::kWebhookIdHasOneEvent, request.id};
     }
-    if (coverage.runs_unless(!rules.faultless, Check::kWebhookIsNotRepeated) &&
-        confirmed.contains(request.id)) {
+    const auto earlier = confirmed.find(request.id);
+    const bool repeats = earlier != confirmed.end();
+    const bool disturbed = rules.is_disturbed(repeats ? earlier->second : request.at, request.at);
+    if (coverage.runs_unless(disturbed, Check::kWebhookIsNotRepeated) && repeats) {
       return Failure{Check::kWebhookIsNotRepeated, name};
     }
     const std::string incident = body.at("data").at("incident").at("id");
     const std::string key = slack::incident::ChannelId::from_name(incident).value().incident_key();
     sent[{name, groups.group_of(key)}].insert(request.id);
     if (request.accepted) accepted[name].insert(request.id);
-    if (request.accepted && request.answered) confirmed.insert(request.id);
+    if (request.accepted && request.answered) confirmed[request.id] = request.at;
   }
   const auto ledger = store.documents.find(slack::webhooks::ledger_key(endpoint.name));
   if (ledger == store.documents.end()) {
@@ -223,11 +225,10 @@ std::optional<Failure> check_webhook(const slack::WebhookEndpoint& endpoint,
 }
 
 std::optional<Failure> audit_webhooks(const Plan& plan, const WebhookReceiver& receiver,
-                                      Machine& peer, const AffectedDocuments& affected,
+                                      Machine& peer, const WebhookRules& rules,
                                       const std::function<void(Duration)>& pass,
                                       Coverage& coverage) {
   if (plan.options.webhooks == 0) return std::nullopt;
-  const WebhookRules rules{affected.lost, plan.faults.empty() && plan.options.members == 0};
   const std::vector<WebhookRequest>& requests = receiver.requests();
   for (int poll = 0;; ++poll) {
     pass(kWebhookPoll);

@@ -58,7 +58,8 @@ Plan draw_all_features_plan(Options asked, bool exactly) {
   const std::uint64_t turn = asked.seed % kFeatureTurns;
   const bool special = asked.seed / kFeatureTurns % 2 == 0;
   select_workload(asked, turn);
-  if (special && turn == 7) asked.faults.clear();
+  // Pages and webhooks are sent exactly once only without faults.
+  if (turn == (special ? 7 : 10)) asked.faults.clear();
   Options drawn = draw_options(asked, exactly);
   if (special && turn == 2) focus_on_buttons(drawn);
   if (drawn.personas > 0) focus_on_personas(drawn);

@@ -441,8 +441,10 @@ crdt::Result<Plan> parse_plan(std::string_view text) {
   std::size_t number = 0;
   bool has_options = false;
   std::set<std::uint64_t> triggers;
+  if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);  // A byte order mark.
   while (!text.empty()) {
-    const std::string_view line = take(text, '\n');
+    std::string_view line = take(text, '\n');
+    if (line.ends_with('\r')) line.remove_suffix(1);
     ++number;
     if (line.empty() || line.starts_with('#')) continue;
     if (!has_options && line.starts_with(kOptions)) {

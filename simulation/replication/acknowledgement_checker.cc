@@ -1,6 +1,7 @@
 #include "simulation/replication/acknowledgement_checker.h"
 
 #include <algorithm>
+#include <tuple>
 #include <variant>
 
 namespace simulation {
@@ -93,26 +94,37 @@ void AcknowledgementChecker::check_acknowledgement(Stream& stream, const gossip:
   }
 }
 
-// The push is unknown if a faulty peer's interceptor has forged it.
 void AcknowledgementChecker::check_push(Stream& stream, std::uint64_t seq) {
+  constexpr Check kCheck = Check::kAcknowledgedPushIsStored;
   const auto push = stream.pushes.extract(seq);
   const NodeIndex receiver = stream.peers.second;
-  const bool excused = !push || losses_.is_unreliable(receiver);
-  if (!coverage_.runs_unless(excused, Check::kAcknowledgedPushIsStored)) return;
-  const auto missing =
-      missing_of_change(cluster_.machine(receiver).store(), push.mapped(), losses_.documents());
-  if (!missing) return;
-  fail(Check::kAcknowledgedPushIsStored, stream, *missing + " of row " + std::to_string(seq));
+  if (losses_.is_unreliable(receiver)) return coverage_.excused(kCheck);
+  // A row that was pushed twice is checked at its first acknowledgement.
+  const bool first = stream.acknowledged.insert(seq).second;
+  if (!push) {
+    if (first) fail(kCheck, stream, "the unsent row " + std::to_string(seq));
+    return;
+  }
+  Lookup lookup =
+      look_up_change(cluster_.machine(receiver).store(), push.mapped(), losses_.documents());
+  if (lookup.missing) *lookup.missing += " of row " + std::to_string(seq);
+  report(kCheck, stream, lookup);
 }
 
 void AcknowledgementChecker::check_log(Stream& stream, const LogClaim& claim) {
+  constexpr Check kCheck = Check::kAcknowledgedLogIsStored;
   const auto [sender, receiver] = stream.peers;
-  const bool excused = losses_.is_unreliable(sender) || losses_.is_unreliable(receiver);
-  if (!coverage_.runs_unless(excused, Check::kAcknowledgedLogIsStored)) return;
-  const auto missing =
-      missing_of_log(cluster_.machine(receiver).store(), cluster_.machine(sender).store(), claim,
-                     stream.rows, losses_.documents());
-  if (missing) fail(Check::kAcknowledgedLogIsStored, stream, *missing);
+  if (losses_.is_unreliable(sender) || losses_.is_unreliable(receiver)) {
+    return coverage_.excused(kCheck);
+  }
+  report(kCheck, stream,
+         look_up_log(cluster_.machine(receiver).store(), cluster_.machine(sender).store(), claim,
+                     stream.rows, losses_.documents()));
+}
+
+void AcknowledgementChecker::report(Check check, const Stream& stream, const Lookup& lookup) {
+  std::ignore = coverage_.runs_unless(!lookup.complete, check);
+  if (lookup.missing) fail(check, stream, *lookup.missing);
 }
 
 void AcknowledgementChecker::fail(Check check, const Stream& stream, const std::string& missing) {

@@ -47,6 +47,7 @@ class AcknowledgementChecker {
     WireReader reader{};
     crdt::ReplicaId epoch{};                         // Of the sender.
     std::map<std::uint64_t, crdt::Change> pushes{};  // Unacknowledged, by the sender's log row.
+    std::set<std::uint64_t> acknowledged{};
     std::set<std::pair<std::uint32_t, std::uint64_t>> tails{};  // Open offers: scan and last row.
     std::map<std::pair<gossip::MemberId, std::uint32_t>, std::uint64_t> inquiries{};  // Their rows.
     CheckedRows rows{};
@@ -61,6 +62,7 @@ class AcknowledgementChecker {
   void check_acknowledgement(Stream& stream, const gossip::Message& message);
   void check_push(Stream& stream, std::uint64_t seq);
   void check_log(Stream& stream, const LogClaim& claim);
+  void report(Check check, const Stream& stream, const Lookup& lookup);
   void fail(Check check, const Stream& stream, const std::string& missing);
 
   Cluster& cluster_;

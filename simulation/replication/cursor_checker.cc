@@ -1,5 +1,7 @@
 #include "simulation/replication/cursor_checker.h"
 
+#include <tuple>
+
 namespace simulation {
 namespace {
 
@@ -16,16 +18,19 @@ std::optional<std::string> CursorChecker::lacking(NodeIndex holder, NodeIndex ot
 std::optional<std::string> CursorChecker::lacking(NodeIndex holder, NodeIndex other,
                                                   CheckedRows& rows) {
   if (holder == other) return std::nullopt;
-  const bool excused = losses_.is_unreliable(holder) || losses_.is_unreliable(other);
-  if (!coverage_.runs_unless(excused, Check::kCursorIsCovered)) return std::nullopt;
+  if (losses_.is_unreliable(holder) || losses_.is_unreliable(other)) {
+    coverage_.excused(Check::kCursorIsCovered);
+    return std::nullopt;
+  }
   node::Store& store = machines_[holder].store();
   crdt::Repository repository;
   repository.use(store.begin());
   const gossip::PublicKey key = machines_[other].public_key();
   const crdt::Cursor cursor = repository.cursors().peer(gossip::view_of(key.bytes));
   store.abort();
-  const auto missing =
-      missing_of_log(store, machines_[other].store(), {cursor}, rows, losses_.documents());
+  const auto [missing, complete] =
+      look_up_log(store, machines_[other].store(), {cursor}, rows, losses_.documents());
+  std::ignore = coverage_.runs_unless(!complete, Check::kCursorIsCovered);
   if (!missing) return std::nullopt;
   return std::string(1, letter_of(holder)) + " lacks what it claims to cover of " +
          letter_of(other) + ": " + *missing;

@@ -116,8 +116,7 @@ void RecoveryChecker::check_quiescence() {
 
 void RecoveryChecker::check_links(Time begin, std::uint64_t sent_before) {
   // Peers keep dialling a broken node, and probe it through others.
-  const bool excused = !context_.nemesis.broken().empty();
-  if (!context_.coverage.runs_unless(excused, Check::kLinksAreQuiet)) return;
+  if (!context_.nemesis.broken().empty()) return context_.coverage.excused(Check::kLinksAreQuiet);
   const std::uint64_t size = context_.cluster.size();
   const std::uint64_t ends = std::max<std::uint64_t>(size * (size - 1), 1);
   const auto rate = [&] {
@@ -125,7 +124,10 @@ void RecoveryChecker::check_links(Time begin, std::uint64_t sent_before) {
     return bytes / (static_cast<std::uint64_t>((now() - begin) / 1s) * ends);
   };
   // On slow links a probe is sometimes late. Refuting the suspicion causes a short burst.
-  if (rate() > kQuietBytesMax) context_.pass(kQuietAveragedOver - kQuiet);
+  const bool bursts = rate() > kQuietBytesMax && context_.cluster.options().delay_mean >= kSlowLink;
+  if (!context_.coverage.runs_unless(bursts, Check::kLinksAreQuiet)) {
+    context_.pass(kQuietAveragedOver - kQuiet);
+  }
   if (rate() <= kQuietBytesMax) return;
   context_.verdict.fail({Check::kLinksAreQuiet,
                          "each end of a link sends " + std::to_string(rate()) + " bytes a second",

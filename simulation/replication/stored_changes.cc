@@ -69,50 +69,60 @@ bool lacks_record(crdt::Repository& holder, const crdt::Bytes& key,
 
 }  // namespace
 
-std::optional<std::string> missing_of_change(node::Store& holder, const crdt::Change& change,
-                                             const AffectedDocuments& affected) {
+Lookup look_up_change(node::Store& holder, const crdt::Change& change,
+                      const AffectedDocuments& affected) {
   crdt::Repository repository({}, node::origin_of);
   crdt::Transaction& txn = holder.begin();
   repository.use(txn);
-  std::optional<std::string> missing;
+  Lookup lookup;
   for (const crdt::DocumentDelta& part : change.deltas) {
-    if (is_unreliable(affected, part.key)) continue;
+    if (is_unreliable(affected, part.key)) {
+      lookup.complete = false;
+      continue;
+    }
     const auto held = repository.version(part.key);
-    if (!held || !held->covers(part.delta.advance)) missing = "document " + part.key;
+    if (!held || !held->covers(part.delta.advance)) lookup.missing = "document " + part.key;
   }
   for (const crdt::Record& record : change.records) {
-    if (missing || !affected.forked.empty() || txn.get(crdt::keyspace::record(record.key)))
-      continue;
-    const auto origin = node::origin_of(record.key, record.value);
-    if (repository.open() && lacks_record(repository, record.key, origin)) {
-      missing = "record " + crdt::to_hex(record.key);
+    if (lookup.missing || txn.get(crdt::keyspace::record(record.key))) continue;
+    if (!affected.forked.empty() || !repository.open()) {
+      lookup.complete = false;
+    } else if (lacks_record(repository, record.key, node::origin_of(record.key, record.value))) {
+      lookup.missing = "record " + crdt::to_hex(record.key);
     }
   }
   holder.abort();
-  return missing;
+  return lookup;
 }
 
-std::optional<std::string> missing_of_log(node::Store& holder, node::Store& other,
-                                          const LogClaim& claim, CheckedRows& rows,
-                                          const AffectedDocuments& affected) {
+Lookup look_up_log(node::Store& holder, node::Store& other, const LogClaim& claim,
+                   CheckedRows& rows, const AffectedDocuments& affected) {
   crdt::Repository repository({}, node::origin_of);
   crdt::Transaction& txn = holder.begin();
   repository.use(txn);
   const Referenced referenced = referenced_below(other, claim.position, rows, txn);
-  std::optional<std::string> missing;
+  Lookup lookup{.missing = {}, .complete = referenced.readable};
   for (const auto& [document, version] : referenced.documents) {
-    if (is_unreliable(affected, document) || (claim.scanning && version.empty())) continue;
+    if (claim.scanning && version.empty()) continue;
     const auto held = repository.version(document);
-    if (held && (held->empty() || !held->covers(version))) missing = "document " + document;
+    if (!held || is_unreliable(affected, document)) {
+      lookup.complete = false;
+    } else if (held->empty() || !held->covers(version)) {
+      lookup.missing = "document " + document;
+    }
   }
-  if (!missing && !referenced.records.empty() && affected.forked.empty() && repository.open()) {
+  if (!lookup.missing && !referenced.records.empty()) {
+    const bool comparable = affected.forked.empty() && repository.open();
+    lookup.complete = lookup.complete && comparable;
     for (const auto& [key, origin] : referenced.records) {
-      if (lacks_record(repository, key, origin)) missing = "record " + crdt::to_hex(key);
+      if (comparable && lacks_record(repository, key, origin)) {
+        lookup.missing = "record " + crdt::to_hex(key);
+      }
     }
   }
   holder.abort();
-  if (!missing || !referenced.readable) return std::nullopt;
-  return *missing + " below row " + std::to_string(claim.position.seq);
+  if (lookup.missing) *lookup.missing += " below row " + std::to_string(claim.position.seq);
+  return lookup;
 }
 
 }  // namespace simulation

@@ -1,5 +1,5 @@
-// Looks up in a store whether it has the changes that its peer claims to have. Each function names
-// something that is missing, or returns nothing. Each REQUIRES stores without open transactions.
+// Looks up in a store whether it has the changes that its peer claims to have. Each function
+// REQUIRES stores without open transactions.
 //
 // Documents in `affected.corrupted` and `affected.forked` are skipped. After a fork all records
 // are, because a record's key does not name its document.
@@ -15,9 +15,13 @@
 
 namespace simulation {
 
-[[nodiscard]] std::optional<std::string> missing_of_change(node::Store& holder,
-                                                           const crdt::Change& change,
-                                                           const AffectedDocuments& affected);
+struct Lookup {
+  std::optional<std::string> missing;  // Names something that the store lacks.
+  bool complete = true;                // Nothing was skipped or unreadable.
+};
+
+[[nodiscard]] Lookup look_up_change(node::Store& holder, const crdt::Change& change,
+                                    const AffectedDocuments& affected);
 
 // Selects the log rows below a cursor that are checked.
 struct CheckedRows {
@@ -35,8 +39,7 @@ struct LogClaim {
 };
 
 // REQUIRES two distinct stores.
-[[nodiscard]] std::optional<std::string> missing_of_log(node::Store& holder, node::Store& other,
-                                                        const LogClaim& claim, CheckedRows& rows,
-                                                        const AffectedDocuments& affected);
+[[nodiscard]] Lookup look_up_log(node::Store& holder, node::Store& other, const LogClaim& claim,
+                                 CheckedRows& rows, const AffectedDocuments& affected);
 
 }  // namespace simulation

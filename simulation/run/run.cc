@@ -26,6 +26,16 @@
 namespace simulation {
 namespace {
 
+Time last_duplicate_of(const Plan& plan) {
+  Time last{};
+  for (const Command& command : plan.commands) {
+    for (const Delivery& duplicate : command.duplicates) {
+      last = std::max(last, command.at + duplicate.after);
+    }
+  }
+  return last;
+}
+
 class Runner {
  public:
   Runner(const Plan& plan, const RunSettings& settings)
@@ -173,7 +183,8 @@ class Runner {
   }
 
   void finish_traffic() {
-    const Time until = scheduler_.now() + kTrafficMax;
+    // A shrunk or edited plan may end long before a duplicate is delivered.
+    const Time until = std::max(scheduler_.now(), last_duplicate_of(plan_)) + kTrafficMax;
     while (passing() && !traffic_.idle() && scheduler_.now() < until) pass(kPoll);
     coverage_.ran(Check::kCommandsEnd, plan_.commands.size());
     if (passing() && !traffic_.idle()) fail(Check::kCommandsEnd, "some are still open");
@@ -190,7 +201,11 @@ class Runner {
   void check_audit_log() {
     const auto wrong = operators_.audit_ledger().check(cluster_.machines(), healthy_members(),
                                                        !losses_.has_fork());
-    coverage_.ran(Check::kAuditLogIsComplete, operators_.audit_ledger().size());
+    if (losses_.has_fork()) {
+      coverage_.excused(Check::kAuditLogIsComplete);
+    } else {
+      coverage_.ran(Check::kAuditLogIsComplete, operators_.audit_ledger().size());
+    }
     if (wrong) fail(Check::kAuditLogIsComplete, *wrong);
   }
 

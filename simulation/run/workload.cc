@@ -83,14 +83,25 @@ class AuditedWebhooks final : public Workload {
  public:
   explicit AuditedWebhooks(WorkloadContext context) : context_(std::move(context)) {}
 
+  void schedule() override {
+    if (context_.plan.options.webhooks > 0) watch_faults();
+  }
+
   void audit(const HealedCluster& healed) override {
+    rules_.lost = healed.affected.lost;
     report_now(context_, audit_webhooks(context_.plan, context_.cluster.outbound().webhooks(),
-                                        context_.cluster.machine(healed.peers.front()),
-                                        healed.affected, healed.pass, context_.coverage));
+                                        context_.cluster.machine(healed.peers.front()), rules_,
+                                        healed.pass, context_.coverage));
   }
 
  private:
+  void watch_faults() {
+    if (!context_.fault_free()) rules_.disturbed.insert(context_.scheduler.now());
+    context_.scheduler.after(1s, [this] { watch_faults(); });
+  }
+
   WorkloadContext context_;
+  WebhookRules rules_;
 };
 
 }  // namespace

@@ -192,7 +192,7 @@ class Content {
  private:
   tests::ReplicaCluster::Options options() {
     tests::ReplicaCluster::Options options;
-    options.retention = {10min, 1min, 10s};
+    options.retention = {10min, 1min, 10s, 1min};
     options.slack = [this](std::size_t, const node::ApiCall& call) { return answer(call); };
     return options;
   }

@@ -27,7 +27,7 @@ constexpr auto kKeep = 10min;
 
 ReplicaCluster::Options short_memory() {
   ReplicaCluster::Options options;
-  options.retention = {kKeep, 1min, 10s};
+  options.retention = {kKeep, 1min, 10s, kKeep / 8};
   options.scrub_after = 20s;
   options.anti_entropy_every = 1min;
   return options;

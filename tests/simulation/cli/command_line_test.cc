@@ -138,6 +138,8 @@ TEST_F(CommandLine, RejectsInvalidArgumentsWithExitCodeTwo) {
       {"--replay", in_folder("plan.txt"), "--nodes", "3"},
       {"--shrink", "--json"},
       {"--plan", "--twice"},
+      {"--all-features", "--store", "memory"},
+      {"--replay-bugs", in_folder(""), "--every-check"},
       {"--against", "/etc/passwd"},
       {"--plant", "no-such-bug"},
       {"--plant", "canary", "--shrink", "--test", in_folder("some_test.cc")},

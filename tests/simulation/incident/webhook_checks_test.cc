@@ -78,7 +78,7 @@ class WebhookChecks : public testing::Test {
 
   crdt::RequestId request_id{1, 2};
   StoreView store;
-  WebhookRules rules{.faultless = true};
+  WebhookRules rules;
   Coverage coverage;
 };
 
@@ -92,6 +92,17 @@ TEST_F(WebhookChecks, NoticeALostEventASecondIdAndARepeat) {
   EXPECT_EQ(violated({sent("a", {}), sent("a", {})}), Check::kWebhookIsNotRepeated);
   EXPECT_EQ(violated({sent("a", {}), sent("a", {.time = "12:00:01"})}),
             Check::kWebhookIsNotRepeated);
+}
+
+TEST_F(WebhookChecks, ExcuseARepeatOnlyForAFaultBetweenTheTwoRequests) {
+  std::vector requests{sent("a", {}), sent("a", {})};
+  requests[0].at = 60s;
+  requests[1].at = 90s;
+  rules.disturbed = {50s, 100s};
+  EXPECT_EQ(violated(requests), Check::kWebhookIsNotRepeated);
+  rules.disturbed.insert(70s);
+  EXPECT_EQ(violated(requests), std::nullopt);
+  EXPECT_EQ(coverage.count(Check::kWebhookIsNotRepeated), (CheckCount{.ran = 1, .excused = 1}));
 }
 
 TEST_F(WebhookChecks, ExcuseASecondIdOnlyForAnIncidentThatLostData) {

@@ -117,6 +117,13 @@ TEST(Plan, EndsAfterAllItsTemporaryFaults) {
   }
 }
 
+TEST(Plan, MayHaveAByteOrderMarkAndWindowsLineEndings) {
+  const Plan plan = draw_plan(Options{});
+  std::string text = "\xEF\xBB\xBF\r\n";
+  for (const char c : to_text(plan)) text += c == '\n' ? "\r\n" : std::string(1, c);
+  EXPECT_EQ(to_text(parse_plan(text).value()), to_text(plan));
+}
+
 TEST(Plan, MayOmitRandomFields) {
   const auto plan = parse_plan(
       "options seed=1 nodes=3 faults=none\n"

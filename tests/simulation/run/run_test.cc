@@ -22,6 +22,13 @@ Plan short_plan(std::uint64_t seed, const std::string& faults, Duration length =
   return draw_plan(draw_options(options, false));
 }
 
+TEST(Run, WaitsForADuplicateThatIsDeliveredAfterTheEndOfThePlan) {
+  const auto plan = parse_plan(
+      "options nodes=2 slack_calls=0 length_us=5000000\n"
+      "0:02.000000 command user=U1 channel=C1 to=a doubles=b@1:45.000000 text=add job 1\n");
+  EXPECT_EQ(check_of(run(plan.value(), {}).failure), std::nullopt);
+}
+
 TEST(Run, IsDeterministic) {
   for (std::uint64_t seed = 1; seed <= tests::case_count(1u, 3u); ++seed) {
     const Plan plan = short_plan(seed, "default");

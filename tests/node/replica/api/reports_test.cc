@@ -165,7 +165,7 @@ TEST(ApiSearch, NoLongerFindsOrStoresWhatWasPurged) {
 }
 
 TEST(ApiSearch, NoLongerFindsNotesThatHaveExpired) {
-  ReplicaCluster cluster(1, 1, {.retention = {10min, 1min, 10s}});
+  ReplicaCluster cluster(1, 1, {.retention = {10min, 1min, 10s, 1min}});
   const auto found = [&](const std::string& word) {
     return json::parse(cluster.ask(0, ReplicaCluster::get("/api/v1/incidents?q=" + word)).body)
         .at("incidents")
