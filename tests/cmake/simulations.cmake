@@ -16,9 +16,10 @@ set_tests_properties(@name@ PROPERTIES LABELS slow TIMEOUT 2400 COST 150 PROCESS
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${file})
 endfunction()
 
-# All workloads under all faults. Only the full number of seeds reaches every coverage mark.
-muster_simulation(simulation.seeds 36 "600 --every-mark" --all-features --faults=all --minutes 4
-                  --every-check)
+# All workloads under all faults.
+muster_simulation(simulation.seeds 36 600 --all-features --faults=all --minutes 4 --every-check)
+# The rarest coverage marks need the task traffic of default runs, and the full number of seeds.
+muster_simulation(simulation.default_seeds 2 "500 --every-mark" --minutes 5)
 # Each injected bug has a plan that finds it.
 if(MUSTER_PLANTED)
   add_test(NAME simulation.injected_bugs
