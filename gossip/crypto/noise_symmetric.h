@@ -20,7 +20,7 @@ namespace gossip {
 
 class SymmetricState {
  public:
-  // REQUIRES protocol_name.size() <= kHashBytes. Longer names are not implemented.
+  // REQUIRES protocol_name.size() <= kHashBytes.
   explicit SymmetricState(std::string_view protocol_name);
 
   void mix_hash(crdt::BytesView data);

@@ -90,7 +90,8 @@ bool has_key_with_prefix(const AffectedDocuments& affected, std::string_view pre
                              });
 }
 
-// Whether the incident, its board's record, or those of the next incident in its channel are.
+// Whether a fault has harmed the documents of the incident or its board, or those of the next
+// incident in its channel.
 bool is_board_affected(const AffectedDocuments& affected, const slack::incident::ChannelId& id) {
   return std::ranges::any_of(std::array{id, id.numbered(id.number() + 1)}, [&](const auto& one) {
     const std::string key = one.incident_key();

@@ -25,7 +25,7 @@ FaultyPeers::FaultyPeers(const Plan& plan, const Scheduler& scheduler, Coverage&
     : scheduler_(scheduler),
       coverage_(coverage),
       verdict_(verdict),
-      random_(plan.options.seed, "liars") {
+      random_(plan.options.seed, "liars") {  // Renaming a stream would change every seed's run.
   for (const Fault& fault : plan.faults) {
     if (fault.kind == FaultKind::kProtocolViolation && plan.options.members == 0)
       faults_.push_back(fault);
