@@ -257,7 +257,7 @@ void Archive::check_kept(const StoreView& view, Machines& machines,
   const crdt::RetentionCutoff cutoff = cutoff_of(machines[nodes.front()].store());
   for (const auto& [key, entry] : records_) {
     if (!is_request_or_timeline(key) || has_expired(cutoff, key, entry.value)) continue;
-    static_cast<void>(coverage_.runs_unless(!nothing_lost, Check::kRecentRecordsAreKept));
+    coverage_.ran_unless(!nothing_lost, Check::kRecentRecordsAreKept);
   }
   const auto lacks = lacking(view, cutoff);
   if (lacks && nothing_lost) {

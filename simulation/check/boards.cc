@@ -18,9 +18,11 @@ namespace {
 using nlohmann::json;
 
 // The ids of the app's other messages start with their kind, as in "notice-3f2a".
+bool is_notice_id(std::string_view id) { return id.find('-') != std::string_view::npos; }
+
 bool is_board(const slack::fake::ChannelMessage& message) {
   const std::string id = post_id(message.metadata);
-  return !id.empty() && id.find('-') == std::string::npos;
+  return !id.empty() && !is_notice_id(id);
 }
 
 // The position of the board's incident among those of its channel, which its buttons carry.
@@ -94,8 +96,7 @@ bool has_key_with_prefix(const AffectedDocuments& affected, std::string_view pre
 // incident in its channel.
 bool is_board_affected(const AffectedDocuments& affected, const slack::incident::ChannelId& id) {
   return std::ranges::any_of(std::array{id, id.numbered(id.number() + 1)}, [&](const auto& one) {
-    const std::string key = one.incident_key();
-    return affected.contains(key) || affected.contains("board" + key.substr(key.find('/')));
+    return affected.contains(one.incident_key()) || affected.contains(one.board_key());
   });
 }
 
@@ -103,10 +104,12 @@ bool is_board_affected(const AffectedDocuments& affected, const slack::incident:
 // created does not name its incident.
 bool is_post_affected(const AffectedDocuments& affected,
                       const slack::fake::SlackWebApi::Posted& posted) {
-  if (post_id(posted.metadata).find('-') != std::string::npos) {
-    return has_key_with_prefix(affected, "notice/");
+  if (is_notice_id(post_id(posted.metadata))) {
+    return has_key_with_prefix(affected, slack::incident::kNoticeKeyPrefix);
   }
-  if (posted.channel.starts_with("CNEW")) return has_key_with_prefix(affected, "board/");
+  if (posted.channel.starts_with("CNEW")) {
+    return has_key_with_prefix(affected, slack::incident::kBoardKeyPrefix);
+  }
   const std::string key = slack::fake::SlackWorkspace::document_key(posted.channel);
   return is_board_affected(affected, slack::incident::ChannelId::from_key(key).value());
 }

@@ -94,7 +94,7 @@ void Oracle::answered(Time at, std::size_t index, NodeIndex node, std::uint64_t 
         coverage_.runs_unless(excuse || !expectation.first, Check::kReplyFollowsCommit));
   }
   if (expectation.needs_clarification)
-    static_cast<void>(coverage_.runs_unless(excuse, Check::kAmbiguousNumberGetsQuestion));
+    coverage_.ran_unless(excuse, Check::kAmbiguousNumberGetsQuestion);
   if (is_forgotten(index)) return;
   ShownTasks& shown = shown_[{node, command.channel}];
   if (same_store && shown.store_generation == store_generation && reply.tasks_known) {

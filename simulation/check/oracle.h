@@ -127,9 +127,9 @@ class Oracle {
   void check_labels(Time at, const StoreView& converged, const std::vector<StoreView>& rest);
   void check_dots(Time at, const std::string& key, const DocumentView& document);
   void check_timeline(Time at, const std::string& where, const StoreView& view);
-  void check_acknowledged(Time at, const StoreView& converged, const History::Details& details,
+  void check_acknowledged(Time at, const TimelineCounts& recorded, const History::Details& details,
                           const std::vector<StoreView>& rest);
-  void check_records(Time at, const StoreView& converged, const History& history,
+  void check_records(Time at, const TimelineCounts& recorded, const History& history,
                      const History::Details& details);
   void check_effect(Time at, std::size_t command,
                     const std::vector<slack::incident::Detail>& details);

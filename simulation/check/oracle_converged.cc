@@ -29,8 +29,9 @@ void Oracle::check_converged(Time at, const StoreView& converged, const VisibleV
                              const std::vector<StoreView>& rest) {
   const auto details = converged.details();
   const History history(plan_, details);
-  check_acknowledged(at, converged, details, rest);
-  check_records(at, converged, history, details);
+  const TimelineCounts recorded = converged.timeline_counts();
+  check_acknowledged(at, recorded, details, rest);
+  check_records(at, recorded, history, details);
   check_tasks_kept(at, converged, rest);
   lost_.add_unreachable(converged, details, rest);
   lost_.add_repaired(converged, details);
@@ -80,10 +81,9 @@ void Oracle::check_labels(Time at, const StoreView& converged, const std::vector
 }
 
 // Checks that each acknowledged change has a timeline record and a request record.
-void Oracle::check_acknowledged(Time at, const StoreView& converged,
+void Oracle::check_acknowledged(Time at, const TimelineCounts& recorded,
                                 const History::Details& details,
                                 const std::vector<StoreView>& rest) {
-  const auto recorded = converged.timeline_counts();
   std::set<crdt::RequestId> behind;  // Requests that nodes have which never recovered.
   for (const StoreView& other : rest) {
     for (const auto& [request, count] : other.timeline_counts()) behind.insert(request);
@@ -112,9 +112,8 @@ void Oracle::check_acknowledged(Time at, const StoreView& converged,
 }
 
 // Compares the request records of each acknowledged change with its command and its answers.
-void Oracle::check_records(Time at, const StoreView& converged, const History& history,
+void Oracle::check_records(Time at, const TimelineCounts& recorded, const History& history,
                            const History::Details& details) {
-  const auto recorded = converged.timeline_counts();
   for (const auto& [index, answer] : acknowledged_) {
     const auto found = details.find(request_of(index));
     // check_acknowledged() covers a request that lacks one of its records.

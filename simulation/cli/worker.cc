@@ -90,9 +90,7 @@ crdt::Result<Plan> WorkerRequest::make_plan() const {
   if (!plan.empty()) return parse_plan(plan);
   if (all_features) return draw_all_features_plan(options, exactly);
   Options drawn = draw_options(options, exactly);
-  if (drawn.personas > 0) focus_on_personas(drawn);
-  if (drawn.incidents > 0) focus_on_incidents(drawn);
-  if (drawn.alerts + drawn.pages > 0) focus_on_alerts(drawn);
+  focus_on_workloads(drawn);
   if (personas_by_chance) add_personas_by_chance(drawn);
   if (incidents_by_chance) add_incidents_by_chance(drawn);
   if (alerts_by_chance) add_alerts_by_chance(drawn);

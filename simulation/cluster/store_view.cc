@@ -140,8 +140,8 @@ Outline outline_of(node::Store& store) {
   return outline;
 }
 
-std::map<crdt::RequestId, std::size_t> StoreView::timeline_counts(std::string_view except) const {
-  std::map<crdt::RequestId, std::size_t> counts;
+TimelineCounts StoreView::timeline_counts(std::string_view except) const {
+  TimelineCounts counts;
   std::map<std::pair<crdt::RequestId, std::uint32_t>, std::size_t> by_incident;
   for (const auto& [key, value] : timeline) {
     if (slack::incident::is_activity(value) || is_receipt(key)) continue;

@@ -26,6 +26,8 @@ struct DocumentView {
   bool operator==(const DocumentView&) const = default;
 };
 
+using TimelineCounts = std::map<crdt::RequestId, std::size_t>;
+
 struct StoreView {
   crdt::StoreDigest digest;
   std::map<std::string, DocumentView> documents;  // By key.
@@ -37,8 +39,7 @@ struct StoreView {
 
   // Counts each request's timeline records. If a request reached several of a channel's successive
   // incidents, it takes the highest count. Omits keys that start with `except`.
-  [[nodiscard]] std::map<crdt::RequestId, std::size_t> timeline_counts(
-      std::string_view except = {}) const;
+  [[nodiscard]] TimelineCounts timeline_counts(std::string_view except = {}) const;
   // Returns what each request changed, with one entry for each time that a replica handled it.
   [[nodiscard]] std::map<crdt::RequestId, std::vector<slack::incident::Detail>> details() const;
 };

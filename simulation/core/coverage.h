@@ -173,9 +173,13 @@ class Coverage {
 
   void ran(Check check, std::uint64_t cases = 1) { count_of(check).ran += cases; }
   void excused(Check check, std::uint64_t cases = 1) { count_of(check).excused += cases; }
+  // Counts one case that has been tested or excused.
+  void ran_unless(bool excuse, Check check) {
+    ++(excuse ? count_of(check).excused : count_of(check).ran);
+  }
   // Counts one case, and returns whether the caller must test it.
   [[nodiscard]] bool runs_unless(bool excuse, Check check) {
-    ++(excuse ? count_of(check).excused : count_of(check).ran);
+    ran_unless(excuse, check);
     return !excuse;
   }
   [[nodiscard]] const CheckCount& count(Check check) const {

@@ -7,6 +7,7 @@
 #include "crdt/repository/repository.h"
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/incident.h"
+#include "slack/incident/vocabulary/channel_key.h"
 
 namespace simulation {
 
@@ -77,7 +78,7 @@ StoredIncident stored_incident(node::Store& store, const std::string& key) {
 }
 
 std::string notice_key_of(const std::string& incident_key) {
-  return "notice" + incident_key.substr(incident_key.find('/'));
+  return slack::incident::ChannelId::from_key(incident_key).value().notice_key();
 }
 
 }  // namespace simulation

@@ -54,6 +54,12 @@ void share_one_invitation(Plan& plan) {
 
 }  // namespace
 
+void focus_on_workloads(Options& options) {
+  if (options.personas > 0) focus_on_personas(options);
+  if (options.incidents > 0) focus_on_incidents(options);
+  if (options.alerts + options.pages > 0) focus_on_alerts(options);
+}
+
 Plan draw_all_features_plan(Options asked, bool exactly) {
   const std::uint64_t turn = asked.seed % kFeatureTurns;
   const bool special = asked.seed / kFeatureTurns % 2 == 0;
@@ -62,13 +68,8 @@ Plan draw_all_features_plan(Options asked, bool exactly) {
   if (turn == (special ? 7 : 10)) asked.faults.clear();
   Options drawn = draw_options(asked, exactly);
   if (special && turn == 2) focus_on_buttons(drawn);
-  if (drawn.personas > 0) focus_on_personas(drawn);
-  if (drawn.incidents > 0) focus_on_incidents(drawn);
-  if (drawn.alerts + drawn.pages > 0) {
-    focus_on_alerts(drawn);
-  } else {
-    add_models_by_chance(drawn);
-  }
+  focus_on_workloads(drawn);
+  if (drawn.alerts + drawn.pages == 0) add_models_by_chance(drawn);
   Plan plan = draw_plan(drawn);
   if (special && turn == 4) share_one_invitation(plan);
   return plan;

@@ -1,7 +1,6 @@
 #include "simulation/replication/acknowledgement_checker.h"
 
 #include <algorithm>
-#include <tuple>
 #include <variant>
 
 namespace simulation {
@@ -123,7 +122,7 @@ void AcknowledgementChecker::check_log(Stream& stream, const LogClaim& claim) {
 }
 
 void AcknowledgementChecker::report(Check check, const Stream& stream, const Lookup& lookup) {
-  std::ignore = coverage_.runs_unless(!lookup.complete, check);
+  coverage_.ran_unless(!lookup.complete, check);
   if (lookup.missing) fail(check, stream, *lookup.missing);
 }
 

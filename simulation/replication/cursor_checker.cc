@@ -1,7 +1,5 @@
 #include "simulation/replication/cursor_checker.h"
 
-#include <tuple>
-
 namespace simulation {
 namespace {
 
@@ -30,7 +28,7 @@ std::optional<std::string> CursorChecker::lacking(NodeIndex holder, NodeIndex ot
   store.abort();
   const auto [missing, complete] =
       look_up_log(store, machines_[other].store(), {cursor}, rows, losses_.documents());
-  std::ignore = coverage_.runs_unless(!complete, Check::kCursorIsCovered);
+  coverage_.ran_unless(!complete, Check::kCursorIsCovered);
   if (!missing) return std::nullopt;
   return std::string(1, letter_of(holder)) + " lacks what it claims to cover of " +
          letter_of(other) + ": " + *missing;

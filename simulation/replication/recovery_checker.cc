@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <string>
-#include <tuple>
 
 #include "crdt/base/check.h"
 #include "simulation/check/bounds.h"
@@ -40,8 +39,8 @@ void RecoveryChecker::converge() {
     }
     context_.pass(kPoll);
   }
-  std::ignore = context_.coverage.runs_unless(passing() && now() - begin > kConvergeMax + kPoll,
-                                              Check::kPeersConverge);
+  context_.coverage.ran_unless(passing() && now() - begin > kConvergeMax + kPoll,
+                               Check::kPeersConverge);
   longest_convergence_ = std::max(longest_convergence_, now() - begin);
 }
 
