@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <span>
+#include <utility>
 
 #include "crdt/base/bytes.h"
 
@@ -28,6 +29,10 @@ namespace crdt {
 
 class ByteWriter {
  public:
+  ByteWriter() = default;
+  // Continues after `begun`, in its buffer.
+  explicit ByteWriter(Bytes begun) : out_(std::move(begun)) {}
+
   ByteWriter& reserve(std::size_t size) {
     out_.reserve(size);
     return *this;

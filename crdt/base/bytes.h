@@ -16,6 +16,15 @@ using BytesView = std::string_view;
   return reinterpret_cast<const unsigned char*>(bytes.data());
 }
 
+// Joins strings with one allocation. A chain of + may need one for each part.
+template <class... Parts>
+[[nodiscard]] std::string concat(const Parts&... parts) {
+  std::string all;
+  all.reserve((std::string_view(parts).size() + ...));
+  (all.append(parts), ...);
+  return all;
+}
+
 // Lower-case hexadecimal, two characters per byte.
 [[nodiscard]] std::string to_hex(BytesView bytes);
 

@@ -1,5 +1,7 @@
 #include "crdt/document/leaf_groups.h"
 
+#include <boost/container/small_vector.hpp>
+
 #include <algorithm>
 #include <functional>
 #include <utility>
@@ -12,6 +14,8 @@ namespace {
 // Estimates of what the allocator and the map add.
 constexpr std::size_t kLeafOverheadBytes = sizeof(Leaf) + 16;
 constexpr std::size_t kGroupOverheadBytes = 128;
+
+constexpr std::size_t kUsualGroups = 4;  // The number that one command changes.
 
 std::size_t content_size(const Leaf& leaf) { return leaf.path.size() + leaf.value.size(); }
 
@@ -75,13 +79,18 @@ std::vector<const LeafGroups::Entry*> LeafGroups::entities_numbered(std::uint32_
 }
 
 void LeafGroups::insert(std::vector<Leaf> leaves, std::vector<std::string>& touched) {
-  std::vector<Group*> grown;
+  boost::container::small_vector<Group*, kUsualGroups> grown;
   auto group = loaded_.end();
-  for (Leaf& leaf : leaves) {
+  for (auto next = leaves.begin(); next != leaves.end(); ++next) {
+    Leaf& leaf = *next;
     const std::string_view name = group_of(leaf.path);
     if (group == loaded_.end() || group->first != name) {
       group = load(name);
-      if (group == loaded_.end()) group = loaded_.emplace(name, Group{}).first;
+      if (group == loaded_.end()) {
+        group = loaded_.emplace(name, Group{}).first;
+        const auto is_other = [&](const Leaf& other) { return group_of(other.path) != name; };
+        group->second.reserve(std::find_if(next + 1, leaves.end(), is_other) - next);
+      }
       grown.push_back(&group->second);
       touched.push_back(group->first);
     }

@@ -44,7 +44,8 @@ Bytes document_group(std::string_view key, std::string_view group) {
 Bytes documents() { return "d"; }
 Bytes document_marker(std::string_view key, const Dot& dot) {
   Bytes row = document_prefix(key, '\0', kMarkerPrefix);
-  return row.append(big_endian(dot.replica.value)).append(big_endian(dot.counter));
+  row.append(big_endian(dot.replica.value)).append(big_endian(dot.counter));
+  return row;
 }
 
 bool is_marker(BytesView row) {

@@ -31,7 +31,7 @@ Result<std::optional<Bytes>> ReadView::export_rows(const std::string& key) {
 
 std::vector<std::string> ReadView::document_keys(std::string_view prefix, std::string_view after,
                                                  std::size_t count) {
-  return DocumentStore::keys(*state_.txn, prefix, after, count);
+  return state_.documents.keys(*state_.txn, prefix, after, count);
 }
 
 Result<void> ReadView::scan_documents(const DocumentStore::Visitor& visit,

@@ -14,7 +14,8 @@ std::string field_path(std::string_view kind, BytesView id, std::string_view fie
   path.reserve(kind.size() + id.size() + field.size() + 2);
   path.append(kind) += '/';
   append_part(path, id);
-  return (path += '/').append(field);
+  (path += '/').append(field);
+  return path;
 }
 
 std::string existence_path(std::string_view kind, BytesView id) {

@@ -31,7 +31,7 @@ std::string describe(RosterFlag flag, const Member& member) {
       return "another peer has the same address, so one of them is unreachable";
     case RosterFlag::kSharedSuffix:
       return "another peer has the same letter, so task numbers may collide during a network "
-             "partition; change one with `muster peers letter`";
+             "partition; change one with `muster peers suffix`";
   }
   return {};
 }

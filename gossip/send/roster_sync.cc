@@ -36,7 +36,7 @@ void RosterSync::load() {
   const RosterStatus* own = own_status();
   if (own != nullptr && config.suffix != 0 && own->member.suffix != config.suffix) {
     output_.info("using the roster's task-number suffix " + std::string(1, own->member.suffix) +
-                 " instead of the configured one; to change it, run `muster peers letter`");
+                 " instead of the configured one; to change it, run `muster peers suffix`");
   }
 }
 

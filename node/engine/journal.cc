@@ -21,8 +21,6 @@ constexpr std::uint8_t kEnds = 2;
 constexpr std::uint8_t kPut = 'p';
 constexpr std::uint8_t kErased = 'e';
 
-constexpr std::size_t kChangeHeadBytesMax = 1 + 3 * 10;  // The kind and three varints.
-
 constexpr std::size_t kReadPages = 64;  // Pages per read.
 
 // A larger page buffer is freed. Usual batches are far smaller.
@@ -118,12 +116,10 @@ class PageReader {
 
 void Journal::Batch::add(crdt::BytesView key, const std::optional<crdt::BytesView>& value) {
   const std::size_t shared = crdt::common_prefix_size(key_, key);
-  crdt::ByteWriter head;
-  head.reserve(kChangeHeadBytesMax + key.size());
-  head.byte(value ? kPut : kErased).varint(shared).length_prefixed(key.substr(shared));
-  if (value) head.varint(value->size());
-  bytes_ += head.take();
-  if (value) bytes_ += *value;
+  crdt::ByteWriter out(std::move(bytes_));
+  out.byte(value ? kPut : kErased).varint(shared).length_prefixed(key.substr(shared));
+  if (value) out.length_prefixed(*value);
+  bytes_ = out.take();
   key_ = key;
 }
 

@@ -96,7 +96,7 @@ Finding shared_suffix(const std::string& suffix, const fields::Names& names, boo
           "Peers " + fields::comma_list(names) + " share the task-number suffix " + suffix +
               ". Tasks that they create at the same time get long labels such as 7" + suffix +
               "-3f2a",
-          roster ? "Give each a different letter with `muster peers letter PEER LETTER`"
+          roster ? "Give each a different letter with `muster peers suffix PEER LETTER`"
                  : "Give each a different \"letter\" in its configuration, and restart it"};
 }
 

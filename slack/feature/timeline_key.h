@@ -21,7 +21,7 @@ inline constexpr char kTimelineKind = 't';
 
 [[nodiscard]] inline crdt::Bytes timeline_key(std::string_view document_key, crdt::WallTime time,
                                               const crdt::RequestId& id) {
-  return timeline_prefix(document_key) += crdt::to_bytes(crdt::ksuid_at(time, id));
+  return timeline_prefix(document_key) + crdt::to_bytes(crdt::ksuid_at(time, id));
 }
 
 // Returns the document key within a timeline key.

@@ -120,7 +120,7 @@ void append_escaped(std::string& out, std::string_view plain) {
 
 std::string escape(std::string_view plain) {
   std::string out;
-  out.reserve(plain.size());
+  out.reserve(plain.size() + plain.size() / 4);  // Usually enough for the entities.
   append_escaped(out, plain);
   return out;
 }

@@ -20,6 +20,11 @@ Error DocumentStore::report_corrupt(Transaction& txn, const std::string& key) {
   return corruption_.report_document(txn, key);
 }
 
+void DocumentStore::forget_misses(const std::string& key) {
+  missing_headers_.erase(key);
+  unused_prefixes_.erase_prefixes_of(key);
+}
+
 Result<LoadedDocument> DocumentStore::read(Transaction& txn, const std::string& key) {
   if (corruption_.is_unreadable(key)) return report_corrupt(txn, key);
   Result<LoadedDocument> loaded = read_document(txn, key);
@@ -53,8 +58,10 @@ Result<Fragment> DocumentStore::fragment(Transaction& txn, const std::string& ke
 Result<VersionVector> DocumentStore::version(Transaction& txn, const std::string& key) {
   if (const CachedDocument* entry = cached(key)) return entry->document.version();
   if (corruption_.is_unreadable(key)) return corruption_.report_document(txn, key);
+  if (missing_headers_.contains(key)) return VersionVector();
   Result<DocumentHeader> header = read_document_header(txn, key);
   if (!header) return corruption_.report_document(txn, key);
+  if (header->version.empty()) missing_headers_.insert(key);
   return std::move(header->version);
 }
 
@@ -68,7 +75,7 @@ Result<std::uint64_t> DocumentStore::last_seq(Transaction& txn, const std::strin
 Result<LoadedDocument> DocumentStore::verify(Transaction& txn, const std::string& key) {
   Result<LoadedDocument> loaded = read_document(txn, key);
   if (const CachedDocument* entry = fully_cached(key); !loaded && entry != nullptr) {
-    replace_document(txn, key, entry->document, entry->seq);
+    rewrite(txn, key, entry->document, entry->seq);
     corruption_.document_restored_from_cache(key);
     loaded = read_document(txn, key);
   }
@@ -78,6 +85,7 @@ Result<LoadedDocument> DocumentStore::verify(Transaction& txn, const std::string
 
 std::vector<std::string> DocumentStore::keys(Transaction& txn, std::string_view prefix,
                                              std::string_view after, std::size_t count) {
+  if (count == 0 || unused_prefixes_.contains(prefix)) return {};
   Bytes from = keyspace::documents().append(prefix);
   if (!after.empty()) from = std::max(from, keyspace::document_end(after));
   std::vector<std::string> found;
@@ -87,6 +95,7 @@ std::vector<std::string> DocumentStore::keys(Transaction& txn, std::string_view 
     from = keyspace::document_end(*key);
     found.push_back(std::move(*key));
   }
+  if (found.empty() && after.empty()) unused_prefixes_.insert(prefix);
   return found;
 }
 
@@ -130,6 +139,7 @@ bool DocumentStore::apply(Transaction& txn, const std::string& key, CachedDocume
   const auto before = document.empty() ? std::nullopt : std::optional(document_hash(key, document));
   Touched touched;
   if (document.apply(delta, &touched) != Applied::kApplied) return false;
+  if (!before) forget_misses(key);
   entry.seq = seq;
   if (own) entry.previous = document.version();
   digest_.update(keyspace::document_begin(key), before, document_hash(key, document));
@@ -142,7 +152,13 @@ void DocumentStore::replace(Transaction& txn, const std::string& key, CachedDocu
   digest_.update(keyspace::document_begin(key), document_hash(key, entry.document),
                  document_hash(key, document));
   entry = {std::move(document), seq, {}};
-  replace_document(txn, key, entry.document, seq);
+  rewrite(txn, key, entry.document, seq);
+}
+
+void DocumentStore::rewrite(Transaction& txn, const std::string& key, const Document& document,
+                            std::uint64_t seq) {
+  forget_misses(key);
+  replace_document(txn, key, document, seq);
 }
 
 Result<std::optional<Bytes>> DocumentStore::export_rows(Transaction& txn, const std::string& key) {
@@ -161,6 +177,7 @@ bool DocumentStore::import_rows(Transaction& txn, const std::string& key,
       corruption_.documents().contains(key) || !import_document(txn, key, stored, seq)) {
     return false;
   }
+  forget_misses(key);
   digest_.update(keyspace::document_begin(key), std::nullopt,
                  document_hash(key, stored.version(), stored.leaf_sum()));
   return true;

@@ -3,6 +3,9 @@
 // A missing document reads as an empty one. A corrupt document is reported and reads as an error.
 // If the corrupt document is cached and partly unloaded, the read throws UnreadableRow instead.
 // Only load() adds to the cache. A parameter `seq` is the log row that will record the write.
+//
+// Each command also asks for documents that seldom exist, such as its channel's next incident. The
+// store remembers such misses until a write ends them, so no other class may write document rows.
 #pragma once
 
 #include <cstddef>
@@ -20,6 +23,7 @@
 #include "crdt/repository/components/corruption_tracker.h"
 #include "crdt/repository/components/digest_tracker.h"
 #include "crdt/repository/components/document_cache.h"
+#include "crdt/repository/components/key_memo.h"
 #include "crdt/repository/document_rows.h"
 #include "crdt/repository/stored_document.h"
 #include "crdt/repository/transaction.h"
@@ -54,8 +58,8 @@ class DocumentStore {
   [[nodiscard]] Result<LoadedDocument> verify(Transaction& txn, const std::string& key);
 
   // Returns up to `count` keys that start with `prefix` and sort after `after`.
-  [[nodiscard]] static std::vector<std::string> keys(Transaction& txn, std::string_view prefix,
-                                                     std::string_view after, std::size_t count);
+  [[nodiscard]] std::vector<std::string> keys(Transaction& txn, std::string_view prefix,
+                                              std::string_view after, std::size_t count);
   // Visits all documents in key order. Stops with an error at a corrupt one.
   [[nodiscard]] Result<void> scan(Transaction& txn, std::string_view prefix, const Visitor& visit);
   // Reads the headers of up to `count_max` documents in the row range [from, until) and visits the
@@ -70,6 +74,10 @@ class DocumentStore {
   void replace(Transaction& txn, const std::string& key, CachedDocument& entry, Document document,
                std::uint64_t seq);
 
+  // Replaces the rows of a document, and leaves the cache and the digest to the caller.
+  void rewrite(Transaction& txn, const std::string& key, const Document& document,
+               std::uint64_t seq);
+
   // Returns the rows in the format of StoredDocument. Returns nothing if the document is missing,
   // or if only its cached copy is intact.
   [[nodiscard]] Result<std::optional<Bytes>> export_rows(Transaction& txn, const std::string& key);
@@ -82,10 +90,14 @@ class DocumentStore {
   const CachedDocument* fully_cached(const std::string& key);
   Result<LoadedDocument> read(Transaction& txn, const std::string& key);
   Error report_corrupt(Transaction& txn, const std::string& key);
+  // Call when the document may have been missing before a write.
+  void forget_misses(const std::string& key);
 
   CorruptionTracker& corruption_;
   DigestTracker& digest_;
   DocumentCache cache_;
+  KeyMemo missing_headers_;
+  KeyMemo unused_prefixes_;  // No document's key starts with one of these.
 };
 
 }  // namespace crdt

@@ -80,7 +80,7 @@ void Repairer::rebuild_document(Transaction& txn, const std::string& key, bool c
   const DocumentRemains remains = read_document_remains(txn, key);
   Document document = corruption_.take_gathered(key);
   salvage(document, remains.intact, epochs_.current());
-  replace_document(txn, key, document, log_.head() + 1);
+  documents_.rewrite(txn, key, document, log_.head() + 1);
   if (expiry_.follow(key, document)) digest_.invalidate(txn);
   if (document.empty()) {
     digest_.remove_corrupt(txn, keyspace::document_begin(key));

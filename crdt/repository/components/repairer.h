@@ -16,6 +16,7 @@
 #include "crdt/repository/components/change_log.h"
 #include "crdt/repository/components/corruption_tracker.h"
 #include "crdt/repository/components/digest_tracker.h"
+#include "crdt/repository/components/document_store.h"
 #include "crdt/repository/components/epoch_table.h"
 #include "crdt/repository/components/record_expiry.h"
 #include "crdt/repository/transaction.h"
@@ -26,8 +27,13 @@ namespace crdt {
 class Repairer {
  public:
   Repairer(CorruptionTracker& corruption, DigestTracker& digest, RecordExpiry& expiry,
-           ChangeLog& log, EpochTable& epochs)
-      : corruption_(corruption), digest_(digest), expiry_(expiry), log_(log), epochs_(epochs) {}
+           ChangeLog& log, EpochTable& epochs, DocumentStore& documents)
+      : corruption_(corruption),
+        digest_(digest),
+        expiry_(expiry),
+        log_(log),
+        epochs_(epochs),
+        documents_(documents) {}
 
   // Handles the answer of `peer` for a document. `copy` is nullptr if it has no intact copy.
   void receive_document(Transaction& txn, const std::string& key, const Bytes& peer,
@@ -48,6 +54,7 @@ class Repairer {
   RecordExpiry& expiry_;
   ChangeLog& log_;
   EpochTable& epochs_;
+  DocumentStore& documents_;
 };
 
 }  // namespace crdt

@@ -46,7 +46,7 @@ struct RepositoryState {
   ChangeLog log{corruption};
   DocumentStore documents;
   RecordStore records;
-  Repairer repairer{corruption, digest, expiry, log, epochs};
+  Repairer repairer{corruption, digest, expiry, log, epochs, documents};
   Scrubber scrubber{corruption, digest, expiry, log, documents};
 };
 

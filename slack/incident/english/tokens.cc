@@ -179,6 +179,7 @@ std::size_t opening_bytes(std::string_view raw, bool code) {
   const std::size_t at = std::min(raw.find_first_not_of("(*_"), raw.size());
   raw.remove_prefix(at);
   if (code) return raw.starts_with('`') ? at + std::min(raw.find_first_not_of('`'), raw.size()) : 0;
+  if (raw.empty() || is_letter(raw.front()) || is_digit(raw.front())) return 0;
   for (const std::string_view mark : kQuotationMarks) {
     if (raw.starts_with(mark)) return at + mark.size();
   }

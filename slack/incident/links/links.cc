@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <map>
 
-#include "crdt/document/version_hash.h"
 #include "slack/feature/token_store.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/links/merge.h"
@@ -26,12 +25,6 @@ std::set<std::string> link_scopes(const Tenant& tenant) {
   std::set<std::string> scopes{tenant.team, tenant.enterprise};
   std::erase_if(scopes, [](const std::string& scope) { return !is_slack_id(scope); });
   return scopes;
-}
-
-bool is_stored(FeatureContext& context, const std::string& key) {
-  static const std::uint64_t kEmpty = crdt::version_hash({});
-  const auto version = context.version(key);
-  return !version || *version != kEmpty;
 }
 
 crdt::Document read_or_empty(FeatureContext& context, const std::string& key) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "crdt/base/bytes.h"
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
 #include "crdt/types/idempotency.h"
@@ -37,9 +38,9 @@ bool is_retry_duplicate(const crdt::Document& document, crdt::Document::Siblings
 
 std::string FieldId::path() const {
   const std::string_view name = kFieldNames[static_cast<std::size_t>(kind)];
-  if (kind == FieldKind::kPinned) return "m/" + subject + '/' + std::string(name);
-  std::string path = kind < FieldKind::kDeclared ? "t/" + task + '/' : "i/";
-  return path.append(name).append(subject);
+  if (kind == FieldKind::kPinned) return crdt::concat("m/", subject, "/", name);
+  if (kind < FieldKind::kDeclared) return crdt::concat("t/", task, "/", name, subject);
+  return crdt::concat("i/", name, subject);
 }
 
 std::optional<FieldId> FieldId::from_path(std::string_view path) {
@@ -103,7 +104,7 @@ Field read_field(const crdt::Document& document, std::string_view path,
   return field;
 }
 
-std::string markup_path(std::string_view task) { return "t/" + std::string(task) + "/markup"; }
+std::string markup_path(std::string_view task) { return crdt::concat("t/", task, "/markup"); }
 
 std::string markup_of(const crdt::Leaf& text, crdt::Document::Siblings markups) {
   for (const crdt::Leaf& markup : markups) {

@@ -232,7 +232,8 @@ std::string who_path(std::string_view id, std::string_view user) {
 std::string encode(const TaskHeader& header) {
   std::string out = std::to_string(header.number);
   out.append(1, header.suffix).append(header.partitioned ? "! " : " ");
-  return out += std::to_string(header.created.count());
+  out += std::to_string(header.created.count());
+  return out;
 }
 
 std::optional<TaskHeader> decode_task_header(std::string_view bytes) {

@@ -1,6 +1,7 @@
 #include "slack/incident/view/task_lines.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "slack/incident/view/phrases.h"
 #include "slack/outbound/reply_phrases.h"
@@ -49,13 +50,13 @@ std::string task_line(const Task& task, const Settings& settings, std::size_t te
   out.reserve(task.text.value().size() + 96);
   out.append(" *#").append(task.label()).append("* ");
   out.append(excerpt(task.markup(), text_chars_max));
-  if (task.removed) return out.append(" · removed");
+  if (task.removed) return std::move(out) + " · removed";
   const std::string people = assignees_phrase(task);
   // "!assigned · unassigned" would contradict itself.
   if (name != "assigned" || people != "unassigned") {
     out.append(" · ").append(value_phrase({FieldKind::kStatus}, name, settings));
   }
-  return out.append(" · ").append(people);
+  return std::move(out) + " · " + people;
 }
 
 std::vector<std::string> conflict_lines(const Task& task, const Settings& settings) {

@@ -76,10 +76,13 @@ struct ChannelId {
     return {installation, std::move(name)};
   }
 
-  [[nodiscard]] std::string name() const { return installation + '/' + channel; }
-  [[nodiscard]] std::string incident_key() const { return std::string(kChannelKeyPrefix) + name(); }
-  [[nodiscard]] std::string board_key() const { return std::string(kBoardKeyPrefix) + name(); }
-  [[nodiscard]] std::string notice_key() const { return std::string(kNoticeKeyPrefix) + name(); }
+  [[nodiscard]] std::string key(std::string_view prefix) const {
+    return crdt::concat(prefix, installation, "/", channel);
+  }
+  [[nodiscard]] std::string name() const { return key({}); }
+  [[nodiscard]] std::string incident_key() const { return key(kChannelKeyPrefix); }
+  [[nodiscard]] std::string board_key() const { return key(kBoardKeyPrefix); }
+  [[nodiscard]] std::string notice_key() const { return key(kNoticeKeyPrefix); }
 
   auto operator<=>(const ChannelId&) const = default;
 };

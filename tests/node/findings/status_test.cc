@@ -90,7 +90,7 @@ TEST(DoctorFindings, NameThePeersThatShareASuffix) {
   EXPECT_THAT(fixed[0].what, testing::AllOf(HasSubstr("a, b"), HasSubstr("7b-3f2a")));
   EXPECT_THAT(fixed[0].todo, HasSubstr("in its configuration"));
   shared["member_state"] = "active";
-  EXPECT_THAT(node::check_status(shared, "").front().todo, HasSubstr("muster peers letter"));
+  EXPECT_THAT(node::check_status(shared, "").front().todo, HasSubstr("muster peers suffix"));
 }
 
 TEST(DoctorFindings, NameThePeersThatBlockPurging) {

@@ -2,6 +2,8 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <functional>
+#include <map>
 
 #include "crdt/repository/keyspace.h"
 #include "tests/crdt/repository/components/fixture.h"
@@ -81,8 +83,44 @@ TEST_F(DocumentStoreTest, ListsKeysByPrefixInPages) {
   for (const char* key : {"a/1", "b/1", "b/2", "b/3", "c/1"}) {
     crdt::replace_document(txn, key, tests::document_with(2), 1);
   }
-  EXPECT_THAT(crdt::DocumentStore::keys(txn, "b/", "", 2), testing::ElementsAre("b/1", "b/2"));
-  EXPECT_THAT(crdt::DocumentStore::keys(txn, "b/", "b/2", 2), testing::ElementsAre("b/3"));
+  EXPECT_THAT(documents.keys(txn, "b/", "", 2), testing::ElementsAre("b/1", "b/2"));
+  EXPECT_THAT(documents.keys(txn, "b/", "b/2", 2), testing::ElementsAre("b/3"));
+}
+
+TEST_F(DocumentStoreTest, EveryKindOfWriteEndsARememberedMiss) {
+  const crdt::Document document = tests::document_with(1);
+  crdt::replace_document(txn, "source", document, 1);
+  const crdt::Bytes rows = documents.export_rows(txn, "source").value().value();
+  const std::map<std::string, std::function<void(const std::string&)>> writes{
+      {"apply", [&](const std::string& key) { write(key, "t/0/text", 2); }},
+      {"replace",
+       [&](const std::string& key) {
+         documents.replace(txn, key, *documents.load(txn, key).value(), document, 2);
+       }},
+      {"rewrite", [&](const std::string& key) { documents.rewrite(txn, key, document, 2); }},
+      {"import", [&](const std::string& key) {
+         EXPECT_TRUE(documents.import_rows(txn, key, crdt::StoredDocument::read(rows).value(), 2));
+       }}};
+  for (const auto& [name, create] : writes) {
+    const std::string key = name + "~2";
+    for (const std::string& prefix : {name, name + '~', key}) {
+      ASSERT_THAT(documents.keys(txn, prefix, "", 9), testing::IsEmpty());
+    }
+    ASSERT_TRUE(documents.version(txn, key).value().empty());
+    create(key);
+    if (documents.cached(key) != nullptr) documents.evict(key);
+    for (const std::string& prefix : {name, name + '~', key}) {
+      EXPECT_THAT(documents.keys(txn, prefix, "", 9), testing::ElementsAre(key));
+    }
+    EXPECT_EQ(documents.version(txn, key).value(), document.version()) << name;
+  }
+}
+
+TEST_F(DocumentStoreTest, AnEmptyPageDoesNotHideEarlierKeys) {
+  ASSERT_TRUE(write("b/1", "t/0/text", 1));
+  EXPECT_THAT(documents.keys(txn, "b/", "b/1", 9), testing::IsEmpty());
+  EXPECT_THAT(documents.keys(txn, "b/", "", 0), testing::IsEmpty());
+  EXPECT_THAT(documents.keys(txn, "b/", "", 9), testing::ElementsAre("b/1"));
 }
 
 }  // namespace

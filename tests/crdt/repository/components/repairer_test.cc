@@ -36,7 +36,8 @@ class RepairerTest : public tests::ComponentTest {
   crdt::RecordExpiry expiry{{}};
   crdt::ChangeLog log{corruption};
   crdt::EpochTable epochs;
-  crdt::Repairer repairer{corruption, digest, expiry, log, epochs};
+  crdt::DocumentStore documents{corruption, digest, {}};
+  crdt::Repairer repairer{corruption, digest, expiry, log, epochs, documents};
 };
 
 TEST_F(RepairerTest, ACompleteCopyRepairsAtOnceButEveryPeerIsStillAsked) {
