@@ -109,7 +109,7 @@ void DocumentCache::trim() {
 }
 
 bool DocumentCache::admits(const Slot& slot) {
-  if (!slot.entry.document.has_entities()) return false;
+  if (!slot.entry.document.has_entities() || slot.entry.seq == slot.seq_when_read) return false;
   return slot.admitted || unloaded_.bytes + slot.bytes <= limits_.unloaded_bytes ||
          ++candidates_ % kAdmitOneIn == 0;
 }

@@ -1,9 +1,10 @@
 // A bounded cache of documents, in two segments.
 //
 // The recent segment holds documents in order of use. When it is full, its oldest document leaves.
-// If that document has entities, it is unloaded (crdt/document/document.h) and moves to the second
-// segment. A command on such a document reads only the rows of the entities that it names, so its
-// cost does not depend on the size of the document.
+// If that document has entities and has changed since it was read, it is unloaded
+// (crdt/document/document.h) and moves to the second segment. A command on such a document reads
+// only the rows of the entities that it names, so its cost does not depend on the size of the
+// document. Background work that reads old documents fills only the recent segment.
 //
 // Only use() and insert() unload or evict, and they spare the two most recently used documents.
 #pragma once
@@ -66,6 +67,7 @@ class DocumentCache {
     const DocumentCache& cache;
     const std::string key;
     CachedDocument entry;
+    const std::uint64_t seq_when_read = entry.seq;
     Segment* segment = nullptr;
     std::size_t bytes = 0;  // What `segment` counts for this slot.
     bool admitted = false;  // It has been in the unloaded segment.

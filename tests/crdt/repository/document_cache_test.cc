@@ -131,6 +131,17 @@ TEST_F(DocumentCaching, DocumentsWithoutTasksLeaveTheCacheInsteadOfBeingUnloaded
   EXPECT_FALSE(is_cached("k"));
 }
 
+TEST_F(DocumentCaching, DocumentsThatWereOnlyReadLeaveTheCacheInsteadOfBeingUnloaded) {
+  add_tasks("read", 5);
+  add_tasks("written", 5);
+  reopen();
+  std::ignore = at("read");
+  write("written", "t/1/status", "done");
+  use_other_documents();
+  EXPECT_FALSE(at("written").fully_loaded());
+  EXPECT_TRUE(at("read").fully_loaded());
+}
+
 TEST_F(DocumentCaching, MostOfTheCacheStaysUsefulWhenACyclicWorkloadDoesNotFit) {
   int fit = 0;
   for (; fit == 0 || is_cached(channel(0)); ++fit) add_tasks(channel(fit), 5);
@@ -140,9 +151,8 @@ TEST_F(DocumentCaching, MostOfTheCacheStaysUsefulWhenACyclicWorkloadDoesNotFit) 
   for (int round = 0; round < 4; ++round) {
     hits = 0;
     for (int i = 0; i < channels; ++i) {
-      txn.rows = 0;
-      std::ignore = at(channel(i));
-      if (txn.rows == 0) ++hits;
+      if (is_cached(channel(i))) ++hits;
+      write(channel(i), "t/1/core", "1");
     }
   }
   EXPECT_GT(hits, channels / 2);
