@@ -1,7 +1,7 @@
 // A bounded set of keys that may forget any of them, for results that are costly to find again.
 //
-// Each key has one slot, chosen by its hash, and replaces the key that was there. A lookup therefore
-// reads at most one key. The table starts small and is emptied whenever it grows.
+// Each key has one slot, chosen by its hash, and replaces the key that was there. A lookup
+// therefore reads at most one key. The table starts small and is emptied whenever it grows.
 #pragma once
 
 #include <cstddef>
