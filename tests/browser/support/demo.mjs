@@ -24,6 +24,8 @@ export class Demo extends Child {
       const line = new RegExp(`peer ${peer} .* slack (\\S+) +admin \\S+:(\\d+)\\s`);
       [, demo.#slackUrls[peer], demo.#ports[peer]] = await demo.printed(line);
     }
+    // A task that is added before the peers have connected gets a suffix, as in #1a.
+    await demo.type("wait");
     return demo;
   }
 
