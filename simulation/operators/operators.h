@@ -2,7 +2,7 @@
 //
 // A step goes to one serving peer. After a refusal or a timeout, it is retried on the next peer a
 // few seconds later, until it succeeds. Steps whose effect was lost with a disk are repeated after
-// healing.
+// healing. A repeated join first removes the node that it replaces.
 //
 // After healing, every step must complete. An interrupted join is retried, with the same token
 // while that is valid.
@@ -101,8 +101,17 @@ class Operators {
     std::size_t next_token = 0;
     std::string interruption;
     bool removes_previous_node = false;  // The join first removes the node that has its name.
+    // For repeated joins: the node whose disk was erased, until a peer has accepted its removal.
+    std::optional<gossip::Member> erased_node;
     // For removals: the step is being repeated because no member has its entry any more.
     bool forced = false;
+  };
+
+  // The roster entry that admitted or removed a machine's node, and the step that made it.
+  struct Decision {
+    crdt::Bytes entry;
+    gossip::Member member;
+    std::size_t step = 0;
   };
 
   void execute(std::size_t step);
@@ -128,7 +137,8 @@ class Operators {
   void change_state(std::size_t step, gossip::RosterState state);
   void sign(std::size_t step, NodeIndex peer, const nlohmann::json& row, gossip::RosterState state,
             const char* target);
-  void on_entry_accepted(std::size_t step, gossip::RosterState state, const crdt::Bytes& entry);
+  void on_entry_accepted(std::size_t step, const gossip::Member& member, const crdt::Bytes& entry);
+  void remove_erased_node(std::size_t step, gossip::Member member);
 
   void grant(std::size_t step);
   void revoke(std::size_t step);
@@ -146,7 +156,7 @@ class Operators {
 
   void watch_drained(NodeIndex machine, const crdt::Bytes& entry, std::uint64_t version);
   [[nodiscard]] NodeIndex machine_of(std::size_t step) const;
-  void repeat_step(std::size_t step, NodeIndex machine);
+  void repeat_step(NodeIndex machine, const Decision& lost);
   [[nodiscard]] bool known_elsewhere(NodeIndex machine, const crdt::Bytes& entry);
 
   struct File {
@@ -166,8 +176,7 @@ class Operators {
   AuditLedger audit_ledger_;
   std::map<std::string, gossip::Token> tokens_;
   std::map<std::string, File> files_;
-  // By machine: the roster entry that admitted or removed its node, and the step that made it.
-  std::map<NodeIndex, std::pair<crdt::Bytes, std::size_t>> entries_;
+  std::map<NodeIndex, Decision> decisions_;
   std::map<char, gossip::PublicKey> suffixes_;
   std::set<NodeIndex> force_removed_;
   std::set<NodeIndex> joining_;                     // Machines on which `muster join` is running.

@@ -69,6 +69,7 @@ void Operators::invite(std::size_t step) {
 void Operators::join(std::size_t step) {
   const NodeIndex machine = machine_of(step);
   State& state = states_[step];
+  if (state.erased_node) return remove_erased_node(step, *state.erased_node);
   if (state.removes_previous_node) return change_state(step, gossip::RosterState::kRemoved);
   // An earlier, delayed step has already put a member on the machine.
   if (cluster_.placement().is_member(machine) && expedited_) return done(step);
@@ -170,7 +171,8 @@ void Operators::set_up(std::size_t step, const gossip::Token& token,
   if (operator_checker_.was_removed(key)) {  // It was removed while the answer was in flight.
     cluster_.placement().set_role(machine, MachineRole::kRemoved);
   } else {
-    entries_[machine] = {answer.entries.front().key, step};
+    const crdt::Record& entry = answer.entries.front();
+    decisions_[machine] = {entry.key, gossip::read_entry(kClusterName, entry).value().member, step};
   }
   cluster_.machine(machine).process().start();
   done(step);

@@ -114,17 +114,19 @@ void Operators::sign(std::size_t step, NodeIndex peer, const json& row, RosterSt
           watch_drained(machine, key, member.version);
         }
         if (member.state == RosterState::kRemoved) handing_over_.erase(member.node_key);
-        on_entry_accepted(step, member.state, key);
+        on_entry_accepted(step, member, key);
       });
 }
 
-void Operators::on_entry_accepted(std::size_t step, RosterState state, const crdt::Bytes& entry) {
+void Operators::on_entry_accepted(std::size_t step, const gossip::Member& member,
+                                  const crdt::Bytes& entry) {
   const NodeIndex machine = machine_of(step);
+  const RosterState state = member.state;
   if (state == RosterState::kActive && cluster_.placement().is_member(machine)) {
     cluster_.placement().set_role(machine, MachineRole::kServing);
   }
   if (state == RosterState::kRemoved) {
-    entries_[machine] = {entry, step};
+    decisions_[machine] = {entry, member, step};
     leaving_.erase(machine);
     drained_.erase(machine);
   }
@@ -161,20 +163,40 @@ bool Operators::known_elsewhere(NodeIndex machine, const crdt::Bytes& entry) {
   return false;
 }
 
-// Repeats a step whose entry only one peer had when its disk was lost.
-void Operators::repeat_step(std::size_t step, NodeIndex machine) {
+// Removes the node, and then continues the join. No member lists the node now, but a peer that is
+// being removed can still hand over its entry. It would then stay in the roster as a dead member.
+void Operators::remove_erased_node(std::size_t step, gossip::Member member) {
+  member.state = RosterState::kRemoved;
+  ++member.version;
+  const crdt::Record entry = to_record(kClusterName, sign_as_operator(kClusterName, member, seed_));
+  operator_checker_.removed(machine_of(step), member.node_key, entry.key);
+  ask(peer_for(step), {"POST", kEntriesTarget, {{"entry", crdt::to_hex(entry.value)}}},
+      [this, step](const Answer& answer) {
+        if (answer.status != 200) return retry(step, "not taken: " + answer.error_text());
+        states_[step].erased_node.reset();
+        join(step);
+      });
+}
+
+// Repeats a step whose entry no member has, for example because a disk was lost.
+void Operators::repeat_step(NodeIndex machine, const Decision& lost) {
+  const std::size_t step = lost.step;
   ++open_;
   states_[step] = {};
   states_[step].forced = true;
-  if (plan_.operator_steps[step].kind == OperatorAction::kJoin) wipe(machine);
+  if (plan_.operator_steps[step].kind == OperatorAction::kJoin) {
+    wipe(machine);
+    states_[step].erased_node = lost.member;
+  }
   scheduler_.after(kExpeditedPause, [this, step] { execute(step); });
 }
 
 void Operators::expedite() {
   expedited_ = scheduler_.now();
-  for (const auto& [machine, decided] : entries_) {
-    const auto& [entry, step] = decided;
-    if (states_[step].done && !known_elsewhere(machine, entry)) repeat_step(step, machine);
+  for (const auto& [machine, decision] : decisions_) {
+    if (states_[decision.step].done && !known_elsewhere(machine, decision.entry)) {
+      repeat_step(machine, decision);
+    }
   }
 }
 

@@ -32,4 +32,26 @@ TEST(OperatorsOfPeers, RetryARefusedRemovalAtAPeerThatDoesNotKnowTheNode) {
   }));
 }
 
+// Only c knows that d has joined, and c is being removed, so the operator erases d and repeats the
+// join. With some seeds, c still passes on the erased node's entry. If that node stayed a member,
+// the board would rightly keep its warning about a partition.
+TEST(OperatorsOfPeers, RemoveTheErasedNodeWhenTheyRepeatAJoin) {
+  for (int seed = 1; seed <= 6; ++seed) {
+    const auto plan = parse_plan(
+        "options seed=" + std::to_string(seed) +
+        " nodes=4 members=3 length_us=40000000 slack_calls=1 faults=partition,disk-full\n"
+        "0:02.000000 fault partition for=0:38.000000 nodes=c,d amount=0 salt=0\n"
+        "0:08.000000 order invite about=t1 token= to=c\n"
+        "0:10.000000 order join about=d token=t1 to=c\n"
+        "0:15.000000 command trigger=1 user=U1 channel=C1 to=b doubles= text=add job\n"
+        "0:25.000000 fault disk-full for=0:15.000000 nodes=a amount=0 salt=0\n"
+        "0:27.000000 order force-out about=c token= to=a\n");
+    ASSERT_TRUE(plan) << plan.error().message;
+    const Report report = run(*plan, {});
+    EXPECT_FALSE(report.failure) << "seed " << seed << ": " << report.failure->detail;
+    EXPECT_EQ(report.coverage.count(Mark::kNodeJoined), 2u) << "seed " << seed;
+    EXPECT_GT(report.coverage.count(Check::kBoardsAreCurrent).ran, 0u) << "seed " << seed;
+  }
+}
+
 }  // namespace
