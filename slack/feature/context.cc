@@ -1,6 +1,14 @@
 #include "slack/feature/context.h"
 
+#include "crdt/document/version_hash.h"
+
 namespace slack {
+
+bool FeatureContext::is_stored(const std::string& key) {
+  static const std::uint64_t kEmpty = crdt::version_hash({});
+  const auto hash = version(key);
+  return !hash || *hash != kEmpty;
+}
 
 bool FeatureContext::update(const std::string& key, crdt::WallTime time,
                             const std::function<void(crdt::Edit&)>& write) {

@@ -92,6 +92,8 @@ class FeatureContext {
                                                                std::size_t count) = 0;
   // Returns a hash that changes with every change to the document. Cheaper than reading it.
   [[nodiscard]] virtual crdt::Result<std::uint64_t> version(const std::string& key) = 0;
+  // Whether this peer has the document, even as a corrupt copy. Leaves document pointers valid.
+  [[nodiscard]] bool is_stored(const std::string& key);
   [[nodiscard]] virtual crdt::Result<std::optional<crdt::Bytes>> record(crdt::BytesView key) = 0;
   // Visits the records whose keys start with `prefix`, in key order, from `first` on. `visit` must
   // not use the store. Returns an error if a corrupt record was skipped.

@@ -163,7 +163,7 @@ crdt::Result<void> IncidentIndex::expire_some(std::size_t count, const StatusSet
 crdt::Result<void> IncidentIndex::reindex(const ChannelId& id, std::optional<std::uint64_t> log_row,
                                           const StatusSet& statuses) {
   const crdt::LocalRows rows = context_.local_rows();
-  const std::string mark_key = std::string(kIndexMarkRows) + id.name();
+  const std::string mark_key = id.key(kIndexMarkRows);
   const auto stored = rows.get(mark_key);
   if (!stored) {
     start_over();

@@ -119,7 +119,7 @@ void ReviewReminders::read(Round& round, const ChannelId& id) {
   };
 
   const std::string lead(incident.lead.value());
-  const std::string path = "postmortem/" + id.name();
+  const std::string path = id.key("postmortem/");
   if (wants_postmortem(round.settings, settings, incident, now) &&
       postmortem_state(*document) == kPostmortemStates[0] &&
       last_reminded(round, lead, path) == crdt::WallTime{} &&

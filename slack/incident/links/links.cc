@@ -28,7 +28,7 @@ std::set<std::string> link_scopes(const Tenant& tenant) {
 }
 
 crdt::Document read_or_empty(FeatureContext& context, const std::string& key) {
-  if (!is_stored(context, key)) return {};
+  if (!context.is_stored(key)) return {};
   auto document = context.copy_of(key);
   return document ? *std::move(document) : crdt::Document();
 }
@@ -61,7 +61,7 @@ std::vector<ChannelId> incidents_of(FeatureContext& context, const Tenant& tenan
   for (const std::string& installation : installations) {
     const ChannelId candidate{installation, channel};
     if (std::ranges::find(incidents, candidate) == incidents.end() &&
-        is_stored(context, candidate.incident_key())) {
+        context.is_stored(candidate.incident_key())) {
       incidents.push_back(candidate);
     }
   }
@@ -145,7 +145,7 @@ std::optional<ChannelId> incident_named(FeatureContext& context, std::string_vie
 
 void claim_channel(FeatureContext& context, const Tenant& tenant, const std::string& channel) {
   const bool on_grid = is_slack_id(tenant.enterprise);
-  if (!on_grid && !is_stored(context, link_key(channel))) return;
+  if (!on_grid && !context.is_stored(link_key(channel))) return;
   const std::vector<ChannelId> incidents = incidents_of(context, tenant, channel);
   if (on_grid && is_slack_id(tenant.team)) {
     context.update(grid_key(tenant), context.slack_time(), [&](crdt::Edit& edit) {
@@ -176,7 +176,7 @@ void link_stray_incidents(FeatureContext& context, const std::string& channel) {
   for (const Link& link : read_links(document)) {
     const ChannelId stray{link.scope, channel};
     const std::string path = link.scope + '/' + stray.name();
-    if (document.at(path).empty() && is_stored(context, stray.incident_key())) missing.insert(path);
+    if (document.at(path).empty() && context.is_stored(stray.incident_key())) missing.insert(path);
   }
   if (missing.empty()) return;
   context.update(link_key(channel), context.slack_time(), [&](crdt::Edit& edit) {

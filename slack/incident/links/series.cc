@@ -2,16 +2,9 @@
 
 #include <algorithm>
 
-#include "crdt/document/version_hash.h"
 #include "slack/incident/model/tasks.h"
 
 namespace slack::incident {
-
-bool is_stored(FeatureContext& context, const std::string& key) {
-  static const std::uint64_t kEmpty = crdt::version_hash({});
-  const auto version = context.version(key);
-  return !version || *version != kEmpty;
-}
 
 std::vector<ChannelId> series_of(FeatureContext& context, const ChannelId& id) {
   std::vector<ChannelId> series{id.numbered(1)};
@@ -24,7 +17,7 @@ std::vector<ChannelId> series_of(FeatureContext& context, const ChannelId& id) {
 
 bool is_superseded(FeatureContext& context, const ChannelId& id) {
   const std::string key = id.numbered(id.number() + 1).incident_key();
-  if (!is_stored(context, key)) return false;
+  if (!context.is_stored(key)) return false;
   const auto next = context.copy_of(key);
   return next && read_field(*next, FieldId{FieldKind::kDeclared}.path()).value() == kOn;
 }

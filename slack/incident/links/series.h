@@ -23,9 +23,6 @@ inline constexpr std::size_t kSeriesLengthMax = 100'000;
   return id.numbered(1).incident_key() + kNumberMark;
 }
 
-// Whether this peer has the document, even as a corrupt copy. Leaves document pointers valid.
-[[nodiscard]] bool is_stored(FeatureContext& context, const std::string& key);
-
 // Returns the first incident of the series that `id` belongs to, and then the later ones that this
 // peer has, in order. Leaves document pointers valid.
 [[nodiscard]] std::vector<ChannelId> series_of(FeatureContext& context, const ChannelId& id);
