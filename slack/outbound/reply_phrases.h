@@ -19,6 +19,7 @@ inline constexpr const char* kChanged = "Changed";  // Precedes a space and what
 // --- Lists, as in "*3 tasks* of 12" ---
 inline constexpr const char* kTask = "task";
 inline constexpr const char* kOfTotal = "* of ";
+inline constexpr const char* kNoTasks = "No tasks yet";
 
 // --- Task numbers ---
 inline constexpr const char* kNoSuchTask = "There is no task #";  // Precedes the label.
@@ -27,8 +28,10 @@ inline constexpr const char* kSharedNumber = " tasks are numbered ";
 // --- Remarks on a change ---
 inline constexpr const char* kAlready = " is already ";
 inline constexpr const char* kSameSecond = "in the same second";
+inline constexpr const char* kLater = "after";    // Says that the other change was the later one.
 inline constexpr const char* kKept = ". Kept: ";  // Precedes the value that won.
 inline constexpr const char* kSeveralValues = " had several values";
+inline constexpr const char* kNothingChanged = "Nothing was changed.";
 inline constexpr const char* kPartitioned = "Some peers are out of reach";
 
 // --- Whole replies of a peer that cannot serve the request, although another peer may ---

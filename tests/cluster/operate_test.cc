@@ -17,7 +17,6 @@
 #include <vector>
 
 #include "node/os/text_file.h"
-#include "slack/outbound/reply_phrases.h"
 #include "tests/cluster/balancer.h"
 #include "tests/cluster/faults/fault_run.h"
 #include "tests/cluster/faults/people.h"
@@ -172,25 +171,13 @@ struct Operate : testing::Test {
     people->wait_for_commands(kCommands);
   }
 
-  // If two edits of a task's text cross, the one that was signed later stays. The reply to the
-  // other names that text instead of acknowledging its own.
-  [[nodiscard]] bool lost_to_later_edit(const TypedCommand& command) const {
-    const std::string& answer = command.attempts.back().answer;
-    const std::size_t kept = answer.find(std::string(" after") + slack::phrase::kKept);
-    if (command.kind != TypedCommand::Kind::kReword || kept == std::string::npos) return false;
-    return std::ranges::any_of(history.commands(), [&](const TypedCommand& other) {
-      return other.kind == command.kind && other.job == command.job && other.acknowledged() &&
-             answer.find(other.marker, kept) != std::string::npos;
-    });
-  }
-
   // Returns the commands that were never acknowledged. Expects that at most 1% needed a retry.
   std::vector<std::string> failed() {
     std::vector<std::string> failed;
     std::size_t repeated = 0;
     for (const TypedCommand& command : history.commands()) {
       if (command.attempts.size() > 1 && !command.attempts.front().acknowledged) ++repeated;
-      if (command.acknowledged() || lost_to_later_edit(command)) continue;
+      if (command.acknowledged() || history.lost_to_later_edit(command)) continue;
       failed.push_back(command.text + ": " + command.attempts.back().answer);
     }
     std::printf(

@@ -143,7 +143,7 @@ std::string remark_sentence(const Remark& remark, std::string_view label, const 
     case Remark::Kind::kReplaced:
       return both + time_apart(remark.apart, "before") + phrase::kKept + yours + '.';
     case Remark::Kind::kKeptNewer:
-      return both + time_apart(remark.apart, "after") + phrase::kKept + theirs + '.';
+      return both + time_apart(remark.apart, phrase::kLater) + phrase::kKept + theirs + '.';
     case Remark::Kind::kSettled:
       return name + phrase::kSeveralValues + ". " + yours + " replaces " + theirs + " by " + other +
              '.';
@@ -164,7 +164,7 @@ void write_question(MessageBuilder& out, Question question, const crdt::RequestI
   out.buttons(question.offers, true);
   if (!fits)
     out.footer("The text is too long for a button. Start it with `add` to make it a task.");
-  out.footer("Nothing was changed.");
+  out.footer(phrase::kNothingChanged);
 }
 
 void write_result(MessageBuilder& out, Draft& draft) {

@@ -107,7 +107,8 @@ std::vector<const Task*> select_tasks(const Draft& draft, const TaskList& all, c
 }
 
 std::string first_task_hint(std::string_view command_name) {
-  return "No tasks yet. To add one, type " + typed(command_name, "add check the disks @ann") + '.';
+  return std::string(phrase::kNoTasks) + ". To add one, type " +
+         typed(command_name, "add check the disks @ann") + '.';
 }
 
 std::vector<std::string> timeline_lines(Draft& draft, std::string_view task) {

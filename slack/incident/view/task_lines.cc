@@ -140,7 +140,7 @@ TaskCounts count_tasks(const TaskList& list, const StatusSet& statuses) {
 }
 
 std::string counts_headline(const TaskCounts& counts, bool resolved) {
-  if (counts.known == 0) return "No tasks yet";
+  if (counts.known == 0) return phrase::kNoTasks;
   if (counts.unfinished > 0 && resolved)
     return '*' + count_of(counts.unfinished, "follow-up") + '*';
   if (counts.unfinished > 0) {

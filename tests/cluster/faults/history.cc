@@ -4,6 +4,8 @@
 #include <cstdio>
 #include <utility>
 
+#include "slack/outbound/reply_phrases.h"
+
 namespace tests {
 namespace {
 
@@ -43,9 +45,10 @@ std::string flat(std::string text) {
 // 200 so that Slack shows it.
 bool acknowledges(const TypedCommand& command, std::string_view answer) {
   if (command.kind == TypedCommand::Kind::kList) {
-    return answer.find("No tasks yet") != std::string_view::npos || !tasks_in(answer).empty();
+    return answer.find(slack::phrase::kNoTasks) != std::string_view::npos ||
+           !tasks_in(answer).empty();
   }
-  if (answer.find("Nothing was changed") != std::string_view::npos) return false;
+  if (answer.find(slack::phrase::kNothingChanged) != std::string_view::npos) return false;
   const auto tasks = tasks_in(answer);
   return std::any_of(tasks.begin(), tasks.end(),
                      [&](const ShownTask& task) { return task.shows(command.marker); });
@@ -134,6 +137,17 @@ void History::note(const std::string& what) {
 TypedCommand History::command(Handle command) const {
   const std::lock_guard lock(mutex_);
   return commands_[command];
+}
+
+bool History::lost_to_later_edit(const TypedCommand& command) const {
+  const std::string& answer = command.attempts.back().answer;
+  const std::size_t kept = answer.find(std::string(slack::phrase::kLater) + slack::phrase::kKept);
+  if (command.kind != TypedCommand::Kind::kReword || kept == std::string::npos) return false;
+  const ShownTask winner{.text = answer.substr(kept)};
+  return std::ranges::any_of(commands_, [&](const TypedCommand& other) {
+    return other.kind == command.kind && other.job == command.job && other.acknowledged() &&
+           winner.shows(other.marker);
+  });
 }
 
 std::string History::text(std::string_view about) const {

@@ -4,7 +4,8 @@
 // command that changes something has a unique marker, so a task list shows whether it took effect.
 // Times are microseconds since the history began, on this process's steady clock.
 //
-// Thread-safe, except that commands() and text() require that the workload has stopped.
+// Thread-safe, except that commands(), lost_to_later_edit() and text() require that the workload
+// has stopped.
 #pragma once
 
 #include <chrono>
@@ -81,6 +82,8 @@ class History {
   [[nodiscard]] Moment now() const;
   [[nodiscard]] TypedCommand command(Handle command) const;
   [[nodiscard]] const std::vector<TypedCommand>& commands() const { return commands_; }
+  // Whether the command is an edit whose reply says that a later, acknowledged edit was kept.
+  [[nodiscard]] bool lost_to_later_edit(const TypedCommand& command) const;
 
   // Returns one line for each event about `about`, which is a room, a task's name or a marker.
   // Includes the room's lists and the notes. An empty `about` selects everything.

@@ -153,4 +153,21 @@ TEST(HistoryAnswers, OnlyAReplyThatShowsTheChangeAcknowledgesIt) {
   EXPECT_FALSE(acknowledged("The disk of this peer is full."));
 }
 
+TEST(HistoryAnswers, AnEditLosesOnlyToAnAcknowledgedLaterEdit) {
+  tests::History history;
+  const auto edit = [&](const std::string& marker, const std::string& answer) {
+    const auto command = history.typed({.kind = Kind::kReword, .job = "job-1", .marker = marker});
+    history.record_response(command, history.sent(command, 1), answer, "");
+    return history.command(command);
+  };
+  const TypedCommand crossed = edit("v7",
+                                    "🔵 #1 job-1 v81 · unassigned\n#1: you set “job-1 v7”; @UB set "
+                                    "“job-1 v81” 3 s after. Kept: “job-1 v81”.");
+  edit("v8", "🔵 #1 job-1 v8 · unassigned");
+  EXPECT_FALSE(history.lost_to_later_edit(crossed));
+  edit("v81", "🔵 #1 job-1 v81 · unassigned");
+  EXPECT_TRUE(history.lost_to_later_edit(crossed));
+  EXPECT_FALSE(history.lost_to_later_edit(edit("v9", "The disk of this peer is full.")));
+}
+
 }  // namespace
