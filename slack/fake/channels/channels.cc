@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "slack/fake/channels/message_pages.h"
 #include "slack/fake/core/wire.h"
 #include "slack/json/json_reader.h"
 #include "slack/outbound/block_limits.h"
@@ -50,8 +51,8 @@ json Channels::call(crdt::WallTime now, const std::string& method, json argument
     return refusal(error == "is_archived" && method == "chat.update" ? "is_inactive" : error);
   }
   if (posts || method == "chat.postEphemeral") return post(now, channel, arguments, !posts);
-  if (method == "conversations.history") return history(channel, arguments);
-  if (method == "conversations.replies") return replies(channel, arguments);
+  if (method == "conversations.history") return history_page(*this, channel, arguments);
+  if (method == "conversations.replies") return replies_page(*this, channel, arguments);
   return change(now, method, channel, arguments);
 }
 
@@ -203,6 +204,47 @@ std::vector<std::string> Channels::ids() const {
 std::string Channels::next_ts(crdt::WallTime now) {
   last_ts_us_ = std::max<std::int64_t>(last_ts_us_ + 1, now.time_since_epoch().count());
   return ts_text(crdt::WallTime(std::chrono::microseconds(last_ts_us_)));
+}
+
+json Channels::describe(const std::string& channel, const ChannelMessage& message) const {
+  json out{{"type", "message"}, {"user", message.user}, {"text", message.text}, {"ts", message.ts}};
+  out["team"] = setup_.sender_team();
+  if (message.user == kBotUserId) {
+    out["bot_id"] = kBotId;
+    out["app_id"] = kAppId;
+  }
+  if (!message.subtype.empty()) out["subtype"] = message.subtype;
+  if (!message.blocks.empty()) out["blocks"] = json::parse(message.blocks);
+  if (!message.attachments.empty()) out["attachments"] = json::parse(message.attachments);
+  if (!message.metadata.empty()) out["metadata"] = json::parse(message.metadata);
+  if (message.pinned) out["pinned_to"] = {channel};
+  if (message.edits > 0) out["edited"] = {{"user", message.user}, {"ts", message.edited_ts}};
+  if (!message.thread_ts.empty()) out["thread_ts"] = message.thread_ts;
+  const auto reply_count = std::ranges::count_if(messages(channel), [&](const auto& other) {
+    return other.thread_ts == message.ts && other.seen_by.empty();
+  });
+  if (reply_count > 0) {
+    out["thread_ts"] = message.ts;
+    out["reply_count"] = reply_count;
+  }
+  for (const auto& [name, users] : message.reactions) {
+    out["reactions"].push_back({{"name", name}, {"users", users}, {"count", users.size()}});
+  }
+  for (const SharedFile& file : message.files) {
+    out["files"].push_back(
+        {{"id", file.id}, {"name", file.name}, {"title", file.title}, {"size", file.bytes.size()}});
+  }
+  return out;
+}
+
+json Channels::with_permalink(const std::string& channel, const ChannelMessage& message) const {
+  std::string digits = message.ts;
+  std::erase(digits, '.');
+  std::string link = setup_.base_url + "/archives/" + channel + "/p" + digits;
+  if (!message.thread_ts.empty()) link += "?thread_ts=" + message.thread_ts + "&cid=" + channel;
+  json out = describe(channel, message);
+  out["permalink"] = link;
+  return out;
 }
 
 }  // namespace slack::fake

@@ -96,8 +96,6 @@ class Channels {
                           bool ephemeral);
   [[nodiscard]] Json change(crdt::WallTime now, const std::string& method,
                             const std::string& channel, const Json& arguments);
-  [[nodiscard]] Json history(const std::string& channel, const Json& arguments) const;
-  [[nodiscard]] Json replies(const std::string& channel, const Json& arguments) const;
   [[nodiscard]] Json with_permalink(const std::string& channel,
                                     const ChannelMessage& message) const;
 
