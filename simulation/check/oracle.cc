@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "crdt/types/idempotency.h"
+#include "simulation/check/converged_checker.h"
 #include "simulation/check/requested_writes.h"
 #include "simulation/check/task_paths.h"
 #include "simulation/plan/incidents.h"
@@ -32,7 +33,7 @@ Oracle::Oracle(const Plan& plan, Coverage& coverage, Verdict& verdict,
     : plan_(plan),
       coverage_(coverage),
       verdict_(verdict),
-      affected_(affected),
+      log_{plan, affected},
       lost_(plan, affected) {
   std::set<std::string> texts;
   for (const Command& command : plan.commands) {
@@ -49,20 +50,12 @@ void Oracle::fail(Time at, Check check, std::string detail) {
   verdict_.fail({check, std::move(detail), at});
 }
 
-std::string Oracle::document_of(std::size_t command) const {
-  return slack::fake::SlackWorkspace::document_key(plan_.commands[command].channel);
-}
-
-crdt::RequestId Oracle::request_of(std::size_t command) const {
-  return slack::fake::SlackWorkspace::request_id(plan_.commands[command].trigger);
-}
-
 // --- Requests and answers ---
 
 Oracle::Expectation Oracle::sent(std::size_t index, NodeIndex node, std::uint64_t store_generation,
                                  std::int64_t signed_second) {
   const Command& command = plan_.commands[index];
-  auto& signed_at = signed_at_[slack::fake::SlackWorkspace::request_id(command.trigger)];
+  auto& signed_at = log_.signed_at[slack::fake::SlackWorkspace::request_id(command.trigger)];
   const bool first = signed_at.empty();
   signed_at.insert(signed_second);
   ShownTasks& shown = shown_[{node, command.channel}];
@@ -102,10 +95,10 @@ void Oracle::answered(Time at, std::size_t index, NodeIndex node, std::uint64_t 
   }
   if (!changed) return;
   if (!reply.partitioned) compare_answers(index, node, store_generation, body);
-  const bool first = acknowledged_.try_emplace(index, at, node).second;
+  const bool first = log_.acknowledged.try_emplace(index, at, node).second;
   const auto& label = reply.added_label;
   if (same_store) check_answer(at, index, node, expectation, kept);
-  if (label && labels_.try_emplace(index, *label).second) {
+  if (label && log_.labels.try_emplace(index, *label).second) {
     if (const auto number = label_number(*label)) ++numbered_[{command.channel, *number}];
   }
   if (!label || !same_store || shown.store_generation != store_generation) return;
@@ -135,7 +128,7 @@ void Oracle::check_reads(Time at, std::size_t index, NodeIndex node, const Expec
   }
 }
 
-// Notes whether a retry got the first answer again. check_records() excuses a difference if two
+// Notes whether a retry got the first answer again. ConvergedChecker excuses a difference if two
 // nodes handled the request.
 void Oracle::compare_answers(std::size_t index, NodeIndex node, std::uint64_t store_generation,
                              std::string_view body) {
@@ -146,7 +139,7 @@ void Oracle::compare_answers(std::size_t index, NodeIndex node, std::uint64_t st
     before = given;
     return;
   }
-  std::string& difference = repeated_answers_[index];
+  std::string& difference = log_.repeated_answers[index];
   if (before == given || !difference.empty()) return;
   difference = " was answered " + before.second + " and then " + given.second;
 }
@@ -207,7 +200,7 @@ void Oracle::conflict_unresolved(Time at, std::size_t command, NodeIndex node) {
 }
 
 void Oracle::pressed(std::size_t command, slack::incident::Seen seen) {
-  pressed_.emplace(command, std::move(seen));
+  log_.pressed.emplace(command, std::move(seen));
 }
 
 void Oracle::press_unexplained(Time at, std::size_t command, NodeIndex node) {
@@ -220,7 +213,8 @@ void Oracle::press_unexplained(Time at, std::size_t command, NodeIndex node) {
 
 void Oracle::lost(const StoreView& node, const std::vector<Outline>& others) {
   if (lost_.add_store(node, others)) coverage_.reach(Mark::kWipedWithUnreplicatedChanges);
-  for (const auto& [index, label] : labels_) lost_.add_task(request_of(index), node, others);
+  for (const auto& [index, label] : log_.labels)
+    lost_.add_task(log_.request_of(index), node, others);
 }
 
 void Oracle::check_store(Time at, NodeIndex node, const StoreView& view, std::uint64_t replicas) {
@@ -232,7 +226,7 @@ void Oracle::check_store(Time at, NodeIndex node, const StoreView& view, std::ui
     }
     check_dots(at, key, document);
     const std::size_t entries = document.version.entries().size();
-    if (coverage_.runs_unless(affected_.forked.contains(key), Check::kVersionVectorIsBounded) &&
+    if (coverage_.runs_unless(log_.affected.forked.contains(key), Check::kVersionVectorIsBounded) &&
         entries > replicas) {
       fail(at, Check::kVersionVectorIsBounded, std::to_string(entries) + where);
     }
@@ -240,10 +234,15 @@ void Oracle::check_store(Time at, NodeIndex node, const StoreView& view, std::ui
   check_timeline(at, std::string(" on ") + letter_of(node), view);
 }
 
+void Oracle::check_converged(Time at, const StoreView& converged, const VisibleValues& shown,
+                             const std::vector<StoreView>& rest) {
+  ConvergedChecker(log_, lost_, coverage_, verdict_, at).check(converged, shown, rest);
+}
+
 void Oracle::check_tasks(Time at, const std::string& key, const std::string& where,
                          const DocumentView& document) {
   // A write that is concurrent with `forget` stays in the store, invisible, until the next purge.
-  const bool may_be_partial = is_unmodelled(key);
+  const bool may_be_partial = log_.is_unmodelled(key);
   std::map<std::string_view, std::string_view> texts;
   std::optional<std::string_view> previous_id;
   const auto end = document.leaves.lower_bound(kPastTaskPaths);
@@ -278,7 +277,7 @@ void Oracle::check_tasks(Time at, const std::string& key, const std::string& whe
 // Each number and suffix belong to one task, unless their node can have forgotten assigning them.
 void Oracle::check_unique_labels(Time at, const std::string& key, const std::string& where,
                                  const DocumentView& document) {
-  const bool damaged = affected_.corrupted.contains(key) || affected_.forked.contains(key);
+  const bool damaged = log_.affected.corrupted.contains(key) || log_.affected.forked.contains(key);
   std::map<std::pair<std::uint32_t, char>, std::string_view> tasks;  // Ids by number and suffix.
   for (const auto& [path, siblings] : document.leaves) {
     if (!path.starts_with(kTaskPaths) || !path.ends_with("/core")) continue;
@@ -297,7 +296,7 @@ void Oracle::check_unique_labels(Time at, const std::string& key, const std::str
 }
 
 void Oracle::check_dots(Time at, const std::string& key, const DocumentView& document) {
-  const bool forked = affected_.forked.contains(key);
+  const bool forked = log_.affected.forked.contains(key);
   for (const auto& [path, siblings] : document.leaves) {
     for (const crdt::Leaf& leaf : siblings) {
       const auto [held, fresh] = dots_.try_emplace({key, leaf.dot}, leaf);
@@ -311,10 +310,10 @@ void Oracle::check_dots(Time at, const std::string& key, const DocumentView& doc
 void Oracle::check_timeline(Time at, const std::string& where, const StoreView& view) {
   // A request in a new channel can also be applied to a second incident, which is merged later.
   for (const auto& [request, count] : view.timeline_counts("tchannel/T1/CNEW")) {
-    const auto signed_at = signed_at_.find(request);
+    const auto signed_at = log_.signed_at.find(request);
     // Known limit: a request that both sides of a partition handled has a record for each
     // signature.
-    const std::size_t most = signed_at == signed_at_.end() ? 0 : signed_at->second.size();
+    const std::size_t most = signed_at == log_.signed_at.end() ? 0 : signed_at->second.size();
     static_cast<void>(
         coverage_.runs_unless(count > 1 && count <= most, Check::kRequestIsAppliedOnce));
     if (count <= most) continue;

@@ -32,7 +32,7 @@
 #include <utility>
 #include <vector>
 
-#include "simulation/check/history.h"
+#include "simulation/check/command_log.h"
 #include "simulation/check/lost_data.h"
 #include "simulation/cluster/store_view.h"
 #include "simulation/core/coverage.h"
@@ -69,7 +69,7 @@ class Oracle {
                                  std::uint64_t store_generation, std::int64_t signed_second);
   // A request of the incident workload was sent. Only its number of timeline entries is checked.
   void sent(const crdt::RequestId& request, std::int64_t signed_second) {
-    signed_at_[request].insert(signed_second);
+    log_.signed_at[request].insert(signed_second);
   }
   void answered(Time at, std::size_t command, NodeIndex node, std::uint64_t store_generation,
                 const Expectation& expectation, std::string_view body, const StoredAt& kept);
@@ -85,10 +85,8 @@ class Oracle {
   [[nodiscard]] std::optional<std::uint32_t> ambiguous_number(std::size_t command) const;
 
   // An operator has asked to forget the channel, which is then exempt from the checks.
-  void channel_forgotten(const std::string& channel) { forgotten_channels_.insert(channel); }
-  [[nodiscard]] bool is_forgotten(std::size_t command) const {
-    return forgotten_channels_.contains(plan_.commands[command].channel);
-  }
+  void channel_forgotten(const std::string& channel) { log_.forgotten_channels.insert(channel); }
+  [[nodiscard]] bool is_forgotten(std::size_t command) const { return log_.is_forgotten(command); }
   // Two nodes have this task-number suffix, so two tasks with it may have the same number.
   void suffix_shared(char suffix) { shared_suffixes_.insert(suffix); }
 
@@ -101,7 +99,7 @@ class Oracle {
   void check_converged(Time at, const StoreView& converged, const VisibleValues& shown,
                        const std::vector<StoreView>& rest);
 
-  [[nodiscard]] std::uint64_t acknowledged() const { return acknowledged_.size(); }
+  [[nodiscard]] std::uint64_t acknowledged() const { return log_.acknowledged.size(); }
 
  private:
   // What one node has shown of one channel, in one store generation.
@@ -124,57 +122,24 @@ class Oracle {
                    const DocumentView& document);
   void check_unique_labels(Time at, const std::string& key, const std::string& where,
                            const DocumentView& document);
-  void check_labels(Time at, const StoreView& converged, const std::vector<StoreView>& rest);
   void check_dots(Time at, const std::string& key, const DocumentView& document);
   void check_timeline(Time at, const std::string& where, const StoreView& view);
-  void check_acknowledged(Time at, const TimelineCounts& recorded, const History::Details& details,
-                          const std::vector<StoreView>& rest);
-  void check_records(Time at, const TimelineCounts& recorded, const History& history,
-                     const History::Details& details);
-  void check_effect(Time at, std::size_t command,
-                    const std::vector<slack::incident::Detail>& details);
-  void check_all_done(Time at, std::size_t command,
-                      const std::vector<slack::incident::Detail>& details, const History& history);
-  void check_presses(Time at, const History::Details& details);
-  void check_model(Time at, const StoreView& converged, const History& history);
-  void check_value(Time at, const std::string& key, const crdt::Leaf& leaf, const History& history);
-  void check_shown(Time at, const StoreView& converged, const VisibleValues& shown,
-                   const History& history, const History::Details& details);
-  void check_history(Time at, const History& history);
-  void check_tasks_kept(Time at, const StoreView& converged, const std::vector<StoreView>& rest);
   void fail(Time at, Check check, std::string detail);
-
-  [[nodiscard]] std::string document_of(std::size_t command) const;
-  [[nodiscard]] crdt::RequestId request_of(std::size_t command) const;
-  // Whether the document is forgotten or forked, so that its request records do not describe it.
-  [[nodiscard]] bool is_unmodelled(std::string_view document) const {
-    return forgotten_channels_.contains(document.substr(document.rfind('/') + 1)) ||
-           affected_.forked.contains(document);
-  }
 
   const Plan& plan_;
   Coverage& coverage_;
   Verdict& verdict_;
-  const AffectedDocuments& affected_;
+  CommandLog log_;
   LostData lost_;
   std::set<std::string, std::less<>> created_;  // Texts that exactly one command adds.
-  std::map<crdt::RequestId, std::set<std::int64_t>> signed_at_;
   std::map<std::pair<NodeIndex, std::string>, ShownTasks> shown_;
-  // By command: the first acknowledgement.
-  std::map<std::size_t, std::pair<Time, NodeIndex>> acknowledged_;
   using FirstAnswer = std::pair<std::uint64_t, std::string>;  // Store generation and body.
   // By command and node: the first answer in the latest store generation.
   std::map<std::pair<std::size_t, NodeIndex>, FirstAnswer> first_answers_;
-  // By command that one node answered twice: both answers if they differ, or "".
-  std::map<std::size_t, std::string> repeated_answers_;
   // How many added tasks have each channel and number.
   std::map<std::pair<std::string, std::uint32_t>, std::size_t> numbered_;
-  std::map<std::size_t, slack::incident::Seen> pressed_;  // By command.
-  // By command: the label that an added task was first shown with.
-  std::map<std::size_t, std::string> labels_;
 
   std::map<std::pair<std::string, crdt::Dot>, crdt::Leaf> dots_;
-  std::set<std::string, std::less<>> forgotten_channels_;
   std::set<char> shared_suffixes_;
 };
 

@@ -25,8 +25,8 @@ nlohmann::json paged_group_body(const PagingStep& step) {
   return body;
 }
 
-Operators::Question window_request(const PagingStep& step) {
-  Operators::Question question{
+AdminClient::Question window_request(const PagingStep& step) {
+  AdminClient::Question question{
       "POST",
       "/api/v1/maintenance",
       {{"match", {{"zone", step.zones}}}, {"duration", whole_seconds_text(step.lasts)}}};
@@ -39,7 +39,7 @@ Operators::Question window_request(const PagingStep& step) {
 
 }  // namespace
 
-Operators::Question paging_settings_request(const Plan& plan) {
+AdminClient::Question paging_settings_request(const Plan& plan) {
   nlohmann::json config = nlohmann::json::parse(R"({
     "alerts": {"rules": [{"match": {"team": "ops"}, "page": "team"}],
                "storm": {"max_incidents": 100, "minutes": 1}},
@@ -63,8 +63,8 @@ Operators::Question paging_settings_request(const Plan& plan) {
   return {"POST", "/apply", config};
 }
 
-Operators::Question paging_request(const Plan& plan, const PagingStep& step,
-                                   const std::string& window) {
+AdminClient::Question paging_request(const Plan& plan, const PagingStep& step,
+                                     const std::string& window) {
   switch (step.action) {
     case PagingAction::kFire:
       return {"POST", "/api/v1/alerts/alertmanager", paged_group_body(step)};

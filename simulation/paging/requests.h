@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "simulation/operators/operators.h"
+#include "simulation/operators/admin_client.h"
 
 namespace simulation {
 
@@ -16,10 +16,10 @@ inline constexpr std::array<const char*, 2> kPagedPeople{"U1", "U2"};
 inline constexpr std::array<std::pair<const char*, Duration>, 2> kPagedContacts{
     {{"first", 0s}, {"later", 4s}}};
 
-[[nodiscard]] Operators::Question paging_settings_request(const Plan& plan);
+[[nodiscard]] AdminClient::Question paging_settings_request(const Plan& plan);
 
 // `window` is the id of the window that a kEnd step ends.
-[[nodiscard]] Operators::Question paging_request(const Plan& plan, const PagingStep& step,
-                                                 const std::string& window);
+[[nodiscard]] AdminClient::Question paging_request(const Plan& plan, const PagingStep& step,
+                                                   const std::string& window);
 
 }  // namespace simulation

@@ -36,7 +36,7 @@ void PagingSenders::schedule() {
 
 // Each peer gets the settings from the operator, so that none takes an alert without them.
 void PagingSenders::configure(NodeIndex peer) {
-  operators_.ask(peer, paging_settings_request(plan_), [this, peer](const auto& answer) {
+  admin_.ask(peer, paging_settings_request(plan_), [this, peer](const auto& answer) {
     configured_[peer] = answer.status == 200;
     if (!configured_[peer]) scheduler_.after(kPagingRetryPause, [this, peer] { configure(peer); });
   });
@@ -58,15 +58,15 @@ void PagingSenders::perform(const PagingStep& step, std::size_t attempt) {
   }
   if (!configured_[peer] || !machines_[peer].running()) return retry(step, attempt);
   sent.before = read_key_version(machines_[peer].store(), step.name);
-  operators_.ask(peer, paging_request(plan_, step, sent.window),
-                 [this, sent, peer, attempt](const Operators::Answer& answer) {
-                   answered(sent, peer, answer);
-                   if (answer.status / 100 != 2) retry(sent.step, attempt);
-                 });
+  admin_.ask(peer, paging_request(plan_, step, sent.window),
+             [this, sent, peer, attempt](const AdminClient::Answer& answer) {
+               answered(sent, peer, answer);
+               if (answer.status / 100 != 2) retry(sent.step, attempt);
+             });
 }
 
 void PagingSenders::answered(PagingAttempt attempt, NodeIndex peer,
-                             const Operators::Answer& answer) {
+                             const AdminClient::Answer& answer) {
   const PagingStep step = attempt.step;
   const ClockRange clock = clock_range_of(machines_, peer, scheduler_.now());
   attempt.clock = {std::min(attempt.clock.low, clock.low),

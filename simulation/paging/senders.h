@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "simulation/cluster/machine.h"
-#include "simulation/operators/operators.h"
+#include "simulation/operators/admin_client.h"
 #include "simulation/paging/heartbeat_checks.h"
 #include "simulation/paging/ledger.h"
 
@@ -15,13 +15,13 @@ namespace simulation {
 
 class PagingSenders {
  public:
-  PagingSenders(const Plan& plan, Machines& machines, Scheduler& scheduler, Operators& operators,
+  PagingSenders(const Plan& plan, Machines& machines, Scheduler& scheduler, AdminClient& admin,
                 Coverage& coverage, Verdict& verdict, PagingChecks& pages,
                 HeartbeatChecks& heartbeats)
       : plan_(plan),
         machines_(machines),
         scheduler_(scheduler),
-        operators_(operators),
+        admin_(admin),
         coverage_(coverage),
         verdict_(verdict),
         pages_(pages),
@@ -37,13 +37,13 @@ class PagingSenders {
  private:
   void configure(NodeIndex peer);
   void retry(const PagingStep& step, std::size_t attempt);
-  void answered(PagingAttempt attempt, NodeIndex peer, const Operators::Answer& answer);
+  void answered(PagingAttempt attempt, NodeIndex peer, const AdminClient::Answer& answer);
   void record(PagingAttempt attempt, NodeIndex peer, bool answered);
 
   const Plan& plan_;
   Machines& machines_;
   Scheduler& scheduler_;
-  Operators& operators_;
+  AdminClient& admin_;
   Coverage& coverage_;
   Verdict& verdict_;
   PagingChecks& pages_;

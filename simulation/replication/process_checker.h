@@ -11,8 +11,8 @@
 #include <cstdint>
 #include <map>
 
-#include "simulation/cluster/nemesis.h"
 #include "simulation/core/failure.h"
+#include "simulation/nemesis/nemesis.h"
 #include "simulation/replication/loss_tracker.h"
 
 namespace simulation {

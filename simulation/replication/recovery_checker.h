@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "simulation/check/archive.h"
-#include "simulation/cluster/nemesis.h"
+#include "simulation/nemesis/nemesis.h"
 #include "simulation/replication/acknowledgement_checker.h"
 
 namespace simulation {

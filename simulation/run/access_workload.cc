@@ -101,19 +101,18 @@ void AccessWorkload::change_holders(const std::string& channel, const std::strin
                                     std::uint64_t choice) {
   const std::string path = incident_path(channel);
   if (choice == 0) {
-    return context_.operators.ask(any_peer(), {"PATCH", path, {{"lead", user}}},
-                                  [](const auto&) {});
+    return context_.admin.ask(any_peer(), {"PATCH", path, {{"lead", user}}}, [](const auto&) {});
   }
-  const auto take_back = [this, path, user, choice](const Operators::Answer& answer) {
+  const auto take_back = [this, path, user, choice](const AdminClient::Answer& answer) {
     const std::string id = slack::string_at(slack::child(answer.body, "task"), "id");
     if (id.empty() || random_.chance(1, 6)) return;
-    Operators::Question question{"DELETE", path + "/tasks/" + id, {}};
+    AdminClient::Question question{"DELETE", path + "/tasks/" + id, {}};
     if (choice == 1) question = {"PATCH", question.target, {{"unassign", {user}}}};
     context_.scheduler.after(random_.exponential(kAccessStepEvery), [this, question] {
-      context_.operators.ask(any_peer(), question, [](const auto&) {});
+      context_.admin.ask(any_peer(), question, [](const auto&) {});
     });
   };
-  context_.operators.ask(
+  context_.admin.ask(
       any_peer(), {"POST", path + "/tasks", {{"text", "Look"}, {"assignees", {user}}}}, take_back);
 }
 
@@ -124,21 +123,21 @@ void AccessWorkload::sign_in(const std::string& user, NodeIndex peer) {
     if (at == std::string::npos) return;
     const std::size_t start = at + kBeforeLink.size();
     const std::string link = reply.substr(start, reply.find('|', start) - start);
-    context_.operators.ask(peer, {"POST", "/api/v1/session", {{"link", link}}},
-                           [this, user](const Operators::Answer& answer) {
-                             if (answer.status == 200) cookies_[user] = answer.cookie;
-                           });
+    context_.admin.ask(peer, {"POST", "/api/v1/session", {{"link", link}}},
+                       [this, user](const AdminClient::Answer& answer) {
+                         if (answer.status == 200) cookies_[user] = answer.cookie;
+                       });
   };
   send(context_.cluster.api().slack().client().command(now(), user, "/ir web", "CILOBBY"), peer,
        open_link);
 }
 
 void AccessWorkload::probe(const std::string& user) {
-  Operators::Question question{"GET", incident_path(kPrivateChannel), {}, kReaderToken};
+  AdminClient::Question question{"GET", incident_path(kPrivateChannel), {}, kReaderToken};
   const bool signed_in = cookies_.contains(user);
   if (signed_in) question.cookie = cookies_.at(user);
   if (!signed_in) sign_in(user, any_peer());
-  context_.operators.ask(any_peer(), question, [this, user, signed_in](const auto& answer) {
+  context_.admin.ask(any_peer(), question, [this, user, signed_in](const auto& answer) {
     if (signed_in && ever_belonged_.contains(user)) return;
     const bool unanswered = answer.status == 0 || answer.status == 503;
     if (!context_.coverage.runs_unless(unanswered, Check::kPrivateIncidentIsHidden)) return;
@@ -149,9 +148,9 @@ void AccessWorkload::probe(const std::string& user) {
 
 std::optional<std::set<std::string>> AccessWorkload::expected_audience(
     const std::string& channel, const HealedCluster& healed) {
-  const auto incident = std::make_shared<Operators::Answer>();
-  context_.operators.ask(healed.peers.front(), {"GET", incident_path(channel), {}},
-                         [incident](const Operators::Answer& answer) { *incident = answer; });
+  const auto incident = std::make_shared<AdminClient::Answer>();
+  context_.admin.ask(healed.peers.front(), {"GET", incident_path(channel), {}},
+                     [incident](const AdminClient::Answer& answer) { *incident = answer; });
   healed.pass(kAccessAnswerWait);
   if (incident->status != 200) return std::nullopt;
   std::set<std::string> audience = context_.cluster.api().slack().directory().at(channel).members;
@@ -175,17 +174,17 @@ void AccessWorkload::check_audience(const std::string& channel, const HealedClus
       const int expected = audience->contains(user) ? 200 : 404;
       const std::string who =
           std::string(user).append(" in ").append(channel).append(" on ") + letter_of(peer);
-      context_.operators.ask(peer,
-                             {.method = "GET",
-                              .target = incident_path(channel),
-                              .token = kReaderToken,
-                              .cookie = cookie},
-                             [this, who, expected](const Operators::Answer& answer) {
-                               context_.coverage.ran(Check::kPrivateIncidentAudience);
-                               if (answer.status == expected) return;
-                               fail(Check::kPrivateIncidentAudience,
-                                    who + " gets " + std::to_string(answer.status));
-                             });
+      context_.admin.ask(peer,
+                         {.method = "GET",
+                          .target = incident_path(channel),
+                          .token = kReaderToken,
+                          .cookie = cookie},
+                         [this, who, expected](const AdminClient::Answer& answer) {
+                           context_.coverage.ran(Check::kPrivateIncidentAudience);
+                           if (answer.status == expected) return;
+                           fail(Check::kPrivateIncidentAudience,
+                                who + " gets " + std::to_string(answer.status));
+                         });
     }
   }
   healed.pass(kAccessAnswerWait);

@@ -39,11 +39,11 @@ nlohmann::json delivery_body(const AlertStep& step) {
   return {{"groupKey", step.group}, {"groupLabels", {{"group", step.group}}}, {"alerts", alerts}};
 }
 
-Operators::Question alert_question(const AlertStep& step, const std::string& incident) {
+AdminClient::Question alert_question(const AlertStep& step, const std::string& incident) {
   if (step.action == AlertAction::kDeliver) {
     return {"POST", "/api/v1/alerts/alertmanager", delivery_body(step)};
   }
-  Operators::Question question{"PATCH", "/api/v1/incidents/" + incident, {{"phase", "resolved"}}};
+  AdminClient::Question question{"PATCH", "/api/v1/incidents/" + incident, {{"phase", "resolved"}}};
   question.idempotency_key = step.text;
   if (step.action == AlertAction::kRename) question.body = {{"title", step.text}};
   if (step.action == AlertAction::kAdd) {
@@ -66,12 +66,12 @@ void AlertWorkload::schedule() {
 }
 
 void AlertWorkload::configure(NodeIndex peer) {
-  operators_.ask(peer, {"POST", "/apply", nlohmann::json::parse(kAlertConfig)},
-                 [this, peer](const Operators::Answer& answer) {
-                   if (answer.status == 200) return;
-                   scheduler_.after(kAlertRetryPause,
-                                    [this, peer] { configure((peer + 1) % machines_.size()); });
-                 });
+  admin_.ask(peer, {"POST", "/apply", nlohmann::json::parse(kAlertConfig)},
+             [this, peer](const AdminClient::Answer& answer) {
+               if (answer.status == 200) return;
+               scheduler_.after(kAlertRetryPause,
+                                [this, peer] { configure((peer + 1) % machines_.size()); });
+             });
 }
 
 void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
@@ -98,7 +98,7 @@ void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
     const std::string named = slack::string_at(answer.body, "incident");
     if (delivers && !named.empty()) newest_[step.group] = named;
   };
-  operators_.ask(peer, alert_question(step, incident), on_answer);
+  admin_.ask(peer, alert_question(step, incident), on_answer);
 }
 
 void AlertWorkload::note_resolution(const std::string& incident, NodeIndex peer, int status) {

@@ -8,7 +8,7 @@
 
 #include "simulation/cluster/machine.h"
 #include "simulation/incident/alert_checks.h"
-#include "simulation/operators/operators.h"
+#include "simulation/operators/admin_client.h"
 #include "simulation/run/sign_in_workload.h"
 #include "simulation/run/workload.h"
 
@@ -17,14 +17,14 @@ namespace simulation {
 class AlertWorkload final : public Workload {
  public:
   AlertWorkload(const Plan& plan, Machines& machines, const Placement& placement,
-                Scheduler& scheduler, Coverage& coverage, Verdict& verdict, Operators& operators)
+                Scheduler& scheduler, Coverage& coverage, Verdict& verdict, AdminClient& admin)
       : plan_(plan),
         machines_(machines),
         placement_(placement),
         scheduler_(scheduler),
         coverage_(coverage),
         verdict_(verdict),
-        operators_(operators) {}
+        admin_(admin) {}
 
   void schedule() override;
   void audit(const HealedCluster& healed) override;
@@ -40,12 +40,12 @@ class AlertWorkload final : public Workload {
   Scheduler& scheduler_;
   Coverage& coverage_;
   Verdict& verdict_;
-  Operators& operators_;
+  AdminClient& admin_;
   std::map<std::string, std::string> newest_;   // By group: the incident of its last delivery.
   std::map<std::string, std::string> targets_;  // By idempotency key: the incident.
   std::vector<AcknowledgedAlertStep> acknowledged_;
   std::vector<AlertResolution> resolutions_;
-  SignInWorkload sign_ins_{plan_.options, scheduler_, coverage_, verdict_, operators_};
+  SignInWorkload sign_ins_{plan_.options, scheduler_, coverage_, verdict_, admin_};
 };
 
 }  // namespace simulation

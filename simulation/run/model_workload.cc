@@ -22,8 +22,8 @@ constexpr Duration kStillDownAfter = 200ms;  // A crashed node stays down for at
 // Leaves time for the last retries, and for a peer that lost its disk to catch up.
 constexpr Duration kModelsLiveMax = 2min;
 
-Operators::Question model_question(ModelAction action, const std::string& name,
-                                   const std::string& definition = {}) {
+AdminClient::Question model_question(ModelAction action, const std::string& name,
+                                     const std::string& definition = {}) {
   if (action == ModelAction::kShow) return {"GET", "/models/" + name, {}};
   if (action == ModelAction::kReplay) return {"POST", "/replay/" + name, {}};
   nlohmann::json file;
@@ -32,7 +32,7 @@ Operators::Question model_question(ModelAction action, const std::string& name,
 }
 
 // Whether the peer claims a live result, or that there is no such model.
-bool is_conclusive(const Operators::Answer& answer) {
+bool is_conclusive(const AdminClient::Answer& answer) {
   return answer.status == 404 || (answer.status == 200 && !slack::true_at(answer.body, "partial"));
 }
 
@@ -58,7 +58,7 @@ void ModelWorkload::fail(Check check, std::string detail) {
 void ModelWorkload::perform(const ModelStep& step, std::size_t attempt) {
   const NodeIndex node = cluster_.placement().route(step.peers[attempt]);
   const auto asked = step.action == ModelAction::kShow ? version_of(node) : std::nullopt;
-  const auto on_answer = [this, &step, attempt, node, asked](const Operators::Answer& answer) {
+  const auto on_answer = [this, &step, attempt, node, asked](const AdminClient::Answer& answer) {
     if (!coverage_.runs_unless(answer.status == 0 || answer.status == 503,
                                Check::kModelRequestIsServed)) {
       if (attempt + 1 == step.peers.size()) return;
@@ -73,7 +73,7 @@ void ModelWorkload::perform(const ModelStep& step, std::size_t attempt) {
     if (!asked || !is_conclusive(answer) || version_of(node) != asked) return;
     if (const auto facts = facts_of(node)) check(node, *facts, step.name, answer);
   };
-  operators_.ask(node, model_question(step.action, step.name, step.definition), on_answer);
+  admin_.ask(node, model_question(step.action, step.name, step.definition), on_answer);
 }
 
 void ModelWorkload::note_success(const ModelStep& step) {
@@ -124,7 +124,7 @@ std::optional<ReferenceFacts> ModelWorkload::facts_of(NodeIndex node) {
 }
 
 void ModelWorkload::check(NodeIndex node, const ReferenceFacts& facts, const std::string& name,
-                          const Operators::Answer& answer) {
+                          const AdminClient::Answer& answer) {
   const bool missing = answer.status == 404;
   if (missing && name != "stats" && !facts.definitions.contains(name)) return;
   const std::string wrong = missing ? "is missing" : wrong_result(facts, name, answer.body);
@@ -149,13 +149,13 @@ std::string ModelWorkload::compare(const std::vector<NodeIndex>& peers,
   for (const ModelStep& step : plan_.models) names.insert(step.name);
   // Shared, because answers can arrive after a failure has ended the wait.
   const auto answers =
-      std::make_shared<std::map<std::pair<std::string, NodeIndex>, Operators::Answer>>();
+      std::make_shared<std::map<std::pair<std::string, NodeIndex>, AdminClient::Answer>>();
   for (const std::string& name : names) {
     for (const NodeIndex node : peers) {
-      operators_.ask(node, model_question(ModelAction::kShow, name),
-                     [answers, name, node](const auto& response) {
-                       (*answers)[{name, node}] = response;
-                     });
+      admin_.ask(node, model_question(ModelAction::kShow, name),
+                 [answers, name, node](const auto& response) {
+                   (*answers)[{name, node}] = response;
+                 });
     }
   }
   while (!verdict_.failure() && answers->size() < names.size() * peers.size()) pass(kPoll);
@@ -169,7 +169,7 @@ std::string ModelWorkload::compare(const std::vector<NodeIndex>& peers,
     if (!is_conclusive(answer)) {
       return subject + ": " + answer.error_text() + slack::string_at(answer.body, "state");
     }
-    const Operators::Answer& first = answers->at({name, peers.front()});
+    const AdminClient::Answer& first = answers->at({name, peers.front()});
     if (node != peers.front() && answer.body == first.body) continue;
     check(node, *facts, name, answer);
     if (node != peers.front()) fail(Check::kModelResultsAreEqual, subject);

@@ -12,7 +12,7 @@
 
 #include "simulation/core/failure.h"
 #include "simulation/incident/reference_facts.h"
-#include "simulation/operators/operators.h"
+#include "simulation/operators/admin_client.h"
 #include "simulation/run/workload.h"
 
 namespace simulation {
@@ -20,13 +20,13 @@ namespace simulation {
 class ModelWorkload final : public Workload {
  public:
   ModelWorkload(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Coverage& coverage,
-                Verdict& verdict, Operators& operators)
+                Verdict& verdict, AdminClient& admin)
       : plan_(plan),
         cluster_(cluster),
         scheduler_(scheduler),
         coverage_(coverage),
         verdict_(verdict),
-        operators_(operators) {}
+        admin_(admin) {}
 
   void schedule() override;
   // Requires that the peers soon give the same live result for every model, and that it equals the
@@ -50,7 +50,7 @@ class ModelWorkload final : public Workload {
   [[nodiscard]] std::optional<Version> version_of(NodeIndex node);
   [[nodiscard]] std::optional<ReferenceFacts> facts_of(NodeIndex node);
   void check(NodeIndex node, const ReferenceFacts& facts, const std::string& name,
-             const Operators::Answer& answer);
+             const AdminClient::Answer& answer);
   // Returns why the results cannot be compared yet, or an empty string after comparing them.
   [[nodiscard]] std::string compare(const std::vector<NodeIndex>& peers,
                                     const std::function<void(Duration)>& pass);
@@ -61,7 +61,7 @@ class ModelWorkload final : public Workload {
   Scheduler& scheduler_;
   Coverage& coverage_;
   Verdict& verdict_;
-  Operators& operators_;
+  AdminClient& admin_;
   std::map<std::string, std::vector<std::int64_t>> durations_;  // Of phases, by incident.
 };
 

@@ -23,7 +23,7 @@ PagingWorkload::PagingWorkload(WorkloadContext context)
       random_(context_.plan.options.seed, "paging"),
       checks_(context_.cluster.size(), context_.scheduler, context_.coverage, context_.verdict),
       heartbeats_(context_.scheduler, context_.coverage, context_.verdict),
-      senders_(context_.plan, context_.cluster.machines(), context_.scheduler, context_.operators,
+      senders_(context_.plan, context_.cluster.machines(), context_.scheduler, context_.admin,
                context_.coverage, context_.verdict, checks_, heartbeats_),
       peers_(context_.cluster.size()) {}
 
@@ -96,8 +96,8 @@ void PagingWorkload::receive(NodeIndex sender, const slack::HttpCall& call,
   const NodeIndex peer = random_.below(peers_.size());
   context_.scheduler.after(random_.between(1s, 15s), [this, message, link, peer] {
     for (const PageName& name : message.pages) checks_.answered(name.page);
-    context_.operators.ask(peer, {"POST", link.substr(link.find("/paging/")), nullptr},
-                           [](const Operators::Answer&) {});
+    context_.admin.ask(peer, {"POST", link.substr(link.find("/paging/")), nullptr},
+                       [](const AdminClient::Answer&) {});
   });
 }
 
@@ -155,8 +155,8 @@ void PagingWorkload::end_windows(NodeIndex peer) {
   const PagingView view = view_of_peer(peer);
   for (const slack::oncall::Window& window : view.windows) {
     checks_.ended_early(window.id);
-    context_.operators.ask(peer, paging_request(context_.plan, {PagingAction::kEnd}, window.id),
-                           [](const Operators::Answer&) {});
+    context_.admin.ask(peer, paging_request(context_.plan, {PagingAction::kEnd}, window.id),
+                       [](const AdminClient::Answer&) {});
   }
 }
 

@@ -10,9 +10,9 @@
 #include "simulation/check/bounds.h"
 #include "simulation/check/oracle.h"
 #include "simulation/check/status_checker.h"
-#include "simulation/cluster/nemesis.h"
 #include "simulation/core/shared_secret_cache.h"
 #include "simulation/core/signature_cache.h"
+#include "simulation/nemesis/nemesis.h"
 #include "simulation/operators/operators.h"
 #include "simulation/replication/cursor_checker.h"
 #include "simulation/replication/process_checker.h"
@@ -50,7 +50,9 @@ class Runner {
                  [this] { return fault_free(kRelinkedWithin); }),
         nemesis_(plan.options, cluster_, scheduler_, coverage_, nemesis_hooks()),
         operator_checker_(cluster_, scheduler_, coverage_, verdict_),
-        operators_(plan_, cluster_, scheduler_, coverage_, operator_checker_, operator_hooks()),
+        admin_(cluster_, scheduler_),
+        operators_(plan_, cluster_, scheduler_, coverage_, operator_checker_, admin_,
+                   operator_hooks()),
         cursors_(plan.options.seed, cluster_.machines(), archive_, losses_, coverage_),
         processes_(cluster_, nemesis_, losses_, coverage_, verdict_),
         recovery_({cluster_, nemesis_, losses_, acknowledgements_, archive_, scheduler_, coverage_,
@@ -58,8 +60,8 @@ class Runner {
         status_checker_(cluster_.machines(),
                         [this](Duration time) { return pass(time), passing(); }),
         faulty_peers_(plan, scheduler_, coverage_, verdict_),
-        workloads_(make_workloads({plan, cluster_, scheduler_, coverage_, verdict_, operators_,
-                                   oracle_, [this] { return fault_free(Nemesis::kRecoveryTime); },
+        workloads_(make_workloads({plan, cluster_, scheduler_, coverage_, verdict_, admin_, oracle_,
+                                   [this] { return fault_free(Nemesis::kRecoveryTime); },
                                    [this](Duration time) { pass(time); }})),
         check_random_(plan.options.seed, "looks") {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
@@ -126,7 +128,7 @@ class Runner {
             }};
   }
 
-  Operators::Hooks operator_hooks() {
+  OperatorHooks operator_hooks() {
     return {[this](NodeIndex node) { on_loss(node); },
             [this](NodeIndex joiner, NodeIndex sponsor) { nemesis_.on_join_step(joiner, sponsor); },
             [this](const std::string& channel) { oracle_.channel_forgotten(channel); },
@@ -199,12 +201,12 @@ class Runner {
   }
 
   void check_audit_log() {
-    const auto wrong = operators_.audit_ledger().check(cluster_.machines(), healthy_members(),
-                                                       !losses_.has_fork());
+    const auto wrong =
+        admin_.audit_ledger().check(cluster_.machines(), healthy_members(), !losses_.has_fork());
     if (losses_.has_fork()) {
       coverage_.excused(Check::kAuditLogIsComplete);
     } else {
-      coverage_.ran(Check::kAuditLogIsComplete, operators_.audit_ledger().size());
+      coverage_.ran(Check::kAuditLogIsComplete, admin_.audit_ledger().size());
     }
     if (wrong) fail(Check::kAuditLogIsComplete, *wrong);
   }
@@ -428,6 +430,7 @@ class Runner {
   Traffic traffic_;
   Nemesis nemesis_;
   OperatorChecker operator_checker_;
+  AdminClient admin_;
   Operators operators_;
   CursorChecker cursors_;
   ProcessChecker processes_;

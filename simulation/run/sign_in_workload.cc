@@ -22,42 +22,44 @@ void SignInWorkload::schedule() {
 
 // Whether a revocation on another peer ends an operator's session depends on the peers' clocks.
 void SignInWorkload::sign_in(NodeIndex peer, bool as_operator) {
-  operators_.ask(
-      peer, {"POST", "/api/v1/session", {{"token", as_operator ? kOperatorToken : kReaderToken}}},
-      [this, peer, as_operator](const Operators::Answer& answer) {
-        if (answer.status != 200) return;
-        browsers_.push_back({answer.cookie, peer, as_operator,
-                             as_operator ? SessionState::kEither : SessionState::kValid});
-      });
+  admin_.ask(peer,
+             {"POST", "/api/v1/session", {{"token", as_operator ? kOperatorToken : kReaderToken}}},
+             [this, peer, as_operator](const AdminClient::Answer& answer) {
+               if (answer.status != 200) return;
+               browsers_.push_back({answer.cookie, peer, as_operator,
+                                    as_operator ? SessionState::kEither : SessionState::kValid});
+             });
 }
 
 void SignInWorkload::sign_out(NodeIndex peer, std::size_t browser) {
   if (browsers_[browser].state == SessionState::kValid)
     browsers_[browser].state = SessionState::kEither;
-  operators_.ask(
-      peer, {.method = "DELETE", .target = "/api/v1/session", .cookie = browsers_[browser].cookie},
-      [this, browser](const Operators::Answer& answer) {
-        if (answer.status == 200) browsers_[browser].state = SessionState::kEnded;
-      });
+  admin_.ask(peer,
+             {.method = "DELETE", .target = "/api/v1/session", .cookie = browsers_[browser].cookie},
+             [this, browser](const AdminClient::Answer& answer) {
+               if (answer.status == 200) browsers_[browser].state = SessionState::kEnded;
+             });
 }
 
 void SignInWorkload::revoke_operators(NodeIndex peer) {
-  operators_.ask(peer, {"DELETE", "/api/v1/sign-ins/token-operator", {}},
-                 [this, peer, earlier = browsers_.size()](const Operators::Answer& answer) {
-                   for (std::size_t i = 0; i < earlier && answer.status == 200; ++i) {
-                     if (browsers_[i].is_operator && browsers_[i].peer == peer)
-                       browsers_[i].state = SessionState::kEnded;
-                   }
-                 });
+  admin_.ask(peer, {"DELETE", "/api/v1/sign-ins/token-operator", {}},
+             [this, peer, earlier = browsers_.size()](const AdminClient::Answer& answer) {
+               for (std::size_t i = 0; i < earlier && answer.status == 200; ++i) {
+                 if (browsers_[i].is_operator && browsers_[i].peer == peer)
+                   browsers_[i].state = SessionState::kEnded;
+               }
+             });
 }
 
 void SignInWorkload::audit(const std::function<void(Duration)>& pass) {
   const auto statuses = std::make_shared<std::vector<std::set<int>>>(browsers_.size());
   for (std::size_t i = 0; i < browsers_.size(); ++i) {
     for (NodeIndex peer = 0; peer < options_.nodes; ++peer) {
-      operators_.ask(
-          peer, {.method = "GET", .target = "/api/v1/session", .cookie = browsers_[i].cookie},
-          [statuses, i](const Operators::Answer& answer) { (*statuses)[i].insert(answer.status); });
+      admin_.ask(peer,
+                 {.method = "GET", .target = "/api/v1/session", .cookie = browsers_[i].cookie},
+                 [statuses, i](const AdminClient::Answer& answer) {
+                   (*statuses)[i].insert(answer.status);
+                 });
     }
   }
   pass(5s);

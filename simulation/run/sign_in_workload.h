@@ -9,19 +9,19 @@
 
 #include "simulation/core/coverage.h"
 #include "simulation/core/random_stream.h"
-#include "simulation/operators/operators.h"
+#include "simulation/operators/admin_client.h"
 
 namespace simulation {
 
 class SignInWorkload {
  public:
   SignInWorkload(const Options& options, Scheduler& scheduler, Coverage& coverage, Verdict& verdict,
-                 Operators& operators)
+                 AdminClient& admin)
       : options_(options),
         scheduler_(scheduler),
         coverage_(coverage),
         verdict_(verdict),
-        operators_(operators) {}
+        admin_(admin) {}
 
   void schedule();
 
@@ -46,7 +46,7 @@ class SignInWorkload {
   Scheduler& scheduler_;
   Coverage& coverage_;
   Verdict& verdict_;
-  Operators& operators_;
+  AdminClient& admin_;
   RandomStream random_{options_.seed, "sign-ins"};
   std::vector<Browser> browsers_;
 };

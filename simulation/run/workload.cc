@@ -108,14 +108,13 @@ class AuditedWebhooks final : public Workload {
 
 std::vector<std::unique_ptr<Workload>> make_workloads(const WorkloadContext& context) {
   std::vector<std::unique_ptr<Workload>> all;
-  all.push_back(std::make_unique<AlertWorkload>(
-      context.plan, context.cluster.machines(), context.cluster.placement(), context.scheduler,
-      context.coverage, context.verdict, context.operators));
+  all.push_back(std::make_unique<AlertWorkload>(context.plan, context.cluster.machines(),
+                                                context.cluster.placement(), context.scheduler,
+                                                context.coverage, context.verdict, context.admin));
   all.push_back(std::make_unique<AccessWorkload>(context));
   all.push_back(std::make_unique<PagingWorkload>(context));
   all.push_back(std::make_unique<ModelWorkload>(context.plan, context.cluster, context.scheduler,
-                                                context.coverage, context.verdict,
-                                                context.operators));
+                                                context.coverage, context.verdict, context.admin));
   all.push_back(std::make_unique<AuditedFollowing>(context));
   all.push_back(std::make_unique<AuditedPersonas>(context));
   all.push_back(std::make_unique<AuditedIncidents>(context));

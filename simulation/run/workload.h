@@ -11,7 +11,7 @@
 #include "simulation/cluster/cluster.h"
 #include "simulation/cluster/store_view.h"
 #include "simulation/core/failure.h"
-#include "simulation/operators/operators.h"
+#include "simulation/operators/admin_client.h"
 
 namespace simulation {
 
@@ -47,7 +47,7 @@ struct WorkloadContext {
   Scheduler& scheduler;
   Coverage& coverage;
   Verdict& verdict;
-  Operators& operators;
+  AdminClient& admin;
   Oracle& oracle;
   std::function<bool()> fault_free;    // Whether no fault is active or recent.
   std::function<void(Duration)> pass;  // Runs the cluster for some time.

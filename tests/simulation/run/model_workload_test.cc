@@ -45,8 +45,8 @@ class ModelChecks : public testing::Test {
         "channel/T1/C1", {.request = {1, 2}, .time = kRunBegins, .actor = "U1", .events = {{}}});
     nlohmann::json body;
     body["lines"].push_back(nlohmann::json::parse(node::to_line(record)));
-    operators.ask(0, {"POST", "/import", body},
-                  [](const auto& answer) { EXPECT_EQ(answer.status, 200) << answer.body; });
+    admin.ask(0, {"POST", "/import", body},
+              [](const auto& answer) { EXPECT_EQ(answer.status, 200) << answer.body; });
     pass(50s);
   }
 
@@ -83,9 +83,8 @@ options nodes=2 models=1 length_us=70000000
   Coverage coverage;
   Verdict verdict;
   Cluster cluster{plan.options, scheduler, trace, coverage};
-  OperatorChecker checker{cluster, scheduler, coverage, verdict};
-  Operators operators{plan, cluster, scheduler, coverage, checker, {}};
-  ModelWorkload workload{plan, cluster, scheduler, coverage, verdict, operators};
+  AdminClient admin{cluster, scheduler};
+  ModelWorkload workload{plan, cluster, scheduler, coverage, verdict, admin};
 };
 
 TEST_F(ModelChecks, ABackFillCountsEventsThatArrivedBeforeTheirDocument) {

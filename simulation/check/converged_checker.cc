@@ -1,7 +1,7 @@
-// The Oracle's checks of the converged state.
+#include "simulation/check/converged_checker.h"
+
 #include <algorithm>
 
-#include "simulation/check/oracle.h"
 #include "simulation/check/requested_writes.h"
 #include "simulation/check/task_paths.h"
 #include "simulation/plan/incidents.h"
@@ -25,124 +25,125 @@ bool has_label(const DocumentView& document, std::string_view id, const std::str
 
 }  // namespace
 
-void Oracle::check_converged(Time at, const StoreView& converged, const VisibleValues& shown,
+void ConvergedChecker::check(const StoreView& converged, const VisibleValues& shown,
                              const std::vector<StoreView>& rest) {
   const auto details = converged.details();
-  const History history(plan_, details);
+  const History history(log_.plan, details);
   const TimelineCounts recorded = converged.timeline_counts();
-  check_acknowledged(at, recorded, details, rest);
-  check_records(at, recorded, history, details);
-  check_tasks_kept(at, converged, rest);
+  check_acknowledged(recorded, details, rest);
+  check_records(recorded, history, details);
+  check_tasks_kept(converged, rest);
   lost_.add_unreachable(converged, details, rest);
   lost_.add_repaired(converged, details);
-  check_presses(at, details);
-  check_model(at, converged, history);
-  check_history(at, history);
-  check_shown(at, converged, shown, history, details);
-  check_labels(at, converged, rest);
+  check_presses(details);
+  check_model(converged, history);
+  check_history(history);
+  check_shown(converged, shown, history, details);
+  check_labels(converged, rest);
 }
 
-void Oracle::check_tasks_kept(Time at, const StoreView& converged,
-                              const std::vector<StoreView>& rest) {
-  for (const auto& [index, label] : labels_) {
-    const Command& command = plan_.commands[index];
-    const crdt::RequestId request = request_of(index);
-    const bool excuse = lost_.has_request(request) || is_forgotten(index);
+void ConvergedChecker::check_tasks_kept(const StoreView& converged,
+                                        const std::vector<StoreView>& rest) {
+  for (const auto& [index, label] : log_.labels) {
+    const Command& command = log_.plan.commands[index];
+    const crdt::RequestId request = log_.request_of(index);
+    const bool excuse = lost_.has_request(request) || log_.is_forgotten(index);
     if (!coverage_.runs_unless(excuse, Check::kAcknowledgedChangeIsKept)) continue;
     const std::string path = slack::incident::existence_path(slack::incident::task_id(request));
-    const std::string key = document_of(index);
+    const std::string key = log_.document_of(index);
     const auto holds = [&](const StoreView& view) {
       if (!view.corruption.empty()) return true;  // A corrupted store may have it.
       const auto found = view.documents.find(key);
       return found != view.documents.end() && found->second.leaves.contains(path);
     };
     if (holds(converged) || std::any_of(rest.begin(), rest.end(), holds)) continue;
-    fail(at, Check::kAcknowledgedChangeIsKept, "there is no task of: " + description_of(command));
+    fail(Check::kAcknowledgedChangeIsKept, "there is no task of: " + description_of(command));
   }
 }
 
 // A task that was shown as "#7b" must have that number, and that suffix if one was shown, on the
 // converged nodes or on a node that never recovered.
-void Oracle::check_labels(Time at, const StoreView& converged, const std::vector<StoreView>& rest) {
-  for (const auto& [index, label] : labels_) {
-    const std::string key = document_of(index);
-    const bool excuse = is_unmodelled(key) || lost_.has_part_of(key);
+void ConvergedChecker::check_labels(const StoreView& converged,
+                                    const std::vector<StoreView>& rest) {
+  for (const auto& [index, label] : log_.labels) {
+    const std::string key = log_.document_of(index);
+    const bool excuse = log_.is_unmodelled(key) || lost_.has_part_of(key);
     if (!coverage_.runs_unless(excuse, Check::kLabelIsStable)) continue;
-    const std::string id = slack::incident::task_id(request_of(index));
+    const std::string id = slack::incident::task_id(log_.request_of(index));
     const auto means = [&, &shown = label](const StoreView& view) {
       const auto document = view.documents.find(key);
       return document != view.documents.end() && has_label(document->second, id, shown);
     };
     if (means(converged) || std::any_of(rest.begin(), rest.end(), means)) continue;
-    fail(
-        at, Check::kLabelIsStable,
-        "#" + label + " is no name of what was added by: " + description_of(plan_.commands[index]));
+    fail(Check::kLabelIsStable, "#" + label + " is no name of what was added by: " +
+                                    description_of(log_.plan.commands[index]));
   }
 }
 
 // Checks that each acknowledged change has a timeline record and a request record.
-void Oracle::check_acknowledged(Time at, const TimelineCounts& recorded,
-                                const History::Details& details,
-                                const std::vector<StoreView>& rest) {
+void ConvergedChecker::check_acknowledged(const TimelineCounts& recorded,
+                                          const History::Details& details,
+                                          const std::vector<StoreView>& rest) {
   std::set<crdt::RequestId> behind;  // Requests that nodes have which never recovered.
   for (const StoreView& other : rest) {
     for (const auto& [request, count] : other.timeline_counts()) behind.insert(request);
   }
-  for (const auto& [index, answer] : acknowledged_) {
-    const Command& command = plan_.commands[index];
-    const crdt::RequestId request = request_of(index);
+  for (const auto& [index, answer] : log_.acknowledged) {
+    const Command& command = log_.plan.commands[index];
+    const crdt::RequestId request = log_.request_of(index);
     const bool has_timeline = recorded.contains(request);
     const bool has_record = details.contains(request);
     const bool may_lack_both = lost_.has_request(request) || behind.contains(request);
     const bool may_lack_record =
-        lost_.has_record(request) || affected_.forked.contains(document_of(index));
+        lost_.has_record(request) || log_.affected.forked.contains(log_.document_of(index));
     const bool explained =
         has_timeline ? !has_record && (may_lack_both || may_lack_record) : may_lack_both;
-    if (!coverage_.runs_unless(explained || is_forgotten(index), Check::kAcknowledgedChangeIsKept))
+    if (!coverage_.runs_unless(explained || log_.is_forgotten(index),
+                               Check::kAcknowledgedChangeIsKept))
       continue;
     if (!has_timeline) {
-      fail(at, Check::kAcknowledgedChangeIsKept,
+      fail(Check::kAcknowledgedChangeIsKept,
            description_of(command) + ", acknowledged by " + letter_of(answer.second) + " at " +
                to_text(answer.first) + ", has left no timeline record");
     } else if (!has_record) {
-      fail(at, Check::kAcknowledgedChangeIsKept,
+      fail(Check::kAcknowledgedChangeIsKept,
            description_of(command) + " has left no request record");
     }
   }
 }
 
 // Compares the request records of each acknowledged change with its command and its answers.
-void Oracle::check_records(Time at, const TimelineCounts& recorded, const History& history,
-                           const History::Details& details) {
-  for (const auto& [index, answer] : acknowledged_) {
-    const auto found = details.find(request_of(index));
+void ConvergedChecker::check_records(const TimelineCounts& recorded, const History& history,
+                                     const History::Details& details) {
+  for (const auto& [index, answer] : log_.acknowledged) {
+    const auto found = details.find(log_.request_of(index));
     // check_acknowledged() covers a request that lacks one of its records.
     if (found == details.end() || !recorded.contains(found->first)) continue;
-    const bool forgotten = is_forgotten(index);
+    const bool forgotten = log_.is_forgotten(index);
     const bool handled_twice = found->second.size() > 1;
     if (handled_twice && !forgotten) coverage_.reach(Mark::kHandledTwice);
     if (coverage_.runs_unless(forgotten, Check::kCommandWritesOnlyItsFields)) {
-      check_effect(at, index, found->second);
+      check_effect(index, found->second);
     }
-    const auto repeated = repeated_answers_.find(index);
+    const auto repeated = log_.repeated_answers.find(index);
     const bool may_differ = forgotten || handled_twice;
-    if (repeated != repeated_answers_.end() &&
+    if (repeated != log_.repeated_answers.end() &&
         coverage_.runs_unless(may_differ, Check::kRetryGetsSameReply) &&
         !repeated->second.empty()) {
-      fail(at, Check::kRetryGetsSameReply,
-           description_of(plan_.commands[index]) + repeated->second);
+      fail(Check::kRetryGetsSameReply,
+           description_of(log_.plan.commands[index]) + repeated->second);
     }
-    const std::string key = document_of(index);
-    const bool excuse = is_unmodelled(key) || lost_.has_part_of(key);
+    const std::string key = log_.document_of(index);
+    const bool excuse = log_.is_unmodelled(key) || lost_.has_part_of(key);
     if (coverage_.runs_unless(excuse, Check::kCommandWritesAllItsFields)) {
-      check_all_done(at, index, found->second, history);
+      check_all_done(index, found->second, history);
     }
   }
 }
 
 // Checks that the request records list only writes that the command requested.
-void Oracle::check_effect(Time at, std::size_t index, const std::vector<Detail>& details) {
-  const Command& command = plan_.commands[index];
+void ConvergedChecker::check_effect(std::size_t index, const std::vector<Detail>& details) {
+  const Command& command = log_.plan.commands[index];
   const std::vector<RequestedWrite> asked = requested_writes(command);
   for (const Detail& detail : details) {
     for (const slack::incident::FieldChange& change : detail.changes) {
@@ -151,7 +152,7 @@ void Oracle::check_effect(Time at, std::size_t index, const std::vector<Detail>&
                (field.value.empty() || field.value == change.value);
       });
       if (wanted) continue;
-      fail(at, Check::kCommandWritesOnlyItsFields,
+      fail(Check::kCommandWritesOnlyItsFields,
            description_of(command) + " wrote " + change.path + " = " + change.value);
     }
   }
@@ -159,10 +160,10 @@ void Oracle::check_effect(Time at, std::size_t index, const std::vector<Detail>&
 
 // Checks that the command wrote every requested field of each task that it changed. It may omit a
 // value that is the default or that some request has written.
-void Oracle::check_all_done(Time at, std::size_t index, const std::vector<Detail>& details,
-                            const History& history) {
-  const Command& command = plan_.commands[index];
-  const std::string key = document_of(index);
+void ConvergedChecker::check_all_done(std::size_t index, const std::vector<Detail>& details,
+                                      const History& history) {
+  const Command& command = log_.plan.commands[index];
+  const std::string key = log_.document_of(index);
   std::set<std::string, std::less<>> written;
   std::set<std::string> tasks;
   for (const Detail& detail : details) {
@@ -179,7 +180,7 @@ void Oracle::check_all_done(Time at, std::size_t index, const std::vector<Detail
       if (written.contains(path) || field.is_default || history.written(key, path, field.value)) {
         continue;
       }
-      fail(at, Check::kCommandWritesAllItsFields,
+      fail(Check::kCommandWritesAllItsFields,
            description_of(command) + " did not write " + path + " = " + field.value);
     }
   }
@@ -187,12 +188,12 @@ void Oracle::check_all_done(Time at, std::size_t index, const std::vector<Detail
 
 // A press must change the task that the button belonged to. It must not replace a status that was
 // set after the board was shown.
-void Oracle::check_presses(Time at, const History::Details& details) {
-  for (const auto& [index, seen] : pressed_) {
-    const Command& command = plan_.commands[index];
-    const auto found = details.find(request_of(index));
+void ConvergedChecker::check_presses(const History::Details& details) {
+  for (const auto& [index, seen] : log_.pressed) {
+    const Command& command = log_.plan.commands[index];
+    const auto found = details.find(log_.request_of(index));
     if (found == details.end()) continue;
-    const bool excuse = is_unmodelled(document_of(index));
+    const bool excuse = log_.is_unmodelled(log_.document_of(index));
     const auto was_shown = [&known = seen.status](const slack::incident::OldValue& old_value) {
       return std::find(known.begin(), known.end(), old_value.dot) != known.end();
     };
@@ -200,13 +201,12 @@ void Oracle::check_presses(Time at, const History::Details& details) {
       for (const slack::incident::FieldChange& change : detail.changes) {
         if (coverage_.runs_unless(excuse, Check::kButtonChangesItsOwnTask) &&
             task_in(change.path) != seen.task) {
-          fail(at, Check::kButtonChangesItsOwnTask,
-               description_of(command) + " wrote " + change.path);
+          fail(Check::kButtonChangesItsOwnTask, description_of(command) + " wrote " + change.path);
         }
         const bool status = change.path == slack::incident::status_path(seen.task);
         if (!status || !coverage_.runs_unless(excuse, Check::kButtonKeepsNewerStatus)) continue;
         if (std::ranges::all_of(change.old_values, was_shown)) continue;
-        fail(at, Check::kButtonKeepsNewerStatus,
+        fail(Check::kButtonKeepsNewerStatus,
              description_of(command) + " wrote " + change.path + " = " + change.value);
       }
     }
@@ -214,25 +214,25 @@ void Oracle::check_presses(Time at, const History::Details& details) {
 }
 
 // Checks that a request wrote the stored value, and that none has replaced it.
-void Oracle::check_value(Time at, const std::string& key, const crdt::Leaf& leaf,
-                         const History& history) {
-  const bool unmodelled = is_unmodelled(key);
+void ConvergedChecker::check_value(const std::string& key, const crdt::Leaf& leaf,
+                                   const History& history) {
+  const bool unmodelled = log_.is_unmodelled(key);
   const auto& later = history.replacements_of(key, leaf.dot);
   // A replacement that was lost with its writer's disk does not count.
   const auto is_lost = [&](const crdt::Dot& dot) { return lost_.has_value(key, dot); };
   const bool replacements_lost = !later.empty() && std::ranges::all_of(later, is_lost);
   if (coverage_.runs_unless(unmodelled || replacements_lost, Check::kReplacedValueStaysReplaced) &&
       !later.empty()) {
-    fail(at, Check::kReplacedValueStaysReplaced, describe_value(leaf.path, leaf.value, key));
+    fail(Check::kReplacedValueStaysReplaced, describe_value(leaf.path, leaf.value, key));
   }
   const bool written = history.written(key, leaf.dot);
   const bool record_lost = !written && lost_.has_record_of(key, leaf.dot);
   if (coverage_.runs_unless(unmodelled || record_lost, Check::kValueWasRequested) && !written) {
-    fail(at, Check::kValueWasRequested, describe_value(leaf.path, leaf.value, key));
+    fail(Check::kValueWasRequested, describe_value(leaf.path, leaf.value, key));
   }
 }
 
-void Oracle::check_model(Time at, const StoreView& converged, const History& history) {
+void ConvergedChecker::check_model(const StoreView& converged, const History& history) {
   for (const auto& [key, document] : converged.documents) {
     if (is_of_incident_workload(key)) continue;
     std::set<crdt::Dot> live;
@@ -240,23 +240,23 @@ void Oracle::check_model(Time at, const StoreView& converged, const History& his
       if (!path.starts_with(kTaskPaths)) continue;
       for (const crdt::Leaf& leaf : siblings) {
         live.insert(leaf.dot);
-        check_value(at, key, leaf, history);
+        check_value(key, leaf, history);
       }
     }
     for (const crdt::Dot& dot : history.live_dots(key)) {
       const bool kept = live.contains(dot);
-      const bool excuse = is_unmodelled(key) || (!kept && lost_.has_value(key, dot));
+      const bool excuse = log_.is_unmodelled(key) || (!kept && lost_.has_value(key, dot));
       if (!coverage_.runs_unless(excuse, Check::kValueIsKeptUntilReplaced) || kept) continue;
-      fail(
-          at, Check::kValueIsKeptUntilReplaced,
-          "what " + description_of(plan_.commands[*history.writer(key, dot)]) + " wrote in " + key);
+      fail(Check::kValueIsKeptUntilReplaced,
+           "what " + description_of(log_.plan.commands[*history.writer(key, dot)]) + " wrote in " +
+               key);
     }
   }
 }
 
 // A second handling of a request on another peer must not hide a change that saw the first.
-void Oracle::check_shown(Time at, const StoreView& converged, const VisibleValues& shown,
-                         const History& history, const History::Details& details) {
+void ConvergedChecker::check_shown(const StoreView& converged, const VisibleValues& shown,
+                                   const History& history, const History::Details& details) {
   for (const auto& [place, dot] : shown) {
     const auto& [key, path] = place;
     const auto author = history.writer(key, dot);
@@ -269,38 +269,35 @@ void Oracle::check_shown(Time at, const StoreView& converged, const VisibleValue
       if (seen != leaves.end() && rival.value == seen->value) continue;
       const auto found = details.find(rival.origin.request);
       const bool once = found != details.end() && found->second.size() == 1;
-      if (!once || !coverage_.runs_unless(is_unmodelled(key), Check::kRetryHidesNoLaterChange))
+      if (!once || !coverage_.runs_unless(log_.is_unmodelled(key), Check::kRetryHidesNoLaterChange))
         continue;
       if (!history.saw(key, rival.dot, *author)) continue;
-      fail(at, Check::kRetryHidesNoLaterChange,
-           description_of(plan_.commands[*author]) + " is shown, not " + rival.value);
+      fail(Check::kRetryHidesNoLaterChange,
+           description_of(log_.plan.commands[*author]) + " is shown, not " + rival.value);
     }
   }
 }
 
 // A request must not replace its own earlier write, or the write of a request that was signed
 // later.
-void Oracle::check_history(Time at, const History& history) {
+void ConvergedChecker::check_history(const History& history) {
   for (const auto& [command, twice] : history.applied_twice()) {
-    const bool excuse = is_unmodelled(document_of(command));
+    const bool excuse = log_.is_unmodelled(log_.document_of(command));
     if (!coverage_.runs_unless(excuse, Check::kRequestIsAppliedOnce) || !twice) continue;
-    fail(at, Check::kRequestIsAppliedOnce,
-         description_of(plan_.commands[command]) + " has seen itself");
+    fail(Check::kRequestIsAppliedOnce,
+         description_of(log_.plan.commands[command]) + " has seen itself");
   }
-  const auto signed_at = [&](std::size_t command) -> const std::set<std::int64_t>& {
-    return signed_at_[request_of(command)];
-  };
   for (const auto& [late, early] : history.replacements()) {
-    if (plan_.commands[early].text.starts_with("add ")) continue;  // Any edit beats a create.
-    const auto& own = signed_at(late);
-    const auto& others = signed_at(early);
-    if (own.empty() || others.empty()) continue;
-    if (!coverage_.runs_unless(is_unmodelled(document_of(late)), Check::kLaterRequestWins))
+    if (log_.plan.commands[early].text.starts_with("add ")) continue;  // Any edit beats a create.
+    const auto own = log_.signed_at.find(log_.request_of(late));
+    const auto others = log_.signed_at.find(log_.request_of(early));
+    if (own == log_.signed_at.end() || others == log_.signed_at.end()) continue;
+    if (!coverage_.runs_unless(log_.is_unmodelled(log_.document_of(late)),
+                               Check::kLaterRequestWins))
       continue;
-    if (*own.rbegin() >= *others.begin()) continue;
-    fail(at, Check::kLaterRequestWins,
-         description_of(plan_.commands[late]) +
-             " replaced: " + description_of(plan_.commands[early]));
+    if (*own->second.rbegin() >= *others->second.begin()) continue;
+    fail(Check::kLaterRequestWins, description_of(log_.plan.commands[late]) +
+                                       " replaced: " + description_of(log_.plan.commands[early]));
   }
 }
 

@@ -1,4 +1,4 @@
-// Runs in which an operator's roster change is refused at first.
+// Runs in which an operator's roster change is refused or lost at first.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -12,7 +12,7 @@ using namespace simulation;
 
 // The first peer cannot store the removal, and the next one does not know the node yet. If the step
 // ended there, a member would be left out of all later checks.
-TEST(OperatorsOfPeers, RetryARefusedRemovalAtAPeerThatDoesNotKnowTheNode) {
+TEST(LostOperatorSteps, RetryARefusedRemovalAtAPeerThatDoesNotKnowTheNode) {
   const auto plan = parse_plan(
       "options seed=1 nodes=5 members=4 length_us=40000000 faults=partition,disk-full\n"
       "0:01.000000 order invite about=t1 token= to=a,b\n"
@@ -35,7 +35,7 @@ TEST(OperatorsOfPeers, RetryARefusedRemovalAtAPeerThatDoesNotKnowTheNode) {
 // Only c knows that d has joined, and c is being removed, so the operator erases d and repeats the
 // join. With some seeds, c still passes on the erased node's entry. If that node stayed a member,
 // the board would rightly keep its warning about a partition.
-TEST(OperatorsOfPeers, RemoveTheErasedNodeWhenTheyRepeatAJoin) {
+TEST(LostOperatorSteps, RemoveTheErasedNodeBeforeRepeatingAJoin) {
   for (int seed = 1; seed <= 6; ++seed) {
     const auto plan = parse_plan(
         "options seed=" + std::to_string(seed) +
