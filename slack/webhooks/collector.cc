@@ -50,7 +50,7 @@ void Collector::request_review(const ChannelId& id, const Activity& activity, st
                           types.contains(kFollowUpReopened);
   for (const Event& event : activity.events) {
     const bool declares = event.type == EventType::kDeclared;
-    if (!declares && !(follow_ups && concerns_follow_ups(event.type))) continue;
+    if (!declares && !(follow_ups && concerns_follow_ups(event))) continue;
     if (!reviews_.items().contains(id)) reviews_.set_row(id, row);
     if (declares || event.type == EventType::kResolved) reviews_.at(id) = activity.time;
     reviews_.wait_until(id, pipeline_.now() + kReviewDelay);
@@ -76,7 +76,7 @@ bool Collector::review(const ChannelId& id) {
   const Incident incident = read_incident(**document, id);
   if (!milestone && incident.phase.shown == nullptr) return true;
   // Without the incidents that were merged into this one: their messages keep their own ids.
-  const auto history = load_history(pipeline_.context, id, crdt::Document());
+  const auto history = load_history(pipeline_.context, id, crdt::Document(), {}, Handlings::kAll);
   if (!history) return false;
   const crdt::WallTime trigger = milestone.value_or(crdt::WallTime::max());
   for (const Activity& activity : *history) {
@@ -87,7 +87,8 @@ bool Collector::review(const ChannelId& id) {
   const auto created = pipeline_.subscription.find(kFollowUpCreated);
   const bool selected = created != pipeline_.subscription.end();
   const crdt::WallTime since = selected ? std::min(created->second, trigger) : crdt::WallTime{};
-  queue(follow_up_messages(id, *history, since), row, trigger);
+  const StatusSet& statuses = pipeline_.settings.get(pipeline_.context).statuses;
+  queue(follow_up_messages(id, *history, statuses, since), row, trigger);
   return true;
 }
 

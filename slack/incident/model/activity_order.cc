@@ -31,7 +31,8 @@ std::optional<Activity> ActivityOrder::take(std::uint64_t second) {
     const auto& [order, id] = next.key();
     Request& request = state_of(id);
     const auto* entry = std::get_if<crdt::Bytes>(&next.mapped());
-    if (request.taken || (entry != nullptr && request.first_typed <= order.second)) continue;
+    if (request.taken && (entry != nullptr || handlings_ == Handlings::kFirst)) continue;
+    if (entry != nullptr && request.first_typed <= order.second) continue;
     request.taken = true;
     if (entry != nullptr) return derive_activity(decode_entry(*entry).value());
     return std::get<Activity>(std::move(next.mapped()));

@@ -4,13 +4,12 @@
 #include <deque>
 
 #include "slack/feature/timeline_key.h"
-#include "slack/incident/model/activity_order.h"
 #include "slack/incident/model/incident.h"
 
 namespace slack::incident {
 
-History to_history(const std::vector<crdt::Bytes>& records) {
-  ActivityOrder order;
+History to_history(const std::vector<crdt::Bytes>& records, Handlings handlings) {
+  ActivityOrder order(handlings);
   for (const crdt::Bytes& record : records) order.add(record);
   History history;
   while (auto activity = order.take()) history.push_back(*std::move(activity));
@@ -18,7 +17,8 @@ History to_history(const std::vector<crdt::Bytes>& records) {
 }
 
 crdt::Result<History> load_history(FeatureContext& context, const ChannelId& id,
-                                   const crdt::Document& document, crdt::WallTime since) {
+                                   const crdt::Document& document, crdt::WallTime since,
+                                   Handlings handlings) {
   std::vector<ChannelId> incidents = sources_of(document);
   incidents.push_back(id);
   std::vector<crdt::Bytes> records;
@@ -35,7 +35,7 @@ crdt::Result<History> load_history(FeatureContext& context, const ChannelId& id,
     if (!read) return read.error();
     std::ranges::move(newest, std::back_inserter(records));
   }
-  return to_history(records);
+  return to_history(records, handlings);
 }
 
 std::set<crdt::RequestId> undone_requests(const History& history) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "slack/feature/context.h"
+#include "slack/incident/model/activity_order.h"
 #include "slack/incident/model/events.h"
 #include "slack/incident/model/legacy.h"
 #include "slack/incident/vocabulary/channel_key.h"
@@ -17,13 +18,15 @@ inline constexpr std::size_t kHistoryRecordsMax = 20'000;
 using History = std::vector<Activity>;
 
 // Builds a history from timeline records, by the rules of ActivityOrder.
-[[nodiscard]] History to_history(const std::vector<crdt::Bytes>& records);
+[[nodiscard]] History to_history(const std::vector<crdt::Bytes>& records,
+                                 Handlings handlings = Handlings::kFirst);
 
 // Reads the activities since `since` of the incident and of those merged into it. Leaves document
 // pointers valid. Fails if a record is corrupt.
 [[nodiscard]] crdt::Result<History> load_history(FeatureContext& context, const ChannelId& id,
                                                  const crdt::Document& document,
-                                                 crdt::WallTime since = {});
+                                                 crdt::WallTime since = {},
+                                                 Handlings handlings = Handlings::kFirst);
 
 // Returns the requests that have been undone and not redone.
 [[nodiscard]] std::set<crdt::RequestId> undone_requests(const History& history);

@@ -41,6 +41,21 @@ TEST(WebhookRun, DeliversEveryEventOnceWhereANodeCannotReachAnEndpoint) {
   }
 }
 
+// Two peers handle the resolution. Only c knows that a later status has kept the task open.
+TEST(WebhookRun, DeliversAFollowUpThatOneSideBelievedCanceled) {
+  const Plan plan = parse_plan(R"plan(
+options nodes=3 incidents=1 webhooks=2 length_us=30000000
+0:05.000000 incident user=UI1 channel=CI1 to=a text=/ir declare Outage k1x sev 1
+0:10.000000 fault partition for=0:01.500000 nodes=c
+0:10.100000 incident user=UI1 channel=CI1 to=a text=/ir cancel 1
+0:11.100000 incident user=UI2 channel=CI1 to=c text=/ir 1 !green
+0:11.200000 incident user=UI2 channel=CI1 to=c text=/ir add job k2x
+0:11.300000 incident user=UI1 channel=CI1 to=a doubles=c@0:00.010000 text=/ir resolve
+)plan")
+                        .value();
+  EXPECT_EQ(run(plan, {}).failure.value_or(Failure{}).detail, "");
+}
+
 class WebhookChecks : public testing::Test {
  protected:
   WebhookChecks() {

@@ -346,6 +346,23 @@ TEST(Webhooks, ATrackerLearnsWhatAnotherSideDidToTheTasksOfAResolvedIncident) {
                                                 "followup.created unseen"));
 }
 
+TEST(Webhooks, ATrackerLearnsThatAnotherSideKeptAFinishedFollowUpOpen) {
+  Site site({endpoint_named("hook", {"followup.*"})});
+  for (const char* text : {"declare Down", "add disputed", "resolve"}) site.ir(text);
+  site.hook.run(3s);
+  site.isolate(2);
+  site.hook.run(10s);
+  site.ir("cancel 1");
+  site.hook.run(3s);
+  site.ir("1 !green", 2);
+  site.hook.run(3s);
+  site.cluster.heal();
+  site.hook.run(30s);
+  EXPECT_THAT(site.hook.accepted(),
+              ElementsAre("followup.created disputed", "followup.finished disputed",
+                          "followup.reopened disputed"));
+}
+
 TEST(Webhooks, WithoutSlackAnIncidentOfUnknownPrivacyWaitsVisibly) {
   Site site({endpoint_named("hook", {}, false)});
   site.ir("add no incident here", 0, "C2");
