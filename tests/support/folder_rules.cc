@@ -43,9 +43,9 @@ const std::vector<std::string_view> kFolderOrder = {
     "node/bench/load", "node/bench",
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
-    "simulation/check", "simulation/replication", "simulation/audit", "simulation/incident",
-    "simulation/operators", "simulation/paging", "simulation/follow", "simulation/run",
-    "simulation/report", "simulation/cli", "simulation/maelstrom",
+    "simulation/nemesis", "simulation/check", "simulation/replication", "simulation/audit",
+    "simulation/incident", "simulation/operators", "simulation/paging", "simulation/follow",
+    "simulation/run", "simulation/report", "simulation/cli", "simulation/maelstrom",
 };
 // clang-format on
 
