@@ -116,7 +116,8 @@ void JoinSteps::start_over(std::size_t step, const gossip::Member& node) {
 
 // Stops the machine's process and erases its disk.
 void JoinSteps::wipe(NodeIndex machine) {
-  if (state_steps_.force_removed().contains(machine) || run_.cluster.placement().is_member(machine))
+  if (state_steps_.abandoned_stores().contains(machine) ||
+      run_.cluster.placement().is_member(machine))
     run_.hooks.on_loss(machine);
   if (run_.cluster.machine(machine).running())
     run_.cluster.machine(machine).process().crash(CrashKind::kProcess);

@@ -37,8 +37,8 @@ class Operators {
   [[nodiscard]] std::string unfinished_steps() const { return steps_.unfinished_steps(); }
   // Whether the last membership change has had time to reach every peer.
   [[nodiscard]] bool fault_free() const;
-  // The machines that were removed by force. They may still hold unreplicated data.
-  [[nodiscard]] const std::set<NodeIndex>& force_removed() const { return states_.force_removed(); }
+  // Returns the removed machines that may hold unreplicated data.
+  [[nodiscard]] std::set<NodeIndex> abandoned_stores() const { return states_.abandoned_stores(); }
   // Returns the contents of exports that are still to be imported.
   [[nodiscard]] std::vector<Outline> files_to_import() const { return files_.files_to_import(); }
 

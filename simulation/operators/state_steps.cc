@@ -104,7 +104,10 @@ void StateSteps::sign(std::size_t step, NodeIndex peer, const json& row, RosterS
   if (removes) {
     if (run_.plan.operator_steps[step].kind == OperatorAction::kForceRemove)
       force_removed_.insert(machine);
-    if (runs_there) run_.cluster.placement().set_role(machine, MachineRole::kRemoved);
+    if (runs_there) {
+      run_.cluster.placement().set_role(machine, MachineRole::kRemoved);
+      removed_generations_[machine] = run_.cluster.machine(machine).store_generation();
+    }
     leaving_.insert_or_assign(machine, member.node_key);
     run_.checker.removed(machine, member.node_key, entry.key);
   }
@@ -177,8 +180,17 @@ void StateSteps::remove_erased_node(std::size_t step, gossip::Member member,
 
 void StateSteps::forget_machine(NodeIndex machine) {
   force_removed_.erase(machine);
+  removed_generations_.erase(machine);
   drained_.erase(machine);
   versions_.erase(machine);
+}
+
+std::set<NodeIndex> StateSteps::abandoned_stores() const {
+  std::set<NodeIndex> machines = force_removed_;
+  for (const auto& [machine, generation] : removed_generations_) {
+    if (run_.cluster.machine(machine).store_generation() != generation) machines.insert(machine);
+  }
+  return machines;
 }
 
 }  // namespace simulation

@@ -34,8 +34,9 @@ class StateSteps {
 
   // Whether the removal of the machine's node is signed, but not confirmed yet.
   [[nodiscard]] bool is_leaving(NodeIndex machine) const { return leaving_.contains(machine); }
-  // The machines that were removed by force. They may still hold unreplicated data.
-  [[nodiscard]] const std::set<NodeIndex>& force_removed() const { return force_removed_; }
+  // Returns the removed machines that may hold unreplicated data. They were removed by force, or
+  // their store was replaced afterwards, so that their node can work on without knowing of it.
+  [[nodiscard]] std::set<NodeIndex> abandoned_stores() const;
 
  private:
   [[nodiscard]] bool runs_on(NodeIndex machine, const gossip::PublicKey& node) const;
@@ -48,6 +49,8 @@ class StateSteps {
   RosterDecisions& decisions_;
   gossip::SigningSeed seed_;
   std::set<NodeIndex> force_removed_;
+  // By machine: the store generation when its node was removed.
+  std::map<NodeIndex, std::uint64_t> removed_generations_;
   std::map<NodeIndex, gossip::PublicKey> leaving_;
   std::set<gossip::PublicKey> handing_over_;  // The leaving nodes that are removed without force.
   std::set<NodeIndex> drained_;               // Machines that get no requests.

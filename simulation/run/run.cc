@@ -100,7 +100,7 @@ class Runner {
     if (passing()) finish_operator_steps();
     if (passing()) finish_traffic();
     if (passing()) recovery_.converge();
-    for (const NodeIndex node : operators_.force_removed()) on_loss(node);
+    for (const NodeIndex node : operators_.abandoned_stores()) on_loss(node);
     if (passing()) note_broken_stores();
     if (passing()) check_removed();
     audit_workloads(&Workload::audit);

@@ -54,4 +54,22 @@ TEST(LostOperatorSteps, RemoveTheErasedNodeBeforeRepeatingAJoin) {
   }
 }
 
+// The restored disk has the task, but neither its board nor the removal. While c is cut off, it
+// posts a second board, of which no member can learn.
+TEST(LostOperatorSteps, CountWhatARemovedNodeWritesAfterARollbackAsLost) {
+  const auto boards_checked = [](const std::string& fault) {
+    const auto plan = parse_plan(
+        "options seed=1 nodes=3 members=3 length_us=55000000 slack_calls=1 faults=rollback\n"
+        "0:05.000000 command trigger=1 user=U1 channel=C1 to=a doubles= text=add job\n"
+        "0:12.000000 order remove about=c token= to=a,b\n" +
+        fault);
+    const Report report = run(plan.value(), {});
+    EXPECT_FALSE(report.failure) << report.failure->detail;
+    return report.coverage.count(Check::kBoardsAreCurrent);
+  };
+  EXPECT_EQ(boards_checked(""), (CheckCount{.ran = 1}));
+  EXPECT_EQ(boards_checked("0:27.000000 fault rollback for=0:21.800000 nodes=c amount=3 salt=0\n"),
+            (CheckCount{.excused = 1}));
+}
+
 }  // namespace
