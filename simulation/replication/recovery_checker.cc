@@ -10,11 +10,16 @@
 namespace simulation {
 namespace {
 
-// A node may still sweep its log and update its incident index, once each.
-constexpr std::size_t kLateWritesMax = 2;
+// After the last change, a node may still sweep its log, update its incident index and update its
+// read models, once each.
+constexpr std::size_t kLateWritesMax = 3;
 // An operator's purge is repeated for changes that arrived after it. That is a write on every node,
 // and another sweep.
-constexpr std::size_t kLateWritesAfterPurgeMax = 2 * kLateWritesMax;
+constexpr std::size_t kLateWritesAfterPurgeMax = kLateWritesMax + 2;
+
+std::uint64_t outgoing_requests(Cluster& cluster) {
+  return cluster.api().calls() + cluster.outbound().webhooks().requests().size();
+}
 
 }  // namespace
 
@@ -92,17 +97,22 @@ void RecoveryChecker::check_quiescence() {
   const std::size_t late_writes_max =
       cluster.options().members > 0 ? kLateWritesAfterPurgeMax : kLateWritesMax;
   // Every board shows the latest change of membership, and Slack accepts only a few updates a
-  // minute.
-  const Time boards_until = now() + kBoardsMax;
+  // minute. A webhook whose response was lost is sent again.
+  const Time requests_until = now() + kBoardsMax;
   while (passing()) {
     wait_for_purge();
     const Time begin = now();
     const std::vector<std::uint64_t> before = writes();
-    const std::uint64_t calls = cluster.api().calls();
+    const std::uint64_t requests = outgoing_requests(cluster);
     const std::uint64_t sent = cluster.network().bytes_sent();
     context_.pass(kQuiet);
-    if (context_.archive.cutoff_moved_at() >= begin) continue;
-    if (cluster.api().calls() != calls && now() < boards_until) continue;
+    // A purge or a request is a new change, which has late writes of its own.
+    if (context_.archive.cutoff_moved_at() >= begin ||
+        (outgoing_requests(cluster) != requests && now() < requests_until)) {
+      std::ranges::fill(late_writes, 0);
+      busy_periods = 0;
+      continue;
+    }
     const std::vector<std::uint64_t> after = writes();
     if (after == before) return check_links(begin, sent);
     const bool too_long = ++busy_periods > kLateWritesMax * cluster.size();
