@@ -85,7 +85,8 @@ class Peer : public PeerLimits {
 
   // --- Durability of local writes ---
 
-  // Whether a live, linked peer was sent row `seq` and has not acknowledged it.
+  // Whether a linked peer was sent row `seq` and has not acknowledged it. A suspected peer counts,
+  // because it may be serving requests. Its link closes if it is declared dead.
   [[nodiscard]] bool awaited(std::uint64_t seq) const;
   // Speeds up holders(seq): sends delayed offers, and asks the peers without a link. Repeated calls
   // are throttled.

@@ -9,9 +9,8 @@
 namespace gossip {
 
 bool WriteTracker::awaited(std::uint64_t seq) const {
-  return std::ranges::any_of(links_, [&](const auto& entry) {
-    return entry.second.sender.awaits(seq) && detector_.alive(entry.second.key());
-  });
+  return std::ranges::any_of(links_,
+                             [&](const auto& entry) { return entry.second.sender.awaits(seq); });
 }
 
 void WriteTracker::inquire(crdt::Instant now, std::uint64_t seq) {

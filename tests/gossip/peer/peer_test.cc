@@ -37,6 +37,28 @@ TEST(Peer, APushIsAwaitedUntilEveryLinkedPeerAcknowledgesIt) {
   EXPECT_FALSE(mesh.peer(0).awaited(seq));
 }
 
+TEST(Peer, APushToASuspectIsAwaitedUntilItIsDeclaredDead) {
+  Mesh mesh(2, 1);
+  bool mute = false;
+  mesh.tap([&](std::size_t from, std::size_t, crdt::BytesView frame) {
+    return mute && from == 0 ? crdt::Bytes() : crdt::Bytes(frame);
+  });
+  mesh.pass(std::chrono::seconds(5));
+  mute = true;
+  const auto wait_until_node_0_is = [&](std::string_view state) {
+    for (int step = 0; step < 10'000; ++step) {
+      if (mesh.status(1).front().member == state) return true;
+      if (!mesh.deliver_one()) mesh.pass_time();
+    }
+    return false;
+  };
+  ASSERT_TRUE(wait_until_node_0_is("suspect"));
+  const std::uint64_t seq = mesh.write(1, "k", "p", "v");
+  EXPECT_TRUE(mesh.peer(1).awaited(seq));
+  ASSERT_TRUE(wait_until_node_0_is("dead"));
+  EXPECT_FALSE(mesh.peer(1).awaited(seq));
+}
+
 TEST(Peer, AChangeIsForwardedAroundABrokenLink) {
   Mesh mesh(3, 3);
   ASSERT_TRUE(mesh.settle());
