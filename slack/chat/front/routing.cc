@@ -50,7 +50,9 @@ std::size_t IncidentRouter::position_when_sent() const {
     const crdt::Document& document = document_at(at);
     if (crdt::is_handled(document, sender_.id)) return at;
     if (at > current_) continue;
-    const crdt::WallTime declared_at = read_incident(document, series_[at]).declared_at;
+    const Incident incident = read_incident(document, series_[at]);
+    if (!incident.declared) continue;  // It is current only because it has tasks.
+    const crdt::WallTime declared_at = incident.declared_at;
     if (declared_at + kMarkersLast < sender_.signed_at) return position;
     if (at == position && unix_seconds(sender_.signed_at) < unix_seconds(declared_at)) --position;
   }

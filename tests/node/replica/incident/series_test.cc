@@ -93,6 +93,21 @@ TEST_F(NextIncident, UndoFindsTheLatestChangeInAnyIncident) {
   EXPECT_THAT(team.ir("follow-ups"), HasSubstr("fix the alarm"));
 }
 
+TEST_F(NextIncident, GetsNoRetryOfAnEarlierRequestAfterItsDeclarationIsUndone) {
+  const std::string add = team.slack.client().command(team.now(), "U1", "/ir add call the vendor");
+  team.act(add);
+  team.run(5s);
+  team.ir("declare Search is slow");
+  team.ir("add add a replica", "U2");
+  team.run();
+  team.ir("undo");
+  team.run();
+  ASSERT_THAT(team.ir("list"), AllOf(HasSubstr("add a replica"), Not(HasSubstr("vendor"))));
+  team.act(add);
+  team.run();
+  EXPECT_THAT(team.ir("list"), Not(HasSubstr("vendor")));
+}
+
 TEST_F(NextIncident, APurgeHasToSayWhichIncident) {
   team.ir("declare Search is slow\nadd add a replica\nresolve");
   team.run();
