@@ -142,7 +142,8 @@ void JournalFile::remove_others() {
     const std::filesystem::path& path = entry.path();
     if (is_journal_name(path.filename().string()) && path != path_) others.push_back(path);
   }
-  for (const std::filesystem::path& path : others) std::filesystem::remove(path, error);
+  // The simulator intercepts unlink(), but not the call that std::filesystem::remove() makes.
+  for (const std::filesystem::path& path : others) ::unlink(path.c_str());
 }
 
 crdt::Result<crdt::Bytes> JournalFile::read(std::size_t slot, std::size_t count) {

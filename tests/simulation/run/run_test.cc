@@ -22,6 +22,17 @@ Plan short_plan(std::uint64_t seed, const std::string& faults, Duration length =
   return draw_plan(draw_options(options, false));
 }
 
+// The failed commit makes b replace its journal. The power loss undoes that.
+TEST(Run, ALyingDiskRestoresTheJournalThatItsOlderStoreNames) {
+  const auto plan = parse_plan(
+      "options seed=1 nodes=2 length_us=30000000 store=lmdb faults=lying-disk,disk-error\n"
+      "0:04.000000 fault lying-disk for=0:20.000000 nodes=b amount=0 salt=0\n"
+      "0:08.000000 fault disk-error for=0:01.000000 nodes=b amount=3 salt=0\n"
+      "0:09.000000 command trigger=1 user=U1 channel=C1 to=a doubles= text=add job 1\n"
+      "0:12.000000 command trigger=2 user=U1 channel=C1 to=a doubles= text=add job 2\n");
+  EXPECT_EQ(check_of(run(plan.value(), {}).failure), std::nullopt);
+}
+
 TEST(Run, WaitsForADuplicateThatIsDeliveredAfterTheEndOfThePlan) {
   const auto plan = parse_plan(
       "options nodes=2 slack_calls=0 length_us=5000000\n"
