@@ -106,6 +106,30 @@ TEST_F(ConsoleBehindTls, PublishesOnlyTheConsoleAndKeepsASessionThroughTheLossOf
   for (int i = 0; i < 3; ++i) EXPECT_EQ(peer_of(fetch("/api/v1/session")), peer_of(moved));
 }
 
+// A monitor that follows a redirect would take the console's 200 for a delivery.
+TEST_F(ConsoleBehindTls, RedirectsOnlyGetAndHead) {
+  using testing::AllOf;
+  using testing::HasSubstr;
+  using testing::StartsWith;
+  for (const char* option : {"--get", "--head"}) {
+    EXPECT_THAT(fetch("/", {option}), AllOf(StartsWith("HTTP/2 302"), HasSubstr("location: /ui/")));
+  }
+  const std::string key = new_routing_key();
+  for (const char* method : {"POST", "PUT"}) {
+    const auto deliver = [&](const std::string& path) {
+      return fetch(path, {"-X", method, "-H", "Authorization: GenieKey " + key, "--json",
+                          R"({"message": "Backup failed"})"});
+    };
+    for (const char* path : {"/", "/?apiKey=x"}) {
+      EXPECT_THAT(deliver(path), AllOf(StartsWith("HTTP/2 404"), HasSubstr("/api/v1/alerts/")))
+          << method << ' ' << path;
+    }
+    for (const char* path : {"/ui", "/ui/", "/api/v1/", "/v2/", "/alerts"}) {
+      EXPECT_THAT(deliver(path), StartsWith("HTTP/2 4")) << method << ' ' << path;
+    }
+  }
+}
+
 TEST_F(ConsoleBehindTls, TakesEventsFromCurlAndFromPagerDutysOwnClient) {
   const std::string key = new_routing_key();
   const std::string body = R"({"title": "Backup failed", "message": "Backup failed"})";

@@ -84,6 +84,7 @@ resource "aws_lb_listener" "this" {
 
     fixed_response {
       content_type = "text/plain"
+      message_body = "Not found. Send alerts to a path under /api/v1/alerts/ or /v2/."
       status_code  = "404"
     }
   }
@@ -130,6 +131,13 @@ resource "aws_lb_listener_rule" "console_home" {
   condition {
     path_pattern {
       values = ["/"]
+    }
+  }
+
+  # A monitor that posts to / would follow a redirect, and take the console's 200 for a delivery.
+  condition {
+    http_request_method {
+      values = ["GET", "HEAD"]
     }
   }
 

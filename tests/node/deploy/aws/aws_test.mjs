@@ -131,6 +131,19 @@ function threeZonesAreBehindTheRoutesOfHaproxy() {
   }
 }
 
+// A monitor that follows a redirect would take the console's 200 for a delivery.
+function onlyGetAndHeadAreRedirected() {
+  const redirects = resources("aws_lb_listener_rule")
+    .filter((rule) => rule.action.some((action) => action.type === "redirect"));
+  const methodsOf = (rule) => rule.condition
+    .flatMap((condition) => condition.http_request_method ?? [])
+    .flatMap((method) => method.values).sort();
+  assert.deepEqual(redirects.map(methodsOf), [["GET", "HEAD"]]);
+  for (const listener of resources("aws_lb_listener")) {
+    assert.equal(listener.default_action[0].fixed_response[0].status_code, "404");
+  }
+}
+
 let peers;
 const instanceIn = (folder, number) => new Instance(`${work}/${folder}`, `127.0.0.1${number}`,
   resources("aws_instance")[number].user_data);
@@ -319,7 +332,7 @@ try {
   await Promise.all([validatesBothModules, appliesTheGuidesExample].map(step));
   for (const action of [
     theReadOnlyPolicyHasNoWriteAction, theTrailRecordsTheBucketForNinetyDays,
-    threeZonesAreBehindTheRoutesOfHaproxy, peersWaitForTheirSecrets,
+    threeZonesAreBehindTheRoutesOfHaproxy, onlyGetAndHeadAreRedirected, peersWaitForTheirSecrets,
     aReloadAppliesOnlyValidSecrets, linksInPagesLeadToThePublicPort, invalidSettingsChangeNothing,
     motoEnforcesThePolicies, threePeersFormAClusterAndBackUp, dotSegmentsReachNoPrivateRoute,
     thePublicPortTakesOnlyAlertsWithAToken, theClusterFollowsUsersJson,
