@@ -18,9 +18,10 @@ namespace {
 using std::chrono::milliseconds;
 
 constexpr std::size_t kPayloadAlertsMax = 50'000;  // More than fit in the largest body.
+constexpr std::size_t kListedValuesMax = 100;      // Comparing two lists takes quadratic time.
 constexpr std::int64_t kTruncatedMax = 1'000'000'000;
 
-// As in Prometheus, a label with an empty value does not exist.
+// As in Prometheus, a label with an empty value does not exist. A list is several values.
 Labels read_labels(const ValueReader& object) {
   Labels labels;
   if (!object.json().is_object()) {
@@ -28,7 +29,10 @@ Labels read_labels(const ValueReader& object) {
     return labels;
   }
   for (const auto& item : object.json().items()) {
-    if (std::string value = scalar_text(item.value()); !value.empty()) {
+    if (item.value().is_array()) {
+      for (std::string& one : scalar_texts(item.value()))
+        labels.emplace(item.key(), std::move(one));
+    } else if (std::string value = scalar_text(item.value()); !value.empty()) {
       labels.emplace(item.key(), std::move(value));
     }
   }
@@ -45,7 +49,7 @@ bool read_is_resolved(const ValueReader& status, bool otherwise) {
 std::uint64_t fingerprint_of(const nlohmann::json& alert, const Labels& labels) {
   const std::string given = scalar_text(child(alert, "fingerprint"));
   if (const auto number = crdt::parse_integer<std::uint64_t>(given, 16)) return *number;
-  return crdt::request_id_of({given.empty() ? json_text(labels) : given}).high;
+  return crdt::request_id_of({given.empty() ? json_text(joined_labels(labels)) : given}).high;
 }
 
 std::vector<AlertLink> read_alert_links(const nlohmann::json& alert, const Labels& annotations) {
@@ -141,7 +145,7 @@ crdt::Result<Payload> parse_payload(std::string_view body) {
     root["groupKey"].fail("expected a string that identifies the group of alerts");
   }
   if (error) return *error;
-  if (payload.group_key.empty()) payload.group_key = json_text(payload.group_labels);
+  if (payload.group_key.empty()) payload.group_key = json_text(joined_labels(payload.group_labels));
   payload.truncated = static_cast<std::size_t>(std::clamp<std::int64_t>(
       number_at(*parsed, "truncatedAlerts").value_or(0), 0, kTruncatedMax));
   std::ranges::stable_sort(payload.alerts, {}, &Alert::id);
@@ -155,6 +159,20 @@ std::string scalar_text(const nlohmann::json& value) {
   if (value.is_null()) return {};
   return value.is_string() ? std::string(trim(value.get_ref<const std::string&>()))
                            : json_text(value);
+}
+
+std::vector<std::string> scalar_texts(const nlohmann::json& value) {
+  std::vector<std::string> texts;
+  const auto add = [&](const nlohmann::json& one) {
+    if (one.is_structured() || texts.size() == kListedValuesMax) return;
+    if (std::string text = scalar_text(one); !text.empty()) texts.push_back(std::move(text));
+  };
+  if (value.is_array()) {
+    std::ranges::for_each(value, add);
+  } else {
+    add(value);
+  }
+  return texts;
 }
 
 }  // namespace slack::alerts

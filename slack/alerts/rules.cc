@@ -30,6 +30,15 @@ constexpr std::pair<std::string_view, std::size_t> kSeverityWords[] = {
     {"low", 3},      {"none", 3},    {"notice", 3},      {"ticket", 3},   {"p4", 3},
     {"p5", 3},       {"average", 2}, {"information", 3}, {"debug", 3}};
 
+const Severity* severity_of_word(const Settings& settings, const std::string& word) {
+  if (const Severity* named = find_severity(settings, word)) return named;
+  for (const auto& [known, position] : kSeverityWords) {
+    if (known != word) continue;
+    return &settings.severities.at(std::min(position, settings.severities.size() - 1));
+  }
+  return nullptr;
+}
+
 void read_people(const ValueReader& item, Rule& rule) {
   constexpr std::string_view kPerson = R"(the id of a user or a user group, such as "U012AB3CD")";
   if (item["lead"].json().is_object()) {
@@ -123,13 +132,12 @@ crdt::Result<Rules> parse_rules(std::string_view json) {
 
 const Severity* severity_for(const Settings& settings, const Rule& rule, const Labels& labels) {
   if (const Severity* chosen = find_severity(settings, rule.severity)) return chosen;
-  const std::string word = to_lower(label_value(labels, "severity"));
-  if (const Severity* named = find_severity(settings, word)) return named;
-  for (const auto& [known, position] : kSeverityWords) {
-    if (known != word) continue;
-    return &settings.severities.at(std::min(position, settings.severities.size() - 1));
+  const Severity* highest = nullptr;  // The list of severities starts with the highest.
+  for (const std::string_view value : label_values(labels, "severity")) {
+    const Severity* one = severity_of_word(settings, to_lower(value));
+    if (one != nullptr && (highest == nullptr || one < highest)) highest = one;
   }
-  return nullptr;
+  return highest;
 }
 
 }  // namespace slack::alerts

@@ -50,7 +50,7 @@ struct Rules {
 // starts with the JSON path of the invalid value.
 [[nodiscard]] crdt::Result<Rules> parse_rules(std::string_view json);
 
-// Returns the rule's severity, or else the one for the alert's "severity" label, or nullptr.
+// Returns the rule's severity, or else the highest in the alert's "severity" label, or nullptr.
 [[nodiscard]] const Severity* severity_for(const Settings& settings, const Rule& rule,
                                            const Labels& labels);
 

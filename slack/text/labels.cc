@@ -9,28 +9,46 @@
 namespace slack {
 namespace {
 
-constexpr char kCutMark = '\x01';  // Ends a value that was cut. Only a "*" can match it.
+constexpr char kCutSuffix = '\x01';  // Ends a value that was cut. Only a "*" can match it.
 constexpr std::size_t kEncodedValueBytesMax = 200;
 constexpr std::size_t kEncodedLabelsBytesMax = 2000;
 
-// Removes from `kept` each label whose name differs only in case from one of `all` that it lacks.
-// label_value() would return it in place of that one.
-void drop_namesakes(Labels& kept, const Labels& all) {
-  std::set<std::string> lacking;
-  for (const auto& [name, value] : all) {
-    if (!kept.contains(name)) lacking.insert(to_lower(name));
-  }
-  std::erase_if(kept, [&](const auto& label) { return lacking.contains(to_lower(label.first)); });
-}
-
 }  // namespace
 
+std::vector<std::string_view> label_values(const Labels& labels, std::string_view name) {
+  std::vector<std::string_view> values;
+  for (const auto& [key, value] : labels) {
+    if (!value.empty() && equal_ignoring_case(key, name)) values.emplace_back(value);
+  }
+  return values;
+}
+
 std::string_view label_value(const Labels& labels, std::string_view name) {
-  if (const auto exact = labels.find(name); exact != labels.end()) return exact->second;
+  if (const auto [first, end] = labels.equal_range(name); first != end) return first->second;
   for (const auto& [key, value] : labels) {
     if (equal_ignoring_case(key, name)) return value;
   }
   return {};
+}
+
+std::map<std::string, std::string> joined_labels(const Labels& labels) {
+  std::map<std::string, std::string> joined;
+  for (const auto& [name, value] : std::set<Labels::value_type>(labels.begin(), labels.end())) {
+    std::string& text = joined[name];
+    text.append(text.empty() ? "" : ", ").append(value);
+  }
+  return joined;
+}
+
+void insert_label(Labels& labels, std::string name, std::string value) {
+  const auto [first, end] = labels.equal_range(name);
+  if (std::none_of(first, end, [&](const auto& label) { return label.second == value; }))
+    labels.emplace_hint(end, std::move(name), std::move(value));
+}
+
+void set_label(Labels& labels, std::string name, std::string value) {
+  std::erase_if(labels, [&](const auto& label) { return equal_ignoring_case(label.first, name); });
+  labels.emplace(std::move(name), std::move(value));
 }
 
 bool is_plain_label_name(std::string_view name) {
@@ -54,9 +72,12 @@ bool matches_pattern(std::string_view pattern, std::string_view value) {
 
 bool matches_labels(const LabelPatterns& patterns, const Labels& labels) {
   return std::ranges::all_of(patterns, [&](const auto& condition) {
-    const std::string value = to_lower(label_value(labels, condition.first));
+    const std::vector<std::string_view> values = label_values(labels, condition.first);
     return std::ranges::any_of(condition.second, [&](const std::string& pattern) {
-      return value.empty() ? pattern.empty() : matches_pattern(pattern, value);
+      if (pattern.empty()) return values.empty();
+      return std::ranges::any_of(values, [&](std::string_view value) {
+        return matches_pattern(pattern, to_lower(value));
+      });
     });
   });
 }
@@ -72,38 +93,39 @@ bool looks_like_regex(std::string_view pattern) {
 Labels common_labels(const Labels& a, const Labels& b) {
   Labels common;
   for (const auto& [name, value] : a) {
-    const auto other = b.find(name);
-    if (other == b.end()) continue;
-    const std::string prefix(value.begin(), std::ranges::mismatch(value, other->second).in1);
-    common[name] = value == other->second ? value : prefix + kCutMark;
+    const auto [first, end] = b.equal_range(name);
+    if (first == end) continue;
+    bool is_shared = false;
+    auto prefix_end = value.begin();
+    for (auto other = first; other != end; ++other) {
+      is_shared |= other->second == value;
+      prefix_end = std::max(prefix_end, std::ranges::mismatch(value, other->second).in1);
+    }
+    insert_label(common, name,
+                 is_shared ? value : std::string(value.begin(), prefix_end) + kCutSuffix);
   }
-  drop_namesakes(common, a);
-  drop_namesakes(common, b);
   return common;
 }
 
 std::string encode_labels(const Labels& labels) {
-  Labels fitting;
+  crdt::ByteWriter out;
   std::size_t room = kEncodedLabelsBytesMax;
   for (const auto& [name, value] : labels) {
     std::string kept = value.substr(0, kEncodedValueBytesMax);
-    if (kept.size() < value.size()) kept += kCutMark;
+    if (kept.size() < value.size()) kept += kCutSuffix;
     const std::size_t size = name.size() + kept.size() + 2;
     if (size > room) continue;
     room -= size;
-    fitting.emplace(name, std::move(kept));
+    out.length_prefixed(name).length_prefixed(kept);
   }
-  drop_namesakes(fitting, labels);
-  crdt::ByteWriter out;
-  for (const auto& [name, value] : fitting) out.length_prefixed(name).length_prefixed(value);
   return out.take();
 }
 
 Labels decode_labels(std::string_view bytes) {
   Labels labels;
   for (crdt::ByteReader in(bytes); in.left() > 0 && !in.bad();) {
-    const std::string name(in.length_prefixed());
-    labels[name] = in.length_prefixed();
+    std::string name(in.length_prefixed());
+    insert_label(labels, std::move(name), std::string(in.length_prefixed()));
   }
   return labels;
 }

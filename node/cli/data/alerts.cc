@@ -35,15 +35,14 @@ crdt::Result<nlohmann::json> delivery_of_labels(const std::vector<std::string>& 
   for (const std::string_view word : words) {
     const std::size_t equals = word.find('=');
     const std::string name(slack::trim(word.substr(0, equals)));
-    if (equals == std::string_view::npos || name.empty() || labels.contains(name)) {
-      return crdt::Error("expected each label once, as NAME=VALUE; found " +
-                         slack::quote_typed(word));
+    if (equals == std::string_view::npos || name.empty()) {
+      return crdt::Error("expected NAME=VALUE; found " + slack::quote_typed(word));
     }
     std::string_view value = slack::trim(word.substr(equals + 1));
     if (value.size() >= 2 && value.front() == '"' && value.back() == '"') {
       value = value.substr(1, value.size() - 2);
     }
-    labels[name] = value;
+    labels[name].push_back(value);
   }
   nlohmann::json body{{"groupKey", "muster alerts test"}};
   body["alerts"].push_back(

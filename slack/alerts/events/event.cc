@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "crdt/base/parse_integer.h"
 #include "slack/json/json_file.h"
@@ -12,12 +13,22 @@
 namespace slack::alerts {
 namespace {
 
-constexpr std::size_t kEventLabelsMax = 100;
-constexpr std::size_t kEventLabelBytesMax = 1024;  // Of a name, and of a value.
-constexpr std::size_t kUnitEscapeChars = 6;        // A backslash, "u" and four digits.
+constexpr std::size_t kEventLabelNamesMax = 100;
+constexpr std::size_t kEventLabelRepeatsMax = 100;  // Further values, of all names together.
+constexpr std::size_t kEventLabelBytesMax = 1024;   // Of a name, and of a value.
+constexpr std::size_t kUnitEscapeChars = 6;         // A backslash, "u" and four digits.
 
 std::string cut_label(std::string_view text) {
   return to_valid_utf8(trim(text).substr(0, kEventLabelBytesMax));
+}
+
+// Names and further values have separate limits, so that a repeated tag displaces no other label.
+bool has_room_for(const Labels& labels, const std::string& name) {
+  std::size_t names = 0;
+  std::string_view previous;
+  for (const auto& label : labels) names += std::exchange(previous, label.first) != label.first;
+  return labels.contains(name) ? labels.size() - names < kEventLabelRepeatsMax
+                               : names < kEventLabelNamesMax;
 }
 
 void add_tag(Labels& labels, const nlohmann::json& tag) {
@@ -77,8 +88,10 @@ crdt::Result<nlohmann::json> parse_event_body(std::string_view body) {
 }
 
 void add_label(Labels& labels, std::string_view name, std::string_view value) {
-  if (labels.size() >= kEventLabelsMax || trim(name).empty() || trim(value).empty()) return;
-  labels.emplace(cut_label(name), cut_label(value));
+  if (trim(name).empty() || trim(value).empty()) return;
+  std::string cut_name = cut_label(name);
+  if (labels.size() >= kEventLabelNamesMax && !has_room_for(labels, cut_name)) return;
+  insert_label(labels, std::move(cut_name), cut_label(value));
 }
 
 void add_labels(Labels& labels, const nlohmann::json& value) {
@@ -92,18 +105,18 @@ void add_labels(Labels& labels, const nlohmann::json& value) {
     }
   } else if (value.is_object()) {
     for (const auto& item : value.items()) {
-      if (item.value().is_primitive()) add_label(labels, item.key(), scalar_text(item.value()));
+      for (const std::string& one : scalar_texts(item.value())) add_label(labels, item.key(), one);
     }
   }
 }
 
 Alert alert_of(const AlertEvent& event, std::string_view source) {
   Alert alert{.id = {}, .labels = event.labels, .title = event.title};
-  alert.labels["integration"] = source;
-  if (!event.severity.empty()) alert.labels["severity"] = cut_label(event.severity);
+  set_label(alert.labels, "integration", std::string(source));
+  if (!event.severity.empty()) set_label(alert.labels, "severity", cut_label(event.severity));
   if (label_value(alert.labels, "alertname").empty())
-    alert.labels["alertname"] = cut_label(event.title);
-  if (!event.description.empty()) alert.annotations["description"] = event.description;
+    set_label(alert.labels, "alertname", cut_label(event.title));
+  if (!event.description.empty()) alert.annotations.emplace("description", event.description);
   if (!event.url.empty()) alert.links.push_back({"Source", event.url});
   return alert;
 }

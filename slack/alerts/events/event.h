@@ -35,10 +35,11 @@ struct AlertEvent {
 // Returns a JSON object. Invalid UTF-8 becomes U+FFFD. The size and the depth are checked first.
 [[nodiscard]] crdt::Result<nlohmann::json> parse_event_body(std::string_view body);
 
-// Does nothing if the value is empty, the label exists or there are too many.
+// Keeps the name's other values. Does nothing if the value is empty or there are too many.
 void add_label(Labels& labels, std::string_view name, std::string_view value);
 // Reads an object, a list of [name, value], {"name", "value"} or "name:value", or a text such as
-// "env:prod, team=db". A name without a value gets "true". Skips nested values.
+// "env:prod, team=db". A name without a value gets "true". In an object, a list gives its name
+// several values, and other nested values are skipped.
 void add_labels(Labels& labels, const nlohmann::json& value);
 
 // Adds the labels "integration", "severity" and "alertname", for rules. The id is not set.

@@ -217,7 +217,7 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
                        escape_control(comma_list(mapping.title.templates)));
   }
   if (event.key.empty()) {
-    Labels identity = event.labels;
+    auto identity = joined_labels(event.labels);
     identity.erase("severity");
     event.key = to_string(crdt::request_id_of({event.title, json_text(identity)}));
   }

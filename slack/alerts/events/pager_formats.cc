@@ -52,7 +52,7 @@ Labels shared_entries(const std::vector<ListedAlert>& alerts, Labels ListedAlert
   Labels shared = alerts.front().*part;
   for (const ListedAlert& alert : alerts) {
     std::erase_if(shared, [&](const auto& entry) {
-      return label_value(alert.*part, entry.first) != entry.second;
+      return std::ranges::count(label_values(alert.*part, entry.first), entry.second) == 0;
     });
   }
   return shared;

@@ -31,7 +31,7 @@ nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
     alerts.push_back({{"name", plain_text(alert_name(alert))},
                       {"status", alert.end ? "resolved" : "firing"},
                       {"rule", position ? nlohmann::json(*position) : nlohmann::json()},
-                      {"labels", alert.labels},
+                      {"labels", joined_labels(alert.labels)},
                       {"ignore", rule.ignore},
                       {"severity", text_or_null(severity == nullptr ? "" : severity->label)},
                       {"lead", text_or_null(lead_of(intake, rule))},

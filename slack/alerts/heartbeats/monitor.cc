@@ -57,8 +57,8 @@ AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
   if (event.title.empty()) event.title = "The heartbeat " + name + " is missing";
   if (event.severity.empty() && label_value(event.labels, "severity").empty())
     event.severity = "error";
-  event.labels.emplace("alertname", "HeartbeatMissing");
-  event.labels["heartbeat"] = name;
+  if (!event.labels.contains("alertname")) event.labels.emplace("alertname", "HeartbeatMissing");
+  set_label(event.labels, "heartbeat", name);
   std::string text =
       "It is expected every " + oncall::delay_text(heartbeat.every) +
       (state.beat == crdt::WallTime() ? ", and has never arrived."

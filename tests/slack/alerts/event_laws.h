@@ -33,12 +33,13 @@ inline std::string broken_event_law(const crdt::Result<slack::alerts::AlertEvent
   if (event->title.empty()) return "a trigger has a title";
   if (event->time && *event->time < crdt::WallTime()) return "a time is not negative";
   const Alert alert = alert_of(*event, "source");
-  if (alert.labels.size() > 103) return "there are few labels";
+  if (alert.labels.size() > 203) return "there are few labels";
   for (const auto& [name, value] : alert.labels) {
     if (name.empty() || value.empty() || slack::to_valid_utf8(name + value) != name + value)
       return "a label is text: " + name;
   }
-  if (alert.labels.at("integration") != "source") return "a sender cannot choose its source";
+  if (slack::label_values(alert.labels, "integration") != std::vector<std::string_view>{"source"})
+    return "a sender cannot choose its source";
   for (const std::string& text : {alert_text(alert), group_title({}, std::array{&alert})}) {
     if (!is_inert_markup(text)) return "text stays text: " + text;
   }

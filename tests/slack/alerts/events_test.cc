@@ -89,7 +89,24 @@ TEST(EventBody, HasAtMostAHundredLabelsOfAKilobyte) {
   for (int i = 100; i <= 200; ++i) body["labels"][std::to_string(i)] = std::string(1025, 'v');
   const Labels labels = generic_event(body.dump()).value().labels;
   EXPECT_EQ(labels.size(), 100U);
-  EXPECT_EQ(labels.at("199"), std::string(1024, 'v'));
+  EXPECT_EQ(label_value(labels, "199"), std::string(1024, 'v'));
+}
+
+TEST(EventBody, HasAtMostAHundredFurtherValuesWhichDisplaceNoName) {
+  nlohmann::json body{{"title", "a"}};
+  for (int i = 0; i < 300; ++i) body["labels"].push_back("scope:" + std::to_string(i));
+  body["labels"].push_back("team:db");
+  const Labels labels = generic_event(body.dump()).value().labels;
+  EXPECT_EQ(labels.count("scope"), 101U);
+  EXPECT_EQ(label_value(labels, "team"), "db");
+}
+
+TEST(EventBody, WithoutAKeyIsIdentifiedByAllValuesOfATagInAnyOrder) {
+  const auto key = [](const std::string& tags) {
+    return generic_event(R"({"title": "a", "labels": ")" + tags + R"("})").value().key;
+  };
+  EXPECT_EQ(key("disk:a, disk:b"), key("disk:b, disk:a"));
+  EXPECT_NE(key("disk:a, disk:b"), key("disk:a, disk:c"));
 }
 
 TEST(EventMapping, FollowsPathsAndTakesTheFirstCompleteTemplate) {
@@ -127,7 +144,7 @@ TEST(PagerDutyEvent, GivesItsDetailsAsLabels) {
 TEST(PagerDutyEvent, FromAlertmanagerHasTheSharedLabelsAndTheHighestSeverity) {
   const AlertEvent one = read_pagerduty_event(changed_sample("pagerduty-alertmanager")).value();
   EXPECT_EQ(std::tie(one.severity, one.description), std::tuple("critical", "Checkout fails"));
-  EXPECT_EQ(one.labels.at("service"), "checkout");
+  EXPECT_EQ(label_value(one.labels, "service"), "checkout");
   const nlohmann::json text =
       "Labels:\n - team = db\n - severity = warning\nAnnotations:\n - summary = a\nSource: \n"
       "Labels:\n - team = db\n - severity = critical\nAnnotations:\n - summary = b\nSource: \n";
@@ -160,7 +177,7 @@ TEST(PagerDutyEvent, AnErrorNamesItsCause) {
 TEST(OpsgenieAlert, TakesItsSeverityFromThePriorityOrElseALabel) {
   const auto severity = [](const char* change) {
     const auto event = read_opsgenie_alert(changed_sample("opsgenie-alertmanager", change));
-    return alert_of(event.value(), "opsgenie").labels.at("severity");
+    return std::string(label_value(alert_of(event.value(), "opsgenie").labels, "severity"));
   };
   EXPECT_EQ(severity("{}"), "critical");
   EXPECT_EQ(severity(R"({"priority": "P4"})"), "P4");

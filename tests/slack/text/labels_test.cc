@@ -12,13 +12,14 @@ namespace {
 Labels draw_labels() {
   const auto draw = [] {
     Labels labels;
-    for (const char* name : {"ENV", "Env", "env", "host"}) {
+    for (const char* name : {"ENV", "Env", "env", "env", "host"}) {
       if (*rc::gen::inRange(0, 3) == 0) continue;
-      labels[name] =
-          *rc::gen::element<std::string>("a", "A", "ab", "b", "a\x01", std::string(200, 'a') + 'b');
+      insert_label(labels, name,
+                   *rc::gen::element<std::string>("a", "A", "ab", "b", "a\x01",
+                                                  std::string(200, 'a') + 'b'));
     }
     // This sorts before "env", and can take the room for it.
-    labels[std::string(*rc::gen::inRange<std::size_t>(1770, 2000), 'F')] = "a";
+    labels.emplace(std::string(*rc::gen::inRange<std::size_t>(1770, 2000), 'F'), "a");
     return labels;
   };
   return *rc::gen::resize(rc::kNominalSize, rc::gen::exec(draw));
@@ -47,12 +48,14 @@ TEST(LabelLaw, CommonAndEncodedLabelsNeverWidenAMatch) {
 }
 
 TEST(LabelLaw, WhatAlertsShareStillMatches) {
-  const Labels a{{"env", "prod"}, {"host", "db-1"}, {"Severity", "x"}, {"severity", "low"}};
+  const Labels a{
+      {"env", "prod"}, {"env", "eu"}, {"host", "db-1"}, {"Severity", "x"}, {"severity", "low"}};
   Labels b = a;
-  b["host"] = "db-2";
+  set_label(b, "host", "db-2");
   const Labels stored = decode_labels(encode_labels(common_labels(a, b)));
   EXPECT_TRUE(
       matches_labels({{"env", {"prod"}}, {"host", {"db-*"}}, {"severity", {"low"}}}, stored));
+  EXPECT_TRUE(matches_labels({{"env", {"eu"}}, {"severity", {"x"}}}, stored));
   EXPECT_FALSE(matches_labels({{"host", {"db-", "db-1"}}}, stored));
   EXPECT_EQ(decode_labels(encode_labels(a)), a);
 }
