@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/inbound/slash_command.h"
+#include "slack/json/json_reader.h"
 #include "slack/paging/work/allowance.h"
 #include "slack/paging/work/transmit.h"
 
@@ -65,6 +66,8 @@ RouteResponse put_contacts(const OnCallRequest& call) {
   const auto person = parse_pageable(call.request.body);
   if (!person) return error_response(400, person.error().message);
   if (person->deactivated) return error_response(400, "$.deactivated: set it with `muster apply`");
+  if (!child(parse_json(call.request.body).value(), "contacts").is_array())
+    return error_response(400, R"($.contacts: is missing; to remove all, send {"contacts": []})");
   if (!store_contacts(call.context, *user, person->contacts)) {
     return error_response(503, "this peer could not store the change; try another peer");
   }

@@ -207,5 +207,16 @@ TEST(PageContacts, ReachNoReaderEventOrLog) {
                           Not(HasSubstr("5550009"))));
 }
 
+TEST(Contacts, ABodyWithoutAListErasesNothing) {
+  Pager team;
+  const json before = team.read("/people/U1/contacts");
+  for (const char* body : {"{}", "null", R"({"contacts": null})", "[]", " "}) {
+    EXPECT_EQ(team.call("PUT", "/people/U1/contacts", body).status, 400) << body;
+    EXPECT_EQ(team.read("/people/U1/contacts"), before) << body;
+  }
+  EXPECT_THAT(team.write("PUT", "/people/U1/contacts", {{"contacts", json::array()}})["contacts"],
+              IsEmpty());
+}
+
 }  // namespace
 }  // namespace tests::paging
