@@ -3,6 +3,7 @@ info:
   title: Muster API
   version: '1'
   description: >-
+    The API of Muster, a pager and incident tool.
     Every peer serves this API on its admin listener. Text is plain, except in a postmortem's
     sections. Responses may gain members. `x-roles` lists the roles that may use an operation.
     The routes under `/v2/` follow the APIs of PagerDuty and Opsgenie, and are not described here.

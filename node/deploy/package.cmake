@@ -43,12 +43,12 @@ set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME muster)
 set(CPACK_PACKAGE_VERSION ${PROJECT_VERSION})
 set(CPACK_PACKAGE_CONTACT "Muster <muster@example.org>")
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "leaderless cluster that runs a Slack app for incidents")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "pager and incident tool on a leaderless cluster")
 set(CPACK_PACKAGE_DESCRIPTION
-    "Every peer answers Slack for every channel, from a store of its own, and
-brings the others up to date. Peers come, go and fail without anybody being
-asked to wait. With it comes muster-sim, which runs whole clusters in virtual
-time.")
+    "Muster turns alerts from any monitor into incidents, pages whoever is on call,
+and escalates until someone answers. Responders work in Slack or in the web
+console. Any peer can do all of it, so pages arrive and work continues through
+crashes and network partitions.")
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_PACKAGE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 set(CPACK_STRIP_FILES ON)

@@ -59,7 +59,7 @@ int report_parse_error(const CLI::App& app, const CLI::ParseError& error) {
 }
 
 int parse_and_run(DefineCommands define, const std::vector<std::string>& words) {
-  CLI::App app("Muster: a leaderless cluster that runs a Slack app.", "muster");
+  CLI::App app("Muster: a pager and incident tool on a leaderless cluster.", "muster");
   app.formatter(std::make_shared<HelpFormat>());
   app.require_subcommand(1);
   app.set_version_flag("--version", "muster " + std::string(kVersion));
