@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "slack/features.h"
 #include "tests/support/places.h"
 #include "tests/support/process.h"
 
@@ -31,6 +32,26 @@ TEST(CommandLine, WithoutArgumentsListsTheCommands) {
   const Outcome said = say({});
   EXPECT_EQ(said.code, 2);
   EXPECT_THAT(said.text, HasSubstr("\nTry it:\n  demo "));
+}
+
+TEST(CommandLine, TheHelpDescribesAPager) {
+  EXPECT_THAT(say({"--help"}).text, testing::StartsWith("Muster: a pager and incident tool"));
+}
+
+TEST(CommandLine, TheHelpOfApplyNamesEverySectionAndAllThatPruneDeletes) {
+  const std::string help = say({"apply", "--help"}).text;
+  const auto part = [&](const char* from, const char* to) {
+    const std::string rest = help.substr(help.find(from));
+    return rest.substr(0, rest.find(to));
+  };
+  const std::string prune = part("--prune", "--message");
+  const std::string sections = part("The file can have", "For example");
+  for (const slack::SharedKey& shared : slack::app_hooks().shared_keys) {
+    const std::string section(shared.section);
+    if (section.empty()) continue;
+    EXPECT_THAT(sections, HasSubstr(section));
+    EXPECT_EQ(prune.find(section) != std::string::npos, shared.is_family()) << section;
+  }
 }
 
 TEST(CommandLine, AUsageErrorNamesTheCommandToAskForHelp) {

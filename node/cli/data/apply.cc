@@ -105,19 +105,22 @@ int run_apply(const ApplyOptions& options) {
 
 void add_apply(CLI::App& app, Action& action) {
   const auto options = std::make_shared<ApplyOptions>();
-  CLI::App* command =
-      app.add_subcommand("apply", "Store a file's read models and settings on every peer");
+  CLI::App* command = app.add_subcommand(
+      "apply", "Store a file's schedules, alert rules and other settings on every peer");
   command->add_option("file", options->file, "A JSON or YAML file, or - for standard input")
       ->required();
   add_admin_options(*command, options->admin);
   command->add_flag("--dry-run", options->dry_run, "Show the changes and apply nothing");
   command->add_flag("--prune", options->prune,
-                    "Delete the models or playbooks that the file's section does not list");
+                    "Delete the people, schedules, policies, sources, heartbeats, playbooks and "
+                    "models that are missing from a section that the file has. Deleting a person "
+                    "erases their contacts");
   command->add_option("--message", options->message, "A note to record, such as a commit id");
   command->add_flag("--json", options->json, "Print the result as JSON");
   add_wait_options(*command, options->wait);
   command->footer(
-      "The file can have the keys models, playbooks, settings and alerts. The smallest one is:\n"
+      "The file can have the sections people, schedules, policies, alerts, sources, heartbeats,\n"
+      "settings, playbooks, reviews, models and personas. For example:\n"
       R"(  {"models": {"added": {"events": ["task.added"], "aggregate": "count"}}})"
       "\nIf anything in it is invalid, nothing is applied.\n\n" +
       std::string(wait_help()) + "\nExample:\n  muster apply muster.json --dry-run");
