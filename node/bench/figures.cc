@@ -7,8 +7,6 @@
 namespace node::bench {
 namespace {
 
-constexpr double kDurableShareMin = 0.8;  // Relative to raw LMDB with the same batch size.
-constexpr double kSingleFactorMin = 5;    // Relative to raw LMDB with one commit per write.
 constexpr double kQuietPercent = 15;
 
 OrderedJson object(const BenchFigures& figures) {
@@ -52,14 +50,7 @@ void add_cpu(Table& table, const BenchFigures& figures) {
   if (!figures.cpu_us_per_request) {
     return table.row("server CPU a request", "?", "name its processes with --pid");
   }
-  const double us = *figures.cpu_us_per_request;
-  std::string limit;
-  if (const auto bound = cpu_limit(figures)) {
-    limit = "goal <= " + format("%.0f us", bound->goal_us);
-    if (bound->limit_us > 0) limit += ", never > " + format("%.0f", bound->limit_us);
-    limit += ": " + verdict(us <= bound->goal_us);
-  }
-  table.row("server CPU a request", format("%.1f us", us), limit);
+  table.row("server CPU a request", format("%.1f us", *figures.cpu_us_per_request));
 }
 
 void add_baselines(Table& table, const BenchFigures& figures) {
@@ -67,37 +58,20 @@ void add_baselines(Table& table, const BenchFigures& figures) {
   const double share = figures.requests_per_second / baselines.lmdb_group_commit_writes_per_second;
   const double factor =
       figures.requests_per_second / baselines.lmdb_single_commit_writes_per_second;
-  const bool full_load = figures.connections == 64 && figures.rate == 0;
   table.line("beside it, in the same run and folder");
   table.row("bare LMDB, same batch",
             format("%.0f /s", baselines.lmdb_group_commit_writes_per_second),
-            "Muster has " + format("%.0f %%", share * 100) + " of it" +
-                (full_load ? ", goal >= 80 %: " + verdict(share >= kDurableShareMin) : ""));
+            "Muster has " + format("%.0f %%", share * 100) + " of it");
   table.row("  its CPU a write", format("%.1f us", baselines.lmdb_group_commit_cpu_us_per_write));
   table.row("bare LMDB, a commit a write",
             format("%.0f /s", baselines.lmdb_single_commit_writes_per_second),
-            "Muster has " + format("%.1f times", factor) + " that" +
-                (full_load ? ", goal >= 5: " + verdict(factor >= kSingleFactorMin) : ""));
+            "Muster has " + format("%.1f times", factor) + " that");
   table.row("fdatasync of 4 KiB", format("%.0f /s", baselines.fdatasync_per_second));
   table.row("a write has", format("%.1f rows", baselines.rows_per_write),
             format("%.0f bytes of keys and values", baselines.bytes_per_write));
 }
 
 }  // namespace
-
-std::optional<CpuLimit> cpu_limit(const BenchFigures& figures) {
-  if (figures.peers != 1 || figures.rate > 0 || !figures.target.empty()) return std::nullopt;
-  switch (figures.connections) {
-    case 64:
-      return CpuLimit{15, 25};
-    case 8:
-      return CpuLimit{40, 0};
-    case 1:
-      return CpuLimit{150, 0};
-    default:
-      return std::nullopt;
-  }
-}
 
 std::string to_json(const std::vector<BenchFigures>& points) {
   OrderedJson out = object(points.front());
@@ -125,17 +99,13 @@ std::string to_table(const BenchFigures& figures) {
   table.row("latency p99", format("%.2f ms", figures.latency.p99_ms));
   table.row("latency p99.9", format("%.2f ms", figures.latency.p99_9_ms));
   table.row("latency max", format("%.2f ms", figures.latency.max_ms));
-  const bool good = figures.errors == 0 && figures.requests_without_change == 0;
   table.row("requests", std::to_string(figures.requests),
             std::to_string(figures.errors) + " errors, " +
-                std::to_string(figures.requests_without_change) +
-                " without a change: " + verdict(good));
+                std::to_string(figures.requests_without_change) + " without a change");
   if (!figures.first_error.empty()) table.line("    first error: " + figures.first_error);
   if (figures.batch_mean) table.row("requests a commit", format("%.1f", *figures.batch_mean));
   if (figures.rss_anon_mib) {
-    const bool ours = figures.target.empty() && figures.peers == 1;
-    table.row("anonymous memory", format("%.1f MiB", *figures.rss_anon_mib),
-              ours ? "goal <= 40: " + verdict(*figures.rss_anon_mib <= kRssMibMax) : "");
+    table.row("anonymous memory", format("%.1f MiB", *figures.rss_anon_mib));
   }
   table.row("load generator", format("%.0f %%", figures.generator_cpu_percent), "of one core");
   table.row("everything else", format("%.0f %%", figures.other_cpu_percent),

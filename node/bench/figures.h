@@ -44,13 +44,6 @@ struct BenchFigures {
   std::optional<Baselines> baselines;
 };
 
-// The goal and the hard limit for server CPU time per request. A limit of 0 means none.
-struct CpuLimit {
-  double goal_us = 0;
-  double limit_us = 0;
-};
-[[nodiscard]] std::optional<CpuLimit> cpu_limit(const BenchFigures& figures);
-
 // Returns an object for the first point. Its "sweep" array holds any further points.
 [[nodiscard]] std::string to_json(const std::vector<BenchFigures>& points);
 

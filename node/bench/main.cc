@@ -181,6 +181,7 @@ JSON
            *_octets counts encrypted bytes in both directions until two peers converge (the least
            of three runs); empty_octets is the cost for two empty peers; differing_octets and
            bare_differing_octets are the sizes of the changes alone, with and without a cursor
+  The limit keys are constants. They do not affect the exit code.
 
 Examples
   muster bench replication --peers 32

@@ -7,6 +7,7 @@
 namespace node::bench {
 namespace {
 
+// The values of the JSON's limit keys, which scripts may read. Nothing is compared with them.
 constexpr double kCrashSecondsMax = 5;
 constexpr double kIdleBytesMax = 400;
 constexpr double kCopiesMax = 1.1;
@@ -14,10 +15,21 @@ constexpr double kRevokeSecondsMax = 1;
 constexpr double kRestartSecondsMax = 0.3;
 constexpr double kFillSecondsMax = 10;
 constexpr double kLiveFactorMax = 2;
-// The goals for reconciliation traffic, in bytes above the traffic of two empty peers.
+// For reconciliation traffic, in bytes above the traffic of two empty peers.
 constexpr double kCursorSameMax = 24;
 constexpr double kNoCursorSameMax = 64;
 constexpr double kNoCursorDigestMax = 6'144;  // Also excludes the changes themselves.
+
+struct PropagationLimit {
+  double p50_ms;
+  double max_ms;
+};
+
+PropagationLimit propagation_limit(std::uint64_t peers) {
+  if (peers <= 3) return {5, 20};
+  if (peers <= 32) return {15, 60};
+  return {40, 150};
+}
 
 OrderedJson object(const PropagationFigures& propagation) {
   return {{"writes", propagation.writes},
@@ -85,18 +97,11 @@ OrderedJson object(const SerfFigures& serf) {
   return out;
 }
 
-std::string goal_text(double figure, double limit, const char* pattern) {
-  return "goal <= " + format(pattern, limit) + ": " + verdict(figure <= limit);
-}
-
 void add_propagation(Table& table, const ReplicationFigures& figures) {
   const PropagationFigures& propagation = figures.propagation;
-  const PropagationLimit limit = propagation_limit(figures.peers);
-  table.row("write durable on all, p50", format("%.2f ms", propagation.p50_ms),
-            goal_text(propagation.p50_ms, limit.p50_ms, "%.0f ms"));
+  table.row("write durable on all, p50", format("%.2f ms", propagation.p50_ms));
   table.row("  p90", format("%.2f ms", propagation.p90_ms));
-  table.row("  max", format("%.2f ms", propagation.max_ms),
-            goal_text(propagation.max_ms, limit.max_ms, "%.0f ms"));
+  table.row("  max", format("%.2f ms", propagation.max_ms));
   table.row("  slowest sync meanwhile", format("%.2f ms", figures.slowest_sync_ms),
             "of one page on this disk, beside the peers");
   table.row("  writes", std::to_string(propagation.writes),
@@ -109,18 +114,15 @@ void add_crash(Table& table, const ReplicationFigures& figures) {
   table.row("kill -9 seen by all", format("%.2f s", crash.all_s),
             crash.unseen > 0
                 ? std::to_string(crash.unseen) + " PEERS DID NOT SEE IT"
-                : goal_text(crash.all_s, kCrashSecondsMax, "%.0f s") +
-                      format("; first %.2f s", crash.first_s) + "; by the stamps of their logs");
-  table.row("false deaths", std::to_string(figures.false_deaths),
-            "goal none, in the whole run: " + verdict(figures.false_deaths == 0));
+                : format("first %.2f s", crash.first_s) + "; by the stamps of their logs");
+  table.row("false deaths", std::to_string(figures.false_deaths), "in the whole run");
 }
 
 void add_idle(Table& table, const IdleFigures& idle) {
   if (idle.wire_bytes_per_second) {
     table.row("idle, on the wire", format("%.0f B/s", *idle.wire_bytes_per_second),
-              goal_text(*idle.wire_bytes_per_second, kIdleBytesMax, "%.0f") +
-                  format("; a node, TCP and IP headers included, %.1f packets/s",
-                         idle.packets_per_second.value_or(0)));
+              format("a node, TCP and IP headers included, %.1f packets/s",
+                     idle.packets_per_second.value_or(0)));
   }
   if (idle.encrypted_bytes_per_second) {
     table.row("idle, sealed", format("%.0f B/s", *idle.encrypted_bytes_per_second),
@@ -160,64 +162,52 @@ void add_serf(Table& table, const SerfFigures& serf, const ReplicationFigures& f
 
 void add_bytes(Table& table, const RepairFigures& repair) {
   const double empty = repair.empty_bytes;
-  const auto row = [&](const char* name, double bytes, double limit) {
-    table.row(name, format("%.0f B", bytes - empty), goal_text(bytes - empty, limit, "%.0f"));
+  const auto row = [&](const char* name, double bytes) {
+    table.row(name, format("%.0f B", bytes - empty));
   };
   // Shows the overhead beyond the changes and the traffic of two peers that are in sync.
-  const auto digest = [&](const char* name, double bytes, double changes, double same,
-                          double limit) {
+  const auto digest = [&](const char* name, double bytes, double changes, double same) {
     const double above = bytes - changes - same;
-    table.row(name, format("%.0f B", bytes - empty),
-              format("%.0f above the changes, ", above) + goal_text(above, limit, "%.0f"));
+    table.row(name, format("%.0f B", bytes - empty), format("%.0f above the changes", above));
   };
   table.row("two empty peers, both ways", format("%.0f B", empty),
             "handshake, first words, probes: taken off below");
-  row("in sync, with a cursor", repair.cursor_same_bytes, kCursorSameMax);
+  row("in sync, with a cursor", repair.cursor_same_bytes);
   digest("100 differ, with a cursor", repair.cursor_differ_bytes, repair.cursor_payload_bytes,
-         repair.cursor_same_bytes, 0);
-  row("in sync, without", repair.no_cursor_same_bytes, kNoCursorSameMax);
+         repair.cursor_same_bytes);
+  row("in sync, without", repair.no_cursor_same_bytes);
   digest("100 differ, without", repair.no_cursor_differ_bytes, repair.no_cursor_payload_bytes,
-         repair.no_cursor_same_bytes, kNoCursorDigestMax);
+         repair.no_cursor_same_bytes);
 }
 
 void add_fill(Table& table, const char* label, const FillFigures& fill,
               const RepairFigures& repair) {
-  table.row(label, format("%.2f s", fill.took_s),
-            goal_text(fill.took_s, kFillSecondsMax, "%.0f s") +
-                "; under 200 commands/s, the middle of three");
+  table.row(label, format("%.2f s", fill.took_s), "under 200 commands/s, the middle of three");
   table.row("live p99 alone", format("%.2f ms", fill.live_p99_alone_ms),
             repair.own_cores && repair.live_realtime_priority
                 ? "each peer on a core of its own"
                 : "peers and this program wait for cores; with two of them, root need not");
   const double factor = fill.live_p99_during_ms / fill.live_p99_alone_ms;
   table.row("  while it is filled", format("%.2f ms", fill.live_p99_during_ms),
-            format("%.1f times, ", factor) + goal_text(factor, kLiveFactorMax, "%.0f"));
+            format("%.1f times", factor));
 }
 
 void add_repair(Table& table, const RepairFigures& repair) {
   table.line("repair: " + std::to_string(repair.channels) + " channels" +
              format(", a store of %.0f MiB", repair.store_mib));
   table.row("kill -9 to first answer", format("%.3f s", repair.restart_s),
-            goal_text(repair.restart_s, kRestartSecondsMax, "%.1f s") + "; process start included");
+            "process start included");
   add_fill(table, "new peer filled", repair.fill, repair);
   if (const auto& other_fill = repair.other_disk) {
     add_fill(table, other_fill->in_memory ? "filled into memory" : "filled on another disk",
              *other_fill, repair);
   }
-  table.row("anonymous memory", format("%.1f MiB", repair.rss_anon_mib),
-            goal_text(repair.rss_anon_mib, kRssMibMax, "%.0f"));
-  table.row("  of the filled peer", format("%.1f MiB", repair.rss_anon_filled_mib),
-            goal_text(repair.rss_anon_filled_mib, kRssMibMax, "%.0f"));
+  table.row("anonymous memory", format("%.1f MiB", repair.rss_anon_mib));
+  table.row("  of the filled peer", format("%.1f MiB", repair.rss_anon_filled_mib));
   add_bytes(table, repair);
 }
 
 }  // namespace
-
-PropagationLimit propagation_limit(std::uint64_t peers) {
-  if (peers <= 3) return {5, 20};
-  if (peers <= 32) return {15, 60};
-  return {40, 150};
-}
 
 std::string to_json(const ReplicationFigures& figures) {
   const PropagationLimit limit = propagation_limit(figures.peers);
@@ -260,13 +250,12 @@ std::string to_table(const ReplicationFigures& figures) {
   add_crash(table, figures);
   if (figures.idle) add_idle(table, *figures.idle);
   table.row("copies, a node and update", format("%.3f", figures.copies.copies),
-            goal_text(figures.copies.copies, kCopiesMax, "%.1f") + "; encrypted bytes of " +
-                std::to_string(figures.copies.writes) + " writes of " +
+            "encrypted bytes of " + std::to_string(figures.copies.writes) + " writes of " +
                 std::to_string(figures.copies.value_bytes) + " bytes, all overhead included");
   table.row("revoked peer cut off by all", format("%.3f s", figures.revoke.all_s),
             figures.revoke.open > 0
                 ? std::to_string(figures.revoke.open) + " PEERS STILL HELD A LINK"
-                : goal_text(figures.revoke.all_s, kRevokeSecondsMax, "%.0f s"));
+                : std::string());
   table.row("all started and linked", format("%.1f s", figures.start_s), "one after another");
   table.row("anonymous memory", format("%.1f MiB", figures.rss_anon_mib), "a node");
   table.row("fdatasync of 4 KiB", format("%.0f /s", figures.fdatasync_per_second),

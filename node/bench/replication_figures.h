@@ -1,4 +1,4 @@
-// The results of `muster bench replication`, their goals, and their output as JSON or a table.
+// The results of `muster bench replication`, and their output as JSON or a table.
 //
 // A value that was not measured is null in JSON. Wire bytes include TCP and IP headers, and
 // encrypted bytes do not.
@@ -101,13 +101,6 @@ struct ReplicationFigures {
   std::optional<SerfFigures> serf;
   std::optional<RepairFigures> repair;
 };
-
-// The goals for the time until a write is on all peers.
-struct PropagationLimit {
-  double p50_ms;
-  double max_ms;
-};
-[[nodiscard]] PropagationLimit propagation_limit(std::uint64_t peers);
 
 [[nodiscard]] std::string to_json(const ReplicationFigures& figures);
 [[nodiscard]] std::string to_table(const ReplicationFigures& figures);

@@ -20,16 +20,14 @@ std::string format(const char* pattern, double value) {
   return text.data();
 }
 
-std::string verdict(bool met) { return met ? "met" : "MISSED"; }
-
-void Table::row(std::string_view name, const std::string& value, const std::string& limit) {
+void Table::row(std::string_view name, const std::string& value, const std::string& note) {
   constexpr std::size_t kNameChars = 30;
   constexpr std::size_t kValueChars = 14;
   std::string line = "  " + std::string(name);
   line.resize(std::max(line.size(), kNameChars), ' ');
   const std::size_t pad = kValueChars > value.size() ? kValueChars - value.size() : 0;
   line += std::string(pad, ' ') + value;
-  if (!limit.empty()) line += "   " + limit;
+  if (!note.empty()) line += "   " + note;
   text_ += line + "\n";
 }
 

@@ -1,4 +1,4 @@
-// Formats benchmark results as a table. Each row has a name, a value and an optional limit.
+// Formats benchmark results as a table. Each row has a name, a value and an optional note.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -10,8 +10,6 @@ namespace node::bench {
 
 using OrderedJson = nlohmann::ordered_json;
 
-inline constexpr double kRssMibMax = 40;  // The goal for a peer's anonymous memory.
-
 // Rounds to three decimals. Further digits are noise, and JSON would print 17 of them.
 [[nodiscard]] double rounded(double value);
 [[nodiscard]] OrderedJson rounded(const std::optional<double>& value);  // nullopt becomes null.
@@ -19,12 +17,9 @@ inline constexpr double kRssMibMax = 40;  // The goal for a peer's anonymous mem
 // `pattern` is a printf format for one double.
 [[nodiscard]] std::string format(const char* pattern, double value);
 
-// "met" or "MISSED".
-[[nodiscard]] std::string verdict(bool met);
-
 class Table {
  public:
-  void row(std::string_view name, const std::string& value, const std::string& limit = {});
+  void row(std::string_view name, const std::string& value, const std::string& note = {});
   void line(const std::string& text) { text_ += text + "\n"; }
   [[nodiscard]] std::string take() { return std::move(text_); }
 

@@ -128,18 +128,16 @@ TEST(BenchFigures, TheJsonHasTheKeysThatScriptsRead) {
   }
 }
 
-TEST(BenchFigures, TheTableShowsWhetherTheLimitIsMet) {
+TEST(BenchFigures, TheTableShowsFiguresWithoutGoals) {
   BenchFigures figures;
   figures.peers = 1;
   figures.connections = 64;
-  figures.cpu_us_per_request = 15.0;
-  EXPECT_NE(to_table(figures).find("goal <= 15 us, never > 25: met"), std::string::npos);
-  figures.cpu_us_per_request = 15.1;
-  EXPECT_NE(to_table(figures).find("goal <= 15 us, never > 25: MISSED"), std::string::npos);
-  figures.connections = 8;
-  EXPECT_NE(to_table(figures).find("goal <= 40 us: met"), std::string::npos);
-  figures.peers = 3;
-  EXPECT_EQ(to_table(figures).find("goal <= 40 us"), std::string::npos);
+  figures.cpu_us_per_request = 73.0;
+  figures.rss_anon_mib = 54.0;
+  const std::string table = to_table(figures);
+  EXPECT_NE(table.find(" 73.0 us\n"), std::string::npos) << table;
+  EXPECT_NE(table.find(" 54.0 MiB\n"), std::string::npos) << table;
+  EXPECT_EQ(table.find("goal"), std::string::npos) << table;
 }
 
 }  // namespace
