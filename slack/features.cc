@@ -27,16 +27,23 @@ Scopes scopes_of(const Features& features) {
   return scopes;
 }
 
-// Release 0.2.0 has accepted any key.
+Finding unknown_key_finding(const std::string& key) {
+  return {"unknown-key", "Muster does not read the stored key " + key,
+          "If its name is misspelled, set the right key. Then delete this one with "
+          "`muster config delete`",
+          false};
+}
+
+// Release 0.2.0 accepts any key and any value, and a later release may know more than this one.
 Findings check_stored_keys(const nlohmann::json& response) {
   Findings findings;
   for (const nlohmann::json& entry : child(response, "keys")) {
     const std::string key = string_at(entry, "key");
-    if (app_hooks().reads(key) || key == kAppliedKey) continue;
-    findings.push_back({"unknown-key", "Muster does not read the stored key " + key,
-                        "If its name is misspelled, set the right key. Then delete this one with "
-                        "`muster config delete`",
-                        false});
+    if (!app_hooks().reads(key) && key != kAppliedKey) findings.push_back(unknown_key_finding(key));
+    const nlohmann::json& value = child(entry, "value");
+    if (value.is_null()) continue;
+    const std::vector<std::string> skipped = app_hooks().skipped_in(key, json_text(value));
+    if (!skipped.empty()) findings.push_back(skipped_parts_finding("the key " + key, skipped));
   }
   return findings;
 }
@@ -63,7 +70,7 @@ const Hooks& app_hooks() {
   static const Hooks kHooks = [] {
     Hooks all;
     for (const auto& feature : make_features()) all.add(feature->manifest().hooks);
-    all.health_checks.push_back({"/config?prefix=incident/", check_stored_keys});
+    all.health_checks.push_back({"/config?prefix=incident/", check_stored_keys, true});
     return all;
   }();
   return kHooks;

@@ -239,7 +239,8 @@ std::optional<ReferenceFacts> read_reference_facts(node::Store& store) {
     if (key.starts_with(slack::incident::kChannelKeyPrefix)) {
       channels[ChannelId::from_key(key).value()].document = document;
     } else if (key == slack::incident::kSettingsDocument) {
-      if (auto parsed = slack::incident::parse_settings(value)) settings = *std::move(parsed);
+      if (auto parsed = slack::parse_stored(value, slack::incident::read_settings))
+        settings = *std::move(parsed);
     } else if (key.starts_with(kModels) && value != "null") {
       facts.definitions[key.substr(kModels.size())] = value;
       facts.definitions_conflict |= document.at("value").size() > 1;

@@ -71,7 +71,7 @@ void check_conditions(const Rule& rule, const std::string& path, std::vector<Rul
 }
 
 std::vector<RuleProblem> find_rule_problems(std::string_view json) {
-  const auto parsed = parse_rules(json);
+  const auto parsed = parse_input(json, read_rules);
   if (!parsed) return {{parsed.error().message, true}};
   const nlohmann::json stored = parse_json(json).value_or(nullptr);
   const std::vector<Rule>& rules = parsed->rules;
@@ -121,8 +121,8 @@ void review_rules(const ApplyPreview& preview, std::vector<std::string>& warning
   for (const RuleProblem& problem : find_rule_problems(preview.value(kRulesKey))) {
     warnings.push_back(in_section(problem.text));
   }
-  const auto settings = parse_settings(preview.value(kSettingsKey));
-  const auto rules = parse_rules(preview.value(kRulesKey));
+  const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
+  const auto rules = parse_stored(preview.value(kRulesKey), read_rules);
   for (std::size_t i = 0; settings && rules && i < rules->rules.size(); ++i) {
     const Rule& rule = rules->rules[i];
     const std::string path = in_section(rule_path(i));
@@ -139,7 +139,7 @@ void review_rules(const ApplyPreview& preview, std::vector<std::string>& warning
 }
 
 crdt::Result<void> admit_rules(const ApplyPreview& preview) {
-  const auto rules = parse_rules(preview.value(kRulesKey));
+  const auto rules = parse_stored(preview.value(kRulesKey), read_rules);
   if (!rules || !oncall::has_peer_without_paging(preview)) return {};
   const auto is_new = [](const Rule& rule) {
     return !rule.page.empty() || !rule.lead_schedule.empty();
@@ -170,7 +170,7 @@ Findings check_stored_rules(const nlohmann::json& response) {
 
 // Such an alert would have no severity, and miss the pages that depend on one.
 void review_constant_severities(const ApplyPreview& preview, std::vector<std::string>& warnings) {
-  const auto settings = parse_settings(preview.value(kSettingsKey));
+  const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
   for (const char* section : {"heartbeats", "sources"}) {
     for (const auto& entry : child(preview.file, section).items()) {
       const nlohmann::json& severity = child(entry.value(), "severity");
@@ -207,7 +207,7 @@ crdt::Result<void> validate_source(std::string_view name, std::string_view json)
        {"alertmanager", "grafana", "heartbeat", "heartbeats", "opsgenie", "pagerduty"}) {
     if (name == taken && json != "null") return crdt::Error("$: this name is reserved");
   }
-  return validate_named<parse_mapping>(name, json);
+  return validate_named<read_mapping>(name, json);
 }
 
 }  // namespace
@@ -215,15 +215,18 @@ crdt::Result<void> validate_source(std::string_view name, std::string_view json)
 Hooks alert_hooks() {
   return {.shared_keys = {{.key = kRulesKey,
                            .validate = validate_rules,
+                           .read = read_rules,
                            .section = "alerts",
                            .review = review_rules,
                            .admit = admit_rules},
                           {.key = kSourceKeys,
                            .validate = validate_source,
+                           .read = read_mapping,
                            .section = "sources",
                            .count_max = kSourcesMax},
                           {.key = kHeartbeatKeys,
-                           .validate = validate_named<parse_heartbeat>,
+                           .validate = validate_named<read_heartbeat>,
+                           .read = read_heartbeat,
                            .section = "heartbeats",
                            .count_max = kHeartbeatsMax,
                            .review = review_constant_severities}},

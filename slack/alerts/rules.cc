@@ -6,8 +6,6 @@
 #include "slack/inbound/read_id.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/grammar/command.h"
-#include "slack/json/json_reader.h"
-#include "slack/json/value_reader.h"
 #include "slack/oncall/values.h"
 #include "slack/text/ascii.h"
 #include "slack/text/unicode.h"
@@ -63,7 +61,7 @@ void read_people(const ValueReader& item, Rule& rule) {
 }
 
 Rule read_rule(const ValueReader& item) {
-  if (!item.present()) item.fail("expected an object");
+  if (!item.present() && !item.has_skipped_part()) item.fail("expected an object");
   item.expect_keys(
       {"ignore", "lead", "match", "page", "playbook", "private", "roles", "severity", "workspace"});
   Rule rule;
@@ -86,17 +84,23 @@ Rule read_rule(const ValueReader& item) {
   const bool has_user =
       is_user_id(rule.lead) || !rule.lead_schedule.empty() ||
       std::ranges::any_of(rule.roles, [](const auto& role) { return is_user_id(role.second); });
-  if (rule.is_private && !has_user) {
+  // A stored rule stays private, even if its people are not understood.
+  if (rule.is_private && !has_user && !item.is_stored()) {
     item["private"].fail(R"(nobody could see the incident; name a user in "lead" or "roles")");
   }
+  // A skipped part may be a condition. Without it, the rule would take the alerts of later rules,
+  // or ignore alerts that should page.
+  rule.is_skipped = item["match"].has_skipped_part() ||
+                    (item.has_skipped_part() && (rule.ignore || !item.present()));
   return rule;
 }
 
 }  // namespace
 
 std::optional<std::size_t> Rules::position_for(const Labels& labels) const {
-  const auto found = std::ranges::find_if(
-      rules, [&](const Rule& rule) { return matches_labels(rule.match, labels); });
+  const auto found = std::ranges::find_if(rules, [&](const Rule& rule) {
+    return !rule.is_skipped && matches_labels(rule.match, labels);
+  });
   if (found == rules.end()) return std::nullopt;
   return static_cast<std::size_t>(found - rules.begin());
 }
@@ -107,11 +111,7 @@ const Rule& Rules::rule_for(const Labels& labels) const {
   return position ? rules[*position] : kDefault;
 }
 
-crdt::Result<Rules> parse_rules(std::string_view json) {
-  const auto parsed = parse_json(json);
-  if (!parsed) return crdt::Error("$: expected JSON");
-  std::optional<crdt::Error> error;
-  const ValueReader root(*parsed, error);
+Rules read_rules(const ValueReader& root) {
   root.expect_keys({"rules", "storm"});
   Rules rules;
   if (root["rules"].present()) {
@@ -126,7 +126,6 @@ crdt::Result<Rules> parse_rules(std::string_view json) {
   if (const ValueReader minutes = root["storm"]["minutes"]; minutes.present()) {
     rules.storm.period = std::chrono::minutes(minutes.integer(1, kStormMinutesMax));
   }
-  if (error) return *error;
   return rules;
 }
 

@@ -12,6 +12,7 @@
 #include "slack/alerts/scope.h"
 #include "slack/incident/settings/settings.h"
 #include "slack/incident/vocabulary/channel_key.h"
+#include "slack/json/read_value.h"
 
 namespace slack::alerts {
 
@@ -28,6 +29,7 @@ struct Rule {
   bool is_private = false;
   std::string page{};           // A policy.
   std::string lead_schedule{};  // In place of `lead`: whoever is on call.
+  bool is_skipped = false;      // A stored rule that is not understood well enough takes no alert.
 };
 
 // Alerts open at most `incidents` incidents in any `period`.
@@ -46,9 +48,8 @@ struct Rules {
   [[nodiscard]] const Rule& rule_for(const Labels& labels) const;
 };
 
-// Accepts all rules that any release has stored. hooks.h checks new ones more strictly. An error
-// starts with the JSON path of the invalid value.
-[[nodiscard]] crdt::Result<Rules> parse_rules(std::string_view json);
+// Accepts all rules that any release has stored. hooks.h checks new ones more strictly.
+[[nodiscard]] Rules read_rules(const ValueReader& root);
 
 // Returns the rule's severity, or else the highest in the alert's "severity" label, or nullptr.
 [[nodiscard]] const Severity* severity_for(const Settings& settings, const Rule& rule,

@@ -7,6 +7,7 @@
 
 #include "crdt/base/result.h"
 #include "crdt/document/document.h"
+#include "slack/json/read_value.h"
 #include "slack/text/ascii.h"
 
 namespace slack {
@@ -30,14 +31,18 @@ inline constexpr std::string_view kSettingNameRule =
          std::ranges::all_of(name, fits);
 }
 
-// A SharedKey::validate for a family with such names, whose values `kParse` reads.
-template <auto kParse>
+// A SharedKey::validate for a single key, whose value `kRead` reads.
+template <auto kRead>
+[[nodiscard]] crdt::Result<void> validate_single(std::string_view, std::string_view json) {
+  return read_value(json, Strictness::kInput, kRead);
+}
+
+// A SharedKey::validate for a family with such names, whose values `kRead` reads.
+template <auto kRead>
 [[nodiscard]] crdt::Result<void> validate_named(std::string_view name, std::string_view json) {
   if (!is_setting_name(name)) return crdt::Error("$: " + std::string(kSettingNameRule));
   if (json == "null") return {};
-  const auto parsed = kParse(json);
-  if (!parsed) return parsed.error();
-  return {};
+  return read_value(json, Strictness::kInput, kRead);
 }
 
 }  // namespace slack

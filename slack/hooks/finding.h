@@ -19,4 +19,8 @@ struct Finding {
 
 using Findings = std::vector<Finding>;
 
+// `value` names a stored value, as in "the key K". `reasons` is a result of skipped_parts().
+[[nodiscard]] Finding skipped_parts_finding(const std::string& value,
+                                            const std::vector<std::string>& reasons);
+
 }  // namespace slack

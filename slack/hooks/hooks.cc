@@ -1,8 +1,24 @@
 #include "slack/hooks/hooks.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "slack/json/json_reader.h"
+#include "slack/text/form.h"
 
 namespace slack {
+
+Findings HealthCheck::run(const std::function<nlohmann::json(const std::string&)>& get) const {
+  Findings all;
+  std::string target(path);
+  for (;;) {
+    const nlohmann::json response = get(target);
+    for (Finding& finding : check(response)) all.push_back(std::move(finding));
+    const std::string next = string_at(response, "next");
+    if (!is_paged || next.empty()) return all;
+    target = std::string(path) + '&' + form_encode("after", next);
+  }
+}
 
 void Hooks::add(const Hooks& other) {
   const auto append = [](auto& all, const auto& more) {
@@ -28,6 +44,13 @@ bool Hooks::is_private(std::string_view key) const {
 crdt::Result<void> Hooks::validate(std::string_view key, std::string_view json) const {
   for (const SharedKey& shared : shared_keys) {
     if (shared.covers(key)) return shared.validate(key.substr(shared.key.size()), json);
+  }
+  return {};
+}
+
+std::vector<std::string> Hooks::skipped_in(std::string_view key, std::string_view json) const {
+  for (const SharedKey& shared : shared_keys) {
+    if (shared.covers(key) && shared.read) return skipped_parts(json, shared.read);
   }
   return {};
 }

@@ -18,6 +18,7 @@
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
 #include "slack/hooks/finding.h"
+#include "slack/json/read_value.h"
 
 namespace crdt {
 class Document;
@@ -27,7 +28,6 @@ class ReadView;
 
 namespace slack {
 
-class ValueReader;
 struct AppSettings;
 
 // Returns the offset from UTC of an IANA time zone, or nothing for an unknown name.
@@ -64,6 +64,9 @@ struct SharedKey {
   // Checks a value before it is stored. `name` is empty outside a family. An error starts with the
   // JSON path of the invalid value.
   crdt::Result<void> (*validate)(std::string_view name, std::string_view json) = nullptr;
+  // Reads a stored value as the feature does, so that `doctor` can report what is skipped. Unset
+  // if the feature reports that itself.
+  ReadValue read{};
   std::string_view section{};  // Its key in a file for `muster apply`, if it has one.
   std::size_t count_max = 0;   // Of a family's keys.
   // Adds warnings about valid values that will not work as intended.
@@ -130,6 +133,10 @@ struct HealthCheck {
   std::string_view path;  // An admin route to GET.
   // The peer may be older and lack the route, so `response` can be any value.
   Findings (*check)(const nlohmann::json& response) = nullptr;
+  bool is_paged = false;  // The response's "next" goes into "after", which is added to a query.
+
+  // `get` returns null if the request fails.
+  [[nodiscard]] Findings run(const std::function<nlohmann::json(const std::string&)>& get) const;
 };
 
 struct Hooks {
@@ -145,6 +152,9 @@ struct Hooks {
   [[nodiscard]] bool is_private(std::string_view key) const;
   // Checks the value of a shared key. Accepts any value for a key that no feature lists.
   [[nodiscard]] crdt::Result<void> validate(std::string_view key, std::string_view json) const;
+  // Returns why each part of a shared key's stored value is skipped.
+  [[nodiscard]] std::vector<std::string> skipped_in(std::string_view key,
+                                                    std::string_view json) const;
   // Returns nullptr if no rule covers the document.
   [[nodiscard]] const PurgeRule* purge_rule(std::string_view document_key) const;
 };

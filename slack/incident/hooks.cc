@@ -36,7 +36,7 @@ crdt::Result<std::vector<std::string>> incident_keys_of(crdt::ReadView& reposito
 }
 
 void review_paging_of_settings(const ApplyPreview& preview, std::vector<std::string>& warnings) {
-  const auto settings = parse_settings(preview.value(kSettingsKey));
+  const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
   for (std::size_t i = 0; settings && i < settings->severities.size(); ++i) {
     oncall::warn_unless_pageable(preview, "$.settings.severities[" + std::to_string(i) + "].page",
                                  settings->severities[i].page, warnings);
@@ -44,7 +44,7 @@ void review_paging_of_settings(const ApplyPreview& preview, std::vector<std::str
   for (const auto& [key, value] : preview.values) {
     if (!key.starts_with(kPlaybookKeyPrefix)) continue;
     const std::string name = key.substr(kPlaybookKeyPrefix.size());
-    if (const auto playbook = parse_playbook(name, value)) {
+    if (const auto playbook = parse_stored(value, read_playbook)) {
       oncall::warn_unless_pageable(preview, "$.playbooks." + name + ".page", playbook->page,
                                    warnings);
     }
@@ -52,8 +52,8 @@ void review_paging_of_settings(const ApplyPreview& preview, std::vector<std::str
 }
 
 void review_postmortem_severities(const ApplyPreview& preview, std::vector<std::string>& warnings) {
-  const auto settings = parse_settings(preview.value(kSettingsKey));
-  const auto reviews = parse_review_settings(preview.value(kReviewsKey));
+  const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
+  const auto reviews = parse_stored(preview.value(kReviewsKey), read_review_settings);
   if (!settings || !reviews) return;
   for (const std::string& severity : reviews->postmortem_severities) {
     warn_unless_severity(*settings, "$.reviews.postmortem_severities", severity, warnings);
@@ -61,7 +61,7 @@ void review_postmortem_severities(const ApplyPreview& preview, std::vector<std::
 }
 
 crdt::Result<void> admit_settings(const ApplyPreview& preview) {
-  const auto settings = parse_settings(preview.value(kSettingsKey));
+  const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
   if (!settings || !oncall::has_peer_without_paging(preview)) return {};
   const bool pages = std::ranges::any_of(settings->severities,
                                          [](const Severity& one) { return !one.page.empty(); });
@@ -74,19 +74,22 @@ crdt::Result<void> admit_settings(const ApplyPreview& preview) {
 }  // namespace
 
 Hooks incident_hooks() {
-  const auto settings = [](std::string_view, std::string_view json) {
-    return error_of(parse_settings(json));
-  };
-  const auto playbook = [](std::string_view name, std::string_view json) {
-    return error_of(parse_playbook(name, json));
-  };
-  const auto reviews = [](std::string_view, std::string_view json) {
-    return error_of(parse_review_settings(json));
-  };
-  return {.shared_keys = {{kSettingsKey, settings, "settings", 0, review_paging_of_settings,
-                           admit_settings},
-                          {kPlaybookKeyPrefix, playbook, "playbooks", kPlaybooksMax},
-                          {kReviewsKey, reviews, "reviews", 0, review_postmortem_severities}},
+  return {.shared_keys = {{.key = kSettingsKey,
+                           .validate = validate_single<read_settings>,
+                           .read = read_settings,
+                           .section = "settings",
+                           .review = review_paging_of_settings,
+                           .admit = admit_settings},
+                          {.key = kPlaybookKeyPrefix,
+                           .validate = validate_named<read_playbook>,
+                           .read = read_playbook,
+                           .section = "playbooks",
+                           .count_max = kPlaybooksMax},
+                          {.key = kReviewsKey,
+                           .validate = validate_single<read_review_settings>,
+                           .read = read_review_settings,
+                           .section = "reviews",
+                           .review = review_postmortem_severities}},
           .purge_rules = {{kChannelKeyPrefix, incident_keys_of, newest_content, purge_incident}}};
 }
 

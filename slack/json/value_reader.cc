@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/json/json_reader.h"
+#include "slack/json/skipped_parts.h"
 #include "slack/text/ascii.h"
 #include "slack/text/comma_list.h"
 #include "slack/text/typed_text.h"
@@ -11,10 +12,45 @@
 
 namespace slack {
 
+ValueReader ValueReader::of_stored(const nlohmann::json& root, std::optional<crdt::Error>& error,
+                                   SkippedParts& skipped) {
+  ValueReader reader(root, error);
+  reader.skipped_ = &skipped;
+  return reader.reader_of(&root, reader.path_);
+}
+
+ValueReader ValueReader::reader_of(const nlohmann::json* part, std::string path) const {
+  static const nlohmann::json kAbsent;
+  const bool is_readable = part != nullptr && !is_skipped(part);
+  ValueReader reader(is_readable ? *part : kAbsent, *error_, std::move(path), texts_);
+  reader.skipped_ = skipped_;
+  reader.existing_ = part == nullptr ? existing_ : part;
+  reader.existing_path_size_ = part == nullptr ? existing_path_size_ : reader.path_.size();
+  return reader;
+}
+
+bool ValueReader::is_skipped(const nlohmann::json* part) const {
+  return is_stored() && skipped_->parts.contains(part);
+}
+
+void ValueReader::skip(const nlohmann::json& part, const std::string& path,
+                       std::string_view reason) const {
+  if (!skipped_->parts.try_emplace(&part, SkippedParts::Treatment::kLeftOut).second) return;
+  skipped_->reasons.push_back({path, escape_control((path + ": ").append(reason))});
+}
+
+bool ValueReader::has_skipped_part() const {
+  return is_stored() && std::ranges::any_of(skipped_->reasons, [&](const auto& reason) {
+           return reason.path == path_ || reason.path.starts_with(path_ + '.') ||
+                  reason.path.starts_with(path_ + '[');
+         });
+}
+
 bool ValueReader::present() const { return !value_->is_null(); }
 
 ValueReader ValueReader::operator[](std::string_view key) const {
-  return {child(*value_, key), *error_, path_of(key), texts_};
+  const nlohmann::json* part = member(*value_, key);
+  return reader_of(is_skipped(part) ? nullptr : part, path_of(key));
 }
 
 ValueReader ValueReader::named(std::string path) const {
@@ -24,7 +60,9 @@ ValueReader ValueReader::named(std::string path) const {
 std::vector<std::string> ValueReader::keys() const {
   std::vector<std::string> all;
   if (value_->is_object()) {
-    for (const auto& item : value_->items()) all.push_back(item.key());
+    for (const auto& item : value_->items()) {
+      if (!is_skipped(&item.value())) all.push_back(item.key());
+    }
   } else if (path_ == "$" && value_->is_string()) {
     // `muster config set` stores what it cannot parse as a string.
     fail("expected an object; check the JSON syntax");
@@ -41,6 +79,10 @@ void ValueReader::expect_keys(std::initializer_list<std::string_view> known) con
 void ValueReader::refuse_other_keys(const std::vector<std::string>& known) const {
   for (const std::string& key : keys()) {
     if (std::ranges::find(known, key) != known.end()) continue;
+    if (is_stored()) {
+      skip(child(*value_, key), path_of(key), "unknown key");
+      continue;
+    }
     const std::string nearest = nearest_of(key, known);
     std::string message = "unknown key; ";
     message += nearest.empty() ? "the" : "did you mean \"" + nearest + "\"? The";
@@ -50,15 +92,22 @@ void ValueReader::refuse_other_keys(const std::vector<std::string>& known) const
 
 std::vector<ValueReader> ValueReader::items(std::size_t count_min, std::size_t count_max) const {
   std::vector<ValueReader> readers;
-  if (!value_->is_array() || value_->size() < count_min || value_->size() > count_max) {
-    fail("expected an array of " + std::to_string(count_min) + " to " + std::to_string(count_max) +
-         " items");
+  for (std::size_t i = 0; value_->is_array() && i < value_->size(); ++i) {
+    const nlohmann::json& item = (*value_)[i];
+    if (is_skipped(&item) && skipped_->parts[&item] == SkippedParts::Treatment::kLeftOut) continue;
+    std::string path = path_ + '[' + std::to_string(i) + ']';
+    if (is_stored() && readers.size() == count_max) {
+      skip(item, path, "the list has more than " + std::to_string(count_max) + " items");
+      continue;
+    }
+    readers.push_back(reader_of(&item, std::move(path)));
+    if (readers.size() > count_max) break;
+  }
+  if (value_->is_array() && readers.size() >= count_min && readers.size() <= count_max)
     return readers;
-  }
-  for (const nlohmann::json& item : *value_) {
-    readers.emplace_back(item, *error_, path_ + '[' + std::to_string(readers.size()) + ']', texts_);
-  }
-  return readers;
+  fail("expected an array of " + std::to_string(count_min) + " to " + std::to_string(count_max) +
+       " items");
+  return {};
 }
 
 std::string ValueReader::text(std::size_t chars_min, std::size_t chars_max) const {
@@ -91,7 +140,8 @@ bool ValueReader::boolean() const {
 bool ValueReader::has(std::string_view key) {
   record(key, "");
   if (std::ranges::find(asked_, key) == asked_.end()) asked_.emplace_back(key);
-  return member(*value_, key) != nullptr;
+  const nlohmann::json* part = member(*value_, key);
+  return part != nullptr && !is_skipped(part);
 }
 
 std::string ValueReader::text(std::string_view key) {
@@ -180,6 +230,10 @@ void ValueReader::record(std::string_view key, std::string_view text) {
 
 void ValueReader::fail(std::string_view message) const {
   if (failed()) return;
+  if (is_stored()) {
+    skipped_->invalid = existing_;
+    skipped_->invalid_path = path_.substr(0, existing_path_size_);
+  }
   *error_ = crdt::Error(escape_control((path_.empty() ? "" : path_ + ": ").append(message)));
 }
 

@@ -1,4 +1,4 @@
-// The strict reader for JSON that people write: configuration files, shared keys and API bodies.
+// The reader for JSON that people write: configuration files, shared keys and API bodies.
 //
 // All readers of one document share its first error, which starts with the path of the value. After
 // an error, methods return harmless values, so callers check only once, at the end.
@@ -21,6 +21,8 @@
 
 namespace slack {
 
+struct SkippedParts;
+
 // For each setting that was read, such as "log.level", a text that changes when its value does. An
 // absent setting has the text of its default.
 using SettingTexts = std::map<std::string, std::string, std::less<>>;
@@ -32,6 +34,10 @@ class ValueReader {
   ValueReader(const nlohmann::json& root, std::optional<crdt::Error>& error, std::string path = "$",
               SettingTexts* texts = nullptr)
       : value_(&root), path_(std::move(path)), error_(&error), texts_(texts) {}
+  // Returns a reader that skips `skipped`, and adds unknown keys to it. See read_value.h.
+  [[nodiscard]] static ValueReader of_stored(const nlohmann::json& root,
+                                             std::optional<crdt::Error>& error,
+                                             SkippedParts& skipped);
 
   // --- This value. Null counts as absent. ---
 
@@ -40,6 +46,10 @@ class ValueReader {
   [[nodiscard]] ValueReader operator[](std::string_view key) const;
   // Returns a reader of the same value whose errors start with `path`.
   [[nodiscard]] ValueReader named(std::string path) const;
+
+  [[nodiscard]] bool is_stored() const { return skipped_ != nullptr; }
+  // Whether the value, or a part of it that has been read, is skipped.
+  [[nodiscard]] bool has_skipped_part() const;
 
   // Both require an object or an absent value.
   [[nodiscard]] std::vector<std::string> keys() const;
@@ -86,6 +96,10 @@ class ValueReader {
   [[nodiscard]] std::string path_of(std::string_view key) const;
 
  private:
+  // `part` is null if it does not exist.
+  [[nodiscard]] ValueReader reader_of(const nlohmann::json* part, std::string path) const;
+  [[nodiscard]] bool is_skipped(const nlohmann::json* part) const;
+  void skip(const nlohmann::json& part, const std::string& path, std::string_view reason) const;
   [[nodiscard]] ValueReader as_object() const;
   void refuse_other_keys(const std::vector<std::string>& known) const;
 
@@ -94,6 +108,11 @@ class ValueReader {
   std::optional<crdt::Error>* error_;
   SettingTexts* texts_;
   std::vector<std::string> asked_;
+
+  // Only for a stored value: the innermost value that exists, and the length of its path.
+  SkippedParts* skipped_ = nullptr;
+  const nlohmann::json* existing_ = nullptr;
+  std::size_t existing_path_size_ = 0;
 };
 
 }  // namespace slack

@@ -72,7 +72,7 @@ const DeclaredModel* Catalog::find(std::string_view name) const {
 crdt::Result<CatalogPtr> read_catalog(FeatureContext& context) {
   const auto stored = context.copy_of(std::string(kSettingsDocument));
   if (!stored) return stored.error();
-  const auto parsed = parse_settings(config_value(*stored));
+  const auto parsed = parse_stored(config_value(*stored), read_settings);
   const Settings& settings = parsed ? *parsed : Settings::standard();
   Catalog catalog{.statuses = settings.statuses};
   auto added =

@@ -16,7 +16,7 @@ crdt::Result<void> validate_model(std::string_view name, std::string_view json) 
 }
 
 void review_models(const ApplyPreview& preview, std::vector<std::string>& warnings) {
-  const auto settings = parse_settings(preview.value(kSettingsKey));
+  const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
   if (!settings) return;
   for (const auto& item : child(preview.file, "models").items()) {
     auto model = parse_model(item.key(), json_text(item.value()));
@@ -31,7 +31,11 @@ void review_models(const ApplyPreview& preview, std::vector<std::string>& warnin
 }  // namespace
 
 Hooks model_hooks() {
-  return {.shared_keys = {{kModelKeyPrefix, validate_model, "models", kModelsMax, review_models}}};
+  return {.shared_keys = {{.key = kModelKeyPrefix,
+                           .validate = validate_model,
+                           .section = "models",
+                           .count_max = kModelsMax,
+                           .review = review_models}}};
 }
 
 }  // namespace slack::models

@@ -46,7 +46,7 @@ void AddressBook::update(Index& index, std::string_view prefix, ReadContacts rea
 void AddressBook::update_listed() {
   update(listed_, std::string(kSharedKeyPrefix).append(kPeopleKeys),
          [](const crdt::Document& config) {
-           const auto person = parse_pageable(config_value(config));
+           const auto person = parse_stored(config_value(config), read_pageable);
            return person ? person->contacts : std::vector<Contact>();
          });
 }

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "slack/json/json_reader.h"
 #include "slack/oncall/values.h"
 #include "slack/text/ascii.h"
 #include "slack/text/comma_list.h"
@@ -126,11 +125,7 @@ std::string read_mail_address(const ValueReader& value) {
   return address;
 }
 
-crdt::Result<Pageable> parse_pageable(std::string_view json) {
-  const auto parsed = parse_json(json);
-  if (!parsed) return crdt::Error("$: expected JSON");
-  std::optional<crdt::Error> error;
-  const ValueReader root(*parsed, error);
+Pageable read_pageable(const ValueReader& root) {
   root.expect_keys({"contacts", "deactivated"});
   Pageable person;
   if (root["contacts"].present()) {
@@ -140,7 +135,6 @@ crdt::Result<Pageable> parse_pageable(std::string_view json) {
     }
   }
   if (root["deactivated"].present()) person.deactivated = read_instant(root["deactivated"]);
-  if (error) return *error;
   return person;
 }
 

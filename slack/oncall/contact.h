@@ -10,9 +10,8 @@
 #include <vector>
 
 #include "crdt/base/instant.h"
-#include "crdt/base/result.h"
 #include "slack/feature/settings.h"
-#include "slack/json/value_reader.h"
+#include "slack/json/read_value.h"
 
 namespace slack::oncall {
 
@@ -72,8 +71,7 @@ struct Pageable {
   std::optional<crdt::WallTime> deactivated{};
 };
 
-// An error starts with the JSON path of the invalid value.
-[[nodiscard]] crdt::Result<Pageable> parse_pageable(std::string_view json);
+[[nodiscard]] Pageable read_pageable(const ValueReader& root);
 [[nodiscard]] nlohmann::json to_json(const std::vector<Contact>& contacts);
 
 // Both return the address in its usual form, or report an error to `value`.

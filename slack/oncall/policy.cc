@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "slack/json/json_reader.h"
 #include "slack/oncall/contact.h"
 #include "slack/oncall/values.h"
 
@@ -36,11 +35,7 @@ PolicyStep read_policy_step(const ValueReader& item) {
 
 }  // namespace
 
-crdt::Result<Policy> parse_policy(std::string_view json) {
-  const auto parsed = parse_json(json);
-  if (!parsed) return crdt::Error("$: expected JSON");
-  std::optional<crdt::Error> error;
-  const ValueReader root(*parsed, error);
+Policy read_policy(const ValueReader& root) {
   root.expect_keys({"ack_timeout", "repeat", "steps"});
   Policy policy;
   for (const ValueReader& item : root["steps"].items(1, kPolicyStepsMax)) {
@@ -52,7 +47,6 @@ crdt::Result<Policy> parse_policy(std::string_view json) {
   if (root["ack_timeout"].present()) {
     policy.ack_timeout = read_delay(root["ack_timeout"], std::chrono::seconds(1));
   }
-  if (error) return *error;
   return policy;
 }
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "crdt/base/result.h"
+#include "slack/json/read_value.h"
 
 namespace slack::oncall {
 
@@ -27,7 +27,6 @@ struct Policy {
   [[nodiscard]] std::size_t total_steps() const { return steps.size() * (repeat + 1); }
 };
 
-// An error starts with the JSON path of the invalid value.
-[[nodiscard]] crdt::Result<Policy> parse_policy(std::string_view json);
+[[nodiscard]] Policy read_policy(const ValueReader& root);
 
 }  // namespace slack::oncall

@@ -109,6 +109,8 @@ class RosterReview {
     const std::vector<Contact> contacts = roster_.contacts(user);
     if (user.starts_with(kPagerDutyPrefix))
       return review_pagerduty_service(contacts.front().address);
+    if (const auto skipped = roster_.skipped_in_own_contacts(user); !skipped.empty())
+      add(skipped_parts_finding("the contacts that " + user + " has chosen", skipped));
     for (const Contact& contact : contacts) used_.insert(contact.channel);
     if (contacts.empty()) {
       add({"deactivated-person", user + " is deactivated, but a policy still notifies them",

@@ -36,7 +36,7 @@ std::optional<crdt::WallTime> deactivation_in(const crdt::Document& person) {
 
 // The operator's contacts in a value of `people`, in a form to compare. Empty if the value is null.
 std::string listed_contacts(std::string_view listed) {
-  const auto person = parse_pageable(listed);
+  const auto person = parse_stored(listed, read_pageable);
   return person ? json_text(to_json(person->contacts)) : "";
 }
 
@@ -103,7 +103,7 @@ std::vector<std::string> Roster::names(std::string_view family) {
 }
 
 std::optional<Schedule> Roster::schedule(const std::string& name) {
-  auto schedule = parse_schedule(value(kScheduleKeys, name));
+  auto schedule = parse_stored(value(kScheduleKeys, name), read_schedule);
   if (!schedule) return std::nullopt;
   std::ranges::move(stored_overrides(read(schedule_key(name))),
                     std::back_inserter(schedule->overrides));
@@ -123,7 +123,7 @@ std::string Roster::on_call(const std::string& schedule, crdt::WallTime time) {
 }
 
 std::optional<Policy> Roster::policy(const std::string& name) {
-  auto policy = parse_policy(value(kPolicyKeys, name));
+  auto policy = parse_stored(value(kPolicyKeys, name), read_policy);
   return policy ? std::optional(*std::move(policy)) : std::nullopt;
 }
 
@@ -151,16 +151,23 @@ std::set<std::string> Roster::people_to_notify(const PolicyStep& step, crdt::Wal
 Pageable Roster::person(const std::string& user) {
   if (!is_slack_id(user)) return {};
   const std::string listed = value(kPeopleKeys, user);
-  const auto parsed = parse_pageable(listed);
+  const auto parsed = parse_stored(listed, read_pageable);
   Pageable person = parsed ? *parsed : Pageable();
   const crdt::Document own = read(person_key(user));
   if (!person.deactivated) person.deactivated = deactivation_in(own);
   const crdt::Leaf* edited = own.winner(kOwnContactsPath);
   if (edited == nullptr) return person;
   if (is_replaced(*edited, read(config_key_of(kPeopleKeys, user)), listed)) return person;
-  const auto newer = parse_pageable(unpack<OwnContacts>(edited->value).json);
+  const auto newer = parse_stored(unpack<OwnContacts>(edited->value).json, read_pageable);
   if (newer) person.contacts = newer->contacts;
   return person;
+}
+
+std::vector<std::string> Roster::skipped_in_own_contacts(const std::string& user) {
+  const crdt::Document own = read(person_key(user));
+  const crdt::Leaf* edited = own.winner(kOwnContactsPath);
+  if (edited == nullptr) return {};
+  return skipped_parts(unpack<OwnContacts>(edited->value).json, read_pageable);
 }
 
 std::vector<Contact> Roster::contacts(const std::string& user) {
@@ -191,7 +198,7 @@ bool Roster::admits(const std::string& user) {
 std::vector<Contact> chosen_contacts(const crdt::Document& person) {
   const crdt::Leaf* chosen = person.winner(kOwnContactsPath);
   if (chosen == nullptr) return {};
-  const auto parsed = parse_pageable(unpack<OwnContacts>(chosen->value).json);
+  const auto parsed = parse_stored(unpack<OwnContacts>(chosen->value).json, read_pageable);
   return parsed ? parsed->contacts : std::vector<Contact>();
 }
 

@@ -42,7 +42,7 @@ inline constexpr std::string_view kScheduleDocuments = "paging/schedule/";
 // Its functions leave document pointers valid.
 [[nodiscard]] PeerView view_of(FeatureContext& context);
 
-// An invalid value counts as absent.
+// Reads each value as far as it is understood. See slack/json/read_value.h.
 class Roster {
  public:
   explicit Roster(FeatureContext& context) : peer_(view_of(context)) {}
@@ -71,6 +71,8 @@ class Roster {
 
   // The user's own list or the operator's, whichever was changed last.
   [[nodiscard]] Pageable person(const std::string& user);
+  // Returns why each part of the user's own list is skipped.
+  [[nodiscard]] std::vector<std::string> skipped_in_own_contacts(const std::string& user);
   // Whether an operator has put the user into `people`.
   [[nodiscard]] bool lists(const std::string& user) { return value(kPeopleKeys, user) != "null"; }
   [[nodiscard]] bool is_deactivated(const std::string& user);

@@ -5,7 +5,6 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "slack/json/json_reader.h"
 #include "slack/oncall/values.h"
 #include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
@@ -116,7 +115,8 @@ Layer read_layer(const ValueReader& item) {
 
 Override read_listed_override(const ValueReader& item, std::size_t position) {
   item.expect_keys({"end", "order", "replaces", "start", "user"});
-  if (member(item.json(), "user") == nullptr) item["user"].fail("expected a user's id, or null");
+  if (std::ranges::count(item.keys(), "user") == 0)
+    item["user"].fail("expected a user's id, or null");
   Override one{read_slot(item["user"]), read_instant(item["start"]), read_instant(item["end"]),
                read_slot(item["replaces"]), position};
   if (one.end <= one.start) item["end"].fail("must be after the start");
@@ -143,11 +143,7 @@ std::vector<std::string> Schedule::people() const {
   return {all.begin(), all.end()};
 }
 
-crdt::Result<Schedule> parse_schedule(std::string_view json) {
-  const auto parsed = parse_json(json);
-  if (!parsed) return crdt::Error("$: expected JSON");
-  std::optional<crdt::Error> error;
-  const ValueReader root(*parsed, error);
+Schedule read_schedule(const ValueReader& root) {
   root.expect_keys({"deactivated", "layers", "overrides", "persona", "zone"});
   Schedule schedule;
   if (root["zone"].present()) schedule.zone = root["zone"].text(1, 64);
@@ -161,7 +157,6 @@ crdt::Result<Schedule> parse_schedule(std::string_view json) {
   for (const std::string& person : root["deactivated"].keys()) {
     schedule.deactivated[person] = read_instant(root["deactivated"][person]);
   }
-  if (error) return *error;
   return schedule;
 }
 

@@ -13,7 +13,7 @@
 #include <tuple>
 #include <vector>
 
-#include "crdt/base/result.h"
+#include "slack/json/read_value.h"
 #include "slack/oncall/zone.h"
 
 namespace slack::oncall {
@@ -72,7 +72,6 @@ struct Schedule {
   [[nodiscard]] std::vector<std::string> people() const;
 };
 
-// An error starts with the JSON path of the invalid value.
-[[nodiscard]] crdt::Result<Schedule> parse_schedule(std::string_view json);
+[[nodiscard]] Schedule read_schedule(const ValueReader& root);
 
 }  // namespace slack::oncall

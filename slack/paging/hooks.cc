@@ -19,7 +19,7 @@ constexpr std::size_t kOnCallEntriesMax = 10'000;  // In each section.
 crdt::Result<void> validate_pageable(std::string_view name, std::string_view json) {
   if (!is_user_id(name))
     return crdt::Error("$: the name must be a Slack user id, such as U012AB3CD");
-  return json == "null" ? crdt::Result<void>() : error_of(parse_pageable(json));
+  return json == "null" ? crdt::Result<void>() : error_of(parse_input(json, read_pageable));
 }
 
 // Only a running peer knows the zones.
@@ -28,7 +28,7 @@ crdt::Result<void> admit_schedules(const ApplyPreview& preview) {
     if (!key.starts_with(kScheduleKeys)) continue;
     const std::string name = key.substr(kScheduleKeys.size());
     if (member(child(preview.file, "schedules"), name) == nullptr) continue;
-    const auto schedule = parse_schedule(text);
+    const auto schedule = parse_stored(text, read_schedule);
     if (!schedule || Zone(schedule->zone, preview.peer->utc_offset).known()) continue;
     return crdt::Error("$.schedules." + name + ".zone: this peer does not know the time zone " +
                        quote_typed(schedule->zone) + "; expected a name such as Europe/Berlin");
@@ -59,16 +59,19 @@ Findings check_on_call(const nlohmann::json& response) {
 Hooks paging_hooks() {
   return {.shared_keys = {{.key = kPeopleKeys,
                            .validate = validate_pageable,
+                           .read = read_pageable,
                            .section = "people",
                            .count_max = kOnCallEntriesMax,
                            .is_private = true},
                           {.key = kScheduleKeys,
-                           .validate = validate_named<parse_schedule>,
+                           .validate = validate_named<read_schedule>,
+                           .read = read_schedule,
                            .section = "schedules",
                            .count_max = kOnCallEntriesMax,
                            .admit = admit_schedules},
                           {.key = kPolicyKeys,
-                           .validate = validate_named<parse_policy>,
+                           .validate = validate_named<read_policy>,
+                           .read = read_policy,
                            .section = "policies",
                            .count_max = kOnCallEntriesMax,
                            .review = review_on_call}},

@@ -1,6 +1,7 @@
 #include "slack/persona/hooks.h"
 
 #include "slack/feature/settings.h"
+#include "slack/feature/shared_config.h"
 #include "slack/json/value_reader.h"
 #include "slack/persona/follow/report.h"
 #include "slack/persona/follow/source.h"
@@ -34,10 +35,10 @@ Hooks persona_hooks() {
        {"personas.dead_letter_size", adopt_persona_setting<&PersonaSettings::dead_letter_size>},
        {"personas.sweep_seconds", adopt_persona_setting<&PersonaSettings::sweep_every>},
        {"personas.allow_private_addresses"}}};
-  const auto validate = [](std::string_view, std::string_view json) {
-    return error_of(parse_follow_source(json));
-  };
-  return {.shared_keys = {{.key = kFollowKey, .validate = validate, .section = "personas"}},
+  return {.shared_keys = {{.key = kFollowKey,
+                           .validate = validate_single<read_follow_source>,
+                           .read = read_follow_source,
+                           .section = "personas"}},
           .config_sections = {section},
           .health_checks = {{kFollowRoute, check_followed_file}}};
 }

@@ -21,7 +21,7 @@ void check_alert_group(crdt::BytesView bytes) {
 
 void check_alert_rules(crdt::BytesView bytes) {
   using namespace slack::alerts;
-  const auto rules = parse_rules(bytes);
+  const auto rules = slack::parse_input(bytes, read_rules);
   CHECK(rules || rules.error().message.starts_with('$'));
   if (!rules) return;
   const slack::Labels labels{{"service", "checkout"}, {"severity", "critical"}};

@@ -9,11 +9,11 @@
 
 FUZZ_TARGET(incident) {
   using namespace slack::incident;
-  const auto settings = parse_settings(bytes);
+  const auto settings = slack::parse_input(bytes, read_settings);
   CHECK(settings || settings.error().message.starts_with('$'));
-  const auto reviews = parse_review_settings(bytes);
+  const auto reviews = slack::parse_input(bytes, read_review_settings);
   CHECK(!reviews || reviews->postmortem_after <= kPostmortemDelayMax);
-  const auto playbook = parse_playbook("name", bytes);
+  const auto playbook = slack::parse_input(bytes, read_playbook);
   CHECK(!playbook || playbook->tasks.size() <= kPlaybookTasksMax);
   if (const auto press = decode_press(bytes)) CHECK(decode_press(encode(*press)) == press);
   const FormState state = decode_form_state(bytes).value_or(FormState{});

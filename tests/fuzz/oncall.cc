@@ -11,7 +11,7 @@
 
 FUZZ_TARGET(oncall) {
   namespace oncall = slack::oncall;
-  if (const auto schedule = oncall::parse_schedule(bytes)) {
+  if (const auto schedule = slack::parse_stored(bytes, oncall::read_schedule)) {
     const crdt::WallTime from(std::chrono::days(20'240));
     const crdt::WallTime to = from + std::chrono::days(14);
     crdt::WallTime reached = from;
@@ -21,11 +21,16 @@ FUZZ_TARGET(oncall) {
     }
     CHECK(reached == to);
   }
-  if (const auto policy = oncall::parse_policy(bytes)) CHECK(policy->total_steps() > 0);
-  if (const auto person = oncall::parse_pageable(bytes)) {
+  if (const auto policy = slack::parse_stored(bytes, oncall::read_policy))
+    CHECK(policy->total_steps() > 0);
+  if (const auto person = slack::parse_stored(bytes, oncall::read_pageable)) {
     const nlohmann::json written{{"contacts", to_json(person->contacts)}};
-    CHECK(oncall::parse_pageable(written.dump()).value().contacts == person->contacts);
+    CHECK(slack::parse_input(written.dump(), oncall::read_pageable).value().contacts ==
+          person->contacts);
   }
+
+  CHECK(slack::skipped_parts(bytes, oncall::read_schedule).empty() ==
+        slack::parse_input(bytes, oncall::read_schedule).has_value());
 
   const std::string line = slack::paging::calendar_line("SUMMARY", bytes);
   for (std::size_t at = line.find('\n'); at + 1 < line.size(); at = line.find('\n', at + 1)) {

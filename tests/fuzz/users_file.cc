@@ -15,8 +15,10 @@ FUZZ_TARGET(users_file) {
     CHECK(emoji->find_first_of(" /%<>&`") == std::string::npos);
     CHECK(persona::parse_emoji(*emoji) == emoji);
   }
-  if (const auto source = persona::parse_follow_source(bytes); source && *source) {
-    const auto again = persona::parse_follow_source(nlohmann::json((*source)->url()).dump());
+  if (const auto source = slack::parse_input(bytes, persona::read_follow_source);
+      source && *source) {
+    const auto again =
+        slack::parse_input(nlohmann::json((*source)->url()).dump(), persona::read_follow_source);
     CHECK(!again || (*again)->bucket == (*source)->bucket);
   }
   for (const auto allowed : {persona::Sources::kWeb, persona::Sources::kFiles}) {

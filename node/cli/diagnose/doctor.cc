@@ -142,9 +142,10 @@ class Examination {
       report_.add(check_socket_mode(metrics->body));
     }
     for (const slack::HealthCheck& check : slack::app_hooks().health_checks) {
-      if (const auto response = client.call("GET", std::string(check.path))) {
-        report_.add(check.check(slack::parse_json(response->body).value_or(nlohmann::json())));
-      }
+      report_.add(check.run([&](const std::string& target) {
+        const auto response = client.call("GET", target);
+        return response ? slack::parse_json(response->body).value_or(nullptr) : nlohmann::json();
+      }));
     }
     if (config_) {
       const nlohmann::json& system = fields::child(status, "system");

@@ -93,11 +93,11 @@ constexpr std::string_view kCloudWatchMapping = R"json({
 
 const std::map<std::string_view, Mapping>& built_in_mappings() {
   static const std::map<std::string_view, Mapping> kMappings{
-      {"cloudwatch", parse_mapping(kCloudWatchMapping).value()},
-      {"generic", parse_mapping(kGenericMapping).value()},
-      {"sentry", parse_mapping(kSentryMapping).value()},
-      {"uptime-kuma", parse_mapping(kUptimeKumaMapping).value()},
-      {"zabbix", parse_mapping(kZabbixMapping).value()}};
+      {"cloudwatch", parse_input(kCloudWatchMapping, read_mapping).value()},
+      {"generic", parse_input(kGenericMapping, read_mapping).value()},
+      {"sentry", parse_input(kSentryMapping, read_mapping).value()},
+      {"uptime-kuma", parse_input(kUptimeKumaMapping, read_mapping).value()},
+      {"zabbix", parse_input(kZabbixMapping, read_mapping).value()}};
   return kMappings;
 }
 

@@ -6,7 +6,6 @@
 #include "crdt/base/parse_integer.h"
 #include "crdt/base/request_id.h"
 #include "slack/json/json_reader.h"
-#include "slack/json/value_reader.h"
 #include "slack/text/ascii.h"
 #include "slack/text/comma_list.h"
 #include "slack/text/typed_text.h"
@@ -151,11 +150,7 @@ class BodyReader {
 
 }  // namespace
 
-crdt::Result<Mapping> parse_mapping(std::string_view json) {
-  const auto parsed = parse_json(json);
-  if (!parsed) return crdt::Error("$: expected JSON");
-  std::optional<crdt::Error> error;
-  const ValueReader root(*parsed, error);
+Mapping read_mapping(const ValueReader& root) {
   root.expect_keys({"description", "key", "labels", "labels_from", "severity", "status", "time",
                     "title", "url"});
   if (!root["title"].present())
@@ -189,7 +184,6 @@ crdt::Result<Mapping> parse_mapping(std::string_view json) {
       mapping.label_paths.emplace_back(trim(std::string_view(text).substr(2, text.size() - 3)));
     }
   }
-  if (error) return *error;
   return mapping;
 }
 

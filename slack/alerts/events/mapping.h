@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "slack/alerts/events/event.h"
+#include "slack/json/read_value.h"
 
 namespace slack::alerts {
 
@@ -32,8 +33,7 @@ struct Mapping {
   std::vector<std::string> label_paths{};  // Of objects or lists, for add_labels().
 };
 
-// An error starts with the JSON path of the invalid value.
-[[nodiscard]] crdt::Result<Mapping> parse_mapping(std::string_view json);
+[[nodiscard]] Mapping read_mapping(const ValueReader& root);
 
 // Without a key in the body, the title and the labels make one.
 [[nodiscard]] crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping,

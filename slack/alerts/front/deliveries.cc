@@ -32,7 +32,7 @@ constexpr std::size_t kPagerBodyBytesMax = 512 << 10;  // PagerDuty's limit.
 // Refuses what `muster apply` would refuse.
 crdt::Result<Rules> parse_tried_rules(const std::string& json) {
   const auto valid = alert_hooks().validate(kRulesKey, json);
-  return valid ? parse_rules(json) : valid.error();
+  return valid ? parse_input(json, read_rules) : valid.error();
 }
 
 // One request to any of the routes.
@@ -124,7 +124,8 @@ class DeliveryRequest {
       refusal_status_ = 503;
       return document.error();
     }
-    if (config_value(*document) != "null") return parse_mapping(config_value(*document));
+    if (config_value(*document) != "null")
+      return parse_stored(config_value(*document), read_mapping);
     const auto built_in = built_in_mappings().find(source_);
     if (built_in != built_in_mappings().end()) return built_in->second;
     std::set<std::string> known{"alertmanager", "grafana", "opsgenie", "pagerduty"};

@@ -14,7 +14,7 @@ Settings IntakeSetup::settings() {
 crdt::Result<Rules> IntakeSetup::rules() {
   const auto document = context_.document(std::string(kSharedKeyPrefix).append(kRulesKey));
   if (!document) return document.error();
-  auto rules = parse_rules(config_value(**document));
+  auto rules = parse_stored(config_value(**document), read_rules);
   if (rules) return rules;
   context_.warn("ignored the invalid config key " + std::string(kRulesKey) + ": " +
                 rules.error().message);

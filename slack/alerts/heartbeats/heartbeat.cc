@@ -6,7 +6,6 @@
 #include "slack/feature/packed.h"
 #include "slack/feature/shared_config.h"
 #include "slack/incident/model/field.h"
-#include "slack/json/json_reader.h"
 #include "slack/oncall/values.h"
 
 namespace slack::alerts {
@@ -23,12 +22,8 @@ bool store_beat_time(FeatureContext& context, const std::string& name, std::stri
 
 }  // namespace
 
-crdt::Result<Heartbeat> parse_heartbeat(std::string_view json) {
+Heartbeat read_heartbeat(const ValueReader& root) {
   using std::chrono::seconds;
-  const auto parsed = parse_json(json);
-  if (!parsed) return crdt::Error("$: expected JSON");
-  std::optional<crdt::Error> error;
-  const ValueReader root(*parsed, error);
   root.expect_keys({"description", "every", "grace", "labels", "severity", "title", "url"});
   const auto text = [&](const char* key) {
     return root[key].present() ? root[key].text(1, kHeartbeatTextCharsMax) : "";
@@ -48,7 +43,6 @@ crdt::Result<Heartbeat> parse_heartbeat(std::string_view json) {
     if (value.json().is_structured()) value.fail_type("a string");
     add_label(heartbeat.alert.labels, name, scalar_text(value.json()));
   }
-  if (error) return *error;
   return heartbeat;
 }
 
@@ -65,7 +59,8 @@ crdt::Result<HeartbeatState> load_heartbeat(FeatureContext& context, const std::
   state.was_declared = !config->version().entries().empty();
   if (const crdt::Leaf* value = config->winner("value")) {
     state.declared_at = incident::time_of(value->timestamp);
-    if (auto parsed = parse_heartbeat(value->value)) state.heartbeat = *std::move(parsed);
+    if (auto parsed = parse_stored(value->value, read_heartbeat))
+      state.heartbeat = *std::move(parsed);
   }
   for (const crdt::Leaf& leaf : beats->at("at"))
     state.beat = std::max(state.beat, unpack<crdt::WallTime>(leaf.value));

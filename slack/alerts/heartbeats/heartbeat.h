@@ -15,6 +15,7 @@
 
 #include "slack/alerts/events/event.h"
 #include "slack/feature/context.h"
+#include "slack/json/read_value.h"
 
 namespace slack::alerts {
 
@@ -31,8 +32,7 @@ struct Heartbeat {
   [[nodiscard]] std::chrono::seconds silence_max() const { return every + grace; }
 };
 
-// An error starts with the JSON path of the invalid value.
-[[nodiscard]] crdt::Result<Heartbeat> parse_heartbeat(std::string_view json);
+[[nodiscard]] Heartbeat read_heartbeat(const ValueReader& root);
 
 struct HeartbeatState {
   std::optional<Heartbeat> heartbeat{};  // Absent unless it is declared and valid.

@@ -74,7 +74,8 @@ std::optional<crdt::Instant> ReviewReminders::tick() {
   if (now < next_step_) return next_step_;
   if (!round_) {
     const auto stored = context_.copy_of(std::string(kSharedKeyPrefix).append(kReviewsKey));
-    const auto settings = stored ? parse_review_settings(config_value(*stored)) : stored.error();
+    const auto settings =
+        stored ? parse_stored(config_value(*stored), read_review_settings) : stored.error();
     if (!settings) return next_step_ = now + kEvery;
     round_.emplace(Round{*settings, users::LocalClocks(context_)});
   }

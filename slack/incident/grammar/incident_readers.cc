@@ -218,7 +218,7 @@ Match read_resolution(const Call& call) {
   return reading;
 }
 
-Match read_playbook(const Call& call) {
+Match read_playbook_command(const Call& call) {
   Tokens name = call.arguments;
   if (skip(name, "list").empty() && !(call.marked && !name.empty()))
     return Reading{Show{Report::kPlaybooks}};

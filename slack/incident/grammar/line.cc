@@ -81,7 +81,7 @@ Match read_arguments(Shape shape, const Call& call) {
     case Shape::kResolution:
       return read_resolution(call);
     case Shape::kPlaybook:
-      return read_playbook(call);
+      return read_playbook_command(call);
     case Shape::kDuration:
       return read_duration(call);
     case Shape::kFormat:

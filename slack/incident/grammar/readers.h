@@ -74,7 +74,7 @@ struct Call {
 [[nodiscard]] Match read_phase(const Call& call);
 [[nodiscard]] Match read_status_update(const Call& call);
 [[nodiscard]] Match read_resolution(const Call& call);
-[[nodiscard]] Match read_playbook(const Call& call);
+[[nodiscard]] Match read_playbook_command(const Call& call);
 [[nodiscard]] bool is_phase(const Token& token);
 // Whether the tokens are only padding, or words such as "this incident".
 [[nodiscard]] bool means_incident(Tokens tokens);

@@ -2,17 +2,11 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/json/json_file.h"
-#include "slack/json/value_reader.h"
 #include "slack/text/ascii.h"
 
 namespace slack::incident {
 
-crdt::Result<ReviewSettings> parse_review_settings(std::string_view json) {
-  const auto parsed = parse_json_file(json);
-  if (!parsed) return parsed.error();
-  std::optional<crdt::Error> error;
-  const ValueReader root(*parsed, error);
+ReviewSettings read_review_settings(const ValueReader& root) {
   root.expect_keys({"postmortem_days", "postmortem_severities", "weekly_follow_ups"});
   ReviewSettings settings;
   if (const ValueReader days = root["postmortem_days"]; days.present()) {
@@ -24,7 +18,6 @@ crdt::Result<ReviewSettings> parse_review_settings(std::string_view json) {
   }
   if (const ValueReader weekly = root["weekly_follow_ups"]; weekly.present())
     settings.weekly_follow_ups = weekly.boolean();
-  if (error) return *error;
   return settings;
 }
 

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "crdt/base/result.h"
+#include "slack/json/read_value.h"
 
 namespace slack::incident {
 
@@ -25,7 +25,6 @@ struct ReviewSettings {
   bool weekly_follow_ups = true;
 };
 
-// An error starts with the JSON path of the invalid value.
-[[nodiscard]] crdt::Result<ReviewSettings> parse_review_settings(std::string_view json);
+[[nodiscard]] ReviewSettings read_review_settings(const ValueReader& root);
 
 }  // namespace slack::incident

@@ -6,8 +6,6 @@
 
 #include "slack/inbound/read_id.h"
 #include "slack/incident/grammar/command.h"
-#include "slack/json/json_reader.h"
-#include "slack/json/value_reader.h"
 #include "slack/oncall/values.h"
 #include "slack/outbound/markup.h"
 #include "slack/text/ascii.h"
@@ -161,11 +159,7 @@ const Severity* find_severity(const Settings& settings, std::string_view word) {
   return found == settings.severities.end() ? nullptr : &*found;
 }
 
-crdt::Result<Settings> parse_settings(std::string_view json) {
-  const auto parsed = parse_json(json);
-  if (!parsed) return crdt::Error("$: expected JSON");
-  std::optional<crdt::Error> error;
-  const ValueReader root(*parsed, error);
+Settings read_settings(const ValueReader& root) {
   root.expect_keys({"announcements", "channel_prefix", "permissions", "reactions", "reminders",
                     "severities", "statuses"});
   Settings settings;
@@ -181,18 +175,12 @@ crdt::Result<Settings> parse_settings(std::string_view json) {
     settings.channel_prefix = to_lower(prefix.text(0, 20));
     if (!has_only(settings.channel_prefix, "-_")) prefix.fail("use only a-z, 0-9, - and _");
   }
-  if (error) return *error;
   return settings;
 }
 
-crdt::Result<Playbook> parse_playbook(std::string_view name, std::string_view json) {
-  if (!is_setting_name(name)) return crdt::Error("$: " + std::string(kSettingNameRule));
-  const auto parsed = parse_json(json);
-  if (!parsed) return crdt::Error("$: expected JSON");
-  Playbook playbook{std::string(name)};
-  if (parsed->is_null()) return playbook;
-  std::optional<crdt::Error> error;
-  const ValueReader root(*parsed, error);
+Playbook read_playbook(const ValueReader& root) {
+  Playbook playbook;
+  if (!root.present()) return playbook;
   root.expect_keys({"page", "severities", "tasks"});
   if (root["severities"].present()) {
     for (const ValueReader& item : root["severities"].items(0, kListItemsMax)) {
@@ -205,7 +193,6 @@ crdt::Result<Playbook> parse_playbook(std::string_view name, std::string_view js
       playbook.tasks.push_back(read_preset(item));
     }
   }
-  if (error) return *error;
   return playbook;
 }
 

@@ -14,6 +14,7 @@
 #include "slack/feature/shared_config.h"
 #include "slack/incident/vocabulary/severity.h"
 #include "slack/incident/vocabulary/status_set.h"
+#include "slack/json/read_value.h"
 
 namespace slack::incident {
 
@@ -79,9 +80,9 @@ struct Playbook {
   std::string page{};  // The policy that it pages, if any.
 };
 
-// An error starts with the JSON path of the invalid value.
-[[nodiscard]] crdt::Result<Settings> parse_settings(std::string_view json);
-[[nodiscard]] crdt::Result<Playbook> parse_playbook(std::string_view name, std::string_view json);
+[[nodiscard]] Settings read_settings(const ValueReader& root);
+// Leaves the name empty.
+[[nodiscard]] Playbook read_playbook(const ValueReader& root);
 
 // Returns the severity that has this name or label, or nullptr.
 [[nodiscard]] const Severity* find_severity(const Settings& settings, std::string_view word);

@@ -11,7 +11,7 @@ const Settings& SettingsCache::get(FeatureContext& context) {
   const auto document = context.copy_of(kKey);
   if (!document) return settings_;
   version_ = *version;
-  auto parsed = parse_settings(config_value(*document));
+  auto parsed = parse_stored(config_value(*document), read_settings);
   if (parsed) {
     settings_ = *std::move(parsed);
   } else {
@@ -28,8 +28,10 @@ std::vector<Playbook> read_playbooks(FeatureContext& context) {
     if (playbooks.size() == kPlaybooksMax) break;  // Deleted ones keep their keys and do not count.
     const auto document = context.copy_of(key);
     if (!document) continue;
-    auto playbook = parse_playbook(key.substr(prefix.size()), config_value(*document));
+    auto playbook = parse_stored(config_value(*document), read_playbook);
     if (!playbook || (playbook->tasks.empty() && playbook->page.empty())) continue;
+    playbook->name = key.substr(prefix.size());
+    if (!is_setting_name(playbook->name)) continue;
     playbooks.push_back(*std::move(playbook));
   }
   return playbooks;

@@ -63,7 +63,7 @@ RouteResponse get_contacts(const OnCallRequest& call) {
 RouteResponse put_contacts(const OnCallRequest& call) {
   const auto user = own_user_in(call);
   if (!user) return user.error();
-  const auto person = parse_pageable(call.request.body);
+  const auto person = parse_input(call.request.body, read_pageable);
   if (!person) return error_response(400, person.error().message);
   if (person->deactivated) return error_response(400, "$.deactivated: set it with `muster apply`");
   if (!child(parse_json(call.request.body).value(), "contacts").is_array())

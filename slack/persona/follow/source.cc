@@ -5,8 +5,6 @@
 
 #include "slack/feature/shared_config.h"
 #include "slack/inbound/slash_command.h"
-#include "slack/json/json_reader.h"
-#include "slack/json/value_reader.h"
 #include "slack/text/ascii.h"
 #include "slack/text/typed_text.h"
 
@@ -29,14 +27,11 @@ void read_follow_url(const ValueReader& value, FollowSource& source) {
 
 }  // namespace
 
-crdt::Result<std::optional<FollowSource>> parse_follow_source(std::string_view json) {
-  const auto value = parse_json(json);
-  if (!value) return crdt::Error("$: invalid JSON");
-  if (value->is_null() || *value == nlohmann::json::object()) return std::optional<FollowSource>();
-  std::optional<crdt::Error> error;
-  ValueReader root(*value, error);
+std::optional<FollowSource> read_follow_source(const ValueReader& value) {
+  if (!value.present() || value.json() == nlohmann::json::object()) return std::nullopt;
+  ValueReader root = value;
   FollowSource source;
-  if (value->is_string()) {
+  if (root.json().is_string()) {
     read_follow_url(root, source);
   } else {
     root.expect_keys({"follow", "team", "every_seconds"});
@@ -48,14 +43,15 @@ crdt::Result<std::optional<FollowSource>> parse_follow_source(std::string_view j
       if (team) source.team = *team;
     }
   }
-  if (error) return *error;
-  return std::optional(source);
+  // Without its workspace, the file would change the profiles of another.
+  if (root["team"].has_skipped_part()) return std::nullopt;
+  return source;
 }
 
 crdt::Result<std::optional<FollowSource>> stored_follow_source(FeatureContext& context) {
   const auto document = context.copy_of(std::string(kFollowDocument));
   if (!document) return document.error();
-  return parse_follow_source(config_value(*document));
+  return parse_stored(config_value(*document), read_follow_source);
 }
 
 }  // namespace slack::persona

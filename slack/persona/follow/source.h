@@ -8,6 +8,7 @@
 
 #include "crdt/base/result.h"
 #include "slack/feature/context.h"
+#include "slack/json/read_value.h"
 
 namespace slack::persona {
 
@@ -27,8 +28,8 @@ struct FollowSource {
   bool operator==(const FollowSource&) const = default;
 };
 
-// `json` is a URL or an object. Returns nothing for a value that names no file.
-[[nodiscard]] crdt::Result<std::optional<FollowSource>> parse_follow_source(std::string_view json);
+// `value` is a URL or an object. Returns nothing for a value that names no file.
+[[nodiscard]] std::optional<FollowSource> read_follow_source(const ValueReader& value);
 [[nodiscard]] crdt::Result<std::optional<FollowSource>> stored_follow_source(
     FeatureContext& context);
 

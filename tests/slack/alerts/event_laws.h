@@ -66,14 +66,14 @@ inline std::string broken_body_law(std::string_view bytes) {
 }
 
 inline std::string broken_mapping_law(std::string_view bytes, const nlohmann::json& body) {
-  const auto mapping = slack::alerts::parse_mapping(bytes);
+  const auto mapping = slack::parse_input(bytes, slack::alerts::read_mapping);
   if (!mapping) return mapping.error().message.starts_with('$') ? "" : "an error has a path";
   return broken_event_law(apply_mapping(*mapping, body));
 }
 
 inline std::string broken_heartbeat_law(std::string_view bytes) {
   using namespace std::chrono_literals;
-  const auto heartbeat = slack::alerts::parse_heartbeat(bytes);
+  const auto heartbeat = slack::parse_input(bytes, slack::alerts::read_heartbeat);
   if (!heartbeat) return heartbeat.error().message.starts_with('$') ? "" : "an error has a path";
   if (heartbeat->every < 1s || heartbeat->grace < 0s ||
       heartbeat->silence_max() > std::chrono::days(70))

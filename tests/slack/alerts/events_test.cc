@@ -19,7 +19,7 @@ crdt::Result<AlertEvent> mapped_event(const Mapping& mapping, std::string_view b
 }
 
 crdt::Result<AlertEvent> mapped_event(std::string_view mapping, std::string_view body) {
-  return mapped_event(parse_mapping(mapping).value(), body);
+  return mapped_event(parse_input(mapping, read_mapping).value(), body);
 }
 
 crdt::Result<AlertEvent> generic_event(std::string_view body) {

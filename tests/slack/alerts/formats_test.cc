@@ -49,9 +49,10 @@ TEST(AlertPayload, NamesTheCauseOfAnError) {
 }
 
 TEST(AlertRules, TheFirstRuleWhoseLabelsAllMatchApplies) {
-  const Rules rules = parse_rules(R"({"rules": [
+  const Rules rules = parse_input(R"({"rules": [
       {"match": {"env": ["dev", "Test-*"], "team": "*"}, "playbook": "a"},
-      {"match": {"alertname": "*disk*full", "team": ""}, "playbook": "b"}]})")
+      {"match": {"alertname": "*disk*full", "team": ""}, "playbook": "b"}]})",
+                                  read_rules)
                           .value();
   const std::pair<Labels, std::string> cases[] = {{{{"Env", "TEST-1"}, {"team", "db"}}, "a"},
                                                   {{{"env", "dev"}}, ""},

@@ -22,7 +22,7 @@ constexpr const char* kFullSettings = R"({
   "announcements": {"T1": "C1"}, "channel_prefix": "ir-"})";
 
 TEST(IncidentSettings, ReadsEveryKey) {
-  const Settings settings = parse_settings(kFullSettings).value();
+  const Settings settings = parse_input(kFullSettings, read_settings).value();
   EXPECT_EQ(settings.statuses.initial().name, "todo");
   EXPECT_EQ(settings.severity_label("2"), "Minor");
   EXPECT_EQ(settings.reminders.no_lead.count(), 0);
@@ -66,7 +66,7 @@ RC_GTEST_PROP(IncidentSettingsLaws, AnyValueAnywhereIsReadOrRefusedWithItsPath, 
   if (*rc::gen::arbitrary<bool>()) place = place.parent_pointer();
   settings[place] = json::parse(*rc::gen::element<std::string>(
       "null", "true", "-1", "1e99", "\"\"", "\"<!here>\"", "[]", "[[]]", "{}", R"({"a": 1})"));
-  const auto parsed = parse_settings(settings.dump());
+  const auto parsed = parse_input(settings.dump(), read_settings);
   const bool sound =
       parsed ? parsed->statuses.finished("done") : parsed.error().message.starts_with('$');
   RC_ASSERT(sound);

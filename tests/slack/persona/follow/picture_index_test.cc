@@ -85,7 +85,9 @@ TEST(FollowedPictures, DoNotDependOnThePageSize) {
 }
 
 TEST(FollowSource, IsAUrlOrAnObject) {
-  const auto parsed = [](std::string_view json) { return parse_follow_source(json).value(); };
+  const auto parsed = [](std::string_view json) {
+    return parse_input(json, read_follow_source).value();
+  };
   for (const char* url : {R"(" S3://team-a ")", R"("s3://team-a/")", R"("s3://team-a/users.json")"})
     EXPECT_EQ(parsed(url), (FollowSource{"team-a", "users.json"})) << url;
   EXPECT_EQ(parsed(R"({"follow": "s3://abc/d e/", "team": "t1", "every_seconds": 5})"),
@@ -100,7 +102,8 @@ TEST(FollowSource, IsAUrlOrAnObject) {
            {R"({"follow": "s3://abc", "team": "acme"})", "$.team"},
            {R"({"follow": "s3://abc", "every_seconds": 0})", "$.every_seconds"},
            {"[]", "object"}}) {
-    EXPECT_THAT(parse_follow_source(json).error().message, testing::HasSubstr(error)) << json;
+    EXPECT_THAT(parse_input(json, read_follow_source).error().message, testing::HasSubstr(error))
+        << json;
   }
 }
 

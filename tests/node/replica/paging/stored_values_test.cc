@@ -1,0 +1,122 @@
+// A later release may store keys and values that this one does not know. Pages must still arrive.
+#include "crdt/repository/repository.h"
+#include "node/state/retention.h"
+#include "slack/features.h"
+#include "tests/node/replica/paging/pager.h"
+
+namespace tests::paging {
+namespace {
+
+// Writes shared keys below "incident/" into a peer's store, which skips their validation.
+void store_unchecked(Pager& team, const char* values) {
+  team.cluster.crash(0);
+  node::MemoryStore& store = team.cluster.store(0);
+  crdt::Repository repository({}, node::origin_of);
+  repository.use(store.begin());
+  ASSERT_TRUE(repository.open());
+  const crdt::ReplicaId self{team.cluster.rng().next()};
+  repository.begin_epoch(self);
+  const json parsed = json::parse(values);
+  for (const auto& [name, value] : parsed.items()) {
+    const std::string key = "config/incident/" + name;
+    const crdt::Document document = repository.copy_of(key).value();
+    crdt::Edit edit(document, self, {crdt::request_id_of({key}), "later"},
+                    {team.now().time_since_epoch().count()});
+    edit.write("value", value.dump());
+    ASSERT_TRUE(repository.apply({{{key, edit.finish()}}, {}}));
+  }
+  ASSERT_TRUE(store.commit());
+  team.cluster.start(0);
+  team.wait(10s);
+}
+
+std::vector<std::string> pages_with_stored(const char* values) {
+  Pager team;
+  store_unchecked(team, values);
+  team.fire();
+  team.wait(70s);
+  return team.received();
+}
+
+TEST(StoredValues, APolicyKeepsTheStepsThatAreUnderstood) {
+  EXPECT_THAT(pages_with_stored(R"({"policies/checkout": {"team": "db", "repeat": "forever",
+      "steps": [{"notify": [{"room": "ops"}]},
+                {"notify": [{"room": "ops"}, {"person": "U2", "urgency": "high"}], "wait": "1m"},
+                {"notify": [{"person": "U1"}], "if": "night"}]}})"),
+              ElementsAre("ntfy bob", "ntfy ann"));
+}
+
+TEST(StoredValues, APersonKeepsTheContactsThatAreUnderstood) {
+  EXPECT_THAT(pages_with_stored(R"({"people/U1": {"name": "Ann",
+      "contacts": [{"pigeon": "loft-7"}, {"ntfy": "phone", "urgent_only": true}]}})"),
+              ElementsAre("ntfy phone", "ntfy bob"));
+}
+
+TEST(StoredValues, AScheduleKeepsItsRotation) {
+  EXPECT_THAT(pages_with_stored(R"({
+      "policies/checkout": {"steps": [{"notify": [{"schedule": "primary"}]}]},
+      "schedules/primary": {"team": "db",
+        "layers": [{"start": "2001-01-01", "period": {"weeks": 1}, "participants": ["U2"], "id": 1},
+                   {"start": "2001-01-01", "period": {"quarters": 1}, "participants": ["U1"]}],
+        "overrides": [{"user": {"handle": "ann"}, "start": "2001-01-01T00:00:00Z",
+                       "end": "2099-01-01T00:00:00Z"}]}})"),
+              ElementsAre("ntfy bob"));
+}
+
+TEST(StoredValues, RulesStillPageAndIgnoreNothingThatTheyMightNotMean) {
+  EXPECT_THAT(pages_with_stored(R"({"alerts": {"defaults": {}, "rules": [
+      {"ignore": true, "unless": {"severity": "critical"}},
+      {"match": {"service": {"regex": "db-.*"}}},
+      "a rule in another notation",
+      {"match": {"severity": "critical"}, "page": "checkout", "service": "shop"}]}})"),
+              ElementsAre("ntfy ann", "ntfy bob"));
+}
+
+TEST(StoredValues, SeveritiesAndPlaybooksStillPage) {
+  EXPECT_THAT(pages_with_stored(R"({"alerts": {}, "settings": {"theme": "dark",
+      "severities": [{"name": "1", "label": "SEV1", "page": "checkout", "color": "red"}]}})"),
+              ElementsAre("ntfy ann", "ntfy bob"));
+  EXPECT_THAT(pages_with_stored(R"({"alerts": {},
+      "playbooks/outage": {"severities": ["1"], "page": "checkout", "owner": "db"}})"),
+              ElementsAre("ntfy ann", "ntfy bob"));
+}
+
+TEST(StoredValues, SourcesAndHeartbeatsStillAlert) {
+  Pager team;
+  store_unchecked(team, R"({
+      "sources/cron": {"title": "${job}", "severity": "critical", "service": "shop"},
+      "heartbeats/backup": {"every": "1m", "grace": "1s", "severity": "critical", "team": "db"}})");
+  EXPECT_EQ(team.post_alerts(R"({"job": "Report"})", 0, "cron").status, 200);
+  team.wait(3min);
+  EXPECT_THAT(team.incidents(), SizeIs(2));
+  EXPECT_THAT(team.received(), Contains("ntfy ann"));
+}
+
+TEST(StoredValues, InputStaysStrict) {
+  Pager team;
+  const auto answer =
+      team.call("POST", "//apply",
+                R"({"policies": {"a": {"steps": [{"notify": [{"person": "U1"}]}], "x": 1}}})");
+  EXPECT_EQ(answer.status, 400);
+  EXPECT_THAT(answer.reply.body, HasSubstr("$.policies.a.x: unknown key"));
+}
+
+TEST(StoredValues, DoctorNamesEverySkippedPartOnEveryPageOfKeys) {
+  json people;
+  for (int i = 100; i < 350; ++i) people["U" + std::to_string(i)] = json::object();
+  Pager team(json{{"people", people}});
+  store_unchecked(team, R"({"policies/checkout": {"team": "db",
+      "steps": [{"notify": [{"person": "U1"}], "wait": "until dawn"}]}})");
+  std::string report;
+  for (const slack::HealthCheck& check : slack::app_hooks().health_checks) {
+    const auto get = [&](const std::string& path) { return team.call("GET", '/' + path).body; };
+    for (const slack::Finding& finding : check.run(get)) {
+      if (finding.name == "skipped-setting" && finding.wrong) report += finding.what;
+    }
+  }
+  EXPECT_THAT(report, AllOf(HasSubstr("incident/policies/checkout"), HasSubstr("$.team: unknown"),
+                            HasSubstr("$.steps[0].wait: expected"), Not(HasSubstr("people"))));
+}
+
+}  // namespace
+}  // namespace tests::paging
