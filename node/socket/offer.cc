@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/inbound/socket_mode.h"
 #include "slack/json/json_reader.h"
 #include "slack/outbound/web_api.h"

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "slack/inbound/read_id.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/grammar/command.h"
 #include "slack/oncall/values.h"
 #include "slack/text/ascii.h"
@@ -43,7 +43,7 @@ void read_people(const ValueReader& item, Rule& rule) {
     item["lead"].expect_keys({"schedule"});
     rule.lead_schedule = oncall::read_name(item["lead"]["schedule"]);
   } else if (item["lead"].present()) {
-    rule.lead = read_slack_id(item["lead"], "UWS", kPerson);
+    rule.lead = read_person_or_group_id(item["lead"], kPerson);
   }
   for (const std::string& key : item["roles"].keys()) {
     const ValueReader holder = item["roles"][key];
@@ -53,7 +53,7 @@ void read_people(const ValueReader& item, Rule& rule) {
                   " characters and no slash");
     }
     if (role == "lead") holder.fail(R"(put "lead" beside "roles", not in it)");
-    rule.roles[role] = read_slack_id(holder, "UWS", kPerson);
+    rule.roles[role] = read_person_or_group_id(holder, kPerson);
   }
   if (rule.roles.size() > kRuleRolesMax) {
     item["roles"].fail("a rule has at most " + std::to_string(kRuleRolesMax) + " roles");
@@ -81,9 +81,10 @@ Rule read_rule(const ValueReader& item) {
   if (rule.ignore && !rule.page.empty())
     item["page"].fail("a rule that ignores alerts cannot page");
   read_people(item, rule);
-  const bool has_user =
-      is_user_id(rule.lead) || !rule.lead_schedule.empty() ||
-      std::ranges::any_of(rule.roles, [](const auto& role) { return is_user_id(role.second); });
+  const bool has_user = PersonId(rule.lead).is_person() || !rule.lead_schedule.empty() ||
+                        std::ranges::any_of(rule.roles, [](const auto& role) {
+                          return PersonId(role.second).is_person();
+                        });
   // A stored rule stays private, even if its people are not understood.
   if (rule.is_private && !has_user && !item.is_stored()) {
     item["private"].fail(R"(nobody could see the incident; name a user in "lead" or "roles")");

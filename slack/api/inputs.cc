@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "crdt/base/parse_integer.h"
-#include "slack/inbound/read_id.h"
+#include "slack/ids/person_id.h"
 #include "slack/incident/grammar/command.h"
 #include "slack/json/json_file.h"
 #include "slack/outbound/markup.h"
@@ -18,7 +18,7 @@ namespace {
 constexpr std::size_t kInputWordCharsMax = 65;  // "@" and a token's name.
 
 bool is_token_actor(std::string_view text) {
-  return text.size() > 1 && text.starts_with('@') &&
+  return text.size() > 1 && PersonId(text).is_token() &&
          std::ranges::all_of(text.substr(1), [](char c) {
            return is_letter(c) || is_digit(c) || c == '.' || c == '-' || c == '_';
          });
@@ -126,7 +126,7 @@ Inputs::Text Inputs::person(const ValueReader& value) const {
   std::string word = value.text(1, kInputWordCharsMax);
   if (to_lower(word) == kMe) return call_.request.caller.actor();
   if (is_token_actor(word)) return word;
-  return read_slack_id(value, "UWS", R"("me", a Slack user id, or "@" and the name of a token)");
+  return read_person_or_group_id(value, R"("me", a Slack user id, or "@" and the name of a token)");
 }
 
 std::vector<std::string> Inputs::people(const ValueReader& value) const {

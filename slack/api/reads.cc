@@ -4,7 +4,7 @@
 
 #include "slack/api/inputs.h"
 #include "slack/api/render.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/fold/rewind.h"
 #include "slack/incident/settings/store.h"
 #include "slack/incident/view/moments.h"

@@ -1,6 +1,6 @@
 #include "slack/api/render.h"
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/incident/model/click.h"
 #include "slack/incident/model/notice_record.h"
 #include "slack/incident/model/postmortem_parts.h"
@@ -42,7 +42,9 @@ std::string Renderer::edited_markup(std::string_view plain, std::string_view sto
 
 nlohmann::json Renderer::person(std::string_view id) {
   if (id.empty()) return {};
-  const std::string_view name = id.starts_with('@') ? id.substr(1) : names_(id);
+  const PersonId who(id);
+  const bool has_name = who.is_token() || who.is_pagerduty_service();
+  const std::string_view name = has_name ? id.substr(1) : names_(id);
   return {{"id", id}, {"name", name.empty() ? id : name}};
 }
 
@@ -193,7 +195,7 @@ nlohmann::json Renderer::page(const Page& page, bool open) {
   const std::string& target = page.start.target;
   nlohmann::json out = {{"id", page.id},
                         {"state", state},
-                        {"policy", text_or_null(is_user_id(target) ? "" : target)},
+                        {"policy", text_or_null(PersonId(target).is_person() ? "" : target)},
                         {"started_at", timestamp_text(page.start.at)},
                         {"started_by", person(page.start.by)},
                         {"people", nlohmann::json::array()},

@@ -8,7 +8,7 @@
 #include "slack/api/render.h"
 #include "slack/api/transaction.h"
 #include "slack/feature/workspaces.h"
-#include "slack/inbound/read_id.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/change/channel_request.h"
 #include "slack/incident/change/lifecycle.h"

@@ -5,7 +5,7 @@
 #include "crdt/base/deadline.h"
 #include "slack/directory/member_list.h"
 #include "slack/feature/sign_in.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/oncall/admission.h"
 #include "slack/oncall/roster.h"
 #include "slack/users/lookup.h"

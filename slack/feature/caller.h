@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "slack/ids/person_id.h"
+
 namespace slack {
 
 // Sign-ins store these numbers.
@@ -38,7 +40,7 @@ struct Caller {
   bool guest = false;  // Slack did not confirm that the user is a full member.
 
   // The author of the caller's changes: a Slack user id, or "@" and the token's name.
-  [[nodiscard]] std::string actor() const { return user.empty() ? '@' + name : user; }
+  [[nodiscard]] std::string actor() const { return user.empty() ? PersonId::of_token(name) : user; }
 
   bool operator==(const Caller&) const = default;
 };

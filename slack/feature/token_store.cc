@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "slack/feature/packed.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 
 namespace slack {
 namespace {

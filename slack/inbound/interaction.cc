@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "slack/ids/slack_id.h"
 #include "slack/inbound/events.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/json/json_reader.h"

@@ -10,6 +10,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/request_id.h"
+#include "slack/ids/slack_id.h"
 #include "slack/inbound/signature.h"
 
 namespace slack {
@@ -20,20 +21,6 @@ inline constexpr std::string_view kInteractionsPath = "/slack/interactions";
 
 // What people type where nobody says otherwise; a slash command says how it is called there.
 inline constexpr std::string_view kCommandName = "/ir";
-
-// Slack's ids have 9 to 11 characters; they become parts of keys and paths.
-inline constexpr std::size_t kSlackIdCharsMax = 32;
-
-// The workspace and Enterprise Grid organization that a request or a token belongs to.
-struct Tenant {
-  std::string team;
-  std::string enterprise{};
-  bool organization_wide = false;  // The whole organization installed the app.
-
-  [[nodiscard]] const std::string& installation() const {
-    return organization_wide ? enterprise : team;
-  }
-};
 
 // What of a slash command is used.
 struct SlashCommand {

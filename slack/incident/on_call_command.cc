@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/incident/view/message_builder.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/oncall/roster.h"
@@ -76,8 +76,9 @@ OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command, const s
 
   const oncall::Schedule schedule = roster.schedule(names.front()).value_or(oncall::Schedule());
   const std::string user = *command.user == kMe ? actor : *command.user;
-  if (!is_user_id(user)) return refuse_on_call("Pick one person from the list that `@` opens.");
-  if (is_user_id(actor) && !roster.may_override(actor, schedule)) {
+  if (!PersonId(user).is_person())
+    return refuse_on_call("Pick one person from the list that `@` opens.");
+  if (PersonId(actor).is_person() && !roster.may_override(actor, schedule)) {
     return refuse_on_call(
         "Only people who are set up for on-call can change a shift. Ask one of them to give it to "
         "you.");

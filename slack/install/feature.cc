@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/install/oauth_flow.h"
 #include "slack/install/token_keeper.h"
 #include "slack/json/json_reader.h"

@@ -1,7 +1,7 @@
 #include "slack/install/oauth_flow.h"
 
 #include "slack/feature/web_page.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/install/oauth_access.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"

@@ -17,9 +17,6 @@ namespace slack::oncall {
 
 enum class Channel { kSlack, kNtfy, kPushover, kEmail, kSms, kVoice, kWebhook, kPagerDuty };
 
-// A step stores a service of PagerDuty among its people, as this prefix and the name.
-inline constexpr std::string_view kPagerDutyPrefix = "@pagerduty/";
-
 // The channels of people's contacts.
 inline constexpr std::array kChannels{Channel::kSlack,  Channel::kNtfy, Channel::kPushover,
                                       Channel::kEmail,  Channel::kSms,  Channel::kVoice,

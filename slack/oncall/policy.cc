@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "slack/oncall/contact.h"
+#include "slack/ids/person_id.h"
 #include "slack/oncall/values.h"
 
 namespace slack::oncall {
@@ -22,7 +22,7 @@ PolicyStep read_policy_step(const ValueReader& item) {
                               [&](const std::string& key) { return target[key].present(); }) != 1) {
       target.fail(R"(expected one of "person", "schedule" and "pagerduty")");
     } else if (target["pagerduty"].present()) {
-      step.people.push_back(std::string(kPagerDutyPrefix) + read_name(target["pagerduty"]));
+      step.people.push_back(PersonId::of_pagerduty_service(read_name(target["pagerduty"])));
     } else if (target["person"].present()) {
       step.people.push_back(read_person(target["person"]));
     } else {

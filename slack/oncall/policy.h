@@ -13,7 +13,7 @@
 namespace slack::oncall {
 
 struct PolicyStep {
-  std::vector<std::string> people{};  // Includes services of PagerDuty. See kPagerDutyPrefix.
+  std::vector<std::string> people{};  // Each a PersonId of a person or a PagerDuty service.
   std::vector<std::string> schedules{};
   std::chrono::seconds wait = std::chrono::minutes(5);
 };

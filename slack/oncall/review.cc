@@ -7,6 +7,7 @@
 #include "crdt/base/hash64.h"
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
+#include "slack/ids/person_id.h"
 #include "slack/oncall/maintenance.h"
 #include "slack/text/calendar.h"
 #include "slack/text/comma_list.h"
@@ -107,7 +108,7 @@ class RosterReview {
 
   void review_person(const std::string& user) {
     const std::vector<Contact> contacts = roster_.contacts(user);
-    if (user.starts_with(kPagerDutyPrefix))
+    if (PersonId(user).is_pagerduty_service())
       return review_pagerduty_service(contacts.front().address);
     if (const auto skipped = roster_.skipped_in_own_contacts(user); !skipped.empty())
       add(skipped_parts_finding("the contacts that " + user + " has chosen", skipped));

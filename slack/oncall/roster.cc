@@ -6,7 +6,8 @@
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
 #include "slack/feature/shared_config.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
+#include "slack/ids/slack_id.h"
 #include "slack/json/json_reader.h"
 
 namespace slack::oncall {
@@ -128,7 +129,7 @@ std::optional<Policy> Roster::policy(const std::string& name) {
 }
 
 std::optional<Policy> Roster::policy_for(const std::string& target) {
-  if (is_user_id(target)) return Policy{{{.people = {target}}}, kDirectPageRepeats};
+  if (PersonId(target).is_person()) return Policy{{{.people = {target}}}, kDirectPageRepeats};
   if (auto named = policy(target)) return named;
   if (value(kScheduleKeys, target) == "null") return std::nullopt;
   return Policy{{{.schedules = {target}}}, kDirectPageRepeats};
@@ -171,8 +172,8 @@ std::vector<std::string> Roster::skipped_in_own_contacts(const std::string& user
 }
 
 std::vector<Contact> Roster::contacts(const std::string& user) {
-  if (user.starts_with(kPagerDutyPrefix))
-    return {{Channel::kPagerDuty, user.substr(kPagerDutyPrefix.size())}};
+  if (const PersonId id(user); id.is_pagerduty_service())
+    return {{Channel::kPagerDuty, std::string(id.name())}};
   Pageable found = person(user);
   if (found.deactivated && *found.deactivated <= peer_.now) return {};
   if (std::ranges::count(found.contacts, Channel::kSlack, &Contact::channel) == 0) {
@@ -192,7 +193,7 @@ bool Roster::may_override(const std::string& user, const Schedule& schedule) {
 }
 
 bool Roster::admits(const std::string& user) {
-  return !peer_.settings.workspaces.contains("*") || !is_user_id(user) || lists(user);
+  return !peer_.settings.workspaces.contains("*") || !PersonId(user).is_person() || lists(user);
 }
 
 std::vector<Contact> chosen_contacts(const crdt::Document& person) {

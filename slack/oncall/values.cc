@@ -3,11 +3,12 @@
 #include <array>
 #include <charconv>
 #include <cstdint>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <string_view>
 
 #include "slack/feature/shared_config.h"
-#include "slack/inbound/read_id.h"
+#include "slack/ids/person_id.h"
 #include "slack/text/calendar.h"
 
 namespace slack::oncall {
@@ -44,7 +45,7 @@ std::optional<std::chrono::seconds> parse_delay(std::string_view text) {
 }  // namespace
 
 std::string read_person(const ValueReader& value) {
-  return read_slack_id(value, "UW", R"(a Slack user's id, such as "U012AB3CD")");
+  return read_person_id(value, R"(a Slack user's id, such as "U012AB3CD")");
 }
 
 std::string read_name(const ValueReader& value) {

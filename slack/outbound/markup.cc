@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "crdt/base/check.h"
-#include "slack/inbound/request.h"
+#include "slack/ids/slack_id.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/ascii.h"
 #include "slack/text/utf8.h"

@@ -5,7 +5,7 @@
 #include <iterator>
 #include <utility>
 
-#include "slack/inbound/request.h"
+#include "slack/ids/slack_id.h"
 #include "slack/text/ascii.h"
 #include "slack/text/utf8.h"
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "slack/ids/slack_id.h"
 #include "slack/json/json_reader.h"
 #include "slack/json/json_writer.h"
 #include "slack/text/ascii.h"
@@ -14,7 +15,6 @@ namespace {
 
 constexpr std::string_view kEffectType = "muster_effect";  // Of our metadata.
 constexpr std::size_t kPageMessages = 200;  // What Slack recommends; it may send fewer.
-constexpr std::size_t kTsCharsMax = 32;     // 17 for the next 250 years.
 
 void write_text(JsonWriter& json, const MessageText& text) {
   json.field("text", text.fallback);
@@ -182,14 +182,6 @@ std::string posted_ts(std::string_view body) {
   const auto answer = parse_json(body);
   std::string ts = answer ? string_at(*answer, "ts") : std::string();
   return is_ts(ts) ? ts : std::string();
-}
-
-bool is_ts(std::string_view ts) {
-  const std::size_t dot = ts.find('.');
-  return ts.size() <= kTsCharsMax && dot != std::string_view::npos && dot > 0 &&
-         dot + 1 < ts.size() &&
-         std::all_of(ts.begin(), ts.end(), [](char c) { return is_digit(c) || c == '.'; }) &&
-         ts.find('.', dot + 1) == std::string_view::npos;
 }
 
 HistoryPage read_history(std::string_view body) {

@@ -131,9 +131,6 @@ struct ApiOutcome {
 // The "ts" of the message that was posted; empty where that is none.
 [[nodiscard]] std::string posted_ts(std::string_view body);
 
-// Whether `ts` is a message's name, "1503435956.000247": such compare as they were posted.
-[[nodiscard]] bool is_ts(std::string_view ts);
-
 struct HistoryPage {
   struct Effect {
     std::string id;

@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/feature/shared_config.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/json/json_reader.h"
 #include "slack/oncall/review.h"
 #include "slack/paging/config.h"
@@ -17,7 +17,7 @@ namespace {
 constexpr std::size_t kOnCallEntriesMax = 10'000;  // In each section.
 
 crdt::Result<void> validate_pageable(std::string_view name, std::string_view json) {
-  if (!is_user_id(name))
+  if (!PersonId(name).is_person())
     return crdt::Error("$: the name must be a Slack user id, such as U012AB3CD");
   return json == "null" ? crdt::Result<void>() : error_of(parse_input(json, read_pageable));
 }

@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "slack/ids/slack_id.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/json/json_reader.h"
 #include "slack/oncall/roster.h"

@@ -3,7 +3,7 @@
 #include <functional>
 #include <map>
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/oncall/address_book.h"
 #include "slack/oncall/roster.h"
 #include "slack/text/typed_text.h"
@@ -54,7 +54,7 @@ crdt::Result<std::string> find_user_by_mail(FeatureContext& context, const std::
 
 crdt::Result<std::string> find_known_user(FeatureContext& context, const std::string& typed) {
   const std::string id = typed.starts_with("user-") ? typed.substr(typed.find('-') + 1) : typed;
-  if (is_user_id(id) &&
+  if (PersonId(id).is_person() &&
       (!users::find_person_entries(context, id).empty() || oncall::Roster(context).lists(id))) {
     return {boost::system::in_place_value, id};
   }

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "slack/feature/web_page.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/json/json_reader.h"
 #include "slack/oncall/admission.h"
 #include "slack/sign_on/find_user.h"
@@ -35,7 +35,7 @@ crdt::Result<std::string> user_of_claims(FeatureContext& context, const OidcSett
   if (value.empty())
     return crdt::Error("the provider did not send the claim " + identifying_claim(settings));
   if (!settings.user_claim.empty()) {
-    if (is_user_id(value) && is_slack_id(value)) return {boost::system::in_place_value, value};
+    if (PersonId(value).is_person()) return {boost::system::in_place_value, value};
     return crdt::Error("the claim " + settings.user_claim + " is not a Slack user id");
   }
   const bool verified =

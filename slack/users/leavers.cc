@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/feature/sign_in.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/json/json_reader.h"
 
 namespace slack {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "slack/feature/packed.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/text/ascii.h"
 #include "slack/text/sha256.h"
 #include "slack/text/utf8.h"

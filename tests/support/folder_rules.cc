@@ -21,8 +21,8 @@ const std::vector<std::string_view> kFolderOrder = {
     "gossip/link", "gossip/cluster", "gossip/send", "gossip/recovery", "gossip/receive",
     "gossip/peer",
 
-    "slack/text", "slack/json", "slack/inbound", "slack/outbound", "slack/hooks", "slack/feature",
-    "slack/work", "slack/users", "slack/oncall",
+    "slack/text", "slack/json", "slack/ids", "slack/inbound", "slack/outbound", "slack/hooks",
+    "slack/feature", "slack/work", "slack/users", "slack/oncall",
     "slack/incident/vocabulary", "slack/incident/english", "slack/incident/grammar",
     "slack/incident/settings", "slack/incident/model", "slack/incident/links",
     "slack/incident/change", "slack/incident/fold", "slack/incident/view", kLastLibrary,

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "crdt/base/result.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/persona/input/fields.h"
 
 namespace node::cli {

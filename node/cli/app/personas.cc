@@ -8,7 +8,7 @@
 #include "node/cli/app/persona_export.h"
 #include "node/cli/common/status_table.h"
 #include "node/os/log.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/persona/input/emoji.h"
 
 namespace node::cli {

@@ -8,7 +8,7 @@
 #include "node/net/web_client.h"
 #include "node/os/log.h"
 #include "slack/features.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/inbound/socket_mode.h"
 #include "slack/json/json_reader.h"
 #include "slack/outbound/web_api.h"

@@ -5,6 +5,7 @@
 
 #include "crdt/types/idempotency.h"
 #include "slack/feature/clock_error.h"
+#include "slack/ids/slack_id.h"
 #include "slack/inbound/signature.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/model/notice_record.h"

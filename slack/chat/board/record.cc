@@ -6,6 +6,7 @@
 #include "crdt/document/path.h"
 #include "crdt/types/add_wins_set.h"
 #include "crdt/types/mv_register.h"
+#include "slack/ids/slack_id.h"
 #include "slack/outbound/web_api.h"
 
 namespace slack::chat {

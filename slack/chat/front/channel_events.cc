@@ -2,7 +2,7 @@
 
 #include "slack/chat/board/board.h"
 #include "slack/chat/notify/channel_facts.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/links/links.h"
 #include "slack/incident/links/series.h"
 #include "slack/incident/model/alert_marks.h"

@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/postmortem.h"
 #include "slack/json/json_reader.h"
@@ -38,7 +38,7 @@ crdt::Result<std::string> Exporter::render(Job& job) {
   const NameOf name_of = [&job](std::string_view named) {
     const auto known = job.names.find(named);
     if (known != job.names.end()) return known->second;
-    const bool wanted = named == job.channel || is_user_id(named);
+    const bool wanted = named == job.channel || PersonId(named).is_slack_user();
     if (wanted && job.unnamed.size() < kNamesMax) job.unnamed.emplace(named);
     return std::string();
   };

@@ -8,6 +8,7 @@
 #include "slack/chat/front/message_events.h"
 #include "slack/chat/front/modals.h"
 #include "slack/chat/notify/message_fetcher.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/change/undo.h"
 #include "slack/incident/model/audience.h"

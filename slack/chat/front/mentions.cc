@@ -4,6 +4,7 @@
 
 #include "slack/chat/front/commands.h"
 #include "slack/chat/front/new_channel.h"
+#include "slack/ids/slack_id.h"
 #include "slack/inbound/events.h"
 #include "slack/incident/respond.h"
 #include "slack/json/json_reader.h"

@@ -5,6 +5,7 @@
 #include "slack/chat/front/channel_events.h"
 #include "slack/chat/front/mentions.h"
 #include "slack/chat/notify/message_fetcher.h"
+#include "slack/ids/slack_id.h"
 #include "slack/inbound/events.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/change/apply.h"

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/chat/front/new_channel.h"
+#include "slack/ids/person_id.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/change/lifecycle.h"
@@ -38,7 +39,7 @@ bool is_markup_field(const FieldId& id) {
 
 // A user menu cannot show a group, a token, or a name that release 0.1.0 stored as typed.
 bool is_selectable_user(std::string_view id) {
-  return is_user_id(id) && is_slack_id(id) && std::ranges::none_of(id, is_lower);
+  return PersonId(id).is_slack_user() && std::ranges::none_of(id, is_lower);
 }
 
 // Returns nothing for a value that the input cannot show. The input is then left out.

@@ -5,6 +5,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "crdt/types/idempotency.h"
 #include "slack/chat/notify/message_fetcher.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/change/undo.h"
 #include "slack/incident/links/series.h"
 #include "slack/incident/model/messages.h"

@@ -7,7 +7,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/model/notice_record.h"
 #include "slack/json/json_reader.h"

@@ -8,7 +8,8 @@
 #include "slack/chat/notify/onboarding.h"
 #include "slack/feature/packed.h"
 #include "slack/feature/workspaces.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/links/links.h"
 #include "slack/incident/model/audience.h"
 #include "slack/json/json_reader.h"
@@ -138,7 +139,7 @@ std::vector<std::string> people_to_invite(const Turn& turn, const ChannelRequest
   std::vector<std::string> users;
   const auto add = [&](const std::string& user) {
     const bool fresh = std::ranges::count(users, user) == 0 && users.size() < kInvitedMax;
-    if (fresh && is_user_id(user)) users.push_back(user);
+    if (fresh && PersonId(user).is_slack_user()) users.push_back(user);
   };
   add(request.user);
   add(std::string(turn.incident.lead.value()));
@@ -228,7 +229,8 @@ void propose_next_step(Turn& turn, ChannelRequest request) {
 bool still_wants_channel(const Turn& turn, const Field& wanted) {
   if (wanted.shown == nullptr || turn.incident.channel) return false;
   // A user is told about a refusal, and asked to create the channel.
-  if (!turn.record.refused.empty() && is_user_id(turn.incident.declared_by)) return false;
+  if (!turn.record.refused.empty() && PersonId(turn.incident.declared_by).is_slack_user())
+    return false;
   if (turn.incident.open() && !turn.incident.merged_into) return true;
   return turn.record.refused.empty() && wanted.time() >= turn.now - kNoticeLifetime;
 }

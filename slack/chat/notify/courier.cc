@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "slack/chat/notify/notice_phrases.h"
+#include "slack/ids/person_id.h"
 #include "slack/inbound/signature.h"
-#include "slack/inbound/slash_command.h"
 #include "slack/incident/links/series.h"
 #include "slack/incident/model/messages.h"
 #include "slack/incident/view/phrases.h"
@@ -27,7 +27,8 @@ using Batch = std::vector<const Notice*>;
 // Whether another attempt could not succeed either.
 bool is_undeliverable(std::string_view kind, const Delivery& delivery, const ApiOutcome& outcome) {
   if (outcome.verdict != ApiVerdict::kRefused || delivery.notices.empty()) return false;
-  return kind == kElsewhereKind || is_user_id(delivery.to) || means_archived(outcome.error);
+  return kind == kElsewhereKind || PersonId(delivery.to).is_slack_user() ||
+         means_archived(outcome.error);
 }
 
 Delivery delivery_of(const Turn& turn, const std::string& to, const Batch& batch) {
@@ -121,7 +122,7 @@ bool may_remind(Turn& turn, const Batch& batch) {
 // Returns the channel to search for a message to `to`, or proposes the call that finds it.
 std::optional<std::string> channel_of(Turn& turn, const std::string& to,
                                       std::function<void()> give_up) {
-  if (!is_user_id(to)) return to;
+  if (!PersonId(to).is_slack_user()) return to;
   const auto known = turn.handle.memory.direct_channels.find(to);
   if (known != turn.handle.memory.direct_channels.end()) return known->second;
   const auto on_result = [&memory = turn.handle.memory, to,
@@ -183,7 +184,7 @@ void plan_notices(Turn& turn, const std::vector<Notice>& notices) {
   for (auto& [audience, batch] : batches) {
     const Notice& first = *batch.front();
     const std::string to = first.to.empty() ? turn.address().channel : first.to;
-    const bool elsewhere = !first.to.empty() && !is_user_id(to);
+    const bool elsewhere = !first.to.empty() && !PersonId(to).is_slack_user();
     const std::string_view kind = first.reminder ? kReminderKind
                                   : elsewhere    ? kElsewhereKind
                                                  : "notice";

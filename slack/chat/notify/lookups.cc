@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "crdt/types/idempotency.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/incident/model/audience.h"
 #include "slack/users/lookup.h"
 
@@ -54,7 +54,7 @@ void plan_name_lookups(Turn& turn) {
   if (!incident.declared || !has_facts(incident)) return;
   const crdt::WallTime changed = last_change(turn);
   for (const std::string& user : participants_of(turn.document, incident)) {
-    if (!is_user_id(user) || !is_slack_id(user)) continue;
+    if (!PersonId(user).is_slack_user()) continue;
     const auto person = users::find_person(turn.handle.context, user, turn.address().installation);
     if (!person || person->stale_at(changed)) {
       return propose_person_lookup(turn, user);

@@ -5,7 +5,7 @@
 #include "slack/chat/notify/announcer.h"
 #include "slack/chat/notify/courier.h"
 #include "slack/chat/notify/notice_phrases.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/model/postmortem_parts.h"
 #include "slack/incident/view/narrate.h"
@@ -59,7 +59,7 @@ std::string_view channel_emoji(const Event& event) {
     case kTaskReopened:
       return "↩️";
     case kTaskAssigned:  // A group has no DM, so it is mentioned in the channel.
-      return event.subject.starts_with('S') ? "👉" : "";
+      return PersonId(event.subject).is_slack_group() ? "👉" : "";
     case kDeclared:
     case kSeverityChanged:
     case kReopened:
@@ -213,8 +213,8 @@ bool prepare_notice(Turn& turn, const crdt::Bytes& key, Notice& notice) {
     const auto activity = load_activity(turn.handle.context, key);
     if (!activity) return true;
     if (to.empty()) return write_for_channel(out, turn, *activity);
-    return is_user_id(to) ? write_for_user(out, turn, *activity, to, shown == true)
-                          : write_for_thread(out, turn, *activity);
+    return PersonId(to).is_slack_user() ? write_for_user(out, turn, *activity, to, shown == true)
+                                        : write_for_thread(out, turn, *activity);
   };
   return shown.has_value();
 }
@@ -223,7 +223,7 @@ bool prepare_notice(Turn& turn, const crdt::Bytes& key, Notice& notice) {
 // keeps trying.
 bool lacks_channel_for_good(const Turn& turn) {
   return !turn.record.refused.empty() && !turn.incident.channel &&
-         (is_user_id(turn.incident.declared_by) || !turn.incident.open());
+         (PersonId(turn.incident.declared_by).is_slack_user() || !turn.incident.open());
 }
 
 // Returns the notices that are delivered for good, as opposed to those of an intent.
@@ -239,7 +239,9 @@ std::set<NoticeId> delivered_notices(const NoticeRecord& record) {
 void collect_section_conflicts(Turn& turn, std::vector<Notice>& notices) {
   for (const std::string_view section : sections_in_conflict(turn.document)) {
     std::vector<const crdt::Leaf*> versions = section_versions(turn.document, section);
-    std::erase_if(versions, [](const crdt::Leaf* one) { return !is_user_id(one->origin.author); });
+    std::erase_if(versions, [](const crdt::Leaf* one) {
+      return !PersonId(one->origin.author).is_slack_user();
+    });
     if (versions.empty()) continue;
     const crdt::Leaf& latest = *versions.back();
     const std::string& author = latest.origin.author;
@@ -265,7 +267,7 @@ std::set<std::string> audiences_of(const Activity& activity) {
     if (!channel_emoji(event).empty()) audiences.insert("");
     if (is_news_for_thread(activity, event)) audiences.insert(kSummaryThread);
     for (const std::string_view user : {appointee_of(event), std::string_view(event.displaced)}) {
-      if (is_user_id(user) && user != activity.actor) audiences.emplace(user);
+      if (PersonId(user).is_slack_user() && user != activity.actor) audiences.emplace(user);
     }
   }
   return audiences;
@@ -316,7 +318,8 @@ void collect_conflicts(Turn& turn, std::vector<Notice>& notices) {
     if (!conflict.id.task.empty() && !find_task(turn.document, conflict.id.task)) continue;
     for (const crdt::Leaf* rival : conflict.field.rivals) {
       const std::string& author = rival->origin.author;
-      if (!is_user_id(author) || turn.document.winner(left_path(author)) != nullptr) continue;
+      if (!PersonId(author).is_slack_user() || turn.document.winner(left_path(author)) != nullptr)
+        continue;
       if (is_shut_out(turn.document, turn.incident, turn.notices, author)) continue;
       const Collision collision{conflict.id, value_of(turn.document, conflict.id, *rival),
                                 value_of(turn.document, conflict.id, shown), shown.origin.author,
@@ -334,7 +337,7 @@ void collect_obstacles(Turn& turn, std::vector<Notice>& notices) {
   const NoticeRecord& record = turn.record;
   const auto tell = [&](std::string_view what, std::string_view user, crdt::WallTime since,
                         std::string text) {
-    if (!is_user_id(user) || since < turn.now - kNoticeLifetime) return;
+    if (!PersonId(user).is_slack_user() || since < turn.now - kNoticeLifetime) return;
     notices.push_back({notice_id({what, user}), std::string(user), since, false,
                        [text = std::move(text)](MessageBuilder& out) { return out.line(text); }});
   };

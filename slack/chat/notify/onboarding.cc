@@ -4,7 +4,7 @@
 
 #include "slack/chat/notify/courier.h"
 #include "slack/feature/packed.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/incident/model/tasks.h"
 #include "slack/incident/view/moments.h"
 #include "slack/incident/view/phrases.h"
@@ -36,7 +36,7 @@ bool is_outside_channel(const Turn& turn, const std::string& user) {
 std::map<std::string, const crdt::Leaf*> appointments_of(const Turn& turn) {
   std::map<std::string, const crdt::Leaf*> latest;
   const auto add = [&](std::string_view user, const Field& field) {
-    if (!is_user_id(user) || field.shown == nullptr) return;
+    if (!PersonId(user).is_slack_user() || field.shown == nullptr) return;
     const crdt::Leaf*& leaf = latest[std::string(user)];
     if (leaf == nullptr || leaf->timestamp < field.shown->timestamp) leaf = field.shown;
   };
@@ -70,7 +70,7 @@ Notice failure_notice(const Turn& turn, const std::string& user, const crdt::Lea
                            channel_mention(turn.address().channel) + " (`" +
                            escaped(invitation.error, 80) + "`). Please invite them yourself.";
   return {notice_id({"invitation", user, pack(invitation.appointed_at)}),
-          is_user_id(author) ? author : "", turn.now, false,
+          PersonId(author).is_slack_user() ? author : "", turn.now, false,
           [text](MessageBuilder& out) { return out.line(text); }};
 }
 

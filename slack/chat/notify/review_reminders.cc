@@ -5,7 +5,7 @@
 #include "crdt/document/path.h"
 #include "slack/chat/notify/courier.h"
 #include "slack/feature/packed.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/model/postmortem_parts.h"
 #include "slack/incident/view/phrases.h"
@@ -150,8 +150,7 @@ void ReviewReminders::read(Round& round, const ChannelId& id) {
 
 std::optional<crdt::WallTime> ReviewReminders::last_reminded(Round& round, const std::string& user,
                                                              const std::string& path) {
-  if (!is_user_id(user) || !is_slack_id(user) ||
-      !round.clocks.is_working_time(user, context_.slack_time()))
+  if (!PersonId(user).is_slack_user() || !round.clocks.is_working_time(user, context_.slack_time()))
     return std::nullopt;
   const auto record = context_.copy_of(reminded_key(user));
   if (!record) return std::nullopt;

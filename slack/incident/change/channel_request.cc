@@ -1,7 +1,7 @@
 #include "slack/incident/change/channel_request.h"
 
 #include "slack/feature/packed.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/incident/model/incident.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/calendar.h"
@@ -14,7 +14,8 @@ void request_channel(Draft& draft, bool is_private, const Tenant& tenant) {
   const ChannelRequest request{
       new_channel_name(draft.settings(), draft.situation().id, draft.value({FieldKind::kTitle}),
                        draft.activity().time),
-      is_private, is_user_id(draft.actor()) ? draft.actor() : "", tenant.team, tenant.enterprise};
+      is_private, PersonId(draft.actor()).is_slack_user() ? draft.actor() : "", tenant.team,
+      tenant.enterprise};
   draft.edit().write(kWantedPath, pack(request));
 }
 

@@ -1,7 +1,7 @@
 // Asks the notice feature to create a channel for an incident that was declared without one.
 #pragma once
 
-#include "slack/inbound/request.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/change/draft.h"
 
 namespace slack::incident {

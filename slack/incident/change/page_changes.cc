@@ -4,7 +4,7 @@
 
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/incident/change/lifecycle.h"
 #include "slack/incident/change/task_commands.h"
 #include "slack/incident/model/incident.h"
@@ -84,7 +84,8 @@ void run_page_command(Draft& draft, const StartPage& command) {
   for (const std::string& user : command.users) {
     const auto id = require_user(draft, user);
     if (!id) return;
-    if (!is_user_id(*id)) return draft.refuse({"I can page people and policies, but not groups."});
+    if (!PersonId(*id).is_person())
+      return draft.refuse({"I can page people and policies, but not groups."});
     start_page(draft, *id, command.text);
   }
 }
@@ -112,7 +113,8 @@ void acknowledge_pages(Draft& draft) {
   const std::vector<Acknowledgement>& earlier = pages.back().acknowledgements;
   if (earlier.empty()) return draft.tell("Nobody is being paged any more.");
   const std::string& by = earlier.front().by;
-  draft.tell((is_user_id(by) ? "<@" + by + '>' : by) + " has already acknowledged the page.");
+  draft.tell((PersonId(by).is_person() ? "<@" + by + '>' : by) +
+             " has already acknowledged the page.");
 }
 
 }  // namespace slack::incident

@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/bytes.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/json/json_reader.h"
 #include "slack/json/json_writer.h"
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/ids/person_id.h"
 #include "slack/incident/change/corrections.h"
 #include "slack/incident/model/incident.h"
 #include "slack/outbound/markup.h"
@@ -65,7 +66,7 @@ void unassign(Draft& draft, const Task& task, const std::string& user) {
   if (task.assigned(user)) return set_assignee(draft, task, user, kOff);
   const auto id = require_user(draft, user);
   if (!id) return;
-  const std::string own_name = '@' + std::string(draft.situation().user_name);
+  const std::string own_name = PersonId::of_token(draft.situation().user_name);
   const bool by_name = *id == draft.actor() && !task.assigned(*id) && task.assigned(own_name);
   set_assignee(draft, task, by_name ? own_name : *id, kOff);
 }
@@ -113,7 +114,7 @@ bool is_near_incident(const Draft& draft, crdt::WallTime time) {
 
 std::optional<std::string> user_id_of(const Draft& draft, const std::string& user) {
   if (user == kMe) return draft.actor();
-  if (!user.starts_with('@')) return user;
+  if (!PersonId(user).is_token()) return user;
   return user.substr(1) == draft.situation().user_name ? std::optional(draft.actor())
                                                        : std::nullopt;
 }

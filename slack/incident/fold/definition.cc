@@ -6,7 +6,8 @@
 #include <span>
 
 #include "crdt/base/parse_integer.h"
-#include "slack/inbound/read_id.h"
+#include "slack/ids/person_id.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/fold/facts.h"
 #include "slack/incident/settings/settings.h"
 #include "slack/json/json_reader.h"
@@ -74,7 +75,7 @@ std::string read_filter_value(const ValueReader& item, Dimension dimension, cons
   if (value.empty()) return value;
   if (dimension == Dimension::kPhase) std::ignore = read_choice<int>(item, value, kPhases);
   if (dimension == Dimension::kPerson || dimension == Dimension::kActor) {
-    std::ignore = read_slack_id(item, "UWS", "a user's id, such as U012AB3CD");
+    std::ignore = read_person_or_group_id(item, "a user's id, such as U012AB3CD");
   }
   if (dimension == Dimension::kWorkspace) {
     std::ignore = read_slack_id(item, "TE", "a workspace's id, such as T012AB3CD");

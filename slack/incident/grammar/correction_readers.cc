@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/english/words.h"
 #include "slack/incident/grammar/readers.h"
 #include "slack/incident/vocabulary/channel_key.h"

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "slack/ids/person_id.h"
 #include "slack/incident/grammar/message.h"
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
@@ -33,12 +34,12 @@ struct Labeler {
       const std::size_t at = input.find(user + '|');
       const std::size_t open = at == input.npos ? at : input.rfind('<', at);
       if (!out.empty()) out += ", ";
-      if (user == kMe || user.starts_with('@')) {
+      if (user == kMe || PersonId(user).is_token()) {
         out += user;
       } else if (open != input.npos) {
         out += plain_text(input.substr(open, input.find('>', open) + 1 - open));
       } else {
-        out += user.starts_with('S') ? "that group" : "that person";
+        out += PersonId(user).is_slack_group() ? "that group" : "that person";
       }
     }
     return out;

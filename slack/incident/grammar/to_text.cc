@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "crdt/base/check.h"
+#include "slack/ids/person_id.h"
 #include "slack/incident/english/words.h"
 #include "slack/incident/grammar/message.h"
 #include "slack/incident/grammar/readers.h"
@@ -18,8 +19,8 @@ namespace {
 std::string written_user(const std::string& user) {
   if (user.empty()) return "none";
   if (user == kMe) return "@me";  // Unlike "me", this is never part of a sentence.
-  if (user.starts_with('@')) return user;
-  return (user.starts_with('S') ? '<' + std::string(kGroupPrefix) : "<@") + user + '>';
+  if (PersonId(user).is_token()) return user;
+  return (PersonId(user).is_slack_group() ? '<' + std::string(kGroupPrefix) : "<@") + user + '>';
 }
 
 std::string written_users(const std::vector<std::string>& users, std::string_view sign = {}) {

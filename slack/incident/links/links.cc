@@ -4,7 +4,7 @@
 #include <map>
 
 #include "slack/feature/token_store.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/links/merge.h"
 #include "slack/incident/links/series.h"
 #include "slack/incident/model/incident.h"

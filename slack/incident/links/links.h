@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "slack/feature/context.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/vocabulary/channel_key.h"
 
 namespace slack::incident {

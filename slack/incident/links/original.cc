@@ -1,6 +1,6 @@
 #include "slack/incident/links/original.h"
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/grammar/command.h"
 #include "slack/incident/links/links.h"
 #include "slack/incident/links/series.h"

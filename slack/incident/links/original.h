@@ -6,6 +6,7 @@
 #include <string>
 
 #include "slack/feature/context.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/vocabulary/channel_key.h"
 
 namespace slack::incident {

@@ -5,7 +5,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/incident/model/notice_record.h"
 #include "slack/incident/model/pages.h"
 #include "slack/incident/model/tasks.h"
@@ -83,7 +83,7 @@ std::set<std::string> members_of(const crdt::Document& document, const crdt::Doc
   if (notices.winner(kMembersListedPath) == nullptr) {
     members = authors_of(document);
     std::erase_if(members, [&](const std::string& author) {
-      return !is_user_id(author) || document.winner(visitor_path(author)) != nullptr;
+      return !PersonId(author).is_slack_user() || document.winner(visitor_path(author)) != nullptr;
     });
   }
   crdt::for_each_below(notices, kMemberPath,
@@ -105,7 +105,7 @@ std::set<std::string> audience_of(const crdt::Document& document, const Incident
   if (!request.user.empty() && !has_left(document, request.user)) audience.insert(request.user);
   // A token cannot join a channel.
   for (const crdt::Leaf& leaf : document.at(FieldId{FieldKind::kDeclared}.path())) {
-    if (leaf.origin.author.starts_with('@') && !is_alert_source(leaf.origin.author)) {
+    if (PersonId(leaf.origin.author).is_token() && !is_alert_source(leaf.origin.author)) {
       audience.insert(leaf.origin.author);
     }
   }

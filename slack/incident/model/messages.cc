@@ -2,10 +2,9 @@
 
 #include "crdt/base/parse_integer.h"
 #include "slack/feature/packed.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
-#include "slack/outbound/web_api.h"
 
 namespace slack::incident {
 namespace {

@@ -4,7 +4,8 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "slack/inbound/read_id.h"
+#include "slack/ids/person_id.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/grammar/command.h"
 #include "slack/oncall/values.h"
 #include "slack/outbound/markup.h"
@@ -95,9 +96,9 @@ void read_permission(const ValueReader& value, bool has_lead, Permission& permis
   const auto read = [&](const ValueReader& item) {
     const bool word = item.json() == "anyone" || (has_lead && item.json() == "lead");
     permission.allowed.insert(word ? item.json().get<std::string>()
-                                   : read_slack_id(item, "UW",
-                                                   has_lead ? R"("anyone", "lead" or a user's id)"
-                                                            : R"("anyone" or a user's id)"));
+                                   : read_person_id(item, has_lead
+                                                              ? R"("anyone", "lead" or a user's id)"
+                                                              : R"("anyone" or a user's id)"));
   };
   if (value.json().is_string()) return read(value);
   for (const ValueReader& item : value.items(1, kPermittedUsersMax)) read(item);
@@ -123,7 +124,7 @@ PresetTask read_preset(const ValueReader& item) {
   PresetTask task{markup_from_plain(item["text"].text(1, kPresetCharsMax))};
   if (!item["assignees"].present()) return task;
   for (const ValueReader& user : item["assignees"].items(0, kUsersMax)) {
-    task.assignees.push_back(read_slack_id(user, "UWS", "the id of a user or a user group"));
+    task.assignees.push_back(read_person_or_group_id(user, "the id of a user or a user group"));
   }
   return task;
 }

@@ -5,7 +5,7 @@
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/hash64.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/json/json_reader.h"
 #include "slack/outbound/block_kit.h"

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
+#include "slack/ids/slack_id.h"
 #include "slack/incident/grammar/command.h"
 #include "slack/incident/model/incident.h"
 #include "slack/outbound/markup.h"
@@ -59,11 +60,11 @@ std::string in_quotes(std::string_view markup, std::size_t shown_max) {
 std::string mention(std::string_view user) {
   if (user.empty()) return "someone";
   if (!is_slack_id(user)) return escaped(user, kWordCharsMax);
-  return (user.starts_with('S') ? "<!subteam^" : "<@") + std::string(user) + '>';
+  return (PersonId(user).is_slack_group() ? "<!subteam^" : "<@") + std::string(user) + '>';
 }
 
 std::string page_target(std::string_view target) {
-  return is_user_id(target) ? mention(target) : escape(target);
+  return PersonId(target).is_person() ? mention(target) : escape(target);
 }
 
 std::string channel_mention(std::string_view channel) {

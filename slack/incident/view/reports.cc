@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "slack/ids/person_id.h"
 #include "slack/incident/change/task_commands.h"
 #include "slack/incident/model/notes.h"
 #include "slack/incident/model/pages.h"
@@ -72,7 +73,7 @@ void write_task_page(MessageBuilder& out, const std::vector<const Task*>& tasks,
 bool is_assigned_to(const Draft& draft, const Task& task, const std::string& user) {
   const auto id = user_id_of(draft, user);
   if (id != draft.actor()) return task.assigned(id.value_or(user));
-  return task.assigned(*id) || task.assigned('@' + std::string(draft.situation().user_name));
+  return task.assigned(*id) || task.assigned(PersonId::of_token(draft.situation().user_name));
 }
 
 bool is_in_scope(const Draft& draft, const Task& task, const List& list) {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/paging/front/contact_api.h"
 #include "slack/paging/work/tickets.h"
 #include "slack/text/calendar.h"
@@ -30,7 +30,7 @@ std::string calendar_time(crdt::WallTime time) {
 std::string feed_owner(const OnCallRequest& call) {
   const std::string_view token = call.request.query.at("t");
   const std::string user(token.substr(0, token.find('.')));
-  if (!is_user_id(user) || user.size() == token.size()) return "";
+  if (!PersonId(user).is_person() || user.size() == token.size()) return "";
   const std::string_view secret = token.substr(user.size() + 1);
   const auto document = call.context.copy_of(person_key(user));
   const auto matches = [&](const crdt::Leaf& leaf) {

@@ -3,7 +3,7 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/json/json_reader.h"
 #include "slack/paging/work/allowance.h"
 #include "slack/paging/work/transmit.h"
@@ -46,7 +46,7 @@ boost::system::result<std::string, RouteResponse> own_user_in(const OnCallReques
   const Caller& caller = call.request.caller;
   const std::string_view named = call.request.parts.at(0);
   std::string user = named == "me" ? caller.user : std::string(named);
-  if (!is_user_id(user)) {
+  if (!PersonId(user).is_person()) {
     return error_response(404, "expected a Slack user id, or `me` after signing in from Slack");
   }
   if (user != caller.user && caller.role != Role::kOperator) {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/person_id.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/view/message_builder.h"
 #include "slack/incident/view/phrases.h"
@@ -36,7 +36,7 @@ PageWording wording_of(const std::vector<FoundPage>& pages) {
   if (!start.text.empty()) wording.lines.push_back(start.text);
   wording.lines.push_back(
       "Paged by " + mention(start.by) +
-      (is_user_id(start.target) ? "" : " through " + page_target(start.target)) + '.');
+      (PersonId(start.target).is_person() ? "" : " through " + page_target(start.target)) + '.');
   return wording;
 }
 

@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/feature/shared_config.h"
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/text/ascii.h"
 #include "slack/text/typed_text.h"
 

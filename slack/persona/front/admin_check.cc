@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/feature/packed.h"
+#include "slack/ids/slack_id.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/json/json_reader.h"
 #include "slack/users/lookup.h"

@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/persona/front/overview.h"
 #include "slack/persona/input/emoji.h"
 #include "slack/persona/model/picture_document.h"

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "slack/json/json_file.h"
 #include "slack/json/value_reader.h"
 #include "slack/persona/input/emoji.h"

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/parse_integer.h"
+#include "slack/ids/slack_id.h"
 #include "slack/json/json_reader.h"
 #include "slack/outbound/web_api.h"
 #include "slack/persona/input/emoji.h"

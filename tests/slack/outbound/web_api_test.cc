@@ -5,6 +5,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "slack/ids/slack_id.h"
+
 namespace slack {
 namespace {
 

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "slack/inbound/slash_command.h"
+#include "slack/ids/slack_id.h"
 #include "tests/slack/persona/input/parsed.h"
 
 namespace slack::persona {
