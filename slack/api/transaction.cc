@@ -100,7 +100,7 @@ std::optional<RouteResponse> ApiTransaction::check_and_commit(Draft& draft) {
     if (remark.kind == Remark::Kind::kStale)
       return error_response(409, render.text(remarks_.back()));
   }
-  MessageBuilder out;
+  ReplyBuilder out;
   write_result(out, draft);
   reply_ = out.finish();
   changed_ = draft.changed();

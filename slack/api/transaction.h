@@ -10,7 +10,7 @@
 
 #include "slack/api/call.h"
 #include "slack/incident/change/draft.h"
-#include "slack/outbound/blocks.h"
+#include "slack/incident/view/reply.h"
 
 namespace slack::api {
 
@@ -34,7 +34,7 @@ class ApiTransaction {
 
   // These REQUIRE a successful run().
   [[nodiscard]] bool changed() const { return changed_; }
-  [[nodiscard]] const Message& reply() const { return reply_; }  // As Slack would show it.
+  [[nodiscard]] const Reply& reply() const { return reply_; }
   // The incident as it is now, the task with the id `task`, and the draft's remarks.
   [[nodiscard]] RouteResponse result(int status, std::string_view task = {}) const;
   // Adds the header that marks a retry.
@@ -51,7 +51,7 @@ class ApiTransaction {
   bool replayed_ = false;
   bool changed_ = false;
   std::vector<std::string> remarks_;  // Markup.
-  Message reply_;
+  Reply reply_;
 };
 
 }  // namespace slack::api

@@ -3,14 +3,16 @@
 #include "slack/api/inputs.h"
 #include "slack/api/render.h"
 #include "slack/api/transaction.h"
+#include "slack/incident/answer.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/on_call_command.h"
-#include "slack/incident/respond.h"
 #include "slack/users/local_time.h"
 #include "slack/users/people.h"
 
 namespace slack::api {
 namespace {
+
+constexpr std::string_view kApiCommandName = "/ir";  // For the hints in replies.
 
 // Returns why the API cannot run the command, or "".
 std::string why_not_runnable(const Command& command) {
@@ -29,13 +31,8 @@ std::string why_not_runnable(const Command& command) {
   return elsewhere ? "This command works only in Slack." : "";
 }
 
-std::string plain_reply(const ApiRequest& call, const Message& message) {
-  Renderer render(call.context, call.settings);
-  std::string text;
-  for (const Block& block : message.blocks) {
-    if (!block.text.empty()) text.append(text.empty() ? "" : "\n").append(render.text(block.text));
-  }
-  return text;
+std::string plain_reply(const ApiRequest& call, const Reply& reply) {
+  return Renderer(call.context, call.settings).text(reply.text());
 }
 
 // A token has no time zone, so its times are in UTC.
@@ -54,15 +51,14 @@ RouteResponse post_command(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
   const Inputs in(call, Inputs::Source::kBody, {"text"});
-  SlashCommand sender;
-  sender.command = "/ir";
-  sender.text = markup_from_plain(Inputs::text(in.required("text"), kMarkupBytesMax).value_or(""));
+  const std::string text =
+      markup_from_plain(Inputs::text(in.required("text"), kMarkupBytesMax).value_or(""));
   if (auto refusal = in.refusal()) return *refusal;
   const std::string actor = call.request.caller.actor();
-  Vocabulary vocabulary = vocabulary_of(sender, call.settings, incident->document);
+  Vocabulary vocabulary = vocabulary_of(kApiCommandName, call.settings, incident->document);
   vocabulary.on_call_names = on_call_names_for(call.context, actor);
-  const std::vector<Command> commands = parse(sender.text, vocabulary);
-  std::optional<Message> answer;
+  const std::vector<Command> commands = parse(text, vocabulary);
+  std::optional<Reply> answer;
   ApiTransaction transaction(call);
   if (const auto* on_call = std::get_if<OnCall>(&commands.front())) {
     const OnCallAnswer done = run_on_call(call.context, *on_call, actor, transaction.request());
@@ -72,8 +68,8 @@ RouteResponse post_command(const ApiRequest& call) {
   const auto write = [&](Draft& draft) {
     if (std::string why = why_not_runnable(commands.front()); !why.empty())
       draft.refuse({std::move(why)});
-    MessageBuilder out;
-    if (!draft.refusal() && write_answer(out, draft, commands.front(), sender))
+    ReplyBuilder out;
+    if (!draft.refusal() && write_answer(out, draft, commands.front(), kApiCommandName))
       answer = out.finish();
     for (std::size_t i = 0; i < commands.size() && !draft.refusal(); ++i) {
       apply_command(draft, commands[i], i);

@@ -13,7 +13,7 @@
 #include "slack/incident/hooks.h"
 #include "slack/incident/links/links.h"
 #include "slack/incident/links/series.h"
-#include "slack/incident/view/message_builder.h"
+#include "slack/incident/view/message.h"
 #include "slack/oncall/review.h"
 
 namespace slack::chat {

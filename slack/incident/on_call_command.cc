@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "slack/ids/person_id.h"
-#include "slack/incident/view/message_builder.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/oncall/roster.h"
 
@@ -24,14 +23,14 @@ std::string duty_line(oncall::Roster& roster, const std::string& name) {
 }
 
 OnCallAnswer refuse_on_call(std::string markup, const std::vector<Offer>& offers = {}) {
-  MessageBuilder out;
+  ReplyBuilder out;
   out.line(std::move(markup));
-  if (!offers.empty()) out.buttons(offers);
+  if (!offers.empty()) out.offer(offers);
   return {.reply = out.finish(), .refused = true};
 }
 
 OnCallAnswer list_duties(oncall::Roster& roster, const std::vector<std::string>& names) {
-  MessageBuilder out;
+  ReplyBuilder out;
   for (std::size_t i = 0; i < std::min(names.size(), kSchedulesShownMax); ++i) {
     out.line(duty_line(roster, names[i]));
   }
@@ -95,7 +94,7 @@ OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command, const s
                                            .by = actor,
                                            .id = to_string(request)});
   if (!added) return refuse_on_call(capitalized(added.error().message) + '.');
-  MessageBuilder out;
+  ReplyBuilder out;
   out.line("Done. " + duty_line(roster, names.front()));
   if (roster.contacts(user).size() < 2) {
     out.footer(mention(user) +

@@ -6,7 +6,7 @@
 
 #include "slack/feature/context.h"
 #include "slack/incident/grammar/grammar.h"
-#include "slack/outbound/blocks.h"
+#include "slack/incident/view/reply.h"
 
 namespace slack::incident {
 
@@ -15,7 +15,7 @@ namespace slack::incident {
                                                              std::string actor);
 
 struct OnCallAnswer {
-  Message reply;
+  Reply reply;
   bool changed = false;
   bool refused = false;
 };

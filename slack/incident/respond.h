@@ -7,18 +7,10 @@
 
 #include "slack/feature/outcome.h"
 #include "slack/inbound/request.h"
+#include "slack/incident/answer.h"
 #include "slack/incident/change/draft.h"
-#include "slack/incident/grammar/grammar.h"
-#include "slack/incident/view/message_builder.h"
 
 namespace slack::incident {
-
-[[nodiscard]] Vocabulary vocabulary_of(const SlashCommand& sender, const Settings& settings,
-                                       const crdt::Document& document);
-
-// Answers a command that only reads, or refuses the draft. Returns false for any other command.
-bool write_answer(MessageBuilder& out, Draft& draft, const Command& command,
-                  const SlashCommand& sender);
 
 // Runs `write` on a draft of `edit`, unless the request has been handled. `verb` is static.
 [[nodiscard]] Outcome change_outcome(const SlashCommand& sender, const Situation& situation,
@@ -28,9 +20,6 @@ bool write_answer(MessageBuilder& out, Draft& draft, const Command& command,
 // Runs the result of parse(). A command that needs Slack's Web API gets only a hint in reply.
 [[nodiscard]] Outcome command_outcome(const SlashCommand& sender, const Situation& situation,
                                       crdt::Edit edit, const std::vector<Command>& commands);
-
-// Says how to do by typing what the form does.
-[[nodiscard]] std::string form_alternative(const OpenForm& form, std::string_view command_name);
 
 [[nodiscard]] Outcome reply_with(std::string markup);
 // Has the replica handle the request again soon.

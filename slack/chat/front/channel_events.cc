@@ -8,7 +8,7 @@
 #include "slack/incident/model/alert_marks.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/model/notice_record.h"
-#include "slack/incident/view/message_builder.h"
+#include "slack/incident/view/message.h"
 #include "slack/incident/view/task_lines.h"
 #include "slack/json/json_reader.h"
 
@@ -19,14 +19,14 @@ void welcome(Session& session) {
   const Incident incident = read_incident(session.document(), session.situation().id);
   const bool knows = incident.declared_by == session.sender().user_id;
   if (!incident.open() || knows || !session.services().shared.calls_slack) return;
-  MessageBuilder out;
+  ReplyBuilder out;
   out.line("This channel has an open incident.\n" +
            incident_headline(incident, session.situation().settings));
   out.line(incident_facts(incident));
   out.line(update_line(incident));
-  out.buttons({offer_command("Show tasks", "list"), offer_command("Show the timeline", "timeline"),
-               offer_command("Help", "help")});
-  session.late_message()(out.finish());
+  out.offer({offer_command("Show tasks", "list"), offer_command("Show the timeline", "timeline"),
+             offer_command("Help", "help")});
+  session.late_message()(to_message(out.finish()));
 }
 
 bool is_own_joining(const ChannelEvent& event) {

@@ -10,6 +10,7 @@
 #include "slack/incident/links/series.h"
 #include "slack/incident/on_call_command.h"
 #include "slack/incident/respond.h"
+#include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/settings_report.h"
 
@@ -28,10 +29,10 @@ Outcome start_export(Session& session, const Export& command) {
 
 // A mention has no trigger for a modal, but a button's press has.
 Outcome offer_form(const OpenForm& form, std::string_view command_name) {
-  MessageBuilder out;
+  ReplyBuilder out;
   out.line(form_alternative(form, command_name));
-  out.buttons({offer_command("Open the form", to_text(form))}, true);
-  return {.reply = out.finish()};
+  out.offer({offer_command("Open the form", to_text(form))}, true);
+  return {.reply = to_message(out.finish())};
 }
 
 bool needs_time_zone(const Command& command) {
@@ -44,7 +45,7 @@ bool needs_time_zone(const Command& command) {
 Outcome run_text(Session& session, std::string_view text, Source source, bool quiet) {
   const SlashCommand& sender = session.sender();
   const Situation& situation = session.situation();
-  Vocabulary vocabulary = vocabulary_of(sender, situation.settings, session.document());
+  Vocabulary vocabulary = vocabulary_of(sender.command, situation.settings, session.document());
   vocabulary.on_call_names = on_call_names_for(session.context(), sender.user_id);
   vocabulary.source = source;
   // IncidentRouter has chosen the previous incident, if there is one.
@@ -72,9 +73,9 @@ Outcome run_text(Session& session, std::string_view text, Source source, bool qu
   }
   if (first == Command(Show{Report::kFollowUps})) return list_follow_ups(session);
   if (first == Command(Show{Report::kHealth})) {
-    MessageBuilder out;
+    ReplyBuilder out;
     write_health(out, session.context().cluster(), calls_slack);
-    return {.reply = out.finish()};
+    return {.reply = to_message(out.finish())};
   }
   if (first == Command(Show{Report::kWebLink})) return offer_web_link(session);
   if (first == Command(Show{Report::kIncidents}) && calls_slack) {
@@ -89,7 +90,8 @@ Outcome run_text(Session& session, std::string_view text, Source source, bool qu
     return start_export(session, *command);
   }
   if (const auto* on_call = std::get_if<OnCall>(&first)) {
-    return {.reply = run_on_call(session.context(), *on_call, sender.user_id, sender.id).reply,
+    return {.reply = to_message(
+                run_on_call(session.context(), *on_call, sender.user_id, sender.id).reply),
             .verb = "oncall"};
   }
   if (const auto* past = std::get_if<ShowPast>(&first)) return show_past(session, *past);

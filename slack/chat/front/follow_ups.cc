@@ -1,7 +1,7 @@
 #include "slack/chat/front/follow_ups.h"
 
 #include "slack/incident/links/series.h"
-#include "slack/incident/view/message_builder.h"
+#include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
 
@@ -15,7 +15,7 @@ constexpr std::size_t kFollowUpIncidentsMax = 200;  // Each is one document to r
 Outcome list_follow_ups(Session& session) {
   const Settings& settings = session.situation().settings;
   std::vector<ChannelId> series = series_of(session.context(), session.situation().id);
-  MessageBuilder out;
+  ReplyBuilder out;
   std::size_t shown = 0;
   std::size_t hidden = 0;
   for (std::size_t read = 0; read < kFollowUpIncidentsMax && !series.empty(); ++read) {
@@ -38,13 +38,13 @@ Outcome list_follow_ups(Session& session) {
       ++shown;
       const FieldId status{FieldKind::kStatus, std::string(task.id)};
       const SetField done = set_if_unchanged(*document, status, kDone);
-      out.buttons({{"Done", {done, {}, id.number()}},
-                   {"Show", {RunText{"show " + task.label()}, {}, id.number()}}});
+      out.offer({{"Done", {done, {}, id.number()}},
+                 {"Show", {RunText{"show " + task.label()}, {}, id.number()}}});
     }
   }
   if (shown == 0) {
     out.line("No resolved incident in this channel has open tasks.");
-    out.buttons({offer_command("Show the current tasks", "list")});
+    out.offer({offer_command("Show the current tasks", "list")});
   }
   if (hidden > 0) out.last_line("… and " + std::to_string(hidden) + " more in the console.");
   if (shown > 0 && session.situation().id.number() > 1)
@@ -52,7 +52,7 @@ Outcome list_follow_ups(Session& session) {
   if (!series.empty()) {
     out.footer("This covers the last " + count_of(kFollowUpIncidentsMax, "incident") + '.');
   }
-  return {.reply = out.finish(), .verb = "follow-ups"};
+  return {.reply = to_message(out.finish()), .verb = "follow-ups"};
 }
 
 }  // namespace slack::chat

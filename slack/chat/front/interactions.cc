@@ -13,6 +13,7 @@
 #include "slack/incident/change/undo.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/respond.h"
+#include "slack/incident/view/message.h"
 #include "slack/json/json_reader.h"
 #include "slack/outbound/block_kit.h"
 

@@ -3,6 +3,7 @@
 #include "slack/incident/fold/rewind.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/respond.h"
+#include "slack/incident/view/message.h"
 #include "slack/incident/view/past_board.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/stats_report.h"
@@ -19,7 +20,7 @@ constexpr std::chrono::milliseconds kStatsPatience{400};
 Outcome show_past(Session& session, const ShowPast& show) {
   FeatureContext& context = session.context();
   const OffsetAt& offset_at = session.situation().sender_offset;
-  MessageBuilder out;
+  ReplyBuilder out;
   if (show.time.needs_zone() && !offset_at) {
     out.footer("Slack did not tell me your time zone, so I read the time as UTC.");
   }
@@ -40,7 +41,7 @@ Outcome show_past(Session& session, const ShowPast& show) {
     return reply_with("I can show this board only as far back as " + local_time(start) + '.');
   }
   write_past_board(out, session.document(), *history, std::min(time, now), session.situation());
-  return {.reply = out.finish(), .verb = "at"};
+  return {.reply = to_message(out.finish()), .verb = "at"};
 }
 
 Outcome show_stats(Session& session, const ShowStats& show) {
@@ -70,7 +71,7 @@ Outcome show_stats(Session& session, const ShowStats& show) {
     return reply_with("Statistics are only for full members of this workspace.");
   }
   if (!answer.result) return {.reply = defer_reply().reply};
-  MessageBuilder out;
+  ReplyBuilder out;
   write_stats(out, answer.result->stats, show, session.situation().settings);
   if (answer.result->partial) {
     out.footer("⚠️ These figures are partial, because I am still reading the history.");
@@ -78,7 +79,7 @@ Outcome show_stats(Session& session, const ShowStats& show) {
     out.footer(std::string("⚠️ ") + phrase::kPartitioned +
                ", so changes made there are not counted yet.");
   }
-  return {.reply = out.finish(), .verb = "stats"};
+  return {.reply = to_message(out.finish()), .verb = "stats"};
 }
 
 }  // namespace slack::chat

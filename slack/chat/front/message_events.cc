@@ -11,6 +11,7 @@
 #include "slack/incident/change/apply.h"
 #include "slack/incident/model/messages.h"
 #include "slack/incident/respond.h"
+#include "slack/incident/view/message_content.h"
 #include "slack/json/json_reader.h"
 
 namespace slack::chat {

@@ -11,6 +11,7 @@
 #include "slack/incident/change/task_commands.h"
 #include "slack/incident/respond.h"
 #include "slack/incident/view/change_reply.h"
+#include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/json/json_reader.h"
 #include "slack/outbound/markup.h"
@@ -219,9 +220,9 @@ Outcome open_form(Session& session, const OpenForm& form, bool quiet) {
   if (form.kind == FormKind::kEditTask) {
     const Task* task = resolve_task(draft, form.task.value_or(TaskRef{}), form);
     if (task == nullptr || !require_present(draft, *task)) {
-      MessageBuilder out;
+      ReplyBuilder out;
       write_result(out, draft);
-      return {.reply = out.finish()};
+      return {.reply = to_message(out.finish())};
     }
     state.task = task->id;
   }

@@ -7,6 +7,7 @@
 #include "slack/incident/model/incident.h"
 #include "slack/incident/respond.h"
 #include "slack/incident/view/change_reply.h"
+#include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
 
 namespace slack::chat {
@@ -46,9 +47,9 @@ std::optional<Message> confirm_new_incident(Session& session, const Declare& dec
 
 Outcome declare_in_new_channel(Session& session, const Declare& declare) {
   if (auto refusal = store_new_incident(session, declare)) {
-    MessageBuilder out;
+    ReplyBuilder out;
     write_question(out, *std::move(refusal), session.sender().id);
-    return {.reply = out.finish()};
+    return {.reply = to_message(out.finish())};
   }
   // Without this event, `undo` would revert the sender's previous change here.
   const auto leave_marker = [](Draft& draft) {

@@ -101,7 +101,7 @@ ChannelId IncidentRouter::for_text(std::string_view text, Source source) const {
   if (!followable && position == 0) return id;
   const crdt::Document empty;
   Vocabulary vocabulary =
-      vocabulary_of(sender_, services_.shared.settings.get(services_.context), empty);
+      vocabulary_of(sender_.command, services_.shared.settings.get(services_.context), empty);
   vocabulary.source = source;
   const Command command = parse(text, vocabulary).front();
   if (std::holds_alternative<Undo>(command)) return series_[position_of_latest_change(position)];

@@ -8,6 +8,7 @@
 #include "slack/incident/links/series.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/respond.h"
+#include "slack/incident/view/message.h"
 #include "slack/users/local_time.h"
 
 namespace slack::chat {

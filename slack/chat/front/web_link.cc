@@ -3,6 +3,7 @@
 #include "crdt/types/idempotency.h"
 #include "slack/feature/sign_in.h"
 #include "slack/incident/respond.h"
+#include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/outbound/mrkdwn.h"
 
@@ -39,10 +40,10 @@ Outcome offer_web_link(Session& session) {
   if (!store_link(session, link, caller)) {
     return reply_with("I couldn't make you a link. Please try again.");
   }
-  MessageBuilder out;
+  ReplyBuilder out;
   out.line('<' + escape(context.settings().console_url + "/ui/#/link/" + link.text()) +
            "|Open the Muster console>");
-  out.set_fallback("Your link to the Muster console");
+  out.set_summary("Your link to the Muster console");
   out.line("The link signs you in, so don't share it. It works once, within " +
            duration_text(kLinkLifetime) + ". You then stay signed in for " +
            count_of(kSessionLifetime.count(), "day") + ", even while Slack is down.");
@@ -51,7 +52,7 @@ Outcome offer_web_link(Session& session) {
                                    : "You are a guest in this workspace") +
                ", so you will see only the incidents that you take part in.");
   }
-  return {.reply = out.finish(), .verb = "web"};
+  return {.reply = to_message(out.finish()), .verb = "web"};
 }
 
 }  // namespace slack::chat

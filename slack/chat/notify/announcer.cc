@@ -5,6 +5,7 @@
 
 #include "crdt/base/hash64.h"
 #include "slack/chat/notify/courier.h"
+#include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
 
@@ -18,7 +19,7 @@ constexpr const char* kRetiredSummary = "retired";
 
 // It leaves out the tasks of an open incident, whose updates would use up the boards' rate limit.
 MessageText draw_summary(const Turn& turn) {
-  MessageBuilder out;
+  ReplyBuilder out;
   out.line(incident_headline(turn.incident, turn.settings) + " in " +
            channel_mention(turn.address().channel));
   out.line(incident_facts(turn.incident));
@@ -28,7 +29,7 @@ MessageText draw_summary(const Turn& turn) {
         count_tasks(read_tasks(turn.document), turn.settings.statuses).unfinished;
     if (open > 0) out.footer(count_of(open, "open follow-up"));
   }
-  return text_of(out.finish());
+  return text_of(to_message(out.finish()));
 }
 
 bool is_gone(const ApiOutcome& outcome) {

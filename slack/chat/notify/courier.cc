@@ -10,6 +10,7 @@
 #include "slack/inbound/signature.h"
 #include "slack/incident/links/series.h"
 #include "slack/incident/model/messages.h"
+#include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
 #include "slack/json/json_reader.h"
@@ -38,7 +39,7 @@ Delivery delivery_of(const Turn& turn, const std::string& to, const Batch& batch
 }
 
 MessageText compose(const Turn& turn, const Batch& batch) {
-  MessageBuilder out;
+  ReplyBuilder out;
   const Notice& first = *batch.front();
   if (first.to.empty() && is_superseded(turn.handle.context, turn.handle.id))
     out.line(earlier_incident_heading(turn.incident));
@@ -53,10 +54,10 @@ MessageText compose(const Turn& turn, const Batch& batch) {
     break;
   }
   if (first.reminder) {
-    out.buttons({offer_command("Snooze for an hour", "snooze 1h"),
-                 offer_command("Snooze for a day", "snooze 24h")});
+    out.offer({offer_command("Snooze for an hour", "snooze 1h"),
+               offer_command("Snooze for a day", "snooze 24h")});
   }
-  Message message = out.finish();
+  Message message = to_message(out.finish());
   bind_buttons(message, turn.handle.id);
   return text_of(message);
 }

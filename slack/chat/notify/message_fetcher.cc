@@ -6,6 +6,7 @@
 #include "slack/incident/change/apply.h"
 #include "slack/incident/change/task_commands.h"
 #include "slack/incident/model/messages.h"
+#include "slack/incident/view/message_content.h"
 #include "slack/incident/view/moments.h"
 #include "slack/json/json_reader.h"
 #include "slack/outbound/mrkdwn.h"

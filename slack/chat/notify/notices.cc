@@ -29,7 +29,7 @@ bool is_news_for_thread(const Activity& activity, const Event& event) {
 }
 
 // It does not name the incident, because it outlasts the summary if the channel becomes private.
-bool write_for_thread(MessageBuilder& out, const Turn& turn, const Activity& activity) {
+bool write_for_thread(ReplyBuilder& out, const Turn& turn, const Activity& activity) {
   for (const Event& event : activity.events) {
     if (!is_news_for_thread(activity, event)) continue;
     std::string line = event.type == EventType::kResolved ? "🏁 The incident is resolved."
@@ -96,7 +96,7 @@ std::string_view channel_emoji(const Event& event) {
   }
 }
 
-bool write_for_channel(MessageBuilder& out, const Turn& turn, Activity activity) {
+bool write_for_channel(ReplyBuilder& out, const Turn& turn, Activity activity) {
   // The phrases for a resolution and a playbook count these events.
   std::erase_if(activity.events, [](const Event& event) {
     const bool counted = event.type == EventType::kFollowUpCreated ||
@@ -126,7 +126,7 @@ Press press_on(const Turn& turn, const FieldId& field, std::string_view value) {
 }
 
 // Whoever is appointed may not be a member of a private channel, so only the channel is named.
-bool write_appointment(MessageBuilder& out, const Turn& turn, const Activity& activity,
+bool write_appointment(ReplyBuilder& out, const Turn& turn, const Activity& activity,
                        const Event& event, bool is_public) {
   const std::string actor = mention(activity.actor);
   const std::string where = turn.incident.direct
@@ -142,8 +142,8 @@ bool write_appointment(MessageBuilder& out, const Turn& turn, const Activity& ac
   const std::string line = actor + kTaskAssignedPhrase + event.label + where + '.';
   if (!out.line(task ? line + '\n' + task_line(*task, turn.settings) : line)) return false;
   if (task && task->open(turn.settings.statuses)) {
-    out.buttons({{"Done", press_on(turn, {FieldKind::kStatus, event.task}, std::string(kDone))},
-                 {"Drop", press_on(turn, *event.field(), std::string(kOff))}});
+    out.offer({{"Done", press_on(turn, {FieldKind::kStatus, event.task}, std::string(kDone))},
+               {"Drop", press_on(turn, *event.field(), std::string(kOff))}});
   }
   return true;
 }
@@ -156,7 +156,7 @@ struct Collision {
   bool concurrent = false;
 };
 
-bool write_collision(MessageBuilder& out, const Turn& turn, const Collision& collision) {
+bool write_collision(ReplyBuilder& out, const Turn& turn, const Collision& collision) {
   const auto task = find_task(turn.document, collision.field.task);
   const std::string kept = value_phrase(collision.field, collision.kept, turn.settings);
   const bool shows_text = task && collision.field.kind != FieldKind::kText;
@@ -169,13 +169,13 @@ bool write_collision(MessageBuilder& out, const Turn& turn, const Collision& col
       (collision.concurrent ? kValueInConflictPhrase : kValueReplacedPhrase) + "Kept: " + kept +
       '.';
   if (!out.line(line)) return false;
-  out.buttons({{"Use mine", press_on(turn, collision.field, collision.lost)},
-               {"Keep", collision.concurrent ? press_on(turn, collision.field, collision.kept)
-                                             : Press{Dismiss{}, turn.address().channel}}});
+  out.offer({{"Use mine", press_on(turn, collision.field, collision.lost)},
+             {"Keep", collision.concurrent ? press_on(turn, collision.field, collision.kept)
+                                           : Press{Dismiss{}, turn.address().channel}}});
   return true;
 }
 
-bool write_for_user(MessageBuilder& out, const Turn& turn, const Activity& activity,
+bool write_for_user(ReplyBuilder& out, const Turn& turn, const Activity& activity,
                     const std::string& user, bool is_public) {
   for (const Event& event : activity.events) {
     if (appointee_of(event) == user && !write_appointment(out, turn, activity, event, is_public)) {
@@ -209,7 +209,7 @@ bool prepare_notice(Turn& turn, const crdt::Bytes& key, Notice& notice) {
   } else if (!notice.to.empty()) {
     shown = is_public_to(turn, notice.to);
   }
-  notice.write = [&turn, &key, to = notice.to, shown](MessageBuilder& out) {
+  notice.write = [&turn, &key, to = notice.to, shown](ReplyBuilder& out) {
     const auto activity = load_activity(turn.handle.context, key);
     if (!activity) return true;
     if (to.empty()) return write_for_channel(out, turn, *activity);
@@ -255,7 +255,7 @@ void collect_section_conflicts(Turn& turn, std::vector<Notice>& notices) {
         "|a postmortem> at the same time as you. Both versions are kept. Please combine them.";
     notices.push_back({notice_id({"section", latest.path, to_string(latest.origin.request)}),
                        author, time_of(latest.timestamp), false,
-                       [line = std::move(line)](MessageBuilder& out) { return out.line(line); }});
+                       [line = std::move(line)](ReplyBuilder& out) { return out.line(line); }});
   }
 }
 
@@ -326,7 +326,7 @@ void collect_conflicts(Turn& turn, std::vector<Notice>& notices) {
                                 true};
       notices.push_back({notice_id({"conflict", rival->path, to_string(rival->origin.request)}),
                          rival->origin.author, time_of(rival->timestamp), false,
-                         [&turn, collision](MessageBuilder& out) {
+                         [&turn, collision](ReplyBuilder& out) {
                            return write_collision(out, turn, collision);
                          }});
     }
@@ -339,7 +339,7 @@ void collect_obstacles(Turn& turn, std::vector<Notice>& notices) {
                         std::string text) {
     if (!PersonId(user).is_slack_user() || since < turn.now - kNoticeLifetime) return;
     notices.push_back({notice_id({what, user}), std::string(user), since, false,
-                       [text = std::move(text)](MessageBuilder& out) { return out.line(text); }});
+                       [text = std::move(text)](ReplyBuilder& out) { return out.line(text); }});
   };
   if (!record.absent_user.empty() && !turn.incident.direct) {
     tell("absent", record.absent_user, record.absent_since,

@@ -71,7 +71,7 @@ Notice failure_notice(const Turn& turn, const std::string& user, const crdt::Lea
                            escaped(invitation.error, 80) + "`). Please invite them yourself.";
   return {notice_id({"invitation", user, pack(invitation.appointed_at)}),
           PersonId(author).is_slack_user() ? author : "", turn.now, false,
-          [text](MessageBuilder& out) { return out.line(text); }};
+          [text](ReplyBuilder& out) { return out.line(text); }};
 }
 
 // Someone who has left the channel stays out until their next appointment.
@@ -112,7 +112,7 @@ void collect_links(Turn& turn, std::vector<Notice>& notices) {
   const auto tell = [&](const std::string& to, std::string text) -> Notice& {
     return notices.emplace_back(
         Notice{notice_id({"origin", to}), to, field.time(), false,
-               [text = std::move(text)](MessageBuilder& out) { return out.line(text); }});
+               [text = std::move(text)](ReplyBuilder& out) { return out.line(text); }});
   };
   const std::string url = escape(permalink(kSlackUrl, origin.channel, origin.thread, {}));
   tell("", "The incident was declared in " +

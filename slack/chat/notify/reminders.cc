@@ -21,7 +21,7 @@ struct Condition {
 
 // Appends the latest round that is due. Its id has its time, so it is the same on every peer.
 void remind(Turn& turn, std::vector<Notice>& notices, const Condition& condition,
-            std::function<bool(MessageBuilder&)> write) {
+            std::function<bool(ReplyBuilder&)> write) {
   if (condition.delay.count() == 0) return;
   const crdt::WallTime since = std::max(condition.since, turn.incident.declared_at);
   const crdt::WallTime first = std::max(since + condition.delay, turn.incident.snoozed_until);
@@ -39,13 +39,13 @@ void remind(Turn& turn, std::vector<Notice>& notices, const Condition& condition
 void remind_of_lead(Turn& turn, std::vector<Notice>& notices) {
   const Field& lead = turn.incident.lead;
   if (!lead.value().empty()) return;
-  const auto write = [&turn](MessageBuilder& out) {
+  const auto write = [&turn](ReplyBuilder& out) {
     if (!out.line(std::string("⏰ This incident ") + kNoLeadReminderPhrase +
                   ". Who will take it?")) {
       return false;
     }
-    out.buttons({{"Take the lead", {set_if_unchanged(turn.document, {FieldKind::kLead}, kMe)}}},
-                true);
+    out.offer({{"Take the lead", {set_if_unchanged(turn.document, {FieldKind::kLead}, kMe)}}},
+              true);
     return true;
   };
   remind(turn, notices, {"lead", lead.time(), turn.settings.reminders.no_lead}, write);
@@ -55,14 +55,14 @@ void remind_of_update(Turn& turn, std::vector<Notice>& notices) {
   const Incident& incident = turn.incident;
   const crdt::WallTime since =
       std::max({incident.declared_at, incident.update.time(), incident.phase.time()});
-  const auto write = [&turn, since](MessageBuilder& out) {
+  const auto write = [&turn, since](ReplyBuilder& out) {
     const std::string_view lead = turn.incident.lead.value();
     if (!out.line(std::string("⏰ There has been ") + kUpdateReminderPhrase + " for " +
                   duration_text(turn.now - since) + ". " +
                   (lead.empty() ? "Please" : mention(lead) + ", please") + " post one.")) {
       return false;
     }
-    out.buttons({offer_command("Post an update", "update")}, true);
+    out.offer({offer_command("Post an update", "update")}, true);
     return true;
   };
   remind(turn, notices, {"update", since, turn.settings.reminders.overdue_update}, write);
@@ -74,7 +74,7 @@ void remind_of_tasks(Turn& turn, std::vector<Notice>& notices) {
   for (const Task& task : list.tasks) {
     if (!task.open(turn.settings.statuses)) continue;
     const crdt::WallTime since = std::max(task.last_changed, crdt::WallTime(task.header.created));
-    const auto write = [&turn, since, id = std::string(task.id)](MessageBuilder& out) {
+    const auto write = [&turn, since, id = std::string(task.id)](ReplyBuilder& out) {
       return out.line(std::string("⏰ ") + kTaskReminderPhrase + ' ' +
                       duration_text(turn.now - since) + ": " +
                       task_line(*find_task(turn.document, id), turn.settings));

@@ -8,6 +8,7 @@
 #include "slack/ids/person_id.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/model/postmortem_parts.h"
+#include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/postmortem.h"
 #include "slack/outbound/mrkdwn.h"
@@ -159,7 +160,7 @@ std::optional<crdt::WallTime> ReviewReminders::last_reminded(Round& round, const
 
 void ReviewReminders::send(const Account& account, const Digest& digest) {
   if (!context_.owns(std::string(kBoardKeyPrefix) + account.installation)) return;
-  MessageBuilder out;
+  ReplyBuilder out;
   std::vector<std::string> paths;
   for (const auto& [path, line] : digest.postmortems) {
     if (out.line(line)) paths.push_back(path);
@@ -187,7 +188,7 @@ void ReviewReminders::send(const Account& account, const Digest& digest) {
     });
   };
   context_.call_soon({account.installation, kPostMessage, account.user},
-                     post_arguments(account.user, text_of(out.finish()),
+                     post_arguments(account.user, text_of(to_message(out.finish())),
                                     "review-" + to_string(context_.unique_id())),
                      on_result);
 }

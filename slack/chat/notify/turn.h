@@ -19,7 +19,7 @@
 #include "slack/feature/clock_error.h"
 #include "slack/incident/model/events.h"
 #include "slack/incident/model/notice_record.h"
-#include "slack/incident/view/message_builder.h"
+#include "slack/incident/view/reply.h"
 
 namespace slack::chat {
 
@@ -121,7 +121,7 @@ struct Notice {
   std::string to;  // A user, another channel, or "" for the incident's channel.
   crdt::WallTime time;
   bool reminder = false;
-  std::function<bool(MessageBuilder&)> write{};  // Returns false if the message is full.
+  std::function<bool(ReplyBuilder&)> write{};  // Returns false if the message is full.
   std::string thread{};
 };
 

@@ -3,8 +3,6 @@
 #include "crdt/base/parse_integer.h"
 #include "slack/feature/packed.h"
 #include "slack/ids/slack_id.h"
-#include "slack/outbound/markup.h"
-#include "slack/outbound/mrkdwn.h"
 
 namespace slack::incident {
 namespace {
@@ -25,17 +23,6 @@ std::optional<MessageContent> read_content(const crdt::Document& document, std::
 }
 
 }  // namespace
-
-MessageContent content_of(const UserMessage& message) {
-  // With four bytes per character, both the markup and its plain text fit into a field.
-  constexpr std::size_t kShownMax = 2000;
-  constexpr std::size_t kCharsMax = 3000;
-  constexpr std::size_t kAppNameCharsMax = 80;
-  return {.author = is_slack_id(message.user) ? message.user : "",
-          .text = shorten(to_markup(message.text), kShownMax, kCharsMax),
-          .thread_ts = is_ts(message.thread_ts) ? message.thread_ts : "",
-          .app = shorten(to_markup(escape(message.app)), kAppNameCharsMax, 2 * kAppNameCharsMax)};
-}
 
 crdt::WallTime time_of_ts(std::string_view ts) {
   if (!is_ts(ts)) return {};

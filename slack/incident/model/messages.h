@@ -14,7 +14,6 @@
 #include <vector>
 
 #include "crdt/document/edit.h"
-#include "slack/inbound/request.h"
 #include "slack/incident/model/field.h"
 
 namespace slack::incident {
@@ -38,9 +37,6 @@ struct TrackedMessage {
   std::optional<MessageContent> content;  // Absent until it has been fetched.
   std::string task_for;                   // The user who asked to make it a task.
 };
-
-// Shortens the text to what a task or a timeline entry can hold.
-[[nodiscard]] MessageContent content_of(const UserMessage& message);
 
 // Returns the time in a message's ts, or the epoch if it is invalid.
 [[nodiscard]] crdt::WallTime time_of_ts(std::string_view ts);

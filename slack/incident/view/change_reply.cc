@@ -6,7 +6,6 @@
 #include "slack/incident/view/narrate.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
-#include "slack/outbound/block_limits.h"
 #include "slack/outbound/reply_phrases.h"
 #include "slack/text/utf8.h"
 
@@ -57,7 +56,7 @@ std::vector<Offer> offers_for(const Remark& remark, const Draft& draft) {
   return {{"Use mine", set(remark.yours)}, {"Keep", {Dismiss{}}}};
 }
 
-void write_remarks(MessageBuilder& out, Draft& draft) {
+void write_remarks(ReplyBuilder& out, Draft& draft) {
   const std::vector<Remark>& remarks = draft.remarks();
   for (std::size_t i = 0; i < remarks.size(); ++i) {
     const Task* task = draft.task(remarks[i].field.task);
@@ -66,12 +65,12 @@ void write_remarks(MessageBuilder& out, Draft& draft) {
         !out.line(remark_sentence(remarks[i], label, draft.settings(), draft.actor()))) {
       return out.last_line("… and " + count_of(remarks.size() - i, "more remark") + '.');
     }
-    out.buttons(offers_for(remarks[i], draft));
+    out.offer(offers_for(remarks[i], draft));
   }
 }
 
 // New tasks are shown in full below, so their events need no sentence.
-void write_deeds(MessageBuilder& out, Draft& draft) {
+void write_deeds(ReplyBuilder& out, Draft& draft) {
   Activity rest = draft.activity();
   std::vector<std::string> added;
   for (const Event& event : draft.activity().events) {
@@ -88,10 +87,10 @@ void write_deeds(MessageBuilder& out, Draft& draft) {
   std::string summary = phrase::kChanged;
   if (draft.shown_tasks().empty()) summary += " the incident";
   for (const std::string& id : draft.shown_tasks()) summary += " #" + draft.task(id)->label();
-  out.set_fallback(std::move(summary));
+  out.set_summary(std::move(summary));
 }
 
-void write_shown_tasks(MessageBuilder& out, Draft& draft) {
+void write_shown_tasks(ReplyBuilder& out, Draft& draft) {
   const std::vector<std::string>& ids = draft.shown_tasks();
   for (std::size_t i = 0; i < ids.size(); ++i) {
     const Task& task = *draft.task(ids[i]);
@@ -104,7 +103,7 @@ void write_shown_tasks(MessageBuilder& out, Draft& draft) {
 }
 
 // The sender may have meant a new incident. Corrections and finished follow-ups are deliberate.
-void warn_if_resolved(MessageBuilder& out, const Draft& draft) {
+void warn_if_resolved(ReplyBuilder& out, const Draft& draft) {
   if (!draft.changed()) return;
   const bool superseded = draft.situation().superseded;
   if (draft.value({FieldKind::kPhase}) != kResolved) {
@@ -124,8 +123,8 @@ void warn_if_resolved(MessageBuilder& out, const Draft& draft) {
                                    is_correction(event.type);
                           });
   if (deliberate || superseded) return;
-  out.buttons({offer_command("Reopen it", "reopen"),
-               offer_command("Declare the next incident", "declare")});
+  out.offer({offer_command("Reopen it", "reopen"),
+             offer_command("Declare the next incident", "declare")});
 }
 
 }  // namespace
@@ -153,27 +152,27 @@ std::string remark_sentence(const Remark& remark, std::string_view label, const 
   }
 }
 
-void write_question(MessageBuilder& out, Question question, const crdt::RequestId& request) {
+void write_question(ReplyBuilder& out, Question question, const crdt::RequestId& request) {
   const crdt::RequestId answer = crdt::request_id_of({"answer", to_string(request)});
   bool fits = true;
   for (Offer& offer : question.offers) {
     if (auto* run = std::get_if<RunText>(&offer.press.action)) run->answer = answer;
-    fits = fits && utf8_length(encode(offer.press)) <= kButtonValueCharsMax;
+    fits = fits && fits_into_reply(offer);
   }
   out.line(std::move(question.message));
-  out.buttons(question.offers, true);
+  out.offer(question.offers, true);
   if (!fits)
     out.footer("The text is too long for a button. Start it with `add` to make it a task.");
   out.footer(phrase::kNothingChanged);
 }
 
-void write_result(MessageBuilder& out, Draft& draft) {
+void write_result(ReplyBuilder& out, Draft& draft) {
   const Activity& activity = draft.activity();
   if (draft.refusal()) return write_question(out, *draft.refusal(), activity.request);
   if (draft.changed()) {
     write_deeds(out, draft);
   } else {
-    out.set_fallback("Nothing changed");
+    out.set_summary("Nothing changed");
     if (draft.remarks().empty()) out.line("There was nothing to change.");
   }
   write_shown_tasks(out, draft);
@@ -181,7 +180,7 @@ void write_result(MessageBuilder& out, Draft& draft) {
     return event.type < EventType::kDeclaredElsewhere;
   });
   if (reversible) {
-    out.buttons(
+    out.offer(
         {{draft.undoing() ? "Undo this" : "Undo", {UndoRequest{activity.request, activity.time}}}});
   }
   warn_if_resolved(out, draft);

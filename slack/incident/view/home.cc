@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "slack/incident/view/message_builder.h"
+#include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
 
@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t kHomeIncidentsMax = 15;  // Leaves room for tasks.
 
-void write_open_incidents(MessageBuilder& out, const std::vector<HomeEntry>& entries,
+void write_open_incidents(ReplyBuilder& out, const std::vector<HomeEntry>& entries,
                           const Settings& settings) {
   std::vector<Incident> open;
   for (const HomeEntry& entry : entries) {
@@ -30,10 +30,10 @@ void write_open_incidents(MessageBuilder& out, const std::vector<HomeEntry>& ent
     ++shown;
   }
   if (shown < open.size()) out.last_line("… and " + std::to_string(open.size() - shown) + " more");
-  out.buttons({offer_command("Declare an incident", "declare")}, true);
+  out.offer({offer_command("Declare an incident", "declare")}, true);
 }
 
-void write_own_tasks(MessageBuilder& out, const std::string& user,
+void write_own_tasks(ReplyBuilder& out, const std::string& user,
                      const std::vector<HomeEntry>& entries, const Settings& settings) {
   std::size_t count = 0;
   std::size_t hidden = 0;
@@ -52,8 +52,8 @@ void write_own_tasks(MessageBuilder& out, const std::string& user,
       }
       const FieldId status{FieldKind::kStatus, std::string(task.id)};
       const SetField done = set_if_unchanged(entry.document, status, kDone);
-      out.buttons({{"Done", {done, channel, entry.id.number()}},
-                   {"Edit", {RunText{"edit " + task.label()}, channel, entry.id.number()}}});
+      out.offer({{"Done", {done, channel, entry.id.number()}},
+                 {"Edit", {RunText{"edit " + task.label()}, channel, entry.id.number()}}});
     }
   }
   if (count == 0) out.last_line("*You have no open tasks*");
@@ -63,18 +63,18 @@ void write_own_tasks(MessageBuilder& out, const std::string& user,
 }  // namespace
 
 Message draw_open_incidents(const std::vector<HomeEntry>& entries, const Settings& settings) {
-  MessageBuilder out;
+  ReplyBuilder out;
   write_open_incidents(out, entries, settings);
-  return out.finish();
+  return to_message(out.finish());
 }
 
 Message draw_home(const std::string& user, const std::vector<HomeEntry>& entries,
                   const Settings& settings) {
-  MessageBuilder out;
+  ReplyBuilder out;
   write_open_incidents(out, entries, settings);
   write_own_tasks(out, user, entries, settings);
   out.footer("Tasks appear here if both you and this app are in their channel.");
-  return out.finish();
+  return to_message(out.finish());
 }
 
 }  // namespace slack::incident

@@ -28,7 +28,7 @@ std::vector<Offer> time_steps(const History& history, crdt::WallTime time) {
 
 }  // namespace
 
-void write_past_board(MessageBuilder& out, const crdt::Document& document, const History& history,
+void write_past_board(ReplyBuilder& out, const crdt::Document& document, const History& history,
                       crdt::WallTime time, const Situation& situation) {
   const Settings& settings = situation.settings;
   const crdt::Document past = rewind(document, history, time);
@@ -47,7 +47,7 @@ void write_past_board(MessageBuilder& out, const crdt::Document& document, const
     if (hidden > 0 || !out.line(task_line(task, settings))) ++hidden;
   }
   if (hidden > 0) out.last_line("… and " + std::to_string(hidden) + " more");
-  out.buttons(time_steps(history, time));
+  out.offer(time_steps(history, time));
 }
 
 }  // namespace slack::incident

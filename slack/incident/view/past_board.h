@@ -2,12 +2,12 @@
 #pragma once
 
 #include "slack/incident/change/draft.h"
-#include "slack/incident/view/message_builder.h"
+#include "slack/incident/view/reply.h"
 
 namespace slack::incident {
 
 // `document` is the present one. REQUIRES all activities since `time`.
-void write_past_board(MessageBuilder& out, const crdt::Document& document, const History& history,
+void write_past_board(ReplyBuilder& out, const crdt::Document& document, const History& history,
                       crdt::WallTime time, const Situation& situation);
 
 }  // namespace slack::incident

@@ -43,7 +43,7 @@ ReportPage page_of(std::vector<std::string>& lines, std::uint32_t wanted) {
 }
 
 // `command` has a `page`.
-void write_pager(MessageBuilder& out, const ReportPage& page, auto command, const char* previous,
+void write_pager(ReplyBuilder& out, const ReportPage& page, auto command, const char* previous,
                  const char* next) {
   if (page.count == 1) return;
   std::vector<Offer> offers;
@@ -53,11 +53,11 @@ void write_pager(MessageBuilder& out, const ReportPage& page, auto command, cons
   };
   if (page.number > 1) offer(previous, page.number - 1);
   if (page.number < page.count) offer(next, page.number + 1);
-  out.buttons(offers);
+  out.offer(offers);
   out.footer("Page " + std::to_string(page.number) + " of " + std::to_string(page.count));
 }
 
-void write_task_page(MessageBuilder& out, const std::vector<const Task*>& tasks, const List& list,
+void write_task_page(ReplyBuilder& out, const std::vector<const Task*>& tasks, const List& list,
                      const Settings& settings) {
   std::vector<std::string> entries;
   entries.reserve(tasks.size());
@@ -148,7 +148,7 @@ std::vector<Offer> task_offers(const Draft& draft, const Task& task) {
 
 }  // namespace
 
-void write_overview(MessageBuilder& out, Draft& draft, std::string_view command_name) {
+void write_overview(ReplyBuilder& out, Draft& draft, std::string_view command_name) {
   const Settings& settings = draft.settings();
   const Incident incident = read_incident(draft.document(), draft.situation().id);
   if (incident.declared) {
@@ -177,11 +177,10 @@ void write_overview(MessageBuilder& out, Draft& draft, std::string_view command_
   }
   offers.push_back(counts.known > 0 || incident.declared ? offer_command("Timeline", "timeline")
                                                          : offer_command("Help", "help"));
-  out.buttons(offers);
+  out.offer(offers);
 }
 
-void write_list(MessageBuilder& out, Draft& draft, const List& list,
-                std::string_view command_name) {
+void write_list(ReplyBuilder& out, Draft& draft, const List& list, std::string_view command_name) {
   const TaskList all = read_tasks(draft.document());
   const std::size_t known = count_tasks(all, draft.settings().statuses).known;
   const std::vector<const Task*> tasks = select_tasks(draft, all, list);
@@ -196,10 +195,10 @@ void write_list(MessageBuilder& out, Draft& draft, const List& list,
   }
   if (known == 0) return out.last_line(first_task_hint(command_name));
   out.line("No task matches. This channel has " + count_of(known, "task") + '.');
-  out.buttons({offer_command("Show all tasks", "list all")});
+  out.offer({offer_command("Show all tasks", "list all")});
 }
 
-void write_task(MessageBuilder& out, Draft& draft, const ShowTask& show) {
+void write_task(ReplyBuilder& out, Draft& draft, const ShowTask& show) {
   constexpr std::size_t kRecentMax = 5;
   const Task* task = resolve_task(draft, show.task, show);
   if (task == nullptr) return;
@@ -212,12 +211,12 @@ void write_task(MessageBuilder& out, Draft& draft, const ShowTask& show) {
       " · " + assignees_phrase(*task));
   out.line(task->markup());
   for (std::string& line : conflict_lines(*task, draft.settings())) out.line(std::move(line));
-  out.buttons(task_offers(draft, *task));
+  out.offer(task_offers(draft, *task));
   recent.resize(std::min(recent.size(), kRecentMax));
   for (auto line = recent.rbegin(); line != recent.rend(); ++line) out.line(std::move(*line));
 }
 
-void write_notes(MessageBuilder& out, Draft& draft, std::string_view command_name) {
+void write_notes(ReplyBuilder& out, Draft& draft, std::string_view command_name) {
   constexpr std::size_t kNotesShownMax = 15;
   const auto history = draft.history_since({});
   if (!history) return;
@@ -232,14 +231,14 @@ void write_notes(MessageBuilder& out, Draft& draft, std::string_view command_nam
       out.last_line("The timeline has the older notes.");
       break;
     }
-    out.buttons({offer_command("Remove note " + std::to_string(number),
-                               to_text(ChangeNote{note.added.subject}))});
+    out.offer({offer_command("Remove note " + std::to_string(number),
+                             to_text(ChangeNote{note.added.subject}))});
   }
   if (shown == 0) return out.last_line("This incident has no notes.");
   out.footer("To change one, type " + typed(command_name, "edit note 1: new text") + '.');
 }
 
-void write_timeline(MessageBuilder& out, Draft& draft, const ShowTimeline& show) {
+void write_timeline(ReplyBuilder& out, Draft& draft, const ShowTimeline& show) {
   const Task* task = show.task ? resolve_task(draft, *show.task, show) : nullptr;
   if (draft.refusal()) return;
   std::vector<std::string> lines = timeline_lines(draft, task == nullptr ? "" : task->id);

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "slack/incident/change/draft.h"
-#include "slack/incident/view/message_builder.h"
+#include "slack/incident/view/reply.h"
 
 namespace slack::incident {
 
@@ -13,11 +13,11 @@ namespace slack::incident {
 inline constexpr std::size_t kLinesPerPageMax = 25;
 
 // Each function reads through a draft, and refuses the draft instead of writing if it has to ask.
-void write_overview(MessageBuilder& out, Draft& draft, std::string_view command_name);
-void write_list(MessageBuilder& out, Draft& draft, const List& list, std::string_view command_name);
-void write_task(MessageBuilder& out, Draft& draft, const ShowTask& show);
+void write_overview(ReplyBuilder& out, Draft& draft, std::string_view command_name);
+void write_list(ReplyBuilder& out, Draft& draft, const List& list, std::string_view command_name);
+void write_task(ReplyBuilder& out, Draft& draft, const ShowTask& show);
 // The newest first.
-void write_notes(MessageBuilder& out, Draft& draft, std::string_view command_name);
-void write_timeline(MessageBuilder& out, Draft& draft, const ShowTimeline& show);
+void write_notes(ReplyBuilder& out, Draft& draft, std::string_view command_name);
+void write_timeline(ReplyBuilder& out, Draft& draft, const ShowTimeline& show);
 
 }  // namespace slack::incident

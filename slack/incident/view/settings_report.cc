@@ -28,7 +28,7 @@ std::string emoji_phrase(const std::string& name) {
 
 }  // namespace
 
-void write_playbooks(MessageBuilder& out, const std::vector<Playbook>& playbooks,
+void write_playbooks(ReplyBuilder& out, const std::vector<Playbook>& playbooks,
                      const Settings& settings) {
   if (playbooks.empty()) return out.last_line("Your Muster operator has not set up any playbooks.");
   out.line("*Playbooks*");
@@ -47,11 +47,10 @@ void write_playbooks(MessageBuilder& out, const std::vector<Playbook>& playbooks
              (unknown ? " ⚠️ It names a severity that does not exist." : ""));
     offers.push_back(offer_command("Run " + playbook.name, to_text(RunPlaybook{playbook.name})));
   }
-  out.buttons(offers);
+  out.offer(offers);
 }
 
-void write_settings(MessageBuilder& out, const Settings& settings,
-                    const std::string& installation) {
+void write_settings(ReplyBuilder& out, const Settings& settings, const std::string& installation) {
   std::vector<std::string> statuses;
   for (const Status& status : settings.statuses.all()) {
     statuses.push_back(status.emoji + " !" + status.name + (status.finished ? " (finished)" : ""));
@@ -78,7 +77,7 @@ void write_settings(MessageBuilder& out, const Settings& settings,
   out.footer("Your Muster operator can change these settings.");
 }
 
-void write_health(MessageBuilder& out, const ClusterView& cluster, bool calls_slack) {
+void write_health(ReplyBuilder& out, const ClusterView& cluster, bool calls_slack) {
   out.line(std::string(cluster.partitioned() ? "⚠️" : "✅") +
            " The peer that answered you reaches " + std::to_string(cluster.reachable) + " of " +
            count_of(cluster.peers, "peer") + ", including itself.");

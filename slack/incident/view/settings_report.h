@@ -5,13 +5,13 @@
 
 #include "slack/feature/context.h"
 #include "slack/incident/settings/settings.h"
-#include "slack/incident/view/message_builder.h"
+#include "slack/incident/view/reply.h"
 
 namespace slack::incident {
 
-void write_playbooks(MessageBuilder& out, const std::vector<Playbook>& playbooks,
+void write_playbooks(ReplyBuilder& out, const std::vector<Playbook>& playbooks,
                      const Settings& settings);
-void write_settings(MessageBuilder& out, const Settings& settings, const std::string& installation);
-void write_health(MessageBuilder& out, const ClusterView& cluster, bool calls_slack);
+void write_settings(ReplyBuilder& out, const Settings& settings, const std::string& installation);
+void write_health(ReplyBuilder& out, const ClusterView& cluster, bool calls_slack);
 
 }  // namespace slack::incident

@@ -19,7 +19,7 @@ std::string spread_text(const crdt::Histogram& seconds) {
   return "median " + percentile_text(seconds, 50) + ", p90 " + percentile_text(seconds, 90);
 }
 
-void write_severities(MessageBuilder& out, const Stats& stats, const Settings& settings) {
+void write_severities(ReplyBuilder& out, const Stats& stats, const Settings& settings) {
   std::vector<std::string> names;
   for (const auto& [name, outcomes] : stats.severities.groups()) names.push_back(name);
   std::ranges::stable_sort(names, {}, [&](const std::string& name) {
@@ -37,7 +37,7 @@ void write_severities(MessageBuilder& out, const Stats& stats, const Settings& s
   }
 }
 
-void write_phases(MessageBuilder& out, const Stats& stats) {
+void write_phases(ReplyBuilder& out, const Stats& stats) {
   std::string line;
   for (const std::string_view phase : kPhases) {
     const auto found = stats.phases.groups().find(phase);
@@ -48,7 +48,7 @@ void write_phases(MessageBuilder& out, const Stats& stats) {
   if (!line.empty()) out.line("Median time in each phase: " + line);
 }
 
-void write_people(MessageBuilder& out, const Stats& stats) {
+void write_people(ReplyBuilder& out, const Stats& stats) {
   std::vector<std::pair<std::string, Load>> people(stats.people.groups().begin(),
                                                    stats.people.groups().end());
   if (people.empty()) return;
@@ -69,7 +69,7 @@ void write_people(MessageBuilder& out, const Stats& stats) {
 
 }  // namespace
 
-void write_stats(MessageBuilder& out, const Stats& stats, const ShowStats& show,
+void write_stats(ReplyBuilder& out, const Stats& stats, const ShowStats& show,
                  const Settings& settings) {
   const Outcomes total = stats.total();
   const auto& [incidents, follow_ups, acknowledge, resolve] = total.parts;

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "slack/incident/fold/stats.h"
-#include "slack/incident/view/message_builder.h"
+#include "slack/incident/view/reply.h"
 
 namespace slack::incident {
 
-void write_stats(MessageBuilder& out, const Stats& stats, const ShowStats& show,
+void write_stats(ReplyBuilder& out, const Stats& stats, const ShowStats& show,
                  const Settings& settings);
 
 }  // namespace slack::incident

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "slack/feature/web_page.h"
-#include "slack/incident/view/message_builder.h"
+#include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/outbound/markup.h"
 #include "slack/paging/providers/twilio.h"
@@ -174,9 +174,9 @@ Outcome handle_button(PageStore& store, const ButtonPress& press) {
   if (ticket && ticket->user == press.command.user_id) {
     text = answer_ticket(store, *ticket).value_or(std::string(kAcknowledgementFailed));
   }
-  MessageBuilder out;
+  ReplyBuilder out;
   out.line(escaped(text, 300));
-  return {.reply = out.finish(), .verb = "ack"};
+  return {.reply = to_message(out.finish()), .verb = "ack"};
 }
 
 RouteResponse serve_twilio(PageStore& store, const Escalator& escalator,

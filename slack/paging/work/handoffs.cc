@@ -5,7 +5,7 @@
 
 #include "slack/feature/packed.h"
 #include "slack/feature/shared_config.h"
-#include "slack/incident/view/message_builder.h"
+#include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/oncall/review.h"
 #include "slack/paging/work/transmit.h"
@@ -34,9 +34,9 @@ class HandoffMessage final : public work::Message {
 
   work::Attempt send(crdt::Instant, OnAnswer on_answer) override {
     if (time_ + kHandoffNewsFor < context_.cluster_time()) return {work::Attempt::Kind::kWithhold};
-    MessageBuilder out;
+    ReplyBuilder out;
     out.line(markup_);
-    const slack::Message message = out.finish();
+    const slack::Message message = to_message(out.finish());
     context_.call_soon(direct_message_target(context_, user_),
                        post_arguments(user_, {message.fallback, slack::to_json(message.blocks)},
                                       "handoff-" + to_string(context_.unique_id())),

@@ -5,7 +5,7 @@
 
 #include "slack/ids/person_id.h"
 #include "slack/incident/model/audience.h"
-#include "slack/incident/view/message_builder.h"
+#include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/json/json_reader.h"
 #include "slack/outbound/block_kit.h"
@@ -73,12 +73,12 @@ Notification notification_of(FeatureContext& context, const std::string& id,
 
 MessageText slack_text_of(const Notification& notification, const std::vector<FoundPage>& pages) {
   const PageWording wording = wording_of(pages);
-  MessageBuilder out;
+  ReplyBuilder out;
   out.line("📟 " + wording.title);
   for (const std::string& line : wording.lines) out.line(line);
   const auto channel = pages.size() == 1 ? pages.front().channel : std::nullopt;
   if (channel) out.last_line("The incident is in " + channel_mention(channel->channel) + '.');
-  const Message message = out.finish();
+  const Message message = to_message(out.finish());
   nlohmann::json button = kit::button("Acknowledge", kAcknowledgeAction);
   button["value"] = notification.token;
   button["style"] = "primary";
