@@ -5,11 +5,14 @@
 #include "slack/alerts/feature.h"
 #include "slack/api/feature.h"
 #include "slack/chat/feature.h"
+#include "slack/direct_pages/feature.h"
 #include "slack/directory/feature.h"
 #include "slack/install/feature.h"
 #include "slack/json/json_reader.h"
 #include "slack/models/feature.h"
+#include "slack/oncall/provider.h"
 #include "slack/paging/feature.h"
+#include "slack/paging/front/answers.h"
 #include "slack/persona/feature.h"
 #include "slack/sign_on/feature.h"
 #include "slack/webhooks/feature.h"
@@ -59,6 +62,7 @@ Features make_features(const std::vector<WebhookEndpoint>& webhooks) {
   features.push_back(alerts::make_alert_feature());
   webhooks::add_features(features, webhooks);
   features.push_back(paging::make_feature());
+  features.push_back(direct_pages::make_feature(paging::acknowledge_as));
   features.push_back(directory::make_feature());
   features.push_back(sign_on::make_feature());
   features.push_back(persona::make_feature());
@@ -74,6 +78,17 @@ const Hooks& app_hooks() {
     return all;
   }();
   return kHooks;
+}
+
+nlohmann::json sign_in_methods(const AppSettings& settings) {
+  nlohmann::json methods{{"oidc", nullptr}};
+  if (!settings.oidc.issuer.empty()) methods["oidc"] = settings.console_url + "/api/v1/oidc/start";
+  for (const oncall::Provider& provider : oncall::providers()) {
+    if (provider.sign_in_method.empty()) continue;
+    nlohmann::json& offered = methods[std::string(provider.sign_in_method)];
+    offered = offered == true || !provider.settings_in(settings).url.empty();
+  }
+  return methods;
 }
 
 Scopes app_scopes() { return scopes_of(make_features()); }

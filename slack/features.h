@@ -17,6 +17,9 @@ inline constexpr std::string_view kAppliedKey = "incident/applied";  // Describe
 // The hooks of all features.
 [[nodiscard]] const Hooks& app_hooks();
 
+// The response that tells the console how people can sign in without Slack.
+[[nodiscard]] nlohmann::json sign_in_methods(const AppSettings& settings);
+
 // Returns the OAuth scopes that the app needs for all features.
 [[nodiscard]] Scopes app_scopes();
 [[nodiscard]] inline std::set<std::string_view> bot_scopes() { return app_scopes().bot; }

@@ -59,15 +59,16 @@ struct HttpRequest {
   std::string authorization;            // The Authorization header, or empty.
   // X-Muster-Balanced is present: the sender tries another peer after a 503.
   bool balanced = false;
-  crdt::Bytes body;                // Not parsed. Within the server's body limit.
-  std::string cookie{};            // All Cookie headers, joined by "; ".
-  bool retry = false;              // X-Slack-Retry-Num is 1 or more.
-  std::string last_event_id{};     // The Last-Event-ID header, or empty.
-  std::string idempotency_key{};   // The Idempotency-Key header, or empty.
-  std::string origin{};            // The Origin header, or empty.
-  bool csrf = false;               // X-Muster-CSRF is present.
-  std::string reported_user{};     // The X-Muster-User header, or empty. Not authenticated.
-  std::string twilio_signature{};  // The X-Twilio-Signature header, or empty.
+  crdt::Bytes body;               // Not parsed. Within the server's body limit.
+  std::string cookie{};           // All Cookie headers, joined by "; ".
+  bool retry = false;             // X-Slack-Retry-Num is 1 or more.
+  std::string last_event_id{};    // The Last-Event-ID header, or empty.
+  std::string idempotency_key{};  // The Idempotency-Key header, or empty.
+  std::string origin{};           // The Origin header, or empty.
+  bool csrf = false;              // X-Muster-CSRF is present.
+  std::string reported_user{};    // The X-Muster-User header, or empty. Not authenticated.
+  // The names and values of the non-standard headers that have no member above.
+  std::vector<std::pair<std::string, std::string>> other_headers{};
 
   bool operator==(const HttpRequest&) const = default;
 };

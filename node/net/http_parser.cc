@@ -21,6 +21,7 @@ using boost::system::error_code;
 
 // The number of values kept for a repeated header. Two are enough to detect a duplicate.
 constexpr std::size_t kRepeatsMax = 2;
+constexpr std::size_t kOtherHeadersMax = 64;  // A chain of proxies adds about 20.
 
 class Sink final : public http::basic_parser<true> {
  public:
@@ -62,28 +63,32 @@ class Sink final : public http::basic_parser<true> {
       request.cookie.append(value.data(), value.size());
     } else if (field == http::field::origin) {
       request.origin = value;
-    } else if (field == http::field::unknown && iequals(name, "Idempotency-Key")) {
-      request.idempotency_key = value;
-    } else if (field == http::field::unknown && iequals(name, "X-Twilio-Signature")) {
-      request.twilio_signature = value;
     } else if (field == http::field::expect) {
       expects_continue = iequals(value, "100-continue");
-    } else if (field == http::field::unknown && iequals(name, "Last-Event-ID")) {
+    } else if (field == http::field::unknown) {
+      keep_non_standard(name, value);
+    }
+  }
+
+  void keep_non_standard(string_view name, string_view value) {
+    if (iequals(name, "X-Slack-Signature")) {
+      keep(request.signatures, value);
+    } else if (iequals(name, "X-Slack-Request-Timestamp")) {
+      keep(request.timestamps, value);
+    } else if (iequals(name, "X-Slack-Retry-Num")) {
+      request.retry = crdt::parse_integer<std::uint64_t>(value).value_or(0) > 0;
+    } else if (iequals(name, "X-Muster-Balanced")) {
+      request.balanced = true;
+    } else if (iequals(name, "X-Muster-CSRF")) {
+      request.csrf = true;
+    } else if (iequals(name, "X-Muster-User")) {
+      request.reported_user = value;
+    } else if (iequals(name, "Idempotency-Key")) {
+      request.idempotency_key = value;
+    } else if (iequals(name, "Last-Event-ID")) {
       request.last_event_id = value;
-    } else if (field == http::field::unknown && name.size() > 8 && (name[0] | 0x20) == 'x') {
-      if (iequals(name, "X-Slack-Signature")) {
-        keep(request.signatures, value);
-      } else if (iequals(name, "X-Slack-Request-Timestamp")) {
-        keep(request.timestamps, value);
-      } else if (iequals(name, "X-Slack-Retry-Num")) {
-        request.retry = crdt::parse_integer<std::uint64_t>(value).value_or(0) > 0;
-      } else if (iequals(name, "X-Muster-Balanced")) {
-        request.balanced = true;
-      } else if (iequals(name, "X-Muster-CSRF")) {
-        request.csrf = true;
-      } else if (iequals(name, "X-Muster-User")) {
-        request.reported_user = value;
-      }
+    } else if (request.other_headers.size() < kOtherHeadersMax) {
+      request.other_headers.emplace_back(name, value);
     }
   }
 

@@ -14,7 +14,7 @@ namespace node {
 namespace {
 
 bool is_announced(const slack::Manifest& manifest, const ReplicaConfig& config) {
-  return !manifest.prefers_oauth || config.app.oauth();
+  return manifest.is_announced && (!manifest.prefers_oauth || config.app.oauth());
 }
 
 gossip::Requirement requirement_of(const slack::Manifest& manifest, const ReplicaConfig& config) {

@@ -5,6 +5,7 @@
 
 #include "node/audit/writer.h"
 #include "node/core/body_limit.h"
+#include "slack/text/ascii.h"
 
 namespace node {
 
@@ -66,10 +67,17 @@ void FeatureRoutes::dispatch(std::size_t feature_route, const HttpRequest& http,
     if (!core_.peer) return;  // A read-only replica has stored no change.
     writer.write(event, core_.now.wall, core_.repository, *core_.peer, core_.effects);
   };
+  std::vector<std::string_view> headers;
+  for (const std::string_view wanted : route.headers) {
+    headers.emplace_back();
+    for (const auto& [name, value] : http.other_headers) {
+      if (slack::equal_ignoring_case(name, wanted)) headers.back() = value;
+    }
+  }
   routes_[feature_route].host->serve(
       http.uuid,
       {route, *query, bearer_token(http.authorization), http.cookie, http.body, std::move(parts),
-       caller, http.idempotency_key, audit, http.target, http.twilio_signature},
+       caller, http.idempotency_key, audit, http.target, std::move(headers)},
       respond);
 }
 

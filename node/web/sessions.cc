@@ -7,6 +7,7 @@
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
 #include "slack/feature/route.h"
+#include "slack/features.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
@@ -154,15 +155,7 @@ void serve_session(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_sign_in_methods(AdminContext& context, const AdminRequest& request) {
-  const slack::AppSettings& app = context.config.app;
-  const slack::PagingSettings& paging = app.paging;
-  answer(
-      context, request,
-      {{"oidc", app.oidc.issuer.empty() ? nlohmann::json()
-                                        : nlohmann::json(app.console_url + "/api/v1/oidc/start")},
-       {"email", !paging.email.url.empty()},
-       {"sms", !paging.twilio.url.empty()},
-       {"push", !paging.ntfy.url.empty() || !paging.pushover.url.empty()}});
+  answer(context, request, slack::sign_in_methods(context.config.app));
 }
 
 void serve_sign_out(AdminContext& context, const AdminRequest& request) {

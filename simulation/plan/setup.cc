@@ -7,6 +7,7 @@
 #include "simulation/core/random_stream.h"
 #include "simulation/plan/webhooks.h"
 #include "slack/fake/core/setup.h"
+#include "slack/oncall/provider_settings.h"
 
 namespace simulation {
 namespace {
@@ -138,7 +139,8 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
   if (options.faults.contains(FaultKind::kMove)) gossip.seeds = {kSeedName};
   if (options.personas > 0) enable_personas(options, config);
   config.app.webhooks = webhook_endpoints(options);
-  if (options.pages > 0) config.app.paging.webhook.url = kPagerUrl;
+  if (options.pages > 0)
+    config.app.of<slack::oncall::PagingSettings>().providers["webhook"].url = kPagerUrl;
   if (options.retention == 0us) return config;
   config.retention.keep = duration_cast<std::chrono::seconds>(options.retention);
   // Delayed requests can set a peer's estimate of Slack's time back by most of this short period.

@@ -59,6 +59,8 @@ struct Manifest {
   std::vector<std::string_view> user_scopes{};
   std::vector<CounterInfo> counters{};
 
+  // Unset for a feature that has no background work and no versions to tell apart.
+  bool is_announced = true;
   // If set, a peer that cannot call Slack neither runs nor announces the feature. Such a
   // feature cannot take requests, because every peer must be able to serve those.
   bool needs_bot_token = false;

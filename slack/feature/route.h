@@ -5,6 +5,7 @@
 #include <functional>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -54,6 +55,7 @@ struct Route {
   std::string_view description{};  // Shown in the admin API's index.
   // A longer body gets 413 and never reaches the feature. Parsed JSON can take 40 times as much.
   std::size_t body_bytes_max = kSmallBodyBytesMax;
+  std::span<const std::string_view> headers{};  // The non-standard ones that it needs. Static.
 };
 
 // An administrative change, for the audit log (docs/guides/monitor.md). Entries are never
@@ -79,9 +81,9 @@ struct RouteRequest {
   std::vector<std::string_view> parts{};  // The result of match_path().
   Caller caller{};                        // Has no role on a public route.
   std::string_view idempotency_key{};
-  Audit audit{};              // A copy may be called after serve() has returned.
-  std::string_view target{};  // The path and the query, as sent.
-  std::string_view twilio_signature{};
+  Audit audit{};                            // A copy may be called after serve() has returned.
+  std::string_view target{};                // The path and the query, as sent.
+  std::vector<std::string_view> headers{};  // The value, or "", for each of route.headers.
 };
 
 struct RouteResponse {

@@ -1,14 +1,13 @@
 // The operator's settings for the Slack app. They should be equal on all peers.
 #pragma once
 
+#include <any>
 #include <chrono>
 #include <cstddef>
-#include <map>
+#include <list>
 #include <set>
 #include <string>
 #include <vector>
-
-#include "slack/feature/http_call.h"
 
 namespace slack {
 
@@ -29,33 +28,6 @@ struct WebhookEndpoint {
   bool include_private = false;        // Whether it also gets the events of private incidents.
 
   bool operator==(const WebhookEndpoint&) const = default;
-};
-
-// The services through which pages are sent. A provider without a URL is not configured.
-struct PagingSettings {
-  struct Provider {
-    std::string url{};
-    std::string user{};    // The mail account, or Twilio's account SID.
-    std::string secret{};  // As the operator wrote it.
-    std::string from{};    // The sender's mail address or phone number.
-
-    bool operator==(const Provider&) const = default;
-  };
-
-  std::string public_url{};  // Where phones and providers reach the cluster. May be empty.
-  Provider ntfy{};
-  Provider pushover{};
-  Provider email{};
-  Provider twilio{};
-  Provider webhook{};
-  Provider pagerduty{};
-  std::map<std::string, std::string> routing_keys{};  // Of PagerDuty's services, by name.
-  MailTls email_tls = MailTls::kRequired;
-  // For one person in 15 minutes.
-  std::size_t texts_max = 5;
-  std::size_t calls_max = 3;
-
-  bool operator==(const PagingSettings&) const = default;
 };
 
 // The requests by which a peer shows an outside monitor that it works. Off without a URL.
@@ -88,14 +60,38 @@ struct AppSettings {
   PersonaSettings personas;
   std::string console_url;  // Where browsers reach the admin listener. Without a trailing slash.
   std::vector<WebhookEndpoint> webhooks;
-  PagingSettings paging{};
   OidcSettings oidc{};
   HeartbeatSettings heartbeat{};
+  std::list<std::any> by_feature{};  // Use of().
+
+  // The settings of one feature, which defines their type. They start as a default `Settings`.
+  // References stay valid when other types are added.
+  template <class Settings>
+  [[nodiscard]] const Settings& of() const {
+    static const Settings kDefault{};
+    for (const std::any& one : by_feature) {
+      if (const auto* found = std::any_cast<Settings>(&one)) return *found;
+    }
+    return kDefault;
+  }
+  template <class Settings>
+  [[nodiscard]] Settings& of() {
+    for (std::any& one : by_feature) {
+      if (auto* found = std::any_cast<Settings>(&one)) return *found;
+    }
+    return by_feature.emplace_back().emplace<Settings>();
+  }
 
   [[nodiscard]] bool oauth() const { return !client_id.empty(); }
   [[nodiscard]] bool lists(const std::string& team, const std::string& enterprise) const {
     return workspaces.contains("*") || workspaces.contains(team) || workspaces.contains(enterprise);
   }
 };
+
+// A ConfigSection::Setting::adopt that takes all of a feature's settings.
+template <class Settings>
+void adopt_all(AppSettings& running, const AppSettings& loaded) {
+  running.of<Settings>() = loaded.of<Settings>();
+}
 
 }  // namespace slack

@@ -51,9 +51,10 @@ class ValueReader {
   // Whether the value, or a part of it that has been read, is skipped.
   [[nodiscard]] bool has_skipped_part() const;
 
-  // Both require an object or an absent value.
+  // These require an object or an absent value.
   [[nodiscard]] std::vector<std::string> keys() const;
   void expect_keys(std::initializer_list<std::string_view> known) const;
+  void refuse_other_keys(const std::vector<std::string>& known) const;
 
   [[nodiscard]] std::vector<ValueReader> items(std::size_t count_min, std::size_t count_max) const;
   // Returns a string without surrounding spaces, or the digits of an integer.
@@ -101,7 +102,6 @@ class ValueReader {
   [[nodiscard]] bool is_skipped(const nlohmann::json* part) const;
   void skip(const nlohmann::json& part, const std::string& path, std::string_view reason) const;
   [[nodiscard]] ValueReader as_object() const;
-  void refuse_other_keys(const std::vector<std::string>& known) const;
 
   const nlohmann::json* value_;
   std::string path_;

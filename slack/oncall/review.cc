@@ -9,6 +9,7 @@
 #include "slack/feature/packed.h"
 #include "slack/ids/person_id.h"
 #include "slack/oncall/maintenance.h"
+#include "slack/oncall/provider.h"
 #include "slack/text/calendar.h"
 #include "slack/text/comma_list.h"
 #include "slack/text/typed_text.h"
@@ -47,8 +48,7 @@ class RosterReview {
     for (const std::string& name : roster_.names(kScheduleKeys)) review_schedule(name);
     for (const std::string& name : roster_.names(kPolicyKeys)) review_policy(name);
     for (const std::string& user : paged_) review_person(user);
-    for (const Channel channel : kChannels) review_channel(channel);
-    review_channel(Channel::kPagerDuty);
+    for (const Provider& provider : providers()) review_provider(provider);
     review_links();
     review_zones();
     review_maintenance();
@@ -108,53 +108,54 @@ class RosterReview {
 
   void review_person(const std::string& user) {
     const std::vector<Contact> contacts = roster_.contacts(user);
-    if (PersonId(user).is_pagerduty_service())
-      return review_pagerduty_service(contacts.front().address);
+    if (PersonId(user).is_pagerduty_service()) return review_pagerduty_service(contacts.front());
     if (const auto skipped = roster_.skipped_in_own_contacts(user); !skipped.empty())
       add(skipped_parts_finding("the contacts that " + user + " has chosen", skipped));
-    for (const Contact& contact : contacts) used_.insert(contact.channel);
+    for (const Contact& contact : contacts) used_.insert(contact.provider->name);
     if (contacts.empty()) {
       add({"deactivated-person", user + " is deactivated, but a policy still notifies them",
            "Correct the policy with `muster apply`"});
-    } else if (std::ranges::all_of(contacts,
-                                   [](auto& one) { return one.channel == Channel::kSlack; })) {
+    } else if (std::ranges::all_of(
+                   contacts, [](auto& one) { return one.provider->name == kDirectMessages; })) {
       add({"slack-only-contact",
            user + " has no contact besides Slack, and cannot be paged while Slack is down",
            "Add a contact on the console's On-call page, or with `muster apply`", false});
     }
   }
 
-  void review_pagerduty_service(const std::string& name) {
-    if (peer_.settings.paging.routing_keys.contains(name)) return;
+  void review_pagerduty_service(const Contact& service) {
+    const Provider& provider = *service.provider;
+    const std::string& name = service.address;
+    if (provider.knows_address(provider.settings_in(peer_.settings), name)) return;
     add({"missing-provider",
          "A policy notifies the PagerDuty service " + name + ", but this peer has no key for it",
          "Add the service to paging.pagerduty.services in the configuration of every peer"});
   }
 
-  void review_channel(Channel channel) {
-    const std::string name = name_of(channel);
-    const PagingSettings::Provider* provider = provider_of(peer_.settings.paging, channel);
-    if (provider != nullptr && provider->url.empty() && used_.contains(channel)) {
+  void review_provider(const Provider& provider) {
+    const std::string name(provider.name);
+    if (provider.section != nullptr && provider.settings_in(peer_.settings).url.empty() &&
+        used_.contains(provider.name)) {
       add({"missing-provider",
            "People have " + name + " contacts, but this peer cannot send to them",
-           "Add paging." + std::string(traits_of(channel).config_key) +
+           "Add paging." + std::string(provider.section->key) +
                " to the configuration of every peer"});
     }
-    const auto ledger = peer_.document(outbox_key(channel));
+    const auto ledger = peer_.document(provider.outbox_key());
     const auto status = ledger ? work::read_destination_status(*ledger) : work::DestinationStatus();
     if (status.failed_at <= status.succeeded_at) return;
     add({"failing-provider",
          "The last attempt to page by " + name + ", at " + timestamp_text(status.failed_at) +
              ", failed: " + escape_control(status.error),
-         std::string(traits_of(channel).failure_advice)});
+         std::string(provider.failure_advice)});
   }
 
   void review_links() {
     const AppSettings& settings = peer_.settings;
-    const bool has_links = used_.size() > used_.count(Channel::kSlack);
+    const bool has_links = used_.size() > used_.count(kDirectMessages);
     if (!has_links || !settings.console_url.starts_with("http://")) return;
-    const std::string& links =
-        settings.paging.public_url.empty() ? settings.public_url : settings.paging.public_url;
+    const std::string& own = settings.of<PagingSettings>().public_url;
+    const std::string& links = own.empty() ? settings.public_url : own;
     if (links.starts_with("https://")) {
       add({"no-console-url",
            "Signing in from a page leads to " + settings.console_url +
@@ -206,7 +207,7 @@ class RosterReview {
   const PeerView& peer_;
   std::set<std::string> paged_;
   std::set<std::string> zones_;
-  std::set<Channel> used_;
+  std::set<std::string_view> used_;            // Providers.
   std::map<std::string, std::size_t> counts_;  // By code.
   Findings findings_;
 };

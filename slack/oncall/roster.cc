@@ -9,6 +9,7 @@
 #include "slack/ids/person_id.h"
 #include "slack/ids/slack_id.h"
 #include "slack/json/json_reader.h"
+#include "slack/oncall/provider.h"
 
 namespace slack::oncall {
 namespace {
@@ -173,12 +174,12 @@ std::vector<std::string> Roster::skipped_in_own_contacts(const std::string& user
 
 std::vector<Contact> Roster::contacts(const std::string& user) {
   if (const PersonId id(user); id.is_pagerduty_service())
-    return {{Channel::kPagerDuty, std::string(id.name())}};
+    return {{find_provider(kPagerDuty), std::string(id.name())}};
   Pageable found = person(user);
   if (found.deactivated && *found.deactivated <= peer_.now) return {};
-  if (std::ranges::count(found.contacts, Channel::kSlack, &Contact::channel) == 0) {
-    found.contacts.push_back({});
-  }
+  const Provider* direct = find_provider(kDirectMessages);
+  if (std::ranges::count(found.contacts, direct, &Contact::provider) == 0)
+    found.contacts.push_back({direct});
   return found.contacts;
 }
 

@@ -1,10 +1,12 @@
 #include "slack/paging/feature.h"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 
 #include "crdt/base/deadline.h"
 #include "slack/oncall/maintenance.h"
+#include "slack/oncall/provider.h"
 #include "slack/paging/front/answers.h"
 #include "slack/paging/front/calendar_feed.h"
 #include "slack/paging/front/contact_api.h"
@@ -14,7 +16,6 @@
 #include "slack/paging/hooks.h"
 #include "slack/paging/work/handoffs.h"
 #include "slack/paging/work/tickets.h"
-#include "slack/paging/work/transmit.h"
 
 namespace slack::paging {
 namespace {
@@ -25,7 +26,6 @@ constexpr std::string_view kPagingReceiptPrefix = "tpaging/outbox/";
 constexpr std::string_view kTestPagePath = "/api/v1/people/{}/test-page";
 // How long a peer that has just started waits to hear what it has missed.
 constexpr std::chrono::seconds kCatchUpWait{3};
-constexpr std::size_t kTwilioBodyBytesMax = 32 << 10;  // A text of 1,600 characters, encoded.
 
 struct OnCallRoute {
   Route route;
@@ -64,16 +64,15 @@ constexpr OnCallRoute kOnCallRoutes[] = {
 std::vector<Route> routes_without_sign_in() {
   std::vector<Route> routes;
   for (const Access access : {Access::kPublic, Access::kOpen}) {
-    routes.insert(
-        routes.end(),
-        {{"GET", kAcknowledgePath, access, "Show a page; ?t=TOKEN"},
-         {"POST", kAcknowledgePath, access, "Acknowledge a page; ?t=TOKEN"},
-         {"GET", kSignInPath, access, "Offer to sign in; ?t=TOKEN"},
-         {"POST", kSignInPath, access, "Sign in to the console; ?t=TOKEN"},
-         {"GET", kCalendarFeedPath, access, "Shifts as iCalendar; ?t=TOKEN"},
-         {"POST", kTextReplyPath, access, "Receive a text from Twilio", kTwilioBodyBytesMax},
-         {"POST", kKeyPressPath, access, "Receive a key press from Twilio"},
-         {"POST", kDeliveryReportPath, access, "Receive a delivery report from Twilio"}});
+    routes.insert(routes.end(),
+                  {{"GET", kAcknowledgePath, access, "Show a page; ?t=TOKEN"},
+                   {"POST", kAcknowledgePath, access, "Acknowledge a page; ?t=TOKEN"},
+                   {"GET", kSignInPath, access, "Offer to sign in; ?t=TOKEN"},
+                   {"POST", kSignInPath, access, "Sign in to the console; ?t=TOKEN"},
+                   {"GET", kCalendarFeedPath, access, "Shifts as iCalendar; ?t=TOKEN"}});
+    for (const Provider& provider : providers()) {
+      for (const Route& route : provider.routes) routes.emplace_back(route).access = access;
+    }
   }
   routes.push_back(
       {"POST", kSignInRequestPath, Access::kOpen, "Request a sign-in link: {address}"});
@@ -103,13 +102,11 @@ class PagingFeature final : public Feature {
  public:
   [[nodiscard]] Manifest manifest() const override {
     Manifest manifest{.name = "paging",
-                      .action_prefixes = {kAcknowledgeAction},
                       .routes = routes_without_sign_in(),
                       .key_prefixes = {kChannelKeyPrefix, kPeopleConfigPrefix,
                                        kScheduleConfigPrefix, kScheduleDocuments, kPersonDocuments,
                                        kPagingReceiptPrefix, kMaintenanceKey},
                       .initial_rows = 10'000,  // As for boards.
-                      .bot_scopes = {"chat:write"},
                       .counters = {kPageMessagesSent, kPageAttemptsFailed},
                       .hooks = paging_hooks()};
     for (const OnCallRoute& one : kOnCallRoutes) manifest.routes.push_back(one.route);
@@ -123,8 +120,10 @@ class PagingFeature final : public Feature {
     if (path == kAcknowledgePath) return respond(serve_link(parts_->store, request));
     if (path == kSignInPath) return respond(serve_sign_in_link(parts_->store.context(), request));
     if (path == kSignInRequestPath) return respond(parts_->link_requests.serve(request));
-    if (path.starts_with("/paging/twilio/")) {
-      return respond(serve_twilio(parts_->store, parts_->escalator, request));
+    for (const Provider& provider : providers()) {
+      if (std::ranges::count(provider.routes, path, &Route::path) == 0) continue;
+      ProviderAnswers answers(parts_->store, parts_->escalator);
+      return respond(provider.serve(parts_->store.context().settings(), request, answers));
     }
     Roster roster(parts_->store.context());
     const OnCallRequest call{parts_->store.context(), request, roster};
@@ -137,16 +136,6 @@ class PagingFeature final : public Feature {
       if (one.serve != nullptr) return respond(one.serve(call));
     }
     parts_->test_pages.serve(call, respond);
-  }
-
-  [[nodiscard]] std::string document_key(const Request& request) const override {
-    const auto* press = std::get_if<ButtonPress>(&request);
-    return press == nullptr ? "" : person_key(press->command.user_id);
-  }
-
-  [[nodiscard]] Outcome handle(FeatureContext&, const Request& request,
-                               const std::string&) override {
-    return handle_button(parts_->store, std::get<ButtonPress>(request));
   }
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {

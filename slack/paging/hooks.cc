@@ -5,6 +5,7 @@
 #include "slack/feature/shared_config.h"
 #include "slack/ids/person_id.h"
 #include "slack/json/json_reader.h"
+#include "slack/oncall/provider.h"
 #include "slack/oncall/review.h"
 #include "slack/paging/config.h"
 #include "slack/paging/front/schedule_api.h"
@@ -77,8 +78,9 @@ Hooks paging_hooks() {
                            .review = review_on_call}},
           .config_sections = {config_section()},
           .health_checks = {{kOnCallWarningsPath, check_on_call}},
-          // One more channel's worth is for test pages, sign-in links and Pushover's receipts.
-          .requests_max = (kChannels.size() + 1) * work::kRequestsInFlightMax};
+          // One for each outbox. Direct messages need none, which leaves room for test pages,
+          // sign-in links and polls.
+          .requests_max = providers().size() * work::kRequestsInFlightMax};
 }
 
 }  // namespace slack::paging

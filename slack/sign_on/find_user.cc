@@ -5,6 +5,7 @@
 
 #include "slack/ids/person_id.h"
 #include "slack/oncall/address_book.h"
+#include "slack/oncall/provider.h"
 #include "slack/oncall/roster.h"
 #include "slack/text/typed_text.h"
 #include "slack/text/unicode.h"
@@ -33,7 +34,7 @@ NamesById active_users_where(FeatureContext& context,
 NamesById listed_users_with(FeatureContext& context, const std::string& address) {
   NamesById found;
   for (const auto& [user, contact] : oncall::AddressBook(context).listed_with(address)) {
-    if (contact.channel == oncall::Channel::kEmail) found.emplace(user, "");
+    if (contact.provider->name == oncall::kEmail) found.emplace(user, "");
   }
   return found;
 }

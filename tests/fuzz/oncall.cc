@@ -6,7 +6,7 @@
 #include "slack/oncall/policy.h"
 #include "slack/oncall/shifts.h"
 #include "slack/paging/front/calendar_feed.h"
-#include "slack/paging/providers/mail.h"
+#include "slack/paging/providers/email.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(oncall) {
@@ -36,9 +36,9 @@ FUZZ_TARGET(oncall) {
   for (std::size_t at = line.find('\n'); at + 1 < line.size(); at = line.find('\n', at + 1)) {
     CHECK(line[at + 1] == ' ');
   }
-  const slack::paging::Notification notification{
+  const oncall::Notification notification{
       .id = "1", .user = "U1", .contact = {}, .title = std::string(bytes)};
   const std::string mail =
-      slack::paging::mail_call({.email = {.from = "a@example.com"}}, notification, {}).body;
+      slack::paging::mail_call({notification, {.from = "a@example.com"}, {}, {}}).body;
   CHECK(mail.find("\r\n\r\n") > mail.rfind("\r\nContent-Transfer-Encoding: base64"));
 }

@@ -1,16 +1,11 @@
 #include "slack/paging/front/answers.h"
 
-#include <algorithm>
-
 #include "slack/feature/web_page.h"
-#include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
+#include "slack/oncall/notification.h"
 #include "slack/outbound/markup.h"
-#include "slack/paging/providers/twilio.h"
 #include "slack/paging/work/steps.h"
 #include "slack/paging/work/tickets.h"
-#include "slack/text/ascii.h"
-#include "slack/text/typed_text.h"
 #include "slack/users/people.h"
 
 namespace slack::paging {
@@ -19,8 +14,6 @@ namespace {
 constexpr std::string_view kInvalidTicket =
     "This page is too old, or its link is incomplete. Open the incident in Slack or in the "
     "console.";
-constexpr std::string_view kAcknowledgementFailed =
-    "The acknowledgement could not be stored. Please try again.";
 
 // What the holder of a ticket is told. The texts are plain.
 struct TicketState {
@@ -61,93 +54,6 @@ std::optional<std::string> answer_ticket(PageStore& store, const Ticket& ticket)
                         : before.heading + '.';
 }
 
-RouteResponse twiml_response(std::string_view verb, std::string_view text) {
-  return {200, "text/xml; charset=utf-8", twiml(verb, text)};
-}
-
-// Accepts "ack", "OK 1234", "1234" and the like. Returns the code, which may be empty.
-std::optional<std::string> read_text_reply(std::string_view body) {
-  std::string word;
-  std::string code;
-  for (const char c : to_lower(body.substr(0, 100))) {
-    if (is_digit(c)) code += c;
-    if (is_letter(c)) word += c;
-  }
-  constexpr std::array kWords{"a", "ack", "acked", "acknowledge", "acknowledged", "ok", "okay"};
-  const bool meant = word.empty() ? !code.empty() : std::ranges::count(kWords, word) > 0;
-  return meant ? std::optional(code) : std::nullopt;
-}
-
-struct TextedPage {
-  PageRef ref;
-  std::string user;
-  std::string bundle_code;  // Empty if this peer does not know of a text.
-};
-
-std::vector<TextedPage> pages_waiting_for(FeatureContext& context, const Escalator& escalator,
-                                          std::string_view number) {
-  std::vector<TextedPage> found;
-  Roster roster(context);
-  for (const ChannelId& id : escalator.incidents()) {
-    const auto document = context.copy_of(id.incident_key());
-    for (const Page& page : document ? read_pages(*document) : std::vector<Page>()) {
-      if (!page.waiting()) continue;
-      for (const Recipient& one : recipients_of(page, roster)) {
-        if (one.contact.channel != Channel::kSms || one.contact.address != number) continue;
-        const auto sent = page.sent.find(one.route());
-        found.push_back(
-            {{id, page.id}, one.user, sent == page.sent.end() ? "" : sent->second.external_id});
-      }
-    }
-  }
-  return found;
-}
-
-// Each reply costs a text, so numbers that no page is waiting for get none.
-RouteResponse serve_text_reply(PageStore& store, const Escalator& escalator, const Form& form) {
-  std::vector<TextedPage> pages = pages_waiting_for(store.context(), escalator, form.at("From"));
-  if (pages.empty()) return twiml_response("Message", "");
-  const auto code = read_text_reply(form.at("Body"));
-  if (!code) return twiml_response("Message", "Not acknowledged. Reply ACK to acknowledge.");
-  const bool any_texted =
-      std::ranges::any_of(pages, [](const TextedPage& one) { return !one.bundle_code.empty(); });
-  std::erase_if(pages, [&](const TextedPage& one) {
-    if (code->empty()) return any_texted && one.bundle_code.empty();
-    return *code != reply_code(one.ref.page) && *code != one.bundle_code;
-  });
-  if (pages.empty()) {
-    return twiml_response("Message",
-                          "No page with that number is waiting, but another is. Reply ACK.");
-  }
-  for (const TextedPage& one : pages) {
-    if (!store.acknowledge(one.ref, one.user)) return error_response(503, kAcknowledgementFailed);
-  }
-  return twiml_response("Message", "Acknowledged.");
-}
-
-// A text that Twilio has accepted can still be refused by the carrier.
-RouteResponse serve_delivery_report(PageStore& store, const Ticket& ticket,
-                                    const std::string& route, const Form& form) {
-  const std::string status(form.has("CallStatus") ? form.at("CallStatus")
-                                                  : form.at("MessageStatus"));
-  constexpr std::array kFailures{"busy", "failed", "no-answer", "undelivered"};
-  if (std::ranges::count(kFailures, status) == 0 || !route.starts_with(ticket.user + ' ')) {
-    return twiml_response("", "");
-  }
-  const std::string code(form.at("ErrorCode"));
-  const std::string error = "Twilio reported " + status + (is_name(code) ? ", error " + code : "");
-  for (const PageRef& ref : ticket.pages) {
-    const auto found = store.find(ref);
-    if (!found || !found->page) continue;
-    const auto sent = found->page->sent.find(route);
-    if (sent == found->page->sent.end()) continue;
-    store.record_failure(
-        ref, route,
-        {.steps = sent->second.steps, .at = store.context().cluster_time(), .final = true}, error);
-  }
-  return twiml_response("", "");
-}
-
 }  // namespace
 
 RouteResponse serve_link(PageStore& store, const RouteRequest& request) {
@@ -168,39 +74,57 @@ RouteResponse serve_link(PageStore& store, const RouteRequest& request) {
                 : web_page(503, "Not acknowledged", kAcknowledgementFailed, {acknowledge});
 }
 
-Outcome handle_button(PageStore& store, const ButtonPress& press) {
-  const auto ticket = redeem_token(store.context(), press.command.text);
-  std::string text(kInvalidTicket);
-  if (ticket && ticket->user == press.command.user_id) {
-    text = answer_ticket(store, *ticket).value_or(std::string(kAcknowledgementFailed));
-  }
-  ReplyBuilder out;
-  out.line(escaped(text, 300));
-  return {.reply = to_message(out.finish()), .verb = "ack"};
+std::string acknowledge_as(FeatureContext& context, std::string_view token, std::string_view user) {
+  const auto ticket = redeem_token(context, token);
+  if (!ticket || ticket->user != user) return std::string(kInvalidTicket);
+  PageStore store(context);
+  return answer_ticket(store, *ticket).value_or(std::string(kAcknowledgementFailed));
 }
 
-RouteResponse serve_twilio(PageStore& store, const Escalator& escalator,
-                           const RouteRequest& request) {
-  const AppSettings& settings = store.context().settings();
-  if (settings.paging.twilio.url.empty()) return error_response(404, "Twilio is not configured");
-  const auto form = Form::parse(request.body);
-  if (!form) return error_response(400, "invalid form: " + form.error().message);
-  if (!has_twilio_signature(settings.paging.twilio.secret,
-                            public_base_url(settings) + std::string(request.target), *form,
-                            request.twilio_signature)) {
-    return error_response(403,
-                          "the signature does not match; check paging.public_url and "
-                          "paging.twilio.auth_token_file");
+bool ProviderAnswers::is_valid(std::string_view token) {
+  return redeem_token(store_.context(), token).has_value();
+}
+
+std::optional<std::string> ProviderAnswers::acknowledge(std::string_view token) {
+  return answer_ticket(store_, redeem_token(store_.context(), token).value());
+}
+
+void ProviderAnswers::report_failure(std::string_view token, const std::string& route,
+                                     const std::string& error) {
+  const Ticket ticket = redeem_token(store_.context(), token).value();
+  if (!route.starts_with(ticket.user + ' ')) return;
+  for (const PageRef& ref : ticket.pages) {
+    const auto found = store_.find(ref);
+    if (!found || !found->page) continue;
+    const auto sent = found->page->sent.find(route);
+    if (sent == found->page->sent.end()) continue;
+    store_.record_failure(
+        ref, route,
+        {.steps = sent->second.steps, .at = store_.context().cluster_time(), .final = true}, error);
   }
-  if (request.route.path == kTextReplyPath) return serve_text_reply(store, escalator, *form);
-  const auto ticket = redeem_token(store.context(), request.query.at("t"));
-  if (!ticket) return twiml_response("Say", "This page is too old.");
-  if (request.route.path == kDeliveryReportPath) {
-    return serve_delivery_report(store, *ticket, std::string(request.query.at("route")), *form);
+}
+
+std::vector<WaitingPage> ProviderAnswers::waiting_for(const Provider& provider,
+                                                      std::string_view address) {
+  std::vector<WaitingPage> found;
+  Roster roster(store_.context());
+  for (const ChannelId& id : escalator_.incidents()) {
+    const auto document = store_.context().copy_of(id.incident_key());
+    for (const Page& page : document ? read_pages(*document) : std::vector<Page>()) {
+      if (!page.waiting()) continue;
+      for (const Recipient& one : recipients_of(page, roster)) {
+        if (one.contact.provider != &provider || one.contact.address != address) continue;
+        const auto sent = page.sent.find(one.route());
+        found.push_back({id.incident_key(), page.id, one.user, reply_code(page.id),
+                         sent == page.sent.end() ? "" : sent->second.external_id});
+      }
+    }
   }
-  if (form->at("Digits") != "1") return twiml_response("Say", "The page was not acknowledged.");
-  const auto answer = answer_ticket(store, *ticket);
-  return answer ? twiml_response("Say", *answer) : error_response(503, kAcknowledgementFailed);
+  return found;
+}
+
+bool ProviderAnswers::acknowledge(const WaitingPage& page) {
+  return store_.acknowledge({ChannelId::from_key(page.incident).value(), page.page}, page.user);
 }
 
 }  // namespace slack::paging

@@ -14,13 +14,13 @@ namespace {
 constexpr std::chrono::seconds kTestPagePause{5};
 
 RouteResponse contacts_response(const OnCallRequest& call, const std::string& user) {
-  nlohmann::json channels = nlohmann::json::array();
-  for (const Channel channel : kChannels) {
-    if (can_send(call.context, channel)) channels.push_back(name_of(channel));
+  nlohmann::json available = nlohmann::json::array();
+  for (const Provider* provider : contact_providers()) {
+    if (can_send(call.context, *provider)) available.push_back(provider->name);
   }
   return json_response({{"person", user},
                         {"contacts", to_json(call.roster.person(user).contacts)},
-                        {"channels", std::move(channels)}});
+                        {"channels", std::move(available)}});
 }
 
 // Answers the request when the last result is in.
@@ -89,16 +89,16 @@ void TestPages::serve(const OnCallRequest& call, const Respond& respond) {
   const auto results = std::make_shared<TestResults>(contacts, respond);
   for (std::size_t i = 0; i < contacts.size(); ++i) {
     const Recipient recipient{*user, contacts[i]};
-    const Channel channel = recipient.contact.channel;
-    if (!can_send(context, channel)) {
+    const Provider& provider = *recipient.contact.provider;
+    if (!can_send(context, provider)) {
       results->set(i, "it is not configured");
     } else if (wait_for_cap(context, recipient, Cap::kTests)) {
       results->set(i, "the limit for 15 minutes has been reached");
     } else {
       count_toward_cap(context, recipient, Cap::kTests);
       transmit(context, to_string(context.unique_id()), recipient, {}, /*signs_in=*/false,
-               [this, results, i, channel](const SendResult& result) {
-                 outboxes_.record_test(channel, result);
+               [this, results, i, &provider](const SendResult& result) {
+                 outboxes_.record_test(provider, result);
                  results->set(i, result.error);
                });
     }

@@ -19,11 +19,11 @@ constexpr std::size_t kRequestedAddressBytesMax = 320;
 // Sending in the request's own batch would delay its response.
 constexpr std::chrono::milliseconds kLinkRequestDelay{250};
 
-// A number that takes calls is sent a text.
 std::vector<Contact> personal_contacts(Roster& roster, const std::string& user) {
   std::vector<Contact> contacts = roster.contacts(user);
   for (Contact& contact : contacts) {
-    if (contact.channel == Channel::kVoice) contact.channel = Channel::kSms;
+    if (const Provider* other = find_provider(contact.provider->sign_in_provider))
+      contact.provider = other;
   }
   std::erase_if(contacts, [](const Contact& contact) { return !is_personal(contact); });
   return contacts;
@@ -102,7 +102,7 @@ void LinkRequests::send_link(const std::string& user, const std::string& address
   Roster roster(context_);
   const std::vector<Contact> contacts = personal_contacts(roster, user);
   const auto contact = std::ranges::find_if(contacts, [&](const Contact& one) {
-    return comparable_address(one.address) == address && can_send(context_, one.channel);
+    return comparable_address(one.address) == address && can_send(context_, *one.provider);
   });
   if (contact == contacts.end() || !admit_user(context_, user)) return;
   if (!addresses_.belongs_to(user, contact->address)) return;

@@ -1,17 +1,13 @@
-// Texts and calls through Twilio, and the signature of its requests to Muster.
+// Texts and calls through Twilio, and the answers and reports that it posts to Muster.
 #pragma once
 
-#include "slack/paging/providers/notification.h"
+#include "slack/paging/providers/http.h"
 #include "slack/text/form.h"
 
 namespace slack::paging {
 
-// For a contact of the channel kSms or kVoice.
-[[nodiscard]] HttpCall twilio_call(const PagingSettings& settings,
-                                   const Notification& notification);
-
-// Returns a TwiML document with one verb, such as "Say", or with none if `text` is empty.
-[[nodiscard]] std::string twiml(std::string_view verb, std::string_view text);
+[[nodiscard]] Provider sms_provider();
+[[nodiscard]] Provider voice_provider();
 
 // `url` is the one that Twilio requested, with its query. Twilio may sign it without the port, or
 // with the default port.

@@ -4,6 +4,7 @@
 
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
+#include "slack/oncall/provider.h"
 #include "slack/oncall/roster.h"
 
 namespace slack::paging {
@@ -16,32 +17,31 @@ constexpr std::size_t kCalmMessagesPerMinute = 5;
 constexpr std::chrono::seconds kStormPause{5};  // As ntfy's default limit.
 
 // The path in the person's document, below which each message has a leaf with its time.
-std::string recent_messages_path(Channel channel, Cap kind) {
-  if (kind == Cap::kSignIns) return "links/" + name_of(channel);
-  return (kind == Cap::kTests ? "tested/" : "recent/") + name_of(channel);
+std::string recent_messages_path(const Provider& provider, Cap kind) {
+  if (kind == Cap::kSignIns) return "links/" + std::string(provider.name);
+  return (kind == Cap::kTests ? "tested/" : "recent/") + std::string(provider.name);
 }
 
-bool has_cap(Channel channel, Cap kind) {
-  return kind == Cap::kSignIns || channel == Channel::kSms || channel == Channel::kVoice;
+bool has_cap(const Provider& provider, Cap kind) {
+  return kind == Cap::kSignIns || provider.cap != nullptr;
 }
 
 }  // namespace
 
 std::optional<std::chrono::milliseconds> wait_for_cap(FeatureContext& context,
                                                       const Recipient& recipient, Cap kind) {
-  const Channel channel = recipient.contact.channel;
-  if (!has_cap(channel, kind)) return std::nullopt;
+  const Provider& provider = *recipient.contact.provider;
+  if (!has_cap(provider, kind)) return std::nullopt;
   const auto document = context.copy_of(person_key(recipient.user));
   if (!document) return std::nullopt;
   std::vector<crdt::WallTime> times;
-  crdt::for_each_below(*document, recent_messages_path(channel, kind),
+  crdt::for_each_below(*document, recent_messages_path(provider, kind),
                        [&](auto&, auto leaves, auto) {
                          times.push_back(unpack<crdt::WallTime>(leaves.front().value));
                        });
-  const PagingSettings& settings = context.settings().paging;
-  const std::size_t cap = kind == Cap::kSignIns      ? kSignInLinksMax
-                          : channel == Channel::kSms ? settings.texts_max
-                                                     : settings.calls_max;
+  const std::size_t cap = kind == Cap::kSignIns
+                              ? kSignInLinksMax
+                              : provider.cap(provider.settings_in(context.settings()));
   if (times.size() < cap) return std::nullopt;
   std::ranges::sort(times, std::greater());
   const auto wait = std::chrono::ceil<std::chrono::milliseconds>(times[cap - 1] + kCapWindow -
@@ -51,8 +51,8 @@ std::optional<std::chrono::milliseconds> wait_for_cap(FeatureContext& context,
 }
 
 void count_toward_cap(FeatureContext& context, const Recipient& recipient, Cap kind) {
-  if (!has_cap(recipient.contact.channel, kind)) return;
-  const std::string parent = recent_messages_path(recipient.contact.channel, kind);
+  if (!has_cap(*recipient.contact.provider, kind)) return;
+  const std::string parent = recent_messages_path(*recipient.contact.provider, kind);
   const std::string name = to_string(context.unique_id());
   const crdt::WallTime now = context.cluster_time();
   context.update(person_key(recipient.user), now, [&](crdt::Edit& edit) {

@@ -1,4 +1,4 @@
-// Limits how many messages one person gets through one channel.
+// Limits how many messages one person gets through one provider.
 #pragma once
 
 #include <deque>
@@ -14,7 +14,7 @@ namespace slack::paging {
 enum class Cap { kPages, kTests, kSignIns };
 
 // Texts and calls cost money, so their caps hold across peers. Returns how long the next one must
-// wait, or nothing if it may be sent now. Other channels have a cap only for sign-in links.
+// wait, or nothing if it may be sent now. Other providers have a cap only for sign-in links.
 [[nodiscard]] std::optional<std::chrono::milliseconds> wait_for_cap(FeatureContext& context,
                                                                     const Recipient& recipient,
                                                                     Cap kind = Cap::kPages);

@@ -6,6 +6,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/oncall/roster.h"
+#include "slack/paging/providers/http.h"
 #include "slack/paging/work/steps.h"
 #include "slack/paging/work/transmit.h"
 #include "slack/work/queue.h"
@@ -78,24 +79,26 @@ void Dispatcher::queue(const ChannelId& incident, const Page& page, const Recipi
   const crdt::RequestId id =
       crdt::request_id_of({"page message", incident.name(), page.id, route, std::to_string(steps)});
   const crdt::WallTime due = page.steps.at(steps - 1).at + recipient.contact.after;
-  outboxes_.add(recipient.contact.channel, route, due, id,
+  outboxes_.add(*recipient.contact.provider, route, due, id,
                 std::make_unique<PageMessage>(
                     *this, QueuedPage{{incident, page.id}, recipient, to_string(id), due}));
 }
 
 void Dispatcher::queue_withdrawal(const Page& page, const Recipient& recipient,
                                   const PageOutcome& sent) {
-  auto call =
-      withdrawal_call(context_.settings().paging, recipient.contact, page.id, sent.external_id);
-  if (!call || sent.bundled) return;
-  const ChannelTraits& traits = traits_of(recipient.contact.channel);
+  const Provider& provider = *recipient.contact.provider;
+  if (provider.withdrawal == nullptr || sent.external_id.empty() || sent.bundled ||
+      !can_send(context_, recipient.contact))
+    return;
+  HttpCall call = provider.withdrawal(provider.settings_in(context_.settings()), recipient.contact,
+                                      page.id, sent.external_id);
+  call.timeout = kProviderTimeout;
   // An open alert can be days old, and an outbox drops messages of that age.
   const crdt::WallTime hour = std::chrono::floor<std::chrono::hours>(context_.cluster_time());
   outboxes_.add(
-      recipient.contact.channel, recipient.route(),
-      traits.opens_alert ? std::max(sent.at, hour) : sent.at,
+      provider, recipient.route(), provider.opens_alert ? std::max(sent.at, hour) : sent.at,
       crdt::request_id_of({"withdrawal", page.id, sent.external_id}),
-      std::make_unique<Withdrawal>(context_, *std::move(call), traits.withdrawal_attempts));
+      std::make_unique<Withdrawal>(context_, std::move(call), provider.withdrawal_attempts));
 }
 
 bool Dispatcher::add_to(Bundle& bundle, const FoundPage& found, const Recipient& recipient) {
@@ -142,7 +145,7 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
     record_failure(bundle, recipient, "the limit for 15 minutes has been reached", false);
     return {.kind = Kind::kPostpone, .until = now + *wait};
   }
-  const bool bundles = !traits_of(recipient.contact.channel).opens_alert;
+  const bool bundles = !recipient.contact.provider->opens_alert;
   if (bundles && !pace_.admits(route, now)) return {Kind::kWait};
   for (const PageRef& other : queued_.at(route)) {
     if (!bundles || bundle.pages.size() == kBundledPagesMax) break;
@@ -186,8 +189,7 @@ void Dispatcher::record(const Bundle& bundle, const Recipient& recipient,
 
 void Dispatcher::record_failure(const Bundle& bundle, const Recipient& recipient,
                                 const std::string& error, bool final) {
-  const auto grace =
-      final ? std::chrono::seconds(0) : traits_of(recipient.contact.channel).failure_grace;
+  const auto grace = final ? std::chrono::seconds(0) : recipient.contact.provider->failure_grace;
   for (const auto& [ref, steps] : bundle.steps) {
     store_.record_failure(ref, recipient.route(),
                           {.steps = steps, .at = context_.cluster_time() + grace, .final = final},

@@ -4,6 +4,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/incident/model/audience.h"
+#include "slack/paging/providers/http.h"
 #include "slack/paging/work/steps.h"
 #include "slack/paging/work/transmit.h"
 
@@ -180,7 +181,7 @@ void Escalator::queue_messages(const Turn& turn) {
         queue_.wait_until(turn.incident, context_.now().steady + (due - now));
       }
     }
-    poll_pushover(turn, recipient);
+    poll_provider(turn, recipient);
     const std::uint32_t steps = steps_owed(page, recipient, now);
     if (steps == 0) continue;
     if (can_send(context_, recipient.contact)) {
@@ -204,13 +205,12 @@ void Escalator::report_missing_provider(const Turn& turn, const Recipient& recip
                         {.steps = steps, .at = context_.cluster_time()}, "it is not configured");
 }
 
-// This way, an acknowledgement in Pushover's app needs no public address.
-void Escalator::poll_pushover(const Turn& turn, const Recipient& recipient) {
-  if (recipient.contact.channel != Channel::kPushover || !can_send(context_, Channel::kPushover))
-    return;
+void Escalator::poll_provider(const Turn& turn, const Recipient& recipient) {
+  const Provider& provider = *recipient.contact.provider;
+  if (provider.poll == nullptr || !can_send(context_, provider)) return;
   const auto sent = turn.page.sent.find(recipient.route());
   if (sent == turn.page.sent.end() || sent->second.external_id.empty()) return;
-  if (sent->second.at + kPushoverRepeatsFor < context_.cluster_time()) return;
+  if (sent->second.at + provider.polled_for < context_.cluster_time()) return;
   const bool owner = context_.owner_rank(kPagingOwnerKey).index == 0;
   const auto period = owner ? kOwnerPollsEvery : kOthersPollEvery;
   if (!queue_.reached(turn.incident,
@@ -218,17 +218,20 @@ void Escalator::poll_pushover(const Turn& turn, const Recipient& recipient) {
     return;
   turn.seen.polled_at[recipient.route()] = context_.now().steady;
   queue_.wait_until(turn.incident, context_.now().steady + period);
-  context_.request(receipt_call(context_.settings().paging, sent->second.external_id),
-                   [this, ref = PageRef{turn.incident, turn.page.id},
-                    user = recipient.user](const HttpResult& result) {
-                     if (receipt_is_acknowledged(result)) store_.acknowledge(ref, user);
-                   });
+  HttpCall call =
+      provider.poll(provider.settings_in(context_.settings()), sent->second.external_id);
+  call.timeout = kProviderTimeout;
+  context_.request(std::move(call), [this, &provider, ref = PageRef{turn.incident, turn.page.id},
+                                     user = recipient.user](const HttpResult& result) {
+    if (provider.is_acknowledged(result)) store_.acknowledge(ref, user);
+  });
 }
 
 void Escalator::withdraw_pushes(const Turn& turn) {
   const auto recent = [&](const auto& sent) {
-    return sent.second.at + traits_of(channel_name_in(sent.first)).withdrawn_within >
-           context_.cluster_time();
+    const Provider* provider = find_provider(provider_name_in(sent.first));
+    return provider != nullptr &&
+           sent.second.at + provider->withdrawn_within > context_.cluster_time();
   };
   if (std::ranges::none_of(turn.page.sent, recent)) return;
   for (const Recipient& recipient : recipients_of(turn.page, turn.roster)) {

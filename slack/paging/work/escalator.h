@@ -53,7 +53,7 @@ class Escalator {
   void advance(const Turn& turn);
   void queue_messages(const Turn& turn);
   void report_missing_provider(const Turn& turn, const Recipient& recipient, std::uint32_t steps);
-  void poll_pushover(const Turn& turn, const Recipient& recipient);
+  void poll_provider(const Turn& turn, const Recipient& recipient);
   void withdraw_pushes(const Turn& turn);
   void time_out_acknowledgement(const Turn& turn);
   // Makes a change once `due` has passed and the peers ahead of this one have had time to make it.

@@ -5,10 +5,8 @@
 
 #include "slack/feature/packed.h"
 #include "slack/feature/shared_config.h"
-#include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/oncall/review.h"
-#include "slack/paging/work/transmit.h"
 
 namespace slack::paging {
 namespace {
@@ -34,16 +32,13 @@ class HandoffMessage final : public work::Message {
 
   work::Attempt send(crdt::Instant, OnAnswer on_answer) override {
     if (time_ + kHandoffNewsFor < context_.cluster_time()) return {work::Attempt::Kind::kWithhold};
-    ReplyBuilder out;
-    out.line(markup_);
-    const slack::Message message = to_message(out.finish());
-    context_.call_soon(direct_message_target(context_, user_),
-                       post_arguments(user_, {message.fallback, slack::to_json(message.blocks)},
-                                      "handoff-" + to_string(context_.unique_id())),
-                       [on_answer = std::move(on_answer)](const ApiOutcome& outcome) {
-                         const SendResult result = read_slack_result(outcome);
-                         on_answer(answer_of(result.permanent ? SendResult() : result));
-                       });
+    const Provider* provider = find_provider(kDirectMessages);
+    provider->send(
+        context_,
+        {.id = {}, .user = user_, .contact = {provider}, .markup = {markup_}, .is_handoff = true},
+        [on_answer = std::move(on_answer)](const SendResult& result) {
+          on_answer(answer_of(result.permanent ? SendResult() : result));
+        });
     return {};
   }
 
@@ -115,12 +110,12 @@ void Handoffs::examine(const std::string& name) {
     if (user != last.to) store_shift_persona(context_, user, name, "");
   }
   store_shift_persona(context_, last.to, name, schedule->persona);
-  if (last.number == 1 || last.at + kHandoffNewsFor < now || !can_send(context_, Channel::kSlack))
-    return;
+  const Provider& provider = *find_provider(kDirectMessages);
+  if (last.number == 1 || last.at + kHandoffNewsFor < now || !can_send(context_, provider)) return;
   for (const std::string& user : {last.to, last.from}) {
     const std::size_t contacts = user.empty() ? 0 : roster.contacts(user).size();
     if (contacts == 0) continue;
-    outboxes_.add(Channel::kSlack, user, last.at,
+    outboxes_.add(provider, user, last.at,
                   crdt::request_id_of({"handoff", name, std::to_string(last.number), user}),
                   std::make_unique<HandoffMessage>(
                       context_, user, handoff_text(name, user, duty, contacts > 1), last.at));

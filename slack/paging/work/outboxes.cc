@@ -21,24 +21,25 @@ work::Answer answer_of(const SendResult& result) {
   return {work::Answer::Kind::kUnreachable, result.error};
 }
 
-void Outboxes::add(Channel channel, const std::string& lane, crdt::WallTime time,
+void Outboxes::add(const Provider& provider, const std::string& lane, crdt::WallTime time,
                    const crdt::RequestId& id, std::unique_ptr<work::Message> message) {
-  const work::Destination destination{outbox_key(channel), std::string(kPagingOwnerKey),
-                                      "paging by " + name_of(channel), [](work::OutboxEvent) {}};
+  const work::Destination destination{provider.outbox_key(), std::string(kPagingOwnerKey),
+                                      "paging by " + std::string(provider.name),
+                                      [](work::OutboxEvent) {}};
   work::Outbox& outbox =
-      outboxes_.try_emplace(channel, context_, destination, kPagingOutboxPolicy).first->second;
+      outboxes_.try_emplace(&provider, context_, destination, kPagingOutboxPolicy).first->second;
   outbox.add({std::move(message), outbox.ledger().receipt_key(time, id), lane});
 }
 
 void Outboxes::receipt_stored(std::string_view key) {
-  for (auto& [channel, outbox] : outboxes_) {
-    if (timeline_document(key) == outbox_key(channel)) outbox.receipt_stored(key);
+  for (auto& [provider, outbox] : outboxes_) {
+    if (timeline_document(key) == provider->outbox_key()) outbox.receipt_stored(key);
   }
 }
 
-void Outboxes::record_test(Channel channel, const SendResult& result) {
+void Outboxes::record_test(const Provider& provider, const SendResult& result) {
   if (result.permanent) return;  // The address is wrong, and the provider is not.
-  work::Ledger ledger(context_, outbox_key(channel));
+  work::Ledger ledger(context_, provider.outbox_key());
   work::DestinationStatus status = ledger.status();
   (result.error.empty() ? status.succeeded_at : status.failed_at) = context_.now().wall;
   status.error = result.error;
@@ -46,12 +47,12 @@ void Outboxes::record_test(Channel channel, const SendResult& result) {
 }
 
 std::optional<crdt::Instant> Outboxes::tick() {
-  if (!outboxes_.empty() && settings_ != context_.settings().paging) {
-    settings_ = context_.settings().paging;
-    for (auto& [channel, outbox] : outboxes_) outbox.configure({}, {});
+  if (!outboxes_.empty() && settings_ != context_.settings().of<PagingSettings>()) {
+    settings_ = context_.settings().of<PagingSettings>();
+    for (auto& [provider, outbox] : outboxes_) outbox.configure({}, {});
   }
   std::optional<crdt::Instant> deadline;
-  for (auto& [channel, outbox] : outboxes_) keep_earliest(deadline, outbox.tick());
+  for (auto& [provider, outbox] : outboxes_) keep_earliest(deadline, outbox.tick());
   return deadline;
 }
 

@@ -1,4 +1,4 @@
-// One outbox for each channel. docs/design/paging.md explains how peers take over from each other.
+// One outbox for each provider. docs/design/paging.md explains how peers take over from each other.
 #pragma once
 
 #include <map>
@@ -7,7 +7,8 @@
 #include <string>
 
 #include "slack/feature/manifest.h"
-#include "slack/paging/providers/requests.h"
+#include "slack/oncall/provider.h"
+#include "slack/paging/scope.h"
 #include "slack/work/outbox.h"
 
 namespace slack::paging {
@@ -30,19 +31,19 @@ class Outboxes {
 
   // All peers must give a message the same `time` and `id`. Messages of one `lane` are sent one at
   // a time. Ignores a message that is waiting or has been sent.
-  void add(Channel channel, const std::string& lane, crdt::WallTime time, const crdt::RequestId& id,
-           std::unique_ptr<work::Message> message);
+  void add(const Provider& provider, const std::string& lane, crdt::WallTime time,
+           const crdt::RequestId& id, std::unique_ptr<work::Message> message);
   // For each record below kOutboxKeyPrefix that the log reports.
   void receipt_stored(std::string_view key);
-  // Shows the result of a test page in the channel's status.
-  void record_test(Channel channel, const SendResult& result);
+  // Shows the result of a test page in the provider's status.
+  void record_test(const Provider& provider, const SendResult& result);
 
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
  private:
   FeatureContext& context_;
   PagingSettings settings_;  // Those that the outboxes have last tried.
-  std::map<Channel, work::Outbox> outboxes_;
+  std::map<const Provider*, work::Outbox> outboxes_;
 };
 
 }  // namespace slack::paging

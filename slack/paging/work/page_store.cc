@@ -8,6 +8,7 @@
 #include "slack/incident/change/page_changes.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/view/phrases.h"
+#include "slack/oncall/provider.h"
 #include "slack/outbound/mrkdwn.h"
 
 namespace slack::paging {
@@ -33,10 +34,10 @@ std::string page_title(const Incident& incident, const Settings& settings) {
 std::string Recipient::route() const {
   const crdt::RequestId hash =
       crdt::request_id_of({user, contact.address, std::to_string(contact.after.count())});
-  return user + ' ' + name_of(contact.channel) + ' ' + to_string(hash).substr(0, 8);
+  return user + ' ' + std::string(contact.provider->name) + ' ' + to_string(hash).substr(0, 8);
 }
 
-std::string_view channel_name_in(std::string_view route) {
+std::string_view provider_name_in(std::string_view route) {
   route = route.substr(0, route.rfind(' '));
   return route.substr(route.rfind(' ') + 1);
 }

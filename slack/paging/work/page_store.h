@@ -30,12 +30,12 @@ struct Recipient {
   std::string user;
   Contact contact;
 
-  // The name under which a page stores the outcomes: "<user> <channel> <hash of the contact>".
+  // The name under which a page stores the outcomes: "<user> <provider> <hash of the contact>".
   [[nodiscard]] std::string route() const;
 };
 
-// Returns the <channel> of a Recipient::route().
-[[nodiscard]] std::string_view channel_name_in(std::string_view route);
+// Returns the <provider> of a Recipient::route().
+[[nodiscard]] std::string_view provider_name_in(std::string_view route);
 
 // A page, with what its messages say about the incident. Texts are markup.
 struct FoundPage {

@@ -82,9 +82,4 @@ std::string reply_code(std::string_view page) {
   return std::to_string(1'000 + crdt::request_id_of({page}).high % 9'000);
 }
 
-const std::string& public_base_url(const AppSettings& settings) {
-  if (!settings.paging.public_url.empty()) return settings.paging.public_url;
-  return settings.public_url.empty() ? settings.console_url : settings.public_url;
-}
-
 }  // namespace slack::paging

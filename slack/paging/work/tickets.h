@@ -38,7 +38,4 @@ void ensure_ticket_key(FeatureContext& context);
 // The number with which a reply by SMS names a page.
 [[nodiscard]] std::string reply_code(std::string_view page);
 
-// Where phones and providers reach the cluster, without a trailing slash.
-[[nodiscard]] const std::string& public_base_url(const AppSettings& settings);
-
 }  // namespace slack::paging

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "node/config/keys.h"
+#include "slack/oncall/provider_settings.h"
 #include "tests/node/config/fixture.h"
 
 namespace {
@@ -19,14 +20,19 @@ class ConfigOutsideServices : public tests::ConfigTest {
 
 TEST_F(ConfigOutsideServices, BothReloadWithoutARestart) {
   const node::Config running = load().value();
-  EXPECT_EQ(running.replica.app.paging.routing_keys.at("shop"), "key-1");
+  EXPECT_EQ(
+      running.replica.app.of<slack::oncall::PagingSettings>().section("pagerduty").more.at("shop"),
+      "key-1");
   EXPECT_EQ(running.replica.app.heartbeat.url, "http://127.0.0.1:9/ping?key=1");
   write("shop-key", "key-2");
   config_json["heartbeat"]["every_seconds"] = 5;
   const node::ConfigUpdate update = node::plan_update(running, load().value());
   EXPECT_THAT(update.adopted, testing::UnorderedElementsAre("paging.pagerduty.services",
                                                             "heartbeat.every_seconds"));
-  EXPECT_EQ(update.config.replica.app.paging.routing_keys.at("shop"), "key-2");
+  EXPECT_EQ(update.config.replica.app.of<slack::oncall::PagingSettings>()
+                .section("pagerduty")
+                .more.at("shop"),
+            "key-2");
   EXPECT_EQ(update.config.replica.app.heartbeat.every.count(), 5);
 }
 

@@ -6,6 +6,7 @@
 #include <regex>
 #include <set>
 
+#include "slack/oncall/provider_settings.h"
 #include "slack/text/base64.h"
 #include "slack/text/form.h"
 #include "slack/text/utf8.h"
@@ -14,14 +15,15 @@ namespace tests::paging {
 namespace {
 
 void add_providers(slack::AppSettings& app) {
-  app.paging = {.public_url = "https://page.test",
-                .ntfy = {.url = "https://ntfy.test"},
-                .pushover = {.url = "https://pushover.test", .secret = "pushover-token"},
-                .email = {.url = "smtp://mail.test", .from = "muster@example.com"},
-                .twilio = {"https://twilio.test", "AC1", "twilio-token", "+15005550006"},
-                .webhook = {.url = "https://hook.test/page"},
-                .pagerduty = {.url = "https://pagerduty.test/v2/enqueue"},
-                .routing_keys = {{"shop", std::string(32, 'a')}}};
+  app.of<slack::oncall::PagingSettings>() = {
+      "https://page.test",
+      {{"ntfy", {.url = "https://ntfy.test"}},
+       {"pushover", {.url = "https://pushover.test", .secret = "pushover-token"}},
+       {"email", {.url = "smtp://mail.test", .from = "muster@example.com"}},
+       {"twilio", {"https://twilio.test", "AC1", "twilio-token", "+15005550006"}},
+       {"webhook", {.url = "https://hook.test/page"}},
+       {"pagerduty",
+        {.url = "https://pagerduty.test/v2/enqueue", .more = {{"shop", std::string(32, 'a')}}}}}};
 }
 
 json form_fields(const std::string& body) {
@@ -234,7 +236,8 @@ node::HttpReply Pager::from_twilio(const std::string& target,
   std::array<unsigned char, 20> digest{};
   HMAC(EVP_sha1(), auth_token.data(), static_cast<int>(auth_token.size()), bytes.data(),
        bytes.size(), digest.data(), nullptr);
-  request.twilio_signature = slack::to_base64(std::string(digest.begin(), digest.end()));
+  request.other_headers.emplace_back("x-twilio-signature",
+                                     slack::to_base64(std::string(digest.begin(), digest.end())));
   return cluster.ask(peer, request);
 }
 

@@ -2,6 +2,7 @@
 #include <fstream>
 #include <regex>
 
+#include "slack/oncall/provider_settings.h"
 #include "slack/text/calendar.h"
 #include "tests/node/replica/paging/pager.h"
 #include "tests/support/places.h"
@@ -75,7 +76,7 @@ TEST(Schedules, WarnWhenLinksLeadToTheAdminListener) {
 
 TEST(Schedules, WarnWhenOnlyTheConsoleHasNoPublicAddress) {
   alerts::Desk team([](slack::AppSettings& app) {
-    app.paging.public_url = "https://page.example.com";
+    app.of<slack::oncall::PagingSettings>().public_url = "https://page.example.com";
     app.console_url = "http://127.0.0.1:8081";
   });
   json file = kPrimary;

@@ -1,25 +1,19 @@
 // One message to one contact, before it takes the form that its provider expects.
 #pragma once
 
-#include <chrono>
+#include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "slack/oncall/contact.h"
-#include "slack/paging/scope.h"
 
-namespace slack::paging {
+namespace slack::oncall {
 
 inline constexpr std::string_view kAcknowledgePath = "/paging/ack";
 inline constexpr std::string_view kSignInPath = "/paging/sign-in";
-inline constexpr std::string_view kTextReplyPath = "/paging/twilio/sms";
-inline constexpr std::string_view kKeyPressPath = "/paging/twilio/call";
-inline constexpr std::string_view kDeliveryReportPath = "/paging/twilio/status";
 
-// A peer whose connections hang hands over to the next one after this time.
-inline constexpr std::chrono::seconds kProviderTimeout{8};
-
-// All texts are plain. Users and alert senders control `title` and `text`.
+// All texts but `markup` are plain. Users and alert senders control the title and the text.
 struct Notification {
   struct Subject {
     std::string incident;
@@ -41,6 +35,14 @@ struct Notification {
   // Replaces a token that signs in, in addresses that the provider calls and proxies may log.
   std::string report_token{};
 
+  // For a provider that shows markup: the title, and then the lines of the text.
+  std::vector<std::string> markup{};
+  // The Slack channel of the first subject. Both are empty if it has none.
+  std::string installation{};
+  std::string channel{};
+  bool is_handoff =
+      false;  // It has only `user` and `markup`, and is only sent as a direct message.
+
   // Whether the user has asked for this message in order to sign in.
   [[nodiscard]] bool is_only_sign_in() const { return signs_in && subjects.empty(); }
 
@@ -49,14 +51,13 @@ struct Notification {
   }
 };
 
-// Whether only the contact's owner can read its messages, so that they may sign that person in.
-[[nodiscard]] bool is_personal(const Contact& contact);
+// Errors hold no address and no text of the provider's, which could quote one.
+struct SendResult {
+  std::string error{};        // Empty if the provider has accepted the message.
+  bool permanent = false;     // The provider objects to this message or its recipient.
+  std::string external_id{};  // For withdrawing or polling the message.
+};
 
-// Shortens text to at most `bytes_max` bytes of valid UTF-8, ending with "..." if it was longer.
-[[nodiscard]] std::string cut_to_bytes(std::string_view text, std::size_t bytes_max);
+using OnSendResult = std::function<void(const SendResult&)>;
 
-// Encodes a form. Fields without a value are left out.
-[[nodiscard]] HttpCall form_call(
-    std::string url, const std::vector<std::pair<std::string_view, std::string>>& fields);
-
-}  // namespace slack::paging
+}  // namespace slack::oncall

@@ -1,0 +1,48 @@
+#include "slack/direct_pages/feature.h"
+
+#include "slack/direct_pages/provider.h"
+#include "slack/incident/respond.h"
+#include "slack/incident/view/phrases.h"
+#include "slack/oncall/roster.h"
+
+namespace slack::direct_pages {
+namespace {
+
+constexpr std::size_t kAnswerCharsMax = 300;
+
+class DirectPageFeature final : public Feature {
+ public:
+  explicit DirectPageFeature(Acknowledge acknowledge) : acknowledge_(acknowledge) {}
+
+  [[nodiscard]] Manifest manifest() const override {
+    return {.name = "direct_pages",
+            .action_prefixes = {kAcknowledgeAction},
+            .bot_scopes = {"chat:write"},
+            .is_announced = false};
+  }
+
+  [[nodiscard]] std::string document_key(const Request& request) const override {
+    const auto* press = std::get_if<ButtonPress>(&request);
+    return press == nullptr ? "" : oncall::person_key(press->command.user_id);
+  }
+
+  [[nodiscard]] Outcome handle(FeatureContext& context, const Request& request,
+                               const std::string&) override {
+    const SlashCommand& press = std::get<ButtonPress>(request).command;
+    Outcome outcome = incident::reply_with(
+        incident::escaped(acknowledge_(context, press.text, press.user_id), kAnswerCharsMax));
+    outcome.verb = "ack";
+    return outcome;
+  }
+
+ private:
+  Acknowledge acknowledge_;
+};
+
+}  // namespace
+
+std::unique_ptr<Feature> make_feature(Acknowledge acknowledge) {
+  return std::make_unique<DirectPageFeature>(acknowledge);
+}
+
+}  // namespace slack::direct_pages

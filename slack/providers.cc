@@ -1,0 +1,29 @@
+// The paging providers of this release. To add one, include its header and list it here.
+#include "slack/direct_pages/provider.h"
+#include "slack/oncall/provider.h"
+#include "slack/paging/providers/email.h"
+#include "slack/paging/providers/ntfy.h"
+#include "slack/paging/providers/pagerduty.h"
+#include "slack/paging/providers/pushover.h"
+#include "slack/paging/providers/twilio.h"
+#include "slack/paging/providers/webhook.h"
+
+namespace slack {
+
+const std::vector<oncall::Provider>& oncall::providers() {
+  // clang-format off
+  static const std::vector<Provider> kProviders{
+      direct_pages::provider(),
+      paging::ntfy_provider(),
+      paging::pushover_provider(),
+      paging::email_provider(),
+      paging::sms_provider(),
+      paging::voice_provider(),
+      paging::webhook_provider(),
+      paging::pagerduty_provider(),
+  };
+  // clang-format on
+  return kProviders;
+}
+
+}  // namespace slack
