@@ -39,7 +39,7 @@ nlohmann::json app_manifest(const AppManifestOptions& options) {
   json shortcuts = json::array();
   std::set<std::string_view> events;
   for (const auto& feature : make_features()) {
-    const Manifest manifest = feature->manifest();
+    const SlackManifest manifest = slack_manifest_of(*feature);
     events.insert(manifest.events.begin(), manifest.events.end());
     for (const ShortcutInfo& shortcut : manifest.shortcuts) {
       shortcuts.push_back({{"name", shortcut.name},

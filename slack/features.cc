@@ -23,7 +23,7 @@ namespace {
 Scopes scopes_of(const Features& features) {
   Scopes scopes;
   for (const auto& feature : features) {
-    const Manifest manifest = feature->manifest();
+    const SlackManifest manifest = slack_manifest_of(*feature);
     scopes.bot.insert(manifest.bot_scopes.begin(), manifest.bot_scopes.end());
     scopes.user.insert(manifest.user_scopes.begin(), manifest.user_scopes.end());
   }

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "slack/feature/feature.h"
+#include "slack/feature/slack_feature.h"
 
 namespace slack {
 

@@ -12,7 +12,15 @@ namespace {
 constexpr std::ptrdiff_t kWaitingCallsMax = 32;
 constexpr std::chrono::seconds kCallWaitMax{10};  // A person is waiting for the result.
 
+crdt::BytesView cluster_secret_of(const ReplicaConfig& config) {
+  const auto& secret = config.gossip.cluster_secret;
+  return secret ? gossip::view_of(secret->bytes) : crdt::BytesView();
+}
+
 }  // namespace
+
+FeatureCalls::FeatureCalls(ReplicaCore& core, SlackCalls& calls, slack::FeatureContext& context)
+    : core_(core), calls_(calls), vault_(cluster_secret_of(core.config)), tokens_(context) {}
 
 bool FeatureCalls::call(const slack::CallTarget& target, std::string arguments,
                         slack::OnCallResult on_result) {
@@ -40,7 +48,7 @@ std::optional<crdt::Instant> FeatureCalls::flush() {
   std::optional<crdt::Instant> deadline;
   // Callbacks may append to the list.
   for (auto next = waiting_.begin(); next != waiting_.end();) {
-    const crdt::Instant at = next_at(next->target);
+    const crdt::Instant at = next_call_at(next->target);
     if (at > core_.now.steady && at <= next->until) {
       keep_earliest(deadline, at);
       ++next;

@@ -12,20 +12,26 @@
 
 namespace node {
 
-// See slack::FeatureContext for the contracts.
-class FeatureCalls {
+// See slack::SlackServices and slack::FeatureContext for the contracts.
+class FeatureCalls final : public slack::SlackServices {
  public:
-  FeatureCalls(ReplicaCore& core, SlackCalls& calls, slack::FeatureContext& context)
-      : core_(core), calls_(calls), tokens_(context) {}
+  FeatureCalls(ReplicaCore& core, SlackCalls& calls, slack::FeatureContext& context);
 
-  [[nodiscard]] crdt::Instant next_at(const slack::CallTarget& target) const {
+  [[nodiscard]] const slack::Vault& vault() const override { return vault_; }
+  [[nodiscard]] bool calls_slack() const override { return core_.config.slack_calls; }
+  [[nodiscard]] crdt::Instant next_call_at(const slack::CallTarget& target) const override {
     return calls_.next_at(core_.now.steady, target);
   }
-  bool call(const slack::CallTarget& target, std::string arguments, slack::OnCallResult on_result);
+  bool call(const slack::CallTarget& target, std::string arguments,
+            slack::OnCallResult on_result) override;
   void call_soon(const slack::CallTarget& target, std::string arguments,
-                 slack::OnCallResult on_result);
+                 slack::OnCallResult on_result) override;
   void convert_picture(const std::string& installation, slack::PictureJob job,
-                       slack::OnPicture on_result);
+                       slack::OnPicture on_result) override;
+
+  [[nodiscard]] bool is_installed(const std::string& installation) const {
+    return !tokens_.access_token({installation}).empty();
+  }
   void request(slack::HttpCall call, slack::OnHttpResult on_result);
 
   // Ignores answers to other features' calls.
@@ -44,6 +50,7 @@ class FeatureCalls {
 
   ReplicaCore& core_;
   SlackCalls& calls_;
+  slack::Vault vault_;
   slack::TokenStore tokens_;
   std::list<Waiting> waiting_;
   std::map<ApiCallId, slack::OnPicture> pictures_;

@@ -13,17 +13,9 @@
 namespace node {
 namespace {
 
-bool is_announced(const slack::Manifest& manifest, const ReplicaConfig& config) {
-  return manifest.is_announced && (!manifest.prefers_oauth || config.app.oauth());
-}
-
-gossip::Requirement requirement_of(const slack::Manifest& manifest, const ReplicaConfig& config) {
-  return {is_announced(manifest, config) ? manifest.name : "", manifest.predates_announcements};
-}
-
-crdt::BytesView cluster_secret_of(const ReplicaConfig& config) {
-  const auto& secret = config.gossip.cluster_secret;
-  return secret ? gossip::view_of(secret->bytes) : crdt::BytesView();
+bool is_announced(const slack::Manifest& manifest, const slack::SlackManifest& in_slack,
+                  const ReplicaConfig& config) {
+  return manifest.is_announced && (!in_slack.prefers_oauth || config.app.oauth());
 }
 
 }  // namespace
@@ -34,12 +26,13 @@ FeatureHosts host_features(ReplicaCore& core, SlackCalls& calls) {
   for (auto& feature :
        config.make_features ? config.make_features() : slack::make_features(config.app.webhooks)) {
     const slack::Manifest manifest = feature->manifest();
+    const slack::SlackManifest in_slack = slack::slack_manifest_of(*feature);
     // Without the feature, its requests would be routed to another one.
     CHECK(
-        !manifest.needs_bot_token ||
-        (manifest.commands.empty() && manifest.action_prefixes.empty() && manifest.events.empty()));
-    if (manifest.needs_bot_token && !config.slack_calls) continue;
-    const bool unique = !is_announced(manifest, config) ||
+        !in_slack.needs_bot_token ||
+        (in_slack.commands.empty() && in_slack.action_prefixes.empty() && in_slack.events.empty()));
+    if (in_slack.needs_bot_token && !config.slack_calls) continue;
+    const bool unique = !is_announced(manifest, in_slack, config) ||
                         config.gossip.features.emplace(manifest.name, manifest.version).second;
     CHECK(unique && manifest.version > 0 && manifest.name.size() <= gossip::kFeatureNameBytesMax);
     hosts.push_back(std::make_unique<FeatureHost>(core, calls, std::move(feature)));
@@ -51,10 +44,11 @@ FeatureHosts host_features(ReplicaCore& core, SlackCalls& calls) {
 FeatureHost::FeatureHost(ReplicaCore& core, SlackCalls& calls,
                          std::unique_ptr<slack::Feature> feature)
     : core_(core),
-      vault_(cluster_secret_of(core.config)),
       calls_(core, calls, *this),
       feature_(std::move(feature)),
+      slack_feature_(dynamic_cast<slack::SlackFeature*>(feature_.get())),
       manifest_(feature_->manifest()),
+      slack_manifest_(slack::slack_manifest_of(*feature_)),
       log_(core.repository, core.repository.cursors(), manifest_) {
   for (const slack::CounterInfo& counter : manifest_.counters) counters_[counter.name] = 0;
   feature_->start(*this);
@@ -63,7 +57,7 @@ FeatureHost::FeatureHost(ReplicaCore& core, SlackCalls& calls,
 slack::Outcome FeatureHost::handle(const Uuid& uuid, const slack::Request& request,
                                    const std::string& key) {
   request_ = uuid;
-  return feature_->handle(*this, request, key);
+  return slack_feature_->handle(*this, request, key);
 }
 
 void FeatureHost::serve(const Uuid& uuid, const slack::RouteRequest& request,
@@ -145,33 +139,18 @@ crdt::RequestId FeatureHost::unique_id() {
                               std::to_string(core_.now.wall.time_since_epoch().count())});
 }
 
-crdt::Instant FeatureHost::next_call_at(const slack::CallTarget& target) const {
-  return calls_.next_at(target);
-}
-
-bool FeatureHost::call(const slack::CallTarget& target, std::string arguments,
-                       slack::OnCallResult on_result) {
-  return calls_.call(target, std::move(arguments), std::move(on_result));
-}
-
-void FeatureHost::call_soon(const slack::CallTarget& target, std::string arguments,
-                            slack::OnCallResult on_result) {
-  calls_.call_soon(target, std::move(arguments), std::move(on_result));
-}
-
-void FeatureHost::convert_picture(const std::string& installation, slack::PictureJob job,
-                                  slack::OnPicture on_result) {
-  calls_.convert_picture(installation, std::move(job), std::move(on_result));
+gossip::Requirement FeatureHost::requirement() const {
+  return {is_announced(manifest_, slack_manifest_, core_.config) ? manifest_.name : "",
+          manifest_.predates_announcements};
 }
 
 bool FeatureHost::owns(std::string_view key) const {
-  return core_.peer && core_.peer->owns(key, requirement_of(manifest_, core_.config));
+  return core_.peer && core_.peer->owns(key, requirement());
 }
 
 slack::OwnerRank FeatureHost::owner_rank(std::string_view key) const {
   if (!core_.peer) return {};
-  const gossip::OwnerRank found =
-      core_.peer->owner_rank(key, requirement_of(manifest_, core_.config));
+  const gossip::OwnerRank found = core_.peer->owner_rank(key, requirement());
   return {found.index, found.count, found.working};
 }
 

@@ -10,7 +10,7 @@
 #include "node/replica/core.h"
 #include "node/replica/feature_calls.h"
 #include "node/replica/log_follower.h"
-#include "slack/feature/feature.h"
+#include "slack/feature/slack_feature.h"
 
 namespace node {
 
@@ -19,9 +19,14 @@ class FeatureHost final : private slack::FeatureContext {
   FeatureHost(ReplicaCore& core, SlackCalls& calls, std::unique_ptr<slack::Feature> feature);
 
   [[nodiscard]] const slack::Manifest& manifest() const { return manifest_; }
+  [[nodiscard]] const slack::SlackManifest& slack_manifest() const { return slack_manifest_; }
   [[nodiscard]] const slack::Feature& feature() const { return *feature_; }
   [[nodiscard]] FeatureCalls& calls() { return calls_; }
 
+  // Both REQUIRE a request that slack_manifest() lists.
+  [[nodiscard]] std::string document_key(const slack::Request& request) const {
+    return slack_feature_->document_key(request);
+  }
   [[nodiscard]] slack::Outcome handle(const Uuid& uuid, const slack::Request& request,
                                       const std::string& key);
   void serve(const Uuid& uuid, const slack::RouteRequest& request, const slack::Respond& respond);
@@ -31,8 +36,9 @@ class FeatureHost final : private slack::FeatureContext {
   void add_to(Status& status) const;
 
  private:
+  [[nodiscard]] gossip::Requirement requirement() const;
+
   const slack::AppSettings& settings() const override { return core_.config.app; }
-  const slack::Vault& vault() const override { return vault_; }
   const crdt::Now& now() const override { return core_.now; }
   crdt::WallTime cluster_time() const override;
   [[nodiscard]] crdt::WallTime slack_time() const override;
@@ -61,14 +67,10 @@ class FeatureHost final : private slack::FeatureContext {
   bool commit(const crdt::Change& change) override;
   crdt::RequestId unique_id() override;
   std::string draw_secret() override { return core_.draw_secret(); }
-  bool calls_slack() const override { return core_.config.slack_calls; }
-  crdt::Instant next_call_at(const slack::CallTarget& target) const override;
-  bool call(const slack::CallTarget& target, std::string arguments,
-            slack::OnCallResult on_result) override;
-  void call_soon(const slack::CallTarget& target, std::string arguments,
-                 slack::OnCallResult on_result) override;
-  void convert_picture(const std::string& installation, slack::PictureJob job,
-                       slack::OnPicture on_result) override;
+  slack::SlackServices& slack() override { return calls_; }
+  bool is_installed(const std::string& installation) override {
+    return calls_.is_installed(installation);
+  }
   void request(slack::HttpCall call, slack::OnHttpResult on_result) override {
     calls_.request(std::move(call), std::move(on_result));
   }
@@ -86,10 +88,11 @@ class FeatureHost final : private slack::FeatureContext {
   void count(std::string_view counter) override { ++counters_.at(counter); }
 
   ReplicaCore& core_;
-  slack::Vault vault_;
   FeatureCalls calls_;
   std::unique_ptr<slack::Feature> feature_;
+  slack::SlackFeature* slack_feature_;  // The same object, or null.
   slack::Manifest manifest_;
+  slack::SlackManifest slack_manifest_;
   LogFollower log_;
   std::map<std::string_view, std::uint64_t> counters_;
   std::uint64_t ids_drawn_ = 0;

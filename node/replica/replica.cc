@@ -181,7 +181,7 @@ class Replica::Impl {
     SlackState state{calls_.is_unreachable(now.steady)};
     if (!state.unreachable) return state;
     for (const auto& host : features_) {
-      if (host->manifest().bot_scopes.empty()) continue;  // It does not call Slack.
+      if (host->slack_manifest().bot_scopes.empty()) continue;  // It does not call Slack.
       const slack::Backlog backlog = host->feature().backlog();
       if (backlog.channels.count > 0) state.waiting.emplace_back("channels");
       if (backlog.waiting > 0) state.waiting.push_back(host->manifest().name);

@@ -72,7 +72,7 @@ std::optional<crdt::Instant> RequestRouter::wake_at() const {
 
 bool RequestRouter::dispatch(const crdt::Now& now, const Delivery& delivery, bool may_defer) {
   FeatureHost* host = routes_.find(delivery.request);
-  const std::string key = host ? host->feature().document_key(delivery.request) : std::string();
+  const std::string key = host ? host->document_key(delivery.request) : std::string();
   if (key.empty() || !crdt::keyspace::valid_document_key(key)) {
     send(empty_reply(delivery));  // Slack disables apps that refuse its events.
     return true;

@@ -12,9 +12,9 @@ RouteTable::RouteTable(const FeatureHosts& hosts) {
         CHECK(unclaimed);
       }
     };
-    for (const auto& command : host->manifest().commands) add(commands_, {command.name});
-    add(action_prefixes_, host->manifest().action_prefixes);
-    for (const std::string_view event : host->manifest().events) {
+    for (const auto& command : host->slack_manifest().commands) add(commands_, {command.name});
+    add(action_prefixes_, host->slack_manifest().action_prefixes);
+    for (const std::string_view event : host->slack_manifest().events) {
       const auto entry = events_.emplace(event.substr(0, event.find('.')), host.get()).first;
       CHECK(entry->second == host.get());
     }

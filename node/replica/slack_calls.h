@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "node/replica/core.h"
-#include "slack/feature/context.h"
+#include "slack/feature/slack_services.h"
 #include "slack/outbound/rate_budget.h"
 #include "slack/outbound/web_api.h"
 

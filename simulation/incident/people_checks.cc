@@ -5,6 +5,7 @@
 #include <string>
 
 #include "slack/incident/model/audience.h"
+#include "slack/outbound/web_api.h"
 #include "slack/users/people.h"
 
 namespace simulation {

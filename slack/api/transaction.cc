@@ -2,7 +2,7 @@
 
 #include "crdt/types/idempotency.h"
 #include "slack/api/render.h"
-#include "slack/inbound/signature.h"
+#include "slack/feature/request_origin.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/change/corrections.h"
 #include "slack/incident/links/original.h"

@@ -7,7 +7,6 @@
 #include "slack/api/inputs.h"
 #include "slack/api/render.h"
 #include "slack/api/transaction.h"
-#include "slack/feature/workspaces.h"
 #include "slack/ids/slack_id.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/change/channel_request.h"
@@ -105,7 +104,7 @@ Tenant tenant_for(const ApiRequest& call, const ValueReader& workspace) {
   if (!caller.user.empty()) {
     if (!named.empty() && named != caller.team) workspace.fail("must be your own workspace");
     Tenant tenant{caller.team, caller.enterprise};
-    tenant.organization_wide = Workspaces(call.context).installation_of(tenant) != caller.team;
+    tenant.organization_wide = call.context.installation_of(tenant) != caller.team;
     return tenant;
   }
   const AppSettings& app = call.context.settings();

@@ -19,15 +19,19 @@
 namespace slack::chat {
 namespace {
 
-class IncidentFeature final : public Feature {
+class IncidentFeature final : public SlackFeature {
  public:
   explicit IncidentFeature(std::shared_ptr<Shared> shared) : shared_(std::move(shared)) {}
 
   // Operators may give the command any name, and board buttons have no common prefix.
   [[nodiscard]] Manifest manifest() const override {
+    return {.name = "incident",
+            .version = std::max(oncall::kPagingIncidentVersion, kSeriesVersion),
+            .hooks = incident_hooks()};
+  }
+
+  [[nodiscard]] SlackManifest slack_manifest() const override {
     return {
-        .name = "incident",
-        .version = std::max(oncall::kPagingIncidentVersion, kSeriesVersion),
         .commands = {{"", "Run this channel's incident", "declare TITLE | add TEXT | help"}},
         .action_prefixes = {""},
         .shortcuts = {{kAddTaskShortcut, "Add as task", "Make this message an incident task"},
@@ -41,8 +45,7 @@ class IncidentFeature final : public Feature {
                    "reaction_added", "reaction_removed"},
         .bot_scopes = {"app_mentions:read", "channels:history", "channels:read", "chat:write",
                        "commands", "files:write", "groups:history", "groups:read", "im:history",
-                       "im:write", "pins:read", "reactions:read", "users:read"},
-        .hooks = incident_hooks()};
+                       "im:write", "pins:read", "reactions:read", "users:read"}};
   }
 
   void start(FeatureContext& context) override {
@@ -147,7 +150,7 @@ void add_features(Features& features, StatsSource* stats) {
   features.push_back(make_notice_feature(shared));
 }
 
-std::unique_ptr<Feature> make_feature() {
+std::unique_ptr<SlackFeature> make_feature() {
   return std::make_unique<IncidentFeature>(std::make_shared<Shared>());
 }
 

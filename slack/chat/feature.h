@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "slack/chat/scope.h"
-#include "slack/feature/feature.h"
+#include "slack/feature/slack_feature.h"
 #include "slack/incident/fold/stats_source.h"
 
 namespace slack::chat {
@@ -13,6 +13,6 @@ namespace slack::chat {
 void add_features(Features& features, StatsSource* stats);
 
 // The incident feature alone, as on a peer that cannot call Slack.
-[[nodiscard]] std::unique_ptr<Feature> make_feature();
+[[nodiscard]] std::unique_ptr<SlackFeature> make_feature();
 
 }  // namespace slack::chat

@@ -10,15 +10,16 @@ namespace {
 
 constexpr std::size_t kAnswerCharsMax = 300;
 
-class DirectPageFeature final : public Feature {
+class DirectPageFeature final : public SlackFeature {
  public:
   explicit DirectPageFeature(Acknowledge acknowledge) : acknowledge_(acknowledge) {}
 
   [[nodiscard]] Manifest manifest() const override {
-    return {.name = "direct_pages",
-            .action_prefixes = {kAcknowledgeAction},
-            .bot_scopes = {"chat:write"},
-            .is_announced = false};
+    return {.name = "direct_pages", .is_announced = false};
+  }
+
+  [[nodiscard]] SlackManifest slack_manifest() const override {
+    return {.action_prefixes = {kAcknowledgeAction}, .bot_scopes = {"chat:write"}};
   }
 
   [[nodiscard]] std::string document_key(const Request& request) const override {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "slack/feature/feature.h"
+#include "slack/feature/slack_feature.h"
 
 namespace slack::direct_pages {
 

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "slack/feature/slack_services.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/view/message.h"
 #include "slack/incident/view/phrases.h"
@@ -64,11 +65,11 @@ void send_direct_message(FeatureContext& context, const Notification& notificati
                          oncall::OnSendResult on_result) {
   const std::string cause =
       (notification.is_handoff ? "handoff-" : "page-") + to_string(context.unique_id());
-  context.call_soon(direct_target_of(context, notification),
-                    post_arguments(notification.user, direct_text_of(notification), cause),
-                    [on_result = std::move(on_result)](const ApiOutcome& outcome) {
-                      on_result(read_slack_result(outcome));
-                    });
+  context.slack().call_soon(direct_target_of(context, notification),
+                            post_arguments(notification.user, direct_text_of(notification), cause),
+                            [on_result = std::move(on_result)](const ApiOutcome& outcome) {
+                              on_result(read_slack_result(outcome));
+                            });
 }
 
 }  // namespace
@@ -76,7 +77,7 @@ void send_direct_message(FeatureContext& context, const Notification& notificati
 oncall::Provider provider() {
   return {.name = oncall::kDirectMessages,
           .read_address = read_no_address,
-          .is_available = [](const FeatureContext& context) { return context.calls_slack(); },
+          .is_available = [](FeatureContext& context) { return context.slack().calls_slack(); },
           .send = send_direct_message,
           .failure_grace = std::chrono::seconds(5)};  // Slack's outages are rarely brief.
 }

@@ -9,6 +9,7 @@
 #include "slack/oncall/admission.h"
 #include "slack/oncall/roster.h"
 #include "slack/users/lookup.h"
+#include "slack/users/oidc_settings.h"
 #include "slack/work/queue.h"
 
 namespace slack::directory {
@@ -24,14 +25,16 @@ struct SignInCheck {
   bool begun = false;
 };
 
-class DirectoryFeature final : public Feature {
+class DirectoryFeature final : public SlackFeature {
  public:
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "directory",
             .key_prefixes = {kSignInKeyPrefix, kOnCallPeoplePrefix},
-            .initial_rows = 10'000,  // As for boards.
-            .bot_scopes = {"users:read"},
-            .needs_bot_token = true};
+            .initial_rows = 10'000};  // As for boards.
+  }
+
+  [[nodiscard]] SlackManifest slack_manifest() const override {
+    return {.bot_scopes = {"users:read"}, .needs_bot_token = true};
   }
 
   void start(FeatureContext& context) override {
@@ -57,7 +60,7 @@ class DirectoryFeature final : public Feature {
   }
 
   std::optional<crdt::Instant> tick(FeatureContext& context) override {
-    if (!context.settings().oidc.issuer.empty()) members_->hurry();
+    if (!context.settings().of<OidcSettings>().issuer.empty()) members_->hurry();
     auto deadline = signed_in_->run([this](const std::string& user) { check(user); });
     keep_earliest(deadline, members_->tick());
     return deadline;
@@ -95,7 +98,7 @@ class DirectoryFeature final : public Feature {
     };
     const Caller& caller = sessions.back().caller;
     if (caller.team.empty()) return workspaces_->find_default(look_up);
-    look_up(workspaces_->installation_of({caller.team, caller.enterprise}));
+    look_up(context_->installation_of({caller.team, caller.enterprise}));
   }
 
   void retry(const std::string& user) {

@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "slack/feature/feature.h"
+#include "slack/feature/slack_feature.h"
 
 namespace slack::directory {
 

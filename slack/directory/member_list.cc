@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "slack/feature/packed.h"
+#include "slack/feature/slack_services.h"
 #include "slack/feature/token_store.h"
 #include "slack/json/json_reader.h"
 #include "slack/oncall/roster.h"
@@ -80,13 +81,13 @@ void MemberList::read_page() {
   const CallTarget target{unread_.back(), kListUsers};
   nlohmann::json arguments{{"limit", kMembersPerPage}};
   if (!cursor_.empty()) arguments["cursor"] = cursor_;
-  calling_ = context_.call(target, json_text(arguments), [this](const ApiOutcome& outcome) {
+  calling_ = context_.slack().call(target, json_text(arguments), [this](const ApiOutcome& outcome) {
     calling_ = false;
     take_page(outcome);
   });
   if (!calling_)
-    next_round_ =
-        std::max(context_.next_call_at(target), context_.now().steady + kMemberListOwnerPoll);
+    next_round_ = std::max(context_.slack().next_call_at(target),
+                           context_.now().steady + kMemberListOwnerPoll);
 }
 
 void MemberList::take_page(const ApiOutcome& outcome) {

@@ -55,7 +55,7 @@ class ChatHost {
 
  private:
   std::unique_ptr<Context> context_;
-  std::unique_ptr<Feature> feature_ = chat::make_feature();
+  std::unique_ptr<SlackFeature> feature_ = chat::make_feature();
 };
 
 }  // namespace slack::fake

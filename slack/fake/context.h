@@ -6,11 +6,11 @@
 #include <utility>
 #include <vector>
 
-#include "slack/feature/context.h"
+#include "slack/feature/slack_services.h"
 
 namespace slack::fake {
 
-class Context : public FeatureContext {
+class Context : public FeatureContext, public SlackServices {
  public:
   crdt::Now clock;
   ClusterView view;
@@ -50,6 +50,9 @@ class Context : public FeatureContext {
   std::string draw_secret() override { return to_string(unique_id()) + to_string(unique_id()); }
 
   // Calls are dropped, as they are when a replica restarts.
+  SlackServices& slack() override { return *this; }
+  bool is_installed(const std::string&) override { return false; }
+  bool calls_slack() const override { return true; }
   crdt::Instant next_call_at(const CallTarget&) const override { return clock.steady; }
   bool call(const CallTarget&, std::string, OnCallResult) override { return false; }
   void call_soon(const CallTarget&, std::string, OnCallResult) override {}

@@ -17,36 +17,21 @@
 #include "crdt/repository/local_rows.h"
 #include "crdt/repository/repository.h"
 #include "slack/feature/http_call.h"
-#include "slack/feature/picture.h"
+#include "slack/feature/request_origin.h"
 #include "slack/feature/sample.h"
 #include "slack/feature/settings.h"
-#include "slack/feature/vault.h"
-#include "slack/inbound/request.h"
-#include "slack/outbound/web_api.h"
+#include "slack/ids/slack_id.h"
 
 namespace slack {
 
-using OnCallResult = std::function<void(const ApiOutcome&)>;
+class SlackServices;
+
 // Returns false to end the scan.
 using RecordVisitor = std::function<bool(crdt::BytesView key, crdt::BytesView value)>;
 using LogVisitor = std::function<bool(std::uint64_t row, const crdt::LogRow& touched)>;
-using OnPicture = std::function<void(const PictureOutcome&)>;
 
 // The UUID that marks a request's log lines on all peers. Zero stands for none.
 using TraceId = crdt::RequestId;
-
-// The parts of a Web API call that determine its credentials and rate limits.
-struct CallTarget {
-  std::string installation;  // Workspace (T...) or organization (E...).
-  std::string_view method;   // A static string, such as "chat.update".
-  std::string channel{};     // Set to apply the limit of one message per channel and second.
-  std::string token{};       // A user's token.
-  // Without `token`, use the installation's bot token, or else the configured one.
-  bool bot = true;
-  std::string url{};  // For a method that posts_to_url().
-
-  [[nodiscard]] bool uses_bot() const { return bot && token.empty() && url.empty(); }
-};
 
 struct ClusterView {
   std::size_t peers = 1;
@@ -69,7 +54,6 @@ class FeatureContext {
   virtual ~FeatureContext() = default;
 
   [[nodiscard]] virtual const AppSettings& settings() const = 0;
-  [[nodiscard]] virtual const Vault& vault() const = 0;
 
   // This peer's clocks. Use `steady` for deadlines.
   [[nodiscard]] virtual const crdt::Now& now() const = 0;
@@ -123,19 +107,12 @@ class FeatureContext {
   // Returns 64 hexadecimal digits that nobody can guess.
   [[nodiscard]] virtual std::string draw_secret() = 0;
 
-  // Whether this peer has a token for the Web API.
-  [[nodiscard]] virtual bool calls_slack() const { return true; }
-  // Returns the earliest time at which the shared rate limiter admits the call.
-  [[nodiscard]] virtual crdt::Instant next_call_at(const CallTarget& target) const = 0;
-  // Sends one call, at most once. `arguments` is JSON, or the picture for users.setPhoto. Returns
-  // false if the peer cannot call Slack or next_call_at() is in the future. Like all callbacks,
-  // `on_result` runs later, and not at all if the replica restarts first.
-  virtual bool call(const CallTarget& target, std::string arguments, OnCallResult on_result) = 0;
-  // Like call(), but waits up to ten seconds for the rate limiter, and then reports kUnsent.
-  virtual void call_soon(const CallTarget& target, std::string arguments,
-                         OnCallResult on_result) = 0;
-  virtual void convert_picture(const std::string& installation, PictureJob job,
-                               OnPicture on_result) = 0;
+  // Slack's Web API, tokens and pictures. Only code in slack/workspace can see the type.
+  [[nodiscard]] virtual SlackServices& slack() = 0;
+  // Whether a Slack workspace or organization has installed the app through OAuth.
+  [[nodiscard]] virtual bool is_installed(const std::string& installation) = 0;
+  // Returns the organization's id if it has installed the app, and otherwise the workspace's.
+  [[nodiscard]] std::string installation_of(const Tenant& tenant);
   // Sends one request without a rate limit. It is repeated only if a reused connection closes
   // without a response.
   virtual void request(HttpCall call, OnHttpResult on_result) = 0;
@@ -154,7 +131,7 @@ class FeatureContext {
   [[nodiscard]] virtual bool all_peers_hold(std::uint64_t row) = 0;
   [[nodiscard]] virtual ClusterView cluster() const = 0;
 
-  // The request that Feature::handle() or Feature::serve() is processing.
+  // The request that the feature is processing.
   [[nodiscard]] virtual TraceId trace() const = 0;
   virtual void log(const TraceId& trace, std::string text) = 0;
   virtual void sample(Metric metric, double value) = 0;

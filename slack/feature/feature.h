@@ -1,4 +1,4 @@
-// The interface between the replica and one Slack feature. See docs/design/features.md.
+// The interface between the replica and one feature. See docs/design/features.md.
 //
 // A feature performs no I/O and holds only state that it can rebuild from the store: the replica
 // discards it after a failed commit. All methods run on the replica's thread.
@@ -7,16 +7,12 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <string>
 #include <string_view>
 #include <vector>
 
 #include "slack/feature/backlog.h"
 #include "slack/feature/context.h"
 #include "slack/feature/manifest.h"
-#include "slack/feature/outcome.h"
-#include "slack/inbound/request.h"
-#include "slack/outbound/web_api.h"
 
 namespace slack {
 
@@ -29,22 +25,8 @@ class Feature {
   // Called first. The feature may keep the context, but must not use it yet.
   virtual void start(FeatureContext&) {}
 
-  // --- Requests ---
-
   // Serves a route that the manifest lists. Call `respond` exactly once, now or later.
   virtual void serve(const RouteRequest&, const Respond& /*respond*/) {}
-
-  // Returns the key of the document that a request reads or changes. The replica detects retries
-  // in that document. An empty or invalid key acknowledges the request without handling it.
-  [[nodiscard]] virtual std::string document_key(const Request&) const { return {}; }
-
-  // Handles an authenticated request that the manifest lists. Return the change in the outcome, or
-  // commit it here if repeating it is harmless. `key` is the result of document_key(). Its document
-  // has just been loaded, so reading or editing it cannot fail unless another one is read first.
-  [[nodiscard]] virtual Outcome handle(FeatureContext&, const Request&,
-                                       const std::string& /*key*/) {
-    return {};
-  }
 
   // --- Background work. Suspended while the peer is joining, catching up or read-only. ---
 

@@ -4,7 +4,7 @@
 #include <chrono>
 
 #include "crdt/base/injected_bugs.h"
-#include "slack/inbound/signature.h"
+#include "slack/feature/request_origin.h"
 
 namespace slack {
 namespace {

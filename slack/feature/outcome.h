@@ -44,7 +44,7 @@ struct Outcome {
   std::string body{};
   Overload overload = Overload::kNone;
 
-  // The change to the document named by Feature::document_key(), from FeatureContext::edit().
+  // The change to the document named by SlackFeature::document_key(), from FeatureContext::edit().
   std::optional<crdt::Edit> edit{};
   // An optional timeline record. It must depend on the request alone, so that all peers agree.
   std::string timeline_entry{};

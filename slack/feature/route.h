@@ -16,9 +16,6 @@
 
 namespace slack {
 
-inline constexpr std::string_view kInstallPath = "/slack/install";
-inline constexpr std::string_view kOAuthCallbackPath = "/slack/oauth/callback";
-
 inline constexpr std::string_view kApiPrefix = "/api/v1/";
 inline constexpr std::string_view kPagerDutyEventsPath = "/v2/enqueue";
 

@@ -35,7 +35,7 @@ crdt::Result<TokenState> TokenStore::read(const Account& account) const {
       std::max(latest_time_at(*own, kRevokedPath), latest_time_at(*bot, kUninstalledPath));
   const auto age = [](const OAuthToken& token) { return std::tie(token.granted, token.issued); };
   for (const crdt::Leaf& leaf : own->at(kTokenPath)) {
-    const auto plain = context_.vault().decrypt(key, leaf.value);
+    const auto plain = context_.slack().vault().decrypt(key, leaf.value);
     if (!plain) return crdt::Error("the token was encrypted under another cluster secret");
     state.stored = true;
     const auto token = unpack<OAuthToken>(*plain);
@@ -89,7 +89,7 @@ bool TokenStore::erase_if_revoked(const Account& account, const std::string& acc
 
 bool TokenStore::write(const Account& account, const OAuthToken& token) {
   const std::string key = account.key(kTokenKeyPrefix);
-  const crdt::Bytes cipher = context_.vault().encrypt(key, pack(token));
+  const crdt::Bytes cipher = context_.slack().vault().encrypt(key, pack(token));
   if (cipher.size() > crdt::kValueBytesMax) return false;
   return context_.update(key, token.issued,
                          [&](crdt::Edit& edit) { edit.write(kTokenPath, cipher); });

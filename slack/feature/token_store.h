@@ -10,7 +10,7 @@
 #include <tuple>
 
 #include "slack/feature/account.h"
-#include "slack/feature/context.h"
+#include "slack/feature/slack_services.h"
 
 namespace slack {
 

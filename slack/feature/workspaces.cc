@@ -2,7 +2,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/feature/token_store.h"
 #include "slack/json/json_reader.h"
 
 namespace slack {
@@ -10,14 +9,6 @@ namespace slack {
 Tenant tenant_of_token(const nlohmann::json& response) {
   return {string_at(response, "team_id"), string_at(response, "enterprise_id"),
           true_at(response, "is_enterprise_install")};
-}
-
-// In an organization-wide app, a user's consent and events can still name a single workspace.
-std::string Workspaces::installation_of(const Tenant& tenant) const {
-  const bool organization =
-      !tenant.enterprise.empty() &&
-      (tenant.organization_wide || !TokenStore(context_).access_token({tenant.enterprise}).empty());
-  return organization ? tenant.enterprise : tenant.team;
 }
 
 void Workspaces::check_allowed(const Tenant& tenant,
@@ -38,7 +29,7 @@ void Workspaces::find_default(const std::function<void(const std::string&)>& don
 
 void Workspaces::find_home(const std::function<void()>& done) {
   if (home_ && !home_->empty()) return done();
-  context_.call_soon({{}, kTestAuth}, "{}", [this, done](const ApiOutcome& outcome) {
+  context_.slack().call_soon({{}, kTestAuth}, "{}", [this, done](const ApiOutcome& outcome) {
     if (outcome.verdict == ApiVerdict::kDone) {
       const Tenant tenant = tenant_of_token(outcome.json());
       home_ = tenant.installation();

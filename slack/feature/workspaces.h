@@ -1,11 +1,11 @@
-// Decides which workspaces may use the app, and which installation serves each.
+// Decides which workspaces may use the app.
 #pragma once
 
 #include <functional>
 #include <optional>
 #include <string>
 
-#include "slack/feature/context.h"
+#include "slack/feature/slack_services.h"
 
 namespace slack {
 
@@ -13,9 +13,6 @@ namespace slack {
 class Workspaces {
  public:
   explicit Workspaces(FeatureContext& context) : context_(context) {}
-
-  // Returns the organization's id if it has installed the app, and otherwise the workspace's.
-  [[nodiscard]] std::string installation_of(const Tenant& tenant) const;
 
   // Reports whether the operator allows the tenant, or an error if Slack cannot be reached.
   void check_allowed(const Tenant& tenant, const std::function<void(crdt::Result<bool>)>& done);

@@ -18,6 +18,8 @@ namespace slack {
 inline constexpr std::string_view kCommandsPath = "/slack/commands";
 inline constexpr std::string_view kEventsPath = "/slack/events";
 inline constexpr std::string_view kInteractionsPath = "/slack/interactions";
+inline constexpr std::string_view kInstallPath = "/slack/install";
+inline constexpr std::string_view kOAuthCallbackPath = "/slack/oauth/callback";
 
 // What people type where nobody says otherwise; a slash command says how it is called there.
 inline constexpr std::string_view kCommandName = "/ir";
@@ -126,13 +128,6 @@ struct Rejection {
 
 using Request = std::variant<SlashCommand, ButtonPress, UrlVerification, SslCheck, EventCallback,
                              AppRateLimited, UnknownEvent, Rejection, ViewSubmission, Shortcut>;
-
-// Identifies a request that may change data.
-struct RequestOrigin {
-  crdt::RequestId id;        // The same for every delivery of the request.
-  std::string_view user;     // Empty for an event.
-  crdt::WallTime signed_at;  // When Slack sent it.
-};
 
 // Returns the command that was typed or that a button, modal or shortcut stands for, or nullptr.
 [[nodiscard]] const SlashCommand* command_in(const Request& request);

@@ -21,14 +21,11 @@
 #include <string_view>
 
 #include "crdt/base/instant.h"
+#include "slack/feature/request_origin.h"
 
 struct evp_mac_ctx_st;
 
 namespace slack {
-
-// Slack's own rule is "more than five minutes from local time"; it is also what bounds how late a
-// captured request can be replayed.
-inline constexpr std::chrono::seconds kSignatureAgeMax{300};
 
 // A header as the HTTP layer found it. `count` is how often it occurred: a second one is an attack
 // or a broken proxy, and guessing which of the two counts is not ours to do.

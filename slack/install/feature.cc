@@ -19,7 +19,7 @@ bool record_revocation(FeatureContext& context, const Account& bot, const EventC
   if (event.event_type == "app_uninstalled") return tokens.uninstall(bot.installation, time);
   const nlohmann::json revoked = child(parse_json(event.event_json).value_or(nullptr), "tokens");
   bool stored = child(revoked, "bot").empty() || tokens.revoke(bot, time);
-  const std::string installation = Workspaces(context).installation_of(event.tenant());
+  const std::string installation = context.installation_of(event.tenant());
   for (const auto& user : child(revoked, "oauth")) {
     if (!user.is_string() || !is_slack_id(user.get<std::string>())) continue;
     stored = tokens.revoke({installation, user.get<std::string>()}, time) && stored;
@@ -27,20 +27,22 @@ bool record_revocation(FeatureContext& context, const Account& bot, const EventC
   return stored;
 }
 
-class InstallFeature final : public Feature {
+class InstallFeature final : public SlackFeature {
  public:
   explicit InstallFeature(Scopes scopes) : scopes_(std::move(scopes)) {}
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "install",
-            .events = {"app_uninstalled", "tokens_revoked"},
             .routes = {{"GET", kInstallPath, Access::kPublic},
                        {"GET", kOAuthCallbackPath, Access::kPublic}},
             .key_prefixes = {kTokenKeyPrefix},
             .initial_rows = 0,  // TokenKeeper scans the store.
             .counters = {{"oauth_grants", "Installations and user consents."},
-                         {"oauth_refreshes", "Tokens rotated."}},
-            .prefers_oauth = true};
+                         {"oauth_refreshes", "Tokens rotated."}}};
+  }
+
+  [[nodiscard]] SlackManifest slack_manifest() const override {
+    return {.events = {"app_uninstalled", "tokens_revoked"}, .prefers_oauth = true};
   }
 
   void start(FeatureContext& context) override {

@@ -1,5 +1,6 @@
 #include "slack/install/oauth_flow.h"
 
+#include "slack/feature/slack_services.h"
 #include "slack/feature/web_page.h"
 #include "slack/ids/slack_id.h"
 #include "slack/install/oauth_access.h"
@@ -57,10 +58,11 @@ RouteResponse OAuthFlow::redirect(const RouteRequest& request) {
   // Keeping an existing cookie lets flows in several tabs succeed.
   std::string cookie = state_cookie(request.cookies);
   if (cookie.empty()) {
-    cookie = crdt::to_hex(context_.vault().derive("cookie", to_string(context_.unique_id())));
+    cookie =
+        crdt::to_hex(context_.slack().vault().derive("cookie", to_string(context_.unique_id())));
   }
-  const std::string state = context_.vault().ticket(state_purpose(cookie), purpose,
-                                                    context_.slack_time() + kStateLifetime);
+  const std::string state = context_.slack().vault().ticket(state_purpose(cookie), purpose,
+                                                            context_.slack_time() + kStateLifetime);
   std::string url = settings.authorize_url + '?' + form_encode("client_id", settings.client_id);
   // Single sign-on finds users by their e-mail addresses.
   const std::string bot_scopes =
@@ -82,14 +84,15 @@ RouteResponse OAuthFlow::redirect(const RouteRequest& request) {
 void OAuthFlow::redeem_code(const RouteRequest& request, const Respond& respond) {
   const std::string_view code = request.query.at("code");
   if (code.empty()) return respond(try_again(400, "Access was not granted in Slack"));
-  const auto purpose = context_.vault().redeem(state_purpose(state_cookie(request.cookies)),
-                                               request.query.at("state"), context_.slack_time());
+  const auto purpose =
+      context_.slack().vault().redeem(state_purpose(state_cookie(request.cookies)),
+                                      request.query.at("state"), context_.slack_time());
   if (!purpose) {
     return respond(try_again(400,
                              "This request has expired, or was started in another browser, or "
                              "cookies are disabled"));
   }
-  context_.call_soon(
+  context_.slack().call_soon(
       {.method = kOAuthAccess, .bot = false},
       access_arguments(context_.settings(), {{"code", code}, {"redirect_uri", callback_url()}}),
       [this, for_user = *purpose == kForUser, respond](const ApiOutcome& outcome) {
@@ -110,7 +113,7 @@ void OAuthFlow::accept(const ApiOutcome& outcome, bool for_user, const Respond& 
   workspaces_.check_allowed(tenant, [=, this](const crdt::Result<bool>& allowed) {
     if (!allowed) return respond(try_again(502, allowed.error().message));
     if (*allowed) return respond(store(outcome, tenant, for_user));
-    const std::string id = workspaces_.installation_of(tenant);
+    const std::string id = context_.installation_of(tenant);
     context_.warn("refused an OAuth grant from " + id + ", which slack.workspaces does not list");
     respond(web_page(403, kFailedTitle,
                      "This workspace may not use this Muster cluster. Its operator can add " + id +
@@ -122,7 +125,7 @@ RouteResponse OAuthFlow::store(const ApiOutcome& outcome, const Tenant& tenant, 
   const nlohmann::json response = outcome.json();
   const nlohmann::json& source = for_user ? child(response, "authed_user") : response;
   const Account account =
-      for_user ? Account{workspaces_.installation_of(tenant), string_at(source, "id")}
+      for_user ? Account{context_.installation_of(tenant), string_at(source, "id")}
                : Account{tenant.installation()};
   const OAuthToken token = read_token(source, outcome.date.value_or(context_.slack_time()));
   if (token.access.empty() || !is_slack_id(account.installation) || !is_slack_id(account.user)) {

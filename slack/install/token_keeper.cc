@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/feature/slack_services.h"
 #include "slack/install/oauth_access.h"
 #include "slack/json/json_reader.h"
 #include "slack/work/backoff.h"
@@ -27,9 +28,9 @@ TokenKeeper::TokenKeeper(FeatureContext& context)
       queue_(context, {.items_per_pass = kTokensPerSlice,
                        .owner_prefix = kTokenKeyPrefix,
                        .gate = [&context](const work::Lane& lane) {
-                         return lane.method.empty()
-                                    ? context.now().steady
-                                    : context.next_call_at(refresh_target(lane.installation));
+                         return lane.method.empty() ? context.now().steady
+                                                    : context.slack().next_call_at(
+                                                          refresh_target(lane.installation));
                        }}) {}
 
 void TokenKeeper::changed(std::string_view key) {
@@ -98,7 +99,7 @@ void TokenKeeper::rotate(const Account& account, const OAuthToken& token) {
   if (!enter(account, kOAuthAccess)) return;
   work::Attempts& rotation = rotations_[account];
   if (!queue_.may_try(account, rotation)) return;
-  rotation.running = context_.call(
+  rotation.running = context_.slack().call(
       refresh_target(account.installation),
       access_arguments(context_.settings(),
                        {{"grant_type", "refresh_token"}, {"refresh_token", token.refresh}}),

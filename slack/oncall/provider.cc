@@ -23,12 +23,12 @@ std::vector<const Provider*> contact_providers() {
   return found;
 }
 
-bool can_send(const FeatureContext& context, const Provider& provider) {
+bool can_send(FeatureContext& context, const Provider& provider) {
   if (provider.section == nullptr) return provider.is_available(context);
   return !provider.settings_in(context.settings()).url.empty();
 }
 
-bool can_send(const FeatureContext& context, const Contact& contact) {
+bool can_send(FeatureContext& context, const Contact& contact) {
   const Provider& provider = *contact.provider;
   return can_send(context, provider) &&
          (provider.knows_address == nullptr ||

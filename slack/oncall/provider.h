@@ -53,7 +53,7 @@ struct Provider {
   // --- Settings ---
 
   const ProviderSection* section = nullptr;
-  bool (*is_available)(const FeatureContext&) = nullptr;  // REQUIRED without a section.
+  bool (*is_available)(FeatureContext&) = nullptr;  // REQUIRED without a section.
   // For a provider whose addresses must be configured too.
   bool (*knows_address)(const ProviderSettings&, std::string_view address) = nullptr;
   // What `muster doctor` advises after a failure.
@@ -106,8 +106,8 @@ inline constexpr std::string_view kOutboxKeyPrefix = "paging/outbox/";
 [[nodiscard]] std::vector<const Provider*> contact_providers();
 
 // Whether this peer has the settings to send through the provider, or to the contact.
-[[nodiscard]] bool can_send(const FeatureContext& context, const Provider& provider);
-[[nodiscard]] bool can_send(const FeatureContext& context, const Contact& contact);
+[[nodiscard]] bool can_send(FeatureContext& context, const Provider& provider);
+[[nodiscard]] bool can_send(FeatureContext& context, const Contact& contact);
 [[nodiscard]] bool is_personal(const Contact& contact);
 
 }  // namespace slack::oncall

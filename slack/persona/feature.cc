@@ -32,7 +32,7 @@ struct PersonaParts {
   PersonaApi api{context, store, onboarding};
 };
 
-class PersonaFeature final : public Feature {
+class PersonaFeature final : public SlackFeature {
  public:
   [[nodiscard]] Manifest manifest() const override {
     std::vector<Route> routes = PersonaApi::routes();
@@ -40,16 +40,10 @@ class PersonaFeature final : public Feature {
         {"GET", kFollowRoute, Access::kReader, "The state of the followed users.json"});
     return {.name = "persona",
             .version = 2,  // Version 1 follows no file and checks no emoji.
-            .commands = {{"/persona", "Match your name and picture to your status",
-                          "add | pause | help"}},
-            .action_prefixes = {kActionPrefix},
-            .events = {"user_change"},
             .routes = routes,
             .key_prefixes = {kUserKeyPrefix, kPictureKeyPrefix, kTokenKeyPrefix,
                              oncall::kPersonDocuments, kFollowDocument},
             .initial_rows = 0,  // Worker scans the store.
-            .bot_scopes = {"commands", "chat:write", "users:read", "files:read", "emoji:read"},
-            .user_scopes = {"users.profile:read", "users.profile:write"},
             .counters = {{"persona_requests", "Status changes queued."},
                          {"persona_requests_deferred", "Status changes refused by a full queue."},
                          {"persona_requests_dropped", "Status changes refused by both queues."},
@@ -57,8 +51,17 @@ class PersonaFeature final : public Feature {
                          {"persona_photos_set", "Profile photos written."},
                          {"persona_refusals", "Profile calls that Slack refused for good."},
                          {"persona_sweep_repairs", "Missed profile changes that the sweep found."}},
-            .prefers_oauth = true,
             .hooks = persona_hooks()};
+  }
+
+  [[nodiscard]] SlackManifest slack_manifest() const override {
+    return {.commands = {{"/persona", "Match your name and picture to your status",
+                          "add | pause | help"}},
+            .action_prefixes = {kActionPrefix},
+            .events = {"user_change"},
+            .bot_scopes = {"commands", "chat:write", "users:read", "files:read", "emoji:read"},
+            .user_scopes = {"users.profile:read", "users.profile:write"},
+            .prefers_oauth = true};
   }
 
   void start(FeatureContext& context) override { parts_.emplace(context); }
@@ -73,7 +76,7 @@ class PersonaFeature final : public Feature {
     const SlashCommand* command = command_in(request);
     const auto* event = std::get_if<EventCallback>(&request);
     const Account account{
-        Workspaces(parts_->context).installation_of(event ? event->tenant() : command->tenant()),
+        parts_->context.installation_of(event ? event->tenant() : command->tenant()),
         event ? changed_user(*event) : command->user_id};
     const bool valid =
         is_slack_id(account.installation) && is_slack_id(account.user) && account != account.bot();

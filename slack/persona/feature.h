@@ -7,7 +7,7 @@
 
 #include <memory>
 
-#include "slack/feature/feature.h"
+#include "slack/feature/slack_feature.h"
 
 namespace slack::persona {
 

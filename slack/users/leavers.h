@@ -3,7 +3,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "slack/feature/context.h"
+#include "slack/feature/slack_services.h"
 
 namespace slack {
 

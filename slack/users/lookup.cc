@@ -76,10 +76,11 @@ bool Membership::administers(const std::string& installation) const {
 }
 
 void lookup(FeatureContext& context, const Query& query, OnAnswer on_answer) {
-  context.call_soon({query.installation, kUserInfo}, lookup_arguments(query),
-                    [&context, query, on_answer = std::move(on_answer)](const ApiOutcome& outcome) {
-                      on_answer(finish_lookup(context, query, outcome));
-                    });
+  context.slack().call_soon(
+      {query.installation, kUserInfo}, lookup_arguments(query),
+      [&context, query, on_answer = std::move(on_answer)](const ApiOutcome& outcome) {
+        on_answer(finish_lookup(context, query, outcome));
+      });
 }
 
 std::string lookup_arguments(const Query& query) { return json_text({{"user", query.user}}); }

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "slack/feature/context.h"
+#include "slack/feature/slack_services.h"
 #include "slack/users/people.h"
 
 namespace slack::users {
@@ -42,7 +42,7 @@ struct Answer {
 
 using OnAnswer = std::function<void(const Answer&)>;
 
-// Asks Slack with FeatureContext::call_soon(). To read only the directory, use find_person().
+// Asks Slack with SlackServices::call_soon(). To read only the directory, use find_person().
 void lookup(FeatureContext& context, const Query& query, OnAnswer on_answer);
 
 // The two halves of lookup(), for a caller that schedules the kUserInfo call itself.

@@ -45,7 +45,7 @@ struct QueuePolicy {
   std::size_t size_max = std::numeric_limits<std::size_t>::max();  // For admits().
   // A lane with an installation is closed unless this peer owns the key made of both.
   std::string_view owner_prefix{};
-  // When a lane opens on its owner. By default, when the rate limiter admits the bot's call.
+  // When a lane opens on its owner. By default, at once.
   LaneGate gate{};
 };
 
@@ -153,8 +153,7 @@ class Queue {
   // Returns the time at which to check the lane again, or the current time if it is open.
   [[nodiscard]] crdt::Instant opens_at(const Lane& lane) const {
     if (!lane.installation.empty() && !owns(lane.installation)) return now() + kPollEvery;
-    return policy_.gate ? policy_.gate(lane)
-                        : context_.next_call_at({lane.installation, lane.method});
+    return policy_.gate ? policy_.gate(lane) : now();
   }
 
   // --- Passes ---

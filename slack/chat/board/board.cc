@@ -81,7 +81,8 @@ bool ChannelBoard::start(FeatureContext& context, const BoardState& state, const
                          const OnCallResult& on_result) {
   Call call{step, {.version = state.goal.version}};
   auto arguments = prepare(context, state.record, call);
-  if (!arguments || !context.call(target(step), *std::move(arguments), on_result)) return false;
+  if (!arguments || !context.slack().call(target(step), *std::move(arguments), on_result))
+    return false;
   call_ = std::move(call);
   return true;
 }

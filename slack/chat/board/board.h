@@ -7,7 +7,7 @@
 
 #include "slack/chat/board/steps.h"
 #include "slack/chat/scope.h"
-#include "slack/feature/context.h"
+#include "slack/feature/slack_services.h"
 #include "slack/incident/settings/store.h"
 #include "slack/incident/vocabulary/channel_key.h"
 #include "slack/outbound/web_api.h"

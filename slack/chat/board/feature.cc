@@ -5,6 +5,7 @@
 
 #include "slack/chat/board/board.h"
 #include "slack/chat/board/step_timers.h"
+#include "slack/feature/slack_services.h"
 #include "slack/work/queue.h"
 
 namespace slack::chat {
@@ -43,10 +44,10 @@ bool is_urgent(const BoardStep& step, const BoardRecord& record) {
 Instant board_lane_opens_at(FeatureContext& context, const work::Lane& lane) {
   const Instant now = context.now().steady;
   if (lane.method.empty()) return context.cluster().partitioned() ? now + work::kPollEvery : now;
-  return context.next_call_at({lane.installation, lane.method});
+  return context.slack().next_call_at({lane.installation, lane.method});
 }
 
-class BoardFeature final : public Feature {
+class BoardFeature final : public SlackFeature {
  public:
   explicit BoardFeature(std::size_t channels_max) : channels_max_(channels_max) {}
 
@@ -55,13 +56,16 @@ class BoardFeature final : public Feature {
             .version = 2,
             .key_prefixes = {kChannelKeyPrefix, kBoardKeyPrefix},
             .initial_rows = 10'000,  // About a minute of changes in a busy cluster.
-            .bot_scopes = {"chat:write", "pins:write", "channels:history", "groups:history",
-                           "channels:join"},
             .counters = {{"boards_posted", "Boards posted."},
                          {"boards_updated", "Board updates."},
                          {"boards_deleted", "Duplicate or replaced boards deleted."}},
-            .needs_bot_token = true,
             .predates_announcements = true};
+  }
+
+  [[nodiscard]] SlackManifest slack_manifest() const override {
+    return {.bot_scopes = {"chat:write", "pins:write", "channels:history", "groups:history",
+                           "channels:join"},
+            .needs_bot_token = true};
   }
 
   void start(FeatureContext& context) override {
@@ -179,7 +183,7 @@ class BoardFeature final : public Feature {
     const bool refused = record.failures.contains(lane.method);
     const Instant position = refused ? channel.queued_at + kRetryPenalty : channel.queued_at;
     if (at <= now && !channels_->enter(id, lane, position)) return false;
-    if (at <= now) at = context.next_call_at(channel.board.target(step));
+    if (at <= now) at = context.slack().next_call_at(channel.board.target(step));
     return channels_->reached(id, at);
   }
 

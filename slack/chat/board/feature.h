@@ -9,7 +9,7 @@
 #include <memory>
 #include <string_view>
 
-#include "slack/feature/feature.h"
+#include "slack/feature/slack_feature.h"
 
 namespace slack::chat {
 

@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "slack/feature/slack_services.h"
 #include "slack/ids/person_id.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/postmortem.h"
@@ -70,10 +71,10 @@ void Exporter::find_next_name(const JobPtr& job) {
       named(user.person.name, user.outcome);
     });
   }
-  context_.call_soon({installation, kChannelInfo}, json_text({{"channel", id}}),
-                     [named](const ApiOutcome& outcome) {
-                       named(string_at(child(outcome.json(), "channel"), "name"), outcome);
-                     });
+  context_.slack().call_soon({installation, kChannelInfo}, json_text({{"channel", id}}),
+                             [named](const ApiOutcome& outcome) {
+                               named(string_at(child(outcome.json(), "channel"), "name"), outcome);
+                             });
 }
 
 void Exporter::upload(const JobPtr& job, const std::string& conversation) {
@@ -107,12 +108,12 @@ void Exporter::upload(const JobPtr& job, const std::string& conversation) {
 
 void Exporter::call(const JobPtr& job, const CallTarget& target, std::string arguments,
                     OnAnswer on_answer) {
-  context_.call_soon(target, std::move(arguments),
-                     [this, job, on_answer = std::move(on_answer)](const ApiOutcome& outcome) {
-                       if (outcome.verdict == ApiVerdict::kDone) return on_answer(outcome.json());
-                       fail(*job,
-                            outcome.error + (outcome.scope.empty() ? "" : ": " + outcome.scope));
-                     });
+  context_.slack().call_soon(
+      target, std::move(arguments),
+      [this, job, on_answer = std::move(on_answer)](const ApiOutcome& outcome) {
+        if (outcome.verdict == ApiVerdict::kDone) return on_answer(outcome.json());
+        fail(*job, outcome.error + (outcome.scope.empty() ? "" : ": " + outcome.scope));
+      });
 }
 
 void Exporter::fail(const Job& job, const std::string& reason) {

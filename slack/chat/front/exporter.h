@@ -11,6 +11,7 @@
 #include <string>
 
 #include "slack/chat/notify/shared.h"
+#include "slack/feature/slack_services.h"
 #include "slack/incident/grammar/command.h"
 
 namespace slack::chat {

@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "slack/feature/slack_services.h"
 #include "slack/incident/links/links.h"
 #include "slack/incident/model/notice_record.h"
 #include "slack/incident/respond.h"
@@ -66,7 +67,7 @@ void HomePublisher::list_channels(const JobPtr& job, const std::string& cursor) 
     if (!next.empty() && ++job->pages < kChannelPagesMax) return list_channels(job, next);
     check_guest(job);
   };
-  context_.call_soon({job->installation, kUserChannels}, json_text(arguments), on_page);
+  context_.slack().call_soon({job->installation, kUserChannels}, json_text(arguments), on_page);
 }
 
 // A public channel is not public to the other workspaces of an organization.
@@ -98,8 +99,8 @@ void HomePublisher::check_next_channel(const JobPtr& job) {
       if (outcome.transient()) job->outside.pop_back();
       check_next_channel(job);
     };
-    return context_.call_soon({job->installation, kChannelInfo},
-                              json_text({{"channel", channel.channel}}), on_info);
+    return context_.slack().call_soon({job->installation, kChannelInfo},
+                                      json_text({{"channel", channel.channel}}), on_info);
   }
   draw(*job);
 }
@@ -127,8 +128,9 @@ void HomePublisher::draw(const Job& job) {
 void HomePublisher::send(const Job& job, const Message& home) {
   if (job.reply) return job.reply(home);
   const nlohmann::json view = {{"type", "home"}, {"blocks", kit::message_blocks(home.blocks)}};
-  context_.call_soon({job.installation, kPublishView},
-                     json_text({{"user_id", job.user}, {"view", view}}), [](const ApiOutcome&) {});
+  context_.slack().call_soon({job.installation, kPublishView},
+                             json_text({{"user_id", job.user}, {"view", view}}),
+                             [](const ApiOutcome&) {});
 }
 
 }  // namespace slack::chat

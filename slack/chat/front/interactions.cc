@@ -8,6 +8,7 @@
 #include "slack/chat/front/message_events.h"
 #include "slack/chat/front/modals.h"
 #include "slack/chat/notify/message_fetcher.h"
+#include "slack/feature/slack_services.h"
 #include "slack/ids/slack_id.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/change/undo.h"
@@ -85,11 +86,12 @@ bool has_lost_access(Session& session) {
 void show_in_modal(Session& session, const ButtonPress& press, const Message& reply) {
   const bool replaces = press.surface == Surface::kModal;
   const nlohmann::json view = kit::modal("Incident", kit::message_blocks(reply.blocks));
-  session.context().call_soon({press.command.installation(), replaces ? kUpdateView : kOpenView},
-                              json_text({{replaces ? "view_id" : "trigger_id",
-                                          replaces ? press.view_id : press.command.trigger_id},
-                                         {"view", view}}),
-                              [](const ApiOutcome&) {});
+  session.context().slack().call_soon(
+      {press.command.installation(), replaces ? kUpdateView : kOpenView},
+      json_text({{replaces ? "view_id" : "trigger_id",
+                  replaces ? press.view_id : press.command.trigger_id},
+                 {"view", view}}),
+      [](const ApiOutcome&) {});
 }
 
 }  // namespace

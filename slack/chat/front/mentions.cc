@@ -4,6 +4,7 @@
 
 #include "slack/chat/front/commands.h"
 #include "slack/chat/front/new_channel.h"
+#include "slack/feature/slack_services.h"
 #include "slack/ids/slack_id.h"
 #include "slack/inbound/events.h"
 #include "slack/incident/respond.h"
@@ -34,7 +35,7 @@ Outcome run_for_workflow(Session& session, std::string_view text, const UserMess
     return outcome;
   const SlashCommand& sender = session.sender();
   const std::string thread = message.thread_ts.empty() ? message.ts : message.thread_ts;
-  session.context().call_soon(
+  session.context().slack().call_soon(
       {sender.installation(), kPostMessage, sender.channel_id},
       json_text({{"channel", sender.channel_id}, {"thread_ts", thread}, {"text", reply->fallback}}),
       [](const ApiOutcome&) {});

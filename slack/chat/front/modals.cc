@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/chat/front/new_channel.h"
+#include "slack/feature/slack_services.h"
 #include "slack/ids/person_id.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/change/apply.h"
@@ -228,7 +229,7 @@ Outcome open_form(Session& session, const OpenForm& form, bool quiet) {
   }
   const FormValues values = initial_values(draft, state);
   const std::string alternative = form_alternative(form, sender.command);
-  session.context().call_soon(
+  session.context().slack().call_soon(
       {sender.installation(), kOpenView},
       json_text({{"trigger_id", sender.trigger_id},
                  {"view", draw_form(state, values, draft.settings())}}),

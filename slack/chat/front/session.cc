@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "slack/chat/front/routing.h"
+#include "slack/feature/slack_services.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/links/original.h"
 #include "slack/incident/links/series.h"
@@ -94,12 +95,13 @@ std::function<void(const Message&)> Session::late_message() {
     const std::string reply = to_ephemeral_json(message);
     const auto ignore = [](const ApiOutcome&) {};
     if (!sender.response_url.empty()) {
-      context.call_soon(
+      context.slack().call_soon(
           {.installation = sender.installation(), .method = kRespond, .url = sender.response_url},
           response_arguments(reply, false), ignore);
     } else if (!sender.channel_id.empty()) {
-      context.call_soon({sender.installation(), kPostEphemeral},
-                        ephemeral_arguments(sender.channel_id, sender.user_id, reply), ignore);
+      context.slack().call_soon({sender.installation(), kPostEphemeral},
+                                ephemeral_arguments(sender.channel_id, sender.user_id, reply),
+                                ignore);
     }
   };
 }

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "slack/chat/scope.h"
-#include "slack/feature/context.h"
+#include "slack/feature/slack_services.h"
 #include "slack/incident/model/incident.h"
 
 namespace slack::chat {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/feature/slack_services.h"
 #include "slack/json/json_reader.h"
 
 namespace slack::chat {
@@ -72,16 +73,17 @@ void ChannelSweep::check(const ChannelId& id) {
     list_members(address.installation,
                  std::make_shared<MemberListing>(context_, id, address.channel));
   };
-  context_.call_soon({address.installation, kChannelInfo},
-                     json_text({{"channel", address.channel}}), on_info);
+  context_.slack().call_soon({address.installation, kChannelInfo},
+                             json_text({{"channel", address.channel}}), on_info);
 }
 
 void ChannelSweep::list_members(const std::string& installation,
                                 const std::shared_ptr<MemberListing>& listing) {
-  context_.call_soon({installation, kChannelMembers}, listing->arguments(),
-                     [this, installation, listing](const ApiOutcome& outcome) {
-                       if (listing->take(context_, outcome)) list_members(installation, listing);
-                     });
+  context_.slack().call_soon({installation, kChannelMembers}, listing->arguments(),
+                             [this, installation, listing](const ApiOutcome& outcome) {
+                               if (listing->take(context_, outcome))
+                                 list_members(installation, listing);
+                             });
 }
 
 }  // namespace slack::chat

@@ -24,21 +24,24 @@ constexpr std::chrono::milliseconds kPauseBetweenPasses{5};
 // A failed read restarts the replica, and with it the scan. This keeps that from being a busy loop.
 constexpr std::chrono::seconds kScanDelay{2};
 
-class NoticeFeature final : public Feature {
+class NoticeFeature final : public SlackFeature {
  public:
   NoticeFeature(std::shared_ptr<Shared> shared, NoticeLimits limits)
       : shared_(std::move(shared)), limits_(limits) {}
 
   [[nodiscard]] Manifest manifest() const override {
+    return {.name = "notices",
+            .key_prefixes = {kChannelKeyPrefix, kNoticeKeyPrefix, kActivityKeyPrefix,
+                             kLinkKeyPrefix, kSettingsDocument},
+            .initial_rows = 10'000,  // As for boards.
+            .counters = {{"notices_posted", "Channel messages, DMs and summaries posted."}}};
+  }
+
+  [[nodiscard]] SlackManifest slack_manifest() const override {
     return {
-        .name = "notices",
-        .key_prefixes = {kChannelKeyPrefix, kNoticeKeyPrefix, kActivityKeyPrefix, kLinkKeyPrefix,
-                         kSettingsDocument},
-        .initial_rows = 10'000,  // As for boards.
         .bot_scopes = {"channels:history", "channels:join", "channels:manage", "channels:read",
                        "chat:write", "groups:history", "groups:read", "groups:write", "im:history",
                        "im:write", "reactions:read", "reactions:write", "users:read"},
-        .counters = {{"notices_posted", "Channel messages, DMs and summaries posted."}},
         .needs_bot_token = true};
   }
 
@@ -51,7 +54,8 @@ class NoticeFeature final : public Feature {
                                                   .pause = kPauseBetweenPasses,
                                                   .rests = true,
                                                   .size_max = limits_.incidents,
-                                                  .owner_prefix = kBoardKeyPrefix});
+                                                  .owner_prefix = kBoardKeyPrefix,
+                                                  .gate = bot_call_gate(context)});
   }
 
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {

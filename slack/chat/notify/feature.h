@@ -6,7 +6,7 @@
 #include <memory>
 
 #include "slack/chat/notify/shared.h"
-#include "slack/feature/feature.h"
+#include "slack/feature/slack_feature.h"
 
 namespace slack::chat {
 

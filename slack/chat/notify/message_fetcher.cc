@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "slack/feature/slack_services.h"
 #include "slack/inbound/events.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/change/task_commands.h"
@@ -41,9 +42,10 @@ void use_message(const Handle& handle, const ChannelId& channel, const TrackedMe
 
 void set_reaction(FeatureContext& context, const ChannelId& channel, const std::string& ts,
                   const char* emoji, bool present) {
-  context.call_soon({channel.installation, present ? kAddReaction : kRemoveReaction},
-                    json_text({{"channel", channel.channel}, {"timestamp", ts}, {"name", emoji}}),
-                    [](const ApiOutcome&) {});
+  context.slack().call_soon(
+      {channel.installation, present ? kAddReaction : kRemoveReaction},
+      json_text({{"channel", channel.channel}, {"timestamp", ts}, {"name", emoji}}),
+      [](const ApiOutcome&) {});
 }
 
 std::string message_task_id(std::string_view channel, std::string_view ts) {

@@ -5,6 +5,7 @@
 #include "crdt/document/path.h"
 #include "slack/chat/notify/courier.h"
 #include "slack/feature/packed.h"
+#include "slack/feature/slack_services.h"
 #include "slack/ids/person_id.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/model/postmortem_parts.h"
@@ -187,10 +188,10 @@ void ReviewReminders::send(const Account& account, const Digest& digest) {
       for (const std::string& path : paths) edit.write(path, pack(now));
     });
   };
-  context_.call_soon({account.installation, kPostMessage, account.user},
-                     post_arguments(account.user, text_of(to_message(out.finish())),
-                                    "review-" + to_string(context_.unique_id())),
-                     on_result);
+  context_.slack().call_soon({account.installation, kPostMessage, account.user},
+                             post_arguments(account.user, text_of(to_message(out.finish())),
+                                            "review-" + to_string(context_.unique_id())),
+                             on_result);
 }
 
 }  // namespace slack::chat

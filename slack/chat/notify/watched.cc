@@ -9,6 +9,7 @@
 #include "slack/chat/notify/message_fetcher.h"
 #include "slack/chat/notify/notices.h"
 #include "slack/chat/notify/onboarding.h"
+#include "slack/feature/slack_services.h"
 #include "slack/work/backoff.h"
 
 namespace slack::chat {
@@ -110,7 +111,7 @@ WatchedIncident::Waits WatchedIncident::start_first(Turn& turn, const work::Lane
       waits.lanes.push_back(lane);
       continue;
     }
-    if (!turn.reached(context.next_call_at(step.target))) continue;
+    if (!turn.reached(context.slack().next_call_at(step.target))) continue;
     auto call = step.prepare();
     if (!call) return {turn.steady() + work::kRepairWait};
     const auto on_result = [this, name = step.name, finish = call->on_result,
@@ -121,7 +122,7 @@ WatchedIncident::Waits WatchedIncident::start_first(Turn& turn, const work::Lane
       record_result(name, outcome);
       on_done();
     };
-    calling_ = context.call(step.target, std::move(call->arguments), on_result);
+    calling_ = context.slack().call(step.target, std::move(call->arguments), on_result);
     return {calling_ ? std::nullopt : std::optional(turn.steady() + work::kRepairWait)};
   }
   waits.time = turn.review_at;

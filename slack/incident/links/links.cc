@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <map>
 
-#include "slack/feature/token_store.h"
 #include "slack/ids/slack_id.h"
 #include "slack/incident/links/merge.h"
 #include "slack/incident/links/series.h"
@@ -98,9 +97,7 @@ void update_installation(FeatureContext& context, const ChannelId& incident, con
   const auto address = document ? read_incident(**document, incident).channel : std::nullopt;
   const std::string& own = tenant.installation();
   if (!address || address->installation == own) return;
-  const TokenStore tokens(context);
-  const bool replaced =
-      tokens.access_token({address->installation}).empty() && !tokens.access_token({own}).empty();
+  const bool replaced = !context.is_installed(address->installation) && context.is_installed(own);
   if (tenant.organization_wide || replaced) {
     write_address(context, incident, {own, address->channel});
   }

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "slack/feature/backlog.h"
-#include "slack/feature/context.h"
 #include "slack/feature/route.h"
+#include "slack/feature/slack_services.h"
 #include "slack/hooks/finding.h"
 
 namespace slack::persona {

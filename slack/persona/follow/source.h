@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "crdt/base/result.h"
-#include "slack/feature/context.h"
+#include "slack/feature/slack_services.h"
 #include "slack/json/read_value.h"
 
 namespace slack::persona {

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/feature/packed.h"
+#include "slack/feature/slack_services.h"
 #include "slack/ids/slack_id.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/json/json_reader.h"
@@ -44,9 +45,9 @@ RouteResponse unverified(const std::string& reason) {
 
 std::string describe_admin_ticket(FeatureContext& context, const SlashCommand& command) {
   if (!context.settings().oauth()) return "Your Muster operator has not set up OAuth.";
-  const std::string ticket =
-      context.vault().ticket(kTicketPurpose, pack(TicketHolder{command.tenant(), command.user_id}),
-                             command.signed_at + kTicketLifetime);
+  const std::string ticket = context.slack().vault().ticket(
+      kTicketPurpose, pack(TicketHolder{command.tenant(), command.user_id}),
+      command.signed_at + kTicketLifetime);
   return "If you are a workspace admin, this command works for the next " +
          std::to_string(kTicketLifetime.count()) + " minutes:\n```curl -H 'Authorization: Bearer " +
          ticket + "' --data-binary @users.json " + context.settings().public_url + "/onboard```";
@@ -54,7 +55,8 @@ std::string describe_admin_ticket(FeatureContext& context, const SlashCommand& c
 
 void AdminCheck::authenticate(std::string_view token, const Respond& refuse,
                               const OnAdmin& accept) {
-  if (const auto ticket = context_.vault().redeem(kTicketPurpose, token, context_.slack_time())) {
+  if (const auto ticket =
+          context_.slack().vault().redeem(kTicketPurpose, token, context_.slack_time())) {
     const auto holder = unpack<TicketHolder>(*ticket);
     return check_workspace(holder.tenant, holder.user, refuse, accept);
   }
@@ -66,14 +68,15 @@ void AdminCheck::authenticate(std::string_view token, const Respond& refuse,
     const nlohmann::json identity = outcome.json();
     check_workspace(tenant_of_token(identity), string_at(identity, "user_id"), refuse, accept);
   };
-  context_.call_soon({kUnknownInstallation, kTestAuth, {}, std::string(token)}, "{}", identified);
+  context_.slack().call_soon({kUnknownInstallation, kTestAuth, {}, std::string(token)}, "{}",
+                             identified);
 }
 
 void AdminCheck::check_workspace(const Tenant& tenant, const std::string& user,
                                  const Respond& refuse, const OnAdmin& accept) {
   workspaces_.check_allowed(tenant, [=, this](const crdt::Result<bool>& allowed) {
     if (!allowed) return refuse(unverified(allowed.error().message));
-    const std::string installation = workspaces_.installation_of(tenant);
+    const std::string installation = context_.installation_of(tenant);
     if (*allowed && is_slack_id(installation))
       return check_role(installation, user, refuse, accept);
     refuse(error_response(403, "your workspace may not use this Muster cluster"));

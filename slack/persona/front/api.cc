@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "slack/feature/slack_services.h"
 #include "slack/ids/slack_id.h"
 #include "slack/persona/front/overview.h"
 #include "slack/persona/input/emoji.h"
@@ -168,7 +169,7 @@ void PersonaApi::upload_picture(const Call& call) {
                                       store_upload(account, emoji, outcome.picture, audit),
                                       respond);
   };
-  context_.convert_picture(call.team, {PictureOrigin::kUpload, call.body}, converted);
+  context_.slack().convert_picture(call.team, {PictureOrigin::kUpload, call.body}, converted);
 }
 
 RouteResponse PersonaApi::store_upload(const Account& account, const std::string& emoji,

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "slack/feature/context.h"
 #include "slack/feature/route.h"
+#include "slack/feature/slack_services.h"
 
 namespace slack::persona {
 

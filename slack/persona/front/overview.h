@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "slack/feature/context.h"
+#include "slack/feature/slack_services.h"
 #include "slack/persona/model/problems.h"
 
 namespace slack::persona {

@@ -32,8 +32,8 @@ void report_modal_failure(FeatureContext& context, const Account& account,
   context.warn("cannot show a modal to " + account.name() + ": " + reason);
   const std::string text = "Slack did not show Muster's form (" + escape(reason) +
                            "). Please try again, and tell your Muster operator if this continues.";
-  context.call({account.installation, kPostMessage},
-               json_text({{"channel", account.user}, {"text", text}}), {});
+  context.slack().call({account.installation, kPostMessage},
+                       json_text({{"channel", account.user}, {"text", text}}), {});
 }
 
 // One request. A button runs the same verbs as the command, but answers in a modal.
@@ -152,12 +152,11 @@ class Dialogue {
     nlohmann::json arguments = {{"view", view}};
     arguments[updates ? "view_id" : "trigger_id"] =
         updates ? press_->view_id : command_in(request_)->trigger_id;
-    context_.call_soon({account_.installation, updates ? kUpdateView : kOpenView},
-                       json_text(arguments),
-                       [&context = context_, account = account_](const ApiOutcome& outcome) {
-                         if (outcome.verdict != ApiVerdict::kDone)
-                           report_modal_failure(context, account, outcome);
-                       });
+    context_.slack().call_soon(
+        {account_.installation, updates ? kUpdateView : kOpenView}, json_text(arguments),
+        [&context = context_, account = account_](const ApiOutcome& outcome) {
+          if (outcome.verdict != ApiVerdict::kDone) report_modal_failure(context, account, outcome);
+        });
     return {};
   }
 

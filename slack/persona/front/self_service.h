@@ -2,8 +2,8 @@
 #pragma once
 
 #include "slack/feature/account.h"
-#include "slack/feature/context.h"
 #include "slack/feature/outcome.h"
+#include "slack/feature/slack_services.h"
 
 namespace slack::persona {
 

@@ -42,7 +42,7 @@ std::set<std::string> listed_emoji(const nlohmann::json& response) {
 EmojiVerdict EmojiCatalog::check(const std::string& installation, const std::string& key,
                                  std::chrono::seconds age_max) {
   if (!is_custom_emoji(key)) return EmojiVerdict::kExists;
-  if (!context_.calls_slack()) return EmojiVerdict::kUnchecked;
+  if (!context_.slack().calls_slack()) return EmojiVerdict::kUnchecked;
   const EmojiList& list = lists_[installation];
   const auto within = [&](std::chrono::seconds age) {
     return list.answered_at >= context_.now().steady - age;
@@ -62,7 +62,7 @@ void EmojiCatalog::fetch(const std::string& installation) {
   lists_[installation].running = true;
   if (!TokenStore(context_).access_token({installation}).empty()) return fetch_list(installation);
   // The configured bot token may belong to another workspace, which has other emoji.
-  context_.call_soon({installation, kTestAuth}, "{}", [=, this](const ApiOutcome& outcome) {
+  context_.slack().call_soon({installation, kTestAuth}, "{}", [=, this](const ApiOutcome& outcome) {
     if (outcome.verdict != ApiVerdict::kDone)
       return record(installation, {}, emoji_list_error(outcome));
     const Tenant tenant = tenant_of_token(outcome.json());
@@ -79,7 +79,7 @@ void EmojiCatalog::fetch_list(const std::string& installation) {
       return record(installation, {}, emoji_list_error(outcome));
     record(installation, listed_emoji(response), "");
   };
-  context_.call_soon({installation, kListEmoji}, R"({"include_categories":true})", listed);
+  context_.slack().call_soon({installation, kListEmoji}, R"({"include_categories":true})", listed);
 }
 
 void EmojiCatalog::record(const std::string& installation, std::set<std::string> emoji,
@@ -124,8 +124,8 @@ bool EmojiCatalog::try_finish(const Review& review) {
     warnings.push_back(missing_emoji_text(key, nearest_emoji(key)));
   }
   if (!unchecked.empty()) {
-    const std::string error =
-        context_.calls_slack() ? lists_[review.installation].error : "this peer has no bot token";
+    const std::string error = context_.slack().calls_slack() ? lists_[review.installation].error
+                                                             : "this peer has no bot token";
     warnings.push_back(
         unchecked_emoji_text(unchecked, error.empty() ? "Slack did not answer" : error));
   }

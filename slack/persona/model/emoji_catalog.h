@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "slack/feature/context.h"
+#include "slack/feature/slack_services.h"
 
 namespace slack::persona {
 

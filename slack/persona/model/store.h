@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "slack/feature/context.h"
+#include "slack/feature/slack_services.h"
 #include "slack/persona/model/directory.h"
 
 namespace slack::persona {

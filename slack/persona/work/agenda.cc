@@ -54,9 +54,9 @@ crdt::Instant Agenda::gate_opens_at(const work::Lane& lane) const {
     at = std::max(at, gate->second.paused_until);
   }
   if (!calls_slack) return at;
-  return std::max(at, context_.next_call_at({.installation = lane.installation,
-                                             .method = method,
-                                             .bot = method == kPostMessage}));
+  return std::max(at, context_.slack().next_call_at({.installation = lane.installation,
+                                                     .method = method,
+                                                     .bot = method == kPostMessage}));
 }
 
 }  // namespace slack::persona

@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "slack/feature/account.h"
-#include "slack/feature/context.h"
+#include "slack/feature/slack_services.h"
 #include "slack/work/queue.h"
 
 namespace slack::persona {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/feature/slack_services.h"
 #include "slack/json/json_reader.h"
 #include "slack/persona/model/profile.h"
 #include "slack/users/lookup.h"
@@ -54,7 +55,7 @@ void Importer::start(const Job& job) {
 }
 
 void Importer::download(const Job& job, const std::string& url) {
-  bench_.context.convert_picture(
+  bench_.context.slack().convert_picture(
       job.account.installation, {job.source.origin, url},
       [this, job](const PictureOutcome& outcome) { finish(job, outcome); });
 }

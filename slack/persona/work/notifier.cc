@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/feature/slack_services.h"
 #include "slack/json/json_reader.h"
 #include "slack/outbound/block_kit.h"
 #include "slack/outbound/mrkdwn.h"
@@ -82,8 +83,8 @@ void Notifier::send(const Account& account, const Problem& problem) {
   };
   const std::string link =
       problem.needs_consent ? consent_url(bench_.context.settings(), account.installation) : "";
-  bench_.context.call({account.installation, kPostMessage},
-                      message_arguments(account, problem.text, link), sent);
+  bench_.context.slack().call({account.installation, kPostMessage},
+                              message_arguments(account, problem.text, link), sent);
 }
 
 }  // namespace slack::persona

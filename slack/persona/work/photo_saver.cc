@@ -1,5 +1,7 @@
 #include "slack/persona/work/photo_saver.h"
 
+#include "slack/feature/slack_services.h"
+
 namespace slack::persona {
 namespace {
 
@@ -17,7 +19,7 @@ void PhotoSaver::advance(const Turn& turn) {
   attempts.running = true;
   bench_.agenda.occupy(account, kDownloadLane);
   const ProfileState& state = turn.plan.state;
-  bench_.context.convert_picture(
+  bench_.context.slack().convert_picture(
       account.installation, {PictureOrigin::kAvatar, state.halves[kPhoto].own_url},
       [=, this](const PictureOutcome& outcome) { downloaded(account, state, outcome); });
 }

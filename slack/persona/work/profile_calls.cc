@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/feature/slack_services.h"
 #include "slack/json/json_reader.h"
 #include "slack/persona/model/profile.h"
 
@@ -128,7 +129,7 @@ void ProfileCalls::send(const Turn& turn, Call call, Attempts& attempts, const D
     });
     done(succeeded);
   };
-  attempts.running = bench_.context.call(target, std::move(arguments), completed);
+  attempts.running = bench_.context.slack().call(target, std::move(arguments), completed);
 }
 
 }  // namespace slack::persona

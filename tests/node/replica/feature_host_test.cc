@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "slack/feature/slack_feature.h"
 #include "slack/features.h"
 #include "slack/outbound/reply.h"
 #include "slack/text/form.h"
@@ -26,17 +27,18 @@ struct Probe {
 };
 
 // Counts the requests that it receives.
-class Tally final : public slack::Feature {
+class Tally final : public slack::SlackFeature {
  public:
   explicit Tally(Probe& probe) : probe_(probe) {}
 
   slack::Manifest manifest() const override {
     return {.name = "tally",
-            .commands = {{"/tally"}},
-            .action_prefixes = {"tally:"},
-            .events = {"emoji_changed"},
             .key_prefixes = {"tally/"},
             .counters = {{"tallies", "Requests tallied."}}};
+  }
+
+  slack::SlackManifest slack_manifest() const override {
+    return {.commands = {{"/tally"}}, .action_prefixes = {"tally:"}, .events = {"emoji_changed"}};
   }
 
   std::string document_key(const slack::Request&) const override { return "tally/all"; }
@@ -63,8 +65,9 @@ class Tally final : public slack::Feature {
     if (!context.owns("tally")) return context.now().steady + 500ms;
     const slack::CallTarget target{"T1", slack::kAddPin, {}, "xoxp-user"};
     const auto completed = [this](const slack::ApiOutcome&) { ++probe_.calls_completed; };
-    if (context.call(target, slack::pin_arguments("C9", "1.1"), completed)) --probe_.calls_wanted;
-    return context.next_call_at(target);
+    if (context.slack().call(target, slack::pin_arguments("C9", "1.1"), completed))
+      --probe_.calls_wanted;
+    return context.slack().next_call_at(target);
   }
 
   slack::Backlog backlog() const override {
