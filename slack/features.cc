@@ -1,5 +1,6 @@
 #include "slack/features.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "slack/alerts/feature.h"
@@ -14,8 +15,11 @@
 #include "slack/paging/feature.h"
 #include "slack/paging/front/answers.h"
 #include "slack/persona/feature.h"
+#include "slack/persona/model/settings.h"
 #include "slack/sign_on/feature.h"
+#include "slack/users/oidc_settings.h"
 #include "slack/webhooks/feature.h"
+#include "slack/webhooks/settings.h"
 
 namespace slack {
 namespace {
@@ -53,14 +57,14 @@ Findings check_stored_keys(const nlohmann::json& response) {
 
 }  // namespace
 
-Features make_features(const std::vector<WebhookEndpoint>& webhooks) {
+Features make_features(const AppSettings& settings) {
   Features features;
   auto read_models = std::make_unique<models::ModelFeature>();
   chat::add_features(features, &read_models->models());
   features.push_back(api::make_api_feature());
   features.push_back(std::move(read_models));
   features.push_back(alerts::make_alert_feature());
-  webhooks::add_features(features, webhooks);
+  webhooks::add_features(features, settings.of<WebhookEndpoints>());
   features.push_back(paging::make_feature());
   features.push_back(direct_pages::make_feature(paging::acknowledge_as));
   features.push_back(directory::make_feature());
@@ -80,9 +84,21 @@ const Hooks& app_hooks() {
   return kHooks;
 }
 
+bool has_same_features(const AppSettings& a, const AppSettings& b) {
+  return std::ranges::is_permutation(a.of<WebhookEndpoints>(), b.of<WebhookEndpoints>(), {},
+                                     &WebhookEndpoint::name, &WebhookEndpoint::name);
+}
+
+bool has_webhooks(const AppSettings& settings) { return !settings.of<WebhookEndpoints>().empty(); }
+
+bool fetches_private_addresses(const AppSettings& settings) {
+  return settings.of<PersonaSettings>().allow_private_addresses;
+}
+
 nlohmann::json sign_in_methods(const AppSettings& settings) {
   nlohmann::json methods{{"oidc", nullptr}};
-  if (!settings.oidc.issuer.empty()) methods["oidc"] = settings.console_url + "/api/v1/oidc/start";
+  if (!settings.of<OidcSettings>().issuer.empty())
+    methods["oidc"] = settings.console_url + "/api/v1/oidc/start";
   for (const oncall::Provider& provider : oncall::providers()) {
     if (provider.sign_in_method.empty()) continue;
     nlohmann::json& offered = methods[std::string(provider.sign_in_method)];

@@ -3,7 +3,6 @@
 
 #include <set>
 #include <string_view>
-#include <vector>
 
 #include "slack/feature/slack_feature.h"
 
@@ -12,13 +11,18 @@ namespace slack {
 inline constexpr std::string_view kAppliedKey = "incident/applied";  // Describes the last apply.
 
 // Each webhook endpoint adds a feature.
-[[nodiscard]] Features make_features(const std::vector<WebhookEndpoint>& webhooks = {});
+[[nodiscard]] Features make_features(const AppSettings& settings = {});
+// Whether make_features() returns the same features for both.
+[[nodiscard]] bool has_same_features(const AppSettings& a, const AppSettings& b);
+
+// What the node must know of the features' settings.
+[[nodiscard]] bool has_webhooks(const AppSettings& settings);
+[[nodiscard]] bool fetches_private_addresses(const AppSettings& settings);  // For pictures.
+// The response that tells the console how people can sign in without Slack.
+[[nodiscard]] nlohmann::json sign_in_methods(const AppSettings& settings);
 
 // The hooks of all features.
 [[nodiscard]] const Hooks& app_hooks();
-
-// The response that tells the console how people can sign in without Slack.
-[[nodiscard]] nlohmann::json sign_in_methods(const AppSettings& settings);
 
 // Returns the OAuth scopes that the app needs for all features.
 [[nodiscard]] Scopes app_scopes();

@@ -53,7 +53,7 @@ std::string member_secrets_text(const Config& config) {
     nlohmann::json copy = section.copy == nullptr ? nlohmann::json() : section.copy(app);
     if (!copy.empty()) rest["sections"][std::string(section.key)] = std::move(copy);
   }
-  if (!app.webhooks.empty()) rest["not_copied"].push_back("webhooks");
+  if (slack::has_webhooks(app)) rest["not_copied"].push_back("webhooks");
   if (config.s3) rest["not_copied"].push_back("s3");
   return config.replica.signing_secret + '\n' + api.token + '\n' + api.app_token + '\n' +
          to_white_space(slack::json_text(rest));

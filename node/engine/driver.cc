@@ -8,6 +8,7 @@
 #include "crdt/base/deadline.h"
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/row_source.h"
+#include "slack/features.h"
 #include "slack/inbound/http.h"
 #include "slack/inbound/socket_mode.h"
 #include "slack/text/media_type.h"
@@ -78,9 +79,7 @@ bool Driver::submit(Event event) {
 
 void Driver::reconfigure(ReplicaConfig config) {
   config.draining = config_.draining;
-  constexpr auto kName = &slack::WebhookEndpoint::name;
-  outdated_ = outdated_ || !std::ranges::is_permutation(config.app.webhooks, config_.app.webhooks,
-                                                        {}, kName, kName);
+  outdated_ = outdated_ || !slack::has_same_features(config.app, config_.app);
   config_ = config;
   if (outdated_) config.reply_hold_max = {};
   replica_->reconfigure(config);

@@ -24,7 +24,7 @@ FeatureHosts host_features(ReplicaCore& core, SlackCalls& calls) {
   ReplicaConfig& config = core.config;
   FeatureHosts hosts;
   for (auto& feature :
-       config.make_features ? config.make_features() : slack::make_features(config.app.webhooks)) {
+       config.make_features ? config.make_features() : slack::make_features(config.app)) {
     const slack::Manifest manifest = feature->manifest();
     const slack::SlackManifest in_slack = slack::slack_manifest_of(*feature);
     // Without the feature, its requests would be routed to another one.

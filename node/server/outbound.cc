@@ -70,7 +70,7 @@ crdt::Result<void> OutboundServices::open_pictures(boost::asio::io_context& io,
                                                    const Config& config) {
   PictureOptions options;
   options.slack = config.slack_api;
-  options.allow_private_addresses = config.replica.app.personas.allow_private_addresses;
+  options.allow_private_addresses = slack::fetches_private_addresses(config.replica.app);
   if (s3_) options.s3_download = s3_picture_source(io, *s3_);
   options.on_download = [this](double ms) { record({slack::Metric::kPictureFetch, ms}); };
   auto service = PictureService::open(io, options, [this](PictureAnswer answer) {

@@ -8,6 +8,8 @@
 #include "simulation/plan/webhooks.h"
 #include "slack/fake/core/setup.h"
 #include "slack/oncall/provider_settings.h"
+#include "slack/persona/model/settings.h"
+#include "slack/webhooks/settings.h"
 
 namespace simulation {
 namespace {
@@ -65,7 +67,8 @@ void enable_personas(const Options& options, node::ReplicaConfig& config) {
   config.app.client_secret = workspace.client_secret;
   config.app.public_url = "https://muster.test";
   config.app.workspaces = {workspace.team};
-  config.app.personas = {options.persona_queue, options.persona_queue, kPersonaSweep};
+  config.app.of<slack::PersonaSettings>() = {options.persona_queue, options.persona_queue,
+                                             kPersonaSweep};
   if (!config.gossip.cluster_secret) config.gossip.cluster_secret = cluster_secret_of(options.seed);
 }
 
@@ -138,7 +141,7 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
   gossip.listen = name_of(node);
   if (options.faults.contains(FaultKind::kMove)) gossip.seeds = {kSeedName};
   if (options.personas > 0) enable_personas(options, config);
-  config.app.webhooks = webhook_endpoints(options);
+  config.app.of<slack::WebhookEndpoints>() = webhook_endpoints(options);
   if (options.pages > 0)
     config.app.of<slack::oncall::PagingSettings>().providers["webhook"].url = kPagerUrl;
   if (options.retention == 0us) return config;

@@ -5,6 +5,7 @@
 
 #include "simulation/plan/options.h"
 #include "slack/feature/settings.h"
+#include "slack/webhooks/settings.h"
 
 namespace simulation {
 

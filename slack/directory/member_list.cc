@@ -11,6 +11,7 @@
 #include "slack/json/json_reader.h"
 #include "slack/oncall/roster.h"
 #include "slack/users/lookup.h"
+#include "slack/users/oidc_settings.h"
 
 namespace slack::directory {
 namespace {
@@ -24,7 +25,8 @@ constexpr int kMembersPerPage = 200;  // As Slack recommends.
 
 // Single sign-on needs the addresses, which Slack sends only once the app has their scope.
 bool needs_addresses(const AppSettings& settings) {
-  return !settings.oidc.issuer.empty() && settings.oidc.user_claim.empty();
+  return !settings.of<OidcSettings>().issuer.empty() &&
+         settings.of<OidcSettings>().user_claim.empty();
 }
 
 std::string with_addresses_path(const std::string& workspace) { return workspace + "/addresses"; }

@@ -6,6 +6,7 @@
 #include "slack/install/oauth_access.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
+#include "slack/users/oidc_settings.h"
 
 namespace slack::install {
 namespace {
@@ -66,7 +67,8 @@ RouteResponse OAuthFlow::redirect(const RouteRequest& request) {
   std::string url = settings.authorize_url + '?' + form_encode("client_id", settings.client_id);
   // Single sign-on finds users by their e-mail addresses.
   const std::string bot_scopes =
-      scope_list(scopes_.bot) + (settings.oidc.issuer.empty() ? "" : ",users:read.email");
+      scope_list(scopes_.bot) +
+      (settings.of<OidcSettings>().issuer.empty() ? "" : ",users:read.email");
   url += '&' + (purpose.empty() ? form_encode("scope", bot_scopes)
                                 : form_encode("user_scope", scope_list(scopes_.user)));
   url += '&' + form_encode("redirect_uri", callback_url()) + "&state=" + state;

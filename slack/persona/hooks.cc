@@ -5,13 +5,14 @@
 #include "slack/json/value_reader.h"
 #include "slack/persona/follow/report.h"
 #include "slack/persona/follow/source.h"
+#include "slack/persona/model/settings.h"
 
 namespace slack::persona {
 namespace {
 
 void load_persona_section(ValueReader& root, ConfigServices&, AppSettings& app) {
   ValueReader section = root.object("personas");
-  PersonaSettings& personas = app.personas;
+  PersonaSettings& personas = app.of<PersonaSettings>();
   personas.queue_size = section.number_or("queue_size", personas.queue_size, 1, 100'000);
   personas.dead_letter_size =
       section.number_or("dead_letter_size", personas.dead_letter_size, 0, 100'000);
@@ -22,7 +23,7 @@ void load_persona_section(ValueReader& root, ConfigServices&, AppSettings& app) 
 
 template <auto Member>
 void adopt_persona_setting(AppSettings& running, const AppSettings& loaded) {
-  running.personas.*Member = loaded.personas.*Member;
+  running.of<PersonaSettings>().*Member = loaded.of<PersonaSettings>().*Member;
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include "slack/sign_on/oidc_flow.h"
 #include "slack/text/calendar.h"
 #include "slack/text/typed_text.h"
+#include "slack/users/oidc_settings.h"
 
 namespace slack::sign_on {
 namespace {
@@ -26,7 +27,7 @@ constexpr std::array kOidcSettingPaths{"oidc.url",
 
 void load_oidc(ValueReader& root, ConfigServices& services, AppSettings& app) {
   ValueReader section = root.object("oidc");
-  OidcSettings& oidc = app.oidc;
+  OidcSettings& oidc = app.of<OidcSettings>();
   (void)section.has("url");
   (void)section.has("allow_http");
   if (section.present()) oidc.issuer = services.url(section);
@@ -47,7 +48,7 @@ void load_oidc(ValueReader& root, ConfigServices& services, AppSettings& app) {
 }
 
 nlohmann::json copy_oidc(const AppSettings& app) {
-  const OidcSettings& oidc = app.oidc;
+  const OidcSettings& oidc = app.of<OidcSettings>();
   if (oidc.issuer.empty()) return nlohmann::json::object();
   return {{"url", oidc.issuer},
           {"allow_http", oidc.issuer.starts_with("http://")},
@@ -60,9 +61,7 @@ nlohmann::json copy_oidc(const AppSettings& app) {
 Hooks sign_on_hooks() {
   ConfigSection section{.key = "oidc", .load = load_oidc, .copy = copy_oidc};
   for (const char* path : kOidcSettingPaths) {
-    section.settings.push_back({path, [](AppSettings& running, const AppSettings& loaded) {
-                                  running.oidc = loaded.oidc;
-                                }});
+    section.settings.push_back({path, adopt_all<OidcSettings>});
   }
   return {.config_sections = {section}, .requests_max = OidcFlow::kRequestsMax};
 }

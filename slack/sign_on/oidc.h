@@ -8,6 +8,7 @@
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
 #include "slack/feature/settings.h"
+#include "slack/users/oidc_settings.h"
 
 namespace slack::sign_on {
 

@@ -50,8 +50,8 @@ crdt::Result<std::string> user_of_claims(FeatureContext& context, const OidcSett
 }  // namespace
 
 void OidcFlow::serve(const RouteRequest& request, const Respond& respond) {
-  Attempt attempt{context_.settings().oidc, std::string(cookie_in(request.cookies, kFlowCookie)),
-                  respond};
+  Attempt attempt{context_.settings().of<OidcSettings>(),
+                  std::string(cookie_in(request.cookies, kFlowCookie)), respond};
   if (attempt.settings.issuer.empty()) {
     return respond(web_page(404, "Single sign-on is not set up",
                             "An operator must configure oidc on this peer."));

@@ -12,6 +12,7 @@
 #include "slack/feature/context.h"
 #include "slack/feature/route.h"
 #include "slack/sign_on/oidc.h"
+#include "slack/users/oidc_settings.h"
 
 namespace slack::sign_on {
 

@@ -105,7 +105,7 @@ class EndpointFeature final : public Feature {
  private:
   // Adopts reloaded settings. Returns false if the endpoint is gone or its ledger is corrupt.
   bool refresh(FeatureContext& context) {
-    const auto& endpoints = context.settings().webhooks;
+    const auto& endpoints = context.settings().of<WebhookEndpoints>();
     const auto endpoint = std::ranges::find(endpoints, name_, &WebhookEndpoint::name);
     if (endpoint == endpoints.end()) return false;
     Pipeline& pipeline = *pipeline_;

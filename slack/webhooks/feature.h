@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "slack/feature/feature.h"
+#include "slack/webhooks/settings.h"
 #include "slack/work/outbox.h"
 
 namespace slack::webhooks {

@@ -11,6 +11,7 @@
 #include "slack/text/typed_text.h"
 #include "slack/webhooks/feature.h"
 #include "slack/webhooks/message.h"
+#include "slack/webhooks/settings.h"
 #include "slack/work/outbox.h"
 #include "slack/work/webhook_signature.h"
 
@@ -58,7 +59,7 @@ void load_webhook(ValueReader& section, ConfigServices& services,
 void load_webhooks(ValueReader& root, ConfigServices& services, AppSettings& app) {
   std::vector<ValueReader> list = root.list("webhooks");
   if (list.size() > kEndpointsMax) root.fail("webhooks", "expected at most 16 webhooks");
-  for (ValueReader& section : list) load_webhook(section, services, app.webhooks);
+  for (ValueReader& section : list) load_webhook(section, services, app.of<WebhookEndpoints>());
 }
 
 Findings check_webhook_listing(const nlohmann::json& listing) {
@@ -92,12 +93,10 @@ Findings check_webhook_listing(const nlohmann::json& listing) {
 }  // namespace
 
 Hooks webhook_hooks() {
-  const auto adopt = [](AppSettings& running, const AppSettings& loaded) {
-    running.webhooks = loaded.webhooks;
-  };
-  return {.config_sections = {{"webhooks", load_webhooks, {{"webhooks", adopt}}}},
-          .health_checks = {{"/api/v1/webhooks", check_webhook_listing}},
-          .requests_max = kEndpointsMax * work::kRequestsInFlightMax};
+  return {
+      .config_sections = {{"webhooks", load_webhooks, {{"webhooks", adopt_all<WebhookEndpoints>}}}},
+      .health_checks = {{"/api/v1/webhooks", check_webhook_listing}},
+      .requests_max = kEndpointsMax * work::kRequestsInFlightMax};
 }
 
 }  // namespace slack::webhooks

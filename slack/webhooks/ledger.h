@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "slack/feature/context.h"
+#include "slack/webhooks/settings.h"
 
 namespace slack::webhooks {
 

@@ -6,6 +6,7 @@
 
 #include "slack/text/calendar.h"
 #include "slack/webhooks/ledger.h"
+#include "slack/webhooks/settings.h"
 #include "slack/work/ledger.h"
 
 namespace slack::webhooks {
@@ -48,7 +49,7 @@ RouteResponse list_endpoints(FeatureContext& context,
     const bool in_use = context.now().wall < status.written_at + 2 * work::kStatusRefresh;
     if (in_use) statuses[name] = std::move(status);
   }
-  for (const WebhookEndpoint& endpoint : context.settings().webhooks) {
+  for (const WebhookEndpoint& endpoint : context.settings().of<WebhookEndpoints>()) {
     work::DestinationStatus& status = statuses[endpoint.name] =
         work::Ledger(context, ledger_key(endpoint.name)).status();
     status.host = host_of(endpoint);

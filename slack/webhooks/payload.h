@@ -7,6 +7,7 @@
 #include "slack/feature/settings.h"
 #include "slack/incident/settings/settings.h"
 #include "slack/webhooks/message.h"
+#include "slack/webhooks/settings.h"
 
 namespace slack::webhooks {
 

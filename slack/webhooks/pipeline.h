@@ -6,6 +6,7 @@
 #include "slack/incident/settings/store.h"
 #include "slack/webhooks/ledger.h"
 #include "slack/webhooks/message.h"
+#include "slack/webhooks/settings.h"
 #include "slack/webhooks/subscription_start.h"
 #include "slack/work/outbox.h"
 

@@ -8,6 +8,7 @@
 
 #include "node/config/config.h"
 #include "node/os/text_file.h"
+#include "slack/users/oidc_settings.h"
 #include "tests/cluster/roster_cluster.h"
 
 namespace {
@@ -206,7 +207,7 @@ TEST(RosterCluster, AJoinerGetsTheSettingsForSingleSignOn) {
   const CommandResult joined = cluster.join("b", cluster.invite());
   ASSERT_EQ(joined.code, 0) << joined.output;
   const std::string config = cluster.dir("b") + "/config.json";
-  EXPECT_EQ(node::load_config(config).value().replica.app.oidc,
+  EXPECT_EQ(node::load_config(config).value().replica.app.of<slack::OidcSettings>(),
             (slack::OidcSettings{"https://id.test", "muster", "hush", "slack_id", false}));
   EXPECT_THAT(node::read_text_file(config).value().text, Not(HasSubstr("hush")));
 }

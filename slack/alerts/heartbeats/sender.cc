@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/alerts/heartbeats/settings.h"
 #include "slack/json/value_reader.h"
 
 namespace slack::alerts {
@@ -12,17 +13,19 @@ constexpr std::chrono::seconds kFailedBeatPause{10};
 
 void load_heartbeat_settings(ValueReader& root, ConfigServices& services, AppSettings& app) {
   ValueReader section = root.object("heartbeat");
+  auto& settings = app.of<HeartbeatSettings>();
   (void)section.has("url");
   (void)section.has("allow_http");
-  if (section.present()) app.heartbeat.url = services.url(section);
-  app.heartbeat.every = section.seconds_or("every_seconds", app.heartbeat.every, 1, 86'400);
+  if (section.present()) settings.url = services.url(section);
+  settings.every = section.seconds_or("every_seconds", settings.every, 1, 86'400);
   section.refuse_unknown();
 }
 
 nlohmann::json copy_heartbeat_settings(const AppSettings& app) {
-  if (app.heartbeat.url.empty()) return nlohmann::json::object();
-  nlohmann::json out{{"url", app.heartbeat.url}, {"every_seconds", app.heartbeat.every.count()}};
-  if (app.heartbeat.url.starts_with("http://")) out["allow_http"] = true;
+  const auto& settings = app.of<HeartbeatSettings>();
+  if (settings.url.empty()) return nlohmann::json::object();
+  nlohmann::json out{{"url", settings.url}, {"every_seconds", settings.every.count()}};
+  if (settings.url.starts_with("http://")) out["allow_http"] = true;
   return out;
 }
 
@@ -32,15 +35,13 @@ ConfigSection heartbeat_config_section() {
   ConfigSection section{
       .key = "heartbeat", .load = load_heartbeat_settings, .copy = copy_heartbeat_settings};
   for (const char* path : {"heartbeat.url", "heartbeat.allow_http", "heartbeat.every_seconds"}) {
-    section.settings.push_back({path, [](AppSettings& running, const AppSettings& loaded) {
-                                  running.heartbeat = loaded.heartbeat;
-                                }});
+    section.settings.push_back({path, adopt_all<HeartbeatSettings>});
   }
   return section;
 }
 
 std::optional<crdt::Instant> HeartbeatSender::tick() {
-  const HeartbeatSettings& settings = context_.settings().heartbeat;
+  const HeartbeatSettings& settings = context_.settings().of<HeartbeatSettings>();
   if (settings.url.empty() || running_) return std::nullopt;
   const crdt::Instant now = context_.now().steady;
   const std::chrono::seconds pause =

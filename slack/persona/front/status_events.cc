@@ -5,6 +5,7 @@
 #include "slack/feature/token_store.h"
 #include "slack/json/json_reader.h"
 #include "slack/persona/model/profile.h"
+#include "slack/persona/model/settings.h"
 
 namespace slack::persona {
 namespace {
@@ -52,8 +53,8 @@ Overload record_user_change(FeatureContext& context, PersonaStore& store, const 
       user->mode == Mode::kActive && sighting.time >= latest.time && sighting.emoji != latest.emoji;
   Admission admission{user->request.queue};  // A newer request takes the place of an older one.
   if (is_request && admission.queue == Queue::kNone) {
-    admission = admit_request(store.directory(), context.settings().personas, account.installation,
-                              callback.retry);
+    admission = admit_request(store.directory(), context.settings().of<PersonaSettings>(),
+                              account.installation, callback.retry);
   }
   if (admission.overload != Overload::kNone) {
     const bool dropped = admission.overload == Overload::kNoRetry;

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "slack/persona/model/settings.h"
+
 namespace slack::persona {
 namespace {
 
@@ -58,7 +60,8 @@ Applier::Progress& Applier::progress_of(const Account& account) {
   const auto [entry, added] = progress_.try_emplace(account);
   if (added) {
     // Spreads the users over the first period.
-    const std::chrono::milliseconds period = bench_.context.settings().personas.sweep_every;
+    const std::chrono::milliseconds period =
+        bench_.context.settings().of<PersonaSettings>().sweep_every;
     const auto offset =
         bench_.context.unique_id().low % static_cast<std::uint64_t>(period.count() + 1);
     entry->second.sweep_at = bench_.now() + std::chrono::milliseconds(offset);
@@ -107,7 +110,8 @@ void Applier::read(const Turn& turn, std::string_view lane) {
   if (sweep) bench_.agenda.pause(account, lane, kSweepPause);
   calls_.read(turn, sweep, progress.read, [this, account, sweep, &progress](bool succeeded) {
     if (progress.read.failures == 0)
-      progress.sweep_at = bench_.now() + bench_.context.settings().personas.sweep_every;
+      progress.sweep_at =
+          bench_.now() + bench_.context.settings().of<PersonaSettings>().sweep_every;
     if (succeeded && !sweep) progress.fresh_until = bench_.now() + kFreshFor;
     bench_.agenda.wake(account, kStatusLane);
   });

@@ -4,6 +4,7 @@
 
 #include "slack/oncall/roster.h"
 #include "slack/persona/model/picture_document.h"
+#include "slack/persona/model/settings.h"
 
 namespace slack::persona {
 
@@ -78,7 +79,7 @@ void Worker::finish_request(const Turn& turn) {
 }
 
 void Worker::refill_queues() {
-  const std::size_t room = bench_.context.settings().personas.queue_size;
+  const std::size_t room = bench_.context.settings().of<PersonaSettings>().queue_size;
   for (const Account& account : bench_.store.directory().refill_candidates(room)) {
     if (!bench_.agenda.owns(account.installation)) continue;
     bench_.store.update(account, [](User& user) {

@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "slack/persona/model/settings.h"
 #include "tests/node/config/fixture.h"
 #include "tests/support/manual.h"
 #include "tests/support/places.h"
@@ -100,9 +101,9 @@ TEST_F(ConfigKeys, AdoptsEverySettingThatReloads) {
   EXPECT_EQ(config.disk_reserve_bytes, 4U);
   EXPECT_EQ(config.log, (node::LogConfig{node::Level::kDebug, node::LogFormat::kText, path("log"),
                                          6000, 7, true}));
-  EXPECT_EQ(config.replica.app.personas.queue_size, 8U);
-  EXPECT_EQ(config.replica.app.personas.dead_letter_size, 9U);
-  EXPECT_EQ(config.replica.app.personas.sweep_every.count(), 10);
+  EXPECT_EQ(config.replica.app.of<slack::PersonaSettings>().queue_size, 8U);
+  EXPECT_EQ(config.replica.app.of<slack::PersonaSettings>().dead_letter_size, 9U);
+  EXPECT_EQ(config.replica.app.of<slack::PersonaSettings>().sweep_every.count(), 10);
   EXPECT_FALSE(config.telemetry.csv);
   EXPECT_TRUE(config.telemetry.disabled[node::metric_index(slack::Metric::kDatastoreSize)]);
   EXPECT_EQ(config.telemetry.spool_bytes_max, 2'000'000U);

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "node/config/keys.h"
+#include "slack/users/oidc_settings.h"
 #include "tests/node/config/fixture.h"
 
 namespace {
@@ -17,10 +18,10 @@ class ConfigOidc : public tests::ConfigTest {
 };
 
 TEST_F(ConfigOidc, IsOffUnlessConfiguredAndTrustsNoAddressByDefault) {
-  EXPECT_EQ(load().value().replica.app.oidc,
+  EXPECT_EQ(load().value().replica.app.of<slack::OidcSettings>(),
             (slack::OidcSettings{"https://id.test/Realm/", "muster", "hush", "", false}));
   config_json.erase("oidc");
-  EXPECT_EQ(load().value().replica.app.oidc, slack::OidcSettings{});
+  EXPECT_EQ(load().value().replica.app.of<slack::OidcSettings>(), slack::OidcSettings{});
 }
 
 TEST_F(ConfigOidc, ErrorsNameTheKeyAndTheCauseButNoSecret) {
@@ -54,7 +55,7 @@ TEST_F(ConfigOidc, ReloadsANewSecretAndCanBeTurnedOffAndOn) {
     const node::ConfigUpdate update = node::plan_update(running, load().value());
     EXPECT_THAT(update.restart_needed, testing::IsEmpty());
     running = update.config;
-    return running.replica.app.oidc;
+    return running.replica.app.of<slack::OidcSettings>();
   };
   write("oidc-secret", "rotated");
   EXPECT_EQ(reloaded().client_secret, "rotated");

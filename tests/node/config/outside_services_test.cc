@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "node/config/keys.h"
+#include "slack/alerts/heartbeats/settings.h"
 #include "slack/oncall/provider_settings.h"
 #include "tests/node/config/fixture.h"
 
@@ -23,7 +24,8 @@ TEST_F(ConfigOutsideServices, BothReloadWithoutARestart) {
   EXPECT_EQ(
       running.replica.app.of<slack::oncall::PagingSettings>().section("pagerduty").more.at("shop"),
       "key-1");
-  EXPECT_EQ(running.replica.app.heartbeat.url, "http://127.0.0.1:9/ping?key=1");
+  EXPECT_EQ(running.replica.app.of<slack::HeartbeatSettings>().url,
+            "http://127.0.0.1:9/ping?key=1");
   write("shop-key", "key-2");
   config_json["heartbeat"]["every_seconds"] = 5;
   const node::ConfigUpdate update = node::plan_update(running, load().value());
@@ -33,7 +35,7 @@ TEST_F(ConfigOutsideServices, BothReloadWithoutARestart) {
                 .section("pagerduty")
                 .more.at("shop"),
             "key-2");
-  EXPECT_EQ(update.config.replica.app.heartbeat.every.count(), 5);
+  EXPECT_EQ(update.config.replica.app.of<slack::HeartbeatSettings>().every.count(), 5);
 }
 
 TEST_F(ConfigOutsideServices, NamesWhatIsWrong) {

@@ -1,6 +1,7 @@
 // The settings for OAuth, personas, metrics and S3.
 #include <gmock/gmock.h>
 
+#include "slack/persona/model/settings.h"
 #include "tests/node/config/fixture.h"
 
 namespace {
@@ -91,10 +92,10 @@ TEST_F(ConfigSections, ReadsPersonaAndMetricSettings) {
                              {"allow_private_addresses", true}};
   config_json["metrics"] = {{"csv", false}, {"event_parsing_latency", false}};
   const node::Config config = load().value();
-  EXPECT_EQ(config.replica.app.personas.queue_size, 10U);
-  EXPECT_EQ(config.replica.app.personas.dead_letter_size, 11U);
-  EXPECT_EQ(config.replica.app.personas.sweep_every.count(), 12);
-  EXPECT_TRUE(config.replica.app.personas.allow_private_addresses);
+  EXPECT_EQ(config.replica.app.of<slack::PersonaSettings>().queue_size, 10U);
+  EXPECT_EQ(config.replica.app.of<slack::PersonaSettings>().dead_letter_size, 11U);
+  EXPECT_EQ(config.replica.app.of<slack::PersonaSettings>().sweep_every.count(), 12);
+  EXPECT_TRUE(config.replica.app.of<slack::PersonaSettings>().allow_private_addresses);
   EXPECT_FALSE(config.telemetry.csv);
   EXPECT_EQ(config.telemetry.disabled,
             node::MetricSet().set(node::metric_index(slack::Metric::kEventParsing)));

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "node/config/keys.h"
+#include "slack/webhooks/settings.h"
 #include "tests/node/config/fixture.h"
 
 namespace {
@@ -20,15 +21,18 @@ TEST_F(ConfigWebhooks, LoadsAnEndpointAndAdoptsARotation) {
   const node::Config running = load().value();
   slack::WebhookEndpoint expected{
       "tickets", "https://tracker.test/in/?key=a@b", {std::string(24, '\0')}, {"followup.*"}};
-  EXPECT_THAT(running.replica.app.webhooks, testing::ElementsAre(expected));
+  EXPECT_THAT(running.replica.app.of<slack::WebhookEndpoints>(), testing::ElementsAre(expected));
 
   write("old-secret", std::string(32, '/'));
   const node::ConfigUpdate update = node::plan_update(running, load().value());
   expected.secrets.emplace_back(24, '\xff');
   EXPECT_THAT(update.adopted, testing::ElementsAre("webhooks"));
-  EXPECT_THAT(update.config.replica.app.webhooks, testing::ElementsAre(expected));
+  EXPECT_THAT(update.config.replica.app.of<slack::WebhookEndpoints>(),
+              testing::ElementsAre(expected));
   config_json.erase("webhooks");
-  EXPECT_TRUE(node::plan_update(running, load().value()).config.replica.app.webhooks.empty());
+  EXPECT_TRUE(node::plan_update(running, load().value())
+                  .config.replica.app.of<slack::WebhookEndpoints>()
+                  .empty());
 }
 
 TEST_F(ConfigWebhooks, NamesWhatIsWrongWithoutQuotingSecrets) {

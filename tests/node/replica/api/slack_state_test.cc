@@ -1,4 +1,5 @@
 // What a console learns about an outage of Slack.
+#include "slack/webhooks/settings.h"
 #include "tests/node/replica/api/client.h"
 #include "tests/node/replica/webhooks/receiver.h"
 
@@ -37,7 +38,9 @@ TEST(ApiSlackState, EveryPeerReportsAnOutageAndWhatWaitsForItsEnd) {
 }
 
 TEST(ApiSlackState, WebhooksDoNotWaitForSlack) {
-  ApiTeam team([](slack::AppSettings& app) { app.webhooks = {webhooks::endpoint_named("hook")}; });
+  ApiTeam team([](slack::AppSettings& app) {
+    app.of<slack::WebhookEndpoints>() = {webhooks::endpoint_named("hook")};
+  });
   team.declare({{"title", "Before"}});
   team.run(20s);
   team.outage = true;

@@ -1,6 +1,7 @@
 // From a status event to the profile, and back to the user's own name and photo.
 #include <gmock/gmock.h>
 
+#include "slack/persona/model/settings.h"
 #include "tests/node/replica/app/world.h"
 
 namespace tests::app {
@@ -164,7 +165,7 @@ TEST_F(PersonaApply, StaysWithinSlacksLimitsWhenAUserKeepsSwitching) {
 }
 
 TEST(PersonaSweep, RetriesARefusedRestore) {
-  World world([](auto& app) { app.personas.sweep_every = 30s; });
+  World world([](slack::AppSettings& app) { app.of<slack::PersonaSettings>().sweep_every = 30s; });
   world.enroll();
   world.status(":palm_tree:");
   world.slack.refuse("users.setPhoto", "bad_image");
@@ -177,7 +178,7 @@ TEST(PersonaSweep, RetriesARefusedRestore) {
 }
 
 TEST(PersonaSweep, RepairsAMissedEventAndOtherwiseWritesNothing) {
-  World world([](auto& app) { app.personas.sweep_every = 30s; });
+  World world([](slack::AppSettings& app) { app.of<slack::PersonaSettings>().sweep_every = 30s; });
   world.enroll();
   const auto before = world.get("/status").at("log_head");
   world.run(60s);

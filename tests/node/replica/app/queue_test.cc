@@ -1,6 +1,7 @@
 // The request queue and the dead-letter queue, with ten places each.
 #include <gmock/gmock.h>
 
+#include "slack/persona/model/settings.h"
 #include "tests/node/replica/app/world.h"
 
 namespace tests::app {
@@ -11,7 +12,10 @@ using namespace std::chrono_literals;
 // Slack holds back all names, and users 0 to 9 fill the request queue.
 struct PersonaQueue : testing::Test, World {
   PersonaQueue()
-      : World([](auto& app) { app.personas.queue_size = app.personas.dead_letter_size = 10; }) {
+      : World([](slack::AppSettings& app) {
+          app.of<slack::PersonaSettings>().queue_size =
+              app.of<slack::PersonaSettings>().dead_letter_size = 10;
+        }) {
     for (int i = 0; i <= 20; ++i) enroll(user(i));
     rate_limited = "users.profile.set";
     for (int i = 0; i < 10; ++i) EXPECT_EQ(send(event(i), i % 3).status, 200);

@@ -4,6 +4,7 @@
 
 #include "crdt/repository/keyspace.h"
 #include "node/os/time_zone.h"
+#include "slack/persona/model/settings.h"
 
 namespace tests::app {
 
@@ -31,7 +32,7 @@ ReplicaCluster::Options World::options(const std::function<void(slack::AppSettin
     config.app = {slack.setup().client_id, slack.setup().client_secret, "https://muster.test"};
     config.utc_offset = node::utc_offset_of;
     config.app.console_url = "https://console.test";
-    config.app.personas.sweep_every = 24h * 365;
+    config.app.of<slack::PersonaSettings>().sweep_every = 24h * 365;
     if (configure) configure(config.app);
   };
   options.slack = [this](std::size_t, const node::ApiCall& call) -> node::ApiAnswer {

@@ -1,6 +1,7 @@
 // Heartbeats that Muster expects, and the one that it sends.
 #include "tests/node/replica/paging/pager.h"
 
+#include "slack/alerts/heartbeats/settings.h"
 #include "slack/alerts/hooks.h"
 
 namespace tests::paging {
@@ -123,7 +124,7 @@ TEST(Heartbeats, AnEditKeepsTheAlertAndDeletingResolvesIt) {
 
 TEST(Heartbeats, EveryWorkingPeerSendsItsOwnAndKeepsTheUrlOutOfTheLog) {
   Pager team(json::object(), [](slack::AppSettings& app) {
-    app.heartbeat = {"https://monitor.test/secret", 20s};
+    app.of<slack::HeartbeatSettings>() = {"https://monitor.test/secret", 20s};
   });
   const auto accepted_from = [&](std::size_t peer) {
     return std::ranges::count_if(

@@ -5,12 +5,13 @@
 
 #include "slack/text/base64.h"
 #include "slack/text/form.h"
+#include "slack/users/oidc_settings.h"
 
 namespace tests::sign_in {
 namespace {
 
 void add_identity_provider(slack::AppSettings& app) {
-  app.oidc = {"https://id.test", "muster", "oidc-secret"};
+  app.of<slack::OidcSettings>() = {"https://id.test", "muster", "oidc-secret"};
 }
 
 std::string decoded_mail(std::string mail) {

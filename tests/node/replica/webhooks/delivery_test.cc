@@ -6,6 +6,7 @@
 
 #include "slack/chat/feature.h"
 #include "slack/webhooks/feature.h"
+#include "slack/webhooks/settings.h"
 #include "tests/node/replica/webhooks/receiver.h"
 #include "tests/support/store_view.h"
 
@@ -26,7 +27,7 @@ struct Site {
   explicit Site(const Endpoints& endpoints = {endpoint_named("hook")},
                 const std::function<void(std::size_t, node::ReplicaConfig&)>& adjust = {})
       : cluster(3, 1, {.configure = [&](std::size_t peer, node::ReplicaConfig& config) {
-                  config.app.webhooks = endpoints;
+                  config.app.of<slack::WebhookEndpoints>() = endpoints;
                   config.app.console_url = "https://muster.test";
                   if (adjust) adjust(peer, config);
                   configs.push_back(config);
@@ -50,7 +51,7 @@ struct Site {
   }
   void reload(const Endpoints& endpoints) {
     for (std::size_t peer = 0; peer < 3; ++peer) {
-      configs[peer].app.webhooks = endpoints;
+      configs[peer].app.of<slack::WebhookEndpoints>() = endpoints;
       cluster.driver(peer).reconfigure(configs[peer]);
     }
     hook.run(5s);
@@ -74,7 +75,7 @@ struct Site {
 std::function<void(std::size_t, node::ReplicaConfig&)> with_limits(
     slack::work::OutboxPolicy limits) {
   return [limits](std::size_t, node::ReplicaConfig& config) {
-    config.make_features = [limits, endpoints = config.app.webhooks] {
+    config.make_features = [limits, endpoints = config.app.of<slack::WebhookEndpoints>()] {
       slack::Features features;
       slack::chat::add_features(features, nullptr);
       slack::webhooks::add_features(features, endpoints, limits);
@@ -222,7 +223,7 @@ TEST(Webhooks, WaitingEventsSurviveARestartOfAllPeers) {
 TEST(Webhooks, OnlyAPeerThatHasTheEndpointOwnsItAndEveryPeerListsIt) {
   for (std::size_t only = 0; only < 3; ++only) {
     Site site({endpoint_named("hook")}, [only](std::size_t peer, node::ReplicaConfig& config) {
-      if (peer != only) config.app.webhooks.clear();
+      if (peer != only) config.app.of<slack::WebhookEndpoints>().clear();
     });
     site.fail_with({500});
     EXPECT_EQ(site.find_owner(), only);
@@ -239,7 +240,7 @@ TEST(Webhooks, OnlyAPeerThatHasTheEndpointOwnsItAndEveryPeerListsIt) {
 TEST(Webhooks, APeerSendsWhatTheOwnersFilterLacks) {
   Site site({endpoint_named("hook", {"task.added"})});
   const std::size_t other = (site.find_owner() + 1) % 3;
-  site.configs[other].app.webhooks[0].events = {"task.*"};
+  site.configs[other].app.of<slack::WebhookEndpoints>()[0].events = {"task.*"};
   site.cluster.driver(other).reconfigure(site.configs[other]);
   site.ir("1 !done");
   site.hook.run(125s);

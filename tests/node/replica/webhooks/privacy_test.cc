@@ -1,4 +1,5 @@
 // Webhooks on replicas that call the fake Slack.
+#include "slack/webhooks/settings.h"
 #include "tests/node/replica/incident/team.h"
 #include "tests/node/replica/webhooks/receiver.h"
 
@@ -9,8 +10,8 @@ struct HookedWorld : app::World {
   HookedWorld()
       : World([](slack::AppSettings& app) {
           const std::vector<std::string> types{"incident.declared", "task.added"};
-          app.webhooks = {webhooks::endpoint_named("hook", types, false),
-                          webhooks::endpoint_named("trusted", types, true)};
+          app.of<slack::WebhookEndpoints>() = {webhooks::endpoint_named("hook", types, false),
+                                               webhooks::endpoint_named("trusted", types, true)};
         }) {
     slack.users().add({"U1", "Ann"});
   }
@@ -67,7 +68,8 @@ TEST(WebhookPrivacy, DeliveryGoesOnWhileSlackIsDown) {
   std::optional<ReplicaCluster> cluster;
   ReplicaCluster::Options options;
   options.configure = [](std::size_t, node::ReplicaConfig& config) {
-    config.app.webhooks = {webhooks::endpoint_named("hook", {"task.added"}, false)};
+    config.app.of<slack::WebhookEndpoints>() = {
+        webhooks::endpoint_named("hook", {"task.added"}, false)};
   };
   options.slack = [&](std::size_t, const node::ApiCall& call) -> node::ApiAnswer {
     if (down) return {.call = call.call, .unsent = true};
