@@ -16,8 +16,9 @@ namespace node {
 namespace {
 
 crdt::Result<void> plan_key(const std::string& key, const std::string& path,
-                            const nlohmann::json& value, const StoredSettings& stored,
+                            const nlohmann::json& given, const StoredSettings& stored,
                             ApplyPlan& plan) {
+  const nlohmann::json value = slack::app_hooks().respelled(key, given);
   if (!value.is_null()) {
     if (const auto valid = check_config_value(key, slack::json_text(value)); !valid) {
       const std::string& message = valid.error().message;

@@ -4,8 +4,8 @@
 #include <boost/algorithm/string/join.hpp>
 #include <chrono>
 
+#include "crdt/base/duration.h"
 #include "node/core/display_text.h"
-#include "slack/incident/view/phrases.h"
 
 namespace node::fields {
 
@@ -57,7 +57,7 @@ std::string peers_subject(const Names& names, std::string_view one, std::string_
 
 std::string seconds_text(std::uint64_t seconds) {
   constexpr std::uint64_t kSecondsMax = std::uint64_t{1} << 40;  // Fits in microseconds.
-  return slack::incident::duration_text(std::chrono::seconds(std::min(seconds, kSecondsMax)));
+  return crdt::duration_text(std::chrono::seconds(std::min(seconds, kSecondsMax)));
 }
 
 }  // namespace node::fields

@@ -5,29 +5,17 @@
 #include <optional>
 #include <string_view>
 
+#include "crdt/base/duration.h"
 #include "crdt/base/parse_integer.h"
 
 namespace node {
-namespace {
-
-std::optional<std::chrono::milliseconds> duration_in(std::string_view text) {
-  const bool millis = text.ends_with("ms");
-  if (!millis && !text.ends_with('s')) return {};
-  const auto count =
-      crdt::parse_integer<std::uint64_t>(text.substr(0, text.size() - (millis ? 2 : 1)));
-  const auto most = static_cast<std::uint64_t>(WriteConcern::kTimeoutMax.count());
-  if (!count || *count > most) return {};
-  const std::chrono::milliseconds time(*count * (millis ? 1 : 1'000));
-  return time > WriteConcern::kTimeoutMax ? std::nullopt : std::optional(time);
-}
-
-}  // namespace
 
 crdt::Result<std::chrono::milliseconds> parse_timeout(const slack::Form& query,
                                                       std::chrono::milliseconds otherwise) {
   if (query.at("timeout").empty()) return otherwise;
-  if (const auto time = duration_in(query.at("timeout"))) return *time;
-  return crdt::Error("timeout must be a duration such as 500ms or 2s, up to 60s");
+  const auto time = crdt::parse_duration(query.at("timeout"));
+  if (time && *time <= WriteConcern::kTimeoutMax) return *time;
+  return crdt::Error("timeout must be a duration such as 500ms or 2s, up to 1m");
 }
 
 crdt::Result<WriteConcern> parse_write_concern(const slack::Form& query, std::size_t cluster) {

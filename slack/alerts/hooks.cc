@@ -12,6 +12,7 @@
 #include "slack/incident/hooks.h"
 #include "slack/json/json_reader.h"
 #include "slack/oncall/review.h"
+#include "slack/oncall/values.h"
 #include "slack/text/comma_list.h"
 #include "slack/text/typed_text.h"
 
@@ -227,6 +228,7 @@ Hooks alert_hooks() {
                           {.key = kHeartbeatKeys,
                            .validate = validate_named<read_heartbeat>,
                            .read = read_heartbeat,
+                           .respell = oncall::respell_delays,
                            .section = "heartbeats",
                            .count_max = kHeartbeatsMax,
                            .review = review_constant_severities}},

@@ -41,6 +41,13 @@ bool Hooks::is_private(std::string_view key) const {
   });
 }
 
+nlohmann::json Hooks::respelled(std::string_view key, nlohmann::json value) const {
+  for (const SharedKey& shared : shared_keys) {
+    if (shared.covers(key) && shared.respell != nullptr) shared.respell(value);
+  }
+  return value;
+}
+
 crdt::Result<void> Hooks::validate(std::string_view key, std::string_view json) const {
   for (const SharedKey& shared : shared_keys) {
     if (shared.covers(key)) return shared.validate(key.substr(shared.key.size()), json);

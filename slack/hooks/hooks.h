@@ -67,6 +67,8 @@ struct SharedKey {
   // Reads a stored value as the feature does, so that `doctor` can report what is skipped. Unset
   // if the feature reports that itself.
   ReadValue read{};
+  // Rewrites input, before it is checked, to an equivalent form that earlier releases can read.
+  void (*respell)(nlohmann::json& value) = nullptr;
   std::string_view section{};  // Its key in a file for `muster apply`, if it has one.
   std::size_t count_max = 0;   // Of a family's keys.
   // Adds warnings about valid values that will not work as intended.
@@ -150,6 +152,7 @@ struct Hooks {
   // Whether a feature lists the shared key.
   [[nodiscard]] bool reads(std::string_view key) const;
   [[nodiscard]] bool is_private(std::string_view key) const;
+  [[nodiscard]] nlohmann::json respelled(std::string_view key, nlohmann::json value) const;
   // Checks the value of a shared key. Accepts any value for a key that no feature lists.
   [[nodiscard]] crdt::Result<void> validate(std::string_view key, std::string_view json) const;
   // Returns why each part of a shared key's stored value is skipped.

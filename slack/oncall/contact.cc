@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/duration.h"
 #include "slack/oncall/provider.h"
 #include "slack/oncall/values.h"
 #include "slack/text/comma_list.h"
@@ -51,7 +52,7 @@ nlohmann::json to_json(const std::vector<Contact>& contacts) {
     list.push_back(
         {{contact.provider->name,
           contact.address.empty() ? nlohmann::json(true) : nlohmann::json(contact.address)},
-         {"after", delay_text(contact.after)}});
+         {"after", crdt::compact_duration(contact.after)}});
   }
   return list;
 }

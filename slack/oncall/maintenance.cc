@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crdt/base/duration.h"
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
 #include "slack/json/json_reader.h"
@@ -96,7 +97,7 @@ Window read_window(const ValueReader& body, crdt::WallTime now) {
   }
   if (window.end <= window.start) body.fail("the end must be after the start, and in the future");
   if (window.end - window.start > kWindowLengthMax) {
-    body.fail("a window lasts at most " + delay_text(kWindowLengthMax));
+    body.fail("a window lasts at most " + crdt::compact_duration(kWindowLengthMax));
   }
   return window;
 }

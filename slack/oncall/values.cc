@@ -1,12 +1,13 @@
 #include "slack/oncall/values.h"
 
+#include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdint>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string_view>
 
+#include "crdt/base/duration.h"
 #include "slack/feature/shared_config.h"
 #include "slack/ids/person_id.h"
 #include "slack/text/calendar.h"
@@ -17,29 +18,14 @@ namespace {
 constexpr std::size_t kPatternsMax = 50;
 constexpr std::size_t kPatternCharsMax = 200;
 
-struct DelayUnit {
-  std::string_view name;  // Any start of it, or of its plural, is accepted.
-  std::int64_t seconds;
-};
-
-constexpr std::array<DelayUnit, 4> kDelayUnits{
-    {{"days", 86'400}, {"hours", 3'600}, {"minutes", 60}, {"seconds", 1}}};
-
-std::optional<std::chrono::seconds> parse_delay(std::string_view text) {
-  if (text == "0") return std::chrono::seconds(0);
-  std::chrono::seconds total{0};
-  do {
-    std::uint32_t count = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
-    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
-    const std::string_view name = text.substr(0, text.find_first_of("0123456789"));
-    text.remove_prefix(name.size());
-    const auto* unit = std::ranges::find_if(
-        kDelayUnits, [&](const DelayUnit& one) { return one.name.starts_with(name); });
-    if (error != std::errc{} || name.empty() || unit == kDelayUnits.end()) return std::nullopt;
-    total += std::chrono::seconds(count * unit->seconds);
-  } while (!text.empty());
-  return total;
+// Release 0.3.0 knows only these units and the starts of their names.
+bool has_only_released_units(const std::string& text) {
+  const auto size_of = [](std::string_view unit) -> std::int64_t {
+    return std::ranges::any_of(
+        std::array<std::string_view, 4>{"days", "hours", "minutes", "seconds"},
+        [&](std::string_view name) { return name.starts_with(unit); });
+  };
+  return text == "0" || crdt::parse_amount(text, size_of, 1).has_value();
 }
 
 }  // namespace
@@ -63,23 +49,24 @@ crdt::WallTime read_instant(const ValueReader& value) {
 
 std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds min,
                                 std::chrono::seconds max) {
-  std::string text = to_lower(value.text(1, 40));
-  std::erase(text, ' ');
-  const auto delay = parse_delay(text);
+  const auto delay = crdt::parse_whole<std::chrono::seconds>(value.text(1, 40));
   if (delay && *delay >= min && *delay <= max) return *delay;
-  value.fail("expected a duration from " + delay_text(min) + " to " + delay_text(max) +
-             R"(, such as "10m" or "1h30m")");
+  value.fail("expected a duration from " + crdt::compact_duration(min) + " to " +
+             crdt::compact_duration(max) + R"(, such as "10m" or "1h30m")");
   return min;
 }
 
-std::string delay_text(std::chrono::seconds delay) {
-  std::string text;
-  std::int64_t left = delay.count();
-  for (const DelayUnit& unit : kDelayUnits) {
-    if (left >= unit.seconds) text.append(std::to_string(left / unit.seconds)) += unit.name.front();
-    left %= unit.seconds;
+void respell_delays(nlohmann::json& value) {
+  constexpr std::array<std::string_view, 5> kKeys{"ack_timeout", "after", "every", "grace", "wait"};
+  if (!value.is_structured()) return;
+  for (auto item = value.begin(); item != value.end(); ++item) {
+    const std::string key = value.is_object() ? item.key() : "";
+    if (key != "labels") respell_delays(*item);
+    if (!item->is_string() || std::ranges::count(kKeys, key) == 0) continue;
+    const std::string text(trim(item->get_ref<const std::string&>()));
+    const auto delay = crdt::parse_whole<std::chrono::seconds>(text);
+    if (delay && !has_only_released_units(text)) *item = crdt::compact_duration(*delay);
   }
-  return text.empty() ? "0s" : text;
 }
 
 LabelPatterns read_label_patterns(const ValueReader& value) {

@@ -21,8 +21,9 @@ inline constexpr crdt::WallTime kLatestTime{std::chrono::seconds(4'102'444'800)}
 // Reads a text such as "90s" or "1h30m".
 [[nodiscard]] std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds min,
                                               std::chrono::seconds max = std::chrono::days(1));
-// The inverse of read_delay().
-[[nodiscard]] std::string delay_text(std::chrono::seconds delay);
+// A SharedKey::respell. Turns "1 week" into "7d", because a peer of release 0.3.0 ignores a whole
+// value if it does not know one of its units.
+void respell_delays(nlohmann::json& value);
 
 // Reads an object with a pattern, or a list of them, for each label.
 [[nodiscard]] LabelPatterns read_label_patterns(const ValueReader& value);

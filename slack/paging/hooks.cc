@@ -7,6 +7,7 @@
 #include "slack/json/json_reader.h"
 #include "slack/oncall/provider.h"
 #include "slack/oncall/review.h"
+#include "slack/oncall/values.h"
 #include "slack/paging/config.h"
 #include "slack/paging/front/schedule_api.h"
 #include "slack/text/typed_text.h"
@@ -61,6 +62,7 @@ Hooks paging_hooks() {
   return {.shared_keys = {{.key = kPeopleKeys,
                            .validate = validate_pageable,
                            .read = read_pageable,
+                           .respell = respell_delays,
                            .section = "people",
                            .count_max = kOnCallEntriesMax,
                            .is_private = true},
@@ -73,6 +75,7 @@ Hooks paging_hooks() {
                           {.key = kPolicyKeys,
                            .validate = validate_named<read_policy>,
                            .read = read_policy,
+                           .respell = respell_delays,
                            .section = "policies",
                            .count_max = kOnCallEntriesMax,
                            .review = review_on_call}},

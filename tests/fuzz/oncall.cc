@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/duration.h"
 #include "node/os/time_zone.h"
 #include "slack/oncall/policy.h"
 #include "slack/oncall/shifts.h"
@@ -31,6 +32,9 @@ FUZZ_TARGET(oncall) {
 
   CHECK(slack::skipped_parts(bytes, oncall::read_schedule).empty() ==
         slack::parse_input(bytes, oncall::read_schedule).has_value());
+
+  if (const auto duration = crdt::parse_whole<std::chrono::seconds>(bytes))
+    CHECK(crdt::parse_duration(crdt::compact_duration(*duration)) == *duration);
 
   const std::string line = slack::paging::calendar_line("SUMMARY", bytes);
   for (std::size_t at = line.find('\n'); at + 1 < line.size(); at = line.find('\n', at + 1)) {

@@ -3,6 +3,7 @@
 #include <csignal>
 #include <memory>
 
+#include "crdt/base/duration.h"
 #include "node/cli/app/forked.h"
 #include "node/cli/app/onboarding.h"
 #include "node/cli/app/parsed_option.h"
@@ -105,8 +106,10 @@ void add_onboard(CLI::App& app, Action& action) {
   command
       ->add_option("--timeout", options->timeout_seconds,
                    "Stop waiting if no URL finishes for this long (default: 2m)")
-      ->transform(
-          CLI::AsNumberWithUnit(std::map<std::string, int>{{"s", 1}, {"m", 60}}).description(""))
+      ->transform([](const std::string& text) {  // A number without a unit is in seconds.
+        const auto duration = crdt::parse_whole<std::chrono::seconds>(text);
+        return duration ? std::to_string(duration->count()) : text;
+      })
       ->check(CLI::Range(1, 86'400).description(""))
       ->type_name("DURATION");
   command->add_flag("--json", options->json, "Print the result as JSON");

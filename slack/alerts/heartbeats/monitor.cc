@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crdt/base/duration.h"
 #include "crdt/base/injected_bugs.h"
 #include "slack/alerts/events/receive.h"
 #include "slack/incident/view/phrases.h"
@@ -60,7 +61,7 @@ AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
   if (!event.labels.contains("alertname")) event.labels.emplace("alertname", "HeartbeatMissing");
   set_label(event.labels, "heartbeat", name);
   std::string text =
-      "It is expected every " + oncall::delay_text(heartbeat.every) +
+      "It is expected every " + crdt::compact_duration(heartbeat.every) +
       (state.beat == crdt::WallTime() ? ", and has never arrived."
                                       : ", and last arrived at " + utc_text(state.beat) + " UTC.");
   if (const ClusterView cluster = context_.cluster(); cluster.partitioned()) {

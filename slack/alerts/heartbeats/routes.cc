@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/duration.h"
 #include "slack/alerts/heartbeats/heartbeat.h"
 #include "slack/json/json_reader.h"
 #include "slack/oncall/roster.h"
@@ -48,8 +49,8 @@ RouteResponse list_heartbeats(FeatureContext& context, const RouteRequest& reque
          {"state", missing ? "missing"
                    : seen  ? "ok"
                            : "new"},
-         {"every", oncall::delay_text(heartbeat->every)},
-         {"grace", oncall::delay_text(heartbeat->grace)},
+         {"every", crdt::compact_duration(heartbeat->every)},
+         {"grace", crdt::compact_duration(heartbeat->grace)},
          {"last_at", seen ? nlohmann::json(timestamp_text(state->beat)) : nlohmann::json()},
          {"due_at", timestamp_text(state->due())}});
   }

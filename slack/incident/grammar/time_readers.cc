@@ -1,8 +1,7 @@
 #include <algorithm>
-#include <charconv>
-#include <span>
 #include <utility>
 
+#include "crdt/base/duration.h"
 #include "slack/incident/english/words.h"
 #include "slack/incident/grammar/readers.h"
 #include "slack/incident/grammar/verbs.h"
@@ -14,37 +13,25 @@ namespace {
 
 using Unit = std::pair<std::string_view, std::int64_t>;
 
-constexpr Unit kMinutesPerUnit[] = {{"m min mins minute minutes", 1},
-                                    {"h hr hrs hour hours", 60},
-                                    {"d day days", 24 * 60},
-                                    {"w week weeks", 7 * 24 * 60}};
 constexpr Unit kDaysPerUnit[] = {{"d day days", 1},
                                  {"w week weeks", 7},
                                  {"mo month months", 30},
                                  {"q quarter quarters", 90},
                                  {"y yr year years", 365}};
 
-// Parses amounts such as "30m" or "1h30m".
-std::optional<std::int64_t> parse_amount(std::string_view text, std::span<const Unit> units) {
-  std::int64_t total = 0;
-  do {
-    std::uint32_t count = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
-    if (error != std::errc{}) return std::nullopt;
-    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
-    const std::string_view name = text.substr(0, text.find_first_of("0123456789"));
-    text.remove_prefix(name.size());
-    const auto unit =
-        std::ranges::find_if(units, [&](const Unit& one) { return has_word(one.first, name); });
-    if (unit == units.end()) return std::nullopt;
-    total += count * unit->second;
-  } while (!text.empty());
-  return total;
+// Parses periods such as "6mo".
+std::optional<std::int64_t> parse_days(std::string_view text) {
+  const auto size_of = [](std::string_view name) -> std::int64_t {
+    const auto* unit = std::ranges::find_if(
+        kDaysPerUnit, [&](const Unit& one) { return has_word(one.first, name); });
+    return unit == std::end(kDaysPerUnit) ? 0 : unit->second;
+  };
+  return crdt::parse_amount(text, size_of, crdt::kDurationMax.count());
 }
 
-std::optional<std::chrono::minutes> parse_duration(std::string_view text) {
-  const auto minutes = parse_amount(text, kMinutesPerUnit);
-  return minutes ? std::optional(std::chrono::minutes(*minutes)) : std::nullopt;
+// A typed number needs its unit, even if it is zero.
+std::optional<std::chrono::minutes> parse_minutes(std::string_view text) {
+  return text == "0" ? std::nullopt : crdt::parse_whole<std::chrono::minutes>(text);
 }
 
 // Joins the words other than `fillers`. Returns nothing if there are other kinds of token.
@@ -123,7 +110,7 @@ bool is_about_time(Tokens tokens) {
 
 std::optional<std::chrono::minutes> duration_in(Tokens tokens) {
   const auto text = joined_amount(tokens, "for the next and");
-  return text ? parse_duration(*text) : std::nullopt;
+  return text ? parse_minutes(*text) : std::nullopt;
 }
 
 std::optional<TypedTime> time_in(Tokens tokens) {
@@ -131,7 +118,7 @@ std::optional<TypedTime> time_in(Tokens tokens) {
   std::string rest = take_day_and_zone(to_lower(text_of(tokens)), time);
   if (rest.ends_with("ago") && time == TypedTime{}) {
     if (rest.starts_with('a')) rest.replace(0, rest.starts_with("an") ? 2 : 1, "1");
-    time.ago = parse_duration(std::string_view(rest).substr(0, rest.size() - 3));
+    time.ago = parse_minutes(std::string_view(rest).substr(0, rest.size() - 3));
     return time.ago && *time.ago <= kLookBackMax ? std::optional(time) : std::nullopt;
   }
   time.clock = parse_typed_clock(rest == "noon" ? "12:00" : rest == "midnight" ? "0:00" : rest);
@@ -145,11 +132,11 @@ Match read_duration(const Call& call) {
   if (call.verb.key == "unsnooze") return text->empty() ? Match(Reading{resume}) : std::nullopt;
   if (text->empty()) return Reading{Snooze{}};
   if (has_word("off stop cancel 0", *text)) return Reading{resume};
-  if (const auto duration = parse_duration(*text)) return Reading{Snooze{*duration}};
+  if (const auto duration = parse_minutes(*text)) return Reading{Snooze{*duration}};
   if (!is_numeric({Kind::kWord, {}, *text})) return std::nullopt;
   Commands options;
   for (const char* unit : {"m", "h"}) {
-    if (const auto duration = parse_duration(*text + unit)) options.emplace_back(Snooze{*duration});
+    if (const auto duration = parse_minutes(*text + unit)) options.emplace_back(Snooze{*duration});
   }
   return ask("For how long? Give a whole number and a unit, as in `30m`, `2h` or `1d`.",
              std::move(options));
@@ -162,10 +149,10 @@ Match read_period(const Call& call) {
   if (has_word("all alltime all-time", *text)) return Reading{ShowStats{std::chrono::days(0)}};
   if (*text == "today") return Reading{ShowStats{std::chrono::days(1)}};
   // "24h" is one day, "30" is days, and "month" is one month. "6m" is not clear.
-  const auto minutes = text->ends_with('m') ? std::nullopt : parse_amount(*text, kMinutesPerUnit);
-  std::int64_t days = minutes ? (*minutes + 24 * 60 - 1) / (24 * 60) : -1;
+  const auto minutes = text->ends_with('m') ? std::nullopt : parse_minutes(*text);
+  std::int64_t days = minutes ? std::chrono::ceil<std::chrono::days>(*minutes).count() : -1;
   for (const std::string& amount : {*text, *text + 'd', '1' + *text}) {
-    if (days < 0) days = parse_amount(amount, kDaysPerUnit).value_or(-1);
+    if (days < 0) days = parse_days(amount).value_or(-1);
   }
   if (days > 0 && days <= kLookBackMax.count()) return Reading{ShowStats{std::chrono::days(days)}};
   // "stats job is stuck" is a task.

@@ -75,18 +75,6 @@ std::string typed(std::string_view command_name, std::string_view text) {
   return '`' + escaped(command_name, kWordCharsMax) + ' ' + std::string(text) + '`';
 }
 
-std::string duration_text(crdt::WallClock::duration duration) {
-  const std::int64_t seconds =
-      std::max<std::int64_t>(0, std::chrono::floor<std::chrono::seconds>(duration).count());
-  const auto pair = [](std::int64_t large, const char* unit, std::int64_t small, const char* sub) {
-    return std::to_string(large) + unit + (small == 0 ? "" : ' ' + std::to_string(small) + sub);
-  };
-  if (seconds < 60) return std::to_string(seconds) + " s";
-  if (seconds < 3600) return std::to_string(seconds / 60) + " min";
-  if (seconds < 86'400) return pair(seconds / 3600, " h", seconds / 60 % 60, " min");
-  return pair(seconds / 86'400, " d", seconds / 3600 % 24, " h");
-}
-
 std::string utc_text(crdt::WallTime time) {
   std::string text = timestamp_text(time);
   text.pop_back();

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "crdt/base/duration.h"
 #include "crdt/base/instant.h"
 #include "slack/incident/model/field.h"
 #include "slack/incident/settings/settings.h"
@@ -34,8 +35,7 @@ namespace slack::incident {
 // "`/ir list all`".
 [[nodiscard]] std::string typed(std::string_view command_name, std::string_view text);
 
-// "45 s", "12 min", "3 h 5 min", "2 d 4 h".
-[[nodiscard]] std::string duration_text(crdt::WallClock::duration duration);
+using crdt::duration_text;
 // "2026-03-01 14:05:09", in UTC. Plain text.
 [[nodiscard]] std::string utc_text(crdt::WallTime time);
 // A time that Slack shows in each reader's zone. This is mrkdwn, but not markup.

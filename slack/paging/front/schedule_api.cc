@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/duration.h"
 #include "slack/json/json_reader.h"
 #include "slack/oncall/review.h"
 #include "slack/oncall/values.h"
@@ -177,7 +178,7 @@ RouteResponse get_policies(const OnCallRequest& call) {
     for (const PolicyStep& step : policy.steps) {
       steps.push_back({{"people", step.people},
                        {"schedules", step.schedules},
-                       {"wait", delay_text(step.wait)}});
+                       {"wait", crdt::compact_duration(step.wait)}});
       people.insert(people.end(), step.people.begin(), step.people.end());
     }
     policies.push_back(
@@ -185,7 +186,7 @@ RouteResponse get_policies(const OnCallRequest& call) {
          {"steps", std::move(steps)},
          {"repeat", policy.repeat},
          {"ack_timeout",
-          string_or_null(policy.ack_timeout ? delay_text(*policy.ack_timeout) : "")}});
+          string_or_null(policy.ack_timeout ? crdt::compact_duration(*policy.ack_timeout) : "")}});
   }
   return json_response(
       {{"policies", std::move(policies)}, {"names", names_json(call.context, people)}});

@@ -77,7 +77,7 @@ TEST_F(WaitTest, AForgedRosterEntryInAFileIsRefusedAndNothingIsImported) {
 }
 
 TEST_F(WaitTest, AllWaitsUntilTheImportIsDurableOnEveryPeer) {
-  const json answer = ask("?wait=all&timeout=2s");
+  const json answer = ask("?wait=all&timeout=1m");
   EXPECT_EQ(answer["lines"], 4);
   EXPECT_EQ(answer["changed"], 4);
   EXPECT_EQ(answer["wait"]["satisfied"], true);

@@ -101,6 +101,23 @@ TEST(StoredValues, InputStaysStrict) {
   EXPECT_THAT(answer.reply.body, HasSubstr("$.policies.a.x: unknown key"));
 }
 
+TEST(StoredValues, DurationsAreStoredInUnitsThatEveryReleaseReads) {
+  const json file = json::parse(R"({
+      "policies": {"checkout": {"steps": [{"notify": [{"person": "U1"}], "wait": "10 mins"}],
+                                "ack_timeout": "90m"}},
+      "heartbeats": {"backup": {"every": "1 week", "labels": {"every": "1w"}}}})");
+  Pager team(file);
+  const json policy = team.read("//config/incident/policies/checkout")["value"];
+  EXPECT_EQ(policy["steps"][0]["wait"], "10m");
+  EXPECT_EQ(policy["ack_timeout"], "90m");
+  EXPECT_EQ(team.read("//config/incident/heartbeats/backup")["value"],
+            json::parse(R"({"every": "7d", "labels": {"every": "1w"}})"));
+  EXPECT_THAT(team.apply(file).at("changes"), IsEmpty());
+  const json set =
+      team.write("PUT", "//config/incident/heartbeats/a", {{"value", {{"every", "2hrs"}}}});
+  EXPECT_EQ(set["value"]["every"], "2h");
+}
+
 TEST(StoredValues, DoctorNamesEverySkippedPartOnEveryPageOfKeys) {
   json people;
   for (int i = 100; i < 350; ++i) people["U" + std::to_string(i)] = json::object();
