@@ -4,12 +4,14 @@
 #include <boost/beast/core/string.hpp>
 #include <boost/beast/http/basic_parser.hpp>
 #include <boost/beast/http/error.hpp>
+#include <boost/beast/http/status.hpp>
 #include <optional>
 #include <utility>
 #include <vector>
 
 #include "crdt/base/check.h"
 #include "crdt/base/parse_integer.h"
+#include "node/net/http_head.h"
 
 namespace node {
 namespace {
@@ -223,6 +225,12 @@ void HttpParser::reset() { beast_->renew(); }
 void HttpParser::set_body_limit(std::size_t bytes_max) {
   beast_->body_bytes_max = bytes_max;
   if (untouched()) beast_->sink->set_ceiling(bytes_max);
+}
+
+// It is here because few files may include Beast.
+std::string_view reason_of(int status) {
+  const auto reason = http::obsolete_reason(static_cast<http::status>(status));
+  return {reason.data(), reason.size()};
 }
 
 }  // namespace node

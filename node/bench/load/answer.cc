@@ -20,12 +20,6 @@ bool is_word(std::string_view text, std::string_view word) {
                     [](char a, char b) { return slack::to_lower(a) == b; });
 }
 
-std::string_view trimmed(std::string_view text) {
-  const std::size_t first = text.find_first_not_of(" \t");
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(" \t") - first + 1);
-}
-
 }  // namespace
 
 void AnswerReader::reset() {
@@ -84,7 +78,7 @@ AnswerReader::State AnswerReader::read_head(std::size_t end) {
     const std::size_t colon = line.find(':');
     if (colon == std::string_view::npos) return invalid("a header without a colon");
     const std::string_view name = line.substr(0, colon);
-    const std::string_view value = trimmed(line.substr(colon + 1));
+    const std::string_view value = slack::trim(line.substr(colon + 1));
     if (is_word(name, "content-length")) {
       const auto length = crdt::parse_integer<std::size_t>(value);
       if (!length || *length > kAnswerBytesMax) return invalid("an unusable Content-Length");
@@ -106,7 +100,8 @@ AnswerReader::State AnswerReader::read_chunks() {
     const std::size_t line_end = bytes_.find(kEndOfLine, chunk_at_);
     if (line_end == std::string::npos) return State::kMore;
     const std::string_view line(bytes_.data() + chunk_at_, line_end - chunk_at_);
-    const auto size = crdt::parse_integer<std::size_t>(trimmed(line.substr(0, line.find(';'))), 16);
+    const auto size =
+        crdt::parse_integer<std::size_t>(slack::trim(line.substr(0, line.find(';'))), 16);
     if (!size || *size > kAnswerBytesMax) return invalid("an unusable chunk size");
     if (*size == 0) {
       // Trailers, if any, end with an empty line.

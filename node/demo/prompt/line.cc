@@ -8,6 +8,7 @@
 #include "crdt/base/parse_integer.h"
 #include "node/demo/prompt/people.h"
 #include "slack/persona/input/emoji.h"
+#include "slack/text/ascii.h"
 #include "slack/text/utf8.h"
 
 namespace node::cli {
@@ -20,12 +21,7 @@ constexpr std::chrono::milliseconds kSleepMax = std::chrono::minutes(10);
 constexpr std::size_t kChannelNameMax = 80;  // Slack's limit.
 constexpr std::size_t kDemoAlertNameMax = 200;
 
-std::string_view trim(std::string_view text) {
-  constexpr std::string_view kSpace = " \t\r\n";
-  const std::size_t first = text.find_first_not_of(kSpace);
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(kSpace) - first + 1);
-}
+using slack::trim;
 
 // Removes the first word from `text` and returns it.
 std::string_view take_word(std::string_view& text) {
