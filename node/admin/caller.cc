@@ -7,7 +7,7 @@
 #include "node/core/sender_token.h"
 #include "slack/feature/route.h"
 #include "slack/feature/web_page.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 
 namespace node {
 namespace {
@@ -64,7 +64,7 @@ bool token_still_granted(AdminContext& context, const slack::SignIn& session) {
 
 bool is_deactivated(AdminContext& context, const slack::Caller& caller) {
   return !caller.user.empty() &&
-         slack::oncall::Roster(view_of_peer(context)).is_deactivated(caller.user);
+         slack::oncall::OnCallSetup(view_of_peer(context)).is_deactivated(caller.user);
 }
 
 bool knows_grants(AdminContext& context) {

@@ -53,10 +53,10 @@ void serve_cluster(AdminContext& context, const AdminRequest& request) {
   append_findings(found, check_status(status, slack::string_at(status, "software")));
   nlohmann::json findings = nlohmann::json::array();
   for (const Finding& finding : found) {
-    findings.push_back({{"name", finding.name},
-                        {"what", finding.what},
-                        {"todo", finding.todo},
-                        {"wrong", finding.wrong}});
+    findings.push_back({{"name", finding.code},
+                        {"what", finding.message},
+                        {"todo", finding.remedy},
+                        {"wrong", finding.is_problem}});
   }
   answer(context, request, {{"status", status}, {"findings", std::move(findings)}});
 }

@@ -12,7 +12,7 @@
 #include "slack/alerts/unmatched.h"
 #include "slack/alerts/wording.h"
 #include "slack/incident/view/phrases.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 
 namespace slack::alerts {
 namespace {
@@ -309,8 +309,8 @@ std::string_view sender_of(std::string_view token) {
 std::string lead_of(const Intake& intake, const Rule& rule) {
   if (rule.lead_schedule.empty()) return rule.lead;
   const auto [known, added] = intake.on_call.try_emplace(rule.lead_schedule);
-  oncall::Roster roster(intake.recording.context);
-  if (added) known->second = roster.on_call(rule.lead_schedule, roster.peer().now);
+  oncall::OnCallSetup setup(intake.recording.context);
+  if (added) known->second = setup.on_call(rule.lead_schedule, setup.peer().now);
   return known->second;
 }
 

@@ -10,7 +10,7 @@
 #include "slack/incident/change/page_changes.h"
 #include "slack/incident/settings/store.h"
 #include "slack/incident/vocabulary/alert_source.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 
 namespace slack::alerts {
 namespace {
@@ -303,7 +303,7 @@ void Recorder::page(const Episode& episode, const PageRequest& request) {
   const std::string cause = request.policy + ' ' + request.firing.text();
   const RequestOrigin origin{crdt::request_id_of({"alert page", episode.incident.name(), cause}),
                              recording_.actor, now_};
-  const auto policy = oncall::Roster(recording_.context).policy_for(request.policy);
+  const auto policy = oncall::OnCallSetup(recording_.context).policy_for(request.policy);
   const oncall::Maintenance& windows = maintenance();
   failed_ = !commit_writes(
       recording_.context, situation_of(recording_.context, episode.incident, recording_.settings),

@@ -3,7 +3,7 @@
 #include "slack/direct_pages/provider.h"
 #include "slack/incident/respond.h"
 #include "slack/incident/view/phrases.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 
 namespace slack::direct_pages {
 namespace {

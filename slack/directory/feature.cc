@@ -7,7 +7,7 @@
 #include "slack/feature/sign_in.h"
 #include "slack/ids/slack_id.h"
 #include "slack/oncall/admission.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 #include "slack/users/lookup.h"
 #include "slack/users/oidc_settings.h"
 #include "slack/work/queue.h"
@@ -79,7 +79,7 @@ class DirectoryFeature final : public SlackFeature {
       if (!context_->update(key, context_->slack_time(), revoke_sign_ins)) retry(user);
     };
     // These sessions are refused already, and must not return with a reactivation.
-    if (oncall::Roster(*context_).is_deactivated(user)) return revoke();
+    if (oncall::OnCallSetup(*context_).is_deactivated(user)) return revoke();
     // Such a session began while Slack had said nothing about its user, who was in `people`.
     const bool unconfirmed = std::ranges::any_of(
         sessions, [](const SignIn& one) { return one.caller.team.empty() && !one.caller.guest; });

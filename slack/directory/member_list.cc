@@ -9,7 +9,7 @@
 #include "slack/feature/slack_services.h"
 #include "slack/feature/token_store.h"
 #include "slack/json/json_reader.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 #include "slack/users/lookup.h"
 #include "slack/users/oidc_settings.h"
 
@@ -106,7 +106,7 @@ void MemberList::take_page(const ApiOutcome& outcome) {
     const bool has_room = !true_at(user, "deleted") && ++members_ <= kMembersMax;
     // A user who is in `people` but not in the directory would sign in as a full member.
     if (has_room || users::find_person(context_, id, workspace) ||
-        oncall::Roster(context_).lists(id))
+        oncall::OnCallSetup(context_).lists(id))
       users::record_user(context_, workspace, user);
   }
   cursor_ = string_at(child(page, "response_metadata"), "next_cursor");

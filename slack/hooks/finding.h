@@ -7,12 +7,12 @@
 
 namespace slack {
 
-// `what` and `todo` are sentences without the final period.
+// `message` and `remedy` are sentences without the final period.
 struct Finding {
-  std::string name;   // A stable code, such as "wrong-secret".
-  std::string what;   // What is wrong, and its effect.
-  std::string todo;   // What the operator should do.
-  bool wrong = true;  // False for a note: a state that is deliberate, optional or brief.
+  std::string code;        // Stable, such as "wrong-secret".
+  std::string message;     // What is wrong, and its effect.
+  std::string remedy;      // What the operator should do.
+  bool is_problem = true;  // False for a note: a state that is deliberate, optional or brief.
 
   bool operator==(const Finding&) const = default;
 };

@@ -5,7 +5,7 @@
 
 #include "slack/feature/shared_config.h"
 #include "slack/feature/sign_in.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 #include "slack/text/ascii.h"
 #include "slack/text/typed_text.h"
 

@@ -2,7 +2,7 @@
 
 #include <tuple>
 
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 #include "slack/text/form.h"
 #include "slack/users/people.h"
 
@@ -11,9 +11,9 @@ namespace slack::oncall {
 crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user) {
   using users::AccountStatus;
   const auto stored = context.copy_of(std::string(users::kPersonKeyPrefix) + user);
-  Roster roster(context);
-  const bool deactivated = roster.is_deactivated(user);
-  if (!stored || roster.incomplete())
+  OnCallSetup setup(context);
+  const bool deactivated = setup.is_deactivated(user);
+  if (!stored || setup.incomplete())
     return crdt::Error("this peer is repairing its data; try again");
   users::Person best;
   for (const auto& [path, entry] : users::read_person_entries(*stored)) {
@@ -26,7 +26,7 @@ crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user
   if (deactivated || best.account_status == AccountStatus::kDeactivated)
     return crdt::Error("this account is deactivated");
   const bool member = best.account_status == AccountStatus::kUnknown
-                          ? roster.lists(user)
+                          ? setup.lists(user)
                           : best.account_status == AccountStatus::kMember && best.is_at_home();
   return Caller{
       Role::kResponder, best.name.empty() ? user : best.name, user, best.team, best.enterprise,

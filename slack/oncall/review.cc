@@ -40,13 +40,13 @@ std::uint64_t hash_of_offsets(const ZoneLookup& lookup, const std::string& zone,
   return crdt::hash64(offsets);
 }
 
-class RosterReview {
+class OnCallReview {
  public:
-  explicit RosterReview(Roster& roster) : roster_(roster), peer_(roster.peer()) {}
+  explicit OnCallReview(OnCallSetup& setup) : setup_(setup), peer_(setup.peer()) {}
 
   Findings run() {
-    for (const std::string& name : roster_.names(kScheduleKeys)) review_schedule(name);
-    for (const std::string& name : roster_.names(kPolicyKeys)) review_policy(name);
+    for (const std::string& name : setup_.names(kScheduleKeys)) review_schedule(name);
+    for (const std::string& name : setup_.names(kPolicyKeys)) review_policy(name);
     for (const std::string& user : paged_) review_person(user);
     for (const Provider& provider : providers()) review_provider(provider);
     review_links();
@@ -63,11 +63,11 @@ class RosterReview {
 
  private:
   void add(Finding finding) {
-    if (++counts_[finding.name] <= kFindingsPerKindMax) findings_.push_back(std::move(finding));
+    if (++counts_[finding.code] <= kFindingsPerKindMax) findings_.push_back(std::move(finding));
   }
 
   void review_schedule(const std::string& name) {
-    const auto schedule = roster_.schedule(name);
+    const auto schedule = setup_.schedule(name);
     if (!schedule) return;
     zones_.insert(schedule->zone);
     std::vector<Shift> gaps;
@@ -90,11 +90,11 @@ class RosterReview {
   }
 
   void review_policy(const std::string& name) {
-    const Policy policy = roster_.policy(name).value_or(Policy());
+    const Policy policy = setup_.policy(name).value_or(Policy());
     for (const PolicyStep& step : policy.steps) {
       paged_.insert(step.people.begin(), step.people.end());
       for (const std::string& schedule : step.schedules) {
-        if (roster_.schedule(schedule)) continue;
+        if (setup_.schedule(schedule)) continue;
         add({"unknown-schedule",
              std::string("The policy ")
                  .append(name)
@@ -107,9 +107,9 @@ class RosterReview {
   }
 
   void review_person(const std::string& user) {
-    const std::vector<Contact> contacts = roster_.contacts(user);
+    const std::vector<Contact> contacts = setup_.contacts(user);
     if (PersonId(user).is_pagerduty_service()) return review_pagerduty_service(contacts.front());
-    if (const auto skipped = roster_.skipped_in_own_contacts(user); !skipped.empty())
+    if (const auto skipped = setup_.skipped_in_own_contacts(user); !skipped.empty())
       add(skipped_parts_finding("the contacts that " + user + " has chosen", skipped));
     for (const Contact& contact : contacts) used_.insert(contact.provider->name);
     if (contacts.empty()) {
@@ -203,7 +203,7 @@ class RosterReview {
     }
   }
 
-  Roster& roster_;
+  OnCallSetup& setup_;
   const PeerView& peer_;
   std::set<std::string> paged_;
   std::set<std::string> zones_;
@@ -214,7 +214,7 @@ class RosterReview {
 
 }  // namespace
 
-Findings review(Roster& roster) { return RosterReview(roster).run(); }
+Findings review(OnCallSetup& setup) { return OnCallReview(setup).run(); }
 
 void publish_zone_rules(FeatureContext& context, const std::string& zone) {
   const PeerView peer = view_of(context);

@@ -6,13 +6,13 @@
 #include <vector>
 
 #include "slack/hooks/finding.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 
 namespace slack::oncall {
 
 inline constexpr std::chrono::days kGapNotice{14};
 
-[[nodiscard]] Findings review(Roster& roster);
+[[nodiscard]] Findings review(OnCallSetup& setup);
 
 // Stores how this peer reads the zone's rules, for review() to compare with the other peers. Call
 // it at least once a day. Further calls on that day are cheap.

@@ -125,10 +125,10 @@ class PagingFeature final : public Feature {
       ProviderAnswers answers(parts_->store, parts_->escalator);
       return respond(provider.serve(parts_->store.context().settings(), request, answers));
     }
-    Roster roster(parts_->store.context());
-    const OnCallRequest call{parts_->store.context(), request, roster};
+    OnCallSetup setup(parts_->store.context());
+    const OnCallRequest call{parts_->store.context(), request, setup};
     if (path == kCalendarFeedPath) return respond(get_calendar_feed(call));
-    if (request.caller.guest || !roster.admits(request.caller.actor())) {
+    if (request.caller.guest || !setup.admits(request.caller.actor())) {
       return respond(error_response(403, "on-call is only for members of the team"));
     }
     for (const OnCallRoute& one : kOnCallRoutes) {

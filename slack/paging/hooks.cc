@@ -43,8 +43,8 @@ void review_on_call(const ApplyPreview& preview, std::vector<std::string>& warni
       std::array{"people", "schedules", "policies"},
       [&](const char* section) { return member(preview.file, section) != nullptr; });
   if (preview.peer == nullptr || !concerned) return;
-  Roster roster(preview);
-  for (const Finding& finding : review(roster)) warnings.push_back(finding.what);
+  OnCallSetup setup(preview);
+  for (const Finding& finding : review(setup)) warnings.push_back(finding.message);
 }
 
 Findings check_on_call(const nlohmann::json& response) {

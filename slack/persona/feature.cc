@@ -5,7 +5,7 @@
 #include "slack/ids/slack_id.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/json/json_reader.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 #include "slack/persona/follow/follower.h"
 #include "slack/persona/follow/report.h"
 #include "slack/persona/front/api.h"

@@ -6,7 +6,7 @@
 #include "slack/ids/person_id.h"
 #include "slack/oncall/address_book.h"
 #include "slack/oncall/provider.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 #include "slack/text/typed_text.h"
 #include "slack/text/unicode.h"
 #include "slack/users/people.h"
@@ -55,8 +55,8 @@ crdt::Result<std::string> find_user_by_mail(FeatureContext& context, const std::
 
 crdt::Result<std::string> find_known_user(FeatureContext& context, const std::string& typed) {
   const std::string id = typed.starts_with("user-") ? typed.substr(typed.find('-') + 1) : typed;
-  if (PersonId(id).is_person() &&
-      (!users::find_person_entries(context, id).empty() || oncall::Roster(context).lists(id))) {
+  if (PersonId(id).is_person() && (!users::find_person_entries(context, id).empty() ||
+                                   oncall::OnCallSetup(context).lists(id))) {
     return {boost::system::in_place_value, id};
   }
   if (typed.find('@', 1) != std::string::npos) return find_user_by_mail(context, typed);

@@ -2,7 +2,7 @@
 #include "crdt/codec/codec.h"
 #include "crdt/document/edit.h"
 #include "crdt/types/idempotency.h"
-#include "node/bench/load/channel.h"
+#include "node/bench/load/chat_replica.h"
 #include "slack/incident/change/purge.h"
 #include "slack/incident/model/tasks.h"
 #include "tests/bench/stopwatch.h"
@@ -11,13 +11,13 @@ namespace {
 
 using bench::keep;
 using bench::microseconds_of;
-using node::bench::Channel;
+using node::bench::ChatReplica;
 
 constexpr std::uint64_t kTasks = 24;  // A large incident.
 
 void joins() {
   bench::heading("a channel of 24 tasks");
-  Channel writer(1);
+  ChatReplica writer(1);
   writer.add_tasks(kTasks, 1'000'000);
   const crdt::Document before = writer.document();
   std::vector<crdt::Delta> deltas;
@@ -40,9 +40,9 @@ void joins() {
 }
 
 void two_copies() {
-  Channel left(1);
+  ChatReplica left(1);
   left.add_tasks(kTasks, 1'000'000);
-  Channel right(2);
+  ChatReplica right(2);
   right.learn_from(left);
   // Both sides of a partition change every task.
   for (std::uint64_t i = 0; i < kTasks; ++i) {
@@ -67,7 +67,7 @@ crdt::Bytes stored(const crdt::Document& document) {
 
 void removed_for_good() {
   bench::heading("1,000 tasks added and removed for good");
-  Channel channel(1);
+  ChatReplica channel(1);
   for (std::uint64_t i = 0; i < 1'000; ++i) channel.change("add look at the orders table", i);
   crdt::Document document = channel.document();
   const auto edit = [&](crdt::Document& of, auto operate) {

@@ -8,7 +8,7 @@
 #include "crdt/codec/codec.h"
 #include "crdt/types/idempotency.h"
 #include "gossip/crypto/noise_keys.h"
-#include "node/bench/load/channel.h"
+#include "node/bench/load/chat_replica.h"
 #include "node/bench/load/signed.h"
 #include "node/net/http_head.h"
 #include "node/net/http_parser.h"
@@ -112,7 +112,7 @@ void front(const Prepared& prepared) {
 
 void decide_and_answer() {
   bench::heading("one status change of a channel of 16 tasks");
-  node::bench::Channel channel(7);
+  node::bench::ChatReplica channel(7);
   channel.add_tasks(kTasks, 1'000'000);
   std::vector<slack::SlashCommand> commands;
   for (std::uint64_t i = 0; i < kAhead; ++i) {
@@ -123,9 +123,9 @@ void decide_and_answer() {
              "us", 6, "the chat feature; nothing is applied");
   constexpr std::uint64_t kChannels = 200;
   constexpr std::uint64_t kMarkers = 300;  // Idempotency markers per channel, from the last hour.
-  std::vector<node::bench::Channel> channels;
+  std::vector<node::bench::ChatReplica> channels;
   for (std::uint64_t c = 0; c < kChannels; ++c) {
-    node::bench::Channel& one = channels.emplace_back(7);
+    node::bench::ChatReplica& one = channels.emplace_back(7);
     one.add_tasks(kTasks, 1'000'000);
     for (std::uint64_t i = 0; i < kMarkers; ++i) one.change(status_of(i), 2'000'000 + i);
   }
@@ -139,9 +139,9 @@ void decide_and_answer() {
              }),
              "us", 0, "300 handled marks each: little of it is in the processor's caches");
   std::vector<crdt::Delta> deltas;
-  node::bench::Channel writer(7);
+  node::bench::ChatReplica writer(7);
   writer.add_tasks(kTasks, 1'000'000);
-  const node::bench::Channel before = writer;
+  const node::bench::ChatReplica before = writer;
   for (std::uint64_t i = 0; i < kAhead; ++i) deltas.push_back(writer.change(status_of(i), i));
   crdt::Document document = before.document();
   bench::row("apply its delta", microseconds_of([&](std::uint64_t i) {
@@ -156,7 +156,7 @@ void decide_and_answer() {
 
 void answer() {
   bench::heading("the answer");
-  node::bench::Channel channel(7);
+  node::bench::ChatReplica channel(7);
   channel.add_tasks(kTasks, 1'000'000);
   const std::string body = channel.handle(status_of(0), 1).reply;
   std::string out;

@@ -5,14 +5,14 @@
 #include "crdt/codec/compact_delta.h"
 #include "gossip/crypto/link_cipher.h"
 #include "gossip/protocol/wire.h"
-#include "node/bench/load/channel.h"
+#include "node/bench/load/chat_replica.h"
 #include "node/state/records.h"
 #include "tests/bench/stopwatch.h"
 #include "tests/support/replica_cluster.h"
 
 namespace {
 
-using node::bench::Channel;
+using node::bench::ChatReplica;
 
 constexpr std::uint64_t kTasks = 16;
 
@@ -66,9 +66,9 @@ double framing_bytes(const std::string& key, const crdt::Delta& delta, std::uint
 
 void status_change() {
   bench::heading("one status change of a channel of 16 tasks with 3 writers");
-  Channel first(0x1111111111111111);
-  Channel second(0x2222222222222222);
-  Channel third(0x3333333333333333);
+  ChatReplica first(0x1111111111111111);
+  ChatReplica second(0x2222222222222222);
+  ChatReplica third(0x3333333333333333);
   first.add_tasks(kTasks, 1'000'000);
   second.learn_from(first);
   third.learn_from(first);
@@ -76,9 +76,9 @@ void status_change() {
   for (int round = 0; round < 3; ++round) {
     const std::string status = round % 2 == 0 ? " !yellow" : " !red";
     for (std::uint64_t task = 1; task <= kTasks; ++task) {
-      Channel& writer = task % 3 == 0 ? first : task % 3 == 1 ? second : third;
+      ChatReplica& writer = task % 3 == 0 ? first : task % 3 == 1 ? second : third;
       const crdt::Delta delta = writer.change(std::to_string(task) + status, ++trigger);
-      for (Channel* other : {&first, &second, &third}) {
+      for (ChatReplica* other : {&first, &second, &third}) {
         if (other != &writer) other->take(delta);
       }
     }
@@ -118,7 +118,7 @@ void status_change() {
 
 void costs() {
   bench::heading("what a push of it costs");
-  Channel writer(1);
+  ChatReplica writer(1);
   writer.add_tasks(kTasks, 1'000'000);
   const std::string key = slack::fake::ChatHost().key_of(node::bench::channel_command("", 1));
   std::vector<crdt::Change> changes;
@@ -191,7 +191,7 @@ void on_links() {
 
 void records() {
   bench::heading("the records of such a change");
-  Channel channel(1);
+  ChatReplica channel(1);
   channel.add_tasks(kTasks, 1'000'000);
   const slack::SlashCommand command = node::bench::channel_command("5 !done", 99);
   const slack::fake::Served result = channel.handle(command);

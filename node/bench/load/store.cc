@@ -10,7 +10,7 @@
 #include "gossip/crypto/noise_cipher.h"
 #include "gossip/peer/peer.h"
 #include "gossip/protocol/wire.h"
-#include "node/bench/load/channel.h"
+#include "node/bench/load/chat_replica.h"
 #include "node/disk/journal_file.h"
 #include "node/disk/lmdb_store.h"
 #include "node/engine/write_behind.h"
@@ -70,7 +70,7 @@ crdt::Result<void> fill_store(const BenchStore& store, std::uint64_t channels,
   auto lmdb = open_lmdb(store);
   if (!lmdb) return lmdb.error();
   const crdt::ReplicaId self = draw_replica();
-  Channel channel(self.value);
+  ChatReplica channel(self.value);
   channel.add_tasks(kFilledTasks, 1);
   // All channels get the same content. Each has its own version vector, so the dots can repeat.
   const crdt::Fragment whole = channel.document().fragment({});

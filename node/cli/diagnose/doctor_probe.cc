@@ -166,7 +166,7 @@ Findings examine_address(const std::string& address) {
 
 void warn_of_address(const std::string& address) {
   for (const Finding& finding : examine_address(address)) {
-    std::cerr << "\n" << finding.what << ". " << finding.todo << ".\n";
+    std::cerr << "\n" << finding.message << ". " << finding.remedy << ".\n";
   }
 }
 

@@ -14,7 +14,7 @@ namespace {
 
 Findings problems_first(Findings findings) {
   std::stable_partition(findings.begin(), findings.end(),
-                        [](const Finding& finding) { return finding.wrong; });
+                        [](const Finding& finding) { return finding.is_problem; });
   return findings;
 }
 
@@ -45,15 +45,15 @@ void DoctorReport::add_problem(std::string code, std::string what, std::string t
   findings.push_back({std::move(code), std::move(what), std::move(todo)});
 }
 
-bool DoctorReport::healthy() const { return std::ranges::none_of(findings, &Finding::wrong); }
+bool DoctorReport::healthy() const { return std::ranges::none_of(findings, &Finding::is_problem); }
 
 nlohmann::json DoctorReport::to_json() const {
   nlohmann::json found = nlohmann::json::array();
   for (const Finding& finding : problems_first(findings)) {
-    found.push_back({{"name", finding.name},
-                     {"wrong", finding.wrong},
-                     {"what", finding.what},
-                     {"todo", finding.todo}});
+    found.push_back({{"name", finding.code},
+                     {"wrong", finding.is_problem},
+                     {"what", finding.message},
+                     {"todo", finding.remedy}});
   }
   return {{"peer", peer},
           {"running", running},
@@ -65,15 +65,15 @@ nlohmann::json DoctorReport::to_json() const {
 
 std::string DoctorReport::to_text(std::size_t columns) const {
   const auto problems =
-      static_cast<std::uint64_t>(std::ranges::count(findings, true, &Finding::wrong));
+      static_cast<std::uint64_t>(std::ranges::count(findings, true, &Finding::is_problem));
   std::string out =
       peer + ": " + (problems == 0 ? "no problems" : plural(problems, "problem")) + " found.";
   if (!not_ready.empty()) out += " The peer is NOT READY (" + not_ready + ").";
   out += "\n";
   for (const Finding& finding : problems_first(findings)) {
-    out += (finding.wrong ? "\nProblem: " : "\nNote: ") + finding.name + "\n";
-    out += labelled_sentence("  ", finding.what, columns);
-    out += labelled_sentence("  Action: ", finding.todo, columns);
+    out += (finding.is_problem ? "\nProblem: " : "\nNote: ") + finding.code + "\n";
+    out += labelled_sentence("  ", finding.message, columns);
+    out += labelled_sentence("  Action: ", finding.remedy, columns);
   }
   if (checked.empty()) return out;
   return out + "\n" + labelled_sentence("Checked: ", fields::comma_list(checked), columns);

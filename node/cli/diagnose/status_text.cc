@@ -58,8 +58,8 @@ std::string problems_line(const nlohmann::json& status) {
     codes.emplace_back("unreachable-peer");
   }
   for (const Finding& finding : check_status(status, fields::text_at(status, "software"))) {
-    if (finding.wrong && std::ranges::count(codes, finding.name) == 0)
-      codes.push_back(finding.name);
+    if (finding.is_problem && std::ranges::count(codes, finding.code) == 0)
+      codes.push_back(finding.code);
   }
   if (codes.empty()) return {};
   return "Problems: " + fields::comma_list(codes) + ". Run `muster doctor` for details.\n";

@@ -5,7 +5,7 @@
 #include "crdt/base/duration.h"
 #include "slack/alerts/heartbeats/heartbeat.h"
 #include "slack/json/json_reader.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 #include "slack/oncall/values.h"
 #include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
@@ -32,7 +32,7 @@ RouteResponse serve_beat(FeatureContext& context, const RouteRequest& request) {
 }
 
 RouteResponse list_heartbeats(FeatureContext& context, const RouteRequest& request) {
-  if (request.caller.guest || !oncall::Roster(context).admits(request.caller.actor())) {
+  if (request.caller.guest || !oncall::OnCallSetup(context).admits(request.caller.actor())) {
     return error_response(403, "heartbeats are only for members of the team");
   }
   nlohmann::json all = nlohmann::json::array();

@@ -12,25 +12,26 @@
 #include "slack/incident/change/task_commands.h"
 #include "slack/incident/change/undo.h"
 #include "slack/incident/settings/store.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 
 namespace slack::incident {
 
 Situation situation_of(FeatureContext& context, ChannelId id, const Settings& settings) {
   const ClusterView cluster = context.cluster();
-  return {
-      .id = std::move(id),
-      .now = {context.cluster_time(), context.slack_time()},
-      .suffix = cluster.suffix,
-      .partitioned = cluster.partitioned(),
-      .settings = settings,
-      .playbooks = [&context] { return read_playbooks(context); },
-      .may_page =
-          [&context](const std::string& actor) { return oncall::Roster(context).admits(actor); },
-      .reaches_anyone =
-          [&context](const std::string& name) {
-            return oncall::Roster(context).reaches_anyone(name);
-          }};
+  return {.id = std::move(id),
+          .now = {context.cluster_time(), context.slack_time()},
+          .suffix = cluster.suffix,
+          .partitioned = cluster.partitioned(),
+          .settings = settings,
+          .playbooks = [&context] { return read_playbooks(context); },
+          .may_page =
+              [&context](const std::string& actor) {
+                return oncall::OnCallSetup(context).admits(actor);
+              },
+          .reaches_anyone =
+              [&context](const std::string& name) {
+                return oncall::OnCallSetup(context).reaches_anyone(name);
+              }};
 }
 
 bool apply_command(Draft& draft, const Command& command, std::size_t index) {

@@ -107,12 +107,12 @@ void ProviderAnswers::report_failure(std::string_view token, const std::string& 
 std::vector<WaitingPage> ProviderAnswers::waiting_for(const Provider& provider,
                                                       std::string_view address) {
   std::vector<WaitingPage> found;
-  Roster roster(store_.context());
+  OnCallSetup setup(store_.context());
   for (const ChannelId& id : escalator_.incidents()) {
     const auto document = store_.context().copy_of(id.incident_key());
     for (const Page& page : document ? read_pages(*document) : std::vector<Page>()) {
       if (!page.waiting()) continue;
-      for (const Recipient& one : recipients_of(page, roster)) {
+      for (const Recipient& one : recipients_of(page, setup)) {
         if (one.contact.provider != &provider || one.contact.address != address) continue;
         const auto sent = page.sent.find(one.route());
         found.push_back({id.incident_key(), page.id, one.user, reply_code(page.id),

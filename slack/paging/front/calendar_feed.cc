@@ -38,13 +38,13 @@ std::string feed_owner(const OnCallRequest& call) {
            CRYPTO_memcmp(leaf.value.data(), secret.data(), secret.size()) == 0;
   };
   const bool valid = document && std::ranges::any_of(document->at(kFeedSecretPath), matches);
-  return valid && call.roster.admits(user) && !call.roster.contacts(user).empty() ? user : "";
+  return valid && call.setup.admits(user) && !call.setup.contacts(user).empty() ? user : "";
 }
 
 // Events are single and in UTC, because calendars disagree about rules and zones.
 std::string shift_events(const OnCallRequest& call, const std::string& name,
                          const Schedule& schedule, const std::string& only) {
-  const PeerView& peer = call.roster.peer();
+  const PeerView& peer = call.setup.peer();
   const crdt::WallTime today = std::chrono::floor<std::chrono::days>(peer.now);
   users::NameCache names(call.context);
   std::string events;
@@ -93,7 +93,7 @@ RouteResponse serve_calendar_address(const OnCallRequest& call) {
   const bool revokes = call.request.route.method == "DELETE";
   std::string secret = call.context.draw_secret();
   const bool stored =
-      call.context.update(person_key(*user), call.roster.peer().now, [&](crdt::Edit& edit) {
+      call.context.update(person_key(*user), call.setup.peer().now, [&](crdt::Edit& edit) {
         const crdt::Leaf* existing = edit.document().winner(kFeedSecretPath);
         if (revokes) return edit.remove(kFeedSecretPath);
         if (existing == nullptr) return edit.write(kFeedSecretPath, secret);
@@ -113,15 +113,15 @@ RouteResponse get_calendar_feed(const OnCallRequest& call) {
   std::string body = "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Muster//On-call//EN\r\n" +
                      calendar_line("X-WR-CALNAME", chosen.empty() ? "On call" : chosen);
   for (const std::string& name :
-       chosen.empty() ? call.roster.names(kScheduleKeys) : std::vector{chosen}) {
-    const auto schedule = call.roster.schedule(name);
+       chosen.empty() ? call.setup.names(kScheduleKeys) : std::vector{chosen}) {
+    const auto schedule = call.setup.schedule(name);
     if (!schedule && !chosen.empty()) return error_response(404, "there is no such schedule");
     if (!schedule || (chosen.empty() && std::ranges::count(schedule->people(), user) == 0))
       continue;
     body += shift_events(call, name, *schedule, chosen.empty() ? user : "");
   }
   // A calendar would delete the events that are missing.
-  if (call.roster.incomplete()) return error_response(503, "this peer is repairing a schedule");
+  if (call.setup.incomplete()) return error_response(503, "this peer is repairing a schedule");
   return {200, "text/calendar; charset=utf-8", body + "END:VCALENDAR\r\n"};
 }
 

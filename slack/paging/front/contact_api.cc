@@ -19,7 +19,7 @@ RouteResponse contacts_response(const OnCallRequest& call, const std::string& us
     if (can_send(call.context, *provider)) available.push_back(provider->name);
   }
   return json_response({{"person", user},
-                        {"contacts", to_json(call.roster.person(user).contacts)},
+                        {"contacts", to_json(call.setup.person(user).contacts)},
                         {"channels", std::move(available)}});
 }
 
@@ -84,7 +84,7 @@ void TestPages::serve(const OnCallRequest& call, const Respond& respond) {
   if (!next_at_.try_emplace(*user, now + kTestPagePause).second) {
     return respond(error_response(429, "wait a few seconds before the next test page"));
   }
-  const std::vector<Contact> contacts = call.roster.contacts(*user);
+  const std::vector<Contact> contacts = call.setup.contacts(*user);
   if (contacts.empty()) return respond(error_response(422, "this person is deactivated"));
   const auto results = std::make_shared<TestResults>(contacts, respond);
   for (std::size_t i = 0; i < contacts.size(); ++i) {

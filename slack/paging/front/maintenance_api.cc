@@ -17,7 +17,7 @@ constexpr std::size_t kWindowIdChars = 12;
 bool may_change_windows(const OnCallRequest& call) {
   const Caller& caller = call.request.caller;
   return permits(Access::kResponder, caller.role) &&
-         (caller.user.empty() || call.roster.lists(caller.user));
+         (caller.user.empty() || call.setup.lists(caller.user));
 }
 
 RouteResponse refuse_window_change() {

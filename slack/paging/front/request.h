@@ -2,7 +2,7 @@
 #pragma once
 
 #include "slack/feature/route.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 #include "slack/paging/scope.h"
 
 namespace slack::paging {
@@ -10,7 +10,7 @@ namespace slack::paging {
 struct OnCallRequest {
   FeatureContext& context;
   const RouteRequest& request;
-  Roster& roster;
+  OnCallSetup& setup;
 };
 
 }  // namespace slack::paging

@@ -51,7 +51,7 @@ std::string schedule_name_in(const OnCallRequest& call) {
 }
 
 RouteResponse missing_schedule(const OnCallRequest& call) {
-  if (call.roster.incomplete()) {
+  if (call.setup.incomplete()) {
     return error_response(503, "this peer is repairing the schedule; try another peer");
   }
   return error_response(404, "there is no schedule " + quote_typed(schedule_name_in(call)));
@@ -61,10 +61,10 @@ bool may_change(const OnCallRequest& call, const Schedule& schedule) {
   const Caller& caller = call.request.caller;
   return caller.role == Role::kOperator ||
          (caller.role == Role::kResponder &&
-          (caller.user.empty() || call.roster.may_override(caller.user, schedule)));
+          (caller.user.empty() || call.setup.may_override(caller.user, schedule)));
 }
 
-RouteResponse not_on_the_roster() {
+RouteResponse not_set_up_for_on_call() {
   return error_response(403, "only people who are set up for on-call can change a shift");
 }
 
@@ -87,16 +87,16 @@ nlohmann::json overrides_json(Schedule schedule, crdt::WallTime from) {
 
 RouteResponse get_schedules(const OnCallRequest& call) {
   nlohmann::json schedules = nlohmann::json::array();
-  for (const std::string& name : call.roster.names(kScheduleKeys)) {
+  for (const std::string& name : call.setup.names(kScheduleKeys)) {
     schedules.push_back({{"name", name}});
   }
   return json_response({{"schedules", std::move(schedules)}});
 }
 
 RouteResponse get_schedule(const OnCallRequest& call) {
-  const auto schedule = call.roster.schedule(schedule_name_in(call));
+  const auto schedule = call.setup.schedule(schedule_name_in(call));
   if (!schedule) return missing_schedule(call);
-  const PeerView& peer = call.roster.peer();
+  const PeerView& peer = call.setup.peer();
   const auto from = time_in_query(call, "from", std::chrono::floor<std::chrono::seconds>(peer.now));
   if (!from) return error_response(400, from.error().message);
   const auto to = time_in_query(call, "to", *from + kGapNotice);
@@ -121,17 +121,17 @@ RouteResponse get_schedule(const OnCallRequest& call) {
 }
 
 RouteResponse get_on_call(const OnCallRequest& call) {
-  const auto schedule = call.roster.schedule(schedule_name_in(call));
+  const auto schedule = call.setup.schedule(schedule_name_in(call));
   if (!schedule) return missing_schedule(call);
-  const auto at = time_in_query(call, "at", call.roster.peer().now);
+  const auto at = time_in_query(call, "at", call.setup.peer().now);
   if (!at) return error_response(400, at.error().message);
-  return json_response(duty_json(duty_at(*schedule, call.roster.peer().utc_offset, *at)));
+  return json_response(duty_json(duty_at(*schedule, call.setup.peer().utc_offset, *at)));
 }
 
 RouteResponse post_override(const OnCallRequest& call) {
-  const auto schedule = call.roster.schedule(schedule_name_in(call));
+  const auto schedule = call.setup.schedule(schedule_name_in(call));
   if (!schedule) return missing_schedule(call);
-  if (!may_change(call, *schedule)) return not_on_the_roster();
+  if (!may_change(call, *schedule)) return not_set_up_for_on_call();
   const auto body = parse_json(call.request.body);
   if (!body || !body->is_object()) return error_response(400, "the body must be a JSON object");
   std::optional<crdt::Error> error;
@@ -155,9 +155,9 @@ RouteResponse post_override(const OnCallRequest& call) {
 }
 
 RouteResponse delete_override(const OnCallRequest& call) {
-  const auto schedule = call.roster.schedule(schedule_name_in(call));
+  const auto schedule = call.setup.schedule(schedule_name_in(call));
   if (!schedule) return missing_schedule(call);
-  if (!may_change(call, *schedule)) return not_on_the_roster();
+  if (!may_change(call, *schedule)) return not_set_up_for_on_call();
   const std::string id(call.request.parts.at(1));
   const auto found = std::ranges::find(schedule->overrides, id, &Override::id);
   if (found == schedule->overrides.end() || found->by.empty()) {
@@ -172,8 +172,8 @@ RouteResponse delete_override(const OnCallRequest& call) {
 RouteResponse get_policies(const OnCallRequest& call) {
   nlohmann::json policies = nlohmann::json::array();
   std::vector<std::string> people;
-  for (const std::string& name : call.roster.names(kPolicyKeys)) {
-    const Policy policy = call.roster.policy(name).value_or(Policy());
+  for (const std::string& name : call.setup.names(kPolicyKeys)) {
+    const Policy policy = call.setup.policy(name).value_or(Policy());
     nlohmann::json steps = nlohmann::json::array();
     for (const PolicyStep& step : policy.steps) {
       steps.push_back({{"people", step.people},
@@ -194,11 +194,11 @@ RouteResponse get_policies(const OnCallRequest& call) {
 
 RouteResponse get_warnings(const OnCallRequest& call) {
   nlohmann::json warnings = nlohmann::json::array();
-  for (const Finding& finding : review(call.roster)) {
-    warnings.push_back({{"code", finding.name},
-                        {"message", finding.what},
-                        {"remedy", finding.todo},
-                        {"urgent", finding.wrong}});
+  for (const Finding& finding : review(call.setup)) {
+    warnings.push_back({{"code", finding.code},
+                        {"message", finding.message},
+                        {"remedy", finding.remedy},
+                        {"urgent", finding.is_problem}});
   }
   return json_response({{"warnings", std::move(warnings)}});
 }

@@ -7,7 +7,7 @@
 #include "slack/feature/web_page.h"
 #include "slack/json/json_reader.h"
 #include "slack/oncall/admission.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 #include "slack/paging/work/allowance.h"
 #include "slack/paging/work/tickets.h"
 #include "slack/paging/work/transmit.h"
@@ -19,8 +19,8 @@ constexpr std::size_t kRequestedAddressBytesMax = 320;
 // Sending in the request's own batch would delay its response.
 constexpr std::chrono::milliseconds kLinkRequestDelay{250};
 
-std::vector<Contact> personal_contacts(Roster& roster, const std::string& user) {
-  std::vector<Contact> contacts = roster.contacts(user);
+std::vector<Contact> personal_contacts(OnCallSetup& setup, const std::string& user) {
+  std::vector<Contact> contacts = setup.contacts(user);
   for (Contact& contact : contacts) {
     if (const Provider* other = find_provider(contact.provider->sign_in_provider))
       contact.provider = other;
@@ -99,8 +99,8 @@ std::optional<crdt::Instant> LinkRequests::tick() {
 }
 
 void LinkRequests::send_link(const std::string& user, const std::string& address) {
-  Roster roster(context_);
-  const std::vector<Contact> contacts = personal_contacts(roster, user);
+  OnCallSetup setup(context_);
+  const std::vector<Contact> contacts = personal_contacts(setup, user);
   const auto contact = std::ranges::find_if(contacts, [&](const Contact& one) {
     return comparable_address(one.address) == address && can_send(context_, *one.provider);
   });

@@ -5,7 +5,7 @@
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
 #include "slack/oncall/provider.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 
 namespace slack::paging {
 namespace {

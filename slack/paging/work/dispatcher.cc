@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 #include "slack/paging/providers/http.h"
 #include "slack/paging/work/steps.h"
 #include "slack/paging/work/transmit.h"
@@ -122,11 +122,11 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
   if (!found || !can_send(context_, recipient.contact)) {
     return {.kind = Kind::kPostpone, .until = now + work::kRepairWait};
   }
-  Roster roster(context_);
-  const bool listed = std::ranges::count(roster.contacts(recipient.user), recipient.contact) > 0;
+  OnCallSetup setup(context_);
+  const bool listed = std::ranges::count(setup.contacts(recipient.user), recipient.contact) > 0;
   // The message stays due if the clock has been set back.
   Bundle bundle{std::max(context_.cluster_time(), queued.due), {}, {}};
-  if (!(listed || roster.incomplete()) || !add_to(bundle, *found, recipient)) {
+  if (!(listed || setup.incomplete()) || !add_to(bundle, *found, recipient)) {
     return {Kind::kWithhold};
   }
   const Maintenance maintenance(context_);

@@ -67,7 +67,7 @@ void Escalator::examine(const ChannelId& id) {
   if (incident.merged_into) return;
   const bool open = incident.open();
   const std::vector<Page> pages = read_pages(**document);
-  Roster roster(context_);
+  OnCallSetup setup(context_);
   std::optional<Maintenance> maintenance;  // Only pages with alerts need it.
   Sightings before = std::exchange(queue_.at(id), {});
   for (auto page = pages.begin(); page != pages.end(); ++page) {
@@ -75,7 +75,7 @@ void Escalator::examine(const ChannelId& id) {
     const bool same = earlier != before.end() && earlier->second.steps == page->steps.size();
     Sighting& seen = queue_.at(id)[page->id] =
         same ? earlier->second : Sighting{page->steps.size(), now};
-    const Turn turn{id, *page, roster, seen};
+    const Turn turn{id, *page, setup, seen};
     if (page->waiting() && !open) {
       // Reopening the incident must not resume the page.
       change_at(turn, now, page_path(page->id, "stopped"), kPagerActor,
@@ -95,7 +95,7 @@ void Escalator::examine(const ChannelId& id) {
       if (open && latest && !page->stopped) time_out_acknowledgement(turn);
     }
   }
-  if (roster.incomplete()) queue_.wait_until(id, now + work::kRepairWait);
+  if (setup.incomplete()) queue_.wait_until(id, now + work::kRepairWait);
 }
 
 void Escalator::change_at(const Turn& turn, crdt::Instant due, const std::string& cause,
@@ -144,19 +144,19 @@ bool Escalator::apply_maintenance(const Turn& turn, const Maintenance& maintenan
 
 void Escalator::advance(const Turn& turn) {
   const Page& page = turn.page;
-  const Policy policy = turn.roster.policy_for(page.start.target).value_or(Policy());
-  const crdt::WallTime nominal = next_step_due(page, policy, turn.roster);
+  const Policy policy = turn.setup.policy_for(page.start.target).value_or(Policy());
+  const crdt::WallTime nominal = next_step_due(page, policy, turn.setup);
   // The wait ends by the monotonic clock too, in case the previous step was dated in the future.
   const std::chrono::seconds wait(page.steps.empty() ? 0 : page.steps.back().wait_seconds);
   crdt::Instant due = std::min(steady_time_of(nominal), turn.seen.at + wait);
   if (policy.steps.empty()) {
-    if (turn.roster.incomplete()) return;
+    if (turn.setup.incomplete()) return;
     due = std::max(due, turn.seen.at + kOtherPeersWait);
   }
   const crdt::WallTime now = context_.cluster_time();
   const crdt::WallTime time = std::clamp<crdt::WallTime>(nominal, now - kCatchUpMax, now);
   change_at(turn, due, page_path(page.id, "step", std::to_string(page.steps.size())), kPagerActor,
-            [&](Draft& draft) { begin_next_step(draft, page, policy, turn.roster, time); });
+            [&](Draft& draft) { begin_next_step(draft, page, policy, turn.setup, time); });
 }
 
 void Escalator::queue_messages(const Turn& turn) {
@@ -174,7 +174,7 @@ void Escalator::queue_messages(const Turn& turn) {
   const bool behind = page.escalating() && !page.steps.empty() &&
                       page.steps.back().ends_at() + kOtherPeersWait < now;
   if (behind && !queue_.reached(turn.incident, caught_up)) return;
-  for (const Recipient& recipient : recipients_of(page, turn.roster)) {
+  for (const Recipient& recipient : recipients_of(page, turn.setup)) {
     for (const PageStep& step : page.steps) {
       const crdt::WallTime due = step.at + recipient.contact.after;
       if (due > now && has_name(step.people, recipient.user)) {
@@ -234,7 +234,7 @@ void Escalator::withdraw_pushes(const Turn& turn) {
            sent.second.at + provider->withdrawn_within > context_.cluster_time();
   };
   if (std::ranges::none_of(turn.page.sent, recent)) return;
-  for (const Recipient& recipient : recipients_of(turn.page, turn.roster)) {
+  for (const Recipient& recipient : recipients_of(turn.page, turn.setup)) {
     const auto sent = turn.page.sent.find(recipient.route());
     if (sent == turn.page.sent.end() || !recent(*sent)) continue;
     dispatcher_.queue_withdrawal(turn.page, recipient, sent->second);
@@ -243,7 +243,7 @@ void Escalator::withdraw_pushes(const Turn& turn) {
 
 void Escalator::time_out_acknowledgement(const Turn& turn) {
   const Page& page = turn.page;
-  const auto timeout = turn.roster.policy(page.start.target).value_or(Policy()).ack_timeout;
+  const auto timeout = turn.setup.policy(page.start.target).value_or(Policy()).ack_timeout;
   if (!timeout) return;
   change_at(turn, steady_time_of(page.acknowledgements.back().at + *timeout),
             page_path(page.id, "again"), kPagerActor,

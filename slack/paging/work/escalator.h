@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "slack/oncall/maintenance.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 #include "slack/paging/work/dispatcher.h"
 #include "slack/work/queue.h"
 
@@ -43,7 +43,7 @@ class Escalator {
   struct Turn {
     const ChannelId& incident;
     const Page& page;
-    Roster& roster;
+    OnCallSetup& setup;
     Sighting& seen;
   };
 

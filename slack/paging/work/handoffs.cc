@@ -83,16 +83,16 @@ std::optional<crdt::Instant> Handoffs::tick() {
 
 void Handoffs::examine(const std::string& name) {
   const crdt::Instant steady = context_.now().steady;
-  Roster roster(context_);
-  const auto schedule = roster.schedule(name);
+  OnCallSetup setup(context_);
+  const auto schedule = setup.schedule(name);
   const auto document = context_.copy_of(schedule_key(name));
-  if (!document || roster.incomplete()) return queue_.wait_until(name, steady + work::kRepairWait);
+  if (!document || setup.incomplete()) return queue_.wait_until(name, steady + work::kRepairWait);
   const crdt::Leaf* stored = document->winner(kHandoffPath);
   const Handoff last = stored == nullptr ? Handoff() : unpack<Handoff>(stored->value);
   if (!schedule) return store_shift_persona(context_, last.to, name, "");
   publish_zone_rules(context_, schedule->zone);
-  const crdt::WallTime now = roster.peer().now;
-  const Duty duty = duty_at(*schedule, roster.peer().utc_offset, now);
+  const crdt::WallTime now = setup.peer().now;
+  const Duty duty = duty_at(*schedule, setup.peer().utc_offset, now);
   const crdt::WallTime recheck = now + kScheduleRecheckEvery;
   queue_.wait_until(name, steady + (std::min(duty.until.value_or(recheck), recheck) - now));
 
@@ -113,7 +113,7 @@ void Handoffs::examine(const std::string& name) {
   const Provider& provider = *find_provider(kDirectMessages);
   if (last.number == 1 || last.at + kHandoffNewsFor < now || !can_send(context_, provider)) return;
   for (const std::string& user : {last.to, last.from}) {
-    const std::size_t contacts = user.empty() ? 0 : roster.contacts(user).size();
+    const std::size_t contacts = user.empty() ? 0 : setup.contacts(user).size();
     if (contacts == 0) continue;
     outboxes_.add(provider, user, last.at,
                   crdt::request_id_of({"handoff", name, std::to_string(last.number), user}),

@@ -15,11 +15,11 @@ namespace slack::paging {
 namespace {
 
 // Returns when the last of the step's routes counts as failed, if all have failed.
-std::optional<crdt::WallTime> all_routes_failed_at(const Page& page, Roster& roster) {
+std::optional<crdt::WallTime> all_routes_failed_at(const Page& page, OnCallSetup& setup) {
   const std::size_t steps = page.steps.size();
   std::optional<crdt::WallTime> latest;
   for (const std::string& user : split_names(page.steps.back().people)) {
-    for (const Contact& contact : roster.contacts(user)) {
+    for (const Contact& contact : setup.contacts(user)) {
       const std::string route = Recipient{user, contact}.route();
       const auto failed = page.failed.find(route);
       if (failed == page.failed.end() || failed->second.steps < steps) return std::nullopt;
@@ -49,22 +49,22 @@ void record_for_page(Draft& draft, const Page& page, EventType type, std::string
 
 }  // namespace
 
-std::vector<Recipient> recipients_of(const Page& page, Roster& roster) {
+std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup) {
   std::vector<Recipient> recipients;
   for (const std::string& user : page.people()) {
-    for (Contact& contact : roster.contacts(user)) recipients.push_back({user, std::move(contact)});
+    for (Contact& contact : setup.contacts(user)) recipients.push_back({user, std::move(contact)});
   }
   return recipients;
 }
 
-crdt::WallTime next_step_due(const Page& page, const Policy& policy, Roster& roster) {
+crdt::WallTime next_step_due(const Page& page, const Policy& policy, OnCallSetup& setup) {
   if (page.steps.empty()) return page.start.at;
   const crdt::WallTime due = page.steps.back().ends_at();
   if (page.failed.empty() || page.steps.size() >= policy.steps.size()) return due;
-  return std::min(due, all_routes_failed_at(page, roster).value_or(due));
+  return std::min(due, all_routes_failed_at(page, setup).value_or(due));
 }
 
-void begin_next_step(Draft& draft, const Page& page, const Policy& policy, Roster& roster,
+void begin_next_step(Draft& draft, const Page& page, const Policy& policy, OnCallSetup& setup,
                      crdt::WallTime time) {
   const std::size_t number = page.steps.size();
   if (number >= policy.total_steps()) {
@@ -75,8 +75,8 @@ void begin_next_step(Draft& draft, const Page& page, const Policy& policy, Roste
     return record_for_page(draft, page, EventType::kPageUnanswered);
   }
   const PolicyStep& step = policy.steps[number % policy.steps.size()];
-  const std::set<std::string> people = roster.people_to_notify(step, time);
-  if (roster.incomplete() && people.empty()) return;
+  const std::set<std::string> people = setup.people_to_notify(step, time);
+  if (setup.incomplete() && people.empty()) return;
   const bool waits = !people.empty() || ends_empty_round(page, policy);
   const auto wait = static_cast<std::uint32_t>(waits ? step.wait.count() : 0);
   draft.edit().write(page_path(page.id, "step", std::to_string(number)),

@@ -6,19 +6,20 @@
 #include <string>
 
 #include "slack/oncall/maintenance.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 #include "slack/paging/work/page_store.h"
 
 namespace slack::paging {
 
 // Returns the contacts of the people whom the page's steps have named.
-[[nodiscard]] std::vector<Recipient> recipients_of(const Page& page, Roster& roster);
+[[nodiscard]] std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup);
 
 // A step ends early if it has reached nobody, unless it is a repetition.
-[[nodiscard]] crdt::WallTime next_step_due(const Page& page, const Policy& policy, Roster& roster);
+[[nodiscard]] crdt::WallTime next_step_due(const Page& page, const Policy& policy,
+                                           OnCallSetup& setup);
 
 // Stores the next step as of `time`, or that there is none. `policy` has no steps if it is unknown.
-void begin_next_step(Draft& draft, const Page& page, const Policy& policy, Roster& roster,
+void begin_next_step(Draft& draft, const Page& page, const Policy& policy, OnCallSetup& setup,
                      crdt::WallTime time);
 
 // Starts a page like one that has been acknowledged.

@@ -1,7 +1,7 @@
 #include "slack/persona/model/store.h"
 
 #include "crdt/repository/keyspace.h"
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 #include "slack/persona/input/emoji.h"
 #include "slack/persona/model/picture_document.h"
 #include "slack/text/sha256.h"

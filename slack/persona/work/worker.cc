@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 #include "slack/persona/model/picture_document.h"
 #include "slack/persona/model/settings.h"
 

@@ -21,7 +21,7 @@ std::vector<Finding> findings_of(const char* status) {
 
 std::vector<std::string> names_of(const char* status) {
   std::vector<std::string> names;
-  for (const Finding& finding : findings_of(status)) names.push_back(finding.name);
+  for (const Finding& finding : findings_of(status)) names.push_back(finding.code);
   return names;
 }
 
@@ -31,22 +31,23 @@ TEST(DoctorFindings, ReportThePeersRosterState) {
   EXPECT_EQ(names_of(R"({"member_state": "active"})"), Names{});
   EXPECT_EQ(names_of(R"({"member_state": "draining", "not_ready": "draining", "peers": [{}]})"),
             Names{"draining"});
-  EXPECT_THAT(findings_of(R"({"member_state": "draining"})").front().todo,
+  EXPECT_THAT(findings_of(R"({"member_state": "draining"})").front().remedy,
               HasSubstr("muster peers activate"));
   EXPECT_EQ(names_of(R"({"member_state": "joining", "not_ready": "joining"})"), Names{"joining"});
   EXPECT_EQ(names_of(R"({"member_state": "removed", "not_ready": "removed"})"), Names{"removed"});
-  EXPECT_THAT(findings_of(R"({"member_state": "removed"})").front().todo, HasSubstr("muster join"));
+  EXPECT_THAT(findings_of(R"({"member_state": "removed"})").front().remedy,
+              HasSubstr("muster join"));
   EXPECT_EQ(names_of(R"({"member_state": "active", "not_ready": "draining"})"), Names{"stopping"});
-  EXPECT_FALSE(findings_of(R"({"member_state": "draining"})").back().wrong) << "it is wanted";
+  EXPECT_FALSE(findings_of(R"({"member_state": "draining"})").back().is_problem) << "it is wanted";
 }
 
 TEST(DoctorFindings, ReportARestoreAndUseTheSingularForOne) {
   const auto restored = findings_of(
       R"({"catching_up": "it was restored from a backup of yesterday", "rollbacks_found": 0})");
   ASSERT_EQ(restored.size(), 1U);
-  EXPECT_EQ(restored.front().name, "catching-up");
+  EXPECT_EQ(restored.front().code, "catching-up");
   EXPECT_EQ(names_of(R"({"rollbacks_found": 1})"), Names{"rolled-back"});
-  EXPECT_THAT(findings_of(R"({"damage_found": 1, "unreadable": 1})").front().what,
+  EXPECT_THAT(findings_of(R"({"damage_found": 1, "unreadable": 1})").front().message,
               HasSubstr("1 stored value failed a checksum (repaired: 0, unrecoverable: 0). "
                         "Awaiting repair: 1 document"));
 }
@@ -56,25 +57,25 @@ TEST(DoctorFindings, GiveAdviceWhenSlackRefusesABoard) {
       findings_of(R"({"boards": {"kept": true,)"
                   R"( "refused": {"T1": "invalid_auth", "T1/C1": "not_in_channel"}}})");
   ASSERT_EQ(found.size(), 2U);
-  for (const Finding& finding : found) EXPECT_EQ(finding.name, "refused-board");
-  EXPECT_THAT(found[0].todo, HasSubstr("Install the app in that workspace again"));
-  EXPECT_EQ(found[1].what, "Slack refuses board updates for T1/C1: not_in_channel");
-  EXPECT_THAT(found[1].todo, HasSubstr("Invite the app"));
+  for (const Finding& finding : found) EXPECT_EQ(finding.code, "refused-board");
+  EXPECT_THAT(found[0].remedy, HasSubstr("Install the app in that workspace again"));
+  EXPECT_EQ(found[1].message, "Slack refuses board updates for T1/C1: not_in_channel");
+  EXPECT_THAT(found[1].remedy, HasSubstr("Invite the app"));
 }
 
 TEST(DoctorFindings, NameTheScopesThatTheBotTokenLacks) {
   const auto found = findings_of(
       R"({"boards": {"refused": {"T1": "missing_scope"}, "missing_scopes": ["pins:write"]}})");
   ASSERT_EQ(found.size(), 1U);
-  EXPECT_THAT(found[0].what, HasSubstr("lacks pins:write"));
-  EXPECT_THAT(found[0].todo, HasSubstr("Add the scope"));
+  EXPECT_THAT(found[0].message, HasSubstr("lacks pins:write"));
+  EXPECT_THAT(found[0].remedy, HasSubstr("Add the scope"));
 }
 
 TEST(DoctorFindings, ReportTheRefusedCallsOfAnyFeature) {
   const auto found = findings_of(R"({"backlogs": {"poll": {"refused": {"T1": "invalid_auth"}}}})");
   ASSERT_EQ(found.size(), 1U);
-  EXPECT_EQ(found[0].name, "refused-call");
-  EXPECT_THAT(found[0].what, testing::AllOf(HasSubstr("poll"), HasSubstr("T1: invalid_auth")));
+  EXPECT_EQ(found[0].code, "refused-call");
+  EXPECT_THAT(found[0].message, testing::AllOf(HasSubstr("poll"), HasSubstr("T1: invalid_auth")));
 }
 
 nlohmann::json status_with_suffixes(const std::string& own, const std::string& theirs) {
@@ -86,24 +87,24 @@ TEST(DoctorFindings, NameThePeersThatShareASuffix) {
   nlohmann::json shared = status_with_suffixes("b", "b");
   const auto fixed = node::check_status(shared, "");
   ASSERT_EQ(fixed.size(), 1U);
-  EXPECT_EQ(fixed[0].name, "equal-letters");
-  EXPECT_THAT(fixed[0].what, testing::AllOf(HasSubstr("a, b"), HasSubstr("7b-3f2a")));
-  EXPECT_THAT(fixed[0].todo, HasSubstr("in its configuration"));
+  EXPECT_EQ(fixed[0].code, "equal-letters");
+  EXPECT_THAT(fixed[0].message, testing::AllOf(HasSubstr("a, b"), HasSubstr("7b-3f2a")));
+  EXPECT_THAT(fixed[0].remedy, HasSubstr("in its configuration"));
   shared["member_state"] = "active";
-  EXPECT_THAT(node::check_status(shared, "").front().todo, HasSubstr("muster peers suffix"));
+  EXPECT_THAT(node::check_status(shared, "").front().remedy, HasSubstr("muster peers suffix"));
 }
 
 TEST(DoctorFindings, NameThePeersThatBlockPurging) {
   const auto found = findings_of(
       R"({"retention": {"days": 365, "since": "2026-01-31", "waits_for": ["b", "c"]}})");
   ASSERT_EQ(found.size(), 1U);
-  EXPECT_EQ(found[0].name, "retention-waits");
-  EXPECT_THAT(found[0].what,
+  EXPECT_EQ(found[0].code, "retention-waits");
+  EXPECT_THAT(found[0].message,
               testing::AllOf(HasSubstr("365 days"), HasSubstr("Peers b, c are unreachable")));
-  EXPECT_THAT(found[0].todo, HasSubstr("peers.list"));
+  EXPECT_THAT(found[0].remedy, HasSubstr("peers.list"));
   const auto roster =
       findings_of(R"({"member_state": "active", "retention": {"days": 30, "waits_for": ["b"]}})");
-  EXPECT_THAT(roster.at(0).todo, HasSubstr("muster peers remove"));
+  EXPECT_THAT(roster.at(0).remedy, HasSubstr("muster peers remove"));
   EXPECT_EQ(names_of(R"({"retention": {"days": 365}})"), Names{});
   EXPECT_EQ(names_of(R"({"retention": {"days": 365, "waits_for": "b"}})"), Names{});
 }
@@ -121,9 +122,9 @@ TEST(DoctorFindings, NameThePeersWithAnotherVersion) {
       R"({"software": "muster 0.1.0", "peers": [{"name": "b", "software": "muster 0.2.0"},
                                                 {"name": "c", "software": ""}]})");
   ASSERT_EQ(mixed.size(), 1U);
-  EXPECT_EQ(mixed[0].name, "mixed-versions");
-  EXPECT_THAT(mixed[0].what, HasSubstr("b runs muster 0.2.0, but this peer runs muster 0.1.0"));
-  EXPECT_THAT(mixed[0].todo, HasSubstr("Finish the upgrade"));
+  EXPECT_EQ(mixed[0].code, "mixed-versions");
+  EXPECT_THAT(mixed[0].message, HasSubstr("b runs muster 0.2.0, but this peer runs muster 0.1.0"));
+  EXPECT_THAT(mixed[0].remedy, HasSubstr("Finish the upgrade"));
 }
 
 TEST(DoctorFindings, NameThePeersWithAnotherRetention) {
@@ -131,36 +132,36 @@ TEST(DoctorFindings, NameThePeersWithAnotherRetention) {
       R"({"retention": {"days": 365}, "peers": [{"name": "b", "retention_days": 30},
           {"name": "c", "retention_days": 365}, {"name": "d"}]})");
   ASSERT_EQ(found.size(), 1U);
-  EXPECT_EQ(found[0].name, "different-retention");
-  EXPECT_THAT(found[0].what, testing::AllOf(HasSubstr("b keeps"),
-                                            HasSubstr("30 days, and this peer for 365 days")));
+  EXPECT_EQ(found[0].code, "different-retention");
+  EXPECT_THAT(found[0].message, testing::AllOf(HasSubstr("b keeps"),
+                                               HasSubstr("30 days, and this peer for 365 days")));
 }
 
 TEST(DoctorFindings, ReportAMissingTimeSource) {
   const auto quiet = findings_of(R"({"retention": {"days": 30, "waits_for_slack": true}})");
   ASSERT_EQ(quiet.size(), 1U);
-  EXPECT_EQ(quiet[0].name, "retention-waits");
-  EXPECT_THAT(quiet[0].what, HasSubstr("No recent Slack request"));
+  EXPECT_EQ(quiet[0].code, "retention-waits");
+  EXPECT_THAT(quiet[0].message, HasSubstr("No recent Slack request"));
 }
 
 TEST(DoctorFindings, NameAPeerWithADuplicateIdentity) {
   EXPECT_EQ(names_of(R"({"peers": [{"name": "b", "doubled": true}]})"), Names{"doubled-peer"});
   const auto itself = findings_of(R"({"doubled": true})");
   ASSERT_EQ(itself.size(), 1U);
-  EXPECT_EQ(itself[0].name, "doubled-peer");
-  EXPECT_THAT(itself[0].what, HasSubstr("identity key of this peer"));
+  EXPECT_EQ(itself[0].code, "doubled-peer");
+  EXPECT_THAT(itself[0].message, HasSubstr("identity key of this peer"));
 }
 
 // One peer lists the other, but not the reverse.
 TEST(DoctorFindings, NameAPeerThatIsRejectedForItsKey) {
   const auto fixed = findings_of(R"({"stranger": "0abc"})");
   ASSERT_EQ(fixed.size(), 1U);
-  EXPECT_EQ(fixed[0].name, "unknown-peer");
-  EXPECT_THAT(fixed[0].what, HasSubstr("0abc"));
-  EXPECT_THAT(fixed[0].todo, HasSubstr("peers.list"));
+  EXPECT_EQ(fixed[0].code, "unknown-peer");
+  EXPECT_THAT(fixed[0].message, HasSubstr("0abc"));
+  EXPECT_THAT(fixed[0].remedy, HasSubstr("peers.list"));
   const auto roster = findings_of(R"({"stranger": "0abc", "member_state": "active"})");
   ASSERT_EQ(roster.size(), 1U);
-  EXPECT_THAT(roster[0].todo, HasSubstr("muster invite"));
+  EXPECT_THAT(roster[0].remedy, HasSubstr("muster invite"));
 }
 
 // A peer that is renamed and given a new folder lacks the data that only its old folder has.
@@ -168,9 +169,9 @@ TEST(DoctorFindings, NameAPeerThatTheClusterKnowsByAnotherName) {
   const auto found =
       findings_of(R"({"name": "hugo", "member_state": "active", "member_name": "h"})");
   ASSERT_EQ(found.size(), 1U);
-  EXPECT_EQ(found[0].name, "other-name");
-  EXPECT_THAT(found[0].what, HasSubstr("this peer hugo, but it joined the cluster as h"));
-  EXPECT_THAT(found[0].todo, HasSubstr("data_dir"));
+  EXPECT_EQ(found[0].code, "other-name");
+  EXPECT_THAT(found[0].message, HasSubstr("this peer hugo, but it joined the cluster as h"));
+  EXPECT_THAT(found[0].remedy, HasSubstr("data_dir"));
 }
 
 TEST(DoctorFindings, NameThePeersWithAnotherClusterSecret) {
@@ -181,8 +182,8 @@ TEST(DoctorFindings, NameThePeersWithAnotherClusterSecret) {
 TEST(DoctorFindings, NameAPeerThatLagsForLong) {
   const auto late = findings_of(R"({"peers": [{"name": "b", "lag": 7, "lag_seconds": 31}]})");
   ASSERT_EQ(late.size(), 1U);
-  EXPECT_EQ(late[0].name, "stale-peer");
-  EXPECT_THAT(late[0].what, HasSubstr("b is 7 changes behind, and has lagged for 31 s"));
+  EXPECT_EQ(late[0].code, "stale-peer");
+  EXPECT_THAT(late[0].message, HasSubstr("b is 7 changes behind, and has lagged for 31 s"));
   EXPECT_EQ(names_of(R"({"peers": [{"name": "b", "lag": 7, "lag_seconds": 30}]})"), Names{});
   EXPECT_EQ(names_of(R"({"peers": [{"state": "down", "lag": 7, "lag_seconds": 99}]})"), Names{});
 }
@@ -220,9 +221,9 @@ TEST(DoctorFindings, ReportADrainAsAProblemOnlyIfNoOtherPeerCanServe) {
 
 TEST(DoctorFindings, SuggestSeedsWhenPeersAreUnreachable) {
   EXPECT_EQ(node::check_reach(0, 0).size(), 0U);
-  EXPECT_THAT(node::check_reach(1, 2).at(0).what, HasSubstr("1 of 2 other peers"));
-  EXPECT_THAT(node::check_reach(2, 2).at(0).what, HasSubstr("any other peer"));
-  EXPECT_THAT(node::check_reach(2, 2).at(0).todo, HasSubstr("peers.seeds"));
+  EXPECT_THAT(node::check_reach(1, 2).at(0).message, HasSubstr("1 of 2 other peers"));
+  EXPECT_THAT(node::check_reach(2, 2).at(0).message, HasSubstr("any other peer"));
+  EXPECT_THAT(node::check_reach(2, 2).at(0).remedy, HasSubstr("peers.seeds"));
 }
 
 TEST(DoctorFindings, ReportFailingAndOverdueBackups) {
@@ -246,8 +247,8 @@ TEST(DoctorFindings, WarnOfNetworkFilesystemsOnly) {
                            "fuse.glusterfs", "fuse.sshfs", "lustre"}) {
     const auto found = node::check_filesystem(type, "/data");
     ASSERT_EQ(found.size(), 1U) << type;
-    EXPECT_EQ(found[0].name, "network-filesystem");
-    EXPECT_THAT(found[0].what, HasSubstr(type));
+    EXPECT_EQ(found[0].code, "network-filesystem");
+    EXPECT_THAT(found[0].message, HasSubstr(type));
   }
   for (const char* type : {"", "ext4", "xfs", "zfs", "overlay", "fuse.fuse-overlayfs", "fuse."}) {
     EXPECT_EQ(node::check_filesystem(type, "/data").size(), 0U) << type;

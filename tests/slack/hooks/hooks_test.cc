@@ -28,7 +28,7 @@ TEST(Hooks, DoctorReportsAnUnreadKeyButNotTheRecordOfTheLastApply) {
   const Findings findings = stored_keys.check(
       nlohmann::json::parse(R"({"keys": [{"key": "incident/applied"}, {"key": "incident/x"}]})"));
   ASSERT_EQ(findings.size(), 1U);
-  EXPECT_TRUE(findings[0].what.ends_with("incident/x"));
+  EXPECT_TRUE(findings[0].message.ends_with("incident/x"));
 }
 
 TEST(Hooks, NoTwoFeaturesClaimOneKeyOrSection) {
@@ -53,7 +53,7 @@ TEST(Hooks, AHealthCheckFindsStoredKeysThatNothingReads) {
   const Findings findings = app_hooks().health_checks.back().check(nlohmann::json::parse(
       R"({"keys": [{"key": "incident/playbooks/db"}, {"key": "incident/setings"}]})"));
   ASSERT_EQ(findings.size(), 1U);
-  EXPECT_TRUE(findings[0].what.ends_with("incident/setings"));
+  EXPECT_TRUE(findings[0].message.ends_with("incident/setings"));
 }
 
 TEST(Hooks, HealthChecksFindNothingInAnotherRoutesResponse) {

@@ -7,7 +7,7 @@
 #include <deque>
 #include <set>
 
-#include "tests/slack/incident/channel.h"
+#include "tests/slack/incident/chat_replica.h"
 #include "tests/support/case_count.h"
 #include "tests/support/property.h"
 
@@ -15,7 +15,7 @@ namespace slack::incident {
 namespace {
 
 using testing::ElementsAre;
-using tests::Channel;
+using tests::ChatReplica;
 using tests::sync;
 using tests::Typed;
 
@@ -40,9 +40,9 @@ struct Three {
     b.pull(a);
     c.pull(a);
   }
-  Channel a{'a'};
-  Channel b{'b'};
-  Channel c{'c'};
+  ChatReplica a{'a'};
+  ChatReplica b{'b'};
+  ChatReplica c{'c'};
 };
 
 TEST(Retry, AMinuteLaterWhereAllIsKnownChangesNothing) {
@@ -111,11 +111,11 @@ TEST(Retry, AMinuteLaterWhereOnlyTheLaterChangeIsKnownLetsItStand) {
 }
 
 TEST(Retry, OfAnAddOnEveryPeerAtOnceIsOneTask) {
-  Channel a('a');
-  Channel b('b');
-  Channel c('c');
+  ChatReplica a('a');
+  ChatReplica b('b');
+  ChatReplica c('c');
   const Typed add{"add one <@U2|ann> !red", "U1", 1'000'000, "trigger"};
-  for (Channel* peer : {&a, &b, &c}) EXPECT_TRUE(peer->type(add).delta.has_value());
+  for (ChatReplica* peer : {&a, &b, &c}) EXPECT_TRUE(peer->type(add).delta.has_value());
   sync(a, b);
   sync(b, c);
   a.pull(c);
@@ -156,12 +156,12 @@ const std::vector<std::string> kTexts{"add disk full",
 
 // Three peers, and the deltas that still travel to each.
 struct World {
-  std::array<Channel, 3> peers{Channel('a'), Channel('b'), Channel('c')};
+  std::array<ChatReplica, 3> peers{ChatReplica('a'), ChatReplica('b'), ChatReplica('c')};
   std::array<std::deque<crdt::Delta>, 3> inboxes;
 };
 
 void run_step(World& world, const std::vector<int>& step, std::int64_t second) {
-  Channel& peer = world.peers[static_cast<std::size_t>(step[0])];
+  ChatReplica& peer = world.peers[static_cast<std::size_t>(step[0])];
   std::deque<crdt::Delta>& inbox = world.inboxes[static_cast<std::size_t>(step[0])];
   switch (step[1]) {
     case 0:  // Somebody types, or a retry arrives: few triggers, so that some are the same.
@@ -228,11 +228,12 @@ TEST(ConvergenceLaw, NeverGivesOneLabelToTwoTasks) {
   EXPECT_EQ("", tests::counterexample(tests::kShrinkingCases, [] {
               const auto script = *rc::gen::container<std::vector<int>>(rc::gen::inRange(0, 9));
               // One peer has a unique suffix, and two share one.
-              std::array<Channel, 3> peers{Channel('a'), Channel('b', crdt::ReplicaId{1}),
-                                           Channel('b', crdt::ReplicaId{2})};
+              std::array<ChatReplica, 3> peers{ChatReplica('a'),
+                                               ChatReplica('b', crdt::ReplicaId{1}),
+                                               ChatReplica('b', crdt::ReplicaId{2})};
               std::int64_t second = 1'000'000;
               for (const int step : script) {
-                Channel& peer = peers[static_cast<std::size_t>(step % 3)];
+                ChatReplica& peer = peers[static_cast<std::size_t>(step % 3)];
                 if (step < 6) {
                   peer.type("add task", "U1", ++second);
                 } else {

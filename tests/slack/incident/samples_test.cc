@@ -7,14 +7,14 @@
 
 #include "slack/incident/change/press.h"
 #include "slack/outbound/block_limits.h"
-#include "tests/slack/incident/channel.h"
+#include "tests/slack/incident/chat_replica.h"
 #include "tests/support/places.h"
 
 namespace slack::incident {
 namespace {
 
-tests::Channel sample_channel() {
-  tests::Channel channel('a');
+tests::ChatReplica sample_channel() {
+  tests::ChatReplica channel('a');
   for (const char* text :
        {"add check replica lag", "add page the vendor", "add roll back api <@U0BOBBOB1|bob>"}) {
     channel.type(text);
@@ -39,8 +39,8 @@ std::vector<std::string> offered_commands(const std::string& reply) {
 // "refused" if its command needs a declared incident or a bot token, which this channel lacks.
 void expect_sample(const nlohmann::json& row) {
   constexpr std::int64_t kLater = 1'000'100;
-  tests::Channel channel = sample_channel();
-  tests::Channel expected = sample_channel();
+  tests::ChatReplica channel = sample_channel();
+  tests::ChatReplica expected = sample_channel();
   const fake::Served result = channel.type(row["text"].get<std::string>(), "U1", kLater);
   EXPECT_TRUE(check_message(result.reply).has_value());
   if (row.contains("offers")) {

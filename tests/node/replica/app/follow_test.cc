@@ -40,7 +40,7 @@ struct PersonaFollow : testing::Test, World {
   std::string findings() {
     std::string text;
     for (const slack::Finding& finding : slack::persona::check_followed_file(report()))
-      text += finding.name + ": " + finding.what + '\n';
+      text += finding.code + ": " + finding.message + '\n';
     EXPECT_EQ(report(1), report());
     EXPECT_EQ(report(2), report());
     return text;

@@ -49,7 +49,7 @@ TEST(Heartbeats, OneThatNeverArrivesOpensOneIncidentUntilItHasComeBack) {
   const slack::Hooks hooks = slack::alerts::alert_hooks();
   const slack::HealthCheck& doctor = hooks.health_checks.back();
   EXPECT_THAT(doctor.check(team.read('/' + std::string(doctor.path))),
-              ElementsAre(testing::Field(&slack::Finding::name, "missing-heartbeat")));
+              ElementsAre(testing::Field(&slack::Finding::code, "missing-heartbeat")));
   EXPECT_THAT(team.metrics(), HasSubstr("muster_heartbeats_missing 1"));
   send_beat(team);
   team.wait(1s);

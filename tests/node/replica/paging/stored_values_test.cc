@@ -128,7 +128,7 @@ TEST(StoredValues, DoctorNamesEverySkippedPartOnEveryPageOfKeys) {
   for (const slack::HealthCheck& check : slack::app_hooks().health_checks) {
     const auto get = [&](const std::string& path) { return team.call("GET", '/' + path).body; };
     for (const slack::Finding& finding : check.run(get)) {
-      if (finding.name == "skipped-setting" && finding.wrong) report += finding.what;
+      if (finding.code == "skipped-setting" && finding.is_problem) report += finding.message;
     }
   }
   EXPECT_THAT(report, AllOf(HasSubstr("incident/policies/checkout"), HasSubstr("$.team: unknown"),

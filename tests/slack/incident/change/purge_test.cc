@@ -8,21 +8,21 @@
 
 #include "crdt/codec/codec.h"
 #include "crdt/types/idempotency.h"
-#include "tests/slack/incident/channel.h"
+#include "tests/slack/incident/chat_replica.h"
 
 namespace {
 
 using crdt::WallTime;
 using testing::ElementsAre;
 using testing::IsEmpty;
-using tests::Channel;
+using tests::ChatReplica;
 using namespace std::chrono_literals;
 
 constexpr std::int64_t kHour = 3'600;
 constexpr std::int64_t kThen = 1'000'000;
 
 // Purges what was made before `second` in `channel`, as the peer `self`; how many tasks went.
-std::size_t purge(Channel& channel, crdt::ReplicaId self, std::int64_t second) {
+std::size_t purge(ChatReplica& channel, crdt::ReplicaId self, std::int64_t second) {
   crdt::Edit edit(channel.document, self, {{1, self.value}, ""}, {second * 1'000'000});
   const std::size_t purged =
       slack::incident::purge_incident(edit, WallTime(std::chrono::seconds(second)));
@@ -38,7 +38,7 @@ std::size_t stored(const crdt::Document& document) {
 }
 
 TEST(PurgeTasks, TakesWhatWasMadeBeforeAndLeavesTheRest) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add old", "U1", kThen);
   a.type("add young", "U1", kThen + 10);
   EXPECT_EQ(purge(a, {9}, kThen + 10), 1u);
@@ -47,7 +47,7 @@ TEST(PurgeTasks, TakesWhatWasMadeBeforeAndLeavesTheRest) {
 }
 
 TEST(PurgeTasks, NumbersOfTasksThatAreGoneAreNotGivenAgain) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   a.type("add two");
   EXPECT_EQ(purge(a, {9}, kThen + 1), 2u);
@@ -56,7 +56,7 @@ TEST(PurgeTasks, NumbersOfTasksThatAreGoneAreNotGivenAgain) {
 }
 
 TEST(PurgeTasks, NobodysNameIsLeft) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one <@U7>", "U1");
   a.type("1 !red", "U2");
   purge(a, {9}, kThen + 2 * kHour);
@@ -67,8 +67,8 @@ TEST(PurgeTasks, NobodysNameIsLeft) {
 }
 
 TEST(PurgeTasks, AnEditBesideThePurgeIsInvisibleAndTheNextPurgeTakesIt) {
-  Channel a('a');
-  Channel b('b');
+  ChatReplica a('a');
+  ChatReplica b('b');
   a.type("add one");
   b.pull(a);
   b.type("1 !red", "U2", kThen + 5);
@@ -82,7 +82,7 @@ TEST(PurgeTasks, AnEditBesideThePurgeIsInvisibleAndTheNextPurgeTakesIt) {
 }
 
 TEST(PurgeTasks, ARetryOfWhatMadeATaskDoesNotBringItBack) {
-  Channel a('a');
+  ChatReplica a('a');
   const tests::Typed typed{"add one", "U1", kThen, "trigger"};
   a.type(typed);
   purge(a, {9}, kThen + 1);
@@ -91,9 +91,9 @@ TEST(PurgeTasks, ARetryOfWhatMadeATaskDoesNotBringItBack) {
 }
 
 TEST(PurgeTasks, AThousandTasksThatAreGoneLeaveLessThan64Bytes) {
-  Channel alone('a');
+  ChatReplica alone('a');
   alone.type("add that stays", "U1", kThen + 5 * kHour);
-  Channel a('a');
+  ChatReplica a('a');
   for (int i = 0; i < 1'000; ++i) a.type("add number " + std::to_string(i), "U1", kThen);
   a.type("add that stays", "U1", kThen + 5 * kHour);
   EXPECT_EQ(purge(a, {97}, kThen + 4 * kHour), 1'000u);
@@ -104,12 +104,12 @@ TEST(PurgeTasks, AThousandTasksThatAreGoneLeaveLessThan64Bytes) {
 
 // Whatever peers do in whatever order, nobody ever sees half a task, and all see the same.
 RC_GTEST_PROP(PurgeTasks, NoScheduleShowsHalfATask, ()) {
-  std::vector<Channel> peers{Channel('a'), Channel('b'), Channel('c')};
+  std::vector<ChatReplica> peers{ChatReplica('a'), ChatReplica('b'), ChatReplica('c')};
   const auto steps = *rc::gen::inRange(5, 40);
   std::int64_t second = kThen;
   for (int step = 0; step < steps; ++step) {
     const auto at = *rc::gen::inRange<std::size_t>(0, 3);
-    Channel& peer = peers[at];
+    ChatReplica& peer = peers[at];
     ++second;
     switch (*rc::gen::inRange(0, 5)) {
       case 0:
@@ -127,11 +127,11 @@ RC_GTEST_PROP(PurgeTasks, NoScheduleShowsHalfATask, ()) {
     const auto list = slack::incident::read_tasks(peer.document);
     for (const auto& task : list.tasks) RC_ASSERT(!task.text.value().empty());
   }
-  for (Channel& one : peers) {
-    for (const Channel& other : peers) one.pull(other);
+  for (ChatReplica& one : peers) {
+    for (const ChatReplica& other : peers) one.pull(other);
   }
-  for (Channel& one : peers) {
-    for (const Channel& other : peers) one.pull(other);
+  for (ChatReplica& one : peers) {
+    for (const ChatReplica& other : peers) one.pull(other);
     RC_ASSERT(one.document == peers[0].document);
   }
 }

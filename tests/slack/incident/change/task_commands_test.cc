@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "crdt/types/idempotency.h"
-#include "tests/slack/incident/channel.h"
+#include "tests/slack/incident/chat_replica.h"
 
 namespace slack::incident {
 namespace {
@@ -12,13 +12,13 @@ namespace {
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::Not;
-using tests::Channel;
+using tests::ChatReplica;
 using tests::request_of;
 using tests::sync;
 using tests::Typed;
 
 TEST(TaskCommands, NumbersTasksFromOneAndNeverReusesANumber) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add disk full");
   a.type("add cert expired <@U2> !red");
   EXPECT_THAT(a.board(), ElementsAre("1 assigned disk full []", "2 red cert expired [U2]"));
@@ -28,14 +28,14 @@ TEST(TaskCommands, NumbersTasksFromOneAndNeverReusesANumber) {
 }
 
 TEST(TaskCommands, ChangesEveryFieldOfATask) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add disk full <@U2>");
   a.type("1 !yellow me -<@U2> : disk full on db-3");
   EXPECT_THAT(a.board(), ElementsAre("1 yellow disk full on db-3 [U1]"));
 }
 
 TEST(TaskCommands, FinishesTakesAndDropsSeveralTasksAtOnce) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   a.type("add two");
   a.type("take 1 2", "U7");
@@ -47,7 +47,7 @@ TEST(TaskCommands, FinishesTakesAndDropsSeveralTasksAtOnce) {
 }
 
 TEST(TaskCommands, AChannelThatIsFullTakesNoMoreTasksButLetsThemBeFinished) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   crdt::Delta others;
   const std::string value(crdt::kValueBytesMax, 'x');
@@ -64,7 +64,7 @@ TEST(TaskCommands, AChannelThatIsFullTakesNoMoreTasksButLetsThemBeFinished) {
 }
 
 TEST(TaskCommands, ChangesNothingWhenOneOfSeveralTasksIsUnknown) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   const auto result = a.type("done 1 9");
   EXPECT_FALSE(result.delta.has_value());
@@ -72,7 +72,7 @@ TEST(TaskCommands, ChangesNothingWhenOneOfSeveralTasksIsUnknown) {
 }
 
 TEST(TaskCommands, ShowsOneTaskInFull) {
-  Channel a('a');
+  ChatReplica a('a');
   const std::string text(2000, 'x');
   a.type("add " + text);
   a.type("note 1 the disk is new");
@@ -81,7 +81,7 @@ TEST(TaskCommands, ShowsOneTaskInFull) {
 }
 
 TEST(TaskCommands, RemovesRestoresAndReordersTasks) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one\ntwo\nthree");
   a.type("remove 1");
   EXPECT_THAT(a.type("list all").reply, Not(HasSubstr("one")));
@@ -93,7 +93,7 @@ TEST(TaskCommands, RemovesRestoresAndReordersTasks) {
 }
 
 TEST(TaskCommands, RefusesAValueThatNoFieldCanHold) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("title: Down");
   crdt::Edit edit(a.document, crdt::ReplicaId{99}, {{1, 2}, "U9"},
                   crdt::LwwTimestamp{2'000'000'000'000});
@@ -104,7 +104,7 @@ TEST(TaskCommands, RefusesAValueThatNoFieldCanHold) {
 }
 
 TEST(TaskCommands, RunsAllLinesOrNone) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   EXPECT_FALSE(a.type("done 1\ndone 9").delta.has_value());
   a.type("two <@U2>\ntake 1\ndrop 1\ntake 1\n1 !red\ndone 2");
@@ -112,7 +112,7 @@ TEST(TaskCommands, RunsAllLinesOrNone) {
 }
 
 TEST(TaskCommands, KeepsLinksBesideThePlainTextThatOlderPeersRead) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("see <https://g.example/d?a=1&amp;b=2|the graph> with <@U2|bob> now");
   EXPECT_THAT(a.board(),
               ElementsAre(HasSubstr("see the graph (https://g.example/d?a=1&b=2) with")));
@@ -125,7 +125,7 @@ TEST(TaskCommands, KeepsLinksBesideThePlainTextThatOlderPeersRead) {
 }
 
 TEST(TaskCommands, WritesNothingWhereNothingChanges) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one <@U2>");
   a.type("done 1");
   for (const std::string text : {"done 1", "1 !done", "1: one", "1 <@U2>", "1 -<@U3>", "drop 1"}) {
@@ -135,7 +135,7 @@ TEST(TaskCommands, WritesNothingWhereNothingChanges) {
 }
 
 TEST(TaskCommands, WritesNothingForWhatOnlyShowsOrAsks) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   for (const std::string text :
        {"", "list all", "help", "lst", "1 host is down", "1 !rde", "timeline", "add", "done"}) {
@@ -146,7 +146,7 @@ TEST(TaskCommands, WritesNothingForWhatOnlyShowsOrAsks) {
 }
 
 TEST(TaskCommands, MarksARequestAsHandledOnlyIfItChangedSomething) {
-  Channel a('a');
+  ChatReplica a('a');
   const Typed add{"add one"};
   a.type(add);
   EXPECT_TRUE(crdt::is_handled(a.document, request_of(add).id));
@@ -156,7 +156,7 @@ TEST(TaskCommands, MarksARequestAsHandledOnlyIfItChangedSomething) {
 }
 
 TEST(TaskCommands, ForgetsHandledRequestsAfterAnHour) {
-  Channel a('a');
+  ChatReplica a('a');
   const Typed add{"add one"};
   a.type(add);
   a.type("1 !red", "U1", 1'000'000 + 3'500);
@@ -166,7 +166,7 @@ TEST(TaskCommands, ForgetsHandledRequestsAfterAnHour) {
 }
 
 TEST(TaskCommands, TellsTheAuthorWhenSomebodyElseChangedTheFieldAMomentAgo) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   a.type("1 !done", "U2", 1'000'010);
   const auto result = a.type("1 !red", "U1", 1'000'018);
@@ -175,7 +175,7 @@ TEST(TaskCommands, TellsTheAuthorWhenSomebodyElseChangedTheFieldAMomentAgo) {
 }
 
 TEST(TaskCommands, SaysNothingAboutChangesOlderThanAMinuteOrOnesOwn) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   a.type("1 !done", "U2", 1'000'010);
   EXPECT_THAT(a.type("1 !red", "U1", 1'000'071).reply, Not(HasSubstr(": you ")));
@@ -183,14 +183,14 @@ TEST(TaskCommands, SaysNothingAboutChangesOlderThanAMinuteOrOnesOwn) {
 }
 
 TEST(TaskCommands, MergesChangesToDifferentFieldsSilently) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   a.type("1 !done", "U2", 1'000'010);
   EXPECT_THAT(a.type("1: two", "U1", 1'000'011).reply, Not(HasSubstr(": you ")));
 }
 
 TEST(TaskCommands, KeepsWhatWasAskedForLaterThanTheRequest) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   a.type("1 !done", "U2", 1'000'030);
   const auto late = a.type("1 !red", "U1", 1'000'018);
@@ -199,7 +199,7 @@ TEST(TaskCommands, KeepsWhatWasAskedForLaterThanTheRequest) {
 }
 
 TEST(TaskCommands, TakesSeveralChangesWithinOneSecondInTheirOrder) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   a.type("1 !red");
   a.type("1 !yellow");
@@ -208,7 +208,7 @@ TEST(TaskCommands, TakesSeveralChangesWithinOneSecondInTheirOrder) {
 }
 
 TEST(TaskCommands, IsNotLockedOutByATimestampFromTheFarFuture) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   a.type("1 !red", "U2", 9'000'000'000);
   a.type("1 !green", "U1", 1'000'020);
@@ -216,8 +216,8 @@ TEST(TaskCommands, IsNotLockedOutByATimestampFromTheFarFuture) {
 }
 
 TEST(TaskCommands, ShowsTasksThatShareANumberWithTheirSuffixesAndAsks) {
-  Channel a('a');
-  Channel b('b');
+  ChatReplica a('a');
+  ChatReplica b('b');
   a.type("add one");
   b.type("add two");
   sync(a, b);
@@ -233,8 +233,8 @@ TEST(TaskCommands, ShowsTasksThatShareANumberWithTheirSuffixesAndAsks) {
 
 // It suggested "1a !done", whatever somebody wanted of the task.
 TEST(TaskCommands, SuggestsWhatWasAskedForWhereANumberMeansTwoTasks) {
-  Channel a('a');
-  Channel b('b');
+  ChatReplica a('a');
+  ChatReplica b('b');
   a.type("add one");
   b.type("add two");
   a.type("add three");
@@ -249,8 +249,8 @@ TEST(TaskCommands, SuggestsWhatWasAskedForWhereANumberMeansTwoTasks) {
 
 // "7b" twice would leave both tasks out of everybody's reach.
 TEST(TaskCommands, DistinguishesTasksWithTheSameSuffixByTheirIds) {
-  Channel a('b', crdt::ReplicaId{1});
-  Channel b('b', crdt::ReplicaId{2});
+  ChatReplica a('b', crdt::ReplicaId{1});
+  ChatReplica b('b', crdt::ReplicaId{2});
   a.type("add one");
   b.type("add two");
   sync(a, b);
@@ -274,7 +274,7 @@ TEST(TaskCommands, DistinguishesTasksWithTheSameSuffixByTheirIds) {
 }
 
 TEST(TaskCommands, ShowsTheSuffixFromTheStartDuringAPartition) {
-  Channel a('a');
+  ChatReplica a('a');
   a.partitioned = true;
   const auto added = a.type("add one");
   EXPECT_THAT(added.reply, HasSubstr("Added *#1a*"));
@@ -284,8 +284,8 @@ TEST(TaskCommands, ShowsTheSuffixFromTheStartDuringAPartition) {
 }
 
 TEST(TaskCommands, ShowsBothValuesOfConcurrentWritersUntilSomebodySettlesThem) {
-  Channel a('a');
-  Channel b('b');
+  ChatReplica a('a');
+  ChatReplica b('b');
   a.type("add one");
   sync(a, b);
   a.type("1 !red", "U1", 1'000'010);
@@ -302,8 +302,8 @@ TEST(TaskCommands, ShowsBothValuesOfConcurrentWritersUntilSomebodySettlesThem) {
 }
 
 TEST(TaskCommands, CountsEqualValuesOfConcurrentWritersAsOne) {
-  Channel a('a');
-  Channel b('b');
+  ChatReplica a('a');
+  ChatReplica b('b');
   a.type("add one");
   sync(a, b);
   a.type("1 !red", "U1", 1'000'010);
@@ -313,8 +313,8 @@ TEST(TaskCommands, CountsEqualValuesOfConcurrentWritersAsOne) {
 }
 
 TEST(TaskCommands, LetsAnyEditBeatWhatACreateWrote) {
-  Channel a('a');
-  Channel b('b');
+  ChatReplica a('a');
+  ChatReplica b('b');
   const Typed add{"add one !red", "U1", 2'000'000, "trigger"};
   a.type(add);
   a.type("1 !green", "U2", 1'999'000);  // Even one with an earlier request timestamp.
@@ -325,8 +325,8 @@ TEST(TaskCommands, LetsAnyEditBeatWhatACreateWrote) {
 }
 
 TEST(TaskCommands, AnswersToBothNumbersOfATaskThatTwoPeersNumbered) {
-  Channel a('a');
-  Channel b('b');
+  ChatReplica a('a');
+  ChatReplica b('b');
   const Typed add{"add one", "U1", 1'000'000, "trigger"};
   a.type(add);
   b.type("add other");
@@ -338,7 +338,7 @@ TEST(TaskCommands, AnswersToBothNumbersOfATaskThatTwoPeersNumbered) {
 }
 
 TEST(TaskCommands, FindsMeByMentionAndByRawName) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one @name-of-U1");
   a.type("add two me");
   EXPECT_THAT(a.type("list mine").reply, HasSubstr("*2 tasks* of 2"));
@@ -348,7 +348,7 @@ TEST(TaskCommands, FindsMeByMentionAndByRawName) {
 }
 
 TEST(TaskCommands, AsksWhoANameIsThatSlackMadeNoMentionOf) {
-  Channel a('a');
+  ChatReplica a('a');
   EXPECT_THAT(a.type("add one @nobdy").reply, HasSubstr("I don't know who @nobdy is"));
   for (const std::string text : {"1 @nobdy", "1 !red -@nobdy", "1: two @nobdy", "list @nobdy"}) {
     EXPECT_THAT(a.type(text).reply, HasSubstr("I don't know who @nobdy is")) << text;
@@ -357,7 +357,7 @@ TEST(TaskCommands, AsksWhoANameIsThatSlackMadeNoMentionOf) {
 }
 
 TEST(TaskCommands, TakesANameOffThatATaskHasSinceLong) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   const std::string id(read_tasks(a.document).tasks.front().id);
   crdt::Edit edit(a.document, crdt::ReplicaId{99}, {{}, "U9"}, crdt::LwwTimestamp{5});
@@ -369,7 +369,7 @@ TEST(TaskCommands, TakesANameOffThatATaskHasSinceLong) {
 }
 
 TEST(TaskCommands, ListsByScopeUserAndStatus) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one !red <@U2>");
   a.type("add two !red");
   a.type("add three <@U2>");
@@ -386,7 +386,7 @@ TEST(TaskCommands, ListsByScopeUserAndStatus) {
 }
 
 TEST(TaskCommands, RefusesATaskWhenTheNumbersAreUsedUp) {
-  Channel a('a');
+  ChatReplica a('a');
   crdt::Edit edit(a.document, crdt::ReplicaId{99}, {}, crdt::kCreationTimestamp);
   edit.write(kNumberPath, std::to_string(kTaskNumberMax));
   ASSERT_EQ(a.document.apply(edit.finish()), crdt::Applied::kApplied);

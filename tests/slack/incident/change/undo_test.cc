@@ -4,16 +4,16 @@
 #include <gtest/gtest.h>
 
 #include "slack/incident/model/incident.h"
-#include "tests/slack/incident/channel.h"
+#include "tests/slack/incident/chat_replica.h"
 
 namespace slack::incident {
 namespace {
 
 using testing::ElementsAre;
 using testing::HasSubstr;
-using tests::Channel;
+using tests::ChatReplica;
 
-std::vector<std::string> visible_state(const Channel& channel) {
+std::vector<std::string> visible_state(const ChatReplica& channel) {
   std::vector<std::string> state = channel.board();
   std::erase_if(state, [](const std::string& line) { return line.ends_with(" removed"); });
   const Incident incident = read_incident(channel.document, {"T1", "C1"});
@@ -28,7 +28,7 @@ std::vector<std::string> visible_state(const Channel& channel) {
 }
 
 TEST(Undo, StepsBackThroughEveryKindOfChange) {
-  Channel a('a');
+  ChatReplica a('a');
   std::int64_t now = 1'000'000;
   std::vector<std::vector<std::string>> states;
   for (const char* text : {"one <@U2>\ntwo !red",
@@ -65,7 +65,7 @@ TEST(Undo, StepsBackThroughEveryKindOfChange) {
 }
 
 TEST(Undo, RemovesANoteFromTheTimeline) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("note the password is hunter2");
   EXPECT_THAT(a.type("timeline").reply, HasSubstr("hunter2"));
   a.type("undo");
@@ -73,7 +73,7 @@ TEST(Undo, RemovesANoteFromTheTimeline) {
 }
 
 TEST(Undo, TouchesNeitherOthersChangesNorWhatTheyChangedSince) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one", "U3");
   a.type("1 !red me", "U1", 1'000'100);
   a.type("1 !green", "U2", 1'000'200);
@@ -82,7 +82,7 @@ TEST(Undo, TouchesNeitherOthersChangesNorWhatTheyChangedSince) {
 }
 
 TEST(Undo, HidesNothingThatOthersHaveBuiltOn) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   a.type("1 !red", "U2", 1'000'100);
   EXPECT_THAT(a.type("undo", "U1", 1'000'200).reply, HasSubstr("Remove it anyway"));
@@ -93,7 +93,7 @@ TEST(Undo, HidesNothingThatOthersHaveBuiltOn) {
 }
 
 TEST(Undo, HasOneEffectWhenItIsRetried) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   a.type("1 !red");
   a.type("1 !green");
@@ -102,7 +102,7 @@ TEST(Undo, HasOneEffectWhenItIsRetried) {
 }
 
 TEST(Undo, AsksFirstDuringAPartition) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   a.partitioned = true;
   const fake::Served result = a.type("undo");

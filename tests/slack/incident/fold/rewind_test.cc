@@ -6,7 +6,7 @@
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/activity_order.h"
 #include "slack/incident/model/incident.h"
-#include "tests/slack/incident/channel.h"
+#include "tests/slack/incident/chat_replica.h"
 
 namespace slack::incident::rewind_cases {
 namespace {
@@ -15,7 +15,7 @@ using testing::ElementsAre;
 
 // The tasks that are not removed, and the incident's fields.
 std::vector<std::string> shown_in(const crdt::Document& document) {
-  tests::Channel channel('a');
+  tests::ChatReplica channel('a');
   channel.document = document;
   std::vector<std::string> lines = channel.board();
   std::erase_if(lines, [](const std::string& line) { return line.ends_with(" removed"); });
@@ -62,7 +62,7 @@ std::string any_change(crdt::Rng& rng) {
 TEST(Rewind, GivesWhatUsersSawEvenAfterTheEarlierEventsHaveExpired) {
   for (std::uint8_t seed = 0; seed < 10; ++seed) {
     crdt::Rng rng(crdt::Rng::Seed{seed});
-    tests::Channel channel('a');
+    tests::ChatReplica channel('a');
     std::vector<std::pair<std::vector<std::string>, std::ptrdiff_t>> seen;
     for (std::int64_t second = 1000; second < 1060; ++second) {
       channel.type(any_change(rng), "U1", second);
@@ -80,7 +80,7 @@ TEST(Rewind, GivesWhatUsersSawEvenAfterTheEarlierEventsHaveExpired) {
 }
 
 TEST(Rewind, ReadsTheEntriesOfTheFirstRelease) {
-  tests::Channel channel('a');
+  tests::ChatReplica channel('a');
   std::vector<crdt::Bytes> entries;
   std::int64_t second = 1000;
   for (const char* text :
@@ -94,7 +94,7 @@ TEST(Rewind, ReadsTheEntriesOfTheFirstRelease) {
 
 TEST(ActivityOrder, GivesTheSameSequenceInPiecesAsAtOnce) {
   crdt::Rng rng(crdt::Rng::Seed{7});
-  std::array<tests::Channel, 2> sides{tests::Channel('a'), tests::Channel('b')};
+  std::array<tests::ChatReplica, 2> sides{tests::ChatReplica('a'), tests::ChatReplica('b')};
   std::multimap<std::int64_t, crdt::Bytes> records;  // By the second in their keys.
   for (int step = 0; step < 300; ++step) {
     // Requests arrive late, and some are retried on the other side.

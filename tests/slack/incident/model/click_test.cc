@@ -5,24 +5,24 @@
 
 #include "slack/incident/change/apply.h"
 #include "slack/incident/respond.h"
-#include "tests/slack/incident/channel.h"
+#include "tests/slack/incident/chat_replica.h"
 
 namespace slack::incident {
 namespace {
 
 using testing::ElementsAre;
 using testing::HasSubstr;
-using tests::Channel;
+using tests::ChatReplica;
 
 // What stands beside the buttons of the only task.
-Seen seen_now(const Channel& channel) {
+Seen seen_now(const ChatReplica& channel) {
   const TaskList list = read_tasks(channel.document);
   EXPECT_EQ(list.tasks.size(), 1u);
   return seen_in(channel.document, list.tasks.front().id);
 }
 
 // Presses the Done button that stood beside `seen`.
-Outcome press_done(Channel& channel, const Seen& seen) {
+Outcome press_done(ChatReplica& channel, const Seen& seen) {
   const SlashCommand sender = tests::request_of({"done", "U2", 1'000'500, "press"});
   const crdt::LwwTimestamp time{sender.signed_at.time_since_epoch().count()};
   Outcome outcome =
@@ -36,7 +36,7 @@ Outcome press_done(Channel& channel, const Seen& seen) {
   return outcome;
 }
 
-bool is_ahead_of(const Channel& channel, const Seen& seen) {
+bool is_ahead_of(const ChatReplica& channel, const Seen& seen) {
   return is_ahead(channel.document, {{FieldKind::kStatus, seen.task}, "done", seen.status});
 }
 
@@ -53,7 +53,7 @@ TEST(Click, ReadsWhatItWrote) {
 
 TEST(Click, ChangesNoStatusThatItNeverShowed) {
   for (const std::string status : {"red", "canceled"}) {
-    Channel channel('a');
+    ChatReplica channel('a');
     channel.type("add disk full");
     const Seen seen = seen_now(channel);
     channel.type("1 !" + status, "U1", 1'000'400);
@@ -67,7 +67,7 @@ TEST(Click, ChangesNoStatusThatItNeverShowed) {
 }
 
 TEST(Click, ThatIsOldHearsThatTheTaskIsDoneAlready) {
-  Channel channel('a');
+  ChatReplica channel('a');
   channel.type("add disk full");
   const Seen seen = seen_now(channel);
   channel.type("done 1", "U1", 1'000'400);
@@ -77,8 +77,8 @@ TEST(Click, ThatIsOldHearsThatTheTaskIsDoneAlready) {
 }
 
 TEST(Click, MeansTheTaskThatItStoodBesideWhereAnotherGotItsNumber) {
-  Channel left('a');
-  Channel right('b');
+  ChatReplica left('a');
+  ChatReplica right('b');
   left.type("add left");
   const Seen seen = seen_now(left);
   right.type("add right");
@@ -88,8 +88,8 @@ TEST(Click, MeansTheTaskThatItStoodBesideWhereAnotherGotItsNumber) {
 }
 
 TEST(Click, KnowsThatThisPeerHasNotHeardOfWhatWasShown) {
-  Channel ahead('a');
-  Channel behind('b');
+  ChatReplica ahead('a');
+  ChatReplica behind('b');
   ahead.type("add disk full");
   EXPECT_TRUE(is_ahead_of(behind, seen_now(ahead)));
   behind.pull(ahead);

@@ -8,13 +8,13 @@
 #include "slack/incident/model/history.h"
 #include "slack/incident/view/forms.h"
 #include "slack/outbound/markup.h"
-#include "tests/slack/incident/channel.h"
+#include "tests/slack/incident/chat_replica.h"
 
 namespace slack::incident {
 namespace {
 
 using testing::ElementsAre;
-using tests::Channel;
+using tests::ChatReplica;
 
 // "task.edited U1 old>new".
 std::vector<std::string> event_lines(const std::vector<crdt::Bytes>& records) {
@@ -29,7 +29,7 @@ std::vector<std::string> event_lines(const std::vector<crdt::Bytes>& records) {
 }
 
 TEST(IncidentEvents, HaveTheActorAndTheOldAndNewValues) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one <@U2>");
   a.type("1: two", "U2");
   a.type("sev 2", "U3");
@@ -43,8 +43,8 @@ TEST(IncidentEvents, HaveTheActorAndTheOldAndNewValues) {
 }
 
 TEST(IncidentEvents, AreInCausalOrderEvenIfTimestampsAreNot) {
-  Channel a('a');
-  Channel b('b');
+  ChatReplica a('a');
+  ChatReplica b('b');
   a.type("add one", "U1", 1'000'050);
   b.pull(a);
   b.type("1 !red", "U2", 1'000'040);
@@ -58,8 +58,8 @@ TEST(IncidentEvents, AreInCausalOrderEvenIfTimestampsAreNot) {
 }
 
 TEST(IncidentEvents, CountOnceIfTwoPeersHandledTheRequest) {
-  Channel a('a');
-  Channel b('b');
+  ChatReplica a('a');
+  ChatReplica b('b');
   b.type("add other");
   a.type(tests::Typed{"note once", "U1", 1'000'000, "trigger"});
   b.type(tests::Typed{"note once", "U1", 1'000'060, "trigger"});
@@ -68,7 +68,7 @@ TEST(IncidentEvents, CountOnceIfTwoPeersHandledTheRequest) {
 }
 
 TEST(IncidentEvents, AreDerivedFromTheEntriesOfTheFirstRelease) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   a.type("done 1", "U2", 1'000'001);
   std::erase_if(a.timeline, is_activity);

@@ -6,16 +6,16 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/outbound/block_limits.h"
-#include "tests/slack/incident/channel.h"
+#include "tests/slack/incident/chat_replica.h"
 
 namespace slack::incident {
 namespace {
 
 using testing::HasSubstr;
 using testing::Not;
-using tests::Channel;
+using tests::ChatReplica;
 
-DrawnBoard draw(const Channel& channel, Outlook outlook = {3, 3, crdt::WallTime{}}) {
+DrawnBoard draw(const ChatReplica& channel, Outlook outlook = {3, 3, crdt::WallTime{}}) {
   return draw_board(channel.document, {"T1", "C1"}, Settings::standard(), outlook);
 }
 
@@ -27,7 +27,7 @@ void expect_within_limits(const DrawnBoard& board) {
 }
 
 TEST(Board, ShowsUnfinishedTasksWithTheirButtonsAndHowFreshItIs) {
-  Channel channel('a');
+  ChatReplica channel('a');
   channel.type("add disk full on db-3 <@U1> !red");
   channel.type("add restart the proxy");
   channel.type("done 2");
@@ -42,7 +42,7 @@ TEST(Board, ShowsUnfinishedTasksWithTheirButtonsAndHowFreshItIs) {
 }
 
 TEST(Board, HasButtonsForAsManyTasksAsFitAndCountsTheRest) {
-  Channel channel('a');
+  ChatReplica channel('a');
   channel.type("declare Checkout is down sev 2");
   for (std::size_t i = 0; i < kBoardTasksMax; ++i) channel.type("add task " + std::to_string(i));
   const DrawnBoard full = draw(channel);
@@ -57,8 +57,8 @@ TEST(Board, HasButtonsForAsManyTasksAsFitAndCountsTheRest) {
 }
 
 TEST(Board, StaysWithinSlacksLimitsWhateverTheTasksHold) {
-  Channel left('a');
-  Channel right('b');
+  ChatReplica left('a');
+  ChatReplica right('b');
   for (int i = 0; i < 24; ++i) {
     std::string text = "add ";
     for (int j = 0; j < 700; ++j) text += j % 7 == 0 ? "&amp; " : "wort";
@@ -78,7 +78,7 @@ TEST(Board, StaysWithinSlacksLimitsWhateverTheTasksHold) {
 }
 
 TEST(Board, HashIgnoresTheTimeButChangesDuringAPartition) {
-  Channel channel('a');
+  ChatReplica channel('a');
   channel.type("add one");
   const auto at = [](std::int64_t second) { return crdt::WallTime(std::chrono::seconds(second)); };
   const DrawnBoard first = draw(channel, {3, 3, at(1)});
@@ -91,7 +91,7 @@ TEST(Board, HashIgnoresTheTimeButChangesDuringAPartition) {
 }
 
 TEST(Board, SaysSoWhereNothingIsLeftToDo) {
-  Channel channel('a');
+  ChatReplica channel('a');
   EXPECT_EQ(draw(channel).text.fallback, "No tasks yet");
   channel.type("add one");
   channel.type("done 1");

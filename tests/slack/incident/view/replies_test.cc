@@ -11,7 +11,7 @@
 #include "slack/outbound/block_limits.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/utf8.h"
-#include "tests/slack/incident/channel.h"
+#include "tests/slack/incident/chat_replica.h"
 #include "tests/support/places.h"
 
 namespace slack::incident {
@@ -19,7 +19,7 @@ namespace {
 
 using testing::HasSubstr;
 using testing::Not;
-using tests::Channel;
+using tests::ChatReplica;
 using tests::sync;
 
 // Shows a reply as its texts and [buttons].
@@ -40,8 +40,8 @@ std::string transcript_of(const std::string& reply) {
 }
 
 TEST(Replies, ReadAsTheTranscriptSays) {
-  Channel a('a');
-  Channel b('b');
+  ChatReplica a('a');
+  ChatReplica b('b');
   std::string text;
   std::int64_t now = 1'790'000'000;
   const auto type = [&](std::initializer_list<const char*> lines, const char* user = "U1") {
@@ -113,7 +113,7 @@ void expect_within_limits(const std::string& reply) {
 }
 
 TEST(RenderLimits, PagesShowEveryTaskOnce) {
-  Channel a('a');
+  ChatReplica a('a');
   for (int i = 1; i <= 120; ++i) {
     a.type("add " + std::string(i % 2 == 0 ? 290 : 9, 'x'), "U1", 1'000'000 + i);
   }
@@ -133,8 +133,8 @@ TEST(RenderLimits, PagesShowEveryTaskOnce) {
 }
 
 TEST(RenderLimits, HoldsAgainstTheLongestTextsNamesAndConflicts) {
-  Channel a('a');
-  Channel b('b');
+  ChatReplica a('a');
+  ChatReplica b('b');
   std::string people;
   for (int i = 10; i < 30; ++i) people += " <@" + std::string(30, 'U') + std::to_string(i) + '>';
   std::string text;  // Of ids, which grow when they are shown, and of entities.
@@ -157,7 +157,7 @@ TEST(RenderLimits, HoldsAgainstTheLongestTextsNamesAndConflicts) {
 }
 
 TEST(RenderLimits, HoldsForQuestionsAboutHugeInput) {
-  Channel a('a');
+  ChatReplica a('a');
   for (const std::string& typed :
        {"12 " + std::string(9000, 'x'), '!' + std::string(9000, 'a'),
         "undo " + std::string(9000, '`'), "add " + std::string(9000, '<'),
@@ -167,7 +167,7 @@ TEST(RenderLimits, HoldsForQuestionsAboutHugeInput) {
 }
 
 TEST(RenderLimits, ShowsWhatAHostilePeerWroteWithoutBreaking) {
-  Channel a('a');
+  ChatReplica a('a');
   a.type("add one");
   const std::string id(read_tasks(a.document).tasks.front().id);
   crdt::Edit edit(a.document, crdt::ReplicaId{99}, {{}, "<!channel>"}, crdt::LwwTimestamp{5});
@@ -183,7 +183,7 @@ TEST(RenderLimits, ShowsWhatAHostilePeerWroteWithoutBreaking) {
 }
 
 RC_GTEST_PROP(RenderLaws, AnyTextIsShownEscapedOnceAndWithinLimits, (std::string raw)) {
-  Channel a('a');
+  ChatReplica a('a');
   const std::string typed = "add x " + escape(raw) + " y";
   const auto result = a.type(typed);
   const auto checked = check_message(result.reply);
@@ -201,7 +201,7 @@ RC_GTEST_PROP(RenderLaws, NoMixOfReferencesCallsEveryone, ()) {
       ">", "<@U1|x>", "<!subteam^S1|@g>", "|", "!channel", "\"", "&amp;lt;", "*"));
   std::string text = "add x ";
   for (const std::string& piece : pieces) text += piece;
-  Channel a('a');
+  ChatReplica a('a');
   const auto result = a.type(text + " y");
   const std::string texts = block_texts(result.reply);
   for (const std::string call : {"<!channel", "<!here", "<!everyone"}) {

@@ -43,12 +43,12 @@ inline constexpr std::string_view kScheduleDocuments = "paging/schedule/";
 [[nodiscard]] PeerView view_of(FeatureContext& context);
 
 // Reads each value as far as it is understood. See slack/json/read_value.h.
-class Roster {
+class OnCallSetup {
  public:
-  explicit Roster(FeatureContext& context) : peer_(view_of(context)) {}
-  explicit Roster(PeerView peer) : peer_(std::move(peer)) {}
+  explicit OnCallSetup(FeatureContext& context) : peer_(view_of(context)) {}
+  explicit OnCallSetup(PeerView peer) : peer_(std::move(peer)) {}
   // Reads the values that an apply would leave. REQUIRES preview.peer.
-  explicit Roster(const ApplyPreview& preview) : peer_(*preview.peer), preview_(&preview) {}
+  explicit OnCallSetup(const ApplyPreview& preview) : peer_(*preview.peer), preview_(&preview) {}
 
   [[nodiscard]] const PeerView& peer() const { return peer_; }
   // Whether a document was corrupt, so that something may wrongly have seemed absent.

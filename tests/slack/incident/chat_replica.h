@@ -59,10 +59,10 @@ class TimelineContext final : public slack::fake::Context {
   const std::vector<crdt::Bytes>& timeline_;
 };
 
-class Channel {
+class ChatReplica {
  public:
-  explicit Channel(char suffix) : Channel(suffix, {static_cast<std::uint64_t>(suffix)}) {}
-  Channel(char suffix, crdt::ReplicaId self) : suffix_(suffix), self_(self) {}
+  explicit ChatReplica(char suffix) : ChatReplica(suffix, {static_cast<std::uint64_t>(suffix)}) {}
+  ChatReplica(char suffix, crdt::ReplicaId self) : suffix_(suffix), self_(self) {}
 
   // Handles the command here and applies what it changes. Keeps the delta for deliver().
   slack::fake::Served type(const Typed& typed) {
@@ -90,7 +90,7 @@ class Channel {
   }
 
   // Learns all that `other` knows.
-  void pull(const Channel& other) {
+  void pull(const ChatReplica& other) {
     const auto brought = document.merge(other.document.fragment(document.version()));
     EXPECT_TRUE(brought.has_value());
     for (const crdt::Bytes& record : other.timeline) {
@@ -128,7 +128,7 @@ class Channel {
   crdt::ReplicaId self_;
 };
 
-inline void sync(Channel& a, Channel& b) {
+inline void sync(ChatReplica& a, ChatReplica& b) {
   a.pull(b);
   b.pull(a);
 }

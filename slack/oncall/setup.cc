@@ -1,4 +1,4 @@
-#include "slack/oncall/roster.h"
+#include "slack/oncall/setup.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -76,19 +76,19 @@ PeerView view_of(FeatureContext& context) {
       [&context](std::string_view prefix) { return context.document_keys(prefix, {}, SIZE_MAX); }};
 }
 
-crdt::Document Roster::read(const std::string& key) {
+crdt::Document OnCallSetup::read(const std::string& key) {
   auto document = peer_.document(key);
   incomplete_ |= !document;
   return document ? *std::move(document) : crdt::Document();
 }
 
-std::string Roster::value(std::string_view family, const std::string& name) {
+std::string OnCallSetup::value(std::string_view family, const std::string& name) {
   if (preview_ != nullptr) return std::string(preview_->value(std::string(family) + name));
   if (!is_setting_name(name) && !is_slack_id(name)) return "null";
   return std::string(config_value(read(config_key_of(family, name))));
 }
 
-std::vector<std::string> Roster::names(std::string_view family) {
+std::vector<std::string> OnCallSetup::names(std::string_view family) {
   std::vector<std::string> found;
   if (preview_ != nullptr) {
     for (const auto& [key, text] : preview_->values) {
@@ -104,7 +104,7 @@ std::vector<std::string> Roster::names(std::string_view family) {
   return found;
 }
 
-std::optional<Schedule> Roster::schedule(const std::string& name) {
+std::optional<Schedule> OnCallSetup::schedule(const std::string& name) {
   auto schedule = parse_stored(value(kScheduleKeys, name), read_schedule);
   if (!schedule) return std::nullopt;
   std::ranges::move(stored_overrides(read(schedule_key(name))),
@@ -116,7 +116,7 @@ std::optional<Schedule> Roster::schedule(const std::string& name) {
   return *std::move(schedule);
 }
 
-std::string Roster::on_call(const std::string& schedule, crdt::WallTime time) {
+std::string OnCallSetup::on_call(const std::string& schedule, crdt::WallTime time) {
   const auto found = this->schedule(schedule);
   if (!found) return {};
   return shifts_between(*found, peer_.utc_offset, time, time + std::chrono::seconds(1))
@@ -124,25 +124,25 @@ std::string Roster::on_call(const std::string& schedule, crdt::WallTime time) {
       .person;
 }
 
-std::optional<Policy> Roster::policy(const std::string& name) {
+std::optional<Policy> OnCallSetup::policy(const std::string& name) {
   auto policy = parse_stored(value(kPolicyKeys, name), read_policy);
   return policy ? std::optional(*std::move(policy)) : std::nullopt;
 }
 
-std::optional<Policy> Roster::policy_for(const std::string& target) {
+std::optional<Policy> OnCallSetup::policy_for(const std::string& target) {
   if (PersonId(target).is_person()) return Policy{{{.people = {target}}}, kDirectPageRepeats};
   if (auto named = policy(target)) return named;
   if (value(kScheduleKeys, target) == "null") return std::nullopt;
   return Policy{{{.schedules = {target}}}, kDirectPageRepeats};
 }
 
-bool Roster::reaches_anyone(const std::string& target) {
+bool OnCallSetup::reaches_anyone(const std::string& target) {
   return std::ranges::any_of(
       policy_for(target).value_or(Policy()).steps,
       [&](const PolicyStep& step) { return !people_to_notify(step, peer_.now).empty(); });
 }
 
-std::set<std::string> Roster::people_to_notify(const PolicyStep& step, crdt::WallTime time) {
+std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt::WallTime time) {
   std::set<std::string> people(step.people.begin(), step.people.end());
   for (const std::string& schedule : step.schedules) people.insert(on_call(schedule, time));
   std::erase_if(people,
@@ -150,7 +150,7 @@ std::set<std::string> Roster::people_to_notify(const PolicyStep& step, crdt::Wal
   return people;
 }
 
-Pageable Roster::person(const std::string& user) {
+Pageable OnCallSetup::person(const std::string& user) {
   if (!is_slack_id(user)) return {};
   const std::string listed = value(kPeopleKeys, user);
   const auto parsed = parse_stored(listed, read_pageable);
@@ -165,14 +165,14 @@ Pageable Roster::person(const std::string& user) {
   return person;
 }
 
-std::vector<std::string> Roster::skipped_in_own_contacts(const std::string& user) {
+std::vector<std::string> OnCallSetup::skipped_in_own_contacts(const std::string& user) {
   const crdt::Document own = read(person_key(user));
   const crdt::Leaf* edited = own.winner(kOwnContactsPath);
   if (edited == nullptr) return {};
   return skipped_parts(unpack<OwnContacts>(edited->value).json, read_pageable);
 }
 
-std::vector<Contact> Roster::contacts(const std::string& user) {
+std::vector<Contact> OnCallSetup::contacts(const std::string& user) {
   if (const PersonId id(user); id.is_pagerduty_service())
     return {{find_provider(kPagerDuty), std::string(id.name())}};
   Pageable found = person(user);
@@ -183,17 +183,17 @@ std::vector<Contact> Roster::contacts(const std::string& user) {
   return found.contacts;
 }
 
-bool Roster::is_deactivated(const std::string& user) {
+bool OnCallSetup::is_deactivated(const std::string& user) {
   const auto since = person(user).deactivated;
   return since && *since <= peer_.now;
 }
 
-bool Roster::may_override(const std::string& user, const Schedule& schedule) {
+bool OnCallSetup::may_override(const std::string& user, const Schedule& schedule) {
   if (is_deactivated(user)) return false;
   return lists(user) || std::ranges::count(Schedule{.layers = schedule.layers}.people(), user) > 0;
 }
 
-bool Roster::admits(const std::string& user) {
+bool OnCallSetup::admits(const std::string& user) {
   return !peer_.settings.workspaces.contains("*") || !PersonId(user).is_person() || lists(user);
 }
 

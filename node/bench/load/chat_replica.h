@@ -29,9 +29,9 @@ inline slack::SlashCommand channel_command(const std::string& text, std::uint64_
   return command;
 }
 
-class Channel {
+class ChatReplica {
  public:
-  explicit Channel(std::uint64_t replica) : self_{replica} {}
+  explicit ChatReplica(std::uint64_t replica) : self_{replica} {}
 
   const crdt::Document& document() const { return document_; }
   crdt::ReplicaId self() const { return self_; }
@@ -66,7 +66,7 @@ class Channel {
   }
 
   void take(const crdt::Delta& delta) { CHECK(document_.apply(delta) != crdt::Applied::kGap); }
-  void learn_from(const Channel& other) {
+  void learn_from(const ChatReplica& other) {
     CHECK(document_.merge(other.document_.fragment(document_.version())).has_value());
   }
 
