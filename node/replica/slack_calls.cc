@@ -17,6 +17,19 @@ constexpr std::chrono::minutes kYieldMax{10};
 constexpr int kUnansweredForOutage = 2;
 constexpr std::chrono::seconds kSlackProbeEvery{5};  // While a console is open.
 
+slack::ApiOutcome outcome_of_call(const slack::CallTarget& target, const ApiAnswer& answer) {
+  auto outcome = answer.unsent        ? slack::ApiOutcome{slack::ApiVerdict::kUnsent, "not sent"}
+                 : target.url.empty() ? slack::read_answer(answer.status, answer.body)
+                                      : slack::read_url_answer(answer.status);
+  if (answer.date != crdt::WallTime{}) outcome.date = answer.date;
+  return outcome;
+}
+
+bool is_unanswered(const slack::ApiOutcome& outcome) {
+  return outcome.verdict == slack::ApiVerdict::kUnsent ||
+         outcome.verdict == slack::ApiVerdict::kUnknown;
+}
+
 // Nothing retries a view, so this is the only trace. Slack's details name the invalid field.
 std::string view_failure_text(const slack::CallTarget& target, const slack::ApiOutcome& outcome,
                               std::string_view body) {
@@ -79,51 +92,60 @@ bool SlackCalls::call(crdt::Instant now, const slack::CallTarget& target,
 }
 
 void SlackCalls::complete(const crdt::Now& now, const ApiAnswer& answer) {
-  using slack::ApiVerdict;
+  if (probe_ == answer.call) return complete_probe(now.steady, answer);
   const auto entry = in_flight_.extract(answer.call);
-  const bool probed = probe_ == answer.call;
-  if (probed) probe_.reset();
-  if (entry || probed) {
-    const bool answered = !answer.unsent && answer.status > 0 && answer.status < 500;
-    unanswered_in_a_row_ = answered ? 0 : std::min(unanswered_in_a_row_ + 1, kUnansweredForOutage);
-    // A first failure is checked at once.
-    probe_at_ = unanswered_in_a_row_ == 1 ? now.steady : now.steady + kSlackProbeEvery;
-  }
-  if (probed && answer.status == 429) {
-    budget_.refused({}, slack::kTestApi, now.steady + answer.retry_after);
-  }
   if (!entry) return;
-  const auto& [target, configured_token, on_result] = entry.mapped();
-  auto outcome = answer.unsent        ? slack::ApiOutcome{ApiVerdict::kUnsent, "not sent"}
-                 : target.url.empty() ? slack::read_answer(answer.status, answer.body)
-                                      : slack::read_url_answer(answer.status);
-  if (answer.date != crdt::WallTime{}) outcome.date = answer.date;
-  const bool unanswered = answer.unsent || outcome.verdict == ApiVerdict::kUnknown;
-  const bool bad_transport = unanswered && answer.status != 200;
-  const bool bad_token = target.uses_bot() && outcome.verdict == ApiVerdict::kNoAccess;
-  track_outage(now.steady, {target.installation, target.method}, target.channel, bad_transport);
-  if (target.uses_bot() && !unanswered) {
-    track_outage(now.steady, {target.installation, {}}, {}, bad_token);
+  const InFlight& call = entry.mapped();
+  const slack::ApiOutcome outcome = outcome_of_call(call.target, answer);
+  track_reachability(now.steady, answer);
+  track_failures(now.steady, call, answer, outcome);
+  count_outcome(outcome);
+  if (outcome.verdict == slack::ApiVerdict::kRateLimited) {
+    budget_.refused(call.target.installation, call.target.method,
+                    now.steady + std::max(answer.retry_after, std::chrono::seconds(1)));
+  }
+  if (outcome.verdict != slack::ApiVerdict::kDone && call.target.method.starts_with("views.")) {
+    core_.note(Level::kWarning, {}, view_failure_text(call.target, outcome, answer.body));
+  }
+  call.on_result(outcome);
+}
+
+void SlackCalls::complete_probe(crdt::Instant now, const ApiAnswer& answer) {
+  probe_.reset();
+  track_reachability(now, answer);
+  if (answer.status == 429) budget_.refused({}, slack::kTestApi, now + answer.retry_after);
+}
+
+void SlackCalls::track_reachability(crdt::Instant now, const ApiAnswer& answer) {
+  const bool answered = !answer.unsent && answer.status > 0 && answer.status < 500;
+  unanswered_in_a_row_ = answered ? 0 : std::min(unanswered_in_a_row_ + 1, kUnansweredForOutage);
+  // A first failure is checked at once.
+  probe_at_ = unanswered_in_a_row_ == 1 ? now : now + kSlackProbeEvery;
+}
+
+void SlackCalls::track_failures(crdt::Instant now, const InFlight& call, const ApiAnswer& answer,
+                                const slack::ApiOutcome& outcome) {
+  const slack::CallTarget& target = call.target;
+  const bool bad_transport = is_unanswered(outcome) && answer.status != 200;
+  const bool bad_token = target.uses_bot() && outcome.verdict == slack::ApiVerdict::kNoAccess;
+  track_outage(now, {target.installation, target.method}, target.channel, bad_transport);
+  if (target.uses_bot() && !is_unanswered(outcome)) {
+    track_outage(now, {target.installation, {}}, {}, bad_token);
   }
   // All peers share the tokens from OAuth. not_authed means that the workspace has no token.
-  const bool own_fault = bad_token && configured_token && outcome.error != "not_authed";
+  const bool own_fault = bad_token && call.configured_token && outcome.error != "not_authed";
   failures_in_a_row_ = bad_transport || own_fault ? failures_in_a_row_ + 1 : 0;
-  if (failures_in_a_row_ >= kFailuresToYield && core_.peer->reach().linked > 0) {
-    yielded_at_ = now.steady;
-  }
-  if (unanswered) {
+  if (failures_in_a_row_ >= kFailuresToYield && core_.peer->reach().linked > 0) yielded_at_ = now;
+}
+
+void SlackCalls::count_outcome(const slack::ApiOutcome& outcome) {
+  if (is_unanswered(outcome)) {
     ++unanswered_;
-  } else if (outcome.verdict == ApiVerdict::kRateLimited) {
+  } else if (outcome.verdict == slack::ApiVerdict::kRateLimited) {
     ++rate_limited_;
-    budget_.refused(target.installation, target.method,
-                    now.steady + std::max(answer.retry_after, std::chrono::seconds(1)));
-  } else if (outcome.verdict != ApiVerdict::kDone) {
+  } else if (outcome.verdict != slack::ApiVerdict::kDone) {
     ++refused_;
   }
-  if (outcome.verdict != ApiVerdict::kDone && target.method.starts_with("views.")) {
-    core_.note(Level::kWarning, {}, view_failure_text(target, outcome, answer.body));
-  }
-  on_result(outcome);
 }
 
 void SlackCalls::track_outage(crdt::Instant now, const OutageKey& key, const std::string& channel,

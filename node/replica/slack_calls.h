@@ -68,6 +68,12 @@ class SlackCalls {
   using OutageKey = std::pair<std::string, std::string_view>;
 
   [[nodiscard]] bool enabled() const { return core_.config.slack_calls && !core_.read_only(); }
+  void complete_probe(crdt::Instant now, const ApiAnswer& answer);
+  void track_reachability(crdt::Instant now, const ApiAnswer& answer);  // For is_unreachable().
+  // For next_at() and yields_ownership().
+  void track_failures(crdt::Instant now, const InFlight& call, const ApiAnswer& answer,
+                      const slack::ApiOutcome& outcome);
+  void count_outcome(const slack::ApiOutcome& outcome);
   void track_outage(crdt::Instant now, const OutageKey& key, const std::string& channel,
                     bool failed);
 

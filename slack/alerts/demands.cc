@@ -22,7 +22,7 @@ bool is_set_by_person(const crdt::Document& document, const FieldId& id) {
 void lower_ranks(Draft& draft) {
   for (const Event& event : draft.activity().events) {
     const auto field = event.field();
-    if (!field || field->kind <= FieldKind::kDeclared) continue;
+    if (!field || is_task_field(field->kind) || field->kind == FieldKind::kDeclared) continue;
     draft.edit().write_with_timestamp(field->path(), event.after, crdt::kCreationTimestamp,
                                       draft.edit().origin());
   }

@@ -31,7 +31,7 @@ inline constexpr const char* kSameSecond = "in the same second";
 inline constexpr const char* kLater = "after";    // Says that the other change was the later one.
 inline constexpr const char* kKept = ". Kept: ";  // Precedes the value that won.
 inline constexpr const char* kSeveralValues = " had several values";
-inline constexpr const char* kNothingChanged = "Nothing was changed.";
+inline constexpr const char* kNothingChanged = "Nothing was changed";
 inline constexpr const char* kPartitioned = "Some peers are out of reach";
 
 // --- Whole replies of a peer that cannot serve the request, although another peer may ---

@@ -1,7 +1,6 @@
 #include "slack/work/sender_role.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "crdt/base/injected_bugs.h"
 
@@ -10,24 +9,43 @@ namespace slack::work {
 void SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t handovers,
                          const DestinationStatus& status) {
   const bool was_owner = owner();
+  const bool is_first = !observed_;
+  const bool handed_over = handovers != handovers_;
+  if (status.written_at != status_time_) heard_at_ = now;
+  observed_ = true;
   now_ = now;
   rank_ = rank;
+  handovers_ = handovers;
+  status_time_ = status.written_at;
   owner_idle_ = status.waiting == 0;
-  const bool handed_over = std::exchange(handovers_, handovers) != handovers;
-  if (handed_over) handed_over_at_ = now;
-  if (std::exchange(status_time_, status.written_at) != status.written_at) heard_at_ = now;
-  if (!std::exchange(observed_, true) || !takeover_after_) return;
+
+  Change change = Change::kNone;
   if (handed_over) {
-    awaits_predecessor_ = false;
-  } else if (owner() && !was_owner) {
-    handed_over_at_ = now;
-    awaits_predecessor_ = true;
-  } else if (was_owner && !owner()) {
-    heard_at_ = now;  // The new owner has had no reason to write the status.
-  } else if (now >= handed_over_at_ + kHandoverPause) {
-    // A busy peer writes three times in this period, and a standby may send at its end.
-    awaits_predecessor_ &= !owner_idle_ && now < heard_at_ + *takeover_after_ * 2 / 3;
+    change = Change::kHandedOver;
+  } else if (owner() != was_owner && takeover_after_ && !is_first) {
+    change = was_owner ? Change::kBecameStandby : Change::kBecameOwner;
   }
+  switch (change) {
+    case Change::kHandedOver:
+      handed_over_at_ = now;
+      awaits_predecessor_ = false;
+      break;
+    case Change::kBecameOwner:
+      handed_over_at_ = now;
+      awaits_predecessor_ = true;
+      break;
+    case Change::kBecameStandby:
+      heard_at_ = now;  // The new owner has had no reason to write the status.
+      break;
+    case Change::kNone:
+      if (awaits_predecessor_ && predecessor_is_done()) awaits_predecessor_ = false;
+  }
+}
+
+bool SenderRole::predecessor_is_done() const {
+  if (now_ < handed_over_at_ + kHandoverPause) return false;
+  // A busy peer writes three times in `takeover_after_`, and a standby may send at its end.
+  return owner_idle_ || now_ >= heard_at_ + *takeover_after_ * 2 / 3;
 }
 
 bool SenderRole::may_send(crdt::Instant queued_at) const {

@@ -41,6 +41,16 @@ class SenderRole {
   [[nodiscard]] std::uint64_t next_handovers() const { return handovers_ + distance() + 1; }
 
  private:
+  // What has happened between two calls of observe().
+  enum class Change {
+    kNone,
+    kHandedOver,     // An owner has raised the count, and so has stopped sending.
+    kBecameOwner,    // The ring has changed, so the previous owner may not know yet.
+    kBecameStandby,  // The same, seen from the previous owner.
+  };
+
+  // Whether the previous owner has had time to finish, and shows no sign of sending.
+  [[nodiscard]] bool predecessor_is_done() const;
   // Returns how many steps this peer is after the owner in the ring.
   [[nodiscard]] std::size_t distance() const;
 

@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <thread>
 
+#include "slack/outbound/reply_phrases.h"
 #include "tests/cluster/cluster.h"
 
 namespace {
@@ -82,7 +83,8 @@ TEST(Converge, TasksAddedOnBothSidesOfAPartitionGetDistinctLabels) {
   EXPECT_THAT(list, HasSubstr("#1a one side"));
   EXPECT_THAT(list, HasSubstr("#1c other side"));
   const std::string hash = cluster.hash_of(1);
-  EXPECT_THAT(cluster.send(2, UserCommand{.text = "1 !red"}), HasSubstr("Nothing was changed"));
+  EXPECT_THAT(cluster.send(2, UserCommand{.text = "1 !red"}),
+              HasSubstr(slack::phrase::kNothingChanged));
   ASSERT_EQ(cluster.settle(), "");
   EXPECT_EQ(cluster.hash_of(1), hash) << "a number that two tasks bear asks and changes nothing";
 }

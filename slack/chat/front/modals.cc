@@ -89,10 +89,10 @@ FormValues initial_values(Draft& draft, FormState& state) {
       return {{"title", ""}, {"severity", ""}, {"lead", ""}, {"place", fits_here ? "here" : ""}};
     case FormKind::kEditTask:
       values["people"] = state.people = people_of(*draft.task(state.task));
-      values["note"];
+      values["note"] = "";
       break;
     case FormKind::kUpdateIncident:
-      values["update"];
+      values["update"] = "";
   }
   return values;
 }
@@ -116,7 +116,7 @@ std::vector<std::pair<std::string, SetField>> changed_fields(const crdt::Documen
     const auto shown = state.shown.find(input);
     std::string value = entered(values, input);
     if (shown == state.shown.end() || shown->second.hash == hash_of_input(value)) continue;
-    if (value.empty() && (id.kind < FieldKind::kDeclared || id.kind == FieldKind::kPhase)) continue;
+    if (value.empty() && (is_task_field(id.kind) || id.kind == FieldKind::kPhase)) continue;
     if (is_markup_field(id)) {
       const crdt::Leaf* stored = read_field(document, id.path()).shown;
       value = markup_from_plain(value, stored == nullptr ? "" : value_of(document, id, *stored));

@@ -83,7 +83,7 @@ bool is_ahead(const crdt::Document& document, const SetField& set) {
 
 void apply_field(Draft& draft, const SetField& set) {
   const FieldId& id = set.field;
-  if (id.kind < FieldKind::kDeclared) {
+  if (is_task_field(id.kind)) {
     const Task* task = draft.task(id.task);
     if (task == nullptr) return draft.refuse({"That task no longer exists."});
     if (id.kind != FieldKind::kRemoved && !require_present(draft, *task)) return;

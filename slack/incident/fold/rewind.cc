@@ -23,7 +23,7 @@ std::optional<FieldId> field_changed_by(const Event& event, const TaskIndex& tas
   std::optional<FieldId> field = event.field();
   if (event.type == EventType::kTaskAdded) field = FieldId{FieldKind::kText};
   if (event.type == EventType::kConflictSettled) field = FieldId::from_path(event.subject);
-  if (!field || field->kind >= FieldKind::kDeclared) return field;
+  if (!field || !is_task_field(field->kind)) return field;
   const Task* task = tasks.find(event);
   if (task == nullptr) return std::nullopt;
   field->task = task->id;

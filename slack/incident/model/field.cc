@@ -39,7 +39,7 @@ bool is_retry_duplicate(const crdt::Document& document, crdt::Document::Siblings
 std::string FieldId::path() const {
   const std::string_view name = kFieldNames[static_cast<std::size_t>(kind)];
   if (kind == FieldKind::kPinned) return crdt::concat("m/", subject, "/", name);
-  if (kind < FieldKind::kDeclared) return crdt::concat("t/", task, "/", name, subject);
+  if (is_task_field(kind)) return crdt::concat("t/", task, "/", name, subject);
   return crdt::concat("i/", name, subject);
 }
 
@@ -51,7 +51,7 @@ std::optional<FieldId> FieldId::from_path(std::string_view path) {
   for (std::size_t i = 0; i < kFieldNames.size(); ++i) {
     if (!rest.starts_with(kFieldNames[i])) continue;
     FieldId id{static_cast<FieldKind>(i)};
-    if (id.kind < FieldKind::kDeclared) id.task = owner;
+    if (is_task_field(id.kind)) id.task = owner;
     if (id.kind == FieldKind::kPinned) id.subject = owner;
     if (kFieldNames[i].ends_with('/')) id.subject = rest.substr(kFieldNames[i].size());
     if (id.path() == path) return id;

@@ -58,6 +58,7 @@ struct FieldId {
 // Whether concurrent values are shown to users. For other kinds the latest value silently wins.
 [[nodiscard]] bool shows_conflicts(FieldKind kind);
 
+[[nodiscard]] inline bool is_task_field(FieldKind kind) { return kind < FieldKind::kDeclared; }
 [[nodiscard]] inline bool is_correction(FieldKind kind) { return kind >= FieldKind::kStarted; }
 
 [[nodiscard]] inline bool is_in_postmortem(FieldKind kind) {

@@ -163,7 +163,7 @@ void write_question(ReplyBuilder& out, Question question, const crdt::RequestId&
   out.offer(question.offers, true);
   if (!fits)
     out.footer("The text is too long for a button. Start it with `add` to make it a task.");
-  out.footer(phrase::kNothingChanged);
+  out.footer(std::string(phrase::kNothingChanged) + '.');
 }
 
 void write_result(ReplyBuilder& out, Draft& draft) {

@@ -5,6 +5,7 @@
 #include "slack/json/json_reader.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/outbound/reply.h"
+#include "slack/outbound/reply_phrases.h"
 #include "slack/persona/front/admin_check.h"
 #include "slack/persona/front/pair_form.h"
 #include "slack/persona/front/views.h"
@@ -134,7 +135,7 @@ class Dialogue {
   }
 
   Outcome refuse(const crdt::Error& error) {
-    return say("Nothing was changed: " + error.message + '.');
+    return say(std::string(phrase::kNothingChanged) + ": " + error.message + '.');
   }
 
   Outcome say(std::string_view text) {

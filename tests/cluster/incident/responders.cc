@@ -5,6 +5,7 @@
 
 #include "node/demo/harness/event_sender.h"
 #include "node/os/clock.h"
+#include "slack/outbound/reply_phrases.h"
 #include "tests/support/deployment.h"
 
 namespace tests {
@@ -49,7 +50,7 @@ void Responders::set_slack_down(bool down) { relay_.set(lane_, {.refusing = down
 
 void Responders::type(int peer, const std::string& user, const std::string& command) {
   const std::string reply = ask(peer, user, command);
-  if (reply.find("Nothing was changed") != std::string::npos) {
+  if (reply.find(slack::phrase::kNothingChanged) != std::string::npos) {
     throw std::runtime_error("`" + command + "` was refused: " + reply);
   }
   settle();

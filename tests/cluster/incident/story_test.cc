@@ -8,6 +8,7 @@
 #include <regex>
 
 #include "node/os/text_file.h"
+#include "slack/outbound/reply_phrases.h"
 #include "tests/cluster/incident/responders.h"
 #include "tests/support/places.h"
 
@@ -127,7 +128,8 @@ class IncidentStory : public testing::Test {
   }
 
   void resolve() {
-    EXPECT_THAT(team.ask(restarted, kBen, "/ir resolve"), HasSubstr("Nothing was changed"));
+    EXPECT_THAT(team.ask(restarted, kBen, "/ir resolve"),
+                HasSubstr(slack::phrase::kNothingChanged));
     team.type(restarted, kAmara, "/ir resolve: Checkout works again after the rollback.");
     team.await_notice("resolved the incident with 1 follow-up");
     team.await_board("*1 follow-up*");

@@ -7,6 +7,7 @@
 
 #include "slack/incident/change/press.h"
 #include "slack/outbound/block_limits.h"
+#include "slack/outbound/reply_phrases.h"
 #include "tests/slack/incident/chat_replica.h"
 #include "tests/support/places.h"
 
@@ -51,7 +52,7 @@ void expect_sample(const nlohmann::json& row) {
     EXPECT_EQ(nlohmann::json::parse(result.reply)["text"],
               nlohmann::json::parse(plain.reply)["text"]);
   } else {
-    EXPECT_THAT(result.reply, testing::Not(testing::HasSubstr("Nothing was changed")));
+    EXPECT_THAT(result.reply, testing::Not(testing::HasSubstr(slack::phrase::kNothingChanged)));
     for (const auto& command : row["runs"]) expected.type(command.get<std::string>(), "U1", kLater);
   }
   EXPECT_EQ(channel.board(), expected.board());

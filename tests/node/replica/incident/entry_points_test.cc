@@ -1,3 +1,4 @@
+#include "slack/outbound/reply_phrases.h"
 #include "tests/node/replica/incident/team.h"
 
 namespace tests::incident {
@@ -7,7 +8,7 @@ TEST(IncidentButtons, AnswerAQuestionOnceAndReplaceIt) {
   Team team;
   team.ir("add one\ntwo");
   const std::string question = team.ir("2 hosts are down");
-  ASSERT_THAT(question, HasSubstr("Nothing was changed"));
+  ASSERT_THAT(question, HasSubstr(slack::phrase::kNothingChanged));
   const auto first = team.slack.client().press(team.now(), "U1", question, "button:0");
   const auto second = team.slack.client().press_in_channel(team.now(), "U1", "button:0");
   team.act(first);
