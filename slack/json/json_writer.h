@@ -1,12 +1,9 @@
-// JsonWriter: appends JSON to a string, for answers on the request path.
+// Appends JSON to a string, for replies on the request path. It takes under 1 us for a reply, where
+// nlohmann's tree takes 9 to 13. Use nlohmann everywhere else.
 //
-// nlohmann builds a tree first and costs 9 to 13 us an answer; this costs well under one. Reading,
-// and writing off that path, stays with nlohmann.
-//
-// Shape    calls mirror the text: begin_object, key, value, end_object. Commas are the writer's.
-// Laws     what it writes is valid JSON and valid UTF-8 for any bytes: bytes that are not UTF-8
-//          become U+FFFD. Calling out of order is a bug (CHECK).
-// Size     kDepthMax levels.
+// The calls follow the text: begin_object(), key(), a value, end_object(). The writer adds the
+// commas, and replaces bytes that are not UTF-8 with U+FFFD. Calls out of order, or more than
+// kDepthMax levels, fail a CHECK.
 #pragma once
 
 #include <cstddef>

@@ -1,7 +1,6 @@
-// ApiBody: how the arguments of a Web API method travel. Writing methods take JSON; those that only
-// read understand nothing but a form, and answer JSON with "invalid_arguments".
-//
-// Source   docs.slack.dev/apis/web-api, "methods supporting JSON".
+// Encodes the arguments of a Web API method. Methods that write take JSON. Those that only read
+// take a form, and answer JSON with "invalid_arguments".
+// Reference: docs.slack.dev/apis/web-api, "methods supporting JSON".
 #pragma once
 
 #include <string>

@@ -1,8 +1,7 @@
-// Block limits: what Slack refuses to show, and a check of a rendered message against it.
+// The limits beyond which Slack refuses a message, and a check of a message against them.
 //
-// Units    characters are code points of the text on the wire, entities included.
-// Source   @slack/types block-kit JSDoc; slackapi/bolt-js issue 2509 for the undocumented
-//          aggregate.
+// Characters are the code points of the text as it is sent, including entities.
+// Reference: the JSDoc of @slack/types, and slackapi/bolt-js issue 2509 for the undocumented total.
 #pragma once
 
 #include <cstddef>

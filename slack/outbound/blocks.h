@@ -1,10 +1,8 @@
-// Blocks: a Slack message made of Block Kit blocks, as Muster uses them.
+// A Slack message: Block Kit blocks of mrkdwn, and a fallback text for notifications.
 //
-// Shape    a fallback text for notifications and old clients, and blocks of mrkdwn
-//          (slack/outbound/mrkdwn.h). Every text object is "verbatim": Slack then links and
-//          mentions only what is spelled "<...>", never a word of a user's that looks like a
-//          channel or an address.
-// Source   docs.slack.dev/reference/block-kit/blocks
+// Every text object is "verbatim". Slack then links and mentions only what is written as "<...>",
+// and never a user's word that looks like a channel or an address.
+// Reference: docs.slack.dev/reference/block-kit/blocks.
 #pragma once
 
 #include <cstddef>

@@ -1,10 +1,8 @@
-// Web API: what Muster says to Slack unasked, as JSON, and what follows from Slack's answers.
+// The arguments of Slack's Web API methods, and the meaning of their responses.
 //
-// Shape    one function for the arguments of each method; read_answer() for all of their answers.
-//          A message that is posted once carries the id of its cause in Slack's `metadata`, so that
-//          it can be found where no answer came.
-// Laws     kUnknown alone leaves open whether Slack did it: after every other verdict it is known.
-// Source   docs.slack.dev/reference/methods; rate limits: slack/outbound/rate_budget.h.
+// A posted message carries the id of its cause in Slack's `metadata`, so that it can be found if
+// the response is lost. Only the verdict kUnknown leaves open whether Slack has executed a call.
+// Reference: docs.slack.dev/reference/methods. See rate_budget.h for the rate limits.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

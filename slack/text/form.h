@@ -1,12 +1,11 @@
-// Form: an application/x-www-form-urlencoded body, such as a slash command.
+// Parses an application/x-www-form-urlencoded body, such as a slash command.
 //
-// Shape    fields in the order they came, decoded: '+' is a space, %XX a byte. Bytes survive as
-//          they are: NUL and invalid UTF-8 are the reader's business. Empty pieces ("a=1&&b=2") are
-//          skipped; a piece without '=' is a field with an empty value. What needed no decoding is
-//          a view into the body, which the Form must not outlive.
-// Size     kFormFieldsMax fields.
-// Errors   a '%' that two hex digits do not follow; a name that occurs twice (two readers of one
-//          body must never disagree about its value); too many fields.
+// Fields keep their order. "+" is a space and "%XX" any byte, including NUL and invalid UTF-8.
+// Empty pieces, as in "a=1&&b=2", are skipped, and a piece without "=" has an empty value. A Form
+// refers to its body, and must not outlive it.
+//
+// Parsing fails for a "%" without two hexadecimal digits, for more than kFormFieldsMax fields, and
+// for a repeated name, about whose value two readers could disagree.
 #pragma once
 
 #include <cstddef>

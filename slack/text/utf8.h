@@ -1,8 +1,5 @@
-// UTF-8: text as code points, without trusting that it is text.
-//
-// Laws     every function takes any bytes. One byte that starts no valid sequence is one
-//          "character" that reads as U+FFFD, as WHATWG decoders show it, so lengths and cuts are
-//          always defined.
+// Reads text as code points. Every function accepts any bytes: a byte that starts no valid sequence
+// counts as one U+FFFD, as in browsers.
 #pragma once
 
 #include <cstddef>

@@ -1,15 +1,12 @@
-// Timeline: what one command leaves behind for good, in two records.
+// The two records that a command leaves on the timeline.
 //
-// Shape    Entry   what was asked: every byte comes from the request alone, so every peer that
-//                  handles the request makes the same record, and folds may count it.
-//          Detail  what one replica did about it: paths, old and new values, dots. Peers that
-//                  handle a request in different states make different details, so no fold counts
-//                  them.
-//          The first byte says which form of which record follows, so a later form, or another
-//          feature's record, takes a number of its own; then numbers and runs
-//          (crdt/base/byte_io.h), in the order of the fields below. What follows the last one is
-//          left to later forms.
-// Errors   decoding says which record is not one.
+// An Entry says what was asked. It depends only on the request, so every peer that handles the
+// request makes the same record, and folds may count it. A Detail says what one replica did: paths,
+// old and new values, and dots. Peers in different states make different details, so no fold counts
+// them.
+//
+// The first byte identifies the record and its version. The fields follow in the order below, as
+// crdt/base/byte_io.h encodes them. Readers ignore further bytes, which later versions may use.
 #pragma once
 
 #include <cstdint>

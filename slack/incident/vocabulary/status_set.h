@@ -1,10 +1,7 @@
-// StatusSet: which statuses a task can have, what they are called, and which of them mean
-// "finished".
+// The statuses that a task can have, their names, and which of them mean "finished".
 //
-// Shape    configured once; every peer of a cluster should have the same one. A stored name that
-//          the set does not know is shown as it is and counts as unfinished, so a change of
-//          configuration hides nothing.
-// Errors   make() says which rule a configuration breaks.
+// A stored status that the set does not know is shown as it is and counts as unfinished, so a
+// change of the configuration hides no task.
 #pragma once
 
 #include <string>

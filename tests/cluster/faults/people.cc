@@ -95,19 +95,19 @@ void People::work(std::uint64_t seed) {
 
 TypedCommand People::draw_command(crdt::Rng& rng) {
   const std::lock_guard lock(mutex_);
-  const std::uint64_t dice = rng.below(100);
-  if (tasks_.empty() || dice < 20) return draw_add();
+  const std::uint64_t percent = rng.below(100);
+  if (tasks_.empty() || percent < 20) return draw_add();
   const std::size_t recent = std::min(kRecentTasks, tasks_.size());
   Task& task = tasks_[tasks_.size() - 1 - rng.below(recent)];
   TypedCommand command{.room = task.room, .user = numbered("UANN", ++markers_)};
-  if (dice < 45) {
+  if (percent < 45) {
     command.text = "list all";
     return command;
   }
   command.job = task.job;
-  int& changes = dice < 75 ? task.rewordings : task.assigns;
+  int& changes = percent < 75 ? task.rewordings : task.assigns;
   if (++changes > kChangesPerTask) return draw_add();
-  if (dice < 75) {
+  if (percent < 75) {
     command.kind = Kind::kReword;
     command.marker = numbered("v", markers_);
     command.text = task.label + ": " + task.job + " " + command.marker;

@@ -418,7 +418,7 @@ TEST(WriteBehindDeathTest, JournalKeysFailACheck) {
   const auto front = open_on(behind);
   crdt::Transaction& txn = front->begin();
   for (const BytesView key :
-       {BytesView("\xff"), BytesView("\xff 9 octets"), BytesView("\xff\xff")}) {
+       {BytesView("\xff"), BytesView("\xff 9 bytes."), BytesView("\xff\xff")}) {
     EXPECT_DEATH(txn.put(key, "v"), "CHECK");
     EXPECT_DEATH(txn.erase(key), "CHECK");
     EXPECT_DEATH(static_cast<void>(txn.get(key)), "CHECK");
