@@ -75,7 +75,7 @@ void ConvergedChecker::check_labels(const StoreView& converged,
       return document != view.documents.end() && has_label(document->second, id, shown);
     };
     if (means(converged) || std::any_of(rest.begin(), rest.end(), means)) continue;
-    fail(Check::kLabelIsStable, "#" + label + " is no name of what was added by: " +
+    fail(Check::kLabelIsStable, "#" + label + " does not name the task that was added by: " +
                                     description_of(log_.plan.commands[index]));
   }
 }

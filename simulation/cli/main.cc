@@ -401,7 +401,7 @@ int run(int argc, char** argv) {
   if (arguments.worker) return serve_requests(std::cin, std::cout, kCommit);
   if (const auto why = validate_arguments(arguments)) return refuse(*why);
   if (!arguments.against.empty() && ::access(arguments.against.c_str(), X_OK) != 0) {
-    return refuse(arguments.against + " is no program that can be run");
+    return refuse(arguments.against + " is not executable");
   }
   if (arguments.list_injected_bugs) return list_injected_bugs();
   if (!arguments.replay_bugs.empty()) return replay_bugs(arguments);

@@ -333,7 +333,7 @@ crdt::Result<Options> parse_options(std::string_view line) {
         known = known || field == name;
       });
     }
-    if (!known) return crdt::Error("\"" + word + "\" is no option of a run");
+    if (!known) return crdt::Error("\"" + word + "\" must be a known option with a valid value");
   }
   if (!in_range(options)) return crdt::Error("an option of the run is out of range");
   return options;

@@ -169,21 +169,21 @@ class Reader {
     if (!has(name)) return otherwise;
     const std::string_view text = take(name);
     const auto number = crdt::parse_integer<std::uint64_t>(text);
-    if (!number) fail("is no number", name, text);
+    if (!number) fail("must be a whole number", name, text);
     return number.value_or(0);
   }
 
   Time time(std::string_view name) {
     const std::string_view text = take(name);
     const auto time = parse_time(text);
-    if (!time) fail("is no time like 0:20.000000", name, text);
+    if (!time) fail("must be a time such as 0:20.000000", name, text);
     return time.value_or(Time{});
   }
 
   std::vector<Delivery> deliveries(std::string_view name) {
     const std::string_view text = take(name);
     auto deliveries = parse_deliveries(text, nodes_);
-    if (!deliveries) fail("is no list of nodes like a,b*,c@0:01.000000", name, text);
+    if (!deliveries) fail("must list nodes of this run, such as a,b*,c@0:01.000000", name, text);
     return deliveries ? std::move(*deliveries) : std::vector<Delivery>{};
   }
 
@@ -192,7 +192,7 @@ class Reader {
     const std::string_view all = take(name);
     for (std::string_view rest = all; !rest.empty();) {
       const auto node = parse_node(simulation::take(rest, ','), nodes_);
-      if (!node) fail("is no list of nodes like a,c", name, all);
+      if (!node) fail("must list nodes of this run, such as a,c", name, all);
       nodes.push_back(node.value_or(0));
     }
     return nodes;
@@ -234,15 +234,14 @@ crdt::Result<void> parse_command(Time at, std::string_view line, bool pressed, P
   if (in.has("doubles")) command.duplicates = in.deliveries("doubles");
   command.text = in.take("text");
   if (!is_channel(command.channel, plan.options)) {
-    in.fail("is no channel of this run: it has C1 to C" + std::to_string(plan.options.channels),
+    in.fail("must be a channel of this run, from C1 to C" + std::to_string(plan.options.channels),
             "channel", command.channel);
   }
   if (command.attempts.empty()) in.fail("names no node", "to", "");
   if (command.attempts.size() > slack::fake::kAttemptsMax)
     in.fail("names more than four nodes", "to", "");
   if (!triggers.insert(command.trigger).second) {
-    in.fail("is another command's, too: Slack names each once", "trigger",
-            std::to_string(command.trigger));
+    in.fail("is already used by another command", "trigger", std::to_string(command.trigger));
   }
   plan.commands.push_back(std::move(command));
   return in.end();
@@ -290,14 +289,14 @@ crdt::Result<void> parse_operator_step(Time at, std::string_view line, Plan& pla
       std::find_if(all_operator_actions().begin(), all_operator_actions().end(),
                    [&](const OperatorActionInfo& known) { return known.name == name; });
   if (info == all_operator_actions().end()) {
-    return crdt::Error("operators give no order called \"" + std::string(name) + "\"");
+    return crdt::Error("there is no operator step called \"" + std::string(name) + "\"");
   }
   Reader in(line, plan.options.nodes);
   OperatorStep step{info->kind, at, std::string(in.take("about")), std::string(in.take("token")),
                     in.nodes("to")};
   if (step.peers.empty()) in.fail("names no node", "to", "");
   if (is_about_machine(step.kind) && !parse_node(step.subject, plan.options.nodes)) {
-    in.fail("is no node", "about", step.subject);
+    in.fail("must be a node of this run", "about", step.subject);
   }
   plan.operator_steps.push_back(std::move(step));
   return in.end();
@@ -319,7 +318,7 @@ crdt::Result<void> parse_persona_step(Time at, std::string_view line, Plan& plan
   if (info->is_request) {
     const std::string_view to = in.take("to");
     const auto node = parse_node(to, plan.options.nodes);
-    if (!node) in.fail("is not a node", "to", to);
+    if (!node) in.fail("must be a node of this run", "to", to);
     step.node = node.value_or(0);
   }
   if (in.has("emoji") || step.action <= PersonaAction::kRemove) step.emoji = in.take("emoji");
@@ -361,7 +360,7 @@ crdt::Result<void> parse_alert_step(Time at, std::string_view line, Plan& plan) 
                  std::string(in.take("group")), in.nodes("to"), std::string(in.take("text"))};
   if (step.peers.empty()) in.fail("names no node", "to", "");
   if (step.action == AlertAction::kDeliver && !parse_planned_alerts(step.text)) {
-    in.fail("is no list of alerts like web1@5 web2@3-9", "text", step.text);
+    in.fail("must list alerts, such as web1@5 web2@3-9", "text", step.text);
   }
   plan.alerts.push_back(std::move(step));
   return in.end();
@@ -391,7 +390,7 @@ crdt::Result<void> parse_line(std::string_view line, Plan& plan,
                               std::set<std::uint64_t>& triggers) {
   const std::string_view time = take(line, ' ');
   const auto at = parse_time(time);
-  if (!at) return crdt::Error("\"" + std::string(time) + "\" is no time like 0:20.000000");
+  if (!at) return crdt::Error("\"" + std::string(time) + "\" must be a time such as 0:20.000000");
   const std::string_view kind = take(line, ' ');
   const Time over =
       plan.options.length + (kind == "fault" || kind == "persona" ? 0s : kStepsAfterHealing);
@@ -410,7 +409,9 @@ crdt::Result<void> parse_line(std::string_view line, Plan& plan,
   if (kind == "persona") return parse_persona_step(*at, line, plan);
   if (kind == "order" && plan.options.members > 0) return parse_operator_step(*at, line, plan);
   if (kind == "order") return crdt::Error("only a run with members=2 or more has operators");
-  return crdt::Error("\"" + std::string(kind) + "\" is no command, press, order, persona or fault");
+  return crdt::Error(
+      "there is no kind of step called \"" + std::string(kind) +
+      "\"; use command, press, fault, order, persona, incident, model, alert or paging");
 }
 
 }  // namespace

@@ -141,22 +141,25 @@ TEST(Plan, RejectsInvalidTextAndNamesTheLineAndTheField) {
   const std::string command = "0:01.000000 command user=U1 channel=C1 doubles= ";
   const std::string fault = "0:01.000000 fault ";
   const std::vector<std::pair<std::string, std::string>> wrong{
-      {"nonsense", "\"nonsense\" is no time like 0:20.000000"},
-      {"0:01 command", "\"0:01\" is no time like 0:20.000000"},
-      {"0:01.000000 storm", "\"storm\" is no command, press, order, persona or fault"},
+      {"nonsense", "\"nonsense\" must be a time such as 0:20.000000"},
+      {"0:01 command", "\"0:01\" must be a time such as 0:20.000000"},
+      {"0:01.000000 storm",
+       "there is no kind of step called \"storm\"; use command, press, fault, order, persona, "
+       "incident, model, alert or paging"},
       {fault + "rain for=0:01.000000 nodes=a amount=0 salt=0", "there is no fault called \"rain\""},
       {fault + "crash for=0:01.000000 nodes=d amount=0 salt=0",
-       "nodes=d is no list of nodes like a,c"},
-      {fault + "crash for=1s nodes=a amount=0 salt=0", "for=1s is no time like 0:20.000000"},
+       "nodes=d must list nodes of this run, such as a,c"},
+      {fault + "crash for=1s nodes=a amount=0 salt=0", "for=1s must be a time such as 0:20.000000"},
       {fault + "crash nodes=a", "for= is missing"},
       {"11:00.000000 fault crash for=0:01.000000 nodes=a",
        "too late: the run is over at 10:00.000000, as its options say (length_us)"},
-      {fault + "crash for=0:01.000000 nodes=a amount=x salt=0", "amount=x is no number"},
+      {fault + "crash for=0:01.000000 nodes=a amount=x salt=0", "amount=x must be a whole number"},
       {fault + "crash for=0:01.000000 nodes=a amount=0 salt=0 when=now", "when= is not known here"},
       {command + "trigger=1 to= text=list", "to= names no node"},
-      {command + "trigger=1 to=z text=list", "to=z is no list of nodes like a,b*,c@0:01.000000"},
+      {command + "trigger=1 to=z text=list",
+       "to=z must list nodes of this run, such as a,b*,c@0:01.000000"},
       {command + "trigger=1 to=a text=list\n" + command + "trigger=1 to=a text=list",
-       "trigger=1 is another command's, too: Slack names each once"}};
+       "trigger=1 is already used by another command"}};
   for (const auto& [lines, why] : wrong) {
     const auto plan = parse_plan(options + lines + "\n");
     ASSERT_FALSE(plan) << lines;
