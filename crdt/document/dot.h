@@ -1,6 +1,6 @@
 // A dot identifies one write or removal in a document.
 //
-// A replica id is 64 random bits, drawn anew for every epoch, so a restored or cloned store never
+// A replica id is 64 random bits, drawn again for every epoch, so a restored or cloned store never
 // reuses a dot. The counter numbers one replica's dots in one document, from 1 and without gaps.
 //
 // See Almeida, Shoker and Baquero, "Delta state replicated data types", JPDC 111 (2018).

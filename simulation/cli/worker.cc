@@ -56,7 +56,7 @@ crdt::Result<WorkerRequest> parse_request(const std::string& line) {
 std::string answer(const WorkerRequest& request, std::string_view commit) {
   if (!request.commit.empty() && request.commit != commit) {
     return json{{"error", "it is of another commit, " + std::string(commit) + ", not " +
-                              request.commit + ": build it anew"}}
+                              request.commit + ": rebuild it"}}
         .dump();
   }
   const auto plan = request.make_plan();

@@ -5,7 +5,7 @@ namespace simulation {
 constexpr std::array<std::string_view, kMarks> kMarkNames{
     "a command was answered",
     "a command was retried on another peer",
-    "a retry was signed anew",
+    "a retry was signed again",
     "a command was delivered twice",
     "a command was delivered later than it was signed",
     "a peer refused a command for now",
@@ -24,7 +24,7 @@ constexpr std::array<std::string_view, kMarks> kMarkNames{
     "bytes were replayed within their link",
     "a recorded link was replayed by a stranger",
     "a member told a lie",
-    "a peer counted a liar and named it in its status",
+    "a peer reported a faulty peer in its status",
     "bytes were held back by a cut and came later",
     "one end of a link forgot it",
     "a node crashed between two batches",

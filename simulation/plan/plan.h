@@ -51,7 +51,7 @@ struct Fault {
   Time at{};
   Duration lasts{};
   std::vector<NodeIndex> nodes;
-  // A parameter whose meaning depends on the kind (simulation/cluster/nemesis.cc).
+  // A parameter whose meaning depends on the kind (see simulation/nemesis).
   std::uint64_t amount = 0;
   std::uint64_t salt = 0;  // Seeds the fault's own random choices.
 
@@ -96,7 +96,7 @@ struct OperatorActionInfo {
 [[nodiscard]] std::span<const OperatorActionInfo> all_operator_actions();
 
 // The amount of a kBroken fault, modulo kBrokenModes, selects how it breaks
-// (simulation/cluster/nemesis.cc).
+// (simulation/nemesis/nemesis.cc).
 inline constexpr std::uint64_t kBrokenModes = 5;
 inline constexpr std::uint64_t kBrokenGone = 0;
 inline constexpr std::uint64_t kBrokenHung = 1;

@@ -130,9 +130,9 @@ std::string story_of(const Plan& plan) {
   for (const Command& command : plan.commands) {
     lines.emplace_back(command.at, description_of(command));
     for (const Delivery& twice : command.duplicates) {
-      lines.emplace_back(command.at + twice.after, std::string("the same again, to ") +
-                                                       letter_of(twice.node) +
-                                                       (twice.signed_again ? ", signed anew" : ""));
+      lines.emplace_back(command.at + twice.after,
+                         std::string("the same again, to ") + letter_of(twice.node) +
+                             (twice.signed_again ? ", signed again" : ""));
     }
   }
   for (const Fault& fault : plan.faults) lines.emplace_back(fault.at, description_of(fault));

@@ -94,7 +94,7 @@ TEST_P(SetSketchForms, AHundredOfAHundredThousandDifferingDocumentsCostAFewKilob
     most = std::max(most, cost.bytes);
   }
   EXPECT_LE(most, GetParam() == SymbolForm::kBare ? 3'200u : 6'000u);
-  RecordProperty("octets_most", static_cast<int>(most));
+  RecordProperty("bytes_max", static_cast<int>(most));
 }
 
 TEST_P(SetSketchForms, DecodesTheLargestDifferenceOfAReconciliation) {

@@ -182,10 +182,10 @@ TEST(IdempotencyMarker, TwoMarkersOfOneRequestNeverExpire) {
 TEST(IdempotencyMarker, AWriteReplacesPackedAndUnpackedMarkers) {
   Document document = document_of({unpackable_leaves()[1], marker_leaf()});
   Edit edit(document, crdt::ReplicaId{9}, {kRequest, "U1"}, LwwTimestamp{6});
-  crdt::add_marker(edit, "8 octets");
+  crdt::add_marker(edit, "8 bytes.");
   ASSERT_EQ(document.apply(edit.finish()), crdt::Applied::kApplied);
   ASSERT_THAT(crdt::markers_of(document, kRequest), SizeIs(1));
-  EXPECT_EQ(crdt::markers_of(document, kRequest).front().value, "8 octets");
+  EXPECT_EQ(crdt::markers_of(document, kRequest).front().value, "8 bytes.");
 }
 
 TEST(IdempotencyMarker, AGroupListsPackedAndUnpackedMarkersByPathAndDot) {

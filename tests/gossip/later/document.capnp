@@ -52,7 +52,7 @@ struct Fragment {
 }
 
 struct Record {
-  key @0 :Data;  # Its first octet is the kind.
+  key @0 :Data;  # Its first byte is the kind.
   value @1 :Data;
   origin @2 :UInt64;
 }

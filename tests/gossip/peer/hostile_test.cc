@@ -70,7 +70,7 @@ TEST_F(PeerHostile, DetectsADuplicateIdentityWhenTwoEpochsAlternate) {
   mallory.begin();
   HostilePeer copy(victim, 1);
   copy.begin({667});
-  EXPECT_FALSE(victim.status().duplicate_identity) << "it may have been started anew";
+  EXPECT_FALSE(victim.status().duplicate_identity) << "it may have been restarted";
   EXPECT_FALSE(copy.receive_first<gossip::Linked>()->duplicate_identity);
   HostilePeer first(victim, 1);
   first.begin();

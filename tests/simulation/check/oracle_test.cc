@@ -97,7 +97,7 @@ TEST_F(OracleTest, DetectsARetryWithADifferentAnswer) {
 
 TEST_F(OracleTest, AllowsADifferentAnswerAfterAStoreWasLost) {
   acknowledge(0, "Added *#1*");
-  oracle.answered(1s, 0, 0, 1, promises[0], R"({"text":"Added *#1* anew"})", kept);
+  oracle.answered(1s, 0, 0, 1, promises[0], R"({"text":"Added *#1* again"})", kept);
   EXPECT_EQ(failed_check(), std::nullopt);
   oracle.answered(1s, 0, 0, 1, promises[0], R"({"text":"Added *#1* once more"})", kept);
   EXPECT_EQ(failed_check(), Check::kRetryGetsSameReply);
