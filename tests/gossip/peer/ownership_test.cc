@@ -74,18 +74,11 @@ TEST(Ownership, StaysWithALinkedSuspectUntilItIsDeclaredDead) {
     }
     return keys;
   };
-  const auto wait_until_node_0_is = [&](std::string_view state) {
-    for (int step = 0; step < 10'000; ++step) {
-      if (mesh.status(1).front().member == state) return true;
-      if (!mesh.deliver_one()) mesh.pass_time();
-    }
-    return false;
-  };
   const std::set<int> before = keys_of_node_1();
   mute = true;
-  ASSERT_TRUE(wait_until_node_0_is("suspect"));
+  ASSERT_TRUE(mesh.wait_until_first_peer_is(1, "suspect"));
   EXPECT_EQ(keys_of_node_1(), before);
-  ASSERT_TRUE(wait_until_node_0_is("dead"));
+  ASSERT_TRUE(mesh.wait_until_first_peer_is(1, "dead"));
   EXPECT_GT(keys_of_node_1().size(), before.size());
 }
 

@@ -45,17 +45,10 @@ TEST(Peer, APushToASuspectIsAwaitedUntilItIsDeclaredDead) {
   });
   mesh.pass(std::chrono::seconds(5));
   mute = true;
-  const auto wait_until_node_0_is = [&](std::string_view state) {
-    for (int step = 0; step < 10'000; ++step) {
-      if (mesh.status(1).front().member == state) return true;
-      if (!mesh.deliver_one()) mesh.pass_time();
-    }
-    return false;
-  };
-  ASSERT_TRUE(wait_until_node_0_is("suspect"));
+  ASSERT_TRUE(mesh.wait_until_first_peer_is(1, "suspect"));
   const std::uint64_t seq = mesh.write(1, "k", "p", "v");
   EXPECT_TRUE(mesh.peer(1).awaited(seq));
-  ASSERT_TRUE(wait_until_node_0_is("dead"));
+  ASSERT_TRUE(mesh.wait_until_first_peer_is(1, "dead"));
   EXPECT_FALSE(mesh.peer(1).awaited(seq));
 }
 

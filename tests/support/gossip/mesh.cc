@@ -410,6 +410,14 @@ void Mesh::pass(std::chrono::seconds time) {
   }
 }
 
+bool Mesh::wait_until_first_peer_is(std::size_t observer, std::string_view state) {
+  for (int step = 0; step < 10'000; ++step) {
+    if (status(observer).front().member == state) return true;
+    if (!deliver_one()) pass_time();
+  }
+  return false;
+}
+
 bool Mesh::settle(int seconds) {
   const crdt::Instant until = now_ + std::chrono::seconds(seconds);
   while (now_ < until) {

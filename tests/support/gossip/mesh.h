@@ -12,6 +12,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -104,6 +105,9 @@ class Mesh {
   // is intact. Returns false if that takes more than `seconds` of virtual time.
   bool settle(int seconds = 60);
   void pass(std::chrono::seconds time);
+  // Runs one delivery or deadline at a time, until `observer` sees its first peer in the membership
+  // state `state`. Returns false if that takes more than 10,000 steps.
+  bool wait_until_first_peer_is(std::size_t observer, std::string_view state);
 
   bool equal() const;                   // Whether all nodes have the same digest.
   bool intact(std::size_t node) const;  // No corruption is known and no scrub is due.
