@@ -55,7 +55,7 @@ void Oracle::fail(Time at, Check check, std::string detail) {
 Oracle::Expectation Oracle::sent(std::size_t index, NodeIndex node, std::uint64_t store_generation,
                                  std::int64_t signed_second) {
   const Command& command = plan_.commands[index];
-  auto& signed_at = log_.signed_at[slack::fake::SlackWorkspace::request_id(command.trigger)];
+  auto& signed_at = log_.signed_at[log_.request_of(index)];
   const bool first = signed_at.empty();
   signed_at.insert(signed_second);
   ShownTasks& shown = shown_[{node, command.channel}];
