@@ -2,7 +2,6 @@
 #pragma once
 
 #include <algorithm>
-#include <cstdint>
 #include <functional>
 #include <utility>
 
@@ -18,27 +17,28 @@ class FaultTimer {
 
   // Schedules `action`, unless heal() comes first. Nemesis::heal() undoes every fault itself.
   void later(Duration delay, std::function<void()> action) {
-    scheduler_.after(delay, [this, heal_count = heal_count_, action = std::move(action)] {
-      if (heal_count_ == heal_count) action();
+    scheduler_.after(delay, [this, was_healed = healed_, action = std::move(action)] {
+      if (healed_ == was_healed) action();
     });
   }
 
   // Notes that a fault lasts until this time.
   void active_until(Time end) { last_active_ = std::max(last_active_, end); }
 
+  // Call it once. Steps that are scheduled afterwards, for permanent faults, still run.
   void heal() {
-    ++heal_count_;
+    healed_ = true;
     last_active_ = scheduler_.now();
   }
 
-  [[nodiscard]] bool healed() const { return heal_count_ > 0; }
+  [[nodiscard]] bool healed() const { return healed_; }
   // The end of the latest fault, or the time of healing.
   [[nodiscard]] Time last_active() const { return last_active_; }
 
  private:
   Scheduler& scheduler_;
   Time last_active_{};
-  std::uint64_t heal_count_ = 0;
+  bool healed_ = false;
 };
 
 }  // namespace simulation
