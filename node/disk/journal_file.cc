@@ -142,8 +142,7 @@ void JournalFile::remove_others() {
     const std::filesystem::path& path = entry.path();
     if (is_journal_name(path.filename().string()) && path != path_) others.push_back(path);
   }
-  // The simulator intercepts unlink(), but not the call that std::filesystem::remove() makes.
-  for (const std::filesystem::path& path : others) ::unlink(path.c_str());
+  for (const std::filesystem::path& path : others) std::filesystem::remove(path, error);
 }
 
 crdt::Result<crdt::Bytes> JournalFile::read(std::size_t slot, std::size_t count) {

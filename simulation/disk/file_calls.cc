@@ -10,6 +10,7 @@
 #include <array>
 #include <cerrno>
 #include <climits>
+#include <cstdio>
 #include <string_view>
 
 #include "crdt/base/check.h"
@@ -67,6 +68,12 @@ int synced(int descriptor, long call) {
   return -1;
 }
 
+// Returns whether the simulated disk will remove the file later, so that it must stay for now.
+bool defers_removal(std::string_view path) {
+  const Watched file = watched(path);
+  return file.files != nullptr && !file.files->removes(file.name);
+}
+
 }  // namespace
 }  // namespace simulation
 
@@ -106,9 +113,15 @@ int posix_fallocate(int descriptor, off_t offset, off_t size) {
 }
 
 int unlink(const char* path) noexcept {
-  const auto file = simulation::watched(std::string_view(path));
-  if (file.files != nullptr && !file.files->removes(file.name)) return 0;
+  if (simulation::defers_removal(path)) return 0;
   return static_cast<int>(::syscall(SYS_unlinkat, AT_FDCWD, path, 0));
+}
+
+// std::filesystem::remove() calls this. The C library's version bypasses the unlink() above.
+int remove(const char* path) noexcept {
+  using Call = int (*)(const char*);
+  static const auto kNext = simulation::next_symbol<Call>("remove");
+  return simulation::defers_removal(path) ? 0 : kNext(path);
 }
 
 int statvfs(const char* path, struct statvfs* disk) noexcept {

@@ -1,8 +1,8 @@
 // Intercepts the C library calls that write and sync files in watched folders.
 //
-// The .cc file overrides pwrite(), writev(), fdatasync(), fsync(), posix_fallocate(), statvfs() and
-// unlink() for the whole program, including shared libraries. It finds the folder from the
-// descriptor's path, so it need not track open() and close().
+// The .cc file overrides pwrite(), writev(), fdatasync(), fsync(), posix_fallocate(), statvfs(),
+// unlink() and remove() for the whole program, including shared libraries. It finds the folder from
+// the descriptor's path, so it need not track open() and close().
 //
 // The program must be single-threaded while any folder is watched.
 #pragma once

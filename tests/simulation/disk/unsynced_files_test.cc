@@ -174,6 +174,15 @@ TEST_F(UnsyncedFilesTest, LostSyncsUndoCreatingAndRemovingFiles) {
   }
 }
 
+TEST_F(UnsyncedFilesTest, ALyingDiskAlsoDefersARemovalByTheStandardLibrary) {
+  write(open("journal-1"), 'a', 0);
+  files.set_lying(true, 0);
+  EXPECT_TRUE(std::filesystem::remove(scratch.path() / "journal-1"));
+  EXPECT_TRUE(std::filesystem::exists(scratch.path() / "journal-1"));
+  files.set_lying(false, 0);
+  EXPECT_FALSE(std::filesystem::exists(scratch.path() / "journal-1"));
+}
+
 TEST_F(UnsyncedFilesTest, AFailedCallSetsErrnoAndAFailedWriteMayTakeEffect) {
   const int file = open("data.mdb");
   write(file, 'a', 0);
