@@ -188,7 +188,7 @@ void Archive::committed(const Disk& disk, const Batch& batch, const crdt::Retent
                         const crdt::RetentionCutoff& after) {
   if (!(before == after)) {
     cutoff_moved_at_ = scheduler_.now();
-    coverage_.reach(Mark::kCutoffAdvanced);
+    coverage_.reach(CoveragePoint::kCutoffAdvanced);
   }
   if (has_moved(before)) coverage_.ran(Check::kPurgedRecordStaysPurged, batch.put.size());
   for (const auto& [key, value] : batch.put) {
@@ -213,7 +213,7 @@ void Archive::purge(const crdt::Bytes& key, const crdt::Bytes& value,
   coverage_.ran(Check::kOnlyExpiredRecordsArePurged);
   if (!has_expired(cutoff, key, value)) fail(Check::kOnlyExpiredRecordsArePurged, key);
   if (std::exchange(entry.purged, true)) return;
-  coverage_.reach(Mark::kRecordPurged);
+  coverage_.reach(CoveragePoint::kRecordPurged);
   if (!coverage_.runs_unless(is_late_receipt(key, entry), Check::kPurgedRecordReachedAllPeers))
     return;
   const bool seen = std::all_of(nodes_.begin(), nodes_.end(),

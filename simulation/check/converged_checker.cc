@@ -121,7 +121,7 @@ void ConvergedChecker::check_records(const TimelineCounts& recorded, const Histo
     if (found == details.end() || !recorded.contains(found->first)) continue;
     const bool forgotten = log_.is_forgotten(index);
     const bool handled_twice = found->second.size() > 1;
-    if (handled_twice && !forgotten) coverage_.reach(Mark::kHandledTwice);
+    if (handled_twice && !forgotten) coverage_.reach(CoveragePoint::kHandledTwice);
     if (coverage_.runs_unless(forgotten, Check::kCommandWritesOnlyItsFields)) {
       check_effect(index, found->second);
     }

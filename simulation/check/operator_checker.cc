@@ -55,15 +55,15 @@ void OperatorChecker::joined(const std::string& token, NodeIndex machine,
   for (Removal& removal : removals_) {
     if (removal.machine == machine) removal.on_machine = removal.key == key;
   }
-  coverage_.reach(Mark::kNodeJoined);
+  coverage_.reach(CoveragePoint::kNodeJoined);
   auto& keys = joined_[token];
   keys.insert(to_hex(key));
-  if (keys.size() > 1) coverage_.reach(Mark::kTokenUsedTwice);
+  if (keys.size() > 1) coverage_.reach(CoveragePoint::kTokenUsedTwice);
 }
 
 void OperatorChecker::removed(NodeIndex machine, const gossip::PublicKey& key,
                               const crdt::Bytes& entry) {
-  coverage_.reach(Mark::kNodeRemoved);
+  coverage_.reach(CoveragePoint::kNodeRemoved);
   // The key may belong to an earlier node of this machine.
   const bool on_machine = cluster_.placement().role(machine) != MachineRole::kEmpty &&
                           cluster_.machine(machine).public_key() == key;

@@ -212,7 +212,7 @@ void Oracle::press_unexplained(Time at, std::size_t command, NodeIndex node) {
 // --- Stores ---
 
 void Oracle::lost(const StoreView& node, const std::vector<Outline>& others) {
-  if (lost_.add_store(node, others)) coverage_.reach(Mark::kWipedWithUnreplicatedChanges);
+  if (lost_.add_store(node, others)) coverage_.reach(CoveragePoint::kWipedWithUnreplicatedChanges);
   for (const auto& [index, label] : log_.labels)
     lost_.add_task(log_.request_of(index), node, others);
 }
@@ -267,7 +267,7 @@ void Oracle::check_tasks(Time at, const std::string& key, const std::string& whe
         if (!repeated) continue;
         fail(at, Check::kRequestIsAppliedOnce, "\"" + text.value + "\" is two tasks" + where);
       } else if (repeated) {
-        coverage_.reach(Mark::kBareNumberChangedTwoTasks);  // See the known limits.
+        coverage_.reach(CoveragePoint::kBareNumberChangedTwoTasks);  // See the known limits.
         coverage_.excused(Check::kRequestIsAppliedOnce);
       }
     }

@@ -12,7 +12,7 @@
 //   timeline records.
 // - Both sides of a partition can assign one task number before they notice the partition. A
 //   command with that bare number and its retry on the other side then change two tasks. This only
-//   reaches a coverage mark.
+//   reaches a coverage point.
 // - A corrupted store is not checked. It is repaired when a scrub finds the corruption.
 // - After a disk is lost, a value may lack its request record or the reverse, because they
 //   replicate separately. A store that lost its tasks may also assign a label again while the peers

@@ -11,7 +11,7 @@ ProfileOracle::ProfileOracle(const Look& original, Coverage& coverage)
 void ProfileOracle::changed_by_hand(Time at, std::size_t half, const std::string& value,
                                     const std::string& emoji) {
   if (value == shown_[half]) return;
-  if (!shows_own(half)) coverage_.reach(Mark::kPersonaChangedByHand);
+  if (!shows_own(half)) coverage_.reach(CoveragePoint::kPersonaChangedByHand);
   ever_shown_[half].insert(std::exchange(shown_[half], value));
   choices_[half].push_back({value, at, emoji});
 }
@@ -21,13 +21,13 @@ void ProfileOracle::written(Caller caller, Time sent, const Look& look) {
     ever_shown_[half].insert(shown_[half]);
     if (std::exchange(shown_[half], look[half]) == look[half]) continue;
     last_written_[half] = look[half];
-    coverage_.reach(shows_own(half) ? Mark::kOwnRestored : Mark::kPersonaApplied);
+    coverage_.reach(shows_own(half) ? CoveragePoint::kOwnRestored : CoveragePoint::kPersonaApplied);
     Choice& choice = choices_[half].back();
     if (std::exchange(choice.overwritten, true)) continue;
     const auto read = choice.read_at.find(caller);
     choice.avoidable =
         sent > choice.at + kRaceWindow || (read != choice.read_at.end() && read->second <= sent);
-    if (!choice.avoidable && !choice.reported) coverage_.reach(Mark::kHandChangeRaced);
+    if (!choice.avoidable && !choice.reported) coverage_.reach(CoveragePoint::kHandChangeRaced);
   }
 }
 
@@ -88,8 +88,8 @@ std::string ProfileOracle::wrong(const ListedUser& user, const std::string& emoj
   if (user.state == "active" && pair != user.pairs.end()) {
     persona = pair->second.look;
     const bool full = !persona[0].empty() && !persona[1].empty();
-    coverage_.reach(full ? Mark::kFullPairChecked : Mark::kHalfPairChecked);
-    if (pair->first == "default") coverage_.reach(Mark::kDefaultPairChecked);
+    coverage_.reach(full ? CoveragePoint::kFullPairChecked : CoveragePoint::kHalfPairChecked);
+    if (pair->first == "default") coverage_.reach(CoveragePoint::kDefaultPairChecked);
   }
   for (const std::size_t half : {0, 1}) {
     const Choice& last = choices_[half].back();

@@ -46,8 +46,8 @@ struct Arguments {
   bool json = false;
   bool plan = false;
   bool shrink = false;
-  bool marks = false;
-  bool every_mark = false;
+  bool coverage = false;
+  bool every_coverage_point = false;
   bool checks = false;
   bool every_check = false;
   bool all_features = false;

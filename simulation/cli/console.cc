@@ -65,8 +65,8 @@ void Console::end(const Totals& totals) {
   out << plural(totals.seeds, "seed") << ", " << totals.failed << " failed, "
       << plural(totals.commands, "command") << ", " << plural(totals.faults, "fault") << "; "
       << rounded("%.2f", hours_per_cpu_second(totals))
-      << " node-hours per CPU-second; marks reached: " << totals.coverage.reached() << " of "
-      << kMarks << std::endl;
+      << " node-hours per CPU-second; coverage points reached: " << totals.coverage.reached()
+      << " of " << kCoveragePoints << std::endl;
   out << check_summary_of(totals.coverage) << std::endl;
   if (totals.failed > 1) {
     out << "failed:";
@@ -78,7 +78,7 @@ void Console::end(const Totals& totals) {
   if (!may_end_sooner && totals.seeds < arguments_.seeds) {
     out << "stopped before all " << plural(arguments_.seeds, "seed") << " were run" << std::endl;
   }
-  if (arguments_.marks) out << table_of(totals.coverage);
+  if (arguments_.coverage) out << table_of(totals.coverage);
   if (arguments_.checks || arguments_.every_check) out << check_table_of(totals.coverage);
 }
 
@@ -93,12 +93,12 @@ bool Console::show_unused_checks(const Coverage& coverage) {
   return complete;
 }
 
-bool Console::show_missing_marks(const Coverage& coverage) {
+bool Console::show_unreached_points(const Coverage& coverage) {
   bool complete = true;
-  for (std::size_t i = 0; i < kRequiredMarks; ++i) {
-    const Mark mark = static_cast<Mark>(i);
-    if (coverage.count(mark) > 0) continue;
-    std::cerr << "never reached: " << name_of(mark) << "\n";
+  for (std::size_t i = 0; i < kRequiredCoveragePoints; ++i) {
+    const CoveragePoint point = static_cast<CoveragePoint>(i);
+    if (coverage.count(point) > 0) continue;
+    std::cerr << "never reached: " << name_of(point) << "\n";
     complete = false;
   }
   return complete;
@@ -123,8 +123,8 @@ void Console::progress(const Totals& totals) {
   const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - began_;
   std::cerr << "\r" << plural(totals.seeds, "seed") << ", "
             << rounded("%.1f", static_cast<double>(totals.seeds) / passed.count()) << " a second, "
-            << plural(totals.faults, "fault") << ", marks " << totals.coverage.reached() << " of "
-            << kMarks << ", " << totals.failed << " failed " << std::flush;
+            << plural(totals.faults, "fault") << ", coverage " << totals.coverage.reached()
+            << " of " << kCoveragePoints << ", " << totals.failed << " failed " << std::flush;
   progress_shown_ = true;
 }
 

@@ -23,8 +23,8 @@ class Console {
 
   void show(const Report& report, const Totals& totals);
   void end(const Totals& totals);
-  // Prints the required marks that were never reached. Returns true if there are none.
-  bool show_missing_marks(const Coverage& coverage);
+  // Prints the required coverage points that were never reached. Returns true if there are none.
+  bool show_unreached_points(const Coverage& coverage);
   // Prints the checks that never ran. Returns true if there are none.
   bool show_unused_checks(const Coverage& coverage);
 

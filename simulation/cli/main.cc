@@ -254,9 +254,10 @@ int run_seeds(const Arguments& arguments, const WorkerRequest& request) {
   if (totals.failed > 0) return kInvalid;
   // An interrupted campaign must not count as a pass for all requested seeds.
   if (stop_requested != 0 && arguments.wall_clock.empty()) return kUnknown;
-  const bool marks = !arguments.every_mark || console.show_missing_marks(totals.coverage);
+  const bool points =
+      !arguments.every_coverage_point || console.show_unreached_points(totals.coverage);
   const bool checks = !arguments.every_check || console.show_unused_checks(totals.coverage);
-  return marks && checks ? kValid : kInvalid;
+  return points && checks ? kValid : kInvalid;
 }
 
 int list_injected_bugs() {
@@ -374,8 +375,10 @@ void add_options(CLI::App& app, Arguments& to) {
   app.add_flag("--all", to.all, "continue after a failure, and show one for each property");
   app.add_flag("--shrink", to.shrink, "reduce a failing run to the events that the failure needs");
   app.add_flag("--plan", to.plan, "print the plan without running it");
-  app.add_flag("--marks", to.marks, "print how often each rare path was reached");
-  app.add_flag("--every-mark", to.every_mark, "fail if a rare path was never reached");
+  app.add_flag("--coverage,--marks", to.coverage,
+               "print how often each coverage point (rare path) was reached");
+  app.add_flag("--every-coverage-point,--every-mark", to.every_coverage_point,
+               "fail if a coverage point was never reached");
   app.add_flag("--json", to.json, "print a JSON object for each seed");
   app.add_flag("--checks", to.checks, "print how often each check ran and was excused");
   app.add_flag("--every-check", to.every_check, "like --checks, and fail if a check never ran");

@@ -100,7 +100,8 @@ void ApiNetwork::call(NodeIndex from, std::uint64_t epoch, node::ApiCall call, O
   Duration out = std::min(kLatencyMin + random.exponential(kLatencyMean), kLatencyMax);
   const Duration back = std::min(kLatencyMin + random.exponential(kLatencyMean), kLatencyMax);
   if (outcome == Outcome::kLost || outcome == Outcome::kLostDone) {
-    coverage_.reach(outcome == Outcome::kLost ? Mark::kCallLost : Mark::kCallDoneUnanswered);
+    coverage_.reach(outcome == Outcome::kLost ? CoveragePoint::kCallLost
+                                              : CoveragePoint::kCallDoneUnanswered);
     scheduler_.after(kTimeout, [on_answer, id = call.call] { on_answer({id}); });
     if (outcome == Outcome::kLost) return;
     out += random.between(0us, kDoneWithin - kLatencyMax);  // The request was delayed in transit.
@@ -115,7 +116,7 @@ void ApiNetwork::arrive(ExecutedCall sent, Outcome outcome, Duration back,
   slack::fake::WebReply reply;
   switch (outcome) {
     case Outcome::kLimited: {
-      coverage_.reach(Mark::kCallLimited);
+      coverage_.reach(CoveragePoint::kCallLimited);
       const auto wait = 1 + static_cast<std::uint64_t>(back.count()) % kRetryAfterMax;
       reply = {429, std::chrono::seconds(wait), R"({"ok":false,"error":"ratelimited"})"};
       break;
@@ -124,11 +125,11 @@ void ApiNetwork::arrive(ExecutedCall sent, Outcome outcome, Duration back,
       static_cast<void>(perform(sent));
       [[fallthrough]];
     case Outcome::kFailed:
-      coverage_.reach(Mark::kCallFailed);
+      coverage_.reach(CoveragePoint::kCallFailed);
       reply = {503, {}, "<html>Server Error</html>"};
       break;
     case Outcome::kError: {
-      coverage_.reach(Mark::kCallRefused);
+      coverage_.reach(CoveragePoint::kCallRefused);
       const auto error = pick_error(sent.call.method, static_cast<std::uint64_t>(back.count()));
       reply.body = nlohmann::json{{"ok", false}, {"error", error}}.dump();
       if (!sent.call.url.empty()) reply = {404, {}, "expired_url"};
@@ -141,7 +142,7 @@ void ApiNetwork::arrive(ExecutedCall sent, Outcome outcome, Duration back,
       static_cast<void>(perform(sent));
       return;  // The timeout is already scheduled.
     default:
-      coverage_.reach(Mark::kCallAnswered);
+      coverage_.reach(CoveragePoint::kCallAnswered);
       sent.answered = scheduler_.now() + back;
       reply = perform(sent);
   }

@@ -47,14 +47,14 @@ void Network::dial(NodeIndex from, NodeIndex to, const std::string& address) {
     if (user_.dials(from)) user_.dial_failed(from, address, reason);
   };
   if (blocked(from, to) || blocked(to, from) || !user_.powered(to)) {
-    coverage_.reach(Mark::kDialTimedOut);
+    coverage_.reach(CoveragePoint::kDialTimedOut);
     return scheduler_.after(kConnectTimeout, [fail] { fail("no answer in time"); });
   }
   const Duration there = draw_delay(from, to);
   const Duration back = draw_delay(to, from);
   scheduler_.after(there + back, [this, from, to, address, fail] {
     if (!user_.listens(to)) {
-      coverage_.reach(Mark::kDialRefused);
+      coverage_.reach(CoveragePoint::kDialRefused);
       return fail("connection refused");
     }
     if (user_.dials(from)) open(from, to, address);
@@ -153,7 +153,7 @@ void Network::transmit(ConnectionId id, std::size_t end, crdt::Bytes bytes) {
   RandomStream& random = random_of(node, receiver.node);
   if (link_conditions.reset_per_million > 0 &&
       random.chance(link_conditions.reset_per_million, kMillion)) {
-    coverage_.reach(Mark::kFrameBroken);
+    coverage_.reach(CoveragePoint::kFrameBroken);
     bytes.resize(random.below(bytes.size()));
     const Time due = scheduler_.now() + draw_delay(node, receiver.node);
     if (!bytes.empty()) put(id, to, {due, SegmentKind::kBytes, std::move(bytes), ""});
@@ -161,7 +161,7 @@ void Network::transmit(ConnectionId id, std::size_t end, crdt::Bytes bytes) {
   }
   if (link_conditions.flip_per_million > 0 &&
       random.chance(link_conditions.flip_per_million, kMillion)) {
-    coverage_.reach(Mark::kBitFlippedInTransit);
+    coverage_.reach(CoveragePoint::kBitFlippedInTransit);
     const std::uint64_t bit = random.below(bytes.size() * 8);
     bytes[bit / 8] = static_cast<char>(bytes[bit / 8] ^ 1 << bit % 8);
   }
@@ -196,7 +196,7 @@ void Network::arrive(ConnectionId id, std::size_t to, std::uint64_t arrival) {
   end.due = false;
   const NodeIndex from = found->second.ends[1 - to].node;
   // unblock() resumes the delivery.
-  if (blocked(from, end.node)) return coverage_.reach(Mark::kBytesHeldBack);
+  if (blocked(from, end.node)) return coverage_.reach(CoveragePoint::kBytesHeldBack);
   Segment segment = std::move(end.incoming.front());
   end.incoming.pop_front();
   end.incoming_bytes -= segment.bytes.size();
@@ -283,14 +283,14 @@ void Network::drop_links_silently(NodeIndex node) {
     End& end = connection.ends[connection.ends[0].node == node ? 0 : 1];
     end.open = false;
     by_link_.erase({node, end.link});
-    coverage_.reach(Mark::kHalfOpenLink);
+    coverage_.reach(CoveragePoint::kHalfOpenLink);
     erase_if_closed(id);
   }
 }
 
 // Resets the connection from outside. Each end learns of it after the segments already in flight.
 void Network::reset_connection(ConnectionId id, const std::string& reason) {
-  coverage_.reach(Mark::kLinkReset);
+  coverage_.reach(CoveragePoint::kLinkReset);
   for (const std::size_t to : {0, 1}) {
     const Connection& connection = connections_.at(id);
     const NodeIndex from = connection.ends[1 - to].node;
@@ -350,12 +350,12 @@ void Network::replay(NodeIndex node, RandomStream& random) {
   const crdt::Bytes bytes = recorded_[node][random.below(recorded_[node].size())];
   const std::vector<ConnectionId> live = connections_of(node);
   if (!live.empty() && random.chance(1, 2)) {
-    coverage_.reach(Mark::kBytesReplayed);
+    coverage_.reach(CoveragePoint::kBytesReplayed);
     const ConnectionId id = random.pick(live);
     const std::size_t to = connections_.at(id).ends[0].node == node ? 0 : 1;
     return put(id, to, {scheduler_.now(), SegmentKind::kBytes, bytes, ""});
   }
-  coverage_.reach(Mark::kReplayedOnNewConnection);
+  coverage_.reach(CoveragePoint::kReplayedOnNewConnection);
   const ConnectionId id = next_connection_++;
   Connection& connection = connections_[id];
   connection.ends.resize(2);

@@ -75,7 +75,7 @@ void NodeProcess::launch() {
       return memory_->seed = node::mix_with_clocks(drawn, host_.clock.at(now()));
     });
   } catch (const Disk::PowerLoss&) {
-    context_.coverage.reach(Mark::kCrashWhileStarting);
+    context_.coverage.reach(CoveragePoint::kCrashWhileStarting);
     return on_power_loss();
   } catch (const std::runtime_error& error) {
     return on_unreadable_store(error.what());
@@ -173,16 +173,17 @@ void NodeProcess::turn() {
   try {
     run_batch();
   } catch (const Disk::PowerLoss& loss) {
-    context_.coverage.reach(loss.moment == Disk::Moment::kBeforeCommit  ? Mark::kCrashBeforeCommit
-                            : loss.moment == Disk::Moment::kAfterCommit ? Mark::kCrashAfterCommit
-                                                                        : Mark::kCrashWithinBatch);
+    context_.coverage.reach(
+        loss.moment == Disk::Moment::kBeforeCommit  ? CoveragePoint::kCrashBeforeCommit
+        : loss.moment == Disk::Moment::kAfterCommit ? CoveragePoint::kCrashAfterCommit
+                                                    : CoveragePoint::kCrashWithinBatch);
     return on_power_loss();
   } catch (const std::runtime_error& error) {
     return on_unreadable_store(error.what());
   }
   const bool wrote = host_.disk.disk().writes() != writes;
   if (wrote && host_.faults.crashes_before_effects()) {
-    context_.coverage.reach(Mark::kCrashBeforeEffects);
+    context_.coverage.reach(CoveragePoint::kCrashBeforeEffects);
     return on_power_loss();
   }
   const Duration took =
@@ -261,7 +262,8 @@ void NodeProcess::release(node::Effects& effects) {
   context_.outbound.perform({host_.index, epoch(), commit_took_, on_result}, effects);
   for (const node::Notice& notice : effects.notices) {
     trace_step("notes", notice.text);
-    if (notice.code == gossip::NoticeCode::kCaughtUp) context_.coverage.reach(Mark::kCaughtUp);
+    if (notice.code == gossip::NoticeCode::kCaughtUp)
+      context_.coverage.reach(CoveragePoint::kCaughtUp);
     context_.observations.add_notice(now(), host_.index, notice);
   }
 }

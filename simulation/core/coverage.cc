@@ -2,7 +2,7 @@
 
 namespace simulation {
 
-constexpr std::array<std::string_view, kMarks> kMarkNames{
+constexpr std::array<std::string_view, kCoveragePoints> kCoveragePointNames{
     "a command was answered",
     "a command was retried on another peer",
     "a retry was signed again",
@@ -136,6 +136,8 @@ constexpr std::array<std::string_view, kMarks> kMarkNames{
     "the order of a key's last events was undecided",
 };
 
-std::string_view name_of(Mark mark) { return kMarkNames[static_cast<std::size_t>(mark)]; }
+std::string_view name_of(CoveragePoint point) {
+  return kCoveragePointNames[static_cast<std::size_t>(point)];
+}
 
 }  // namespace simulation

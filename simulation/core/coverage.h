@@ -1,5 +1,6 @@
-// Counts how often a run takes rare paths (marks), and how often it applies each check. If no seed
-// of a long campaign reaches a mark or applies a check, the simulator does not test it.
+// Counts how often a run reaches each coverage point, and how often it applies each check. A
+// coverage point is a rare path. If no seed of a long campaign reaches a point or applies a check,
+// the simulator does not test it.
 //
 // Modelled on FoundationDB's CODE_PROBE and Antithesis's "sometimes" assertions.
 #pragma once
@@ -12,7 +13,7 @@
 
 namespace simulation {
 
-enum class Mark {
+enum class CoveragePoint {
   kCommandAnswered,
   kCommandRetried,
   kRetrySignedAgain,
@@ -126,8 +127,8 @@ enum class Mark {
   kCrashInBackFill,
   kLiveResultChecked,
   kPhaseDurationRevised,
-  // From here on, the marks count exceptions that the incident and model checkers apply. Some are
-  // too rare for --every-mark to require them.
+  // From here on, the points count exceptions that the incident and model checkers apply. Some are
+  // too rare for --every-coverage-point to require them.
   kUndoRevertedTwo,
   kReplayNeededSecondHandling,
   kIncidentMerged,
@@ -150,10 +151,12 @@ enum class Mark {
   kKeyUndecided,
 };
 
-inline constexpr std::size_t kMarks = static_cast<std::size_t>(Mark::kKeyUndecided) + 1;
-inline constexpr std::size_t kRequiredMarks = static_cast<std::size_t>(Mark::kUndoRevertedTwo);
+inline constexpr std::size_t kCoveragePoints =
+    static_cast<std::size_t>(CoveragePoint::kKeyUndecided) + 1;
+inline constexpr std::size_t kRequiredCoveragePoints =
+    static_cast<std::size_t>(CoveragePoint::kUndoRevertedTwo);
 
-[[nodiscard]] std::string_view name_of(Mark mark);
+[[nodiscard]] std::string_view name_of(CoveragePoint point);
 
 // Each case that a check applies to is counted once, as one of these.
 struct CheckCount {
@@ -165,10 +168,12 @@ struct CheckCount {
 
 class Coverage {
  public:
-  void reach(Mark mark) { ++counts_[static_cast<std::size_t>(mark)]; }
-  void add(Mark mark, std::uint64_t count) { counts_[static_cast<std::size_t>(mark)] += count; }
-  [[nodiscard]] std::uint64_t count(Mark mark) const {
-    return counts_[static_cast<std::size_t>(mark)];
+  void reach(CoveragePoint point) { ++counts_[static_cast<std::size_t>(point)]; }
+  void add(CoveragePoint point, std::uint64_t count) {
+    counts_[static_cast<std::size_t>(point)] += count;
+  }
+  [[nodiscard]] std::uint64_t count(CoveragePoint point) const {
+    return counts_[static_cast<std::size_t>(point)];
   }
 
   void ran(Check check, std::uint64_t cases = 1) { count_of(check).ran += cases; }
@@ -187,22 +192,22 @@ class Coverage {
   }
 
   void add(const Coverage& other) {
-    for (std::size_t i = 0; i < kMarks; ++i) counts_[i] += other.counts_[i];
+    for (std::size_t i = 0; i < kCoveragePoints; ++i) counts_[i] += other.counts_[i];
     for (std::size_t i = 0; i < kChecks; ++i) {
       checks_[i].ran += other.checks_[i].ran;
       checks_[i].excused += other.checks_[i].excused;
     }
   }
   [[nodiscard]] std::size_t reached() const {
-    std::size_t marks = 0;
-    for (const std::uint64_t count : counts_) marks += count > 0 ? 1 : 0;
-    return marks;
+    std::size_t points = 0;
+    for (const std::uint64_t count : counts_) points += count > 0 ? 1 : 0;
+    return points;
   }
 
  private:
   CheckCount& count_of(Check check) { return checks_[static_cast<std::size_t>(check)]; }
 
-  std::array<std::uint64_t, kMarks> counts_{};
+  std::array<std::uint64_t, kCoveragePoints> counts_{};
   std::array<CheckCount, kChecks> checks_{};
 };
 

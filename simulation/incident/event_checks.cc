@@ -40,9 +40,9 @@ class EventChecker {
         coverage_.excused(Check::kEventsReplayToFields, replay_events(incident.handlings).size());
       }
       if (evidence_.lost_documents.contains(incident.key)) {
-        coverage_.reach(Mark::kIncidentDataLost);
+        coverage_.reach(CoveragePoint::kIncidentDataLost);
       } else if (incident.merged) {
-        coverage_.reach(Mark::kIncidentMerged);
+        coverage_.reach(CoveragePoint::kIncidentMerged);
       } else {
         check_order(incident);
         check_replay(incident);
@@ -72,8 +72,8 @@ class EventChecker {
     handlings_[activity.request].push_back(&activity);
     const std::string_view allowed = verb_of_step(request->second.step).events;
     for (const slack::incident::Event& event : activity.events) {
-      if (event.type == EventType::kPlaybookApplied) coverage_.reach(Mark::kPlaybookRun);
-      if (event.type == EventType::kMessagePinned) coverage_.reach(Mark::kMessagePinned);
+      if (event.type == EventType::kPlaybookApplied) coverage_.reach(CoveragePoint::kPlaybookRun);
+      if (event.type == EventType::kMessagePinned) coverage_.reach(CoveragePoint::kMessagePinned);
       // Any change can settle a conflict, and a change to the incident declares it.
       if (event.type == EventType::kConflictSettled || event.type == EventType::kDeclared) continue;
       if (allowed.empty()) continue;
@@ -149,7 +149,7 @@ class EventChecker {
       }
       // The history shows only the first of a request's concurrent handlings.
       if (is_stored(value) && incident.handlings.size() > incident.history.size()) {
-        coverage_.reach(Mark::kReplayNeededSecondHandling);
+        coverage_.reach(CoveragePoint::kReplayNeededSecondHandling);
         coverage_.excused(Check::kEventsReplayToFields);
         continue;
       }
@@ -171,14 +171,14 @@ class EventChecker {
       fail(Check::kKnownRequestIsNotReapplied, words(id));
     }
     if (handlings.empty()) return;
-    coverage_.reach(Mark::kIncidentChanged);
-    if (request.step.text.starts_with("@app ")) coverage_.reach(Mark::kChangedByMention);
-    if (request.step.text.starts_with("press")) coverage_.reach(Mark::kChangedByButton);
-    if (handlings.size() > 1) coverage_.reach(Mark::kIncidentHandledTwice);
+    coverage_.reach(CoveragePoint::kIncidentChanged);
+    if (request.step.text.starts_with("@app ")) coverage_.reach(CoveragePoint::kChangedByMention);
+    if (request.step.text.starts_with("press")) coverage_.reach(CoveragePoint::kChangedByButton);
+    if (handlings.size() > 1) coverage_.reach(CoveragePoint::kIncidentHandledTwice);
     std::set<crdt::RequestId> undone;
     for (const Activity* activity : handlings) undone.insert(activity->undoes);
-    if (undone.size() > 1) coverage_.reach(Mark::kUndoRevertedTwo);
-    if (!undone.contains({})) coverage_.reach(Mark::kChangeUndone);
+    if (undone.size() > 1) coverage_.reach(CoveragePoint::kUndoRevertedTwo);
+    if (!undone.contains({})) coverage_.reach(CoveragePoint::kChangeUndone);
   }
 
   void check_channel(const crdt::RequestId& id, const SentRequest& request) {
@@ -189,7 +189,7 @@ class EventChecker {
       return channel.name.find(key) != std::string::npos;
     });
     if (count > 0) coverage_.ran(Check::kDeclarationCreatesOneChannel);
-    if (count == 1) return coverage_.reach(Mark::kChannelCreated);
+    if (count == 1) return coverage_.reach(CoveragePoint::kChannelCreated);
     if (count > 1)
       return fail(Check::kDeclarationCreatesOneChannel, words(id) + " created several");
     const std::string document = slack::incident::ChannelId::placeholder("T1", id).incident_key();
@@ -199,7 +199,7 @@ class EventChecker {
     }
     if (evidence_.was_refused("conversations.create", "")) {
       coverage_.excused(Check::kDeclarationCreatesOneChannel);
-      return coverage_.reach(Mark::kChannelRefused);
+      return coverage_.reach(CoveragePoint::kChannelRefused);
     }
     fail(Check::kDeclarationCreatesOneChannel, words(id) + " created none");
   }

@@ -21,9 +21,10 @@ namespace {
 
 constexpr std::array kNoticeKindNames{"channel notices", "assignment DMs", "replacement DMs",
                                       "conflict DMs", "section DMs"};
-constexpr std::array kNoticeKindMarks{Mark::kChannelNoticeSeen, Mark::kAssigneeNotified,
-                                      Mark::kReplacementReported, Mark::kConflictReported,
-                                      Mark::kSectionConflictReported};
+constexpr std::array kNoticeKindPoints{
+    CoveragePoint::kChannelNoticeSeen, CoveragePoint::kAssigneeNotified,
+    CoveragePoint::kReplacementReported, CoveragePoint::kConflictReported,
+    CoveragePoint::kSectionConflictReported};
 
 class MessageChecker {
  public:
@@ -146,11 +147,12 @@ class MessageChecker {
     if (!second.known.covers(first.intent) && !(first.fault_free && second.fault_free)) {
       coverage_.excused(Check::kNoticeIsPostedOnce);
       const bool reminder = second.id.starts_with("reminder-");
-      return coverage_.reach(reminder ? Mark::kReminderFromTwoOwners : Mark::kNoticeFromTwoOwners);
+      return coverage_.reach(reminder ? CoveragePoint::kReminderFromTwoOwners
+                                      : CoveragePoint::kNoticeFromTwoOwners);
     }
     if (was_search_refused(second.to, first.sent, second.sent)) {
       coverage_.excused(Check::kNoticeIsPostedOnce);
-      return coverage_.reach(Mark::kRepostedWithoutSearch);
+      return coverage_.reach(CoveragePoint::kRepostedWithoutSearch);
     }
     coverage_.ran(Check::kNoticeIsPostedOnce);
     fail(Check::kNoticeIsPostedOnce, first.id + " at " + to_text(first.sent) + " and " + second.id +
@@ -166,7 +168,7 @@ class MessageChecker {
   void check_notices(const Series& series) {
     for (const auto& [key, count] : tally_notices(evidence_, series)) {
       const auto kind = static_cast<std::size_t>(key.kind);
-      coverage_.add(kNoticeKindMarks.at(kind), count.seen);
+      coverage_.add(kNoticeKindPoints.at(kind), count.seen);
       const std::string detail = key.to + " has " + std::to_string(count.seen) + ' ' +
                                  kNoticeKindNames.at(kind) + " about " + key.channel + ' ' +
                                  key.actor + " instead of ";
@@ -184,7 +186,7 @@ class MessageChecker {
         continue;
       }
       if (key.kind != NoticeKind::kChange && evidence_.was_refused("chat.postMessage", key.to)) {
-        coverage_.reach(Mark::kDirectMessageRefused);
+        coverage_.reach(CoveragePoint::kDirectMessageRefused);
         coverage_.excused(Check::kNoticesAreDelivered, count.least - count.seen);
         continue;
       }
@@ -229,9 +231,9 @@ class MessageChecker {
       const bool abridged = !found && is_abridged(stored.channel, "reminder-");
       count_cases(Check::kRemindersAreDelivered,
                   abridged || (!found && has_yielded_reminder(stored)));
-      if (found) return coverage_.reach(Mark::kReminderSeen);
+      if (found) return coverage_.reach(CoveragePoint::kReminderSeen);
       if (abridged) return;
-      if (has_yielded_reminder(stored)) return coverage_.reach(Mark::kReminderYielded);
+      if (has_yielded_reminder(stored)) return coverage_.reach(CoveragePoint::kReminderYielded);
       fail(Check::kRemindersAreDelivered, '"' + text + "\" in " + stored.channel);
     };
     if (incident.lead.value().empty())
@@ -273,7 +275,7 @@ class MessageChecker {
                               std::to_string(declared.size());
     if (evidence_.private_channels.contains(channel)) {
       if (!summaries.empty()) fail(Check::kPrivateIncidentHasNoSummary, count);
-      if (!declared.empty()) coverage_.reach(Mark::kPrivateIncidentChecked);
+      if (!declared.empty()) coverage_.reach(CoveragePoint::kPrivateIncidentChecked);
       coverage_.ran(Check::kPrivateIncidentHasNoSummary, declared.size());
       return;
     }
@@ -286,7 +288,7 @@ class MessageChecker {
     count_cases(Check::kPublicIncidentHasOneSummary, summaries.size() > declared.size() && orphans,
                 declared.size());
     if (summaries.size() > declared.size() && orphans) {
-      coverage_.reach(Mark::kSummaryOrphaned);
+      coverage_.reach(CoveragePoint::kSummaryOrphaned);
     } else if (summaries.size() != declared.size()) {
       return fail(Check::kPublicIncidentHasOneSummary, count);
     }
@@ -297,9 +299,9 @@ class MessageChecker {
       const bool current = std::ranges::any_of(summaries, is_current);
       count_cases(Check::kSummaryIsCurrent, !current && lost_notices(stored));
       if (current) {
-        coverage_.reach(Mark::kSummaryChecked);
+        coverage_.reach(CoveragePoint::kSummaryChecked);
       } else if (lost_notices(stored)) {  // No peer can know what Slack shows.
-        coverage_.reach(Mark::kSummaryOrphaned);
+        coverage_.reach(CoveragePoint::kSummaryOrphaned);
       } else {
         fail(Check::kSummaryIsCurrent, stored->key + " has " + summaries.front());
       }

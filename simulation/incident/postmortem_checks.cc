@@ -50,7 +50,8 @@ std::optional<Failure> check_postmortems(const IncidentEvidence& evidence, Cover
                        incident.merged ? FailureKind::kLiveness : FailureKind::kSafety};
       }
       const auto versions = slack::incident::section_versions(document, paragraph->section);
-      coverage.reach(versions.size() > 1 ? Mark::kParagraphInConflict : Mark::kParagraphKept);
+      coverage.reach(versions.size() > 1 ? CoveragePoint::kParagraphInConflict
+                                         : CoveragePoint::kParagraphKept);
     }
   }
   return std::nullopt;

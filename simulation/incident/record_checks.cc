@@ -48,7 +48,7 @@ class RecordChecker {
     if (!coverage_.runs_unless(!whole, Check::kIncidentFollowsResolvedOne)) {
       return coverage_.excused(Check::kCommandChangesCurrentIncident);
     }
-    coverage_.reach(Mark::kNextIncidentDeclared);
+    coverage_.reach(CoveragePoint::kNextIncidentDeclared);
     if (!has_event(earlier, EventType::kResolved) || later.channel != earlier.channel) {
       fail(Check::kIncidentFollowsResolvedOne, later.key);
     }
@@ -88,7 +88,7 @@ class RecordChecker {
       const Event* corrected = find_event(undo, EventType::kResolutionCorrected);
       const std::string restored =
           corrected != nullptr ? corrected->after : slack::timestamp_text(undo.time);
-      coverage_.reach(Mark::kReopeningUndone);
+      coverage_.reach(CoveragePoint::kReopeningUndone);
       // A reopening that two peers handled may have ended a different resolution on each.
       const bool fits = std::ranges::any_of(incident.handlings, [&](const Activity& undone) {
         const Event* reopened = find_event(undone, EventType::kReopened);
@@ -128,7 +128,7 @@ class RecordChecker {
           removed.erase(event.subject);
         }
         if (event.type != EventType::kNoteEdited && event.type != EventType::kNoteRemoved) continue;
-        coverage_.reach(Mark::kNoteCorrected);
+        coverage_.reach(CoveragePoint::kNoteCorrected);
         if (event.type == EventType::kNoteRemoved) removed.insert(event.subject);
         if (event.type == EventType::kNoteEdited && texts.contains(event.subject))
           texts[event.subject] = event.after;

@@ -55,7 +55,7 @@ void Nemesis::on_join_step(NodeIndex joiner, NodeIndex sponsor) {
   if (armed == join_faults_.end() || timer_.healed() || armed->second.second-- > 0) return;
   const Fault fault = armed->second.first;
   join_faults_.erase(armed);
-  coverage_.reach(Mark::kFaultDuringJoin);
+  coverage_.reach(CoveragePoint::kFaultDuringJoin);
   timer_.active_until(scheduler_.now() + 2 * fault.lasts);
   const Duration delay(fault.salt / kJoinSteps % kStepMax);
   timer_.later(delay, [this, fault, joiner, sponsor] { disrupt_join(fault, joiner, sponsor); });
@@ -85,7 +85,7 @@ void Nemesis::disrupt_join(const Fault& fault, NodeIndex joiner, NodeIndex spons
 // --- Healing and permanent faults ---
 
 void Nemesis::break_permanently(const Fault& fault) {
-  coverage_.reach(Mark::kMinorityBroken);
+  coverage_.reach(CoveragePoint::kMinorityBroken);
   const std::set<NodeIndex> side(fault.nodes.begin(), fault.nodes.end());
   switch (fault.amount % kBrokenModes) {
     case kBrokenGone:
@@ -109,7 +109,7 @@ void Nemesis::break_permanently(const Fault& fault) {
 }
 
 void Nemesis::heal() {
-  coverage_.reach(Mark::kHealed);
+  coverage_.reach(CoveragePoint::kHealed);
   timer_.heal();
   network_.heal();
   nodes_.heal();

@@ -43,7 +43,7 @@ void NodeFaults::kill(NodeIndex node, CrashKind crash_kind) {
 
 void NodeFaults::take_down(NodeIndex node, CrashKind crash_kind, Duration lasts) {
   if (!process_of(node).running()) return;
-  coverage_.reach(Mark::kCrashBetweenBatches);
+  coverage_.reach(CoveragePoint::kCrashBetweenBatches);
   kill(node, crash_kind);
   timer_.later(std::max(lasts, kDownMin), [this, node] { process_of(node).start(); });
 }
@@ -118,7 +118,7 @@ void NodeFaults::roll_back_vm(const Fault& fault, NodeIndex node) {
   const bool hidden = stale || now - then.taken < kVisibleRollbackMin;
   const Outline before = hidden ? outline_of(cluster_.machine(node).store()) : Outline{};
   hooks_.on_loss(node);
-  coverage_.reach(Mark::kVmRollback);
+  coverage_.reach(CoveragePoint::kVmRollback);
   process_of(node).crash(CrashKind::kHost);
   cluster_.machine(node).replace_contents(then.contents);
   if (fault.amount % 4 >= 2) network_.isolate(node, fault.lasts);
@@ -145,7 +145,7 @@ void NodeFaults::begin_process_fault(const Fault& fault, NodeIndex node) {
       take_down(node, CrashKind::kProcess, fault.lasts);
       return cluster_.machine(node).move();
     case FaultKind::kPause:
-      coverage_.reach(Mark::kNodePaused);
+      coverage_.reach(CoveragePoint::kNodePaused);
       return process_of(node).pause(scheduler_.now() + fault.lasts);
     default:
       return replace_store(fault, node);
@@ -170,12 +170,12 @@ void NodeFaults::begin_disk_fault(const Fault& fault, NodeIndex node) {
   switch (fault.kind) {
     case FaultKind::kDiskError: {
       const bool kept = fault.amount % 2 == 1;
-      coverage_.reach(kept ? Mark::kCommitFailedButKept : Mark::kCommitFailed);
+      coverage_.reach(kept ? CoveragePoint::kCommitFailedButKept : CoveragePoint::kCommitFailed);
       return disk.fail_commits(1 + fault.amount % 3, kept ? Disk::CommitOutcome::kEverything
                                                           : Disk::CommitOutcome::kNothing);
     }
     case FaultKind::kReadError: {
-      coverage_.reach(Mark::kReadsFailed);
+      coverage_.reach(CoveragePoint::kReadsFailed);
       disk.fail_reads(kMisreadEvery.at(fault.salt % kMisreadEvery.size()));
       // On a full disk, no commit reveals that a read failed.
       disk.set_full(fault.amount % 2 == 1);
@@ -185,7 +185,7 @@ void NodeFaults::begin_disk_fault(const Fault& fault, NodeIndex node) {
       });
     }
     case FaultKind::kDiskFull:
-      coverage_.reach(Mark::kDiskWasFull);
+      coverage_.reach(CoveragePoint::kDiskWasFull);
       disk.set_full(true);
       return timer_.later(fault.lasts, [&disk] { disk.set_full(false); });
     case FaultKind::kSlowDisk:
@@ -211,7 +211,7 @@ void NodeFaults::begin_disk_fault(const Fault& fault, NodeIndex node) {
       });
     case FaultKind::kClockStep:
     case FaultKind::kFarClock: {
-      coverage_.reach(Mark::kClockStepped);
+      coverage_.reach(CoveragePoint::kClockStepped);
       const Duration step = random.between(1s, 10min);
       const Duration signed_step = fault.amount % 2 == 1 ? -step : step;
       cluster_.machine(node).clock().jump(fault.kind == FaultKind::kFarClock ? kTenYears

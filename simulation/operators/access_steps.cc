@@ -51,7 +51,7 @@ void AccessSteps::use_token(std::size_t step) {
           if (!known || !response.shows_authentication()) return;
           const bool lost = run_.cluster.machine(peer).store_generation() != store_generation;
           if (!run_.coverage.runs_unless(lost, Check::kRevokedTokenIsRefused)) return;
-          if (response.status == 401) run_.coverage.reach(Mark::kAdminRefused);
+          if (response.status == 401) run_.coverage.reach(CoveragePoint::kAdminRefused);
           if (response.status == 200) run_.checker.revoked_token_accepted(name, peer);
         });
   }

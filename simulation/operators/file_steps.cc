@@ -71,7 +71,7 @@ void FileSteps::import_file(std::size_t step) {
     if (answer.status != 200) return run_.steps.retry(step, answer.error_text());
     if (run_.cluster.machine(peer).store_generation() != store_generation)
       return run_.steps.retry(step, "its disk was lost");
-    run_.coverage.reach(Mark::kFileImported);
+    run_.coverage.reach(CoveragePoint::kFileImported);
     run_.coverage.ran(Check::kWriteConcernIsTrue, outline.versions.empty() ? 0 : holders.size());
     run_.coverage.excused(Check::kWriteConcernIsTrue,
                           answer.body.at("wait").at("durable_on").size() - holders.size());

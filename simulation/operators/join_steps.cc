@@ -131,7 +131,7 @@ void JoinSteps::join_with(std::size_t step, const gossip::Token& token) {
   const NodeIndex machine = run_.steps.machine_of(step);
   if (run_.cluster.placement().role(machine) == MachineRole::kRemoved) {
     wipe(machine);
-    run_.coverage.reach(Mark::kNodeReplaced);
+    run_.coverage.reach(CoveragePoint::kNodeReplaced);
   }
   const Join& state = joins_[step];
   const gossip::PrivateKey identity = identity_of(run_.plan.options.seed, machine, state.folder);
@@ -179,7 +179,7 @@ void JoinSteps::set_up(std::size_t step, const gossip::Token& token,
                        const gossip::JoinAnswer& answer) {
   const NodeIndex machine = run_.steps.machine_of(step);
   Join& state = joins_[step];
-  if (!state.interruption.empty()) run_.coverage.reach(Mark::kJoinResumed);
+  if (!state.interruption.empty()) run_.coverage.reach(CoveragePoint::kJoinResumed);
   Setup setup;
   setup.identity = identity_of(run_.plan.options.seed, machine, state.folder);
   setup.suffix = token.permit.suffix;

@@ -37,7 +37,7 @@ void StepTracker::done(std::size_t step) {
 void StepTracker::retry(std::size_t step, const std::string& why) {
   State& state = states_[step];
   state.last_error = why;
-  coverage_.reach(Mark::kOperatorStepRetried);
+  coverage_.reach(CoveragePoint::kOperatorStepRetried);
   ++state.tries;
   const Duration pause = expedited_ ? kExpeditedPause : random_.between(kPauseMin, kPauseMax);
   scheduler_.after(pause, [this, step] {

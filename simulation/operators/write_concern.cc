@@ -21,7 +21,7 @@ void ask_and_wait(const StepContext& run, std::size_t step, NodeIndex peer,
                               ? run.cluster.machine(peer).store_generation() == store_generation
                               : run.checker.intact_since(node) + Nemesis::kRecoveryTime < asked;
       if (intact) holders.push_back(node);
-      if (node != peer) run.coverage.reach(Mark::kDurableOnOtherPeer);
+      if (node != peer) run.coverage.reach(CoveragePoint::kDurableOnOtherPeer);
     }
     then(answer, holders);
   };

@@ -145,9 +145,11 @@ void PagingChecks::check_holds(const PagingView& view) {
   for (const StoredPage& stored : view.pages) {
     const slack::incident::Page& page = stored.page;
     const bool released = page.start.by == slack::incident::kPagerActor;
-    if (released && released_pages_.insert(page.id).second) coverage_.reach(Mark::kPageReleased);
+    if (released && released_pages_.insert(page.id).second)
+      coverage_.reach(CoveragePoint::kPageReleased);
     if (page.hold && !held_by_.contains(page.id)) {
-      coverage_.reach(page.steps.empty() ? Mark::kPageHeldAtOnce : Mark::kPageHeldMidway);
+      coverage_.reach(page.steps.empty() ? CoveragePoint::kPageHeldAtOnce
+                                         : CoveragePoint::kPageHeldMidway);
     }
     if (page.hold) held_by_[page.id].insert(stored.held_by.begin(), stored.held_by.end());
     for (const std::string& alert : stored.alerts) {

@@ -46,12 +46,12 @@ void HeartbeatChecks::sample(const PeerSample& sample) {
       firing |= !stored.firing.empty();
       for (const std::string& alert : stored.alerts) is_new |= alerts_.insert(alert).second;
     }
-    if (is_new) coverage_.reach(Mark::kHeartbeatMissed);
+    if (is_new) coverage_.reach(CoveragePoint::kHeartbeatMissed);
     Silence& silence = silences_[{sample.peer, name}];
     if (silence.beat != beat) silence = {beat, scheduler_.now()};
     check_raised(sample, name, firing);
     if (!keeps_arriving(name)) continue;
-    coverage_.reach(Mark::kHeartbeatQuietChecked);
+    coverage_.reach(CoveragePoint::kHeartbeatQuietChecked);
     coverage_.ran(Check::kLiveHeartbeatHasNoAlert);
     if (!firing && !is_new) continue;
     verdict_.fail({Check::kLiveHeartbeatHasNoAlert,

@@ -46,8 +46,8 @@ std::string to_json(const Report& report) {
   out["converged_after_us"] = report.converged_after.count();
   out["cpu_us"] = report.cpu.count();
   if (!report.description.empty()) out["description"] = report.description;
-  for (std::size_t i = 0; i < kMarks; ++i) {
-    out["marks"].push_back(report.coverage.count(static_cast<Mark>(i)));
+  for (std::size_t i = 0; i < kCoveragePoints; ++i) {
+    out["marks"].push_back(report.coverage.count(static_cast<CoveragePoint>(i)));
   }
   for (std::size_t i = 0; i < kCountedChecks; ++i) {
     const auto check = static_cast<Check>(i);
@@ -77,8 +77,8 @@ crdt::Result<Report> parse_report(std::string_view text) {
     report.converged_after = Duration(in.at("converged_after_us").get<std::int64_t>());
     report.cpu = Duration(in.at("cpu_us").get<std::int64_t>());
     report.description = in.value("description", "");
-    for (std::size_t i = 0; i < kMarks; ++i) {
-      report.coverage.add(static_cast<Mark>(i), in.at("marks").at(i).get<std::uint64_t>());
+    for (std::size_t i = 0; i < kCoveragePoints; ++i) {
+      report.coverage.add(static_cast<CoveragePoint>(i), in.at("marks").at(i).get<std::uint64_t>());
     }
     const json checks = in.value("checks", json::object());
     for (const auto& [code, count] : checks.items()) {
@@ -155,9 +155,9 @@ std::string story_of(const Plan& plan) {
 
 std::string table_of(const Coverage& coverage) {
   std::vector<std::pair<std::uint64_t, std::string_view>> rows;
-  for (std::size_t i = 0; i < kMarks; ++i) {
-    const auto mark = static_cast<Mark>(i);
-    rows.emplace_back(coverage.count(mark), name_of(mark));
+  for (std::size_t i = 0; i < kCoveragePoints; ++i) {
+    const auto point = static_cast<CoveragePoint>(i);
+    rows.emplace_back(coverage.count(point), name_of(point));
   }
   std::stable_sort(rows.begin(), rows.end(),
                    [](const auto& a, const auto& b) { return a.first < b.first; });

@@ -31,7 +31,7 @@ namespace simulation {
 // Describes each step of the plan in a sentence.
 [[nodiscard]] std::string story_of(const Plan& plan);
 
-// Lists each mark with its count, in ascending order.
+// Lists each coverage point with its count, in ascending order.
 [[nodiscard]] std::string table_of(const Coverage& coverage);
 
 // Lists how often each check ran and was excused.

@@ -18,11 +18,11 @@ void EventCourier::send(const slack::fake::OutgoingEvent& event,
   if (scheduler_.now() >= options_.length || !random.chance(options_.event_fault_percent, 100)) {
     return dispatch(parcel, 0us);
   }
-  const Mark fault =
-      random.pick(std::vector{Mark::kEventDelayed, Mark::kEventDuplicated, Mark::kEventLost});
+  const CoveragePoint fault = random.pick(std::vector{
+      CoveragePoint::kEventDelayed, CoveragePoint::kEventDuplicated, CoveragePoint::kEventLost});
   coverage_.reach(fault);
-  if (fault == Mark::kEventDuplicated) dispatch(parcel, 0us);
-  if (fault != Mark::kEventLost)
+  if (fault == CoveragePoint::kEventDuplicated) dispatch(parcel, 0us);
+  if (fault != CoveragePoint::kEventLost)
     dispatch(parcel, random.between(0s, random.chance(1, 2) ? 3s : 90s));
 }
 
@@ -50,10 +50,10 @@ void EventCourier::deliver(const Parcel& parcel) {
 
 void EventCourier::retry(Parcel parcel, const node::HttpReply& reply) {
   if (response_header(reply, "X-Slack-No-Retry") == "1")
-    return coverage_.reach(Mark::kBothQueuesFull);
-  if (reply.body == slack::kOverloadText) coverage_.reach(Mark::kQueueFull);
+    return coverage_.reach(CoveragePoint::kBothQueuesFull);
+  if (reply.body == slack::kOverloadText) coverage_.reach(CoveragePoint::kQueueFull);
   if (++parcel.attempt == slack::fake::kAttemptsMax) return;
-  coverage_.reach(Mark::kEventRetried);
+  coverage_.reach(CoveragePoint::kEventRetried);
   dispatch(parcel, slack::fake::pause_before(parcel.attempt));
 }
 

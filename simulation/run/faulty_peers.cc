@@ -71,7 +71,7 @@ Interceptor::Out FaultyPeers::bytes(std::uint64_t connection, bool from_dialler,
 crdt::Bytes FaultyPeers::rewrite_frame(NodeIndex from, NodeIndex to, crdt::BytesView frame) {
   const std::optional<Violation> violation = violation_of(from);
   if (!violation || !random_.chance(1, kFramesPerViolation)) return crdt::Bytes(frame);
-  coverage_.reach(Mark::kViolationSent);
+  coverage_.reach(CoveragePoint::kViolationSent);
   violators_.insert(name_of(from));
   return crdt::Bytes(frame) +
          messages_of(*violation, member_of(public_key_of(configs_[to].identity)));
@@ -99,7 +99,8 @@ void FaultyPeers::check_accusations(std::string_view status) {
     const bool blamed = peer.contains("lies");
     if (violators_.contains(name)) {
       const bool reported = refused.find(name + gossip::Refusals::kViolated) != std::string::npos;
-      if (blamed && reported && !reporter_is_faulty) coverage_.reach(Mark::kFaultyPeerReported);
+      if (blamed && reported && !reporter_is_faulty)
+        coverage_.reach(CoveragePoint::kFaultyPeerReported);
       continue;
     }
     const bool excuse = reporter_is_faulty || false_accusations_possible_;

@@ -62,7 +62,7 @@ void ModelWorkload::perform(const ModelStep& step, std::size_t attempt) {
     if (!coverage_.runs_unless(answer.status == 0 || answer.status == 503,
                                Check::kModelRequestIsServed)) {
       if (attempt + 1 == step.peers.size()) return;
-      coverage_.reach(Mark::kModelStepRetried);
+      coverage_.reach(CoveragePoint::kModelStepRetried);
       return scheduler_.after(kModelRetryPause,
                               [this, &step, attempt] { perform(step, attempt + 1); });
     }
@@ -81,8 +81,9 @@ void ModelWorkload::note_success(const ModelStep& step) {
   const bool cut = std::ranges::any_of(plan_.faults, [&](const Fault& fault) {
     return is_partition(fault.kind) && fault.at <= now && now < fault.at + fault.lasts;
   });
-  if (step.action == ModelAction::kApply && cut) coverage_.reach(Mark::kModelAppliedInPartition);
-  if (step.action == ModelAction::kReplay) coverage_.reach(Mark::kModelReplayed);
+  if (step.action == ModelAction::kApply && cut)
+    coverage_.reach(CoveragePoint::kModelAppliedInPartition);
+  if (step.action == ModelAction::kReplay) coverage_.reach(CoveragePoint::kModelReplayed);
 }
 
 void ModelWorkload::note_crash(NodeIndex node) {
@@ -92,7 +93,7 @@ void ModelWorkload::note_crash(NodeIndex node) {
     const auto state = crdt::LocalRows(store.begin(), "models").get(slack::models::kStateRow);
     store.abort();
     if (state && *state && slack::models::ReplayState::decode(**state).back_filling()) {
-      coverage_.reach(Mark::kCrashInBackFill);
+      coverage_.reach(CoveragePoint::kCrashInBackFill);
     }
   } catch (const std::runtime_error&) {
     return;  // A corrupt store may be impossible to open. Other checkers decide if that is allowed.
@@ -109,7 +110,7 @@ std::optional<ModelWorkload::Version> ModelWorkload::version_of(NodeIndex node) 
 std::optional<ReferenceFacts> ModelWorkload::facts_of(NodeIndex node) {
   auto facts = read_reference_facts(cluster_.machine(node).store());
   if (!facts) return facts;
-  if (facts->definitions_conflict) coverage_.reach(Mark::kModelInConflict);
+  if (facts->definitions_conflict) coverage_.reach(CoveragePoint::kModelInConflict);
   std::map<std::string, std::vector<std::int64_t>> durations;
   for (const ReferenceEvent& event : facts->events) {
     if (!event.measures.contains("duration")) continue;
@@ -118,7 +119,8 @@ std::optional<ReferenceFacts> ModelWorkload::facts_of(NodeIndex node) {
   for (const auto& [incident, now] : durations) {
     const auto before = std::exchange(durations_[incident], now);
     const auto [left, right] = std::ranges::mismatch(before, now);
-    if (left != before.end() && right != now.end()) coverage_.reach(Mark::kPhaseDurationRevised);
+    if (left != before.end() && right != now.end())
+      coverage_.reach(CoveragePoint::kPhaseDurationRevised);
   }
   return facts;
 }
@@ -130,10 +132,10 @@ void ModelWorkload::check(NodeIndex node, const ReferenceFacts& facts, const std
   const std::string wrong = missing ? "is missing" : wrong_result(facts, name, answer.body);
   if (wrong.empty()) {
     if (facts.events.empty()) return;
-    coverage_.reach(Mark::kLiveResultChecked);
+    coverage_.reach(CoveragePoint::kLiveResultChecked);
     coverage_.ran(Check::kModelEqualsFold);
   } else if (cluster_.observations().lost_record.contains(node)) {
-    coverage_.reach(Mark::kResultKeptLostRecord);
+    coverage_.reach(CoveragePoint::kResultKeptLostRecord);
     coverage_.excused(Check::kModelEqualsFold);
   } else {
     coverage_.ran(Check::kModelEqualsFold);

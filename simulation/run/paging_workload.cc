@@ -221,8 +221,8 @@ void PagingWorkload::audit(const HealedCluster& healed) {
   }
   audited_ = true;
   for (const auto& [source, count] : expected_firing(senders_.attempts())) {
-    if (!count) context_.coverage.reach(Mark::kKeyUndecided);
-    if (count == 0U) context_.coverage.reach(Mark::kResolvedKeyChecked);
+    if (!count) context_.coverage.reach(CoveragePoint::kKeyUndecided);
+    if (count == 0U) context_.coverage.reach(CoveragePoint::kResolvedKeyChecked);
   }
   if (!failure) return;
   failure->at = context_.scheduler.now();

@@ -64,7 +64,7 @@ void PersonaWorkload::change_profile(const PersonaStep& step) {
     scheduler_.at(users.at(step.user).status_expires - kRunBegins, [this] {
       --open_;
       slack_.users().expire(now());
-      if (!slack_.events().empty()) coverage_.reach(Mark::kStatusExpired);
+      if (!slack_.events().empty()) coverage_.reach(CoveragePoint::kStatusExpired);
       forward_events();
     });
   }
@@ -82,8 +82,8 @@ void PersonaWorkload::request(const PersonaStep& step) {
     ++member.ended;
     if (!confirmed) return;
     if (after_all && member.started == number) member.settings.confirmed(step);
-    if (step.action == PersonaAction::kConsent) coverage_.reach(Mark::kConsentGiven);
-    if (step.action == PersonaAction::kEdit) coverage_.reach(Mark::kPairSavedInModal);
+    if (step.action == PersonaAction::kConsent) coverage_.reach(CoveragePoint::kConsentGiven);
+    if (step.action == PersonaAction::kEdit) coverage_.reach(CoveragePoint::kPairSavedInModal);
   });
 }
 
@@ -136,13 +136,13 @@ void PersonaWorkload::executed(const ExecutedCall& sent) {
 void PersonaWorkload::watch_refresh(const ExecutedCall& sent, Member& member) {
   const bool removed = cluster_.placement().role(sent.from) == MachineRole::kRemoved;
   if (!sent.answered || cluster_.machine(sent.from).process().epoch() != sent.epoch || removed) {
-    coverage_.reach(Mark::kRefreshLost);
+    coverage_.reach(CoveragePoint::kRefreshLost);
     member.token_lost = true;
     member.settings.token_lost();
   } else if (scheduler_.now() <= *sent.answered || cluster_.machine(sent.from).process().busy()) {
     scheduler_.after(50ms, [this, sent, &member] { watch_refresh(sent, member); });
   } else {
-    coverage_.reach(Mark::kTokenRefreshed);
+    coverage_.reach(CoveragePoint::kTokenRefreshed);
   }
 }
 
@@ -152,7 +152,7 @@ void PersonaWorkload::lost(NodeIndex node, const std::vector<Outline>& others) {
       unreplicated_persona_data(outline_of(cluster_.machine(node).store()), others);
   for (auto& [id, member] : members_) {
     if (!unreplicated.contains(id)) continue;
-    coverage_.reach(Mark::kPersonaDataLost);
+    coverage_.reach(CoveragePoint::kPersonaDataLost);
     member.settings.data_lost();
     member.token_lost = true;
     const auto note_loss = [&user = slack_.users().at(id), &profile = member.profile] {

@@ -57,7 +57,7 @@ void Traffic::schedule() {
     for (const Delivery& duplicate : command.duplicates) {
       ++open_;
       scheduler_.at(command.at + duplicate.after, [this, i, &duplicate] {
-        coverage_.reach(Mark::kDeliveryDuplicated);
+        coverage_.reach(CoveragePoint::kDeliveryDuplicated);
         deliver(i, std::nullopt, duplicate);
       });
     }
@@ -83,7 +83,7 @@ void Traffic::look_at_board(std::size_t index) {
 // Slack signs a command when it is typed, even if its delivery is delayed.
 void Traffic::sign_when_typed(std::size_t index) {
   if (button_missing(index)) return;
-  coverage_.reach(Mark::kDeliveredLate);
+  coverage_.reach(CoveragePoint::kDeliveredLate);
   slack::fake::SignedRequest unused;
   static_cast<void>(sign(index, false, unused));
 }
@@ -99,7 +99,7 @@ const slack::fake::SignedRequest& Traffic::sign(std::size_t index, bool again,
                        now);
   };
   if (again) {
-    coverage_.reach(Mark::kRetrySignedAgain);
+    coverage_.reach(CoveragePoint::kRetrySignedAgain);
     fresh = make();
     return fresh;
   }
@@ -148,12 +148,13 @@ void Traffic::deliver(std::size_t index, std::optional<std::size_t> attempt,
 
 void Traffic::observe(const node::HttpReply& reply) {
   const slack::fake::ReplyFacts facts = slack::fake::read_reply(reply.body);
-  if (reply.status == 401) coverage_.reach(Mark::kSignatureRefused);
-  if (facts.read_only) coverage_.reach(Mark::kReadOnlyAnswer);
-  if (facts.asks_which_task) coverage_.reach(Mark::kClarificationAsked);
-  if (facts.conflict_resolved) coverage_.reach(Mark::kConflictShown);
+  if (reply.status == 401) coverage_.reach(CoveragePoint::kSignatureRefused);
+  if (facts.read_only) coverage_.reach(CoveragePoint::kReadOnlyAnswer);
+  if (facts.asks_which_task) coverage_.reach(CoveragePoint::kClarificationAsked);
+  if (facts.conflict_resolved) coverage_.reach(CoveragePoint::kConflictShown);
   const auto& label = facts.added_label;
-  if (label && !label->empty() && label->back() >= 'a') coverage_.reach(Mark::kTaskShownWithSuffix);
+  if (label && !label->empty() && label->back() >= 'a')
+    coverage_.reach(CoveragePoint::kTaskShownWithSuffix);
 }
 
 void Traffic::on_answer(std::size_t index, std::optional<std::size_t> attempt, NodeIndex node,
@@ -161,16 +162,16 @@ void Traffic::on_answer(std::size_t index, std::optional<std::size_t> attempt, N
   observe(reply);
   if (slack::fake::SlackWorkspace::classify_reply(reply.status, reply.body) ==
       slack::fake::Answer::kRefused) {
-    coverage_.reach(Mark::kAnswerRefused);
+    coverage_.reach(CoveragePoint::kAnswerRefused);
     return failed(index, attempt);
   }
   --open_;
   ++answered_;
-  coverage_.reach(Mark::kCommandAnswered);
+  coverage_.reach(CoveragePoint::kCommandAnswered);
   const Oracle::StoredAt found = kept(index, node, state);
   oracle_.answered(scheduler_.now(), index, node, cluster_.machine(node).store_generation(),
                    state.expectation, reply.body, found);
-  if (pressed(index)) coverage_.reach(Mark::kButtonPressed);
+  if (pressed(index)) coverage_.reach(CoveragePoint::kButtonPressed);
   if (pressed(index) && !found.here && state.expectation.first && state.fault_free) {
     expect_explanation(index, node, state.ephemerals_before);
   }
@@ -206,7 +207,7 @@ void Traffic::expect_explanation(std::size_t index, NodeIndex node, std::size_t 
     const bool limited = --explanations_due_ >= slack::RateBudget::kBurst;
     const bool excuse = limited || !fault_free_() || oracle_.is_forgotten(index);
     if (!coverage_.runs_unless(excuse, Check::kIneffectiveButtonIsExplained)) return;
-    coverage_.reach(Mark::kPressWithoutEffect);
+    coverage_.reach(CoveragePoint::kPressWithoutEffect);
     if (ephemeral_count(index) <= ephemerals_before)
       oracle_.press_unexplained(scheduler_.now(), index, node);
   });
@@ -239,7 +240,7 @@ void Traffic::expect_propagation(std::size_t index, NodeIndex node, const Attemp
                          kFastLinkDelayMax.count();
   scheduler_.after(limit, [this, index, node, state] {
     const bool fault_free = state.fault_free && fault_free_();
-    if (fault_free) coverage_.reach(Mark::kPropagationChecked);
+    if (fault_free) coverage_.reach(CoveragePoint::kPropagationChecked);
     for (NodeIndex other = 0; other < cluster_.size(); ++other) {
       if (other == node || !cluster_.placement().is_member(other)) continue;
       bool excused = !fault_free || !gets_pushes(node, other, state.sent);
@@ -282,7 +283,7 @@ Oracle::StoredAt Traffic::kept(std::size_t index, NodeIndex node, const Attempt&
   if (!pressed(index)) kept.here = holds(node, index, state.asked);
   if (!kept.here || oracle_.is_forgotten(index) || held >= kReplyHoldMin) return kept;
   const bool fault_free = state.fault_free && fault_free_();
-  if (fault_free) coverage_.reach(Mark::kReplicatedReplyChecked);
+  if (fault_free) coverage_.reach(CoveragePoint::kReplicatedReplyChecked);
   for (NodeIndex other = 0; other < cluster_.size(); ++other) {
     if (other == node || !cluster_.placement().is_member(other)) continue;
     const bool excused = !fault_free || !gets_pushes(node, other, state.sent);
@@ -303,7 +304,7 @@ bool Traffic::ambiguous(std::size_t index, NodeIndex node) {
   const std::string document =
       slack::fake::SlackWorkspace::document_key(plan_.commands[index].channel);
   if (tasks_numbered(cluster_.machine(node).store(), document, *number) < 2) return false;
-  coverage_.reach(Mark::kAmbiguousNumberUsed);
+  coverage_.reach(CoveragePoint::kAmbiguousNumberUsed);
   return true;
 }
 
@@ -312,11 +313,11 @@ void Traffic::failed(std::size_t index, std::optional<std::size_t> attempt) {
   if (!attempt || *attempt + 1 >= attempts.size()) {
     --open_;
     if (attempt) ++unanswered_;
-    if (attempt) coverage_.reach(Mark::kCommandUnanswered);
+    if (attempt) coverage_.reach(CoveragePoint::kCommandUnanswered);
     return;
   }
   const std::size_t next = *attempt + 1;
-  coverage_.reach(Mark::kCommandRetried);
+  coverage_.reach(CoveragePoint::kCommandRetried);
   const Duration longest = redelivery_delay_max(plan_.options) - 1min;
   const Duration pause =
       expedited_ ? kRedispatch

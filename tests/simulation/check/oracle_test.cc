@@ -26,7 +26,7 @@ TEST_F(OracleTest, ExcusesAChangeWhoseOnlyDiskWasLost) {
   lost.timeline[recorded.key] = recorded.value;
   oracle.lost(lost, {});
   EXPECT_EQ(failed_check(), std::nullopt);
-  EXPECT_EQ(coverage.count(Mark::kWipedWithUnreplicatedChanges), 1u);
+  EXPECT_EQ(coverage.count(CoveragePoint::kWipedWithUnreplicatedChanges), 1u);
   EXPECT_EQ(coverage.count(Check::kAcknowledgedChangeIsKept), (CheckCount{0, 1}));
 }
 
@@ -145,7 +145,7 @@ TEST_F(OracleTest, CountsAndExcusesAChangeOfTwoTasksThatShareANumber) {
   }
   oracle.check_store(1s, 0, store, 2);
   EXPECT_FALSE(verdict.failure());
-  EXPECT_EQ(coverage.count(Mark::kBareNumberChangedTwoTasks), 1u);
+  EXPECT_EQ(coverage.count(CoveragePoint::kBareNumberChangedTwoTasks), 1u);
 }
 
 TEST_F(OracleTest, DetectsTwoTimelineRecordsOfARequestThatWasSignedOnce) {

@@ -83,11 +83,13 @@ TEST_F(CommandLine, RunsOneSeedAndPrintsASummary) {
   EXPECT_THAT(run.output, HasSubstr("1 seed, 0 failed"));
 }
 
-TEST_F(CommandLine, ListsUnreachedMarksAndFailsWithEveryMark) {
-  const Ended run = ran({"--seed", "7", "--minutes", "0.5", "--faults", "none", "--every-mark"});
-  EXPECT_EQ(run.code, kInvalid) << run.output;
-  EXPECT_THAT(run.output, HasSubstr("never reached: a node crashed within a batch\n"));
-  EXPECT_THAT(run.output, Not(HasSubstr("never reached: a command was answered\n")));
+TEST_F(CommandLine, ListsUnreachedCoveragePointsAndFailsUnderBothNamesOfTheFlag) {
+  for (const char* flag : {"--every-coverage-point", "--every-mark"}) {
+    const Ended run = ran({"--seed", "7", "--minutes", "0.5", "--faults", "none", flag});
+    EXPECT_EQ(run.code, kInvalid) << run.output;
+    EXPECT_THAT(run.output, HasSubstr("never reached: a node crashed within a batch\n"));
+    EXPECT_THAT(run.output, Not(HasSubstr("never reached: a command was answered\n")));
+  }
 }
 
 TEST_F(CommandLine, RunsOnTheProductionStore) {
@@ -138,6 +140,8 @@ TEST_F(CommandLine, RejectsInvalidArgumentsWithExitCodeTwo) {
       {"--replay", in_folder("plan.txt"), "--nodes", "3"},
       {"--shrink", "--json"},
       {"--plan", "--twice"},
+      {"--plan", "--coverage"},
+      {"--plan", "--marks"},
       {"--all-features", "--store", "memory"},
       {"--replay-bugs", in_folder(""), "--every-check"},
       {"--against", "/etc/passwd"},

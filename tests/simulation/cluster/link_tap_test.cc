@@ -122,7 +122,7 @@ TEST(TappedRun, SurvivesRollbacksAndCorruptedTraffic) {
     plan.faults = {{FaultKind::kProtocolViolation, 1s, 18s, {1}}, {kind, 8s, 5s, {1}, 1'000}};
     const Report report = run(plan, {});
     ASSERT_FALSE(report.failure) << info_of(kind).name << ": " << line_of(*report.failure, 1, "");
-    EXPECT_GT(report.coverage.count(Mark::kViolationSent), 0U) << info_of(kind).name;
+    EXPECT_GT(report.coverage.count(CoveragePoint::kViolationSent), 0U) << info_of(kind).name;
   }
 }
 

@@ -143,7 +143,7 @@ options nodes=2 incidents=1 length_us=30000000
   Coverage coverage;
   const auto violated = [&] { return check_of(check_postmortems(evidence, coverage)); };
   EXPECT_EQ(violated(), std::nullopt);
-  EXPECT_EQ(coverage.count(Mark::kParagraphInConflict), 2U);
+  EXPECT_EQ(coverage.count(CoveragePoint::kParagraphInConflict), 2U);
   EXPECT_EQ(coverage.count(Check::kPostmortemKeepsParagraphs), (CheckCount{.ran = 2}));
 
   std::erase_if(evidence.messages.at("UI2"), [](const ChannelMessage& message) {
@@ -175,7 +175,7 @@ options nodes=2 incidents=1 length_us=60000000
                         .value();
   const Report report = run(plan, {});
   EXPECT_EQ(report.failure.value_or(Failure{}).detail, "");
-  EXPECT_GT(report.coverage.count(Mark::kIncidentHandledTwice), 0U);
+  EXPECT_GT(report.coverage.count(CoveragePoint::kIncidentHandledTwice), 0U);
 }
 
 TEST(Postmortem, KeepsTheParagraphsOfBothIncidentsOfAMerge) {
@@ -190,7 +190,7 @@ options nodes=3 incidents=1 length_us=90000000
                         .value();
   const Report report = run(plan, {});
   EXPECT_EQ(report.failure.value_or(Failure{}).detail, "");
-  EXPECT_GT(report.coverage.count(Mark::kIncidentMerged), 0U);
+  EXPECT_GT(report.coverage.count(CoveragePoint::kIncidentMerged), 0U);
 }
 
 // The peers are down when the edit is signed. It is delivered again only after the reminder.
@@ -382,7 +382,7 @@ options nodes=3 incidents=1 length_us=90000000
                         .value();
   const Report report = run(plan, {});
   EXPECT_EQ(report.failure.value_or(Failure{}).detail, "");
-  EXPECT_GT(report.coverage.count(Mark::kIncidentMerged), 0U);
+  EXPECT_GT(report.coverage.count(CoveragePoint::kIncidentMerged), 0U);
 }
 
 // Both peers crash after Slack has executed an update. The title changes back before the next call.

@@ -49,7 +49,7 @@ TEST(LostOperatorSteps, RemoveTheErasedNodeBeforeRepeatingAJoin) {
     ASSERT_TRUE(plan) << plan.error().message;
     const Report report = run(*plan, {});
     EXPECT_FALSE(report.failure) << "seed " << seed << ": " << report.failure->detail;
-    EXPECT_EQ(report.coverage.count(Mark::kNodeJoined), 2u) << "seed " << seed;
+    EXPECT_EQ(report.coverage.count(CoveragePoint::kNodeJoined), 2u) << "seed " << seed;
     EXPECT_GT(report.coverage.count(Check::kBoardsAreCurrent).ran, 0u) << "seed " << seed;
   }
 }

@@ -25,7 +25,7 @@ TEST(Operators, LetANodeJoinWithAToken) {
       "0:03.000000 order join about=d token=t1 to=a,b\n"
       "0:09.000000 command trigger=1 user=U1 channel=C1 to=d,a doubles= text=add job\n");
   EXPECT_EQ(why(report), "");
-  EXPECT_EQ(report.coverage.count(Mark::kNodeJoined), 1u);
+  EXPECT_EQ(report.coverage.count(CoveragePoint::kNodeJoined), 1u);
   EXPECT_EQ(report.acknowledged, 1u);
 }
 
@@ -37,8 +37,8 @@ TEST(Operators, RemoveADrainedNodeAndLetItsMachineReturnWithANewKey) {
       "0:12.000000 order invite about=t1 token= to=a,c\n"
       "0:14.000000 order join about=b token=t1 to=a,c\n");
   EXPECT_EQ(why(report), "");
-  EXPECT_EQ(report.coverage.count(Mark::kNodeRemoved), 1u);
-  EXPECT_EQ(report.coverage.count(Mark::kNodeReplaced), 1u);
+  EXPECT_EQ(report.coverage.count(CoveragePoint::kNodeRemoved), 1u);
+  EXPECT_EQ(report.coverage.count(CoveragePoint::kNodeReplaced), 1u);
   EXPECT_GE(report.coverage.count(Check::kRemovedPeerStaysRemoved).ran, 1u);
 }
 
@@ -53,8 +53,8 @@ TEST(Operators, ResumeAnInterruptedJoin) {
           std::to_string(amount) + " salt=" + std::to_string(step) +
           "\n0:03.000000 order join about=d token=t1 to=a,b\n");
       EXPECT_EQ(why(report), "") << "amount " << amount << ", step " << step;
-      EXPECT_EQ(report.coverage.count(Mark::kNodeJoined), 1u);
-      retry += report.coverage.count(Mark::kJoinResumed);
+      EXPECT_EQ(report.coverage.count(CoveragePoint::kNodeJoined), 1u);
+      retry += report.coverage.count(CoveragePoint::kJoinResumed);
     }
   }
   EXPECT_GT(retry, 0u);
@@ -81,7 +81,7 @@ TEST(Operators, LeaveARemovedNodeIdle) {
       "0:35.100000 order force-out about=b token= to=a,c\n",
       "nodes=4 members=3 slack_calls=1");
   EXPECT_EQ(why(report), "");
-  EXPECT_EQ(report.coverage.count(Mark::kNodeRemoved), 1u);
+  EXPECT_EQ(report.coverage.count(CoveragePoint::kNodeRemoved), 1u);
 }
 
 TEST(Operators, RefuseARevokedAdmin) {
@@ -90,7 +90,7 @@ TEST(Operators, RefuseARevokedAdmin) {
       "0:02.000000 order revoke about=alice token= to=b\n"
       "0:03.000000 order knock about=alice token= to=b\n");
   EXPECT_EQ(why(report), "");
-  EXPECT_GE(report.coverage.count(Mark::kAdminRefused), 1u);
+  EXPECT_GE(report.coverage.count(CoveragePoint::kAdminRefused), 1u);
   EXPECT_GE(report.coverage.count(Check::kRevokedTokenIsRefused).ran, 1u);
 }
 
@@ -112,7 +112,7 @@ TEST(Operators, ImportAnOldFileThatUndoesNothingNewer) {
       "0:03.000000 command trigger=2 user=U2 channel=C1 to=b doubles= text=1 !done\n"
       "0:04.000000 order import about=e1 token= to=c\n");
   EXPECT_EQ(why(report), "");
-  EXPECT_EQ(report.coverage.count(Mark::kFileImported), 1u);
+  EXPECT_EQ(report.coverage.count(CoveragePoint::kFileImported), 1u);
 }
 
 // Changes in an export that will be imported are not excused as lost.
@@ -125,9 +125,9 @@ TEST(Operators, RestoreALostDisksChangesFromAnExport) {
   const Report report = run_lines(lines + "0:35.000000 order import about=e1 token= to=c\n");
   EXPECT_EQ(why(report), "");
   EXPECT_EQ(report.acknowledged, 1u);
-  EXPECT_EQ(report.coverage.count(Mark::kWipedWithUnreplicatedChanges), 0u);
+  EXPECT_EQ(report.coverage.count(CoveragePoint::kWipedWithUnreplicatedChanges), 0u);
   // Without the import, the changes are excused.
-  EXPECT_EQ(run_lines(lines).coverage.count(Mark::kWipedWithUnreplicatedChanges), 1u);
+  EXPECT_EQ(run_lines(lines).coverage.count(CoveragePoint::kWipedWithUnreplicatedChanges), 1u);
 }
 
 }  // namespace

@@ -23,7 +23,8 @@ TEST(FaultyPeers, AreRejectedCountedAndReportedForEveryViolation) {
     ASSERT_FALSE(report.failure) << violation << ": " << line_of(*report.failure, 1, "");
     // After a repair, a correct peer's fragment may not fit either.
     const bool provable = static_cast<Violation>(violation) != Violation::kUnfittingFragment;
-    EXPECT_EQ(report.coverage.count(Mark::kFaultyPeerReported), provable ? 2U : 0U) << violation;
+    EXPECT_EQ(report.coverage.count(CoveragePoint::kFaultyPeerReported), provable ? 2U : 0U)
+        << violation;
     EXPECT_EQ(report.coverage.count(Check::kForgedDataIsRejected).ran, 3U);
     EXPECT_GT(report.acknowledged, 0U);
   }

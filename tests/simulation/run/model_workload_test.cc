@@ -28,10 +28,11 @@ options nodes=3 incidents=1 models=1 length_us=60000000
                         .value();
   const Report report = run(plan, {});
   ASSERT_EQ(report.failure.value_or(Failure{}).detail, "");
-  for (const Mark mark :
-       {Mark::kModelAppliedInPartition, Mark::kModelInConflict, Mark::kModelStepRetried,
-        Mark::kLiveResultChecked, Mark::kPhaseDurationRevised}) {
-    EXPECT_GT(report.coverage.count(mark), 0U) << name_of(mark);
+  for (const CoveragePoint point :
+       {CoveragePoint::kModelAppliedInPartition, CoveragePoint::kModelInConflict,
+        CoveragePoint::kModelStepRetried, CoveragePoint::kLiveResultChecked,
+        CoveragePoint::kPhaseDurationRevised}) {
+    EXPECT_GT(report.coverage.count(point), 0U) << name_of(point);
   }
 }
 
@@ -89,7 +90,7 @@ options nodes=2 models=1 length_us=70000000
 
 TEST_F(ModelChecks, ABackFillCountsEventsThatArrivedBeforeTheirDocument) {
   EXPECT_EQ(audit(), std::nullopt);
-  EXPECT_GT(coverage.count(Mark::kLiveResultChecked), 0U);
+  EXPECT_GT(coverage.count(CoveragePoint::kLiveResultChecked), 0U);
   EXPECT_EQ(coverage.count(Check::kModelResultsAreEqual).ran, 2U);  // m1 and stats, on b.
 }
 

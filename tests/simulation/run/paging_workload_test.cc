@@ -49,9 +49,9 @@ options nodes=3 pages=1 length_us=40000000 command_every_us=10000000
 0:10.000000 paging fire name=p3 to=a zones=red,blue
 0:20.000000 paging end name=w2 to=c
 )plan");
-  EXPECT_EQ(reached.count(Mark::kPageHeldAtOnce), 2U);
-  EXPECT_EQ(reached.count(Mark::kPageHeldMidway), 1U);
-  EXPECT_GE(reached.count(Mark::kPageReleased), 3U);
+  EXPECT_EQ(reached.count(CoveragePoint::kPageHeldAtOnce), 2U);
+  EXPECT_EQ(reached.count(CoveragePoint::kPageHeldMidway), 1U);
+  EXPECT_GE(reached.count(CoveragePoint::kPageReleased), 3U);
 }
 
 // The second alert is for the beats that resume and stop after healing.
@@ -62,8 +62,8 @@ options nodes=3 pages=1 length_us=45000000
 0:10.000000 paging beat name=h1 to=b
 0:15.000000 paging beat name=h1 to=c
 )plan");
-  EXPECT_EQ(reached.count(Mark::kHeartbeatMissed), 2U);
-  EXPECT_GT(reached.count(Mark::kHeartbeatQuietChecked), 0U);
+  EXPECT_EQ(reached.count(CoveragePoint::kHeartbeatMissed), 2U);
+  EXPECT_GT(reached.count(CoveragePoint::kHeartbeatQuietChecked), 0U);
 }
 
 // With this seed the provider fails at first, so messages still wait after the page's last step.
@@ -74,7 +74,7 @@ options seed=5 nodes=1 pages=1 length_us=90000000
 0:05.000000 paging fire name=p1 to=a zones=red
 0:30.000000 paging start name=w1 to=a zones=red for=0:50.000000 in=0:02.000000
 )plan");
-  EXPECT_EQ(reached.count(Mark::kPageReleased), 1U);
+  EXPECT_EQ(reached.count(CoveragePoint::kPageReleased), 1U);
 }
 
 TEST(PagingRun, StopsAPageThatWasReleasedWhileTheOtherSideResolvedItsAlert) {
@@ -85,8 +85,8 @@ options nodes=3 pages=1 length_us=45000000
 0:10.000000 fault partition for=0:30.000000 nodes=c
 0:12.000000 paging resolve name=k1 to=c
 )plan");
-  EXPECT_EQ(reached.count(Mark::kPageReleased), 1U);
-  EXPECT_EQ(reached.count(Mark::kResolvedKeyChecked), 1U);
+  EXPECT_EQ(reached.count(CoveragePoint::kPageReleased), 1U);
+  EXPECT_EQ(reached.count(CoveragePoint::kResolvedKeyChecked), 1U);
 }
 
 PagingAttempt attempt_at(PagingAction action, Time at, Duration clock_ahead = {}) {

@@ -30,9 +30,9 @@ TEST(PersonaRun, SurvivesPartitionsCrashesAndRateLimits) {
     ASSERT_FALSE(report.failure) << line_of(*report.failure, seed, "");
     coverage.add(report.coverage);
   }
-  for (const Mark mark :
-       {Mark::kConsentGiven, Mark::kPairSavedInModal, Mark::kPersonaApplied, Mark::kOwnRestored}) {
-    EXPECT_GT(coverage.count(mark), 0u) << name_of(mark);
+  for (const CoveragePoint point : {CoveragePoint::kConsentGiven, CoveragePoint::kPairSavedInModal,
+                                    CoveragePoint::kPersonaApplied, CoveragePoint::kOwnRestored}) {
+    EXPECT_GT(coverage.count(point), 0u) << name_of(point);
   }
 }
 

@@ -107,7 +107,7 @@ TEST(Run, StaysWithinSlacksRateLimitsWhileMostCallsFail) {
     plan.faults.push_back({FaultKind::kSlackFailing, 20s, 150s, {0, 1, 2, 3, 4}, 600});
     const Report report = run(plan, {});
     EXPECT_FALSE(report.failure) << line_of(*report.failure, seed, "");
-    EXPECT_GT(report.coverage.count(Mark::kCallFailed), 50u);
+    EXPECT_GT(report.coverage.count(CoveragePoint::kCallFailed), 50u);
   }
 }
 
