@@ -3,7 +3,7 @@
 import { h } from "../../../node/console/ui/dom.js";
 import { CHARTS_END, charts } from "./charts.js";
 import { describe, timeText } from "./describe.js";
-import { SLOW_MS, mark, markOf } from "./marks.js";
+import { SLOW_MS, mark, markOf } from "./symbols.js";
 import {
   between,
   changes,

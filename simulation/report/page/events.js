@@ -5,7 +5,7 @@ import { plural, titleOf } from "../../../node/console/ui/format.js";
 import { moveFocus } from "../../../node/console/ui/shortcuts.js";
 import { badge, card, empty, searchBox } from "../../../node/console/ui/widgets.js";
 import { describe, nodeOf, timeText, valueText } from "./describe.js";
-import { markIcon, markOf } from "./marks.js";
+import { markIcon, markOf } from "./symbols.js";
 import { between, changes, commands, events, faults, messages } from "./run.js";
 import { view } from "./view.js";
 

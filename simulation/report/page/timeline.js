@@ -5,7 +5,7 @@ import { plural } from "../../../node/console/ui/format.js";
 import { button, card, iconButton, select } from "../../../node/console/ui/widgets.js";
 import { timeText } from "./describe.js";
 import { diagram } from "./diagram.js";
-import { legend } from "./marks.js";
+import { legend } from "./symbols.js";
 import { divergence, failure, faults, run } from "./run.js";
 import { fitTo } from "./scale.js";
 import { SPANS, view } from "./view.js";
