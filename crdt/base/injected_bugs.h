@@ -26,7 +26,7 @@ enum class Bug {
   kDeadLeafRevived,
   kTurso8129,
   kUnknownRunTrusted,
-  kMarkSweptEarly,
+  kMarkerSweptEarly,
   kRevocationPurged,
   kNameKeepsVersion,
   // gossip/

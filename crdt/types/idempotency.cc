@@ -31,7 +31,7 @@ void sweep(Entry first, Entry start, Entry last, Visit visit) {
 }
 
 bool is_old(LwwTimestamp timestamp, LwwTimestamp now) {
-  const std::int64_t kept = injected(Bug::kMarkSweptEarly) ? 30'000'000 : kMarkerLifetimeMicros;
+  const std::int64_t kept = injected(Bug::kMarkerSweptEarly) ? 30'000'000 : kMarkerLifetimeMicros;
   return timestamp.micros < now.micros - kept;
 }
 

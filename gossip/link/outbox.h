@@ -36,7 +36,7 @@ class Outbox {
 
   void acknowledge(std::uint64_t seq) { delayed_.acknowledgements.push_back(seq); }
   [[nodiscard]] bool has_acknowledgements() const { return !delayed_.acknowledgements.empty(); }
-  void mark_state_changed() { delayed_.state_changed = true; }
+  void note_state_change() { delayed_.state_changed = true; }
 
   // Returns the delayed messages if other messages are queued, if they have waited for `delay`, or
   // if there are too many. The caller must add() them.

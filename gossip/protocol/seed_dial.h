@@ -1,6 +1,6 @@
-// Marks an entry of Output::dials as a seed dial: an attempt to find any member at an address.
+// Tags an entry of Output::dials as a seed dial: an attempt to find any member at an address.
 //
-// The transport connects to every IP address of the host and reports each result under the marked
+// The transport connects to every IP address of the host and reports each result under the tagged
 // address. A seed dial therefore has any number of results, and none can be mistaken for the result
 // of an ordinary dial to the same address.
 #pragma once

@@ -7,7 +7,7 @@ namespace gossip {
 
 void Announcer::on_established(crdt::Instant now, Link& link) {
   on_links_changed();
-  link.outbox.mark_state_changed();
+  link.outbox.note_state_change();
   // The peer must know this before the first offer, or it would regard the scan as complete data.
   if (!recovery_.catching_up().empty()) link.send(state_for(now, link));
 }
@@ -25,7 +25,7 @@ void Announcer::announce_now(crdt::Instant now) {
 
 void Announcer::announce_later() {
   for (auto& [id, link] : links_) {
-    if (link.hello) link.outbox.mark_state_changed();
+    if (link.hello) link.outbox.note_state_change();
   }
 }
 

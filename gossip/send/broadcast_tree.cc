@@ -12,7 +12,7 @@ using crdt::Instant;
 void BroadcastTree::reset() {
   for (auto& [id, link] : links_) {
     if (!link.hello) continue;
-    link.outbox.mark_state_changed();
+    link.outbox.note_state_change();
     State& state = states_[id];
     state.branch = true;
     state.grafted = false;
@@ -92,14 +92,14 @@ std::optional<Instant> BroadcastTree::wake_at() const {
 void BroadcastTree::graft(Link& link) {
   State& state = states_[link.id];
   if (state.branch || std::exchange(state.grafted, true)) return;
-  link.outbox.mark_state_changed();
+  link.outbox.note_state_change();
   offers_.expedite_if_behind(link);
 }
 
 void BroadcastTree::prune(Link& link) {
   State& state = states_[link.id];
   state.late_offers = 0;
-  if (std::exchange(state.grafted, false)) link.outbox.mark_state_changed();
+  if (std::exchange(state.grafted, false)) link.outbox.note_state_change();
 }
 
 }  // namespace gossip

@@ -20,7 +20,7 @@ class ProbeOrder {
 
   // Ends the current pass. Call it after adding a member, so that the next pass includes it.
   void restart();
-  // Marks a member that has lost its link or needs a confirmation.
+  // Gives priority to a member that has lost its link or needs a confirmation.
   void add_urgent(MemberId id) { urgent_.push_back(id); }
   void remove(MemberId id) { std::erase(urgent_, id); }
   [[nodiscard]] bool has_urgent() const { return !urgent_.empty(); }

@@ -34,7 +34,7 @@ class Suspicion {
   // Returns true if `accuser` is new and the suspicion was not fully confirmed yet.
   bool confirm(MemberId accuser);
   // Records evidence that needs no confirmation.
-  void mark_certain() { certain_ = true; }
+  void set_certain() { certain_ = true; }
 
   [[nodiscard]] bool confirmed() const;  // Whether the timeout has reached its minimum.
   [[nodiscard]] MemberId first_accuser() const { return first_; }

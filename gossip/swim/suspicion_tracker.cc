@@ -37,7 +37,7 @@ void SuspicionTracker::accuse(Instant now, MemberId id, bool certain) {
     disseminator_.enqueue(now, update);
     disseminator_.broadcast({update});
   }
-  if (certain) table_.suspicions().at(id).mark_certain();
+  if (certain) table_.suspicions().at(id).set_certain();
 }
 
 void SuspicionTracker::suspect(Instant now, const MembershipUpdate& update) {

@@ -113,7 +113,7 @@ void UpdateReceiver::on_accusation(Instant now, const RemoteMember& member,
   } else if (suspicion->second.confirm(update.by) && !dead) {
     disseminator_.enqueue(now, update);
   }
-  if (dead) table_.suspicions().at(id).mark_certain();
+  if (dead) table_.suspicions().at(id).set_certain();
 }
 
 // A new incarnation may run another release, so its features replace the known ones even if empty.

@@ -56,7 +56,7 @@ constexpr std::array kBugs{
                 "rollbacks"},
     InjectedBug{Bug::kUnknownRunTrusted, "unknown-run-trusted", "crdt",
                 "a cursor is accepted although this store never had its replica epoch"},
-    InjectedBug{Bug::kMarkSweptEarly, "mark-swept-early", "crdt",
+    InjectedBug{Bug::kMarkerSweptEarly, "mark-swept-early", "crdt",
                 "idempotency markers expire after 30 seconds, before Slack's last retry"},
     InjectedBug{Bug::kRevocationPurged, "revocation-purged", "crdt",
                 "a revocation leaves no tombstone, so a concurrent grant wins"},

@@ -1,9 +1,9 @@
-// The drawing of the current window: a lane for each node, with faults, messages and marks.
+// The drawing of the current window: a lane for each node, with faults, messages and symbols.
 
 import { h } from "../../../node/console/ui/dom.js";
 import { CHARTS_END, charts } from "./charts.js";
 import { describe, timeText } from "./describe.js";
-import { SLOW_MS, mark, markOf } from "./symbols.js";
+import { SLOW_MS, symbol, symbolOf } from "./symbols.js";
 import {
   between,
   changes,
@@ -21,7 +21,7 @@ import { view } from "./view.js";
 
 /** @import { Item, Message } from "./run.js" */
 
-// The most arrows, and the most marks, that one window draws. More would make moving it slow.
+// The most arrows, and the most symbols, that one window draws. More would make moving it slow.
 const DRAWN_MAX = 2500;
 
 /** @param {Item} item */
@@ -119,14 +119,14 @@ function arrow(message) {
   );
 }
 
-/** Returns the items that have a mark. The values of one commit share one. Events are on top. */
-function markedItems() {
+/** Returns the items that have a symbol. The values of one commit share one. Events are on top. */
+function itemsWithSymbols() {
   const commits = between(changes, view.from, view.to).filter((change, index, all) => {
     const previous = all[index - 1];
     return previous?.at !== change.at || previous.node !== change.node || change.afterRestart;
   });
   return [...commits, ...between(events, view.from, view.to)].flatMap((item) => {
-    const name = markOf(item);
+    const name = symbolOf(item);
     return name ? [{ item, name }] : [];
   });
 }
@@ -148,10 +148,10 @@ function definitions() {
   );
 }
 
-/** Returns the drawing, and how many arrows and marks it omits. */
+/** Returns the drawing, and how many arrows and symbols it omits. */
 export function diagram() {
   const arrows = messages.filter((message) => view.shows(message.at, arrowEnd(message)));
-  const marks = markedItems();
+  const symbols = itemsWithSymbols();
   const label = `Activity of the nodes from ${timeText(view.from, 3)} to ${timeText(view.to, 3)}`;
   const drawing = h(
     "svg.diagram",
@@ -168,14 +168,14 @@ export function diagram() {
     h("g", { "clip-path": "url(#lanes)" }, arrows.slice(0, DRAWN_MAX).map(arrow)),
     h(
       "g",
-      marks
+      symbols
         .slice(-DRAWN_MAX)
-        .map(({ item, name }) => mark(name, xOf(item.at), yOf(item.node), selectable(item))),
+        .map(({ item, name }) => symbol(name, xOf(item.at), yOf(item.node), selectable(item))),
     ),
   );
   return {
     drawing,
     omittedArrows: Math.max(0, arrows.length - DRAWN_MAX),
-    omittedMarks: Math.max(0, marks.length - DRAWN_MAX),
+    omittedSymbols: Math.max(0, symbols.length - DRAWN_MAX),
   };
 }

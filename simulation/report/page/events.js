@@ -5,7 +5,7 @@ import { plural, titleOf } from "../../../node/console/ui/format.js";
 import { moveFocus } from "../../../node/console/ui/shortcuts.js";
 import { badge, card, empty, searchBox } from "../../../node/console/ui/widgets.js";
 import { describe, nodeOf, timeText, valueText } from "./describe.js";
-import { markIcon, markOf } from "./symbols.js";
+import { symbolIcon, symbolOf } from "./symbols.js";
 import { between, changes, commands, events, faults, messages } from "./run.js";
 import { view } from "./view.js";
 
@@ -45,7 +45,7 @@ function listedItems() {
  */
 function row(item, isTabStop) {
   const { title, text } = describe(item);
-  const symbol = markOf(item);
+  const symbol = symbolOf(item);
   return h(
     "li",
     h(
@@ -59,7 +59,7 @@ function row(item, isTabStop) {
       },
       h("span.time.muted", timeText(item.at)),
       h("strong", nodeOf(item)),
-      h("span", symbol && markIcon(symbol)),
+      h("span", symbol && symbolIcon(symbol)),
       h("span.summary", h("span.title", title), " ", h("bdi.muted", text)),
     ),
   );

@@ -9,7 +9,7 @@ import { h } from "../../../node/console/ui/dom.js";
 export const SLOW_MS = 200;
 
 // Each path is centered on the origin. `offset` moves it down from the node's line.
-const MARKS = {
+const SYMBOLS = {
   asked: { label: "Request", path: "M-5-4H5L0 5z", offset: -12 },
   answered: { label: "Reply", path: "M-5 4H5L0-5z", offset: 12 },
   stored: { label: "Commit", path: "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0", offset: 0 },
@@ -18,10 +18,10 @@ const MARKS = {
   started: { label: "Start", path: "M-4-6 6 0-4 6z", offset: 0 },
 };
 
-/** @typedef {keyof typeof MARKS} MarkName */
+/** @typedef {keyof typeof SYMBOLS} SymbolName */
 
-/** @type {Record<string, MarkName | undefined>} */
-const EVENT_MARKS = {
+/** @type {Record<string, SymbolName | undefined>} */
+const EVENT_SYMBOLS = {
   "is asked": "asked",
   answers: "answered",
   dies: "stopped",
@@ -43,33 +43,35 @@ const BANDS = {
 
 /**
  * @param {Item} item
- * @returns {MarkName | undefined}
+ * @returns {SymbolName | undefined}
  */
-export function markOf(item) {
-  if (item.type === "event") return EVENT_MARKS[item.what];
+export function symbolOf(item) {
+  if (item.type === "event") return EVENT_SYMBOLS[item.what];
   if (item.type !== "change") return undefined;
   return item.afterRestart && item.before !== "" ? "reverted" : "stored";
 }
 
 /**
- * Draws a mark for a point on a node's line.
- * @param {MarkName} name
+ * Draws a symbol for a point on a node's line.
+ * @param {SymbolName} name
  * @param {number} x
  * @param {number} y
  * @param {Props} props
  */
-export function mark(name, x, y, props) {
-  const { path, offset } = MARKS[name];
-  return h(`path.mark.${name}`, { d: path, transform: `translate(${x} ${y + offset})`, ...props });
+export function symbol(name, x, y, props) {
+  const { path, offset } = SYMBOLS[name];
+  const transform = `translate(${x} ${y + offset})`;
+  return h(`path.symbol.${name}`, { d: path, transform, ...props });
 }
 
 const SAMPLE = { viewBox: "-8 -8 16 16", "aria-hidden": true };
 
-/** @param {MarkName} name */
-export const markIcon = (name) => h("svg.key", SAMPLE, h(`path.${name}`, { d: MARKS[name].path }));
+/** @param {SymbolName} name */
+export const symbolIcon = (name) =>
+  h("svg.key", SAMPLE, h(`path.${name}`, { d: SYMBOLS[name].path }));
 
 export function legend() {
-  const names = /** @type {MarkName[]} */ (Object.keys(MARKS));
+  const names = /** @type {SymbolName[]} */ (Object.keys(SYMBOLS));
   /** @type {(labels: Record<string, string>, kind: string, path: string) => VNode[]} */
   const keys = (labels, kind, path) =>
     Object.entries(labels).map(([name, label]) =>
@@ -80,7 +82,7 @@ export function legend() {
     h(
       "ul",
       { "aria-label": "Symbols" },
-      names.map((name) => h("li", markIcon(name), MARKS[name].label)),
+      names.map((name) => h("li", symbolIcon(name), SYMBOLS[name].label)),
       keys(ARROWS, "arrow", "M-8 0H8"),
     ),
     h("ul", { "aria-label": "Shaded areas" }, keys(BANDS, "band", "M-7-6H7V6H-7z")),

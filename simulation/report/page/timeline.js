@@ -95,7 +95,7 @@ function omissions(lead, counts) {
 }
 
 export function timelineCard() {
-  const { drawing, omittedArrows, omittedMarks } = diagram();
+  const { drawing, omittedArrows, omittedSymbols } = diagram();
   const [event, message, change] = run.left_out;
   const range = `${timeText(view.from, 3)} – ${timeText(view.to, 3)}`;
   return card(
@@ -103,7 +103,7 @@ export function timelineCard() {
     [h("span.muted.small.time", { id: "window" }, range), controls()],
     h("div.canvas", { hook: fitTo }, drawing),
     overview(),
-    omissions("Zoom in to see what is not drawn", { arrow: omittedArrows, mark: omittedMarks }),
+    omissions("Zoom in to see what is not drawn", { arrow: omittedArrows, symbol: omittedSymbols }),
     omissions("Omitted from the start of the run", { event, message, change }),
     legend(),
   );

@@ -45,7 +45,7 @@ TEST(Outbox, DelaysAcknowledgementsUntilATimeoutAFrameOrTheLimit) {
   for (std::size_t seq = 0; seq < PeerLimits::kDelayedAcksMax; ++seq) outbox.acknowledge(seq);
   EXPECT_THAT(outbox.take_delayed(now, 1s).acknowledgements, SizeIs(PeerLimits::kDelayedAcksMax));
 
-  outbox.mark_state_changed();
+  outbox.note_state_change();
   outbox.add(Pong{});
   EXPECT_TRUE(outbox.take_delayed(now, 1s).state_changed);
 }

@@ -53,7 +53,7 @@ TEST(PeerCatchUp, AnAnnouncedRestoreIsNotCountedAsARollback) {
   ASSERT_TRUE(mesh.settle());
   mesh.cut(0, 1);
   mesh.roll_back(0, backup);
-  mesh.mark_catching_up(0);
+  mesh.set_catching_up(0);
   mesh.restart(0);
   mesh.heal();
   ASSERT_TRUE(mesh.settle());
@@ -115,8 +115,8 @@ TEST(PeerCatchUp, SyncingWithAPeerThatIsCatchingUpDoesNotEndCatchUp) {
   mesh.write(2, "k", "p", "1");
   ASSERT_TRUE(mesh.settle());
   cut_off(mesh, 2);
-  mesh.mark_catching_up(0);
-  mesh.mark_catching_up(1);
+  mesh.set_catching_up(0);
+  mesh.set_catching_up(1);
   mesh.restart(0);
   mesh.restart(1);
   mesh.settle(10);
@@ -134,7 +134,7 @@ TEST(PeerCatchUp, IfAllPeersAreRestoredEachMustSyncWithAllOthers) {
   mesh.write(0, "k", "p", "1");
   ASSERT_TRUE(mesh.settle());
   for (std::size_t node = 0; node < 3; ++node) {
-    mesh.mark_catching_up(node);
+    mesh.set_catching_up(node);
     mesh.restart(node);
   }
   cut_off(mesh, 2);
@@ -148,7 +148,7 @@ TEST(PeerCatchUp, IfAllPeersAreRestoredEachMustSyncWithAllOthers) {
 TEST(PeerCatchUp, TheCatchUpFlagSurvivesARestart) {
   Mesh mesh(2, 36);
   mesh.cut(0, 1);
-  mesh.mark_catching_up(0);
+  mesh.set_catching_up(0);
   mesh.restart(0);
   EXPECT_EQ(mesh.catching_up(0), "it was restored");
   mesh.heal();

@@ -242,7 +242,7 @@ TEST(PeerRoster, ASessionWithAJoinerDoesNotEndCatchingUp) {
   const std::size_t joiner = roster.add("x", *answer);
   roster.mesh.cut(0, 1);
   roster.mesh.cut(1, joiner);
-  roster.mesh.mark_catching_up(0);
+  roster.mesh.set_catching_up(0);
   roster.mesh.restart(0);
   static_cast<void>(roster.mesh.settle(10));
   EXPECT_EQ(roster.linked(0), 1U);
@@ -299,7 +299,7 @@ TEST(PeerRoster, APeerThatIsCatchingUpRefusesJoins) {
   RosterMesh roster(2);
   ASSERT_TRUE(roster.mesh.settle());
   roster.mesh.cut(0, 1);
-  roster.mesh.mark_catching_up(0);
+  roster.mesh.set_catching_up(0);
   EXPECT_THAT(roster.join(roster.token(1), "x", 2)->refusal, HasSubstr("catching up"));
   EXPECT_EQ(roster.join(roster.token(1, 1), "x", 2, 1)->refusal, "");
 }

@@ -96,12 +96,12 @@ TEST_F(DiagramBrowser, ShowsThePathAndBothValuesAtTheFirstDivergence) {
               HasSubstr(std::string(simulation::info_of(report.failure->check).property)));
 }
 
-TEST_F(DiagramBrowser, DrawsLanesMessagesMarksAndStripsOfTheWindow) {
+TEST_F(DiagramBrowser, DrawsLanesMessagesSymbolsAndStripsOfTheWindow) {
   const std::string dom = opened(drawn_page, "#later");
   EXPECT_THAT(dom, HasSubstr("Node e</text>"));
   EXPECT_THAT(dom, HasSubstr("class=\"message"));
-  EXPECT_THAT(dom, HasSubstr("class=\"mark asked\""));
-  EXPECT_THAT(dom, HasSubstr("class=\"mark stored\""));
+  EXPECT_THAT(dom, HasSubstr("class=\"symbol asked\""));
+  EXPECT_THAT(dom, HasSubstr("class=\"symbol stored\""));
   EXPECT_THAT(dom, HasSubstr("Clock skew</text>"));
   EXPECT_THAT(dom, HasSubstr("Distinct stores</text>"));
 }
@@ -114,7 +114,7 @@ TEST_F(DiagramBrowser, ShowsTheChangesOfAClickedMessage) {
 }
 
 TEST_F(DiagramBrowser, ShowsTheTextOfAClickedCommand) {
-  const std::string dom = opened(drawn_page, ".mark.asked");
+  const std::string dom = opened(drawn_page, ".symbol.asked");
   EXPECT_EQ(text_of(dom, "what"), "Request");
   EXPECT_THAT(text_of(dom, "detail"), HasSubstr("/ir add &lt;b&gt;bold"));
 }

@@ -64,7 +64,7 @@ void idempotency_check(const crdt::Document& document, const ReferenceDocument& 
                        Seen seen) {
   for (std::uint64_t request = 1; request <= kRequests; ++request) {
     const bool marked = !reference.live_at(marker_path_of(request), seen).empty();
-    require(crdt::is_handled(document, request_id(request)) == marked, "the mark of a request");
+    require(crdt::is_handled(document, request_id(request)) == marked, "the marker of a request");
   }
 }
 

@@ -341,7 +341,7 @@ void Mesh::roll_back_vm(std::size_t index, const node::MemoryStore& snapshot) {
   begin(*nodes_[index]);
 }
 
-void Mesh::mark_catching_up(std::size_t index) {
+void Mesh::set_catching_up(std::size_t index) {
   Node& node = *nodes_[index];
   node.repository->use(node.store.begin());
   node.repository->recovery().set_catching_up("it was restored");

@@ -118,7 +118,7 @@ class Mesh {
     return nodes_[node]->repository->recovery().catching_up();
   }
   // Marks the store as catching up, as `muster restore` does.
-  void mark_catching_up(std::size_t node);
+  void set_catching_up(std::size_t node);
   gossip::Peer& peer(std::size_t node) { return *nodes_[node]->peer; }
   const crdt::Repository& repository(std::size_t node) const { return *nodes_[node]->repository; }
   // Reads a document from the store, bypassing the node's cache.
