@@ -8,9 +8,9 @@
 #include "simulation/core/node_clock.h"
 #include "slack/alerts/recorder.h"
 #include "slack/feature/timeline_key.h"
-#include "slack/incident/model/alert_marks.h"
 #include "slack/incident/model/history.h"
 #include "slack/incident/model/incident.h"
+#include "slack/incident/model/seen_flags.h"
 #include "slack/incident/model/tasks.h"
 #include "slack/incident/vocabulary/alert_source.h"
 
@@ -41,7 +41,7 @@ bool is_resumed(const std::string& subject, const std::string& name) {
 
 // The workload puts the firing's name in the label "instance", and the group's in the title.
 void read_alert_history(const slack::incident::History& history,
-                        const slack::incident::AlertMarks& marks, AlertIncident& out) {
+                        const slack::incident::SeenFlags& flags, AlertIncident& out) {
   using slack::incident::EventType;
   std::map<std::string, std::string> names;  // By the events' subject.
   std::vector<std::string> ended;
@@ -62,8 +62,8 @@ void read_alert_history(const slack::incident::History& history,
           out.resumed = names[event.subject];
         }
         out.fired.insert(names[event.subject]);
-        const auto mark = marks.find(event.subject);
-        if (mark == marks.end() || !mark->second) out.unseen.insert(names[event.subject]);
+        const auto flag = flags.find(event.subject);
+        if (flag == flags.end() || !flag->second) out.unseen.insert(names[event.subject]);
       } else if (event.type == EventType::kAlertResolved) {
         ended.push_back(event.subject);
       }
@@ -95,14 +95,14 @@ AlertIncident read_alert_incident(crdt::Repository& repository,
     if (!read) throw std::runtime_error(read.error().message);
   }
   read_alert_history(slack::incident::to_history(records),
-                     slack::incident::read_alert_marks(document), out);
+                     slack::incident::read_seen_flags(document), out);
   const slack::incident::TaskList list = slack::incident::read_tasks(document);
   for (const slack::incident::Task& task : list.tasks) out.tasks.insert(task.markup());
   return out;
 }
 
 // Whether `later` has an alert that `earlier` did not show when it was resolved. After a second
-// resolution, the marks no longer say what the first one saw.
+// resolution, the flags no longer say what the first one saw.
 bool follows_resolution(const AlertIncident& later, const AlertIncident& earlier) {
   if (!earlier.first_resolved) return false;
   return earlier.resolutions > 1 ||

@@ -33,7 +33,7 @@ struct AlertIncident {
   std::multiset<std::string> fired{};            // In a summary, the names of groups.
   std::multiset<std::string> ended{};
   std::multiset<std::string> tasks{};
-  std::set<std::string> unseen{};  // Those of `fired` whose mark no resolution has set.
+  std::set<std::string> unseen{};  // Those of `fired` whose flag no resolution has set.
   std::size_t resolutions = 0;
   std::string severity{};
   std::string resumed{};  // An ended firing that was reported again as a new one.

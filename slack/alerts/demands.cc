@@ -63,7 +63,7 @@ void write_opening(Draft& draft, const std::string& title, const Demand& demand)
   run_rule(draft, rule);
   request_channel(draft, rule.is_private,
                   {rule.workspace == kDefaultWorkspace ? "" : rule.workspace});
-  add_alert_mark(draft.edit(), kOpeningMark);
+  add_seen_flag(draft.edit(), kOpeningFlag);
   if (!crdt::injected(crdt::Bug::kOpeningOverwritesEdits)) lower_ranks(draft);
 }
 

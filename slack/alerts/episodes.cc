@@ -37,17 +37,17 @@ bool accounts_for(const Episode& episode, const Episode& other) {
 
 }  // namespace
 
-bool has_seen_marks(const Episode& episode) {
-  return std::ranges::any_of(episode.marks, [](const auto& mark) { return mark.second; });
+bool has_seen_flags(const Episode& episode) {
+  return std::ranges::any_of(episode.seen_flags, [](const auto& flag) { return flag.second; });
 }
 
 bool was_seen(const Episode& episode, const FiringId& id) {
   const bool began_before = id.start < episode.closed_at;
   if (crdt::injected(crdt::Bug::kUnseenAlertSwallowed) && began_before) return true;
-  const auto mark = episode.marks.find(id.text());
-  if (mark != episode.marks.end() && mark->second) return true;
+  const auto flag = episode.seen_flags.find(id.text());
+  if (flag != episode.seen_flags.end() && flag->second) return true;
   const auto listed = episode.firings.find(id);
-  const bool marked = has_seen_marks(episode);
+  const bool marked = has_seen_flags(episode);
   // Only times are known if release 0.2.0 listed the firing or closed the incident, or if the
   // incident has been purged.
   if (listed == episode.firings.end()) return !marked && began_before && episode.has_unlisted();

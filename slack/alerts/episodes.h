@@ -5,11 +5,11 @@
 
 namespace slack::alerts {
 
-// Every incident of alerts has this mark, so that closing it always sets one.
-inline constexpr std::string_view kOpeningMark = "opening";
+// Every incident of alerts has this flag, so that closing it always sets one.
+inline constexpr std::string_view kOpeningFlag = "opening";
 
-// Whether the episode was closed by a release that sets marks, and still has them.
-[[nodiscard]] bool has_seen_marks(const Episode& episode);
+// Whether the episode was closed by a release that sets flags, and still has them.
+[[nodiscard]] bool has_seen_flags(const Episode& episode);
 
 // Whether the people who closed the episode had the firing before them. REQUIRES a closed episode.
 [[nodiscard]] bool was_seen(const Episode& episode, const FiringId& id);

@@ -94,7 +94,7 @@ Demand Demand::decode(crdt::BytesView bytes) {
 
 bool Group::knows(const FiringId& id) const {
   return std::ranges::any_of(episodes, [&](const Episode& episode) {
-    return episode.firings.contains(id) || episode.marks.contains(id.text());
+    return episode.firings.contains(id) || episode.seen_flags.contains(id.text());
   });
 }
 
@@ -125,7 +125,7 @@ crdt::Result<std::optional<Episode>> load_episode(FeatureContext& context, Chann
         .record = {},
         .closed_at = closing_time(*document, incident, context.cutoff().of(id.incident_key())),
         .declared = incident.declared,
-        .marks = read_alert_marks(*document)});
+        .seen_flags = read_seen_flags(*document)});
   }
 }
 

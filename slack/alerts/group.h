@@ -21,7 +21,7 @@
 #include "slack/alerts/rules.h"
 #include "slack/alerts/scope.h"
 #include "slack/feature/context.h"
-#include "slack/incident/model/alert_marks.h"
+#include "slack/incident/model/seen_flags.h"
 #include "slack/incident/vocabulary/channel_key.h"
 
 namespace slack::alerts {
@@ -53,7 +53,7 @@ struct Demand {
 struct Firing {
   crdt::WallTime recorded_at;
   std::optional<crdt::WallTime> end{};
-  std::optional<Demand> demand{};  // Release 0.2.0 stores neither this nor a mark.
+  std::optional<Demand> demand{};  // Release 0.2.0 stores neither this nor a flag.
 };
 
 // Episodes whose incidents have been merged appear as one.
@@ -66,7 +66,7 @@ struct Episode {
   bool declared = true;
   std::map<FiringId, Firing> firings{};
   std::set<std::string> notes{};
-  AlertMarks marks{};  // Of the incident. They include the firings that are not listed.
+  SeenFlags seen_flags{};  // Of the incident. They include the firings that are not listed.
 
   [[nodiscard]] bool has_unlisted() const { return !notes.empty(); }
 };

@@ -165,7 +165,7 @@ class BatchIntake {
   }
 
   // The count of unlisted alerts is noted again each time it doubles. Only those that a note
-  // counts can be seen, and get a mark.
+  // counts can be seen, and get a flag.
   void list(Episode& episode, const Alerts& alerts) {
     const std::vector<Report> reports = reports_of(alerts, episode);
     known_in_ = episode.incident;
@@ -179,7 +179,7 @@ class BatchIntake {
     if (unlisted == 0 || noted) return;
     recorder_.note_once(episode, std::to_string(level), EventType::kAlertsCapped,
                         count_of(unlisted, "more firing alert") + ", too many to list here");
-    recorder_.mark(episode, left_out);
+    recorder_.add_seen_flags(episode, left_out);
   }
 
   // A private alert that is never repeated would lose its text in the public summary. Its rule's

@@ -46,8 +46,8 @@ bool report_unseen_firings(Recorder& recorder, const Settings& settings) {
     if (!episode.closed_at || !episode.declared) continue;
     for (const auto& [id, firing] : episode.firings) {
       const auto is_covering = [&id = id](const Episode& one) { return covers(one, id); };
-      // Without the mark, the incident's document is older than the group's.
-      if (!firing.demand || !episode.marks.contains(id.text())) continue;
+      // Without the flag, the incident's document is older than the group's.
+      if (!firing.demand || !episode.seen_flags.contains(id.text())) continue;
       if (std::ranges::any_of(episodes, is_covering)) continue;
       reports.push_back(recorder.report_of(episode, id));
       title = recorder.first_title_of(episode);

@@ -141,7 +141,7 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
   }
   for (const auto& [policy, request] : unlisted_pages) page(episode, request);
   narrow_labels(episode, reports);
-  mark(episode, listed);
+  add_seen_flags(episode, listed);
   return unlisted;
 }
 
@@ -183,15 +183,15 @@ void Recorder::page_added_policies(Episode& episode, const Report& report) {
   }
 }
 
-void Recorder::mark(Episode& episode, const std::vector<FiringId>& firings) {
+void Recorder::add_seen_flags(Episode& episode, const std::vector<FiringId>& firings) {
   std::vector<std::string> added;
   for (const FiringId& id : firings) {
-    if (episode.marks.size() >= kAlertMarksMax && !episode.firings.contains(id)) continue;
-    if (episode.marks.emplace(id.text(), false).second) added.push_back(id.text());
+    if (episode.seen_flags.size() >= kSeenFlagsMax && !episode.firings.contains(id)) continue;
+    if (episode.seen_flags.emplace(id.text(), false).second) added.push_back(id.text());
   }
   if (added.empty() || !episode.declared) return;
   update(episode.incident.incident_key(), [&](crdt::Edit& edit) {
-    for (const std::string& name : added) add_alert_mark(edit, name);
+    for (const std::string& name : added) add_seen_flag(edit, name);
   });
 }
 
@@ -321,9 +321,9 @@ void Recorder::count(std::string_view counter) {
 }
 
 // An incident that was forgotten must not get alert text again.
-void Recorder::add_event(const Episode& episode, const std::string& mark, Event event) {
+void Recorder::add_event(const Episode& episode, const std::string& flag, Event event) {
   if (!episode.declared) return;
-  write(episode.incident, crdt::request_id_of({group_.key, name_of(event.type), mark}),
+  write(episode.incident, crdt::request_id_of({group_.key, name_of(event.type), flag}),
         [&](Draft& draft) { draft.record(std::move(event)); });
 }
 

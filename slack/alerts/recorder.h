@@ -18,7 +18,7 @@ namespace slack::alerts {
 // Per group. Deliveries are minutes late, not days.
 inline constexpr std::size_t kEpisodesKept = 5;
 // Per incident. After it is closed, any further alerts that still fire open another one.
-inline constexpr std::size_t kAlertMarksMax = 2000;
+inline constexpr std::size_t kSeenFlagsMax = 2000;
 // Per incident. Up to this many firings that have ended make room for others on the timeline.
 inline constexpr std::size_t kEndedFiringsMax = 450;
 
@@ -59,8 +59,8 @@ class Recorder {
   // the firings that are left out.
   std::vector<FiringId> list(Episode& episode, const std::vector<Report>& reports,
                              std::size_t listed_max);
-  // Adds marks to the incident, which closing it will set.
-  void mark(Episode& episode, const std::vector<FiringId>& firings);
+  // Adds flags to the incident, which closing it will set.
+  void add_seen_flags(Episode& episode, const std::vector<FiringId>& firings);
   // Raises an open incident to the demanded severity. Runs the rule if the alert is more severe
   // than those that the episode lists.
   void escalate(const Episode& episode, const Demand& demand);
@@ -103,7 +103,7 @@ class Recorder {
   void page_added_policies(Episode& episode, const Report& report);
   void update(const std::string& key, const std::function<void(crdt::Edit&)>& change);
   void count(std::string_view counter);
-  void add_event(const Episode& episode, const std::string& mark, Event event);
+  void add_event(const Episode& episode, const std::string& flag, Event event);
   void remember(char kind, const Episode& episode, const std::string& name, std::string value = {});
   [[nodiscard]] std::string find_event(const Episode& episode, EventType type,
                                        const std::string& subject);

@@ -63,10 +63,10 @@ std::optional<ChannelId> summary_that_showed(const Group& summary, const std::st
   const FiringId entry = summary_entry(group, id.start);
   for (const Episode& episode : summary.episodes) {
     if (!episode.closed_at) continue;
-    const auto mark = episode.marks.find(id_in_summary(entry, id).text());
-    if (mark != episode.marks.end() && mark->second) return episode.incident;
-    // Without marks, an entry stands for all alerts of its group that had begun.
-    const bool marked = has_seen_marks(episode);
+    const auto flag = episode.seen_flags.find(id_in_summary(entry, id).text());
+    if (flag != episode.seen_flags.end() && flag->second) return episode.incident;
+    // Without flags, an entry stands for all alerts of its group that had begun.
+    const bool marked = has_seen_flags(episode);
     for (const auto& [listed, firing] : episode.firings) {
       if ((marked && firing.demand) || listed.fingerprint != entry.fingerprint) continue;
       if (listed.start >= id.start && was_seen(episode, listed)) return episode.incident;
@@ -77,14 +77,14 @@ std::optional<ChannelId> summary_that_showed(const Group& summary, const std::st
 
 ChannelId add_to_summary(Recorder& summary, const StormLimit& limit, const Report& entry,
                          const std::vector<FiringId>& firings) {
-  std::vector<FiringId> marks;
-  marks.reserve(firings.size());
-  for (const FiringId& id : firings) marks.push_back(id_in_summary(entry.id, id));
+  std::vector<FiringId> flags;
+  flags.reserve(firings.size());
+  for (const FiringId& id : firings) flags.push_back(id_in_summary(entry.id, id));
   Episode* open = summary.group().open_episode();
-  Episode& episode = open != nullptr ? *open : summary.open(entry, summary_title(limit), marks);
+  Episode& episode = open != nullptr ? *open : summary.open(entry, summary_title(limit), flags);
   summary.escalate(episode, entry.demand);
   if (summary.list(episode, {entry}, kSummaryGroupsMax).empty()) {
-    summary.mark(episode, marks);
+    summary.add_seen_flags(episode, flags);
   } else {
     summary.note_once(episode, "full", EventType::kAlertsCapped,
                       "more alert groups than the " + std::to_string(kSummaryGroupsMax) +

@@ -2,7 +2,7 @@
 //
 // The document alert/opened has a path for each incident that was opened within the period, with
 // its severity as the value. A workspace's summary is a group of its own. Its firings are the
-// capped groups, and it has a mark for each of their alerts.
+// capped groups, and it has a flag for each of their alerts.
 #pragma once
 
 #include <optional>

@@ -15,15 +15,15 @@ constexpr std::string_view kEntryRows = "o";
 constexpr std::string_view kOpenEntryRows = "o0";
 constexpr std::string_view kOtherEntryRows = "o1";
 constexpr std::size_t kEntryNameOffset = kOpenEntryRows.size() + sizeof(std::uint64_t);
-constexpr std::string_view kIndexMarkRows = "k";
+constexpr std::string_view kIndexCheckpointRows = "k";
 constexpr std::string_view kSearchedTextRows = "w";
 constexpr std::string_view kPassageRows = "x";
 constexpr std::string_view kOpenTaskRows = "t";
-constexpr std::size_t kMarksPerIncident = 256;  // Reading these costs as much as indexing one.
+constexpr std::size_t kFlagsPerIncident = 256;  // Reading these costs as much as indexing one.
 constexpr std::size_t kRowsClearedPerStep = 256;
 constexpr std::size_t kLogRowsPerIncident = 8;  // Reading these costs as much as indexing one.
 
-struct IndexMark {
+struct IndexCheckpoint {
   std::string entry_key;  // Empty if the incident is not listed.
   std::uint64_t entry_hash = 0;
   std::uint64_t log_row = 0;  // The end of the log when the incident was indexed.
@@ -143,13 +143,14 @@ crdt::Result<void> IncidentIndex::expire_some(std::size_t count, const StatusSet
   std::optional<std::string> last;
   std::size_t marks_read = 0;
   context_.local_rows().scan(
-      kIndexMarkRows, expiring_after_.value_or(""), [&](crdt::BytesView key, const auto& value) {
-        const auto id = ChannelId::from_name(key.substr(kIndexMarkRows.size()));
+      kIndexCheckpointRows, expiring_after_.value_or(""),
+      [&](crdt::BytesView key, const auto& value) {
+        const auto id = ChannelId::from_name(key.substr(kIndexCheckpointRows.size()));
         const crdt::WallTime oldest =
-            value ? unpack<IndexMark>(*value).oldest_record : crdt::WallTime::min();
+            value ? unpack<IndexCheckpoint>(*value).oldest_record : crdt::WallTime::min();
         if (id && oldest != crdt::WallTime{} && oldest < context_.cutoff().of(id->incident_key()))
           stale.push_back(*id);
-        if (stale.size() + ++marks_read / kMarksPerIncident >= count) last = key;
+        if (stale.size() + ++marks_read / kFlagsPerIncident >= count) last = key;
         return !last;
       });
   for (const ChannelId& id : stale) {
@@ -163,20 +164,20 @@ crdt::Result<void> IncidentIndex::expire_some(std::size_t count, const StatusSet
 crdt::Result<void> IncidentIndex::reindex(const ChannelId& id, std::optional<std::uint64_t> log_row,
                                           const StatusSet& statuses) {
   const crdt::LocalRows rows = context_.local_rows();
-  const std::string mark_key = id.key(kIndexMarkRows);
+  const std::string mark_key = id.key(kIndexCheckpointRows);
   const auto stored = rows.get(mark_key);
   if (!stored) {
     start_over();
     return {};
   }
-  const auto before = unpack<IndexMark>(stored->value_or(""));
+  const auto before = unpack<IndexCheckpoint>(stored->value_or(""));
   // A busy incident appears all over a backlog. Reading it once covers all those rows.
   if (log_row && before.log_row >= *log_row) return {};
   const auto indexed = read_for_index(context_, id, statuses);
   if (!indexed) return indexed.error();
   const bool listed = indexed->summary.state != IncidentState::kHidden;
-  IndexMark mark{listed ? entry_key_of(id, indexed->summary) : "", 0, context_.log_head(),
-                 indexed->oldest_record};
+  IndexCheckpoint mark{listed ? entry_key_of(id, indexed->summary) : "", 0, context_.log_head(),
+                       indexed->oldest_record};
   mark.entry_hash = store_index_rows(rows, id.name(), mark.entry_key, *indexed);
   if (!before.entry_key.empty() && before.entry_key != mark.entry_key) rows.erase(before.entry_key);
   rows.put(mark_key, pack(mark));

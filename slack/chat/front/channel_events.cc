@@ -5,9 +5,9 @@
 #include "slack/ids/slack_id.h"
 #include "slack/incident/links/links.h"
 #include "slack/incident/links/series.h"
-#include "slack/incident/model/alert_marks.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/model/notice_record.h"
+#include "slack/incident/model/seen_flags.h"
 #include "slack/incident/view/message.h"
 #include "slack/incident/view/task_lines.h"
 #include "slack/json/json_reader.h"
@@ -37,7 +37,7 @@ bool record_archiving(FeatureContext& context, const ChannelId& id, const Channe
                       bool archived) {
   return context.update(id.incident_key(), event.sender.signed_at, [&](crdt::Edit& edit) {
     if (event.type.ends_with("_deleted")) edit.write(kDeletedPath, "");
-    if (archived && edit.document().at(kArchivedPath).empty()) mark_alerts_seen(edit);
+    if (archived && edit.document().at(kArchivedPath).empty()) set_seen_flags(edit);
     set_presence(edit, kArchivedPath, archived);
   });
 }

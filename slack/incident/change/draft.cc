@@ -7,9 +7,9 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/feature/field_write.h"
 #include "slack/incident/change/event_type.h"
-#include "slack/incident/model/alert_marks.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/model/postmortem_parts.h"
+#include "slack/incident/model/seen_flags.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/calendar.h"
 
@@ -134,7 +134,7 @@ bool Draft::set(const FieldId& id, const std::string& value) {
   if (event.type == EventType::kReopened) event.at = this->value(resolution());
   write(id, value);
   if (event.type == EventType::kResolved || event.type == EventType::kWithdrawn) {
-    mark_alerts_seen(edit_);
+    set_seen_flags(edit_);
   }
   record(std::move(event));
   return true;

@@ -27,7 +27,7 @@ TEST(AlertEpisodes, AClosedIncidentCoversWhatItsResolverSawWhateverTheClocksSay)
       episode_of("a", {firing_at(10), firing_at(12, 2), firing_at(30, 3)}, minute(20));
   for (auto& [id, firing] : episode.firings) {
     firing.demand.emplace();
-    episode.marks[id.text()] = id.fingerprint != 2;
+    episode.seen_flags[id.text()] = id.fingerprint != 2;
   }
   EXPECT_TRUE(covers(episode, firing_at(10)));
   EXPECT_TRUE(covers(episode, firing_at(30, 3))) << "the sender's clock is ahead";
@@ -36,7 +36,7 @@ TEST(AlertEpisodes, AClosedIncidentCoversWhatItsResolverSawWhateverTheClocksSay)
   EXPECT_FALSE(covers(episode, firing_at(15))) << "it fired again";
   episode.notes.insert("1");
   EXPECT_FALSE(covers(episode, firing_at(15, 4)));
-  episode.marks[firing_at(15, 4).text()] = true;
+  episode.seen_flags[firing_at(15, 4).text()] = true;
   EXPECT_TRUE(covers(episode, firing_at(15, 4))) << "it was among the unlisted";
 }
 

@@ -1,0 +1,27 @@
+// Records which alerts the people who closed an incident had before them, without using a clock.
+//
+// Each alert of an incident has a *seen flag* at the path i/alert/<name>. It is added with the lowest
+// timestamp and an empty value. Closing the incident sets every flag that the closing peer has. A
+// flag that is still empty in a closed incident was therefore added concurrently or later.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "crdt/document/edit.h"
+
+namespace slack::incident {
+
+// By name: whether the alert was there when the incident was closed.
+using SeenFlags = std::map<std::string, bool, std::less<>>;
+
+[[nodiscard]] SeenFlags read_seen_flags(const crdt::Document& document);
+
+// Does nothing if the flag exists.
+void add_seen_flag(crdt::Edit& edit, std::string_view name);
+
+// Call in the edit that resolves or withdraws an incident, or that archives its channel.
+void set_seen_flags(crdt::Edit& edit);
+
+}  // namespace slack::incident
