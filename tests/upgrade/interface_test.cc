@@ -83,6 +83,11 @@ void add_routes(const Deployment& cluster, Names& names) {
   for (const char* path : {"/slack/commands", "/slack/events", "/slack/interactions"}) {
     add("public", {"POST", path}, cluster.public_client(0).call({"POST", path}));
   }
+  if (!released_pages()) return;
+  for (const char* path : {"/paging/ack", "/paging/sign-in", "/paging/twilio/sms",
+                           "/paging/twilio/call", "/paging/twilio/status"}) {
+    add("public", {"POST", path}, cluster.public_client(0).call({"POST", path}));
+  }
 }
 
 Names http_interface_of(const std::string& binary) {
@@ -128,12 +133,21 @@ TEST(ReleasedInterface, KeepsEveryCommandAndFlag) {
        {"muster demo --serve", "muster fake-slack --port", "muster models show"}) {
     EXPECT_TRUE(released.contains(name)) << "not found in the release: " << name;
   }
+  if (!released_pages()) return;
+  for (const char* name :
+       {"muster maintenance start --for", "muster alerts test --source", "muster sign-ins link"}) {
+    EXPECT_TRUE(released.contains(name)) << "not found in the release: " << name;
+  }
 }
 
 TEST(ReleasedInterface, KeepsEveryRouteStatusKeyAndMetric) {
-  expect_kept(http_interface_of(released_binary()), http_interface_of(muster_binary()),
-              {"reader GET /status 200", "public GET /readyz 200", "status.peers[].lag: number",
-               "metric muster_ready"});
+  Names samples{"reader GET /status 200", "public GET /readyz 200", "status.peers[].lag: number",
+                "metric muster_ready"};
+  if (released_pages()) {
+    samples.insert({"viewer GET /api/v1/schedules 200", "public POST /paging/twilio/sms 404",
+                    "metric muster_page_messages_sent_total"});
+  }
+  expect_kept(http_interface_of(released_binary()), http_interface_of(muster_binary()), samples);
 }
 
 }  // namespace

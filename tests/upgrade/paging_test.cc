@@ -1,4 +1,4 @@
-// A released peer stores and forwards paging data, although it cannot page.
+// Paging data survives an upgrade, and travels through released peers that cannot page.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -48,6 +48,75 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsSchedulesContactsAndPages) {
   cluster.start(0);
   await_convergence(cluster, {0, 2});
   EXPECT_EQ(page_on(0)["state"], "acknowledged");
+}
+
+// The first step pages whoever is on call, and the second pages Bob.
+constexpr const char* kRunningFile = R"({
+  "people": {"UANN": {"contacts": [{"email": "ann@example.com", "after": "1h"}]}, "UBOB": {}},
+  "schedules": {"primary": {"zone": "Europe/Berlin", "layers": [
+    {"start": "2026-01-05T09:00", "period": {"months": 1}, "participants": ["UCY", "UDEE"]}]}},
+  "policies": {"checkout": {"steps": [{"notify": [{"schedule": "primary"}], "wait": "20s"},
+                                      {"notify": [{"person": "UBOB"}], "wait": "1h"}]}}})";
+
+struct UpgradePaging : Upgrade {
+  nlohmann::json api(std::size_t peer, const std::string& method, const std::string& path,
+                     const nlohmann::json& body = {}) const {
+    return cluster.admin_client(peer).ask(method, "/api/v1" + path, body).value();
+  }
+
+  // The responses that must be the same before and after the upgrade.
+  nlohmann::json stored_on(std::size_t peer) const {
+    nlohmann::json all;
+    for (const char* path :
+         {"/schedules/primary/on-call?at=2040-01-02T00:00:00Z", "/schedules/primary/on-call",
+          "/policies", "/people/UANN/contacts", "/people/UBOB/contacts", "/maintenance",
+          "/incidents/T1/C1/postmortem?format=sections"}) {
+      all[path] = api(peer, "GET", path);
+    }
+    return all;
+  }
+
+  std::size_t pages_to(const std::string& user) const {
+    std::size_t count = 0;
+    slack->with([&](auto& fake) {
+      for (const auto& message : fake.messages("D" + user))
+        count += message.blocks.find("paging:ack") != std::string::npos;
+    });
+    return count;
+  }
+};
+
+TEST_F(UpgradePaging, SchedulesContactsARunningEscalationAndAPostmortemSurvive) {
+  if (!released_pages()) GTEST_SKIP() << "this release cannot page";
+  await_convergence(cluster);
+  ASSERT_TRUE(cluster.admin_client(0).ask("POST", "/apply", nlohmann::json::parse(kRunningFile)));
+  api(0, "POST", "/schedules/primary/overrides",
+      {{"person", "UANN"}, {"end", "2040-01-01T00:00:00Z"}});
+  api(0, "PUT", "/people/UBOB/contacts",
+      nlohmann::json::parse(R"({"contacts": [{"sms": "+15005550001", "after": "1h"}]})"));
+  api(0, "POST", "/maintenance", {{"match", {{"env", "staging"}}}, {"duration", "1d"}});
+  ASSERT_THAT(cluster.reply(0, "C1", "declare Checkout is down"), testing::HasSubstr("declared"));
+  api(0, "PATCH", "/incidents/T1/C1/postmortem", {{"cause", "A **bad** deploy"}});
+  ASSERT_THAT(cluster.reply(0, "C1", "page checkout"), testing::HasSubstr("checkout"));
+  ASSERT_TRUE(poll_until([&] { return pages_to("UANN") > 0; })) << cluster.logs();
+  await_convergence(cluster);
+  const nlohmann::json before = stored_on(0);
+  ASSERT_THAT(before.dump(), testing::AllOf(testing::HasSubstr("+15005550001"),
+                                            testing::HasSubstr("A **bad** deploy")));
+
+  for (const std::size_t peer : Deployment::kPeers) {
+    ASSERT_TRUE(cluster.stop(peer)) << cluster.logs();
+    start_upgraded(peer);
+    await_convergence(cluster);
+    EXPECT_EQ(nlohmann::json::diff(before, stored_on(peer)), nlohmann::json::array());
+  }
+  ASSERT_TRUE(poll_until([&] { return pages_to("UBOB") > 0; })) << cluster.logs();
+  EXPECT_EQ(pages_to("UANN"), 1U);
+  ASSERT_THAT(cluster.reply(2, "C1", "ack"), testing::HasSubstr("cknowledged"));
+  await_convergence(cluster);
+  const nlohmann::json pages = api(0, "GET", "/incidents/T1/C1")["pages"];
+  ASSERT_EQ(pages.size(), 1U);
+  EXPECT_EQ(pages[0]["state"], "acknowledged");
 }
 
 }  // namespace

@@ -20,4 +20,10 @@ inline bool released_has_only_tasks() {
   return checked_output({released_binary(), "--version"}).starts_with("muster 0.1.");
 }
 
+// Paging and postmortem records came with release 0.3.0.
+inline bool released_pages() {
+  return !released_has_only_tasks() &&
+         !checked_output({released_binary(), "--version"}).starts_with("muster 0.2.");
+}
+
 }  // namespace tests
