@@ -38,6 +38,19 @@ files=$(mktemp -d)
 "$root/usr/bin/muster" init --name a --cluster c --dir "$files/a" >/dev/null || fail "no init"
 rm -r "$files"
 
+# Three installed peers serve /ir and send a page.
+"$root/usr/bin/muster" demo >"$work/demo" 2>&1 <<'END' || fail "the demo failed: $(cat "$work/demo")"
+1> /ir declare Checkout is down sev 2 me
+2> /ir add check the disks
+3> /ir list
+expect #1 check the disks
+2> /ir page @bob the database is down
+dm bob
+expect Paged by @ann
+3> /ir ack
+expect cknowledged
+END
+
 # Every file that the unit, the scripts, the man page and the manual refer to is installed.
 for file in usr/lib/systemd/system/muster.service usr/lib/sysusers.d/muster.conf \
   usr/lib/tmpfiles.d/muster.conf usr/share/man/man1/muster.1.gz usr/share/doc/muster/README.md \
