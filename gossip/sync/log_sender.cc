@@ -1,7 +1,6 @@
 #include "gossip/sync/log_sender.h"
 
 #include <algorithm>
-#include <functional>
 #include <map>
 #include <utility>
 
@@ -10,26 +9,6 @@
 #include "crdt/document/version_hash.h"
 
 namespace gossip {
-
-namespace {
-
-// Returns whether a row after `seq` will offer `key` by name, so that row `seq` need not. A row
-// that came from a peer does not count, because it may be omitted or offered by its source.
-crdt::Result<bool> offered_later(crdt::ReadView& repository, const std::string& key,
-                                 std::uint64_t seq,
-                                 const std::function<bool(std::uint64_t)>& peer_has) {
-  const crdt::Result<std::uint64_t> last = repository.last_touched(key);
-  if (!last) return last.error();
-  if (*last == seq) return false;
-  if (*last == 0) return true;  // A repair found no copy on any peer.
-  if (peer_has(*last)) return false;
-  if (crdt::injected(crdt::Bug::kStaleRowLeftOut)) return true;
-  const crdt::Result<crdt::LogRow> row = repository.log_row(*last);
-  if (!row) return row.error();
-  return row->source.seq == 0;
-}
-
-}  // namespace
 
 void LogSender::resume(std::uint32_t scan, std::uint64_t sent_through, std::uint8_t offers_max,
                        std::uint64_t common_head) {
@@ -40,6 +19,7 @@ void LogSender::resume(std::uint32_t scan, std::uint64_t sent_through, std::uint
   scan_ = scan;
   sent_through_ = sent_through;
   common_head_ = common_head;
+  deferred_to_ = 0;
   open_.clear();
   pushed_.clear();
   unacked_.clear();
@@ -75,11 +55,31 @@ void LogSender::acknowledged(const Pushed& pushed) {
   for (const std::uint64_t seq : pushed.seqs) unacked_.erase(seq);
 }
 
+crdt::Result<bool> LogSender::defer_to_later_row(crdt::ReadView& repository, const std::string& key,
+                                                 std::uint64_t seq) {
+  const crdt::Result<std::uint64_t> last = repository.last_touched(key);
+  if (!last) return last.error();
+  if (*last == seq) return false;
+  if (*last == 0) return true;  // A repair found no copy on any peer.
+  // Such a row may never be offered, even if its push is not acknowledged yet.
+  if (pushed_.contains(*last) || from_peer_.contains(*last)) return false;
+  if (crdt::injected(crdt::Bug::kStaleRowLeftOut)) return true;
+  const crdt::Result<crdt::LogRow> row = repository.log_row(*last);
+  if (!row) return row.error();
+  if (row->source.seq != 0) return false;  // It may be omitted, or offered by its source.
+  deferred_to_ = std::max(deferred_to_, *last);
+  return true;
+}
+
+// Any row that exists now may have replaced the purged ones, so none of them can be skipped.
+void LogSender::defer_purged_rows(std::uint64_t head) {
+  pushed_.clear();
+  from_peer_.clear();
+  deferred_to_ = head;
+}
+
 crdt::Result<Offer> LogSender::build(crdt::ReadView& repository, crdt::ReplicaId receiver,
                                      Naming naming) {
-  const auto is_skipped = [&](std::uint64_t seq) {
-    return naming == Naming::kSkipKnown && peer_has(seq);
-  };
   const std::uint64_t from = offered();
   Offer offer{scan_, from, std::max(from, common_head_), false, {}, {}, {}};
   std::map<crdt::ReplicaId, std::uint64_t> sources;
@@ -91,9 +91,10 @@ crdt::Result<Offer> LogSender::build(crdt::ReadView& repository, crdt::ReplicaId
                           touched.size() + row.documents.size() > kOfferDocumentsMax ||
                           offer.records.size() + row.records.size() > kOfferRecordsMax;
         if (full && offer.to != from) return false;  // One row always fits, however large.
+        if (seq != offer.to + 1) defer_purged_rows(repository.head());
         offer.to = seq;
-        if (row.source.epoch == receiver || is_skipped(seq) || missed_rows_.contains(seq))
-          return true;
+        if (row.source.epoch == receiver || missed_rows_.contains(seq)) return true;
+        if (naming == Naming::kSkipKnown && peer_has(seq)) return true;
         if (row.source.seq != 0 && naming == Naming::kBySource) {
           sources[row.source.epoch] = std::max(sources[row.source.epoch], row.source.seq);
           return true;
@@ -104,9 +105,9 @@ crdt::Result<Offer> LogSender::build(crdt::ReadView& repository, crdt::ReplicaId
       });
   if (!scanned) return scanned.error();
   for (const auto& [key, seq] : touched) {
-    const crdt::Result<bool> stale = offered_later(repository, key, seq, is_skipped);
-    if (!stale || *stale) {
-      if (!stale) read_errors_.push_back(stale.error());
+    const crdt::Result<bool> deferred = defer_to_later_row(repository, key, seq);
+    if (!deferred || *deferred) {
+      if (!deferred) read_errors_.push_back(deferred.error());
       continue;
     }
     const crdt::Result<crdt::VersionVector> version = repository.version(key);

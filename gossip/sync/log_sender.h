@@ -4,6 +4,12 @@
 // cursor. A push moves that cursor only from n to n + 1. Up to kOffersMax consecutive offers are
 // open at once, so that a distant peer is not limited to one offer per round trip.
 //
+// A document is *deferred* if an offer passes one of its rows without naming it, because a later
+// row supersedes that one. The scrub may already have purged the earlier row. Invariants:
+// 1. The later row is offered, even if the peer has that row's own change. One change does not
+//    imply the concurrent changes before it.
+// 2. Nothing counts as confirmed until the peer has resolved that offer.
+//
 // At most kUnackedMax pushes are unacknowledged. Further rows wait for offers, which the peer
 // paces, so a slow peer costs no memory.
 #pragma once
@@ -13,6 +19,7 @@
 #include <deque>
 #include <optional>
 #include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -64,11 +71,15 @@ class LogSender {
   // Whether row `seq` was pushed and is not acknowledged.
   [[nodiscard]] bool awaits(std::uint64_t seq) const { return unacked_.contains(seq); }
 
-  // The peer has confirmed that everything up to this row is durable there.
+  // The peer has acknowledged or resolved all rows up to this one. It may still lack their deferred
+  // documents.
   [[nodiscard]] std::uint64_t confirmed() const {
     return unacked_.empty() ? sent_through_ : std::min(sent_through_, *unacked_.begin() - 1);
   }
-  [[nodiscard]] bool has_confirmed(std::uint64_t seq) const { return confirmed() >= seq; }
+  // Whether everything up to row `seq` is durable at the peer.
+  [[nodiscard]] bool has_confirmed(std::uint64_t seq) const {
+    return confirmed() >= std::max(seq, deferred_to_);
+  }
 
   // Whether another offer can be made. It is sent at once during a scan, and delayed when live.
   [[nodiscard]] bool behind(std::uint64_t head) const { return has_room() && offered() < head; }
@@ -116,6 +127,12 @@ class LogSender {
  private:
   // Builds and opens an offer of the rows after all open offers.
   crdt::Result<Offer> build(crdt::ReadView& repository, crdt::ReplicaId receiver, Naming naming);
+  // Defers the document `key` of row `seq` if a later row is certain to offer it. Returns whether
+  // the current offer may omit it.
+  crdt::Result<bool> defer_to_later_row(crdt::ReadView& repository, const std::string& key,
+                                        std::uint64_t seq);
+  // Call it when an offer passes a gap in the log. `head` is the end of the log.
+  void defer_purged_rows(std::uint64_t head);
   // Whether the peer is known to have the change of row `seq`, which is beyond sent_through().
   [[nodiscard]] bool peer_has(std::uint64_t seq) const {
     return from_peer_.contains(seq) || (pushed_.contains(seq) && !awaits(seq));
@@ -138,6 +155,7 @@ class LogSender {
   std::uint32_t scan_ = 0;
   std::uint64_t sent_through_ = 0;
   std::uint64_t common_head_ = 0;  // See resume().
+  std::uint64_t deferred_to_ = 0;  // The last row that a document was deferred to.
   std::deque<Offer> open_;         // The unresolved offers in order, without their lists.
   std::set<std::uint64_t> pushed_;
   std::set<std::uint64_t> unacked_;

@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include <set>
+#include <string>
+
 #include "crdt/document/edit.h"
 #include "node/engine/memory_store.h"
 
@@ -32,6 +35,31 @@ class LogSenderTest : public testing::Test {
     edit.write(path, "v");
     const auto outcome = repository.apply({{{key, edit.finish()}}, {}}, source);
     ASSERT_TRUE(outcome && outcome->applied == crdt::Applied::kApplied);
+  }
+
+  // Runs a whole scrub, which purges the stale rows.
+  void scrub() {
+    while (!repository.scrub().step(kRowsMax)) {
+    }
+    ASSERT_TRUE(repository.open());  // Empties the cache of recent rows, which still has them.
+  }
+
+  // Completes a scan of the empty log, so that `to` may push.
+  void go_live(LogSender& to) {
+    to.resume(1, 0, 1);
+    ASSERT_TRUE(to.next_offer(repository, kReceiver));
+    ASSERT_TRUE(to.resolved({1, 0}));
+  }
+
+  // Resolves offers until none is due, and returns the documents that they named.
+  std::set<std::string> drain(LogSender& from, LogSender::Naming naming) {
+    std::set<std::string> named;
+    while (from.behind(repository.head())) {
+      const Offer offer = from.next_offer(repository, kReceiver, naming).value();
+      for (const gossip::DocumentHash& document : offer.documents) named.insert(document.key);
+      EXPECT_TRUE(from.resolved({offer.scan, offer.to}));
+    }
+    return named;
   }
 
   node::MemoryStore store;
@@ -230,6 +258,64 @@ TEST_F(LogSenderTest, OffersADocumentWhoseOlderChangeTheNeighbourMayLack) {
   const auto offer = sender.next_offer(repository, kReceiver, LogSender::Naming::kSkipKnown);
   ASSERT_TRUE(offer);
   EXPECT_EQ(offer->documents.size(), 1u);
+}
+
+// The neighbour sent a concurrent change. Its row then became the only one that names the document.
+TEST_F(LogSenderTest, OffersARowFromTheNeighbourThatHasReplacedAPurgedRow) {
+  for (const std::size_t rows_max : {kRowsMax, std::size_t{1}}) {
+    const std::string key = "k" + std::to_string(rows_max);
+    LogSender link(rows_max);
+    link.resume(1, repository.head(), 1);
+    write(key, "p", kSender);
+    const std::uint64_t purged = repository.head();
+    write("between", "p", kSender);
+    write(key, "q", kReceiver);
+    link.received_from_peer(repository.head());
+    scrub();
+    ASSERT_FALSE(repository.log_row(purged));
+    EXPECT_TRUE(drain(link, LogSender::Naming::kSkipKnown).contains(key)) << rows_max;
+  }
+}
+
+// A push carries one change, and the peer can apply it without the concurrent change before it.
+TEST_F(LogSenderTest, OffersAPushedRowThatHasReplacedAPurgedRow) {
+  LogSender link(1);
+  go_live(link);
+  write("k", "p", kOther);
+  write("between", "p", kOther);
+  write("k", "q", kSender);
+  link.pushed(3);
+  link.acknowledged({{3}});
+  scrub();
+  ASSERT_FALSE(repository.log_row(1));
+  EXPECT_TRUE(drain(link, LogSender::Naming::kBySource).contains("k"));
+}
+
+TEST_F(LogSenderTest, DoesNotDeferADocumentToARowThatWasPushed) {
+  LogSender link(1);
+  go_live(link);
+  write("k", "p", kOther);
+  write("k", "q", kSender);
+  link.pushed(2);
+  EXPECT_TRUE(drain(link, LogSender::Naming::kBySource).contains("k"));
+}
+
+// Otherwise a request with `wait=all` would be told that its write is durable on that peer.
+TEST_F(LogSenderTest, ConfirmsARowOnlyOnceItsDeferredDocumentIsResolved) {
+  for (const bool purged : {false, true}) {
+    LogSender link(1);
+    link.resume(1, repository.head(), 1);
+    write("k", "p", kSender);
+    const std::uint64_t row = repository.head();
+    write("between", "p", kSender);
+    write("k", "q", kSender);
+    if (purged) scrub();
+    const Offer first = link.next_offer(repository, kReceiver).value();
+    ASSERT_TRUE(link.resolved({1, first.to}));
+    EXPECT_FALSE(link.has_confirmed(row)) << purged;
+    EXPECT_TRUE(drain(link, LogSender::Naming::kBySource).contains("k"));
+    EXPECT_TRUE(link.has_confirmed(repository.head()));
+  }
 }
 
 TEST_F(LogSenderTest, StopsPushingToAPeerThatAcknowledgesNothing) {
