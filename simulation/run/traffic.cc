@@ -289,10 +289,9 @@ Oracle::StoredAt Traffic::kept(std::size_t index, NodeIndex node, const Attempt&
     const bool excused = !fault_free || !gets_pushes(node, other, state.sent);
     if (!coverage_.runs_unless(excused, Check::kEarlyReplyIsReplicated)) continue;
     // In a tree, a reply waits only for the peers to which the node has pushed the change.
-    const bool lacks = plan_.options.sparse()
-                           ? acknowledgements_.awaits(node, other, timeline_key(index, state.asked))
-                           : !holds(other, index, state.asked);
-    if (lacks) kept.missing = other;
+    const bool owed = !plan_.options.sparse() ||
+                      acknowledgements_.awaits(node, other, timeline_key(index, state.asked));
+    if (owed && !holds(other, index, state.asked)) kept.missing = other;
   }
   return kept;
 }
