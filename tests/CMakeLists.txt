@@ -4,9 +4,9 @@
 #   <folder>_slow_test   slow    tests/<folder>/**/*_law_test.cc and *_exhaustive_test.cc
 #   <folder>_test        fast    every other tests/<folder>/**/*_test.cc
 #   cluster_test         slow    tests/cluster/**/*_test.cc
-#   tidy_test            fast    tests/tidy_test.cc and tests/manual_test.cc
+#   tidy_test            slow    tests/tidy_test.cc and tests/manual_test.cc
 #
-# ctest runs a fast program once per suite and a slow program once per test case.
+# Only the fast tests also run under the sanitizers.
 
 if(MUSTER_FUZZ)
   include(cmake/fuzzers.cmake)
@@ -15,11 +15,6 @@ endif()
 
 include(cmake/discover.cmake)
 include(cmake/places.cmake)
-
-# The timeouts only stop tests that hang. Tests with a higher COST start first.
-set(fast_properties "LABELS fast TIMEOUT 1200")
-set(slow_properties "LABELS slow TIMEOUT 1200 COST 100")
-set(cluster_properties "LABELS \"slow;cluster\" TIMEOUT 1200 COST 200")
 
 add_custom_target(fast_tests)  # Built by `./run asan` and `./run tsan`.
 
@@ -56,13 +51,14 @@ function(muster_tests folder)
     if(folder MATCHES "^(node|simulation)$")  # They have the longest suites.
       set(cost 50)
     endif()
-    muster_entries(${folder}_test ${folder} suite "${fast_properties} COST ${cost}")
+    muster_entries(${folder}_test ${folder} SPLIT suite LABELS fast COST ${cost} SOURCES ${files}
+                   RECORD ${${folder}_traffic})
   endif()
   if(slow)
     muster_test_program(${folder}_slow_test ${slow} ${helpers})
     target_link_libraries(${folder}_slow_test PRIVATE ${ARGN} test_support)
     muster_plantable(${folder}_slow_test)
-    muster_entries(${folder}_slow_test ${folder} case "${slow_properties}")
+    muster_entries(${folder}_slow_test ${folder} SPLIT case LABELS slow COST 100 SOURCES ${slow})
   endif()
 endfunction()
 
@@ -76,74 +72,73 @@ muster_schemas(test_support tests/gossip/later)
 muster_tests(crdt crdt)
 muster_tests(gossip gossip)
 muster_tests(slack slack)
+# api.openapi and app.payloads check what these suites have sent.
+set(node_traffic MUSTER_API_LOG "^(Api|Schedules|PageContacts|Corrections)"
+                 MUSTER_PAYLOADS "^(Incident|LookBack)")
 muster_tests(node node benchmarks)
 add_dependencies(node_test muster)  # The picture worker.
 muster_tests(simulation simulation maelstrom)
 muster_tests(fuzz node)
 # No other test exercises cmake/fuzzers.cmake.
-add_test(NAME fuzz.configures
-         COMMAND ${CMAKE_COMMAND} -G Ninja -S ${CMAKE_SOURCE_DIR} -DMUSTER_FUZZ=ON
-                 -B ${CMAKE_CURRENT_BINARY_DIR}/fuzz_configured)
-set_tests_properties(fuzz.configures PROPERTIES LABELS fast TIMEOUT 300)
+muster_test(fuzz.configures LABEL slow NEEDS schemas
+            COMMAND ${busy_launcher} ${CMAKE_COMMAND} -G Ninja -S ${CMAKE_SOURCE_DIR} -DMUSTER_FUZZ=ON
+                    -B ${CMAKE_CURRENT_BINARY_DIR}/fuzz_configured)
 add_dependencies(simulation_test muster-maelstrom muster-sim)
 
 include(cmake/simulations.cmake)
 
-# Validates the Kubernetes manifest against the API schemas, which npm fetches once.
-add_test(NAME deploy.kubernetes COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/deploy/kubernetes.sh
-                                        ${CMAKE_CURRENT_BINARY_DIR}/kubernetes)
-set_tests_properties(deploy.kubernetes PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
+set(here ${CMAKE_CURRENT_SOURCE_DIR})
+set(out ${CMAKE_CURRENT_BINARY_DIR})
+set(muster $<TARGET_FILE:muster>)
 
-# Runs the Compose file and the Kubernetes manifest under podman, and checks the alert rules and the
-# dashboard against running peers.
-foreach(name stack monitoring)
-  add_test(NAME deploy.${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/deploy/${name}.sh
-                                       ${CMAKE_CURRENT_BINARY_DIR}/deploy $<TARGET_FILE:muster>)
-  set_tests_properties(deploy.${name} PROPERTIES LABELS slow TIMEOUT 600 COST 100
-                                                 SKIP_RETURN_CODE 77)
-endforeach()
+# `./run interop` runs the tests with large outside stacks. The first validates the Kubernetes
+# manifest against the API schemas. The second runs it and the Compose file under podman. The third
+# applies the AWS modules to moto and runs their peers.
+muster_test(deploy.kubernetes LABEL interop NEEDS schemas
+            COMMAND ${here}/node/deploy/kubernetes.sh ${out}/kubernetes)
+muster_test(deploy.stack LABEL interop NEEDS muster-demo
+            COMMAND ${here}/node/deploy/stack.sh ${out}/deploy ${muster})
+muster_test(deploy.aws LABEL interop NEEDS muster-demo PROPERTIES COST 100
+            COMMAND ${here}/node/deploy/aws/run.sh ${out}/aws_tools ${muster})
 
-# Applies the AWS modules to moto and runs their peers. It mostly waits, so it starts first.
-add_test(NAME deploy.aws COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/deploy/aws/run.sh
-                                 ${CMAKE_CURRENT_BINARY_DIR}/aws_tools $<TARGET_FILE:muster>)
-set_tests_properties(deploy.aws PROPERTIES LABELS slow TIMEOUT 1200 SKIP_RETURN_CODE 77 COST 300)
+# Checks the alert rules and the dashboard against running peers.
+muster_test(deploy.monitoring LABEL slow NEEDS muster-demo PROPERTIES COST 100
+            COMMAND ${here}/node/deploy/monitoring.sh ${out}/deploy ${muster})
 
 # Checks the app manifest against Slack's types, which npm fetches once.
-add_test(NAME app.manifest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cluster/app/manifest_types.sh
-                                   $<TARGET_FILE:muster> ${CMAKE_CURRENT_BINARY_DIR}/manifest_types)
-set_tests_properties(app.manifest PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
+muster_test(app.manifest LABEL slow NEEDS muster
+            COMMAND ${here}/cluster/app/manifest_types.sh ${muster} ${out}/manifest_types)
 
 # Checks the incident features' messages and views against Slack's types.
-add_test(NAME app.payloads
-         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/replica/incident/payload_types.sh
-                 $<TARGET_FILE:node_test> ${CMAKE_CURRENT_BINARY_DIR}/payload_types)
-set_tests_properties(app.payloads PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
+muster_test(app.payloads LABEL slow NEEDS node_test
+            PROPERTIES FIXTURES_REQUIRED MUSTER_PAYLOADS COST 40
+            COMMAND ${here}/node/replica/incident/payload_types.sh ${out}/traffic/MUSTER_PAYLOADS
+                    ${out}/payload_types)
 
 # Checks the API tests' requests and responses against docs/openapi.yaml.
-add_test(NAME api.openapi COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/replica/api/openapi.sh
-                                  $<TARGET_FILE:node_test> ${CMAKE_CURRENT_BINARY_DIR}/openapi)
-set_tests_properties(api.openapi PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
+muster_test(api.openapi LABEL slow NEEDS node_test
+            PROPERTIES FIXTURES_REQUIRED MUSTER_API_LOG COST 40
+            COMMAND ${here}/node/replica/api/openapi.sh ${out}/traffic/MUSTER_API_LOG ${out}/openapi)
 
 # The web console in Chromium, against the demo's three peers.
 foreach(name story editing markup demo paging outage review oidc)
-  add_test(NAME browser.${name}
-           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/browser/run.sh ${name}_test $<TARGET_FILE:muster>)
-  set_tests_properties(browser.${name} PROPERTIES LABELS slow TIMEOUT 1200 COST 200
-                                                  SKIP_RETURN_CODE 77)
+  muster_test(browser.${name} LABEL slow NEEDS muster-demo PROPERTIES COST 300 PROCESSORS 3
+              COMMAND ${here}/browser/run.sh ${name}_test ${muster})
 endforeach()
 
 # Builds the Debian package from the existing binaries and checks it.
 if(TARGET package_files)
-  add_test(NAME deploy.package COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/deploy/package.sh
-                                       ${CMAKE_BINARY_DIR} ${CMAKE_CURRENT_BINARY_DIR}/package)
-  set_tests_properties(deploy.package PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
+  add_custom_target(package_contents)
+  add_dependencies(package_contents muster-bench muster-demo muster-sim package_files)
+  muster_test(deploy.package LABEL slow NEEDS package_contents PROPERTIES COST 100
+              COMMAND ${here}/node/deploy/package.sh ${CMAKE_BINARY_DIR} ${out}/package)
 endif()
 
 # The style checks link none of Muster's libraries, so they run even if those do not compile.
 muster_test_program(tidy_test tidy_test.cc manual_test.cc support/folder_rules.cc
                     support/source_text.cc)
-add_dependencies(fast_tests tidy_test)
-muster_entries(tidy_test tidy suite "${fast_properties}")
+muster_entries(tidy_test tidy SPLIT suite LABELS slow COST 50
+               SOURCES ${here}/tidy_test.cc ${here}/manual_test.cc)
 
 # Tests that start real processes of this build's muster.
 muster_sources(cluster_sources cluster)
@@ -160,7 +155,8 @@ if(NOT MUSTER_SANITIZE)
   target_link_libraries(power_loss PRIVATE atomic)  # clang calls it for a small atomic struct.
   add_dependencies(cluster_test power_loss)
 endif()
-muster_entries(cluster_test cluster case "${cluster_properties}")
+muster_entries(cluster_test cluster SPLIT case WAITS LABELS slow cluster COST 200
+               SOURCES ${cluster_sources})
 
 # `./run upgrade-test` builds and runs this program. It is not registered with ctest.
 muster_sources(upgrade_sources upgrade)

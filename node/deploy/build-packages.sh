@@ -48,6 +48,8 @@ test_packages='
 chromium|chromium-browser: opens the web console and the pages that muster-sim draws
 curl: follows a watch
 faketime: sets the clocks of single processes
+haproxy: the load balancer of the rolling restart and of the Compose file
+iproute2: sets up private networks
 promtool|prometheus: tests the alert rules
 prometheus-alertmanager: delivers an alert
 strace: makes the disk of a process fail'
@@ -74,9 +76,7 @@ runc: starts containers for podman
 netavark: connects the containers
 iptables: the firewall of netavark on Debian 12
 nftables: the firewall of netavark on Debian 13
-aardvark-dns: resolves the names of the containers
-iproute2: sets up the private networks of the deployment tests
-haproxy: the load balancer of the Compose file and of the rolling restart'
+aardvark-dns: resolves the names of the containers'
 
 gcc_packages='
 g++: compiles the optimized programs'
@@ -135,7 +135,7 @@ need() {
 }
 
 need_test_packages() {
-  need "$test_packages" "$container_packages"
+  need "$test_packages"
   need_node
 }
 
@@ -159,6 +159,19 @@ choose_packages() {
   done
 }
 
+# when_unlocked LOG COMMAND...: runs apt-get, and repeats it for up to ten minutes while another
+# process holds one of its locks. apt's own timeout does not cover the lock of the package lists.
+when_unlocked() {
+  local log=$1 deadline=$((SECONDS + 600)) waits=no
+  shift
+  until "$@" >"$log" 2>&1 </dev/null; do
+    if ! grep -q 'Could not get lock' "$log" || ((SECONDS >= deadline)); then return 1; fi
+    [[ $waits == yes ]] || say "Another process is using apt; waiting for it."
+    waits=yes
+    sleep 2
+  done
+}
+
 # Takes the lines of a package list.
 install_packages() {
   local as_root=() chosen
@@ -176,15 +189,15 @@ install_packages() {
   say "Installing missing packages with apt-get${as_root[0]:+ through sudo}; this can take some minutes."
   local log=${TMPDIR:-/tmp}/muster-apt.$$.log
   local apt=("${as_root[@]}" env DEBIAN_FRONTEND=noninteractive LC_ALL=C.UTF-8
-             apt-get -o DPkg::Lock::Timeout=300 -q -y)
-  if ! "${apt[@]}" update >"$log" 2>&1 </dev/null; then
+             apt-get -q -y)
+  if ! when_unlocked "$log" "${apt[@]}" update; then
     tail -n 15 "$log" >&2
     die "apt-get update failed (its last lines are above; all of it: $log)." \
         "Is this machine on the network, and are its sources in /etc/apt right?"
   fi
   choose_packages "$@"
   refuse_other_boost "${as_root[*]}" "$(printf '%s\n' "${chosen[@]}" | first_match 'libboost*')"
-  if ! "${apt[@]}" install --no-install-recommends "${chosen[@]}" >>"$log" 2>&1 </dev/null; then
+  if ! when_unlocked "$log" "${apt[@]}" install --no-install-recommends "${chosen[@]}"; then
     tail -n 15 "$log" >&2
     die "apt-get install failed (its last lines are above; all of it: $log)." \
         "Muster is built on Debian 12 and 13. By hand:" \

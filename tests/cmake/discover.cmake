@@ -1,6 +1,44 @@
-# Registers the tests of a GoogleTest program with ctest. `split` is "suite" for entries named
-# <name>.<suite>, or "case" for <name>.<suite>.<case>. The program lists its tests when ctest starts.
-function(muster_entries program name split properties)
+# Registers tests with ctest, and records what `./run test FILTER` must build for each.
+#
+# Every entry has the label "target:NAME" of the build target that it needs. test_targets.cmake
+# finds the targets for a filter before anything is built, in the index that this file writes.
+
+# Tests that keep a processor busy run at a low priority. More tests can then run at once without
+# delaying those that wait for real timers.
+set(busy_launcher nice -n 15)
+
+function(muster_index_line line)
+  set_property(GLOBAL APPEND_STRING PROPERTY muster_test_index "${line}\n")
+endfunction()
+
+function(muster_write_index)
+  get_property(index GLOBAL PROPERTY muster_test_index)
+  file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/test_index.cmake CONTENT "${index}" @ONLY)
+endfunction()
+cmake_language(DEFER CALL muster_write_index)
+
+# Adds one entry that runs a command. It is skipped if the command exits with 77.
+function(muster_test name)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "NEEDS;LABEL" "COMMAND;PROPERTIES")
+  add_test(NAME ${name} COMMAND ${arg_COMMAND})
+  set_tests_properties(${name} PROPERTIES LABELS "${arg_LABEL};target:${arg_NEEDS}" TIMEOUT 1200
+                                          SKIP_RETURN_CODE 77 ${arg_PROPERTIES})
+  muster_index_line("entry(${arg_NEEDS} ${name})")
+endfunction()
+
+# Registers the tests of a GoogleTest program, which lists them when ctest starts. SPLIT is "suite"
+# for entries named <name>.<suite>, or "case" for <name>.<suite>.<case>. Entries with a higher COST
+# start first. RECORD has pairs of a variable and a pattern for entries. Those entries get a file
+# in the folder traffic/<variable> in that variable, and set up the fixture of the same name.
+function(muster_entries program name)
+  cmake_parse_arguments(PARSE_ARGV 2 arg "WAITS" "SPLIT;COST" "LABELS;SOURCES;RECORD")
+  set(launcher ${busy_launcher})
+  if(arg_WAITS)
+    set(launcher "")
+  endif()
+  list(JOIN arg_SOURCES "\" \"" sources)
+  muster_index_line("program(${program} ${name} ${arg_SPLIT} \"${sources}\")")
+  set(properties "LABELS \"${arg_LABELS};target:${program}\" TIMEOUT 1200 COST ${arg_COST}")
   string(CONFIGURE [=[
 cmake_policy(VERSION 3.25)
 set(program "$<TARGET_FILE:@program@>")
@@ -17,10 +55,10 @@ if(result STREQUAL "0")
   foreach(line IN LISTS lines)
     if(line MATCHES "^([A-Za-z0-9_/]+)[.]$")
       set(suite "${CMAKE_MATCH_1}")
-      if("@split@" STREQUAL "suite")
+      if("@arg_SPLIT@" STREQUAL "suite")
         list(APPEND entries "${suite}.*")
       endif()
-    elseif(line MATCHES "^  ([A-Za-z0-9_/]+)$" AND "@split@" STREQUAL "case")
+    elseif(line MATCHES "^  ([A-Za-z0-9_/]+)$" AND "@arg_SPLIT@" STREQUAL "case")
       list(APPEND entries "${suite}.${CMAKE_MATCH_1}")
     endif()
   endforeach()
@@ -29,8 +67,19 @@ endif()
 set(skipped " 1 test from 1 test suite ran[^\n]*\n.  PASSED  . 0 tests.\n.  SKIPPED ")
 foreach(entry IN LISTS entries)
   string(REGEX REPLACE "[.][*]$" "" entry_name "@name@.${entry}")
-  add_test("${entry_name}" "${program}" "--gtest_brief=1" "--gtest_filter=${entry}")
+  add_test("${entry_name}" @launcher@ "${program}" "--gtest_brief=1" "--gtest_filter=${entry}")
   set_tests_properties("${entry_name}" PROPERTIES @properties@ SKIP_REGULAR_EXPRESSION "${skipped}")
+  set(record "@arg_RECORD@")
+  while(record)
+    list(POP_FRONT record variable pattern)
+    if(entry MATCHES "${pattern}")
+      set(folder "@CMAKE_CURRENT_BINARY_DIR@/traffic/${variable}")
+      file(MAKE_DIRECTORY "${folder}")
+      string(MAKE_C_IDENTIFIER "${entry}" file)
+      set_tests_properties("${entry_name}" PROPERTIES ENVIRONMENT "${variable}=${folder}/${file}"
+                                                      FIXTURES_SETUP "${variable}")
+    endif()
+  endwhile()
 endforeach()
 if(NOT entries)  # Report a failure instead of silently running nothing.
   add_test("@program@.cannot_list_its_tests" ${complaint})

@@ -1,31 +1,35 @@
 # ctest entries that run muster-sim. `./run soak` runs longer simulations.
 
-# Runs each seed in two processes, which must agree on every step. The number of seeds is chosen
-# when ctest starts, as in tests/support/case_count.h. Further arguments are passed to muster-sim.
+# The number of seeds is chosen when ctest starts, as in tests/support/case_count.h. With full
+# counts, each seed runs in two processes, which must agree on every step. Further arguments are
+# passed to muster-sim.
 function(muster_simulation name quick_seeds full_seeds)
   string(CONFIGURE [=[
 set(seeds @quick_seeds@)
 if(DEFINED ENV{MUSTER_TEST_FULL})
-  set(seeds @full_seeds@)
+  set(seeds @full_seeds@ --twice)
 endif()
-add_test(@name@ "$<TARGET_FILE:muster-sim>" --seeds ${seeds} --twice @ARGN@)
-set_tests_properties(@name@ PROPERTIES LABELS slow TIMEOUT 2400 COST 150 PROCESSORS 2)
+add_test(@name@ @busy_launcher@ "$<TARGET_FILE:muster-sim>" --seeds ${seeds} @ARGN@)
+set_tests_properties(@name@ PROPERTIES LABELS "slow;target:muster-sim" TIMEOUT 2400 COST 400)
 ]=] script @ONLY)
   set(file ${CMAKE_CURRENT_BINARY_DIR}/${name}.cmake)
   file(GENERATE OUTPUT ${file} CONTENT "${script}")
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${file})
+  muster_index_line("entry(muster-sim ${name})")
 endfunction()
 
-# All workloads under all faults.
-muster_simulation(simulation.seeds 36 600 --all-features --faults=all --minutes 4 --every-check)
-# The rarest coverage marks need the task traffic of default runs, and the full number of seeds.
-muster_simulation(simulation.default_seeds 2 "500 --every-mark" --minutes 5)
+# All workloads under all faults. Twelve consecutive seeds have every workload, so the first entry
+# shows that each is deterministic.
+set(everything --all-features --faults=all --minutes 4)
+muster_simulation(simulation.seeds_twice "12 --twice" 12 ${everything})
+muster_simulation(simulation.seeds 24 588 --seed 13 ${everything} --every-check)
+# The rarest coverage points need the task traffic of default runs, and the full number of seeds.
+muster_simulation(simulation.default_seeds 2 "500 --every-coverage-point" --minutes 5)
 # Each injected bug has a plan that finds it.
 if(MUSTER_PLANTED)
-  add_test(NAME simulation.injected_bugs
-           COMMAND muster-sim --replay-bugs ${CMAKE_CURRENT_SOURCE_DIR}/simulation/injected)
-  set_tests_properties(simulation.injected_bugs PROPERTIES LABELS slow TIMEOUT 1200 COST 150
-                                                           PROCESSORS 2)
+  muster_test(simulation.injected_bugs LABEL slow NEEDS muster-sim PROPERTIES COST 400
+              COMMAND ${busy_launcher} $<TARGET_FILE:muster-sim>
+                      --replay-bugs ${CMAKE_CURRENT_SOURCE_DIR}/simulation/injected)
 endif()
 # Released pages reach some peers long before the early end of their window does.
 muster_simulation(simulation.early_end_seed 1 1 --seed 46120002 --pages 4 --minutes 3 --faults=all)
@@ -40,6 +44,12 @@ muster_simulation(simulation.removal_seed 1 1 --seed 771000765 --webhooks 2 --mi
 # An operator keeps trying to remove a joining peer whose set reconciliation outlasts one attempt.
 muster_simulation(simulation.slow_removal_seed 1 1 --seed 912281376 --members 3 --minutes 2
                   --faults=all)
+# The scrub purges a document's rows, and the only one left came from the peer that is scanning.
+muster_simulation(simulation.purged_row_seed 1 1 --seed 9238 --minutes 4
+                  --faults=put-back,partition,crash)
+# A relayed duplicate of a request is still in flight when the reply leaves.
+muster_simulation(simulation.relayed_duplicate_seed 1 1 --seed 9119 --minutes 3
+                  --faults=put-back,partition,crash)
 # Real LMDB files, with frequent disk and power failures.
 muster_simulation(simulation.lmdb_seeds 4 20 --store lmdb --minutes 2 --faults
                   crash,power-loss,all-down,disk-error,disk-full,lying-disk,rollback,wipe)

@@ -31,13 +31,14 @@ node::HttpRequest ApiTeam::request(const std::string& method, const std::string&
 void log_exchange(const std::string& method, const std::string& path, const json& body,
                   const node::HttpReply& reply) {
   if (const char* log = std::getenv("MUSTER_API_LOG"); log != nullptr && !path.starts_with("//")) {
-    std::ofstream(log, std::ios::app) << slack::json_text({{"method", method},
-                                                           {"target", path},
-                                                           {"request", body},
-                                                           {"status", reply.status},
-                                                           {"type", reply.content_type},
-                                                           {"body", reply.body}})
-                                      << '\n';
+    static std::ofstream out(log);
+    out << slack::json_text({{"method", method},
+                             {"target", path},
+                             {"request", body},
+                             {"status", reply.status},
+                             {"type", reply.content_type},
+                             {"body", reply.body}})
+        << '\n';
   }
 }
 

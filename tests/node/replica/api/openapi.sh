@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs the API tests of the program $1, and checks their requests and responses against
+# Checks the requests and responses that the API tests have recorded in the folder $1 against
 # docs/openapi.yaml. Packages are installed once into $2. Exit code 77 means skipped.
 set -eu
 
@@ -10,9 +10,8 @@ if ! "$here/../../../support/npm_install.sh" "$folder" \
   echo "skipped: npm cannot install the OpenAPI validator"
   exit 77
 fi
-: >"$folder/exchanges.jsonl"
-MUSTER_API_LOG=$folder/exchanges.jsonl "$1" --gtest_brief=1 \
-  --gtest_filter='Api*:Schedules*:PageContacts*:Corrections*'
+cat "$1"/* >"$folder/exchanges.jsonl"
+rm "$1"/*
 # Node resolves imports from the folder that holds the script.
 cp "$here/openapi.mjs" "$folder"
 node "$folder/openapi.mjs" "$here/../../../../docs/openapi.yaml" "$folder/exchanges.jsonl"

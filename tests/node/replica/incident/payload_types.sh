@@ -1,9 +1,9 @@
 #!/bin/sh
-# Runs the incident tests of the program $1, and checks every message and view that they sent against
+# Checks every message and view that the incident tests have recorded in the folder $1 against
 # Slack's TypeScript types. Packages are installed once into $2. Exit code 77 means skipped.
 set -eu
 
-tests=$1
+recorded=$1
 folder=$2
 if ! "$(dirname "$0")/../../../support/npm_install.sh" "$folder" \
   @slack/types@3.2.0 typescript@5.6.3; then
@@ -22,7 +22,8 @@ declare function home(view: Known<HomeView>): void;
 // @ts-expect-error
 message({ blocks: [{ type: 'section', text: { type: 'mrkdwn' } }] });
 END
-MUSTER_PAYLOADS=$folder/payloads.ts "$tests" --gtest_brief=1 --gtest_filter='Incident*:LookBack*'
+cat "$recorded"/* >>"$folder/payloads.ts"
+rm "$recorded"/*
 cat >"$folder/tsconfig.json" <<END
 {"files": ["payloads.ts"],
  "compilerOptions": {"strict": true, "noEmit": true, "types": [], "lib": ["es2020"]}}

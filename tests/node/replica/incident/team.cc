@@ -16,7 +16,7 @@ Team::Team(slack::fake::SlackSetup setup, const std::function<void(slack::AppSet
 Team::~Team() {
   const char* path = std::getenv("MUSTER_PAYLOADS");
   if (path == nullptr) return;
-  std::ofstream out(path, std::ios::app);
+  static std::ofstream out(path);
   for (const auto& payload : slack.accepted()) {
     out << payload.type << '(' << payload.json << ");\n";
   }
