@@ -5,6 +5,7 @@
 
 #include "crdt/base/byte_io.h"
 #include "crdt/base/check.h"
+#include "crdt/base/duration.h"
 #include "gossip/crypto/node_signature.h"
 #include "gossip/protocol/config.h"
 #include "gossip/roster/join_refusal.h"
@@ -24,12 +25,7 @@ constexpr std::uint8_t kPreambleVersion = 1;
 constexpr std::size_t kOperatorsMax = 64;
 constexpr std::size_t kRefusalBytesMax = 1'024;
 
-std::string ago(crdt::WallTime::duration span) {
-  const auto seconds = std::chrono::floor<std::chrono::seconds>(span).count();
-  if (seconds < 120) return std::to_string(seconds) + " s ago";
-  if (seconds < 7'200) return std::to_string(seconds / 60) + " minutes ago";
-  return std::to_string(seconds / 3'600) + " hours ago";
-}
+std::string ago(crdt::WallTime::duration span) { return crdt::duration_text(span) + " ago"; }
 
 // Returns why the roster cannot take this member. Does not check the token.
 std::optional<Error> conflict(const Roster& roster, const Member& member) {

@@ -6,12 +6,12 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <fstream>
 #include <iostream>
 #include <limits>
 #include <thread>
 
+#include "crdt/base/duration.h"
 #include "simulation/cli/arguments.h"
 #include "simulation/cli/bug_plans.h"
 #include "simulation/cli/bug_table.h"
@@ -127,15 +127,11 @@ int refuse(const std::string& why) {
 }
 
 // Parses "90s", "10m", "2h", or a number of seconds.
-std::optional<std::chrono::seconds> parse_duration(const std::string& text) {
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc{} || number <= 0) return std::nullopt;
-  const std::string unit(end, text.data() + text.size());
-  if (unit.empty() || unit == "s") return std::chrono::seconds(number);
-  if (unit == "m") return std::chrono::minutes(number);
-  if (unit == "h") return std::chrono::hours(number);
-  return std::nullopt;
+// A number without a unit is in seconds.
+std::optional<std::chrono::seconds> parse_real_time(const std::string& text) {
+  auto time = crdt::parse_whole<std::chrono::seconds>(text);
+  if (!time) time = crdt::parse_whole<std::chrono::seconds>(text + 's');
+  return time == std::chrono::seconds(0) ? std::nullopt : time;
 }
 
 std::string program_path() {
@@ -236,7 +232,7 @@ int run_seeds(const Arguments& arguments, const WorkerRequest& request) {
     campaign.jobs =
         static_cast<std::size_t>(std::min<std::uint64_t>(campaign.jobs, campaign.seeds));
   } else {
-    campaign.wall_clock = parse_duration(arguments.wall_clock);
+    campaign.wall_clock = parse_real_time(arguments.wall_clock);
     if (!campaign.wall_clock) return refuse("--for takes \"90s\", \"10m\" or \"2h\"");
   }
   if (arguments.one_run() && !arguments.json) {
@@ -275,7 +271,7 @@ int print_bug_table(const Arguments& arguments, const WorkerRequest& request) {
   }
   CampaignOptions campaign = campaign_of(arguments, request);
   if (!arguments.named.contains("--seeds")) campaign.seeds = kTableSeeds;
-  const auto shrink_for = parse_duration(arguments.shrink_for);
+  const auto shrink_for = parse_real_time(arguments.shrink_for);
   if (!shrink_for && !arguments.shrink_for.empty()) {
     return refuse("--shrink-for takes \"90s\", \"10m\" or \"2h\"");
   }

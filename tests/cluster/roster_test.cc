@@ -228,7 +228,7 @@ TEST(RosterCluster, EveryBadTokenIsRefusedWithAReasonAndLeavesNoFiles) {
   constexpr int kUnusable = 2;  // No peer was contacted.
   const std::vector<std::tuple<std::string, int, std::string>> cases = {
       {token, kRefused, "already used by b"},
-      {text(expired), kRefused, "expired 2 hours ago"},
+      {text(expired), kRefused, "expired 2 h"},
       {text(forged), kRefused, "not signed by an operator of this cluster"},
       {text(foreign), kRefused, "may be for another cluster"},
       {token.substr(0, token.size() - 9), kUnusable, "is incomplete"},

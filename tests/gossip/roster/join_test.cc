@@ -110,7 +110,7 @@ TEST(ValidateJoin, RefusesAnExpiredTokenDespiteASelfSponsoredEntry) {
 TEST(ValidateJoin, RefusesAnExpiredTokenAndSaysHowLongAgo) {
   JoinWorld world;
   EXPECT_THAT(world.refusal(world.request("b"), 1'000), HasSubstr("expired 0 s ago"));
-  EXPECT_THAT(world.refusal(world.request("b"), 5'000), HasSubstr("expired 66 minutes ago"));
+  EXPECT_THAT(world.refusal(world.request("b"), 5'000), HasSubstr("expired 1 h 6 min ago"));
 }
 
 TEST(ValidateJoin, RefusesATokenFromAnUnknownOperator) {
