@@ -1,4 +1,4 @@
-// The rules that assign firings to episodes. docs/design/features.md states them.
+// The rules that assign firings to episodes. docs/design/alerts.md states them.
 #pragma once
 
 #include "slack/alerts/group.h"

@@ -1,4 +1,4 @@
-// The incident feature: takes every request about incidents. See docs/design/features.md.
+// The incident feature: takes every request about incidents. See docs/design/incidents.md.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,4 @@
-// What a peer stores locally about its read models. docs/design/features.md explains the rules.
+// What a peer stores locally about its read models. docs/design/read-models.md explains the rules.
 //
 //   s                          the ReplayState
 //   p <generation> <incident>  who may see one incident, then its share of one model's result

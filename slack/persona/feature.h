@@ -2,7 +2,7 @@
 //
 // input/ parses what people supply, model/ stores it and decides what to do, work/ does it in the
 // background, follow/ applies a users.json from S3, and front/ serves requests. See
-// docs/design/features.md.
+// docs/design/personas.md.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,4 @@
-// Turns the events of a key into firings. docs/design/features.md states the rules.
+// Turns the events of a key into firings. docs/design/alerts.md states the rules.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 // The board feature: keeps one pinned, current task list in each channel.
-// See docs/design/features.md.
+// See docs/design/boards.md.
 //
 // Every peer tracks the channels with unfinished work, so any of them can take over. Only the owner
 // of an installation calls Slack.

@@ -1,5 +1,5 @@
 // The notice feature: everything that Muster tells Slack about an incident, except its board.
-// See docs/design/features.md.
+// See docs/design/boards.md.
 #pragma once
 
 #include <cstddef>

@@ -190,7 +190,7 @@ bool Draft::has_room(std::string_view value, bool grows) {
   if (value.size() > kMarkupBytesMax) {
     refuse({"That text is too long. Please shorten it."});
   } else if (grows && document().estimated_size() > crdt::Document::kBytesMax / 2) {
-    refuse({"This channel has as many tasks as it can hold. Please continue in another one."});
+    refuse({"This incident has as many tasks as it can hold. Please continue in another channel."});
   }
   return !refusal_;
 }

@@ -1,4 +1,4 @@
-// Typed events: what each request changed. docs/design/features.md describes the stored form.
+// Typed events: what each request changed. docs/design/incidents.md describes the stored form.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// Keeps the pairs in step with a users.json in S3. See docs/design/features.md.
+// Keeps the pairs in step with a users.json in S3. See docs/design/personas.md.
 //
 // One peer polls. After each successful poll, it merges the file into the users who may differ from
 // it: all of them if the file or a picture changed, and otherwise those whose documents changed.

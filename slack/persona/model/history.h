@@ -3,7 +3,7 @@
 // Slack does not say who changed a profile. Muster therefore records each write before sending it,
 // and treats every change that no write explains as the user's own. That conclusion is computed
 // when the history is read, so it corrects itself when a late event or another peer's write
-// arrives. See docs/design/features.md.
+// arrives. See docs/design/personas.md.
 #pragma once
 
 #include <array>

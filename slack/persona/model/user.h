@@ -1,7 +1,7 @@
 // Everything that is stored about one user's personas, and its mapping to a document.
 //
 // Callers change a User and store the difference. Each map entry and each half of a pair is its own
-// leaf, so concurrent changes to different ones merge. docs/design/features.md lists the paths.
+// leaf, so concurrent changes to different ones merge. docs/design/personas.md lists the paths.
 #pragma once
 
 #include <array>
