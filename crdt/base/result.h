@@ -5,6 +5,7 @@
 #pragma once
 
 #include <boost/system/result.hpp>
+#include <concepts>
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -21,8 +22,16 @@ struct Error {
   bool operator==(const Error&) const = default;
 };
 
+// The Error within a Result. Only an Error converts to it. Otherwise Boost would refuse to make a
+// Result<std::string> from a string, which could also make an Error.
+struct HeldError : Error {
+  HeldError() = default;
+  template <std::same_as<Error> Exactly>
+  HeldError(Exactly error) : Error(std::move(error)) {}
+};
+
 template <class T>
-using Result = boost::system::result<T, Error>;
+using Result = boost::system::result<T, HeldError>;
 
 // Result::value() calls this if it holds an Error. Only tests and main() rely on the exception.
 [[noreturn]] inline void throw_exception_from_error(const Error& error,

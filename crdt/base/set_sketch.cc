@@ -57,7 +57,7 @@ Result<std::vector<CodedSymbol>> decode_symbols(BytesView bytes, SymbolForm form
     symbols.push_back(symbol);
   }
   if (in.bad()) return Error("a truncated sketch");
-  return {boost::system::in_place_value, std::move(symbols)};
+  return symbols;
 }
 
 SymbolIndices::SymbolIndices(std::uint64_t item) : random_(mix64(item) | 1) {}

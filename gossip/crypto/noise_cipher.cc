@@ -49,7 +49,7 @@ Bytes encrypt_with(const CipherKey& key, std::uint64_t counter, BytesView associ
 
 Result<Bytes> CipherState::encrypt(BytesView associated, BytesView plaintext) {
   if (nonce_ == kRekeyNonce) return Error{"the cipher has used all its nonces"};
-  return {boost::system::in_place_value, encrypt_with(key_, nonce_++, associated, plaintext)};
+  return encrypt_with(key_, nonce_++, associated, plaintext);
 }
 
 Result<Bytes> CipherState::decrypt(BytesView associated, BytesView ciphertext) {
@@ -65,7 +65,7 @@ Result<Bytes> CipherState::decrypt(BytesView associated, BytesView ciphertext) {
     return Error{"a message does not authenticate"};
   }
   ++nonce_;
-  return {boost::system::in_place_value, std::move(result)};
+  return result;
 }
 
 void CipherState::rekey() {

@@ -95,7 +95,7 @@ Result<Bytes> Handshake::write_message(BytesView payload) {
   }
   message += symmetric_.encrypt_and_hash(payload);
   CHECK(message.size() <= kNoiseMessageBytesMax);
-  return {boost::system::in_place_value, std::move(message)};
+  return message;
 }
 
 Result<Bytes> Handshake::read_message(BytesView message) {

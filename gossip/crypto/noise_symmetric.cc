@@ -61,7 +61,7 @@ Result<Bytes> SymmetricState::decrypt_and_hash(BytesView ciphertext) {
     plaintext = std::move(*decrypted);
   }
   mix_hash(ciphertext);
-  return {boost::system::in_place_value, std::move(plaintext)};
+  return plaintext;
 }
 
 std::pair<CipherState, CipherState> SymmetricState::split() const {

@@ -241,7 +241,7 @@ Result<Bytes> Joiner::receive(BytesView bytes) {
     if (!answer) return answer.error();
     answer_ = std::move(*answer);
   }
-  return {boost::system::in_place_value, std::move(out)};
+  return out;
 }
 
 }  // namespace gossip

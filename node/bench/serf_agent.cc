@@ -136,7 +136,7 @@ crdt::Result<json> SerfAgent::answer(std::chrono::milliseconds timeout) {
       values_.erase(values_.begin());
       const std::string error = header.value("Error", "");
       if (!error.empty()) return failed("refuses: " + error);
-      return {boost::system::in_place_value, std::move(header)};
+      return header;
     }
     pollfd entry{socket_, POLLIN, 0};
     ::poll(&entry, 1, static_cast<int>(kAgentPollEvery.count()));

@@ -126,10 +126,10 @@ crdt::Result<crdt::Bytes> load_cluster_secret(const std::string& path) {
       partial.files.path(partial.root.object("peers").text_or("cluster_secret_file", ""))};
   const std::string text = source.is_set() ? partial.files.read(source) : "";
   if (partial.error) return crdt::Error(path + ": " + partial.error->message);
-  if (!source.is_set()) return {boost::system::in_place_value};
+  if (!source.is_set()) return std::string();
   const auto key = gossip::private_key_from_hex(text);
   if (!key) return crdt::Error(source.file + " is not a cluster secret: " + key.error().message);
-  return {boost::system::in_place_value, gossip::view_of(key->bytes)};
+  return std::string(gossip::view_of(key->bytes));
 }
 
 }  // namespace node

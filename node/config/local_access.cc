@@ -20,7 +20,7 @@ crdt::Result<std::string> token_in_text(const std::string& file, std::string_vie
   const auto secret = clean_secret(text);
   if (!secret) return crdt::Error(file + ": " + secret.error().message);
   if (secret->empty()) return crdt::Error(file + " is empty");
-  return {boost::system::in_place_value, first_word(*secret)};
+  return first_word(*secret);
 }
 
 crdt::Result<AdminToken> open_token(const std::string& file, AdminRole role, crdt::Rng& rng,

@@ -160,7 +160,7 @@ crdt::Result<crdt::Bytes> JournalFile::read(std::size_t slot, std::size_t count)
     if (got == 0) return crdt::Error(failed("read", EIO).message);
     done += static_cast<std::size_t>(got);
   }
-  return {boost::system::in_place_value, std::move(bytes)};
+  return bytes;
 }
 
 boost::system::result<void, CommitError> JournalFile::write(std::size_t slot,

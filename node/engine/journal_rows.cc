@@ -29,7 +29,7 @@ crdt::Result<crdt::Bytes> JournalRows::read(std::size_t slot, std::size_t count)
                         return true;
                       });
   if (const auto read = store_.commit(); !read) return crdt::Error(read.error().message);
-  return {boost::system::in_place_value, std::move(pages)};
+  return pages;
 }
 
 boost::system::result<void, CommitError> JournalRows::write(std::size_t slot,

@@ -93,7 +93,7 @@ crdt::Result<std::string> read_text_input(const std::string& path) {
   if (file->in->bad())
     return crdt::Error("cannot read " + file->name + ": " + std::strerror(errno));
   if (text.size() > kTextFileBytesMax) return crdt::Error(file->name + " is larger than 1 MiB");
-  return {boost::system::in_place_value, std::move(text)};
+  return text;
 }
 
 crdt::Result<std::unique_ptr<std::fstream>> create_temporary_file() {

@@ -67,7 +67,7 @@ crdt::Result<std::string> clean_secret(std::string_view text) {
     return crdt::Error("the secret is written as KEY=value; keep only the value");
   }
   if (is_quoted_secret(secret)) return crdt::Error("the secret is in quotes; remove them");
-  return {boost::system::in_place_value, std::move(secret)};
+  return secret;
 }
 
 }  // namespace node

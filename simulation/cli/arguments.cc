@@ -81,7 +81,7 @@ crdt::Result<std::string> read_file(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
   if (!file) return crdt::Error("cannot read " + path);
   std::string text(std::istreambuf_iterator<char>(file), {});
-  return crdt::Result<std::string>{boost::system::in_place_value, std::move(text)};
+  return text;
 }
 
 }  // namespace

@@ -91,7 +91,7 @@ crdt::Result<std::string> WorkerProcess::answer() {
   }
   std::string line = received_.substr(0, end);
   received_.erase(0, end + 1);
-  return crdt::Result<std::string>{boost::system::in_place_value, std::move(line)};
+  return line;
 }
 
 }  // namespace simulation

@@ -50,9 +50,7 @@ std::string initial_input(const json& element) {
   return value;
 }
 
-crdt::Result<std::string> form_result(std::string body) {
-  return {boost::system::in_place_value, std::move(body)};
-}
+crdt::Result<std::string> form_result(std::string body) { return body; }
 
 }  // namespace
 
@@ -244,7 +242,7 @@ crdt::Result<json> Client::state_of(const json& element, const std::string& ente
     if (max && std::cmp_greater(utf8_length(entered), *max)) return crdt::Error(" is too long");
     state["value"] = entered.empty() ? json() : json(entered);
   }
-  return crdt::Result<json>(boost::system::in_place_value, std::move(state));
+  return state;
 }
 
 json Client::upload(const std::string& bytes) {

@@ -28,7 +28,7 @@ crdt::Result<std::string> callback_url(const Form& query, std::string_view name,
   std::string url(query.at("redirect_uri"));
   url += url.find('?') == std::string::npos ? '?' : '&';
   url += form_encode(name, value) + '&' + form_encode("state", query.at("state"));
-  return {boost::system::in_place_value, std::move(url)};
+  return url;
 }
 
 ScopeSet scope_set(std::string_view list) {

@@ -25,7 +25,7 @@ crdt::Result<std::string> parse_id(std::string_view text, std::string_view kinds
   if (id.size() >= 2 && id.size() <= kSlackIdCharsMax && !is_word &&
       kinds.find(id.front()) != std::string_view::npos &&
       std::all_of(id.begin(), id.end(), [](char c) { return is_upper(c) || is_digit(c); })) {
-    return {boost::system::in_place_value, std::move(id)};
+    return id;
   }
   return crdt::Error(quote_typed(text) + " is not a Slack id such as " +
                      std::string(kinds.substr(0, 1)) + "012AB3CD");

@@ -42,7 +42,7 @@ crdt::Result<std::string> utf16_to_utf8(std::string_view bytes, bool big_endian)
     }
     append_code_point(text, point);
   }
-  return {boost::system::in_place_value, std::move(text)};
+  return text;
 }
 
 // Explains a syntax error between `before` and `rest`, given the library's `message`.
@@ -142,7 +142,7 @@ class JsonFileChecker {
 crdt::Result<nlohmann::json> parse_decoded_json(const std::string& text, RepeatedKeys repeated) {
   if (trim(text).empty()) return crdt::Error("the file is empty");
   if (const auto error = JsonFileChecker(text, repeated).check()) return *error;
-  return {boost::system::in_place_value, nlohmann::json::parse(text)};
+  return nlohmann::json::parse(text);
 }
 
 }  // namespace
@@ -163,7 +163,7 @@ crdt::Result<std::string> decode_text_file(std::string_view bytes) {
     }
     at += point.bytes;
   }
-  return {boost::system::in_place_value, bytes};
+  return std::string(bytes);
 }
 
 crdt::Result<nlohmann::json> parse_edited_file(std::string_view bytes) {

@@ -39,7 +39,7 @@ template <class Read, class Value = std::invoke_result_t<Read, const ValueReader
   const auto done =
       read_value(json, strictness, [&](const ValueReader& root) { value.emplace(read(root)); });
   if (!done) return done.error();
-  return {boost::system::in_place_value, *std::move(value)};
+  return *std::move(value);
 }
 
 template <class Read>

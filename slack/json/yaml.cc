@@ -58,7 +58,7 @@ class YamlReader {
       fail("expected one YAML document, found several");
     }
     if (error_) return *error_;
-    return {boost::system::in_place_value, std::move(root)};
+    return root;
   }
 
  private:

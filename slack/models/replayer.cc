@@ -35,7 +35,7 @@ crdt::Result<std::string> next_incident_key(FeatureContext& context, const std::
                              return false;
                            });
   if (!read) return read.error();
-  return crdt::Result<std::string>{boost::system::in_place_value, std::move(next)};
+  return next;
 }
 
 }  // namespace

@@ -43,9 +43,8 @@ crdt::Result<std::string> create_sign_in_link(FeatureContext& context, const Cal
                 {caller, issued.value_or(now), now + kLinkLifetime});
   });
   if (!stored) return crdt::Error("this peer could not store the sign-in; try again");
-  return {boost::system::in_place_value, context.settings().console_url + "/ui/#/link/" +
-                                             link.text() +
-                                             (next.empty() ? "" : '?' + form_encode("next", next))};
+  return context.settings().console_url + "/ui/#/link/" + link.text() +
+         (next.empty() ? "" : '?' + form_encode("next", next));
 }
 
 }  // namespace slack::oncall

@@ -21,7 +21,7 @@ crdt::Result<std::string> reply_again(std::string_view answer) {
   std::string reply = to_ephemeral_json(*message);
   // Peers write records: what Slack would refuse is no answer.
   if (const auto sound = check_message(reply); !sound) return sound.error();
-  return {boost::system::in_place_value, std::move(reply)};
+  return reply;
 }
 
 }  // namespace slack

@@ -47,7 +47,7 @@ crdt::Result<std::string> find_user_by_mail(FeatureContext& context, const std::
     return !hash.empty() && person.mail_hash == hash;
   });
   if (found.empty()) found = listed_users_with(context, address);
-  if (found.size() == 1) return {boost::system::in_place_value, found.begin()->first};
+  if (found.size() == 1) return found.begin()->first;
   return crdt::Error(
       std::string(found.empty() ? "no known Slack user has" : "several Slack users have") +
       " the address " + quote_typed(address));
@@ -57,7 +57,7 @@ crdt::Result<std::string> find_known_user(FeatureContext& context, const std::st
   const std::string id = typed.starts_with("user-") ? typed.substr(typed.find('-') + 1) : typed;
   if (PersonId(id).is_person() && (!users::find_person_entries(context, id).empty() ||
                                    oncall::OnCallSetup(context).lists(id))) {
-    return {boost::system::in_place_value, id};
+    return id;
   }
   if (typed.find('@', 1) != std::string::npos) return find_user_by_mail(context, typed);
   const std::string name = casefold(typed.substr(typed.starts_with('@') ? 1 : 0));
@@ -68,7 +68,7 @@ crdt::Result<std::string> find_known_user(FeatureContext& context, const std::st
       return casefold(person.name).find(name) != std::string::npos;
     });
   }
-  if (found.size() == 1) return {boost::system::in_place_value, found.begin()->first};
+  if (found.size() == 1) return found.begin()->first;
   if (found.empty()) {
     return crdt::Error("Muster knows no user " + quote_typed(typed) +
                        "; list their Slack id under `people`, or grant them a token");

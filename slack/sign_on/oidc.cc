@@ -74,7 +74,7 @@ crdt::Result<nlohmann::json> read_id_token(std::string_view token, const Expecte
   if (!expires.is_number() || expires.get<double>() + kTokenClockSkewSeconds < now) {
     return crdt::Error("the ID token has expired");
   }
-  return crdt::Result<nlohmann::json>(boost::system::in_place_value, std::move(claims));
+  return claims;
 }
 
 }  // namespace slack::sign_on

@@ -35,7 +35,7 @@ crdt::Result<std::string> user_of_claims(FeatureContext& context, const OidcSett
   if (value.empty())
     return crdt::Error("the provider did not send the claim " + identifying_claim(settings));
   if (!settings.user_claim.empty()) {
-    if (PersonId(value).is_person()) return {boost::system::in_place_value, value};
+    if (PersonId(value).is_person()) return value;
     return crdt::Error("the claim " + settings.user_claim + " is not a Slack user id");
   }
   const bool verified =

@@ -30,8 +30,7 @@ crdt::Result<std::string> decode_secret(std::string_view text) {
   if (!valid || size < kSecretBytesMin) {
     return crdt::Error("expected whsec_ and the base64 of 24 to 64 random bytes");
   }
-  return crdt::Result<std::string>(boost::system::in_place_value, bytes.data(),
-                                   bytes.data() + size);
+  return std::string(bytes.data(), bytes.data() + size);
 }
 
 std::string signature_header(const std::vector<std::string>& secrets, std::string_view id,

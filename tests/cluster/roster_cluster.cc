@@ -153,7 +153,7 @@ crdt::Result<std::string> RosterCluster::settle(const std::vector<std::string>& 
     }
     return true;
   });
-  if (settled) return {boost::system::in_place_value, std::move(hash)};
+  if (settled) return hash;
   return crdt::Error("the peers did not become equal: " + obstacle);
 }
 

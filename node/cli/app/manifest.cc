@@ -38,7 +38,7 @@ crdt::Result<std::string> parse_slash_name(std::string_view text) {
                        std::to_string(kSlashCommandCharsMax - 1) +
                        " letters, digits, hyphens or underscores");
   }
-  return {boost::system::in_place_value, std::string("/").append(slack::to_lower(text))};
+  return std::string("/").append(slack::to_lower(text));
 }
 
 struct ManifestCommandOptions : slack::AppManifestOptions {
@@ -68,7 +68,7 @@ crdt::Result<std::string> parse_app_url(std::string_view text) {
     if (!url->text.ends_with(path)) continue;
     return crdt::Error(std::string("leave out ") + path + "; Muster adds its own paths to the URL");
   }
-  return {boost::system::in_place_value, url->text};
+  return url->text;
 }
 
 std::string create_app_link(const slack::AppManifestOptions& options) {

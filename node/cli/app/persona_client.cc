@@ -40,7 +40,7 @@ crdt::Result<std::string> PersonaClient::upload(const std::string& user, const s
   const auto answer = admin_.upload(target("/personas/picture", {{"user", user}, {"emoji", emoji}}),
                                     slack::picture_media_type(picture), picture);
   if (!answer) return answer.error();
-  return {boost::system::in_place_value, answer->at("picture").get<std::string>()};
+  return answer->at("picture").get<std::string>();
 }
 
 crdt::Result<std::string> PersonaClient::download(const std::string& stored_name) {
@@ -51,7 +51,7 @@ crdt::Result<std::string> PersonaClient::download(const std::string& stored_name
   if (stored_picture_name(answer->body) != stored_name) {
     return crdt::Error("the picture does not match its hash");
   }
-  return {boost::system::in_place_value, std::move(answer->body)};
+  return std::move(answer->body);
 }
 
 crdt::Result<void> PersonaClient::list(const std::string& user, const Visit& visit) {
@@ -71,7 +71,7 @@ crdt::Result<json> PersonaClient::export_users(bool stored) {
   const auto read = each_page("/personas/export", {{"stored", stored ? "1" : ""}}, merge);
   if (!read) return read.error();
   file["lastUpdatedAt"] = std::to_string(updated);
-  return {boost::system::in_place_value, std::move(file)};
+  return file;
 }
 
 crdt::Result<json> PersonaClient::remove(const std::string& user, const std::string& emoji) {

@@ -25,7 +25,7 @@ crdt::Result<std::string> Spool::read() {
   if (file_->read(reinterpret_cast<char*>(&size), sizeof size) && size <= kRecordBytesMax) {
     std::string record(size, 0);
     if (file_->read(record.data(), std::ssize(record))) {
-      return {boost::system::in_place_value, std::move(record)};
+      return record;
     }
   }
   return crdt::Error("cannot read a temporary file");

@@ -23,7 +23,7 @@ crdt::Result<std::string> read_bounded(std::istream& in, const std::string& name
     bytes.append(block.data(), static_cast<std::size_t>(in.gcount()));
   }
   if (in.bad()) return crdt::Error("cannot read " + name);
-  if (bytes.size() <= bytes_max) return {boost::system::in_place_value, std::move(bytes)};
+  if (bytes.size() <= bytes_max) return bytes;
   return crdt::Error(name + " is larger than " + std::to_string(bytes_max / 1'000'000) + " MB");
 }
 
@@ -73,7 +73,7 @@ crdt::Result<std::string> find_picture_file(const fs::path& folder, const std::s
     return crdt::Error("no file \"" + picture + "\" in " + (folder / user).string() + " or " +
                        (folder.empty() ? "the current folder" : folder.string()));
   }
-  return {boost::system::in_place_value, std::move(found)};
+  return found;
 }
 
 crdt::Result<std::string> read_picture_file(const std::string& path) {

@@ -90,7 +90,7 @@ crdt::Result<ClusterKeys> cluster_keys_in(const nlohmann::json& json) {
   if (std::cmp_less(std::ranges::count_if(keys.peers, &PeerKeys::initial), kBootstrapPeersMin)) {
     return crdt::Error("it lists fewer than two initial peers");
   }
-  return {boost::system::in_place_value, std::move(keys)};
+  return keys;
 }
 
 }  // namespace

@@ -83,7 +83,7 @@ crdt::Result<std::string> bootstrap_config(const ClusterKeys& keys, const PeerKe
     std::ranges::replace(key, '/', '.');
     return crdt::Error("the settings may not change " + key + ", which the bootstrap sets");
   }
-  return {boost::system::in_place_value, config.dump(2) + "\n"};
+  return config.dump(2) + "\n";
 }
 
 crdt::Result<bool> prepare_peer_directory(const std::string& dir, const ClusterKeys& keys,
@@ -131,8 +131,7 @@ crdt::Result<std::string> install_config(const std::string& dir, const std::stri
     const std::string fault = "the settings are invalid: " + valid.error().message;
     if (strict) return crdt::Error(fault);
     if (current && check_config(current->text, path, ConfigCheck::kKeys)) {
-      return {boost::system::in_place_value,
-              fault + ". NONE OF THEM WERE APPLIED: the peer keeps its previous " + path};
+      return fault + ". NONE OF THEM WERE APPLIED: the peer keeps its previous " + path;
     }
     if (!lacks_only_credentials(config, path)) return crdt::Error(fault);
     warning = "the peer cannot start yet: " + valid.error().message;
@@ -141,7 +140,7 @@ crdt::Result<std::string> install_config(const std::string& dir, const std::stri
   if (!current || current->text != config) {
     if (const auto written = replace_file(path, config); !written) return written.error();
   }
-  return {boost::system::in_place_value, std::move(warning)};
+  return warning;
 }
 
 }  // namespace node::cli

@@ -52,7 +52,7 @@ crdt::Result<nlohmann::json> window_request(const MaintenanceOptions& options) {
                                    {"comment", options.comment}}) {
     if (!value.empty()) body[key] = value;
   }
-  return {boost::system::in_place_value, std::move(body)};
+  return body;
 }
 
 int print_maintenance(const MaintenanceOptions& options, const nlohmann::json& answer,

@@ -76,7 +76,7 @@ crdt::Result<OperatorKey> read_operator_key(const std::string& file) {
     if (!other) return crdt::Error(file + " is corrupt after its first key");
     key.operators.insert(*other);
   }
-  return {boost::system::in_place_value, std::move(key)};
+  return key;
 }
 
 void add_operator_option(CLI::App& command, std::string& file) {

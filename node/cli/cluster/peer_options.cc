@@ -50,14 +50,14 @@ void add_dir_option(CLI::App& command, std::string& dir) {
 }
 
 crdt::Result<std::string> peer_dir_or_default(const std::string& dir) {
-  if (!dir.empty()) return {boost::system::in_place_value, dir};
+  if (!dir.empty()) return dir;
   const std::filesystem::path config = std::filesystem::absolute(default_config_path());
   if (config.filename() != "config.json") {
     return crdt::Error(
         "MUSTER_CONFIG is " + default_config_path() +
         ", but this command writes a file named config.json; change it, or use --dir");
   }
-  return {boost::system::in_place_value, config.parent_path().string()};
+  return config.parent_path().string();
 }
 
 }  // namespace node::cli

@@ -116,7 +116,7 @@ crdt::Result<Json> find(const Json& peers, const std::string& name) {
     return crdt::Error(
         name + " is not in the roster; remove it from peers.list on every peer, and restart them");
   }
-  return {boost::system::in_place_value, std::move(found)};
+  return found;
 }
 
 // Returns the verified roster member for `peer`, with its next version number.

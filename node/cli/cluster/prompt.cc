@@ -59,7 +59,7 @@ crdt::Result<std::string> prompt_line(std::string_view question) {
   std::cout << std::flush;
   std::cerr << question << ": " << std::flush;
   std::string line;  // The terminal limits its length.
-  if (std::getline(std::cin, line)) return {boost::system::in_place_value, std::move(line)};
+  if (std::getline(std::cin, line)) return line;
   std::cerr << "\n";
   return crdt::Error("the input ended; run the command again to continue");
 }

@@ -31,7 +31,7 @@ std::string named_token(const std::string& file) {
 }
 
 crdt::Result<std::string> token_of(const AdminOptions& options, const std::string& data_dir) {
-  if (!options.token.empty()) return {boost::system::in_place_value, options.token};
+  if (!options.token.empty()) return options.token;
   if (data_dir.empty()) {
     return crdt::Error(
         "--address needs --token-file; use a token from `muster admins grant`, or a copy of "
@@ -61,11 +61,11 @@ void require_peer(AdminOptions& options) {
 
 crdt::Result<std::string> data_dir_of(const AdminOptions& options) {
   if (options.config.empty() && options.data.empty()) {
-    return {boost::system::in_place_value, std::string()};
+    return std::string();
   }
   auto place = enter_store_location({options.config, options.data});
   if (!place) return place.error();
-  return {boost::system::in_place_value, std::move(place->data_dir)};
+  return std::move(place->data_dir);
 }
 
 crdt::Result<AdminClient> AdminClient::open(const AdminOptions& options,
@@ -162,14 +162,14 @@ crdt::Result<nlohmann::json> body_in(const HttpAnswer& answer, const std::string
   if (answer.status != 200 && answer.status != 201) return refusal_in(answer);
   auto json = nlohmann::json::parse(answer.body, nullptr, false);
   if (json.is_discarded()) return crdt::Error(who + " did not answer with JSON");
-  return {boost::system::in_place_value, std::move(json)};
+  return json;
 }
 
 crdt::Result<nlohmann::json> exact_json_from(std::string_view text, const std::string& who) {
   // A response wraps the deepest allowed value in a few more levels.
   auto json = slack::parse_exact_json(text, 2 * slack::kJsonNestingMax);
   if (!json) return crdt::Error(who + " did not answer with JSON");
-  return {boost::system::in_place_value, *std::move(json)};
+  return *std::move(json);
 }
 
 crdt::Error refusal_in(const HttpAnswer& answer) {

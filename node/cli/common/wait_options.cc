@@ -47,7 +47,7 @@ crdt::Result<std::string> wait_query(const WaitOptions& options) {
   if (const auto parsed = parse_write_concern(*form, gossip::Config::kPeersMax + 1); !parsed) {
     return crdt::Error("--" + parsed.error().message);
   }
-  return {boost::system::in_place_value, "?" + query};
+  return "?" + query;
 }
 
 void print_wait(const nlohmann::json& wait, const WaitOptions& options, std::ostream& to) {

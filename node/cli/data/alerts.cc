@@ -47,7 +47,7 @@ crdt::Result<nlohmann::json> delivery_of_labels(const std::vector<std::string>& 
   nlohmann::json body{{"groupKey", "muster alerts test"}};
   body["alerts"].push_back(
       {{"labels", labels}, {"startsAt", slack::timestamp_text(read_clock().wall)}});
-  return {boost::system::in_place_value, std::move(body)};
+  return body;
 }
 
 crdt::Result<nlohmann::json> delivery_to_test(const AlertTestOptions& options) {

@@ -52,7 +52,7 @@ crdt::Result<std::string> audit_target(const AuditOptions& options) {
     if (!since) return since.error();
     target += '&' + slack::form_encode("since", slack::timestamp_text(*since));
   }
-  return {boost::system::in_place_value, std::move(target)};
+  return target;
 }
 
 // Returns {"entries": [...]}, with "next" if --limit left entries out.
@@ -75,7 +75,7 @@ crdt::Result<nlohmann::json> fetch_audit_log(AdminClient& client, const std::str
   } while (!next.empty() && entries.size() < limit);
   nlohmann::json log = {{"entries", std::move(entries)}};
   if (!next.empty()) log["next"] = next;
-  return {boost::system::in_place_value, std::move(log)};
+  return log;
 }
 
 void print_audit_table(const nlohmann::json& entries) {

@@ -43,10 +43,10 @@ std::string target_of(const std::string& key) {
 // Text that is not JSON becomes a string, so that users need no nested quotes.
 crdt::Result<json> value_of(const std::string& text) {
   if (slack::to_valid_utf8(text) != text) return crdt::Error("the value is not valid UTF-8");
-  if (!json::accept(text)) return {boost::system::in_place_value, json(text)};
+  if (!json::accept(text)) return json(text);
   constexpr std::size_t kNestingMax = slack::kJsonNestingMax - 1;  // The request adds one level.
   auto value = slack::parse_exact_json(text, kNestingMax);
-  if (value) return {boost::system::in_place_value, *std::move(value)};
+  if (value) return *std::move(value);
   return crdt::Error("the value is nested more than " + std::to_string(kNestingMax) +
                      " levels deep");
 }

@@ -37,7 +37,7 @@ crdt::Result<std::string> events_target(const EventsOptions& options) {
     if (!since) return since.error();
     target += "&since=" + std::to_string(since->time_since_epoch() / std::chrono::seconds(1));
   }
-  return {boost::system::in_place_value, std::move(target)};
+  return target;
 }
 
 void print_event_line(const nlohmann::json& event) {

@@ -72,7 +72,7 @@ crdt::Result<nlohmann::json> await_back_fill(AdminClient& client, const std::str
     }
     if (!found.contains("progress")) {
       if (waited) progress.show(1, 1, 0);
-      return {boost::system::in_place_value, found};
+      return found;
     }
     const auto [done, total] = progress_of(found);
     progress.show(done, total, 0);

@@ -32,7 +32,7 @@ crdt::Result<std::string> find_muster_program(const std::string& name) {
     if (dir.empty() || dir == searched) continue;
     std::error_code ignored;
     if (std::filesystem::exists(dir / name, ignored)) {
-      return {boost::system::in_place_value, dir / name};
+      return dir / name;
     }
     searched += (searched.empty() ? "" : " or ") + dir.string();
   }
@@ -75,7 +75,7 @@ int exec_external(const ExternalCommand& command, const std::vector<std::string>
 
 crdt::Result<std::string> find_server() {
   const char* launcher = std::getenv(kServerVariable);
-  if (launcher != nullptr && *launcher != 0) return {boost::system::in_place_value, launcher};
+  if (launcher != nullptr && *launcher != 0) return launcher;
   return find_muster_program("muster");
 }
 

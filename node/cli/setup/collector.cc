@@ -60,9 +60,7 @@ crdt::Result<void> CredentialCollector::collect_one(Credential credential) {
   }
   if (given == request_.given.end() && !is_available(credential)) return ask_for(credential);
   const bool is_given = given != request_.given.end();
-  const auto text = is_given
-                        ? crdt::Result<std::string>(boost::system::in_place_value, given->second)
-                        : dir_.stored(credential);
+  const auto text = is_given ? crdt::Result<std::string>(given->second) : dir_.stored(credential);
   if (!text) return text.error();
   const auto refusal = offer(credential, *text);
   if (!refusal) return refusal.error();
@@ -132,11 +130,11 @@ crdt::Result<CredentialCheck> CredentialCollector::check(Credential credential,
 crdt::Result<std::string> CredentialCollector::offer(Credential credential,
                                                      const std::string& text) {
   const auto value = parse_credential(credential, text);
-  if (!value) return {boost::system::in_place_value, value.error().message};
+  if (!value) return value.error().message;
   const auto result = check(credential, *value);
   if (!result) return result.error();
   if (result->outcome == CredentialCheck::Outcome::kRefused) {
-    return {boost::system::in_place_value, result->detail};
+    return result->detail;
   }
   // A file with this value is left alone, because it may belong to a secret manager.
   const auto before = dir_.stored(credential);
@@ -149,7 +147,7 @@ crdt::Result<std::string> CredentialCollector::offer(Credential credential,
   states_[info.key] = accepted ? "checked" : "unchecked";
   out_ << "The " << info.name << (accepted ? " is saved and checked" : " is saved but not checked")
        << (result->detail.empty() ? "" : ": ") << result->detail << ".\n";
-  return {boost::system::in_place_value};
+  return std::string();
 }
 
 }  // namespace node::cli

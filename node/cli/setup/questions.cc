@@ -15,7 +15,7 @@ crdt::Result<std::string> parse_yes_or_no(std::string_view text) {
   if (word != "y" && word != "yes" && word != "n" && word != "no") {
     return crdt::Error("expected y or n");
   }
-  return {boost::system::in_place_value, word.substr(0, 1)};
+  return word.substr(0, 1);
 }
 
 }  // namespace
@@ -26,7 +26,7 @@ crdt::Result<std::string> ask_until_valid(const std::string& question,
   for (int attempt = 0; attempt < kAnswersMax; ++attempt) {
     auto line = prompt_line(question);
     if (!line) return line;
-    if (optional && without_padding(*line).empty()) return {boost::system::in_place_value};
+    if (optional && without_padding(*line).empty()) return std::string();
     auto parsed = parse(*line);
     if (parsed) return parsed;
     reject_answer(parsed.error().message);

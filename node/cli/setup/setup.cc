@@ -49,7 +49,7 @@ crdt::Result<std::string> read_credential_flag(const CredentialFlags& flags) {
   if (!flags.file.empty()) return read_first_line(flags.file);
   const char* value = std::getenv(flags.variable.c_str());
   if (value == nullptr) return crdt::Error("the variable " + flags.variable + " is not set");
-  return {boost::system::in_place_value, value};
+  return value;
 }
 
 crdt::Result<void> read_given_credentials(SetupOptions& options) {
@@ -148,12 +148,12 @@ int run_setup(SetupOptions& options) {
 
 crdt::Result<std::string> parse_api_url_flag(std::string_view text) {
   if (const auto url = parse_api_url(text); !url) return url.error();
-  return {boost::system::in_place_value, text};
+  return std::string(text);
 }
 
 crdt::Result<std::string> parse_proxy_flag(std::string_view text) {
   if (const auto address = parse_host_port(text); !address) return address.error();
-  return {boost::system::in_place_value, text};
+  return std::string(text);
 }
 
 // Adds two flags that exclude each other.

@@ -82,10 +82,10 @@ std::string SetupDir::file_of(Credential credential) const {
 }
 
 crdt::Result<std::string> SetupDir::stored(Credential credential) const {
-  if (!path_exists(file_of(credential))) return {boost::system::in_place_value};
+  if (!path_exists(file_of(credential))) return std::string();
   auto file = read_text_file(file_of(credential));
   if (!file) return file.error();
-  return {boost::system::in_place_value, std::move(file->text)};
+  return std::move(file->text);
 }
 
 crdt::Result<void> SetupDir::store(Credential credential, const std::string& value) const {

@@ -126,10 +126,8 @@ PageActions::Done PageActions::use_message(const ChatActor& actor, const Json& r
     }));
   }
   return chat_.interact(actor.peer, [&](DemoSlack::Workspace& workspace) {
-    return crdt::Result<std::string>(
-        boost::system::in_place_value,
-        workspace.client().message_shortcut(read_clock().wall, actor.user, shortcut, actor.channel,
-                                            ts));
+    return crdt::Result<std::string>(workspace.client().message_shortcut(
+        read_clock().wall, actor.user, shortcut, actor.channel, ts));
   });
 }
 

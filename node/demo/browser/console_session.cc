@@ -20,7 +20,7 @@ crdt::Result<std::string> ConsoleSession::cookie_for(int peer) {
     const std::string cookie = set_cookie_.substr(0, set_cookie_.find(';'));
     const auto known = http.call({"GET", kPath, {{"Cookie", cookie}}, ""});
     if (!known) return known.error();
-    if (known->status == 200) return {boost::system::in_place_value, set_cookie_};
+    if (known->status == 200) return set_cookie_;
   }
   const auto token = read_token(operator_token_file(cluster_.folder_of(peer) / "store"));
   if (!token) return token.error();
@@ -31,7 +31,7 @@ crdt::Result<std::string> ConsoleSession::cookie_for(int peer) {
   if (!answer) return answer.error();
   if (answer->status != 200) return refusal_in(*answer);
   set_cookie_ = answer->header("set-cookie");
-  return {boost::system::in_place_value, set_cookie_};
+  return set_cookie_;
 }
 
 }  // namespace node::cli

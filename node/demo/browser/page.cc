@@ -61,7 +61,7 @@ crdt::Result<std::string> DemoPage::listen() {
   const auto address = responder_.listen();
   if (!address) return address.error();
   origin_ = "http://" + *address;
-  return {boost::system::in_place_value, origin_ + prefix_};
+  return origin_ + prefix_;
 }
 
 void DemoPage::serve() {

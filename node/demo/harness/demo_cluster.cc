@@ -234,7 +234,7 @@ crdt::Result<std::string> DemoCluster::status_text(int peer) {
   if (answer->status != 200) {
     return crdt::Error("peer " + std::to_string(peer) + ": " + refusal_in(*answer).message);
   }
-  return {boost::system::in_place_value, std::move(answer->body)};
+  return std::move(answer->body);
 }
 
 crdt::Result<PeerStatus> DemoCluster::status(int peer) {

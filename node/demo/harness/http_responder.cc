@@ -110,7 +110,7 @@ crdt::Result<std::string> HttpResponder::listen(std::uint16_t port) {
   acceptor_ = std::move(*listening);
   accept();
   address_ = node::to_string(acceptor_.local_endpoint());
-  return {boost::system::in_place_value, address_};
+  return address_;
 }
 
 // A socket that is bound but does not listen refuses connections.

@@ -58,7 +58,7 @@ crdt::Result<nlohmann::json> DemoAlerts::notification(crdt::WallTime now, const 
                {"version", "4"},
                {"groupKey", "{}:{alertname=\"" + name + "\", service=\"checkout\"}"},
                {"truncatedAlerts", 0}};
-  return {boost::system::in_place_value, std::move(body)};
+  return body;
 }
 
 }  // namespace node::cli

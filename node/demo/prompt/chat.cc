@@ -92,7 +92,7 @@ crdt::Result<std::string> DemoChat::send_last(int peer) {
   const auto answer = route_.send(peer, *last_call_);
   if (!answer) return crdt::Error(answer.error().message + " (Slack would show a failure)");
   if (on_answer_) on_answer_(*answer);
-  if (answer->status == 200) return {boost::system::in_place_value, answer->body};
+  if (answer->status == 200) return answer->body;
   return crdt::Error(name_of(peer) + " answered " + std::to_string(answer->status) +
                      " (Slack would show a failure)");
 }

@@ -8,9 +8,7 @@
 namespace node::cli {
 namespace {
 
-DemoControls::Report control_report(std::string text) {
-  return {boost::system::in_place_value, std::move(text)};
-}
+DemoControls::Report control_report(std::string text) { return text; }
 
 }  // namespace
 

@@ -58,7 +58,7 @@ crdt::Result<std::pair<int, int>> parse_pair(const Words& words, int peers) {
 
 crdt::Result<std::string> parse_user(std::string_view text) {
   if (text.starts_with('@')) text.remove_prefix(1);
-  if (is_demo_user(text)) return crdt::Result<std::string>(boost::system::in_place_value, text);
+  if (is_demo_user(text)) return std::string(text);
   std::string known;
   for (const std::string_view name : kDemoUsers)
     known.append(known.empty() ? "" : ", ").append(name);

@@ -24,7 +24,7 @@ crdt::Result<nlohmann::json> write_oauth_settings(const std::string& folder,
   nlohmann::json settings;
   settings["slack"] = {
       {"client_id", kDemoClientId}, {"client_secret_file", file}, {"public_url", public_url}};
-  return {boost::system::in_place_value, std::move(settings)};
+  return settings;
 }
 
 struct DemoSlack::Impl {

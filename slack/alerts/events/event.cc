@@ -81,7 +81,7 @@ crdt::Result<nlohmann::json> parse_event_body(std::string_view body) {
     return crdt::Error("$: the body " + *limit);
   }
   auto parsed = parse_json(text);
-  if (parsed && parsed->is_object()) return {boost::system::in_place_value, *std::move(parsed)};
+  if (parsed && parsed->is_object()) return *std::move(parsed);
   if (parsed) return crdt::Error("$: expected one JSON object");
   const auto located = parse_json_file(text);
   return located ? crdt::Error("$: expected a JSON object") : located.error();

@@ -47,9 +47,8 @@ crdt::Result<std::string> Exporter::render(Job& job) {
                                 shared_.settings.get(context_),
                                 context_.slack_time(),
                                 name_of};
-  return {boost::system::in_place_value, job.request.format == ExportFormat::kJson
-                                             ? postmortem_json(source)
-                                             : postmortem_markdown(source)};
+  return job.request.format == ExportFormat::kJson ? postmortem_json(source)
+                                                   : postmortem_markdown(source);
 }
 
 void Exporter::find_next_name(const JobPtr& job) {

@@ -58,7 +58,7 @@ crdt::Result<void> Responses::accept_reply(std::string_view body) {
 crdt::Result<std::string> Responses::show_reply(crdt::WallTime now, const std::string& user,
                                                 const std::string& channel, std::string_view body) {
   if (const auto accepted = accept_reply(body); !accepted) return accepted.error();
-  return {boost::system::in_place_value, show(now, user, channel, json::parse(body))};
+  return show(now, user, channel, json::parse(body));
 }
 
 std::string Responses::show(crdt::WallTime now, const std::string& user, const std::string& channel,

@@ -42,8 +42,7 @@ crdt::Result<std::string> visit_page(FeatureContext& context, const Selection& s
     if (user.mode != Mode::kAbsent || !TokenStore(context).access_token(account).empty())
       visit(account, user, *document);
   }
-  return {boost::system::in_place_value,
-          accounts.size() < kUsersPerPage ? "" : accounts.rbegin()->name()};
+  return accounts.size() < kUsersPerPage ? "" : accounts.rbegin()->name();
 }
 
 json pair_json(const Pair& pair, const std::string& warning) {

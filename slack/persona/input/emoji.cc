@@ -154,12 +154,12 @@ crdt::Result<std::string> parse_emoji(std::string_view text) {
   if (parts->tones.size() > 2) return crdt::Error(quote_typed(text) + " has too many skin tones");
   std::string code = to_colon_code(*parts);
   if (code.size() > kEmojiBytesMax) return emoji_too_long();
-  return {boost::system::in_place_value, std::move(code)};
+  return code;
 }
 
 crdt::Result<std::string> parse_pair_key(std::string_view text) {
   if (to_lower(trim_typed(text)) != kDefaultPair) return parse_emoji(text);
-  return {boost::system::in_place_value, kDefaultPair};
+  return std::string(kDefaultPair);
 }
 
 std::string without_skin_tone(std::string_view emoji) {

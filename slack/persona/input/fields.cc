@@ -34,14 +34,14 @@ crdt::Result<std::string> parse_s3_source(std::string_view rest) {
   if (!rest.starts_with("//") || slash == 2 || slash == std::string::npos || rest.ends_with('/')) {
     return crdt::Error("an S3 link must have the form s3://bucket/key");
   }
-  return {boost::system::in_place_value, std::string("s3:").append(rest)};
+  return std::string("s3:").append(rest);
 }
 
 crdt::Result<std::string> parse_stored_source(std::string_view rest) {
   if (rest.size() != 64 || crdt::from_hex(rest).empty()) {
     return crdt::Error("a stored picture must be \"muster:\" followed by 64 hexadecimal digits");
   }
-  return {boost::system::in_place_value, std::string(kStoredScheme) + to_lower(rest)};
+  return std::string(kStoredScheme) + to_lower(rest);
 }
 
 crdt::Result<std::string> parse_source_by_scheme(std::string_view text, Sources allowed) {
@@ -58,7 +58,7 @@ crdt::Result<std::string> parse_source_by_scheme(std::string_view text, Sources 
   if (!scheme.empty()) {
     return crdt::Error(quote_typed(scheme) + " URLs are not supported; use https:// or s3://");
   }
-  if (allowed == Sources::kFiles) return {boost::system::in_place_value, text};
+  if (allowed == Sources::kFiles) return std::string(text);
   return crdt::Error("the picture must be an https:// or s3:// URL; muster onboard uploads files");
 }
 
@@ -71,12 +71,12 @@ crdt::Result<std::string> parse_display_name(std::string_view text) {
                        std::to_string(kNameCharsMax));
   }
   if (const auto valid = check_printable(text, "the name"); !valid) return valid.error();
-  return {boost::system::in_place_value, text};
+  return std::string(text);
 }
 
 crdt::Result<std::string> parse_picture_source(std::string_view text, Sources allowed) {
   text = trim_typed(text);
-  if (text.empty()) return {boost::system::in_place_value, text};
+  if (text.empty()) return std::string(text);
   if (const auto valid = check_printable(text, "the picture link"); !valid) return valid.error();
   auto source = parse_source_by_scheme(text, allowed);
   if (!source || source->size() <= kSourceBytesMax) return source;

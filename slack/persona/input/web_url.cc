@@ -64,7 +64,7 @@ crdt::Result<std::string> parse_web_url(std::string_view text) {
       url += static_cast<char>(byte);
     }
   }
-  return {boost::system::in_place_value, std::move(url)};
+  return url;
 }
 
 }  // namespace slack::persona

@@ -420,7 +420,7 @@ crdt::Result<std::string> FaultCluster::settle() {
     }
     return true;
   });
-  if (settled) return {boost::system::in_place_value, std::move(hash)};
+  if (settled) return hash;
   return crdt::Error("the peers did not become equal: " + obstacle);
 }
 

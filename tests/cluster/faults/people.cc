@@ -52,7 +52,7 @@ crdt::Result<std::string> list_of(std::uint16_t port, const std::string& secret,
   const auto answer = client.call(call_of(list, node::cli::fresh_trigger_id(), secret));
   if (!answer) return answer.error();
   if (answer->status != 200) return crdt::Error("a " + std::to_string(answer->status));
-  return {boost::system::in_place_value, text_of(*answer)};
+  return text_of(*answer);
 }
 
 People::People(Listeners listeners, History& history, std::uint64_t seed)
