@@ -4,9 +4,9 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/unicode.h"
 #include "slack/features.h"
-#include "slack/text/ascii.h"
-#include "slack/text/unicode.h"
 
 namespace slack {
 namespace {

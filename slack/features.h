@@ -4,7 +4,7 @@
 #include <set>
 #include <string_view>
 
-#include "slack/feature/slack_feature.h"
+#include "slack/workspace/feature/slack_feature.h"
 
 namespace slack {
 

@@ -1,12 +1,12 @@
 // The paging providers of this release. To add one, include its header and list it here.
-#include "slack/direct_pages/provider.h"
-#include "slack/oncall/provider.h"
-#include "slack/paging/providers/email.h"
-#include "slack/paging/providers/ntfy.h"
-#include "slack/paging/providers/pagerduty.h"
-#include "slack/paging/providers/pushover.h"
-#include "slack/paging/providers/twilio.h"
-#include "slack/paging/providers/webhook.h"
+#include "slack/domain/oncall/provider.h"
+#include "slack/features/paging/providers/email.h"
+#include "slack/features/paging/providers/ntfy.h"
+#include "slack/features/paging/providers/pagerduty.h"
+#include "slack/features/paging/providers/pushover.h"
+#include "slack/features/paging/providers/twilio.h"
+#include "slack/features/paging/providers/webhook.h"
+#include "slack/workspace/direct_pages/provider.h"
 
 namespace slack {
 

@@ -18,10 +18,10 @@
 #include "node/admin/peers.h"
 #include "node/core/body_limit.h"
 #include "node/state/metrics.h"
-#include "slack/feature/route.h"
-#include "slack/json/exact_json.h"
-#include "slack/json/json_reader.h"
-#include "slack/json/json_writer.h"
+#include "slack/base/json/exact_json.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/json/json_writer.h"
+#include "slack/runtime/feature/route.h"
 
 namespace node {
 namespace {

@@ -23,10 +23,10 @@
 #include "node/core/replica_config.h"
 #include "node/state/status.h"
 #include "node/state/write_concern.h"
-#include "slack/feature/caller.h"
-#include "slack/feature/context.h"
-#include "slack/feature/route.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
+#include "slack/runtime/feature/caller.h"
+#include "slack/runtime/feature/context.h"
+#include "slack/runtime/feature/route.h"
 
 namespace node {
 

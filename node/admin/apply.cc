@@ -7,12 +7,12 @@
 #include "node/admin/audit.h"
 #include "node/admin/config_key.h"
 #include "node/state/parameters.h"
+#include "slack/base/json/json_file.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/features.h"
-#include "slack/json/json_file.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/ascii.h"
-#include "slack/text/comma_list.h"
-#include "slack/text/typed_text.h"
 
 namespace node {
 namespace {

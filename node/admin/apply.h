@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "node/admin/api.h"
-#include "slack/hooks/hooks.h"
+#include "slack/runtime/hooks/hooks.h"
 
 namespace node {
 

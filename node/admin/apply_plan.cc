@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "node/admin/config_key.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/json/value_reader.h"
+#include "slack/base/text/sha256.h"
 #include "slack/features.h"
-#include "slack/json/json_reader.h"
-#include "slack/json/value_reader.h"
-#include "slack/text/sha256.h"
 
 namespace node {
 namespace {

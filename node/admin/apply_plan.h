@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "crdt/base/result.h"
-#include "slack/hooks/hooks.h"
+#include "slack/runtime/hooks/hooks.h"
 
 namespace node {
 

@@ -5,9 +5,9 @@
 #include "node/admin/apply.h"
 #include "node/admin/grants.h"
 #include "node/core/sender_token.h"
-#include "slack/feature/route.h"
-#include "slack/feature/web_page.h"
-#include "slack/oncall/setup.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/route.h"
+#include "slack/runtime/feature/web_page.h"
 
 namespace node {
 namespace {

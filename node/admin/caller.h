@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "node/admin/api.h"
-#include "slack/feature/sign_in.h"
+#include "slack/runtime/feature/sign_in.h"
 
 namespace node {
 

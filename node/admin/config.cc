@@ -5,9 +5,9 @@
 #include "node/admin/apply.h"
 #include "node/admin/audit.h"
 #include "node/state/parameters.h"
+#include "slack/base/json/exact_json.h"
+#include "slack/base/json/json_file.h"
 #include "slack/features.h"
-#include "slack/json/exact_json.h"
-#include "slack/json/json_file.h"
 
 namespace node {
 namespace {

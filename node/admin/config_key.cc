@@ -6,9 +6,9 @@
 #include "crdt/document/edit.h"
 #include "crdt/document/state_hash.h"
 #include "crdt/types/mv_register.h"
+#include "slack/base/json/exact_json.h"
+#include "slack/base/text/ascii.h"
 #include "slack/features.h"
-#include "slack/json/exact_json.h"
-#include "slack/text/ascii.h"
 
 namespace node {
 namespace {

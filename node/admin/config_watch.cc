@@ -3,7 +3,7 @@
 #include "node/admin/config_key.h"
 #include "node/admin/streams.h"
 #include "node/state/parameters.h"
-#include "slack/json/exact_json.h"
+#include "slack/base/json/exact_json.h"
 
 namespace node {
 namespace {

@@ -15,10 +15,10 @@
 #include "node/admin/caller.h"
 #include "node/state/records.h"
 #include "node/state/retention.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/calendar.h"
+#include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/features.h"
-#include "slack/incident/vocabulary/channel_key.h"
-#include "slack/text/ascii.h"
-#include "slack/text/calendar.h"
 
 namespace node {
 namespace {

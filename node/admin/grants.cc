@@ -16,8 +16,8 @@
 #include "gossip/crypto/noise_keys.h"
 #include "node/admin/audit.h"
 #include "node/admin/revocation.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/typed_text.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node {
 namespace {

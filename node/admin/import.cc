@@ -8,7 +8,7 @@
 
 #include "node/admin/audit.h"
 #include "node/state/export.h"
-#include "slack/json/exact_json.h"
+#include "slack/base/json/exact_json.h"
 
 namespace node {
 namespace {

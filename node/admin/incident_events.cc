@@ -8,8 +8,8 @@
 #include "node/admin/streams.h"
 #include "node/feed/event_json.h"
 #include "node/state/parameters.h"
-#include "slack/feature/timeline_key.h"
-#include "slack/incident/model/history.h"
+#include "slack/domain/incident/model/history.h"
+#include "slack/runtime/feature/timeline_key.h"
 
 namespace node {
 namespace {

@@ -9,7 +9,7 @@
 #include "gossip/roster/token.h"
 #include "node/admin/audit.h"
 #include "node/admin/removal.h"
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
 
 namespace node {
 namespace {

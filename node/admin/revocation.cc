@@ -6,7 +6,7 @@
 #include "crdt/base/hash64.h"
 #include "crdt/base/injected_bugs.h"
 #include "crdt/codec/codec.h"
-#include "slack/text/typed_text.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node {
 

@@ -7,8 +7,8 @@
 #include "node/admin/config_key.h"
 #include "node/admin/grants.h"
 #include "node/admin/revocation.h"
-#include "slack/feature/timeline_key.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/runtime/feature/timeline_key.h"
 
 namespace node {
 namespace {

@@ -6,8 +6,8 @@
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/parse_integer.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/calendar.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/calendar.h"
 
 namespace node {
 namespace {

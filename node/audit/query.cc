@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "crdt/base/parse_integer.h"
-#include "slack/text/ascii.h"
-#include "slack/text/calendar.h"
-#include "slack/text/comma_list.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/comma_list.h"
 
 namespace node {
 namespace {

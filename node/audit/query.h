@@ -10,7 +10,7 @@
 #include "crdt/base/result.h"
 #include "crdt/repository/read_view.h"
 #include "node/audit/entry.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
 
 namespace node {
 

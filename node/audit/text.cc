@@ -3,7 +3,7 @@
 #include <cstdint>
 
 #include "crdt/base/bytes.h"
-#include "slack/text/utf8.h"
+#include "slack/base/text/utf8.h"
 
 namespace node {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "crdt/base/check.h"
 #include "node/audit/text.h"
-#include "slack/text/ascii.h"
-#include "slack/text/utf8.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/utf8.h"
 
 namespace node {
 namespace {

@@ -11,7 +11,7 @@
 #include "node/audit/entry.h"
 #include "node/core/effects.h"
 #include "node/core/event.h"
-#include "slack/feature/route.h"
+#include "slack/runtime/feature/route.h"
 
 namespace node {
 

@@ -2,8 +2,8 @@
 
 #include "crdt/repository/keyspace.h"
 #include "crdt/repository/repository.h"
-#include "slack/feature/token_store.h"
-#include "slack/feature/vault.h"
+#include "slack/workspace/feature/token_store.h"
+#include "slack/workspace/feature/vault.h"
 
 namespace node {
 
@@ -28,7 +28,8 @@ TokenCount TokenCheck::count(crdt::BytesView cluster_secret) {
   for (const std::string& key : documents_) {
     const auto document = repository.document(key);
     if (!document) continue;
-    for (const crdt::Leaf& leaf : (*document)->at("token")) {  // See slack/feature/token_store.cc.
+    for (const crdt::Leaf& leaf :
+         (*document)->at("token")) {  // See slack/workspace/feature/token_store.cc.
       ++count.stored;
       if (vault.decrypt(key, leaf.value)) ++count.decrypted;
     }

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "node/bench/load/store.h"
-#include "slack/inbound/request.h"
+#include "slack/workspace/inbound/request.h"
 
 namespace node::bench {
 namespace {

@@ -13,8 +13,8 @@
 #include "node/os/clock.h"
 #include "node/os/entropy.h"
 #include "node/replica/replica.h"
-#include "slack/inbound/request.h"
-#include "slack/inbound/signature.h"
+#include "slack/workspace/inbound/request.h"
+#include "slack/workspace/inbound/signature.h"
 
 namespace node::bench {
 namespace {

@@ -16,7 +16,7 @@
 #include "node/bench/raw_store.h"
 #include "node/demo/harness/demo_cluster.h"
 #include "node/os/named_file.h"
-#include "slack/inbound/request.h"
+#include "slack/workspace/inbound/request.h"
 
 namespace node::bench {
 namespace {

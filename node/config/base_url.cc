@@ -7,7 +7,7 @@
 #include <memory>
 
 #include "node/os/text_file.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 
 namespace node {
 

@@ -16,10 +16,10 @@
 #include "node/net/host_port.h"
 #include "node/os/text_file.h"
 #include "node/state/retention.h"
+#include "slack/base/json/json_file.h"
+#include "slack/base/json/value_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/features.h"
-#include "slack/json/json_file.h"
-#include "slack/json/value_reader.h"
-#include "slack/text/ascii.h"
 
 namespace node {
 namespace {

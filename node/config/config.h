@@ -19,7 +19,7 @@
 #include "node/replica/replica.h"
 #include "node/s3/config.h"
 #include "node/telemetry/config.h"
-#include "slack/json/value_reader.h"
+#include "slack/base/json/value_reader.h"
 
 namespace node {
 

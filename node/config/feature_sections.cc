@@ -4,8 +4,8 @@
 
 #include "node/config/base_url.h"
 #include "node/config/sections.h"
+#include "slack/base/text/ascii.h"
 #include "slack/features.h"
-#include "slack/text/ascii.h"
 
 namespace node {
 namespace {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "node/config/config.h"
-#include "slack/json/value_reader.h"
+#include "slack/base/json/value_reader.h"
 
 namespace node {
 

@@ -5,8 +5,8 @@
 #include <string_view>
 
 #include "node/config/config.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/features.h"
-#include "slack/json/json_reader.h"
 
 namespace node {
 namespace {

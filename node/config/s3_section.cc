@@ -3,8 +3,8 @@
 #include "node/config/base_url.h"
 #include "node/config/sections.h"
 #include "node/s3/protocol.h"
-#include "slack/text/ascii.h"
-#include "slack/text/typed_text.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "node/config/config.h"
 #include "node/config/files.h"
-#include "slack/json/value_reader.h"
+#include "slack/base/json/value_reader.h"
 
 namespace node {
 

@@ -1,6 +1,6 @@
 #include "node/config/base_url.h"
 #include "node/config/sections.h"
-#include "slack/ids/slack_id.h"
+#include "slack/base/ids/slack_id.h"
 
 namespace node {
 namespace {

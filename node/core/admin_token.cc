@@ -5,7 +5,7 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/check.h"
 #include "gossip/crypto/noise_keys.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 
 namespace node {
 namespace {

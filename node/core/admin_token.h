@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "crdt/base/rng.h"
-#include "slack/feature/caller.h"
+#include "slack/runtime/feature/caller.h"
 
 namespace node {
 

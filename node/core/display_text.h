@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "slack/text/typed_text.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node {
 

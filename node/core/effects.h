@@ -17,7 +17,7 @@
 #include "gossip/protocol/notice_code.h"
 #include "node/core/admin_token.h"
 #include "node/core/event.h"
-#include "slack/feature/sample.h"
+#include "slack/runtime/feature/sample.h"
 
 namespace node {
 

@@ -13,8 +13,8 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/instant.h"
 #include "gossip/protocol/link_id.h"
-#include "slack/feature/http_call.h"
-#include "slack/feature/picture.h"
+#include "slack/runtime/feature/http_call.h"
+#include "slack/workspace/feature/picture.h"
 
 namespace node {
 

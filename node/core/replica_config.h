@@ -12,7 +12,7 @@
 #include "crdt/repository/cache_limits.h"
 #include "gossip/protocol/config.h"
 #include "node/core/admin_token.h"
-#include "slack/feature/settings.h"
+#include "slack/runtime/feature/settings.h"
 
 namespace slack {
 class Feature;

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "node/core/admin_token.h"
-#include "slack/feature/route.h"
-#include "slack/text/ascii.h"
-#include "slack/text/base64.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/base64.h"
+#include "slack/runtime/feature/route.h"
 
 namespace node {
 namespace {

@@ -23,7 +23,7 @@
 #include "node/demo/prompt/slack.h"
 #include "node/os/clock.h"
 #include "node/os/text_file.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node::cli {
 namespace {

@@ -8,10 +8,10 @@
 #include "crdt/base/deadline.h"
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/row_source.h"
+#include "slack/base/text/media_type.h"
 #include "slack/features.h"
-#include "slack/inbound/http.h"
-#include "slack/inbound/socket_mode.h"
-#include "slack/text/media_type.h"
+#include "slack/workspace/inbound/http.h"
+#include "slack/workspace/inbound/socket_mode.h"
 
 namespace node {
 namespace {

@@ -1,9 +1,9 @@
 #include "node/feed/event_json.h"
 
-#include "slack/feature/timeline_key.h"
-#include "slack/incident/view/event_fields.h"
-#include "slack/incident/vocabulary/channel_key.h"
-#include "slack/json/json_writer.h"
+#include "slack/base/json/json_writer.h"
+#include "slack/domain/incident/render/event_fields.h"
+#include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/runtime/feature/timeline_key.h"
 
 namespace node {
 

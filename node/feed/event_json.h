@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "slack/incident/model/events.h"
+#include "slack/domain/incident/model/events.h"
 
 namespace node {
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node::fields {
 

@@ -1,7 +1,7 @@
 // Collects the results of health checks.
 #pragma once
 
-#include "slack/hooks/finding.h"
+#include "slack/runtime/hooks/finding.h"
 
 namespace node {
 

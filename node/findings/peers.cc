@@ -7,7 +7,7 @@
 #include "gossip/swim/peer_clocks.h"
 #include "node/core/display_text.h"
 #include "node/findings/fields.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node {
 namespace {

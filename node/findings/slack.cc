@@ -7,7 +7,7 @@
 
 #include "node/core/display_text.h"
 #include "node/findings/fields.h"
-#include "slack/outbound/web_api.h"
+#include "slack/workspace/outbound/web_api.h"
 
 namespace node {
 namespace {

@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "crdt/base/bytes.h"
-#include "slack/text/ascii.h"
-#include "slack/text/calendar.h"
-#include "slack/text/sha256.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/sha256.h"
 
 namespace node {
 namespace {

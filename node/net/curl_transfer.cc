@@ -10,7 +10,7 @@
 #include "node/net/aws_signature.h"
 #include "node/net/curl_multi.h"
 #include "node/os/clock.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 
 namespace node {
 namespace {

@@ -9,8 +9,8 @@
 #include "crdt/base/check.h"
 #include "node/core/admin_token.h"
 #include "node/core/sender_token.h"
-#include "slack/feature/route.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
+#include "slack/runtime/feature/route.h"
 
 namespace node {
 

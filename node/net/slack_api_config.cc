@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "node/net/host_port.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 
 namespace node {
 namespace {

@@ -9,9 +9,9 @@
 
 #include "node/net/host_port.h"
 #include "node/os/clock.h"
-#include "slack/feature/picture.h"
-#include "slack/outbound/api_body.h"
-#include "slack/outbound/web_api.h"
+#include "slack/workspace/feature/picture.h"
+#include "slack/workspace/outbound/api_body.h"
+#include "slack/workspace/outbound/web_api.h"
 
 namespace node {
 namespace {

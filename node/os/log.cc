@@ -1,6 +1,6 @@
 #include "node/os/log.h"
 #include "node/os/stream/writer.h"
-#include "slack/json/json_writer.h"
+#include "slack/base/json/json_writer.h"
 
 #include <spdlog/logger.h>
 #include <spdlog/pattern_formatter.h>

@@ -14,7 +14,7 @@
 #include "node/os/privileges.h"
 #include "node/os/secret_text.h"
 #include "node/os/text_file.h"
-#include "slack/json/json_file.h"
+#include "slack/base/json/json_file.h"
 
 namespace node {
 namespace {

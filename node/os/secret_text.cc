@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "node/os/text_file.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 
 namespace node {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 
 namespace node {
 

@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "crdt/base/result.h"
-#include "slack/feature/picture.h"
+#include "slack/workspace/feature/picture.h"
 
 namespace node {
 

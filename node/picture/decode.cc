@@ -4,8 +4,8 @@
 #include <tuple>
 
 #include "node/picture/heif/heif_library.h"
-#include "slack/feature/picture.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
+#include "slack/workspace/feature/picture.h"
 
 namespace node {
 namespace {

@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "node/picture/address.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 
 namespace node {
 namespace {

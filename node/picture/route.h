@@ -5,7 +5,7 @@
 
 #include "crdt/base/result.h"
 #include "node/picture/options.h"
-#include "slack/feature/picture.h"
+#include "slack/workspace/feature/picture.h"
 
 namespace node {
 

@@ -9,7 +9,7 @@
 
 #include "crdt/base/check.h"
 #include "node/picture/decode.h"
-#include "slack/feature/picture.h"
+#include "slack/workspace/feature/picture.h"
 
 namespace node {
 namespace {

@@ -12,7 +12,7 @@
 #include "node/net/tcp.h"
 #include "node/picture/memory_file.h"
 #include "node/process/child_process.h"
-#include "slack/feature/picture.h"
+#include "slack/workspace/feature/picture.h"
 
 namespace node {
 

@@ -9,7 +9,7 @@
 #include "node/replica/slack_calls.h"
 #include "node/state/retention.h"
 #include "node/web/routes.h"
-#include "slack/json/exact_json.h"
+#include "slack/base/json/exact_json.h"
 
 namespace node {
 namespace {

@@ -7,7 +7,7 @@
 #include "node/core/sender_token.h"
 #include "node/web/routes.h"
 #include "slack/features.h"
-#include "slack/inbound/http.h"
+#include "slack/workspace/inbound/http.h"
 
 namespace node {
 namespace {

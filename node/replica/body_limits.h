@@ -10,7 +10,7 @@
 #include "node/core/admin_token.h"
 #include "node/core/body_limit.h"
 #include "node/core/event.h"
-#include "slack/feature/route.h"
+#include "slack/runtime/feature/route.h"
 
 namespace node {
 

@@ -11,9 +11,9 @@
 #include "gossip/crypto/noise_keys.h"
 #include "gossip/crypto/secret_fingerprint.h"
 #include "node/state/records.h"
-#include "slack/feature/timeline_key.h"
-#include "slack/incident/model/timeline.h"
-#include "slack/incident/vocabulary/channel_key.h"
+#include "slack/domain/incident/model/timeline.h"
+#include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/runtime/feature/timeline_key.h"
 
 namespace node {
 

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "node/replica/slack_calls.h"
-#include "slack/feature/token_store.h"
+#include "slack/workspace/feature/token_store.h"
 
 namespace node {
 

@@ -10,7 +10,7 @@
 #include "node/replica/core.h"
 #include "node/replica/feature_calls.h"
 #include "node/replica/log_follower.h"
-#include "slack/feature/slack_feature.h"
+#include "slack/workspace/feature/slack_feature.h"
 
 namespace node {
 

@@ -5,7 +5,7 @@
 
 #include "node/audit/writer.h"
 #include "node/core/body_limit.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 
 namespace node {
 

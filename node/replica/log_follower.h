@@ -9,7 +9,7 @@
 
 #include "crdt/repository/cursor_table.h"
 #include "crdt/repository/read_view.h"
-#include "slack/feature/feature.h"
+#include "slack/runtime/feature/feature.h"
 
 namespace node {
 

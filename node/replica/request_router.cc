@@ -7,8 +7,8 @@
 #include "crdt/repository/keyspace.h"
 #include "crdt/types/idempotency.h"
 #include "node/state/records.h"
-#include "slack/outbound/reply.h"
-#include "slack/outbound/reply_phrases.h"
+#include "slack/base/markup/reply_phrases.h"
+#include "slack/workspace/outbound/reply.h"
 
 namespace node {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "slack/json/json_reader.h"
-#include "slack/work/backoff.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/runtime/work/backoff.h"
 
 namespace node {
 namespace {

@@ -13,9 +13,9 @@
 #include <utility>
 
 #include "node/replica/core.h"
-#include "slack/feature/slack_services.h"
-#include "slack/outbound/rate_budget.h"
-#include "slack/outbound/web_api.h"
+#include "slack/workspace/feature/slack_services.h"
+#include "slack/workspace/outbound/rate_budget.h"
+#include "slack/workspace/outbound/web_api.h"
 
 namespace node {
 

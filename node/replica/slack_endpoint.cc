@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "slack/inbound/socket_mode.h"
+#include "slack/workspace/inbound/socket_mode.h"
 
 namespace node {
 

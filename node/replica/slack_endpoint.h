@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "node/replica/request_router.h"
-#include "slack/inbound/http.h"
+#include "slack/workspace/inbound/http.h"
 
 namespace node {
 

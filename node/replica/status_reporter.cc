@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "node/state/token_check.h"
-#include "slack/incident/model/tasks.h"
-#include "slack/incident/vocabulary/channel_key.h"
+#include "slack/domain/incident/model/tasks.h"
+#include "slack/domain/incident/vocabulary/channel_key.h"
 
 namespace node {
 namespace {

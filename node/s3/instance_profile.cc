@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "slack/json/json_reader.h"
-#include "slack/text/ascii.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 
 namespace node {
 namespace {

@@ -9,9 +9,9 @@
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/parse_integer.h"
-#include "slack/text/ascii.h"
-#include "slack/text/form.h"
-#include "slack/text/sha256.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/form.h"
+#include "slack/base/text/sha256.h"
 
 namespace node {
 namespace {

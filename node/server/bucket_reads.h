@@ -2,7 +2,7 @@
 #pragma once
 
 #include "node/s3/client.h"
-#include "slack/feature/http_call.h"
+#include "slack/runtime/feature/http_call.h"
 
 namespace node {
 

@@ -9,7 +9,7 @@
 #include <boost/asio/thread_pool.hpp>
 
 #include "node/net/tls_trust.h"
-#include "slack/feature/http_call.h"
+#include "slack/runtime/feature/http_call.h"
 
 namespace node {
 

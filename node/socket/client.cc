@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "slack/json/json_writer.h"
-#include "slack/outbound/reply_phrases.h"
+#include "slack/base/json/json_writer.h"
+#include "slack/base/markup/reply_phrases.h"
 
 namespace node {
 namespace {

@@ -20,7 +20,7 @@
 #include "node/net/slack_client.h"
 #include "node/socket/state.h"
 #include "node/socket/web_socket.h"
-#include "slack/inbound/socket_mode.h"
+#include "slack/workspace/inbound/socket_mode.h"
 
 namespace node {
 

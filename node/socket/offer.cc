@@ -2,10 +2,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/ids/slack_id.h"
-#include "slack/inbound/socket_mode.h"
-#include "slack/json/json_reader.h"
-#include "slack/outbound/web_api.h"
+#include "slack/base/ids/slack_id.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/workspace/inbound/socket_mode.h"
+#include "slack/workspace/outbound/web_api.h"
 
 namespace node {
 

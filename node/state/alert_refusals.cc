@@ -3,9 +3,9 @@
 #include <nlohmann/json.hpp>
 
 #include "node/core/sender_token.h"
-#include "slack/feature/route.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/utf8.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/utf8.h"
+#include "slack/runtime/feature/route.h"
 
 namespace node {
 namespace {

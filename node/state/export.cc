@@ -10,8 +10,8 @@
 #include "crdt/base/parse_integer.h"
 #include "crdt/codec/codec.h"
 #include "crdt/repository/keyspace.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/utf8.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/utf8.h"
 
 namespace node {
 namespace {

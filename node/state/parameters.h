@@ -7,8 +7,8 @@
 #include <string_view>
 
 #include "crdt/base/result.h"
-#include "slack/text/comma_list.h"
-#include "slack/text/form.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/base/text/form.h"
 
 namespace node {
 

@@ -26,7 +26,7 @@
 #include "crdt/document/record.h"
 #include "crdt/repository/read_view.h"
 #include "crdt/repository/retention_cutoff.h"
-#include "slack/feature/timeline_key.h"
+#include "slack/runtime/feature/timeline_key.h"
 
 namespace node {
 

@@ -1,5 +1,5 @@
 #include "node/state/retention.h"
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
 
 namespace node {
 

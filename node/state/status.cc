@@ -3,7 +3,7 @@
 #include "crdt/base/bytes.h"
 #include "node/core/version.h"
 #include "node/state/retention.h"
-#include "slack/json/json_writer.h"
+#include "slack/base/json/json_writer.h"
 
 namespace node {
 namespace {

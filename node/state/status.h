@@ -13,7 +13,7 @@
 #include "crdt/repository/repository.h"
 #include "gossip/peer/peer.h"
 #include "node/core/event.h"
-#include "slack/feature/backlog.h"
+#include "slack/runtime/feature/backlog.h"
 
 namespace node {
 

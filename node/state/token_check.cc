@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "slack/feature/token_store.h"
-#include "slack/feature/vault.h"
+#include "slack/workspace/feature/token_store.h"
+#include "slack/workspace/feature/vault.h"
 
 namespace node {
 namespace {

@@ -14,7 +14,7 @@
 
 #include "crdt/base/result.h"
 #include "gossip/peer/peer.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
 
 namespace node {
 

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "crdt/base/instant.h"
-#include "slack/feature/sample.h"
+#include "slack/runtime/feature/sample.h"
 
 namespace node {
 

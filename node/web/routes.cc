@@ -9,7 +9,7 @@
 #include "node/findings/status.h"
 #include "node/web/embedded.h"
 #include "node/web/sessions.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node {
 namespace {

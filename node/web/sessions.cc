@@ -6,11 +6,11 @@
 
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
-#include "slack/feature/route.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/calendar.h"
 #include "slack/features.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/ascii.h"
-#include "slack/text/calendar.h"
+#include "slack/runtime/feature/route.h"
 
 namespace node {
 namespace {

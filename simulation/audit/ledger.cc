@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "crdt/repository/repository.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace simulation {
 namespace {

@@ -12,7 +12,7 @@
 #include "simulation/cluster/store_view.h"
 #include "simulation/core/node_clock.h"
 #include "simulation/disk/forwarding_store.h"
-#include "slack/feature/timeline_key.h"
+#include "slack/runtime/feature/timeline_key.h"
 
 namespace simulation {
 namespace {

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "crdt/repository/repository.h"
+#include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/model/tasks.h"
 #include "slack/fake/workspace.h"
-#include "slack/incident/model/incident.h"
-#include "slack/incident/model/tasks.h"
-#include "slack/incident/view/board.h"
+#include "slack/workspace/view/board.h"
 
 namespace simulation {
 namespace {

@@ -12,8 +12,8 @@
 
 #include "simulation/cluster/affected_documents.h"
 #include "simulation/plan/plan.h"
+#include "slack/domain/incident/model/click.h"
 #include "slack/fake/workspace.h"
-#include "slack/incident/model/click.h"
 
 namespace simulation {
 

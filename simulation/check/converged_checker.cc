@@ -5,7 +5,7 @@
 #include "simulation/check/requested_writes.h"
 #include "simulation/check/task_paths.h"
 #include "simulation/plan/incidents.h"
-#include "slack/incident/model/tasks.h"
+#include "slack/domain/incident/model/tasks.h"
 
 namespace simulation {
 

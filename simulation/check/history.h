@@ -17,7 +17,7 @@
 #include "crdt/base/request_id.h"
 #include "crdt/document/dot.h"
 #include "simulation/plan/plan.h"
-#include "slack/incident/model/timeline.h"
+#include "slack/domain/incident/model/timeline.h"
 
 namespace simulation {
 

@@ -16,7 +16,7 @@
 #include "simulation/cluster/affected_documents.h"
 #include "simulation/cluster/store_view.h"
 #include "simulation/plan/plan.h"
-#include "slack/incident/model/tasks.h"
+#include "slack/domain/incident/model/tasks.h"
 
 namespace simulation {
 

@@ -7,10 +7,10 @@
 #include "simulation/check/requested_writes.h"
 #include "simulation/check/task_paths.h"
 #include "simulation/plan/incidents.h"
+#include "slack/domain/incident/grammar/grammar.h"
+#include "slack/domain/incident/model/tasks.h"
+#include "slack/domain/incident/vocabulary/status_set.h"
 #include "slack/fake/workspace.h"
-#include "slack/incident/grammar/grammar.h"
-#include "slack/incident/model/tasks.h"
-#include "slack/incident/vocabulary/status_set.h"
 
 namespace simulation {
 namespace {

@@ -38,8 +38,8 @@
 #include "simulation/core/coverage.h"
 #include "simulation/core/failure.h"
 #include "simulation/plan/plan.h"
+#include "slack/domain/incident/model/click.h"
 #include "slack/fake/reply_facts.h"
-#include "slack/incident/model/click.h"
 
 namespace simulation {
 

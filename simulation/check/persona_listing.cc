@@ -2,8 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "slack/base/json/json_reader.h"
 #include "slack/fake/picture.h"
-#include "slack/json/json_reader.h"
 
 namespace simulation {
 

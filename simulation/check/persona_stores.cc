@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "slack/feature/token_store.h"
-#include "slack/persona/model/picture_document.h"
-#include "slack/persona/model/user.h"
+#include "slack/workspace/feature/token_store.h"
+#include "slack/workspace/persona/model/picture_document.h"
+#include "slack/workspace/persona/model/user.h"
 
 namespace simulation {
 namespace {

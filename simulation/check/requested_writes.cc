@@ -1,9 +1,9 @@
 #include "simulation/check/requested_writes.h"
 
+#include "slack/domain/incident/grammar/grammar.h"
+#include "slack/domain/incident/model/tasks.h"
+#include "slack/domain/incident/vocabulary/status_set.h"
 #include "slack/fake/workspace.h"
-#include "slack/incident/grammar/grammar.h"
-#include "slack/incident/model/tasks.h"
-#include "slack/incident/vocabulary/status_set.h"
 
 namespace simulation {
 namespace {

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "simulation/core/node_clock.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/fake/picture.h"
-#include "slack/json/json_reader.h"
 
 namespace simulation {
 namespace {

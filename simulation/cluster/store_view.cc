@@ -11,13 +11,13 @@
 #include "crdt/repository/keyspace.h"
 #include "crdt/repository/repository.h"
 #include "node/state/records.h"
-#include "slack/feature/field_write.h"
-#include "slack/feature/timeline_key.h"
-#include "slack/incident/grammar/grammar.h"
-#include "slack/incident/model/events.h"
-#include "slack/incident/model/tasks.h"
-#include "slack/incident/vocabulary/channel_key.h"
-#include "slack/incident/vocabulary/status_set.h"
+#include "slack/domain/incident/grammar/grammar.h"
+#include "slack/domain/incident/model/events.h"
+#include "slack/domain/incident/model/tasks.h"
+#include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/domain/incident/vocabulary/status_set.h"
+#include "slack/runtime/feature/field_write.h"
+#include "slack/runtime/feature/timeline_key.h"
 
 namespace simulation {
 namespace {

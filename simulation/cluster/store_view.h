@@ -14,7 +14,7 @@
 #include "crdt/document/version_vector.h"
 #include "crdt/repository/log_row.h"
 #include "node/core/store.h"
-#include "slack/incident/model/timeline.h"
+#include "slack/domain/incident/model/timeline.h"
 
 namespace simulation {
 

@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
 
 namespace simulation {
 namespace {

@@ -4,9 +4,9 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
-#include "slack/persona/follow/source.h"
-#include "slack/persona/model/user.h"
-#include "slack/text/sha256.h"
+#include "slack/base/text/sha256.h"
+#include "slack/workspace/persona/follow/source.h"
+#include "slack/workspace/persona/model/user.h"
 
 namespace simulation {
 namespace {

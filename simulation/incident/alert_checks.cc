@@ -6,13 +6,13 @@
 #include "crdt/base/parse_integer.h"
 #include "crdt/repository/repository.h"
 #include "simulation/core/node_clock.h"
-#include "slack/alerts/recorder.h"
-#include "slack/feature/timeline_key.h"
-#include "slack/incident/model/history.h"
-#include "slack/incident/model/incident.h"
-#include "slack/incident/model/seen_flags.h"
-#include "slack/incident/model/tasks.h"
-#include "slack/incident/vocabulary/alert_source.h"
+#include "slack/domain/incident/model/history.h"
+#include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/model/seen_flags.h"
+#include "slack/domain/incident/model/tasks.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
+#include "slack/features/alerts/recorder.h"
+#include "slack/runtime/feature/timeline_key.h"
 
 namespace simulation {
 namespace {

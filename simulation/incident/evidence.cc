@@ -5,9 +5,9 @@
 #include <tuple>
 
 #include "crdt/repository/repository.h"
-#include "slack/feature/timeline_key.h"
-#include "slack/incident/model/incident.h"
-#include "slack/incident/vocabulary/channel_key.h"
+#include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/runtime/feature/timeline_key.h"
 
 namespace simulation {
 

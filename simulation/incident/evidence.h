@@ -12,9 +12,9 @@
 #include "crdt/document/document.h"
 #include "node/core/store.h"
 #include "simulation/plan/plan.h"
+#include "slack/domain/incident/model/history.h"
+#include "slack/domain/incident/model/incident.h"
 #include "slack/fake/channels/channels.h"
-#include "slack/incident/model/history.h"
-#include "slack/incident/model/incident.h"
 
 namespace simulation {
 

@@ -7,14 +7,14 @@
 #include "simulation/check/boards.h"
 #include "simulation/incident/notice_tally.h"
 #include "simulation/plan/incidents.h"
-#include "slack/chat/notify/notice_phrases.h"
-#include "slack/feature/field_write.h"
-#include "slack/incident/model/incident.h"
-#include "slack/incident/model/messages.h"
-#include "slack/incident/model/tasks.h"
-#include "slack/incident/view/task_lines.h"
-#include "slack/incident/vocabulary/severity.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
+#include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/model/messages.h"
+#include "slack/domain/incident/model/tasks.h"
+#include "slack/domain/incident/render/task_lines.h"
+#include "slack/domain/incident/vocabulary/severity.h"
+#include "slack/runtime/feature/field_write.h"
+#include "slack/workspace/chat/notify/notice_phrases.h"
 
 namespace simulation {
 namespace {

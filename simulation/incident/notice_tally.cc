@@ -7,9 +7,9 @@
 
 #include "simulation/check/boards.h"
 #include "simulation/plan/incidents.h"
-#include "slack/chat/notify/notice_phrases.h"
-#include "slack/incident/model/postmortem_parts.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/domain/incident/model/postmortem_parts.h"
+#include "slack/workspace/chat/notify/notice_phrases.h"
 
 namespace simulation {
 namespace {

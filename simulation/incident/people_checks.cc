@@ -4,9 +4,9 @@
 #include <set>
 #include <string>
 
-#include "slack/incident/model/audience.h"
-#include "slack/outbound/web_api.h"
-#include "slack/users/people.h"
+#include "slack/domain/incident/model/audience.h"
+#include "slack/domain/people/people.h"
+#include "slack/workspace/outbound/web_api.h"
 
 namespace simulation {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "simulation/incident/notice_tally.h"
 #include "simulation/plan/incidents.h"
-#include "slack/incident/model/postmortem_parts.h"
+#include "slack/domain/incident/model/postmortem_parts.h"
 
 namespace simulation {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "simulation/incident/notice_tally.h"
-#include "slack/incident/view/moments.h"
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
+#include "slack/domain/incident/render/moments.h"
 
 namespace simulation {
 namespace {

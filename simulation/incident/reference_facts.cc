@@ -7,12 +7,12 @@
 
 #include "crdt/repository/repository.h"
 #include "node/state/records.h"
-#include "slack/feature/timeline_key.h"
-#include "slack/incident/model/incident.h"
-#include "slack/incident/model/legacy.h"
-#include "slack/incident/model/tasks.h"
-#include "slack/incident/settings/store.h"
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
+#include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/model/legacy.h"
+#include "slack/domain/incident/model/tasks.h"
+#include "slack/domain/incident/settings/store.h"
+#include "slack/runtime/feature/timeline_key.h"
 
 namespace simulation {
 namespace {

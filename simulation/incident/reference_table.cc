@@ -5,9 +5,9 @@
 #include <numeric>
 #include <set>
 
-#include "slack/json/json_reader.h"
-#include "slack/text/ascii.h"
-#include "slack/text/calendar.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/calendar.h"
 
 namespace simulation {
 namespace {

@@ -2,10 +2,10 @@
 
 #include <nlohmann/json.hpp>
 
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/form.h"
 #include "slack/fake/web_api.h"
-#include "slack/inbound/events.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/form.h"
+#include "slack/workspace/inbound/events.h"
 
 namespace simulation {
 

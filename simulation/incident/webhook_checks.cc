@@ -8,12 +8,12 @@
 #include <utility>
 
 #include "simulation/plan/webhooks.h"
-#include "slack/feature/packed.h"
-#include "slack/feature/timeline_key.h"
-#include "slack/incident/model/events.h"
-#include "slack/incident/model/incident.h"
-#include "slack/webhooks/ledger.h"
-#include "slack/work/ledger.h"
+#include "slack/domain/incident/model/events.h"
+#include "slack/domain/incident/model/incident.h"
+#include "slack/features/webhooks/ledger.h"
+#include "slack/runtime/feature/packed.h"
+#include "slack/runtime/feature/timeline_key.h"
+#include "slack/runtime/work/ledger.h"
 
 namespace simulation {
 namespace {

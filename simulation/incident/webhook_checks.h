@@ -23,7 +23,7 @@
 #include "simulation/core/coverage.h"
 #include "simulation/core/failure.h"
 #include "simulation/plan/plan.h"
-#include "slack/webhooks/settings.h"
+#include "slack/features/webhooks/settings.h"
 
 namespace simulation {
 

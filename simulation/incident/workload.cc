@@ -8,11 +8,11 @@
 #include "simulation/incident/notice_tally.h"
 #include "simulation/incident/slack_requests.h"
 #include "simulation/plan/incidents.h"
-#include "slack/chat/front/new_channel.h"
-#include "slack/feature/timeline_key.h"
-#include "slack/incident/model/notice_record.h"
-#include "slack/json/json_reader.h"
-#include "slack/users/people.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/domain/incident/model/notice_record.h"
+#include "slack/domain/people/people.h"
+#include "slack/runtime/feature/timeline_key.h"
+#include "slack/workspace/chat/front/new_channel.h"
 
 namespace simulation {
 namespace {

@@ -1,7 +1,7 @@
 #include "simulation/paging/requests.h"
 
 #include "simulation/plan/paging.h"
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
 
 namespace simulation {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "simulation/paging/requests.h"
 #include "simulation/plan/paging.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace simulation {
 namespace {

@@ -6,12 +6,12 @@
 #include "crdt/document/path.h"
 #include "crdt/repository/repository.h"
 #include "simulation/plan/paging.h"
-#include "slack/alerts/events/receive.h"
-#include "slack/alerts/heartbeats/heartbeat.h"
-#include "slack/feature/packed.h"
-#include "slack/feature/timeline_key.h"
-#include "slack/incident/model/history.h"
-#include "slack/incident/model/incident.h"
+#include "slack/domain/incident/model/history.h"
+#include "slack/domain/incident/model/incident.h"
+#include "slack/features/alerts/events/receive.h"
+#include "slack/features/alerts/heartbeats/heartbeat.h"
+#include "slack/runtime/feature/packed.h"
+#include "slack/runtime/feature/timeline_key.h"
 
 namespace simulation {
 namespace {

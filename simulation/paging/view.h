@@ -9,8 +9,8 @@
 
 #include "node/core/store.h"
 #include "simulation/plan/plan.h"
-#include "slack/incident/model/pages.h"
-#include "slack/oncall/maintenance.h"
+#include "slack/domain/incident/model/pages.h"
+#include "slack/domain/oncall/maintenance.h"
 
 namespace simulation {
 

@@ -6,10 +6,10 @@
 #include "gossip/roster/entry.h"
 #include "simulation/core/random_stream.h"
 #include "simulation/plan/webhooks.h"
+#include "slack/domain/oncall/provider_settings.h"
 #include "slack/fake/core/setup.h"
-#include "slack/oncall/provider_settings.h"
-#include "slack/persona/model/settings.h"
-#include "slack/webhooks/settings.h"
+#include "slack/features/webhooks/settings.h"
+#include "slack/workspace/persona/model/settings.h"
 
 namespace simulation {
 namespace {

@@ -25,8 +25,8 @@
 #include "simulation/plan/paging.h"
 #include "simulation/plan/personas.h"
 #include "simulation/plan/plan.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/fake/workspace.h"
-#include "slack/json/json_reader.h"
 
 namespace simulation {
 namespace {

@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "simulation/plan/options.h"
-#include "slack/feature/settings.h"
-#include "slack/webhooks/settings.h"
+#include "slack/features/webhooks/settings.h"
+#include "slack/runtime/feature/settings.h"
 
 namespace simulation {
 

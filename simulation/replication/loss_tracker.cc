@@ -7,8 +7,8 @@
 #include "crdt/base/byte_io.h"
 #include "crdt/repository/keyspace.h"
 #include "crdt/repository/repository.h"
-#include "slack/feature/timeline_key.h"
-#include "slack/incident/model/events.h"
+#include "slack/domain/incident/model/events.h"
+#include "slack/runtime/feature/timeline_key.h"
 
 namespace simulation {
 namespace {

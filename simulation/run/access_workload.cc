@@ -6,8 +6,8 @@
 
 #include "simulation/core/node_clock.h"
 #include "simulation/incident/slack_requests.h"
-#include "slack/chat/notify/channel_sweep.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/workspace/chat/notify/channel_sweep.h"
 
 namespace simulation {
 namespace {

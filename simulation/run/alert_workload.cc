@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <exception>
 
-#include "slack/json/json_reader.h"
-#include "slack/text/calendar.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/calendar.h"
 
 namespace simulation {
 namespace {

@@ -3,7 +3,7 @@
 #include <memory>
 
 #include "simulation/check/persona_listing.h"
-#include "slack/feature/outcome.h"
+#include "slack/workspace/feature/outcome.h"
 
 namespace simulation {
 

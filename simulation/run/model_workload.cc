@@ -11,8 +11,8 @@
 #include "simulation/check/equality.h"
 #include "simulation/incident/reference_table.h"
 #include "simulation/plan/models.h"
-#include "slack/json/json_reader.h"
-#include "slack/models/rows.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/features/models/rows.h"
 
 namespace simulation {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "simulation/paging/requests.h"
 #include "simulation/plan/paging.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/calendar.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/calendar.h"
 
 namespace simulation {
 namespace {

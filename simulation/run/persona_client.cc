@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "simulation/check/persona_listing.h"
-#include "slack/json/json_reader.h"
-#include "slack/persona/front/self_service.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/workspace/persona/front/self_service.h"
 
 namespace simulation {
 namespace {

@@ -4,9 +4,9 @@
 
 #include "simulation/check/persona_stores.h"
 #include "simulation/plan/personas.h"
-#include "slack/json/json_reader.h"
-#include "slack/persona/model/picture_document.h"
-#include "slack/text/sha256.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/sha256.h"
+#include "slack/workspace/persona/model/picture_document.h"
 
 namespace simulation {
 

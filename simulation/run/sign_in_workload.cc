@@ -3,7 +3,7 @@
 #include <memory>
 #include <set>
 
-#include "slack/feature/sign_in.h"
+#include "slack/runtime/feature/sign_in.h"
 
 namespace simulation {
 

@@ -6,9 +6,9 @@
 #include "simulation/check/boards.h"
 #include "simulation/check/bounds.h"
 #include "simulation/cluster/store_view.h"
-#include "slack/inbound/request.h"
-#include "slack/incident/model/click.h"
-#include "slack/outbound/rate_budget.h"
+#include "slack/domain/incident/model/click.h"
+#include "slack/workspace/inbound/request.h"
+#include "slack/workspace/outbound/rate_budget.h"
 
 namespace simulation {
 namespace {

@@ -1,7 +1,7 @@
 #include "slack/fake/bucket.h"
 
+#include "slack/base/text/sha256.h"
 #include "slack/fake/picture.h"
-#include "slack/text/sha256.h"
 
 namespace slack::fake {
 namespace {

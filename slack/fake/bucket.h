@@ -5,8 +5,8 @@
 #include <map>
 #include <string>
 
-#include "slack/feature/http_call.h"
-#include "slack/feature/picture.h"
+#include "slack/runtime/feature/http_call.h"
+#include "slack/workspace/feature/picture.h"
 
 namespace slack::fake {
 

@@ -9,8 +9,8 @@
 
 #include "crdt/repository/keyspace.h"
 #include "crdt/types/idempotency.h"
-#include "slack/chat/feature.h"
 #include "slack/fake/context.h"
+#include "slack/workspace/chat/feature.h"
 
 namespace slack::fake {
 

@@ -5,11 +5,11 @@
 #include <utility>
 
 #include "crdt/base/check.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/form.h"
+#include "slack/base/text/utf8.h"
 #include "slack/fake/core/wire.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/ascii.h"
-#include "slack/text/form.h"
-#include "slack/text/utf8.h"
 
 namespace slack::fake {
 namespace {

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "slack/feature/slack_services.h"
+#include "slack/workspace/feature/slack_services.h"
 
 namespace slack::fake {
 

@@ -1,7 +1,7 @@
 #include "slack/fake/multipart.h"
 
+#include "slack/base/text/ascii.h"
 #include "slack/fake/core/wire.h"
-#include "slack/text/ascii.h"
 
 namespace slack::fake {
 namespace {

@@ -6,9 +6,9 @@
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/hash64.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/form.h"
 #include "slack/fake/core/wire.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/form.h"
 
 namespace slack::fake {
 namespace {

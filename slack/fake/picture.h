@@ -6,7 +6,7 @@
 
 #include "crdt/base/instant.h"
 #include "slack/fake/web_api.h"
-#include "slack/feature/picture.h"
+#include "slack/workspace/feature/picture.h"
 
 namespace slack::fake {
 

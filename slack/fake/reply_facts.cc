@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "slack/outbound/reply_phrases.h"
+#include "slack/base/markup/reply_phrases.h"
 
 namespace slack::fake {
 namespace {

@@ -5,10 +5,10 @@
 #include <set>
 #include <string>
 
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/utf8.h"
 #include "slack/fake/core/wire.h"
-#include "slack/json/json_reader.h"
-#include "slack/outbound/block_limits.h"
-#include "slack/text/utf8.h"
+#include "slack/workspace/outbound/block_limits.h"
 
 namespace slack::fake {
 namespace {

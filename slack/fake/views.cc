@@ -4,9 +4,9 @@
 #include <set>
 #include <utility>
 
+#include "slack/base/json/json_reader.h"
 #include "slack/fake/core/wire.h"
 #include "slack/fake/view_limits.h"
-#include "slack/json/json_reader.h"
 
 namespace slack::fake {
 namespace {

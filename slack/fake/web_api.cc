@@ -3,13 +3,13 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/form.h"
+#include "slack/base/text/media_type.h"
+#include "slack/base/text/utf8.h"
 #include "slack/fake/core/wire.h"
 #include "slack/fake/multipart.h"
-#include "slack/json/json_reader.h"
-#include "slack/outbound/api_body.h"
-#include "slack/text/form.h"
-#include "slack/text/media_type.h"
-#include "slack/text/utf8.h"
+#include "slack/workspace/outbound/api_body.h"
 
 namespace slack::fake {
 namespace {

@@ -4,9 +4,9 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "slack/inbound/request.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/form.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/form.h"
+#include "slack/workspace/inbound/request.h"
 
 namespace slack::fake {
 namespace {

@@ -16,7 +16,7 @@
 #include "crdt/base/instant.h"
 #include "crdt/base/request_id.h"
 #include "slack/fake/reply_facts.h"
-#include "slack/inbound/signature.h"
+#include "slack/workspace/inbound/signature.h"
 
 namespace slack::fake {
 

@@ -3,8 +3,8 @@
 #include "crdt/document/edit.h"
 #include "crdt/types/idempotency.h"
 #include "node/bench/load/chat_replica.h"
-#include "slack/incident/change/purge.h"
-#include "slack/incident/model/tasks.h"
+#include "slack/domain/incident/change/purge.h"
+#include "slack/domain/incident/model/tasks.h"
 #include "tests/bench/stopwatch.h"
 
 namespace {

@@ -19,7 +19,7 @@
 #include "node/net/http_parser.h"
 #include "node/os/clock.h"
 #include "node/os/entropy.h"
-#include "slack/inbound/request.h"
+#include "slack/workspace/inbound/request.h"
 #include "tests/bench/stopwatch.h"
 
 namespace {

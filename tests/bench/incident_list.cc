@@ -15,7 +15,7 @@
 #include "node/bench/load/system.h"
 #include "node/demo/prompt/slack.h"
 #include "node/os/clock.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 #include "tests/bench/arguments.h"
 #include "tests/bench/stopwatch.h"
 #include "tests/bench/store_writer.h"

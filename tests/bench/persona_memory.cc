@@ -13,8 +13,8 @@
 
 #include "node/bench/load/system.h"
 #include "node/demo/harness/persona_admin.h"
-#include "slack/persona/input/fields.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
+#include "slack/workspace/persona/input/fields.h"
 #include "tests/bench/arguments.h"
 #include "tests/bench/stopwatch.h"
 #include "tests/cluster/persona/driver.h"

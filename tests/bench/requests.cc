@@ -15,8 +15,8 @@
 #include "node/os/clock.h"
 #include "node/os/entropy.h"
 #include "node/replica/replica.h"
-#include "slack/inbound/http.h"
-#include "slack/inbound/request.h"
+#include "slack/workspace/inbound/http.h"
+#include "slack/workspace/inbound/request.h"
 #include "tests/bench/stopwatch.h"
 
 namespace {

@@ -8,8 +8,8 @@
 #include "node/disk/lmdb_store.h"
 #include "node/engine/write_behind.h"
 #include "node/state/records.h"
+#include "slack/domain/incident/model/events.h"
 #include "slack/fake/chat_host.h"
-#include "slack/incident/model/events.h"
 
 namespace bench {
 

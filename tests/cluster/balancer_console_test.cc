@@ -4,7 +4,7 @@
 
 #include "node/demo/harness/loopback_port.h"
 #include "node/os/text_file.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 #include "tests/cluster/balancer.h"
 #include "tests/cluster/cluster.h"
 #include "tests/support/places.h"

@@ -13,8 +13,8 @@
 #include <mutex>
 #include <thread>
 
-#include "slack/inbound/signature.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
+#include "slack/workspace/inbound/signature.h"
 #include "tests/cluster/cluster.h"
 #include "tests/support/loopback_server.h"
 #include "tests/support/places.h"

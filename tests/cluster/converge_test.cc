@@ -7,7 +7,7 @@
 #include <cstdio>
 #include <thread>
 
-#include "slack/outbound/reply_phrases.h"
+#include "slack/base/markup/reply_phrases.h"
 #include "tests/cluster/cluster.h"
 
 namespace {

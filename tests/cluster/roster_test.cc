@@ -8,7 +8,7 @@
 
 #include "node/config/config.h"
 #include "node/os/text_file.h"
-#include "slack/users/oidc_settings.h"
+#include "slack/domain/people/oidc_settings.h"
 #include "tests/cluster/roster_cluster.h"
 
 namespace {

@@ -7,9 +7,8 @@ option(MUSTER_LARGE_UNITS "compile most targets as one file, instead of one file
 # That keeps two cores busy. No unit may span two of the units in lint.cmake, because file-local
 # names are unique only within those.
 set(large_unit_patterns
-    slack/incident "slack/(chat|api|models)" "slack/(persona|install)" node/cli "simulation/(run|incident|report|cli)" tests/node/replica
-    tests/simulation/maelstrom
-    "slack/(alerts|paging|work)")
+    slack/domain slack/features slack/workspace "slack/workspace/(chat|view)" node/cli
+    "simulation/(run|incident|report|cli)" tests/node/replica tests/simulation/maelstrom)
 
 # Unlike batches of a fixed size, these units do not change when a file is added to another one, so
 # ccache keeps its results.

@@ -5,7 +5,7 @@
 #include "node/audit/query.h"
 #include "node/audit/text.h"
 #include "node/core/display_text.h"
-#include "slack/json/exact_json.h"
+#include "slack/base/json/exact_json.h"
 #include "tests/fuzz/target.h"
 
 namespace {

@@ -1,8 +1,8 @@
 // Bodies and credentials of alert senders, and rules, mappings, heartbeats and windows.
 #include "node/core/sender_token.h"
-#include "slack/alerts/rules.h"
+#include "slack/features/alerts/rules.h"
 #include "tests/fuzz/target.h"
-#include "tests/slack/alerts/event_laws.h"
+#include "tests/slack/features/alerts/event_laws.h"
 
 namespace {
 

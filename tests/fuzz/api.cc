@@ -1,7 +1,7 @@
 // Requests to the HTTP API: a method, a target, a cookie and a body, separated by line feeds.
 #include <nlohmann/json.hpp>
 
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 #include "tests/fuzz/target.h"
 #include "tests/support/admin_tokens.h"
 #include "tests/support/replica_cluster.h"

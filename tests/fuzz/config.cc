@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 
 #include "node/config/config.h"
-#include "slack/json/json_file.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_file.h"
+#include "slack/base/json/json_reader.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(config) {

@@ -6,10 +6,10 @@
 
 #include "node/cli/setup/credentials.h"
 #include "node/config/member_secrets.h"
-#include "slack/feature/web_page.h"
-#include "slack/json/json_reader.h"
-#include "slack/sign_on/oidc.h"
-#include "slack/text/base64.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/base64.h"
+#include "slack/features/sign_on/oidc.h"
+#include "slack/runtime/feature/web_page.h"
 #include "tests/fuzz/target.h"
 
 namespace {

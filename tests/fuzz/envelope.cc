@@ -1,9 +1,9 @@
 // A Socket Mode message, down to its request and its acknowledgement, and a message's text.
 #include <nlohmann/json.hpp>
 
-#include "slack/inbound/message_text.h"
-#include "slack/inbound/socket_mode.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/workspace/inbound/message_text.h"
+#include "slack/workspace/inbound/socket_mode.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(envelope) {

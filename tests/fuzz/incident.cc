@@ -1,10 +1,10 @@
 // Incident settings, button values, modal input and event records.
 #include <nlohmann/json.hpp>
 
-#include "slack/incident/change/press.h"
-#include "slack/incident/settings/reviews.h"
-#include "slack/incident/view/forms.h"
-#include "slack/incident/view/narrate.h"
+#include "slack/domain/incident/change/press.h"
+#include "slack/domain/incident/render/narrate.h"
+#include "slack/domain/incident/settings/reviews.h"
+#include "slack/workspace/view/forms.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(incident) {

@@ -1,7 +1,7 @@
 // Files for `muster apply`, model definitions and stored shares.
 #include "node/admin/apply_plan.h"
-#include "slack/incident/fold/stats.h"
-#include "slack/json/json_file.h"
+#include "slack/base/json/json_file.h"
+#include "slack/domain/incident/fold/stats.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(models) {

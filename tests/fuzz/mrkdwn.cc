@@ -1,10 +1,10 @@
 // Slack's text format, the markup that is stored, and the Markdown of postmortems.
-#include "slack/outbound/mrkdwn.h"
+#include "slack/base/markup/mrkdwn.h"
 
-#include "slack/outbound/markup.h"
-#include "slack/text/utf8.h"
+#include "slack/base/markup/markup.h"
+#include "slack/base/text/utf8.h"
 #include "tests/fuzz/target.h"
-#include "tests/slack/text/markdown_laws.h"
+#include "tests/slack/base/text/markdown_laws.h"
 
 FUZZ_TARGET(mrkdwn) {
   const std::size_t room = 1 + fuzz::take_byte(bytes);

@@ -4,10 +4,10 @@
 
 #include "crdt/base/duration.h"
 #include "node/os/time_zone.h"
-#include "slack/oncall/policy.h"
-#include "slack/oncall/shifts.h"
-#include "slack/paging/front/calendar_feed.h"
-#include "slack/paging/providers/email.h"
+#include "slack/domain/oncall/policy.h"
+#include "slack/domain/oncall/shifts.h"
+#include "slack/features/paging/front/calendar_feed.h"
+#include "slack/features/paging/providers/email.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(oncall) {

@@ -1,10 +1,10 @@
 // Profiles and modal submissions from Slack, one JSON value per line, down to the stored user.
 #include <nlohmann/json.hpp>
 
-#include "slack/json/json_reader.h"
-#include "slack/persona/front/pair_form.h"
-#include "slack/persona/model/plan.h"
-#include "slack/persona/model/profile.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/workspace/persona/front/pair_form.h"
+#include "slack/workspace/persona/model/plan.h"
+#include "slack/workspace/persona/model/profile.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(persona) {

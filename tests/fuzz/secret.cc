@@ -1,7 +1,7 @@
 // A secret as an operator saved it, including a webhook's.
 #include "node/os/secret_text.h"
 #include "node/os/text_file.h"
-#include "slack/work/webhook_signature.h"
+#include "slack/runtime/work/webhook_signature.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(secret) {

@@ -2,10 +2,10 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/document/document.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/fake/chat_host.h"
-#include "slack/inbound/http.h"
-#include "slack/inbound/request.h"
-#include "slack/json/json_reader.h"
+#include "slack/workspace/inbound/http.h"
+#include "slack/workspace/inbound/request.h"
 #include "tests/fuzz/target.h"
 
 namespace {

@@ -1,12 +1,12 @@
 // users.json and its fields: accepted input is canonical, and errors are safe to show.
-#include "slack/persona/input/users_file.h"
+#include "slack/workspace/persona/input/users_file.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "slack/persona/follow/picture_index.h"
-#include "slack/persona/input/emoji.h"
-#include "slack/text/utf8.h"
+#include "slack/base/text/utf8.h"
+#include "slack/workspace/persona/follow/picture_index.h"
+#include "slack/workspace/persona/input/emoji.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(users_file) {

@@ -5,8 +5,8 @@
 
 #include "crdt/base/check.h"
 #include "node/state/records.h"
-#include "slack/inbound/signature.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
+#include "slack/workspace/inbound/signature.h"
 #include "tests/support/admin_tokens.h"
 #include "tests/support/seed.h"
 #include "tests/support/store_view.h"

@@ -2,7 +2,7 @@
 
 #include "crdt/base/check.h"
 #include "crdt/repository/repository.h"
-#include "slack/incident/model/tasks.h"
+#include "slack/domain/incident/model/tasks.h"
 
 namespace tests {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "crdt/base/parse_integer.h"
 #include "node/os/clock.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 
 namespace node {
 namespace {

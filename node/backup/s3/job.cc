@@ -15,7 +15,7 @@
 #include "node/os/clock.h"
 #include "node/os/entropy.h"
 #include "node/os/text_file.h"
-#include "slack/feature/packed.h"
+#include "slack/runtime/feature/packed.h"
 
 namespace node {
 namespace {

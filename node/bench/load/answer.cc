@@ -4,7 +4,7 @@
 
 #include "crdt/base/check.h"
 #include "crdt/base/parse_integer.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 
 namespace node::bench {
 namespace {

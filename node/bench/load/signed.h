@@ -4,7 +4,7 @@
 // therefore takes two buffers and no formatting. A request needs about 500 bytes.
 //
 // Each signature carries the second in which the request is expected to be sent. A server accepts
-// it for five minutes before and after that time (slack/inbound/signature.h).
+// it for five minutes before and after that time (slack/workspace/inbound/signature.h).
 #pragma once
 
 #include <cstdint>
@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "node/bench/load/workload.h"
-#include "slack/inbound/signature.h"
+#include "slack/workspace/inbound/signature.h"
 
 namespace node::bench {
 

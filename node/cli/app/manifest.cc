@@ -9,10 +9,10 @@
 #include "node/cli/app/parsed_option.h"
 #include "node/config/base_url.h"
 #include "slack/app_manifest.h"
-#include "slack/text/ascii.h"
-#include "slack/text/form.h"
-#include "slack/text/typed_text.h"
-#include "slack/text/utf8.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/form.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/base/text/utf8.h"
 
 namespace node::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include "node/cli/app/forked.h"
 #include "node/cli/app/onboarding.h"
 #include "node/cli/app/parsed_option.h"
-#include "slack/persona/input/emoji.h"
+#include "slack/workspace/persona/input/emoji.h"
 
 namespace node::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include "node/cli/common/command.h"
 #include "node/core/display_text.h"
 #include "node/os/log.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node::cli {
 namespace {

@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include "crdt/base/result.h"
-#include "slack/ids/slack_id.h"
-#include "slack/persona/input/fields.h"
+#include "slack/base/ids/slack_id.h"
+#include "slack/workspace/persona/input/fields.h"
 
 namespace node::cli {
 

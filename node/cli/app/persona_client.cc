@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "crdt/base/parse_integer.h"
-#include "slack/feature/picture.h"
-#include "slack/persona/input/fields.h"
-#include "slack/text/form.h"
-#include "slack/text/sha256.h"
+#include "slack/base/text/form.h"
+#include "slack/base/text/sha256.h"
+#include "slack/workspace/feature/picture.h"
+#include "slack/workspace/persona/input/fields.h"
 
 namespace node::cli {
 

@@ -8,8 +8,8 @@
 #include "node/cli/app/persona_export.h"
 #include "node/cli/common/status_table.h"
 #include "node/os/log.h"
-#include "slack/ids/slack_id.h"
-#include "slack/persona/input/emoji.h"
+#include "slack/base/ids/slack_id.h"
+#include "slack/workspace/persona/input/emoji.h"
 
 namespace node::cli {
 namespace {

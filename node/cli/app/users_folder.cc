@@ -6,8 +6,8 @@
 
 #include "node/cli/app/persona_client.h"
 #include "node/os/named_file.h"
-#include "slack/feature/picture.h"
-#include "slack/persona/input/picture_paths.h"
+#include "slack/workspace/feature/picture.h"
+#include "slack/workspace/persona/input/picture_paths.h"
 
 namespace node::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "crdt/base/result.h"
-#include "slack/persona/input/users_file.h"
+#include "slack/workspace/persona/input/users_file.h"
 
 namespace node::cli {
 

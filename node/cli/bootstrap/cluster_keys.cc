@@ -9,7 +9,7 @@
 #include "crdt/base/bytes.h"
 #include "gossip/crypto/node_signature.h"
 #include "node/net/host_port.h"
-#include "slack/text/typed_text.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node::cli {
 namespace {

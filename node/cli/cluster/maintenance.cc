@@ -7,9 +7,9 @@
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"
 #include "node/findings/fields.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/ascii.h"
-#include "slack/text/typed_text.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node::cli {
 namespace {

@@ -18,7 +18,7 @@
 #include "node/net/host_port.h"
 #include "node/os/entropy.h"
 #include "node/os/text_file.h"
-#include "slack/text/typed_text.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node::cli {
 namespace {

@@ -8,8 +8,8 @@
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/status_table.h"
 #include "node/cli/common/wait_options.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/form.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/form.h"
 
 namespace node::cli {
 namespace {

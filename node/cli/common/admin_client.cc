@@ -9,8 +9,8 @@
 #include "node/config/local_access.h"
 #include "node/net/host_port.h"
 #include "node/os/named_file.h"
-#include "slack/json/exact_json.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/exact_json.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node::cli {
 namespace {

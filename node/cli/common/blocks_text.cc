@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "node/os/log.h"
-#include "slack/text/utf8.h"
+#include "slack/base/text/utf8.h"
 
 namespace node::cli {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "crdt/base/duration.h"
 #include "node/audit/query.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 
 namespace node::cli {
 

@@ -6,9 +6,9 @@
 
 #include "crdt/base/bytes.h"
 #include "node/os/clock.h"
-#include "slack/inbound/request.h"
-#include "slack/inbound/signature.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
+#include "slack/workspace/inbound/request.h"
+#include "slack/workspace/inbound/signature.h"
 
 namespace node::cli {
 namespace {

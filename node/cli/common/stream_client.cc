@@ -9,7 +9,7 @@
 #include "node/admin/streams.h"
 #include "node/cli/common/sse_parser.h"
 #include "node/os/log.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node::cli {
 namespace {

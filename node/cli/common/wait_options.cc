@@ -8,7 +8,7 @@
 #include "node/cli/common/command.h"
 #include "node/os/log.h"
 #include "node/state/write_concern.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
 
 namespace node::cli {
 namespace {

@@ -12,11 +12,11 @@
 #include "node/findings/fields.h"
 #include "node/os/clock.h"
 #include "node/os/named_file.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/ascii.h"
-#include "slack/text/calendar.h"
-#include "slack/text/form.h"
-#include "slack/text/typed_text.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/form.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node::cli {
 namespace {

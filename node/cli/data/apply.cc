@@ -12,8 +12,8 @@
 #include "node/core/display_text.h"
 #include "node/os/log.h"
 #include "node/os/named_file.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/form.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/form.h"
 
 namespace node::cli {
 namespace {

@@ -17,9 +17,9 @@
 #include "node/cli/common/since_option.h"
 #include "node/cli/common/status_table.h"
 #include "node/os/clock.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/calendar.h"
-#include "slack/text/form.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/form.h"
 
 namespace node::cli {
 namespace {

@@ -15,11 +15,11 @@
 #include "node/os/log.h"
 #include "node/os/named_file.h"
 #include "node/os/text_file.h"
+#include "slack/base/json/exact_json.h"
+#include "slack/base/json/json_file.h"
+#include "slack/base/text/form.h"
+#include "slack/base/text/utf8.h"
 #include "slack/features.h"
-#include "slack/json/exact_json.h"
-#include "slack/json/json_file.h"
-#include "slack/text/form.h"
-#include "slack/text/utf8.h"
 
 namespace node::cli {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "node/os/log.h"
-#include "slack/json/exact_json.h"
+#include "slack/base/json/exact_json.h"
 
 namespace node::cli {
 

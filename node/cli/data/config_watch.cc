@@ -9,7 +9,7 @@
 #include "node/cli/data/config_text.h"
 #include "node/cli/data/watch_filter.h"
 #include "node/feed/feed.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
 
 namespace node::cli {
 namespace {

@@ -11,8 +11,8 @@
 #include "node/feed/feed.h"
 #include "node/os/clock.h"
 #include "node/os/log.h"
-#include "slack/json/exact_json.h"
-#include "slack/text/form.h"
+#include "slack/base/json/exact_json.h"
+#include "slack/base/text/form.h"
 
 namespace node::cli {
 namespace {

@@ -11,7 +11,7 @@
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/wait_options.h"
 #include "node/core/display_text.h"
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
 
 namespace node::cli {
 namespace {

@@ -8,10 +8,10 @@
 #include "node/cli/common/since_option.h"
 #include "node/cli/data/ir_text.h"
 #include "node/os/clock.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/ascii.h"
-#include "slack/text/calendar.h"
-#include "slack/text/form.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/form.h"
 
 namespace node::cli {
 namespace {

@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "node/cli/common/status_table.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/comma_list.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/comma_list.h"
 
 namespace node::cli {
 namespace {

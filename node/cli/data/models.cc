@@ -10,9 +10,9 @@
 #include "node/cli/common/progress.h"
 #include "node/cli/common/status_table.h"
 #include "node/os/log.h"
-#include "slack/json/json_reader.h"
-#include "slack/models/routes.h"
-#include "slack/text/form.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/form.h"
+#include "slack/features/models/routes.h"
 
 namespace node::cli {
 namespace {

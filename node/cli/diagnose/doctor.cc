@@ -30,8 +30,8 @@
 #include "node/findings/status.h"
 #include "node/findings/storage.h"
 #include "node/os/text_file.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/features.h"
-#include "slack/json/json_reader.h"
 
 namespace node::cli {
 namespace {

@@ -12,7 +12,7 @@
 #include "node/cli/common/help_format.h"
 #include "node/cli/program/completion.h"
 #include "node/core/version.h"
-#include "slack/text/typed_text.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node::cli {
 namespace {

@@ -7,12 +7,12 @@
 
 #include "node/net/web_client.h"
 #include "node/os/log.h"
+#include "slack/base/ids/slack_id.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/form.h"
 #include "slack/features.h"
-#include "slack/ids/slack_id.h"
-#include "slack/inbound/socket_mode.h"
-#include "slack/json/json_reader.h"
-#include "slack/outbound/web_api.h"
-#include "slack/text/form.h"
+#include "slack/workspace/inbound/socket_mode.h"
+#include "slack/workspace/outbound/web_api.h"
 
 namespace node::cli {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "node/os/secret_text.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 
 namespace node::cli {
 namespace {

@@ -5,7 +5,7 @@
 #include "node/cli/cluster/prompt.h"
 #include "node/os/log.h"
 #include "node/os/text_file.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 
 namespace node::cli {
 namespace {

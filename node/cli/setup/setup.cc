@@ -20,7 +20,7 @@
 #include "node/config/config.h"
 #include "node/net/host_port.h"
 #include "node/os/named_file.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include "node/os/new_file.h"
 #include "node/os/privileges.h"
 #include "node/os/text_file.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node::cli {
 

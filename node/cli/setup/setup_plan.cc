@@ -15,7 +15,7 @@
 #include "node/os/entropy.h"
 #include "node/os/new_file.h"
 #include "node/os/privileges.h"
-#include "slack/inbound/request.h"
+#include "slack/workspace/inbound/request.h"
 
 namespace node::cli {
 namespace {

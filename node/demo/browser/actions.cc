@@ -10,10 +10,10 @@
 #include "node/demo/browser/state.h"
 #include "node/demo/prompt/people.h"
 #include "node/os/clock.h"
-#include "slack/json/json_reader.h"
-#include "slack/persona/input/emoji.h"
-#include "slack/text/ascii.h"
-#include "slack/text/utf8.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/utf8.h"
+#include "slack/workspace/persona/input/emoji.h"
 
 namespace node::cli {
 namespace {

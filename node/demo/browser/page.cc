@@ -10,8 +10,8 @@
 #include "node/demo/harness/loopback_port.h"
 #include "node/demo/prompt/people.h"
 #include "node/os/entropy.h"
-#include "slack/feature/picture.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/workspace/feature/picture.h"
 
 namespace node::cli {
 namespace {

@@ -21,7 +21,7 @@
 #include "node/demo/browser/console_session.h"
 #include "node/demo/harness/http_responder.h"
 #include "node/web/embedded.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
 
 namespace node {
 

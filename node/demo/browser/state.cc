@@ -6,7 +6,7 @@
 #include "node/cli/common/mrkdwn_text.h"
 #include "node/demo/prompt/chat.h"
 #include "node/demo/prompt/people.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include "node/net/http_head.h"
 #include "node/net/http_parser.h"
 #include "node/os/clock.h"
-#include "slack/text/ascii.h"
+#include "slack/base/text/ascii.h"
 
 namespace node::cli {
 namespace {

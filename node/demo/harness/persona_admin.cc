@@ -1,7 +1,7 @@
 #include "node/demo/harness/persona_admin.h"
 
-#include "slack/feature/picture.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
+#include "slack/workspace/feature/picture.h"
 
 namespace node::cli {
 

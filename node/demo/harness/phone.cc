@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node::cli {
 namespace {

@@ -3,9 +3,9 @@
 #include <string_view>
 #include <utility>
 
-#include "slack/feature/picture.h"
+#include "slack/base/text/form.h"
 #include "slack/features.h"
-#include "slack/text/form.h"
+#include "slack/workspace/feature/picture.h"
 
 namespace node::cli {
 namespace {

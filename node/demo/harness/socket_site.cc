@@ -3,11 +3,11 @@
 #include <iterator>
 #include <utility>
 
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/form.h"
+#include "slack/base/text/utf8.h"
 #include "slack/fake/core/wire.h"
-#include "slack/inbound/socket_mode.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/form.h"
-#include "slack/text/utf8.h"
+#include "slack/workspace/inbound/socket_mode.h"
 
 namespace node::cli {
 namespace {

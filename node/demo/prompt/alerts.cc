@@ -4,7 +4,7 @@
 
 #include "crdt/base/request_id.h"
 #include "node/demo/prompt/line.h"
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
 
 namespace node::cli {
 namespace {

@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "node/os/clock.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace node::cli {
 namespace {

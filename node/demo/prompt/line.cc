@@ -7,9 +7,9 @@
 
 #include "crdt/base/parse_integer.h"
 #include "node/demo/prompt/people.h"
-#include "slack/persona/input/emoji.h"
-#include "slack/text/ascii.h"
-#include "slack/text/utf8.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/utf8.h"
+#include "slack/workspace/persona/input/emoji.h"
 
 namespace node::cli {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "node/demo/prompt/people.h"
 #include "node/os/clock.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/calendar.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/calendar.h"
 
 namespace node::cli {
 

@@ -4,10 +4,10 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "slack/base/json/json_reader.h"
 #include "slack/fake/channels/message_pages.h"
 #include "slack/fake/core/wire.h"
-#include "slack/json/json_reader.h"
-#include "slack/outbound/block_limits.h"
+#include "slack/workspace/outbound/block_limits.h"
 
 namespace slack::fake {
 

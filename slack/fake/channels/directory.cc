@@ -6,11 +6,11 @@
 #include <vector>
 
 #include "crdt/base/check.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/unicode.h"
+#include "slack/base/text/utf8.h"
 #include "slack/fake/core/wire.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/ascii.h"
-#include "slack/text/unicode.h"
-#include "slack/text/utf8.h"
 
 namespace slack::fake {
 namespace {

@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "slack/base/json/json_reader.h"
 #include "slack/fake/core/wire.h"
-#include "slack/json/json_reader.h"
 
 namespace slack::fake {
 namespace {

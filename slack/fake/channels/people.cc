@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "crdt/base/check.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace slack::fake {
 

@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace slack::fake {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/base/json/json_reader.h"
 #include "slack/fake/core/wire.h"
-#include "slack/json/json_reader.h"
 
 namespace slack::fake {
 

@@ -1,6 +1,6 @@
 #include "slack/fake/core/payload_log.h"
 
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace slack::fake {
 

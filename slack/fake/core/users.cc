@@ -8,10 +8,10 @@
 #include "crdt/base/check.h"
 #include "crdt/base/hash64.h"
 #include "crdt/base/parse_integer.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/utf8.h"
 #include "slack/fake/core/wire.h"
-#include "slack/json/json_reader.h"
-#include "slack/text/ascii.h"
-#include "slack/text/utf8.h"
 
 namespace slack::fake {
 namespace {

@@ -5,7 +5,7 @@
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace slack::fake {
 

@@ -4,7 +4,7 @@
 #include <cstdio>
 #include <utility>
 
-#include "slack/outbound/reply_phrases.h"
+#include "slack/base/markup/reply_phrases.h"
 
 namespace tests {
 namespace {

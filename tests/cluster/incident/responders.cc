@@ -5,7 +5,7 @@
 
 #include "node/demo/harness/event_sender.h"
 #include "node/os/clock.h"
-#include "slack/outbound/reply_phrases.h"
+#include "slack/base/markup/reply_phrases.h"
 #include "tests/support/deployment.h"
 
 namespace tests {

@@ -4,8 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/text/ascii.h"
-#include "slack/text/base64.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/base64.h"
 #include "tests/cluster/cluster.h"
 #include "tests/support/alert_samples.h"
 #include "tests/support/deployment.h"

@@ -8,7 +8,7 @@
 #include <regex>
 
 #include "node/os/text_file.h"
-#include "slack/outbound/reply_phrases.h"
+#include "slack/base/markup/reply_phrases.h"
 #include "tests/cluster/incident/responders.h"
 #include "tests/support/places.h"
 

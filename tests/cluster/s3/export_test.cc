@@ -5,7 +5,7 @@
 #include <ctime>
 
 #include "node/demo/prompt/slack.h"
-#include "slack/inbound/signature.h"
+#include "slack/workspace/inbound/signature.h"
 #include "tests/cluster/s3/minio.h"
 #include "tests/support/deployment.h"
 

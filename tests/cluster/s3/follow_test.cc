@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "slack/persona/follow/reader.h"
+#include "slack/workspace/persona/follow/reader.h"
 #include "tests/cluster/persona/driver.h"
 #include "tests/cluster/s3/minio.h"
 

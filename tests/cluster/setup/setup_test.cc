@@ -12,7 +12,7 @@
 #include "node/config/config.h"
 #include "node/demo/prompt/slack.h"
 #include "node/os/clock.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
 #include "tests/cluster/setup/operator_home.h"
 
 namespace {

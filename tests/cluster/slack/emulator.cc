@@ -7,8 +7,8 @@
 #include "node/demo/harness/loopback_port.h"
 #include "node/net/http_client.h"
 #include "node/os/text_file.h"
+#include "slack/base/text/form.h"
 #include "slack/fake/core/wire.h"
-#include "slack/text/form.h"
 #include "tests/support/deployment.h"
 #include "tests/support/places.h"
 

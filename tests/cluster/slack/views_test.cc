@@ -5,8 +5,8 @@
 #include <gtest/gtest.h>
 
 #include "node/demo/harness/event_sender.h"
+#include "slack/base/text/form.h"
 #include "slack/features.h"
-#include "slack/text/form.h"
 #include "tests/cluster/persona/driver.h"
 #include "tests/cluster/slack/emulator.h"
 

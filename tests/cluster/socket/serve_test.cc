@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 #include <signal.h>
 
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 #include "tests/cluster/cluster.h"
 #include "tests/cluster/socket/socket_slack.h"
 

@@ -5,8 +5,8 @@
 
 #include "node/admin/streams.h"
 #include "node/state/records.h"
-#include "slack/incident/model/events.h"
-#include "slack/incident/model/timeline.h"
+#include "slack/domain/incident/model/events.h"
+#include "slack/domain/incident/model/timeline.h"
 #include "tests/node/admin/ask_admin.h"
 #include "tests/node/admin/stream_probe.h"
 #include "tests/support/restart_with.h"

@@ -12,7 +12,7 @@
 #include "node/audit/text.h"
 #include "node/core/display_text.h"
 #include "node/engine/memory_store.h"
-#include "slack/text/utf8.h"
+#include "slack/base/text/utf8.h"
 #include "tests/support/property.h"
 
 namespace {

@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "node/os/entropy.h"
-#include "slack/text/typed_text.h"
+#include "slack/base/text/typed_text.h"
 #include "tests/node/config/fixture.h"
 
 namespace {

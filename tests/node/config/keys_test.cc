@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "slack/persona/model/settings.h"
+#include "slack/workspace/persona/model/settings.h"
 #include "tests/node/config/fixture.h"
 #include "tests/support/manual.h"
 #include "tests/support/places.h"

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "node/config/keys.h"
-#include "slack/users/oidc_settings.h"
+#include "slack/domain/people/oidc_settings.h"
 #include "tests/node/config/fixture.h"
 
 namespace {

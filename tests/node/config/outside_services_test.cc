@@ -2,8 +2,8 @@
 #include <gmock/gmock.h>
 
 #include "node/config/keys.h"
-#include "slack/alerts/heartbeats/settings.h"
-#include "slack/oncall/provider_settings.h"
+#include "slack/domain/oncall/provider_settings.h"
+#include "slack/features/alerts/heartbeats/settings.h"
 #include "tests/node/config/fixture.h"
 
 namespace {

@@ -1,7 +1,7 @@
 // The settings for OAuth, personas, metrics and S3.
 #include <gmock/gmock.h>
 
-#include "slack/persona/model/settings.h"
+#include "slack/workspace/persona/model/settings.h"
 #include "tests/node/config/fixture.h"
 
 namespace {

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "node/config/keys.h"
-#include "slack/webhooks/settings.h"
+#include "slack/features/webhooks/settings.h"
 #include "tests/node/config/fixture.h"
 
 namespace {

@@ -4,8 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/text/base64.h"
-#include "slack/text/form.h"
+#include "slack/base/text/base64.h"
+#include "slack/base/text/form.h"
 #include "tests/support/property.h"
 
 namespace node {

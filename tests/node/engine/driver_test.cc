@@ -7,7 +7,7 @@
 
 #include "crdt/repository/keyspace.h"
 #include "node/engine/memory_store.h"
-#include "slack/inbound/signature.h"
+#include "slack/workspace/inbound/signature.h"
 #include "tests/node/engine/call_log.h"
 #include "tests/support/admin_tokens.h"
 

@@ -6,8 +6,8 @@
 #include <fstream>
 #include <mutex>
 
-#include "slack/outbound/api_body.h"
-#include "slack/outbound/web_api.h"
+#include "slack/workspace/outbound/api_body.h"
+#include "slack/workspace/outbound/web_api.h"
 #include "tests/node/net/dropping_server.h"
 #include "tests/node/net/io_loop.h"
 #include "tests/node/net/tls_server.h"

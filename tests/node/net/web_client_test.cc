@@ -13,8 +13,8 @@
 #include <optional>
 
 #include "node/net/aws_signature.h"
-#include "slack/text/calendar.h"
-#include "slack/text/sha256.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/sha256.h"
 #include "tests/node/net/dropping_server.h"
 #include "tests/node/net/tls_server.h"
 #include "tests/support/process.h"

@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "slack/chat/board/feature.h"
-#include "slack/chat/feature.h"
+#include "slack/workspace/chat/board/feature.h"
+#include "slack/workspace/chat/feature.h"
 #include "tests/node/replica/workspace.h"
 
 namespace tests::board_faults {

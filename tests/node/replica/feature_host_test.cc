@@ -4,10 +4,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/feature/slack_feature.h"
+#include "slack/base/text/form.h"
 #include "slack/features.h"
-#include "slack/outbound/reply.h"
-#include "slack/text/form.h"
+#include "slack/workspace/feature/slack_feature.h"
+#include "slack/workspace/outbound/reply.h"
 #include "tests/node/replica/workspace.h"
 
 namespace tests::feature_host {

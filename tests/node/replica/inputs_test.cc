@@ -6,7 +6,7 @@
 #include "crdt/repository/keyspace.h"
 #include "node/engine/memory_store.h"
 #include "node/replica/replica.h"
-#include "slack/inbound/signature.h"
+#include "slack/workspace/inbound/signature.h"
 #include "tests/support/seed.h"
 
 namespace {

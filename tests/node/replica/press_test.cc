@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
 #include "tests/node/replica/workspace.h"
 
 namespace {

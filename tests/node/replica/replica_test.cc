@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "crdt/repository/keyspace.h"
-#include "slack/inbound/signature.h"
+#include "slack/workspace/inbound/signature.h"
 #include "tests/support/admin_tokens.h"
 #include "tests/support/replica_cluster.h"
 #include "tests/support/store_view.h"

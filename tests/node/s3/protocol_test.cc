@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "crdt/base/rng.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
 #include "tests/support/case_count.h"
 #include "tests/support/seed.h"
 

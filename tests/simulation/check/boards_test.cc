@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "slack/outbound/web_api.h"
+#include "slack/workspace/outbound/web_api.h"
 
 namespace {
 

@@ -5,8 +5,8 @@
 
 #include "node/state/records.h"
 #include "simulation/check/oracle.h"
+#include "slack/domain/incident/model/tasks.h"
 #include "slack/fake/workspace.h"
-#include "slack/incident/model/tasks.h"
 
 namespace simulation::oracle_test {
 

@@ -5,7 +5,7 @@
 
 #include "simulation/cluster/store_view.h"
 #include "slack/fake/workspace.h"
-#include "slack/inbound/request.h"
+#include "slack/workspace/inbound/request.h"
 
 namespace {
 

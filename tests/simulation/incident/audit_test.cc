@@ -16,7 +16,7 @@
 #include "simulation/incident/record_checks.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/run/run.h"
-#include "slack/chat/notify/notice_phrases.h"
+#include "slack/workspace/chat/notify/notice_phrases.h"
 
 namespace {
 

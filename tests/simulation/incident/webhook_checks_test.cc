@@ -6,9 +6,9 @@
 #include <nlohmann/json.hpp>
 
 #include "simulation/run/run.h"
-#include "slack/feature/packed.h"
-#include "slack/incident/model/events.h"
-#include "slack/incident/model/incident.h"
+#include "slack/domain/incident/model/events.h"
+#include "slack/domain/incident/model/incident.h"
+#include "slack/runtime/feature/packed.h"
 
 namespace simulation {
 namespace {

@@ -6,8 +6,8 @@
 #include "crdt/repository/keyspace.h"
 #include "node/state/export.h"
 #include "simulation/run/run.h"
-#include "slack/incident/model/events.h"
-#include "slack/models/rows.h"
+#include "slack/domain/incident/model/events.h"
+#include "slack/features/models/rows.h"
 
 namespace simulation {
 namespace {

@@ -1,9 +1,9 @@
 #include "slack/fake/client.h"
 
+#include "slack/base/text/form.h"
 #include "slack/fake/view_limits.h"
-#include "slack/outbound/block_kit.h"
-#include "slack/outbound/block_limits.h"
-#include "slack/text/form.h"
+#include "slack/workspace/outbound/block_kit.h"
+#include "slack/workspace/outbound/block_limits.h"
 #include "tests/slack/fake/fixture.h"
 
 namespace {

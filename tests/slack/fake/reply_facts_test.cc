@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "slack/outbound/reply_phrases.h"
+#include "slack/base/markup/reply_phrases.h"
 
 namespace slack::fake {
 namespace {

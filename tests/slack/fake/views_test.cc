@@ -1,8 +1,8 @@
 #include "slack/fake/views.h"
 
+#include "slack/base/text/form.h"
 #include "slack/fake/view_limits.h"
 #include "slack/fake/workspace.h"
-#include "slack/text/form.h"
 #include "tests/slack/fake/fixture.h"
 
 namespace {

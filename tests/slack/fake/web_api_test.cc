@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/outbound/api_body.h"
+#include "slack/workspace/outbound/api_body.h"
 
 namespace {
 

@@ -2,9 +2,9 @@
 
 #include <gtest/gtest.h>
 
-#include "slack/inbound/http.h"
-#include "slack/inbound/request.h"
-#include "slack/outbound/reply_phrases.h"
+#include "slack/base/markup/reply_phrases.h"
+#include "slack/workspace/inbound/http.h"
+#include "slack/workspace/inbound/request.h"
 
 namespace {
 

@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "slack/inbound/signature.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
+#include "slack/workspace/inbound/signature.h"
 
 namespace {
 

@@ -1,9 +1,9 @@
 #include "tests/node/replica/alerts/desk.h"
 
 #include "node/state/records.h"
-#include "slack/feature/timeline_key.h"
-#include "slack/incident/view/moments.h"
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
+#include "slack/domain/incident/render/moments.h"
+#include "slack/runtime/feature/timeline_key.h"
 
 namespace tests::alerts {
 namespace {

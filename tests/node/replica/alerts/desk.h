@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "slack/incident/model/history.h"
+#include "slack/domain/incident/model/history.h"
 #include "tests/node/replica/api/client.h"
 
 namespace tests::alerts {

@@ -1,7 +1,7 @@
 // Alerts in a cluster whose peers reach each other.
-#include "slack/alerts/intake.h"
-#include "slack/alerts/storm.h"
-#include "slack/alerts/unmatched.h"
+#include "slack/features/alerts/intake.h"
+#include "slack/features/alerts/storm.h"
+#include "slack/features/alerts/unmatched.h"
 #include "tests/node/replica/alerts/desk.h"
 #include "tests/support/alert_samples.h"
 

@@ -1,5 +1,5 @@
 // The credentials of senders, and the responses that PagerDuty's and Opsgenie's clients expect.
-#include "slack/text/base64.h"
+#include "slack/base/text/base64.h"
 #include "tests/node/replica/alerts/events.h"
 
 namespace tests::alerts {

@@ -1,7 +1,7 @@
 // Roles, sign-ins and private incidents.
 #include <set>
 
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
 #include "tests/node/replica/api/client.h"
 
 namespace tests::api {

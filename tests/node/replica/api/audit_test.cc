@@ -1,7 +1,7 @@
 // What the audit log records, and that every peer shows the same log.
 #include "node/audit/writer.h"
 #include "node/state/export.h"
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
 #include "tests/node/replica/api/client.h"
 
 namespace tests::api {

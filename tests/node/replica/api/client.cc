@@ -4,7 +4,7 @@
 #include <fstream>
 
 #include "gossip/crypto/noise_keys.h"
-#include "slack/json/json_reader.h"
+#include "slack/base/json/json_reader.h"
 
 namespace tests::api {
 

@@ -1,5 +1,5 @@
 // The incident API: writes, retries, conflicts, lists, long polls and Slack catching up.
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
 #include "tests/node/replica/api/client.h"
 
 namespace tests::api {

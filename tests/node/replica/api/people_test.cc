@@ -1,10 +1,10 @@
 // The replicated directory of users, as the API and exports use it.
-#include "slack/users/people.h"
+#include "slack/domain/people/people.h"
 
 #include <tuple>
 
 #include "crdt/repository/repository.h"
-#include "slack/feature/packed.h"
+#include "slack/runtime/feature/packed.h"
 #include "tests/node/replica/api/client.h"
 
 namespace tests::api {

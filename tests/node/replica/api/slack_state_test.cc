@@ -1,5 +1,5 @@
 // What a console learns about an outage of Slack.
-#include "slack/webhooks/settings.h"
+#include "slack/features/webhooks/settings.h"
 #include "tests/node/replica/api/client.h"
 #include "tests/node/replica/webhooks/receiver.h"
 

@@ -1,7 +1,7 @@
 // From a status event to the profile, and back to the user's own name and photo.
 #include <gmock/gmock.h>
 
-#include "slack/persona/model/settings.h"
+#include "slack/workspace/persona/model/settings.h"
 #include "tests/node/replica/app/world.h"
 
 namespace tests::app {

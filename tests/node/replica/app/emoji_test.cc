@@ -1,7 +1,7 @@
 // Warnings about pairs whose emoji does not exist.
 #include <gmock/gmock.h>
 
-#include "slack/persona/model/emoji_catalog.h"
+#include "slack/workspace/persona/model/emoji_catalog.h"
 #include "tests/node/replica/app/world.h"
 
 namespace tests::app {

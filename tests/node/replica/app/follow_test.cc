@@ -1,8 +1,8 @@
 // Following a users.json in a bucket: what is applied, what is kept, and what is reported.
 #include <gmock/gmock.h>
 
-#include "slack/persona/follow/reader.h"
-#include "slack/persona/follow/report.h"
+#include "slack/workspace/persona/follow/reader.h"
+#include "slack/workspace/persona/follow/report.h"
 #include "tests/node/replica/app/world.h"
 
 namespace tests::app {

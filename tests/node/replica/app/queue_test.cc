@@ -1,7 +1,7 @@
 // The request queue and the dead-letter queue, with ten places each.
 #include <gmock/gmock.h>
 
-#include "slack/persona/model/settings.h"
+#include "slack/workspace/persona/model/settings.h"
 #include "tests/node/replica/app/world.h"
 
 namespace tests::app {

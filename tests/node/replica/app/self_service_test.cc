@@ -1,7 +1,7 @@
 // /persona, its modals, and what they do to the profile and the store.
 #include <gmock/gmock.h>
 
-#include "slack/outbound/block_limits.h"
+#include "slack/workspace/outbound/block_limits.h"
 #include "tests/node/replica/app/world.h"
 
 namespace tests::app {

@@ -4,7 +4,7 @@
 
 #include "crdt/repository/keyspace.h"
 #include "node/os/time_zone.h"
-#include "slack/persona/model/settings.h"
+#include "slack/workspace/persona/model/settings.h"
 
 namespace tests::app {
 

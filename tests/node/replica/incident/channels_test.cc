@@ -1,4 +1,4 @@
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
 #include "tests/node/replica/incident/team.h"
 
 namespace tests::incident {

@@ -1,4 +1,4 @@
-#include "slack/outbound/reply_phrases.h"
+#include "slack/base/markup/reply_phrases.h"
 #include "tests/node/replica/incident/team.h"
 
 namespace tests::incident {

@@ -1,5 +1,5 @@
 #include "node/os/time_zone.h"
-#include "slack/incident/view/phrases.h"
+#include "slack/domain/incident/render/phrases.h"
 #include "tests/node/replica/incident/team.h"
 
 namespace tests::incident {

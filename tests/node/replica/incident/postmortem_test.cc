@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
 #include "tests/node/replica/api/client.h"
 
 namespace tests::incident {

@@ -1,10 +1,10 @@
 // Reminders of missing postmortems and of open follow-ups.
-#include "slack/chat/notify/review_reminders.h"
+#include "slack/workspace/chat/notify/review_reminders.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
 #include "tests/node/replica/api/client.h"
 
 namespace tests::incident {

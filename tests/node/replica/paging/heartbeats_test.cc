@@ -1,8 +1,8 @@
 // Heartbeats that Muster expects, and the one that it sends.
 #include "tests/node/replica/paging/pager.h"
 
-#include "slack/alerts/heartbeats/settings.h"
-#include "slack/alerts/hooks.h"
+#include "slack/features/alerts/heartbeats/settings.h"
+#include "slack/features/alerts/hooks.h"
 
 namespace tests::paging {
 namespace {

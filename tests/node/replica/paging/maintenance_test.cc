@@ -1,5 +1,5 @@
 // A maintenance window holds the pages of matching alerts, and pages what still fires at its end.
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
 #include "tests/node/replica/paging/pager.h"
 
 namespace tests::paging {

@@ -6,10 +6,10 @@
 #include <regex>
 #include <set>
 
-#include "slack/oncall/provider_settings.h"
-#include "slack/text/base64.h"
-#include "slack/text/form.h"
-#include "slack/text/utf8.h"
+#include "slack/base/text/base64.h"
+#include "slack/base/text/form.h"
+#include "slack/base/text/utf8.h"
+#include "slack/domain/oncall/provider_settings.h"
 
 namespace tests::paging {
 namespace {

@@ -2,8 +2,8 @@
 #include <fstream>
 #include <regex>
 
-#include "slack/oncall/provider_settings.h"
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
+#include "slack/domain/oncall/provider_settings.h"
 #include "tests/node/replica/paging/pager.h"
 #include "tests/support/places.h"
 

@@ -1,5 +1,5 @@
 // Compares shifts_between() with an evaluator that steps through time minute by minute.
-#include "slack/oncall/shifts.h"
+#include "slack/domain/oncall/shifts.h"
 
 #include <absl/time/civil_time.h>
 #include <absl/time/time.h>
@@ -9,7 +9,7 @@
 
 #include "crdt/base/rng.h"
 #include "node/os/time_zone.h"
-#include "slack/text/calendar.h"
+#include "slack/base/text/calendar.h"
 #include "tests/support/case_count.h"
 
 namespace tests::paging {

@@ -1,6 +1,6 @@
 // Sign-in links: in pages, on request, and from an operator.
-#include "slack/paging/front/sign_in_links.h"
-#include "slack/text/form.h"
+#include "slack/base/text/form.h"
+#include "slack/features/paging/front/sign_in_links.h"
 #include "tests/node/replica/sign_in/team.h"
 
 namespace tests::sign_in {

@@ -1,5 +1,5 @@
 // The daily reading of Slack's member list.
-#include "slack/directory/member_list.h"
+#include "slack/workspace/directory/member_list.h"
 
 #include "tests/node/replica/sign_in/team.h"
 

@@ -1,5 +1,5 @@
 // How long a session lasts, and which access it grants.
-#include "slack/sign_on/oidc_flow.h"
+#include "slack/features/sign_on/oidc_flow.h"
 #include "tests/node/replica/sign_in/team.h"
 
 namespace tests::sign_in {

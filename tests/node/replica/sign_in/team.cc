@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <regex>
 
-#include "slack/text/base64.h"
-#include "slack/text/form.h"
-#include "slack/users/oidc_settings.h"
+#include "slack/base/text/base64.h"
+#include "slack/base/text/form.h"
+#include "slack/domain/people/oidc_settings.h"
 
 namespace tests::sign_in {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <set>
 
-#include "slack/chat/feature.h"
-#include "slack/webhooks/feature.h"
-#include "slack/webhooks/settings.h"
+#include "slack/features/webhooks/feature.h"
+#include "slack/features/webhooks/settings.h"
+#include "slack/workspace/chat/feature.h"
 #include "tests/node/replica/webhooks/receiver.h"
 #include "tests/support/store_view.h"
 

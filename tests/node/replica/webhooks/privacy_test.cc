@@ -1,5 +1,5 @@
 // Webhooks on replicas that call the fake Slack.
-#include "slack/webhooks/settings.h"
+#include "slack/features/webhooks/settings.h"
 #include "tests/node/replica/incident/team.h"
 #include "tests/node/replica/webhooks/receiver.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "slack/webhooks/settings.h"
+#include "slack/features/webhooks/settings.h"
 #include "tests/support/replica_cluster.h"
 
 namespace tests::webhooks {

@@ -1,0 +1,186 @@
+#include "slack/base/json/json_file.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "slack/base/json/yaml.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/base/text/utf8.h"
+
+namespace slack {
+namespace {
+
+// An error about the character that follows `before`.
+crdt::Error located_error(std::string_view before, std::string_view what) {
+  const auto line = 1 + std::count(before.begin(), before.end(), '\n');
+  const std::size_t column = 1 + utf8_length(before.substr(before.rfind('\n') + 1));
+  return crdt::Error("line " + std::to_string(line) + ", column " + std::to_string(column) + ": " +
+                     std::string(what));
+}
+
+crdt::Result<std::string> utf16_to_utf8(std::string_view bytes, bool big_endian) {
+  const auto unit_at = [&](std::size_t at) -> char32_t {
+    if (at + 1 >= bytes.size()) return 0;
+    return static_cast<unsigned char>(bytes[at + !big_endian]) << 8 |
+           static_cast<unsigned char>(bytes[at + big_endian]);
+  };
+  std::string text;
+  for (std::size_t at = 0; at < bytes.size(); at += 2) {
+    char32_t point = unit_at(at);
+    if ((point & 0xFC00) == 0xD800 && (unit_at(at + 2) & 0xFC00) == 0xDC00) {
+      at += 2;
+      point = 0x10000 + ((point & 0x3FF) << 10) + (unit_at(at) & 0x3FF);
+    } else if (point == 0 || (point & 0xF800) == 0xD800) {
+      return located_error(text, "invalid UTF-16; save the file as UTF-8");
+    }
+    append_code_point(text, point);
+  }
+  return text;
+}
+
+// Explains a syntax error between `before` and `rest`, given the library's `message`.
+std::string_view syntax_error_cause(std::string_view before, std::string_view rest,
+                                    std::string_view message) {
+  if (rest.empty()) return "the file ends too early";
+  if ((rest[0] == '}' || rest[0] == ']') && trim(before).ends_with(',')) {
+    return "remove the comma before this bracket";
+  }
+  if (rest[0] == '/' || rest[0] == '#') return "comments are not allowed";
+  if (rest[0] == '`') return "remove the Markdown backticks";
+  if (rest[0] == '\'' || rest.starts_with("\u201C")) return "use straight double quotes";
+  if (rest.starts_with("\u00A0")) return "replace this no-break space with a plain space";
+  // The library quotes the last token, which may be long or contain a signed URL.
+  message = message.substr(0, message.find("; last read"));
+  const std::size_t dash = message.find(" - ");
+  return dash == std::string_view::npos ? "the number is too large" : message.substr(dash + 3);
+}
+
+// Implements nlohmann's SAX interface, and builds no tree.
+class JsonFileChecker {
+ public:
+  JsonFileChecker(std::string_view text, RepeatedKeys repeated)
+      : text_(text), repeated_(repeated) {}
+
+  // A syntax error takes precedence over a repeated key.
+  std::optional<crdt::Error> check() {
+    nlohmann::json::sax_parse(text_, this);
+    return error_;
+  }
+
+  bool null() { return end_value(); }
+  bool boolean(bool) { return end_value(); }
+  bool number_integer(std::int64_t) { return end_value(); }
+  bool number_unsigned(std::uint64_t) { return end_value(); }
+  bool number_float(double, const std::string&) { return end_value(); }
+  bool string(const std::string&) { return end_value(); }
+  bool binary(const nlohmann::json::binary_t&) { return end_value(); }
+  bool start_object(std::size_t) { return open(false); }
+  bool end_object() { return close(); }
+  bool start_array(std::size_t) { return open(true); }
+  bool end_array() { return close(); }
+
+  bool key(const std::string& name) {
+    open_.back().key = name;
+    if (open_.back().keys.insert(name).second || error_) return true;
+    const bool in_array = std::ranges::any_of(open_, &Container::is_array);
+    if (in_array && repeated_ == RepeatedKeys::kKeepLastInArrays) return true;
+    std::string path = "$";
+    for (const Container& outer : open_) {
+      outer.is_array ? path.append("[").append(std::to_string(outer.size)).append("]")
+                     : path.append(".").append(outer.key);
+    }
+    error_ = crdt::Error(escape_control(path) + ": the key appears twice");
+    return true;
+  }
+
+  bool parse_error(std::size_t bytes_read, const std::string&, const std::exception& error) {
+    const std::string_view before = text_.substr(0, std::max<std::size_t>(bytes_read, 1) - 1);
+    error_ = located_error(before, "invalid JSON: ");
+    error_->message += syntax_error_cause(before, text_.substr(before.size()), error.what());
+    return false;
+  }
+
+ private:
+  struct Container {
+    bool is_array = false;
+    std::size_t size = 0;  // Complete values so far.
+    std::set<std::string> keys{};
+    std::string key{};  // Of the value that is being read.
+  };
+
+  bool end_value() {
+    if (!open_.empty()) ++open_.back().size;
+    return true;
+  }
+
+  bool open(bool is_array) {
+    open_.push_back({is_array});
+    if (open_.size() <= kJsonFileDepthMax) return true;
+    error_ =
+        crdt::Error("the JSON is nested more than " + std::to_string(kJsonFileDepthMax) + " deep");
+    return false;
+  }
+
+  bool close() {
+    open_.pop_back();
+    return end_value();
+  }
+
+  std::string_view text_;
+  RepeatedKeys repeated_;
+  std::vector<Container> open_;  // Unfinished arrays and objects, outermost first.
+  std::optional<crdt::Error> error_;
+};
+
+crdt::Result<nlohmann::json> parse_decoded_json(const std::string& text, RepeatedKeys repeated) {
+  if (trim(text).empty()) return crdt::Error("the file is empty");
+  if (const auto error = JsonFileChecker(text, repeated).check()) return *error;
+  return nlohmann::json::parse(text);
+}
+
+}  // namespace
+
+crdt::Result<std::string> decode_text_file(std::string_view bytes) {
+  if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) {
+    return utf16_to_utf8(bytes.substr(2), bytes[0] == '\xFE');
+  }
+  // Such files start with an ASCII character, so UTF-16 has a zero in its first two bytes.
+  if (bytes.size() >= 2 && (bytes[0] == 0 || bytes[1] == 0)) {
+    return utf16_to_utf8(bytes, bytes[0] == 0);
+  }
+  while (bytes.starts_with("\xEF\xBB\xBF")) bytes.remove_prefix(3);
+  for (std::size_t at = 0; at < bytes.size();) {
+    const CodePoint point = first_code_point(bytes.substr(at));
+    if (!point.valid || point.value == 0) {
+      return located_error(bytes.substr(0, at), "not UTF-8 text; save the file as UTF-8");
+    }
+    at += point.bytes;
+  }
+  return std::string(bytes);
+}
+
+crdt::Result<nlohmann::json> parse_edited_file(std::string_view bytes) {
+  const auto text = decode_text_file(bytes);
+  if (!text) return text.error();
+  // Comments and backticks before JSON have better messages from the JSON parser.
+  const std::string_view start = trim_typed(*text);
+  if (start.empty() || start.find_first_of("{[/`") == 0) {
+    return parse_decoded_json(*text, RepeatedKeys::kRefuse);
+  }
+  return parse_yaml(*text, kJsonFileDepthMax);
+}
+
+crdt::Result<nlohmann::json> parse_json_file(std::string_view bytes, RepeatedKeys repeated) {
+  const auto text = decode_text_file(bytes);
+  if (!text) return text.error();
+  return parse_decoded_json(*text, repeated);
+}
+
+}  // namespace slack

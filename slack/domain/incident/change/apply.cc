@@ -1,0 +1,138 @@
+#include "slack/domain/incident/change/apply.h"
+
+#include <utility>
+
+#include "crdt/base/injected_bugs.h"
+#include "crdt/types/entity.h"
+#include "crdt/types/idempotency.h"
+#include "slack/domain/incident/change/corrections.h"
+#include "slack/domain/incident/change/lifecycle.h"
+#include "slack/domain/incident/change/page_changes.h"
+#include "slack/domain/incident/change/postmortem_changes.h"
+#include "slack/domain/incident/change/task_commands.h"
+#include "slack/domain/incident/change/undo.h"
+#include "slack/domain/incident/settings/store.h"
+#include "slack/domain/oncall/setup.h"
+
+namespace slack::incident {
+
+Situation situation_of(FeatureContext& context, ChannelId id, const Settings& settings) {
+  const ClusterView cluster = context.cluster();
+  return {.id = std::move(id),
+          .now = {context.cluster_time(), context.slack_time()},
+          .suffix = cluster.suffix,
+          .partitioned = cluster.partitioned(),
+          .settings = settings,
+          .playbooks = [&context] { return read_playbooks(context); },
+          .may_page =
+              [&context](const std::string& actor) {
+                return oncall::OnCallSetup(context).admits(actor);
+              },
+          .reaches_anyone =
+              [&context](const std::string& name) {
+                return oncall::OnCallSetup(context).reaches_anyone(name);
+              }};
+}
+
+bool apply_command(Draft& draft, const Command& command, std::size_t index) {
+  if (const auto* add = std::get_if<Add>(&command)) {
+    if (crdt::injected(crdt::Bug::kTaskIdFromPeer)) index = draft.situation().suffix;
+    add_task(draft, *add, task_id(draft.activity().request, index));
+  } else if (const auto* update = std::get_if<Update>(&command)) {
+    update_tasks(draft, *update);
+  } else if (const auto* action = std::get_if<TaskAction>(&command)) {
+    act_on_tasks(draft, *action);
+  } else if (const auto* note = std::get_if<Note>(&command)) {
+    add_note(draft, *note);
+  } else if (const auto* run = std::get_if<RunPlaybook>(&command)) {
+    run_playbook(draft, *run);
+  } else if (std::holds_alternative<Undo>(command)) {
+    undo_latest(draft);
+  } else if (const auto* declare = std::get_if<Declare>(&command)) {
+    declare_incident(draft, *declare);
+  } else if (const auto* change = std::get_if<SetIncident>(&command)) {
+    set_incident(draft, *change);
+  } else if (std::holds_alternative<ReopenIncident>(command)) {
+    reopen_incident(draft);
+  } else if (const auto* set = std::get_if<SetTime>(&command)) {
+    correct_time(draft, *set);
+  } else if (const auto* mark = std::get_if<SetMark>(&command)) {
+    set_mark(draft, *mark);
+  } else if (const auto* note_change = std::get_if<ChangeNote>(&command)) {
+    change_note(draft, *note_change);
+  } else if (const auto* text = std::get_if<AddToPostmortem>(&command)) {
+    add_to_postmortem(draft, *text);
+  } else if (const auto* role = std::get_if<SetRole>(&command)) {
+    set_role(draft, *role);
+  } else if (const auto* snooze = std::get_if<Snooze>(&command)) {
+    snooze_reminders(draft, *snooze);
+  } else if (const auto* page = std::get_if<StartPage>(&command)) {
+    run_page_command(draft, *page);
+  } else if (std::holds_alternative<Acknowledge>(command)) {
+    acknowledge_pages(draft);
+  } else {
+    return false;
+  }
+  return true;
+}
+
+bool is_ahead(const crdt::Document& document, const SetField& set) {
+  if (!set.field.task.empty() && !crdt::entity_exists(document, kTask, set.field.task)) return true;
+  return set.shown && freshness_of(document, set.field.path(), *set.shown) == Freshness::kAhead;
+}
+
+void apply_field(Draft& draft, const SetField& set) {
+  const FieldId& id = set.field;
+  if (is_task_field(id.kind)) {
+    const Task* task = draft.task(id.task);
+    if (task == nullptr) return draft.refuse({"That task no longer exists."});
+    if (id.kind != FieldKind::kRemoved && !require_present(draft, *task)) return;
+    draft.show(id.task);
+  } else if (shows_conflicts(id.kind) && !ensure_declared(draft)) {
+    return;
+  }
+  const Field field = draft.field(id);
+  const std::string current = draft.value(id);
+  const bool stale = set.shown && field.shown != nullptr &&
+                     freshness_of(draft.document(), id.path(), *set.shown) != Freshness::kCurrent;
+  if (set.shown && !stale) draft.mark_as_seen(id);
+  if (!stale || (current == set.value && !field.in_conflict())) {
+    return change_field(draft, id, set.value);
+  }
+  draft.remark({Remark::Kind::kStale, id, set.value, current, field.shown->origin.author});
+}
+
+std::optional<Question> commit_draft(FeatureContext& context, const Situation& situation,
+                                     const RequestOrigin& origin,
+                                     const std::function<void(Draft&)>& write) {
+  const Question failed{"This peer could not store the change. Please try again."};
+  const std::string key = situation.id.incident_key();
+  auto edit = context.edit(key, origin);
+  if (!edit) return failed;
+  if (crdt::is_handled(edit->document(), origin.id)) return std::nullopt;
+  Draft draft(*edit, situation);
+  write(draft);
+  if (!draft.changed()) return draft.refusal();
+  return commit_changes(context, draft) ? std::nullopt : std::optional(failed);
+}
+
+bool commit_writes(FeatureContext& context, const Situation& situation, const RequestOrigin& origin,
+                   const std::function<void(Draft&)>& write) {
+  const std::string key = situation.id.incident_key();
+  auto edit = context.edit(key, origin);
+  if (!edit) return false;
+  Draft draft(*edit, situation);
+  write(draft);
+  if (draft.changed()) return commit_changes(context, draft);
+  return edit->empty() || context.commit({{{key, edit->finish()}}, {}});
+}
+
+bool commit_changes(FeatureContext& context, Draft& draft) {
+  const std::string key = draft.situation().id.incident_key();
+  crdt::Edit& edit = draft.edit();
+  crdt::add_marker(edit);
+  crdt::expire_markers(edit, edit.time());
+  return context.commit({{{key, edit.finish()}}, {activity_record(key, draft.activity())}});
+}
+
+}  // namespace slack::incident

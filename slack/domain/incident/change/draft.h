@@ -1,0 +1,163 @@
+// The changes that one request makes to an incident, with their events.
+//
+// Reads see the draft's own writes. A draft that has been refused must be discarded, so a request
+// changes everything that it names or nothing.
+#pragma once
+
+#include <chrono>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crdt/document/edit.h"
+#include "slack/domain/incident/change/press.h"
+#include "slack/domain/incident/change/typed_time.h"
+#include "slack/domain/incident/links/original.h"
+#include "slack/domain/incident/model/history.h"
+#include "slack/domain/incident/model/tasks.h"
+#include "slack/domain/incident/settings/settings.h"
+#include "slack/runtime/feature/field_write.h"
+
+namespace slack::incident {
+
+// Two users who change a field within this time have probably both seen its old value.
+inline constexpr std::chrono::seconds kCollisionWindow{60};
+
+// What a request depends on besides the document.
+struct Situation {
+  ChannelId id;  // The document's name.
+  Clocks now;
+  char suffix = 'a';         // This peer's task-number suffix.
+  bool partitioned = false;  // Some peer is unreachable.
+  const Settings& settings = Settings::standard();
+  std::string_view user_name{};  // The sender's, so that a raw "@name" can mean the sender.
+  std::function<std::vector<Playbook>()> playbooks = [] { return std::vector<Playbook>(); };
+  std::function<crdt::Result<History>(crdt::WallTime since)> history = [](crdt::WallTime) {
+    return History();
+  };
+  std::function<bool(const std::string& actor)> may_page = [](const std::string&) { return true; };
+  // Whether any step of the policy or schedule has someone to notify now.
+  std::function<bool(const std::string& name)> reaches_anyone = [](const auto&) { return true; };
+  OffsetAt sender_offset{};  // Empty if the sender's time zone is unknown.
+  // Takes SetMark::original. Returns nothing for an incident that the sender may not see.
+  std::function<std::optional<Original>(const std::string&)> find_original = [](const auto&) {
+    return std::nullopt;
+  };
+  std::optional<ChannelId> channel{};  // Where a request from Slack was made.
+  bool superseded = false;  // For a request from Slack: the channel has a later incident.
+  // Whether a peer of a release that has one incident per channel is a member.
+  std::function<bool()> has_older_peer = [] { return false; };
+};
+
+struct Offer {
+  std::string label;  // Plain text.
+  Press press;
+};
+
+// Why nothing was changed, and what the user can do instead.
+struct Question {
+  std::string message;  // Markup.
+  std::vector<Offer> offers{};
+};
+
+[[nodiscard]] inline Offer offer_command(std::string label, std::string command) {
+  return {std::move(label), {RunText{std::move(command)}}};
+}
+
+// Something that the sender should know about one field.
+struct Remark {
+  enum class Kind {
+    kAlready,    // It already has the value.
+    kReplaced,   // The sender replaced what another user set within kCollisionWindow.
+    kKeptNewer,  // Another user set it after the request was sent, and that value stays.
+    kSettled,    // The sender replaced a conflicting value.
+    kStale,      // It has changed since the sender saw it, and that value stays.
+    kOther,      // `yours` is a sentence in markup.
+  };
+
+  Kind kind = Kind::kOther;
+  FieldId field{};
+  std::string yours{};
+  std::string theirs{};
+  std::string their_author{};
+  std::chrono::seconds apart{0};
+};
+
+class Draft {
+ public:
+  // REQUIRES an unused edit. Both arguments must outlive the draft.
+  Draft(crdt::Edit& edit, const Situation& situation);
+
+  [[nodiscard]] const Situation& situation() const { return situation_; }
+  [[nodiscard]] const Settings& settings() const { return situation_.settings; }
+  // The document without the draft's writes.
+  [[nodiscard]] const crdt::Document& document() const { return edit_.document(); }
+  [[nodiscard]] crdt::Edit& edit() { return edit_; }
+  [[nodiscard]] const std::string& actor() const { return activity_.actor; }
+
+  [[nodiscard]] Field field(const FieldId& id) const;
+  [[nodiscard]] std::string value(const FieldId& id) const;
+  [[nodiscard]] FieldVersion version(const FieldId& id) const;
+  // The field with the time of the present resolution. REQUIRES a resolved incident.
+  [[nodiscard]] FieldId resolution() const;
+
+  // Returns nothing if it refused the draft.
+  [[nodiscard]] std::optional<History> history_since(crdt::WallTime since);
+
+  // Tasks stay valid as long as the draft. task() returns nullptr for an unknown id.
+  [[nodiscard]] const Task* task(std::string_view id);
+  [[nodiscard]] std::vector<const Task*> find(const TaskRef& ref);
+  [[nodiscard]] std::vector<const Task*> all_tasks();
+
+  // Writes a field and records the event, unless the field has the value or a newer one. Returns
+  // whether it wrote. REQUIRES that the field's task exists.
+  bool set(const FieldId& id, const std::string& value);
+  // Declares that the sender has seen the field's current values, so that set() replaces them
+  // whatever their timestamps are.
+  void mark_as_seen(const FieldId& id) { seen_ = id; }
+  // Returns false if it refused the draft. REQUIRES an id that no task has.
+  bool add_task(const std::string& id, const std::string& markup, std::string_view playbook = {});
+
+  void record(Event event);
+  void mark_as_undo(const crdt::RequestId& request) { activity_.undoes = request; }
+  void remark(Remark remark) { remarks_.push_back(std::move(remark)); }
+  void tell(std::string sentence) { remark({.yours = std::move(sentence)}); }
+  // Includes the task in the reply.
+  void show(std::string_view task);
+  // Only the first refusal is kept.
+  void refuse(Question question);
+  void drop_offers() {
+    if (refusal_) refusal_->offers.clear();
+  }
+
+  [[nodiscard]] bool undoing() const { return activity_.undoes != crdt::RequestId{}; }
+  [[nodiscard]] bool changed() const { return !refusal_ && !activity_.events.empty(); }
+  [[nodiscard]] const Activity& activity() const { return activity_; }
+  [[nodiscard]] const std::vector<Remark>& remarks() const { return remarks_; }
+  [[nodiscard]] const std::vector<std::string>& shown_tasks() const { return shown_; }
+  [[nodiscard]] const std::optional<Question>& refusal() const { return refusal_; }
+
+ private:
+  [[nodiscard]] crdt::WallTime default_time(FieldKind kind) const;
+  Task& keep(Task task);
+  [[nodiscard]] bool has_room(std::string_view value, bool grows);
+  void write(const FieldId& id, const std::string& value);
+  void refresh(const FieldId& id, const crdt::Leaf& leaf);
+  // Adds the remarks about the values that a write has replaced. Returns the displaced user.
+  std::string remark_on_replaced(const FieldId& id, const Field& before, const std::string& value);
+
+  crdt::Edit& edit_;
+  const Situation& situation_;
+  Activity activity_;
+  std::map<std::string, Task, std::less<>> tasks_;  // Those read so far, with the draft's writes.
+  std::vector<const Task*> added_;
+  std::vector<Remark> remarks_;
+  std::vector<std::string> shown_;
+  std::optional<FieldId> seen_;
+  std::optional<Question> refusal_;
+};
+
+}  // namespace slack::incident

@@ -1,0 +1,217 @@
+#include "slack/domain/incident/change/lifecycle.h"
+
+#include <algorithm>
+
+#include "slack/base/markup/markup.h"
+#include "slack/base/markup/mrkdwn.h"
+#include "slack/base/text/ascii.h"
+#include "slack/domain/incident/change/page_changes.h"
+#include "slack/domain/incident/change/task_commands.h"
+#include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
+
+namespace slack::incident {
+namespace {
+
+bool is_declared(const Draft& draft) { return draft.value({FieldKind::kDeclared}) == kOn; }
+
+bool require_permission(Draft& draft, const Permission& permission, std::string_view action) {
+  constexpr std::size_t kNamedMax = 10;
+  if (permission.permits(draft.actor(), draft.value({FieldKind::kLead}))) return true;
+  std::string message = "You don't have permission to " + std::string(action) + ". Please ask ";
+  std::size_t named = 0;
+  for (const std::string& user : permission.allowed) {
+    if (named == kNamedMax) break;
+    message.append(named++ == 0 ? "" : " or ");
+    message.append(user == "lead" ? "the incident's lead" : "<@" + user + '>');
+  }
+  draft.refuse({message + '.'});
+  return false;
+}
+
+bool is_permitted(Draft& draft, const FieldId& id, const std::string& value) {
+  const Settings& settings = draft.settings();
+  if (id.kind == FieldKind::kDeclared) {
+    return require_permission(draft, settings.declare, "declare or withdraw an incident");
+  }
+  if (id.kind != FieldKind::kPhase || (value != kResolved && draft.value(id) != kResolved)) {
+    return true;
+  }
+  return require_permission(draft, settings.resolve, "resolve or reopen an incident");
+}
+
+// A task's id depends only on the playbook, so both sides of a partition add the same tasks.
+void apply_playbook(Draft& draft, const Playbook& playbook) {
+  if (!draft.set({FieldKind::kPlaybook, {}, playbook.name}, std::string(kOn))) return;
+  for (const PresetTask& preset : playbook.tasks) {
+    const std::string id = task_id(crdt::request_id_of({"playbook", playbook.name, preset.text}));
+    if (const Task* existing = draft.task(id)) {
+      if (existing->removed) draft.set({FieldKind::kRemoved, id}, std::string(kOff));
+    } else if (draft.add_task(id, preset.text, playbook.name)) {
+      for (const std::string& user : preset.assignees) {
+        draft.set({FieldKind::kAssignee, id, user}, std::string(kOn));
+      }
+    }
+  }
+  page_for_setting(draft, playbook.page);
+}
+
+// A playbook that a user has undone runs again only by name.
+void apply_playbooks_of(Draft& draft, std::string_view severity) {
+  for (const Playbook& playbook : draft.situation().playbooks()) {
+    const bool fresh = draft.field({FieldKind::kPlaybook, {}, playbook.name}).shown == nullptr;
+    if (fresh && runs_at(playbook, draft.settings(), severity)) apply_playbook(draft, playbook);
+  }
+}
+
+void record_follow_ups(Draft& draft) {
+  for (const Task* task : draft.all_tasks()) {
+    if (!task->open(draft.settings().statuses)) continue;
+    draft.record({EventType::kFollowUpCreated, std::string(task->id), task->label()});
+  }
+}
+
+void set_person_field(Draft& draft, const FieldId& id, const std::string& user) {
+  if (const auto known = require_user(draft, user)) change_field(draft, id, *known);
+}
+
+// The request does not say whether its own channel is private, so the user has to choose.
+std::vector<Offer> offer_new_channel(Declare declare) {
+  declare.place = Place::kNewPrivateChannel;
+  const Offer closed = offer_command("Declare in a new private channel", to_text(declare));
+  declare.place = Place::kNewChannel;
+  return {closed, offer_command("Declare in a new public channel", to_text(declare))};
+}
+
+void refuse_second_declaration(Draft& draft, const Declare& declare) {
+  const bool resolved = draft.value({FieldKind::kPhase}) == kResolved;
+  const std::string title = shorten(draft.value({FieldKind::kTitle}), kTitleCharsMax, 500);
+  Question question{std::string("This channel already has ") +
+                        (resolved ? "a resolved incident" : "an incident") +
+                        (title.empty() ? "." : ": " + title),
+                    offer_new_channel(declare)};
+  if (resolved) {
+    question.message += draft.situation().has_older_peer()
+                            ? "\nIt can have another once all Muster peers have been upgraded."
+                            : "\nTo start the next, begin a message in Slack with `declare`.";
+    question.offers.push_back(offer_command("Reopen this one", "reopen"));
+  }
+  if (!declare.title.empty() && declare.title != title) {
+    question.offers.push_back({"Rename this one", {SetField{{FieldKind::kTitle}, declare.title}}});
+  }
+  draft.refuse(std::move(question));
+}
+
+bool require_channel(Draft& draft, const Declare& declare) {
+  if (!read_incident(draft.document(), draft.situation().id).direct) return true;
+  draft.refuse(
+      {"An incident needs a channel, and this is a direct message.", offer_new_channel(declare)});
+  return false;
+}
+
+// The name of a later incident is not that of its channel.
+void store_address(Draft& draft) {
+  const Situation& situation = draft.situation();
+  if (situation.id.number() > 1 && situation.channel && draft.document().at(kAddressPath).empty())
+    draft.edit().write(kAddressPath, situation.channel->name());
+}
+
+}  // namespace
+
+void change_field(Draft& draft, const FieldId& id, const std::string& value) {
+  // Settling a conflict in favor of the resolution must not lose a correction of its time.
+  const bool confirms =
+      id.kind == FieldKind::kPhase && value == kResolved && draft.value(id) == kResolved;
+  const std::string corrected(confirms ? draft.field(draft.resolution()).value() : "");
+  if (draft.refusal() || !is_permitted(draft, id, value) || !draft.set(id, value)) return;
+  if (confirms) return keep_resolution_time(draft, corrected);
+  if (id.kind == FieldKind::kDeclared) store_address(draft);
+  if (draft.activity().events.back().type == EventType::kResolved) record_follow_ups(draft);
+  const bool reopens = draft.activity().events.back().type == EventType::kReopened;
+  if (reopens && !draft.undoing() && Mark::from_value(draft.value({FieldKind::kMark})).closes())
+    draft.set({FieldKind::kMark}, "");
+  if (id.kind != FieldKind::kSeverity || draft.undoing()) return;
+  apply_playbooks_of(draft, value);
+  // Alerts page their severity's policy themselves, so that the page ends with them.
+  const Severity* severity = find_severity(draft.settings(), value);
+  if (severity != nullptr && !is_alert_source(draft.actor()))
+    page_for_setting(draft, severity->page);
+}
+
+bool runs_at(const Playbook& playbook, const Settings& settings, std::string_view severity) {
+  return playbook.severities.contains(severity) ||
+         playbook.severities.contains(to_lower(settings.severity_label(severity)));
+}
+
+void keep_resolution_time(Draft& draft, const std::string& time) {
+  if (time.empty() || draft.value({FieldKind::kPhase}) != kResolved) return;
+  const FieldId id = draft.resolution();
+  if (draft.value(id) != time) draft.set(id, time);
+}
+
+bool require_declared(Draft& draft) {
+  if (is_declared(draft)) return true;
+  draft.refuse({"No incident has been declared in this channel.",
+                {offer_command("Declare one", "declare")}});
+  return false;
+}
+
+bool ensure_declared(Draft& draft) {
+  if (!is_declared(draft) && require_channel(draft, {})) {
+    change_field(draft, {FieldKind::kDeclared}, std::string(kOn));
+  }
+  return !draft.refusal();
+}
+
+void declare_incident(Draft& draft, const Declare& declare) {
+  if (!require_channel(draft, declare)) return;
+  // `sev 2` declares without a title. A later `declare TITLE` completes that incident.
+  const bool complete =
+      !draft.value({FieldKind::kTitle}).empty() || draft.value({FieldKind::kPhase}) == kResolved;
+  if (is_declared(draft) && complete) return refuse_second_declaration(draft, declare);
+  SetIncident change{.severity = declare.severity, .lead = declare.lead};
+  if (!declare.title.empty()) change.title = declare.title;
+  set_incident(draft, change);
+}
+
+void set_incident(Draft& draft, const SetIncident& change) {
+  if (!(change.phase == kResolved ? require_declared(draft) : ensure_declared(draft))) return;
+  if (change.title) change_field(draft, {FieldKind::kTitle}, *change.title);
+  if (change.severity) change_field(draft, {FieldKind::kSeverity}, *change.severity);
+  if (change.lead) set_person_field(draft, {FieldKind::kLead}, *change.lead);
+  const FieldId phase{FieldKind::kPhase};
+  // Naming the current phase beside other changes is no mistake to point out.
+  const bool restated = change.phase == draft.value(phase) && !draft.field(phase).in_conflict() &&
+                        (change.update || draft.changed());
+  if (change.phase && !restated) change_field(draft, phase, *change.phase);
+  if (change.update) change_field(draft, {FieldKind::kUpdate}, *change.update);
+}
+
+void set_role(Draft& draft, const SetRole& role) {
+  if (ensure_declared(draft)) set_person_field(draft, {FieldKind::kRole, {}, role.role}, role.user);
+}
+
+void reopen_incident(Draft& draft) {
+  if (!require_declared(draft)) return;
+  if (draft.value({FieldKind::kPhase}) != kResolved) {
+    return draft.refuse({"The incident is still open. To reopen a task, add its number."});
+  }
+  change_field(draft, {FieldKind::kPhase}, std::string(kInvestigating));
+}
+
+void snooze_reminders(Draft& draft, const Snooze& snooze) {
+  if (!require_declared(draft)) return;
+  const bool resume = snooze.duration.count() == 0;
+  const crdt::WallTime until = draft.activity().time + snooze.duration;
+  draft.set({FieldKind::kSnooze}, resume ? "" : std::to_string(unix_seconds(until)));
+}
+
+void run_playbook(Draft& draft, const RunPlaybook& run) {
+  const std::vector<Playbook> playbooks = draft.situation().playbooks();
+  const auto found = std::ranges::find(playbooks, run.name, &Playbook::name);
+  if (found != playbooks.end()) return apply_playbook(draft, *found);
+  draft.refuse({"There is no playbook named “" + shorten(escape(run.name), 40, 200) + "”.",
+                {offer_command("Show the playbooks", "playbooks")}});
+}
+
+}  // namespace slack::incident

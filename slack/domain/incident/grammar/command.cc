@@ -1,0 +1,123 @@
+#include "slack/domain/incident/grammar/command.h"
+
+#include <algorithm>
+
+#include "slack/base/text/ascii.h"
+#include "slack/domain/incident/grammar/verbs.h"
+
+namespace slack::incident {
+namespace {
+
+constexpr std::size_t kRefDigitsMax = 9;  // The digits of kTaskNumberMax.
+constexpr std::size_t kRefIdCharsMax = 16;
+
+bool is_task_id_prefix(std::string_view text) {
+  const auto hex = [](char c) { return is_digit(c) || (c >= 'a' && c <= 'f'); };
+  return !text.empty() && text.size() <= kRefIdCharsMax &&
+         std::all_of(text.begin(), text.end(), hex);
+}
+
+template <class... Types>
+bool holds_any_of(const Command& command) {
+  return (std::holds_alternative<Types>(command) || ...);
+}
+
+struct VerbNamer {
+  std::string_view operator()(const Add&) const { return "add"; }
+  std::string_view operator()(const Update&) const { return "update"; }
+  std::string_view operator()(const TaskAction& command) const {
+    return grammar::name_of(command.action);
+  }
+  std::string_view operator()(const Note&) const { return "note"; }
+  std::string_view operator()(const RunPlaybook&) const { return "playbook"; }
+  std::string_view operator()(const Undo&) const { return "undo"; }
+  std::string_view operator()(const Declare&) const { return "declare"; }
+  std::string_view operator()(const ReopenIncident&) const { return "reopen"; }
+  std::string_view operator()(const SetTime&) const { return "correct"; }
+  std::string_view operator()(const SetMark&) const { return "mark"; }
+  std::string_view operator()(const ChangeNote&) const { return "correct"; }
+  std::string_view operator()(const AddToPostmortem&) const { return "postmortem"; }
+  std::string_view operator()(const SetRole&) const { return "role"; }
+  std::string_view operator()(const Snooze&) const { return "snooze"; }
+  std::string_view operator()(const StartPage&) const { return "page"; }
+  std::string_view operator()(const Acknowledge&) const { return "ack"; }
+  std::string_view operator()(const OnCall&) const { return "oncall"; }
+  std::string_view operator()(const List&) const { return "list"; }
+  std::string_view operator()(const ShowTask&) const { return "show"; }
+  std::string_view operator()(const ShowPast&) const { return "at"; }
+  std::string_view operator()(const ShowStats&) const { return "stats"; }
+  std::string_view operator()(const OpenForm&) const { return "form"; }
+  std::string_view operator()(const Export&) const { return "export"; }
+  std::string_view operator()(const Help&) const { return "help"; }
+  std::string_view operator()(const Ask&) const { return "ask"; }
+
+  std::string_view operator()(const ShowTimeline& command) const {
+    return command.task ? "history" : "timeline";
+  }
+
+  std::string_view operator()(const SetIncident& command) const {
+    if (command.phase == kResolved) return "resolve";
+    if (command.phase || command.update) return "status";
+    if (command.severity) return "sev";
+    return command.lead ? "lead" : "title";
+  }
+
+  std::string_view operator()(const Show& command) const {
+    if (command.report == Report::kPlaybooks) return "playbooks";
+    if (command.report == Report::kSettings) return "settings";
+    if (command.report == Report::kNotes) return "notes";
+    if (command.report == Report::kFollowUps) return "follow-ups";
+    if (command.report == Report::kIncidents) return "incidents";
+    if (command.report == Report::kWebLink) return "web";
+    return command.report == Report::kHealth ? "health" : "board";
+  }
+};
+
+}  // namespace
+
+std::string to_text(const TaskRef& task) {
+  std::string out = std::to_string(task.number);
+  if (task.suffix != 0) out += task.suffix;
+  if (!task.id.empty()) out += '-' + task.id;
+  return out;
+}
+
+std::optional<TaskRef> parse_ref(std::string_view word) {
+  if (word.starts_with('#')) word.remove_prefix(1);
+  if (word.empty() || !is_digit(word.front())) return std::nullopt;
+  TaskRef ref;
+  if (const std::size_t dash = word.find('-'); dash != std::string_view::npos) {
+    ref.id = to_lower(word.substr(dash + 1));
+    word = word.substr(0, dash);
+    // Without a suffix, as in "7-10", the word is a range.
+    if (!is_task_id_prefix(ref.id) || !is_letter(word.back())) return std::nullopt;
+  }
+  if (is_letter(word.back())) {
+    ref.suffix = to_lower(word.back());
+    word.remove_suffix(1);
+  }
+  if (word.size() > kRefDigitsMax) return std::nullopt;
+  for (const char c : word) {
+    if (!is_digit(c)) return std::nullopt;
+    ref.number = ref.number * 10 + static_cast<std::uint32_t>(c - '0');
+  }
+  if (ref.number == 0) return std::nullopt;
+  return ref;
+}
+
+const TypedTime* typed_time_in(const Command& command) {
+  if (const auto* show = std::get_if<ShowPast>(&command)) return &show->time;
+  if (const auto* set = std::get_if<SetTime>(&command)) return &set->time;
+  const auto* note = std::get_if<Note>(&command);
+  return note != nullptr && note->at ? &*note->at : nullptr;
+}
+
+bool is_change(const Command& command) {
+  return holds_any_of<Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
+                      ReopenIncident, SetTime, SetMark, ChangeNote, AddToPostmortem, SetRole,
+                      Snooze, StartPage, Acknowledge>(command);
+}
+
+std::string_view verb_of(const Command& command) { return std::visit(VerbNamer{}, command); }
+
+}  // namespace slack::incident

@@ -1,0 +1,350 @@
+// The commands that users can give, after parsing.
+//
+// A *text* is markup (slack/base/markup/markup.h). A *status* is its stored name. A *user* is one of:
+//
+//   "U1", "W1"  a person
+//   "S1"        a user group
+//   "@name"     a name that Slack did not turn into a mention
+//   "me"        the sender
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "slack/domain/incident/vocabulary/me.h"
+
+namespace slack::incident {
+
+// Of a text as users read it. This is Slack's limit for one section.
+inline constexpr std::size_t kTextCharsMax = 3000;
+// Of a text's markup, including link targets. It must fit into one stored field.
+inline constexpr std::size_t kMarkupBytesMax = 16'000;
+inline constexpr std::size_t kTitleCharsMax = 150;
+inline constexpr std::size_t kRoleCharsMax = 32;
+// Nine digits cannot overflow, and no channel gets there.
+inline constexpr std::uint32_t kTaskNumberMax = 999'999'999;
+inline constexpr std::size_t kRefsMax = 20;      // An incident has 12 to 24 tasks.
+inline constexpr std::size_t kUsersMax = 20;     // More belong in a user group.
+inline constexpr std::size_t kCommandsMax = 20;  // Lines in one message.
+inline constexpr std::chrono::hours kSnoozeMax{24 * 7};
+inline constexpr std::size_t kPageTextCharsMax = 1000;
+inline constexpr std::chrono::days kOverrideMax{70};
+inline constexpr std::chrono::days kLookBackMax{36'500};  // For `at` and `stats`.
+
+// The phases of an incident, in their usual order.
+inline constexpr std::string_view kInvestigating = "investigating";
+inline constexpr std::string_view kResolved = "resolved";
+inline constexpr std::string_view kPhases[] = {kInvestigating, "identified", "monitoring",
+                                               kResolved};
+
+inline constexpr std::string_view kPostmortemSections[] = {"summary", "impact", "cause", "lessons"};
+inline constexpr std::size_t kPostmortemSectionCharsMax = 10'000;
+inline constexpr std::string_view kInReview = "in_review";
+inline constexpr std::string_view kPostmortemStates[] = {"draft", kInReview, "published"};
+
+// "3", "7b" or "7b-3f2a".
+struct TaskRef {
+  std::uint32_t number = 0;
+  char suffix = 0;   // Lower case, or 0 if none was given.
+  std::string id{};  // The start of the task's id, if number and suffix are not unique.
+
+  auto operator<=>(const TaskRef&) const = default;
+};
+
+// A time in the past as a user gives it. Either `ago` or `clock` is set.
+struct TypedTime {
+  std::optional<std::chrono::minutes> ago{};
+  std::optional<std::chrono::seconds> clock{};  // Since midnight.
+  std::optional<std::chrono::sys_days> date{};
+  std::optional<int> days_back{};  // 0 for "today" and 1 for "yesterday".
+  bool utc = false;                // Otherwise the time is in the sender's zone.
+
+  [[nodiscard]] bool needs_zone() const { return clock && !utc; }
+  bool operator==(const TypedTime&) const = default;
+};
+
+// --- Commands that change tasks ---
+
+struct Add {
+  std::string text;
+  std::vector<std::string> users{};
+  std::optional<std::string> status{};
+
+  bool operator==(const Add&) const = default;
+};
+
+struct Update {
+  std::vector<TaskRef> tasks;  // Exactly one if `text` is set.
+  std::optional<std::string> text{};
+  std::vector<std::string> assign{};
+  std::vector<std::string> unassign{};
+  std::optional<std::string> status{};
+  bool reassign = false;  // Also unassigns everyone who is not in `assign`.
+
+  bool operator==(const Update&) const = default;
+};
+
+enum class Action { kDone, kReopen, kCancel, kTake, kDrop, kRemove, kRestore, kTop };
+
+struct TaskAction {
+  Action action = Action::kDone;
+  std::vector<TaskRef> tasks;
+
+  bool operator==(const TaskAction&) const = default;
+};
+
+// Adds a note to the timeline.
+struct Note {
+  std::optional<TaskRef> task;
+  std::string text;
+  std::optional<TypedTime> at{};
+  // Set if no colon marks the end of `at`: the whole text, for when that time is implausible.
+  std::string unsplit{};
+
+  bool operator==(const Note&) const = default;
+};
+
+// Edits or removes a note.
+struct ChangeNote {
+  std::string note;                   // Its number or its id. Empty for the sender's latest.
+  std::optional<std::string> text{};  // Absent to remove the note.
+
+  bool operator==(const ChangeNote&) const = default;
+};
+
+struct RunPlaybook {
+  std::string name;  // In lower case. It may name no playbook.
+
+  bool operator==(const RunPlaybook&) const = default;
+};
+
+// Reverts the sender's latest change.
+struct Undo {
+  bool operator==(const Undo&) const = default;
+};
+
+// --- Commands that change the incident ---
+
+enum class Place { kHere, kNewChannel, kNewPrivateChannel };
+
+struct Declare {
+  std::string title{};
+  std::optional<std::string> severity{};  // Severity::name.
+  std::optional<std::string> lead{};
+  Place place = Place::kHere;
+
+  bool operator==(const Declare&) const = default;
+};
+
+// `title`, `sev`, `lead`, `status`, `update` and `resolve`.
+struct SetIncident {
+  std::optional<std::string> title{};
+  std::optional<std::string> severity{};
+  std::optional<std::string> lead{};    // Empty for nobody.
+  std::optional<std::string> phase{};   // One of kPhases.
+  std::optional<std::string> update{};  // The text of a status update.
+
+  bool operator==(const SetIncident&) const = default;
+};
+
+struct ReopenIncident {
+  bool operator==(const ReopenIncident&) const = default;
+};
+
+enum class KeyTime { kStarted, kDetected, kResolved };
+
+// Indexed by KeyTime.
+inline constexpr std::string_view kKeyTimeNames[] = {"started", "detected", "resolved"};
+
+// `started`, `detected` and `resolved` with a time. The last also resolves an open incident.
+struct SetTime {
+  KeyTime which = KeyTime::kStarted;
+  TypedTime time;
+
+  bool operator==(const SetTime&) const = default;
+};
+
+enum class MarkKind { kReal, kDrill, kFalseAlarm, kDuplicate };
+
+// Indexed by MarkKind.
+inline constexpr std::string_view kMarkNames[] = {"real", "drill", "false alarm", "duplicate"};
+inline constexpr std::string_view kPreviousWord = "previous";
+
+struct SetMark {
+  MarkKind kind = MarkKind::kReal;
+  std::string original{};  // Of a duplicate: a channel's id, an incident's id, or kPreviousWord.
+
+  bool operator==(const SetMark&) const = default;
+};
+
+// Adds a paragraph to a section.
+struct AddToPostmortem {
+  std::string section;  // One of kPostmortemSections.
+  std::string text;
+
+  bool operator==(const AddToPostmortem&) const = default;
+};
+
+struct SetRole {
+  std::string role;  // Plain text in lower case. Never "lead".
+  std::string user;  // Empty for nobody.
+
+  bool operator==(const SetRole&) const = default;
+};
+
+// Pauses the incident's reminders. Zero resumes them.
+struct Snooze {
+  std::chrono::minutes duration{60};
+
+  bool operator==(const Snooze&) const = default;
+};
+
+// Pages people, a policy or schedule, or both.
+struct StartPage {
+  std::vector<std::string> users{};
+  std::string name{};
+  std::string text{};
+
+  bool operator==(const StartPage&) const = default;
+};
+
+struct Acknowledge {
+  bool operator==(const Acknowledge&) const = default;
+};
+
+// --- Commands that leave the incident as it is ---
+
+// Shows who is on call, or with `user`, gives a shift to that user.
+struct OnCall {
+  std::string schedule{};  // Empty for all, or for the only one.
+  std::optional<std::string> user{};
+  std::chrono::minutes duration{0};  // Zero for the rest of the current shift.
+
+  bool operator==(const OnCall&) const = default;
+};
+
+enum class Scope { kUnfinished, kAll, kFinished, kMine, kUnassigned, kRemoved };
+
+struct List {
+  Scope scope = Scope::kUnfinished;
+  std::vector<std::string> users{};
+  std::vector<std::string> statuses{};
+  std::uint32_t page = 1;
+
+  bool operator==(const List&) const = default;
+};
+
+struct ShowTask {
+  TaskRef task;
+
+  bool operator==(const ShowTask&) const = default;
+};
+
+// The incident's timeline, or the history of one task.
+struct ShowTimeline {
+  std::optional<TaskRef> task{};
+  std::uint32_t page = 1;  // Page 1 has the newest entries.
+
+  bool operator==(const ShowTimeline&) const = default;
+};
+
+// `at`: the board as it was.
+struct ShowPast {
+  TypedTime time;
+
+  bool operator==(const ShowPast&) const = default;
+};
+
+struct ShowStats {
+  std::chrono::days period{30};  // Zero for all incidents.
+
+  bool operator==(const ShowStats&) const = default;
+};
+
+enum class Report {
+  kOverview,  // The incident and its open tasks: the empty command, and `status`.
+  kPlaybooks,
+  kSettings,
+  kNotes,
+  kHealth,     // This and the following ones need Slack.
+  kFollowUps,  // The open tasks of the channel's resolved incidents.
+  kWebLink,    // A personal link to the console.
+  kIncidents,  // The open incidents that the sender may see.
+};
+
+struct Show {
+  Report report = Report::kOverview;
+
+  bool operator==(const Show&) const = default;
+};
+
+enum class FormKind { kAddTask, kEditTask, kDeclare, kUpdateIncident };
+
+// Opens a modal: `add`, `edit 3`, `declare` and `update` without further arguments.
+struct OpenForm {
+  FormKind kind = FormKind::kAddTask;
+  std::optional<TaskRef> task{};  // Of kEditTask.
+
+  bool operator==(const OpenForm&) const = default;
+};
+
+enum class ExportFormat { kMarkdown, kJson };
+
+struct Export {
+  ExportFormat format = ExportFormat::kMarkdown;
+
+  bool operator==(const Export&) const = default;
+};
+
+struct Help {
+  std::string topic{};  // Empty, or one of help_topics() in slack/domain/incident/grammar/help.h.
+
+  bool operator==(const Help&) const = default;
+};
+
+// One reading of unclear input, offered as a button.
+struct Choice {
+  std::string label;    // Plain text of at most 75 characters.
+  std::string command;  // Input that parses without a further question.
+
+  bool operator==(const Choice&) const = default;
+};
+
+// The input is invalid or has several readings, so nothing is changed.
+struct Ask {
+  std::string message;            // Markup: one or two sentences of at most 1,000 characters.
+  std::vector<Choice> choices{};  // At most five, the likeliest first.
+
+  bool operator==(const Ask&) const = default;
+};
+
+using Command =
+    std::variant<Show, Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
+                 ReopenIncident, SetTime, SetMark, ChangeNote, AddToPostmortem, SetRole, Snooze,
+                 StartPage, Acknowledge, OnCall, List, ShowTask, ShowTimeline, ShowPast, ShowStats,
+                 OpenForm, Export, Help, Ask>;
+
+[[nodiscard]] std::string to_text(const TaskRef& task);
+[[nodiscard]] std::string to_text(const TypedTime& time);
+// Parses "3", "#3", "7b" or "7b-3f2a".
+[[nodiscard]] std::optional<TaskRef> parse_ref(std::string_view word);
+
+// The time that the command has, or nullptr.
+[[nodiscard]] const TypedTime* typed_time_in(const Command& command);
+
+// Whether the command can change something.
+[[nodiscard]] bool is_change(const Command& command);
+
+// The verb that timeline records and logs use, such as "add" or "reopen". A static string.
+[[nodiscard]] std::string_view verb_of(const Command& command);
+
+// Returns input that parses to `command`. REQUIRES a command other than Ask.
+[[nodiscard]] std::string to_text(const Command& command);
+
+}  // namespace slack::incident

@@ -1,0 +1,55 @@
+// Parses what a user typed after `/ir`. See docs/reference/commands.md.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/domain/incident/grammar/command.h"
+#include "slack/domain/incident/vocabulary/severity.h"
+#include "slack/domain/incident/vocabulary/status_set.h"
+
+namespace slack::incident {
+
+struct OnCallNames {
+  std::vector<std::string> policies;
+  std::vector<std::string> schedules;
+};
+
+struct OpenTask {
+  TaskRef ref;
+  std::string text;  // Markup.
+};
+
+enum class Source {
+  kProgram,  // It cannot press a button, so text that is not a command becomes a task.
+  kSlashCommand,
+  kMention,  // Or a direct message. It is usually conversation.
+};
+
+// What the meaning of an input depends on.
+struct Vocabulary {
+  const StatusSet& statuses = StatusSet::standard();
+  std::span<const Severity> severities = standard_severities();
+  std::string_view command_name = "/ir";
+  // Whether the channel has such a task, possibly a removed one. If unset, every task exists.
+  std::function<bool(const TaskRef&)> has_task{};
+  std::function<OnCallNames()> on_call_names = [] { return OnCallNames(); };
+  std::function<std::vector<OpenTask>()> open_tasks = [] { return std::vector<OpenTask>(); };
+  Source source = Source::kProgram;
+};
+
+// Accepts any bytes. Returns 1 to kCommandsMax commands, to be run in order. If there are several,
+// each is one that can change something, and none is Undo or declares in a new channel.
+[[nodiscard]] std::vector<Command> parse(std::string_view text, const Vocabulary& vocabulary = {});
+
+// Whether the text has only words such as "hey", or none.
+[[nodiscard]] bool is_greeting(std::string_view text);
+
+// If the text is meant for the previous incident, returns its command, which may be empty.
+[[nodiscard]] std::optional<std::string> after_previous(std::string_view text);
+
+}  // namespace slack::incident

@@ -1,0 +1,120 @@
+// The readers for verbs whose arguments follow them. A reader returns nothing if
+// the arguments do not fit, so that the line can become a task.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "slack/domain/incident/grammar/reading.h"
+
+namespace slack::incident::grammar {
+
+struct Call {
+  const Input& input;
+  const Token& verb;
+  Tokens arguments;
+  // Whether the user marked the line as a command, with a colon after the verb or "set" before it.
+  // The colon is not among the arguments.
+  bool marked = false;
+};
+
+// --- query_readers.cc ---
+
+// Reads the filters of `list`. `has_verb` is false if the line may consist of filters alone.
+[[nodiscard]] Match read_filter(const Input& input, Tokens tokens, bool has_verb);
+[[nodiscard]] Match read_note(const Call& call);
+[[nodiscard]] Match read_history(const Call& call);
+[[nodiscard]] Match read_format(const Call& call);
+[[nodiscard]] Match read_topic(const Call& call);
+
+// --- time_readers.cc ---
+
+[[nodiscard]] Match read_duration(const Call& call);
+[[nodiscard]] Match read_period(const Call& call);
+[[nodiscard]] Match read_moment(const Call& call);
+// Reads tokens such as "for 2 hours".
+[[nodiscard]] std::optional<std::chrono::minutes> duration_in(Tokens tokens);
+// Reads tokens such as "13:50", "yesterday at 9pm UTC" or "20 minutes ago".
+[[nodiscard]] std::optional<TypedTime> time_in(Tokens tokens);
+// Whether all words could belong to a time. "at 14:05 restart the database" is a task.
+[[nodiscard]] bool is_about_time(Tokens tokens);
+
+// --- correction_readers.cc ---
+
+// Reads a key time, a mark, a note at a past time, a change to a note, or text for the postmortem.
+// These come before task numbers, because "20m" and the "13" of "13:50" look like them.
+[[nodiscard]] Match read_correction(const Input& input, Tokens tokens);
+
+// --- paging_readers.cc ---
+
+[[nodiscard]] Match read_page(const Call& call);
+[[nodiscard]] Match read_acknowledgement(const Call& call);
+[[nodiscard]] Match read_on_call(const Call& call);
+// Reads "who is on call".
+[[nodiscard]] Match read_on_call_question(const Input& input, Tokens tokens);
+
+// --- declaration.cc ---
+
+[[nodiscard]] Match read_declaration(const Call& call);
+[[nodiscard]] Match read_severity(const Call& call);
+// The severity that has `key` as its name or label, or nullptr.
+[[nodiscard]] const Severity* severity_called(std::string_view key, const Vocabulary& vocabulary);
+// The severity of tokens such as "sev 2", "SEV2 now" or "P2", or nullptr if they say anything more.
+[[nodiscard]] const Severity* severity_phrase(Tokens tokens, const Vocabulary& vocabulary);
+// Whether the token mixes letters and digits, as a label such as "P1" does.
+[[nodiscard]] bool is_code_word(const Token& token);
+
+// --- incident_readers.cc ---
+
+[[nodiscard]] Match read_title(const Call& call);
+// Reads "lead @ann", "@ann is the lead", "make me lead" or "@ann is comms lead".
+[[nodiscard]] Match read_lead(const Input& input, Tokens tokens);
+[[nodiscard]] Match read_role(const Call& call);
+[[nodiscard]] Match read_phase(const Call& call);
+[[nodiscard]] Match read_status_update(const Call& call);
+[[nodiscard]] Match read_resolution(const Call& call);
+[[nodiscard]] Match read_playbook_command(const Call& call);
+[[nodiscard]] bool is_phase(const Token& token);
+// Whether the tokens are only padding, or words such as "this incident".
+[[nodiscard]] bool means_incident(Tokens tokens);
+
+// --- line.cc ---
+
+[[nodiscard]] Match read_command(const Input& input, Tokens tokens);
+
+// --- free_text.cc ---
+
+// Reads a line from a person that is not a command. `add` is the task that it would become.
+[[nodiscard]] Reading read_free_text(const Input& input, Tokens tokens, Add add);
+
+// --- guesses.cc ---
+
+// Returns the likeliest first. If the tokens read as a task, only clear references count.
+// REQUIRES at least one token.
+[[nodiscard]] Commands guess_commands(const Input& input, Tokens tokens, bool is_task);
+// The open task that has most of its words among the tokens.
+[[nodiscard]] std::optional<TaskRef> task_described_by(const Input& input, Tokens tokens);
+
+// --- exact.cc ---
+//
+// The exact forms, which can express any text and any combination of incident fields. to_text()
+// uses them where the ordinary form would be read differently.
+//
+//   add [users] [!status] --text TEXT
+//   [reassign] TASK [users] [-users] [!status] --text TEXT
+//   note [TASK] --text TEXT
+//   declare [--new | --private] [sev N] [user] --text TITLE
+//   incident [sev N] [lead USER | none] [status PHASE] [--title LINE] [--text UPDATE]
+//
+// `--text` takes the rest of the message. `--title` takes the rest of its line, so a `--text` after
+// it starts the next line.
+
+inline constexpr std::string_view kTextFlag = "--text ";
+inline constexpr std::string_view kTitleFlag = "--title ";
+
+// If `message` starts with an exact form, removes it and returns its command.
+[[nodiscard]] std::optional<Command> take_exact_form(std::string_view& message,
+                                                     const Vocabulary& vocabulary);
+
+}  // namespace slack::incident::grammar

@@ -1,0 +1,209 @@
+#include "slack/domain/incident/grammar/verbs.h"
+
+#include <algorithm>
+#include <map>
+
+#include "crdt/base/check.h"
+#include "slack/domain/incident/english/words.h"
+
+namespace slack::incident::grammar {
+namespace {
+
+constexpr Verb kVerbTable[] = {
+    {Section::kTasks, Shape::kDescription, "add +", "", "add TEXT [@user] [!status]",
+     "Add a task. The word `add` is optional if the text reads as one.",
+     "With `add`, the text always becomes a task, even if it looks like a command. Each line is "
+     "one task. `add` alone opens a form."},
+    {Section::kTasks, Shape::kFilter, "list ls", "show view board", "list [FILTER] [page N]",
+     "List unfinished tasks, or those that match a filter.",
+     "The filters are `all`, `open`, `finished`, `mine`, `unassigned`, `removed`, users and "
+     "statuses. The word `list` is optional: `mine !red`."},
+    {Section::kTasks, Shape::kShow, "show", "view list ls info details", "3;show 3",
+     "Show one task in full."},
+    {Section::kTasks, Shape::kChange, "set", "mark make move change status", "3 !red @ann -@bob",
+     "Set a task's status, assign Ann and unassign Bob.",
+     "Any one part is enough. Several tasks can change at once: `1-3 !green`."},
+    {Section::kTasks, Shape::kEdit, "edit", "update rename reword", "3: TEXT;edit 3",
+     "Replace a task's text, or edit the task in a form."},
+    {Section::kTasks, Shape::kAction, "done close resolve",
+     "closed resolved finish finished complete completed fixed did", "done 3", "Finish tasks.",
+     "One command can name several tasks: `done 1 2 5-7`.", Action::kDone},
+    {Section::kTasks, Shape::kAction, "cancel", "canceled cancelled skip wontfix", "cancel 3",
+     "Finish tasks that are no longer needed.", "", Action::kCancel},
+    {Section::kTasks, Shape::kAction, "reopen", "re-open reopened open undone", "reopen 3",
+     "Reopen finished tasks.", "", Action::kReopen},
+    {Section::kTasks, Shape::kAction, "take", "takes taking took claim grab own owns working",
+     "take 3", "Assign tasks to yourself.", "", Action::kTake},
+    {Section::kTasks, Shape::kAction, "drop", "unclaim untake", "drop 3",
+     "Unassign yourself from tasks.", "", Action::kDrop},
+    {Section::kTasks, Shape::kAssign, "assign", "assigned give", "assign 3 @ann", "Add assignees."},
+    {Section::kTasks, Shape::kUnassign, "unassign", "unassigned", "unassign 3 @bob",
+     "Remove assignees."},
+    {Section::kTasks, Shape::kReassign, "reassign", "re-assign transfer hand handover handoff",
+     "reassign 3 @ann", "Replace all assignees.",
+     "`reassign 3 to nobody` leaves the task unassigned."},
+    {Section::kTasks, Shape::kAction, "remove delete", "rm del", "remove 3",
+     "Remove tasks from all lists.",
+     "`list removed` shows removed tasks, and `restore` brings them back.", Action::kRemove},
+    {Section::kTasks, Shape::kAction, "restore", "undelete", "restore 3",
+     "Bring back removed tasks.", "", Action::kRestore},
+    {Section::kTasks, Shape::kAction, "top", "prioritize", "top 3",
+     "Move tasks to the top of the list.", "", Action::kTop},
+
+    {Section::kIncident, Shape::kDeclaration, "declare", "",
+     "declare [--new] TITLE [sev N] [@lead]", "Declare an incident here, or in a new channel.",
+     "After a resolution, it starts the channel's next incident. `--new` creates a public channel "
+     "and `--private` a private one. You can also end with \"in a "
+     "new channel\". `declare` alone opens a form."},
+    {Section::kIncident, Shape::kPhase, "status", "phase", "status;status PHASE [TEXT]",
+     "Show the incident and its open tasks, or set its phase.",
+     "The phases are `investigating`, `identified`, `monitoring` and `resolved`. The text is "
+     "posted as a status update."},
+    {Section::kIncident, Shape::kStatusUpdate, "update", "", "update: TEXT",
+     "Post a status update.",
+     "The colon is required, because \"update the runbook\" is a task. `status: TEXT` does the "
+     "same, and `update` alone opens a form."},
+    {Section::kIncident, Shape::kSeverity, "sev severity", "", "sev N", "Set the severity."},
+    {Section::kIncident, Shape::kTitle, "title", "rename", "title: TEXT", "Set the title.",
+     "Without the colon, Muster asks whether you meant a title or a task."},
+    {Section::kIncident, Shape::kLead, "lead", "commander ic", "lead [@user]",
+     "Set the lead. The default is you.", "`lead none` leaves the incident without a lead."},
+    {Section::kIncident, Shape::kRole, "role", "", "role NAME [@user]",
+     "Give someone a role. The default is you.",
+     "`role comms none` clears the role. A name of several words needs a colon: `role customer "
+     "liaison: @ann`."},
+    {Section::kIncident, Shape::kNote, "note", "comment", "note [3] TEXT",
+     "Add a note to the timeline, or to a task.",
+     "All further lines of the message belong to the note."},
+    {Section::kIncident, Shape::kHistory, "timeline history", "", "timeline [page N];history 3",
+     "Show the timeline, or the history of a task.", "`timeline TEXT` adds a note."},
+    {Section::kIncident, Shape::kMoment, "at", "", "at 14:05", "Show the board as it was then.",
+     "The time is in your time zone. Also `at 2:05pm`, `at yesterday 23:30`, `at 2026-03-01 14:05 "
+     "UTC` and `at 20m ago`."},
+    {Section::kIncident, Shape::kPlaybook, "playbook playbooks", "", "playbook NAME;playbooks",
+     "Add a playbook's tasks, or list the playbooks."},
+    {Section::kIncident, Shape::kDuration, "snooze", "unsnooze", "snooze [2h];snooze off",
+     "Pause or resume reminders.",
+     "The default is one hour. Durations look like `30m`, `2h` or `1d`, up to `7d`."},
+    {Section::kIncident, Shape::kResolution, "resolve", "", "resolve;resolve: TEXT",
+     "Resolve the incident.",
+     "A closing update needs the colon, because \"resolve DNS issue\" may be a task."},
+    {Section::kIncident, Shape::kReopen, "reopen", "re-open unresolve", "reopen",
+     "Reopen the resolved incident."},
+    {Section::kIncident, Shape::kCorrection, "impact cause", "", "impact: TEXT;cause: TEXT",
+     "Add a paragraph to the postmortem.",
+     "The colon is required. `summary:` and `lessons:` work too. To edit the text, use the "
+     "console."},
+    {Section::kIncident, Shape::kFormat, "export", "postmortem post-mortem", "export [json]",
+     "Export the postmortem as Markdown or JSON."},
+    {Section::kIncident, Shape::kFollowUps, "follow-ups followups", "", "follow-ups",
+     "List the open tasks of this channel's resolved incidents."},
+    {Section::kIncident, Shape::kPrevious, "previous", "", "previous [COMMAND]",
+     "Show the channel's previous incident, or run a command on it.",
+     "For example, `previous done 3` or `previous export`."},
+
+    {Section::kCorrections, Shape::kCorrection, "started detected", "",
+     "started 13:50;detected 2pm;resolved 20m ago",
+     "Set when the incident started, was detected or was resolved.",
+     "Times are in your time zone, and have the same forms as for `at`. The last command also "
+     "resolves an open incident."},
+    {Section::kCorrections, Shape::kNotes, "notes", "",
+     "notes;note at 13:50: TEXT;edit note 2: TEXT;remove note 2",
+     "List the notes, add one at a past time, or change one.",
+     "Without a number, `edit note` and `remove note` mean your latest note."},
+    {Section::kCorrections, Shape::kCorrection, "drill duplicate", "",
+     "drill;false alarm;duplicate of #channel;mark as real",
+     "Keep the incident out of statistics, or count it again.",
+     "A false alarm or a duplicate is also resolved. A duplicate names a channel, an incident's "
+     "id, or `previous`."},
+
+    {Section::kPaging, Shape::kPage, "page", "", "page @ann [TEXT];page POLICY[: TEXT]",
+     "Page people, or start an escalation policy.",
+     "A schedule's name pages whoever is on call. Other text after `page` is a task."},
+    {Section::kPaging, Shape::kAcknowledge, "ack acknowledge", "acked acknowledged", "ack",
+     "Acknowledge the incident's pages, which stops them."},
+    {Section::kPaging, Shape::kOnCall, "oncall on-call", "",
+     "oncall [NAME];oncall take [NAME] [2h];oncall give [NAME] @ann [2h]",
+     "Show who is on call, or take or give a shift.",
+     "The change lasts for the rest of the current shift, unless you give a duration. The name is "
+     "optional if there is only one schedule."},
+
+    {Section::kOther, Shape::kUndo, "undo", "", "undo", "Revert your latest change."},
+    {Section::kOther, Shape::kIncidents, "incidents", "", "incidents", "List the open incidents."},
+    {Section::kOther, Shape::kPeriod, "stats", "statistics", "stats [30d]",
+     "Show statistics of this workspace's incidents.",
+     "The period is 30 days, or one such as `7d`, `12w`, `6mo`, `1y` or `all`."},
+    {Section::kOther, Shape::kSettings, "settings config", "", "settings", "Show the settings."},
+    {Section::kOther, Shape::kHealth, "health", "", "health",
+     "Show the state of the Muster cluster."},
+    {Section::kOther, Shape::kWeb, "web", "", "web", "Get a personal link to the web console.",
+     "The console keeps working while Slack is down."},
+    {Section::kOther, Shape::kTopic, "help ?", "usage commands man info", "help [VERB]",
+     "Show help."}};
+
+// Decides most comparisons without reading the words.
+struct ShorterFirst {
+  bool operator()(std::string_view a, std::string_view b) const {
+    if (a.size() != b.size()) return a.size() < b.size();
+    return !a.empty() && (a[0] != b[0] ? a[0] < b[0] : a < b);
+  }
+};
+
+using VerbIndex = std::map<std::string_view, std::vector<const Verb*>, ShorterFirst>;
+
+VerbIndex make_verb_index() {
+  VerbIndex index;
+  for (const auto list : {&Verb::names, &Verb::synonyms}) {
+    for (const Verb& verb : verbs()) {
+      for (const std::string_view word : split(verb.*list, ' ')) index[word].push_back(&verb);
+    }
+  }
+  return index;
+}
+
+}  // namespace
+
+std::span<const Verb> verbs() { return kVerbTable; }
+
+std::span<const Verb* const> verbs_called(std::string_view word) {
+  static const VerbIndex kIndex = make_verb_index();
+  const auto found = kIndex.find(word);
+  if (found == kIndex.end()) return {};
+  return found->second;
+}
+
+std::vector<std::string_view> names_near(std::string_view word) {
+  static const std::vector<std::string_view> kNames = [] {
+    std::vector<std::string_view> names;
+    for (const Verb& verb : verbs()) {
+      for (const std::string_view name : split(verb.names, ' ')) {
+        if (name.size() > 1 && std::count(names.begin(), names.end(), name) == 0)
+          names.push_back(name);
+      }
+    }
+    return names;
+  }();
+  std::vector<std::string_view> near;
+  for (const std::string_view name : kNames) {
+    if (one_edit_apart(word, name)) near.push_back(name);
+  }
+  return near;
+}
+
+std::string_view name_of(Action action) {
+  for (const Verb& verb : verbs()) {
+    if (verb.shape == Shape::kAction && verb.action == action) return verb.name();
+  }
+  CHECK(false);
+}
+
+std::vector<std::string_view> split(std::string_view list, char separator) {
+  std::vector<std::string_view> parts;
+  while (!list.empty()) {
+    parts.push_back(list.substr(0, list.find(separator)));
+    list.remove_prefix(std::min(parts.back().size() + 1, list.size()));
+  }
+  return parts;
+}
+
+}  // namespace slack::incident::grammar

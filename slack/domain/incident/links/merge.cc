@@ -1,0 +1,111 @@
+#include "slack/domain/incident/links/merge.h"
+
+#include <algorithm>
+#include "crdt/document/path.h"
+#include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/model/postmortem_parts.h"
+#include "slack/domain/incident/model/tasks.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
+
+namespace slack::incident {
+namespace {
+
+// Requests for background work are left out. Their removal cannot be copied, so they would return.
+bool is_merged_path(std::string_view path) {
+  if (path.starts_with("m/")) return !path.ends_with("/task");
+  return path.starts_with("t/") ||
+         (path.starts_with("i/") && path != kWantedPath && path != kChannelNamePath);
+}
+
+// The later value wins, except that an incident of alerts begins with its first declaration.
+bool replaces_in_merge(const crdt::Leaf& leaf, const crdt::Leaf& held) {
+  const bool by_alert = is_alert_source(leaf.origin.author) && leaf.path == "i/declared";
+  return by_alert ? held.value == kOn && leaf.timestamp < held.timestamp
+                  : leaf.timestamp > held.timestamp;
+}
+
+bool are_rivals(const crdt::Leaf& one, const crdt::Leaf& other) {
+  const auto id = FieldId::from_path(one.path);
+  return id && id->kind != FieldKind::kText &&
+         (shows_conflicts(id->kind) || id->kind == FieldKind::kSection) &&
+         one.value != other.value &&
+         std::min(one.timestamp, other.timestamp) > crdt::kCreationTimestamp;
+}
+
+// One leaf stands for all versions of a section, if they fit.
+crdt::Leaf with_all_versions(const crdt::Document& source, crdt::Leaf leaf,
+                             std::string_view section) {
+  std::string joined = section_markup(source, section);
+  if (joined.size() <= kMarkupBytesMax) leaf.value = std::move(joined);
+  return leaf;
+}
+
+// Only the `first` merge of a source makes conflicts, because a later one would bring back those
+// that have been settled. A section of the postmortem is never replaced by a different text.
+void copy_fields(const crdt::Document& source, crdt::Edit& edit, bool first,
+                 Differences differences) {
+  const crdt::Document& target = edit.document();
+  const auto copy = [&](const crdt::Leaf& leaf, bool is_section) {
+    const crdt::Leaf* held = target.winner(leaf.path);
+    const bool replaces = held == nullptr || replaces_in_merge(leaf, *held);
+    const bool may_conflict =
+        is_section ? first || replaces : first && differences == Differences::kBecomeConflicts;
+    const bool rivals = may_conflict && held != nullptr && are_rivals(*held, leaf);
+    if (!rivals && !replaces) return;
+    edit.write_with_timestamp(leaf.path, leaf.value, leaf.timestamp, leaf.origin);
+    if (!rivals) return;
+    for (const crdt::Leaf& own : target.at(leaf.path)) edit.keep(own.dot);
+  };
+  for (const auto& [name, leaves] : source.groups()) {
+    for (const crdt::Leaf& leaf : leaves) {
+      if (!is_merged_path(leaf.path) || &leaf != read_field(source, leaf.path).shown) continue;
+      const auto id = FieldId::from_path(leaf.path);
+      const bool is_section = id && id->kind == FieldKind::kSection;
+      copy(is_section ? with_all_versions(source, leaf, id->subject) : leaf, is_section);
+    }
+  }
+  const std::uint32_t number = highest_task_number(source);
+  if (number > highest_task_number(target)) edit.write(kNumberPath, std::to_string(number));
+}
+
+void mark_merged(FeatureContext& context, const ChannelId& id, const std::string& into) {
+  context.update(id.incident_key(), context.slack_time(), [&](crdt::Edit& edit) {
+    if (read_field(edit.document(), kMergedPath).value() == into) return;
+    into.empty() ? edit.remove(kMergedPath) : edit.write(kMergedPath, into);
+  });
+}
+
+}  // namespace
+
+bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& target,
+            Differences differences) {
+  const auto document = context.copy_of(source.incident_key());
+  if (!document) return false;
+  std::vector<ChannelId> sources = sources_of(*document);
+  sources.push_back(source);
+  const std::string key = target.incident_key();
+  auto edit = context.edit(key, {context.unique_id(), {}, context.slack_time()});
+  if (!edit) return false;
+  const std::vector<ChannelId> known = sources_of(edit->document());
+  const bool first = std::ranges::count(known, source) == 0;
+  copy_fields(*document, *edit, first, differences);
+  for (const ChannelId& id : sources) {
+    if (id != target && std::ranges::count(known, id) == 0)
+      edit->write(std::string(kSourcesPath) + '/' + id.name(), "");
+  }
+  return edit->empty() || context.commit({{{key, edit->finish()}}, {}});
+}
+
+void merge_incidents(FeatureContext& context, const std::vector<ChannelId>& incidents,
+                     Differences differences) {
+  if (incidents.size() < 2) return;
+  const ChannelId& target = incidents.front();
+  mark_merged(context, target, "");
+  for (const ChannelId& source : incidents) {
+    if (source != target && absorb(context, source, target, differences)) {
+      mark_merged(context, source, target.name());
+    }
+  }
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,34 @@
+// Reads an incident's activities in causal order.
+#pragma once
+
+#include <set>
+#include <vector>
+
+#include "slack/domain/incident/model/activity_order.h"
+#include "slack/domain/incident/model/events.h"
+#include "slack/domain/incident/model/legacy.h"
+#include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/runtime/feature/context.h"
+
+namespace slack::incident {
+
+// Bounds the memory and time of one read. Of a longer history, the newest records are kept.
+inline constexpr std::size_t kHistoryRecordsMax = 20'000;
+
+using History = std::vector<Activity>;
+
+// Builds a history from timeline records, by the rules of ActivityOrder.
+[[nodiscard]] History to_history(const std::vector<crdt::Bytes>& records,
+                                 Handlings handlings = Handlings::kFirst);
+
+// Reads the activities since `since` of the incident and of those merged into it. Leaves document
+// pointers valid. Fails if a record is corrupt.
+[[nodiscard]] crdt::Result<History> load_history(FeatureContext& context, const ChannelId& id,
+                                                 const crdt::Document& document,
+                                                 crdt::WallTime since = {},
+                                                 Handlings handlings = Handlings::kFirst);
+
+// Returns the requests that have been undone and not redone.
+[[nodiscard]] std::set<crdt::RequestId> undone_requests(const History& history);
+
+}  // namespace slack::incident

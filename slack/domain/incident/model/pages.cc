@@ -1,0 +1,121 @@
+#include "slack/domain/incident/model/pages.h"
+
+#include <algorithm>
+#include <set>
+
+#include "crdt/base/parse_integer.h"
+#include "crdt/document/path.h"
+#include "slack/domain/incident/model/audience.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::incident {
+namespace {
+
+// Collects the leaves of one page. Concurrent values are combined in a way that pages sooner.
+class PageReader {
+ public:
+  void add(std::string_view part, const std::string& name, const crdt::Leaf& leaf) {
+    if (part == "start") {
+      auto start = unpack<PageStart>(leaf.value);
+      if (page_.start.target.empty() || start.at < page_.start.at) page_.start = std::move(start);
+    } else if (part == "step") {
+      add_step(crdt::parse_integer<std::size_t>(name).value_or(0), unpack<PageStep>(leaf.value));
+    } else if (part == "sent" || part == "failed") {
+      PageOutcome& kept = (part == "sent" ? page_.sent : page_.failed)[name];
+      auto outcome = unpack<PageOutcome>(leaf.value);
+      if (std::tie(outcome.steps, outcome.final) > std::tie(kept.steps, kept.final)) {
+        kept = std::move(outcome);
+      }
+    } else if (part == "ack") {
+      page_.acknowledgements.push_back({unpack<crdt::WallTime>(leaf.value), name});
+    } else if (part == "alert") {
+      const Labels labels = decode_labels(leaf.value);
+      const auto [kept, added] = page_.firing_alerts.try_emplace(name, labels);
+      if (!added) kept->second = common_labels(kept->second, labels);
+    } else if (part == "over") {
+      ended_.insert(name);
+    } else if (part == "after") {
+      page_.ended_windows.insert(name);
+    } else if (part == "held") {
+      auto hold = unpack<PageHold>(leaf.value);
+      if (!page_.hold || page_.hold->at < hold.at) page_.hold = std::move(hold);
+    }
+    page_.exhausted |= part == "exhausted";
+    page_.stopped |= part == "stopped";
+  }
+
+  Page finish(const std::string& id) {
+    page_.id = id;
+    for (auto& [number, step] : steps_) {
+      if (number == page_.steps.size()) page_.steps.push_back(std::move(step));
+    }
+    for (const std::string& name : ended_) page_.alerts_over += page_.firing_alerts.erase(name);
+    page_.stopped |= page_.has_alerts() && page_.firing_alerts.empty();
+    return std::move(page_);
+  }
+
+ private:
+  void add_step(std::size_t number, const PageStep& step) {
+    const auto [found, added] = steps_.try_emplace(number, step);
+    PageStep& kept = found->second;
+    if (added) return;
+    kept.at = std::min(kept.at, step.at);
+    kept.wait_seconds = std::max(kept.wait_seconds, step.wait_seconds);
+    kept.people = join_names(split_names(kept.people + step.people));
+  }
+
+  Page page_;
+  std::map<std::size_t, PageStep> steps_;
+  std::set<std::string> ended_;
+};
+
+void share_acknowledgements(std::vector<Page>& pages) {
+  for (Page& page : pages) {
+    for (const Page& twin : pages) {
+      if (!page.acknowledgements.empty()) break;
+      if (twin.start.target != page.start.target || twin.start.generation != page.start.generation)
+        continue;
+      for (const Acknowledgement& one : twin.acknowledgements) {
+        if (one.at >= page.start.at) page.acknowledgements.push_back(one);
+      }
+    }
+    std::ranges::sort(page.acknowledgements);
+  }
+}
+
+}  // namespace
+
+std::vector<std::string> Page::people() const {
+  std::set<std::string> all;
+  for (const PageStep& step : steps) all.merge(split_names(step.people));
+  return {all.begin(), all.end()};
+}
+
+std::string page_path(std::string_view id, std::string_view part, std::string_view name) {
+  const std::string path = std::string(kPagesPath).append("/").append(id).append("/").append(part);
+  return name.empty() ? path : crdt::child_path(path, name);
+}
+
+std::vector<Page> read_pages(const crdt::Document& document) {
+  std::map<std::string, PageReader> readers;
+  crdt::for_each_below(document, kPagesPath, [&](const auto&, auto leaves, std::string_view rest) {
+    const auto take_part = [&rest] {
+      const std::string_view part = rest.substr(0, rest.find('/'));
+      rest.remove_prefix(std::min(part.size() + 1, rest.size()));
+      return part;
+    };
+    PageReader& reader = readers[std::string(take_part())];
+    const std::string_view part = take_part();
+    for (const crdt::Leaf& leaf : leaves) reader.add(part, crdt::unescape_part(rest), leaf);
+  });
+  std::vector<Page> pages;
+  for (auto& [id, reader] : readers) {
+    Page page = reader.finish(id);
+    if (!page.start.target.empty()) pages.push_back(std::move(page));
+  }
+  std::ranges::stable_sort(pages, {}, [](const Page& page) { return page.start.at; });
+  share_acknowledgements(pages);
+  return pages;
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,39 @@
+#include "slack/domain/incident/model/seen_flags.h"
+
+#include <algorithm>
+
+#include "crdt/document/path.h"
+#include "slack/domain/incident/model/field.h"
+
+namespace slack::incident {
+namespace {
+
+constexpr std::string_view kSeenFlagsPath = "i/alert";
+
+std::string seen_flag_path(std::string_view name) {
+  return std::string(kSeenFlagsPath).append("/").append(name);
+}
+
+}  // namespace
+
+SeenFlags read_seen_flags(const crdt::Document& document) {
+  SeenFlags flags;
+  crdt::for_each_below(document, kSeenFlagsPath, [&](const auto&, auto leaves, auto name) {
+    flags.emplace(name, std::ranges::count(leaves, kOn, &crdt::Leaf::value) > 0);
+  });
+  return flags;
+}
+
+void add_seen_flag(crdt::Edit& edit, std::string_view name) {
+  const std::string path = seen_flag_path(name);
+  if (edit.document().at(path).empty())
+    edit.write_with_timestamp(path, "", crdt::kCreationTimestamp, edit.origin());
+}
+
+void set_seen_flags(crdt::Edit& edit) {
+  for (const auto& [name, seen] : read_seen_flags(edit.document())) {
+    if (!seen) edit.write(seen_flag_path(name), std::string(kOn));
+  }
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,106 @@
+#include "slack/domain/incident/on_call_command.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "slack/base/ids/person_id.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/setup.h"
+
+namespace slack::incident {
+namespace {
+
+constexpr std::size_t kSchedulesShownMax = 30;
+constexpr std::size_t kSchedulesOfferedMax = 5;
+
+std::string duty_line(oncall::OnCallSetup& setup, const std::string& name) {
+  const oncall::Duty duty = oncall::duty_at(setup.schedule(name).value_or(oncall::Schedule()),
+                                            setup.peer().utc_offset, setup.peer().now);
+  const auto who = [](const std::string& user) { return user.empty() ? "nobody" : mention(user); };
+  std::string line = '*' + name + "*: " + who(duty.person);
+  if (duty.until) line += " until " + local_time(*duty.until) + ", then " + who(duty.next);
+  return line;
+}
+
+OnCallAnswer refuse_on_call(std::string markup, const std::vector<Offer>& offers = {}) {
+  ReplyBuilder out;
+  out.line(std::move(markup));
+  if (!offers.empty()) out.offer(offers);
+  return {.reply = out.finish(), .refused = true};
+}
+
+OnCallAnswer list_duties(oncall::OnCallSetup& setup, const std::vector<std::string>& names) {
+  ReplyBuilder out;
+  for (std::size_t i = 0; i < std::min(names.size(), kSchedulesShownMax); ++i) {
+    out.line(duty_line(setup, names[i]));
+  }
+  if (names.size() > kSchedulesShownMax) {
+    out.last_line("… and " + count_of(names.size() - kSchedulesShownMax, "more schedule") +
+                  ". Add a name to see one.");
+  }
+  out.footer("Your own contacts are on the On-call page of the console. `web` gets you there.");
+  return {out.finish()};
+}
+
+OnCallAnswer ask_which_schedule(OnCall command, const std::vector<std::string>& names) {
+  std::vector<Offer> offers;
+  for (std::size_t i = 0; i < std::min(names.size(), kSchedulesOfferedMax); ++i) {
+    command.schedule = names[i];
+    offers.push_back(offer_command(names[i], to_text(command)));
+  }
+  return refuse_on_call("Which schedule? Add its name to the command.", offers);
+}
+
+}  // namespace
+
+std::function<OnCallNames()> on_call_names_for(FeatureContext& context, std::string actor) {
+  return [&context, actor = std::move(actor)] {
+    oncall::OnCallSetup setup(context);
+    if (!setup.admits(actor)) return OnCallNames();
+    return OnCallNames{setup.names(oncall::kPolicyKeys), setup.names(oncall::kScheduleKeys)};
+  };
+}
+
+OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command, const std::string& actor,
+                         const crdt::RequestId& request) {
+  oncall::OnCallSetup setup(context);
+  std::vector<std::string> names{command.schedule};
+  if (command.schedule.empty()) names = setup.names(oncall::kScheduleKeys);
+  if (names.empty() || !setup.admits(actor)) {
+    return refuse_on_call(
+        "There is no on-call schedule. An operator can add one with `muster apply`.");
+  }
+  if (!command.user) return list_duties(setup, names);
+  if (names.size() > 1) return ask_which_schedule(command, names);
+
+  const oncall::Schedule schedule = setup.schedule(names.front()).value_or(oncall::Schedule());
+  const std::string user = *command.user == kMe ? actor : *command.user;
+  if (!PersonId(user).is_person())
+    return refuse_on_call("Pick one person from the list that `@` opens.");
+  if (PersonId(actor).is_person() && !setup.may_override(actor, schedule)) {
+    return refuse_on_call(
+        "Only people who are set up for on-call can change a shift. Ask one of them to give it to "
+        "you.");
+  }
+  const crdt::WallTime now = setup.peer().now;
+  const auto end = command.duration.count() > 0
+                       ? now + command.duration
+                       : oncall::duty_at(schedule, setup.peer().utc_offset, now).until;
+  if (!end) return refuse_on_call("This shift has no end. Say for how long, as in `8h` or `2d`.");
+  const auto added = oncall::add_override(context, names.front(),
+                                          {.person = user,
+                                           .start = {},
+                                           .end = std::chrono::floor<std::chrono::seconds>(*end),
+                                           .by = actor,
+                                           .id = to_string(request)});
+  if (!added) return refuse_on_call(capitalized(added.error().message) + '.');
+  ReplyBuilder out;
+  out.line("Done. " + duty_line(setup, names.front()));
+  if (setup.contacts(user).size() < 2) {
+    out.footer(mention(user) +
+               " has no contact besides Slack. Add one on the console's On-call page.");
+  }
+  return {.reply = out.finish(), .changed = true};
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,28 @@
+// `/ir oncall`, and the names that `/ir page` accepts. Slack and the API share them.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "slack/domain/incident/grammar/grammar.h"
+#include "slack/domain/incident/render/reply.h"
+#include "slack/runtime/feature/context.h"
+
+namespace slack::incident {
+
+// For Vocabulary::on_call_names. The function leaves document pointers valid.
+[[nodiscard]] std::function<OnCallNames()> on_call_names_for(FeatureContext& context,
+                                                             std::string actor);
+
+struct OnCallAnswer {
+  Reply reply;
+  bool changed = false;
+  bool refused = false;
+};
+
+// `actor` is a user, or "@" and the name of a token. Repeating a request changes nothing.
+// Invalidates document pointers.
+[[nodiscard]] OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command,
+                                       const std::string& actor, const crdt::RequestId& request);
+
+}  // namespace slack::incident

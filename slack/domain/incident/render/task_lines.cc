@@ -1,0 +1,155 @@
+#include "slack/domain/incident/render/task_lines.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "slack/base/markup/reply_phrases.h"
+#include "slack/domain/incident/render/phrases.h"
+
+namespace slack::incident {
+namespace {
+
+constexpr std::size_t kPeopleShownMax = 10;
+constexpr std::size_t kRivalsShownMax = 3;     // More than a partition usually has sides.
+constexpr std::size_t kConflictsShownMax = 4;  // Per task.
+constexpr std::size_t kRolesShownMax = 8;
+
+// `value_of` returns the value of one of the field's leaves.
+template <class ValueOf>
+std::string conflict_line(const FieldId& id, std::string_view label, const Field& field,
+                          const Settings& settings, ValueOf value_of) {
+  const auto by = [&](const crdt::Leaf& leaf) {
+    return value_phrase(id, value_of(leaf), settings) + " by " + mention(leaf.origin.author);
+  };
+  std::string line = "⚠️ " + field_phrase(id, label) + " has " +
+                     count_of(field.rivals.size() + 1, "value") + ": " + by(*field.shown) +
+                     " (shown)";
+  for (std::size_t i = 0; i < std::min(field.rivals.size(), kRivalsShownMax); ++i) {
+    line.append(", ").append(by(*field.rivals[i]));
+  }
+  return line + ". Set it again to choose one.";
+}
+
+}  // namespace
+
+std::string assignees_phrase(const Task& task) {
+  std::string out;
+  std::size_t count = 0;
+  for (const Assignee& person : task.people) {
+    if (!person.assigned() || ++count > kPeopleShownMax) continue;
+    out.append(out.empty() ? "" : ", ").append(mention(person.user));
+  }
+  if (count > kPeopleShownMax) out += " and " + std::to_string(count - kPeopleShownMax) + " more";
+  return count == 0 ? "unassigned" : out;
+}
+
+std::string task_line(const Task& task, const Settings& settings, std::size_t text_chars_max) {
+  const std::string_view name = task.status_name(settings.statuses);
+  const Status* status = settings.statuses.find(name);
+  std::string out = task.removed ? "🗑️" : status == nullptr ? "⚪" : status->emoji;
+  out.reserve(task.text.value().size() + 96);
+  out.append(" *#").append(task.label()).append("* ");
+  out.append(excerpt(task.markup(), text_chars_max));
+  if (task.removed) return std::move(out) + " · removed";
+  const std::string people = assignees_phrase(task);
+  // "!assigned · unassigned" would contradict itself.
+  if (name != "assigned" || people != "unassigned") {
+    out.append(" · ").append(value_phrase({FieldKind::kStatus}, name, settings));
+  }
+  return std::move(out) + " · " + people;
+}
+
+std::vector<std::string> conflict_lines(const Task& task, const Settings& settings) {
+  std::vector<std::string> lines;
+  const auto add = [&](FieldKind kind, std::string_view user, const Field& field) {
+    if (!field.in_conflict() || lines.size() == kConflictsShownMax) return;
+    const FieldId id{kind, std::string(task.id), std::string(user)};
+    lines.push_back(conflict_line(id, task.label(), field, settings, [&](const crdt::Leaf& leaf) {
+      return kind == FieldKind::kText ? markup_of(leaf, task.markups) : leaf.value;
+    }));
+  };
+  add(FieldKind::kText, "", task.text);
+  add(FieldKind::kStatus, "", task.status);
+  for (const Assignee& person : task.people) add(FieldKind::kAssignee, person.user, person.field);
+  return lines;
+}
+
+std::vector<std::string> conflict_lines(const crdt::Document& document, const Settings& settings) {
+  std::vector<std::string> lines;
+  for (const Conflict& conflict : find_conflicts(document, "i/")) {
+    if (lines.size() == kConflictsShownMax) break;
+    lines.push_back(conflict_line(conflict.id, "", conflict.field, settings,
+                                  [](const crdt::Leaf& leaf) { return leaf.value; }));
+  }
+  return lines;
+}
+
+std::string incident_headline(const Incident& incident, const Settings& settings) {
+  std::string out = incident.resolved() ? "✅ *" : "🚨 *";
+  if (incident.mark.kind == kDrill) out += "Drill · ";
+  if (const std::string_view severity = incident.severity.value(); !severity.empty()) {
+    out += value_phrase({FieldKind::kSeverity}, severity, settings) + " · ";
+  }
+  const std::string_view title = incident.title.value();
+  return out + (title.empty() ? kUntitledPhrase : excerpt(title, kTitleCharsMax)) + '*';
+}
+
+std::string earlier_incident_heading(const Incident& incident) {
+  const std::string_view title = incident.title.value();
+  return "*About an earlier incident*" + (title.empty() ? ":" : ", " + in_quotes(title) + ':');
+}
+
+std::string incident_facts(const Incident& incident) {
+  std::string out = capitalized(escaped(incident.phase_name(), kRoleCharsMax));
+  if (incident.resolved()) {
+    out += " after " + duration_text(incident.resolved_at - incident.started_at);
+  }
+  out +=
+      incident.lead.value().empty() ? kNoLeadPhrase : kLeadPhrase + mention(incident.lead.value());
+  for (std::size_t i = 0; i < std::min(incident.roles.size(), kRolesShownMax); ++i) {
+    const auto& [role, user] = incident.roles[i];
+    out.append(" · ").append(capitalized(escaped(role, kRoleCharsMax)));
+    out.append(": ").append(mention(user));
+  }
+  if (!incident.mark.kind.empty()) out += " · Marked as " + mark_phrase(incident.mark.value());
+  if (incident.started_at != incident.declared_at)
+    out += " · Started " + local_time(incident.started_at);
+  if (incident.detected_at) out += " · Detected " + local_time(*incident.detected_at);
+  if (incident.archived) out += " · Channel archived";
+  return out + " · Declared " + local_time(incident.declared_at);
+}
+
+std::string update_line(const Incident& incident) {
+  if (incident.update.value().empty()) return {};
+  std::string quotation = "&gt; ";
+  for (const char c : passage(incident.update.value(), 500)) {
+    c == '\n' ? quotation.append("\n&gt; ") : quotation.append(1, c);
+  }
+  return shorten(quotation, 600, 1400) + " — " + mention(incident.update.shown->origin.author) +
+         ", " + local_time(incident.update.time());
+}
+
+TaskCounts count_tasks(const TaskList& list, const StatusSet& statuses) {
+  TaskCounts counts;
+  for (const Task& task : list.tasks) {
+    if (task.removed) continue;
+    ++counts.known;
+    if (!task.finished(statuses)) ++counts.unfinished;
+  }
+  return counts;
+}
+
+std::string counts_headline(const TaskCounts& counts, bool resolved) {
+  if (counts.known == 0) return phrase::kNoTasks;
+  if (counts.unfinished > 0 && resolved)
+    return '*' + count_of(counts.unfinished, "follow-up") + '*';
+  if (counts.unfinished > 0) {
+    return '*' + count_of(counts.unfinished, std::string("unfinished ") + phrase::kTask) +
+           phrase::kOfTotal + std::to_string(counts.known);
+  }
+  return counts.known == 1
+             ? "Nothing left to do: the only task is finished"
+             : "Nothing left to do: all " + count_of(counts.known, "task") + " are finished";
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,90 @@
+// The incident settings, which operators store in replicated config.
+// See docs/reference/configuration.md.
+#pragma once
+
+#include <chrono>
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crdt/base/result.h"
+#include "slack/base/json/read_value.h"
+#include "slack/domain/incident/vocabulary/severity.h"
+#include "slack/domain/incident/vocabulary/status_set.h"
+#include "slack/runtime/feature/shared_config.h"
+
+namespace slack::incident {
+
+inline constexpr std::string_view kSettingsKey = "incident/settings";
+inline constexpr std::string_view kPlaybookKeyPrefix = "incident/playbooks/";
+inline constexpr std::size_t kPlaybookTasksMax = 30;  // More than a board shows.
+
+// Who may do something. The entries are user ids, "anyone" and "lead".
+struct Permission {
+  std::set<std::string, std::less<>> allowed{"anyone"};
+
+  [[nodiscard]] bool permits(std::string_view user, std::string_view lead) const {
+    return allowed.contains("anyone") || allowed.contains(user) ||
+           (user == lead && allowed.contains("lead"));
+  }
+};
+
+// How long each condition lasts before its reminder. Zero turns the reminder off.
+struct ReminderDelays {
+  std::chrono::minutes no_lead{10};
+  std::chrono::minutes overdue_update{30};
+  std::chrono::minutes stale_task{60};
+};
+
+// Emoji names without colons. An empty name turns the reaction off.
+struct Reactions {
+  std::string add_task = "ballot_box_with_check";
+  std::string timeline = "pushpin";
+  std::string take = "raising_hand";
+  std::string done = "white_check_mark";
+};
+
+struct Settings {
+  StatusSet statuses = StatusSet::standard();
+  std::vector<Severity> severities{standard_severities().begin(), standard_severities().end()};
+  ReminderDelays reminders;
+  Reactions reactions;
+  Permission declare;
+  Permission resolve;  // Also covers reopening.
+  // Channel ids by installation. The empty key applies to all other installations.
+  std::map<std::string, std::string> announcements;
+  std::string channel_prefix = "inc-";
+
+  [[nodiscard]] static const Settings& standard();
+
+  // Returns the announcements channel's id, or "" if there is none.
+  [[nodiscard]] std::string announcements_of(const std::string& installation) const;
+  // Returns plain text. A severity that is no longer configured keeps a default label.
+  [[nodiscard]] std::string severity_label(std::string_view name) const;
+  // Returns 0 for the most severe, and the number of severities for an empty or unknown name.
+  [[nodiscard]] std::size_t severity_position(std::string_view name) const;
+};
+
+struct PresetTask {
+  std::string text;  // Markup.
+  std::vector<std::string> assignees{};
+};
+
+struct Playbook {
+  std::string name;
+  std::set<std::string, std::less<>> severities{};  // Setting one of them runs the playbook.
+  std::vector<PresetTask> tasks{};
+  std::string page{};  // The policy that it pages, if any.
+};
+
+[[nodiscard]] Settings read_settings(const ValueReader& root);
+// Leaves the name empty.
+[[nodiscard]] Playbook read_playbook(const ValueReader& root);
+
+// Returns the severity that has this name or label, or nullptr.
+[[nodiscard]] const Severity* find_severity(const Settings& settings, std::string_view word);
+
+}  // namespace slack::incident

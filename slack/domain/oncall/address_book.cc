@@ -1,0 +1,87 @@
+#include "slack/domain/oncall/address_book.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/shared_config.h"
+#include "slack/runtime/feature/sign_in.h"
+
+namespace slack::oncall {
+
+std::string comparable_address(std::string_view typed) {
+  std::string address = to_lower(without_padding(typed));
+  if (address.find_first_not_of("0123456789+-./() ") != std::string::npos) return address;
+  std::erase_if(address, [](char c) { return !is_digit(c); });
+  return address.starts_with("00") ? address.substr(2) : address;
+}
+
+void AddressBook::update(Index& index, std::string_view prefix, ReadContacts read) {
+  std::map<std::string, std::uint64_t> versions;
+  std::multimap<std::string, Entry> added;
+  for (const std::string& key : context_.document_keys(prefix, {}, SIZE_MAX)) {
+    const std::string user = key.substr(prefix.size());
+    const auto version = context_.version(key);
+    if (!version) continue;
+    if (const auto known = index.versions.find(user);
+        known != index.versions.end() && known->second == *version) {
+      versions.insert(index.versions.extract(known));
+    } else if (const auto document = context_.copy_of(key)) {
+      versions.emplace(user, *version);
+      for (const Contact& contact : read(*document))
+        added.emplace(comparable_address(contact.address), Entry{user, contact});
+    }
+  }
+  // The users who are left over have a changed, removed or corrupt document.
+  const auto outdated = std::exchange(index.versions, std::move(versions));
+  if (!outdated.empty()) {
+    std::erase_if(index.entries,
+                  [&](const auto& entry) { return outdated.contains(entry.second.user); });
+  }
+  index.entries.merge(added);
+}
+
+void AddressBook::update_listed() {
+  update(listed_, std::string(kSharedKeyPrefix).append(kPeopleKeys),
+         [](const crdt::Document& config) {
+           const auto person = parse_stored(config_value(config), read_pageable);
+           return person ? person->contacts : std::vector<Contact>();
+         });
+}
+
+std::vector<AddressBook::Entry> AddressBook::listed_with(std::string_view address) {
+  update_listed();
+  std::vector<Entry> found;
+  for (auto [at, end] = listed_.entries.equal_range(comparable_address(address)); at != end; ++at) {
+    if (equal_ignoring_case(at->second.contact.address, address)) found.push_back(at->second);
+  }
+  return found;
+}
+
+std::map<std::string, std::set<std::string>> AddressBook::users_with(
+    const std::set<std::string>& addresses) {
+  update_listed();
+  update(chosen_, kPersonDocuments, chosen_contacts);
+  std::map<std::string, std::set<std::string>> users;
+  for (const std::string& address : addresses) {
+    for (const Index* index : {&listed_, &chosen_}) {
+      for (auto [at, end] = index->entries.equal_range(address); at != end; ++at)
+        users[address].insert(at->second.user);
+    }
+  }
+  return users;
+}
+
+bool AddressBook::belongs_to(const std::string& user, std::string_view address) {
+  if (const std::vector<Entry> listed = listed_with(address); !listed.empty())
+    return std::ranges::all_of(listed, [&](const Entry& entry) { return entry.user == user; });
+  const auto person = context_.copy_of(person_key(user));
+  const auto chosen_at = person ? contacts_chosen_at(*person) : std::nullopt;
+  if (!chosen_at) return false;
+  const auto sign_ins = context_.copy_of(Credential{subject_of({.user = user}), {}}.key());
+  return !sign_ins || !is_revoked(*sign_ins, *chosen_at);
+}
+
+}  // namespace slack::oncall

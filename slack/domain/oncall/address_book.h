@@ -1,0 +1,60 @@
+// Finds the users who have a contact address.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/domain/oncall/contact.h"
+#include "slack/runtime/feature/context.h"
+
+namespace slack::oncall {
+
+// Ignores case, and how a phone number is written.
+[[nodiscard]] std::string comparable_address(std::string_view typed);
+
+// Each query checks the versions of the stored contacts and parses only those that have changed, so
+// its result is always current. A corrupt value counts as absent. Leaves document
+// pointers valid.
+class AddressBook {
+ public:
+  struct Entry {
+    std::string user;
+    Contact contact;
+  };
+
+  explicit AddressBook(FeatureContext& context) : context_(context) {}
+
+  // Returns the contacts in `people` that have the address, ignoring case.
+  [[nodiscard]] std::vector<Entry> listed_with(std::string_view address);
+
+  // Returns the users who have each address in `people` or in their own list, even if the other
+  // list has replaced that one. REQUIRES results of comparable_address().
+  [[nodiscard]] std::map<std::string, std::set<std::string>> users_with(
+      const std::set<std::string>& addresses);
+
+  // Whether the address of one of the user's contacts may be sent a sign-in. It may not if an
+  // operator has listed it for someone else, or if the user chose it before their sign-ins were
+  // revoked, because whoever had their session could have done that.
+  [[nodiscard]] bool belongs_to(const std::string& user, std::string_view address);
+
+ private:
+  // The contacts in one family of documents.
+  struct Index {
+    std::map<std::string, std::uint64_t> versions;  // By user.
+    std::multimap<std::string, Entry> entries;      // By comparable_address().
+  };
+  using ReadContacts = std::vector<Contact> (*)(const crdt::Document&);
+
+  void update(Index& index, std::string_view prefix, ReadContacts read);
+  void update_listed();
+
+  FeatureContext& context_;
+  Index listed_;
+  Index chosen_;
+};
+
+}  // namespace slack::oncall

@@ -1,0 +1,50 @@
+#include "slack/domain/oncall/admission.h"
+
+#include <tuple>
+
+#include "slack/base/text/form.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/domain/people/people.h"
+
+namespace slack::oncall {
+
+crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user) {
+  using users::AccountStatus;
+  const auto stored = context.copy_of(std::string(users::kPersonKeyPrefix) + user);
+  OnCallSetup setup(context);
+  const bool deactivated = setup.is_deactivated(user);
+  if (!stored || setup.incomplete())
+    return crdt::Error("this peer is repairing its data; try again");
+  users::Person best;
+  for (const auto& [path, entry] : users::read_person_entries(*stored)) {
+    const auto weight = [](const users::Person& one) {
+      return std::tuple(one.account_status != AccountStatus::kUnknown,
+                        one.is_at_home() && !one.installation.empty(), one.asked);
+    };
+    if (weight(entry) > weight(best)) best = entry;
+  }
+  if (deactivated || best.account_status == AccountStatus::kDeactivated)
+    return crdt::Error("this account is deactivated");
+  const bool member = best.account_status == AccountStatus::kUnknown
+                          ? setup.lists(user)
+                          : best.account_status == AccountStatus::kMember && best.is_at_home();
+  return Caller{
+      Role::kResponder, best.name.empty() ? user : best.name, user, best.team, best.enterprise,
+      !member};
+}
+
+crdt::Result<std::string> create_sign_in_link(FeatureContext& context, const Caller& caller,
+                                              std::string_view next,
+                                              std::optional<crdt::WallTime> issued) {
+  const Credential link{subject_of(caller), context.draw_secret()};
+  const crdt::WallTime now = context.slack_time();
+  const bool stored = context.update(link.key(), now, [&](crdt::Edit& edit) {
+    add_sign_in(edit, SignInKind::kLink, link.secret,
+                {caller, issued.value_or(now), now + kLinkLifetime});
+  });
+  if (!stored) return crdt::Error("this peer could not store the sign-in; try again");
+  return context.settings().console_url + "/ui/#/link/" + link.text() +
+         (next.empty() ? "" : '?' + form_encode("next", next));
+}
+
+}  // namespace slack::oncall

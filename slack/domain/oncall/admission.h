@@ -1,0 +1,24 @@
+// Signs a Slack user in to the console without asking Slack. See docs/design/security.md.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "slack/runtime/feature/context.h"
+#include "slack/runtime/feature/sign_in.h"
+
+namespace slack::oncall {
+
+// Returns the rights of a user, from what Slack and the operators last said. Fails, with a message
+// for that user or an operator, if the user is deactivated.
+[[nodiscard]] crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user);
+
+// Stores a one-time link and returns its address. `next` is the console's path to open, or empty.
+// `issued` is the time of an earlier credential that the link replaces. A revocation after that
+// time ends the link and its session.
+[[nodiscard]] crdt::Result<std::string> create_sign_in_link(
+    FeatureContext& context, const Caller& caller, std::string_view next = {},
+    std::optional<crdt::WallTime> issued = {});
+
+}  // namespace slack::oncall

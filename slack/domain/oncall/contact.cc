@@ -1,0 +1,60 @@
+#include "slack/domain/oncall/contact.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "crdt/base/duration.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/values.h"
+
+namespace slack::oncall {
+namespace {
+
+constexpr std::size_t kContactsMax = 10;
+
+Contact read_contact(const ValueReader& item) {
+  const std::vector<const Provider*> known = contact_providers();
+  std::vector<std::string> keys{"after"};
+  for (const Provider* provider : known) keys.emplace_back(provider->name);
+  std::ranges::sort(keys);
+  item.refuse_other_keys(keys);
+  Contact contact;
+  std::size_t given = 0;
+  for (const Provider* provider : known) {
+    if (!item[provider->name].present()) continue;
+    contact = {provider, provider->read_address(item[provider->name])};
+    ++given;
+  }
+  if (given != 1) item.fail("expected exactly one of " + comma_list(known, &Provider::name));
+  if (item["after"].present()) contact.after = read_delay(item["after"], std::chrono::seconds(0));
+  return contact;
+}
+
+}  // namespace
+
+Pageable read_pageable(const ValueReader& root) {
+  root.expect_keys({"contacts", "deactivated"});
+  Pageable person;
+  if (root["contacts"].present()) {
+    for (const ValueReader& item : root["contacts"].items(0, kContactsMax)) {
+      const Contact contact = read_contact(item);
+      if (std::ranges::count(person.contacts, contact) == 0) person.contacts.push_back(contact);
+    }
+  }
+  if (root["deactivated"].present()) person.deactivated = read_instant(root["deactivated"]);
+  return person;
+}
+
+nlohmann::json to_json(const std::vector<Contact>& contacts) {
+  nlohmann::json list = nlohmann::json::array();
+  for (const Contact& contact : contacts) {
+    list.push_back(
+        {{contact.provider->name,
+          contact.address.empty() ? nlohmann::json(true) : nlohmann::json(contact.address)},
+         {"after", crdt::compact_duration(contact.after)}});
+  }
+  return list;
+}
+
+}  // namespace slack::oncall

@@ -1,0 +1,34 @@
+// The ways to reach a person. Addresses are private: keep them out of events, logs and errors.
+#pragma once
+
+#include <chrono>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "crdt/base/instant.h"
+#include "slack/base/json/read_value.h"
+
+namespace slack::oncall {
+
+struct Provider;
+
+struct Contact {
+  const Provider* provider = nullptr;  // One of providers().
+  std::string address{};               // Empty if the provider needs none.
+  std::chrono::seconds after{0};       // From the start of the step.
+
+  bool operator==(const Contact&) const = default;
+};
+
+// An entry of `people`.
+struct Pageable {
+  std::vector<Contact> contacts{};
+  std::optional<crdt::WallTime> deactivated{};
+};
+
+[[nodiscard]] Pageable read_pageable(const ValueReader& root);
+[[nodiscard]] nlohmann::json to_json(const std::vector<Contact>& contacts);
+
+}  // namespace slack::oncall

@@ -1,0 +1,187 @@
+#include "slack/domain/oncall/maintenance.h"
+
+#include <algorithm>
+
+#include "crdt/base/duration.h"
+#include "crdt/document/path.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/values.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::oncall {
+namespace {
+
+constexpr std::string_view kWindowsPath = "w";
+constexpr std::size_t kWindowsMax = 200;  // That have not ended.
+constexpr std::size_t kWindowCommentCharsMax = 500;
+// After its end. A held page waits for its window if the peer does not know that.
+constexpr std::chrono::days kWindowKeptFor = kWindowLengthMax;
+
+struct StoredCondition {
+  std::string label;
+  std::vector<std::string> patterns;
+
+  static auto fields(auto& self) { return std::tie(self.label, self.patterns); }
+};
+
+struct StoredWindow {
+  crdt::WallTime start;
+  crdt::WallTime end;
+  std::string comment;
+  std::string by;
+  std::vector<StoredCondition> match{};
+
+  static auto fields(auto& self) {
+    return std::tie(self.start, self.end, self.comment, self.by, self.match);
+  }
+};
+
+void write_window(crdt::Edit& edit, const Window& window) {
+  StoredWindow stored{window.start, window.end, window.comment, window.by};
+  for (const auto& [label, patterns] : window.match) stored.match.push_back({label, patterns});
+  edit.write(crdt::child_path(kWindowsPath, window.id), pack(stored));
+}
+
+// Of concurrent values, the one that ends first counts.
+std::vector<Window> stored_windows(const crdt::Document& document) {
+  std::vector<Window> windows;
+  crdt::for_each_below(document, kWindowsPath, [&](auto&, auto leaves, std::string_view id) {
+    std::vector<StoredWindow> values;
+    for (const crdt::Leaf& leaf : leaves) values.push_back(unpack<StoredWindow>(leaf.value));
+    const StoredWindow& one = *std::ranges::min_element(values, {}, &StoredWindow::end);
+    Window window{std::string(id), one.start, one.end, {}, one.comment, one.by};
+    for (const auto& [label, patterns] : one.match) window.match[label] = patterns;
+    windows.push_back(std::move(window));
+  });
+  std::ranges::stable_sort(windows, {}, &Window::start);
+  return windows;
+}
+
+LabelPatterns read_window_patterns(const ValueReader& match) {
+  if (!match.present())
+    match.fail(R"(expected labels such as {"env": "staging"}, or {} for all alerts)");
+  LabelPatterns all = read_label_patterns(match);
+  for (const auto& [label, patterns] : all) {
+    if (!is_plain_label_name(label)) {
+      match.fail(label, "expected the plain name of a label");
+    }
+    for (const std::string& pattern : patterns) {
+      if (pattern.empty() || std::ranges::any_of(pattern, [](char c) { return is_control(c); })) {
+        match.fail(label, "expected one line of text, in which * stands for any text");
+      } else if (looks_like_regex(pattern)) {
+        match.fail(label,
+                   "only * is special here; write alternatives as a list, and * in place of other "
+                   "special characters");
+      }
+    }
+  }
+  return all;
+}
+
+}  // namespace
+
+Window read_window(const ValueReader& body, crdt::WallTime now) {
+  body.expect_keys({"comment", "duration", "end", "match", "start"});
+  Window window{{}, std::chrono::floor<std::chrono::seconds>(now)};
+  window.match = read_window_patterns(body["match"]);
+  if (body["comment"].present()) window.comment = body["comment"].text(0, kWindowCommentCharsMax);
+  const crdt::WallTime start = body["start"].present() ? read_instant(body["start"]) : window.start;
+  window.start = std::max(window.start, start);
+  if (body["end"].present() == body["duration"].present()) {
+    body.fail(R"(expected either "duration", such as "2h", or "end")");
+  } else if (body["end"].present()) {
+    window.end = read_instant(body["end"]);
+  } else {
+    window.end = start + read_delay(body["duration"], std::chrono::seconds(1), kWindowLengthMax);
+  }
+  if (window.end <= window.start) body.fail("the end must be after the start, and in the future");
+  if (window.end - window.start > kWindowLengthMax) {
+    body.fail("a window lasts at most " + crdt::compact_duration(kWindowLengthMax));
+  }
+  return window;
+}
+
+std::string scope_text(const Window& window) {
+  std::string text;
+  for (const auto& [label, patterns] : window.match) {
+    text.append(text.empty() ? "alerts with " : ", ").append(label);
+    for (const std::string& pattern : patterns) {
+      text.append(&pattern == patterns.data() ? "=" : "|").append(pattern);
+    }
+  }
+  return text.empty() ? "all alerts" : text;
+}
+
+Maintenance::Maintenance(const crdt::Result<crdt::Document>& document) {
+  if (document) windows_ = stored_windows(*document);
+}
+
+const Window* Maintenance::find(std::string_view id) const {
+  const auto found = std::ranges::find(windows_, id, &Window::id);
+  return found == windows_.end() ? nullptr : &*found;
+}
+
+const Window* Maintenance::covering(const Labels& labels, crdt::WallTime time,
+                                    const std::set<std::string>& ended) const {
+  const Window* found = nullptr;
+  for (const Window& window : windows_) {
+    if (!window.is_active(time) || ended.contains(window.id)) continue;
+    if (!matches_labels(window.match, labels)) continue;
+    if (found == nullptr || found->end < window.end) found = &window;
+  }
+  return found;
+}
+
+const Window* Maintenance::covering_all(const std::map<std::string, Labels>& alerts,
+                                        crdt::WallTime time,
+                                        const std::set<std::string>& ended) const {
+  const Window* first = nullptr;
+  for (const auto& [name, labels] : alerts) {
+    const Window* window = covering(labels, time, ended);
+    if (window == nullptr) return nullptr;
+    if (first == nullptr || window->end < first->end) first = window;
+  }
+  return first;
+}
+
+std::optional<crdt::WallTime> Maintenance::next_change(crdt::WallTime after) const {
+  std::optional<crdt::WallTime> next;
+  for (const Window& window : windows_) {
+    if (window.end <= after) continue;
+    const crdt::WallTime time = window.start > after ? window.start : window.end;
+    next = std::min(next.value_or(time), time);
+  }
+  return next;
+}
+
+crdt::Result<void> add_window(FeatureContext& context, const Window& window) {
+  const crdt::WallTime now = context.cluster_time();
+  bool full = false;
+  const bool stored = context.update(std::string(kMaintenanceKey), now, [&](crdt::Edit& edit) {
+    std::vector<Window> others = stored_windows(edit.document());
+    std::ranges::sort(others, std::greater(), &Window::end);
+    full = others.size() >= kWindowsMax && others[kWindowsMax - 1].end > now;
+    if (full) return;
+    for (std::size_t i = 0; i < others.size(); ++i) {
+      if (others[i].end + kWindowKeptFor > now && (i < 2 * kWindowsMax || others[i].end > now))
+        continue;
+      edit.remove(crdt::child_path(kWindowsPath, others[i].id));
+    }
+    write_window(edit, window);
+  });
+  if (full)
+    return crdt::Error("there can be " + std::to_string(kWindowsMax) +
+                       " windows that have not ended");
+  if (!stored) return crdt::Error("this peer could not store the window; try another peer");
+  return {};
+}
+
+bool end_window(FeatureContext& context, Window window) {
+  const crdt::WallTime now = context.cluster_time();
+  window.end = std::min(window.end, now);
+  return context.update(std::string(kMaintenanceKey), now,
+                        [&](crdt::Edit& edit) { write_window(edit, window); });
+}
+
+}  // namespace slack::oncall

@@ -1,0 +1,71 @@
+// Maintenance windows, which hold the pages of matching alerts. See docs/design/paging.md.
+//
+// The document paging/maintenance has a Window at "w/<id>".
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/base/json/value_reader.h"
+#include "slack/base/text/labels.h"
+#include "slack/runtime/feature/context.h"
+
+namespace slack::oncall {
+
+inline constexpr std::string_view kMaintenanceKey = "paging/maintenance";
+inline constexpr std::chrono::days kWindowLengthMax{7};
+
+struct Window {
+  std::string id;
+  crdt::WallTime start{};
+  crdt::WallTime end{};   // Not after the start if the window was canceled before it began.
+  LabelPatterns match{};  // Empty for all alerts.
+  std::string comment{};  // Plain text.
+  std::string by{};
+
+  [[nodiscard]] bool is_active(crdt::WallTime time) const { return start <= time && time < end; }
+};
+
+// Reads the body of a request. The caller sets `id` and `by`.
+[[nodiscard]] Window read_window(const ValueReader& body, crdt::WallTime now);
+
+// "all alerts", or "alerts with env=staging, host=db-1|db-2". Plain text.
+[[nodiscard]] std::string scope_text(const Window& window);
+
+class Maintenance {
+ public:
+  // There are no windows while the document is corrupt, so that pages go out.
+  explicit Maintenance(const crdt::Result<crdt::Document>& document);
+  explicit Maintenance(FeatureContext& context)
+      : Maintenance(context.copy_of(std::string(kMaintenanceKey))) {}
+
+  // By start. Includes those that have ended recently.
+  [[nodiscard]] const std::vector<Window>& windows() const { return windows_; }
+  // These return nullptr if there is none. The second prefers the window that ends last, and
+  // skips those whose id is in `ended`.
+  [[nodiscard]] const Window* find(std::string_view id) const;
+  [[nodiscard]] const Window* covering(const Labels& labels, crdt::WallTime time,
+                                       const std::set<std::string>& ended = {}) const;
+  // Returns the first to end of the windows that cover the alerts, whose labels are the values of
+  // `alerts`. Returns nullptr if an alert is not covered, or if there are no alerts.
+  [[nodiscard]] const Window* covering_all(const std::map<std::string, Labels>& alerts,
+                                           crdt::WallTime time,
+                                           const std::set<std::string>& ended) const;
+  // Returns the next start or end of any window.
+  [[nodiscard]] std::optional<crdt::WallTime> next_change(crdt::WallTime after) const;
+
+ private:
+  std::vector<Window> windows_;
+};
+
+// REQUIRES that no window has this id. The error is for the user.
+[[nodiscard]] crdt::Result<void> add_window(FeatureContext& context, const Window& window);
+// Ends the window now. Returns false if that could not be stored.
+[[nodiscard]] bool end_window(FeatureContext& context, Window window);
+
+}  // namespace slack::oncall

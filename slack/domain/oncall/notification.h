@@ -1,0 +1,63 @@
+// One message to one contact, before it takes the form that its provider expects.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/domain/oncall/contact.h"
+
+namespace slack::oncall {
+
+inline constexpr std::string_view kAcknowledgePath = "/paging/ack";
+inline constexpr std::string_view kSignInPath = "/paging/sign-in";
+
+// All texts but `markup` are plain. Users and alert senders control the title and the text.
+struct Notification {
+  struct Subject {
+    std::string incident;
+    std::string page;
+  };
+
+  std::string id;  // The same for every attempt, on every peer.
+  std::string user;
+  Contact contact;
+  std::string route{};
+  std::string title{};  // One line.
+  std::string text{};
+  std::vector<Subject> subjects{};  // None for a test, and several for a bundle.
+  std::string incident_url{};
+  std::string base_url{};  // Of the paths above.
+  std::string token{};     // Acknowledges the subjects.
+  std::string code{};      // Does the same in a reply by SMS.
+  bool signs_in = false;   // The token also signs the user in.
+  // Replaces a token that signs in, in addresses that the provider calls and proxies may log.
+  std::string report_token{};
+
+  // For a provider that shows markup: the title, and then the lines of the text.
+  std::vector<std::string> markup{};
+  // The Slack channel of the first subject. Both are empty if it has none.
+  std::string installation{};
+  std::string channel{};
+  bool is_handoff =
+      false;  // It has only `user` and `markup`, and is only sent as a direct message.
+
+  // Whether the user has asked for this message in order to sign in.
+  [[nodiscard]] bool is_only_sign_in() const { return signs_in && subjects.empty(); }
+
+  [[nodiscard]] std::string link(std::string_view path = kAcknowledgePath) const {
+    return base_url + std::string(path) + "?t=" + token;
+  }
+};
+
+// Errors hold no address and no text of the provider's, which could quote one.
+struct SendResult {
+  std::string error{};        // Empty if the provider has accepted the message.
+  bool permanent = false;     // The provider objects to this message or its recipient.
+  std::string external_id{};  // For withdrawing or polling the message.
+};
+
+using OnSendResult = std::function<void(const SendResult&)>;
+
+}  // namespace slack::oncall

@@ -1,0 +1,53 @@
+#include "slack/domain/oncall/policy.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "slack/base/ids/person_id.h"
+#include "slack/domain/oncall/values.h"
+
+namespace slack::oncall {
+namespace {
+
+constexpr std::size_t kPolicyStepsMax = 10;
+constexpr std::size_t kStepTargetsMax = 20;
+constexpr std::int64_t kPolicyRepeatsMax = 20;
+
+PolicyStep read_policy_step(const ValueReader& item) {
+  item.expect_keys({"notify", "wait"});
+  PolicyStep step;
+  for (const ValueReader& target : item["notify"].items(1, kStepTargetsMax)) {
+    target.expect_keys({"pagerduty", "person", "schedule"});
+    if (std::ranges::count_if(target.keys(),
+                              [&](const std::string& key) { return target[key].present(); }) != 1) {
+      target.fail(R"(expected one of "person", "schedule" and "pagerduty")");
+    } else if (target["pagerduty"].present()) {
+      step.people.push_back(PersonId::of_pagerduty_service(read_name(target["pagerduty"])));
+    } else if (target["person"].present()) {
+      step.people.push_back(read_person(target["person"]));
+    } else {
+      step.schedules.push_back(read_name(target["schedule"]));
+    }
+  }
+  if (item["wait"].present()) step.wait = read_delay(item["wait"], std::chrono::seconds(1));
+  return step;
+}
+
+}  // namespace
+
+Policy read_policy(const ValueReader& root) {
+  root.expect_keys({"ack_timeout", "repeat", "steps"});
+  Policy policy;
+  for (const ValueReader& item : root["steps"].items(1, kPolicyStepsMax)) {
+    policy.steps.push_back(read_policy_step(item));
+  }
+  if (root["repeat"].present()) {
+    policy.repeat = static_cast<std::size_t>(root["repeat"].integer(0, kPolicyRepeatsMax));
+  }
+  if (root["ack_timeout"].present()) {
+    policy.ack_timeout = read_delay(root["ack_timeout"], std::chrono::seconds(1));
+  }
+  return policy;
+}
+
+}  // namespace slack::oncall

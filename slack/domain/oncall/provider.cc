@@ -1,0 +1,42 @@
+#include "slack/domain/oncall/provider.h"
+
+#include <algorithm>
+
+namespace slack::oncall {
+
+const ProviderSettings& Provider::settings_in(const AppSettings& app) const {
+  return app.of<PagingSettings>().section(section == nullptr ? "" : section->key);
+}
+
+std::string Provider::outbox_key() const { return std::string(kOutboxKeyPrefix).append(name); }
+
+const Provider* find_provider(std::string_view name) {
+  const auto found = std::ranges::find(providers(), name, &Provider::name);
+  return found == providers().end() ? nullptr : &*found;
+}
+
+std::vector<const Provider*> contact_providers() {
+  std::vector<const Provider*> found;
+  for (const Provider& provider : providers()) {
+    if (provider.read_address != nullptr) found.push_back(&provider);
+  }
+  return found;
+}
+
+bool can_send(FeatureContext& context, const Provider& provider) {
+  if (provider.section == nullptr) return provider.is_available(context);
+  return !provider.settings_in(context.settings()).url.empty();
+}
+
+bool can_send(FeatureContext& context, const Contact& contact) {
+  const Provider& provider = *contact.provider;
+  return can_send(context, provider) &&
+         (provider.knows_address == nullptr ||
+          provider.knows_address(provider.settings_in(context.settings()), contact.address));
+}
+
+bool is_personal(const Contact& contact) {
+  return contact.provider->is_personal != nullptr && contact.provider->is_personal(contact.address);
+}
+
+}  // namespace slack::oncall

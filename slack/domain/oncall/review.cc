@@ -1,0 +1,245 @@
+#include "slack/domain/oncall/review.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "crdt/base/hash64.h"
+#include "crdt/document/path.h"
+#include "slack/base/ids/person_id.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/maintenance.h"
+#include "slack/domain/oncall/provider.h"
+#include "slack/runtime/feature/packed.h"
+#include "slack/runtime/work/ledger.h"
+
+namespace slack::oncall {
+namespace {
+
+// The path "<letter>/<zone>" holds the ZoneRules of the peer with that letter.
+constexpr const char* kZoneRulesKey = "paging/zones";
+constexpr std::chrono::days kZoneRulesValidFor{2};
+constexpr std::size_t kFindingsPerKindMax = 20;
+
+struct ZoneRules {
+  std::uint64_t day = 0;   // Since the epoch.
+  std::uint64_t hash = 0;  // Of the offsets in the year from that day on.
+
+  static auto fields(auto& self) { return std::tie(self.day, self.hash); }
+};
+
+std::uint64_t hash_of_offsets(const ZoneLookup& lookup, const std::string& zone,
+                              std::uint64_t day) {
+  const crdt::WallTime start{std::chrono::days(day)};
+  std::string offsets;
+  for (auto time = start; time < start + std::chrono::days(365); time += std::chrono::hours(12)) {
+    offsets += std::to_string(lookup(zone, time).value_or(std::chrono::seconds(0)).count());
+  }
+  return crdt::hash64(offsets);
+}
+
+class OnCallReview {
+ public:
+  explicit OnCallReview(OnCallSetup& setup) : setup_(setup), peer_(setup.peer()) {}
+
+  Findings run() {
+    for (const std::string& name : setup_.names(kScheduleKeys)) review_schedule(name);
+    for (const std::string& name : setup_.names(kPolicyKeys)) review_policy(name);
+    for (const std::string& user : paged_) review_person(user);
+    for (const Provider& provider : providers()) review_provider(provider);
+    review_links();
+    review_zones();
+    review_maintenance();
+    for (const auto& [code, count] : counts_) {
+      if (count <= kFindingsPerKindMax) continue;
+      findings_.push_back(
+          {code, std::to_string(count - kFindingsPerKindMax) + " more findings are not shown",
+           "Correct the others first", false});
+    }
+    return std::move(findings_);
+  }
+
+ private:
+  void add(Finding finding) {
+    if (++counts_[finding.code] <= kFindingsPerKindMax) findings_.push_back(std::move(finding));
+  }
+
+  void review_schedule(const std::string& name) {
+    const auto schedule = setup_.schedule(name);
+    if (!schedule) return;
+    zones_.insert(schedule->zone);
+    std::vector<Shift> gaps;
+    for (Shift& shift :
+         shifts_between(*schedule, peer_.utc_offset, peer_.now, peer_.now + kLookAhead)) {
+      if (!shift.person.empty()) {
+        paged_.insert(shift.person);
+      } else if (shift.start < peer_.now + kGapNotice) {
+        gaps.push_back(std::move(shift));
+      }
+    }
+    if (gaps.empty()) return;
+    add({"schedule-gap",
+         "The schedule " + name + " has a gap: nobody is on call from " +
+             timestamp_text(gaps.front().start) + " to " + timestamp_text(gaps.front().end) +
+             (gaps.size() > 1
+                  ? ", and " + std::to_string(gaps.size() - 1) + " more in the next two weeks"
+                  : ""),
+         "Add a layer or an override, unless a later step of the policy covers it", false});
+  }
+
+  void review_policy(const std::string& name) {
+    const Policy policy = setup_.policy(name).value_or(Policy());
+    for (const PolicyStep& step : policy.steps) {
+      paged_.insert(step.people.begin(), step.people.end());
+      for (const std::string& schedule : step.schedules) {
+        if (setup_.schedule(schedule)) continue;
+        add({"unknown-schedule",
+             std::string("The policy ")
+                 .append(name)
+                 .append(" notifies the schedule ")
+                 .append(schedule)
+                 .append(", which does not exist"),
+             "Add the schedule or correct the policy with `muster apply`"});
+      }
+    }
+  }
+
+  void review_person(const std::string& user) {
+    const std::vector<Contact> contacts = setup_.contacts(user);
+    if (PersonId(user).is_pagerduty_service()) return review_pagerduty_service(contacts.front());
+    if (const auto skipped = setup_.skipped_in_own_contacts(user); !skipped.empty())
+      add(skipped_parts_finding("the contacts that " + user + " has chosen", skipped));
+    for (const Contact& contact : contacts) used_.insert(contact.provider->name);
+    if (contacts.empty()) {
+      add({"deactivated-person", user + " is deactivated, but a policy still notifies them",
+           "Correct the policy with `muster apply`"});
+    } else if (std::ranges::all_of(
+                   contacts, [](auto& one) { return one.provider->name == kDirectMessages; })) {
+      add({"slack-only-contact",
+           user + " has no contact besides Slack, and cannot be paged while Slack is down",
+           "Add a contact on the console's On-call page, or with `muster apply`", false});
+    }
+  }
+
+  void review_pagerduty_service(const Contact& service) {
+    const Provider& provider = *service.provider;
+    const std::string& name = service.address;
+    if (provider.knows_address(provider.settings_in(peer_.settings), name)) return;
+    add({"missing-provider",
+         "A policy notifies the PagerDuty service " + name + ", but this peer has no key for it",
+         "Add the service to paging.pagerduty.services in the configuration of every peer"});
+  }
+
+  void review_provider(const Provider& provider) {
+    const std::string name(provider.name);
+    if (provider.section != nullptr && provider.settings_in(peer_.settings).url.empty() &&
+        used_.contains(provider.name)) {
+      add({"missing-provider",
+           "People have " + name + " contacts, but this peer cannot send to them",
+           "Add paging." + std::string(provider.section->key) +
+               " to the configuration of every peer"});
+    }
+    const auto ledger = peer_.document(provider.outbox_key());
+    const auto status = ledger ? work::read_destination_status(*ledger) : work::DestinationStatus();
+    if (status.failed_at <= status.succeeded_at) return;
+    add({"failing-provider",
+         "The last attempt to page by " + name + ", at " + timestamp_text(status.failed_at) +
+             ", failed: " + escape_control(status.error),
+         std::string(provider.failure_advice)});
+  }
+
+  void review_links() {
+    const AppSettings& settings = peer_.settings;
+    const bool has_links = used_.size() > used_.count(kDirectMessages);
+    if (!has_links || !settings.console_url.starts_with("http://")) return;
+    const std::string& own = settings.of<PagingSettings>().public_url;
+    const std::string& links = own.empty() ? settings.public_url : own;
+    if (links.starts_with("https://")) {
+      add({"no-console-url",
+           "Signing in from a page leads to " + settings.console_url +
+               ", which a phone probably cannot reach",
+           "Publish the console over TLS, and set admin.public_url on every peer", false});
+    }
+    if (!links.empty()) return;
+    add({"no-public-url",
+         "The links and buttons in pages lead to " + settings.console_url +
+             ", which a phone probably cannot reach",
+         "Set paging.public_url on every peer", false});
+  }
+
+  void review_maintenance() {
+    const Maintenance maintenance(peer_.document(std::string(kMaintenanceKey)));
+    for (const Window& window : maintenance.windows()) {
+      if (!window.is_active(peer_.now)) continue;
+      add({"in-maintenance",
+           "A maintenance window holds the pages of " + escape_control(scope_text(window)) +
+               " until " + timestamp_text(window.end),
+           "If the work is done, run `muster maintenance end " + window.id + '`', false});
+    }
+  }
+
+  void review_zones() {
+    const auto published = peer_.document(kZoneRulesKey);
+    std::map<std::string, std::set<char>> differing;  // Peers' letters by zone.
+    for (const crdt::Leaf& leaf : published ? published->leaves() : std::vector<crdt::Leaf>()) {
+      const std::string zone = crdt::unescape_part(leaf.path.substr(leaf.path.find('/') + 1));
+      const auto rules = unpack<ZoneRules>(leaf.value);
+      const bool fresh =
+          crdt::WallTime(std::chrono::days(rules.day)) + kZoneRulesValidFor > peer_.now;
+      if (fresh && zones_.contains(zone) &&
+          rules.hash != hash_of_offsets(peer_.utc_offset, zone, rules.day)) {
+        differing[zone].insert(leaf.path.front());
+      }
+    }
+    for (const auto& [zone, letters] : differing) {
+      add({"tzdata-differs",
+           "The peers have different rules (tzdata) for " + escape_control(zone) +
+               ", and can disagree about who is on call. Those with these letters differ from this "
+               "one: " +
+               comma_list(letters, [](char letter) { return std::string(1, letter); }),
+           "Update the package tzdata on every peer, and restart them"});
+    }
+  }
+
+  OnCallSetup& setup_;
+  const PeerView& peer_;
+  std::set<std::string> paged_;
+  std::set<std::string> zones_;
+  std::set<std::string_view> used_;            // Providers.
+  std::map<std::string, std::size_t> counts_;  // By code.
+  Findings findings_;
+};
+
+}  // namespace
+
+Findings review(OnCallSetup& setup) { return OnCallReview(setup).run(); }
+
+void publish_zone_rules(FeatureContext& context, const std::string& zone) {
+  const PeerView peer = view_of(context);
+  const auto day = static_cast<std::uint64_t>(
+      std::chrono::floor<std::chrono::days>(peer.now.time_since_epoch()).count());
+  const std::string path = crdt::child_path(std::string(1, context.cluster().suffix), zone);
+  context.update(kZoneRulesKey, peer.now, [&](crdt::Edit& edit) {
+    const crdt::Leaf* stored = edit.document().winner(path);
+    if (stored != nullptr && unpack<ZoneRules>(stored->value).day == day) return;
+    edit.write(path, pack(ZoneRules{day, hash_of_offsets(peer.utc_offset, zone, day)}));
+  });
+}
+
+void warn_unless_pageable(const ApplyPreview& preview, const std::string& path,
+                          const std::string& target, std::vector<std::string>& warnings) {
+  if (target.empty()) return;
+  if (preview.value(std::string(kPolicyKeys) + target) == "null" &&
+      preview.value(std::string(kScheduleKeys) + target) == "null") {
+    warnings.push_back(path + ": there is no policy \"" + target + "\", so nobody would be paged");
+  }
+  if (has_peer_without_paging(preview)) {
+    warnings.push_back(path +
+                       ": some peers run a release without paging, and ignore this section "
+                       "until they are upgraded");
+  }
+}
+
+}  // namespace slack::oncall

@@ -1,0 +1,34 @@
+// Finds what would keep a page from reaching someone. `muster apply`, `muster doctor` and the
+// console show the same findings.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "slack/domain/oncall/setup.h"
+#include "slack/runtime/hooks/finding.h"
+
+namespace slack::oncall {
+
+inline constexpr std::chrono::days kGapNotice{14};
+
+[[nodiscard]] Findings review(OnCallSetup& setup);
+
+// Stores how this peer reads the zone's rules, for review() to compare with the other peers. Call
+// it at least once a day. Further calls on that day are cheap.
+void publish_zone_rules(FeatureContext& context, const std::string& zone);
+
+// Adds a warning unless `target` is empty or names a policy or a schedule. `path` is where it is.
+void warn_unless_pageable(const ApplyPreview& preview, const std::string& path,
+                          const std::string& target, std::vector<std::string>& warnings);
+
+// The version of the feature "incident" from which rules, settings and playbooks can page.
+inline constexpr std::uint16_t kPagingIncidentVersion = 3;
+
+// An older peer ignores a whole value if it has a key that is new with paging.
+[[nodiscard]] inline bool has_peer_without_paging(const ApplyPreview& preview) {
+  return preview.peer != nullptr && preview.peer->has_older_peer &&
+         preview.peer->has_older_peer("incident", kPagingIncidentVersion);
+}
+
+}  // namespace slack::oncall

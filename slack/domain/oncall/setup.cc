@@ -1,0 +1,318 @@
+#include "slack/domain/oncall/setup.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "crdt/document/path.h"
+#include "slack/base/ids/person_id.h"
+#include "slack/base/ids/slack_id.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/domain/oncall/provider.h"
+#include "slack/runtime/feature/packed.h"
+#include "slack/runtime/feature/shared_config.h"
+
+namespace slack::oncall {
+namespace {
+
+constexpr std::string_view kOwnContactsPath = "contacts";
+constexpr std::string_view kDeactivationPath = "left";  // The epoch after a reactivation.
+constexpr std::string_view kShiftPersonasPath = "shift";
+constexpr std::string_view kOverridesPath = "o";
+constexpr std::size_t kStoredOverridesMax = 500;    // Per schedule.
+constexpr std::chrono::days kOverridesKeptFor{90};  // After their end.
+constexpr std::size_t kDirectPageRepeats = 2;
+
+std::vector<Override> stored_overrides(const crdt::Document& document) {
+  std::vector<Override> overrides;
+  crdt::for_each_below(document, kOverridesPath, [&](const auto& path, auto, std::string_view id) {
+    overrides.emplace_back(unpack<Override>(document.winner(path)->value)).id = id;
+  });
+  return overrides;
+}
+
+std::optional<crdt::WallTime> deactivation_in(const crdt::Document& person) {
+  const crdt::Leaf* leaf = person.winner(kDeactivationPath);
+  const auto time = leaf == nullptr ? crdt::WallTime() : unpack<crdt::WallTime>(leaf->value);
+  return time == crdt::WallTime() ? std::nullopt : std::optional(time);
+}
+
+// The operator's contacts in a value of `people`, in a form to compare. Empty if the value is null.
+std::string listed_contacts(std::string_view listed) {
+  const auto person = parse_stored(listed, read_pageable);
+  return person ? json_text(to_json(person->contacts)) : "";
+}
+
+struct OwnContacts {
+  std::string json;   // Like an entry of `people`.
+  std::string basis;  // The listed_contacts() that they replaced.
+
+  static auto fields(auto& self) { return std::tie(self.json, self.basis); }
+};
+
+// Whether an operator has since changed the person's contacts or removed the person. `listed` is
+// the value in `config`, or the one that an apply would leave.
+bool is_replaced(const crdt::Leaf& own, const crdt::Document& config, std::string_view listed) {
+  const crdt::Leaf* applied = config.winner("value");
+  if (listed == config_value(config) && applied != nullptr && applied->timestamp < own.timestamp)
+    return false;
+  const std::string basis = unpack<OwnContacts>(own.value).basis;
+  const std::string current = listed_contacts(listed);
+  return current != basis && !(basis.empty() && current == "[]");
+}
+
+std::string config_key_of(std::string_view family, std::string_view name) {
+  return std::string(kSharedKeyPrefix).append(family).append(name);
+}
+
+}  // namespace
+
+PeerView view_of(FeatureContext& context) {
+  return {
+      context.cluster_time(), context.settings(),
+      [&context](const std::string& zone, crdt::WallTime time) {
+        return context.utc_offset(zone, time);
+      },
+      [&context](const std::string& key) { return context.copy_of(key); },
+      [&context](std::string_view prefix) { return context.document_keys(prefix, {}, SIZE_MAX); }};
+}
+
+crdt::Document OnCallSetup::read(const std::string& key) {
+  auto document = peer_.document(key);
+  incomplete_ |= !document;
+  return document ? *std::move(document) : crdt::Document();
+}
+
+std::string OnCallSetup::value(std::string_view family, const std::string& name) {
+  if (preview_ != nullptr) return std::string(preview_->value(std::string(family) + name));
+  if (!is_setting_name(name) && !is_slack_id(name)) return "null";
+  return std::string(config_value(read(config_key_of(family, name))));
+}
+
+std::vector<std::string> OnCallSetup::names(std::string_view family) {
+  std::vector<std::string> found;
+  if (preview_ != nullptr) {
+    for (const auto& [key, text] : preview_->values) {
+      if (key.starts_with(family)) found.push_back(key.substr(family.size()));
+    }
+  } else {
+    const std::string prefix = config_key_of(family, "");
+    for (const std::string& key : peer_.document_keys(prefix)) {
+      found.push_back(key.substr(prefix.size()));
+    }
+  }
+  std::erase_if(found, [&](const std::string& name) { return value(family, name) == "null"; });
+  return found;
+}
+
+std::optional<Schedule> OnCallSetup::schedule(const std::string& name) {
+  auto schedule = parse_stored(value(kScheduleKeys, name), read_schedule);
+  if (!schedule) return std::nullopt;
+  std::ranges::move(stored_overrides(read(schedule_key(name))),
+                    std::back_inserter(schedule->overrides));
+  for (const std::string& user : schedule->people()) {
+    const auto since = person(user).deactivated;
+    if (since) schedule->deactivated.emplace(user, *since);
+  }
+  return *std::move(schedule);
+}
+
+std::string OnCallSetup::on_call(const std::string& schedule, crdt::WallTime time) {
+  const auto found = this->schedule(schedule);
+  if (!found) return {};
+  return shifts_between(*found, peer_.utc_offset, time, time + std::chrono::seconds(1))
+      .front()
+      .person;
+}
+
+std::optional<Policy> OnCallSetup::policy(const std::string& name) {
+  auto policy = parse_stored(value(kPolicyKeys, name), read_policy);
+  return policy ? std::optional(*std::move(policy)) : std::nullopt;
+}
+
+std::optional<Policy> OnCallSetup::policy_for(const std::string& target) {
+  if (PersonId(target).is_person()) return Policy{{{.people = {target}}}, kDirectPageRepeats};
+  if (auto named = policy(target)) return named;
+  if (value(kScheduleKeys, target) == "null") return std::nullopt;
+  return Policy{{{.schedules = {target}}}, kDirectPageRepeats};
+}
+
+bool OnCallSetup::reaches_anyone(const std::string& target) {
+  return std::ranges::any_of(
+      policy_for(target).value_or(Policy()).steps,
+      [&](const PolicyStep& step) { return !people_to_notify(step, peer_.now).empty(); });
+}
+
+std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt::WallTime time) {
+  std::set<std::string> people(step.people.begin(), step.people.end());
+  for (const std::string& schedule : step.schedules) people.insert(on_call(schedule, time));
+  std::erase_if(people,
+                [&](const std::string& user) { return user.empty() || contacts(user).empty(); });
+  return people;
+}
+
+Pageable OnCallSetup::person(const std::string& user) {
+  if (!is_slack_id(user)) return {};
+  const std::string listed = value(kPeopleKeys, user);
+  const auto parsed = parse_stored(listed, read_pageable);
+  Pageable person = parsed ? *parsed : Pageable();
+  const crdt::Document own = read(person_key(user));
+  if (!person.deactivated) person.deactivated = deactivation_in(own);
+  const crdt::Leaf* edited = own.winner(kOwnContactsPath);
+  if (edited == nullptr) return person;
+  if (is_replaced(*edited, read(config_key_of(kPeopleKeys, user)), listed)) return person;
+  const auto newer = parse_stored(unpack<OwnContacts>(edited->value).json, read_pageable);
+  if (newer) person.contacts = newer->contacts;
+  return person;
+}
+
+std::vector<std::string> OnCallSetup::skipped_in_own_contacts(const std::string& user) {
+  const crdt::Document own = read(person_key(user));
+  const crdt::Leaf* edited = own.winner(kOwnContactsPath);
+  if (edited == nullptr) return {};
+  return skipped_parts(unpack<OwnContacts>(edited->value).json, read_pageable);
+}
+
+std::vector<Contact> OnCallSetup::contacts(const std::string& user) {
+  if (const PersonId id(user); id.is_pagerduty_service())
+    return {{find_provider(kPagerDuty), std::string(id.name())}};
+  Pageable found = person(user);
+  if (found.deactivated && *found.deactivated <= peer_.now) return {};
+  const Provider* direct = find_provider(kDirectMessages);
+  if (std::ranges::count(found.contacts, direct, &Contact::provider) == 0)
+    found.contacts.push_back({direct});
+  return found.contacts;
+}
+
+bool OnCallSetup::is_deactivated(const std::string& user) {
+  const auto since = person(user).deactivated;
+  return since && *since <= peer_.now;
+}
+
+bool OnCallSetup::may_override(const std::string& user, const Schedule& schedule) {
+  if (is_deactivated(user)) return false;
+  return lists(user) || std::ranges::count(Schedule{.layers = schedule.layers}.people(), user) > 0;
+}
+
+bool OnCallSetup::admits(const std::string& user) {
+  return !peer_.settings.workspaces.contains("*") || !PersonId(user).is_person() || lists(user);
+}
+
+std::vector<Contact> chosen_contacts(const crdt::Document& person) {
+  const crdt::Leaf* chosen = person.winner(kOwnContactsPath);
+  if (chosen == nullptr) return {};
+  const auto parsed = parse_stored(unpack<OwnContacts>(chosen->value).json, read_pageable);
+  return parsed ? parsed->contacts : std::vector<Contact>();
+}
+
+std::optional<crdt::WallTime> contacts_chosen_at(const crdt::Document& person) {
+  const crdt::Leaf* chosen = person.winner(kOwnContactsPath);
+  if (chosen == nullptr) return std::nullopt;
+  return crdt::WallTime(std::chrono::microseconds(chosen->timestamp.micros));
+}
+
+std::string shift_persona(FeatureContext& context, const std::string& user) {
+  const auto person = context.copy_of(person_key(user));
+  std::string emoji;
+  if (!person) return emoji;
+  crdt::for_each_below(*person, kShiftPersonasPath, [&](const auto& path, auto, auto) {
+    if (emoji.empty()) emoji = person->winner(path)->value;
+  });
+  return emoji;
+}
+
+void store_shift_persona(FeatureContext& context, const std::string& user,
+                         const std::string& schedule, const std::string& emoji) {
+  if (user.empty()) return;
+  const std::string path = crdt::child_path(kShiftPersonasPath, schedule);
+  context.update(person_key(user), context.cluster_time(), [&](crdt::Edit& edit) {
+    const crdt::Leaf* stored = edit.document().winner(path);
+    if (stored == nullptr ? emoji.empty() : stored->value == emoji) return;
+    emoji.empty() ? edit.remove(path) : edit.write(path, emoji);
+  });
+}
+
+bool store_deactivation(FeatureContext& context, const std::string& user, bool deactivated,
+                        crdt::WallTime time) {
+  const auto person = context.copy_of(person_key(user));
+  if (!person) return false;
+  const crdt::Leaf* stored = person->winner(kDeactivationPath);
+  const bool outdated = stored != nullptr &&
+                        time < crdt::WallTime(std::chrono::microseconds(stored->timestamp.micros));
+  if (outdated || deactivation_in(*person).has_value() == deactivated) return true;
+  const bool has_on_call =
+      std::ranges::any_of(std::array{kPeopleKeys, kScheduleKeys, kPolicyKeys}, [&](auto family) {
+        return !context.document_keys(config_key_of(family, ""), {}, 1).empty();
+      });
+  return !has_on_call || context.update(person_key(user), time, [&](crdt::Edit& edit) {
+    edit.write(kDeactivationPath, pack(deactivated ? time : crdt::WallTime()));
+  });
+}
+
+bool store_contacts(FeatureContext& context, const std::string& user,
+                    const std::vector<Contact>& contacts) {
+  // It must outrank the operator's list, even if that was applied on a peer with a fast clock.
+  crdt::WallTime time = context.cluster_time();
+  const auto config = context.copy_of(config_key_of(kPeopleKeys, user));
+  if (!config) return false;
+  if (const crdt::Leaf* applied = config->winner("value")) {
+    time = std::max(time, crdt::WallTime(std::chrono::microseconds(applied->timestamp.micros)));
+  }
+  return context.update(person_key(user), time, [&](crdt::Edit& edit) {
+    edit.write(kOwnContactsPath, pack(OwnContacts{json_text({{"contacts", to_json(contacts)}}),
+                                                  listed_contacts(config_value(*config))}));
+  });
+}
+
+void remove_replaced_contacts(FeatureContext& context, const std::string& user) {
+  const auto person = context.copy_of(person_key(user));
+  const crdt::Leaf* own = person ? person->winner(kOwnContactsPath) : nullptr;
+  if (own == nullptr) return;
+  const auto config = context.copy_of(config_key_of(kPeopleKeys, user));
+  if (!config || !is_replaced(*own, *config, config_value(*config))) return;
+  context.update(person_key(user), context.cluster_time(),
+                 [](crdt::Edit& edit) { edit.remove(kOwnContactsPath); });
+}
+
+crdt::Result<void> add_override(FeatureContext& context, const std::string& schedule,
+                                Override added) {
+  const crdt::WallTime now = context.cluster_time();
+  added.start =
+      std::max(added.start, crdt::WallTime(std::chrono::floor<std::chrono::seconds>(now)));
+  if (added.end <= added.start)
+    return crdt::Error("the end must be after the start, and in the future");
+  added.order = static_cast<std::uint64_t>(now.time_since_epoch().count());
+  std::size_t kept = 0;
+  const bool stored = context.update(schedule_key(schedule), now, [&](crdt::Edit& edit) {
+    const std::string path = crdt::child_path(kOverridesPath, added.id);
+    if (edit.document().winner(path) != nullptr) return;
+    for (const Override& other : stored_overrides(edit.document())) {
+      added.order = std::max(added.order, other.order + 1);
+      if (other.end + kOverridesKeptFor < now) {
+        edit.remove(crdt::child_path(kOverridesPath, other.id));
+      } else {
+        ++kept;
+      }
+    }
+    if (kept < kStoredOverridesMax) edit.write(path, pack(added));
+  });
+  if (kept >= kStoredOverridesMax) {
+    return crdt::Error("a schedule can have " + std::to_string(kStoredOverridesMax) + " overrides");
+  }
+  if (!stored) return crdt::Error("this peer could not store the override; try again");
+  return {};
+}
+
+// An override that has begun ends now, so that the past stays as it was.
+bool remove_override(FeatureContext& context, const std::string& schedule, const std::string& id) {
+  const crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(context.cluster_time());
+  return context.update(schedule_key(schedule), now, [&](crdt::Edit& edit) {
+    for (Override one : stored_overrides(edit.document())) {
+      if (one.id != id || one.end <= now) continue;
+      one.end = now;
+      const std::string path = crdt::child_path(kOverridesPath, id);
+      one.start < now ? edit.write(path, pack(one)) : edit.remove(path);
+    }
+  });
+}
+
+}  // namespace slack::oncall

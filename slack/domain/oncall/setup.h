@@ -1,0 +1,123 @@
+// Reads and changes the stored schedules, policies and contacts.
+//
+// Operators own the shared keys below. What users change is stored apart from them, so that
+// applying the same file again does not undo it:
+//
+//   paging/person/<user>    contacts    the user's own list, and the operator's that it replaced
+//                           left        a time, if Slack has deactivated the user
+//                           shift/<s>   the persona of the schedule, while the user is on call
+//   paging/schedule/<name>  o/<id>      an Override
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "slack/domain/oncall/contact.h"
+#include "slack/domain/oncall/policy.h"
+#include "slack/domain/oncall/shifts.h"
+#include "slack/runtime/feature/context.h"
+
+namespace slack::oncall {
+
+// Families of shared keys.
+inline constexpr std::string_view kPeopleKeys = "incident/people/";
+inline constexpr std::string_view kScheduleKeys = "incident/schedules/";
+inline constexpr std::string_view kPolicyKeys = "incident/policies/";
+
+inline constexpr std::string_view kPersonDocuments = "paging/person/";
+inline constexpr std::string_view kScheduleDocuments = "paging/schedule/";
+
+[[nodiscard]] inline std::string person_key(std::string_view user) {
+  return std::string(kPersonDocuments).append(user);
+}
+
+[[nodiscard]] inline std::string schedule_key(std::string_view name) {
+  return std::string(kScheduleDocuments).append(name);
+}
+
+// Its functions leave document pointers valid.
+[[nodiscard]] PeerView view_of(FeatureContext& context);
+
+// Reads each value as far as it is understood. See slack/base/json/read_value.h.
+class OnCallSetup {
+ public:
+  explicit OnCallSetup(FeatureContext& context) : peer_(view_of(context)) {}
+  explicit OnCallSetup(PeerView peer) : peer_(std::move(peer)) {}
+  // Reads the values that an apply would leave. REQUIRES preview.peer.
+  explicit OnCallSetup(const ApplyPreview& preview) : peer_(*preview.peer), preview_(&preview) {}
+
+  [[nodiscard]] const PeerView& peer() const { return peer_; }
+  // Whether a document was corrupt, so that something may wrongly have seemed absent.
+  [[nodiscard]] bool incomplete() const { return incomplete_; }
+
+  // Returns the names within a family of keys, in order.
+  [[nodiscard]] std::vector<std::string> names(std::string_view family);
+
+  // Includes the stored overrides, and the people who are deactivated.
+  [[nodiscard]] std::optional<Schedule> schedule(const std::string& name);
+  // Returns "" for nobody.
+  [[nodiscard]] std::string on_call(const std::string& schedule, crdt::WallTime time);
+
+  [[nodiscard]] std::optional<Policy> policy(const std::string& name);
+  // `target` is a user, a policy or a schedule. Users and schedules get a policy of one step.
+  [[nodiscard]] std::optional<Policy> policy_for(const std::string& target);
+  [[nodiscard]] std::set<std::string> people_to_notify(const PolicyStep& step, crdt::WallTime time);
+  // Whether any step of policy_for() has someone to notify now.
+  [[nodiscard]] bool reaches_anyone(const std::string& target);
+
+  // The user's own list or the operator's, whichever was changed last.
+  [[nodiscard]] Pageable person(const std::string& user);
+  // Returns why each part of the user's own list is skipped.
+  [[nodiscard]] std::vector<std::string> skipped_in_own_contacts(const std::string& user);
+  // Whether an operator has put the user into `people`.
+  [[nodiscard]] bool lists(const std::string& user) { return value(kPeopleKeys, user) != "null"; }
+  [[nodiscard]] bool is_deactivated(const std::string& user);
+  // The contacts to page: with a Slack DM unless one is listed, and none after a deactivation.
+  [[nodiscard]] std::vector<Contact> contacts(const std::string& user);
+
+  // Whether an operator has listed the user in `people` or in a layer of the schedule.
+  [[nodiscard]] bool may_override(const std::string& user, const Schedule& schedule);
+  // Whether the user may see schedules and page. If any workspace can install the app, that is
+  // only those in `people`.
+  [[nodiscard]] bool admits(const std::string& user);
+
+ private:
+  [[nodiscard]] crdt::Document read(const std::string& key);
+  [[nodiscard]] std::string value(std::string_view family, const std::string& name);
+
+  PeerView peer_;
+  const ApplyPreview* preview_ = nullptr;
+  bool incomplete_ = false;
+};
+
+// Both read the user's own list from the document at person_key(), even if it has been replaced.
+[[nodiscard]] std::vector<Contact> chosen_contacts(const crdt::Document& person);
+[[nodiscard]] std::optional<crdt::WallTime> contacts_chosen_at(const crdt::Document& person);
+
+// Returns the emoji, as the operator wrote it, of a schedule for which the user is on call, or "".
+[[nodiscard]] std::string shift_persona(FeatureContext& context, const std::string& user);
+// An empty `emoji` ends it. Writes nothing if the value is there.
+void store_shift_persona(FeatureContext& context, const std::string& user,
+                         const std::string& schedule, const std::string& emoji);
+
+// Deletes the user's own contacts if an operator has since changed theirs or removed the user.
+void remove_replaced_contacts(FeatureContext& context, const std::string& user);
+
+// These return false, or an error for the user, if the change could not be stored.
+
+// Records what Slack said at `time` about a user, if that is news.
+[[nodiscard]] bool store_deactivation(FeatureContext& context, const std::string& user,
+                                      bool deactivated, crdt::WallTime time);
+[[nodiscard]] bool store_contacts(FeatureContext& context, const std::string& user,
+                                  const std::vector<Contact>& contacts);
+// The override wins over all that this peer has. Repeating its id changes nothing.
+[[nodiscard]] crdt::Result<void> add_override(FeatureContext& context, const std::string& schedule,
+                                              Override added);
+[[nodiscard]] bool remove_override(FeatureContext& context, const std::string& schedule,
+                                   const std::string& id);
+
+}  // namespace slack::oncall

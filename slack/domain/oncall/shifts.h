@@ -1,0 +1,36 @@
+// Who is on call. Paging, the console and the calendar feed all get their answer here.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "slack/domain/oncall/schedule.h"
+
+namespace slack::oncall {
+
+inline constexpr std::chrono::days kLookAhead{70};
+
+struct Shift {
+  crdt::WallTime start;
+  crdt::WallTime end;
+  std::string person;
+
+  bool operator==(const Shift&) const = default;
+};
+
+// Returns shifts that cover [from, to) without gaps. Neighbors have different people.
+// REQUIRES from < to.
+[[nodiscard]] std::vector<Shift> shifts_between(const Schedule& schedule, const ZoneLookup& zones,
+                                                crdt::WallTime from, crdt::WallTime to);
+
+struct Duty {
+  std::string person;
+  std::optional<crdt::WallTime> until;  // Absent if nothing changes within kLookAhead.
+  std::string next{};                   // Who is on call from then on.
+};
+
+[[nodiscard]] Duty duty_at(const Schedule& schedule, const ZoneLookup& zones, crdt::WallTime time);
+
+}  // namespace slack::oncall

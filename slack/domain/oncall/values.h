@@ -1,0 +1,31 @@
+// Readers of the values that schedules, policies and contacts have in common.
+#pragma once
+
+#include <chrono>
+#include <string>
+
+#include "crdt/base/instant.h"
+#include "slack/base/json/value_reader.h"
+#include "slack/base/text/labels.h"
+
+namespace slack::oncall {
+
+// Times must be earlier, which bounds the turns that a rotation has had.
+inline constexpr crdt::WallTime kLatestTime{std::chrono::seconds(4'102'444'800)};  // 2100.
+
+[[nodiscard]] std::string read_person(const ValueReader& value);
+// Reads the name of a schedule or a policy.
+[[nodiscard]] std::string read_name(const ValueReader& value);
+// Reads an RFC 3339 time.
+[[nodiscard]] crdt::WallTime read_instant(const ValueReader& value);
+// Reads a text such as "90s" or "1h30m".
+[[nodiscard]] std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds min,
+                                              std::chrono::seconds max = std::chrono::days(1));
+// A SharedKey::respell. Turns "1 week" into "7d", because a peer of release 0.3.0 ignores a whole
+// value if it does not know one of its units.
+void respell_delays(nlohmann::json& value);
+
+// Reads an object with a pattern, or a list of them, for each label.
+[[nodiscard]] LabelPatterns read_label_patterns(const ValueReader& value);
+
+}  // namespace slack::oncall

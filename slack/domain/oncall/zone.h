@@ -1,0 +1,36 @@
+// Converts between instants and the clock times of a time zone.
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "crdt/base/instant.h"
+#include "slack/runtime/hooks/hooks.h"
+
+namespace slack::oncall {
+
+using LocalTime = std::chrono::local_seconds;
+
+// A zone that this peer does not know behaves like UTC.
+class Zone {
+ public:
+  Zone(std::string name, ZoneLookup lookup) : name_(std::move(name)), lookup_(std::move(lookup)) {}
+
+  [[nodiscard]] bool known() const;
+  [[nodiscard]] LocalTime local_time(crdt::WallTime time) const;
+  // Returns the first instant at which the clocks show this time or a later one. That is the moment
+  // of the jump for a time that is skipped, and the first pass for one that is repeated.
+  [[nodiscard]] crdt::WallTime instant(LocalTime local);
+
+ private:
+  [[nodiscard]] std::chrono::seconds offset_at(std::chrono::seconds since_epoch) const;
+  [[nodiscard]] std::chrono::seconds offset_on(std::chrono::days day);
+
+  std::string name_;
+  ZoneLookup lookup_;
+  std::map<std::chrono::days, std::chrono::seconds> offsets_;  // At midnight in UTC.
+};
+
+}  // namespace slack::oncall

@@ -1,0 +1,212 @@
+#include "slack/features/alerts/front/deliveries.h"
+
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
+#include "slack/features/alerts/events/built_in.h"
+#include "slack/features/alerts/events/mapping.h"
+#include "slack/features/alerts/events/pager_formats.h"
+#include "slack/features/alerts/events/receive.h"
+#include "slack/features/alerts/front/dry_run.h"
+#include "slack/features/alerts/hooks.h"
+#include "slack/runtime/feature/shared_config.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::string_view kAlertmanagerPath = "/api/v1/alerts/alertmanager";
+constexpr std::string_view kGrafanaPath = "/api/v1/alerts/grafana";
+constexpr std::string_view kSourcePath = "/api/v1/alerts/{}";
+constexpr std::string_view kOpsgenieCreatePath = "/v2/alerts";
+constexpr std::string_view kOpsgenieClosePath = "/v2/alerts/{}/close";
+constexpr std::string_view kOpsgenieAcknowledgePath = "/v2/alerts/{}/acknowledge";
+constexpr std::string_view kDryRunPath = "/api/v1/alert-rules/test";
+// Grafana's default body repeats every alert in its message, and takes up to 8 KiB for each.
+constexpr std::size_t kAlertBodyBytesMax = 16 << 20;
+constexpr std::size_t kPagerBodyBytesMax = 512 << 10;  // PagerDuty's limit.
+
+// Refuses what `muster apply` would refuse.
+crdt::Result<Rules> parse_tried_rules(const std::string& json) {
+  const auto valid = alert_hooks().validate(kRulesKey, json);
+  return valid ? parse_input(json, read_rules) : valid.error();
+}
+
+// One request to any of the routes.
+class DeliveryRequest {
+ public:
+  DeliveryRequest(IntakeSetup& setup, const RouteRequest& request)
+      : setup_(setup),
+        context_(setup.context()),
+        request_(request),
+        path_(request.route.path),
+        dry_run_(path_ == kDryRunPath),
+        source_(find_source()) {}
+
+  RouteResponse serve() {
+    if (const auto read = read_body(); !read) {
+      if (!dry_run_ && refusal_status_ == 400) context_.count("alert_deliveries_invalid");
+      return refuse(refusal_status_, read.error().message);
+    }
+    // A dry run can bring rules that are not stored yet.
+    const nlohmann::json tried =
+        dry_run_ ? child(parse_json(request_.body).value_or(nullptr), "try") : nullptr;
+    const auto rules = tried.is_null() ? setup_.rules() : parse_tried_rules(json_text(tried));
+    if (!rules) return refuse(tried.is_null() ? 503 : 400, rules.error().message);
+    const Settings settings = setup_.settings();
+    const std::string_view token = dry_run_ ? request_.query.at("token") : "";
+    const Intake intake{{context_, settings, actor(), dry_run_},
+                        *rules,
+                        token.empty() ? request_.caller.name : std::string(token)};
+    const auto receipt = is_group() ? receive(intake, payload_) : receive_event(intake, event_);
+    if (!receipt) return refuse(503, receipt.error().message);
+    return accept(intake, *receipt);
+  }
+
+ private:
+  [[nodiscard]] std::string find_source() const {
+    if (path_ == kPagerDutyEventsPath) return "pagerduty";
+    if (path_.starts_with(kOpsgenieCreatePath)) return "opsgenie";
+    if (path_ == kSourcePath) return to_lower(request_.parts.at(0));
+    if (!dry_run_) return std::string(path_.substr(path_.rfind('/') + 1));
+    const std::string named = to_lower(request_.query.at("source"));
+    return named.empty() ? "alertmanager" : named;
+  }
+
+  // Whether the body is a group of alerts, and not an event.
+  [[nodiscard]] bool is_group() const { return source_ == "alertmanager" || source_ == "grafana"; }
+
+  [[nodiscard]] std::string actor() const {
+    if (!is_group()) return event_actor(source_);
+    return std::string(source_ == "grafana" ? kGrafanaActor : kAlertmanagerActor);
+  }
+
+  crdt::Result<void> read_body() {
+    if (is_group()) {
+      auto payload = parse_payload(request_.body);
+      if (!payload) return payload.error();
+      payload_ = *std::move(payload);
+      return {};
+    }
+    auto event = read_event();
+    if (!event) return event.error();
+    event_ = *std::move(event);
+    if (event_.key.empty()) event_.key = to_string(context_.unique_id());
+    return {};
+  }
+
+  crdt::Result<AlertEvent> read_event() {
+    if (path_ == kOpsgenieClosePath || path_ == kOpsgenieAcknowledgePath) {
+      const auto alias = decode_path_part(request_.parts.at(0));
+      if (!alias) return crdt::Error("the URL is malformed; encode special characters as %XX");
+      return AlertEvent{
+          path_ == kOpsgenieClosePath ? EventAction::kResolve : EventAction::kAcknowledge,
+          std::string(trim(*alias))};
+    }
+    const bool is_pager = source_ == "pagerduty" || source_ == "opsgenie";
+    const auto mapping = is_pager ? Mapping() : find_mapping();
+    if (!mapping) return mapping.error();
+    const auto body = parse_event_body(request_.body);
+    if (!body) return body.error();
+    if (!is_pager) return apply_mapping(*mapping, *body);
+    return source_ == "pagerduty" ? read_pagerduty_event(*body) : read_opsgenie_alert(*body);
+  }
+
+  // A declared source replaces a built-in one of the same name.
+  crdt::Result<Mapping> find_mapping() {
+    const std::string prefix = std::string(kSharedKeyPrefix).append(kSourceKeys);
+    const auto document =
+        is_setting_name(source_) ? context_.copy_of(prefix + source_) : crdt::Document();
+    if (!document) {
+      refusal_status_ = 503;
+      return document.error();
+    }
+    if (config_value(*document) != "null")
+      return parse_stored(config_value(*document), read_mapping);
+    const auto built_in = built_in_mappings().find(source_);
+    if (built_in != built_in_mappings().end()) return built_in->second;
+    std::set<std::string> known{"alertmanager", "grafana", "opsgenie", "pagerduty"};
+    for (const auto& [name, mapping] : built_in_mappings()) known.emplace(name);
+    refusal_status_ = dry_run_ ? 400 : 404;
+    return crdt::Error("there is no source " + quote_typed(source_) + "; use " + comma_list(known) +
+                       ", or declare one under \"sources\" with `muster apply`");
+  }
+
+  // PagerDuty's and Opsgenie's clients read their own keys.
+  [[nodiscard]] RouteResponse refuse(int status, const std::string& error) const {
+    nlohmann::json body{{"error", error}};
+    if (path_ == kPagerDutyEventsPath) {
+      body.update({{"status", status == 400 ? "invalid event" : "error"},
+                   {"message", error},
+                   {"errors", nlohmann::json::array({error})}});
+    } else if (path_.starts_with(kOpsgenieCreatePath)) {
+      body["message"] = error;
+    }
+    return json_response(body, status);
+  }
+
+  RouteResponse accept(const Intake& intake, const Receipt& receipt) {
+    nlohmann::json body{
+        {"action", action_name(receipt.action)},
+        {"incident", receipt.incident ? nlohmann::json(receipt.incident->name()) : nullptr}};
+    if (dry_run_) {
+      body["alerts"] =
+          is_group() ? explain_alerts(intake, payload_) : explain_event(intake, event_, source_);
+      return json_response(body);
+    }
+    context_.count("alert_deliveries");
+    if (receipt.action == IntakeAction::kIgnored) context_.count("alert_deliveries_ignored");
+    if (receipt.action == IntakeAction::kCapped) context_.count("alert_deliveries_capped");
+    if (path_ == kPagerDutyEventsPath) {
+      body.update(
+          {{"status", "success"}, {"message", "Event processed"}, {"dedup_key", event_.key}});
+    } else if (path_.starts_with(kOpsgenieCreatePath)) {
+      body.update(
+          {{"result", "Request will be processed"}, {"took", 0}, {"requestId", event_.key}});
+    } else {
+      if (!is_group()) body["key"] = event_.key;
+      return json_response(body);
+    }
+    return json_response(body, 202);
+  }
+
+  IntakeSetup& setup_;
+  FeatureContext& context_;
+  const RouteRequest& request_;
+  std::string_view path_;  // The route's pattern.
+  bool dry_run_;
+  std::string source_;
+  Payload payload_;
+  AlertEvent event_;
+  int refusal_status_ = 400;  // For an error of read_body().
+};
+
+}  // namespace
+
+std::vector<Route> delivery_routes() {
+  return {
+      {"POST", kAlertmanagerPath, Access::kAlerts, "Receive alerts from Alertmanager",
+       kAlertBodyBytesMax},
+      {"POST", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana", kAlertBodyBytesMax},
+      {"PUT", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana", kAlertBodyBytesMax},
+      {"POST", kSourcePath, Access::kAlerts,
+       "Receive an alert as generic JSON, or from a named source", kEventBodyBytesMax},
+      {"POST", kPagerDutyEventsPath, Access::kAlerts, "Receive a PagerDuty event",
+       kPagerBodyBytesMax},
+      {"POST", kOpsgenieCreatePath, Access::kAlerts, "Create an Opsgenie alert",
+       kPagerBodyBytesMax},
+      {"POST", kOpsgenieClosePath, Access::kAlerts, "Close an Opsgenie alert", kPagerBodyBytesMax},
+      {"POST", kOpsgenieAcknowledgePath, Access::kAlerts, "Acknowledge an Opsgenie alert",
+       kPagerBodyBytesMax},
+      {"POST", kDryRunPath, Access::kOperator,
+       "Show what a delivery would do; ?source=NAME&token=NAME", kEventBodyBytesMax}};
+}
+
+RouteResponse serve_delivery(IntakeSetup& setup, const RouteRequest& request) {
+  return DeliveryRequest(setup, request).serve();
+}
+
+}  // namespace slack::alerts

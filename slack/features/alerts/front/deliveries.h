@@ -1,0 +1,15 @@
+// The routes that receive alerts, in each sender's format, and the route that only tries one.
+#pragma once
+
+#include <vector>
+
+#include "slack/features/alerts/front/intake_setup.h"
+#include "slack/runtime/feature/route.h"
+
+namespace slack::alerts {
+
+[[nodiscard]] std::vector<Route> delivery_routes();
+
+[[nodiscard]] RouteResponse serve_delivery(IntakeSetup& setup, const RouteRequest& request);
+
+}  // namespace slack::alerts

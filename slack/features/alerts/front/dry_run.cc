@@ -1,0 +1,57 @@
+#include "slack/features/alerts/front/dry_run.h"
+
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "slack/base/markup/mrkdwn.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/domain/incident/change/lifecycle.h"
+#include "slack/domain/incident/settings/store.h"
+#include "slack/features/alerts/pages.h"
+#include "slack/features/alerts/wording.h"
+
+namespace slack::alerts {
+
+nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
+  const auto text_or_null = [](const std::string& text) {
+    return text.empty() ? nlohmann::json() : nlohmann::json(text);
+  };
+  nlohmann::json alerts = nlohmann::json::array();
+  const std::vector<Playbook> stored = read_playbooks(intake.recording.context);
+  for (const Alert& alert : payload.alerts) {
+    const auto position = intake.rules.position_for(alert.labels);
+    const Rule& rule = intake.rules.rule_for(alert.labels);
+    const Severity* severity = severity_for(intake.recording.settings, rule, alert.labels);
+    std::set<std::string> playbooks;
+    if (!rule.playbook.empty()) playbooks.insert(rule.playbook);
+    for (const Playbook& playbook : stored) {
+      if (severity != nullptr && runs_at(playbook, intake.recording.settings, severity->name))
+        playbooks.insert(playbook.name);
+    }
+    alerts.push_back({{"name", plain_text(alert_name(alert))},
+                      {"status", alert.end ? "resolved" : "firing"},
+                      {"rule", position ? nlohmann::json(*position) : nlohmann::json()},
+                      {"labels", joined_labels(alert.labels)},
+                      {"ignore", rule.ignore},
+                      {"severity", text_or_null(severity == nullptr ? "" : severity->label)},
+                      {"lead", text_or_null(lead_of(intake, rule))},
+                      {"page", text_or_null(comma_list(policies_for(rule, severity)))},
+                      {"roles", rule.roles},
+                      {"playbook", text_or_null(comma_list(playbooks))},
+                      {"private", rule.is_private},
+                      {"workspace", rule.workspace}});
+  }
+  return alerts;
+}
+
+nlohmann::json explain_event(const Intake& intake, const AlertEvent& event,
+                             std::string_view source) {
+  Payload payload;
+  if (event.action != EventAction::kIgnore && !event.title.empty()) {
+    Alert& alert = payload.alerts.emplace_back(alert_of(event, source));
+    if (event.action == EventAction::kResolve) alert.end = alert.id.start;
+  }
+  return explain_alerts(intake, payload);
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,19 @@
+// Explains what a delivery would do, for `muster alerts test`.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+
+#include "slack/features/alerts/events/event.h"
+#include "slack/features/alerts/intake.h"
+
+namespace slack::alerts {
+
+// Lists the rule, the severity and the people of each alert. The format is AlertPlan in
+// docs/openapi.yaml.
+[[nodiscard]] nlohmann::json explain_alerts(const Intake& intake, const Payload& payload);
+
+// Lists nothing for an event that is no trigger or resolution, or that has no title.
+[[nodiscard]] nlohmann::json explain_event(const Intake& intake, const AlertEvent& event,
+                                           std::string_view source);
+
+}  // namespace slack::alerts

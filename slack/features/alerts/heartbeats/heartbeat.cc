@@ -1,0 +1,86 @@
+#include "slack/features/alerts/heartbeats/heartbeat.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "slack/domain/incident/model/field.h"
+#include "slack/domain/oncall/values.h"
+#include "slack/runtime/feature/packed.h"
+#include "slack/runtime/feature/shared_config.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::chrono::days kHeartbeatPeriodMax{35};  // For monthly jobs.
+constexpr std::size_t kHeartbeatTextCharsMax = 1000;
+
+bool store_beat_time(FeatureContext& context, const std::string& name, std::string_view path,
+                     crdt::WallTime time) {
+  return context.update(std::string(kBeatKeyPrefix) + name, context.cluster_time(),
+                        [&](crdt::Edit& edit) { edit.write(path, pack(time)); });
+}
+
+}  // namespace
+
+Heartbeat read_heartbeat(const ValueReader& root) {
+  using std::chrono::seconds;
+  root.expect_keys({"description", "every", "grace", "labels", "severity", "title", "url"});
+  const auto text = [&](const char* key) {
+    return root[key].present() ? root[key].text(1, kHeartbeatTextCharsMax) : "";
+  };
+  if (!root["every"].present())
+    root["every"].fail(R"(is missing; expected a duration such as "5m")");
+  Heartbeat heartbeat{oncall::read_delay(root["every"], seconds(1), kHeartbeatPeriodMax)};
+  heartbeat.grace = root["grace"].present()
+                        ? oncall::read_delay(root["grace"], seconds(0), kHeartbeatPeriodMax)
+                        : std::max(seconds(60), heartbeat.every / 10);
+  heartbeat.alert = {.title = text("title"),
+                     .severity = text("severity"),
+                     .description = text("description"),
+                     .url = text("url")};
+  for (const std::string& name : root["labels"].keys()) {
+    const ValueReader value = root["labels"][name];
+    if (value.json().is_structured()) value.fail_type("a string");
+    add_label(heartbeat.alert.labels, name, scalar_text(value.json()));
+  }
+  return heartbeat;
+}
+
+crdt::WallTime HeartbeatState::due() const {
+  return std::max(beat, declared_at) + heartbeat.value_or(Heartbeat()).silence_max();
+}
+
+crdt::Result<HeartbeatState> load_heartbeat(FeatureContext& context, const std::string& name) {
+  HeartbeatState state;
+  if (!is_setting_name(name)) return state;
+  const auto config = context.copy_of(std::string(kHeartbeatConfigPrefix) + name);
+  const auto beats = context.copy_of(std::string(kBeatKeyPrefix) + name);
+  if (!config || !beats) return config ? beats.error() : config.error();
+  state.was_declared = !config->version().entries().empty();
+  if (const crdt::Leaf* value = config->winner("value")) {
+    state.declared_at = incident::time_of(value->timestamp);
+    if (auto parsed = parse_stored(value->value, read_heartbeat))
+      state.heartbeat = *std::move(parsed);
+  }
+  for (const crdt::Leaf& leaf : beats->at("at"))
+    state.beat = std::max(state.beat, unpack<crdt::WallTime>(leaf.value));
+  for (const crdt::Leaf& leaf : beats->at("missed"))
+    state.missed.insert(unpack<crdt::WallTime>(leaf.value));
+  return state;
+}
+
+std::vector<std::string> heartbeat_names(FeatureContext& context) {
+  std::vector<std::string> names = context.document_keys(kHeartbeatConfigPrefix, {}, SIZE_MAX);
+  for (std::string& name : names) name.erase(0, kHeartbeatConfigPrefix.size());
+  return names;
+}
+
+bool store_beat(FeatureContext& context, const std::string& name) {
+  return store_beat_time(context, name, "at", context.cluster_time());
+}
+
+bool store_missed(FeatureContext& context, const std::string& name, crdt::WallTime beat) {
+  return store_beat_time(context, name, "missed", beat);
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,59 @@
+// A heartbeat is a request that must keep arriving. See docs/guides/heartbeats.md.
+//
+// The shared key incident/heartbeats/<name> declares one. The document alert/beat/<name> has:
+//
+//   at      the time of the latest beat
+//   missed  the value of `at` for which an alert was last raised
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/base/json/read_value.h"
+#include "slack/features/alerts/events/event.h"
+#include "slack/runtime/feature/context.h"
+
+namespace slack::alerts {
+
+inline constexpr std::string_view kHeartbeatKeys = "incident/heartbeats/";
+inline constexpr std::string_view kHeartbeatConfigPrefix = "config/incident/heartbeats/";
+inline constexpr std::string_view kBeatKeyPrefix = "alert/beat/";
+inline constexpr std::size_t kHeartbeatsMax = 1000;
+
+struct Heartbeat {
+  std::chrono::seconds every{0};
+  std::chrono::seconds grace{0};
+  AlertEvent alert{};  // Without a key. Its title may be empty.
+
+  [[nodiscard]] std::chrono::seconds silence_max() const { return every + grace; }
+};
+
+[[nodiscard]] Heartbeat read_heartbeat(const ValueReader& root);
+
+struct HeartbeatState {
+  std::optional<Heartbeat> heartbeat{};  // Absent unless it is declared and valid.
+  bool was_declared = false;             // False if its key has never reached this peer.
+  crdt::WallTime declared_at{};          // Of the latest change to the declaration.
+  crdt::WallTime beat{};                 // The epoch if there has been none.
+  std::set<crdt::WallTime> missed{};
+
+  // When it counts as missing. REQUIRES `heartbeat`.
+  [[nodiscard]] crdt::WallTime due() const;
+};
+
+// Fails while a document is corrupt.
+[[nodiscard]] crdt::Result<HeartbeatState> load_heartbeat(FeatureContext& context,
+                                                          const std::string& name);
+// Includes those that have been deleted.
+[[nodiscard]] std::vector<std::string> heartbeat_names(FeatureContext& context);
+
+// Both return false if the change could not be stored.
+[[nodiscard]] bool store_beat(FeatureContext& context, const std::string& name);
+[[nodiscard]] bool store_missed(FeatureContext& context, const std::string& name,
+                                crdt::WallTime beat);
+
+}  // namespace slack::alerts

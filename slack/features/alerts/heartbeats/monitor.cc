@@ -1,0 +1,110 @@
+#include "slack/features/alerts/heartbeats/monitor.h"
+
+#include <algorithm>
+
+#include "crdt/base/duration.h"
+#include "crdt/base/injected_bugs.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/values.h"
+#include "slack/features/alerts/events/receive.h"
+
+namespace slack::alerts {
+namespace {
+
+// For changes of the clock and the rules, and for what other peers did with the alert.
+constexpr std::chrono::seconds kHeartbeatRecheckEvery{30};
+// Beats could not arrive while the cluster was down, so senders get this long after a start.
+constexpr std::chrono::seconds kGraceAfterStartMax{300};
+constexpr std::chrono::seconds kHeartbeatTurn{1};
+constexpr std::size_t kHeartbeatTurnsMax = 5;
+
+}  // namespace
+
+HeartbeatMonitor::HeartbeatMonitor(IntakeSetup& setup)
+    : setup_(setup),
+      context_(setup.context()),
+      queue_(context_, {.items_per_pass = 16, .rests = true}) {}
+
+std::optional<crdt::Instant> HeartbeatMonitor::tick() {
+  if (!started_) {
+    started_ = context_.now().steady;
+    for (const std::string& name : heartbeat_names(context_)) changed(name);
+  }
+  return queue_.run([this](const std::string& name) { examine(name); });
+}
+
+// The silence also ends by the monotonic clock, in case the last beat was dated in the future.
+bool HeartbeatMonitor::is_missing(const std::string& name, const HeartbeatState& state) {
+  using Duration = crdt::WallClock::duration;
+  const crdt::Instant now = context_.now().steady;
+  Watch& watch = queue_.at(name);
+  if (!watch.since || watch.beat != state.beat || watch.declared_at != state.declared_at) {
+    watch = {state.beat, state.declared_at, now};
+  }
+  if (!state.heartbeat) return false;
+  const std::chrono::seconds silence = state.heartbeat->silence_max();
+  const Duration left = std::clamp<Duration>(state.due() - context_.cluster_time(), {}, silence);
+  const crdt::Instant due =
+      std::min<crdt::Instant>(now + left, watch.since.value_or(now) + silence);
+  const crdt::Instant settled = started_.value_or(now) + std::min(silence, kGraceAfterStartMax);
+  return queue_.reached(name, std::max(due, settled));
+}
+
+AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
+                                           const HeartbeatState& state) const {
+  const Heartbeat heartbeat = state.heartbeat.value_or(Heartbeat());
+  AlertEvent event = heartbeat.alert;
+  event.key = name;
+  if (event.title.empty()) event.title = "The heartbeat " + name + " is missing";
+  if (event.severity.empty() && label_value(event.labels, "severity").empty())
+    event.severity = "error";
+  if (!event.labels.contains("alertname")) event.labels.emplace("alertname", "HeartbeatMissing");
+  set_label(event.labels, "heartbeat", name);
+  std::string text =
+      "It is expected every " + crdt::compact_duration(heartbeat.every) +
+      (state.beat == crdt::WallTime() ? ", and has never arrived."
+                                      : ", and last arrived at " + utc_text(state.beat) + " UTC.");
+  if (const ClusterView cluster = context_.cluster(); cluster.partitioned()) {
+    text += " It may have gone to a peer that is out of reach (" +
+            std::to_string(cluster.peers - cluster.reachable) + " of " +
+            std::to_string(cluster.peers) + ").";
+  }
+  event.description = text + (event.description.empty() ? "" : " ") + event.description;
+  return event;
+}
+
+// Whether an alert is current depends on the beat that it was raised for, and not on a clock. Peers
+// with different clocks therefore do not raise and resolve it in turns.
+void HeartbeatMonitor::examine(const std::string& name) {
+  const crdt::Instant now = context_.now().steady;
+  const auto state = load_heartbeat(context_, name);
+  if (state && !state->was_declared) return;
+  if (!state || state->heartbeat) queue_.wait_until(name, now + kHeartbeatRecheckEvery);
+  const auto alert = load_key_state(context_, key_state_key(event_actor("heartbeat"), "", name));
+  if (!state || !alert) return;
+  const bool missing = is_missing(name, *state);
+  const bool reported = state->missed.contains(state->beat);
+  missing_.erase(name);
+  if (missing || (reported && state->heartbeat)) missing_.insert(name);
+  const bool raises =
+      missing && !(reported && alert->firing()) &&
+      !(crdt::injected(crdt::Bug::kHeartbeatAlertsOnce) && !alert->listings.empty());
+  const bool resolves = !missing && alert->firing() && !(reported && state->heartbeat);
+  std::optional<crdt::Instant>& wrong_since = queue_.at(name).wrong_since;
+  if (!raises && !resolves) return wrong_since.reset();
+  const crdt::Instant since = wrong_since.value_or(now);
+  wrong_since = since;
+  const std::size_t ahead =
+      std::min(context_.owner_rank(std::string(kBeatKeyPrefix) + name).index, kHeartbeatTurnsMax);
+  if (!queue_.reached(name, since + kHeartbeatTurn * ahead)) return;
+  queue_.wait_until(name, now + kHeartbeatRecheckEvery);
+  const auto rules = setup_.rules();
+  if (!rules || (raises && !reported && !store_missed(context_, name, state->beat))) return;
+  const Settings settings = setup_.settings();
+  const auto receipt =
+      receive_event({{context_, settings, event_actor("heartbeat")}, *rules, ""},
+                    raises ? missing_event(name, *state) : AlertEvent{EventAction::kResolve, name});
+  if (!receipt) context_.warn("the heartbeat " + name + ": " + receipt.error().message);
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,46 @@
+// Raises an alert for each heartbeat that is missing, and resolves it after the next beat.
+//
+// Every peer watches every heartbeat. The peers only take turns to avoid needless writes.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+
+#include "slack/features/alerts/front/intake_setup.h"
+#include "slack/features/alerts/heartbeats/heartbeat.h"
+#include "slack/runtime/work/queue.h"
+
+namespace slack::alerts {
+
+class HeartbeatMonitor {
+ public:
+  explicit HeartbeatMonitor(IntakeSetup& setup);
+
+  // For a change to the heartbeat's declaration or its beats.
+  void changed(const std::string& name) { queue_.wait_until(name, context_.now().steady); }
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] std::size_t missing_count() const { return missing_.size(); }
+
+ private:
+  // When this peer first saw the present beat and declaration.
+  struct Watch {
+    crdt::WallTime beat;
+    crdt::WallTime declared_at;
+    std::optional<crdt::Instant> since{};
+    std::optional<crdt::Instant> wrong_since{};  // Since when the alert has been out of date.
+  };
+
+  void examine(const std::string& name);
+  [[nodiscard]] bool is_missing(const std::string& name, const HeartbeatState& state);
+  [[nodiscard]] AlertEvent missing_event(const std::string& name,
+                                         const HeartbeatState& state) const;
+
+  IntakeSetup& setup_;
+  FeatureContext& context_;
+  work::Queue<std::string, Watch> queue_;
+  std::optional<crdt::Instant> started_;
+  std::set<std::string> missing_;
+};
+
+}  // namespace slack::alerts

@@ -1,0 +1,30 @@
+// Sends this peer's own heartbeat to an outside monitor, so that a dead cluster is noticed.
+#pragma once
+
+#include <optional>
+
+#include "slack/runtime/feature/context.h"
+#include "slack/runtime/hooks/hooks.h"
+
+namespace slack::alerts {
+
+// The key "heartbeat" of a peer's configuration file.
+[[nodiscard]] ConfigSection heartbeat_config_section();
+
+class HeartbeatSender {
+ public:
+  explicit HeartbeatSender(FeatureContext& context) : context_(context) {}
+
+  // A peer that cannot store alerts runs no background work, and so sends no heartbeat.
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+ private:
+  void record(const HttpResult& result);
+
+  FeatureContext& context_;
+  std::optional<crdt::Instant> sent_at_;
+  bool running_ = false;
+  bool failing_ = false;
+};
+
+}  // namespace slack::alerts

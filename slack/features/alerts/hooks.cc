@@ -1,0 +1,241 @@
+#include "slack/features/alerts/hooks.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/incident/hooks.h"
+#include "slack/domain/oncall/review.h"
+#include "slack/domain/oncall/values.h"
+#include "slack/features/alerts/events/mapping.h"
+#include "slack/features/alerts/heartbeats/heartbeat.h"
+#include "slack/features/alerts/heartbeats/routes.h"
+#include "slack/features/alerts/heartbeats/sender.h"
+#include "slack/features/alerts/rules.h"
+#include "slack/runtime/feature/shared_config.h"
+
+namespace slack::alerts {
+namespace {
+
+struct RuleProblem {
+  std::string text;  // Starts with the JSON path.
+  bool refused = false;
+};
+
+std::string rule_path(std::size_t index) { return "$.rules[" + std::to_string(index) + ']'; }
+
+// Whether some alert may match both rules.
+bool may_overlap(const Rule& a, const Rule& b) {
+  const auto may_agree = [](const std::string& one, const std::string& other) {
+    const bool both_open = one.find('*') != one.npos && other.find('*') != other.npos;
+    return both_open || matches_pattern(one, other) || matches_pattern(other, one);
+  };
+  return std::ranges::all_of(a.match, [&](const auto& condition) {
+    const auto theirs = b.match.find(condition.first);
+    return theirs == b.match.end() ||
+           std::ranges::find_first_of(condition.second, theirs->second, may_agree) !=
+               condition.second.end();
+  });
+}
+
+// Whether `earlier` takes every alert that `later` matches. It can miss such a pair.
+bool shadows(const Rule& earlier, const Rule& later) {
+  return std::ranges::all_of(earlier.match, [&](const auto& condition) {
+    const auto other = later.match.find(condition.first);
+    return other != later.match.end() &&
+           std::ranges::all_of(other->second, [&](const std::string& value) {
+             return std::ranges::any_of(condition.second, [&](const std::string& pattern) {
+               return value.empty() ? pattern.empty() : matches_pattern(pattern, value);
+             });
+           });
+  });
+}
+
+// A private rule that never matches makes a public channel, so its mistakes are refused.
+void check_conditions(const Rule& rule, const std::string& path, std::vector<RuleProblem>& out) {
+  for (const auto& [label, patterns] : rule.match) {
+    const std::string where = std::string(path).append(".match.").append(label).append(": ");
+    if (!is_plain_label_name(label)) {
+      out.push_back({where + "expected the plain name of a label", rule.is_private});
+    }
+    for (const std::string& pattern : patterns) {
+      if (!looks_like_regex(pattern)) continue;
+      std::string text = where;
+      text.append("\"").append(pattern).append(
+          R"(" looks like a regular expression, but only * is special here; write alternatives )"
+          R"(as a list, such as ["sec*", "trust"], and * in place of other special characters)");
+      out.push_back({std::move(text), rule.is_private});
+    }
+  }
+}
+
+std::vector<RuleProblem> find_rule_problems(std::string_view json) {
+  const auto parsed = parse_input(json, read_rules);
+  if (!parsed) return {{parsed.error().message, true}};
+  const nlohmann::json stored = parse_json(json).value_or(nullptr);
+  const std::vector<Rule>& rules = parsed->rules;
+  std::vector<RuleProblem> problems;
+  for (std::size_t i = 0; i < rules.size(); ++i) {
+    const std::string path = rule_path(i);
+    const auto is_null = [&](const char* key) {
+      const nlohmann::json* value = member(stored.at("rules").at(i), key);
+      return value != nullptr && value->is_null();
+    };
+    if (is_null("private")) {
+      problems.push_back({path + ".private: expected true or false, found null", true});
+    }
+    if (is_null("match")) {
+      problems.push_back(
+          {path + ".match: expected labels, found null; leave it out to take every alert", true});
+    } else if (rules[i].ignore && rules[i].match.empty()) {
+      problems.push_back({path + ": this rule ignores every alert that no earlier rule takes"});
+    }
+    check_conditions(rules[i], path, problems);
+    for (std::size_t earlier = 0; earlier < i; ++earlier) {
+      const Rule& other = rules[earlier];
+      const bool never = shadows(other, rules[i]);
+      const bool leaks = rules[i].is_private && !other.is_private && !other.ignore;
+      if (!never && !(leaks && may_overlap(other, rules[i]))) continue;
+      std::string text = path;
+      text.append(never ? ": this rule never applies, because rules["
+                        : ": some of its alerts can get a public channel, because rules[");
+      text.append(std::to_string(earlier)).append("] comes first");
+      problems.push_back({std::move(text)});
+      break;
+    }
+  }
+  return problems;
+}
+
+crdt::Result<void> validate_rules(std::string_view, std::string_view json) {
+  for (const RuleProblem& problem : find_rule_problems(json)) {
+    if (problem.refused) return crdt::Error(escape_control(problem.text));
+  }
+  return {};
+}
+
+// An alert opens its incident even if the rule's severity or playbook does not exist.
+void review_rules(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  const auto in_section = [](const std::string& path) { return "$.alerts" + path.substr(1); };
+  for (const RuleProblem& problem : find_rule_problems(preview.value(kRulesKey))) {
+    warnings.push_back(in_section(problem.text));
+  }
+  const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
+  const auto rules = parse_stored(preview.value(kRulesKey), read_rules);
+  for (std::size_t i = 0; settings && rules && i < rules->rules.size(); ++i) {
+    const Rule& rule = rules->rules[i];
+    const std::string path = in_section(rule_path(i));
+    warn_unless_severity(*settings, path + ".severity", rule.severity, warnings);
+    oncall::warn_unless_pageable(preview, path + ".page", rule.page, warnings);
+    const std::string schedule = std::string(oncall::kScheduleKeys) + rule.lead_schedule;
+    if (!rule.lead_schedule.empty() && preview.value(schedule) == "null") {
+      warnings.push_back(path + ".lead: there is no schedule \"" + rule.lead_schedule + '"');
+    }
+    const std::string key = std::string(kPlaybookKeyPrefix) + rule.playbook;
+    if (rule.playbook.empty() || preview.value(key) != "null") continue;
+    warnings.push_back(path + ".playbook: there is no playbook \"" + rule.playbook + '"');
+  }
+}
+
+crdt::Result<void> admit_rules(const ApplyPreview& preview) {
+  const auto rules = parse_stored(preview.value(kRulesKey), read_rules);
+  if (!rules || !oncall::has_peer_without_paging(preview)) return {};
+  const auto is_new = [](const Rule& rule) {
+    return !rule.page.empty() || !rule.lead_schedule.empty();
+  };
+  if (std::ranges::none_of(rules->rules, is_new) ||
+      std::ranges::none_of(rules->rules, &Rule::is_private))
+    return {};
+  return crdt::Error(
+      "$.alerts: some peers run a release without paging. They would ignore these rules, and give "
+      "private alerts public channels; upgrade them first");
+}
+
+// Release 0.2.0 has accepted what is refused now.
+Findings check_stored_rules(const nlohmann::json& response) {
+  Findings findings;
+  for (const nlohmann::json& entry : child(response, "keys")) {
+    if (string_at(entry, "key") != kRulesKey) continue;
+    for (const RuleProblem& problem : find_rule_problems(json_text(child(entry, "value")))) {
+      findings.push_back({"broken-alert-rule",
+                          "In the key incident/alerts, " + escape_control(problem.text),
+                          "Correct the rule with `muster apply`, and try it with `muster alerts "
+                          "test`",
+                          problem.refused});
+    }
+  }
+  return findings;
+}
+
+// Such an alert would have no severity, and miss the pages that depend on one.
+void review_constant_severities(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
+  for (const char* section : {"heartbeats", "sources"}) {
+    for (const auto& entry : child(preview.file, section).items()) {
+      const nlohmann::json& severity = child(entry.value(), "severity");
+      std::vector<std::string> words;
+      if (severity.is_primitive()) words.push_back(scalar_text(severity));
+      for (const nlohmann::json& word : child(severity, "map")) words.push_back(scalar_text(word));
+      for (const std::string& word : words) {
+        if (!settings || word.find("${") != word.npos ||
+            severity_for(*settings, {}, {{"severity", word}}) != nullptr)
+          continue;
+        warn_unless_severity(*settings, "$." + (section + ('.' + entry.key())) + ".severity", word,
+                             warnings);
+      }
+    }
+  }
+}
+
+// People may have closed the incident of such a heartbeat, so that nothing else shows it.
+Findings check_heartbeats(const nlohmann::json& response) {
+  std::vector<std::string> missing;
+  for (const nlohmann::json& one : child(response, "heartbeats")) {
+    if (string_at(one, "state") == "missing") missing.push_back(string_at(one, "name"));
+  }
+  if (missing.empty()) return {};
+  return {{"missing-heartbeat",
+           "These heartbeats are missing: " + escape_control(comma_list(missing)),
+           "Repair their senders, or delete them with `muster apply`"}};
+}
+
+constexpr std::size_t kSourcesMax = 200;
+
+crdt::Result<void> validate_source(std::string_view name, std::string_view json) {
+  for (const std::string_view taken :
+       {"alertmanager", "grafana", "heartbeat", "heartbeats", "opsgenie", "pagerduty"}) {
+    if (name == taken && json != "null") return crdt::Error("$: this name is reserved");
+  }
+  return validate_named<read_mapping>(name, json);
+}
+
+}  // namespace
+
+Hooks alert_hooks() {
+  return {.shared_keys = {{.key = kRulesKey,
+                           .validate = validate_rules,
+                           .read = read_rules,
+                           .section = "alerts",
+                           .review = review_rules,
+                           .admit = admit_rules},
+                          {.key = kSourceKeys,
+                           .validate = validate_source,
+                           .read = read_mapping,
+                           .section = "sources",
+                           .count_max = kSourcesMax},
+                          {.key = kHeartbeatKeys,
+                           .validate = validate_named<read_heartbeat>,
+                           .read = read_heartbeat,
+                           .respell = oncall::respell_delays,
+                           .section = "heartbeats",
+                           .count_max = kHeartbeatsMax,
+                           .review = review_constant_severities}},
+          .config_sections = {heartbeat_config_section()},
+          .health_checks = {{"/config?prefix=incident/alerts", check_stored_rules},
+                            {kHeartbeatListPath, check_heartbeats}},
+          .requests_max = 1};
+}
+
+}  // namespace slack::alerts

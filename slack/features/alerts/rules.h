@@ -1,0 +1,58 @@
+// The operator's rules for alerts, from replicated config. See docs/reference/configuration.md.
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/base/json/read_value.h"
+#include "slack/domain/incident/settings/settings.h"
+#include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/features/alerts/payload.h"
+#include "slack/features/alerts/scope.h"
+
+namespace slack::alerts {
+
+inline constexpr std::string_view kRulesKey = "incident/alerts";
+
+struct Rule {
+  LabelPatterns match;
+  bool ignore = false;
+  std::string severity;  // A name or a label, in lower case. Empty leaves it to the alert.
+  std::string playbook;
+  std::string lead;
+  std::map<std::string, std::string> roles;  // Users by role.
+  std::string workspace{kDefaultWorkspace};
+  bool is_private = false;
+  std::string page{};           // A policy.
+  std::string lead_schedule{};  // In place of `lead`: whoever is on call.
+  bool is_skipped = false;      // A stored rule that is not understood well enough takes no alert.
+};
+
+// Alerts open at most `incidents` incidents in any `period`.
+struct StormLimit {
+  std::size_t incidents = 10;
+  std::chrono::minutes period{10};
+};
+
+struct Rules {
+  std::vector<Rule> rules;
+  StormLimit storm;
+
+  // Returns the index of the first rule that matches.
+  [[nodiscard]] std::optional<std::size_t> position_for(const Labels& labels) const;
+  // Returns the first rule that matches, or the default rule.
+  [[nodiscard]] const Rule& rule_for(const Labels& labels) const;
+};
+
+// Accepts all rules that any release has stored. hooks.h checks new ones more strictly.
+[[nodiscard]] Rules read_rules(const ValueReader& root);
+
+// Returns the rule's severity, or else the highest in the alert's "severity" label, or nullptr.
+[[nodiscard]] const Severity* severity_for(const Settings& settings, const Rule& rule,
+                                           const Labels& labels);
+
+}  // namespace slack::alerts

@@ -1,0 +1,37 @@
+// Limits how many incidents alerts open, and collects the other groups in a summary incident.
+//
+// The document alert/opened has a path for each incident that was opened within the period, with
+// its severity as the value. A workspace's summary is a group of its own. Its firings are the
+// capped groups, and it has a flag for each of their alerts.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "slack/features/alerts/recorder.h"
+
+namespace slack::alerts {
+
+inline constexpr std::size_t kSummaryGroupsMax = 200;  // Listed on one summary's timeline.
+
+// Whether the limit forbids another incident now. Less severe incidents do not count.
+[[nodiscard]] bool is_storm(const Recording& recording, const StormLimit& limit,
+                            std::string_view severity);
+// Counts a new incident. Returns false if that could not be stored.
+[[nodiscard]] bool count_opening(FeatureContext& context, const StormLimit& limit,
+                                 const ChannelId& incident, const std::string& severity);
+
+[[nodiscard]] std::string summary_key(const std::string& workspace);
+// Stands for the group in a summary. `start` is that of the group's newest alert.
+[[nodiscard]] FiringId summary_entry(const std::string& group, crdt::WallTime start);
+// Returns the summary incident that people closed while it listed this firing of the group.
+[[nodiscard]] std::optional<ChannelId> summary_that_showed(const Group& summary,
+                                                           const std::string& group,
+                                                           const FiringId& id);
+
+// Lists a capped group with its `firings`, and raises the summary to the entry's severity. Opens a
+// summary incident if necessary. Returns that incident.
+ChannelId add_to_summary(Recorder& summary, const StormLimit& limit, const Report& entry,
+                         const std::vector<FiringId>& firings);
+
+}  // namespace slack::alerts

@@ -1,0 +1,23 @@
+// Turns alerts into titles and timeline texts. Results are markup of bounded length, in which the
+// alert's text cannot become a mention.
+#pragma once
+
+#include <span>
+#include <string>
+
+#include "slack/features/alerts/payload.h"
+
+namespace slack::alerts {
+
+using AlertList = std::span<const Alert* const>;
+
+// "HighErrorRate (checkout): Checkout fails". REQUIRES at least one alert.
+[[nodiscard]] std::string group_title(const Labels& group_labels, AlertList alerts);
+
+// One line: "HighErrorRate on web-1:8080".
+[[nodiscard]] std::string alert_name(const Alert& alert);
+// The name, then one line each for the summary, the description, the error, the values, the start,
+// the labels, the links and the name of the sender's `token`.
+[[nodiscard]] std::string alert_text(const Alert& alert, std::string_view token = {});
+
+}  // namespace slack::alerts

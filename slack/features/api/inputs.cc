@@ -1,0 +1,150 @@
+#include "slack/features/api/inputs.h"
+
+#include <algorithm>
+
+#include "crdt/base/parse_integer.h"
+#include "slack/base/ids/person_id.h"
+#include "slack/base/json/json_file.h"
+#include "slack/base/markup/markup.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/base/text/unicode.h"
+#include "slack/domain/incident/grammar/command.h"
+
+namespace slack::api {
+namespace {
+
+constexpr std::size_t kInputWordCharsMax = 65;  // "@" and a token's name.
+
+bool is_token_actor(std::string_view text) {
+  return text.size() > 1 && PersonId(text).is_token() &&
+         std::ranges::all_of(text.substr(1), [](char c) {
+           return is_letter(c) || is_digit(c) || c == '.' || c == '-' || c == '_';
+         });
+}
+
+}  // namespace
+
+Inputs::Inputs(const ApiRequest& call, Source source, std::initializer_list<std::string_view> keys)
+    : call_(call), source_(source) {
+  const RouteRequest& request = call.request;
+  if (source == Source::kQuery) {
+    std::size_t known = 0;
+    for (const std::string_view key : keys) {
+      if (request.query.has(key)) ++known;
+      if (!request.query.at(key).empty()) json_[std::string(key)] = request.query.at(key);
+    }
+    if (known == request.query.size()) return;
+    error_ = crdt::Error("unknown parameter; the parameters are " + comma_list(keys));
+  } else if (request.body.empty()) {
+    error_ = crdt::Error("the request needs a JSON object as its body");
+  } else if (auto parsed = parse_json_file(request.body); !parsed) {
+    error_ = crdt::Error("the body is not valid JSON: " + parsed.error().message);
+  } else if (!parsed->is_object()) {
+    error_ = crdt::Error("the body must be a JSON object");
+  } else {
+    json_ = *std::move(parsed);
+    root_.expect_keys(keys);
+  }
+}
+
+ValueReader Inputs::required(std::string_view name) const {
+  ValueReader value = root_[name];
+  if (!value.present()) value.fail("is required");
+  return value;
+}
+
+Inputs::Text Inputs::text(const ValueReader& value, std::size_t chars_max) {
+  if (!value.present()) return std::nullopt;
+  std::string read = value.text(1, chars_max);
+  std::erase(read, '\r');
+  if (trim(markup_from_plain(read)).empty()) value.fail("has no visible characters");
+  return read;
+}
+
+Inputs::Text Inputs::one_of(const ValueReader& value, const std::vector<std::string_view>& words) {
+  if (!value.present()) return std::nullopt;
+  std::string word = to_lower(value.text(1, kInputWordCharsMax));
+  if (std::ranges::count(words, word) == 0) value.fail("expected one of " + comma_list(words));
+  return word;
+}
+
+std::optional<bool> Inputs::flag(const ValueReader& value) {
+  const Text word = one_of(value, {"true", "false"});
+  return word ? std::optional(word == "true") : std::nullopt;
+}
+
+std::uint32_t Inputs::count(const ValueReader& value, std::uint32_t fallback, std::uint32_t max) {
+  if (!value.present()) return fallback;
+  const auto number =
+      crdt::parse_integer<std::uint32_t>(value.text(1, kInputWordCharsMax)).value_or(0);
+  if (number >= 1 && number <= max) return number;
+  value.fail("expected a number from 1 to " + std::to_string(max));
+  return fallback;
+}
+
+Inputs::Text Inputs::phase(const ValueReader& value) {
+  return one_of(value, {std::begin(kPhases), std::end(kPhases)});
+}
+
+std::optional<FieldVersion> Inputs::version(const ValueReader& value) {
+  if (!value.present()) return std::nullopt;
+  auto version = decode_version(value.text(0, 1000));
+  if (!version) value.fail("expected a version that the API has returned");
+  return version;
+}
+
+std::optional<crdt::WallTime> Inputs::time(const ValueReader& value) {
+  if (!value.present()) return std::nullopt;
+  const auto time = parse_rfc3339(value.text(1, kInputWordCharsMax));
+  if (!time) value.fail("expected a time such as 2026-03-01T14:05:00Z, or a date");
+  return time;
+}
+
+Inputs::Text Inputs::severity(const ValueReader& value) const {
+  if (!value.present()) return std::nullopt;
+  const std::string word = casefold(value.text(1, kInputWordCharsMax));
+  for (const Severity& severity : call_.settings.severities) {
+    if (word == severity.name || word == casefold(severity.label)) return severity.name;
+  }
+  value.fail("expected one of " + comma_list(call_.settings.severities, &Severity::name));
+  return std::nullopt;
+}
+
+Inputs::Text Inputs::status(const ValueReader& value) const {
+  if (!value.present()) return std::nullopt;
+  const StatusSet& statuses = call_.settings.statuses;
+  const auto matches = statuses.match(value.text(1, kInputWordCharsMax));
+  if (matches.size() == 1) return matches.front()->name;
+  value.fail("expected one of " + comma_list(statuses.all(), &Status::name));
+  return std::nullopt;
+}
+
+Inputs::Text Inputs::person(const ValueReader& value) const {
+  if (!value.present()) return std::nullopt;
+  std::string word = value.text(1, kInputWordCharsMax);
+  if (to_lower(word) == kMe) return call_.request.caller.actor();
+  if (is_token_actor(word)) return word;
+  return read_person_or_group_id(value, R"("me", a Slack user id, or "@" and the name of a token)");
+}
+
+std::vector<std::string> Inputs::people(const ValueReader& value) const {
+  std::vector<std::string> people;
+  if (!value.present()) return people;
+  for (const ValueReader& item : value.items(0, kUsersMax)) {
+    if (!item.present()) item.fail("must not be null");
+    const std::string user = person(item).value_or("");
+    if (std::ranges::count(people, user) == 0) people.push_back(user);
+  }
+  return people;
+}
+
+std::optional<RouteResponse> Inputs::refusal() const {
+  if (!error_) return std::nullopt;
+  const std::string& message = error_->message;
+  const bool names_parameter = source_ == Source::kQuery && message.starts_with("$.");
+  return error_response(400, names_parameter ? "parameter " + message.substr(2) : message);
+}
+
+}  // namespace slack::api

@@ -1,0 +1,60 @@
+// Reads the values of an API request's body or query, and keeps the first error.
+#pragma once
+
+#include <initializer_list>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "slack/base/json/value_reader.h"
+#include "slack/domain/incident/model/click.h"
+#include "slack/features/api/call.h"
+
+namespace slack::api {
+
+// After an error, methods return harmless values. Each returns nothing for an absent or null value.
+class Inputs {
+ public:
+  enum class Source { kBody, kQuery };
+  using Text = std::optional<std::string>;
+
+  // `keys` are the names that the source may have. The call must outlive this object.
+  Inputs(const ApiRequest& call, Source source, std::initializer_list<std::string_view> keys);
+  Inputs(const Inputs&) = delete;
+  Inputs& operator=(const Inputs&) = delete;
+
+  [[nodiscard]] ValueReader operator[](std::string_view name) const { return root_[name]; }
+  [[nodiscard]] ValueReader required(std::string_view name) const;
+  // True also if the value is null.
+  [[nodiscard]] bool has(const char* name) const { return json_.contains(name); }
+
+  // Returns plain text with line feeds as line ends.
+  [[nodiscard]] static Text text(const ValueReader& value, std::size_t chars_max);
+  [[nodiscard]] static Text phase(const ValueReader& value);
+  [[nodiscard]] static std::optional<FieldVersion> version(const ValueReader& value);
+  [[nodiscard]] static std::optional<crdt::WallTime> time(const ValueReader& value);
+  [[nodiscard]] static Text one_of(const ValueReader& value,
+                                   const std::vector<std::string_view>& words);
+  // These three read parameters of a query.
+  [[nodiscard]] static std::optional<bool> flag(const ValueReader& value);
+  [[nodiscard]] static std::uint32_t count(const ValueReader& value, std::uint32_t fallback,
+                                           std::uint32_t max);
+  [[nodiscard]] static std::size_t limit(const ValueReader& value) { return count(value, 50, 200); }
+  [[nodiscard]] Text severity(const ValueReader& value) const;
+  [[nodiscard]] Text status(const ValueReader& value) const;
+  [[nodiscard]] Text person(const ValueReader& value) const;
+  [[nodiscard]] std::vector<std::string> people(const ValueReader& value) const;
+
+  // Returns a 400 response if anything read so far was invalid.
+  [[nodiscard]] std::optional<RouteResponse> refusal() const;
+
+ private:
+  const ApiRequest& call_;
+  Source source_;
+  std::optional<crdt::Error> error_;
+  nlohmann::json json_ = nlohmann::json::object();
+  ValueReader root_{json_, error_};
+};
+
+}  // namespace slack::api

@@ -1,0 +1,172 @@
+// A page of incidents that match filters and a search.
+#include <algorithm>
+
+#include "slack/domain/people/local_time.h"
+#include "slack/features/api/index_read.h"
+#include "slack/features/api/inputs.h"
+#include "slack/features/api/render.h"
+
+namespace slack::api {
+namespace {
+
+constexpr std::size_t kListedEntriesPerSlice = 10'000;
+constexpr std::size_t kSearchedIncidentsPerSlice = 500;
+constexpr std::size_t kMatchesShownMax = 3;
+
+// Indexed by PassageKind.
+constexpr std::string_view kPassageNames[] = {"name",   "title", "postmortem", "task",
+                                              "update", "note",  "message",    "alert"};
+
+class Listing final : public IndexRead {
+ public:
+  Listing(const ApiRequest& call, const Inputs& in)
+      : context_(call.context),
+        caller_(call.request.caller),
+        severity_(in.severity(in["severity"])),
+        phase_(Inputs::phase(in["phase"])),
+        lead_(in.person(in["lead"])),
+        participant_(in.person(in["participant"])),
+        paged_(in.person(in["paged"])),
+        alert_(Inputs::text(in["alert"], kTitleCharsMax)),
+        mark_(Inputs::one_of(in["mark"], {"none", "not_drill"})),
+        at_night_(Inputs::flag(in["at_night"]).value_or(false)),
+        acknowledged_(Inputs::flag(in["acknowledged"])),
+        since_(Inputs::time(in["since"])),
+        until_(Inputs::time(in["until"])),
+        query_(in["q"].present() ? in["q"].text(0, kTitleCharsMax) : ""),
+        limit_(Inputs::limit(in["limit"])) {
+    const auto state =
+        Inputs::one_of(in["state"], {"open", "resolved", "undeclared", "declared", "all"});
+    declared_ = state == "declared";
+    if (state == "open") state_ = IncidentState::kOpen;
+    if (state == "resolved") state_ = IncidentState::kResolved;
+    if (state == "undeclared") state_ = IncidentState::kUndeclared;
+    if (!in["after"].present()) return;
+    position_ = crdt::from_hex(in["after"].text(1, 600));
+    if (!position_.starts_with('o')) in["after"].fail("expected the \"next\" of a page");
+  }
+
+  bool read(IncidentIndex& index) override {
+    if (!version_) version_ = index.version();
+    std::vector<Found> candidates;
+    const bool exhausted = find_candidates(index, candidates);
+    for (Found& one : candidates) {
+      if (!was_paged(one.summary)) continue;
+      if (!query_.empty() && !query_.matches(index.searched_text(one.name))) continue;
+      has_more_ = found_.size() == limit_;
+      if (has_more_) return true;
+      if (!query_.empty()) one.matches = query_.find(index.passages(one.name));
+      found_.push_back(std::move(one));
+    }
+    return exhausted;
+  }
+
+  nlohmann::json answer(const Settings& settings) override {
+    Renderer render(context_, settings);
+    nlohmann::json incidents = nlohmann::json::array();
+    for (Found& one : found_) {
+      nlohmann::json incident = render.summary(one.name, one.summary);
+      one.matches.resize(std::min(one.matches.size(), kMatchesShownMax));
+      for (const Passage& match : one.matches) {
+        incident["matches"].push_back({{"in", kPassageNames[static_cast<std::size_t>(match.kind)]},
+                                       {"label", match.label},
+                                       {"text", query_.excerpt_of(render.line(match.markup))}});
+      }
+      incidents.push_back(std::move(incident));
+    }
+    return {
+        {"incidents", std::move(incidents)},
+        {"next", has_more_ ? nlohmann::json(crdt::to_hex(found_.back().key)) : nlohmann::json()},
+        {"version", version_text(version_.value_or(0))}};
+  }
+
+ private:
+  struct Found {
+    std::string key;
+    std::string name;
+    IncidentSummary summary;
+    std::vector<Passage> matches{};
+  };
+
+  // Applies the filters that need no other row. Returns whether the index has no more entries.
+  bool find_candidates(IncidentIndex& index, std::vector<Found>& candidates) {
+    using Range = IncidentIndex::Range;
+    const Range range = !state_                          ? Range::kAll
+                        : state_ == IncidentState::kOpen ? Range::kOpen
+                                                         : Range::kNotOpen;
+    const std::size_t wanted = position_.empty() ? limit_ + 1 : kSearchedIncidentsPerSlice;
+    std::size_t count = 0;
+    bool exhausted = true;
+    index.scan(range, std::string(position_), [&](const IndexEntry& entry) {
+      if (query_.may_match(entry.search_filter)) {
+        IncidentSummary summary = entry.summary();
+        if (matches(summary) && may_see(caller_, summary, context_.settings())) {
+          candidates.push_back(
+              {std::string(entry.key), std::string(entry.name), std::move(summary)});
+        }
+      }
+      exhausted = ++count < kListedEntriesPerSlice && candidates.size() < wanted;
+      if (!exhausted) position_ = entry.key;
+      return exhausted;
+    });
+    return exhausted;
+  }
+
+  [[nodiscard]] bool matches(const IncidentSummary& summary) const {
+    const std::string_view mark = Mark::from_value(summary.mark).kind;
+    return (!state_ || summary.state == *state_) &&
+           (!declared_ || summary.state != IncidentState::kUndeclared) &&
+           (!severity_ || summary.severity == *severity_) &&
+           (!phase_ || summary.phase == *phase_) && (!lead_ || summary.lead == *lead_) &&
+           (!participant_ || has_name(summary.participants, *participant_)) &&
+           (!since_ || summary.started >= *since_) && (!until_ || summary.started < *until_) &&
+           (!mark_ || (mark_ == "none" ? mark.empty() : mark != kDrill)) &&
+           (!alert_ || std::ranges::count(summary.alerts, *alert_, &AlertCount::name) > 0) &&
+           (!acknowledged_ || *acknowledged_ == (summary.acknowledged != crdt::WallTime{}));
+  }
+
+  [[nodiscard]] bool was_paged(const IncidentSummary& summary) {
+    return (!paged_ && !at_night_) ||
+           std::ranges::any_of(summary.paged, [&](const PagedPerson& one) {
+             return (!paged_ || one.user == *paged_) &&
+                    (!at_night_ || clocks_.is_night(one.user, one.at));
+           });
+  }
+
+  FeatureContext& context_;
+  Caller caller_;
+  Inputs::Text severity_;
+  Inputs::Text phase_;
+  Inputs::Text lead_;
+  Inputs::Text participant_;
+  Inputs::Text paged_;
+  Inputs::Text alert_;
+  Inputs::Text mark_;
+  bool at_night_;
+  std::optional<bool> acknowledged_;
+  std::optional<crdt::WallTime> since_;
+  std::optional<crdt::WallTime> until_;
+  SearchQuery query_;
+  std::size_t limit_;
+  std::optional<IncidentState> state_;
+  bool declared_ = false;
+
+  users::LocalClocks clocks_{context_};
+  std::optional<std::uint64_t> version_;  // Of the index before the first slice.
+  std::string position_;                  // The key of the last entry read.
+  bool has_more_ = false;
+  std::vector<Found> found_;
+};
+
+}  // namespace
+
+IndexReadResult list_incidents(const ApiRequest& call) {
+  const Inputs in(call, Inputs::Source::kQuery,
+                  {"q", "state", "severity", "phase", "lead", "participant", "since", "until",
+                   "mark", "alert", "paged", "at_night", "acknowledged", "limit", "after"});
+  std::unique_ptr<IndexRead> listing = std::make_unique<Listing>(call, in);
+  if (auto refusal = in.refusal()) return *refusal;
+  return listing;
+}
+
+}  // namespace slack::api

@@ -1,0 +1,210 @@
+#include "slack/features/api/render.h"
+
+#include "slack/base/ids/person_id.h"
+#include "slack/base/text/calendar.h"
+#include "slack/domain/incident/model/click.h"
+#include "slack/domain/incident/model/notice_record.h"
+#include "slack/domain/incident/model/postmortem_parts.h"
+#include "slack/domain/incident/render/phrases.h"
+
+namespace slack::api {
+namespace {
+
+nlohmann::json text_or_null(std::string_view text) {
+  return text.empty() ? nlohmann::json() : nlohmann::json(text);
+}
+
+std::string field_version(const crdt::Document& document, const FieldId& id) {
+  return encode(version_of(document, id.path()));
+}
+
+std::string_view state_name(IncidentState state) {
+  if (state == IncidentState::kOpen) return "open";
+  return state == IncidentState::kResolved ? "resolved" : "undeclared";
+}
+
+}  // namespace
+
+std::string choice_of(const crdt::Leaf& leaf) { return encode(FieldVersion{leaf.dot}); }
+
+NameOf Renderer::names_in(const IncidentSummary& summary) {
+  names_.set(summary.channel, summary.channel_name);
+  return std::ref(names_);
+}
+
+std::string Renderer::text(std::string_view markup) {
+  return to_named_lines(markup, std::ref(names_));
+}
+
+std::string Renderer::edited_markup(std::string_view plain, std::string_view stored) {
+  return markup_from_plain(plain, stored, std::ref(names_));
+}
+
+nlohmann::json Renderer::person(std::string_view id) {
+  if (id.empty()) return {};
+  const PersonId who(id);
+  const bool has_name = who.is_token() || who.is_pagerduty_service();
+  const std::string_view name = has_name ? id.substr(1) : names_(id);
+  return {{"id", id}, {"name", name.empty() ? id : name}};
+}
+
+nlohmann::json Renderer::people(std::string_view joined) {
+  nlohmann::json out = nlohmann::json::array();
+  for (const std::string& user : split_names(joined)) out.push_back(person(user));
+  return out;
+}
+
+std::string Renderer::line(std::string_view markup) {
+  return to_named_text(markup, std::ref(names_));
+}
+
+nlohmann::json Renderer::summary(std::string_view id, const IncidentSummary& summary) {
+  nlohmann::json out = {
+      {"id", id},
+      {"title", summary.title.empty() ? "Untitled incident" : text(summary.title)},
+      {"state", state_name(summary.state)},
+      {"phase", text_or_null(summary.phase)},
+      {"severity", nullptr},
+      {"lead", person(summary.lead)},
+      {"private", summary.privacy != Privacy::kPublic},
+      {"channel", nullptr},
+      {"started_at", timestamp_text(summary.started)},
+      {"resolved_at", nullptr},
+      {"updated_at", timestamp_text(summary.updated)},
+      {"open_tasks", summary.open_tasks},
+      {"total_tasks", summary.total_tasks},
+      {"conflict_count", summary.conflicts},
+      {"paging", people(summary.paging)},
+      {"paging_since",
+       text_or_null(summary.paging.empty() ? "" : timestamp_text(summary.last_paged))},
+      {"mark", text_or_null(Mark::from_value(summary.mark).kind)},
+      {"duplicate_of", text_or_null(Mark::from_value(summary.mark).original)}};
+  if (!summary.severity.empty()) {
+    out["severity"] = {{"name", summary.severity},
+                       {"label", settings_.severity_label(summary.severity)}};
+  }
+  if (!summary.channel.empty()) {
+    out["channel"] = {{"id", summary.channel}, {"name", text_or_null(summary.channel_name)}};
+  }
+  if (summary.state == IncidentState::kResolved)
+    out["resolved_at"] = timestamp_text(summary.resolved);
+  return out;
+}
+
+nlohmann::json Renderer::task(const crdt::Document& document, const Task& task) {
+  const std::string id(task.id);
+  nlohmann::json assignees = nlohmann::json::array();
+  for (const std::string& user : task.assignees()) assignees.push_back(person(user));
+  return {{"id", id},
+          {"number", task.label()},
+          {"text", text(task.markup())},
+          {"status", task.status_name(settings_.statuses)},
+          {"finished", task.finished(settings_.statuses)},
+          {"removed", task.removed},
+          {"assignees", std::move(assignees)},
+          {"created_at", timestamp_text(crdt::WallTime(task.header.created))},
+          {"due", text_or_null(task.due)},
+          {"versions",
+           {{"text", field_version(document, {FieldKind::kText, id})},
+            {"status", field_version(document, {FieldKind::kStatus, id})}}}};
+}
+
+nlohmann::json Renderer::conflict(const crdt::Document& document, const Conflict& conflict) {
+  const FieldId& id = conflict.id;
+  std::vector<const crdt::Leaf*> leaves{conflict.field.shown};
+  leaves.insert(leaves.end(), conflict.field.rivals.begin(), conflict.field.rivals.end());
+  nlohmann::json values = nlohmann::json::array();
+  for (const crdt::Leaf* leaf : leaves) {
+    const std::string value = value_of(document, id, *leaf);
+    const bool literal = id.kind == FieldKind::kText || id.kind == FieldKind::kTitle ||
+                         id.kind == FieldKind::kStatus;
+    values.push_back({{"choice", choice_of(*leaf)},
+                      {"text", text(literal ? value : value_phrase(id, value, settings_))},
+                      {"by", person(leaf->origin.author)},
+                      {"at", timestamp_text(time_of(leaf->timestamp))},
+                      {"shown", leaf == conflict.field.shown}});
+  }
+  const auto owner = id.task.empty() ? std::nullopt : find_task(document, id.task);
+  std::string label = text(field_phrase(id, owner ? owner->label() : ""));
+  if (owner) {
+    label += id.kind == FieldKind::kText     ? " text"
+             : id.kind == FieldKind::kStatus ? " status"
+                                             : " assignee";
+  }
+  return {{"field", id.path()},
+          {"label", std::move(label)},
+          {"task", text_or_null(id.task)},
+          {"version", field_version(document, id)},
+          {"values", std::move(values)}};
+}
+
+nlohmann::json Renderer::incident(const LoadedIncident& loaded, std::optional<crdt::WallTime> at) {
+  const crdt::Document& document = loaded.document;
+  const Incident incident = read_incident(document, loaded.id);
+  names_.set(loaded.summary.channel, loaded.summary.channel_name);
+  nlohmann::json out = summary(loaded.id.name(), loaded.summary);
+  out["version"] = version_text(loaded.version);
+  out["at"] = text_or_null(at ? timestamp_text(*at) : "");
+  out["declared_at"] = text_or_null(incident.declared ? timestamp_text(incident.declared_at) : "");
+  out["detected_at"] =
+      text_or_null(incident.detected_at ? timestamp_text(*incident.detected_at) : "");
+  out["declared_by"] = person(incident.declared_by);
+  out["channel_error"] =
+      text_or_null(incident.channel ? "" : read_field(loaded.notices, kRefusedPath).value());
+  out["postmortem"] = {{"state", postmortem_state(document)},
+                       {"conflicts", sections_in_conflict(document)}};
+  out["latest_update"] = nullptr;
+  if (!incident.update.value().empty()) {
+    out["latest_update"] = {{"text", text(incident.update.value())},
+                            {"by", person(incident.update.shown->origin.author)},
+                            {"at", timestamp_text(incident.update.time())}};
+  }
+  out["versions"] = {{"title", field_version(document, {FieldKind::kTitle})},
+                     {"severity", field_version(document, {FieldKind::kSeverity})},
+                     {"lead", field_version(document, {FieldKind::kLead})},
+                     {"phase", field_version(document, {FieldKind::kPhase})}};
+  for (const char* list : {"roles", "participants", "tasks", "conflicts"}) {
+    out[list] = nlohmann::json::array();
+  }
+  for (const auto& [role, user] : incident.roles) {
+    out["roles"].push_back({{"name", role}, {"person", person(user)}});
+  }
+  for (const std::string& user : participants_of(document, incident)) {
+    out["participants"].push_back(person(user));
+  }
+  const TaskList list = read_tasks(document);
+  for (const Task& one : list.tasks) {
+    if (!at || crdt::WallTime(one.header.created) <= *at)
+      out["tasks"].push_back(task(document, one));
+  }
+  for (const Conflict& one : at ? std::vector<Conflict>() : open_conflicts(document)) {
+    out["conflicts"].push_back(conflict(document, one));
+  }
+  out["pages"] = nlohmann::json::array();
+  for (const Page& one : at ? std::vector<Page>() : read_pages(document)) {
+    out["pages"].push_back(page(one, incident.open()));
+  }
+  return out;
+}
+
+nlohmann::json Renderer::page(const Page& page, bool open) {
+  const char* state = page.exhausted ? "unanswered" : "escalating";
+  if (page.hold) state = "held";
+  if (page.stopped || !open) state = "stopped";
+  if (!page.acknowledgements.empty()) state = "acknowledged";
+  const std::string& target = page.start.target;
+  nlohmann::json out = {{"id", page.id},
+                        {"state", state},
+                        {"policy", text_or_null(PersonId(target).is_person() ? "" : target)},
+                        {"started_at", timestamp_text(page.start.at)},
+                        {"started_by", person(page.start.by)},
+                        {"people", nlohmann::json::array()},
+                        {"acknowledgements", nlohmann::json::array()}};
+  for (const std::string& user : page.people()) out["people"].push_back(person(user));
+  for (const Acknowledgement& one : page.acknowledgements) {
+    out["acknowledgements"].push_back({{"by", person(one.by)}, {"at", timestamp_text(one.at)}});
+  }
+  return out;
+}
+
+}  // namespace slack::api

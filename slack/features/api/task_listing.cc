@@ -1,0 +1,119 @@
+// A page of the open tasks of all incidents, those that are due first, then the oldest.
+#include <map>
+
+#include "slack/base/text/calendar.h"
+#include "slack/domain/incident/grammar/command.h"
+#include "slack/features/api/index_read.h"
+#include "slack/features/api/inputs.h"
+#include "slack/features/api/render.h"
+
+namespace slack::api {
+namespace {
+
+constexpr std::size_t kTaskRowsPerSlice = 1'000;
+
+class TaskListing final : public IndexRead {
+ public:
+  TaskListing(const ApiRequest& call, const Inputs& in)
+      : context_(call.context),
+        caller_(call.request.caller),
+        assignee_(in.person(in["assignee"])),
+        follow_up_(Inputs::flag(in["follow_up"])),
+        overdue_(Inputs::flag(in["overdue"])),
+        limit_(Inputs::limit(in["limit"])) {
+    if (!in["after"].present()) return;
+    after_ = crdt::from_hex(in["after"].text(1, 600));
+    if (after_.empty()) in["after"].fail("expected the \"next\" of a page");
+  }
+
+  bool read(IncidentIndex& index) override {
+    if (!version_) version_ = index.version();
+    std::size_t count = 0;
+    index.scan_tasks(std::string(position_), [&](std::string_view name, const IncidentTasks& row) {
+      const bool wanted =
+          !follow_up_ || *follow_up_ == (row.summary.state == IncidentState::kResolved);
+      if (wanted && may_see(caller_, row.summary, context_.settings())) {
+        for (const OpenTask& task : row.tasks) consider(name, row.summary, task);
+      }
+      position_ = name;
+      return ++count < kTaskRowsPerSlice;
+    });
+    return count < kTaskRowsPerSlice;
+  }
+
+  nlohmann::json answer(const Settings& settings) override {
+    const bool has_more = first_.size() > limit_;
+    if (has_more) first_.erase(std::prev(first_.end()));
+    Renderer render(context_, settings);
+    nlohmann::json tasks = nlohmann::json::array();
+    for (const auto& [order, found] : first_) {
+      const OpenTask& task = found.task;
+      tasks.push_back({{"id", task.id},
+                       {"number", task.label},
+                       {"text", render.text(task.markup)},
+                       {"status", task.status},
+                       {"assignees", render.people(task.assignees)},
+                       {"created_at", timestamp_text(task.created)},
+                       {"due", task.due.empty() ? nlohmann::json() : nlohmann::json(task.due)},
+                       {"overdue", is_late(task)},
+                       {"follow_up", found.summary.state == IncidentState::kResolved},
+                       {"incident", render.summary(found.incident, found.summary)}});
+    }
+    return {{"tasks", std::move(tasks)},
+            {"total", total_},
+            {"next",
+             has_more ? nlohmann::json(crdt::to_hex(first_.rbegin()->first)) : nlohmann::json()},
+            {"version", version_text(version_.value_or(0))}};
+  }
+
+ private:
+  struct Found {
+    std::string incident;
+    IncidentSummary summary;
+    OpenTask task;
+  };
+
+  [[nodiscard]] bool is_late(const OpenTask& task) const {
+    const auto due = parse_rfc3339(task.due);
+    return due && is_overdue(*due, now_);
+  }
+
+  void consider(std::string_view incident, const IncidentSummary& summary, const OpenTask& task) {
+    if (assignee_ && !has_name(task.assignees, *assignee_)) return;
+    if (overdue_ && *overdue_ != is_late(task)) return;
+    ++total_;
+    std::string order = task.due.empty() ? "~" : task.due;  // Sorts after every date.
+    order += crdt::big_endian(static_cast<std::uint64_t>(unix_seconds(task.created)));
+    const std::uint64_t number = parse_ref(task.label).value_or(TaskRef()).number;
+    order.append(incident).append(" ").append(crdt::big_endian(number)).append(task.label);
+    if (order <= after_ || (first_.size() > limit_ && order > first_.rbegin()->first)) return;
+    first_.emplace(std::move(order), Found{std::string(incident), summary, task});
+    if (first_.size() > limit_ + 1) first_.erase(std::prev(first_.end()));
+  }
+
+  FeatureContext& context_;
+  Caller caller_;
+  Inputs::Text assignee_;
+  std::optional<bool> follow_up_;
+  std::optional<bool> overdue_;
+  std::size_t limit_;
+  std::string after_;
+  crdt::WallTime now_ = context_.slack_time();
+
+  std::optional<std::uint64_t> version_;  // Of the index before the first slice.
+  std::string position_;                  // The last incident read.
+  std::size_t total_ = 0;
+  std::map<std::string, Found> first_;  // In the list's order. One more than fits on the page.
+};
+
+}  // namespace
+
+IndexReadResult list_tasks(const ApiRequest& call) {
+  const Inputs in(call, Inputs::Source::kQuery,
+                  {"assignee", "follow_up", "overdue", "limit", "after"});
+  std::unique_ptr<IndexRead> listing = std::make_unique<TaskListing>(call, in);
+  if (auto refusal = in.refusal()) return *refusal;
+  return listing;
+}
+
+}  // namespace slack::api

@@ -1,0 +1,86 @@
+#include "slack/features/api/typed_command.h"
+
+#include "slack/domain/incident/answer.h"
+#include "slack/domain/incident/change/apply.h"
+#include "slack/domain/incident/on_call_command.h"
+#include "slack/domain/people/local_time.h"
+#include "slack/domain/people/people.h"
+#include "slack/features/api/inputs.h"
+#include "slack/features/api/render.h"
+#include "slack/features/api/transaction.h"
+
+namespace slack::api {
+namespace {
+
+constexpr std::string_view kApiCommandName = "/ir";  // For the hints in replies.
+
+// Returns why the API cannot run the command, or "".
+std::string why_not_runnable(const Command& command) {
+  if (const auto* ask = std::get_if<Ask>(&command)) {
+    std::string message = ask->message;
+    for (const Choice& choice : ask->choices) message.append("\n• ").append(choice.command);
+    return message;
+  }
+  const auto* declare = std::get_if<Declare>(&command);
+  const auto* show = std::get_if<Show>(&command);
+  const bool elsewhere =
+      (declare != nullptr && declare->place != Place::kHere) ||
+      (show != nullptr && (show->report >= Report::kHealth)) ||
+      std::holds_alternative<Export>(command) || std::holds_alternative<ShowPast>(command) ||
+      std::holds_alternative<ShowStats>(command) || std::holds_alternative<OpenForm>(command);
+  return elsewhere ? "This command works only in Slack." : "";
+}
+
+std::string plain_reply(const ApiRequest& call, const Reply& reply) {
+  return Renderer(call.context, call.settings).text(reply.text());
+}
+
+// A token has no time zone, so its times are in UTC.
+OffsetAt caller_offset(const ApiRequest& call) {
+  const Caller& caller = call.request.caller;
+  if (caller.user.empty()) return [](crdt::WallTime) { return std::chrono::seconds(0); };
+  for (const auto& [path, person] : users::find_person_entries(call.context, caller.user)) {
+    if (auto offset = users::zone_offset(call.context, person.time_zone)) return offset;
+  }
+  return {};
+}
+
+}  // namespace
+
+RouteResponse post_command(const ApiRequest& call) {
+  const auto incident = open_incident(call);
+  if (!incident) return incident.error();
+  const Inputs in(call, Inputs::Source::kBody, {"text"});
+  const std::string text =
+      markup_from_plain(Inputs::text(in.required("text"), kMarkupBytesMax).value_or(""));
+  if (auto refusal = in.refusal()) return *refusal;
+  const std::string actor = call.request.caller.actor();
+  Vocabulary vocabulary = vocabulary_of(kApiCommandName, call.settings, incident->document);
+  vocabulary.on_call_names = on_call_names_for(call.context, actor);
+  const std::vector<Command> commands = parse(text, vocabulary);
+  std::optional<Reply> answer;
+  ApiTransaction transaction(call);
+  if (const auto* on_call = std::get_if<OnCall>(&commands.front())) {
+    const OnCallAnswer done = run_on_call(call.context, *on_call, actor, transaction.request());
+    if (done.refused) return error_response(422, plain_reply(call, done.reply));
+    return json_response({{"reply", plain_reply(call, done.reply)}, {"changed", done.changed}});
+  }
+  const auto write = [&](Draft& draft) {
+    if (std::string why = why_not_runnable(commands.front()); !why.empty())
+      draft.refuse({std::move(why)});
+    ReplyBuilder out;
+    if (!draft.refusal() && write_answer(out, draft, commands.front(), kApiCommandName))
+      answer = out.finish();
+    for (std::size_t i = 0; i < commands.size() && !draft.refusal(); ++i) {
+      apply_command(draft, commands[i], i);
+    }
+    return std::nullopt;
+  };
+  if (auto failure = transaction.run(*incident, write, caller_offset(call))) return *failure;
+  const std::string reply = plain_reply(call, answer.value_or(transaction.reply()));
+  return transaction.finish(
+      json_response({{"reply", reply.empty() ? "That has already been done." : reply},
+                     {"changed", transaction.changed()}}));
+}
+
+}  // namespace slack::api

@@ -1,0 +1,46 @@
+// The feature that maintains the read models and serves their admin routes.
+#pragma once
+
+#include "slack/domain/incident/settings/store.h"
+#include "slack/features/models/hooks.h"
+#include "slack/features/models/read_models.h"
+#include "slack/features/models/routes.h"
+#include "slack/runtime/feature/feature.h"
+
+namespace slack::models {
+
+class ModelFeature final : public Feature {
+ public:
+  [[nodiscard]] ReadModels& models() { return models_; }
+
+  // The replayer reads changes to incidents from the log itself, when it needs them.
+  [[nodiscard]] Manifest manifest() const override {
+    return {.name = "models",
+            .routes = model_routes(),
+            .key_prefixes = {kModelDocumentPrefix, kReplayDocumentPrefix, kSettingsDocument},
+            .initial_rows = 0,
+            .hooks = model_hooks()};
+  }
+
+  void start(FeatureContext& context) override {
+    context_ = &context;
+    models_.start(context);
+  }
+
+  void serve(const RouteRequest& request, const Respond& respond) override {
+    serve_model_route(*context_, models_, request, respond);
+  }
+
+  bool changed(FeatureContext&, std::string_view, std::uint64_t) override {
+    models_.catalog_changed();
+    return true;
+  }
+
+  std::optional<crdt::Instant> tick(FeatureContext&) override { return models_.tick(); }
+
+ private:
+  FeatureContext* context_ = nullptr;
+  ReadModels models_;
+};
+
+}  // namespace slack::models

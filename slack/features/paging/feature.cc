@@ -1,0 +1,195 @@
+#include "slack/features/paging/feature.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "crdt/base/deadline.h"
+#include "slack/domain/oncall/maintenance.h"
+#include "slack/domain/oncall/provider.h"
+#include "slack/features/paging/front/answers.h"
+#include "slack/features/paging/front/calendar_feed.h"
+#include "slack/features/paging/front/contact_api.h"
+#include "slack/features/paging/front/maintenance_api.h"
+#include "slack/features/paging/front/schedule_api.h"
+#include "slack/features/paging/front/sign_in_links.h"
+#include "slack/features/paging/hooks.h"
+#include "slack/features/paging/work/handoffs.h"
+#include "slack/features/paging/work/tickets.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::string_view kPeopleConfigPrefix = "config/incident/people/";
+constexpr std::string_view kScheduleConfigPrefix = "config/incident/schedules/";
+constexpr std::string_view kPagingReceiptPrefix = "tpaging/outbox/";
+constexpr std::string_view kTestPagePath = "/api/v1/people/{}/test-page";
+// How long a peer that has just started waits to hear what it has missed.
+constexpr std::chrono::seconds kCatchUpWait{3};
+
+struct OnCallRoute {
+  Route route;
+  RouteResponse (*serve)(const OnCallRequest&) = nullptr;  // Null if the route answers later.
+};
+
+constexpr OnCallRoute kOnCallRoutes[] = {
+    {{"GET", "/api/v1/schedules", Access::kViewer, "List the schedules"}, get_schedules},
+    {{"GET", "/api/v1/schedules/{}", Access::kViewer, "Read the shifts; ?from=TIME&to=TIME"},
+     get_schedule},
+    {{"GET", "/api/v1/schedules/{}/on-call", Access::kViewer, "Who is on call; ?at=TIME"},
+     get_on_call},
+    {{"POST", "/api/v1/schedules/{}/overrides", Access::kResponder, "Add an override"},
+     post_override},
+    {{"DELETE", "/api/v1/schedules/{}/overrides/{}", Access::kResponder, "End an override"},
+     delete_override},
+    {{"GET", "/api/v1/policies", Access::kViewer, "List the escalation policies"}, get_policies},
+    {{"GET", "/api/v1/maintenance", Access::kViewer, "List the maintenance windows"},
+     get_maintenance},
+    {{"POST", "/api/v1/maintenance", Access::kResponder, "Add a maintenance window"},
+     post_maintenance},
+    {{"DELETE", "/api/v1/maintenance/{}", Access::kResponder, "End a maintenance window"},
+     delete_maintenance},
+    {{"GET", kOnCallWarningsPath, Access::kViewer, "What could keep a page from arriving"},
+     get_warnings},
+    {{"GET", "/api/v1/people/{}/contacts", Access::kResponder, "Read contacts"}, get_contacts},
+    {{"PUT", "/api/v1/people/{}/contacts", Access::kResponder, "Replace contacts"}, put_contacts},
+    {{"POST", kTestPagePath, Access::kResponder, "Send a test page"}},
+    {{"POST", "/api/v1/people/{}/calendar", Access::kResponder, "Get a calendar address"},
+     serve_calendar_address},
+    {{"DELETE", "/api/v1/people/{}/calendar", Access::kResponder, "Revoke a calendar address"},
+     serve_calendar_address},
+};
+
+// With Socket Mode, only the admin listener may be reachable, so both listeners serve these.
+std::vector<Route> routes_without_sign_in() {
+  std::vector<Route> routes;
+  for (const Access access : {Access::kPublic, Access::kOpen}) {
+    routes.insert(routes.end(),
+                  {{"GET", kAcknowledgePath, access, "Show a page; ?t=TOKEN"},
+                   {"POST", kAcknowledgePath, access, "Acknowledge a page; ?t=TOKEN"},
+                   {"GET", kSignInPath, access, "Offer to sign in; ?t=TOKEN"},
+                   {"POST", kSignInPath, access, "Sign in to the console; ?t=TOKEN"},
+                   {"GET", kCalendarFeedPath, access, "Shifts as iCalendar; ?t=TOKEN"}});
+    for (const Provider& provider : providers()) {
+      for (const Route& route : provider.routes) routes.emplace_back(route).access = access;
+    }
+  }
+  routes.push_back(
+      {"POST", kSignInRequestPath, Access::kOpen, "Request a sign-in link: {address}"});
+  return routes;
+}
+
+struct PagingParts {
+  explicit PagingParts(FeatureContext& context)
+      : store(context),
+        addresses(context),
+        dispatcher(store, addresses),
+        escalator(store, dispatcher),
+        handoffs(context, dispatcher.outboxes()),
+        test_pages(dispatcher.outboxes()),
+        link_requests(context, addresses) {}
+
+  PageStore store;
+  AddressBook addresses;
+  Dispatcher dispatcher;
+  Escalator escalator;
+  Handoffs handoffs;
+  TestPages test_pages;
+  LinkRequests link_requests;
+};
+
+class PagingFeature final : public Feature {
+ public:
+  [[nodiscard]] Manifest manifest() const override {
+    Manifest manifest{.name = "paging",
+                      .routes = routes_without_sign_in(),
+                      .key_prefixes = {kChannelKeyPrefix, kPeopleConfigPrefix,
+                                       kScheduleConfigPrefix, kScheduleDocuments, kPersonDocuments,
+                                       kPagingReceiptPrefix, kMaintenanceKey},
+                      .initial_rows = 10'000,  // As for boards.
+                      .counters = {kPageMessagesSent, kPageAttemptsFailed},
+                      .hooks = paging_hooks()};
+    for (const OnCallRoute& one : kOnCallRoutes) manifest.routes.push_back(one.route);
+    return manifest;
+  }
+
+  void start(FeatureContext& context) override { parts_ = std::make_unique<PagingParts>(context); }
+
+  void serve(const RouteRequest& request, const Respond& respond) override {
+    const std::string_view path = request.route.path;
+    if (path == kAcknowledgePath) return respond(serve_link(parts_->store, request));
+    if (path == kSignInPath) return respond(serve_sign_in_link(parts_->store.context(), request));
+    if (path == kSignInRequestPath) return respond(parts_->link_requests.serve(request));
+    for (const Provider& provider : providers()) {
+      if (std::ranges::count(provider.routes, path, &Route::path) == 0) continue;
+      ProviderAnswers answers(parts_->store, parts_->escalator);
+      return respond(provider.serve(parts_->store.context().settings(), request, answers));
+    }
+    OnCallSetup setup(parts_->store.context());
+    const OnCallRequest call{parts_->store.context(), request, setup};
+    if (path == kCalendarFeedPath) return respond(get_calendar_feed(call));
+    if (request.caller.guest || !setup.admits(request.caller.actor())) {
+      return respond(error_response(403, "on-call is only for members of the team"));
+    }
+    for (const OnCallRoute& one : kOnCallRoutes) {
+      if (one.route.method != request.route.method || one.route.path != path) continue;
+      if (one.serve != nullptr) return respond(one.serve(call));
+    }
+    parts_->test_pages.serve(call, respond);
+  }
+
+  bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
+    if (key.starts_with(kChannelKeyPrefix)) {
+      if (const auto id = ChannelId::from_key(key)) parts_->escalator.changed(*id, row);
+    } else if (key == kMaintenanceKey) {
+      parts_->escalator.maintenance_changed();
+    } else if (key.starts_with(kPagingReceiptPrefix)) {
+      parts_->dispatcher.outboxes().receipt_stored(key);
+    } else {
+      needs_key_ = true;
+      if (key.starts_with(kPeopleConfigPrefix)) {
+        changed_people_.emplace(key.substr(kPeopleConfigPrefix.size()));
+      }
+      if (key.starts_with(kScheduleConfigPrefix) || key.starts_with(kScheduleDocuments)) {
+        parts_->handoffs.changed(std::string(key.substr(key.rfind('/') + 1)));
+      }
+    }
+    return true;
+  }
+
+  [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
+    return parts_->escalator.oldest_row();
+  }
+
+  std::optional<crdt::Instant> tick(FeatureContext& context) override {
+    const crdt::Instant now = context.now().steady;
+    if (!works_from_) works_from_ = now + kCatchUpWait;
+    if (now < *works_from_) {
+      if (!context.owner_rank(kPagingOwnerKey).working) {
+        return oldest_pending_row() ? now + work::kPollEvery / 5 : *works_from_;
+      }
+      works_from_ = now;
+    }
+    if (std::exchange(needs_key_, false)) ensure_ticket_key(context);
+    for (const std::string& user : std::exchange(changed_people_, {})) {
+      remove_replaced_contacts(context, user);
+    }
+    std::optional<crdt::Instant> deadline = parts_->escalator.tick();
+    keep_earliest(deadline, parts_->handoffs.tick());
+    keep_earliest(deadline, parts_->link_requests.tick());
+    keep_earliest(deadline, parts_->dispatcher.outboxes().tick());
+    return deadline;
+  }
+
+ private:
+  std::unique_ptr<PagingParts> parts_;
+  std::optional<crdt::Instant> works_from_;
+  std::set<std::string> changed_people_;
+  bool needs_key_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Feature> make_feature() { return std::make_unique<PagingFeature>(); }
+
+}  // namespace slack::paging

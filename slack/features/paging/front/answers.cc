@@ -1,0 +1,130 @@
+#include "slack/features/paging/front/answers.h"
+
+#include "slack/base/markup/markup.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/notification.h"
+#include "slack/domain/people/people.h"
+#include "slack/features/paging/work/steps.h"
+#include "slack/features/paging/work/tickets.h"
+#include "slack/runtime/feature/web_page.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::string_view kInvalidTicket =
+    "This page is too old, or its link is incomplete. Open the incident in Slack or in the "
+    "console.";
+
+// What the holder of a ticket is told. The texts are plain.
+struct TicketState {
+  bool waiting = false;
+  std::string heading = "This page has ended";
+  std::string titles{};
+};
+
+TicketState state_of(PageStore& store, const Ticket& ticket) {
+  if (ticket.pages.empty()) return {true, {}, "This is a test page."};
+  users::NameCache names(store.context());
+  const NameOf name_of = [&names](std::string_view user) { return names(user); };
+  TicketState state;
+  for (const PageRef& ref : ticket.pages) {
+    const auto found = store.find(ref);
+    state.waiting |= !found || !found->page || found->waiting();
+    if (!found || !found->page) continue;
+    state.titles.append(to_named_text(found->title, name_of)).append("\n");
+    if (const auto& answers = found->page->acknowledgements; !answers.empty()) {
+      state.heading = "Acknowledged by " + to_named_text(mention(answers.front().by), name_of);
+    }
+  }
+  return state;
+}
+
+bool acknowledge_all(PageStore& store, const Ticket& ticket) {
+  bool stored = true;
+  for (const PageRef& ref : ticket.pages) stored &= store.acknowledge(ref, ticket.user);
+  return stored;
+}
+
+// Returns a sentence for the person who has answered, or nothing if the store failed.
+std::optional<std::string> answer_ticket(PageStore& store, const Ticket& ticket) {
+  const TicketState before = state_of(store, ticket);
+  if (!acknowledge_all(store, ticket)) return std::nullopt;
+  if (ticket.pages.empty()) return "The test worked. Real pages are acknowledged in the same way.";
+  return before.waiting ? "Acknowledged. Nobody else will be paged for this."
+                        : before.heading + '.';
+}
+
+}  // namespace
+
+RouteResponse serve_link(PageStore& store, const RouteRequest& request) {
+  const auto ticket = redeem_token(store.context(), request.query.at("t"));
+  if (!ticket) return web_page(404, "This link does not work", kInvalidTicket);
+  const TicketState state = state_of(store, *ticket);
+  const PageButton acknowledge{"Acknowledge"};
+  std::vector<PageButton> buttons;
+  if (!ticket->pages.empty())
+    buttons.push_back({"Open the incident", "sign-in?" + form_encode("t", request.query.at("t"))});
+  if (request.route.method == "GET") {
+    if (state.waiting) buttons.insert(buttons.begin(), acknowledge);
+    return web_page(200, state.waiting ? "You are being paged" : state.heading, state.titles,
+                    buttons);
+  }
+  const auto answer = answer_ticket(store, *ticket);
+  return answer ? web_page(200, *answer, state.titles, buttons)
+                : web_page(503, "Not acknowledged", kAcknowledgementFailed, {acknowledge});
+}
+
+std::string acknowledge_as(FeatureContext& context, std::string_view token, std::string_view user) {
+  const auto ticket = redeem_token(context, token);
+  if (!ticket || ticket->user != user) return std::string(kInvalidTicket);
+  PageStore store(context);
+  return answer_ticket(store, *ticket).value_or(std::string(kAcknowledgementFailed));
+}
+
+bool ProviderAnswers::is_valid(std::string_view token) {
+  return redeem_token(store_.context(), token).has_value();
+}
+
+std::optional<std::string> ProviderAnswers::acknowledge(std::string_view token) {
+  return answer_ticket(store_, redeem_token(store_.context(), token).value());
+}
+
+void ProviderAnswers::report_failure(std::string_view token, const std::string& route,
+                                     const std::string& error) {
+  const Ticket ticket = redeem_token(store_.context(), token).value();
+  if (!route.starts_with(ticket.user + ' ')) return;
+  for (const PageRef& ref : ticket.pages) {
+    const auto found = store_.find(ref);
+    if (!found || !found->page) continue;
+    const auto sent = found->page->sent.find(route);
+    if (sent == found->page->sent.end()) continue;
+    store_.record_failure(
+        ref, route,
+        {.steps = sent->second.steps, .at = store_.context().cluster_time(), .final = true}, error);
+  }
+}
+
+std::vector<WaitingPage> ProviderAnswers::waiting_for(const Provider& provider,
+                                                      std::string_view address) {
+  std::vector<WaitingPage> found;
+  OnCallSetup setup(store_.context());
+  for (const ChannelId& id : escalator_.incidents()) {
+    const auto document = store_.context().copy_of(id.incident_key());
+    for (const Page& page : document ? read_pages(*document) : std::vector<Page>()) {
+      if (!page.waiting()) continue;
+      for (const Recipient& one : recipients_of(page, setup)) {
+        if (one.contact.provider != &provider || one.contact.address != address) continue;
+        const auto sent = page.sent.find(one.route());
+        found.push_back({id.incident_key(), page.id, one.user, reply_code(page.id),
+                         sent == page.sent.end() ? "" : sent->second.external_id});
+      }
+    }
+  }
+  return found;
+}
+
+bool ProviderAnswers::acknowledge(const WaitingPage& page) {
+  return store_.acknowledge({ChannelId::from_key(page.incident).value(), page.page}, page.user);
+}
+
+}  // namespace slack::paging

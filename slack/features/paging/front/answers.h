@@ -1,0 +1,33 @@
+// Takes acknowledgements from links, Slack's buttons and providers.
+#pragma once
+
+#include "slack/domain/oncall/page_answers.h"
+#include "slack/features/paging/work/escalator.h"
+#include "slack/runtime/feature/route.h"
+
+namespace slack::paging {
+
+// GET shows a button, and only POST acknowledges, because mail scanners open links.
+[[nodiscard]] RouteResponse serve_link(PageStore& store, const RouteRequest& request);
+// For a press of a button with `token`. Returns a plain sentence for the user.
+[[nodiscard]] std::string acknowledge_as(FeatureContext& context, std::string_view token,
+                                         std::string_view user);
+
+class ProviderAnswers final : public PageAnswers {
+ public:
+  ProviderAnswers(PageStore& store, const Escalator& escalator)
+      : store_(store), escalator_(escalator) {}
+
+  bool is_valid(std::string_view token) override;
+  std::optional<std::string> acknowledge(std::string_view token) override;
+  void report_failure(std::string_view token, const std::string& route,
+                      const std::string& error) override;
+  std::vector<WaitingPage> waiting_for(const Provider& provider, std::string_view address) override;
+  bool acknowledge(const WaitingPage& page) override;
+
+ private:
+  PageStore& store_;
+  const Escalator& escalator_;
+};
+
+}  // namespace slack::paging

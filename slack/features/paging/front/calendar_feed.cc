@@ -1,0 +1,128 @@
+#include "slack/features/paging/front/calendar_feed.h"
+
+#include <openssl/crypto.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "slack/base/ids/person_id.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/base/text/utf8.h"
+#include "slack/domain/people/people.h"
+#include "slack/features/paging/front/contact_api.h"
+#include "slack/features/paging/work/tickets.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::string_view kFeedSecretPath = "feed";  // In the person's document.
+constexpr std::size_t kCalendarLineBytesMax = 75;
+constexpr std::chrono::days kFeedLooksBack{35};
+
+std::string calendar_time(crdt::WallTime time) {
+  std::string text = timestamp_text(time);
+  std::erase_if(text, [](char c) { return c == '-' || c == ':'; });
+  return text;
+}
+
+// Returns "" unless the token is "<user>.<secret>" of an active person.
+std::string feed_owner(const OnCallRequest& call) {
+  const std::string_view token = call.request.query.at("t");
+  const std::string user(token.substr(0, token.find('.')));
+  if (!PersonId(user).is_person() || user.size() == token.size()) return "";
+  const std::string_view secret = token.substr(user.size() + 1);
+  const auto document = call.context.copy_of(person_key(user));
+  const auto matches = [&](const crdt::Leaf& leaf) {
+    return leaf.value.size() == secret.size() &&
+           CRYPTO_memcmp(leaf.value.data(), secret.data(), secret.size()) == 0;
+  };
+  const bool valid = document && std::ranges::any_of(document->at(kFeedSecretPath), matches);
+  return valid && call.setup.admits(user) && !call.setup.contacts(user).empty() ? user : "";
+}
+
+// Events are single and in UTC, because calendars disagree about rules and zones.
+std::string shift_events(const OnCallRequest& call, const std::string& name,
+                         const Schedule& schedule, const std::string& only) {
+  const PeerView& peer = call.setup.peer();
+  const crdt::WallTime today = std::chrono::floor<std::chrono::days>(peer.now);
+  users::NameCache names(call.context);
+  std::string events;
+  for (const Shift& shift :
+       shifts_between(schedule, peer.utc_offset, today - kFeedLooksBack, today + kLookAhead)) {
+    if (shift.person.empty() || (!only.empty() && shift.person != only)) continue;
+    const std::string who = names(shift.person).empty() ? shift.person : names(shift.person);
+    const std::string start = calendar_time(shift.start);
+    events += "BEGIN:VEVENT\r\n" +
+              calendar_line("UID", to_string(crdt::request_id_of({name, shift.person, start})));
+    events += calendar_line("DTSTAMP", calendar_time(today)) + calendar_line("DTSTART", start);
+    events += calendar_line("DTEND", calendar_time(shift.end));
+    std::string summary = only.empty() ? who + " on call for " : "On call for ";
+    events += calendar_line("SUMMARY", summary.append(name));
+    events += "TRANSP:TRANSPARENT\r\nEND:VEVENT\r\n";
+  }
+  return events;
+}
+
+}  // namespace
+
+std::string calendar_line(std::string_view name, std::string_view text) {
+  std::string line = std::string(name) + ':';
+  for (const char c : to_valid_utf8(text)) {
+    if (c == '\\' || c == ';' || c == ',' || c == '\n') line += '\\';
+    if (c == '\n' || !is_control(c)) line += c == '\n' ? 'n' : c;
+  }
+  std::string folded;
+  std::size_t width = 0;
+  for (std::string_view rest = line; !rest.empty();) {
+    const std::size_t size = first_code_point(rest).bytes;
+    if (width + size > kCalendarLineBytesMax) {
+      folded += "\r\n ";
+      width = 1;
+    }
+    folded += rest.substr(0, size);
+    width += size;
+    rest.remove_prefix(size);
+  }
+  return folded + "\r\n";
+}
+
+RouteResponse serve_calendar_address(const OnCallRequest& call) {
+  const auto user = own_user_in(call);
+  if (!user) return user.error();
+  const bool revokes = call.request.route.method == "DELETE";
+  std::string secret = call.context.draw_secret();
+  const bool stored =
+      call.context.update(person_key(*user), call.setup.peer().now, [&](crdt::Edit& edit) {
+        const crdt::Leaf* existing = edit.document().winner(kFeedSecretPath);
+        if (revokes) return edit.remove(kFeedSecretPath);
+        if (existing == nullptr) return edit.write(kFeedSecretPath, secret);
+        secret = existing->value;
+      });
+  if (!stored) return error_response(503, "this peer could not store the change; try another peer");
+  if (revokes) return json_response({{"url", nullptr}});
+  return json_response(
+      {{"url", public_base_url(call.context.settings()) + std::string(kCalendarFeedPath) +
+                   "?t=" + *user + '.' + secret}});
+}
+
+RouteResponse get_calendar_feed(const OnCallRequest& call) {
+  const std::string user = feed_owner(call);
+  if (user.empty()) return error_response(404, "this calendar address is invalid or was revoked");
+  const std::string chosen(call.request.query.at("schedule"));
+  std::string body = "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Muster//On-call//EN\r\n" +
+                     calendar_line("X-WR-CALNAME", chosen.empty() ? "On call" : chosen);
+  for (const std::string& name :
+       chosen.empty() ? call.setup.names(kScheduleKeys) : std::vector{chosen}) {
+    const auto schedule = call.setup.schedule(name);
+    if (!schedule && !chosen.empty()) return error_response(404, "there is no such schedule");
+    if (!schedule || (chosen.empty() && std::ranges::count(schedule->people(), user) == 0))
+      continue;
+    body += shift_events(call, name, *schedule, chosen.empty() ? user : "");
+  }
+  // A calendar would delete the events that are missing.
+  if (call.setup.incomplete()) return error_response(503, "this peer is repairing a schedule");
+  return {200, "text/calendar; charset=utf-8", body + "END:VCALENDAR\r\n"};
+}
+
+}  // namespace slack::paging

@@ -1,0 +1,31 @@
+// The API for a person's contacts and test pages. See docs/openapi.yaml.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "slack/features/paging/front/request.h"
+#include "slack/features/paging/work/outboxes.h"
+
+namespace slack::paging {
+
+// Returns the user in the request's path, if the caller is that user or an operator.
+[[nodiscard]] boost::system::result<std::string, RouteResponse> own_user_in(
+    const OnCallRequest& call);
+
+[[nodiscard]] RouteResponse get_contacts(const OnCallRequest& call);
+[[nodiscard]] RouteResponse put_contacts(const OnCallRequest& call);
+
+// Sends from this peer alone and without delays, so that the response can have the results.
+class TestPages {
+ public:
+  explicit TestPages(Outboxes& outboxes) : outboxes_(outboxes) {}
+
+  void serve(const OnCallRequest& call, const Respond& respond);
+
+ private:
+  Outboxes& outboxes_;
+  std::map<std::string, crdt::Instant> next_at_;  // By user.
+};
+
+}  // namespace slack::paging

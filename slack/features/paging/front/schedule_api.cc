@@ -1,0 +1,206 @@
+#include "slack/features/paging/front/schedule_api.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "crdt/base/duration.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/review.h"
+#include "slack/domain/oncall/values.h"
+#include "slack/domain/people/people.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::chrono::days kCalendarSpanMax{100};
+
+nlohmann::json string_or_null(const std::string& text) {
+  return text.empty() ? nlohmann::json() : nlohmann::json(text);
+}
+
+nlohmann::json duty_json(const Duty& duty) {
+  return {{"person", string_or_null(duty.person)},
+          {"until", duty.until ? nlohmann::json(timestamp_text(*duty.until)) : nlohmann::json()}};
+}
+
+// Maps the ids of the people in a response to the names that are known.
+nlohmann::json names_json(FeatureContext& context, const std::vector<std::string>& people) {
+  users::NameCache names(context);
+  nlohmann::json out = nlohmann::json::object();
+  for (const std::string& user : people) {
+    if (!user.empty() && !names(user).empty()) out[user] = names(user);
+  }
+  return out;
+}
+
+crdt::Result<crdt::WallTime> time_in_query(const OnCallRequest& call, const std::string& name,
+                                           crdt::WallTime fallback) {
+  std::string text(trim_typed(call.request.query.at(name)));
+  if (text.empty()) return fallback;
+  // A plus sign that was not encoded arrives as a space.
+  if (text.size() > 16 && text[text.size() - 6] == ' ') text[text.size() - 6] = '+';
+  const auto time = parse_rfc3339(text);
+  if (time && *time < kLatestTime) return *time;
+  return crdt::Error(name + ": expected a time before 2100, such as 2026-03-29T01:00:00Z");
+}
+
+std::string schedule_name_in(const OnCallRequest& call) {
+  return std::string(call.request.parts.at(0));
+}
+
+RouteResponse missing_schedule(const OnCallRequest& call) {
+  if (call.setup.incomplete()) {
+    return error_response(503, "this peer is repairing the schedule; try another peer");
+  }
+  return error_response(404, "there is no schedule " + quote_typed(schedule_name_in(call)));
+}
+
+bool may_change(const OnCallRequest& call, const Schedule& schedule) {
+  const Caller& caller = call.request.caller;
+  return caller.role == Role::kOperator ||
+         (caller.role == Role::kResponder &&
+          (caller.user.empty() || call.setup.may_override(caller.user, schedule)));
+}
+
+RouteResponse not_set_up_for_on_call() {
+  return error_response(403, "only people who are set up for on-call can change a shift");
+}
+
+nlohmann::json overrides_json(Schedule schedule, crdt::WallTime from) {
+  std::ranges::sort(schedule.overrides, {}, &Override::start);
+  nlohmann::json out = nlohmann::json::array();
+  for (const Override& one : schedule.overrides) {
+    if (one.end <= from) continue;
+    out.push_back({{"id", string_or_null(one.by.empty() ? "" : one.id)},
+                   {"person", string_or_null(one.person)},
+                   {"start", timestamp_text(one.start)},
+                   {"end", timestamp_text(one.end)},
+                   {"replaces", string_or_null(one.replaces)},
+                   {"by", string_or_null(one.by)}});
+  }
+  return out;
+}
+
+}  // namespace
+
+RouteResponse get_schedules(const OnCallRequest& call) {
+  nlohmann::json schedules = nlohmann::json::array();
+  for (const std::string& name : call.setup.names(kScheduleKeys)) {
+    schedules.push_back({{"name", name}});
+  }
+  return json_response({{"schedules", std::move(schedules)}});
+}
+
+RouteResponse get_schedule(const OnCallRequest& call) {
+  const auto schedule = call.setup.schedule(schedule_name_in(call));
+  if (!schedule) return missing_schedule(call);
+  const PeerView& peer = call.setup.peer();
+  const auto from = time_in_query(call, "from", std::chrono::floor<std::chrono::seconds>(peer.now));
+  if (!from) return error_response(400, from.error().message);
+  const auto to = time_in_query(call, "to", *from + kGapNotice);
+  if (!to) return error_response(400, to.error().message);
+  if (*to <= *from || *to - *from > kCalendarSpanMax) {
+    return error_response(400, "to: expected a time within 100 days after `from`");
+  }
+  nlohmann::json shifts = nlohmann::json::array();
+  for (const Shift& shift : shifts_between(*schedule, peer.utc_offset, *from, *to)) {
+    shifts.push_back({{"start", timestamp_text(shift.start)},
+                      {"end", timestamp_text(shift.end)},
+                      {"person", string_or_null(shift.person)}});
+  }
+  return json_response({{"name", schedule_name_in(call)},
+                        {"zone", schedule->zone},
+                        {"on_call", duty_json(duty_at(*schedule, peer.utc_offset, peer.now))},
+                        {"shifts", std::move(shifts)},
+                        {"overrides", overrides_json(*schedule, *from)},
+                        {"people", schedule->people()},
+                        {"names", names_json(call.context, schedule->people())},
+                        {"may_override", may_change(call, *schedule)}});
+}
+
+RouteResponse get_on_call(const OnCallRequest& call) {
+  const auto schedule = call.setup.schedule(schedule_name_in(call));
+  if (!schedule) return missing_schedule(call);
+  const auto at = time_in_query(call, "at", call.setup.peer().now);
+  if (!at) return error_response(400, at.error().message);
+  return json_response(duty_json(duty_at(*schedule, call.setup.peer().utc_offset, *at)));
+}
+
+RouteResponse post_override(const OnCallRequest& call) {
+  const auto schedule = call.setup.schedule(schedule_name_in(call));
+  if (!schedule) return missing_schedule(call);
+  if (!may_change(call, *schedule)) return not_set_up_for_on_call();
+  const auto body = parse_json(call.request.body);
+  if (!body || !body->is_object()) return error_response(400, "the body must be a JSON object");
+  std::optional<crdt::Error> error;
+  const ValueReader in(*body, error, "");
+  in.expect_keys({"end", "person", "replaces", "start"});
+  if (!body->contains("person")) in.fail("person", "expected a user id, or null for nobody");
+  const std::string actor = call.request.caller.actor();
+  const std::string_view key = call.request.idempotency_key;
+  const Override added{
+      .person = in["person"].present() ? read_person(in["person"]) : "",
+      .start = in["start"].present() ? read_instant(in["start"]) : crdt::WallTime(),
+      .end = read_instant(in["end"]),
+      .replaces = in["replaces"].present() ? read_person(in["replaces"]) : "",
+      .by = actor,
+      .id = to_string(key.empty() ? call.context.unique_id()
+                                  : crdt::request_id_of({actor, key, call.request.body}))};
+  if (error) return error_response(400, error->message);
+  const auto stored = add_override(call.context, schedule_name_in(call), added);
+  if (!stored) return error_response(422, stored.error().message);
+  return json_response({{"id", added.id}}, 201);
+}
+
+RouteResponse delete_override(const OnCallRequest& call) {
+  const auto schedule = call.setup.schedule(schedule_name_in(call));
+  if (!schedule) return missing_schedule(call);
+  if (!may_change(call, *schedule)) return not_set_up_for_on_call();
+  const std::string id(call.request.parts.at(1));
+  const auto found = std::ranges::find(schedule->overrides, id, &Override::id);
+  if (found == schedule->overrides.end() || found->by.empty()) {
+    return error_response(404, "there is no such override");
+  }
+  if (!remove_override(call.context, schedule_name_in(call), id)) {
+    return error_response(503, "this peer could not store the change; try another peer");
+  }
+  return json_response({{"id", id}});
+}
+
+RouteResponse get_policies(const OnCallRequest& call) {
+  nlohmann::json policies = nlohmann::json::array();
+  std::vector<std::string> people;
+  for (const std::string& name : call.setup.names(kPolicyKeys)) {
+    const Policy policy = call.setup.policy(name).value_or(Policy());
+    nlohmann::json steps = nlohmann::json::array();
+    for (const PolicyStep& step : policy.steps) {
+      steps.push_back({{"people", step.people},
+                       {"schedules", step.schedules},
+                       {"wait", crdt::compact_duration(step.wait)}});
+      people.insert(people.end(), step.people.begin(), step.people.end());
+    }
+    policies.push_back(
+        {{"name", name},
+         {"steps", std::move(steps)},
+         {"repeat", policy.repeat},
+         {"ack_timeout",
+          string_or_null(policy.ack_timeout ? crdt::compact_duration(*policy.ack_timeout) : "")}});
+  }
+  return json_response(
+      {{"policies", std::move(policies)}, {"names", names_json(call.context, people)}});
+}
+
+RouteResponse get_warnings(const OnCallRequest& call) {
+  nlohmann::json warnings = nlohmann::json::array();
+  for (const Finding& finding : review(call.setup)) {
+    warnings.push_back({{"code", finding.code},
+                        {"message", finding.message},
+                        {"remedy", finding.remedy},
+                        {"urgent", finding.is_problem}});
+  }
+  return json_response({{"warnings", std::move(warnings)}});
+}
+
+}  // namespace slack::paging

@@ -1,0 +1,20 @@
+// The API for schedules, overrides and policies. See docs/openapi.yaml.
+#pragma once
+
+#include <string_view>
+
+#include "slack/features/paging/front/request.h"
+
+namespace slack::paging {
+
+inline constexpr std::string_view kOnCallWarningsPath = "/api/v1/on-call/warnings";
+
+[[nodiscard]] RouteResponse get_schedules(const OnCallRequest& call);
+[[nodiscard]] RouteResponse get_schedule(const OnCallRequest& call);
+[[nodiscard]] RouteResponse get_on_call(const OnCallRequest& call);
+[[nodiscard]] RouteResponse post_override(const OnCallRequest& call);
+[[nodiscard]] RouteResponse delete_override(const OnCallRequest& call);
+[[nodiscard]] RouteResponse get_policies(const OnCallRequest& call);
+[[nodiscard]] RouteResponse get_warnings(const OnCallRequest& call);
+
+}  // namespace slack::paging

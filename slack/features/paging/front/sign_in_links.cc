@@ -1,0 +1,118 @@
+#include "slack/features/paging/front/sign_in_links.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/domain/oncall/admission.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/features/paging/work/allowance.h"
+#include "slack/features/paging/work/tickets.h"
+#include "slack/features/paging/work/transmit.h"
+#include "slack/runtime/feature/web_page.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::size_t kRequestedAddressBytesMax = 320;
+// Sending in the request's own batch would delay its response.
+constexpr std::chrono::milliseconds kLinkRequestDelay{250};
+
+std::vector<Contact> personal_contacts(OnCallSetup& setup, const std::string& user) {
+  std::vector<Contact> contacts = setup.contacts(user);
+  for (Contact& contact : contacts) {
+    if (const Provider* other = find_provider(contact.provider->sign_in_provider))
+      contact.provider = other;
+  }
+  std::erase_if(contacts, [](const Contact& contact) { return !is_personal(contact); });
+  return contacts;
+}
+
+// Returns whether the ticket can still sign its user in, and marks it as used.
+crdt::Result<bool> spend_ticket(FeatureContext& context, const Ticket& ticket,
+                                const Caller& caller) {
+  const crdt::WallTime now = context.cluster_time();
+  const crdt::WallTime expires = ticket.issued + std::chrono::minutes(ticket.sign_in_minutes);
+  if (ticket.sign_in_minutes == 0 || now >= expires) return false;
+  bool unused = false;
+  const bool stored =
+      context.update(Credential{subject_of(caller), {}}.key(), now, [&](crdt::Edit& edit) {
+        unused = !is_revoked(edit.document(), ticket.issued) &&
+                 !find_sign_in(edit.document(), SignInKind::kSpent, ticket.id, now);
+        // The mark outlasts the ticket, because peers' clocks differ.
+        if (unused)
+          add_sign_in(edit, SignInKind::kSpent, ticket.id,
+                      {caller, ticket.issued, expires + std::chrono::days(1)});
+      });
+  if (!stored) return crdt::Error("this peer could not store the sign-in; try again");
+  return unused;
+}
+
+}  // namespace
+
+RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& request) {
+  const auto ticket = redeem_token(context, request.query.at("t"));
+  const std::string expired = context.settings().console_url + "/ui/#/link/";
+  if (!ticket) return redirect_to(expired);
+  if (request.route.method == "GET") {
+    return web_page(200, "Sign in to Muster", "This link is personal, and works once.",
+                    {{"Sign in"}});
+  }
+  const std::string next =
+      ticket->pages.empty() ? "" : "/incidents/" + ticket->pages.front().incident.name();
+  if (ticket->sign_in_minutes == 0)
+    return redirect_to(context.settings().console_url + "/ui/#" + next);
+  const auto refuse = [](const crdt::Error& error, int status) {
+    return web_page(status, "You are not signed in", "The reason: " + error.message + '.');
+  };
+  const auto caller = admit_user(context, ticket->user);
+  if (!caller) return refuse(caller.error(), 403);
+  const auto unused = spend_ticket(context, *ticket, *caller);
+  if (!unused) return refuse(unused.error(), 503);
+  if (!*unused) return redirect_to(expired + (next.empty() ? "" : '?' + form_encode("next", next)));
+  const auto link = create_sign_in_link(context, *caller, next, ticket->issued);
+  return link ? redirect_to(*link) : refuse(link.error(), 503);
+}
+
+RouteResponse LinkRequests::serve(const RouteRequest& request) {
+  const std::string address =
+      comparable_address(string_at(parse_json(request.body).value_or(nullptr), "address"));
+  if (address.empty() || address.size() > kRequestedAddressBytesMax) {
+    return error_response(
+        400, R"(the body needs an "address", such as an e-mail address or a phone number)");
+  }
+  if (waiting_.size() == kWaitingMax)
+    return error_response(429, "too many links are being requested; try again");
+  if (waiting_.empty()) send_at_ = context_.now().steady + kLinkRequestDelay;
+  waiting_.insert(address);
+  return json_response({{"minutes", kRequestedSignInMinutes}}, 202);
+}
+
+std::optional<crdt::Instant> LinkRequests::tick() {
+  if (waiting_.empty()) return std::nullopt;
+  if (context_.now().steady < send_at_) return send_at_;
+  for (const auto& [address, users] : addresses_.users_with(std::exchange(waiting_, {}))) {
+    for (const std::string& user : users) send_link(user, address);
+  }
+  return std::nullopt;
+}
+
+void LinkRequests::send_link(const std::string& user, const std::string& address) {
+  OnCallSetup setup(context_);
+  const std::vector<Contact> contacts = personal_contacts(setup, user);
+  const auto contact = std::ranges::find_if(contacts, [&](const Contact& one) {
+    return comparable_address(one.address) == address && can_send(context_, *one.provider);
+  });
+  if (contact == contacts.end() || !admit_user(context_, user)) return;
+  if (!addresses_.belongs_to(user, contact->address)) return;
+  const Recipient recipient{user, *contact};
+  if (wait_for_cap(context_, recipient, Cap::kSignIns)) return;
+  count_toward_cap(context_, recipient, Cap::kSignIns);
+  send_sign_in_link(context_, recipient, [this, user](const SendResult& result) {
+    if (!result.error.empty())
+      context_.warn("could not send " + user + " a sign-in link: " + result.error);
+  });
+}
+
+}  // namespace slack::paging

@@ -1,0 +1,89 @@
+#include "slack/features/paging/hooks.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/base/ids/person_id.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/review.h"
+#include "slack/domain/oncall/values.h"
+#include "slack/features/paging/config.h"
+#include "slack/features/paging/front/schedule_api.h"
+#include "slack/runtime/feature/shared_config.h"
+#include "slack/runtime/work/outbox.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::size_t kOnCallEntriesMax = 10'000;  // In each section.
+
+crdt::Result<void> validate_pageable(std::string_view name, std::string_view json) {
+  if (!PersonId(name).is_person())
+    return crdt::Error("$: the name must be a Slack user id, such as U012AB3CD");
+  return json == "null" ? crdt::Result<void>() : error_of(parse_input(json, read_pageable));
+}
+
+// Only a running peer knows the zones.
+crdt::Result<void> admit_schedules(const ApplyPreview& preview) {
+  for (const auto& [key, text] : preview.values) {
+    if (!key.starts_with(kScheduleKeys)) continue;
+    const std::string name = key.substr(kScheduleKeys.size());
+    if (member(child(preview.file, "schedules"), name) == nullptr) continue;
+    const auto schedule = parse_stored(text, read_schedule);
+    if (!schedule || Zone(schedule->zone, preview.peer->utc_offset).known()) continue;
+    return crdt::Error("$.schedules." + name + ".zone: this peer does not know the time zone " +
+                       quote_typed(schedule->zone) + "; expected a name such as Europe/Berlin");
+  }
+  return {};
+}
+
+void review_on_call(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  const bool concerned = std::ranges::any_of(
+      std::array{"people", "schedules", "policies"},
+      [&](const char* section) { return member(preview.file, section) != nullptr; });
+  if (preview.peer == nullptr || !concerned) return;
+  OnCallSetup setup(preview);
+  for (const Finding& finding : review(setup)) warnings.push_back(finding.message);
+}
+
+Findings check_on_call(const nlohmann::json& response) {
+  Findings findings;
+  for (const nlohmann::json& one : child(response, "warnings")) {
+    findings.push_back({string_at(one, "code"), string_at(one, "message"), string_at(one, "remedy"),
+                        true_at(one, "urgent")});
+  }
+  return findings;
+}
+
+}  // namespace
+
+Hooks paging_hooks() {
+  return {.shared_keys = {{.key = kPeopleKeys,
+                           .validate = validate_pageable,
+                           .read = read_pageable,
+                           .respell = respell_delays,
+                           .section = "people",
+                           .count_max = kOnCallEntriesMax,
+                           .is_private = true},
+                          {.key = kScheduleKeys,
+                           .validate = validate_named<read_schedule>,
+                           .read = read_schedule,
+                           .section = "schedules",
+                           .count_max = kOnCallEntriesMax,
+                           .admit = admit_schedules},
+                          {.key = kPolicyKeys,
+                           .validate = validate_named<read_policy>,
+                           .read = read_policy,
+                           .respell = respell_delays,
+                           .section = "policies",
+                           .count_max = kOnCallEntriesMax,
+                           .review = review_on_call}},
+          .config_sections = {config_section()},
+          .health_checks = {{kOnCallWarningsPath, check_on_call}},
+          // One for each outbox. Direct messages need none, which leaves room for test pages,
+          // sign-in links and polls.
+          .requests_max = providers().size() * work::kRequestsInFlightMax};
+}
+
+}  // namespace slack::paging

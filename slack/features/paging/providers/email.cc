@@ -1,0 +1,163 @@
+#include "slack/features/paging/providers/email.h"
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/base64.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/utf8.h"
+#include "slack/features/paging/providers/readers.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::size_t kPlainSubjectBytesMax = 200;
+constexpr std::size_t kEncodedWordBytes = 39;  // Keeps the line of the first word within 76.
+constexpr std::size_t kMailBodyLineBytes = 57;
+
+// Indexed by MailTls.
+constexpr std::array<std::string_view, 3> kMailTlsNames{"required", "optional", "off"};
+
+std::string read_mail_address(const ValueReader& value) {
+  std::string address = value.text(1, 254);
+  const std::size_t at = address.find('@');
+  if (at == std::string::npos || !consists_of(address.substr(0, at), ".!#$%&'*+/=?^_{|}~-") ||
+      !consists_of(address.substr(at + 1), ".-")) {
+    value.fail(R"(expected an e-mail address without a name, such as "ann@example.com")");
+  }
+  return address;
+}
+
+void load_email(ValueReader& section, ConfigServices& services, ProviderSettings& email) {
+  email.url = without_trailing_slashes(to_lower(section.trimmed_or("url", "")));
+  const std::size_t scheme_end = email.url.find("://");
+  const std::string host = scheme_end == std::string::npos ? "" : email.url.substr(scheme_end + 3);
+  const bool valid = (email.url.starts_with("smtp://") || email.url.starts_with("smtps://")) &&
+                     !host.empty() && is_printable_word(host) &&
+                     host.find_first_of("@?#") == std::string::npos;
+  if (section.present() && !valid) {
+    section.fail("url", "expected a URL such as smtp://mail.example.com:587, without a user name");
+  }
+  email.from = load_sender(section, read_mail_address);
+  email.user = section.trimmed_or("user", "");
+  const std::string name =
+      host.substr(0, host.starts_with('[') ? host.find(']') + 1 : host.find(':'));
+  const bool loopback = name == "localhost" || name == "127.0.0.1" || name == "[::1]";
+  const std::string tls = to_lower(section.trimmed_or("tls", loopback ? "optional" : "required"));
+  if (std::ranges::count(kMailTlsNames, tls) == 0)
+    section.fail("tls", "expected required, optional or off");
+  email.more["tls"] = tls;
+  load_provider_secret(section, services, "password", !email.user.empty(), email);
+}
+
+MailTls tls_of(const ProviderSettings& email) {
+  const auto given = email.more.find("tls");
+  if (given == email.more.end()) return MailTls::kRequired;
+  return static_cast<MailTls>(std::ranges::find(kMailTlsNames, given->second) -
+                              kMailTlsNames.begin());
+}
+
+void copy_email(const ProviderSettings& email, nlohmann::json& out) {
+  out["user"] = email.user;
+  out["tls"] = kMailTlsNames.at(static_cast<std::size_t>(tls_of(email)));
+  copy_secret(email, "password", out);
+}
+
+SendResult read_smtp_status(const Notification&, const HttpResult& response) {
+  const int status = response.status;
+  if (status / 100 == 2) return {};
+  const bool login = status == 530 || status == 535;
+  return {"SMTP " + std::to_string(status) + (login ? ", the login was refused" : ""),
+          status >= 550};
+}
+
+std::string mail_date(crdt::WallTime time) {
+  constexpr std::array kMonths{"Jan", "Feb", "Mar", "Apr", "May", "Jun",
+                               "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
+  const auto since_epoch = std::chrono::floor<std::chrono::seconds>(time.time_since_epoch());
+  const auto days = std::chrono::floor<std::chrono::days>(since_epoch);
+  const std::chrono::year_month_day date{std::chrono::sys_days(days)};
+  return std::to_string(static_cast<unsigned>(date.day())) + ' ' +
+         kMonths.at(static_cast<unsigned>(date.month()) - 1) + ' ' +
+         std::to_string(static_cast<int>(date.year())) + ' ' + clock_text(since_epoch - days) +
+         " +0000";
+}
+
+// RFC 2047. A word must end with a whole character.
+std::string mail_subject(std::string_view text) {
+  const bool plain = std::ranges::all_of(text, [](char c) { return c >= ' ' && c < 0x7f; });
+  if (plain && text.size() <= kPlainSubjectBytesMax && text.find("=?") == std::string_view::npos) {
+    return std::string(text);
+  }
+  std::string words;
+  while (!text.empty()) {
+    std::size_t size = 0;
+    while (size < text.size() && size + 4 <= kEncodedWordBytes) {
+      size += first_code_point(text.substr(size)).bytes;
+    }
+    words.append(words.empty() ? "" : "\r\n ").append("=?UTF-8?B?");
+    words.append(to_base64(text.substr(0, size))).append("?=");
+    text.remove_prefix(size);
+  }
+  return words;
+}
+
+std::string mail_body(const Notification& notification) {
+  std::string text = notification.title + "\n\n";
+  if (!notification.is_only_sign_in()) text += "Acknowledge: " + notification.link() + "\n\n";
+  text += notification.text + '\n';
+  if (notification.signs_in) {
+    text += "\nSign in: " + notification.link(kSignInPath) +
+            "\nThe links are personal. Do not forward this message.\n";
+  }
+  if (!notification.incident_url.empty()) text += "\nIncident: " + notification.incident_url + '\n';
+  std::string canonical;
+  for (const char c : text) canonical += c == '\n' ? std::string("\r\n") : std::string(1, c);
+  std::string body;
+  for (std::size_t at = 0; at < canonical.size(); at += kMailBodyLineBytes) {
+    body.append(to_base64(canonical.substr(at, kMailBodyLineBytes))).append("\r\n");
+  }
+  return body;
+}
+
+}  // namespace
+
+Provider email_provider() {
+  static const ProviderSection kSection{
+      "email",
+      {"url", "from", "user", "tls", "password_file", "password_env"},
+      load_email,
+      copy_email};
+  return {.name = kEmail,
+          .read_address = read_mail_address,
+          .is_personal = [](std::string_view) { return true; },
+          .sign_in_method = "email",
+          .section = &kSection,
+          .send = send_request<mail_call, read_smtp_status>};
+}
+
+HttpCall mail_call(const Outgoing& outgoing) {
+  const auto& [notification, email, app, now] = outgoing;
+  const std::string& to = notification.contact.address;
+  const std::vector<std::pair<std::string_view, std::string>> headers{
+      {"Date", mail_date(now)},
+      {"From", "Muster <" + email.from + '>'},
+      {"To", to},
+      {"Subject", mail_subject(notification.title)},
+      {"Message-ID", '<' + notification.id + email.from.substr(email.from.find('@')) + '>'},
+      {"Auto-Submitted", "auto-generated"},
+      {"Importance", "high"},
+      {"MIME-Version", "1.0"},
+      {"Content-Type", "text/plain; charset=UTF-8"},
+      {"Content-Transfer-Encoding", "base64"}};
+  std::string message;
+  for (const auto& [name, value] : headers)
+    message.append(name).append(": ").append(value) += "\r\n";
+  return {.url = email.url,
+          .body = message + "\r\n" + mail_body(notification),
+          .mail = MailEnvelope{email.from, to, email.user, email.secret, tls_of(email)}};
+}
+
+}  // namespace slack::paging

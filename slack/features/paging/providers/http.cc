@@ -1,0 +1,38 @@
+#include "slack/features/paging/providers/http.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/form.h"
+#include "slack/base/text/utf8.h"
+
+namespace slack::paging {
+
+SendResult read_http_status(const Notification&, const HttpResult& result) {
+  const int status = result.status;
+  if (status / 100 == 2) return {};
+  std::string error = "HTTP " + std::to_string(status);
+  if (status == 401 || status == 403) return {error + ", the credentials were refused"};
+  if (status == 429) return {error + ", the provider's rate limit was reached"};
+  if (const auto code = number_at(parse_json(result.body).value_or(nullptr), "code"))
+    error += ", error " + std::to_string(*code);
+  return {error, status == 400 || status == 413 || status == 422};
+}
+
+std::string cut_to_bytes(std::string_view text, std::size_t bytes_max) {
+  constexpr std::string_view kDots = "...";  // An ellipsis would halve the size of an SMS.
+  std::string valid = to_valid_utf8(text);
+  if (valid.size() <= bytes_max) return valid;
+  std::size_t size = bytes_max - kDots.size();
+  while (size > 0 && (static_cast<unsigned char>(valid[size]) & 0xc0) == 0x80) --size;
+  return valid.erase(size).append(kDots);
+}
+
+HttpCall form_call(std::string url,
+                   const std::vector<std::pair<std::string_view, std::string>>& fields) {
+  return {.url = std::move(url),
+          .body = encode_form(fields),
+          .content_type = "application/x-www-form-urlencoded"};
+}
+
+}  // namespace slack::paging

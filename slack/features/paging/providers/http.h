@@ -1,0 +1,57 @@
+// What the providers that take HTTP requests have in common.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "slack/domain/oncall/provider.h"
+#include "slack/features/paging/scope.h"
+
+namespace slack::paging {
+
+// A peer whose connections hang hands over to the next one after this time.
+inline constexpr std::chrono::seconds kProviderTimeout{8};
+
+// Pushover's limits, which the other providers exceed.
+inline constexpr std::size_t kPushTitleBytesMax = 250;
+inline constexpr std::size_t kPushTextBytesMax = 1'024;
+
+// What a provider needs to write a request.
+struct Outgoing {
+  const Notification& notification;
+  const ProviderSettings& settings;
+  const AppSettings& app;
+  crdt::WallTime now;
+};
+
+// Judges a response by its HTTP status. REQUIRES a status other than 0.
+[[nodiscard]] SendResult read_http_status(const Notification& notification,
+                                          const HttpResult& result);
+
+// A Provider::send that makes the request of `kWrite`, and passes its response to `kRead`.
+template <auto kWrite, auto kRead = read_http_status>
+void send_request(FeatureContext& context, const Notification& notification,
+                  OnSendResult on_result) {
+  const AppSettings& app = context.settings();
+  HttpCall call = kWrite(Outgoing{notification, notification.contact.provider->settings_in(app),
+                                  app, context.cluster_time()});
+  call.timeout = kProviderTimeout;
+  context.request(std::move(call),
+                  [notification, on_result = std::move(on_result)](const HttpResult& result) {
+                    if (result.status != 0) return on_result(kRead(notification, result));
+                    on_result({result.error.empty() ? "there was no answer" : result.error});
+                  });
+}
+
+// Shortens text to at most `bytes_max` bytes of valid UTF-8, ending with "..." if it was longer.
+[[nodiscard]] std::string cut_to_bytes(std::string_view text, std::size_t bytes_max);
+
+// Encodes a form. Fields without a value are left out.
+[[nodiscard]] HttpCall form_call(
+    std::string url, const std::vector<std::pair<std::string_view, std::string>>& fields);
+
+}  // namespace slack::paging

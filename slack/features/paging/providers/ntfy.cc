@@ -1,0 +1,80 @@
+#include "slack/features/paging/providers/ntfy.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/features/paging/providers/readers.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::size_t kSecretTopicCharsMin = 20;  // Anyone who guesses a topic can read it.
+
+void load_ntfy(ValueReader& section, ConfigServices& services, ProviderSettings& settings) {
+  settings.url = without_trailing_slashes(load_provider_url(section, services));
+  load_provider_secret(section, services, "token", false, settings);
+}
+
+HttpCall with_ntfy_token(const ProviderSettings& settings, HttpCall call) {
+  const std::string& token = settings.secret;
+  if (!token.empty()) call.headers.emplace_back("Authorization", "Bearer " + token);
+  return call;
+}
+
+HttpCall ntfy_call(const Outgoing& outgoing) {
+  const auto& [notification, settings, app, now] = outgoing;
+  const nlohmann::json acknowledge{{"action", "http"},
+                                   {"label", "Acknowledge"},
+                                   {"url", notification.link()},
+                                   {"method", "POST"},
+                                   {"clear", true}};
+  nlohmann::json body{{"topic", notification.contact.address},
+                      {"title", cut_to_bytes(notification.title, kPushTitleBytesMax)},
+                      {"message", cut_to_bytes(notification.text, kPushTextBytesMax)},
+                      {"priority", 5},
+                      {"tags", {"rotating_light"}},
+                      {"click", notification.link()},
+                      {"actions", nlohmann::json::array({acknowledge})},
+                      {"sequence_id", notification.id}};
+  if (notification.is_only_sign_in()) {
+    for (const char* key : {"priority", "tags", "actions"}) body.erase(key);
+    body["click"] = notification.link(kSignInPath);
+  }
+  return with_ntfy_token(settings, {.url = settings.url + '/', .body = json_text(body)});
+}
+
+SendResult read_ntfy_result(const Notification& notification, const HttpResult& response) {
+  SendResult result = read_http_status(notification, response);
+  if (result.error.empty()) result.external_id = notification.id;
+  return result;
+}
+
+HttpCall ntfy_withdrawal(const ProviderSettings& settings, const Contact& contact,
+                         const std::string&, const std::string& external_id) {
+  const std::string url = settings.url + '/' + contact.address + '/' + external_id;
+  return with_ntfy_token(settings, {.url = url + "/clear", .method = "PUT"});
+}
+
+}  // namespace
+
+Provider ntfy_provider() {
+  static const ProviderSection kSection{"ntfy",
+                                        {"url", "allow_http", "token_file", "token_env"},
+                                        load_ntfy,
+                                        [](const ProviderSettings& settings, nlohmann::json& out) {
+                                          copy_secret(settings, "token", out);
+                                        }};
+  return {
+      .name = "ntfy",
+      .read_address =
+          [](const ValueReader& value) {
+            return read_address_word(value, "a topic without the server's address");
+          },
+      .is_personal = [](std::string_view topic) { return topic.size() >= kSecretTopicCharsMin; },
+      .sign_in_method = "push",
+      .section = &kSection,
+      .send = send_request<ntfy_call, read_ntfy_result>,
+      .withdrawal = ntfy_withdrawal};
+}
+
+}  // namespace slack::paging

@@ -1,0 +1,96 @@
+#include "slack/features/paging/providers/pagerduty.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/domain/oncall/values.h"
+#include "slack/features/paging/providers/readers.h"
+
+namespace slack::paging {
+namespace {
+
+// ProviderSettings::more has the routing key of each service.
+void load_pagerduty(ValueReader& section, ConfigServices& services, ProviderSettings& settings) {
+  settings.url = load_provider_url(section, services, "https://events.pagerduty.com/v2/enqueue");
+  std::vector<ValueReader> list = section.list("services");
+  section.record("services", "");
+  if (section.present() && list.empty()) section.fail("services", "expected at least one service");
+  for (ValueReader& service : list) {
+    if (!service.has("name")) service.fail("name", "is missing");
+    const std::string name = read_name(service["name"]);
+    service.record("name", name);
+    if (!settings.more.emplace(name, "").second)
+      service.fail("name", "another service has this name");
+    services.secret(service, "routing_key", true,
+                    [&settings, name](const std::string& text) -> crdt::Result<void> {
+                      if (!is_printable_word(text)) return crdt::Error("expected one word");
+                      settings.more[name] = text;
+                      return {};
+                    });
+    service.refuse_unknown();
+  }
+}
+
+void copy_pagerduty(const ProviderSettings& settings, nlohmann::json& out) {
+  for (const auto& [name, key] : settings.more)
+    out["services"].push_back({{"name", name}, {"routing_key_file", key}});
+}
+
+HttpCall pagerduty_call(const ProviderSettings& settings, const Contact& contact,
+                        const std::string& page, nlohmann::json event) {
+  event["routing_key"] = settings.more.at(contact.address);
+  event["dedup_key"] = "muster-" + page;
+  return {.url = settings.url, .body = json_text(event)};
+}
+
+// A lower severity could let PagerDuty notify without urgency, but the policy asks to wake someone.
+HttpCall pagerduty_trigger(const Outgoing& outgoing) {
+  const auto& [notification, settings, app, now] = outgoing;
+  const Notification::Subject& subject = notification.subjects.at(0);
+  const nlohmann::json links{{{"href", notification.link()}, {"text", "Acknowledge in Muster"}},
+                             {{"href", notification.incident_url}, {"text", "Open the incident"}}};
+  return pagerduty_call(
+      settings, notification.contact, subject.page,
+      {{"event_action", "trigger"},
+       {"client", "Muster"},
+       {"client_url", notification.incident_url},
+       {"links", links},
+       {"payload",
+        {{"summary", cut_to_bytes(notification.title, kPushTextBytesMax)},
+         {"source", "Muster"},
+         {"severity", "critical"},
+         {"custom_details", {{"incident", subject.incident}, {"text", notification.text}}}}}});
+}
+
+SendResult read_pagerduty_result(const Notification& notification, const HttpResult& response) {
+  if (response.status == 400 && to_lower(response.body).find("routing") != std::string::npos)
+    return {"HTTP 400, the routing key was refused", true};
+  SendResult result = read_http_status(notification, response);
+  if (result.error.empty()) result.external_id = notification.id;
+  return result;
+}
+
+HttpCall pagerduty_resolution(const ProviderSettings& settings, const Contact& contact,
+                              const std::string& page, const std::string&) {
+  return pagerduty_call(settings, contact, page, {{"event_action", "resolve"}});
+}
+
+}  // namespace
+
+Provider pagerduty_provider() {
+  static const ProviderSection kSection{
+      "pagerduty", {"url", "allow_http", "services"}, load_pagerduty, copy_pagerduty};
+  return {.name = kPagerDuty,
+          .section = &kSection,
+          .knows_address = [](const ProviderSettings& settings,
+                              std::string_view service) { return settings.more.contains(service); },
+          .failure_advice = "Check paging.pagerduty and the service's routing key",
+          .send = send_request<pagerduty_trigger, read_pagerduty_result>,
+          .opens_alert = true,
+          .withdrawal = pagerduty_resolution,
+          .withdrawn_within = std::chrono::days(30),
+          .withdrawal_attempts = 10};
+}
+
+}  // namespace slack::paging

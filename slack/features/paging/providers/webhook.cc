@@ -1,0 +1,66 @@
+#include "slack/features/paging/providers/webhook.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/calendar.h"
+#include "slack/features/paging/providers/readers.h"
+#include "slack/runtime/work/webhook_signature.h"
+
+namespace slack::paging {
+namespace {
+
+// The URL is the operator's, so that users cannot make Muster call any.
+std::string read_webhook_label(const ValueReader& value) {
+  return value.json() == true ? "" : read_address_word(value, "true or a label, not a URL");
+}
+
+void load_page_webhook(ValueReader& section, ConfigServices& services, ProviderSettings& settings) {
+  settings.url = load_provider_url(section, services);
+  load_provider_secret(section, services, "secret", false, settings,
+                       [](const std::string& text) { return error_of(work::decode_secret(text)); });
+}
+
+HttpCall page_webhook_call(const Outgoing& outgoing) {
+  const auto& [notification, settings, app, now] = outgoing;
+  nlohmann::json pages = nlohmann::json::array();
+  for (const Notification::Subject& subject : notification.subjects) {
+    pages.push_back({{"incident", subject.incident}, {"id", subject.page}});
+  }
+  const nlohmann::json data{{"person", notification.user},
+                            {"label", notification.contact.address},
+                            {"title", notification.title},
+                            {"text", notification.text},
+                            {"pages", pages},
+                            {"incident_url", notification.incident_url},
+                            {"acknowledge_url", notification.link()}};
+  HttpCall call{.url = settings.url,
+                .body = json_text({{"type", pages.empty() ? "page.test" : "page"},
+                                   {"timestamp", timestamp_text(now)},
+                                   {"data", data}})};
+  const std::int64_t second =
+      std::chrono::floor<std::chrono::seconds>(now.time_since_epoch()).count();
+  call.headers = {{"webhook-id", notification.id}, {"webhook-timestamp", std::to_string(second)}};
+  if (const auto secret = work::decode_secret(settings.secret)) {
+    call.headers.emplace_back(
+        "webhook-signature", work::signature_header({*secret}, notification.id, second, call.body));
+  }
+  return call;
+}
+
+}  // namespace
+
+Provider webhook_provider() {
+  static const ProviderSection kSection{"webhook",
+                                        {"url", "allow_http", "secret_file", "secret_env"},
+                                        load_page_webhook,
+                                        [](const ProviderSettings& settings, nlohmann::json& out) {
+                                          copy_secret(settings, "secret", out);
+                                        }};
+  return {.name = "webhook",
+          .read_address = read_webhook_label,
+          .section = &kSection,
+          .send = send_request<page_webhook_call>};
+}
+
+}  // namespace slack::paging

@@ -1,0 +1,65 @@
+// Turns the messages that pages owe into attempts, and records their outcomes.
+//
+// What a message says is decided when it is sent: nothing if the page has ended or a window covers
+// it, and otherwise every page that owes the recipient a message.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "slack/domain/oncall/address_book.h"
+#include "slack/features/paging/work/allowance.h"
+#include "slack/features/paging/work/outboxes.h"
+#include "slack/features/paging/work/page_store.h"
+
+namespace slack::paging {
+
+// Invalidates document pointers.
+class Dispatcher {
+ public:
+  Dispatcher(PageStore& store, AddressBook& addresses)
+      : store_(store), addresses_(addresses), context_(store.context()), outboxes_(context_) {}
+
+  [[nodiscard]] Outboxes& outboxes() { return outboxes_; }
+
+  // Both may be repeated. REQUIRES can_send(), and that `steps` is the result of steps_owed().
+  void queue(const ChannelId& incident, const Page& page, const Recipient& recipient,
+             std::uint32_t steps);
+  // Takes the push about an ended page off the phone.
+  void queue_withdrawal(const Page& page, const Recipient& recipient, const PageOutcome& sent);
+
+ private:
+  class PageMessage;
+
+  struct QueuedPage {
+    PageRef ref;
+    Recipient recipient;
+    std::string id;
+    crdt::WallTime due;
+  };
+
+  struct Bundle {
+    crdt::WallTime time;
+    std::vector<FoundPage> pages;
+    std::vector<std::pair<PageRef, std::uint32_t>> steps;  // What each page owes.
+  };
+
+  [[nodiscard]] work::Attempt send(const QueuedPage& queued, work::Message::OnAnswer on_answer);
+  // Returns false if the page owes the recipient nothing.
+  static bool add_to(Bundle& bundle, const FoundPage& found, const Recipient& recipient);
+  void record(const Bundle& bundle, const Recipient& recipient, const SendResult& result);
+  void record_failure(const Bundle& bundle, const Recipient& recipient, const std::string& error,
+                      bool final);
+
+  PageStore& store_;
+  AddressBook& addresses_;
+  FeatureContext& context_;
+  StormPace pace_;
+  std::map<std::string, std::multiset<PageRef>> queued_;  // By route. One for each PageMessage.
+  std::set<std::string> refused_;  // Routes for which this peer's last attempt failed permanently.
+  Outboxes outboxes_;              // Its messages use `queued_` until they are destroyed.
+};
+
+}  // namespace slack::paging

@@ -1,0 +1,70 @@
+// Runs the pages of all incidents: begins their steps, and queues the messages that they owe.
+//
+// Every peer does this for every page, and all that it needs is in the incident's document. A step
+// that two peers begin is the same step, so the peers only take turns to avoid needless writes.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "slack/domain/oncall/maintenance.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/features/paging/work/dispatcher.h"
+#include "slack/runtime/work/queue.h"
+
+namespace slack::paging {
+
+class Escalator {
+ public:
+  Escalator(PageStore& store, Dispatcher& dispatcher);
+
+  // For a change to an incident's document.
+  void changed(const ChannelId& incident, std::uint64_t row);
+  void maintenance_changed();
+  [[nodiscard]] std::optional<std::uint64_t> oldest_row() const { return queue_.oldest_row(); }
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+  // Those that may have a page that is waiting.
+  [[nodiscard]] std::vector<ChannelId> incidents() const;
+
+ private:
+  // When this peer first saw a page at its present step.
+  struct Sighting {
+    std::size_t steps = 0;
+    crdt::Instant at;
+    std::optional<crdt::Instant> due_since{};
+    std::map<std::string, crdt::Instant> polled_at{};  // By route.
+  };
+  using Sightings = std::map<std::string, Sighting>;  // By page.
+
+  // One examination of one page.
+  struct Turn {
+    const ChannelId& incident;
+    const Page& page;
+    OnCallSetup& setup;
+    Sighting& seen;
+  };
+
+  void examine(const ChannelId& id);
+  // Returns true if the page must not go on, because of a window.
+  [[nodiscard]] bool apply_maintenance(const Turn& turn, const Maintenance& maintenance);
+  void advance(const Turn& turn);
+  void queue_messages(const Turn& turn);
+  void report_missing_provider(const Turn& turn, const Recipient& recipient, std::uint32_t steps);
+  void poll_provider(const Turn& turn, const Recipient& recipient);
+  void withdraw_pushes(const Turn& turn);
+  void time_out_acknowledgement(const Turn& turn);
+  // Makes a change once `due` has passed and the peers ahead of this one have had time to make it.
+  void change_at(const Turn& turn, crdt::Instant due, const std::string& cause,
+                 std::string_view actor, const std::function<void(Draft&)>& write);
+  [[nodiscard]] crdt::Instant steady_time_of(crdt::WallTime time) const;
+
+  PageStore& store_;
+  FeatureContext& context_;
+  Dispatcher& dispatcher_;
+  work::Queue<ChannelId, Sightings> queue_;
+};
+
+}  // namespace slack::paging

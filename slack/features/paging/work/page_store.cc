@@ -1,0 +1,140 @@
+#include "slack/features/paging/work/page_store.h"
+
+#include <algorithm>
+
+#include "crdt/base/injected_bugs.h"
+#include "slack/base/markup/mrkdwn.h"
+#include "slack/domain/incident/change/apply.h"
+#include "slack/domain/incident/change/page_changes.h"
+#include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/provider.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr int kPageMergesFollowedMax = 8;  // Two sides of a partition can make a cycle.
+
+PageOutcome outcome_at(const std::map<std::string, PageOutcome>& outcomes,
+                       const std::string& route) {
+  const auto found = outcomes.find(route);
+  return found == outcomes.end() ? PageOutcome() : found->second;
+}
+
+std::string page_title(const Incident& incident, const Settings& settings) {
+  const std::string_view severity = incident.severity.value();
+  const std::string title = excerpt(incident.title.value(), 200);
+  return (severity.empty() ? "" : escape(settings.severity_label(severity)) + ": ") +
+         (title.empty() ? "Incident" : title);
+}
+
+}  // namespace
+
+std::string Recipient::route() const {
+  const crdt::RequestId hash =
+      crdt::request_id_of({user, contact.address, std::to_string(contact.after.count())});
+  return user + ' ' + std::string(contact.provider->name) + ' ' + to_string(hash).substr(0, 8);
+}
+
+std::string_view provider_name_in(std::string_view route) {
+  route = route.substr(0, route.rfind(' '));
+  return route.substr(route.rfind(' ') + 1);
+}
+
+std::uint32_t steps_owed(const Page& page, const Recipient& recipient, crdt::WallTime now) {
+  if (page.hold) return 0;
+  const std::string route = recipient.route();
+  const PageOutcome failed = outcome_at(page.failed, route);
+  std::uint32_t done =
+      std::max(outcome_at(page.sent, route).steps, failed.final ? failed.steps : 0);
+  if (crdt::injected(crdt::Bug::kFailedPageCountsAsSent)) done = std::max(done, failed.steps);
+  const std::chrono::seconds after = recipient.contact.after;
+  for (auto count = static_cast<std::uint32_t>(page.steps.size()); count > done; --count) {
+    const PageStep& step = page.steps[count - 1];
+    // A step that has begun is due, even if the peer that began it has a faster clock.
+    const bool due = after.count() == 0 || step.at + after <= now;
+    const bool expired = step.at + after + kMessageLifetime < now;
+    if (due && !expired && has_name(step.people, recipient.user)) return count;
+  }
+  return 0;
+}
+
+crdt::Result<FoundPage> PageStore::find(const PageRef& ref) {
+  ChannelId id = ref.incident;
+  for (int merges = 0;; ++merges) {
+    const auto document = context_.document(id.incident_key());
+    if (!document) return document.error();
+    const Incident incident = read_incident(**document, id);
+    if (incident.merged_into && merges < kPageMergesFollowedMax) {
+      id = *incident.merged_into;
+      continue;
+    }
+    FoundPage found{id, std::nullopt, incident.open(),
+                    page_title(incident, settings_.get(context_)), incident.channel};
+    for (Page& page : read_pages(**document)) {
+      if (page.id == ref.page) found.page = std::move(page);
+    }
+    return found;
+  }
+}
+
+bool PageStore::change(const ChannelId& incident, const std::string& cause, std::string_view actor,
+                       const std::function<void(Draft&)>& write) {
+  const RequestOrigin origin{crdt::request_id_of({"paging", incident.name(), cause}), actor,
+                             std::chrono::floor<std::chrono::seconds>(context_.slack_time())};
+  return commit_writes(context_, situation_of(context_, incident, settings_.get(context_)), origin,
+                       write);
+}
+
+bool PageStore::record_sent(const PageRef& ref, const std::string& route,
+                            const PageOutcome& outcome) {
+  return record_outcome(ref, route, outcome, "");
+}
+
+bool PageStore::record_failure(const PageRef& ref, const std::string& route,
+                               const PageOutcome& outcome, const std::string& error) {
+  return record_outcome(ref, route, outcome, error);
+}
+
+bool PageStore::record_outcome(const PageRef& ref, const std::string& route,
+                               const PageOutcome& outcome, const std::string& error) {
+  const auto found = find(ref);
+  if (!found) return false;
+  const std::optional<Page>& page = found->page;
+  if (!page) return true;
+  const bool sent = error.empty();
+  const PageOutcome earlier = outcome_at(sent ? page->sent : page->failed, route);
+  if (std::tie(outcome.steps, outcome.final) <= std::tie(earlier.steps, earlier.final)) return true;
+  const std::string path = page_path(ref.page, sent ? "sent" : "failed", route);
+  const std::size_t user_end = route.find(' ');
+  const std::string channel = route.substr(user_end + 1, route.rfind(' ') - user_end - 1);
+  const std::string cause = path + std::to_string(outcome.steps) + (outcome.final ? " final" : "");
+  return change(found->incident, cause, kPagerActor, [&](Draft& draft) {
+    draft.edit().write(path, pack(outcome));
+    // A failure that only becomes final has been reported, unless a success followed it.
+    if (outcome.steps == earlier.steps && outcome_at(page->sent, route).steps < outcome.steps)
+      return;
+    draft.record({.type = sent ? EventType::kPageSent : EventType::kPageFailed,
+                  .subject = route.substr(0, user_end),
+                  .after = sent ? channel : channel + ": " + escaped(error, 200),
+                  .page = ref.page});
+  });
+}
+
+bool PageStore::acknowledge(const PageRef& ref, const std::string& user) {
+  const auto found = find(ref);
+  if (!found) return false;
+  if (found->page && (!found->open || found->page->stopped)) return true;
+  const auto notices = context_.copy_of(found->incident.notice_key());
+  if (!notices) return false;
+  return change(found->incident, page_path(ref.page, "ack", user), user, [&](Draft& draft) {
+    acknowledge_page(draft, found->page.value_or(Page{.id = ref.page}));
+    // Otherwise the change would suggest that the user is in the channel.
+    if (draft.changed() && !members_of(draft.document(), *notices).contains(user)) {
+      draft.edit().write(visitor_path(user), "");
+    }
+  });
+}
+
+}  // namespace slack::paging

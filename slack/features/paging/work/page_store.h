@@ -1,0 +1,86 @@
+// Finds a page in the store, and records what happens to it.
+#pragma once
+
+#include <compare>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "slack/domain/incident/change/draft.h"
+#include "slack/domain/incident/model/pages.h"
+#include "slack/domain/incident/settings/store.h"
+#include "slack/domain/oncall/contact.h"
+#include "slack/features/paging/scope.h"
+
+namespace slack::paging {
+
+// A message that could not be sent within this time is dropped.
+inline constexpr std::chrono::hours kMessageLifetime{24};
+
+struct PageRef {
+  ChannelId incident;
+  std::string page;
+
+  auto operator<=>(const PageRef&) const = default;
+};
+
+// One contact of one person.
+struct Recipient {
+  std::string user;
+  Contact contact;
+
+  // The name under which a page stores the outcomes: "<user> <provider> <hash of the contact>".
+  [[nodiscard]] std::string route() const;
+};
+
+// Returns the <provider> of a Recipient::route().
+[[nodiscard]] std::string_view provider_name_in(std::string_view route);
+
+// A page, with what its messages say about the incident. Texts are markup.
+struct FoundPage {
+  ChannelId incident;        // The one that has taken over, after a merge.
+  std::optional<Page> page;  // Absent if it has not reached this peer.
+  bool open = false;
+  std::string title{};
+  std::optional<ChannelId> channel{};
+
+  [[nodiscard]] bool waiting() const { return page && page->waiting() && open; }
+};
+
+// Returns how many of the page's steps a message to the recipient would account for, or 0 if none
+// is owed. A message that is owed for several steps is sent once.
+[[nodiscard]] std::uint32_t steps_owed(const Page& page, const Recipient& recipient,
+                                       crdt::WallTime now);
+
+// All methods invalidate document pointers. Those that return false could not store the change.
+class PageStore {
+ public:
+  explicit PageStore(FeatureContext& context) : context_(context) {}
+
+  [[nodiscard]] FeatureContext& context() const { return context_; }
+
+  // Fails while the incident's document is corrupt.
+  [[nodiscard]] crdt::Result<FoundPage> find(const PageRef& ref);
+
+  // `cause` identifies the change, so that two peers that make it record it as one request.
+  bool change(const ChannelId& incident, const std::string& cause, std::string_view actor,
+              const std::function<void(Draft&)>& write);
+
+  // Both do nothing if the page already has such an outcome.
+  bool record_sent(const PageRef& ref, const std::string& route, const PageOutcome& outcome);
+  bool record_failure(const PageRef& ref, const std::string& route, const PageOutcome& outcome,
+                      const std::string& error);
+
+  // Also works for a page that has not reached this peer.
+  bool acknowledge(const PageRef& ref, const std::string& user);
+
+ private:
+  bool record_outcome(const PageRef& ref, const std::string& route, const PageOutcome& outcome,
+                      const std::string& error);
+
+  FeatureContext& context_;
+  SettingsCache settings_;
+};
+
+}  // namespace slack::paging

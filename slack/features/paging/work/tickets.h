@@ -1,0 +1,41 @@
+// The tokens in links and buttons that acknowledge pages and sign people in.
+//
+// A token states whom it was sent to and which pages it answers, and is signed with a replicated
+// key. It therefore works on a peer that has not heard of the page. The key does not derive from
+// the cluster secret, which a single peer lacks and which operators replace one peer at a time.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "slack/features/paging/work/page_store.h"
+
+namespace slack::paging {
+
+inline constexpr std::chrono::days kTicketLifetime{7};
+inline constexpr std::uint32_t kPageSignInMinutes = 60;
+inline constexpr std::uint32_t kRequestedSignInMinutes = 15;
+
+struct Ticket {
+  std::string user{};
+  std::vector<PageRef> pages{};       // None for a test page or a requested sign-in.
+  std::uint32_t sign_in_minutes = 0;  // For this long, it signs its user in once.
+  crdt::WallTime issued{};            // Set by redeem_token().
+  std::string id{};                   // Set by redeem_token(). It cannot be guessed.
+};
+
+// Stores a key if this peer has none. Call it before pages are likely, so that all peers have the
+// key by then. Invalidates document pointers, as issue_token() does.
+void ensure_ticket_key(FeatureContext& context);
+
+// Returns "" if no key could be stored.
+[[nodiscard]] std::string issue_token(FeatureContext& context, const Ticket& ticket);
+// Returns nothing for a token that is invalid or has expired.
+[[nodiscard]] std::optional<Ticket> redeem_token(FeatureContext& context, std::string_view token);
+
+// The number with which a reply by SMS names a page.
+[[nodiscard]] std::string reply_code(std::string_view page);
+
+}  // namespace slack::paging

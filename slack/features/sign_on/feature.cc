@@ -1,0 +1,119 @@
+#include "slack/features/sign_on/feature.h"
+
+#include <array>
+#include <nlohmann/json.hpp>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/json/value_reader.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/admission.h"
+#include "slack/domain/people/oidc_settings.h"
+#include "slack/features/sign_on/find_user.h"
+#include "slack/features/sign_on/oidc_flow.h"
+
+namespace slack::sign_on {
+namespace {
+
+constexpr std::string_view kOperatorLinkPath = "/api/v1/sign-ins";
+
+constexpr std::array kOidcSettingPaths{"oidc.url",
+                                       "oidc.allow_http",
+                                       "oidc.client_id",
+                                       "oidc.client_secret_file",
+                                       "oidc.client_secret_env",
+                                       "oidc.user_claim",
+                                       "oidc.trust_email"};
+
+void load_oidc(ValueReader& root, ConfigServices& services, AppSettings& app) {
+  ValueReader section = root.object("oidc");
+  OidcSettings& oidc = app.of<OidcSettings>();
+  (void)section.has("url");
+  (void)section.has("allow_http");
+  if (section.present()) oidc.issuer = services.url(section);
+  if (oidc.issuer.find('?') != std::string::npos ||
+      oidc.issuer.find("/.well-known/") != std::string::npos) {
+    section.fail("url", "expected the issuer, without /.well-known and without a query");
+  }
+  oidc.client_id = section.trimmed_or("client_id", "");
+  if (section.present() && oidc.client_id.empty()) section.fail("client_id", "is missing");
+  services.secret(section, "client_secret", section.present(), [&oidc](const std::string& secret) {
+    oidc.client_secret = secret;
+    return escape_control(secret) == secret ? crdt::Result<void>()
+                                            : crdt::Error("expected one line");
+  });
+  oidc.user_claim = section.trimmed_or("user_claim", "");
+  oidc.trust_email = section.flag_or("trust_email", false);
+  section.refuse_unknown();
+}
+
+nlohmann::json copy_oidc(const AppSettings& app) {
+  const OidcSettings& oidc = app.of<OidcSettings>();
+  if (oidc.issuer.empty()) return nlohmann::json::object();
+  return {{"url", oidc.issuer},
+          {"allow_http", oidc.issuer.starts_with("http://")},
+          {"client_id", oidc.client_id},
+          {"client_secret_file", oidc.client_secret},
+          {"user_claim", oidc.user_claim},
+          {"trust_email", oidc.trust_email}};
+}
+
+Hooks sign_on_hooks() {
+  ConfigSection section{.key = "oidc", .load = load_oidc, .copy = copy_oidc};
+  for (const char* path : kOidcSettingPaths) {
+    section.settings.push_back({path, adopt_all<OidcSettings>});
+  }
+  return {.config_sections = {section}, .requests_max = OidcFlow::kRequestsMax};
+}
+
+RouteResponse serve_operator_link(FeatureContext& context, const RouteRequest& request) {
+  const std::string typed(
+      trim_typed(string_at(parse_json(request.body).value_or(nullptr), "user")));
+  if (typed.empty())
+    return error_response(400,
+                          R"(the body needs a "user": a Slack id, a name or an e-mail address)");
+  const auto user = find_known_user(context, typed);
+  if (!user) return error_response(404, user.error().message);
+  const auto caller = oncall::admit_user(context, *user);
+  if (!caller) return error_response(422, caller.error().message);
+  const auto url = oncall::create_sign_in_link(context, *caller);
+  if (!url) return error_response(503, url.error().message);
+  request.audit({"signin.link", subject_of(*caller)});
+  return json_response({{"url", *url},
+                        {"user", {{"id", *user}, {"name", caller->name}, {"guest", caller->guest}}},
+                        {"expires_at", timestamp_text(context.slack_time() + kLinkLifetime)}},
+                       201);
+}
+
+class SignOnFeature final : public Feature {
+ public:
+  [[nodiscard]] Manifest manifest() const override {
+    return {
+        .name = "sign_on",
+        .routes = {{"POST", kOperatorLinkPath, Access::kOperator, "Create a sign-in link: {user}"},
+                   {"GET", kOidcStartPath, Access::kOpen, "Start single sign-on"},
+                   {"GET", kOidcCallbackPath, Access::kOpen, "Finish single sign-on"}},
+        .hooks = sign_on_hooks()};
+  }
+
+  void start(FeatureContext& context) override {
+    context_ = &context;
+    flow_.emplace(context);
+  }
+
+  void serve(const RouteRequest& request, const Respond& respond) override {
+    if (request.route.path == kOperatorLinkPath)
+      return respond(serve_operator_link(*context_, request));
+    flow_->serve(request, respond);
+  }
+
+ private:
+  FeatureContext* context_ = nullptr;
+  std::optional<OidcFlow> flow_;
+};
+
+}  // namespace
+
+std::unique_ptr<Feature> make_feature() { return std::make_unique<SignOnFeature>(); }
+
+}  // namespace slack::sign_on

@@ -1,0 +1,204 @@
+#include "slack/features/sign_on/oidc_flow.h"
+
+#include <utility>
+
+#include "slack/base/ids/person_id.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/base64.h"
+#include "slack/base/text/form.h"
+#include "slack/base/text/sha256.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/admission.h"
+#include "slack/features/sign_on/find_user.h"
+#include "slack/runtime/feature/web_page.h"
+
+namespace slack::sign_on {
+namespace {
+
+constexpr std::string_view kFlowCookie = "muster_oidc";
+constexpr std::size_t kFlowSecretChars = 64;
+constexpr std::chrono::seconds kFlowLifetime{900};
+constexpr std::chrono::hours kDiscoveryLifetime{1};
+constexpr std::chrono::seconds kOidcTimeout{8};
+
+std::string flow_value(const std::string& secret, std::string_view name) {
+  return to_base64url(hmac_sha256(secret, name));
+}
+
+std::string identifying_claim(const OidcSettings& settings) {
+  return settings.user_claim.empty() ? "email" : settings.user_claim;
+}
+
+crdt::Result<std::string> user_of_claims(FeatureContext& context, const OidcSettings& settings,
+                                         const nlohmann::json& claims) {
+  const std::string value = string_at(claims, identifying_claim(settings));
+  if (value.empty())
+    return crdt::Error("the provider did not send the claim " + identifying_claim(settings));
+  if (!settings.user_claim.empty()) {
+    if (PersonId(value).is_person()) return value;
+    return crdt::Error("the claim " + settings.user_claim + " is not a Slack user id");
+  }
+  const bool verified =
+      true_at(claims, "email_verified") || string_at(claims, "email_verified") == "true";
+  if (!verified && !settings.trust_email) {
+    return crdt::Error(
+        "the provider has not verified the e-mail address, and oidc.trust_email is off");
+  }
+  return find_user_by_mail(context, value);
+}
+
+}  // namespace
+
+void OidcFlow::serve(const RouteRequest& request, const Respond& respond) {
+  Attempt attempt{context_.settings().of<OidcSettings>(),
+                  std::string(cookie_in(request.cookies, kFlowCookie)), respond};
+  if (attempt.settings.issuer.empty()) {
+    return respond(web_page(404, "Single sign-on is not set up",
+                            "An operator must configure oidc on this peer."));
+  }
+  if (request.route.path == kOidcStartPath) {
+    attempt.secret = context_.draw_secret();
+    return discover(std::move(attempt), [this](const Attempt& known) { redirect(known); });
+  }
+  if (attempt.secret.size() != kFlowSecretChars ||
+      request.query.at("state") != flow_value(attempt.secret, "state")) {
+    return fail(attempt, 400,
+                "the state does not match; the sign-in has expired, or began in another browser or "
+                "at another address");
+  }
+  if (request.query.at("code").empty()) {
+    return fail(attempt, 403, "the provider answered " + quote_typed(request.query.at("error")));
+  }
+  discover(std::move(attempt),
+           [this, code = std::string(request.query.at("code")),
+            issuer = std::string(request.query.at("iss"))](const Attempt& known) {
+             if (issuer.empty() || issuer == known.provider.issuer) return redeem_code(known, code);
+             fail(known, 403, "the response has another issuer");
+           });
+}
+
+void OidcFlow::ask_provider(const Attempt& attempt, HttpCall call, Step next) {
+  if (requests_ == kRequestsMax) return fail(attempt, 429, "too many people are signing in");
+  ++requests_;
+  call.timeout = kOidcTimeout;
+  call.headers.emplace_back("Accept", "application/json");
+  context_.request(std::move(call),
+                   [this, attempt, next = std::move(next)](const HttpResult& result) {
+                     --requests_;
+                     const nlohmann::json body = parse_json(result.body).value_or(nullptr);
+                     if (result.status == 200) return next(body);
+                     if (result.status == 0)
+                       return fail(attempt, 502, "the provider did not answer: " + result.error);
+                     const std::string error = string_at(body, "error");
+                     fail(attempt, result.status >= 500 ? 502 : 403,
+                          "the provider answered HTTP " + std::to_string(result.status) +
+                              (error.empty() ? "" : ", " + quote_typed(error)));
+                   });
+}
+
+void OidcFlow::discover(Attempt attempt, const std::function<void(const Attempt&)>& next) {
+  if (provider_ && provider_url_ == attempt.settings.issuer &&
+      context_.now().steady < provider_until_) {
+    attempt.provider = *provider_;
+    return next(attempt);
+  }
+  ask_provider(attempt, {.url = discovery_url(attempt.settings), .method = "GET"},
+               [this, attempt, next](const nlohmann::json& document) {
+                 const auto provider = read_discovery(document, attempt.settings);
+                 if (!provider) return fail(attempt, 502, provider.error().message);
+                 provider_ = *provider;
+                 provider_url_ = attempt.settings.issuer;
+                 provider_until_ = context_.now().steady + kDiscoveryLifetime;
+                 discover(attempt, next);
+               });
+}
+
+std::string OidcFlow::callback_url() const {
+  return context_.settings().console_url + std::string(kOidcCallbackPath);
+}
+
+void OidcFlow::redirect(const Attempt& attempt) const {
+  const std::string& endpoint = attempt.provider.authorization_endpoint;
+  const std::string verifier = flow_value(attempt.secret, "verifier");
+  RouteResponse response = redirect_to(
+      endpoint + (endpoint.find('?') == std::string::npos ? '?' : '&') +
+      encode_form({{"response_type", "code"},
+                   {"client_id", attempt.settings.client_id},
+                   {"redirect_uri", callback_url()},
+                   {"scope", "openid email profile"},
+                   {"state", flow_value(attempt.secret, "state")},
+                   {"nonce", flow_value(attempt.secret, "nonce")},
+                   {"code_challenge", to_base64url(crdt::from_hex(sha256_hex(verifier)))},
+                   {"code_challenge_method", "S256"}}));
+  response.headers.emplace_back("Set-Cookie",
+                                std::string(kFlowCookie) + '=' + attempt.secret +
+                                    "; Path=/api/v1/oidc; HttpOnly; SameSite=Lax; Max-Age=" +
+                                    std::to_string(kFlowLifetime.count()) +
+                                    (callback_url().starts_with("https:") ? "; Secure" : ""));
+  attempt.respond(std::move(response));
+}
+
+void OidcFlow::redeem_code(const Attempt& attempt, const std::string& code) {
+  const OidcSettings& settings = attempt.settings;
+  HttpCall call{.url = attempt.provider.token_endpoint,
+                .body = encode_form({{"grant_type", "authorization_code"},
+                                     {"code", code},
+                                     {"redirect_uri", callback_url()},
+                                     {"code_verifier", flow_value(attempt.secret, "verifier")}}),
+                .content_type = "application/x-www-form-urlencoded"};
+  if (attempt.provider.takes_basic_auth) {
+    const auto encoded = [](const std::string& text) { return form_encode("", text).substr(1); };
+    call.headers.emplace_back(
+        "Authorization",
+        "Basic " + to_base64(encoded(settings.client_id) + ':' + encoded(settings.client_secret)));
+  } else {
+    call.body += '&' + encode_form({{"client_id", settings.client_id},
+                                    {"client_secret", settings.client_secret}});
+  }
+  ask_provider(attempt, std::move(call),
+               [this, attempt](const nlohmann::json& tokens) { take_tokens(attempt, tokens); });
+}
+
+void OidcFlow::take_tokens(const Attempt& attempt, const nlohmann::json& tokens) {
+  const auto claims = read_id_token(string_at(tokens, "id_token"),
+                                    {attempt.provider.issuer, attempt.settings.client_id,
+                                     flow_value(attempt.secret, "nonce"), context_.cluster_time()});
+  if (!claims) return fail(attempt, 403, claims.error().message);
+  const std::string access = string_at(tokens, "access_token");
+  const bool complete = claims->contains(identifying_claim(attempt.settings)) &&
+                        (!attempt.settings.user_claim.empty() || attempt.settings.trust_email ||
+                         claims->contains("email_verified"));
+  if (complete || attempt.provider.userinfo_endpoint.empty() || escape_control(access) != access) {
+    return sign_in(attempt, *claims);
+  }
+  ask_provider(attempt,
+               {.url = attempt.provider.userinfo_endpoint,
+                .headers = {{"Authorization", "Bearer " + access}},
+                .method = "GET"},
+               [this, attempt, subject = string_at(*claims, "sub")](const nlohmann::json& info) {
+                 if (string_at(info, "sub") == subject) return sign_in(attempt, info);
+                 fail(attempt, 403, "the provider described another user");
+               });
+}
+
+void OidcFlow::sign_in(const Attempt& attempt, const nlohmann::json& claims) {
+  const auto user = user_of_claims(context_, attempt.settings, claims);
+  const auto caller = user ? oncall::admit_user(context_, *user) : user.error();
+  if (!caller) return fail(attempt, 403, caller.error().message);
+  const auto link = oncall::create_sign_in_link(context_, *caller);
+  if (!link) return fail(attempt, 503, link.error().message);
+  RouteResponse response = redirect_to(*link);
+  response.headers.emplace_back("Set-Cookie",
+                                std::string(kFlowCookie) + "=; Path=/api/v1/oidc; Max-Age=0");
+  attempt.respond(std::move(response));
+}
+
+// Only the provider's own faults are logged. Other reasons can have a user's address.
+void OidcFlow::fail(const Attempt& attempt, int status, const std::string& reason) {
+  if (status == 502) context_.warn("single sign-on failed: " + reason);
+  attempt.respond(web_page(
+      status, "You are not signed in",
+      "The reason: " + reason + ".\n\nGo back to the console to try again, or to request a link."));
+}
+
+}  // namespace slack::sign_on

@@ -1,0 +1,154 @@
+#include "slack/features/webhooks/feature.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <memory>
+#include <utility>
+
+#include "crdt/base/deadline.h"
+#include "slack/features/webhooks/collector.h"
+#include "slack/features/webhooks/hooks.h"
+#include "slack/features/webhooks/listing.h"
+#include "slack/runtime/feature/timeline_key.h"
+
+namespace slack::webhooks {
+namespace {
+
+constexpr std::string_view kIncidentRecordPrefix = "tchannel/";
+
+// Indexed by work::OutboxEvent.
+constexpr std::array<CounterInfo, 4> kWebhookCounters{{
+    {"webhooks_delivered", "Events that a webhook endpoint accepted."},
+    {"webhook_attempts_failed", "Webhook requests that failed."},
+    {"webhooks_given_up", "Events that no webhook request delivered in time."},
+    {"webhooks_withheld", "Events not sent to a webhook, such as private ones."},
+}};
+
+class ListingFeature final : public Feature {
+ public:
+  [[nodiscard]] Manifest manifest() const override {
+    return {.name = "webhooks",
+            .routes = {{"GET", "/api/v1/webhooks", Access::kReader,
+                        "the outgoing webhooks and their failures"}},
+            .counters = {kWebhookCounters.begin(), kWebhookCounters.end()},
+            .hooks = webhook_hooks()};
+  }
+
+  void start(FeatureContext& context) override { context_ = &context; }
+
+  void serve(const RouteRequest&, const Respond& respond) override {
+    respond(list_endpoints(*context_, [this](const std::string& name) {
+      const auto found = endpoints_.find(name);
+      return found == endpoints_.end() ? 0 : found->second->backlog().waiting;
+    }));
+  }
+
+  void add(const std::string& name, const Feature& endpoint) { endpoints_[name] = &endpoint; }
+  void count(work::OutboxEvent event) {
+    context_->count(kWebhookCounters.at(static_cast<std::size_t>(event)).name);
+  }
+
+ private:
+  FeatureContext* context_ = nullptr;
+  std::map<std::string, const Feature*> endpoints_;
+};
+
+class EndpointFeature final : public Feature {
+ public:
+  EndpointFeature(const WebhookEndpoint& endpoint, const work::OutboxPolicy& policy,
+                  ListingFeature& listing)
+      : name_(endpoint.name),
+        feature_name_("webhook:" + name_),
+        ledger_key_(ledger_key(name_)),
+        receipt_prefix_(timeline_prefix(ledger_key_)),
+        policy_(policy),
+        listing_(listing) {}
+
+  [[nodiscard]] Manifest manifest() const override {
+    return {.name = feature_name_,
+            .version = 2,  // Version 1 ignores hand-overs, so it must not be an owner.
+            .key_prefixes = {kIncidentRecordPrefix, ledger_key_, receipt_prefix_}};
+  }
+
+  void start(FeatureContext& context) override {
+    const auto count = [this](work::OutboxEvent event) { listing_.count(event); };
+    pipeline_.emplace(context, work::Destination{ledger_key_, name_, "webhook " + name_, count},
+                      policy_);
+    collector_.emplace(*pipeline_);
+  }
+
+  bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
+    if (key.starts_with(kIncidentRecordPrefix)) {
+      return refresh(context) && collector_->collect(key, row);
+    }
+    if (key == ledger_key_) subscribed_ = false;  // Another peer may have subscribed earlier.
+    if (key.starts_with(receipt_prefix_)) pipeline_->outbox.receipt_stored(key);
+    return true;
+  }
+
+  [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
+    return collector_->oldest_row();
+  }
+
+  std::optional<crdt::Instant> tick(FeatureContext& context) override {
+    if (!refresh(context)) return context.now().steady + work::kRepairWait;
+    std::optional<crdt::Instant> deadline = collector_->tick();
+    keep_earliest(deadline, pipeline_->outbox.tick());
+    return deadline;
+  }
+
+  [[nodiscard]] Backlog backlog() const override {
+    return {pipeline_->outbox.deliveries().size(), {}, {}};
+  }
+
+ private:
+  // Adopts reloaded settings. Returns false if the endpoint is gone or its ledger is corrupt.
+  bool refresh(FeatureContext& context) {
+    const auto& endpoints = context.settings().of<WebhookEndpoints>();
+    const auto endpoint = std::ranges::find(endpoints, name_, &WebhookEndpoint::name);
+    if (endpoint == endpoints.end()) return false;
+    Pipeline& pipeline = *pipeline_;
+    if (*endpoint != pipeline.endpoint) {
+      pipeline.endpoint = *endpoint;
+      pipeline.outbox.configure(host_of(*endpoint), filter_of(*endpoint));
+      subscribed_ = false;
+    }
+    if (!subscribed_) {
+      auto subscription = subscribe(context, *endpoint);
+      if (!subscription) return false;
+      pipeline.subscription = *std::move(subscription);
+      subscribed_ = true;
+      settled_ = false;
+    }
+    settled_ = settled_ || pipeline.start.settle(context, pipeline.subscription,
+                                                 context.owner_rank(name_).working);
+    return true;
+  }
+
+  std::string name_;
+  // The manifest refers to these three.
+  std::string feature_name_;
+  std::string ledger_key_;
+  std::string receipt_prefix_;
+  work::OutboxPolicy policy_;
+  ListingFeature& listing_;
+  std::optional<Pipeline> pipeline_;
+  std::optional<Collector> collector_;
+  bool subscribed_ = false;
+  bool settled_ = false;
+};
+
+}  // namespace
+
+void add_features(Features& features, const std::vector<WebhookEndpoint>& endpoints,
+                  const work::OutboxPolicy& policy) {
+  auto listing = std::make_unique<ListingFeature>();
+  for (const WebhookEndpoint& endpoint : endpoints) {
+    features.push_back(std::make_unique<EndpointFeature>(endpoint, policy, *listing));
+    listing->add(endpoint.name, *features.back());
+  }
+  features.push_back(std::move(listing));
+}
+
+}  // namespace slack::webhooks

@@ -1,0 +1,102 @@
+#include "slack/features/webhooks/hooks.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/json/value_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/features/webhooks/feature.h"
+#include "slack/features/webhooks/message.h"
+#include "slack/features/webhooks/settings.h"
+#include "slack/runtime/work/outbox.h"
+#include "slack/runtime/work/webhook_signature.h"
+
+namespace slack::webhooks {
+namespace {
+
+constexpr std::size_t kWebhookPatternsMax = 64;  // More than there are event types.
+
+std::vector<std::string> load_webhook_events(ValueReader& section) {
+  std::vector<std::string> patterns = section.trimmed_list("events");
+  if (section.has("events") && (patterns.empty() || patterns.size() > kWebhookPatternsMax)) {
+    section.fail("events", "expected 1 to 64 event types; leave the key out to select all");
+  }
+  for (std::string& pattern : patterns) {
+    pattern = to_lower(pattern);
+    if (!types_matching(pattern).empty()) continue;
+    section.fail("events", "there is no event type \"" + pattern +
+                               "\"; write one such as followup.created, or a group such as "
+                               "incident.*");
+  }
+  return patterns;
+}
+
+void load_webhook(ValueReader& section, ConfigServices& services,
+                  std::vector<WebhookEndpoint>& endpoints) {
+  WebhookEndpoint endpoint{section.name("name"), services.url(section)};
+  if (endpoint.name.size() > kEndpointNameBytesMax) {
+    section.fail("name", "expected at most 24 characters");
+  } else if (std::ranges::count(endpoints, endpoint.name, &WebhookEndpoint::name) > 0) {
+    section.fail("name", "another webhook has this name");
+  }
+  endpoint.events = load_webhook_events(section);
+  endpoint.include_private = section.flag_or("include_private", false);
+  const auto add_secret = [&endpoints, index = endpoints.size()](const std::string& text) {
+    const auto secret = work::decode_secret(text);
+    if (secret) endpoints[index].secrets.push_back(*secret);
+    return error_of(secret);
+  };
+  services.secret(section, "secret", true, add_secret);
+  services.secret(section, "previous_secret", false, add_secret);
+  section.refuse_unknown();
+  endpoints.push_back(std::move(endpoint));
+}
+
+void load_webhooks(ValueReader& root, ConfigServices& services, AppSettings& app) {
+  std::vector<ValueReader> list = root.list("webhooks");
+  if (list.size() > kEndpointsMax) root.fail("webhooks", "expected at most 16 webhooks");
+  for (ValueReader& section : list) load_webhook(section, services, app.of<WebhookEndpoints>());
+}
+
+Findings check_webhook_listing(const nlohmann::json& listing) {
+  Findings findings;
+  for (const nlohmann::json& webhook : child(listing, "webhooks")) {
+    const std::string subject = escape_control("The webhook " + string_at(webhook, "name") + " (" +
+                                               string_at(webhook, "host") + ")");
+    const nlohmann::json& failure = child(webhook, "last_failure");
+    const std::int64_t waiting = number_at(webhook, "waiting").value_or(0);
+    const std::int64_t given_up = number_at(webhook, "given_up").value_or(0);
+    if (failure.is_object() && waiting > 0) {
+      findings.push_back({"failing-webhook",
+                          subject + " is failing, and " + std::to_string(waiting) +
+                              (waiting == 1 ? " event is waiting: " : " events are waiting: ") +
+                              escape_control(string_at(failure, "error")),
+                          "Check the receiver, and this webhook's url and secret in the "
+                          "configuration. Each event is retried for 72 hours"});
+    }
+    if (given_up > 0) {
+      findings.push_back(
+          {"lost-webhook-events",
+           subject + " never received " + std::to_string(given_up) +
+               (given_up == 1 ? " event" : " events"),
+           "Search the peers' logs for \"gave up\", and read the events with `muster events`",
+           failure.is_object()});
+    }
+  }
+  return findings;
+}
+
+}  // namespace
+
+Hooks webhook_hooks() {
+  return {
+      .config_sections = {{"webhooks", load_webhooks, {{"webhooks", adopt_all<WebhookEndpoints>}}}},
+      .health_checks = {{"/api/v1/webhooks", check_webhook_listing}},
+      .requests_max = kEndpointsMax * work::kRequestsInFlightMax};
+}
+
+}  // namespace slack::webhooks

@@ -1,0 +1,48 @@
+// Who sent a request to the admin listener, and what each role may do there.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "slack/base/ids/person_id.h"
+
+namespace slack {
+
+// Sign-ins store these numbers.
+enum class Role : std::uint8_t { kNobody, kReader, kOperator, kResponder, kAlerts };
+
+// Who may use a route. Operators may use all routes of the admin listener.
+enum class Access {
+  kPublic,     // On the Slack listener. The feature authenticates the caller.
+  kOpen,       // Anyone, without credentials.
+  kViewer,     // Readers and responders.
+  kReader,     // Readers.
+  kResponder,  // Responders.
+  kAlerts,     // Alert sources.
+  kOperator,
+};
+
+[[nodiscard]] std::string_view to_string(Role role);
+// Returns kNobody for an unknown name.
+[[nodiscard]] Role role_named(std::string_view name);
+// The name that the admin API's index shows.
+[[nodiscard]] std::string_view to_string(Access access);
+[[nodiscard]] bool permits(Access access, Role role);
+
+struct Caller {
+  Role role = Role::kNobody;
+  std::string name{};  // Of the token, or the Slack user's handle.
+  // These are set only for a user from Slack. The team can be unknown.
+  std::string user{};
+  std::string team{};
+  std::string enterprise{};
+  bool guest = false;  // Slack did not confirm that the user is a full member.
+
+  // The author of the caller's changes: a Slack user id, or "@" and the token's name.
+  [[nodiscard]] std::string actor() const { return user.empty() ? PersonId::of_token(name) : user; }
+
+  bool operator==(const Caller&) const = default;
+};
+
+}  // namespace slack

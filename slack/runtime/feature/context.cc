@@ -1,0 +1,28 @@
+#include "slack/runtime/feature/context.h"
+
+#include "crdt/document/version_hash.h"
+
+namespace slack {
+
+bool FeatureContext::is_stored(const std::string& key) {
+  static const std::uint64_t kEmpty = crdt::version_hash({});
+  const auto hash = version(key);
+  return !hash || *hash != kEmpty;
+}
+
+// In an organization-wide app, a user's consent and events can still name a single workspace.
+std::string FeatureContext::installation_of(const Tenant& tenant) {
+  const bool organization =
+      !tenant.enterprise.empty() && (tenant.organization_wide || is_installed(tenant.enterprise));
+  return organization ? tenant.enterprise : tenant.team;
+}
+
+bool FeatureContext::update(const std::string& key, crdt::WallTime time,
+                            const std::function<void(crdt::Edit&)>& write) {
+  auto started = edit(key, {unique_id(), {}, time});
+  if (!started) return false;
+  write(*started);
+  return started->empty() || commit({{{key, started->finish()}}, {}});
+}
+
+}  // namespace slack

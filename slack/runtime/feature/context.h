@@ -1,0 +1,143 @@
+// The services that the replica provides to a feature.
+//
+// Everything happens inside the current store transaction. Calls and pushes leave the peer only
+// after that transaction is durable.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crdt/base/instant.h"
+#include "crdt/base/result.h"
+#include "crdt/document/edit.h"
+#include "crdt/repository/local_rows.h"
+#include "crdt/repository/repository.h"
+#include "slack/base/ids/slack_id.h"
+#include "slack/runtime/feature/http_call.h"
+#include "slack/runtime/feature/request_origin.h"
+#include "slack/runtime/feature/sample.h"
+#include "slack/runtime/feature/settings.h"
+
+namespace slack {
+
+class SlackServices;
+
+// Returns false to end the scan.
+using RecordVisitor = std::function<bool(crdt::BytesView key, crdt::BytesView value)>;
+using LogVisitor = std::function<bool(std::uint64_t row, const crdt::LogRow& touched)>;
+
+// The UUID that marks a request's log lines on all peers. Zero stands for none.
+using TraceId = crdt::RequestId;
+
+struct ClusterView {
+  std::size_t peers = 1;
+  std::size_t reachable = 1;  // Includes this peer.
+  char suffix = 'a';          // This peer's task-number suffix.
+
+  [[nodiscard]] bool partitioned() const { return reachable < peers; }
+};
+
+// This peer's position among the peers that could own a piece of work, in an order on which peers
+// with the same view agree. The first is the owner.
+struct OwnerRank {
+  std::size_t index = 0;  // Equals `count` if this peer runs an older version than the others.
+  std::size_t count = 1;
+  bool working = false;  // Whether this peer is ready to own work now.
+};
+
+class FeatureContext {
+ public:
+  virtual ~FeatureContext() = default;
+
+  [[nodiscard]] virtual const AppSettings& settings() const = 0;
+
+  // This peer's clocks. Use `steady` for deadlines.
+  [[nodiscard]] virtual const crdt::Now& now() const = 0;
+  // This peer's wall clock, or the time of the majority of the peers if that differs from it.
+  [[nodiscard]] virtual crdt::WallTime cluster_time() const = 0;
+  // The time according to recent Slack requests, or cluster_time() if there were none.
+  [[nodiscard]] virtual crdt::WallTime slack_time() const = 0;
+  // The offset of an IANA time zone at `time`. Returns nothing if this peer does not know the zone.
+  [[nodiscard]] virtual std::optional<std::chrono::seconds> utc_offset(
+      const std::string& zone, crdt::WallTime time) const = 0;
+
+  // Returns an empty document for an unknown key, and an error while the stored one is corrupt.
+  // The pointer is valid until the next document(), edit(), update() or commit().
+  [[nodiscard]] virtual crdt::Result<const crdt::Document*> document(const std::string& key) = 0;
+  // Like document(), but bypasses the cache and leaves other documents' pointers valid.
+  [[nodiscard]] virtual crdt::Result<crdt::Document> copy_of(const std::string& key) = 0;
+  // Returns up to `count` keys that start with `prefix` and sort after `after`.
+  [[nodiscard]] virtual std::vector<std::string> document_keys(std::string_view prefix,
+                                                               std::string_view after,
+                                                               std::size_t count) = 0;
+  // Returns a hash that changes with every change to the document. Cheaper than reading it.
+  [[nodiscard]] virtual crdt::Result<std::uint64_t> version(const std::string& key) = 0;
+  // Whether this peer has the document, even as a corrupt copy. Leaves document pointers valid.
+  [[nodiscard]] bool is_stored(const std::string& key);
+  [[nodiscard]] virtual crdt::Result<std::optional<crdt::Bytes>> record(crdt::BytesView key) = 0;
+  // Visits the records whose keys start with `prefix`, in key order, from `first` on. `visit` must
+  // not use the store. Returns an error if a corrupt record was skipped.
+  [[nodiscard]] virtual crdt::Result<void> scan_records(crdt::BytesView prefix,
+                                                        crdt::BytesView first,
+                                                        const RecordVisitor& visit) = 0;
+  // Visits the log rows after `row`, in order. `visit` must not use the store.
+  [[nodiscard]] virtual crdt::Result<void> scan_log(std::uint64_t row, const LogVisitor& visit) = 0;
+  // The cutoffs below which records have expired or been purged.
+  [[nodiscard]] virtual const crdt::RetentionCutoff& cutoff() const = 0;
+  // This feature's unreplicated rows, for data that it can rebuild.
+  [[nodiscard]] virtual crdt::LocalRows local_rows() = 0;
+  // Whether the store refuses changes, for example because the disk is full.
+  [[nodiscard]] virtual bool read_only() const = 0;
+
+  // Starts an edit on behalf of a request. The edit is valid as long as a document() pointer, so
+  // read other documents first.
+  [[nodiscard]] virtual crdt::Result<crdt::Edit> edit(const std::string& key,
+                                                      const RequestOrigin& origin) = 0;
+  // Stores and replicates a change made by background work. Returns false if it was refused.
+  virtual bool commit(const crdt::Change& change) = 0;
+  // Edits one document at `time` and commits the result. `write` must not use the context's store.
+  bool update(const std::string& key, crdt::WallTime time,
+              const std::function<void(crdt::Edit&)>& write);
+  // Returns an id that no peer has used before.
+  [[nodiscard]] virtual crdt::RequestId unique_id() = 0;
+  // Returns 64 hexadecimal digits that nobody can guess.
+  [[nodiscard]] virtual std::string draw_secret() = 0;
+
+  // Slack's Web API, tokens and pictures. Only code in slack/workspace can see the type.
+  [[nodiscard]] virtual SlackServices& slack() = 0;
+  // Whether a Slack workspace or organization has installed the app through OAuth.
+  [[nodiscard]] virtual bool is_installed(const std::string& installation) = 0;
+  // Returns the organization's id if it has installed the app, and otherwise the workspace's.
+  [[nodiscard]] std::string installation_of(const Tenant& tenant);
+  // Sends one request without a rate limit. It is repeated only if a reused connection closes
+  // without a response.
+  virtual void request(HttpCall call, OnHttpResult on_result) = 0;
+
+  // Whether this peer should do the work named by `key` now. Each side of a partition has an
+  // owner, so the work must tolerate being done twice.
+  [[nodiscard]] virtual bool owns(std::string_view key) const = 0;
+  [[nodiscard]] virtual OwnerRank owner_rank(std::string_view key) const = 0;
+  // Whether every other peer is known to run at least this version of the feature.
+  [[nodiscard]] virtual bool all_peers_support(std::uint16_t version) const = 0;
+  // Whether some peer is known to run an older version. Unlike the above, it ignores the peers that
+  // have not been heard from.
+  [[nodiscard]] virtual bool has_older_peer(std::uint16_t version) const = 0;
+  // The newest row of this peer's log, and whether every member has stored all changes up to a row.
+  [[nodiscard]] virtual std::uint64_t log_head() const = 0;
+  [[nodiscard]] virtual bool all_peers_hold(std::uint64_t row) = 0;
+  [[nodiscard]] virtual ClusterView cluster() const = 0;
+
+  // The request that the feature is processing.
+  [[nodiscard]] virtual TraceId trace() const = 0;
+  virtual void log(const TraceId& trace, std::string text) = 0;
+  virtual void sample(Metric metric, double value) = 0;
+  virtual void warn(std::string text) = 0;
+  // REQUIRES a counter that the manifest declares.
+  virtual void count(std::string_view counter) = 0;
+};
+
+}  // namespace slack

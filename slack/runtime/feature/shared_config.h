@@ -1,0 +1,48 @@
+// Reads the replicated configuration, in which the key K is the document "config/K".
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+
+#include "crdt/base/result.h"
+#include "crdt/document/document.h"
+#include "slack/base/json/read_value.h"
+#include "slack/base/text/ascii.h"
+
+namespace slack {
+
+inline constexpr std::string_view kSharedKeyPrefix = "config/";
+
+// The JSON text in a key's document, or "null".
+[[nodiscard]] inline std::string_view config_value(const crdt::Document& document) {
+  const crdt::Leaf* value = document.winner("value");
+  return value == nullptr ? "null" : std::string_view(value->value);
+}
+
+inline constexpr std::size_t kSettingNameCharsMax = 32;
+inline constexpr std::string_view kSettingNameRule =
+    "a name has 1 to 32 of a-z, 0-9, - and _, and starts with a-z";
+
+// Whether `name` can name a playbook, a read model, a schedule or a policy.
+[[nodiscard]] inline bool is_setting_name(std::string_view name) {
+  const auto fits = [](char c) { return is_lower(c) || is_digit(c) || c == '-' || c == '_'; };
+  return !name.empty() && name.size() <= kSettingNameCharsMax && is_lower(name.front()) &&
+         std::ranges::all_of(name, fits);
+}
+
+// A SharedKey::validate for a single key, whose value `kRead` reads.
+template <auto kRead>
+[[nodiscard]] crdt::Result<void> validate_single(std::string_view, std::string_view json) {
+  return read_value(json, Strictness::kInput, kRead);
+}
+
+// A SharedKey::validate for a family with such names, whose values `kRead` reads.
+template <auto kRead>
+[[nodiscard]] crdt::Result<void> validate_named(std::string_view name, std::string_view json) {
+  if (!is_setting_name(name)) return crdt::Error("$: " + std::string(kSettingNameRule));
+  if (json == "null") return {};
+  return read_value(json, Strictness::kInput, kRead);
+}
+
+}  // namespace slack

@@ -1,0 +1,75 @@
+// Console sessions and the one-time links that start them. See docs/design/security.md.
+//
+// Each *subject*, a Slack user or a token, has one document "signin/<subject>":
+//
+//   session/<hash>  a SignIn. The hash is that of the secret, which only its holder has.
+//   link/<hash>     a SignIn that can be exchanged once for a session.
+//   spent/<hash>    a SignIn that marks a message's link as used, until that link expires.
+//   revoked         all sign-ins created up to this leaf's time are invalid.
+//
+// The last path also ends the sign-ins that another side of a partition has created.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+#include "crdt/base/instant.h"
+#include "crdt/document/edit.h"
+#include "slack/runtime/feature/caller.h"
+
+namespace slack {
+
+inline constexpr std::string_view kSignInKeyPrefix = "signin/";
+inline constexpr std::chrono::minutes kLinkLifetime{10};
+// From a session's last renewal. Long enough that a responder is still signed in when Slack goes
+// down.
+inline constexpr std::chrono::days kSessionLifetime{30};
+// Of one subject and kind. A further one ends the oldest.
+inline constexpr std::size_t kSignInsMax = 50;
+
+enum class SignInKind { kSession, kLink, kSpent };
+
+struct SignIn {
+  Caller caller;
+  crdt::WallTime created;  // For a session from a link, when the link was created.
+  crdt::WallTime expires;
+  std::string token_hash{};  // Of the granted token on which the session depends, if any.
+
+  static auto fields(auto& self) {
+    auto& who = self.caller;
+    return std::tie(who.role, who.name, who.user, who.team, who.enterprise, who.guest, self.created,
+                    self.expires, self.token_hash);
+  }
+};
+
+// The text of a cookie or a link: "<subject>.<secret>".
+struct Credential {
+  std::string subject;
+  std::string secret;
+
+  [[nodiscard]] static std::optional<Credential> parse(std::string_view text);
+  [[nodiscard]] std::string text() const { return subject + '.' + secret; }
+  [[nodiscard]] std::string key() const { return std::string(kSignInKeyPrefix) + subject; }
+};
+
+// "user-U012AB3CD" or "token-alice".
+[[nodiscard]] std::string subject_of(const Caller& caller);
+
+// Returns nothing if the sign-in is unknown, expired or revoked.
+[[nodiscard]] std::optional<SignIn> find_sign_in(const crdt::Document& document, SignInKind kind,
+                                                 std::string_view secret, crdt::WallTime now);
+// Returns the valid ones, oldest first.
+[[nodiscard]] std::vector<SignIn> list_sessions(const crdt::Document& document, crdt::WallTime now,
+                                                SignInKind kind = SignInKind::kSession);
+
+// Also removes the sign-ins that are no longer valid at the edit's time.
+void add_sign_in(crdt::Edit& edit, SignInKind kind, std::string_view secret, SignIn sign_in);
+void remove_sign_in(crdt::Edit& edit, SignInKind kind, std::string_view secret);
+void revoke_sign_ins(crdt::Edit& edit);
+[[nodiscard]] bool is_revoked(const crdt::Document& document, crdt::WallTime created);
+
+}  // namespace slack

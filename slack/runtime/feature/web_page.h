@@ -1,0 +1,27 @@
+// A small page for a browser that is not signed in, such as at the end of an OAuth flow.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/runtime/feature/route.h"
+
+namespace slack {
+
+struct PageButton {
+  std::string label;
+  std::string action{};  // The address to which it posts, if that is not the page's own.
+};
+
+// All texts are plain.
+[[nodiscard]] RouteResponse web_page(int status, std::string_view title, std::string_view text,
+                                     const std::vector<PageButton>& buttons = {});
+
+// Sends the browser on to `url` with a GET.
+[[nodiscard]] RouteResponse redirect_to(std::string url);
+
+// Returns the value of a cookie in a Cookie header, or "".
+[[nodiscard]] std::string_view cookie_in(std::string_view cookies, std::string_view name);
+
+}  // namespace slack

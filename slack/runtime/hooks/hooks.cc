@@ -1,0 +1,72 @@
+#include "slack/runtime/hooks/hooks.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/form.h"
+
+namespace slack {
+
+Findings HealthCheck::run(const std::function<nlohmann::json(const std::string&)>& get) const {
+  Findings all;
+  std::string target(path);
+  for (;;) {
+    const nlohmann::json response = get(target);
+    for (Finding& finding : check(response)) all.push_back(std::move(finding));
+    const std::string next = string_at(response, "next");
+    if (!is_paged || next.empty()) return all;
+    target = std::string(path) + '&' + form_encode("after", next);
+  }
+}
+
+void Hooks::add(const Hooks& other) {
+  const auto append = [](auto& all, const auto& more) {
+    all.insert(all.end(), more.begin(), more.end());
+  };
+  append(shared_keys, other.shared_keys);
+  append(config_sections, other.config_sections);
+  append(purge_rules, other.purge_rules);
+  append(health_checks, other.health_checks);
+  requests_max += other.requests_max;
+}
+
+bool Hooks::reads(std::string_view key) const {
+  return std::ranges::any_of(shared_keys, [&](const SharedKey& one) { return one.covers(key); });
+}
+
+bool Hooks::is_private(std::string_view key) const {
+  return std::ranges::any_of(shared_keys, [&](const SharedKey& shared) {
+    return shared.is_private && shared.covers(key);
+  });
+}
+
+nlohmann::json Hooks::respelled(std::string_view key, nlohmann::json value) const {
+  for (const SharedKey& shared : shared_keys) {
+    if (shared.covers(key) && shared.respell != nullptr) shared.respell(value);
+  }
+  return value;
+}
+
+crdt::Result<void> Hooks::validate(std::string_view key, std::string_view json) const {
+  for (const SharedKey& shared : shared_keys) {
+    if (shared.covers(key)) return shared.validate(key.substr(shared.key.size()), json);
+  }
+  return {};
+}
+
+std::vector<std::string> Hooks::skipped_in(std::string_view key, std::string_view json) const {
+  for (const SharedKey& shared : shared_keys) {
+    if (shared.covers(key) && shared.read) return skipped_parts(json, shared.read);
+  }
+  return {};
+}
+
+const PurgeRule* Hooks::purge_rule(std::string_view document_key) const {
+  for (const PurgeRule& rule : purge_rules) {
+    if (document_key.starts_with(rule.key_prefix)) return &rule;
+  }
+  return nullptr;
+}
+
+}  // namespace slack

@@ -1,0 +1,172 @@
+// What a feature adds to the parts of a peer that all features share. See docs/design/features.md.
+//
+// Hooks are pure functions. They apply on every peer and in the command line tools, whether or not
+// the feature runs there.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crdt/base/instant.h"
+#include "crdt/base/result.h"
+#include "slack/base/json/read_value.h"
+#include "slack/runtime/hooks/finding.h"
+
+namespace crdt {
+class Document;
+class Edit;
+class ReadView;
+}  // namespace crdt
+
+namespace slack {
+
+struct AppSettings;
+
+// Returns the offset from UTC of an IANA time zone, or nothing for an unknown name.
+using ZoneLookup =
+    std::function<std::optional<std::chrono::seconds>(const std::string& zone, crdt::WallTime)>;
+
+// Read access to the state of a running peer.
+struct PeerView {
+  crdt::WallTime now;
+  const AppSettings& settings;
+  ZoneLookup utc_offset;
+  std::function<crdt::Result<crdt::Document>(const std::string& key)> document;
+  std::function<std::vector<std::string>(std::string_view prefix)> document_keys;
+  // Whether some peer is known to run an older version of a feature. May be unset.
+  std::function<bool(std::string_view feature, std::uint16_t version)> has_older_peer{};
+};
+
+// The shared keys as `muster apply` would leave them.
+struct ApplyPreview {
+  const nlohmann::json& file;
+  std::map<std::string, std::string, std::less<>> values{};  // JSON text by key.
+  const PeerView* peer = nullptr;                            // Null if there is no running peer.
+
+  // Returns "null" for a key that is not set.
+  [[nodiscard]] std::string_view value(std::string_view key) const {
+    const auto found = values.find(key);
+    return found == values.end() ? "null" : std::string_view(found->second);
+  }
+};
+
+// A replicated configuration key, or a family of named ones.
+struct SharedKey {
+  std::string_view key;  // A family's ends with '/', and the name follows.
+  // Checks a value before it is stored. `name` is empty outside a family. An error starts with the
+  // JSON path of the invalid value.
+  crdt::Result<void> (*validate)(std::string_view name, std::string_view json) = nullptr;
+  // Reads a stored value as the feature does, so that `doctor` can report what is skipped. Unset
+  // if the feature reports that itself.
+  ReadValue read{};
+  // Rewrites input, before it is checked, to an equivalent form that earlier releases can read.
+  void (*respell)(nlohmann::json& value) = nullptr;
+  std::string_view section{};  // Its key in a file for `muster apply`, if it has one.
+  std::size_t count_max = 0;   // Of a family's keys.
+  // Adds warnings about valid values that will not work as intended.
+  void (*review)(const ApplyPreview&, std::vector<std::string>& warnings) = nullptr;
+  // Refuses valid values that the cluster cannot use in its present state. REQUIRES `peer`.
+  crdt::Result<void> (*admit)(const ApplyPreview&) = nullptr;
+  bool is_private = false;  // Only operators can read it.
+
+  [[nodiscard]] bool is_family() const { return key.ends_with('/'); }
+  [[nodiscard]] bool covers(std::string_view other) const {
+    return is_family() ? other.starts_with(key) : other == key;
+  }
+};
+
+// The parts of loading a configuration that are not pure. Errors go to the file's reader.
+class ConfigServices {
+ public:
+  using UseSecret = std::function<crdt::Result<void>(const std::string& secret)>;
+
+  virtual ~ConfigServices() = default;
+
+  // Reads the settings `name`_file and `name`_env. Calls `use` after the whole file has been read,
+  // unless an optional secret is absent.
+  virtual void secret(ValueReader& section, const std::string& name, bool required,
+                      UseSecret use) = 0;
+  // Reads the settings "url" and "allow_http". The URL keeps its query and its trailing slash.
+  [[nodiscard]] virtual std::string url(ValueReader& section) = 0;
+};
+
+// A top-level key of a peer's configuration file.
+struct ConfigSection {
+  struct Setting {
+    std::string_view path;  // Such as "personas.queue_size". A list is one setting.
+    // Applies a changed value to a running peer. Null if a change needs a restart.
+    void (*adopt)(AppSettings& running, const AppSettings& loaded) = nullptr;
+  };
+
+  std::string_view key;
+  // Reads `key` from the root of the file, even if it is absent.
+  void (*load)(ValueReader& root, ConfigServices&, AppSettings&) = nullptr;
+  std::vector<Setting> settings{};  // All that `load` reads.
+  // If set, returns the section for a joining peer. A key that ends with "_file" holds the secret
+  // in place of its file's name.
+  nlohmann::json (*copy)(const AppSettings&) = nullptr;
+};
+
+// Documents with a channel's content, which `muster forget --channel` removes.
+struct PurgeRule {
+  std::string_view key_prefix;
+  // Returns the keys of the channel's documents. They start with `key_prefix`, and need not exist.
+  // A channel such as "C1~2" selects one of its incidents.
+  crdt::Result<std::vector<std::string>> (*documents)(crdt::ReadView&,
+                                                      const std::string& installation,
+                                                      const std::string& channel) = nullptr;
+  // Returns the time of the newest content that `purge` could remove.
+  std::optional<crdt::WallTime> (*newest)(const crdt::Document&) = nullptr;
+  // Removes the content from before a time, and returns the number of tasks in it. It runs again
+  // whenever the document changes.
+  std::size_t (*purge)(crdt::Edit&, crdt::WallTime before) = nullptr;
+};
+
+// A check of `muster doctor`.
+struct HealthCheck {
+  std::string_view path;  // An admin route to GET.
+  // The peer may be older and lack the route, so `response` can be any value.
+  Findings (*check)(const nlohmann::json& response) = nullptr;
+  bool is_paged = false;  // The response's "next" goes into "after", which is added to a query.
+
+  // `get` returns null if the request fails.
+  [[nodiscard]] Findings run(const std::function<nlohmann::json(const std::string&)>& get) const;
+};
+
+struct Hooks {
+  std::vector<SharedKey> shared_keys{};
+  std::vector<ConfigSection> config_sections{};
+  std::vector<PurgeRule> purge_rules{};
+  std::vector<HealthCheck> health_checks{};
+  std::size_t requests_max = 0;  // Concurrent HTTP requests to other servers than Slack.
+
+  void add(const Hooks& other);
+  // Whether a feature lists the shared key.
+  [[nodiscard]] bool reads(std::string_view key) const;
+  [[nodiscard]] bool is_private(std::string_view key) const;
+  [[nodiscard]] nlohmann::json respelled(std::string_view key, nlohmann::json value) const;
+  // Checks the value of a shared key. Accepts any value for a key that no feature lists.
+  [[nodiscard]] crdt::Result<void> validate(std::string_view key, std::string_view json) const;
+  // Returns why each part of a shared key's stored value is skipped.
+  [[nodiscard]] std::vector<std::string> skipped_in(std::string_view key,
+                                                    std::string_view json) const;
+  // Returns nullptr if no rule covers the document.
+  [[nodiscard]] const PurgeRule* purge_rule(std::string_view document_key) const;
+};
+
+// Turns the result of a parser into that of SharedKey::validate.
+template <class T>
+[[nodiscard]] crdt::Result<void> error_of(const crdt::Result<T>& parsed) {
+  if (!parsed) return parsed.error();
+  return {};
+}
+
+}  // namespace slack

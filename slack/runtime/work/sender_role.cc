@@ -1,0 +1,64 @@
+#include "slack/runtime/work/sender_role.h"
+
+#include <algorithm>
+
+#include "crdt/base/injected_bugs.h"
+
+namespace slack::work {
+
+void SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t handovers,
+                         const DestinationStatus& status) {
+  const bool was_owner = owner();
+  const bool is_first = !observed_;
+  const bool handed_over = handovers != handovers_;
+  if (status.written_at != status_time_) heard_at_ = now;
+  observed_ = true;
+  now_ = now;
+  rank_ = rank;
+  handovers_ = handovers;
+  status_time_ = status.written_at;
+  owner_idle_ = status.waiting == 0;
+
+  Change change = Change::kNone;
+  if (handed_over) {
+    change = Change::kHandedOver;
+  } else if (owner() != was_owner && takeover_after_ && !is_first) {
+    change = was_owner ? Change::kBecameStandby : Change::kBecameOwner;
+  }
+  switch (change) {
+    case Change::kHandedOver:
+      handed_over_at_ = now;
+      awaits_predecessor_ = false;
+      break;
+    case Change::kBecameOwner:
+      handed_over_at_ = now;
+      awaits_predecessor_ = true;
+      break;
+    case Change::kBecameStandby:
+      heard_at_ = now;  // The new owner has had no reason to write the status.
+      break;
+    case Change::kNone:
+      if (awaits_predecessor_ && predecessor_is_done()) awaits_predecessor_ = false;
+  }
+}
+
+bool SenderRole::predecessor_is_done() const {
+  if (now_ < handed_over_at_ + kHandoverPause) return false;
+  // A busy peer writes three times in `takeover_after_`, and a standby may send at its end.
+  return owner_idle_ || now_ >= heard_at_ + *takeover_after_ * 2 / 3;
+}
+
+bool SenderRole::may_send(crdt::Instant queued_at) const {
+  if (owner()) return !awaits_predecessor_ && now_ >= handed_over_at_ + kHandoverPause;
+  if (!takeover_after_) return owner_idle_ && now_ >= queued_at + kAdoptAfter;
+  if (crdt::injected(crdt::Bug::kStandbySendsAtOnce)) return true;
+  const auto patience = *takeover_after_ * static_cast<int>(distance() + 1);
+  return now_ >= std::max(queued_at, heard_at_) + patience;
+}
+
+std::size_t SenderRole::distance() const {
+  if (rank_.index >= rank_.count) return rank_.count;
+  return (rank_.index + rank_.count - handovers_ % rank_.count) % rank_.count;
+}
+
+}  // namespace slack::work

@@ -1,0 +1,70 @@
+// Decides which peer sends a destination's messages.
+//
+// The peers form a ring in the order of FeatureContext::owner_rank(). The *owner* is the peer that
+// the ledger's hand-over count selects, starting from the first. An owner that cannot reach the
+// receiver raises the count, and the next peer stays the owner for as long as it can reach it.
+//
+// The other peers are *standbys*. They send a message only if the owner neglects it.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+
+#include "slack/runtime/work/ledger.h"
+
+namespace slack::work {
+
+class SenderRole {
+ public:
+  // Time for the previous owner's receipts to arrive, so that its messages are not repeated.
+  static constexpr std::chrono::milliseconds kHandoverPause{250};
+  // The owner can lack a message, for example while the peers' filters differ. Without
+  // `takeover_after`, a standby sends it after this time if the owner reports an empty outbox.
+  static constexpr std::chrono::minutes kAdoptAfter{2};
+
+  // See OutboxPolicy::takeover_after.
+  explicit SenderRole(std::optional<std::chrono::milliseconds> takeover_after)
+      : takeover_after_(takeover_after) {}
+
+  // Call it before the other methods, whenever time has passed.
+  void observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t handovers,
+               const DestinationStatus& status);
+  // Notes a status that this peer wrote, which is no sign that another peer is sending.
+  void wrote_status(crdt::WallTime written_at) { status_time_ = written_at; }
+
+  [[nodiscard]] bool owner() const { return rank_.working && distance() == 0; }
+  [[nodiscard]] bool alone() const { return rank_.count <= 1; }
+  // Whether this peer should now send a message that it has had since `queued_at`.
+  [[nodiscard]] bool may_send(crdt::Instant queued_at) const;
+  // Returns the hand-over count that makes the peer after this one the owner.
+  [[nodiscard]] std::uint64_t next_handovers() const { return handovers_ + distance() + 1; }
+
+ private:
+  // What has happened between two calls of observe().
+  enum class Change {
+    kNone,
+    kHandedOver,     // An owner has raised the count, and so has stopped sending.
+    kBecameOwner,    // The ring has changed, so the previous owner may not know yet.
+    kBecameStandby,  // The same, seen from the previous owner.
+  };
+
+  // Whether the previous owner has had time to finish, and shows no sign of sending.
+  [[nodiscard]] bool predecessor_is_done() const;
+  // Returns how many steps this peer is after the owner in the ring.
+  [[nodiscard]] std::size_t distance() const;
+
+  std::optional<std::chrono::milliseconds> takeover_after_;
+  crdt::Instant now_{};
+  OwnerRank rank_;
+  std::uint64_t handovers_ = 0;
+  crdt::Instant handed_over_at_ = crdt::Instant::min();
+  bool owner_idle_ = false;
+  bool observed_ = false;
+  // The ring has changed, and the previous owner may still have a request under way.
+  bool awaits_predecessor_ = false;
+  crdt::WallTime status_time_{};
+  crdt::Instant heard_at_ = crdt::Instant::min();  // When another peer last wrote the status.
+};
+
+}  // namespace slack::work

@@ -1,0 +1,18 @@
+// The incident feature: takes every request about incidents. See docs/design/incidents.md.
+#pragma once
+
+#include <memory>
+
+#include "slack/domain/incident/fold/stats_source.h"
+#include "slack/workspace/chat/scope.h"
+#include "slack/workspace/feature/slack_feature.h"
+
+namespace slack::chat {
+
+// Adds the incident, board and notice features. `stats` may be null, and must outlive them.
+void add_features(Features& features, StatsSource* stats);
+
+// The incident feature alone, as on a peer that cannot call Slack.
+[[nodiscard]] std::unique_ptr<SlackFeature> make_feature();
+
+}  // namespace slack::chat

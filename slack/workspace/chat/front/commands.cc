@@ -1,0 +1,102 @@
+#include "slack/workspace/chat/front/commands.h"
+
+#include <algorithm>
+
+#include "slack/domain/incident/links/series.h"
+#include "slack/domain/incident/on_call_command.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/render/settings_report.h"
+#include "slack/workspace/chat/front/follow_ups.h"
+#include "slack/workspace/chat/front/look_back.h"
+#include "slack/workspace/chat/front/modals.h"
+#include "slack/workspace/chat/front/new_channel.h"
+#include "slack/workspace/chat/front/web_link.h"
+#include "slack/workspace/view/message.h"
+#include "slack/workspace/view/respond.h"
+
+namespace slack::chat {
+namespace {
+
+Outcome start_export(Session& session, const Export& command) {
+  const SlashCommand& sender = session.sender();
+  if (session.document().empty()) return reply_with("This channel has nothing to export yet.");
+  const bool started =
+      session.services().exporter.start({session.situation().id, sender.installation(),
+                                         sender.user_id, command.format, session.late_reply()});
+  return reply_with(started ? "I'm preparing the postmortem and will send it to you in a DM."
+                            : "Too many exports are running. Please try again in a minute.");
+}
+
+// A mention has no trigger for a modal, but a button's press has.
+Outcome offer_form(const OpenForm& form, std::string_view command_name) {
+  ReplyBuilder out;
+  out.line(form_alternative(form, command_name));
+  out.offer({offer_command("Open the form", to_text(form))}, true);
+  return {.reply = to_message(out.finish())};
+}
+
+bool needs_time_zone(const Command& command) {
+  const TypedTime* time = typed_time_in(command);
+  return time != nullptr && time->needs_zone();
+}
+
+}  // namespace
+
+Outcome run_text(Session& session, std::string_view text, Source source, bool quiet) {
+  const SlashCommand& sender = session.sender();
+  const Situation& situation = session.situation();
+  Vocabulary vocabulary = vocabulary_of(sender.command, situation.settings, session.document());
+  vocabulary.on_call_names = on_call_names_for(session.context(), sender.user_id);
+  vocabulary.source = source;
+  // IncidentRouter has chosen the previous incident, if there is one.
+  const auto earlier = source == Source::kProgram ? std::nullopt : after_previous(text);
+  if (earlier && series_of(session.context(), situation.id).back() == situation.id)
+    return reply_with("This channel has no earlier incident.");
+  if (earlier && after_previous(*earlier)) {
+    return reply_with("To go further back, type " + typed(sender.command, kPreviousWord) +
+                      " and press *Previous incident*.");
+  }
+  const std::vector<Command> commands = parse(earlier ? *earlier : text, vocabulary);
+  const Command& first = commands.front();
+  // Everyone in the channel could read the answer to a query.
+  if (source == Source::kProgram && !is_change(first) && !std::holds_alternative<Ask>(first)) {
+    return reply_with("A workflow can only run commands that change something.");
+  }
+  if (source != Source::kProgram && std::ranges::any_of(commands, needs_time_zone) &&
+      !session.look_up_time_zone()) {
+    return defer_reply();
+  }
+  const bool calls_slack = session.services().shared.calls_slack;
+  if (const auto* declare = std::get_if<Declare>(&first);
+      declare && declare->place != Place::kHere) {
+    return declare_in_new_channel(session, *declare);
+  }
+  if (first == Command(Show{Report::kFollowUps})) return list_follow_ups(session);
+  if (first == Command(Show{Report::kHealth})) {
+    ReplyBuilder out;
+    write_health(out, session.context().cluster(), calls_slack);
+    return {.reply = to_message(out.finish())};
+  }
+  if (first == Command(Show{Report::kWebLink})) return offer_web_link(session);
+  if (first == Command(Show{Report::kIncidents}) && calls_slack) {
+    session.services().home.list_incidents(sender.tenant(), sender.user_id, session.late_message());
+    return {.verb = "incidents"};
+  }
+  if (const auto* form = std::get_if<OpenForm>(&first); form && calls_slack) {
+    return sender.trigger_id.empty() ? offer_form(*form, sender.command)
+                                     : open_form(session, *form, quiet);
+  }
+  if (const auto* command = std::get_if<Export>(&first); command && calls_slack) {
+    return start_export(session, *command);
+  }
+  if (const auto* on_call = std::get_if<OnCall>(&first)) {
+    return {.reply = to_message(
+                run_on_call(session.context(), *on_call, sender.user_id, sender.id).reply),
+            .verb = "oncall"};
+  }
+  if (const auto* past = std::get_if<ShowPast>(&first)) return show_past(session, *past);
+  if (const auto* stats = std::get_if<ShowStats>(&first)) return show_stats(session, *stats);
+  return command_outcome(sender, situation, session.edit(), commands);
+}
+
+}  // namespace slack::chat

@@ -1,0 +1,11 @@
+// `web`: gives the sender a personal link that signs them in to the console.
+#pragma once
+
+#include "slack/workspace/chat/front/session.h"
+
+namespace slack::chat {
+
+// Defers the request while it asks Slack whether the sender is a full member.
+[[nodiscard]] Outcome offer_web_link(Session& session);
+
+}  // namespace slack::chat

@@ -1,0 +1,160 @@
+#include "slack/workspace/chat/notify/onboarding.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/base/ids/person_id.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/markup/mrkdwn.h"
+#include "slack/domain/incident/model/tasks.h"
+#include "slack/domain/incident/render/moments.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/runtime/feature/packed.h"
+#include "slack/workspace/chat/notify/courier.h"
+
+namespace slack::chat {
+namespace {
+
+struct Invitation {
+  crdt::WallTime appointed_at;
+  std::string error;  // Empty if the user is in the channel.
+
+  static auto fields(auto& self) { return std::tie(self.appointed_at, self.error); }
+};
+
+bool needs_onboarding(const Turn& turn) {
+  const Incident& incident = turn.incident;
+  return turn.handle.id.is_placeholder() && incident.channel && incident.declared &&
+         !incident.archived && !incident.merged_into;
+}
+
+bool is_outside_channel(const Turn& turn, const std::string& user) {
+  return !turn.document.at(left_path(user)).empty() ||
+         !turn.document.at(visitor_path(user)).empty();
+}
+
+// Returns each user's latest appointment.
+std::map<std::string, const crdt::Leaf*> appointments_of(const Turn& turn) {
+  std::map<std::string, const crdt::Leaf*> latest;
+  const auto add = [&](std::string_view user, const Field& field) {
+    if (!PersonId(user).is_slack_user() || field.shown == nullptr) return;
+    const crdt::Leaf*& leaf = latest[std::string(user)];
+    if (leaf == nullptr || leaf->timestamp < field.shown->timestamp) leaf = field.shown;
+  };
+  add(turn.incident.lead.value(), turn.incident.lead);
+  for (const auto& [role, user] : turn.incident.roles) {
+    add(user, read_field(turn.document, FieldId{FieldKind::kRole, {}, std::string(role)}.path()));
+  }
+  for (const Task& task : read_tasks(turn.document).tasks) {
+    if (!task.open(turn.settings.statuses)) continue;
+    for (const Assignee& person : task.people) {
+      if (person.assigned()) add(person.user, person.field);
+    }
+  }
+  return latest;
+}
+
+void propose_invitation_of(Turn& turn, const std::string& user, crdt::WallTime appointed_at) {
+  const auto on_result = [handle = turn.handle, user, appointed_at](const ApiOutcome& outcome) {
+    if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
+    record_invitation(handle, user, appointed_at, outcome);
+  };
+  turn.propose("invite " + user, kInviteToChannel,
+               {json_text({{"channel", turn.address().channel}, {"users", user}}), on_result});
+}
+
+// Tells whoever made the appointment, or else the channel.
+Notice failure_notice(const Turn& turn, const std::string& user, const crdt::Leaf& appointment,
+                      const Invitation& invitation) {
+  const std::string& author = appointment.origin.author;
+  const std::string text = "I couldn't invite " + mention(user) + " to " +
+                           channel_mention(turn.address().channel) + " (`" +
+                           escaped(invitation.error, 80) + "`). Please invite them yourself.";
+  return {notice_id({"invitation", user, pack(invitation.appointed_at)}),
+          PersonId(author).is_slack_user() ? author : "", turn.now, false,
+          [text](ReplyBuilder& out) { return out.line(text); }};
+}
+
+// Someone who has left the channel stays out until their next appointment.
+void plan_invitations(Turn& turn, std::vector<Notice>& notices) {
+  for (const auto& [user, appointment] : appointees_to_invite(turn)) {
+    const crdt::WallTime time = time_of(appointment->timestamp);
+    const crdt::Leaf* stored = turn.notices.winner("invited/" + user);
+    const auto last = unpack<Invitation>(stored == nullptr ? "" : stored->value);
+    const bool failed = !last.error.empty();
+    if (stored == nullptr ||
+        (time > last.appointed_at && (failed || is_outside_channel(turn, user)))) {
+      propose_invitation_of(turn, user, time);
+    } else if (failed && appointment->origin.author != user) {
+      notices.push_back(failure_notice(turn, user, *appointment, last));
+    }
+  }
+}
+
+// It is set once, because people put their own things there. Slack shows no markup in a topic.
+void propose_topic(Turn& turn) {
+  const std::string title = plain_text(excerpt(turn.incident.title.value(), kTitleCharsMax));
+  const std::string topic =
+      (title.empty() ? "An incident" : title) + " · The pinned board has the current state.";
+  const auto on_result = [handle = turn.handle](const ApiOutcome& outcome) {
+    if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
+    handle.update_record([](crdt::Edit& edit) { edit.remove(kTopicWantedPath); });
+  };
+  turn.propose(
+      "topic", kSetTopic,
+      {json_text({{"channel", turn.address().channel}, {"topic", escape(topic)}}), on_result});
+}
+
+// The link leaves out the title, because guests may read it.
+void collect_links(Turn& turn, std::vector<Notice>& notices) {
+  const Field field = read_field(turn.document, kOriginPath);
+  if (field.shown == nullptr || field.time() < turn.now - kNoticeLifetime) return;
+  const auto origin = unpack<Origin>(field.value());
+  const auto tell = [&](const std::string& to, std::string text) -> Notice& {
+    return notices.emplace_back(
+        Notice{notice_id({"origin", to}), to, field.time(), false,
+               [text = std::move(text)](ReplyBuilder& out) { return out.line(text); }});
+  };
+  const std::string url = escape(permalink(kSlackUrl, origin.channel, origin.thread, {}));
+  tell("", "The incident was declared in " +
+               (origin.thread.empty() ? "" : '<' + url + "|a thread> in ") +
+               channel_mention(origin.channel) + '.');
+  if (!origin.gets_link || turn.record.is_private) return;
+  tell(origin.channel, "🚨 " + mention(turn.incident.declared_by) +
+                           " declared an incident. Follow it in " +
+                           channel_mention(turn.address().channel) + '.')
+      .thread = origin.thread;
+}
+
+}  // namespace
+
+std::map<std::string, const crdt::Leaf*> appointees_to_invite(const Turn& turn) {
+  if (!needs_onboarding(turn)) return {};
+  const crdt::WallTime created_at = read_field(turn.document, kAddressPath).time();
+  auto appointees = appointments_of(turn);
+  std::erase_if(appointees, [&](const auto& entry) {
+    const std::string& user = entry.first;
+    const crdt::Leaf& appointment = *entry.second;
+    const bool is_there = appointment.origin.author == user && !is_outside_channel(turn, user);
+    return is_there ||
+           std::max(time_of(appointment.timestamp), created_at) < turn.now - kNoticeLifetime;
+  });
+  return appointees;
+}
+
+void record_invitation(const Handle& handle, const std::string& user, crdt::WallTime appointed_at,
+                       const ApiOutcome& outcome) {
+  handle.update_record([&](crdt::Edit& edit) {
+    edit.write("invited/" + user, pack(Invitation{appointed_at, outcome.error.substr(0, 80)}));
+    // The user may have joined a private channel.
+    if (!edit.document().at(kPrivatePath).empty()) edit.write(kRecheckPath, "");
+  });
+}
+
+void plan_onboarding(Turn& turn, std::vector<Notice>& notices) {
+  if (!needs_onboarding(turn)) return;
+  plan_invitations(turn, notices);
+  collect_links(turn, notices);
+  if (turn.notices.winner(kTopicWantedPath) != nullptr) propose_topic(turn);
+}
+
+}  // namespace slack::chat

@@ -1,0 +1,23 @@
+// Leads people to a channel that Muster has created.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "slack/workspace/chat/notify/turn.h"
+
+namespace slack::chat {
+
+// Returns the users whom plan_onboarding() invites, with their latest appointment.
+[[nodiscard]] std::map<std::string, const crdt::Leaf*> appointees_to_invite(const Turn& turn);
+
+// Stores the result of inviting an appointee, so that plan_onboarding() does not repeat it.
+void record_invitation(const Handle& handle, const std::string& user, crdt::WallTime appointed_at,
+                       const ApiOutcome& outcome);
+
+// Sets the topic and invites whoever has the lead, a role or a task. Appends the links to and from
+// the place of the declaration, and the notices about invitations that failed.
+void plan_onboarding(Turn& turn, std::vector<Notice>& notices);
+
+}  // namespace slack::chat

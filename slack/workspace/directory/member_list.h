@@ -1,0 +1,45 @@
+// Reads each workspace's member list once a day. Only the owner calls Slack.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "slack/workspace/feature/workspaces.h"
+
+namespace slack::directory {
+
+inline constexpr std::string_view kDirectoryOwnerKey = "directory";
+
+class MemberList {
+ public:
+  // Of one workspace. Further members are stored once they take part in an incident.
+  static constexpr std::size_t kMembersMax = 5'000;
+  // A cluster that only serves Slack is in no hurry, and has other calls to make after a start.
+  static constexpr std::chrono::minutes kFirstRoundAfter{10};
+
+  explicit MemberList(FeatureContext& context) : context_(context) {}
+
+  // Starts the first round now. Call it when names may soon be needed without Slack.
+  void hurry();
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+ private:
+  void start_round();
+  void read_page();
+  void take_page(const ApiOutcome& outcome);
+
+  FeatureContext& context_;
+  Workspaces workspaces_{context_};
+  std::optional<crdt::Instant> next_round_;  // Absent until the first tick.
+  bool hurried_ = false;
+  bool calling_ = false;
+  std::vector<std::string> unread_;  // The workspaces of this round. The last is being read.
+  std::string cursor_;
+  std::size_t members_ = 0;     // Read so far from that workspace.
+  bool has_addresses_ = false;  // Whether one of those members had an e-mail address.
+};
+
+}  // namespace slack::directory

@@ -1,0 +1,44 @@
+// The background work for personas. Every peer indexes all users. The owner of a workspace also
+// examines them, which gives each part of the work its turn.
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "slack/runtime/work/key_scan.h"
+#include "slack/workspace/persona/work/cleaner.h"
+#include "slack/workspace/persona/work/emoji_checker.h"
+#include "slack/workspace/persona/work/importer.h"
+#include "slack/workspace/persona/work/notifier.h"
+#include "slack/workspace/persona/work/photo_saver.h"
+
+namespace slack::persona {
+
+class Worker {
+ public:
+  Worker(FeatureContext& context, PersonaStore& store, EmojiCatalog& emoji)
+      : bench_{context, store}, emoji_(emoji) {}
+
+  // `key` names a user, a token, a picture or a user's on-call state.
+  void changed(std::string_view key);
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] Backlog backlog() const;
+
+ private:
+  void examine(const Account& account);
+  void finish_request(const Turn& turn);
+  void refill_queues();
+  void report_sizes();
+
+  Workbench bench_;
+  EmojiCatalog& emoji_;
+  Applier applier_{bench_};
+  PhotoSaver photo_saver_{bench_};
+  Importer importer_{bench_};
+  Notifier notifier_{bench_};
+  Cleaner cleaner_{bench_, applier_};
+  work::KeyScan scan_{kUserKeyPrefix};
+  std::optional<Directory::Totals> reported_;
+};
+
+}  // namespace slack::persona

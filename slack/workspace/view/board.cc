@@ -1,0 +1,129 @@
+#include "slack/workspace/view/board.h"
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "crdt/base/hash64.h"
+#include "crdt/base/injected_bugs.h"
+#include "slack/base/json/json_writer.h"
+#include "slack/base/text/utf8.h"
+#include "slack/domain/incident/change/press.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/render/task_lines.h"
+#include "slack/workspace/outbound/blocks.h"
+
+namespace slack::incident {
+namespace {
+
+constexpr std::size_t kBoardFootChars = 500;  // The last buttons and the footer.
+constexpr std::size_t kTaskButtonsChars = 16;
+
+std::string freshness(const Outlook& outlook) {
+  const std::string facts = std::to_string(outlook.seen) + " of " +
+                            count_of(outlook.peers, "peer") + " · " +
+                            local_time(outlook.now, "{time_secs}");
+  if (!outlook.partitioned()) return facts;
+  return "⚠️ This side of a split: " + facts +
+         ". Changes from the other side appear when it is back.";
+}
+
+// Joins as many of the lines as one section holds.
+std::string one_section(const std::vector<std::string>& lines) {
+  std::string text;
+  for (const std::string& line : lines) {
+    if (line.empty() || utf8_length(text) + 1 + utf8_length(line) > kSectionCharsMax) continue;
+    text.append(text.empty() ? "" : "\n").append(line);
+  }
+  return text;
+}
+
+std::string incident_section(const crdt::Document& document, const Incident& incident,
+                             const Settings& settings) {
+  std::vector<std::string> lines = conflict_lines(document, settings);
+  lines.insert(lines.begin(), {incident_headline(incident, settings), incident_facts(incident),
+                               update_line(incident)});
+  return one_section(lines);
+}
+
+// Release 0.1.0 understands these buttons, except for Edit. `number` is as in Press.
+void write_task_buttons(JsonWriter& json, const crdt::Document& document, const Task& task,
+                        std::uint32_t number) {
+  const std::string target =
+      ' ' + std::string(task.id) + (number == 0 ? "" : kNumberMark + std::to_string(number));
+  json.begin_object()
+      .field("type", "actions")
+      .field("block_id", encode(seen_in(document, task.id)));
+  json.key("elements").begin_array();
+  for (const std::string verb : {"take", "done", "edit"}) {
+    json.begin_object().field("type", "button").key("text").begin_object();
+    json.field("type", "plain_text").field("text", capitalized(verb)).end_object();
+    json.field("action_id", verb + target);
+    json.field("value", verb + ' ' + task.label()).end_object();
+  }
+  json.end_array().end_object();
+}
+
+Block board_buttons(const Incident& incident, bool has_more, std::uint32_t number) {
+  Block row{BlockKind::kActions};
+  const auto add = [&](const char* label, const char* command) {
+    row.buttons.push_back({label, encode(Press{RunText{command}, {}, number})});
+  };
+  if (has_more) add("Show all open tasks", "list");
+  add("Add a task", "add");
+  if (incident.declared) {
+    add("Update the incident", "update");
+  } else {
+    add("Declare an incident", "declare");
+  }
+  add("Timeline", "timeline");
+  if (incident.resolved()) add("Export the postmortem", "export");
+  return row;
+}
+
+}  // namespace
+
+DrawnBoard draw_board(const crdt::Document& document, const ChannelId& id, const Settings& settings,
+                      const Outlook& outlook) {
+  const Incident incident = read_incident(document, id);
+  const TaskList list = read_tasks(document);
+  const std::uint32_t number = id.number() > 1 ? id.number() : 0;
+  DrawnBoard board;
+  board.text.fallback = counts_headline(count_tasks(list, settings.statuses), incident.resolved());
+  JsonWriter json(board.text.blocks);
+  json.begin_array();
+  std::size_t chars = utf8_length(board.text.fallback) + kBoardFootChars;
+  if (incident.declared) {
+    std::string text = incident_section(document, incident, settings);
+    chars += utf8_length(text);
+    write_block(json, {BlockKind::kSection, std::move(text)});
+  }
+  write_block(json, {BlockKind::kSection, board.text.fallback});
+  std::size_t written = 0;
+  std::size_t hidden = 0;
+  for (const Task& task : list.tasks) {
+    if (!task.open(settings.statuses)) continue;
+    if (hidden == 0 && written < kBoardTasksMax) {
+      std::vector<std::string> lines = conflict_lines(task, settings);
+      lines.insert(lines.begin(), task_line(task, settings));
+      std::string text = one_section(lines);
+      chars += utf8_length(text) + kTaskButtonsChars;
+      if (chars <= kMessageCharsMax) {
+        write_block(json, {BlockKind::kSection, std::move(text)});
+        write_task_buttons(json, document, task, number);
+        ++written;
+        continue;
+      }
+    }
+    ++hidden;
+  }
+  write_block(json, board_buttons(incident, hidden > 0, number));
+  const std::string foot = hidden == 0 ? "" : "… and " + std::to_string(hidden) + " more\n";
+  const bool marked = outlook.partitioned() && !crdt::injected(crdt::Bug::kSplitMarkStays);
+  board.hash = crdt::hash64(board.text.blocks + foot + (marked ? "split" : ""));
+  write_block(json, {BlockKind::kContext, foot + freshness(outlook)});
+  json.end_array();
+  return board;
+}
+
+}  // namespace slack::incident

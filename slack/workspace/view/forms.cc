@@ -1,0 +1,212 @@
+#include "slack/workspace/view/forms.h"
+
+#include <algorithm>
+#include <array>
+
+#include "crdt/base/bytes.h"
+#include "crdt/base/hash64.h"
+#include "slack/base/ids/slack_id.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/workspace/outbound/block_kit.h"
+#include "slack/workspace/outbound/blocks.h"
+
+namespace slack::incident {
+namespace {
+
+struct FormInfo {
+  std::string_view title;
+  std::string_view submit;
+};
+
+// Indexed by FormKind.
+constexpr std::array<FormInfo, 4> kForms{{{"Add a task", "Add"},
+                                          {"Edit the task", "Save"},
+                                          {"Declare an incident", "Declare"},
+                                          {"Update the incident", "Save"}}};
+
+std::string encode_form_state(const FormState& state) {
+  nlohmann::json shown = nlohmann::json::object();
+  for (const auto& [input, seen] : state.shown) {
+    shown[input] = {{"hash", seen.hash}, {"version", encode(seen.version)}};
+  }
+  return json_text({{"kind", static_cast<int>(state.kind)},
+                    {"team", state.tenant.team},
+                    {"enterprise", state.tenant.enterprise},
+                    {"organization", state.tenant.organization_wide},
+                    {"channel", state.channel},
+                    {"task", state.task},
+                    {"shown", shown},
+                    {"people", state.people},
+                    {"home", state.from_home},
+                    {"number", state.number}});
+}
+
+class InputList {
+ public:
+  using Json = nlohmann::json;
+  using Options = std::vector<std::pair<std::string, std::string>>;  // Value and label.
+
+  InputList(const FormValues& values, Json& blocks) : values_(values), blocks_(blocks) {}
+
+  void text(const std::string& id, std::string_view label, std::size_t chars_max, bool required) {
+    Json element = {{"type", "plain_text_input"},
+                    {"max_length", chars_max},
+                    {"multiline", chars_max > kTitleCharsMax}};
+    if (!value(id).empty()) element["initial_value"] = value(id);
+    add(id, label, std::move(element), required);
+  }
+
+  void choice(const std::string& id, std::string_view label, const Options& options,
+              const char* type = "static_select") {
+    Json element = {{"type", type}};
+    for (const auto& [name, shown] : options) {
+      element["options"].push_back(kit::option(shown, name));
+      if (name == value(id)) element["initial_option"] = element["options"].back();
+    }
+    // Radio buttons have no way to choose nothing.
+    add(id, label, std::move(element), type == std::string_view("radio_buttons"));
+  }
+
+  void user(const std::string& id, std::string_view label) {
+    Json element = {{"type", "users_select"}};
+    if (!value(id).empty()) element["initial_user"] = value(id);
+    add(id, label, std::move(element), false);
+  }
+
+  void users(const std::string& id, std::string_view label) {
+    Json element = {{"type", "multi_users_select"}, {"max_selected_items", kUsersMax}};
+    if (!value(id).empty()) element["initial_users"] = split_users(value(id));
+    add(id, label, std::move(element), false);
+  }
+
+ private:
+  std::string value(const std::string& id) const {
+    const auto found = values_.find(id);
+    return found == values_.end() ? "" : found->second;
+  }
+
+  void add(const std::string& id, std::string_view label, Json element, bool required) {
+    if (!values_.contains(id)) return;
+    blocks_.push_back(kit::input(id, label, "", std::move(element)));
+    blocks_.back()["optional"] = !required;
+  }
+
+  const FormValues& values_;
+  Json& blocks_;
+};
+
+void add_inputs(InputList inputs, const FormState& state, const Settings& settings) {
+  InputList::Options statuses;
+  for (const Status& status : settings.statuses.all()) {
+    statuses.emplace_back(status.name, status.emoji + ' ' + status.name);
+  }
+  InputList::Options severities;
+  for (const Severity& level : settings.severities) {
+    const std::string label =
+        level.label + (level.description.empty() ? "" : ": ") + level.description;
+    severities.emplace_back(level.name, label);
+  }
+  InputList::Options phases;
+  for (const std::string_view phase : kPhases) {
+    phases.emplace_back(phase, capitalized(std::string(phase)));
+  }
+  InputList::Options places{{"new", "A new public channel"}, {"private", "A new private channel"}};
+  if (!state.channel.empty()) places.insert(places.begin(), {"here", "This channel"});
+
+  inputs.text("text", "Task", kTextCharsMax, true);
+  inputs.users("people", "Assignees");
+  inputs.choice("status", "Status", statuses);
+  inputs.text("note", "Add a note", kTextCharsMax, false);
+  inputs.text("update", "Status update", kTextCharsMax, false);
+  inputs.choice("phase", "Phase", phases);
+  inputs.text("title", "Title", kTitleCharsMax, state.kind == FormKind::kDeclare);
+  inputs.choice("severity", "Severity", severities);
+  inputs.user("lead", "Lead");
+  inputs.choice("place", "Channel", places, "radio_buttons");
+}
+
+std::string entered_value(const nlohmann::json& input) {
+  std::vector<std::string> users;
+  for (const auto& user : child(input, "selected_users")) {
+    if (user.is_string()) users.push_back(user.get<std::string>());
+  }
+  std::ranges::sort(users);
+  std::string value;
+  for (const std::string& user : users) value.append(value.empty() ? "" : ",").append(user);
+  // An input has only one of these.
+  return value.append(string_at(input, "selected_user"))
+      .append(string_at(child(input, "selected_option"), "value"))
+      .append(trim(string_at(input, "value")));
+}
+
+}  // namespace
+
+std::optional<FormState> decode_form_state(std::string_view metadata) {
+  const auto json = parse_json(metadata);
+  const auto kind = json ? number_at(*json, "kind") : std::nullopt;
+  if (!kind || *kind < 0 || *kind >= std::ssize(kForms)) return std::nullopt;
+  FormState state{
+      static_cast<FormKind>(*kind),
+      {string_at(*json, "team"), string_at(*json, "enterprise"), true_at(*json, "organization")},
+      string_at(*json, "channel"),
+      string_at(*json, "task"),
+      {},
+      string_at(*json, "people"),
+      true_at(*json, "home")};
+  state.number = static_cast<std::uint32_t>(
+      std::clamp<std::int64_t>(number_at(*json, "number").value_or(1), 1, UINT32_MAX));
+  const Tenant& tenant = state.tenant;
+  if (!is_slack_id(tenant.installation()) ||
+      (state.channel.empty() ? state.kind != FormKind::kDeclare : !is_slack_id(state.channel))) {
+    return std::nullopt;
+  }
+  for (const auto& item : child(*json, "shown").items()) {
+    auto version = decode_version(string_at(item.value(), "version"));
+    if (!version) return std::nullopt;
+    state.shown[item.key()] = {string_at(item.value(), "hash"), *std::move(version)};
+  }
+  return state;
+}
+
+std::string hash_of_input(std::string_view value) {
+  return crdt::to_hex(crdt::big_endian(crdt::hash64(trim(value))));
+}
+
+FormValues read_form_values(std::string_view values_json) {
+  FormValues values;
+  const auto json = parse_json(values_json);
+  if (!json || !json->is_object()) return values;
+  for (const auto& block : json->items()) {
+    values[block.key()] = entered_value(child(block.value(), block.key()));
+  }
+  return values;
+}
+
+std::vector<std::string> split_users(std::string_view joined) {
+  std::vector<std::string> users;
+  while (!joined.empty()) {
+    const std::string_view user = joined.substr(0, joined.find(','));
+    if (is_slack_id(user)) users.emplace_back(user);
+    joined.remove_prefix(std::min(user.size() + 1, joined.size()));
+  }
+  return users;
+}
+
+nlohmann::json draw_form(const FormState& state, const FormValues& values, const Settings& settings,
+                         const std::vector<std::string>& warnings) {
+  std::vector<Block> lead_in;
+  for (const std::string& warning : warnings) lead_in.push_back({BlockKind::kSection, warning});
+  nlohmann::json blocks = kit::message_blocks(lead_in);
+  add_inputs(InputList(values, blocks), state, settings);
+  const FormInfo& info = kForms[static_cast<std::size_t>(state.kind)];
+  nlohmann::json view = kit::modal(info.title, std::move(blocks));
+  view["callback_id"] = kFormCallbackId;
+  view["private_metadata"] = encode_form_state(state);
+  view["submit"] = kit::text(warnings.empty() ? info.submit : "Use mine");
+  view["close"] = kit::text(warnings.empty() ? "Cancel" : "Keep");
+  return view;
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,93 @@
+#include "slack/workspace/view/respond.h"
+
+#include <utility>
+
+#include "crdt/types/idempotency.h"
+#include "slack/base/markup/reply_phrases.h"
+#include "slack/domain/incident/change/apply.h"
+#include "slack/domain/incident/change/corrections.h"
+#include "slack/domain/incident/model/timeline.h"
+#include "slack/domain/incident/render/change_reply.h"
+#include "slack/domain/incident/render/reports.h"
+#include "slack/domain/incident/render/task_lines.h"
+#include "slack/workspace/view/message.h"
+
+namespace slack::incident {
+namespace {
+
+ReplyBuilder begin_reply(const crdt::Document& document, const Situation& situation) {
+  ReplyBuilder out;
+  if (situation.superseded)
+    out.line(earlier_incident_heading(read_incident(document, situation.id)));
+  return out;
+}
+
+Message finish_reply(ReplyBuilder& out, const Situation& situation) {
+  if (situation.partitioned) {
+    out.footer(std::string(phrase::kPartitioned) + ", so changes made there don't show here yet.");
+  }
+  return to_message(out.finish());
+}
+
+}  // namespace
+
+Outcome change_outcome(const SlashCommand& sender, const Situation& situation, crdt::Edit edit,
+                       std::string_view verb, const std::function<void(Draft&)>& write) {
+  Draft draft(edit, situation);
+  const Activity& activity = draft.activity();
+  if (crdt::is_handled(edit.document(), activity.request)) {
+    draft.tell("I have already done that.");
+    if (const Task* added = draft.task(task_id(activity.request))) draft.show(added->id);
+  } else {
+    write(draft);
+    check_key_times(draft);
+  }
+  ReplyBuilder out = begin_reply(edit.document(), situation);
+  write_result(out, draft);
+  Outcome outcome{.reply = finish_reply(out, situation), .verb = verb};
+  if (!draft.changed()) return outcome;
+  const std::string key = situation.id.incident_key();
+  outcome.confirmation = draft.remarks().empty();
+  outcome.timeline_entry = encode(Entry{activity.request, activity.time, verb, sender.text,
+                                        sender.user_id, sender.team_id, key});
+  outcome.records.reserve(3);  // The router adds two.
+  outcome.records.push_back(activity_record(key, activity));
+  outcome.describe = encode_detail;
+  outcome.edit.emplace(std::move(edit));
+  return outcome;
+}
+
+Outcome command_outcome(const SlashCommand& sender, const Situation& situation, crdt::Edit edit,
+                        const std::vector<Command>& commands) {
+  const std::string_view verb = verb_of(commands.front());
+  // A retry can read differently from its original, which may have added the task that it names.
+  if (!crdt::is_handled(edit.document(), edit.origin().request)) {
+    Draft reader(edit, situation);
+    ReplyBuilder out = begin_reply(edit.document(), situation);
+    if (write_answer(out, reader, commands.front(), sender.command)) {
+      if (reader.refusal()) write_result(out, reader);
+      return {.reply = finish_reply(out, situation), .verb = verb};
+    }
+  }
+  return change_outcome(sender, situation, std::move(edit), verb, [&](Draft& draft) {
+    for (std::size_t i = 0; i < commands.size() && !draft.refusal(); ++i) {
+      apply_command(draft, commands[i], i);
+    }
+    // Its buttons would repeat only the line that failed.
+    if (commands.size() > 1) draft.drop_offers();
+  });
+}
+
+Outcome reply_with(std::string markup) {
+  ReplyBuilder out;
+  out.line(std::move(markup));
+  return {.reply = to_message(out.finish())};
+}
+
+Outcome defer_reply() {
+  Outcome outcome = reply_with("I couldn't work that out in time. Please try again in a moment.");
+  outcome.defer = true;
+  return outcome;
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,103 @@
+// What must hold for any bytes in the parsers of events, mappings, heartbeats and windows. The
+// property tests and the fuzzer share it. Each function returns the broken law, or "".
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <string>
+#include <string_view>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/markup/markup.h"
+#include "slack/base/text/utf8.h"
+#include "slack/domain/oncall/maintenance.h"
+#include "slack/features/alerts/events/built_in.h"
+#include "slack/features/alerts/events/mapping.h"
+#include "slack/features/alerts/events/pager_formats.h"
+#include "slack/features/alerts/heartbeats/heartbeat.h"
+#include "slack/features/alerts/wording.h"
+
+namespace tests {
+
+inline bool is_inert_markup(const std::string& text) {
+  for (const char* mention : {"<!", "<@", "<#"}) {
+    if (text.find(mention) != text.npos) return false;
+  }
+  return slack::to_markup(text) == text && text.size() < 20'000;
+}
+
+inline std::string broken_event_law(const crdt::Result<slack::alerts::AlertEvent>& event) {
+  using namespace slack::alerts;
+  if (!event) return event.error().message.size() < 6000 ? "" : "an error is short";
+  if (event->action == EventAction::kIgnore) return "";
+  if (event->action != EventAction::kTrigger) return event->key.empty() ? "it has a key" : "";
+  if (event->title.empty()) return "a trigger has a title";
+  if (event->time && *event->time < crdt::WallTime()) return "a time is not negative";
+  const Alert alert = alert_of(*event, "source");
+  if (alert.labels.size() > 203) return "there are few labels";
+  for (const auto& [name, value] : alert.labels) {
+    if (name.empty() || value.empty() || slack::to_valid_utf8(name + value) != name + value)
+      return "a label is text: " + name;
+  }
+  if (slack::label_values(alert.labels, "integration") != std::vector<std::string_view>{"source"})
+    return "a sender cannot choose its source";
+  for (const std::string& text : {alert_text(alert), group_title({}, std::array{&alert})}) {
+    if (!is_inert_markup(text)) return "text stays text: " + text;
+  }
+  return "";
+}
+
+inline std::string broken_body_law(std::string_view bytes) {
+  using namespace slack::alerts;
+  const auto body = parse_event_body(bytes);
+  const auto strict = slack::parse_json(bytes);
+  // nlohmann's parser stops at a NUL.
+  if (strict && strict->is_object() && bytes.find('\0') == bytes.npos &&
+      (!body || *body != *strict))
+    return "valid JSON is read unchanged";
+  if (!body) return "";
+  std::string broken = broken_event_law(read_pagerduty_event(*body));
+  broken += broken_event_law(read_opsgenie_alert(*body));
+  for (const auto& [name, mapping] : built_in_mappings()) {
+    const auto event = apply_mapping(mapping, *body);
+    if (event && event->key.empty()) return "a mapped event has a key";
+    broken += broken_event_law(event);
+  }
+  return broken;
+}
+
+inline std::string broken_mapping_law(std::string_view bytes, const nlohmann::json& body) {
+  const auto mapping = slack::parse_input(bytes, slack::alerts::read_mapping);
+  if (!mapping) return mapping.error().message.starts_with('$') ? "" : "an error has a path";
+  return broken_event_law(apply_mapping(*mapping, body));
+}
+
+inline std::string broken_heartbeat_law(std::string_view bytes) {
+  using namespace std::chrono_literals;
+  const auto heartbeat = slack::parse_input(bytes, slack::alerts::read_heartbeat);
+  if (!heartbeat) return heartbeat.error().message.starts_with('$') ? "" : "an error has a path";
+  if (heartbeat->every < 1s || heartbeat->grace < 0s ||
+      heartbeat->silence_max() > std::chrono::days(70))
+    return "a heartbeat's times are bounded";
+  slack::alerts::AlertEvent alert = heartbeat->alert;
+  if (alert.title.empty()) alert.title = "A heartbeat is missing";
+  return broken_event_law(alert);
+}
+
+inline std::string broken_window_law(std::string_view bytes) {
+  const auto body = slack::parse_json(bytes);
+  if (!body) return "";
+  const crdt::WallTime now(std::chrono::seconds(1'772'373'909));
+  std::optional<crdt::Error> error;
+  const auto window = slack::oncall::read_window(slack::ValueReader(*body, error), now);
+  if (error) return error->message.starts_with('$') ? "" : "an error has a path";
+  if (window.start < now || window.end <= window.start ||
+      window.end - window.start > slack::oncall::kWindowLengthMax)
+    return "a window is in the future, and short";
+  if (window.match.empty() != (body->at("match") == nlohmann::json::object()))
+    return "only {} holds all alerts";
+  if (!window.match.empty() && slack::matches_labels(window.match, {}))
+    return "a window with a condition needs a label";
+  return "";
+}
+
+}  // namespace tests

@@ -1,0 +1,53 @@
+// A change of the ring, such as an owner that steps aside because Slack fails for it.
+#include "slack/runtime/work/sender_role.h"
+
+#include <gtest/gtest.h>
+
+namespace slack::work {
+namespace {
+
+using namespace std::chrono_literals;
+
+class RingChange : public testing::Test {
+ protected:
+  // Returns whether the peer at `index` may send a message that has waited for a minute.
+  bool may_send_at(std::chrono::milliseconds time, std::size_t index) {
+    role_.observe(crdt::Instant(1min + time), {index, 3, true}, 0, status_);
+    return role_.may_send(crdt::Instant());
+  }
+  void write_status(std::uint64_t waiting) {
+    status_.waiting = waiting;
+    status_.written_at += 1s;
+  }
+
+ private:
+  SenderRole role_{1s};
+  DestinationStatus status_;
+};
+
+TEST_F(RingChange, ANewOwnerWaitsWhileThePreviousOneHasARequestUnderWay) {
+  write_status(1);
+  EXPECT_FALSE(may_send_at(0ms, 1));
+  EXPECT_FALSE(may_send_at(100ms, 0));
+  write_status(1);
+  EXPECT_FALSE(may_send_at(900ms, 0));
+  EXPECT_FALSE(may_send_at(1500ms, 0));
+  EXPECT_TRUE(may_send_at(1600ms, 0));
+}
+
+TEST_F(RingChange, ANewOwnerOnlyPausesAfterAnIdleOne) {
+  write_status(0);
+  EXPECT_FALSE(may_send_at(0ms, 1));
+  EXPECT_FALSE(may_send_at(100ms, 0));
+  EXPECT_TRUE(may_send_at(100ms + SenderRole::kHandoverPause, 0));
+}
+
+TEST_F(RingChange, ThePreviousOwnerGivesTheNewOneTime) {
+  write_status(1);
+  EXPECT_TRUE(may_send_at(0ms, 0));
+  EXPECT_FALSE(may_send_at(10s, 1));
+  EXPECT_TRUE(may_send_at(12s, 1));
+}
+
+}  // namespace
+}  // namespace slack::work
