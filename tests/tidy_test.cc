@@ -239,11 +239,15 @@ Findings beast_users(const std::vector<SourceFile>& files) {
 }
 
 Findings crowded_folders(const std::vector<SourceFile>& files) {
-  std::map<std::string, std::size_t> counts;
-  for (const SourceFile& file : files) ++counts[fs::path(file.path).parent_path()];
+  std::map<std::string, std::set<std::string>> stems;  // A header and its source count as one.
+  for (const SourceFile& file : files) {
+    const fs::path path(file.path);
+    stems[path.parent_path()].insert(path.stem());
+  }
   Findings found;
-  for (const auto& [folder, count] : counts) {
-    if (count > kFolderFilesMax) found.push_back(folder + ": too many files; split the folder");
+  for (const auto& [folder, names] : stems) {
+    if (names.size() > kFolderFilesMax)
+      found.push_back(folder + ": too many files; split the folder");
   }
   return found;
 }
@@ -346,9 +350,10 @@ TEST(TidyRule, CatchesAnIncludeThatBreaksTheFolderOrder) {
   const std::string gossip = "#include \"gossip/peer/peer.h\"\n";
   EXPECT_THAT(wrong_directions({"crdt/document/dot.h", gossip}),
               ElementsAre(HasSubstr("crdt/document/dot.h:1:")));
-  EXPECT_THAT(wrong_directions({"slack/inbound/request.cc", gossip}), testing::SizeIs(1));
-  EXPECT_THAT(wrong_directions({"gossip/peer/peer.cc", "#include <slack/inbound/request.h>\n"}),
-              testing::SizeIs(1));
+  EXPECT_THAT(wrong_directions({"slack/workspace/inbound/request.cc", gossip}), testing::SizeIs(1));
+  EXPECT_THAT(
+      wrong_directions({"gossip/peer/peer.cc", "#include <slack/workspace/inbound/request.h>\n"}),
+      testing::SizeIs(1));
   EXPECT_THAT(wrong_directions({"node/replica/replica.h", gossip}), IsEmpty());
   EXPECT_THAT(wrong_directions({"node/replica/replica.h", "\n#include \"node/engine/driver.h\"\n"}),
               ElementsAre(HasSubstr("node/replica/replica.h:2:")));
@@ -366,21 +371,38 @@ TEST(TidyRule, CatchesAnIncludeThatBreaksTheFolderOrder) {
 TEST(TidyRule, OrdersSubfoldersAndKeepsFeaturesApart) {
   EXPECT_TRUE(may_include("crdt/codec/a.cc", "crdt/base/b.h"));
   EXPECT_FALSE(may_include("crdt/base/a.cc", "crdt/codec/b.h"));
-  EXPECT_TRUE(may_include("slack/poll/a.cc", "slack/feature/b.h"));
-  EXPECT_TRUE(may_include("slack/features.cc", "slack/poll/a.h"));
-  EXPECT_TRUE(may_include("slack/poll/a.cc", "slack/incident/model/b.h"));
-  EXPECT_FALSE(may_include("slack/poll/a.cc", "slack/chat/front/b.h"));
-  EXPECT_FALSE(may_include("slack/incident/b.h", "slack/poll/a.h"));
-  EXPECT_FALSE(may_include("slack/feature/b.h", "slack/poll/a.h"));
-  EXPECT_FALSE(may_include("node/config/a.cc", "slack/poll/a.h"));
-  EXPECT_TRUE(may_include("node/cli/app/a.cc", "slack/poll/a.h"));
+  EXPECT_TRUE(may_include("slack/features/poll/a.cc", "slack/runtime/feature/b.h"));
+  EXPECT_TRUE(may_include("slack/features.cc", "slack/features/poll/a.h"));
+  EXPECT_TRUE(may_include("slack/features/poll/a.cc", "slack/domain/incident/model/b.h"));
+  EXPECT_FALSE(may_include("slack/features/poll/a.cc", "slack/features/paging/front/b.h"));
+  EXPECT_FALSE(may_include("slack/workspace/poll/a.cc", "slack/workspace/chat/front/b.h"));
+  EXPECT_FALSE(may_include("slack/domain/incident/b.h", "slack/features/poll/a.h"));
+  EXPECT_FALSE(may_include("node/config/a.cc", "slack/features/poll/a.h"));
+  EXPECT_FALSE(may_include("node/config/a.cc", "slack/workspace/poll/a.h"));
+  EXPECT_TRUE(may_include("node/cli/app/a.cc", "slack/workspace/poll/a.h"));
+  EXPECT_THAT(wrong_directions({"slack/poll/a.cc", ""}), ElementsAre(HasSubstr("unknown folder")));
   EXPECT_THAT(wrong_directions({"node/new/a.cc", ""}), ElementsAre(HasSubstr("unknown folder")));
 }
 
+TEST(TidyRule, KeepsTheWireFormatsOfSlackOutOfThePager) {
+  for (const char* path : {"slack/base/text/a.h", "slack/runtime/feature/a.h",
+                           "slack/domain/oncall/a.cc", "slack/features/paging/work/a.cc"}) {
+    EXPECT_FALSE(may_include(path, "slack/workspace/inbound/request.h")) << path;
+    EXPECT_FALSE(may_include(path, "slack/features.h")) << path;
+  }
+  EXPECT_TRUE(may_include("slack/workspace/chat/a.cc", "slack/workspace/inbound/request.h"));
+  EXPECT_TRUE(may_include("slack/workspace/chat/a.cc", "slack/domain/oncall/b.h"));
+  EXPECT_FALSE(may_include("slack/workspace/view/a.cc", "slack/features/paging/b.h"));
+}
+
 TEST(TidyRule, CatchesACrowdedFolder) {
-  std::vector<SourceFile> files(kFolderFilesMax, {"crdt/base/a.cc", ""});
+  std::vector<SourceFile> files;
+  for (std::size_t i = 0; i < kFolderFilesMax; ++i) {
+    for (const char* extension : {".h", ".cc"})
+      files.push_back({"crdt/base/" + std::to_string(i) + extension, ""});
+  }
   EXPECT_THAT(crowded_folders(files), IsEmpty());
-  files.push_back(files.front());
+  files.push_back({"crdt/base/a.h", ""});
   EXPECT_THAT(crowded_folders(files), ElementsAre(HasSubstr("crdt/base")));
 }
 

@@ -6,10 +6,11 @@
 namespace tests {
 namespace {
 
-// Stands for every folder of slack/ that is not listed, so a new feature needs no entry.
-constexpr std::string_view kAnyFeature = "slack/*";
-// Features follow this folder. They may include it and the earlier ones, but not each other.
-constexpr std::string_view kLastLibrary = "slack/incident";
+// These stand for every folder that is not listed, so a new feature needs no entry. Features may
+// include the libraries before them, but not each other.
+constexpr std::string_view kAnyFeature = "slack/features/*";
+constexpr std::string_view kAnySlackFeature = "slack/workspace/*";
+constexpr std::string_view kLastSlackLibrary = "slack/workspace/view";
 
 // A file may include headers of its own folder and of earlier ones. may_include() adds exceptions.
 // clang-format off
@@ -21,16 +22,27 @@ const std::vector<std::string_view> kFolderOrder = {
     "gossip/link", "gossip/cluster", "gossip/send", "gossip/recovery", "gossip/receive",
     "gossip/peer",
 
-    "slack/text", "slack/json", "slack/ids", "slack/inbound", "slack/outbound", "slack/hooks",
-    "slack/feature", "slack/work", "slack/users", "slack/oncall",
-    "slack/incident/vocabulary", "slack/incident/english", "slack/incident/grammar",
-    "slack/incident/settings", "slack/incident/model", "slack/incident/links",
-    "slack/incident/change", "slack/incident/fold", "slack/incident/view", kLastLibrary,
-    "slack/chat/board", "slack/chat/notify", "slack/chat/front", "slack/api/index",
-    "slack/persona/input", "slack/persona/model", "slack/persona/work", "slack/persona/follow",
-    "slack/persona/front",
-    "slack/paging/providers", "slack/paging/work", "slack/paging/front",
-    kAnyFeature, "slack", "slack/fake/core", "slack/fake/channels", "slack/fake",
+    "slack/base/text", "slack/base/json", "slack/base/ids", "slack/base/markup",
+    "slack/runtime/hooks", "slack/runtime/feature", "slack/runtime/work",
+    "slack/domain/people", "slack/domain/oncall",
+    "slack/domain/incident/vocabulary", "slack/domain/incident/english",
+    "slack/domain/incident/grammar", "slack/domain/incident/settings",
+    "slack/domain/incident/model", "slack/domain/incident/links", "slack/domain/incident/change",
+    "slack/domain/incident/fold", "slack/domain/incident/render", "slack/domain/incident",
+
+    "slack/features/api/index",
+    "slack/features/paging/providers", "slack/features/paging/work", "slack/features/paging/front",
+    kAnyFeature,
+
+    "slack/workspace/inbound", "slack/workspace/outbound", "slack/workspace/feature",
+    "slack/workspace/users", kLastSlackLibrary,
+    "slack/workspace/chat/board", "slack/workspace/chat/notify", "slack/workspace/chat/front",
+    "slack/workspace/persona/input", "slack/workspace/persona/model",
+    "slack/workspace/persona/work", "slack/workspace/persona/follow",
+    "slack/workspace/persona/front",
+    kAnySlackFeature,
+
+    "slack", "slack/fake/core", "slack/fake/channels", "slack/fake",
 
     "node/core", "node/state", "node/findings", "node/audit", "node/feed", "node/admin",
     "node/web", "node/replica", "node/engine", "node/os/stream", "node/os",
@@ -56,16 +68,19 @@ auto position_of_folder(std::string_view folder) {
 
 auto position_of_file(std::string_view path) {
   const auto found = position_of_folder(path.substr(0, path.rfind('/')));
-  const bool is_feature = found == kFolderOrder.end() && path.starts_with("slack/");
-  return is_feature ? position_of_folder(kAnyFeature) : found;
+  if (found != kFolderOrder.end()) return found;
+  if (path.starts_with("slack/features/")) return position_of_folder(kAnyFeature);
+  return path.starts_with("slack/workspace/") ? position_of_folder(kAnySlackFeature) : found;
 }
 
-// Returns "slack/chat" for every file of that feature, and "" outside features.
+// Returns "slack/workspace/chat" for every file of that feature, and "" outside features.
 std::string_view feature_of(std::string_view path) {
-  const auto position = position_of_file(path);
-  if (position <= position_of_folder(kLastLibrary)) return {};
-  if (position > position_of_folder(kAnyFeature)) return {};
-  return path.substr(0, path.find('/', path.find('/') + 1));
+  const bool is_feature = path.starts_with("slack/features/") ||
+                          (path.starts_with("slack/workspace/") &&
+                           position_of_file(path) > position_of_folder(kLastSlackLibrary));
+  if (!is_feature) return {};
+  const std::size_t name = path.find('/', path.find('/') + 1) + 1;
+  return path.substr(0, path.find('/', name));
 }
 
 }  // namespace
@@ -86,6 +101,8 @@ bool may_include(std::string_view path, std::string_view header) {
     return path.starts_with("crdt/repository/") && path.ends_with(".cc");
   }
   if (path.starts_with("slack/") && header.starts_with("gossip/")) return false;
+  // The order keeps Slack's wire formats out of the domain and the features. This is the reverse.
+  if (path.starts_with("slack/workspace/") && header.starts_with("slack/features/")) return false;
   const bool between_features = !feature_of(path).empty() && !feature_of(header).empty();
   if (between_features && feature_of(path) != feature_of(header)) return false;
   if (between_features && header.ends_with("/scope.h")) return true;
