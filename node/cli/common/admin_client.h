@@ -55,7 +55,7 @@ class AdminClient {
   [[nodiscard]] crdt::Result<nlohmann::json> ask(std::string_view method, std::string_view target,
                                                  const nlohmann::json& body = {});
 
-  // Like ask(), but numbers keep their spelling in both directions (slack/base/text/exact_json.h).
+  // Like ask(), but numbers keep their spelling in both directions (slack/base/json/exact_json.h).
   [[nodiscard]] crdt::Result<nlohmann::json> ask_exact(std::string_view method,
                                                        std::string_view target,
                                                        const nlohmann::json& body = {});

@@ -1,5 +1,5 @@
 // The options --wait and --timeout: how many peers must store a change durably, and how long the
-// command waits for that (node/state/wait.h).
+// command waits for that (node/state/write_concern.h).
 //
 // A change that too few peers confirm in time is still made. The exit code is then kTooFew.
 #pragma once

@@ -1,6 +1,7 @@
 // The commands that users can give, after parsing.
 //
-// A *text* is markup (slack/base/markup/markup.h). A *status* is its stored name. A *user* is one of:
+// A *text* is markup (slack/base/markup/markup.h). A *status* is its stored name. A *user* is one
+// of:
 //
 //   "U1", "W1"  a person
 //   "S1"        a user group

@@ -1,8 +1,8 @@
 // Records which alerts the people who closed an incident had before them, without using a clock.
 //
-// Each alert of an incident has a *seen flag* at the path i/alert/<name>. It is added with the lowest
-// timestamp and an empty value. Closing the incident sets every flag that the closing peer has. A
-// flag that is still empty in a closed incident was therefore added concurrently or later.
+// Each alert of an incident has a *seen flag* at the path i/alert/<name>. It is added with the
+// lowest timestamp and an empty value. Closing the incident sets every flag that the closing peer
+// has. A flag that is still empty in a closed incident was therefore added concurrently or later.
 #pragma once
 
 #include <map>

@@ -1,4 +1,5 @@
-// Chooses which of a channel's incidents a request concerns. docs/design/incidents.md has the rules.
+// Chooses which of a channel's incidents a request concerns. docs/design/incidents.md has the
+// rules.
 #pragma once
 
 #include <cstdint>

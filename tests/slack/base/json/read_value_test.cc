@@ -20,7 +20,8 @@ const nlohmann::json kStoredSchedule = nlohmann::json::parse(R"({"zone": "UTC",
     "layers": [{"start": "2026-01-05", "period": {"weeks": 1}, "participants": ["U1", "U2", "U3"],
                 "restrictions": [{"days": ["mon"], "from": "09:00", "to": "17:00"}]},
                {"start": "2026-01-05", "period": {"days": 1}, "participants": ["U4"]}],
-    "overrides": [{"user": "U5", "start": "2026-01-06T00:00:00Z", "end": "2026-01-07T00:00:00Z"}]})");
+    "overrides": [{"user": "U5", "start": "2026-01-06T00:00:00Z",
+                   "end": "2026-01-07T00:00:00Z"}]})");
 
 TEST(StoredValue, AnUnknownParticipantKeepsTheOthersTurns) {
   nlohmann::json value = kStoredSchedule;
