@@ -1751,6 +1751,7 @@ components:
       additionalProperties: {type: [string, boolean, 'null']}
     NewContacts:
       type: object
+      required: [contacts]
       properties:
         contacts: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/Contact'}}
     Contacts:
