@@ -34,19 +34,19 @@ std::int64_t milliseconds_in(std::string_view name) {
 std::optional<std::int64_t> parse_amount(
     std::string_view text, const std::function<std::int64_t(std::string_view unit)>& size_of,
     std::int64_t max) {
-  std::string folded;
-  for (const char c : text) {
-    if (c != ' ' && c != '\t')
-      folded += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  }
-  std::string_view rest = folded;
+  const auto skip_spaces = [](std::string_view rest) {
+    return rest.substr(std::min(rest.find_first_not_of(" \t"), rest.size()));
+  };
+  std::string folded(text);
+  for (char& c : folded) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  std::string_view rest = skip_spaces(folded);
   std::int64_t total = 0;
   do {
     std::uint32_t count = 0;
     const auto [end, error] = std::from_chars(rest.data(), rest.data() + rest.size(), count);
-    rest.remove_prefix(static_cast<std::size_t>(end - rest.data()));
-    const std::string_view unit = rest.substr(0, rest.find_first_of("0123456789"));
-    rest.remove_prefix(unit.size());
+    rest = skip_spaces(rest.substr(static_cast<std::size_t>(end - rest.data())));
+    const std::string_view unit = rest.substr(0, rest.find_first_of("0123456789 \t"));
+    rest = skip_spaces(rest.substr(unit.size()));
     const std::int64_t size = error != std::errc{} || unit.empty() ? 0 : size_of(unit);
     if (size == 0) return std::nullopt;
     total = count > (max - total) / size ? max : total + count * size;

@@ -14,7 +14,8 @@ namespace crdt {
 inline constexpr std::chrono::days kDurationMax{365'000};
 
 // Reads "0", or whole numbers with units, as in "500ms", "1h30m" or "2 weeks". The units are ms,
-// s, m, h, d and w, their names and the usual abbreviations. Case and spaces do not matter.
+// s, m, h, d and w, their names and the usual abbreviations. Case does not matter, and spaces
+// can separate numbers and units.
 [[nodiscard]] std::optional<std::chrono::milliseconds> parse_duration(std::string_view text);
 
 // Like parse_duration(), but refuses a duration that is not a whole number of `Unit`.

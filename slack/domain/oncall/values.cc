@@ -49,7 +49,9 @@ crdt::WallTime read_instant(const ValueReader& value) {
 
 std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds min,
                                 std::chrono::seconds max) {
-  const auto delay = crdt::parse_whole<std::chrono::seconds>(value.text(1, 40));
+  std::string text = value.text(1, 40);
+  std::erase(text, ' ');  // Released peers have stored values such as "3 600s".
+  const auto delay = crdt::parse_whole<std::chrono::seconds>(text);
   if (delay && *delay >= min && *delay <= max) return *delay;
   value.fail("expected a duration from " + crdt::compact_duration(min) + " to " +
              crdt::compact_duration(max) + R"(, such as "10m" or "1h30m")");
@@ -63,7 +65,8 @@ void respell_delays(nlohmann::json& value) {
     const std::string key = value.is_object() ? item.key() : "";
     if (key != "labels") respell_delays(*item);
     if (!item->is_string() || std::ranges::count(kKeys, key) == 0) continue;
-    const std::string text(trim(item->get_ref<const std::string&>()));
+    std::string text(trim(item->get_ref<const std::string&>()));
+    std::erase(text, ' ');
     const auto delay = crdt::parse_whole<std::chrono::seconds>(text);
     if (delay && !has_only_released_units(text)) *item = crdt::compact_duration(*delay);
   }

@@ -24,7 +24,8 @@ TEST(Duration, IsReadAsPeopleWriteIt) {
       {"1s 1 milli", 1001ms},
       {"4294967295w4294967295w", kDurationMax}};
   for (const auto& [text, duration] : cases) EXPECT_EQ(parse_duration(text), duration) << text;
-  for (const char* text : {"", "5", "m", "-1s", "+1s", "1.5h", "1h30", "6mo", "4294967296s"})
+  for (const char* text :
+       {"", "5", "m", "-1s", "+1s", "1.5h", "1h30", "2 20m", "6mo", "4294967296s"})
     EXPECT_EQ(parse_duration(text), std::nullopt) << text;
 }
 
