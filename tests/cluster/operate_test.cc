@@ -96,10 +96,14 @@ struct Operate : testing::Test {
     }
   }
 
-  // The workload continues meanwhile.
+  // The workload continues until the peer is in service. It then pauses, because a lag of zero is
+  // rarely seen under load.
   void wait_until_served_by(const std::string& name, int place) {
     ASSERT_TRUE(proxy->wait_until(place, true)) << "place " << place;
-    ASSERT_NO_FATAL_FAILURE(wait_until_caught_up(name));
+    people->set_paused(true);
+    wait_until_caught_up(name);
+    people->set_paused(false);
+    if (HasFatalFailure()) return;
     people->wait_for_commands(kCommands);
   }
 

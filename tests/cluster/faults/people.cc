@@ -65,9 +65,15 @@ People::People(Listeners listeners, History& history, std::uint64_t seed)
 
 void People::finish() {
   done_ = true;
+  set_paused(false);
   for (std::thread& thread : threads_) {
     if (thread.joinable()) thread.join();
   }
+}
+
+void People::set_paused(bool paused) {
+  paused_ = paused;
+  paused_.notify_all();
 }
 
 void People::wait_for_commands(int commands) const {
@@ -90,6 +96,7 @@ void People::work(std::uint64_t seed) {
     sent_count_.notify_all();
     std::this_thread::sleep_for(
         milliseconds(rng.below(static_cast<std::uint64_t>(kThinkMax.count()))));
+    paused_.wait(true);
   }
 }
 

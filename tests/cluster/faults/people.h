@@ -51,6 +51,8 @@ class People {
   People& operator=(const People&) = delete;
 
   void finish();
+  // While paused, nobody begins another command.
+  void set_paused(bool paused);
 
   [[nodiscard]] std::vector<std::string> rooms() const;
 
@@ -76,6 +78,7 @@ class People {
   const Listeners listeners_;
   History& history_;
   std::atomic<bool> done_{false};
+  std::atomic<bool> paused_ = false;
   std::atomic<int> sent_count_{0};
   mutable std::mutex mutex_;
   int markers_ = 0;  // The counter that makes names, assignees and texts unique within a run.

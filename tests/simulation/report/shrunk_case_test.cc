@@ -11,6 +11,7 @@
 #include "simulation/report/shrink.h"
 #include "simulation/run/run.h"
 #include "tests/simulation/check/forgetful_store.h"
+#include "tests/support/case_count.h"
 #include "tests/support/places.h"
 
 namespace {
@@ -69,7 +70,7 @@ TEST(ShrunkCase, FailsLikeTheOriginalRun) {
   RunSettings settings;
   settings.wrap = tests::ForgetfulStore::wrap();
   Options options;
-  options.length = 30s;
+  options.length = tests::case_count(10s, 30s);
   const Plan plan = draw_plan(draw_options(options, true));
   const Report report = run(plan, settings);
   ASSERT_TRUE(report.failure);
