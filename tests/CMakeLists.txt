@@ -4,7 +4,7 @@
 #   <folder>_slow_test   slow    tests/<folder>/**/*_law_test.cc and *_exhaustive_test.cc
 #   <folder>_test        fast    every other tests/<folder>/**/*_test.cc
 #   cluster_test         slow    tests/cluster/**/*_test.cc
-#   tidy_test            slow    tests/tidy_test.cc and tests/manual_test.cc
+#   tidy_test            slow    tests/*_test.cc
 #
 # Only the fast tests also run under the sanitizers.
 
@@ -135,10 +135,9 @@ if(TARGET package_files)
 endif()
 
 # The style checks link none of Muster's libraries, so they run even if those do not compile.
-muster_test_program(tidy_test tidy_test.cc manual_test.cc support/folder_rules.cc
-                    support/source_text.cc)
-muster_entries(tidy_test tidy SPLIT suite LABELS slow COST 50
-               SOURCES ${here}/tidy_test.cc ${here}/manual_test.cc)
+file(GLOB style_tests CONFIGURE_DEPENDS *_test.cc)
+muster_test_program(tidy_test ${style_tests} support/folder_rules.cc support/source_text.cc)
+muster_entries(tidy_test tidy SPLIT suite LABELS slow COST 50 SOURCES ${style_tests})
 
 # Tests that start real processes of this build's muster.
 muster_sources(cluster_sources cluster)

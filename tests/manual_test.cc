@@ -98,7 +98,7 @@ TEST(Manual, ListsTheCodesOfDoctor) {
   }
   for (const std::string& path : files_under("slack", ".cc")) {
     const std::string text = repository_file(path);
-    if (text.find("Findings") != std::string::npos) literals.merge(captures(text, literal));
+    if (text.find("Finding") != std::string::npos) literals.merge(captures(text, literal));
   }
   literals.erase("ceph-fuse");  // A type of file system.
   const auto listed = names_in_manual("docs/guides/troubleshoot.md", "## Findings");

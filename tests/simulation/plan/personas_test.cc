@@ -60,7 +60,7 @@ TEST(PersonaPlan, NamesWhatIsWrongWithAStep) {
     return parse_plan("options personas=1\n0:01.000000 persona " + step).error().message;
   };
   EXPECT_EQ(error("sing user=UP1"), "line 2: there is no persona step called \"sing\"");
-  EXPECT_EQ(error("pause user=UP1 to=z"), "line 2: to=z is not a node");
+  EXPECT_EQ(error("pause user=UP1 to=z"), "line 2: to=z must be a node of this run");
   EXPECT_EQ(error("remove user=UP1 to=a"), "line 2: emoji= is missing");
   EXPECT_TRUE(error("status user=UP2").starts_with("line 2: user=UP2 is unknown"));
 }

@@ -1,6 +1,6 @@
 // A later release may store keys and values that this one does not know. Pages must still arrive.
 #include "crdt/repository/repository.h"
-#include "node/state/retention.h"
+#include "node/state/records.h"
 #include "slack/features.h"
 #include "tests/node/replica/paging/pager.h"
 
