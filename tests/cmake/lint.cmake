@@ -34,7 +34,6 @@ include(${CMAKE_CURRENT_LIST_DIR}/headers_alone.cmake)
 # headers, so sources are combined into a few large units. A source belongs to the unit named by the
 # first pattern that matches its path. File-local names must be unique within a unit.
 set(tidy_unit_patterns
-    "tests/bench/[^.]+"  # Each benchmark has its own main().
     "tests/support/power_loss"  # Redefines functions of the C library.
     "tests/simulation/maelstrom"
     "tests/[^/.]+"
@@ -55,8 +54,15 @@ foreach(source ${sources})
     set(unit node/cli)
   endif()
   list(APPEND tidy_units ${unit})
-  string(APPEND tidy_text_${unit}
-         "#include \"${source}\"  // NOLINT(bugprone-suspicious-include)\n")
+  set(text "#include \"${source}\"  // NOLINT(bugprone-suspicious-include)\n")
+  if(unit STREQUAL "tests/bench")
+    # Each benchmark has its own main(), and so gets a namespace. Its headers must stay outside.
+    file(STRINGS ${CMAKE_SOURCE_DIR}/${source} includes REGEX "^#include ")
+    list(JOIN includes "\n" includes)
+    get_filename_component(name ${source} NAME_WE)
+    set(text "${includes}\nnamespace bench_${name} {\n${text}}\n")
+  endif()
+  string(APPEND tidy_text_${unit} "${text}")
 endforeach()
 list(REMOVE_DUPLICATES tidy_units)
 
@@ -98,19 +104,16 @@ add_custom_target(tidy DEPENDS ${tidy_stamps})
 add_dependencies(tidy schemas)
 
 # The tests are built with clang, so product_syntax checks that the package's compiler accepts the
-# product too. Like the package, it compiles one folder at a time: a larger unit hides missing
-# includes.
-list(FILTER sources EXCLUDE REGEX "^tests/")
-foreach(source ${sources})
-  get_filename_component(folder ${source} DIRECTORY)
-  list(APPEND syntax_folders ${folder})
-  string(APPEND syntax_text_${folder} "#include \"${source}\"\n")
+# product too. It uses the package's own units, because other units could hide a missing include.
+get_property(targets DIRECTORY PROPERTY BUILDSYSTEM_TARGETS)
+foreach(target ${targets})
+  get_target_property(type ${target} TYPE)
+  if(type MATCHES "EXECUTABLE|STATIC_LIBRARY")
+    list(APPEND syntax_files "$<FILTER:$<TARGET_PROPERTY:${target},SOURCES>,INCLUDE,/unity/|main[.]cc$>")
+  endif()
 endforeach()
-list(REMOVE_DUPLICATES syntax_folders)
-foreach(folder ${syntax_folders})
-  set(file ${CMAKE_BINARY_DIR}/syntax/${folder}.cc)
-  file(CONFIGURE OUTPUT ${file} CONTENT "${syntax_text_${folder}}")
-  list(APPEND syntax_files ${file})
-endforeach()
+list(APPEND syntax_files node/socket/web_socket.cc)
 muster_lint_target(product_syntax ${syntax_files})
-target_compile_options(product_syntax PRIVATE -fsyntax-only)
+# Without optimization there is memory to spare, and g++ would collect garbage for a fifth of the time.
+target_compile_options(product_syntax PRIVATE -fsyntax-only
+                       $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>)

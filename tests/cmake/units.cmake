@@ -1,20 +1,21 @@
 # Unity builds: which sources are compiled together. Most of the time for a small file goes into
 # headers and the templates that they instantiate, so larger units build faster. Smaller ones make
 # an edit cheaper.
-option(MUSTER_LARGE_UNITS "compile most targets as one file, instead of one file per folder" OFF)
+set(MUSTER_UNITS folder CACHE STRING "one unit for each folder, for each large part, or for each target")
 
-# With large units, the sources that match one of these patterns are split from their target's unit.
-# That keeps two cores busy. No unit may span two of the units in lint.cmake, because file-local
-# names are unique only within those.
-set(large_unit_patterns
-    slack/domain slack/features slack/workspace "slack/workspace/(chat|view)" node/cli
-    "simulation/(run|incident|report|cli)" tests/node/replica tests/simulation/maelstrom)
+# The sources that match one of these patterns are split from their target's unit. No unit may span
+# two of the units in lint.cmake, because file-local names are unique only within those.
+set(large_unit_patterns node/cli tests/simulation/maelstrom)
+if(MUSTER_UNITS STREQUAL "part")  # These keep two cores busy after an edit, and bound the memory.
+  list(APPEND large_unit_patterns slack/domain slack/features slack/workspace
+       "slack/workspace/(chat|view)" "simulation/(run|incident|report|cli)" tests/node/replica)
+endif()
 
 # Unlike batches of a fixed size, these units do not change when a file is added to another one, so
 # ccache keeps its results.
 function(muster_unit_of variable path)
   get_filename_component(unit ${path} DIRECTORY)
-  if(MUSTER_LARGE_UNITS)
+  if(NOT MUSTER_UNITS STREQUAL "folder")
     set(unit all)
     foreach(pattern ${large_unit_patterns})
       if(path MATCHES "^${pattern}/")
