@@ -81,7 +81,7 @@ S3Result<std::string> parse_instance_role(std::string_view text) {
   if (name.empty() || name.size() > kIamNameBytesMax || !std::ranges::all_of(name, allowed)) {
     return S3Failure{"the instance metadata service names no role; attach an instance profile"};
   }
-  return std::string(name);
+  return {boost::system::in_place_value, name};
 }
 
 S3Result<AwsKeys> parse_instance_keys(std::string_view json) {

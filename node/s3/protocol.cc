@@ -209,7 +209,7 @@ S3Result<S3Page> parse_listing(std::string_view xml) {
 
 S3Result<std::string> parse_upload_id(std::string_view xml) {
   std::string id = xml_element(xml, "UploadId");
-  if (is_credential(id)) return id;
+  if (is_credential(id)) return {boost::system::in_place_value, std::move(id)};
   return S3Failure{"the server did not start the upload; check the S3 endpoint"};
 }
 
