@@ -44,6 +44,9 @@ crdt::Result<nlohmann::json> delivery_of_labels(const std::vector<std::string>& 
     }
     labels[name].push_back(value);
   }
+  for (nlohmann::json& values : labels) {  // Release 0.3.0 reads no lists.
+    if (values.size() == 1) values = values.front();
+  }
   nlohmann::json body{{"groupKey", "muster alerts test"}};
   body["alerts"].push_back(
       {{"labels", labels}, {"startsAt", slack::timestamp_text(read_clock().wall)}});

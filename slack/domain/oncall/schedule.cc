@@ -117,6 +117,7 @@ Override read_listed_override(const ValueReader& item, std::size_t position) {
   item.expect_keys({"end", "order", "replaces", "start", "user"});
   if (std::ranges::count(item.keys(), "user") == 0)
     item["user"].fail("expected a user's id, or null");
+  if (item["replaces"].has_skipped_part()) item.fail("it would replace everyone");
   Override one{read_slot(item["user"]), read_instant(item["start"]), read_instant(item["end"]),
                read_slot(item["replaces"]), position};
   if (one.end <= one.start) item["end"].fail("must be after the start");
@@ -149,7 +150,13 @@ Schedule read_schedule(const ValueReader& root) {
   if (root["zone"].present()) schedule.zone = root["zone"].text(1, 64);
   if (root["persona"].present()) schedule.persona = root["persona"].text(1, 100);
   for (const ValueReader& item : root["layers"].items(0, kLayersMax)) {
-    schedule.layers.push_back(read_layer(item));
+    Layer layer = read_layer(item);
+    // A stored layer that has lost its limits would hide the others. It may only fill their gaps.
+    const bool lost_limits =
+        item["end"].has_skipped_part() ||
+        (item["restrictions"].has_skipped_part() && layer.restrictions.empty());
+    schedule.layers.insert(lost_limits ? schedule.layers.begin() : schedule.layers.end(),
+                           std::move(layer));
   }
   for (const ValueReader& item : optional_items(root["overrides"], kScheduleEntriesMax)) {
     schedule.overrides.push_back(read_listed_override(item, schedule.overrides.size()));

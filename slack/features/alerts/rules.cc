@@ -28,13 +28,30 @@ constexpr std::pair<std::string_view, std::size_t> kSeverityWords[] = {
     {"low", 3},      {"none", 3},    {"notice", 3},      {"ticket", 3},   {"p4", 3},
     {"p5", 3},       {"average", 2}, {"information", 3}, {"debug", 3}};
 
+std::optional<std::size_t> position_of_word(std::string_view word) {
+  for (const auto& [known, position] : kSeverityWords) {
+    if (known == word) return position;
+  }
+  return std::nullopt;
+}
+
 const Severity* severity_of_word(const Settings& settings, const std::string& word) {
   if (const Severity* named = find_severity(settings, word)) return named;
-  for (const auto& [known, position] : kSeverityWords) {
-    if (known != word) continue;
-    return &settings.severities.at(std::min(position, settings.severities.size() - 1));
-  }
-  return nullptr;
+  const auto position = position_of_word(word);
+  if (!position) return nullptr;
+  return &settings.severities.at(std::min(*position, settings.severities.size() - 1));
+}
+
+// Without one of its conditions, a rule would take the alerts of later rules. A rule that ignores
+// alerts may have meant fewer. A skipped alternative only narrows a condition.
+Rule::Understood understanding_of(const ValueReader& item) {
+  if (!item.has_skipped_part()) return Rule::Understood::kFully;
+  const ValueReader match = item["match"];
+  const bool lacks_condition =
+      match.has_skipped_part() && (!match.present() || match.keys().size() < match.json().size());
+  const bool ignores = item["ignore"].json() == true || item["ignore"].has_skipped_part();
+  return !item.present() || lacks_condition || ignores ? Rule::Understood::kTooLittle
+                                                       : Rule::Understood::kItsConditions;
 }
 
 void read_people(const ValueReader& item, Rule& rule) {
@@ -67,7 +84,8 @@ Rule read_rule(const ValueReader& item) {
   Rule rule;
   rule.match = oncall::read_label_patterns(item["match"]);
   rule.ignore = item["ignore"].present() && item["ignore"].boolean();
-  rule.is_private = item["private"].present() && item["private"].boolean();
+  rule.is_private =
+      item["private"].present() ? item["private"].boolean() : item["private"].has_skipped_part();
   if (item["severity"].present()) rule.severity = to_lower(item["severity"].text(1, 16));
   if (const ValueReader playbook = item["playbook"]; playbook.present()) {
     rule.playbook = to_lower(playbook.text(1, 200));
@@ -89,27 +107,75 @@ Rule read_rule(const ValueReader& item) {
   if (rule.is_private && !has_user && !item.is_stored()) {
     item["private"].fail(R"(nobody could see the incident; name a user in "lead" or "roles")");
   }
-  // A skipped part may be a condition. Without it, the rule would take the alerts of later rules,
-  // or ignore alerts that should page.
-  rule.is_skipped = item["match"].has_skipped_part() ||
-                    (item.has_skipped_part() && (rule.ignore || !item.present()));
+  rule.understood = understanding_of(item);
   return rule;
+}
+
+// Whether `later` matches a value of a repeated label that `first` has a condition on, and does not
+// match. The two rules then concern different aspects of the alert.
+bool matches_another_value(const Rule& first, const Rule& later, const Labels& labels) {
+  return std::ranges::any_of(labels, [&](const auto& label) {
+    const auto verdict = [&](const Rule& rule) -> std::optional<bool> {
+      for (const auto& condition : rule.match) {
+        if (equal_ignoring_case(condition.first, label.first))
+          return matches_labels({condition}, {label});
+      }
+      return std::nullopt;
+    };
+    return verdict(first) == false && verdict(later) == true;
+  });
+}
+
+// Whether `later` takes an alert that both rules match.
+bool overrules(const Rule& later, const Rule& first, const Labels& labels) {
+  if (first.ignore) return !later.ignore && matches_another_value(first, later, labels);
+  // The part that is not understood may be a condition, or say whom to page.
+  return first.understood != Rule::Understood::kFully && first.page.empty() && !later.page.empty();
+}
+
+// Of several severities, rules see only the highest.
+Labels without_lower_severities(Labels labels) {
+  const auto position = [](const auto& label) -> std::optional<std::size_t> {
+    if (!equal_ignoring_case(label.first, "severity")) return std::nullopt;
+    return position_of_word(to_lower(label.second));
+  };
+  std::size_t highest = SIZE_MAX;
+  for (const auto& label : labels) highest = std::min(highest, position(label).value_or(SIZE_MAX));
+  std::erase_if(labels, [&](const auto& label) { return position(label) > highest; });
+  return labels;
 }
 
 }  // namespace
 
 std::optional<std::size_t> Rules::position_for(const Labels& labels) const {
-  const auto found = std::ranges::find_if(rules, [&](const Rule& rule) {
-    return !rule.is_skipped && matches_labels(rule.match, labels);
-  });
-  if (found == rules.end()) return std::nullopt;
-  return static_cast<std::size_t>(found - rules.begin());
+  if (label_values(labels, "severity").size() > 1) {
+    const Labels highest = without_lower_severities(labels);
+    if (highest.size() < labels.size()) return position_for(highest);
+  }
+  std::optional<std::size_t> chosen;
+  for (std::size_t i = 0; i < rules.size(); ++i) {
+    const Rule& rule = rules[i];
+    if (rule.understood == Rule::Understood::kTooLittle) continue;
+    if (chosen && !overrules(rule, rules[*chosen], labels)) continue;
+    if (matches_labels(rule.match, labels)) chosen = i;
+  }
+  return chosen;
 }
 
-const Rule& Rules::rule_for(const Labels& labels) const {
-  static const Rule kDefault;
+Rule Rules::rule_for(const Labels& labels) const {
   const auto position = position_for(labels);
-  return position ? rules[*position] : kDefault;
+  Rule chosen = position ? rules[*position] : Rule();
+  for (std::size_t i = 0; i < rules.size() && !chosen.is_private; ++i) {
+    const Rule& other = rules[i];
+    if (!other.is_private || !matches_labels(other.match, labels)) continue;
+    if (i > position.value_or(SIZE_MAX) && !matches_another_value(chosen, other, labels)) continue;
+    chosen.is_private = true;
+    // Somebody must be able to see the incident.
+    chosen.lead = other.lead;
+    chosen.lead_schedule = other.lead_schedule;
+    chosen.roles.insert(other.roles.begin(), other.roles.end());
+  }
+  return chosen;
 }
 
 Rules read_rules(const ValueReader& root) {

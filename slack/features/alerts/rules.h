@@ -29,7 +29,9 @@ struct Rule {
   bool is_private = false;
   std::string page{};           // A policy.
   std::string lead_schedule{};  // In place of `lead`: whoever is on call.
-  bool is_skipped = false;      // A stored rule that is not understood well enough takes no alert.
+  // For a stored rule with a part that this release does not understand.
+  enum class Understood { kFully, kItsConditions, kTooLittle };
+  Understood understood = Understood::kFully;
 };
 
 // Alerts open at most `incidents` incidents in any `period`.
@@ -42,10 +44,11 @@ struct Rules {
   std::vector<Rule> rules;
   StormLimit storm;
 
-  // Returns the index of the first rule that matches.
+  // Returns the index of the rule that takes the alert. That is the first that matches, unless it
+  // would silence the alert for a doubtful reason. See docs/reference/configuration.md.
   [[nodiscard]] std::optional<std::size_t> position_for(const Labels& labels) const;
-  // Returns the first rule that matches, or the default rule.
-  [[nodiscard]] const Rule& rule_for(const Labels& labels) const;
+  // Returns that rule, or the default one. It is private if another rule that applies says so.
+  [[nodiscard]] Rule rule_for(const Labels& labels) const;
 };
 
 // Accepts all rules that any release has stored. hooks.h checks new ones more strictly.

@@ -91,8 +91,9 @@ void read_reactions(const ValueReader& object, Reactions& reactions) {
 }
 
 void read_permission(const ValueReader& value, bool has_lead, Permission& permission) {
+  // A stored permission that is not understood allows nobody.
+  if (value.present() || value.has_skipped_part()) permission.allowed.clear();
   if (!value.present()) return;
-  permission.allowed.clear();
   const auto read = [&](const ValueReader& item) {
     const bool word = item.json() == "anyone" || (has_lead && item.json() == "lead");
     permission.allowed.insert(word ? item.json().get<std::string>()

@@ -148,6 +148,25 @@ class BodyReader {
   std::map<const nlohmann::json*, nlohmann::json> unwrapped_;  // By the string.
 };
 
+// A tag does not add to a label that the mapping sets. Returns the labels that identify an alert
+// without a key. Lists in objects are not among them, because senders resolve with other lists.
+Labels add_mapped_labels(const Mapping& mapping, BodyReader& reader, Labels& labels) {
+  for (const auto& [name, field] : mapping.labels) add_label(labels, name, reader.read(field));
+  const Labels mapped = labels;
+  Labels identifying = labels;
+  for (const std::string& path : mapping.label_paths) {
+    const nlohmann::json& given = reader.unwrap(reader.find(path));
+    Labels tags;
+    add_labels(tags, given);
+    for (const auto& [name, value] : tags) {
+      if (mapped.contains(name)) continue;
+      add_label(labels, name, value);
+      if (!child(given, name).is_array()) add_label(identifying, name, value);
+    }
+  }
+  return identifying;
+}
+
 }  // namespace
 
 Mapping read_mapping(const ValueReader& root) {
@@ -159,9 +178,10 @@ Mapping read_mapping(const ValueReader& root) {
                   read_mapped_field(root["status"]),      read_mapped_field(root["severity"]),
                   read_mapped_field(root["description"]), read_mapped_field(root["url"]),
                   read_mapped_field(root["time"])};
-  for (const auto& [word, status] : mapping.status.map) {
-    if (!action_of_status(status))
-      root["status"]["map"].fail(word, "expected firing, resolved or ignore");
+  for (const std::string& word : root["status"]["map"].keys()) {
+    const ValueReader status = root["status"]["map"][word];
+    if (!action_of_status(status.text(0, kTemplateCharsMax)))
+      status.fail("expected firing, resolved or ignore");
   }
   for (const std::string& text : mapping.status.templates) {
     if (mapping.status.map.empty() && text.find("${") == text.npos && !action_of_status(text))
@@ -200,10 +220,7 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
                    reader.read(mapping.description),
                    reader.read(mapping.url)};
   event.time = parse_alert_time(reader.read(mapping.time));
-  for (const auto& [name, field] : mapping.labels)
-    add_label(event.labels, name, reader.read(field));
-  for (const std::string& path : mapping.label_paths)
-    add_labels(event.labels, reader.unwrap(reader.find(path)));
+  const Labels identifying = add_mapped_labels(mapping, reader, event.labels);
   const bool needs_title = event.action == EventAction::kTrigger ||
                            (event.action == EventAction::kResolve && event.key.empty());
   if (needs_title && event.title.empty()) {
@@ -211,7 +228,7 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
                        escape_control(comma_list(mapping.title.templates)));
   }
   if (event.key.empty()) {
-    auto identity = joined_labels(event.labels);
+    auto identity = joined_labels(identifying);
     identity.erase("severity");
     event.key = to_string(crdt::request_id_of({event.title, json_text(identity)}));
   }

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/rng.h"
+#include "slack/domain/incident/settings/settings.h"
 #include "slack/domain/oncall/schedule.h"
 #include "tests/support/seed.h"
 
@@ -30,6 +31,22 @@ TEST(StoredValue, AnUnknownParticipantKeepsTheOthersTurns) {
               ElementsAre("U1", "", "U3"));
   EXPECT_THAT(skipped_parts(value.dump(), oncall::read_schedule),
               ElementsAre(StartsWith("$.layers[0].participants[1]: expected")));
+}
+
+TEST(StoredValue, ALayerOrAnOverrideThatLosesItsLimitsHidesNobody) {
+  nlohmann::json value = kStoredSchedule;
+  value["layers"][1]["restrictions"] = {{{"from", "sunrise"}, {"to", "12:00"}}};
+  value["overrides"][0]["replaces"] = "local:eve";
+  const auto schedule = parse_stored(value.dump(), oncall::read_schedule).value();
+  EXPECT_THAT(schedule.layers.at(0).participants, ElementsAre("U4"));
+  EXPECT_TRUE(schedule.overrides.empty());
+}
+
+TEST(StoredValue, AnUnknownPermissionAllowsNobody) {
+  const auto settings =
+      parse_stored(R"({"permissions": {"declare": ["team:db"]}})", incident::read_settings).value();
+  EXPECT_FALSE(settings.declare.permits("U1", ""));
+  EXPECT_TRUE(settings.resolve.permits("U1", ""));
 }
 
 TEST(StoredValue, ALongListIsCutAtItsLimit) {

@@ -109,6 +109,25 @@ TEST(EventBody, WithoutAKeyIsIdentifiedByAllValuesOfATagInAnyOrder) {
   EXPECT_NE(key("disk:a, disk:b"), key("disk:a, disk:c"));
 }
 
+TEST(EventBody, WithoutAKeyIsNotIdentifiedByAList) {
+  EXPECT_EQ(generic_event(R"({"title": "a", "labels": {"hosts": ["a", "b"]}})").value().key,
+            generic_event(R"({"title": "a", "labels": {"hosts": []}})").value().key);
+}
+
+TEST(EventMapping, ATagDoesNotAddToAMappedLabel) {
+  const auto event =
+      mapped_event(R"({"title": "a", "labels": {"host": "${name}"}, "labels_from": "${tags}"})",
+                   R"({"name": "prod-1", "tags": "host:staging-3"})");
+  EXPECT_EQ(event.value().labels, (Labels{{"host", "prod-1"}}));
+}
+
+TEST(EventMapping, AStoredOneLosesOnlyTheStatusThatIsNotUnderstood) {
+  const auto mapping = parse_stored(
+      R"({"title": "a", "status": {"from": "${s}", "map": {"UP": "resolved", "ACK": "seen"}}})",
+      read_mapping);
+  EXPECT_EQ(mapped_event(mapping.value(), R"({"s": "UP"})").value().action, EventAction::kResolve);
+}
+
 TEST(EventMapping, FollowsPathsAndTakesTheFirstCompleteTemplate) {
   const std::string body = R"({"a": {"b": [0, {"c": "deep"}]}, "x.y": {"z": true}, "blank": " ",
       "json": "{\"in\": [\"side\"]}", "Name": "upper", "name": "lower", "loop": "${name}",
