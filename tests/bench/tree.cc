@@ -117,4 +117,5 @@ int main(int argc, char** argv) {
   for (int i = 1; i < argc; ++i) sizes.push_back(std::stoul(argv[i]));
   if (sizes.empty()) sizes = {33, 100, 200};
   for (const std::size_t nodes : sizes) TreeBenchmark(nodes).run();
+  return 0;
 }

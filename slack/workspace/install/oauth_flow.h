@@ -7,6 +7,7 @@
 #include <string>
 
 #include "slack/runtime/feature/manifest.h"
+#include "slack/workspace/feature/slack_feature.h"
 #include "slack/workspace/feature/workspaces.h"
 
 namespace slack::install {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "slack/workspace/chat/notify/turn.h"
+#include "slack/workspace/outbound/blocks.h"
 
 namespace slack::chat {
 
