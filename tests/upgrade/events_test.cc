@@ -33,7 +33,7 @@ TEST_F(Upgrade, AReleasedPeerForwardsRoutingKeysSourcesAndTheStateOfEvents) {
   ASSERT_EQ(opened["action"], "opened");
   const std::string incident = "/api/v1/incidents/" + opened.value("incident", "");
   await_convergence(cluster, {0, 2});
-  EXPECT_TRUE(enqueue(2, "trigger").contains("error"));
+  EXPECT_EQ(enqueue(2, "trigger").contains("error"), !released_has_paging());
 
   ASSERT_TRUE(cluster.stop(0) && cluster.stop(2));
   cluster.start(2);

@@ -9,6 +9,7 @@ namespace tests {
 namespace {
 
 TEST_F(Upgrade, OneUpgradedPeerFollowsAFileForTheReleasedOnes) {
+  if (released_has_paging()) GTEST_SKIP() << "this release follows files itself";
   if (const std::string reason = Minio::install(); !reason.empty()) GTEST_SKIP() << reason;
   const Minio minio;
   await_convergence(cluster);

@@ -83,7 +83,7 @@ void add_routes(const Deployment& cluster, Names& names) {
   for (const char* path : {"/slack/commands", "/slack/events", "/slack/interactions"}) {
     add("public", {"POST", path}, cluster.public_client(0).call({"POST", path}));
   }
-  if (!released_pages()) return;
+  if (!released_has_paging()) return;
   for (const char* path : {"/paging/ack", "/paging/sign-in", "/paging/twilio/sms",
                            "/paging/twilio/call", "/paging/twilio/status"}) {
     add("public", {"POST", path}, cluster.public_client(0).call({"POST", path}));
@@ -133,7 +133,7 @@ TEST(ReleasedInterface, KeepsEveryCommandAndFlag) {
        {"muster demo --serve", "muster fake-slack --port", "muster models show"}) {
     EXPECT_TRUE(released.contains(name)) << "not found in the release: " << name;
   }
-  if (!released_pages()) return;
+  if (!released_has_paging()) return;
   for (const char* name :
        {"muster maintenance start --for", "muster alerts test --source", "muster sign-ins link"}) {
     EXPECT_TRUE(released.contains(name)) << "not found in the release: " << name;
@@ -143,7 +143,7 @@ TEST(ReleasedInterface, KeepsEveryCommandAndFlag) {
 TEST(ReleasedInterface, KeepsEveryRouteStatusKeyAndMetric) {
   Names samples{"reader GET /status 200", "public GET /readyz 200", "status.peers[].lag: number",
                 "metric muster_ready"};
-  if (released_pages()) {
+  if (released_has_paging()) {
     samples.insert({"viewer GET /api/v1/schedules 200", "public POST /paging/twilio/sms 404",
                     "metric muster_page_messages_sent_total"});
   }

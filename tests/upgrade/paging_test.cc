@@ -87,7 +87,11 @@ struct UpgradePaging : Upgrade {
 };
 
 TEST_F(UpgradePaging, SchedulesContactsARunningEscalationAndAPostmortemSurvive) {
-  if (!released_pages()) GTEST_SKIP() << "this release cannot page";
+  if (!released_has_paging()) GTEST_SKIP() << "this release cannot page";
+  slack->with([](auto& fake) {
+    fake.users().add({"UANN", "Ann"});
+    fake.users().add({"UBOB", "Bob"});
+  });
   await_convergence(cluster);
   ASSERT_TRUE(cluster.admin_client(0).ask("POST", "/apply", nlohmann::json::parse(kRunningFile)));
   api(0, "POST", "/schedules/primary/overrides",

@@ -20,8 +20,8 @@ inline bool released_has_only_tasks() {
   return checked_output({released_binary(), "--version"}).starts_with("muster 0.1.");
 }
 
-// Paging and postmortem records came with release 0.3.0.
-inline bool released_pages() {
+// Release 0.3.0 added paging, alert sources, postmortems, series of incidents and followed files.
+inline bool released_has_paging() {
   return !released_has_only_tasks() &&
          !checked_output({released_binary(), "--version"}).starts_with("muster 0.2.");
 }

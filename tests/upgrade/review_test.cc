@@ -79,7 +79,8 @@ TEST_F(UpgradeReview, SearchFindsTheTasksThatTheReleaseStored) {
   ASSERT_TRUE(cluster.command(0, "C1", "add renew the certificate"));
   ASSERT_TRUE(cluster.command(0, "C2", "add call the vendor"));
   await_convergence(cluster);
-  if (!released_has_only_tasks()) {  // Its index exists, and must be rebuilt.
+  if (!released_has_only_tasks() &&
+      !released_has_paging()) {  // Its index exists, and must be rebuilt.
     ASSERT_THAT(search("certificate"), testing::IsEmpty());
   }
   ASSERT_TRUE(cluster.stop(0));

@@ -58,7 +58,8 @@ TEST_F(Upgrade, ReadModelsCountTheEventsOfTheRelease) {
     ASSERT_THAT(cluster.reply(2, "C1", text), HasSubstr("#"));
   };
   await_convergence(cluster);
-  for (const char* text : {"add one <@U2>", "two", "add three", "done 1 2", "3 !red", "take 3"}) {
+  const char* second = released_has_paging() ? "add two" : "two";  // It would ask about one word.
+  for (const char* text : {"add one <@U2>", second, "add three", "done 1 2", "3 !red", "take 3"}) {
     run(text);
   }
   await_convergence(cluster);

@@ -12,6 +12,7 @@ using testing::HasSubstr;
 using testing::Not;
 
 TEST_F(Upgrade, ASecondIncidentWaitsForTheUpgradeAndSurvivesAReleasedPeer) {
+  if (released_has_paging()) GTEST_SKIP() << "this release knows several incidents in a channel";
   const auto run = [&](std::size_t peer, const std::string& text) {
     return cluster.reply(peer, "C1", text);
   };
