@@ -1,6 +1,6 @@
 // Bodies and credentials of alert senders, and rules, mappings, heartbeats and windows.
 #include "node/core/sender_token.h"
-#include "slack/features/alerts/rules.h"
+#include "slack/domain/alert/rules.h"
 #include "tests/fuzz/target.h"
 #include "tests/slack/features/alerts/event_laws.h"
 

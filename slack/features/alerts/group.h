@@ -17,11 +17,11 @@
 #include <string>
 #include <vector>
 
+#include "slack/domain/alert/rules.h"
+#include "slack/domain/alert/scope.h"
 #include "slack/domain/incident/model/seen_flags.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/features/alerts/payload.h"
-#include "slack/features/alerts/rules.h"
-#include "slack/features/alerts/scope.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::alerts {

@@ -6,6 +6,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/alert/rules.h"
 #include "slack/domain/incident/hooks.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/oncall/values.h"
@@ -13,7 +14,6 @@
 #include "slack/features/alerts/heartbeats/heartbeat.h"
 #include "slack/features/alerts/heartbeats/routes.h"
 #include "slack/features/alerts/heartbeats/sender.h"
-#include "slack/features/alerts/rules.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::alerts {

@@ -6,13 +6,13 @@
 #include <deque>
 
 #include "crdt/base/parse_integer.h"
+#include "slack/domain/alert/wording.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/alerts/demands.h"
 #include "slack/features/alerts/episodes.h"
 #include "slack/features/alerts/storm.h"
 #include "slack/features/alerts/unmatched.h"
-#include "slack/features/alerts/wording.h"
 
 namespace slack::alerts {
 namespace {

@@ -6,8 +6,8 @@
 #include <optional>
 #include <string>
 
+#include "slack/domain/alert/rules.h"
 #include "slack/features/alerts/recorder.h"
-#include "slack/features/alerts/rules.h"
 
 namespace slack::alerts {
 

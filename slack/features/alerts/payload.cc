@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "crdt/base/bytes.h"
 #include "crdt/base/parse_integer.h"
 #include "crdt/base/request_id.h"
 #include "slack/base/json/json_file.h"
@@ -105,20 +104,6 @@ std::optional<crdt::WallTime> parse_alert_time(const std::string& raw) {
   fraction = fraction.substr(0, fraction.find_first_not_of("0123456789"));
   const auto millis = crdt::parse_integer<int>(std::string(fraction).append("000").substr(0, 3));
   return std::max<crdt::WallTime>(*time + milliseconds(millis.value_or(0)), crdt::WallTime{});
-}
-
-std::string FiringId::text() const {
-  return crdt::to_hex(crdt::big_endian(fingerprint)) + '-' +
-         std::to_string(std::chrono::floor<milliseconds>(start.time_since_epoch()).count());
-}
-
-std::optional<FiringId> FiringId::from_text(std::string_view text) {
-  constexpr std::size_t kMillisDigitsMax = 15;  // Enough for the year 9999, and cannot overflow.
-  if (text.size() < 18 || text.size() > 17 + kMillisDigitsMax) return std::nullopt;
-  const auto fingerprint = crdt::parse_integer<std::uint64_t>(text.substr(0, 16), 16);
-  const auto millis = crdt::parse_integer<std::int64_t>(text.substr(17));
-  if (!fingerprint || !millis) return std::nullopt;
-  return FiringId{crdt::WallTime(milliseconds(*millis)), *fingerprint};
 }
 
 crdt::Result<Payload> parse_payload(std::string_view body) {

@@ -4,9 +4,9 @@
 
 #include <string>
 
+#include "slack/domain/alert/scope.h"
 #include "slack/domain/incident/settings/settings.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
-#include "slack/features/alerts/scope.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::alerts {

@@ -5,10 +5,10 @@
 
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/domain/alert/wording.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/features/alerts/pages.h"
-#include "slack/features/alerts/wording.h"
 
 namespace slack::alerts {
 

@@ -1,8 +1,8 @@
 // Reads the settings and the rules that apply to alerts.
 #pragma once
 
+#include "slack/domain/alert/rules.h"
 #include "slack/domain/incident/settings/store.h"
-#include "slack/features/alerts/rules.h"
 
 namespace slack::alerts {
 

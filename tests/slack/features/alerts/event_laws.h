@@ -9,12 +9,12 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/markup/markup.h"
 #include "slack/base/text/utf8.h"
+#include "slack/domain/alert/wording.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/features/alerts/events/built_in.h"
 #include "slack/features/alerts/events/mapping.h"
 #include "slack/features/alerts/events/pager_formats.h"
 #include "slack/features/alerts/heartbeats/heartbeat.h"
-#include "slack/features/alerts/wording.h"
 
 namespace tests {
 

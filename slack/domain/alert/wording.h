@@ -5,7 +5,7 @@
 #include <span>
 #include <string>
 
-#include "slack/features/alerts/payload.h"
+#include "slack/domain/alert/alert.h"
 
 namespace slack::alerts {
 

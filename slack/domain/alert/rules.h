@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "slack/base/json/read_value.h"
+#include "slack/domain/alert/alert.h"
+#include "slack/domain/alert/scope.h"
 #include "slack/domain/incident/settings/settings.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
-#include "slack/features/alerts/payload.h"
-#include "slack/features/alerts/scope.h"
 
 namespace slack::alerts {
 

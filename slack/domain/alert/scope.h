@@ -1,4 +1,4 @@
-// Makes the names of the incident library visible in this feature's namespace.
+// Makes the names of the incident library visible in the namespace of alerts.
 #pragma once
 
 namespace slack::incident {}

@@ -1,4 +1,4 @@
-#include "slack/features/alerts/rules.h"
+#include "slack/domain/alert/rules.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

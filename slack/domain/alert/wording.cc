@@ -1,4 +1,4 @@
-#include "slack/features/alerts/wording.h"
+#include "slack/domain/alert/wording.h"
 
 #include <algorithm>
 
@@ -6,9 +6,9 @@
 #include "slack/base/markup/markup.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/ascii.h"
+#include "slack/domain/alert/scope.h"
 #include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/incident/render/phrases.h"
-#include "slack/features/alerts/scope.h"
 
 namespace slack::alerts {
 namespace {

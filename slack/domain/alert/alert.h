@@ -1,0 +1,45 @@
+// One alert, as its sender reports it.
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crdt/base/instant.h"
+#include "slack/base/text/labels.h"
+
+namespace slack::alerts {
+
+// One period in which an alert fires. The fingerprint alone recurs in the next period.
+struct FiringId {
+  crdt::WallTime start;  // In whole milliseconds.
+  std::uint64_t fingerprint = 0;
+
+  // "<fingerprint in hexadecimal>-<start in Unix milliseconds>".
+  [[nodiscard]] std::string text() const;
+  [[nodiscard]] static std::optional<FiringId> from_text(std::string_view text);
+
+  auto operator<=>(const FiringId&) const = default;
+};
+
+struct AlertLink {
+  std::string label;
+  std::string url;
+};
+
+// All texts are untrusted plain text.
+struct Alert {
+  FiringId id;
+  std::optional<crdt::WallTime> end{};  // Set if the alert is resolved. Not before the start.
+  Labels labels{};
+  Labels annotations{};
+  std::string values{};  // Of Grafana's queries, such as "A=97.5, B=1".
+  std::vector<AlertLink> links{};
+  std::string title{};                    // If set, it replaces the label "alertname" in texts.
+  std::optional<crdt::WallTime> since{};  // If set, it replaces the id's start in texts.
+};
+
+}  // namespace slack::alerts
