@@ -616,6 +616,25 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/CalendarAddress'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /alerts:
+    get:
+      operationId: listAlerts
+      summary: List alerts with their attention, by id
+      description: >-
+        An alert is listed for those who may see its incident. A page can have fewer alerts than
+        `limit`, so follow `next` until it is null.
+      x-roles: [reader, responder, operator]
+      parameters:
+        - {name: state, in: query, schema: {enum: [firing, resolved, closed, all], default: firing}}
+        - {name: incident, in: query, schema: {type: string}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 20000, default: 20000}}
+        - {name: after, in: query, description: The `next` of a page., schema: {type: string}}
+      responses:
+        '200':
+          description: One page.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Alerts'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /alerts/alertmanager:
     post:
       operationId: deliverAlertmanager
@@ -661,6 +680,18 @@ paths:
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /alerts/{source}:
+    get:
+      operationId: getAlert
+      summary: Read one alert, with its labels, annotations and links
+      x-roles: [reader, responder, operator]
+      parameters:
+        - {name: source, in: path, required: true, description: The alert's id., schema: {type: string}}
+      responses:
+        '200':
+          description: The alert.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Alert'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
     post:
       operationId: deliverAlert
       summary: Deliver one alert as generic JSON, or in the format of a named source
@@ -1227,6 +1258,8 @@ components:
               description: The sections that have several versions.
               type: array
               items: {enum: [summary, impact, cause, lessons]}
+        firing_alerts: {type: integer, description: Zero with `at`.}
+        unattended_alerts: {type: integer}
         pages:
           description: The oldest first. Empty with `at`.
           type: array
@@ -1771,6 +1804,47 @@ components:
       required: [url]
       properties:
         url: {type: [string, 'null']}
+    Alerts:
+      type: object
+      required: [alerts, next]
+      properties:
+        alerts: {type: array, items: {$ref: '#/components/schemas/Alert'}}
+        next: {type: [string, 'null']}
+    Alert:
+      type: object
+      required: [id, title, state, attention, attention_by, attention_until, incident, severity,
+                 started_at, reported_at, resolved_at]
+      properties:
+        id: {type: string}
+        title: {type: string}
+        state:
+          description: '`resolved` by its sender, or `closed` by a person and not reported since.'
+          enum: [firing, resolved, closed]
+        attention:
+          description: Null unless it fires and is meant to page.
+          enum: [escalating, acknowledged, muted, unattended, null]
+        attention_by: {oneOf: [{$ref: '#/components/schemas/Person'}, {type: 'null'}]}
+        attention_until:
+          description: When it pages again, if it is not escalating.
+          type: [string, 'null']
+          format: date-time
+        incident: {type: string}
+        severity: {type: [string, 'null'], description: Its name.}
+        started_at: {type: string, format: date-time}
+        reported_at: {type: string, format: date-time}
+        resolved_at: {type: [string, 'null'], format: date-time}
+        source: {type: string, description: This and the following are not in lists.}
+        token: {type: [string, 'null']}
+        labels: {type: object, additionalProperties: {type: string}}
+        annotations: {type: object, additionalProperties: {type: string}}
+        links:
+          type: array
+          items:
+            type: object
+            required: [label, url]
+            properties:
+              label: {type: string}
+              url: {type: string, description: As it was sent. It may have any scheme.}
     AlertGroup:
       description: The webhook body of Alertmanager or Grafana.
       type: object
@@ -1827,7 +1901,8 @@ components:
               lead: {type: [string, 'null']}
               roles: {type: object, additionalProperties: {type: string}}
               playbook: {type: [string, 'null'], description: Those of the rule and the severity}
-              page: {type: [string, 'null'], description: The policies of the rule and the severity}
+              page: {type: [string, 'null'], description: The policies that would reach someone now}
+              problems: {type: array, items: {type: string}, description: Why it would wake nobody}
               private: {type: boolean}
               workspace: {type: string}
     Section:

@@ -26,6 +26,8 @@ std::string_view refusal_cause(int status) {
     case 413:
     case 431:
       return "too_large";
+    case 429:
+      return "too_many";
     default:
       return status < 500 ? "invalid_body" : "unavailable";
   }

@@ -50,7 +50,7 @@ std::vector<StoredPage> read_stored_pages(const Plan& plan, crdt::Repository& re
     for (slack::incident::Page& page : slack::incident::read_pages(document)) {
       StoredPage stored{id.name(), std::string(one.title.value()), one.merged_into.has_value()};
       const auto planned = zones.find(stored.source);
-      for (const auto& [alert, labels] : page.firing_alerts) {
+      for (const auto& [alert, labels] : page.listed_alerts) {
         stored.firing[alert] = planned != zones.end()
                                    ? planned->second
                                    : std::string(slack::label_value(labels, "zone"));

@@ -87,6 +87,9 @@ void print_alert_plan(const nlohmann::json& alert, bool shows_labels) {
   for (const auto& role : roles.items()) {
     line("role " + slack::escape_control(role.key()), fields::text_at(roles, role.key()));
   }
+  for (const nlohmann::json& problem : slack::child(alert, "problems")) {
+    if (problem.is_string()) line("warning", slack::escape_control(problem.get<std::string>()));
+  }
 }
 
 std::string predicted_result(const nlohmann::json& plan) {

@@ -126,6 +126,8 @@ export type IncidentPage = {
 
 export type Incident = Summary & {
   pages?: IncidentPage[]; // An older peer has none.
+  firing_alerts?: number;
+  unattended_alerts?: number;
   version: string;
   declared_at?: string | null;
   detected_at?: string | null;

@@ -6,50 +6,42 @@
 #include "slack/base/json/json_reader.h"
 
 namespace node::cli {
-namespace {
-
-DemoControls::Report control_report(std::string text) { return text; }
-
-}  // namespace
-
 DemoControls::Report DemoControls::perform(const CutLine& line) {
   cluster_.cut(line.pair);
-  return control_report("nothing passes between " + name_of(line.pair.first) + " and " +
-                        name_of(line.pair.second));
+  return "nothing passes between " + name_of(line.pair.first) + " and " + name_of(line.pair.second);
 }
 
 DemoControls::Report DemoControls::perform(const HealLine& line) {
   if (line.pair) {
     cluster_.heal(*line.pair);
-    return control_report(name_of(line.pair->first) + " and " + name_of(line.pair->second) +
-                          " can link again");
+    return name_of(line.pair->first) + " and " + name_of(line.pair->second) + " can link again";
   }
   for (int a = 1; a <= cluster_.size(); ++a) {
     for (int b = a + 1; b <= cluster_.size(); ++b) cluster_.heal({a, b});
   }
-  return control_report("all peers can link again");
+  return std::string("all peers can link again");
 }
 
 DemoControls::Report DemoControls::perform(const PeerLine& line) {
   if (line.action == PeerAction::kStart) {
     if (auto started = cluster_.start(line.peer); !started) return started.error();
     personas_.route_events();
-    return control_report(name_of(line.peer) + " is up");
+    return name_of(line.peer) + " is up";
   }
   if (!cluster_.running(line.peer)) return crdt::Error(name_of(line.peer) + " is down already");
   if (line.action == PeerAction::kKill) {
     cluster_.kill(line.peer);
-    return control_report(name_of(line.peer) + " is dead");
+    return name_of(line.peer) + " is dead";
   }
   if (!cluster_.stop(line.peer)) {
     return crdt::Error(name_of(line.peer) + " did not stop when asked and was killed");
   }
-  return control_report(name_of(line.peer) + " has stopped");
+  return name_of(line.peer) + " has stopped";
 }
 
 DemoControls::Report DemoControls::perform(const OutageLine& line) {
   if (auto changed = slack_.set_down(line.down); !changed) return changed.error();
-  return control_report(line.down ? "Slack is down" : "Slack is up");
+  return std::string(line.down ? "Slack is down" : "Slack is up");
 }
 
 DemoControls::Report DemoControls::perform(const AlertLine& line) {
@@ -60,9 +52,9 @@ DemoControls::Report DemoControls::perform(const AlertLine& line) {
   if (!answer) return answer.error();
   if (!line.firing) alerts_.forget(line.name);
   const std::string incident = slack::string_at(*answer, "incident");
-  return control_report(line.name + (line.firing ? " is firing; " : " is resolved; ") +
-                        name_of(line.peer) + " answered: " + slack::string_at(*answer, "action") +
-                        (incident.empty() ? "" : ", incident " + incident));
+  return line.name + (line.firing ? " is firing; " : " is resolved; ") + name_of(line.peer) +
+         " answered: " + slack::string_at(*answer, "action") +
+         (incident.empty() ? "" : ", incident " + incident);
 }
 
 }  // namespace node::cli

@@ -126,11 +126,15 @@ bool matches_another_value(const Rule& first, const Rule& later, const Labels& l
   });
 }
 
-// Whether `later` takes an alert that both rules match.
+// The part that is not understood may be a condition, or say whom to page.
+bool can_be_overruled(const Rule& rule) {
+  return rule.ignore || (rule.understood != Rule::Understood::kFully && rule.page.empty());
+}
+
+// Whether `later` takes an alert that both rules match. REQUIRES can_be_overruled(first).
 bool overrules(const Rule& later, const Rule& first, const Labels& labels) {
   if (first.ignore) return !later.ignore && matches_another_value(first, later, labels);
-  // The part that is not understood may be a condition, or say whom to page.
-  return first.understood != Rule::Understood::kFully && first.page.empty() && !later.page.empty();
+  return !later.page.empty();
 }
 
 // Of several severities, rules see only the highest.
@@ -153,7 +157,7 @@ std::optional<std::size_t> Rules::position_for(const Labels& labels) const {
     if (highest.size() < labels.size()) return position_for(highest);
   }
   std::optional<std::size_t> chosen;
-  for (std::size_t i = 0; i < rules.size(); ++i) {
+  for (std::size_t i = 0; i < rules.size() && (!chosen || can_be_overruled(rules[*chosen])); ++i) {
     const Rule& rule = rules[i];
     if (rule.understood == Rule::Understood::kTooLittle) continue;
     if (chosen && !overrules(rule, rules[*chosen], labels)) continue;
@@ -176,6 +180,19 @@ Rule Rules::rule_for(const Labels& labels) const {
     chosen.roles.insert(other.roles.begin(), other.roles.end());
   }
   return chosen;
+}
+
+bool may_overlap(const Rule& a, const Rule& b) {
+  const auto may_agree = [](const std::string& one, const std::string& other) {
+    const bool both_open = one.find('*') != one.npos && other.find('*') != other.npos;
+    return both_open || matches_pattern(one, other) || matches_pattern(other, one);
+  };
+  return std::ranges::all_of(a.match, [&](const auto& condition) {
+    const auto theirs = b.match.find(condition.first);
+    return theirs == b.match.end() ||
+           std::ranges::find_first_of(condition.second, theirs->second, may_agree) !=
+               condition.second.end();
+  });
 }
 
 Rules read_rules(const ValueReader& root) {

@@ -51,7 +51,10 @@ struct Rules {
   [[nodiscard]] Rule rule_for(const Labels& labels) const;
 };
 
-// Accepts all rules that any release has stored. hooks.h checks new ones more strictly.
+// Whether some alert may match both rules.
+[[nodiscard]] bool may_overlap(const Rule& a, const Rule& b);
+
+// Accepts all rules that any release has stored. The feature checks new ones more strictly.
 [[nodiscard]] Rules read_rules(const ValueReader& root);
 
 // Returns the rule's severity, or else the highest in the alert's "severity" label, or nullptr.

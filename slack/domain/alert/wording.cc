@@ -65,7 +65,7 @@ std::string link_markup(const AlertLink& link) {
     url += safe ? std::string(1, c) : '%' + crdt::to_hex(std::string(1, c));
   }
   url = escape(url);
-  return url.size() > kAlertUrlBytesMax ? "" : '<' + url + '|' + std::string(link.label) + '>';
+  return url.size() > kAlertUrlBytesMax ? "" : '<' + url + '|' + link.label + '>';
 }
 
 }  // namespace

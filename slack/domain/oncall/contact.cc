@@ -14,19 +14,22 @@ namespace {
 constexpr std::size_t kContactsMax = 10;
 
 Contact read_contact(const ValueReader& item) {
-  const std::vector<const Provider*> known = contact_providers();
-  std::vector<std::string> keys{"after"};
-  for (const Provider* provider : known) keys.emplace_back(provider->name);
-  std::ranges::sort(keys);
-  item.refuse_other_keys(keys);
+  static const std::vector<const Provider*> kKnown = contact_providers();
+  static const std::vector<std::string> kKeys = [] {
+    std::vector<std::string> keys{"after"};
+    for (const Provider* provider : kKnown) keys.emplace_back(provider->name);
+    std::ranges::sort(keys);
+    return keys;
+  }();
+  item.refuse_other_keys(kKeys);
   Contact contact;
   std::size_t given = 0;
-  for (const Provider* provider : known) {
+  for (const Provider* provider : kKnown) {
     if (!item[provider->name].present()) continue;
     contact = {provider, provider->read_address(item[provider->name])};
     ++given;
   }
-  if (given != 1) item.fail("expected exactly one of " + comma_list(known, &Provider::name));
+  if (given != 1) item.fail("expected exactly one of " + comma_list(kKnown, &Provider::name));
   if (item["after"].present()) contact.after = read_delay(item["after"], std::chrono::seconds(0));
   return contact;
 }

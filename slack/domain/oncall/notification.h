@@ -20,6 +20,11 @@ struct Notification {
     std::string page;
   };
 
+  struct Alert {
+    std::string id;
+    std::string title;
+  };
+
   std::string id;  // The same for every attempt, on every peer.
   std::string user;
   Contact contact;
@@ -34,6 +39,9 @@ struct Notification {
   bool signs_in = false;   // The token also signs the user in.
   // Replaces a token that signs in, in addresses that the provider calls and proxies may log.
   std::string report_token{};
+
+  std::vector<Alert> alerts{};  // The first of the firing alerts that an answer covers.
+  std::size_t alert_count = 0;
 
   // For a provider that shows markup: the title, and then the lines of the text.
   std::vector<std::string> markup{};

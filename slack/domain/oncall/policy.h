@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "slack/base/json/read_value.h"
@@ -16,15 +17,23 @@ struct PolicyStep {
   std::vector<std::string> people{};  // Each a PersonId of a person or a PagerDuty service.
   std::vector<std::string> schedules{};
   std::chrono::seconds wait = std::chrono::minutes(5);
+
+  static auto fields(auto& self) { return std::tie(self.people, self.schedules, self.wait); }
 };
 
 struct Policy {
   std::vector<PolicyStep> steps;
   std::size_t repeat = 0;  // How many more times the steps run.
-  // If set, an incident that is still open this long after the acknowledgement pages again.
+  // If set, an acknowledgement holds only for this long.
   std::optional<std::chrono::seconds> ack_timeout{};
 
+  static auto fields(auto& self) { return std::tie(self.steps, self.repeat, self.ack_timeout); }
+
+  // These two count the steps of all repetitions. REQUIRES number < total_steps().
   [[nodiscard]] std::size_t total_steps() const { return steps.size() * (repeat + 1); }
+  [[nodiscard]] const PolicyStep& step(std::size_t number) const {
+    return steps.at(number % steps.size());
+  }
 };
 
 [[nodiscard]] Policy read_policy(const ValueReader& root);

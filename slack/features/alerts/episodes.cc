@@ -7,11 +7,6 @@
 namespace slack::alerts {
 namespace {
 
-// Two replicas of Prometheus report starts that differ by up to their evaluation interval.
-constexpr std::chrono::minutes kStartsDifferMax{2};
-// Alertmanager retries a delivery until the next one is due, by default for five minutes.
-constexpr std::chrono::minutes kLateDeliveryMax{5};
-
 bool was_aware_of(const Episode& episode, const Episode& other) {
   return std::ranges::any_of(other.slots, [&](const std::string& slot) {
     return episode.record.known.find(slot) != std::string::npos;
@@ -61,14 +56,14 @@ bool covers(const Episode& episode, const FiringId& id) {
   return (is_listed && listed->second.end) || was_seen(episode, id) || is_restated(episode, id);
 }
 
-FiringId current_firing(const Group& group, FiringId id, crdt::WallTime now) {
+FiringId current_firing(const Group& group, FiringId id) {
   for (;;) {
     std::optional<crdt::WallTime> end;
     for (const Episode& episode : group.episodes) {
       const auto listed = episode.firings.find(id);
       if (listed != episode.firings.end()) end = std::max(end, listed->second.end);
     }
-    if (!end || now < *end + kLateDeliveryMax) return id;
+    if (!end) return id;
     id.start = std::chrono::floor<std::chrono::milliseconds>(std::max(*end, id.start)) +
                std::chrono::milliseconds(1);
   }

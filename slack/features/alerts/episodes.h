@@ -17,10 +17,10 @@ inline constexpr std::string_view kOpeningFlag = "opening";
 // Whether the episode accounts for the firing, so that no new incident is needed.
 [[nodiscard]] bool covers(const Episode& episode, const FiringId& id);
 
-// Returns the firing that a delivery of `id` at `now` reports. That is `id` itself, unless it ended
-// too long ago for the delivery to be a late one. Alertmanager resolves an alert while Prometheus
-// cannot reach it, and then reports it again with the same start.
-[[nodiscard]] FiringId current_firing(const Group& group, FiringId id, crdt::WallTime now);
+// Returns the firing that a delivery of `id` reports. That is `id` itself, unless it has ended.
+// Alertmanager resolves an alert while Prometheus cannot reach it, and then reports it again with
+// the same start.
+[[nodiscard]] FiringId current_firing(const Group& group, FiringId id);
 
 // Whether two episodes are one that peers opened separately, without knowing of each other.
 [[nodiscard]] bool are_duplicates(const Episode& a, const Episode& b);

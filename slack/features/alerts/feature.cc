@@ -1,23 +1,29 @@
 #include "slack/features/alerts/feature.h"
 
+#include <algorithm>
+
 #include "crdt/base/deadline.h"
+#include "slack/domain/alert/index.h"
 #include "slack/domain/incident/links/links.h"
-#include "slack/features/alerts/events/receive.h"
 #include "slack/features/alerts/front/deliveries.h"
 #include "slack/features/alerts/heartbeats/monitor.h"
 #include "slack/features/alerts/heartbeats/routes.h"
 #include "slack/features/alerts/heartbeats/sender.h"
 #include "slack/features/alerts/hooks.h"
+#include "slack/features/alerts/inherited.h"
 #include "slack/features/alerts/reconcile.h"
-#include "slack/features/alerts/unmatched.h"
+#include "slack/features/alerts/repair.h"
 #include "slack/runtime/work/queue.h"
 
 namespace slack::alerts {
 namespace {
 
-constexpr std::uint16_t kHeartbeatsVersion = 3;   // Older peers must not own a heartbeat.
+constexpr std::uint16_t kRecordsVersion = 4;      // Older peers keep no records of alerts.
 constexpr std::size_t kRepairsWaitingMax = 2000;  // Beyond this, the log waits.
 constexpr int kRepairAttemptsMax = 8;             // They span about three minutes.
+// For an alert that is about to page. Paging waits two seconds for its incident.
+constexpr std::chrono::milliseconds kRelistTurn{400};
+constexpr std::size_t kRelistTurnsMax = 4;
 
 std::vector<Route> alert_routes() {
   std::vector<Route> routes = delivery_routes();
@@ -34,10 +40,10 @@ class AlertFeature final : public Feature {
   [[nodiscard]] Manifest manifest() const override {
     return {
         .name = "alerts",
-        .version = kHeartbeatsVersion,
+        .version = kRecordsVersion,
         .routes = alert_routes(),
-        .key_prefixes = {kGroupKeyPrefix, kUnmatchedKey, kChannelKeyPrefix, kKeyStatePrefix,
-                         kBeatKeyPrefix, kHeartbeatConfigPrefix},
+        .key_prefixes = {kGroupKeyPrefix, kChannelKeyPrefix, kEventRecordPrefix,
+                         kGroupedRecordPrefix, kBeatKeyPrefix, kHeartbeatConfigPrefix},
         .initial_rows = 10'000,  // As for boards.
         .counters =
             {{"alert_deliveries", "Deliveries of alerts that were accepted."},
@@ -58,6 +64,7 @@ class AlertFeature final : public Feature {
     context_ = &context;
     monitor_.emplace(setup_.emplace(context));
     sender_.emplace(context);
+    index_.emplace(context);
     repairs_.emplace(context, work::QueuePolicy{.size_max = kRepairsWaitingMax});
   }
 
@@ -75,7 +82,7 @@ class AlertFeature final : public Feature {
     }
     if (repairs_->full()) return false;
     if (!key.starts_with(kChannelKeyPrefix)) {
-      schedule(std::string(key), row);
+      if (!is_record_key(key) || index_record(std::string(key))) schedule(std::string(key), row);
       return true;
     }
     const auto id = ChannelId::from_key(key);
@@ -85,6 +92,7 @@ class AlertFeature final : public Feature {
     if (group == nullptr || !group->value.starts_with(kGroupKeyPrefix)) return true;
     schedule(group->value, row);
     schedule(std::string(key), row);
+    inherit_pages(context, *id);  // At once, or the pager would find them without alerts.
     return true;
   }
 
@@ -94,6 +102,8 @@ class AlertFeature final : public Feature {
 
   std::optional<crdt::Instant> tick(FeatureContext&) override {
     auto deadline = repairs_->run([this](const std::string& key) { repair(key); });
+    for (const std::string& key : index_->next_unindexed()) index_stored(key);
+    if (!index_->is_complete()) keep_earliest(deadline, context_->now().steady + work::kSlicePause);
     keep_earliest(deadline, monitor_->tick());
     keep_earliest(deadline, sender_->tick());
     return deadline;
@@ -105,34 +115,77 @@ class AlertFeature final : public Feature {
   }
 
  private:
+  // Returns whether the record may need a repair.
+  bool index_record(const std::string& key) {
+    const auto record = load_record(*context_, key);
+    if (!record) return true;
+    if (record->details) index_->add({record->current().incident, key});
+    return may_need_repair(*record, incidents_of(*context_));
+  }
+
+  void index_stored(const std::string& key) {
+    if (is_record_key(key)) index_record(key);
+    if (!key.starts_with(kGroupKeyPrefix)) return;
+    const auto group = load_group(*context_, key);
+    for (const Episode& episode : group ? group->episodes : std::vector<Episode>()) {
+      if (!episode.closed_at) inherit_pages(*context_, episode.incident);
+    }
+  }
+
   void schedule(const std::string& key, std::uint64_t row) {
-    if (repairs_->items().contains(key)) return;
-    repairs_->set_row(key, row);
-    const bool waits = key != kUnmatchedKey && !context_->owns(key);
-    repairs_->wait_until(key,
-                         context_->now().steady + (waits ? work::kOwnerWait : work::kSlicePause));
+    if (!repairs_->items().contains(key)) repairs_->set_row(key, row);
+    repairs_->wait_until(
+        key, context_->now().steady + (context_->owns(key) ? work::kSlicePause : work::kOwnerWait));
   }
 
   void repair(const std::string& key) {
-    if (key == kUnmatchedKey) {
-      const std::uint64_t row = repairs_->items().at(key).row.value();
-      for (const std::string& group : groups_with_unmatched(*context_)) schedule(group, row);
-    } else if (key.starts_with(kGroupKeyPrefix) || key.starts_with(kKeyStatePrefix)) {
-      const auto reconcile = key.starts_with(kGroupKeyPrefix) ? reconcile_group : reconcile_key;
-      if (reconcile(*context_, setup_->settings(), key)) return;
-      work::Attempts& attempts = repairs_->at(key);
-      if (attempts.fail(context_->now().steady) < kRepairAttemptsMax) {
-        repairs_->wait_until(key, attempts.retry_at);
-      }
+    bool done = true;
+    if (key.starts_with(kGroupKeyPrefix)) {
+      done = reconcile_group(*context_, setup_->settings(), key);
+    } else if (is_record_key(key)) {
+      done = repair_records(key, {{"", key}});
     } else if (const auto id = ChannelId::from_key(key)) {
       follow_merges(*context_, *id);
+      done = repair_incident(*id);
     }
+    work::Attempts& attempts = repairs_->at(key);
+    if (!done && attempts.fail(context_->now().steady) < kRepairAttemptsMax)
+      repairs_->wait_until(key, attempts.retry_at);
+  }
+
+  bool repair_incident(const ChannelId& id) {
+    const bool is_closed = incidents_of(*context_)(id.name()).closure.has_value();
+    const bool is_mixed = context_->has_older_peer(kRecordsVersion);
+    if (!is_closed && !is_mixed) return true;
+    const std::vector<AlertIndex::Row> rows = index_->rows_of(id);
+    for (std::size_t i = 0; is_mixed && i < rows.size(); ++i)
+      copy_noted_resolution(*context_, rows[i].key);
+    return !is_closed || repair_records(id.incident_key(), rows);
+  }
+
+  // `item` is the key in the queue.
+  bool repair_records(const std::string& item, const std::vector<AlertIndex::Row>& rows) {
+    const auto config = setup_->config();
+    if (!config) return false;
+    const IncidentLookup incidents = incidents_of(*context_);
+    const auto turn = kRelistTurn * std::min(context_->owner_rank(item).index, kRelistTurnsMax);
+    bool done = true;
+    for (const AlertIndex::Row& row : rows) {
+      const auto again = repair_alert(*context_, *config, row.key, incidents);
+      done &= again.has_value();
+      if (!again || !*again) continue;
+      const auto left = std::min<crdt::WallClock::duration>(**again - context_->cluster_time(),
+                                                            config->safeguards.mute_after_resolve);
+      repairs_->wait_until(item, context_->now().steady + left + turn);
+    }
+    return done;
   }
 
   FeatureContext* context_ = nullptr;
   std::optional<IntakeSetup> setup_;
   std::optional<HeartbeatMonitor> monitor_;
   std::optional<HeartbeatSender> sender_;
+  std::optional<AlertIndex> index_;
   std::optional<work::Queue<std::string, work::Attempts>> repairs_;  // Document keys.
 };
 

@@ -28,6 +28,7 @@ namespace slack::alerts {
 
 inline constexpr std::string_view kGroupKeyPrefix = "alert/g/";
 inline constexpr std::string_view kGroupPath = "c/alerts";
+inline constexpr std::string_view kAllEndedNote = "all";  // The unlisted alerts have ended.
 
 struct EpisodeRecord {
   std::string workspace;
@@ -44,7 +45,7 @@ struct EpisodeRecord {
 struct Demand {
   std::string severity{};            // A name, or "" for none.
   Rule rule{};                       // Without `match` and `page`.
-  std::set<std::string> policies{};  // To page.
+  std::set<std::string> policies{};  // Tells a peer of release 0.3.0 that they have been paged.
 
   [[nodiscard]] crdt::Bytes encode() const;
   [[nodiscard]] static Demand decode(crdt::BytesView bytes);

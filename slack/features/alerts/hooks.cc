@@ -1,11 +1,13 @@
 #include "slack/features/alerts/hooks.h"
 
 #include <algorithm>
+#include <array>
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/alert/coverage.h"
 #include "slack/domain/alert/rules.h"
 #include "slack/domain/incident/hooks.h"
 #include "slack/domain/oncall/review.h"
@@ -25,20 +27,6 @@ struct RuleProblem {
 };
 
 std::string rule_path(std::size_t index) { return "$.rules[" + std::to_string(index) + ']'; }
-
-// Whether some alert may match both rules.
-bool may_overlap(const Rule& a, const Rule& b) {
-  const auto may_agree = [](const std::string& one, const std::string& other) {
-    const bool both_open = one.find('*') != one.npos && other.find('*') != other.npos;
-    return both_open || matches_pattern(one, other) || matches_pattern(other, one);
-  };
-  return std::ranges::all_of(a.match, [&](const auto& condition) {
-    const auto theirs = b.match.find(condition.first);
-    return theirs == b.match.end() ||
-           std::ranges::find_first_of(condition.second, theirs->second, may_agree) !=
-               condition.second.end();
-  });
-}
 
 // Whether `earlier` takes every alert that `later` matches. It can miss such a pair.
 bool shadows(const Rule& earlier, const Rule& later) {
@@ -139,6 +127,18 @@ void review_rules(const ApplyPreview& preview, std::vector<std::string>& warning
   }
 }
 
+// Any of several sections can break a route.
+void review_coverage(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  const bool concerned = std::ranges::any_of(
+      std::array{"alerts", "people", "playbooks", "policies", "safeguards", "schedules",
+                 "settings"},
+      [&](const char* section) { return member(preview.file, section) != nullptr; });
+  if (preview.peer == nullptr || !concerned) return;
+  oncall::OnCallSetup setup(preview);
+  for (const Finding& finding : review_routes(alert_config_of(preview), setup))
+    warnings.push_back(finding.message);
+}
+
 crdt::Result<void> admit_rules(const ApplyPreview& preview) {
   const auto rules = parse_stored(preview.value(kRulesKey), read_rules);
   if (!rules || !oncall::has_peer_without_paging(preview)) return {};
@@ -220,6 +220,11 @@ Hooks alert_hooks() {
                            .section = "alerts",
                            .review = review_rules,
                            .admit = admit_rules},
+                          {.key = kSafeguardsKey,
+                           .validate = validate_single<read_safeguards>,
+                           .read = read_safeguards,
+                           .section = "safeguards",
+                           .review = review_coverage},
                           {.key = kSourceKeys,
                            .validate = validate_source,
                            .read = read_mapping,

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <bit>
-#include <deque>
 
 #include "crdt/base/parse_integer.h"
 #include "slack/domain/alert/wording.h"
@@ -12,7 +11,6 @@
 #include "slack/features/alerts/demands.h"
 #include "slack/features/alerts/episodes.h"
 #include "slack/features/alerts/storm.h"
-#include "slack/features/alerts/unmatched.h"
 
 namespace slack::alerts {
 namespace {
@@ -68,7 +66,7 @@ crdt::Result<Group> find_group(const Intake& intake, const Payload& payload, con
 }
 
 Demand demand_of(const Intake& intake, const Alert& alert) {
-  const Rule& rule = intake.rules.rule_for(alert.labels);
+  const Rule& rule = intake.config.rules.rule_for(alert.labels);
   const Severity* severity = severity_for(intake.recording.settings, rule, alert.labels);
   return {severity == nullptr ? "" : severity->name,
           {.playbook = rule.playbook,
@@ -76,7 +74,7 @@ Demand demand_of(const Intake& intake, const Alert& alert) {
            .roles = rule.roles,
            .workspace = rule.workspace,
            .is_private = rule.is_private},
-          policies_for(rule, severity)};
+          intake.config.policies_for(rule, severity)};
 }
 
 class BatchIntake {
@@ -86,6 +84,8 @@ class BatchIntake {
         payload_(payload),
         batch_(batch),
         recorder_(intake.recording, std::move(group)) {}
+
+  [[nodiscard]] const std::map<const Alert*, Placement>& placements() const { return placements_; }
 
   // Returns nothing if the store failed.
   std::optional<Receipt> run() {
@@ -131,17 +131,14 @@ class BatchIntake {
     return fresh;
   }
 
-  // The most severe come first. An alert that people have closed no longer demands a severity
-  // or a page.
+  // The most severe come first. An alert that people have closed no longer demands a severity.
   std::vector<std::pair<const Alert*, Demand>> rank(const Alerts& alerts) {
     std::vector<std::pair<const Alert*, Demand>> ranked;
     ranked.reserve(alerts.size());
     for (const Alert* alert : alerts) {
       Demand& demand = ranked.emplace_back(alert, demand_of(intake_, *alert)).second;
       for (const Episode& episode : recorder_.group().episodes) {
-        if (!episode.closed_at || !was_seen(episode, alert->id)) continue;
-        demand.severity.clear();
-        demand.policies.clear();
+        if (episode.closed_at && was_seen(episode, alert->id)) demand.severity.clear();
       }
     }
     std::ranges::stable_sort(ranked, {}, [&](const auto& one) {
@@ -159,7 +156,7 @@ class BatchIntake {
     for (auto& [alert, demand] : rank(alerts)) {
       const bool shown = !episode.firings.contains(alert->id) && texts++ < kListedAlertsMax;
       std::string text = shown ? alert_text(*alert, intake_.token) : "";
-      reports.push_back({alert->id, std::move(text), std::move(demand), alert->labels});
+      reports.push_back({alert->id, std::move(text), std::move(demand)});
     }
     return reports;
   }
@@ -176,10 +173,25 @@ class BatchIntake {
     const bool noted = std::ranges::any_of(episode.notes, [&](const std::string& note) {
       return crdt::parse_integer<int>(note).value_or(0) >= level;
     });
-    if (unlisted == 0 || noted) return;
-    recorder_.note_once(episode, std::to_string(level), EventType::kAlertsCapped,
-                        count_of(unlisted, "more firing alert") + ", too many to list here");
-    recorder_.add_seen_flags(episode, left_out);
+    if (unlisted > 0 && !noted) {
+      recorder_.note_once(episode, std::to_string(level), EventType::kAlertsCapped,
+                          count_of(unlisted, "more firing alert") + ", too many to list here");
+      recorder_.add_seen_flags(episode, left_out);
+    }
+    for (const Alert* alert : alerts) place(*alert, episode, alert->id);
+  }
+
+  Placement& place(const Alert& alert, const Episode& episode, const FiringId& shown_as) {
+    return placements_[&alert] = {episode.incident, alert.id, shown_as,
+                                  episode.closed_at.has_value(),
+                                  episode.seen_flags.contains(shown_as.text())};
+  }
+
+  void place_in_summary(const Alert& alert, const Episode& episode, const FiringId& entry,
+                        const Group& summary) {
+    Placement& placement = place(alert, episode, entry);
+    placement.summary = summary.key;
+    placement.is_hidden = batch_.is_private && !has_private_summary();
   }
 
   // A private alert that is never repeated would lose its text in the public summary. Its rule's
@@ -203,19 +215,22 @@ class BatchIntake {
     std::optional<ChannelId> closed_summary;
     Alerts unseen = fresh;
     std::erase_if(unseen, [&](const Alert* alert) {
-      const auto shown_in = summary_that_showed(summary->group(), recorder_.group().key, alert->id);
-      if (shown_in) closed_summary = shown_in;
-      return shown_in.has_value();
+      const std::string& group = recorder_.group().key;
+      const Episode* shown_in = summary_that_showed(summary->group(), group, alert->id);
+      if (shown_in == nullptr) return false;
+      closed_summary = shown_in->incident;
+      place_in_summary(*alert, *shown_in, summary_entry(group, alert->id.start), summary->group());
+      return true;
     });
     if (unseen.empty() && !batch_.is_private) {
-      summary_ = {IntakeAction::kRepeated, closed_summary, summary->group().key};
+      summary_ = {IntakeAction::kRepeated, closed_summary};
       return;
     }
     // A summary does not say what a private group is about, so closing it does not close that.
     const Alerts& wanting = batch_.is_private ? fresh : unseen;
     const Demand demand = highest_demand(wanting);
     const bool capped =
-        !unseen.empty() && is_storm(intake_.recording, intake_.rules.storm, demand.severity);
+        !unseen.empty() && is_storm(intake_.recording, intake_.config.rules.storm, demand.severity);
     capped ? cap(*summary, unseen) : open(wanting, demand);
   }
 
@@ -225,8 +240,8 @@ class BatchIntake {
     list(episode, alerts);
     list(episode, batch_.firing);  // Including those that have been firing since an earlier one.
     if (!recorder_.opened() || intake_.recording.dry_run) return;
-    failed_ |= !count_opening(intake_.recording.context, intake_.rules.storm, episode.incident,
-                              demand.severity);
+    failed_ |= !count_opening(intake_.recording.context, intake_.config.rules.storm,
+                              episode.incident, demand.severity);
   }
 
   void cap(Recorder& summary, const Alerts& alerts) {
@@ -236,16 +251,16 @@ class BatchIntake {
         {highest_demand(alerts).severity}};
     if (has_private_summary()) entry.demand.rule = highest_demand(alerts).rule;
     entry.demand.rule.workspace = batch_.workspace;
-    entry.labels = alerts.front()->labels;
-    for (const Alert* alert : alerts) entry.labels = common_labels(entry.labels, alert->labels);
     for (auto& [alert, demand] : rank(alerts)) entry.demand.policies.merge(demand.policies);
-    const Episode* open = summary.group().open_episode();
+    const StormLimit& limit = intake_.config.rules.storm;
+    const crdt::WallTime now = intake_.recording.context.slack_time();
+    const Episode* open = current_summary(summary.group(), entry.id, limit, now);
     const bool was_listed = open != nullptr && open->firings.contains(entry.id);
-    const ChannelId incident = add_to_summary(summary, intake_.rules.storm, entry, ids_of(alerts));
+    const Episode& episode = add_to_summary(summary, limit, entry, ids_of(alerts), now);
+    for (const Alert* alert : alerts) place_in_summary(*alert, episode, entry.id, summary.group());
     failed_ |= !summary.finish();
     const bool repeats = was_listed && !summary.changed();
-    summary_ = {repeats ? IntakeAction::kRepeated : IntakeAction::kCapped, incident,
-                summary.group().key};
+    summary_ = {repeats ? IntakeAction::kRepeated : IntakeAction::kCapped, episode.incident};
   }
 
   [[nodiscard]] std::string summary_text(const Alerts& alerts) const {
@@ -257,24 +272,23 @@ class BatchIntake {
 
   void note_resolutions() {
     if (batch_.resolved.empty()) return;
-    std::vector<Ending> unmatched;
     crdt::WallTime last_end;
     for (const Alert* alert : batch_.resolved) {
       const Ending ending{alert->id, alert->end.value_or(alert->id.start), alert_name(*alert)};
       last_end = std::max(last_end, ending.end);
-      if (!recorder_.end(ending) && unmatched.size() < kListedAlertsMax)
-        unmatched.push_back(ending);
+      recorder_.end(ending);
       const Episode* episode = known_in_ ? nullptr : episode_covering(alert->id);
       if (episode != nullptr) known_in_ = episode->incident;
     }
-    if (intake_.recording.dry_run) unmatched.clear();
-    failed_ |= !keep_unmatched(intake_.recording.context, recorder_.group().key, unmatched);
     if (batch_.firing.empty() && payload_.truncated == 0) note_group_resolved(last_end);
   }
 
   void note_group_resolved(crdt::WallTime end) {
     Episode* open = recorder_.group().open_episode();
-    if (open != nullptr && open->has_unlisted()) recorder_.end_unlisted(*open);
+    if (open != nullptr && open->has_unlisted()) {
+      recorder_.note_once(*open, std::string(kAllEndedNote), EventType::kAlertResolved,
+                          "All alerts of the group");
+    }
     auto summary = load_summary();
     if (!summary) return;
     summary->end({summary_entry(recorder_.group().key, batch_.resolved.back()->id.start), end});
@@ -288,6 +302,7 @@ class BatchIntake {
   Recorder recorder_;
   std::optional<ChannelId> known_in_;  // An incident that accounts for one of the alerts.
   std::optional<Receipt> summary_;     // Set if the group is in a storm's summary.
+  std::map<const Alert*, Placement> placements_;
   bool failed_ = false;
 };
 
@@ -314,26 +329,45 @@ std::string lead_of(const Intake& intake, const Rule& rule) {
   return known->second;
 }
 
-crdt::Result<Receipt> receive(const Intake& intake, const Payload& payload) {
-  const crdt::WallTime now = intake.recording.context.slack_time();
-  Receipt receipt;
-  for (Batch& batch : split_by_destination(intake.rules, payload)) {
+crdt::WallTime Intake::now() const {
+  return std::chrono::floor<std::chrono::milliseconds>(recording.context.cluster_time());
+}
+
+bool Intake::admits(const AlertRecord& record, const Labels& labels, bool is_resolution) const {
+  const bool adds = is_resolution ? record.listings.empty() && record.end.at == crdt::WallTime()
+                                  : !record.firing() && !config.rules.rule_for(labels).ignore;
+  if (allowance == nullptr || !adds) return true;
+  if (allowance->left < 1) {
+    ++allowance->refused;
+    return false;
+  }
+  --allowance->left;
+  return true;
+}
+
+crdt::Result<Placed> place_alerts(const Intake& intake, Payload& payload) {
+  const auto position = [&](const Alert* alert) {
+    return static_cast<std::size_t>(alert - payload.alerts.data());
+  };
+  Placed placed;
+  for (const Batch& batch : split_by_destination(intake.config.rules, payload)) {
     auto group = find_group(intake, payload, batch);
     if (!group) return group.error();
-    std::deque<Alert> resumed;
-    for (const Alert*& alert : batch.firing) {
-      const FiringId id = current_firing(*group, alert->id, now);
-      if (id == alert->id) continue;
-      resumed.emplace_back(*alert).id = id;
-      alert = &resumed.back();
-    }
+    for (const Alert* alert : batch.firing)
+      payload.alerts[position(alert)].id = current_firing(*group, alert->id);
     const std::string key = group->key;
-    auto done = BatchIntake(intake, payload, batch, *std::move(group)).run();
-    if (!done) return crdt::Error("this peer could not store the alerts; try another one");
-    done->group = key;
-    if (done->action > receipt.action) receipt = *done;
+    BatchIntake work(intake, payload, batch, *std::move(group));
+    const auto done = work.run();
+    if (!done) return alerts_not_stored();
+    if (done->action > placed.receipt.action) placed.receipt = *done;
+    for (const auto& [alert, placement] : work.placements()) {
+      Placement& added = placed.placements[position(alert)] = placement;
+      added.group = key;
+      added.is_private = batch.is_private;
+      added.severity = demand_of(intake, *alert).severity;
+    }
   }
-  return receipt;
+  return placed;
 }
 
 }  // namespace slack::alerts

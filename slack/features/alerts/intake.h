@@ -1,4 +1,4 @@
-// Carries out one delivery: applies the rules, and opens or updates the group's incident.
+// Shows the alerts of one delivery: applies the rules, and opens or updates the group's incident.
 #pragma once
 
 #include <cstdint>
@@ -6,7 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "slack/domain/alert/rules.h"
+#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/routing.h"
 #include "slack/features/alerts/recorder.h"
 
 namespace slack::alerts {
@@ -22,16 +23,46 @@ enum class IntakeAction { kIgnored, kUnmatched, kRepeated, kUpdated, kCapped, kO
 struct Receipt {
   IntakeAction action = IntakeAction::kIgnored;
   std::optional<ChannelId> incident{};
-  // If a storm's summary has taken the alerts: the key of its group.
-  std::string summary{};
-  std::string group{};  // The key of the alerts' own group.
+};
+
+// Where one firing alert is shown.
+struct Placement {
+  ChannelId incident;
+  FiringId id;        // In its own group.
+  FiringId shown_as;  // The same, or its group's entry in a storm's summary.
+  bool is_closed = false;
+  bool has_flag = false;   // The incident has a seen flag for `shown_as`.
+  std::string summary{};   // The key of the summary's group, if one has taken the alert.
+  bool is_hidden = false;  // The summary is public, and the alert is not.
+  std::string group{};     // The key of its own group.
+  bool is_private = false;
+  std::string severity{};
+};
+
+struct Placed {
+  Receipt receipt;
+  std::map<std::size_t, Placement> placements{};  // By the alert's position in the payload.
+};
+
+// How many more alerts a sender may add, and how many of one delivery were beyond that.
+struct Allowance {
+  double left = 0;
+  std::size_t refused = 0;
 };
 
 struct Intake {
   Recording recording;
-  const Rules& rules;
+  const AlertConfig& config;
   std::string token;  // The name of the sender's token. Each sender has groups of its own.
+  Allowance* allowance = nullptr;                        // Null for no limit.
   mutable std::map<std::string, std::string> on_call{};  // Caches lead_of(), by schedule.
+
+  // The time of the delivery, in whole milliseconds.
+  [[nodiscard]] crdt::WallTime now() const;
+  // Counts a report or a resolution that adds an alert. Returns false if it is beyond the limit.
+  // What concerns a firing alert is always admitted.
+  [[nodiscard]] bool admits(const AlertRecord& record, const Labels& labels,
+                            bool is_resolution) const;
 };
 
 // The version of the feature from which groups are kept apart by token.
@@ -43,7 +74,12 @@ inline constexpr std::uint16_t kTokenGroupsVersion = 2;
 // Returns the lead that the rule appoints now, or "".
 [[nodiscard]] std::string lead_of(const Intake& intake, const Rule& rule);
 
-// After an error, part of the delivery may be stored. Repeating it completes the rest.
-[[nodiscard]] crdt::Result<Receipt> receive(const Intake& intake, const Payload& payload);
+[[nodiscard]] inline crdt::Error alerts_not_stored() {
+  return crdt::Error("this peer could not store the alerts; try another one");
+}
+
+// Gives an alert that fires again after its end a new id. After an error, part of the delivery may
+// be stored. Repeating it completes the rest.
+[[nodiscard]] crdt::Result<Placed> place_alerts(const Intake& intake, Payload& payload);
 
 }  // namespace slack::alerts

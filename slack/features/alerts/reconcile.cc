@@ -8,7 +8,7 @@
 #include "slack/domain/incident/model/incident.h"
 #include "slack/features/alerts/demands.h"
 #include "slack/features/alerts/episodes.h"
-#include "slack/features/alerts/unmatched.h"
+#include "slack/features/alerts/recorder.h"
 
 namespace slack::alerts {
 namespace {
@@ -34,39 +34,6 @@ std::vector<Ending> recorded_endings(const Group& group) {
     }
   }
   return endings;
-}
-
-// Moves the firings that are stranded in closed episodes to an open one. Returns false if the text
-// of one has not reached this peer.
-bool report_unseen_firings(Recorder& recorder, const Settings& settings) {
-  std::vector<Episode>& episodes = recorder.group().episodes;
-  std::vector<Report> reports;
-  std::string title;
-  for (const Episode& episode : episodes) {
-    if (!episode.closed_at || !episode.declared) continue;
-    for (const auto& [id, firing] : episode.firings) {
-      const auto is_covering = [&id = id](const Episode& one) { return covers(one, id); };
-      // Without the flag, the incident's document is older than the group's.
-      if (!firing.demand || !episode.seen_flags.contains(id.text())) continue;
-      if (std::ranges::any_of(episodes, is_covering)) continue;
-      reports.push_back(recorder.report_of(episode, id));
-      title = recorder.first_title_of(episode);
-      if (title.empty() || reports.back().text.empty()) return false;
-    }
-  }
-  if (reports.empty()) return true;
-  std::vector<FiringId> ids;
-  ids.reserve(reports.size());
-  for (const Report& report : reports) ids.push_back(report.id);
-  std::ranges::stable_sort(reports, {}, [&](const Report& report) {
-    return settings.severity_position(report.demand.severity);
-  });
-  const Report first{std::ranges::min(ids), "", reports.front().demand};
-  Episode* open = recorder.group().open_episode();
-  Episode& target = open != nullptr ? *open : recorder.open(first, title, ids);
-  recorder.escalate(target, first.demand);
-  recorder.list(target, reports, target.firings.size() + reports.size());
-  return true;
 }
 
 // Among links of the lowest rank, the smaller name is used.
@@ -102,14 +69,11 @@ bool reconcile_group(FeatureContext& context, const Settings& settings, const st
   if (!group || group->episodes.empty()) return group.has_value();
   Recorder recorder({context, settings, group->episodes.back().record.actor}, *group);
   for (const Ending& ending : recorded_endings(*group)) recorder.end(ending);
-  apply_unmatched(context, recorder);
-  const bool complete = report_unseen_firings(recorder, settings);
   for (const Episode& episode : recorder.group().episodes) {
-    recorder.end_in_pages(episode);
     if (crdt::injected(crdt::Bug::kSeverityNotRaised)) continue;
     recorder.escalate(episode, {highest_severity(settings, episode)});
   }
-  if (recorder.finish()) return complete;
+  if (recorder.finish()) return true;
   context.warn("could not store the repair of a group of alerts");
   return false;
 }

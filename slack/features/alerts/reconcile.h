@@ -11,9 +11,8 @@
 
 namespace slack::alerts {
 
-// Merges duplicate episodes, notes resolutions that arrived apart from their firing, reports the
-// alerts that reached an incident while it was being closed elsewhere, and raises severities.
-// Returns false if that needs data that this peer lacks.
+// Merges duplicate episodes, copies resolutions between episodes, and raises severities. Returns
+// false if that needs data that this peer lacks.
 [[nodiscard]] bool reconcile_group(FeatureContext& context, const Settings& settings,
                                    const std::string& key);
 

@@ -4,10 +4,8 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/incident/change/apply.h"
-#include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
-#include "slack/domain/oncall/setup.h"
 #include "slack/features/alerts/demands.h"
 #include "slack/features/alerts/episodes.h"
 #include "slack/runtime/feature/packed.h"
@@ -100,28 +98,16 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
                                      std::size_t listed_max) {
   std::vector<FiringId> listed;
   std::vector<FiringId> unlisted;
-  // By policy: the newest unlisted firing, with the labels that all of them share.
-  std::map<std::string, PageRequest> unlisted_pages;
   std::string highest = highest_severity(recording_.settings, episode);
   const auto ended = static_cast<std::size_t>(std::ranges::count_if(
       episode.firings, [](const auto& firing) { return firing.second.end.has_value(); }));
   const std::size_t room = listed_max + std::min(ended, kEndedFiringsMax);
   for (const Report& report : reports) {
-    if (episode.firings.contains(report.id)) {
-      page_added_policies(episode, report);
-      continue;
-    }
-    const bool raises = is_more_severe(recording_.settings, report.demand.severity, highest);
-    if (raises) {
+    if (episode.firings.contains(report.id)) continue;
+    if (is_more_severe(recording_.settings, report.demand.severity, highest)) {
       highest = report.demand.severity;
     } else if (episode.firings.size() >= room) {
       unlisted.push_back(report.id);
-      for (const std::string& policy : report.demand.policies) {
-        PageRequest request{policy, report.id, report.text, report.labels, false, true};
-        PageRequest& kept = unlisted_pages.try_emplace(policy, request).first->second;
-        request.labels = kept.labels = common_labels(kept.labels, report.labels);
-        if (kept.firing < report.id) kept = std::move(request);
-      }
       continue;
     }
     const std::string name = report.id.text();
@@ -131,56 +117,9 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
     episode.firings.emplace(report.id, Firing{now_, {}, report.demand});
     listed.push_back(report.id);
     count("alerts_fired");
-    if ((raises || opened_ == episode.incident) && in_maintenance(reports)) {
-      update(episode.incident.incident_key(),
-             [&](crdt::Edit& edit) { join_playbook_pages(edit, report.id, report.labels); });
-    }
-    for (const std::string& policy : report.demand.policies) {
-      page(episode, {policy, report.id, report.text, report.labels, raises});
-    }
   }
-  for (const auto& [policy, request] : unlisted_pages) page(episode, request);
-  narrow_labels(episode, reports);
   add_seen_flags(episode, listed);
   return unlisted;
-}
-
-const oncall::Maintenance& Recorder::maintenance() {
-  return maintenance_ ? *maintenance_ : maintenance_.emplace(recording_.context);
-}
-
-bool Recorder::in_maintenance(const std::vector<Report>& reports) {
-  return std::ranges::all_of(reports, [&](const Report& report) {
-    return maintenance().covering(report.labels, recording_.context.cluster_time()) != nullptr;
-  });
-}
-
-// A repeated event, or a group in a storm's summary, can come to be about more, such as a second
-// host. Windows must then cover both.
-void Recorder::narrow_labels(const Episode& episode, const std::vector<Report>& reports) {
-  if (episode.closed_at || !episode.declared) return;
-  update(episode.incident.incident_key(), [&](crdt::Edit& edit) {
-    for (const Page& page : read_pages(edit.document())) {
-      for (std::size_t i = 0; page.waiting() && i < reports.size(); ++i) {
-        const auto stored = page.firing_alerts.find(reports[i].id.text());
-        if (stored == page.firing_alerts.end()) continue;
-        const Labels common = common_labels(stored->second, reports[i].labels);
-        if (common != stored->second)
-          edit.write(page_path(page.id, "alert", stored->first), encode_labels(common));
-      }
-    }
-  });
-}
-
-// A group in a storm's summary can gain an alert, and a rule can gain a policy.
-void Recorder::page_added_policies(Episode& episode, const Report& report) {
-  Firing& firing = episode.firings.at(report.id);
-  if (episode.closed_at || firing.end || !firing.demand) return;
-  for (const std::string& policy : report.demand.policies) {
-    if (!firing.demand->policies.insert(policy).second) continue;
-    remember('f', episode, report.id.text(), firing.demand->encode());
-    page(episode, {policy, report.id, report.text, report.labels});
-  }
 }
 
 void Recorder::add_seen_flags(Episode& episode, const std::vector<FiringId>& firings) {
@@ -216,10 +155,8 @@ void Recorder::note_once(Episode& episode, const std::string& name, EventType ty
   remember('n', episode, name);
 }
 
-bool Recorder::end(const Ending& ending) {
-  bool listed = false;
+void Recorder::end(const Ending& ending) {
   for (Episode& episode : group_.episodes) {
-    listed |= episode.firings.contains(ending.id);
     for (auto& [id, firing] : episode.firings) {
       if (firing.end || !ends_with_it(id, ending.id, ending.end)) continue;
       std::string name = ending.name.empty() ? text_of(episode, id) : ending.name;
@@ -229,43 +166,8 @@ bool Recorder::end(const Ending& ending) {
       remember('r', episode, id.text(), pack(ending.end));
       firing.end = ending.end;
       count("alerts_resolved");
-      if (!episode.declared) continue;
-      update(episode.incident.incident_key(),
-             [&id = id](crdt::Edit& edit) { end_firings_in_pages(edit, {id.text()}); });
     }
   }
-  return listed;
-}
-
-void Recorder::end_in_pages(const Episode& episode) {
-  if (episode.closed_at || !episode.declared) return;
-  std::set<std::string> ended;
-  for (const auto& [id, firing] : episode.firings) {
-    if (firing.end) ended.insert(id.text());
-  }
-  update(episode.incident.incident_key(),
-         [&](crdt::Edit& edit) { end_firings_in_pages(edit, ended); });
-}
-
-void Recorder::end_unlisted(Episode& episode) {
-  note_once(episode, "all", EventType::kAlertResolved, "All alerts of the group");
-  update(episode.incident.incident_key(),
-         [](crdt::Edit& edit) { end_firings_in_pages(edit, {std::string(kUnlistedFirings)}); });
-}
-
-void Recorder::acknowledge(const FiringId& id) {
-  const Episode* episode = group_.open_episode();
-  if (episode == nullptr) return;
-  write(episode->incident, recording_.context.unique_id(), [&](Draft& draft) {
-    for (const Page& page : read_pages(draft.document())) {
-      const bool is_own =
-          page.has_alerts() && std::ranges::all_of(page.firing_alerts, [&](const auto& alert) {
-            return FiringId::from_text(alert.first).value_or(FiringId{}).fingerprint ==
-                   id.fingerprint;
-          });
-      if (is_own && page.awaits_answer()) acknowledge_page(draft, page);
-    }
-  });
 }
 
 bool Recorder::finish() {
@@ -297,21 +199,6 @@ void Recorder::write(const ChannelId& id, const crdt::RequestId& request,
   failed_ = refusal && !recording_.dry_run;
 }
 
-// A page's id includes the episode, because an alert that nobody saw pages again in the next one.
-void Recorder::page(const Episode& episode, const PageRequest& request) {
-  if (failed_ || recording_.dry_run || episode.closed_at || !episode.declared) return;
-  const std::string cause = request.policy + ' ' + request.firing.text();
-  const RequestOrigin origin{crdt::request_id_of({"alert page", episode.incident.name(), cause}),
-                             recording_.actor, now_};
-  const auto policy = oncall::OnCallSetup(recording_.context).policy_for(request.policy);
-  const oncall::Maintenance& windows = maintenance();
-  failed_ = !commit_writes(
-      recording_.context, situation_of(recording_.context, episode.incident, recording_.settings),
-      origin, [&](Draft& draft) {
-        page_for_alert(draft, request, policy ? policy->total_steps() : 0, windows);
-      });
-}
-
 void Recorder::update(const std::string& key, const std::function<void(crdt::Edit&)>& change) {
   if (!failed_ && !recording_.dry_run) failed_ = !recording_.context.update(key, now_, change);
 }
@@ -333,27 +220,7 @@ void Recorder::remember(char kind, const Episode& episode, const std::string& na
                         std::move(value));
 }
 
-// Only pages store labels, and only pages need them.
-Report Recorder::report_of(const Episode& episode, const FiringId& id) {
-  Report report{id, text_of(episode, id), episode.firings.at(id).demand.value_or(Demand())};
-  const auto document = recording_.context.copy_of(episode.incident.incident_key());
-  for (const Page& page : document ? read_pages(*document) : std::vector<Page>()) {
-    const crdt::Leaf* stored = document->winner(page_path(page.id, "alert", id.text()));
-    if (stored != nullptr) report.labels = decode_labels(stored->value);
-  }
-  return report;
-}
-
 std::string Recorder::text_of(const Episode& episode, const FiringId& id) {
-  return find_event(episode, EventType::kAlertFired, id.text());
-}
-
-std::string Recorder::first_title_of(const Episode& episode) {
-  return find_event(episode, EventType::kRenamed, "");
-}
-
-std::string Recorder::find_event(const Episode& episode, EventType type,
-                                 const std::string& subject) {
   const auto [history, is_new] = histories_.try_emplace(episode.incident);
   if (is_new) {
     const auto document = recording_.context.copy_of(episode.incident.incident_key());
@@ -364,7 +231,7 @@ std::string Recorder::find_event(const Episode& episode, EventType type,
   for (const Activity& activity : history->second) {
     if (!is_alert_source(activity.actor)) continue;
     for (const Event& event : activity.events) {
-      if (event.type == type && event.subject == subject) return event.after;
+      if (event.type == EventType::kAlertFired && event.subject == id.text()) return event.after;
     }
   }
   return {};

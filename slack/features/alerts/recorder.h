@@ -11,7 +11,6 @@
 
 #include "slack/domain/incident/change/draft.h"
 #include "slack/features/alerts/group.h"
-#include "slack/features/alerts/pages.h"
 
 namespace slack::alerts {
 
@@ -27,7 +26,6 @@ struct Report {
   FiringId id;
   std::string text;
   Demand demand{};
-  Labels labels{};  // For maintenance windows.
 };
 
 struct Ending {
@@ -55,8 +53,8 @@ class Recorder {
   Episode& open(const Report& first, const std::string& title,
                 const std::vector<FiringId>& firings);
   // Puts the firings that the episode lacks on its timeline, until `listed_max` of them are firing,
-  // and then only those that are more severe than all before. Pages their policies. Returns
-  // the firings that are left out.
+  // and then only those that are more severe than all before. Returns the firings
+  // that are left out.
   std::vector<FiringId> list(Episode& episode, const std::vector<Report>& reports,
                              std::size_t listed_max);
   // Adds flags to the incident, which closing it will set.
@@ -66,21 +64,8 @@ class Recorder {
   void escalate(const Episode& episode, const Demand& demand);
   // Records an event about unlisted alerts, unless the episode has one of this `name`.
   void note_once(Episode& episode, const std::string& name, EventType type, std::string text);
-  // Notes the end of each listed firing that it implies. Returns whether ending.id is listed.
-  bool end(const Ending& ending);
-  // Ends the firings that have ended in pages that still have them. A peer that has not heard of an
-  // end can move the firing to a new page.
-  void end_in_pages(const Episode& episode);
-  // Notes that the episode's unlisted firings have ended.
-  void end_unlisted(Episode& episode);
-  // Acknowledges the pages that are only about this firing.
-  void acknowledge(const FiringId& id);
-
-  // Returns the report of a listed firing. Its text is "" if its event is not on this peer.
-  [[nodiscard]] Report report_of(const Episode& episode, const FiringId& id);
-  // These read the timeline. They return "" if the event is not on this peer.
-  [[nodiscard]] std::string text_of(const Episode& episode, const FiringId& id);
-  [[nodiscard]] std::string first_title_of(const Episode& episode);
+  // Notes the end of each listed firing that it implies.
+  void end(const Ending& ending);
 
   // The incident that was opened, and the last one that was changed.
   [[nodiscard]] const std::optional<ChannelId>& opened() const { return opened_; }
@@ -95,25 +80,18 @@ class Recorder {
   [[nodiscard]] Demand feasible(Demand demand);
   void write(const ChannelId& id, const crdt::RequestId& request,
              const std::function<void(Draft&)>& change);
-  void page(const Episode& episode, const PageRequest& request);
-  [[nodiscard]] const oncall::Maintenance& maintenance();
-  // Whether maintenance windows cover all of the reports.
-  [[nodiscard]] bool in_maintenance(const std::vector<Report>& reports);
-  void narrow_labels(const Episode& episode, const std::vector<Report>& reports);
-  void page_added_policies(Episode& episode, const Report& report);
   void update(const std::string& key, const std::function<void(crdt::Edit&)>& change);
   void count(std::string_view counter);
   void add_event(const Episode& episode, const std::string& flag, Event event);
   void remember(char kind, const Episode& episode, const std::string& name, std::string value = {});
-  [[nodiscard]] std::string find_event(const Episode& episode, EventType type,
-                                       const std::string& subject);
+  // Returns "" if the firing's event is not on this peer.
+  [[nodiscard]] std::string text_of(const Episode& episode, const FiringId& id);
 
   Recording recording_;
   Group group_;
   crdt::WallTime now_;  // In whole seconds, like the times of the changes that people make.
   std::vector<std::pair<std::string, std::string>> entries_;  // Paths and values to store.
   std::map<ChannelId, History> histories_;
-  std::optional<oncall::Maintenance> maintenance_;
   std::optional<ChannelId> opened_;
   std::optional<ChannelId> changed_;
   bool adds_episode_ = false;

@@ -58,29 +58,44 @@ FiringId summary_entry(const std::string& group, crdt::WallTime start) {
   return {start, crdt::request_id_of({group}).high};
 }
 
-std::optional<ChannelId> summary_that_showed(const Group& summary, const std::string& group,
-                                             const FiringId& id) {
+const Episode* summary_that_showed(const Group& summary, const std::string& group,
+                                   const FiringId& id) {
   const FiringId entry = summary_entry(group, id.start);
   for (const Episode& episode : summary.episodes) {
     if (!episode.closed_at) continue;
     const auto flag = episode.seen_flags.find(id_in_summary(entry, id).text());
-    if (flag != episode.seen_flags.end() && flag->second) return episode.incident;
+    if (flag != episode.seen_flags.end() && flag->second) return &episode;
     // Without flags, an entry stands for all alerts of its group that had begun.
     const bool marked = has_seen_flags(episode);
     for (const auto& [listed, firing] : episode.firings) {
       if ((marked && firing.demand) || listed.fingerprint != entry.fingerprint) continue;
-      if (listed.start >= id.start && was_seen(episode, listed)) return episode.incident;
+      if (listed.start >= id.start && was_seen(episode, listed)) return &episode;
     }
   }
-  return std::nullopt;
+  return nullptr;
 }
 
-ChannelId add_to_summary(Recorder& summary, const StormLimit& limit, const Report& entry,
-                         const std::vector<FiringId>& firings) {
+Episode* current_summary(Group& summary, const FiringId& entry, const StormLimit& limit,
+                         crdt::WallTime now) {
+  Episode* current = nullptr;
+  for (Episode& episode : summary.episodes) {
+    if (episode.closed_at) continue;
+    if (episode.firings.contains(entry)) return &episode;
+    const auto is_recent = [&](const auto& firing) {
+      return now - firing.second.recorded_at < limit.period;
+    };
+    if (episode.firings.empty() || std::ranges::any_of(episode.firings, is_recent))
+      current = &episode;
+  }
+  return current;
+}
+
+const Episode& add_to_summary(Recorder& summary, const StormLimit& limit, const Report& entry,
+                              const std::vector<FiringId>& firings, crdt::WallTime now) {
   std::vector<FiringId> flags;
   flags.reserve(firings.size());
   for (const FiringId& id : firings) flags.push_back(id_in_summary(entry.id, id));
-  Episode* open = summary.group().open_episode();
+  Episode* open = current_summary(summary.group(), entry.id, limit, now);
   Episode& episode = open != nullptr ? *open : summary.open(entry, summary_title(limit), flags);
   summary.escalate(episode, entry.demand);
   if (summary.list(episode, {entry}, kSummaryGroupsMax).empty()) {
@@ -90,7 +105,7 @@ ChannelId add_to_summary(Recorder& summary, const StormLimit& limit, const Repor
                       "more alert groups than the " + std::to_string(kSummaryGroupsMax) +
                           " that this timeline lists");
   }
-  return episode.incident;
+  return episode;
 }
 
 }  // namespace slack::alerts

@@ -5,7 +5,6 @@
 // capped groups, and it has a flag for each of their alerts.
 #pragma once
 
-#include <optional>
 #include <string>
 
 #include "slack/features/alerts/recorder.h"
@@ -24,14 +23,18 @@ inline constexpr std::size_t kSummaryGroupsMax = 200;  // Listed on one summary'
 [[nodiscard]] std::string summary_key(const std::string& workspace);
 // Stands for the group in a summary. `start` is that of the group's newest alert.
 [[nodiscard]] FiringId summary_entry(const std::string& group, crdt::WallTime start);
-// Returns the summary incident that people closed while it listed this firing of the group.
-[[nodiscard]] std::optional<ChannelId> summary_that_showed(const Group& summary,
-                                                           const std::string& group,
-                                                           const FiringId& id);
+// Returns the summary that people closed while it listed this firing of the group, or nullptr.
+[[nodiscard]] const Episode* summary_that_showed(const Group& summary, const std::string& group,
+                                                 const FiringId& id);
+
+// Returns the open summary that lists the entry, or else one that has listed a group within the
+// period. Returns nullptr if the storm is a new one.
+[[nodiscard]] Episode* current_summary(Group& summary, const FiringId& entry,
+                                       const StormLimit& limit, crdt::WallTime now);
 
 // Lists a capped group with its `firings`, and raises the summary to the entry's severity. Opens a
-// summary incident if necessary. Returns that incident.
-ChannelId add_to_summary(Recorder& summary, const StormLimit& limit, const Report& entry,
-                         const std::vector<FiringId>& firings);
+// summary incident if necessary.
+const Episode& add_to_summary(Recorder& summary, const StormLimit& limit, const Report& entry,
+                              const std::vector<FiringId>& firings, crdt::WallTime now);
 
 }  // namespace slack::alerts

@@ -3,9 +3,11 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/model/click.h"
+#include "slack/domain/incident/model/firing_alerts.h"
 #include "slack/domain/incident/model/notice_record.h"
 #include "slack/domain/incident/model/postmortem_parts.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/people/person_json.h"
 
 namespace slack::api {
 namespace {
@@ -40,13 +42,7 @@ std::string Renderer::edited_markup(std::string_view plain, std::string_view sto
   return markup_from_plain(plain, stored, std::ref(names_));
 }
 
-nlohmann::json Renderer::person(std::string_view id) {
-  if (id.empty()) return {};
-  const PersonId who(id);
-  const bool has_name = who.is_token() || who.is_pagerduty_service();
-  const std::string_view name = has_name ? id.substr(1) : names_(id);
-  return {{"id", id}, {"name", name.empty() ? id : name}};
-}
+nlohmann::json Renderer::person(std::string_view id) { return users::person_json(id, names_); }
 
 nlohmann::json Renderer::people(std::string_view joined) {
   nlohmann::json out = nlohmann::json::array();
@@ -180,17 +176,20 @@ nlohmann::json Renderer::incident(const LoadedIncident& loaded, std::optional<cr
   for (const Conflict& one : at ? std::vector<Conflict>() : open_conflicts(document)) {
     out["conflicts"].push_back(conflict(document, one));
   }
+  const FiringAlerts firing = at ? FiringAlerts() : read_firing_alerts(document);
+  out["firing_alerts"] = firing.count;
+  out["unattended_alerts"] = firing.unattended;
   out["pages"] = nlohmann::json::array();
   for (const Page& one : at ? std::vector<Page>() : read_pages(document)) {
-    out["pages"].push_back(page(one, incident.open()));
+    out["pages"].push_back(page(one));
   }
   return out;
 }
 
-nlohmann::json Renderer::page(const Page& page, bool open) {
+nlohmann::json Renderer::page(const Page& page) {
   const char* state = page.exhausted ? "unanswered" : "escalating";
   if (page.hold) state = "held";
-  if (page.stopped || !open) state = "stopped";
+  if (page.stopped) state = "stopped";
   if (!page.acknowledgements.empty()) state = "acknowledged";
   const std::string& target = page.start.target;
   nlohmann::json out = {{"id", page.id},

@@ -37,7 +37,7 @@ class Renderer {
 
  private:
   [[nodiscard]] nlohmann::json conflict(const crdt::Document& document, const Conflict& conflict);
-  [[nodiscard]] nlohmann::json page(const Page& page, bool open);
+  [[nodiscard]] nlohmann::json page(const Page& page);
 
   const Settings& settings_;
   users::NameCache names_;

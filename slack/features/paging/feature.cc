@@ -7,6 +7,7 @@
 #include "crdt/base/deadline.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/provider.h"
+#include "slack/features/paging/front/alert_api.h"
 #include "slack/features/paging/front/answers.h"
 #include "slack/features/paging/front/calendar_feed.h"
 #include "slack/features/paging/front/contact_api.h"
@@ -24,8 +25,9 @@ constexpr std::string_view kPeopleConfigPrefix = "config/incident/people/";
 constexpr std::string_view kScheduleConfigPrefix = "config/incident/schedules/";
 constexpr std::string_view kPagingReceiptPrefix = "tpaging/outbox/";
 constexpr std::string_view kTestPagePath = "/api/v1/people/{}/test-page";
-// How long a peer that has just started waits to hear what it has missed.
-constexpr std::chrono::seconds kCatchUpWait{3};
+constexpr std::string_view kIncidentConfigPrefix = "config/incident/";
+// Older peers do not page for the records of alerts.
+constexpr std::uint16_t kAlertRecordsVersion = 2;
 
 struct OnCallRoute {
   Route route;
@@ -83,14 +85,20 @@ struct PagingParts {
   explicit PagingParts(FeatureContext& context)
       : store(context),
         addresses(context),
-        dispatcher(store, addresses),
-        escalator(store, dispatcher),
+        turns(context),
+        watch(context),
+        alert_pager(store, watch, turns),
+        dispatcher(store, watch, addresses),
+        escalator(store, dispatcher, turns),
         handoffs(context, dispatcher.outboxes()),
         test_pages(dispatcher.outboxes()),
         link_requests(context, addresses) {}
 
   PageStore store;
   AddressBook addresses;
+  Turns turns;
+  AlertWatch watch;
+  AlertPager alert_pager;
   Dispatcher dispatcher;
   Escalator escalator;
   Handoffs handoffs;
@@ -101,15 +109,21 @@ struct PagingParts {
 class PagingFeature final : public Feature {
  public:
   [[nodiscard]] Manifest manifest() const override {
-    Manifest manifest{.name = "paging",
-                      .routes = routes_without_sign_in(),
-                      .key_prefixes = {kChannelKeyPrefix, kPeopleConfigPrefix,
-                                       kScheduleConfigPrefix, kScheduleDocuments, kPersonDocuments,
-                                       kPagingReceiptPrefix, kMaintenanceKey},
-                      .initial_rows = 10'000,  // As for boards.
-                      .counters = {kPageMessagesSent, kPageAttemptsFailed},
-                      .hooks = paging_hooks()};
+    Manifest manifest{
+        .name = "paging",
+        .version = kAlertRecordsVersion,
+        .routes = routes_without_sign_in(),
+        .key_prefixes = {kChannelKeyPrefix, kIncidentConfigPrefix, alerts::kEventRecordPrefix,
+                         alerts::kGroupedRecordPrefix, kScheduleDocuments, kPersonDocuments,
+                         kPagingReceiptPrefix, kMaintenanceKey},
+        .initial_rows = 10'000,  // As for boards.
+        .counters = {kPageMessagesSent, kPageAttemptsFailed},
+        .hooks = paging_hooks()};
     for (const OnCallRoute& one : kOnCallRoutes) manifest.routes.push_back(one.route);
+    manifest.routes.insert(
+        manifest.routes.end(),
+        {{"GET", kAlertListPath, Access::kViewer, "List alerts; ?state=firing&incident=ID"},
+         {"GET", kAlertPath, Access::kViewer, "Read an alert"}});
     return manifest;
   }
 
@@ -120,13 +134,16 @@ class PagingFeature final : public Feature {
     if (path == kAcknowledgePath) return respond(serve_link(parts_->store, request));
     if (path == kSignInPath) return respond(serve_sign_in_link(parts_->store.context(), request));
     if (path == kSignInRequestPath) return respond(parts_->link_requests.serve(request));
+    if (path == kAlertListPath || path == kAlertPath)
+      return respond(serve_alerts(parts_->watch, request));
     for (const Provider& provider : providers()) {
       if (std::ranges::count(provider.routes, path, &Route::path) == 0) continue;
       ProviderAnswers answers(parts_->store, parts_->escalator);
       return respond(provider.serve(parts_->store.context().settings(), request, answers));
     }
     OnCallSetup setup(parts_->store.context());
-    const OnCallRequest call{parts_->store.context(), request, setup};
+    const OnCallRequest call{parts_->store.context(), request, setup, parts_->watch,
+                             parts_->alert_pager};
     if (path == kCalendarFeedPath) return respond(get_calendar_feed(call));
     if (request.caller.guest || !setup.admits(request.caller.actor())) {
       return respond(error_response(403, "on-call is only for members of the team"));
@@ -140,19 +157,15 @@ class PagingFeature final : public Feature {
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
     if (key.starts_with(kChannelKeyPrefix)) {
-      if (const auto id = ChannelId::from_key(key)) parts_->escalator.changed(*id, row);
-    } else if (key == kMaintenanceKey) {
-      parts_->escalator.maintenance_changed();
+      const auto id = ChannelId::from_key(key);
+      if (id) parts_->alert_pager.incident_changed(*id);
+      if (id) parts_->escalator.changed(*id, row);
+    } else if (alerts::is_record_key(key)) {
+      parts_->alert_pager.record_changed(std::string(key));
     } else if (key.starts_with(kPagingReceiptPrefix)) {
       parts_->dispatcher.outboxes().receipt_stored(key);
     } else {
-      needs_key_ = true;
-      if (key.starts_with(kPeopleConfigPrefix)) {
-        changed_people_.emplace(key.substr(kPeopleConfigPrefix.size()));
-      }
-      if (key.starts_with(kScheduleConfigPrefix) || key.starts_with(kScheduleDocuments)) {
-        parts_->handoffs.changed(std::string(key.substr(key.rfind('/') + 1)));
-      }
+      setup_changed(key);
     }
     return true;
   }
@@ -163,27 +176,41 @@ class PagingFeature final : public Feature {
 
   std::optional<crdt::Instant> tick(FeatureContext& context) override {
     const crdt::Instant now = context.now().steady;
-    if (!works_from_) works_from_ = now + kCatchUpWait;
-    if (now < *works_from_) {
-      if (!context.owner_rank(kPagingOwnerKey).working) {
-        return oldest_pending_row() ? now + work::kPollEvery / 5 : *works_from_;
-      }
-      works_from_ = now;
-    }
+    if (const auto starts_at = parts_->turns.starts_at())
+      return std::min(*starts_at, now + work::kPollEvery / 5);
     if (std::exchange(needs_key_, false)) ensure_ticket_key(context);
     for (const std::string& user : std::exchange(changed_people_, {})) {
       remove_replaced_contacts(context, user);
     }
-    std::optional<crdt::Instant> deadline = parts_->escalator.tick();
+    std::optional<crdt::Instant> deadline = parts_->alert_pager.tick();
+    keep_earliest(deadline, parts_->escalator.tick());
     keep_earliest(deadline, parts_->handoffs.tick());
     keep_earliest(deadline, parts_->link_requests.tick());
     keep_earliest(deadline, parts_->dispatcher.outboxes().tick());
     return deadline;
   }
 
+  [[nodiscard]] Backlog backlog() const override {
+    const FiringAlerts totals = parts_->alert_pager.totals();
+    return {.gauges = {{"alerts_firing", "Alerts that are firing.", totals.count},
+                       {"alerts_unattended",
+                        "Firing alerts that nobody has answered, or whose policy reaches nobody.",
+                        totals.unattended}}};
+  }
+
  private:
+  void setup_changed(std::string_view key) {
+    if (key.starts_with(kIncidentConfigPrefix)) parts_->watch.config_changed();
+    parts_->alert_pager.surroundings_changed();
+    const bool is_schedule =
+        key.starts_with(kScheduleConfigPrefix) || key.starts_with(kScheduleDocuments);
+    if (is_schedule) parts_->handoffs.changed(std::string(key.substr(key.rfind('/') + 1)));
+    if (key.starts_with(kPeopleConfigPrefix))
+      changed_people_.emplace(key.substr(kPeopleConfigPrefix.size()));
+    needs_key_ |= is_schedule || !changed_people_.empty() || key.starts_with(kPersonDocuments);
+  }
+
   std::unique_ptr<PagingParts> parts_;
-  std::optional<crdt::Instant> works_from_;
   std::set<std::string> changed_people_;
   bool needs_key_ = false;
 };

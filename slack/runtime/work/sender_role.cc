@@ -52,6 +52,7 @@ bool SenderRole::may_send(crdt::Instant queued_at) const {
   if (owner()) return !awaits_predecessor_ && now_ >= handed_over_at_ + kHandoverPause;
   if (!takeover_after_) return owner_idle_ && now_ >= queued_at + kAdoptAfter;
   if (crdt::injected(crdt::Bug::kStandbySendsAtOnce)) return true;
+  if (crdt::injected(crdt::Bug::kNoTakeover)) return false;
   const auto patience = *takeover_after_ * static_cast<int>(distance() + 1);
   return now_ >= std::max(queued_at, heard_at_) + patience;
 }

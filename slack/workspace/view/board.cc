@@ -9,6 +9,7 @@
 #include "slack/base/json/json_writer.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/incident/change/press.h"
+#include "slack/domain/incident/render/alert_lines.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/render/task_lines.h"
 #include "slack/workspace/outbound/blocks.h"
@@ -41,8 +42,9 @@ std::string one_section(const std::vector<std::string>& lines) {
 std::string incident_section(const crdt::Document& document, const Incident& incident,
                              const Settings& settings) {
   std::vector<std::string> lines = conflict_lines(document, settings);
-  lines.insert(lines.begin(), {incident_headline(incident, settings), incident_facts(incident),
-                               update_line(incident)});
+  lines.insert(lines.begin(),
+               {incident_headline(incident, settings), incident_facts(incident),
+                update_line(incident), firing_line(document), paging_line(document)});
   return one_section(lines);
 }
 

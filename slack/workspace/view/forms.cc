@@ -40,6 +40,7 @@ std::string encode_form_state(const FormState& state) {
                     {"shown", shown},
                     {"people", state.people},
                     {"home", state.from_home},
+                    {"sure", state.is_confirmed},
                     {"number", state.number}});
 }
 
@@ -155,6 +156,7 @@ std::optional<FormState> decode_form_state(std::string_view metadata) {
       {},
       string_at(*json, "people"),
       true_at(*json, "home")};
+  state.is_confirmed = true_at(*json, "sure");
   state.number = static_cast<std::uint32_t>(
       std::clamp<std::int64_t>(number_at(*json, "number").value_or(1), 1, UINT32_MAX));
   const Tenant& tenant = state.tenant;

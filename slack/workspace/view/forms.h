@@ -36,7 +36,8 @@ struct FormState {
   std::map<std::string, ShownInput> shown{};
   std::string people{};  // The task's assignees, as they were shown.
   bool from_home = false;
-  std::uint32_t number = 1;  // ChannelId::number() of the incident.
+  std::uint32_t number = 1;   // ChannelId::number() of the incident.
+  bool is_confirmed = false;  // The form has said that alerts still fire.
 };
 
 [[nodiscard]] std::optional<FormState> decode_form_state(std::string_view metadata);

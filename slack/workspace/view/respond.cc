@@ -1,5 +1,6 @@
 #include "slack/workspace/view/respond.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "crdt/types/idempotency.h"
@@ -7,6 +8,7 @@
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/change/corrections.h"
 #include "slack/domain/incident/model/timeline.h"
+#include "slack/domain/incident/render/alert_lines.h"
 #include "slack/domain/incident/render/change_reply.h"
 #include "slack/domain/incident/render/reports.h"
 #include "slack/domain/incident/render/task_lines.h"
@@ -27,6 +29,14 @@ Message finish_reply(ReplyBuilder& out, const Situation& situation) {
     out.footer(std::string(phrase::kPartitioned) + ", so changes made there don't show here yet.");
   }
   return to_message(out.finish());
+}
+
+void ask_before_resolving(Draft& draft, const std::vector<Command>& commands) {
+  if (std::ranges::count(draft.activity().events, EventType::kResolved, &Event::type) == 0) return;
+  std::string text;
+  for (const Command& command : commands) text.append(text.empty() ? "" : "\n") += to_text(command);
+  if (auto question = question_before_resolving(draft.document(), text))
+    draft.refuse(*std::move(question));
 }
 
 }  // namespace
@@ -58,7 +68,7 @@ Outcome change_outcome(const SlashCommand& sender, const Situation& situation, c
 }
 
 Outcome command_outcome(const SlashCommand& sender, const Situation& situation, crdt::Edit edit,
-                        const std::vector<Command>& commands) {
+                        const std::vector<Command>& commands, bool asks_first) {
   const std::string_view verb = verb_of(commands.front());
   // A retry can read differently from its original, which may have added the task that it names.
   if (!crdt::is_handled(edit.document(), edit.origin().request)) {
@@ -75,6 +85,7 @@ Outcome command_outcome(const SlashCommand& sender, const Situation& situation, 
     }
     // Its buttons would repeat only the line that failed.
     if (commands.size() > 1) draft.drop_offers();
+    if (asks_first) ask_before_resolving(draft, commands);
   });
 }
 

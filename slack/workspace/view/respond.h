@@ -19,7 +19,8 @@ namespace slack::incident {
 
 // Runs the result of parse(). A command that needs Slack's Web API gets only a hint in reply.
 [[nodiscard]] Outcome command_outcome(const SlashCommand& sender, const Situation& situation,
-                                      crdt::Edit edit, const std::vector<Command>& commands);
+                                      crdt::Edit edit, const std::vector<Command>& commands,
+                                      bool asks_first = false);
 
 [[nodiscard]] Outcome reply_with(std::string markup);
 // Has the replica handle the request again soon.

@@ -122,6 +122,7 @@ export class IncidentPage {
   #body(incident) {
     return [
       pagesView(this.#store, incident),
+      firingNotice(incident),
       h(
         "div.incident-columns",
         h(
@@ -147,6 +148,15 @@ function postmortemNotice(store, { postmortem }) {
   const title = `The postmortem has several versions of: ${postmortem.conflicts.join(", ")}.`;
   const link = h("a", { href: `#${store.path}/postmortem` }, "Combine them");
   return banner("warning", "conflict", title, link);
+}
+
+/** @param {Incident} incident */
+function firingNotice({ firing_alerts: count = 0, unattended_alerts: unattended = 0 }) {
+  if (count === 0) return null;
+  const title = count === 1 ? "1 alert is firing." : `${count} alerts are firing.`;
+  return unattended === 0
+    ? banner("info", "bell", title, "")
+    : banner("warning", "alert", title, `Unattended: ${unattended}. Nobody has answered.`);
 }
 
 /** @param {Incident} incident */

@@ -1,6 +1,6 @@
 // One incident's live data, its past states, and the changes that the user makes to it.
 
-import { asApiError, incidentPath, request, write } from "../../api/client.js";
+import { ApiError, asApiError, incidentPath, request, write } from "../../api/client.js";
 import { Resource } from "../../api/resource.js";
 import { session } from "../../api/session.js";
 import { replaceAddress } from "../../router.js";
@@ -11,6 +11,11 @@ import { loadSettings } from "./labels.js";
 
 /** @import { Incident, TimelineEntry } from "../../api/types.js" */
 /** @typedef {Record<string, unknown>} Body */
+
+/** @param {Body} [body] */
+function resolves({ phase, mark, duplicate_of, resolved_at } = {}) {
+  return phase === "resolved" || mark === "false_alarm" || Boolean(duplicate_of || resolved_at);
+}
 
 export class IncidentStore {
   #id;
@@ -90,6 +95,31 @@ export class IncidentStore {
    * @returns {Promise<void>}
    */
   async send(method, route, body) {
+    if (!(await this.#mayResolve(body))) throw new ApiError(400, "The incident stays open.");
+    return this.#write(method, route, body);
+  }
+
+  /**
+   * Asks first if the change would resolve an incident whose alerts still fire.
+   * @param {Body} [body]
+   */
+  async #mayResolve(body) {
+    const { state, firing_alerts: count = 0 } = this.live.data ?? {};
+    if (state !== "open" || count === 0 || !resolves(body)) return true;
+    return ask({
+      title: count === 1 ? "1 alert is still firing" : `${count} alerts are still firing`,
+      text: "Resolving the incident stops the paging, until the monitor reports an alert again.",
+      yes: "Resolve anyway",
+    });
+  }
+
+  /**
+   * @param {string} method
+   * @param {string} route
+   * @param {Body} [body]
+   * @returns {Promise<void>}
+   */
+  async #write(method, route, body) {
     try {
       /** @type {{remarks?: string[], reply?: string}} */
       const { remarks = [], reply } = await write(method, this.path + route, body);
@@ -99,7 +129,7 @@ export class IncidentStore {
       if (status !== 409 || !body?.versions) throw caught;
       const title = "Someone else changed this first";
       if (await ask({ title, text: message, yes: "Use mine", no: "Keep theirs" })) {
-        return this.send(method, route, { ...body, versions: undefined });
+        return this.#write(method, route, { ...body, versions: undefined });
       }
     }
     await this.live.load();
@@ -118,7 +148,8 @@ export class IncidentStore {
     if (this.#sending.has(change)) return false;
     this.#sending.add(change);
     try {
-      await this.send(method, route, body);
+      if (!(await this.#mayResolve(body))) return false;
+      await this.#write(method, route, body);
       return true;
     } catch (caught) {
       const { message, transient } = asApiError(caught);

@@ -34,6 +34,7 @@ function outcomeView({ action, alerts: [alert] }, nameOf, showsAlert) {
   const effects = [
     alert.severity && `Severity: ${alert.severity}.`,
     alert.page ? `Pages: ${alert.page}.` : "Nobody is paged.",
+    ...(alert.problems ?? []).map((/** @type {string} */ problem) => `${problem}.`),
     alert.lead && `Lead: ${nameOf(alert.lead)}.`,
     alert.playbook && `Playbook: ${alert.playbook}.`,
     alert.private && "The channel is private.",

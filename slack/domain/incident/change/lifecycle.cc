@@ -8,7 +8,6 @@
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/change/task_commands.h"
 #include "slack/domain/incident/model/incident.h"
-#include "slack/domain/incident/vocabulary/alert_source.h"
 
 namespace slack::incident {
 namespace {
@@ -132,9 +131,7 @@ void change_field(Draft& draft, const FieldId& id, const std::string& value) {
     draft.set({FieldKind::kMark}, "");
   if (id.kind != FieldKind::kSeverity || draft.undoing()) return;
   apply_playbooks_of(draft, value);
-  // Alerts page their severity's policy themselves, so that the page ends with them.
-  const Severity* severity = find_severity(draft.settings(), value);
-  if (severity != nullptr && !is_alert_source(draft.actor()))
+  if (const Severity* severity = find_severity(draft.settings(), value))
     page_for_setting(draft, severity->page);
 }
 

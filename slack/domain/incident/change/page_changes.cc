@@ -1,13 +1,16 @@
 #include "slack/domain/incident/change/page_changes.h"
 
 #include <algorithm>
+#include <set>
 
 #include "crdt/document/path.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/markup.h"
+#include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/change/task_commands.h"
 #include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::incident {
@@ -17,49 +20,80 @@ namespace {
 constexpr std::size_t kEndedPagesKept = 20;
 constexpr std::ptrdiff_t kEscalatingPagesMax = 40;  // For pages that people start.
 
-void remove_old_pages(Draft& draft, const std::vector<Page>& pages) {
-  std::size_t ended = 0;
-  for (auto page = pages.rbegin(); page != pages.rend(); ++page) {
-    if (page->escalating() || page->held() || ++ended <= kEndedPagesKept) continue;
-    crdt::for_each_below(draft.document(), crdt::child_path(kPagesPath, page->id),
-                         [&](const std::string& path, auto, auto) { draft.edit().remove(path); });
-  }
-}
-
 bool has_started(const Draft& draft, const std::string& target) {
   return std::ranges::any_of(draft.activity().events, [&](const Event& event) {
     return event.type == EventType::kPageStarted && event.subject == target;
   });
 }
 
-bool is_open_in(const Draft& draft) {
-  return draft.value({FieldKind::kPhase}) != kResolved &&
-         draft.document().at(kArchivedPath).empty();
+bool is_open_in(const Draft& draft) { return draft.value({FieldKind::kPhase}) != kResolved; }
+
+// Someone who was paged answers for their own team. Nobody answers their own call for help, unless
+// it went to them too. A token answers everything.
+std::vector<const Page*> pages_for_actor(const std::vector<Page>& pages, const std::string& actor) {
+  const auto names_actor = [&](const Page& page) {
+    return std::ranges::count(page.people(), actor) > 0 || page.start.target == actor;
+  };
+  std::set<std::string> own_targets;
+  for (const Page& page : pages) {
+    if (names_actor(page)) own_targets.insert(page.start.target);
+  }
+  std::vector<const Page*> chosen;
+  for (const Page& page : pages) {
+    const bool is_for_others = !own_targets.empty() && !own_targets.contains(page.start.target);
+    const bool is_own_call = page.start.by == actor && !names_actor(page);
+    if (!PersonId(actor).is_person() || !(is_for_others || is_own_call)) chosen.push_back(&page);
+  }
+  return chosen;
+}
+
+void explain_nothing_to_answer(Draft& draft, const std::vector<const Page*>& pages) {
+  if (std::ranges::any_of(pages, &Page::held)) {
+    return draft.tell("Nobody is being paged, because a maintenance window holds the page.");
+  }
+  const std::vector<Acknowledgement>& earlier = pages.back()->acknowledgements;
+  if (earlier.empty()) {
+    return draft.tell(is_open_in(draft) ? "Nobody is being paged any more."
+                                        : "The incident is closed, so nobody is being paged.");
+  }
+  const std::string& by = earlier.front().by;
+  draft.tell((PersonId(by).is_person() ? "<@" + by + '>' : by) +
+             " has already acknowledged the page.");
 }
 
 }  // namespace
 
-std::string start_page(Draft& draft, const std::string& target, const std::string& text) {
-  std::string id = crdt::to_hex(crdt::big_endian(
-      crdt::request_id_of({"page", to_string(draft.activity().request), target}).high));
+std::string page_id(const crdt::RequestId& request, const std::string& target) {
+  return crdt::to_hex(
+      crdt::big_endian(crdt::request_id_of({"page", to_string(request), target}).high));
+}
+
+void start_page(Draft& draft, PageStart start, const std::function<bool(const Page&)>& is_needed) {
+  const std::string id = page_id(draft.activity().request, start.target);
   const std::string path = page_path(id, "start");
-  if (has_started(draft, target) || draft.document().winner(path) != nullptr) return id;
+  if (has_started(draft, start.target) || draft.document().winner(path) != nullptr) return;
+  start.text = shorten(start.text, kPageTextCharsMax, 2 * kPageTextCharsMax);
+  start.by = draft.actor();
+  start.at = draft.situation().now.cluster_time;
+  start.answers_alone = true;
   const std::vector<Page> pages = read_pages(draft.document());
-  PageStart start{target, shorten(text, kPageTextCharsMax, 2 * kPageTextCharsMax), draft.actor(),
-                  draft.situation().now.cluster_time};
-  for (const Page& page : pages) {
-    if (page.start.target != target) continue;
-    start.generation = std::max(start.generation, page.start.generation + 1);
+  std::size_t ended = 0;
+  for (auto page = pages.rbegin(); page != pages.rend(); ++page) {
+    if (page->start.target == start.target)
+      start.generation = std::max(start.generation, page->start.generation + 1);
+    if (page->escalating() || is_needed(*page) || ++ended <= kEndedPagesKept) continue;
+    crdt::for_each_below(draft.document(), crdt::child_path(kPagesPath, page->id),
+                         [&](const std::string& old, auto, auto) { draft.edit().remove(old); });
   }
-  remove_old_pages(draft, pages);
   draft.edit().write(path, pack(start));
   draft.record(
-      {.type = EventType::kPageStarted, .subject = target, .after = start.text, .page = id});
-  return id;
+      {.type = EventType::kPageStarted, .subject = start.target, .after = start.text, .page = id});
 }
 
 void page_for_setting(Draft& draft, const std::string& target) {
-  if (!target.empty() && !draft.refusal() && is_open_in(draft)) start_page(draft, target, "");
+  if (target.empty() || draft.refusal() || !is_open_in(draft) || is_alert_source(draft.actor()))
+    return;
+  start_page(draft, {target});
 }
 
 void run_page_command(Draft& draft, const StartPage& command) {
@@ -71,12 +105,12 @@ void run_page_command(Draft& draft, const StartPage& command) {
     return draft.refuse({"The incident is closed. Reopen it to page someone.",
                          {offer_command("Reopen and page", "reopen\n" + to_text(command))}});
   }
-  if (std::ranges::count_if(read_pages(draft.document()), &Page::escalating) >=
-      kEscalatingPagesMax) {
+  const auto is_running = [](const Page& page) { return page.escalating() && !page.has_alerts; };
+  if (std::ranges::count_if(read_pages(draft.document()), is_running) >= kEscalatingPagesMax) {
     return draft.refuse({"Too many pages are running here. Acknowledge them first."});
   }
   if (!command.name.empty()) {
-    start_page(draft, command.name, command.text);
+    start_page(draft, {command.name, command.text});
     if (!draft.situation().reaches_anyone(command.name)) {
       draft.tell("Nobody is on call for " + command.name + " right now. Page a person instead.");
     }
@@ -86,7 +120,7 @@ void run_page_command(Draft& draft, const StartPage& command) {
     if (!id) return;
     if (!PersonId(*id).is_person())
       return draft.refuse({"I can page people and policies, but not groups."});
-    start_page(draft, *id, command.text);
+    start_page(draft, {*id, command.text});
   }
 }
 
@@ -102,19 +136,23 @@ void acknowledge_page(Draft& draft, const Page& page) {
 void acknowledge_pages(Draft& draft) {
   const std::vector<Page> pages = read_pages(draft.document());
   if (pages.empty()) return draft.tell("Nobody has been paged for this incident.");
-  if (!is_open_in(draft)) return draft.tell("The incident is closed, so nobody is being paged.");
+  const std::vector<const Page*> own = pages_for_actor(pages, draft.actor());
+  std::set<std::string> others;
   for (const Page& page : pages) {
-    if (page.awaits_answer()) acknowledge_page(draft, page);
+    if (!page.awaits_answer()) continue;
+    if (std::ranges::count(own, &page) > 0) {
+      acknowledge_page(draft, page);
+    } else if (page.escalating()) {
+      const std::string& target = page.start.target;
+      others.insert(PersonId(target).is_person() ? "<@" + target + '>' : target);
+    }
   }
-  if (std::ranges::any_of(pages, &Page::awaits_answer)) return;
-  if (std::ranges::any_of(pages, &Page::held)) {
-    return draft.tell("Nobody is being paged, because a maintenance window holds the page.");
+  if (!others.empty()) {
+    draft.tell("The page for " + comma_list(others) + " goes on until they answer it.");
+  } else if (!own.empty() && std::ranges::none_of(own, &Page::awaits_answer)) {
+    explain_nothing_to_answer(draft, own);
   }
-  const std::vector<Acknowledgement>& earlier = pages.back().acknowledgements;
-  if (earlier.empty()) return draft.tell("Nobody is being paged any more.");
-  const std::string& by = earlier.front().by;
-  draft.tell((PersonId(by).is_person() ? "<@" + by + '>' : by) +
-             " has already acknowledged the page.");
+  if (draft.changed() && draft.situation().partitioned) draft.tell(std::string(kPeerOutOfReach));
 }
 
 }  // namespace slack::incident

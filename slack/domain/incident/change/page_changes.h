@@ -1,7 +1,9 @@
 // Starts and acknowledges pages. The paging feature runs their steps.
 #pragma once
 
+#include <functional>
 #include <string>
+#include <string_view>
 
 #include "slack/domain/incident/change/draft.h"
 #include "slack/domain/incident/grammar/command.h"
@@ -9,16 +11,24 @@
 
 namespace slack::incident {
 
-// Returns the id of the new page. It derives from the draft's request and the target.
-std::string start_page(Draft& draft, const std::string& target, const std::string& text);
+inline constexpr std::string_view kPeerOutOfReach =
+    "A Muster peer is out of reach, so it may still page others.";
+
+// Returns the id of the page that a request starts.
+[[nodiscard]] std::string page_id(const crdt::RequestId& request, const std::string& target);
+// Sets the author, the time and the generation. Of the pages that have ended, it removes the oldest
+// unless they are needed.
+void start_page(Draft& draft, PageStart start,
+                const std::function<bool(const Page&)>& is_needed = &Page::has_alerts);
 // For the `page` of a severity or a playbook, which may be empty. A closed incident pages nobody.
+// Nor does a change that an alert makes, because the alert pages these policies itself.
 void page_for_setting(Draft& draft, const std::string& target);
 
 void run_page_command(Draft& draft, const StartPage& command);
 
 // Does nothing if the actor has already acknowledged it.
 void acknowledge_page(Draft& draft, const Page& page);
-// Acknowledges every page that awaits an answer.
+// Acknowledges the pages that the actor can answer for. See docs/guides/paging.md.
 void acknowledge_pages(Draft& draft);
 
 }  // namespace slack::incident

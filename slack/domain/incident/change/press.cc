@@ -39,6 +39,7 @@ std::string encode(const Press& press) {
   }
   if (!press.channel.empty()) json.field("in", press.channel);
   if (press.number > 0) json.key("n").number(press.number);
+  if (press.is_confirmed) json.key("sure").number(1);
   json.end_object();
   return out;
 }
@@ -50,6 +51,7 @@ std::optional<Press> decode_press(std::string_view value) {
   if (!press.channel.empty() && !is_slack_id(press.channel)) return std::nullopt;
   press.number = static_cast<std::uint32_t>(
       std::clamp<std::int64_t>(number_at(*json, "n").value_or(0), 0, UINT32_MAX));
+  press.is_confirmed = json->contains("sure");
   if (json->contains("run")) {
     press.action = RunText{string_at(*json, "run"), request_from_hex(string_at(*json, "id"))};
   } else if (json->contains("undo")) {

@@ -49,8 +49,9 @@ struct SetField {
 
 struct Press {
   std::variant<Dismiss, RunText, UndoRequest, SetField> action;
-  std::string channel{};     // The incident's channel, if the button is shown elsewhere.
-  std::uint32_t number = 0;  // ChannelId::number() of the incident. Zero also means the first.
+  std::string channel{};      // The incident's channel, if the button is shown elsewhere.
+  std::uint32_t number = 0;   // ChannelId::number() of the incident. Zero also means the first.
+  bool is_confirmed = false;  // The user has been told that alerts still fire.
 
   bool operator==(const Press&) const = default;
 };

@@ -96,7 +96,8 @@ std::set<std::string> audience_of(const crdt::Document& document, const Incident
                                   const crdt::Document& notices) {
   std::set<std::string> audience = members_of(document, notices);
   audience.merge(holders_of(document, incident));
-  for (const Page& page : incident.open() ? read_pages(document) : std::vector<Page>()) {
+  for (const Page& page : read_pages(document)) {
+    if (!incident.open() && !page.waiting()) continue;
     for (std::string& user : page.people()) {
       if (!has_left(document, user)) audience.insert(std::move(user));
     }
@@ -118,6 +119,15 @@ bool is_open_to(const Tenant& viewer, Privacy privacy, std::string_view home,
   // Either workspace can be unknown while Slack is down.
   if (home == kDefaultWorkspace || viewer.team.empty()) return serves_one_workspace(settings);
   return home == viewer.team || home == viewer.enterprise;
+}
+
+bool is_visible_to(const Caller& caller, Privacy privacy, std::string_view home,
+                   std::string_view audience, const AppSettings& settings) {
+  if (caller.role == Role::kOperator) return true;
+  if (caller.role == Role::kResponder && has_name(audience, caller.actor())) return true;
+  if (caller.guest) return false;
+  if (caller.user.empty()) return privacy == Privacy::kPublic;
+  return is_open_to({caller.team, caller.enterprise}, privacy, home, settings);
 }
 
 bool is_shut_out(const crdt::Document& document, const Incident& incident,

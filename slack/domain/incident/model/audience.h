@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "slack/domain/incident/model/incident.h"
+#include "slack/runtime/feature/caller.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::incident {
@@ -42,6 +43,10 @@ enum class Privacy { kUnknown, kPublic, kPrivate };
 // `home` is the installation of its channel, or else the one in its name.
 [[nodiscard]] bool is_open_to(const Tenant& viewer, Privacy privacy, std::string_view home,
                               const AppSettings& settings);
+
+// Whether a caller of the API may see an incident. `audience` is a result of join_names().
+[[nodiscard]] bool is_visible_to(const Caller& caller, Privacy privacy, std::string_view home,
+                                 std::string_view audience, const AppSettings& settings);
 
 // Whether the user is known to have no access. It is false for a user who may be in the channel.
 [[nodiscard]] bool is_shut_out(const crdt::Document& document, const Incident& incident,

@@ -9,7 +9,8 @@
 //   c/direct          present if the channel is a group DM
 //   c/merged          the incident that has taken over this one's data (merge.h)
 //   c/from/<name>     an incident that was merged into this one
-//   i/alert/<name>    see alert_marks.h
+//   i/alert/<name>    see seen_flags.h
+//   i/firing          see firing_alerts.h
 //   i/page/<id>/...   see pages.h
 //   i/visitor/<user>  present if the user has changed the incident from outside its channel
 //   i/channel         the name of the channel, as Slack last reported it

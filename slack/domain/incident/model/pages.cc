@@ -5,7 +5,9 @@
 
 #include "crdt/base/parse_integer.h"
 #include "crdt/document/path.h"
+#include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/model/field.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::incident {
@@ -28,10 +30,10 @@ class PageReader {
       }
     } else if (part == "ack") {
       page_.acknowledgements.push_back({unpack<crdt::WallTime>(leaf.value), name});
+    } else if (part == "policy") {
+      page_.policy = unpack<oncall::Policy>(leaf.value);
     } else if (part == "alert") {
-      const Labels labels = decode_labels(leaf.value);
-      const auto [kept, added] = page_.firing_alerts.try_emplace(name, labels);
-      if (!added) kept->second = common_labels(kept->second, labels);
+      add_alert(name, leaf);
     } else if (part == "over") {
       ended_.insert(name);
     } else if (part == "after") {
@@ -39,22 +41,48 @@ class PageReader {
     } else if (part == "held") {
       auto hold = unpack<PageHold>(leaf.value);
       if (!page_.hold || page_.hold->at < hold.at) page_.hold = std::move(hold);
+    } else if (part == "exhausted") {
+      page_.exhausted =
+          leaf.value.empty() ? time_of(leaf.timestamp) : unpack<crdt::WallTime>(leaf.value);
+    } else if (part == "stopped") {
+      page_.is_stopped_for_good |= leaf.value.empty();
+      add_stop(leaf.value.empty() ? PageStop{time_of(leaf.timestamp)}
+                                  : unpack<PageStop>(leaf.value));
     }
-    page_.exhausted |= part == "exhausted";
-    page_.stopped |= part == "stopped";
   }
 
-  Page finish(const std::string& id) {
+  Page finish(const std::string& id, bool is_closed) {
     page_.id = id;
     for (auto& [number, step] : steps_) {
       if (number == page_.steps.size()) page_.steps.push_back(std::move(step));
     }
-    for (const std::string& name : ended_) page_.alerts_over += page_.firing_alerts.erase(name);
-    page_.stopped |= page_.has_alerts() && page_.firing_alerts.empty();
+    for (const std::string& name : ended_) page_.listed_alerts.erase(name);
+    const bool has_subject =
+        page_.has_alerts ? !page_.first_alert.empty() || !page_.listed_alerts.empty() : !is_closed;
+    page_.stopped = page_.stopped_at || !has_subject;
+    if (page_.acknowledgements.empty() && answered_elsewhere_)
+      page_.acknowledgements.push_back(*answered_elsewhere_);
     return std::move(page_);
   }
 
  private:
+  void add_alert(const std::string& name, const crdt::Leaf& leaf) {
+    page_.has_alerts = true;
+    if (name.starts_with(kFirstAlertPrefix)) {
+      page_.first_alert = name.substr(kFirstAlertPrefix.size());
+      return;
+    }
+    page_.lists_alerts = true;
+    const Labels labels = decode_labels(leaf.value);
+    const auto [kept, added] = page_.listed_alerts.try_emplace(name, labels);
+    if (!added) kept->second = common_labels(kept->second, labels);
+  }
+
+  void add_stop(const PageStop& stop) {
+    page_.stopped_at = std::min(page_.stopped_at.value_or(stop.at), stop.at);
+    if (!stop.answered_by.empty()) answered_elsewhere_ = {stop.at, stop.answered_by, true};
+  }
+
   void add_step(std::size_t number, const PageStep& step) {
     const auto [found, added] = steps_.try_emplace(number, step);
     PageStep& kept = found->second;
@@ -67,13 +95,15 @@ class PageReader {
   Page page_;
   std::map<std::size_t, PageStep> steps_;
   std::set<std::string> ended_;
+  std::optional<Acknowledgement> answered_elsewhere_;
 };
 
 void share_acknowledgements(std::vector<Page>& pages) {
   for (Page& page : pages) {
     for (const Page& twin : pages) {
-      if (!page.acknowledgements.empty()) break;
-      if (twin.start.target != page.start.target || twin.start.generation != page.start.generation)
+      if (page.start.answers_alone || !page.acknowledgements.empty()) break;
+      if (twin.start.answers_alone || twin.start.target != page.start.target ||
+          twin.start.generation != page.start.generation)
         continue;
       for (const Acknowledgement& one : twin.acknowledgements) {
         if (one.at >= page.start.at) page.acknowledgements.push_back(one);
@@ -108,9 +138,12 @@ std::vector<Page> read_pages(const crdt::Document& document) {
     const std::string_view part = take_part();
     for (const crdt::Leaf& leaf : leaves) reader.add(part, crdt::unescape_part(rest), leaf);
   });
+  const bool is_closed =
+      read_field(document, FieldId{FieldKind::kDeclared}.path()).value() != kOn ||
+      read_field(document, FieldId{FieldKind::kPhase}.path()).value() == kResolved;
   std::vector<Page> pages;
   for (auto& [id, reader] : readers) {
-    Page page = reader.finish(id);
+    Page page = reader.finish(id, is_closed);
     if (!page.start.target.empty()) pages.push_back(std::move(page));
   }
   std::ranges::stable_sort(pages, {}, [](const Page& page) { return page.start.at; });

@@ -1,18 +1,21 @@
-// An incident's pages. A *page* runs one escalation policy until someone acknowledges it.
+// An incident's pages. A *page* is one run of an escalation policy, for a set of alerts or at
+// someone's request. Its end is not the end of its alerts: see slack/domain/alert/attention.h.
 //
 // Each is stored below i/page/<id>/, so it is merged and purged with the incident:
 //
 //   start           a PageStart
+//   policy          a copy of the Policy, for the case that it is renamed or deleted
 //   step/<n>        a PageStep, once that step has begun
 //   sent/<route>    a PageOutcome: the latest message that a provider has accepted
 //   failed/<route>  a PageOutcome: the latest failure
 //   ack/<actor>     the time of an acknowledgement
-//   alert/<firing>  the labels of each alert that the page is about
-//   over/<firing>   present once that alert has ended, or has moved to another page
+//   alert/r-<id>    names the first of its alerts. Each alert's own document names the page.
 //   held            a PageHold, after which the page sends nothing more
-//   after/<window>  present if that window had ended when it released the page's alerts
-//   exhausted       present after the last step
-//   stopped         present once the incident has been closed
+//   after/<window>  present if that window had ended when the page began
+//   exhausted       the time at which the last step ended
+//   stopped         a PageStop, once nothing needs the page
+//
+// Release 0.3.0 has the labels of each alert at alert/<firing>, and over/<firing> after its end.
 //
 // A *route* is one contact of one person. Nothing is removed from a page, so an acknowledgement
 // from either side of a partition holds.
@@ -30,10 +33,12 @@
 #include "crdt/base/instant.h"
 #include "crdt/document/document.h"
 #include "slack/base/text/labels.h"
+#include "slack/domain/oncall/policy.h"
 
 namespace slack::incident {
 
 inline constexpr std::string_view kPagesPath = "i/page";
+inline constexpr std::string_view kFirstAlertPrefix = "r-";
 // The author of the steps and messages of pages.
 inline constexpr std::string_view kPagerActor = "@muster";
 
@@ -44,9 +49,14 @@ struct PageStart {
   crdt::WallTime at;
   // Above that of every page for this target that the starting peer had.
   std::uint32_t generation = 0;
+  // These are set if the page continues an earlier one. The steps before the first are empty.
+  std::uint32_t first_step = 0;
+  std::optional<std::chrono::seconds> first_wait{};
+  bool answers_alone = false;  // False in the pages of release 0.3.0. See read_pages().
 
   static auto fields(auto& self) {
-    return std::tie(self.target, self.text, self.by, self.at, self.generation);
+    return std::tie(self.target, self.text, self.by, self.at, self.generation, self.first_step,
+                    self.first_wait, self.answers_alone);
   }
 };
 
@@ -81,9 +91,17 @@ struct PageHold {
   static auto fields(auto& self) { return std::tie(self.at, self.until, self.window); }
 };
 
+struct PageStop {
+  crdt::WallTime at;
+  std::string answered_by{};  // Set if its alerts were acknowledged in some other way.
+
+  static auto fields(auto& self) { return std::tie(self.at, self.answered_by); }
+};
+
 struct Acknowledgement {
   crdt::WallTime at;
   std::string by;
+  bool is_indirect = false;  // It comes from a PageStop, and acknowledges no further alert.
 
   auto operator<=>(const Acknowledgement&) const = default;
 };
@@ -95,15 +113,20 @@ struct Page {
   std::map<std::string, PageOutcome> sent;  // By route.
   std::map<std::string, PageOutcome> failed;
   std::vector<Acknowledgement> acknowledgements;  // The earliest first.
-  std::map<std::string, Labels> firing_alerts{};  // Those that are not over, by firing.
-  std::size_t alerts_over = 0;
+  std::optional<oncall::Policy> policy{};
+  std::string first_alert{};  // The id of one of its alerts, if it has any.
+  // In a page of release 0.3.0: the labels of the alerts that are not over, by firing.
+  std::map<std::string, Labels> listed_alerts{};
+  bool lists_alerts = false;         // Including those that are over.
+  bool is_stopped_for_good = false;  // Release 0.3.0 has stopped it.
+  bool has_alerts = false;
   std::optional<PageHold> hold{};
-  bool exhausted = false;
-  bool stopped = false;  // The incident was closed, or all of the page's alerts have ended.
+  std::optional<crdt::WallTime> exhausted{};
+  std::optional<crdt::WallTime> stopped_at{};
+  // Also set without `stopped_at`, for a page without alerts while its incident is closed.
+  bool stopped = false;
   std::set<std::string> ended_windows{};  // They do not hold it, even if this peer has no end yet.
 
-  // Whether any alert has joined it, including those that are over.
-  [[nodiscard]] bool has_alerts() const { return alerts_over > 0 || !firing_alerts.empty(); }
   // Whether it has neither been acknowledged nor stopped.
   [[nodiscard]] bool waiting() const { return acknowledgements.empty() && !stopped; }
   // Whether further steps follow.
@@ -124,8 +147,8 @@ struct Page {
   return document.find_group(kPagesPath) != nullptr;
 }
 
-// Returns the pages in the order of their start. Pages that two sides of a partition began for one
-// target share the acknowledgements that came after both starts.
+// Returns the pages in the order of their start. Pages that release 0.3.0 began for one target, on
+// two sides of a partition, share the acknowledgements that came after both starts.
 [[nodiscard]] std::vector<Page> read_pages(const crdt::Document& document);
 
 }  // namespace slack::incident

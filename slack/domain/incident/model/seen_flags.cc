@@ -30,6 +30,28 @@ void add_seen_flag(crdt::Edit& edit, std::string_view name) {
     edit.write_with_timestamp(path, "", crdt::kCreationTimestamp, edit.origin());
 }
 
+std::string add_seen_mark(crdt::Edit& edit) {
+  const std::string prefix = "m-" + crdt::to_hex(crdt::big_endian(edit.self().value)) + '-';
+  for (const auto& [name, seen] : read_seen_flags(edit.document())) {
+    if (!seen && name.starts_with(prefix)) edit.remove(seen_flag_path(name));
+  }
+  // All counters have the same length, so they sort as text.
+  std::string mark =
+      prefix + crdt::to_hex(crdt::big_endian(edit.document().version().of(edit.self())));
+  add_seen_flag(edit, mark);
+  return mark;
+}
+
+bool is_mark_seen(const SeenFlags& flags, std::string_view mark) {
+  if (mark.empty()) return false;
+  const std::string_view prefix = mark.substr(0, mark.rfind('-') + 1);
+  for (auto flag = flags.lower_bound(mark); flag != flags.end() && flag->first.starts_with(prefix);
+       ++flag) {
+    if (flag->second) return true;
+  }
+  return false;
+}
+
 void set_seen_flags(crdt::Edit& edit) {
   for (const auto& [name, seen] : read_seen_flags(edit.document())) {
     if (!seen) edit.write(seen_flag_path(name), std::string(kOn));

@@ -31,6 +31,11 @@ std::string listed(const std::vector<std::string>& items) {
   return out;
 }
 
+std::string listed_some(std::vector<std::string> names, std::size_t total) {
+  if (total > names.size()) names.push_back(std::to_string(total - names.size()) + " more");
+  return listed(names);
+}
+
 std::string capitalized(std::string text) {
   if (!text.empty() && is_lower(text.front())) text.front() += 'A' - 'a';
   return text;

@@ -18,6 +18,8 @@ namespace slack::incident {
 [[nodiscard]] std::string count_of(std::size_t count, std::string_view noun);
 // "a", "a and b", "a, b and c".
 [[nodiscard]] std::string listed(const std::vector<std::string>& items);
+// "a, b and 3 more", if there are five in all.
+[[nodiscard]] std::string listed_some(std::vector<std::string> names, std::size_t total);
 [[nodiscard]] std::string capitalized(std::string text);
 // Escapes plain text and limits it to `chars_max` characters.
 [[nodiscard]] std::string escaped(std::string_view plain, std::size_t chars_max);

@@ -8,6 +8,7 @@
 #include "slack/domain/incident/change/task_commands.h"
 #include "slack/domain/incident/model/notes.h"
 #include "slack/domain/incident/model/pages.h"
+#include "slack/domain/incident/render/alert_lines.h"
 #include "slack/domain/incident/render/moments.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/render/task_lines.h"
@@ -155,6 +156,8 @@ void write_overview(ReplyBuilder& out, Draft& draft, std::string_view command_na
     out.line(incident_headline(incident, settings));
     out.line(incident_facts(incident));
     out.line(update_line(incident));
+    out.line(firing_line(draft.document()));
+    out.line(paging_line(draft.document()));
     for (std::string& line : conflict_lines(draft.document(), settings)) out.line(std::move(line));
   }
   const TaskList all = read_tasks(draft.document());
@@ -163,7 +166,7 @@ void write_overview(ReplyBuilder& out, Draft& draft, std::string_view command_na
                              : counts_headline(counts, incident.resolved()));
   write_task_page(out, select_tasks(draft, all, {}), {}, settings);
   std::vector<Offer> offers{offer_command("Add a task", "add")};
-  if (incident.open() && std::ranges::any_of(read_pages(draft.document()), &Page::awaits_answer)) {
+  if (std::ranges::any_of(read_pages(draft.document()), &Page::awaits_answer)) {
     offers.insert(offers.begin(), offer_command("Acknowledge the page", "ack"));
   }
   if (incident.declared) offers.push_back(offer_command("Update the incident", "update"));

@@ -5,7 +5,6 @@
 #include <string_view>
 
 #include "slack/features/alerts/events/event.h"
-#include "slack/features/alerts/events/key_state.h"
 #include "slack/features/alerts/intake.h"
 
 namespace slack::alerts {
@@ -18,11 +17,5 @@ namespace slack::alerts {
 
 // REQUIRES an event_actor(). Repeating it after an error is safe.
 [[nodiscard]] crdt::Result<Receipt> receive_event(const Intake& intake, const AlertEvent& event);
-
-// Repairs what peers did with a key without knowing of each other: notes its resolution, and
-// reports it again if a trigger came after that. Returns false if that needs data that this peer
-// lacks. `key` is that of the document.
-[[nodiscard]] bool reconcile_key(FeatureContext& context, const Settings& settings,
-                                 const std::string& key);
 
 }  // namespace slack::alerts

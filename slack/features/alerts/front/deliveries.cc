@@ -1,5 +1,6 @@
 #include "slack/features/alerts/front/deliveries.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
 
@@ -13,6 +14,7 @@
 #include "slack/features/alerts/events/receive.h"
 #include "slack/features/alerts/front/dry_run.h"
 #include "slack/features/alerts/hooks.h"
+#include "slack/features/alerts/reports.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::alerts {
@@ -28,6 +30,7 @@ constexpr std::string_view kDryRunPath = "/api/v1/alert-rules/test";
 // Grafana's default body repeats every alert in its message, and takes up to 8 KiB for each.
 constexpr std::size_t kAlertBodyBytesMax = 16 << 20;
 constexpr std::size_t kPagerBodyBytesMax = 512 << 10;  // PagerDuty's limit.
+constexpr std::size_t kRetryAfterSecondsMin = 5;
 
 // Refuses what `muster apply` would refuse.
 crdt::Result<Rules> parse_tried_rules(const std::string& json) {
@@ -51,22 +54,40 @@ class DeliveryRequest {
       if (!dry_run_ && refusal_status_ == 400) context_.count("alert_deliveries_invalid");
       return refuse(refusal_status_, read.error().message);
     }
+    auto config = setup_.config();
+    if (!config) return refuse(503, config.error().message);
     // A dry run can bring rules that are not stored yet.
     const nlohmann::json tried =
         dry_run_ ? child(parse_json(request_.body).value_or(nullptr), "try") : nullptr;
-    const auto rules = tried.is_null() ? setup_.rules() : parse_tried_rules(json_text(tried));
-    if (!rules) return refuse(tried.is_null() ? 503 : 400, rules.error().message);
-    const Settings settings = setup_.settings();
+    if (!tried.is_null()) {
+      auto rules = parse_tried_rules(json_text(tried));
+      if (!rules) return refuse(400, rules.error().message);
+      config->rules = *std::move(rules);
+    }
     const std::string_view token = dry_run_ ? request_.query.at("token") : "";
-    const Intake intake{{context_, settings, actor(), dry_run_},
-                        *rules,
-                        token.empty() ? request_.caller.name : std::string(token)};
-    const auto receipt = is_group() ? receive(intake, payload_) : receive_event(intake, event_);
+    Intake intake{{context_, config->settings, actor(), dry_run_},
+                  *config,
+                  token.empty() ? request_.caller.name : std::string(token)};
+    const std::size_t per_hour = config->safeguards.alerts_per_hour;
+    if (!dry_run_) intake.allowance = &setup_.allowance_of(intake.token, per_hour);
+    const auto receipt =
+        is_group() ? receive_group(intake, payload_) : receive_event(intake, event_);
     if (!receipt) return refuse(503, receipt.error().message);
+    if (!dry_run_ && intake.allowance->refused > 0) return refuse_excess(per_hour);
     return accept(intake, *receipt);
   }
 
  private:
+  [[nodiscard]] RouteResponse refuse_excess(std::size_t per_hour) const {
+    RouteResponse response =
+        refuse(429, "this token has added " + std::to_string(per_hour) +
+                        " alerts within an hour, which is its limit (safeguards.alerts_per_hour); "
+                        "repeats and resolutions are still accepted");
+    const std::size_t seconds = std::max<std::size_t>(kRetryAfterSecondsMin, 3600 / per_hour + 1);
+    response.headers.emplace_back("Retry-After", std::to_string(seconds));
+    return response;
+  }
+
   [[nodiscard]] std::string find_source() const {
     if (path_ == kPagerDutyEventsPath) return "pagerduty";
     if (path_.starts_with(kOpsgenieCreatePath)) return "opsgenie";

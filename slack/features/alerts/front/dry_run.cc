@@ -5,10 +5,8 @@
 
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/domain/alert/coverage.h"
 #include "slack/domain/alert/wording.h"
-#include "slack/domain/incident/change/lifecycle.h"
-#include "slack/domain/incident/settings/store.h"
-#include "slack/features/alerts/pages.h"
 
 namespace slack::alerts {
 
@@ -17,17 +15,22 @@ nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
     return text.empty() ? nlohmann::json() : nlohmann::json(text);
   };
   nlohmann::json alerts = nlohmann::json::array();
-  const std::vector<Playbook> stored = read_playbooks(intake.recording.context);
+  const AlertConfig& config = intake.config;
+  oncall::OnCallSetup setup(intake.recording.context);
   for (const Alert& alert : payload.alerts) {
-    const auto position = intake.rules.position_for(alert.labels);
-    const Rule& rule = intake.rules.rule_for(alert.labels);
+    const auto position = config.rules.position_for(alert.labels);
+    const Rule& rule = config.rules.rule_for(alert.labels);
     const Severity* severity = severity_for(intake.recording.settings, rule, alert.labels);
     std::set<std::string> playbooks;
     if (!rule.playbook.empty()) playbooks.insert(rule.playbook);
-    for (const Playbook& playbook : stored) {
-      if (severity != nullptr && runs_at(playbook, intake.recording.settings, severity->name))
-        playbooks.insert(playbook.name);
-    }
+    for (const Playbook* playbook : config.playbooks_for(rule, severity))
+      playbooks.insert(playbook->name);
+    const Routing routing = config.route(alert.labels);
+    std::set<std::string> paged = routing.policies;
+    std::erase_if(paged, [&](const std::string& policy) { return !setup.reaches_anyone(policy); });
+    const std::vector<std::string> problems = review_alert(config, routing, setup);
+    if (!problems.empty() && !config.safeguards.fallback.empty())
+      paged.insert(config.safeguards.fallback);
     alerts.push_back({{"name", plain_text(alert_name(alert))},
                       {"status", alert.end ? "resolved" : "firing"},
                       {"rule", position ? nlohmann::json(*position) : nlohmann::json()},
@@ -35,7 +38,8 @@ nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
                       {"ignore", rule.ignore},
                       {"severity", text_or_null(severity == nullptr ? "" : severity->label)},
                       {"lead", text_or_null(lead_of(intake, rule))},
-                      {"page", text_or_null(comma_list(policies_for(rule, severity)))},
+                      {"page", text_or_null(comma_list(paged))},
+                      {"problems", problems},
                       {"roles", rule.roles},
                       {"playbook", text_or_null(comma_list(playbooks))},
                       {"private", rule.is_private},

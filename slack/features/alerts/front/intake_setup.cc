@@ -1,6 +1,6 @@
 #include "slack/features/alerts/front/intake_setup.h"
 
-#include "slack/runtime/feature/shared_config.h"
+#include <algorithm>
 
 namespace slack::alerts {
 
@@ -10,15 +10,14 @@ Settings IntakeSetup::settings() {
   return settings;
 }
 
-// Invalid rules, which an older peer may have accepted, must not keep alerts out.
-crdt::Result<Rules> IntakeSetup::rules() {
-  const auto document = context_.document(std::string(kSharedKeyPrefix).append(kRulesKey));
-  if (!document) return document.error();
-  auto rules = parse_stored(config_value(**document), read_rules);
-  if (rules) return rules;
-  context_.warn("ignored the invalid config key " + std::string(kRulesKey) + ": " +
-                rules.error().message);
-  return Rules{};
+Allowance& IntakeSetup::allowance_of(const std::string& token, std::size_t per_hour) {
+  const crdt::Instant now = context_.now().steady;
+  const auto limit = static_cast<double>(per_hour);
+  Bucket& bucket = buckets_[token];
+  const std::chrono::duration<double, std::chrono::hours::period> hours = now - bucket.filled_at;
+  const double left = bucket.allowance.left + hours.count() * limit;
+  bucket = {{bucket.per_hour == per_hour ? std::min(left, limit) : limit}, now, per_hour};
+  return bucket.allowance;
 }
 
 }  // namespace slack::alerts

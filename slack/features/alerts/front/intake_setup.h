@@ -1,8 +1,12 @@
-// Reads the settings and the rules that apply to alerts.
+// Reads the configuration that applies to alerts, and limits how many each token adds.
 #pragma once
 
-#include "slack/domain/alert/rules.h"
+#include <map>
+#include <string>
+
+#include "slack/domain/alert/routing.h"
 #include "slack/domain/incident/settings/store.h"
+#include "slack/features/alerts/intake.h"
 
 namespace slack::alerts {
 
@@ -12,12 +16,24 @@ class IntakeSetup {
 
   [[nodiscard]] FeatureContext& context() const { return context_; }
   [[nodiscard]] Settings settings();
-  // Fails while the document is corrupt.
-  [[nodiscard]] crdt::Result<Rules> rules();
+  // Fails while the rules are corrupt.
+  [[nodiscard]] crdt::Result<AlertConfig> config() {
+    return load_alert_config(context_, settings());
+  }
+
+  // Returns what is left of the token's limit. It grows back evenly within an hour.
+  [[nodiscard]] Allowance& allowance_of(const std::string& token, std::size_t per_hour);
 
  private:
+  struct Bucket {
+    Allowance allowance;
+    crdt::Instant filled_at;
+    std::size_t per_hour = 0;
+  };
+
   FeatureContext& context_;
   SettingsCache settings_;
+  std::map<std::string, Bucket> buckets_;
 };
 
 }  // namespace slack::alerts

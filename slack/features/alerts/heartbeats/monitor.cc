@@ -80,7 +80,7 @@ void HeartbeatMonitor::examine(const std::string& name) {
   const auto state = load_heartbeat(context_, name);
   if (state && !state->was_declared) return;
   if (!state || state->heartbeat) queue_.wait_until(name, now + kHeartbeatRecheckEvery);
-  const auto alert = load_key_state(context_, key_state_key(event_actor("heartbeat"), "", name));
+  const auto alert = load_record(context_, key_state_key(event_actor("heartbeat"), "", name));
   if (!state || !alert) return;
   const bool missing = is_missing(name, *state);
   const bool reported = state->missed.contains(state->beat);
@@ -98,11 +98,10 @@ void HeartbeatMonitor::examine(const std::string& name) {
       std::min(context_.owner_rank(std::string(kBeatKeyPrefix) + name).index, kHeartbeatTurnsMax);
   if (!queue_.reached(name, since + kHeartbeatTurn * ahead)) return;
   queue_.wait_until(name, now + kHeartbeatRecheckEvery);
-  const auto rules = setup_.rules();
-  if (!rules || (raises && !reported && !store_missed(context_, name, state->beat))) return;
-  const Settings settings = setup_.settings();
+  const auto config = setup_.config();
+  if (!config || (raises && !reported && !store_missed(context_, name, state->beat))) return;
   const auto receipt =
-      receive_event({{context_, settings, event_actor("heartbeat")}, *rules, ""},
+      receive_event({{context_, config->settings, event_actor("heartbeat")}, *config, ""},
                     raises ? missing_event(name, *state) : AlertEvent{EventAction::kResolve, name});
   if (!receipt) context_.warn("the heartbeat " + name + ": " + receipt.error().message);
 }

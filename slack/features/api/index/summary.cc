@@ -30,7 +30,7 @@ void summarize_tasks(const crdt::Document& document, const StatusSet& statuses,
   summary.title = excerpt(first->markup());
 }
 
-void summarize_pages(const crdt::Document& document, bool open, IncidentSummary& summary) {
+void summarize_pages(const crdt::Document& document, IncidentSummary& summary) {
   std::set<std::string> waited_for;
   for (const Page& page : read_pages(document)) {
     std::set<std::string> reached;
@@ -39,7 +39,7 @@ void summarize_pages(const crdt::Document& document, bool open, IncidentSummary&
         if (reached.insert(user).second) summary.paged.push_back({user, step.at});
       }
     }
-    if (open && page.waiting() && !page.hold) {
+    if (page.waiting() && !page.hold) {
       waited_for.merge(reached);
       summary.last_paged = page.start.at;
     }
@@ -63,7 +63,7 @@ IncidentSummary summarize(const ChannelId& id, const crdt::Document& document,
   summary.participants = join_names(participants_of(document, incident));
   summary.audience = join_names(audience_of(document, incident, notices));
   summarize_tasks(document, statuses, summary);
-  summarize_pages(document, incident.open(), summary);
+  summarize_pages(document, summary);
   summary.conflicts = static_cast<std::uint32_t>(open_conflicts(document).size());
   if (incident.declared) {
     summary.state = incident.resolved() ? IncidentState::kResolved : IncidentState::kOpen;
@@ -92,12 +92,7 @@ std::vector<Conflict> open_conflicts(const crdt::Document& document) {
 }
 
 bool may_see(const Caller& caller, const IncidentSummary& summary, const AppSettings& settings) {
-  if (caller.role == Role::kOperator) return true;
-  if (caller.role == Role::kResponder && has_name(summary.audience, caller.actor())) return true;
-  if (caller.guest) return false;
-  if (caller.user.empty()) return summary.privacy == Privacy::kPublic;
-  return is_open_to({caller.team, caller.enterprise}, summary.privacy, summary.installation,
-                    settings);
+  return is_visible_to(caller, summary.privacy, summary.installation, summary.audience, settings);
 }
 
 crdt::Result<std::uint64_t> incident_version(FeatureContext& context, const ChannelId& id) {

@@ -1,6 +1,7 @@
 #include "slack/features/paging/front/answers.h"
 
 #include "slack/base/markup/markup.h"
+#include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/notification.h"
 #include "slack/domain/people/people.h"
@@ -12,8 +13,14 @@ namespace slack::paging {
 namespace {
 
 constexpr std::string_view kInvalidTicket =
-    "This page is too old, or its link is incomplete. Open the incident in Slack or in the "
-    "console.";
+    "This page is too old, its link is incomplete, or your account has been deactivated. Open the "
+    "incident in Slack or in the console.";
+
+// Someone who has left must not stop an escalation.
+std::optional<Ticket> valid_ticket(FeatureContext& context, std::string_view token) {
+  auto ticket = redeem_token(context, token);
+  return ticket && OnCallSetup(context).is_deactivated(ticket->user) ? std::nullopt : ticket;
+}
 
 // What the holder of a ticket is told. The texts are plain.
 struct TicketState {
@@ -31,7 +38,8 @@ TicketState state_of(PageStore& store, const Ticket& ticket) {
     const auto found = store.find(ref);
     state.waiting |= !found || !found->page || found->waiting();
     if (!found || !found->page) continue;
-    state.titles.append(to_named_text(found->title, name_of)).append("\n");
+    const std::string title = to_named_text(found->title, name_of) + '\n';
+    if (state.titles.find(title) == std::string::npos) state.titles += title;
     if (const auto& answers = found->page->acknowledgements; !answers.empty()) {
       state.heading = "Acknowledged by " + to_named_text(mention(answers.front().by), name_of);
     }
@@ -50,14 +58,16 @@ std::optional<std::string> answer_ticket(PageStore& store, const Ticket& ticket)
   const TicketState before = state_of(store, ticket);
   if (!acknowledge_all(store, ticket)) return std::nullopt;
   if (ticket.pages.empty()) return "The test worked. Real pages are acknowledged in the same way.";
-  return before.waiting ? "Acknowledged. Nobody else will be paged for this."
-                        : before.heading + '.';
+  if (!before.waiting) return before.heading + '.';
+  return store.context().cluster().partitioned()
+             ? "Acknowledged. " + std::string(kPeerOutOfReach)
+             : "Acknowledged. Nobody else will be paged for this.";
 }
 
 }  // namespace
 
 RouteResponse serve_link(PageStore& store, const RouteRequest& request) {
-  const auto ticket = redeem_token(store.context(), request.query.at("t"));
+  const auto ticket = valid_ticket(store.context(), request.query.at("t"));
   if (!ticket) return web_page(404, "This link does not work", kInvalidTicket);
   const TicketState state = state_of(store, *ticket);
   const PageButton acknowledge{"Acknowledge"};
@@ -75,14 +85,14 @@ RouteResponse serve_link(PageStore& store, const RouteRequest& request) {
 }
 
 std::string acknowledge_as(FeatureContext& context, std::string_view token, std::string_view user) {
-  const auto ticket = redeem_token(context, token);
+  const auto ticket = valid_ticket(context, token);
   if (!ticket || ticket->user != user) return std::string(kInvalidTicket);
   PageStore store(context);
   return answer_ticket(store, *ticket).value_or(std::string(kAcknowledgementFailed));
 }
 
 bool ProviderAnswers::is_valid(std::string_view token) {
-  return redeem_token(store_.context(), token).has_value();
+  return valid_ticket(store_.context(), token).has_value();
 }
 
 std::optional<std::string> ProviderAnswers::acknowledge(std::string_view token) {

@@ -63,11 +63,14 @@ RouteResponse get_contacts(const OnCallRequest& call) {
 RouteResponse put_contacts(const OnCallRequest& call) {
   const auto user = own_user_in(call);
   if (!user) return user.error();
-  const auto person = parse_input(call.request.body, read_pageable);
+  const auto person = parse_input(call.request.body, [](const ValueReader& body) {
+    Pageable read = read_pageable(body);
+    if (read.deactivated) body["deactivated"].fail("set it with `muster apply`");
+    if (!body["contacts"].present())
+      body["contacts"].fail(R"(is missing; to remove all, send {"contacts": []})");
+    return read;
+  });
   if (!person) return error_response(400, person.error().message);
-  if (person->deactivated) return error_response(400, "$.deactivated: set it with `muster apply`");
-  if (!child(parse_json(call.request.body).value(), "contacts").is_array())
-    return error_response(400, R"($.contacts: is missing; to remove all, send {"contacts": []})");
   if (!store_contacts(call.context, *user, person->contacts)) {
     return error_response(503, "this peer could not store the change; try another peer");
   }

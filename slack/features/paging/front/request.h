@@ -3,6 +3,7 @@
 
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/scope.h"
+#include "slack/features/paging/work/alert_pager.h"
 #include "slack/runtime/feature/route.h"
 
 namespace slack::paging {
@@ -11,6 +12,8 @@ struct OnCallRequest {
   FeatureContext& context;
   const RouteRequest& request;
   OnCallSetup& setup;
+  AlertWatch& watch;
+  const AlertPager& pager;
 };
 
 }  // namespace slack::paging

@@ -1,12 +1,15 @@
 #include "slack/features/paging/front/schedule_api.h"
 
 #include <algorithm>
+#include <iterator>
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/duration.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/alert/coverage.h"
+#include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/domain/people/people.h"
@@ -193,8 +196,18 @@ RouteResponse get_policies(const OnCallRequest& call) {
 }
 
 RouteResponse get_warnings(const OnCallRequest& call) {
+  Findings findings;
+  if (const std::uint32_t count = call.pager.totals().unattended; count > 0) {
+    findings.push_back({"unattended-alerts",
+                        count_of(count, "firing alert") + (count == 1 ? " is" : " are") +
+                            " unattended: nobody has answered, or the policy reaches nobody",
+                        "Acknowledge the pages in their incidents. GET /api/v1/alerts lists them"});
+  }
+  if (const alerts::AlertConfig* config = call.watch.config())
+    std::ranges::move(alerts::review_routes(*config, call.setup), std::back_inserter(findings));
+  std::ranges::move(review(call.setup), std::back_inserter(findings));
   nlohmann::json warnings = nlohmann::json::array();
-  for (const Finding& finding : review(call.setup)) {
+  for (const Finding& finding : findings) {
     warnings.push_back({{"code", finding.code},
                         {"message", finding.message},
                         {"remedy", finding.remedy},

@@ -13,8 +13,11 @@
 
 namespace slack::paging {
 
-// A peer whose connections hang hands over to the next one after this time.
-inline constexpr std::chrono::seconds kProviderTimeout{8};
+// Sends a request with the timeout after which a peer hands over to the next one.
+inline void request_provider(FeatureContext& context, HttpCall call, OnHttpResult on_result) {
+  call.timeout = std::chrono::seconds(8);
+  context.request(std::move(call), std::move(on_result));
+}
 
 // Pushover's limits, which the other providers exceed.
 inline constexpr std::size_t kPushTitleBytesMax = 250;
@@ -39,12 +42,11 @@ void send_request(FeatureContext& context, const Notification& notification,
   const AppSettings& app = context.settings();
   HttpCall call = kWrite(Outgoing{notification, notification.contact.provider->settings_in(app),
                                   app, context.cluster_time()});
-  call.timeout = kProviderTimeout;
-  context.request(std::move(call),
-                  [notification, on_result = std::move(on_result)](const HttpResult& result) {
-                    if (result.status != 0) return on_result(kRead(notification, result));
-                    on_result({result.error.empty() ? "there was no answer" : result.error});
-                  });
+  request_provider(context, std::move(call),
+                   [notification, on_result = std::move(on_result)](const HttpResult& result) {
+                     if (result.status != 0) return on_result(kRead(notification, result));
+                     on_result({result.error.empty() ? "there was no answer" : result.error});
+                   });
 }
 
 // Shortens text to at most `bytes_max` bytes of valid UTF-8, ending with "..." if it was longer.

@@ -27,11 +27,16 @@ HttpCall page_webhook_call(const Outgoing& outgoing) {
   for (const Notification::Subject& subject : notification.subjects) {
     pages.push_back({{"incident", subject.incident}, {"id", subject.page}});
   }
+  nlohmann::json alerts = nlohmann::json::array();
+  for (const Notification::Alert& alert : notification.alerts)
+    alerts.push_back({{"id", alert.id}, {"title", alert.title}});
   const nlohmann::json data{{"person", notification.user},
                             {"label", notification.contact.address},
                             {"title", notification.title},
                             {"text", notification.text},
                             {"pages", pages},
+                            {"alerts", alerts},
+                            {"alert_count", notification.alert_count},
                             {"incident_url", notification.incident_url},
                             {"acknowledge_url", notification.link()}};
   HttpCall call{.url = settings.url,

@@ -7,8 +7,6 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/providers/http.h"
-#include "slack/features/paging/work/steps.h"
-#include "slack/features/paging/work/transmit.h"
 #include "slack/runtime/work/queue.h"
 
 namespace slack::paging {
@@ -25,11 +23,13 @@ class Withdrawal final : public work::Message {
   // push merely stays on the phone.
   work::Attempt send(crdt::Instant, OnAnswer on_answer) override {
     if (attempts_left_-- <= 0) return {work::Attempt::Kind::kWithhold};
-    context_.request(call_, [retries = attempts_left_ > 0,
-                             on_answer = std::move(on_answer)](const HttpResult& result) {
-      const bool busy = result.status == 429 || result.status >= 500;
-      on_answer(result.status == 0 || (busy && retries) ? work::answer_of(result) : work::Answer());
-    });
+    request_provider(
+        context_, call_,
+        [retries = attempts_left_ > 0, on_answer = std::move(on_answer)](const HttpResult& result) {
+          const bool busy = result.status == 429 || result.status >= 500;
+          on_answer(result.status == 0 || (busy && retries) ? work::answer_of(result)
+                                                            : work::Answer());
+        });
     return {};
   }
 
@@ -92,7 +92,6 @@ void Dispatcher::queue_withdrawal(const Page& page, const Recipient& recipient,
     return;
   HttpCall call = provider.withdrawal(provider.settings_in(context_.settings()), recipient.contact,
                                       page.id, sent.external_id);
-  call.timeout = kProviderTimeout;
   // An open alert can be days old, and an outbox drops messages of that age.
   const crdt::WallTime hour = std::chrono::floor<std::chrono::hours>(context_.cluster_time());
   outboxes_.add(
@@ -101,15 +100,36 @@ void Dispatcher::queue_withdrawal(const Page& page, const Recipient& recipient,
       std::make_unique<Withdrawal>(context_, std::move(call), provider.withdrawal_attempts));
 }
 
-bool Dispatcher::add_to(Bundle& bundle, const FoundPage& found, const Recipient& recipient) {
+std::uint32_t Dispatcher::steps_to_add(const Bundle& bundle, const FoundPage& found,
+                                       const Recipient& recipient) const {
   const bool waiting = found.waiting() || crdt::injected(crdt::Bug::kPageSentAfterAcknowledgement);
-  if (!waiting || !found.page) return false;
-  const std::pair owed(PageRef{found.incident, found.page->id},
-                       steps_owed(*found.page, recipient, bundle.time));
-  if (owed.second == 0 || std::ranges::count(bundle.steps, owed) > 0) return false;
-  bundle.pages.push_back(found);
-  bundle.steps.push_back(owed);
+  if (!waiting || !found.page || bundle.content.has({found.incident, found.page->id})) return 0;
+  return steps_owed(*found.page, recipient, context_.cluster_time(), bundle.delays_at);
+}
+
+bool Dispatcher::add_to(Bundle& bundle, FoundPage found, const Recipient& recipient) {
+  const std::uint32_t steps = steps_to_add(bundle, found, recipient);
+  if (steps == 0 || !(watch_.describe(found) || !found.waiting())) return false;
+  bundle.steps.emplace_back(PageRef{found.incident, found.page.value().id}, steps);
+  bundle.content.pages.push_back(std::move(found));
   return true;
+}
+
+// Whoever answers the newest message about an incident expects that to answer the earlier ones.
+void Dispatcher::add_unanswered(MessageContent& content, const std::string& user) {
+  const FoundPage first = content.pages.front();
+  const auto document = context_.copy_of(first.incident.incident_key());
+  if (!document || !first.page || !first.page->has_alerts) return;
+  for (Page& page : read_pages(*document)) {
+    if (content.pages.size() + content.unanswered.size() >= kBundledPagesMax) return;
+    if (!page.has_alerts || !page.waiting() || page.start.target != first.page->start.target ||
+        content.has({first.incident, page.id}) || std::ranges::count(page.people(), user) == 0) {
+      continue;
+    }
+    FoundPage found{first.incident, std::move(page)};
+    if (watch_.describe(found) && !found.alerts.empty())
+      content.unanswered.push_back(std::move(found));
+  }
 }
 
 work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer on_answer) {
@@ -126,35 +146,25 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
   const bool listed = std::ranges::count(setup.contacts(recipient.user), recipient.contact) > 0;
   // The message stays due if the clock has been set back.
   Bundle bundle{std::max(context_.cluster_time(), queued.due), {}, {}};
-  if (!(listed || setup.incomplete()) || !add_to(bundle, *found, recipient)) {
+  if (!(listed || setup.incomplete()) || steps_to_add(bundle, *found, recipient) == 0)
     return {Kind::kWithhold};
-  }
-  const Maintenance maintenance(context_);
-  const auto hold_of = [&](const FoundPage& one) {
-    return one.page ? hold_due(*one.page, maintenance, context_.cluster_time()) : std::nullopt;
-  };
-  // The escalator may not have held the page yet. Only a held page is sent again after the window.
-  if (const auto hold = hold_of(*found); hold && found->page) {
-    const bool held =
-        store_.change(found->incident, page_path(queued.ref.page, "held"), kPagerActor,
-                      [&](Draft& draft) { hold_page(draft, *found->page, *hold); });
-    if (held) return {Kind::kWithhold};
+  const bool bundles = !recipient.contact.provider->opens_alert;
+  if (bundles && !pace_.admits(route, now)) return {Kind::kWait};
+  // The page is about to be held or stopped. A receipt would drop the message even if it is not.
+  if (!add_to(bundle, *found, recipient))
     return {.kind = Kind::kPostpone, .until = now + work::kPollEvery};
-  }
   if (const auto wait = wait_for_cap(context_, recipient)) {
     record_failure(bundle, recipient, "the limit for 15 minutes has been reached", false);
     return {.kind = Kind::kPostpone, .until = now + *wait};
   }
-  const bool bundles = !recipient.contact.provider->opens_alert;
-  if (bundles && !pace_.admits(route, now)) return {Kind::kWait};
   for (const PageRef& other : queued_.at(route)) {
-    if (!bundles || bundle.pages.size() == kBundledPagesMax) break;
-    if (const auto more = store_.find(other); more && !hold_of(*more))
-      add_to(bundle, *more, recipient);
+    if (!bundles || bundle.steps.size() == kBundledPagesMax) break;
+    if (const auto more = store_.find(other)) add_to(bundle, *more, recipient);
   }
+  if (bundles) add_unanswered(bundle.content, recipient.user);
   const bool signs_in = is_personal(recipient.contact) &&
                         addresses_.belongs_to(recipient.user, recipient.contact.address);
-  transmit(context_, queued.id, recipient, bundle.pages, signs_in,
+  transmit(context_, queued.id, recipient, bundle.content, signs_in,
            [this, bundle, recipient, on_answer = std::move(on_answer)](const SendResult& result) {
              record(bundle, recipient, result);
              work::Answer answer = answer_of(result);

@@ -1,7 +1,7 @@
 // Turns the messages that pages owe into attempts, and records their outcomes.
 //
-// What a message says is decided when it is sent: nothing if the page has ended or a window covers
-// it, and otherwise every page that owes the recipient a message.
+// What a message says is decided when it is sent: nothing if the page has ended or no alert needs it,
+// and otherwise every page that owes the recipient a message.
 #pragma once
 
 #include <map>
@@ -10,17 +10,23 @@
 #include <vector>
 
 #include "slack/domain/oncall/address_book.h"
+#include "slack/features/paging/work/alert_watch.h"
 #include "slack/features/paging/work/allowance.h"
 #include "slack/features/paging/work/outboxes.h"
 #include "slack/features/paging/work/page_store.h"
+#include "slack/features/paging/work/transmit.h"
 
 namespace slack::paging {
 
 // Invalidates document pointers.
 class Dispatcher {
  public:
-  Dispatcher(PageStore& store, AddressBook& addresses)
-      : store_(store), addresses_(addresses), context_(store.context()), outboxes_(context_) {}
+  Dispatcher(PageStore& store, AlertWatch& watch, AddressBook& addresses)
+      : store_(store),
+        watch_(watch),
+        addresses_(addresses),
+        context_(store.context()),
+        outboxes_(context_) {}
 
   [[nodiscard]] Outboxes& outboxes() { return outboxes_; }
 
@@ -41,19 +47,24 @@ class Dispatcher {
   };
 
   struct Bundle {
-    crdt::WallTime time;
-    std::vector<FoundPage> pages;
+    crdt::WallTime delays_at;  // See steps_owed().
+    MessageContent content;
     std::vector<std::pair<PageRef, std::uint32_t>> steps;  // What each page owes.
   };
 
   [[nodiscard]] work::Attempt send(const QueuedPage& queued, work::Message::OnAnswer on_answer);
-  // Returns false if the page owes the recipient nothing.
-  static bool add_to(Bundle& bundle, const FoundPage& found, const Recipient& recipient);
+  // Returns 0 if the page owes the recipient nothing, or is in the bundle.
+  [[nodiscard]] std::uint32_t steps_to_add(const Bundle& bundle, const FoundPage& found,
+                                           const Recipient& recipient) const;
+  // Returns false if the page owes nothing, or no alert needs it.
+  bool add_to(Bundle& bundle, FoundPage found, const Recipient& recipient);
+  void add_unanswered(MessageContent& content, const std::string& user);
   void record(const Bundle& bundle, const Recipient& recipient, const SendResult& result);
   void record_failure(const Bundle& bundle, const Recipient& recipient, const std::string& error,
                       bool final);
 
   PageStore& store_;
+  AlertWatch& watch_;
   AddressBook& addresses_;
   FeatureContext& context_;
   StormPace pace_;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "crdt/base/injected_bugs.h"
+#include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/features/paging/providers/http.h"
 #include "slack/features/paging/work/steps.h"
@@ -11,25 +11,23 @@
 namespace slack::paging {
 namespace {
 
-constexpr std::chrono::milliseconds kTurnPerPeer{100};
-constexpr std::size_t kTurnsWaitedMax = 5;
-// For changes of contacts, policies and the clock.
-constexpr std::chrono::minutes kPageRecheckEvery{1};
 // For a policy or a provider that another peer may have.
 constexpr std::chrono::seconds kOtherPeersWait{10};
-// After a long stop, older steps are not made up for.
+// After a longer stop, the missed steps are not made up for: the next one begins with its wait.
 constexpr std::chrono::hours kCatchUpMax{1};
 constexpr std::chrono::seconds kClockLeadMax{5};  // Of this peer, over the one that began a step.
 constexpr std::chrono::seconds kOwnerPollsEvery{10};
 constexpr std::chrono::seconds kOthersPollEvery{60};
-constexpr int kPagedIncidentsPerPass = 16;
+// Reopening an incident within this time continues the pages that people have started.
+constexpr std::chrono::minutes kReopenWithin{30};
 
 }  // namespace
 
-Escalator::Escalator(PageStore& store, Dispatcher& dispatcher)
+Escalator::Escalator(PageStore& store, Dispatcher& dispatcher, const Turns& turns)
     : store_(store),
       context_(store.context()),
       dispatcher_(dispatcher),
+      turns_(turns),
       queue_(context_, {.items_per_pass = kPagedIncidentsPerPass, .rests = true}) {}
 
 void Escalator::changed(const ChannelId& incident, std::uint64_t row) {
@@ -37,10 +35,6 @@ void Escalator::changed(const ChannelId& incident, std::uint64_t row) {
   if (document && !has_pages(**document)) return;
   queue_.set_row(incident, row);
   queue_.wait_until(incident, context_.now().steady);
-}
-
-void Escalator::maintenance_changed() {
-  for (const ChannelId& id : incidents()) queue_.wait_until(id, context_.now().steady);
 }
 
 std::optional<crdt::Instant> Escalator::tick() {
@@ -53,22 +47,15 @@ std::vector<ChannelId> Escalator::incidents() const {
   return ids;
 }
 
-crdt::Instant Escalator::steady_time_of(crdt::WallTime time) const {
-  using Duration = crdt::WallClock::duration;
-  const Duration left = time - context_.cluster_time();
-  return context_.now().steady + std::clamp<Duration>(left, {}, 2 * kMessageLifetime);
-}
-
 void Escalator::examine(const ChannelId& id) {
   const crdt::Instant now = context_.now().steady;
   const auto document = context_.document(id.incident_key());
   if (!document) return queue_.wait_until(id, now + work::kRepairWait);
   const Incident incident = read_incident(**document, id);
   if (incident.merged_into) return;
-  const bool open = incident.open();
+  const crdt::WallTime closed_at = incident.phase.time();
   const std::vector<Page> pages = read_pages(**document);
   OnCallSetup setup(context_);
-  std::optional<Maintenance> maintenance;  // Only pages with alerts need it.
   Sightings before = std::exchange(queue_.at(id), {});
   for (auto page = pages.begin(); page != pages.end(); ++page) {
     const auto earlier = before.find(page->id);
@@ -76,86 +63,61 @@ void Escalator::examine(const ChannelId& id) {
     Sighting& seen = queue_.at(id)[page->id] =
         same ? earlier->second : Sighting{page->steps.size(), now};
     const Turn turn{id, *page, setup, seen};
-    if (page->waiting() && !open) {
-      // Reopening the incident must not resume the page.
-      change_at(turn, now, page_path(page->id, "stopped"), kPagerActor,
-                [&](Draft& draft) { draft.edit().write(page_path(page->id, "stopped"), ""); });
-    } else if (page->waiting()) {
-      if (page->has_alerts()) {
-        if (!maintenance) maintenance.emplace(context_);
-        if (apply_maintenance(turn, *maintenance)) continue;
-      }
+    if (page->waiting() && !page->hold) {
+      const crdt::WallTime as_of =
+          page->steps.empty() ? page->start.at : page->steps.back().ends_at();
+      if (!queue_.reached(id, turns_.trusts_at(as_of))) continue;
       queue_messages(turn);
       if (page->escalating()) advance(turn);
-    } else {
-      withdraw_pushes(turn);
-      const bool latest = std::none_of(page + 1, pages.end(), [&](const Page& later) {
-        return later.start.target == page->start.target;
-      });
-      if (open && latest && !page->stopped) time_out_acknowledgement(turn);
+      continue;
+    }
+    withdraw_pushes(turn);
+    if (page->has_alerts) continue;  // The AlertPager decides what follows.
+    const bool latest = std::none_of(page + 1, pages.end(), [&](const Page& later) {
+      return !later.has_alerts && later.start.target == page->start.target;
+    });
+    if (page->stopped) {
+      stop_after_closure(turn, closed_at);
+    } else if (latest) {
+      time_out_acknowledgement(turn);
     }
   }
   if (setup.incomplete()) queue_.wait_until(id, now + work::kRepairWait);
 }
 
 void Escalator::change_at(const Turn& turn, crdt::Instant due, const std::string& cause,
-                          std::string_view actor, const std::function<void(Draft&)>& write) {
+                          const std::function<void(Draft&)>& write) {
   const crdt::Instant now = context_.now().steady;
   if (due > now) return queue_.wait_until(turn.incident, std::min(due, now + kPageRecheckEvery));
   const crdt::Instant since = turn.seen.due_since.value_or(now);
   turn.seen.due_since = since;
-  const std::size_t ahead = std::min(context_.owner_rank(kPagingOwnerKey).index, kTurnsWaitedMax);
-  if (!queue_.reached(turn.incident, since + kTurnPerPeer * ahead)) return;
-  store_.change(turn.incident, cause, actor, write);
+  if (!queue_.reached(turn.incident, since + turns_.wait())) return;
+  store_.change(turn.incident, cause, kPagerActor, write);
   // If it was stored, the log reports the document before then.
   queue_.wait_until(turn.incident, now + work::kPollEvery);
 }
 
-bool Escalator::apply_maintenance(const Turn& turn, const Maintenance& maintenance) {
+void Escalator::stop_after_closure(const Turn& turn, crdt::WallTime closed_at) {
   const Page& page = turn.page;
-  const crdt::Instant now = context_.now().steady;
-  const crdt::WallTime time = maintenance_time(page, context_.cluster_time());
-  if (const auto next = maintenance.next_change(time); next && (page.hold || !page.exhausted)) {
-    queue_.wait_until(turn.incident, std::min(steady_time_of(*next), now + kPageRecheckEvery));
-  }
-  if (const auto hold = hold_due(page, maintenance, time)) {
-    change_at(turn, now, page_path(page.id, "held"), kPagerActor,
-              [&](Draft& draft) { hold_page(draft, page, *hold); });
-    return true;
-  }
-  if (!page.hold) return false;
-  withdraw_pushes(turn);
-  std::set<std::string> uncovered;
-  for (const auto& [name, labels] : page.firing_alerts) {
-    if (maintenance.covering(labels, time, page.ended_windows) == nullptr) uncovered.insert(name);
-  }
-  if (uncovered.empty() || crdt::injected(crdt::Bug::kHeldPageNeverReleased)) return true;
-  // The page can reach this peer before its window does.
-  const Window* window = maintenance.find(page.hold->window);
-  // The new page can reach another peer before the window's early end does.
-  std::set<std::string> ended = page.ended_windows;
-  const bool ended_early = window != nullptr && window->end < page.hold->until;
-  if (ended_early && window->end <= time) ended.insert(page.hold->window);
-  change_at(turn, window != nullptr ? now : steady_time_of(page.hold->until),
-            page_path(page.id, "released") + join_names(uncovered), kPagerActor,
-            [&](Draft& draft) { release_alerts(draft, page, uncovered, ended); });
-  return true;
+  if (page.stopped_at || !page.acknowledgements.empty()) return;
+  change_at(turn, turns_.steady_time_of(closed_at + kReopenWithin), page_path(page.id, "stopped"),
+            [&](Draft& draft) { stop_page(draft, page); });
 }
 
 void Escalator::advance(const Turn& turn) {
   const Page& page = turn.page;
-  const Policy policy = turn.setup.policy_for(page.start.target).value_or(Policy());
+  const Policy policy = policy_of(page, turn.setup);
   const crdt::WallTime nominal = next_step_due(page, policy, turn.setup);
   // The wait ends by the monotonic clock too, in case the previous step was dated in the future.
   const std::chrono::seconds wait(page.steps.empty() ? 0 : page.steps.back().wait_seconds);
-  crdt::Instant due = std::min(steady_time_of(nominal), turn.seen.at + wait);
+  crdt::Instant due = std::min(turns_.steady_time_of(nominal), turn.seen.at + wait);
   if (policy.steps.empty()) {
     if (turn.setup.incomplete()) return;
     due = std::max(due, turn.seen.at + kOtherPeersWait);
   }
   const crdt::WallTime now = context_.cluster_time();
-  const crdt::WallTime time = std::clamp<crdt::WallTime>(nominal, now - kCatchUpMax, now);
-  change_at(turn, due, page_path(page.id, "step", std::to_string(page.steps.size())), kPagerActor,
+  const crdt::WallTime time = nominal + kCatchUpMax < now ? now : std::min(nominal, now);
+  change_at(turn, due, page_path(page.id, "step", std::to_string(page.steps.size())),
             [&](Draft& draft) { begin_next_step(draft, page, policy, turn.setup, time); });
 }
 
@@ -169,10 +131,11 @@ void Escalator::queue_messages(const Turn& turn) {
   for (const PageStep& step : page.steps) {
     now = std::max(now, step.at + std::chrono::floor<crdt::WallClock::duration>(elapsed));
   }
+  const crdt::WallTime time = context_.cluster_time();
   // After a long stop, the missed steps come first, so that one message covers them all.
   const crdt::Instant caught_up = turn.seen.at + std::chrono::seconds(1);
   const bool behind = page.escalating() && !page.steps.empty() &&
-                      page.steps.back().ends_at() + kOtherPeersWait < now;
+                      page.steps.back().ends_at() + kOtherPeersWait < time;
   if (behind && !queue_.reached(turn.incident, caught_up)) return;
   for (const Recipient& recipient : recipients_of(page, turn.setup)) {
     for (const PageStep& step : page.steps) {
@@ -182,7 +145,7 @@ void Escalator::queue_messages(const Turn& turn) {
       }
     }
     poll_provider(turn, recipient);
-    const std::uint32_t steps = steps_owed(page, recipient, now);
+    const std::uint32_t steps = steps_owed(page, recipient, time, now);
     if (steps == 0) continue;
     if (can_send(context_, recipient.contact)) {
       dispatcher_.queue(turn.incident, page, recipient, steps);
@@ -191,7 +154,7 @@ void Escalator::queue_messages(const Turn& turn) {
     }
   }
   // The item keeps its log row, which brings back unsent messages after a restart.
-  if (!page.steps.empty() && now < page.steps.back().at + kMessageLifetime) {
+  if (!page.steps.empty() && time < page.steps.back().at + kMessageLifetime) {
     queue_.wait_until(turn.incident, context_.now().steady + kPageRecheckEvery);
   }
 }
@@ -199,8 +162,11 @@ void Escalator::queue_messages(const Turn& turn) {
 void Escalator::report_missing_provider(const Turn& turn, const Recipient& recipient,
                                         std::uint32_t steps) {
   const crdt::WallTime due = turn.page.steps.at(steps - 1).at + recipient.contact.after;
-  const auto ahead = kTurnPerPeer * context_.owner_rank(kPagingOwnerKey).index;
-  if (!queue_.reached(turn.incident, steady_time_of(due + kOtherPeersWait + ahead))) return;
+  if (!queue_.reached(
+          turn.incident,
+          turns_.steady_time_of(due + kOtherPeersWait +
+                                std::chrono::floor<std::chrono::milliseconds>(turns_.wait()))))
+    return;
   store_.record_failure({turn.incident, turn.page.id}, recipient.route(),
                         {.steps = steps, .at = context_.cluster_time()}, "it is not configured");
 }
@@ -218,13 +184,12 @@ void Escalator::poll_provider(const Turn& turn, const Recipient& recipient) {
     return;
   turn.seen.polled_at[recipient.route()] = context_.now().steady;
   queue_.wait_until(turn.incident, context_.now().steady + period);
-  HttpCall call =
-      provider.poll(provider.settings_in(context_.settings()), sent->second.external_id);
-  call.timeout = kProviderTimeout;
-  context_.request(std::move(call), [this, &provider, ref = PageRef{turn.incident, turn.page.id},
-                                     user = recipient.user](const HttpResult& result) {
-    if (provider.is_acknowledged(result)) store_.acknowledge(ref, user);
-  });
+  request_provider(
+      context_, provider.poll(provider.settings_in(context_.settings()), sent->second.external_id),
+      [this, &provider, ref = PageRef{turn.incident, turn.page.id},
+       user = recipient.user](const HttpResult& result) {
+        if (provider.is_acknowledged(result)) store_.acknowledge(ref, user);
+      });
 }
 
 void Escalator::withdraw_pushes(const Turn& turn) {
@@ -243,11 +208,12 @@ void Escalator::withdraw_pushes(const Turn& turn) {
 
 void Escalator::time_out_acknowledgement(const Turn& turn) {
   const Page& page = turn.page;
-  const auto timeout = turn.setup.policy(page.start.target).value_or(Policy()).ack_timeout;
+  const auto timeout = policy_of(page, turn.setup).ack_timeout;
   if (!timeout) return;
-  change_at(turn, steady_time_of(page.acknowledgements.back().at + *timeout),
-            page_path(page.id, "again"), kPagerActor,
-            [&](Draft& draft) { page_again(draft, page); });
+  change_at(turn, turns_.steady_time_of(page.acknowledgements.back().at + *timeout),
+            page_path(page.id, "again"), [&](Draft& draft) {
+              start_page(draft, {page.start.target, page.start.text});
+            });
 }
 
 }  // namespace slack::paging

@@ -9,20 +9,19 @@
 #include <string>
 #include <vector>
 
-#include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/work/dispatcher.h"
+#include "slack/features/paging/work/turns.h"
 #include "slack/runtime/work/queue.h"
 
 namespace slack::paging {
 
 class Escalator {
  public:
-  Escalator(PageStore& store, Dispatcher& dispatcher);
+  Escalator(PageStore& store, Dispatcher& dispatcher, const Turns& turns);
 
   // For a change to an incident's document.
   void changed(const ChannelId& incident, std::uint64_t row);
-  void maintenance_changed();
   [[nodiscard]] std::optional<std::uint64_t> oldest_row() const { return queue_.oldest_row(); }
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
@@ -48,8 +47,7 @@ class Escalator {
   };
 
   void examine(const ChannelId& id);
-  // Returns true if the page must not go on, because of a window.
-  [[nodiscard]] bool apply_maintenance(const Turn& turn, const Maintenance& maintenance);
+  void stop_after_closure(const Turn& turn, crdt::WallTime closed_at);
   void advance(const Turn& turn);
   void queue_messages(const Turn& turn);
   void report_missing_provider(const Turn& turn, const Recipient& recipient, std::uint32_t steps);
@@ -58,12 +56,12 @@ class Escalator {
   void time_out_acknowledgement(const Turn& turn);
   // Makes a change once `due` has passed and the peers ahead of this one have had time to make it.
   void change_at(const Turn& turn, crdt::Instant due, const std::string& cause,
-                 std::string_view actor, const std::function<void(Draft&)>& write);
-  [[nodiscard]] crdt::Instant steady_time_of(crdt::WallTime time) const;
+                 const std::function<void(Draft&)>& write);
 
   PageStore& store_;
   FeatureContext& context_;
   Dispatcher& dispatcher_;
+  const Turns& turns_;
   work::Queue<ChannelId, Sightings> queue_;
 };
 

@@ -4,6 +4,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/markup/mrkdwn.h"
+#include "slack/domain/alert/record.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/model/audience.h"
@@ -42,7 +43,21 @@ std::string_view provider_name_in(std::string_view route) {
   return route.substr(route.rfind(' ') + 1);
 }
 
-std::uint32_t steps_owed(const Page& page, const Recipient& recipient, crdt::WallTime now) {
+bool has_record_of(FeatureContext& context, const ChannelId& incident, const Page& page) {
+  const auto is_stored = [&](const std::string& key) {
+    return !key.empty() && context.is_stored(key);
+  };
+  return page.first_alert.empty()
+             ? std::ranges::all_of(
+                   page.listed_alerts,
+                   [&](const auto& alert) {
+                     return is_stored(alerts::inherited_record_key(incident.name(), alert.first));
+                   })
+             : is_stored(alerts::record_key(page.first_alert));
+}
+
+std::uint32_t steps_owed(const Page& page, const Recipient& recipient, crdt::WallTime now,
+                         crdt::WallTime delays_at) {
   if (page.hold) return 0;
   const std::string route = recipient.route();
   const PageOutcome failed = outcome_at(page.failed, route);
@@ -53,7 +68,7 @@ std::uint32_t steps_owed(const Page& page, const Recipient& recipient, crdt::Wal
   for (auto count = static_cast<std::uint32_t>(page.steps.size()); count > done; --count) {
     const PageStep& step = page.steps[count - 1];
     // A step that has begun is due, even if the peer that began it has a faster clock.
-    const bool due = after.count() == 0 || step.at + after <= now;
+    const bool due = after.count() == 0 || step.at + after <= delays_at;
     const bool expired = step.at + after + kMessageLifetime < now;
     if (due && !expired && has_name(step.people, recipient.user)) return count;
   }
@@ -70,18 +85,25 @@ crdt::Result<FoundPage> PageStore::find(const PageRef& ref) {
       id = *incident.merged_into;
       continue;
     }
-    FoundPage found{id, std::nullopt, incident.open(),
+    FoundPage found{id, std::nullopt, !incident.declared || incident.resolved(),
                     page_title(incident, settings_.get(context_)), incident.channel};
     for (Page& page : read_pages(**document)) {
-      if (page.id == ref.page) found.page = std::move(page);
+      if (page.id != ref.page) continue;
+      found.text = page.start.text;
+      found.began = page.start.at;
+      found.page = std::move(page);
     }
     return found;
   }
 }
 
+crdt::RequestId PageStore::request_of(const ChannelId& incident, const std::string& cause) {
+  return crdt::request_id_of({"paging", incident.name(), cause});
+}
+
 bool PageStore::change(const ChannelId& incident, const std::string& cause, std::string_view actor,
                        const std::function<void(Draft&)>& write) {
-  const RequestOrigin origin{crdt::request_id_of({"paging", incident.name(), cause}), actor,
+  const RequestOrigin origin{request_of(incident, cause), actor,
                              std::chrono::floor<std::chrono::seconds>(context_.slack_time())};
   return commit_writes(context_, situation_of(context_, incident, settings_.get(context_)), origin,
                        write);
@@ -125,7 +147,9 @@ bool PageStore::record_outcome(const PageRef& ref, const std::string& route,
 bool PageStore::acknowledge(const PageRef& ref, const std::string& user) {
   const auto found = find(ref);
   if (!found) return false;
-  if (found->page && (!found->open || found->page->stopped)) return true;
+  // An alert can have gone on to another page, for which the answer counts too.
+  if (found->page && found->page->stopped && (found->is_closed || !found->page->has_alerts))
+    return true;
   const auto notices = context_.copy_of(found->incident.notice_key());
   if (!notices) return false;
   return change(found->incident, page_path(ref.page, "ack", user), user, [&](Draft& draft) {

@@ -37,21 +37,35 @@ struct Recipient {
 // Returns the <provider> of a Recipient::route().
 [[nodiscard]] std::string_view provider_name_in(std::string_view route);
 
-// A page, with what its messages say about the incident. Texts are markup.
+struct PagedAlert {
+  std::string id;
+  std::string name;  // Markup.
+};
+
+// A page, with what its messages say. Texts are markup.
 struct FoundPage {
   ChannelId incident;        // The one that has taken over, after a merge.
   std::optional<Page> page;  // Absent if it has not reached this peer.
-  bool open = false;
+  bool is_closed = false;    // The incident is.
   std::string title{};
   std::optional<ChannelId> channel{};
+  // AlertWatch::describe() brings these up to date for a page with alerts.
+  std::string text{};
+  crdt::WallTime began{};
+  std::vector<PagedAlert> alerts{};
 
-  [[nodiscard]] bool waiting() const { return page && page->waiting() && open; }
+  [[nodiscard]] bool waiting() const { return page && page->waiting(); }
 };
 
+// Whether this peer has the record of one of the page's alerts. If not, it lets the page run.
+[[nodiscard]] bool has_record_of(FeatureContext& context, const ChannelId& incident,
+                                 const Page& page);
+
 // Returns how many of the page's steps a message to the recipient would account for, or 0 if none
-// is owed. A message that is owed for several steps is sent once.
+// is owed. A message that is owed for several steps is sent once. Delays are measured against
+// `delays_at`, which is later than `now` if a step was dated in the future.
 [[nodiscard]] std::uint32_t steps_owed(const Page& page, const Recipient& recipient,
-                                       crdt::WallTime now);
+                                       crdt::WallTime now, crdt::WallTime delays_at);
 
 // All methods invalidate document pointers. Those that return false could not store the change.
 class PageStore {
@@ -64,6 +78,8 @@ class PageStore {
   [[nodiscard]] crdt::Result<FoundPage> find(const PageRef& ref);
 
   // `cause` identifies the change, so that two peers that make it record it as one request.
+  [[nodiscard]] static crdt::RequestId request_of(const ChannelId& incident,
+                                                  const std::string& cause);
   bool change(const ChannelId& incident, const std::string& cause, std::string_view actor,
               const std::function<void(Draft&)>& write);
 

@@ -3,12 +3,10 @@
 #include <algorithm>
 #include <set>
 
-#include "crdt/base/injected_bugs.h"
-#include "crdt/document/path.h"
 #include "slack/base/text/calendar.h"
-#include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::paging {
@@ -33,8 +31,7 @@ std::optional<crdt::WallTime> all_routes_failed_at(const Page& page, OnCallSetup
   return latest;
 }
 
-// The last step of a round in which nobody could be notified waits, so that a repetition can find
-// someone.
+// Whether the next step is the last of a round in which nobody could be notified so far.
 bool ends_empty_round(const Page& page, const Policy& policy) {
   const std::size_t earlier = page.steps.size() % policy.steps.size();
   return earlier + 1 == policy.steps.size() && page.steps.size() + 1 < policy.total_steps() &&
@@ -57,6 +54,10 @@ std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup) {
   return recipients;
 }
 
+Policy policy_of(const Page& page, OnCallSetup& setup) {
+  return setup.policy_for(page.start.target).value_or(page.policy.value_or(Policy()));
+}
+
 crdt::WallTime next_step_due(const Page& page, const Policy& policy, OnCallSetup& setup) {
   if (page.steps.empty()) return page.start.at;
   const crdt::WallTime due = page.steps.back().ends_at();
@@ -67,49 +68,64 @@ crdt::WallTime next_step_due(const Page& page, const Policy& policy, OnCallSetup
 void begin_next_step(Draft& draft, const Page& page, const Policy& policy, OnCallSetup& setup,
                      crdt::WallTime time) {
   const std::size_t number = page.steps.size();
-  if (number >= policy.total_steps()) {
-    if (policy.steps.empty()) {
-      record_for_page(draft, page, EventType::kPageStepSkipped, "there is no such policy");
-    }
-    draft.edit().write(page_path(page.id, "exhausted"), "");
-    return record_for_page(draft, page, EventType::kPageUnanswered);
-  }
-  const PolicyStep& step = policy.steps[number % policy.steps.size()];
+  const auto run_out = [&] {
+    draft.edit().write(page_path(page.id, "exhausted"), pack(time));
+    record_for_page(draft, page, EventType::kPageUnanswered);
+  };
+  if (policy.steps.empty())
+    record_for_page(draft, page, EventType::kPageStepSkipped, "there is no such policy");
+  if (number >= policy.total_steps()) return run_out();
+  const PolicyStep& step = policy.step(number);
   const std::set<std::string> people = setup.people_to_notify(step, time);
   if (setup.incomplete() && people.empty()) return;
-  const bool waits = !people.empty() || ends_empty_round(page, policy);
-  const auto wait = static_cast<std::uint32_t>(waits ? step.wait.count() : 0);
-  draft.edit().write(page_path(page.id, "step", std::to_string(number)),
-                     pack(PageStep{time, wait, join_names(people)}));
+  // After an empty round, a page waits so that a repetition can find someone. One with alerts runs
+  // out instead, because they then page the fallback, and whoever comes on call.
+  const bool is_empty_round = people.empty() && ends_empty_round(page, policy);
+  std::chrono::seconds wait =
+      people.empty() && !is_empty_round ? std::chrono::seconds() : step.wait;
+  if (number == page.start.first_step) wait = std::min(wait, page.start.first_wait.value_or(wait));
+  if (!page.policy) draft.edit().write(page_path(page.id, "policy"), pack(policy));
+  draft.edit().write(
+      page_path(page.id, "step", std::to_string(number)),
+      pack(PageStep{time, static_cast<std::uint32_t>(wait.count()), join_names(people)}));
   if (!people.empty()) return;
   record_for_page(draft, page, EventType::kPageStepSkipped,
                   step.schedules.empty() ? "everyone in it is deactivated"
                                          : "nobody is on call for " + listed(step.schedules));
+  if (is_empty_round && page.has_alerts) run_out();
 }
 
-void page_again(Draft& draft, const Page& page) {
-  const std::string id = start_page(draft, page.start.target, page.start.text);
-  for (const std::string_view part : {"alert", "over"}) {
-    crdt::for_each_below(
-        draft.document(), page_path(page.id, part), [&](auto&, auto leaves, std::string_view name) {
-          draft.edit().write(page_path(id, part, crdt::unescape_part(name)), leaves.front().value);
-        });
+void prepare_alert_page(Draft& draft, const std::string& page, const std::string& first_alert,
+                        const Labels& labels, const alerts::PageNeed& need) {
+  crdt::Edit& edit = draft.edit();
+  edit.write(page_path(page, "alert", std::string(kFirstAlertPrefix) + first_alert),
+             encode_labels(labels));
+  for (const std::string& window : need.ended_windows)
+    edit.write(page_path(page, "after", window), "");
+  for (std::uint32_t step = 0; step < need.step; ++step) {
+    edit.write(page_path(page, "step", std::to_string(step)),
+               pack(PageStep{draft.situation().now.cluster_time}));
   }
 }
 
-crdt::WallTime maintenance_time(const Page& page, crdt::WallTime now) {
-  return std::max({now, page.start.at, page.hold ? page.hold->at : crdt::WallTime()});
-}
-
-std::optional<PageHold> hold_due(const Page& page, const Maintenance& maintenance,
-                                 crdt::WallTime now) {
-  if (page.hold) return std::nullopt;
-  if (crdt::injected(crdt::Bug::kMaintenanceHoldsFirstStepOnly) && !page.steps.empty())
-    return std::nullopt;
-  const crdt::WallTime time = maintenance_time(page, now);
-  const Window* window = maintenance.covering_all(page.firing_alerts, time, page.ended_windows);
-  if (window == nullptr) return std::nullopt;
-  return PageHold{time, window->end, window->id};
+void begin_page(PageStore& store, const PageRef& ref, const std::optional<PageHold>& hold,
+                OnCallSetup& setup) {
+  for (std::optional<std::size_t> steps;;) {
+    const auto found = store.find(ref);
+    if (!found || !found->page || !found->page->escalating()) return;
+    const Page& page = *found->page;
+    if (hold) {
+      store.change(found->incident, page_path(page.id, "held"), kPagerActor,
+                   [&](Draft& draft) { hold_page(draft, page, *hold); });
+      return;
+    }
+    const Policy policy = policy_of(page, setup);
+    if (policy.steps.empty() || !page.people().empty() || steps == page.steps.size()) return;
+    steps = page.steps.size();
+    store.change(
+        found->incident, page_path(page.id, "step", std::to_string(*steps)), kPagerActor,
+        [&](Draft& draft) { begin_next_step(draft, page, policy, setup, setup.peer().now); });
+  }
 }
 
 void hold_page(Draft& draft, const Page& page, const PageHold& hold) {
@@ -117,20 +133,11 @@ void hold_page(Draft& draft, const Page& page, const PageHold& hold) {
   record_for_page(draft, page, EventType::kPageHeld, timestamp_text(hold.until));
 }
 
-// An alert that another peer adds to the held page meanwhile is not over, and is released in turn.
-void release_alerts(Draft& draft, const Page& page, const std::set<std::string>& alerts,
-                    const std::set<std::string>& ended_windows) {
-  const bool whole = page.alerts_over == 0 && alerts.size() == page.firing_alerts.size();
-  const std::string id =
-      start_page(draft, page.start.target,
-                 whole ? page.start.text : "Alerts are still firing after maintenance.");
-  for (const std::string& window : ended_windows) {
-    draft.edit().write(page_path(id, "after", window), "");
-  }
-  for (const std::string& name : alerts) {
-    draft.edit().write(page_path(id, "alert", name), encode_labels(page.firing_alerts.at(name)));
-    draft.edit().write(page_path(page.id, "over", name), "");
-  }
+void stop_page(Draft& draft, const Page& page, const std::string& answered_by) {
+  draft.edit().write(page_path(page.id, "stopped"),
+                     pack(PageStop{draft.situation().now.cluster_time, answered_by}));
+  // An answer to another page has its own event.
+  if (is_alert_source(answered_by)) record_for_page(draft, page, EventType::kPageAcknowledged);
 }
 
 }  // namespace slack::paging

@@ -1,11 +1,10 @@
-// Decides when a page's next step is due, and whom it notifies.
+// Decides when a page's next step is due and whom it notifies, and stores each change of a page.
 #pragma once
 
 #include <optional>
-#include <set>
 #include <string>
 
-#include "slack/domain/oncall/maintenance.h"
+#include "slack/domain/alert/attention.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/work/page_store.h"
 
@@ -14,27 +13,27 @@ namespace slack::paging {
 // Returns the contacts of the people whom the page's steps have named.
 [[nodiscard]] std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup);
 
+// Returns the policy that the page names, or else its copy. It has no steps if there is neither.
+[[nodiscard]] Policy policy_of(const Page& page, OnCallSetup& setup);
+
 // A step ends early if it has reached nobody, unless it is a repetition.
 [[nodiscard]] crdt::WallTime next_step_due(const Page& page, const Policy& policy,
                                            OnCallSetup& setup);
 
-// Stores the next step as of `time`, or that there is none. `policy` has no steps if it is unknown.
+// Stores the next step as of `time`, or that there is none.
 void begin_next_step(Draft& draft, const Page& page, const Policy& policy, OnCallSetup& setup,
                      crdt::WallTime time);
 
-// Starts a page like one that has been acknowledged.
-void page_again(Draft& draft, const Page& page);
+// Completes a page that the draft has started for alerts. A peer of release 0.3.0 matches its
+// maintenance windows against `labels`.
+void prepare_alert_page(Draft& draft, const std::string& page, const std::string& first_alert,
+                        const Labels& labels, const alerts::PageNeed& need);
+// Holds a page that this peer has just started, or else begins its steps up to one with people.
+void begin_page(PageStore& store, const PageRef& ref, const std::optional<PageHold>& hold,
+                OnCallSetup& setup);
 
-// Returns the time at which windows are evaluated for the page. It does not go back. Otherwise two
-// peers with different clocks would hold and release the page's alerts in turns.
-[[nodiscard]] crdt::WallTime maintenance_time(const Page& page, crdt::WallTime now);
-// Returns a hold if the page has none, and windows cover all of its firing alerts.
-[[nodiscard]] std::optional<PageHold> hold_due(const Page& page, const Maintenance& maintenance,
-                                               crdt::WallTime now);
 void hold_page(Draft& draft, const Page& page, const PageHold& hold);
-// Moves some of a held page's firing alerts to a new page, which begins with the first step.
-// `ended_windows` will not hold that page.
-void release_alerts(Draft& draft, const Page& page, const std::set<std::string>& alerts,
-                    const std::set<std::string>& ended_windows);
+// See PageStop::answered_by.
+void stop_page(Draft& draft, const Page& page, const std::string& answered_by = {});
 
 }  // namespace slack::paging

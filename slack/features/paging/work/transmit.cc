@@ -19,17 +19,50 @@ struct PageWording {
   std::vector<std::string> lines;
 };
 
-PageWording wording_of(const std::vector<FoundPage>& pages) {
+constexpr std::size_t kAlertsNamedPerLine = 3;
+constexpr std::size_t kNotifiedAlertsMax = 500;
+constexpr std::chrono::hours kStatedAgeMin{1};
+
+std::string names_of_alerts(const std::vector<PagedAlert>& alerts) {
+  std::vector<std::string> names;
+  for (const PagedAlert& alert : alerts) {
+    if (names.size() < kAlertsNamedPerLine) names.push_back(alert.name);
+  }
+  return listed_some(std::move(names), alerts.size());
+}
+
+std::vector<PagedAlert> alerts_of(const std::vector<FoundPage>& pages) {
+  std::vector<PagedAlert> alerts;
+  for (const FoundPage& one : pages)
+    alerts.insert(alerts.end(), one.alerts.begin(), one.alerts.end());
+  return alerts;
+}
+
+// What an answer covers comes before the details, which a provider may cut.
+PageWording wording_of(const MessageContent& content, crdt::WallTime now) {
+  const std::vector<FoundPage>& pages = content.pages;
   if (pages.empty()) return {"Test page", {"Pages will reach you here. Try to acknowledge it."}};
   const FoundPage& first = pages.front();
-  if (pages.size() > 1) {
-    PageWording bundle{count_of(pages.size(), "page") + ", starting with " + first.title, {}};
-    for (const FoundPage& one : pages) bundle.lines.push_back("• " + one.title);
-    return bundle;
-  }
-  const PageStart start = first.page.value_or(Page()).start;
   PageWording wording{first.title, {}};
-  if (!start.text.empty()) wording.lines.push_back(start.text);
+  if (first.began + kStatedAgeMin < now)
+    wording.lines.push_back("This began " + duration_text(now - first.began) + " ago.");
+  if (!content.unanswered.empty())
+    wording.lines.push_back("Still unanswered: " + names_of_alerts(alerts_of(content.unanswered)));
+  if (pages.size() > 1) {
+    wording.title = count_of(pages.size(), "page") + ", starting with " + first.title;
+    for (const FoundPage& one : pages) {
+      const std::string names = names_of_alerts(one.alerts);
+      const bool is_plain = names.empty() || one.title.find(names) != std::string::npos;
+      wording.lines.push_back("• " + (is_plain ? one.title : names + " (" + one.title + ')'));
+    }
+    return wording;
+  }
+  // The name of the new alert stays the first line.
+  const std::size_t line_end = first.text.find('\n');
+  if (!first.text.empty())
+    wording.lines.insert(wording.lines.begin(), first.text.substr(0, line_end));
+  if (line_end != std::string::npos) wording.lines.push_back(first.text.substr(line_end + 1));
+  const PageStart start = first.page.value_or(Page()).start;
   wording.lines.push_back(
       "Paged by " + mention(start.by) +
       (PersonId(start.target).is_person() ? "" : " through " + page_target(start.target)) + '.');
@@ -37,8 +70,9 @@ PageWording wording_of(const std::vector<FoundPage>& pages) {
 }
 
 Notification notification_of(FeatureContext& context, const std::string& id,
-                             const Recipient& recipient, const std::vector<FoundPage>& pages,
+                             const Recipient& recipient, const MessageContent& content,
                              bool signs_in) {
+  const std::vector<FoundPage>& pages = content.pages;
   Notification notification{id, recipient.user, recipient.contact, recipient.route()};
   notification.signs_in = signs_in;
   Ticket ticket{recipient.user, {}, notification.signs_in ? kPageSignInMinutes : 0};
@@ -46,6 +80,8 @@ Notification notification_of(FeatureContext& context, const std::string& id,
     ticket.pages.push_back({one.incident, one.page ? one.page->id : ""});
     notification.subjects.push_back({one.incident.name(), ticket.pages.back().page});
   }
+  for (const FoundPage& one : content.unanswered)
+    ticket.pages.push_back({one.incident, one.page ? one.page->id : ""});
   notification.token = issue_token(context, ticket);
   ticket.sign_in_minutes = 0;
   if (notification.signs_in) notification.report_token = issue_token(context, ticket);
@@ -60,7 +96,13 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   }
   users::NameCache names(context);
   const NameOf name_of = [&names](std::string_view user) { return names(user); };
-  const PageWording wording = wording_of(pages);
+  for (const auto* covered : {&pages, &content.unanswered}) {
+    for (const PagedAlert& alert : alerts_of(*covered)) {
+      if (++notification.alert_count <= kNotifiedAlertsMax)
+        notification.alerts.push_back({alert.id, to_named_text(alert.name, name_of)});
+    }
+  }
+  const PageWording wording = wording_of(content, context.cluster_time());
   notification.markup = wording.lines;
   notification.markup.insert(notification.markup.begin(), wording.title);
   notification.title = to_named_text(wording.title, name_of);
@@ -74,10 +116,16 @@ Notification notification_of(FeatureContext& context, const std::string& id,
 
 }  // namespace
 
+bool MessageContent::has(const PageRef& ref) const {
+  return std::ranges::any_of(pages, [&](const FoundPage& one) {
+    return one.incident == ref.incident && one.page && one.page->id == ref.page;
+  });
+}
+
 void transmit(FeatureContext& context, const std::string& id, const Recipient& recipient,
-              const std::vector<FoundPage>& pages, bool signs_in, OnSendResult on_result) {
+              const MessageContent& content, bool signs_in, OnSendResult on_result) {
   recipient.contact.provider->send(
-      context, notification_of(context, id, recipient, pages, signs_in), std::move(on_result));
+      context, notification_of(context, id, recipient, content, signs_in), std::move(on_result));
 }
 
 void send_sign_in_link(FeatureContext& context, const Recipient& recipient,

@@ -9,11 +9,18 @@
 
 namespace slack::paging {
 
-// Sends a message about the pages, or a test page if there are none. `on_result` runs later.
-// With `signs_in`, the message's link also signs the recipient in.
-// REQUIRES can_send(), and that each FoundPage has its page.
+// Each FoundPage has its page.
+struct MessageContent {
+  std::vector<FoundPage> pages{};       // None for a test page.
+  std::vector<FoundPage> unanswered{};  // Earlier pages. The message names and answers them too.
+
+  [[nodiscard]] bool has(const PageRef& ref) const;
+};
+
+// `on_result` runs later. With `signs_in`, the message's link also signs the recipient in.
+// REQUIRES can_send().
 void transmit(FeatureContext& context, const std::string& id, const Recipient& recipient,
-              const std::vector<FoundPage>& pages, bool signs_in, OnSendResult on_result);
+              const MessageContent& content, bool signs_in, OnSendResult on_result);
 
 // REQUIRES can_send(), and a contact that is_personal().
 void send_sign_in_link(FeatureContext& context, const Recipient& recipient, OnSendResult on_result);

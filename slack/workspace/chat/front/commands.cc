@@ -96,7 +96,8 @@ Outcome run_text(Session& session, std::string_view text, Source source, bool qu
   }
   if (const auto* past = std::get_if<ShowPast>(&first)) return show_past(session, *past);
   if (const auto* stats = std::get_if<ShowStats>(&first)) return show_stats(session, *stats);
-  return command_outcome(sender, situation, session.edit(), commands);
+  return command_outcome(sender, situation, session.edit(), commands,
+                         source != Source::kProgram && !session.is_confirmed);
 }
 
 }  // namespace slack::chat

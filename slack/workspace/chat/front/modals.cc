@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
@@ -12,6 +13,7 @@
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/change/task_commands.h"
+#include "slack/domain/incident/render/alert_lines.h"
 #include "slack/domain/incident/render/change_reply.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/workspace/chat/front/new_channel.h"
@@ -200,6 +202,18 @@ std::vector<std::string> warn_of_stale(
   return warnings;
 }
 
+// Returns a warning if the form would resolve an incident whose alerts fire, but only once.
+std::vector<std::string> warn_of_firing(
+    const Draft& draft, FormState& state,
+    const std::vector<std::pair<std::string, SetField>>& changed) {
+  const bool resolves = std::ranges::any_of(changed, [](const auto& one) {
+    return one.second.field.kind == FieldKind::kPhase && one.second.value == kResolved;
+  });
+  const auto question = resolves ? question_before_resolving(draft.document(), "") : std::nullopt;
+  if (!question || std::exchange(state.is_confirmed, true)) return {};
+  return {"⚠️ " + question->message + " If so, submit again. Nothing has been saved yet."};
+}
+
 }  // namespace
 
 Outcome form_error(const FormValues& values, std::string_view message) {
@@ -266,6 +280,7 @@ Outcome submit_form(Session& session, FormState state, const FormValues& values)
   std::optional<Question> refusal;
   Outcome outcome = session.change("form", [&](Draft& draft) {
     warnings = warn_of_stale(draft, state, changed);
+    if (warnings.empty()) warnings = warn_of_firing(draft, state, changed);
     if (!warnings.empty()) return;
     for (const auto& [input, set] : changed) apply_field(draft, set);
     apply_other_inputs(draft, state, values);

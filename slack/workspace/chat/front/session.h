@@ -59,8 +59,9 @@ class Session {
   [[nodiscard]] std::function<void(const Message&)> late_message();
   [[nodiscard]] std::function<void(const std::string& markup)> late_reply();
 
-  std::string thread;      // Of a mention.
-  bool from_home = false;  // App Home is to be redrawn after a modal that this request opens.
+  std::string thread;         // Of a mention.
+  bool from_home = false;     // App Home is to be redrawn after a modal that this request opens.
+  bool is_confirmed = false;  // See Press::is_confirmed.
 
  private:
   Services& services_;

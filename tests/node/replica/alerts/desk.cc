@@ -104,8 +104,18 @@ void Desk::command(const std::string& text, std::size_t peer) {
   for (int i = 0; i < 10 && incidents(peer).back().channel.empty(); ++i) run(2s);
   const std::string channel = incidents(peer).back().channel;
   ASSERT_NE(channel, "");
-  ir(text, "U1", peer, channel);
+  const std::string reply = ir(text, "U1", peer, channel);
+  if (reply.find("Resolve anyway") != std::string::npos)
+    act(slack.client().press(now(), "U1", reply, "Resolve anyway", channel), peer);
   cluster.pass(2s);
+}
+
+std::vector<std::string> Desk::attentions(std::size_t peer) {
+  std::vector<std::string> found;
+  const json listed = read("/alerts?state=firing", {.peer = peer});
+  for (const json& alert : listed.at("alerts"))
+    found.push_back(alert.at("attention").is_null() ? "" : alert.at("attention"));
+  return found;
 }
 
 void Desk::rejoin() {

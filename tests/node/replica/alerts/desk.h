@@ -51,9 +51,12 @@ class Desk : public api::ApiTeam {
   [[nodiscard]] std::vector<SeenIncident> incidents(std::size_t peer = 0);
   // Fails the test unless the peer has exactly one.
   [[nodiscard]] SeenIncident only(std::size_t peer = 0);
-  // Types a command in the channel of the peer's newest incident, once that exists.
+  // Types a command in the channel of the peer's newest incident, once that exists. Confirms a
+  // resolution.
   void command(const std::string& text, std::size_t peer = 0);
   void rejoin();
+  // The attention of each firing alert, or "".
+  [[nodiscard]] std::vector<std::string> attentions(std::size_t peer = 0);
 };
 
 }  // namespace tests::alerts

@@ -89,8 +89,6 @@ TEST(FiringAlert, ThatFiresAgainWithItsOldStartOpensAnIncident) {
   const json expired = desk.ended(alert);
   desk.deliver({expired});
   desk.command("resolve");
-  EXPECT_EQ(desk.deliver({alert}), "repeated") << "a late retry";
-  desk.run(5min);
   EXPECT_EQ(desk.deliver({alert}), "opened");
   EXPECT_EQ(desk.deliver({alert}, 1), "repeated");
   EXPECT_EQ(desk.deliver({expired}, 2), "repeated");

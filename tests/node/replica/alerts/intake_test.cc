@@ -1,7 +1,6 @@
 // Alerts in a cluster whose peers reach each other.
 #include "slack/features/alerts/intake.h"
 #include "slack/features/alerts/storm.h"
-#include "slack/features/alerts/unmatched.h"
 #include "tests/node/replica/alerts/desk.h"
 #include "tests/support/alert_samples.h"
 
@@ -186,7 +185,7 @@ TEST(AlertIntake, CollectsAStormInOneSummaryIncident) {
   EXPECT_EQ(leaves_under(desk, "alert/opened"), 2U);
 }
 
-TEST(AlertIntake, StoresABoundedAmountForAnyNumberOfGroups) {
+TEST(AlertIntake, ListsABoundedNumberOfGroupsAndStoresEveryAlert) {
   using namespace slack::alerts;
   Desk desk;
   desk.configure("alerts", R"({"storm": {"max_incidents": 1}})");
@@ -197,14 +196,7 @@ TEST(AlertIntake, StoresABoundedAmountForAnyNumberOfGroups) {
   }
   EXPECT_EQ(desk.incidents().back().mentions("as firing"), kSummaryGroupsMax);
   EXPECT_EQ(desk.incidents().back().mentions("more alert groups than the 200"), 1);
-  std::vector<json> resolved;
-  while (resolved.size() < kListedAlertsMax) {
-    resolved.push_back(desk.ended(desk.alert(std::to_string(resolved.size()))));
-  }
-  for (std::size_t i = 0; i <= kUnmatchedMax / kListedAlertsMax; ++i) {
-    EXPECT_EQ(desk.deliver(resolved, 0, "gone" + std::to_string(i)), "unmatched");
-  }
-  EXPECT_EQ(leaves_under(desk, "alert/unmatched"), kUnmatchedMax);
+  EXPECT_THAT(desk.attentions(), SizeIs(kSummaryGroupsMax + 5));
   EXPECT_EQ(leaves_under(desk, "alert/g/"), 2 + 2 + kSummaryGroupsMax);
 }
 

@@ -1,4 +1,4 @@
-// When an alert joins a page, and when it starts another.
+// Which alerts share a page.
 #include "tests/node/replica/paging/pager.h"
 
 namespace tests::paging {
@@ -13,20 +13,21 @@ const json kPagingSeverity = json::parse(R"({
     {"match": {"severity": "critical"}, "severity": "1"},
     {"match": {"severity": "warning"}, "severity": "3", "page": "checkout"}]}})");
 
-TEST(AlertPages, AnAlertJoinsOnlyAPageThatHasAStepToCome) {
+TEST(AlertPages, AlertsThatArriveTogetherShareAPageAndALaterOneGetsItsOwn) {
   Pager team;
-  std::vector<json> firing;
-  const auto add_alert = [&](const char* instance) {
-    firing.push_back(team.alert(instance, kCriticalLabel));
-    team.deliver(firing);
-    team.wait(40s);
-  };
-  add_alert("web1");
-  add_alert("web2");
-  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob"));
-  add_alert("web3");
-  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob", "ntfy ann"));
-  EXPECT_THAT(team.last("ntfy").fields.value("message", ""), HasSubstr("web3"));
+  std::vector<json> firing{team.alert("web1", kCriticalLabel), team.alert("web2", kCriticalLabel)};
+  team.deliver(firing);
+  team.wait(40s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+  EXPECT_THAT(team.last("ntfy").fields.value("message", ""),
+              AllOf(HasSubstr("2 alerts"), HasSubstr("web1"), HasSubstr("web2")));
+  firing.front() = team.ended(firing.front());
+  firing.push_back(team.alert("web3", kCriticalLabel));
+  team.deliver(firing);
+  team.wait(25s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann", "ntfy bob"));
+  EXPECT_THAT(team.last("ntfy").fields.value("message", ""),
+              AllOf(HasSubstr("web2"), Not(HasSubstr("web1"))));
 }
 
 TEST(AlertPages, ASeveritysPageFollowsItsAlerts) {

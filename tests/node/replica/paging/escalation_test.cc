@@ -29,7 +29,6 @@ TEST(Escalation, EndsOnEveryPeerWhenAcknowledgedOrResolved) {
     team.wait(1s);
     team.write("POST", incident + "/commands", {{"text", command}}, {.peer = 2});
     team.wait(10s);
-    if (command == "resolve") team.write("POST", incident + "/commands", {{"text", "reopen"}});
     team.wait(3min);
     EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
     EXPECT_THAT(

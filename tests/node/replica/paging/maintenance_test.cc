@@ -83,7 +83,7 @@ TEST(Maintenance, OtherAlertsPageAndTheirAcknowledgementLeavesTheHeldOne) {
   team.command("ack");
   team.command("page <@U2>");
   team.wait(2s);
-  team.command("ack");
+  team.open("POST", team.last("ntfy").link());
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob"));
   team.wait(2min);
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob", "ntfy ann"));

@@ -1,0 +1,163 @@
+#include "slack/domain/alert/coverage.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/base/text/typed_text.h"
+
+namespace slack::alerts {
+namespace {
+
+// Returns why a page for `target` would reach nobody, as the end of a sentence, or "".
+std::string dead_end(const std::string& target, oncall::OnCallSetup& setup) {
+  if (!setup.policy_for(target)) return "there is no such policy";
+  return setup.reaches_anyone(target) ? "" : "none of its steps has anyone to notify now";
+}
+
+std::string consequence(const AlertConfig& config) {
+  const std::string& fallback = config.safeguards.fallback;
+  return fallback.empty() ? "Nobody is paged" : "The fallback " + fallback + " is paged instead";
+}
+
+// Returns the severity condition of a rule, or nullptr.
+const std::vector<std::string>* severity_patterns(const Rule& rule) {
+  const auto found = std::ranges::find_if(rule.match, [](const auto& condition) {
+    return equal_ignoring_case(condition.first, "severity");
+  });
+  return found == rule.match.end() ? nullptr : &found->second;
+}
+
+// Whether the rule can take an alert that then has this severity.
+bool can_have(const Rule& rule, const Severity& severity, const Settings& settings) {
+  if (const Severity* own = find_severity(settings, rule.severity)) return own == &severity;
+  const std::vector<std::string>* patterns = severity_patterns(rule);
+  return patterns == nullptr || std::ranges::any_of(*patterns, [&](const std::string& pattern) {
+           return pattern.find('*') != pattern.npos ||
+                  severity_for(settings, {}, {{"severity", pattern}}) == &severity;
+         });
+}
+
+class RouteReview {
+ public:
+  RouteReview(const AlertConfig& config, oncall::OnCallSetup& setup)
+      : config_(config), setup_(setup), settings_(config.settings) {}
+
+  Findings run() {
+    const std::map<std::string, std::vector<std::string>> routes = routes_by_target();
+    for (const auto& [target, causes] : routes) review_target(target, causes);
+    if (!routes.empty() || !setup_.names(oncall::kPolicyKeys).empty()) review_severities();
+    return std::move(findings_);
+  }
+
+ private:
+  [[nodiscard]] std::map<std::string, std::vector<std::string>> routes_by_target() const {
+    std::map<std::string, std::vector<std::string>> routes;
+    const std::vector<Rule>& rules = config_.rules.rules;
+    for (std::size_t i = 0; i < rules.size(); ++i) routes[rules[i].page].push_back(rule_name(i));
+    for (const Severity& severity : settings_.severities)
+      routes[severity.page].push_back("the severity " + escape_control(severity.label));
+    for (const Playbook& playbook : config_.playbooks)
+      routes[playbook.page].push_back("the playbook " + playbook.name);
+    routes[config_.safeguards.fallback].emplace_back("safeguards.fallback");
+    routes.erase("");
+    return routes;
+  }
+
+  static std::string rule_name(std::size_t index) {
+    return "alerts.rules[" + std::to_string(index) + ']';
+  }
+
+  void review_target(const std::string& target, const std::vector<std::string>& causes) {
+    const std::string reason = dead_end(target, setup_);
+    if (reason.empty()) return;
+    const bool is_fallback = target == config_.safeguards.fallback;
+    findings_.push_back({"route-to-nobody",
+                         "Pages for " + target + " (" + comma_list(causes) +
+                             ") reach nobody, because " + reason + ". " +
+                             (is_fallback ? "Nobody is paged" : consequence(config_)),
+                         "Correct the name, the policy or its schedule with `muster apply`"});
+  }
+
+  void review_severities() {
+    std::vector<std::string> silent;
+    for (const Severity& severity : settings_.severities) {
+      if (!can_page(severity)) silent.push_back(escape_control(severity.label));
+    }
+    const Severity& first = settings_.severities.front();
+    const std::string label = escape_control(first.label);
+    const bool has_fallback = !config_.safeguards.fallback.empty();
+    const std::string remedy =
+        "Give the severity " + label + " or a rule a `page`, or set safeguards.fallback";
+    if (!can_page(first)) {
+      findings_.push_back({"severity-pages-nobody",
+                           "No rule or severity pages for alerts of " + comma_list(silent) +
+                               ", so critical alerts do not page" +
+                               (has_fallback ? " anyone but the fallback" : ""),
+                           remedy, !has_fallback});
+      return;
+    }
+    const std::vector<Rule>& rules = config_.rules.rules;
+    for (std::size_t i = 0; i < rules.size(); ++i) {
+      if (rules[i].ignore || !can_have(rules[i], first, settings_) || pages(rules[i], first) ||
+          !hides_paging_rule(i, first)) {
+        continue;
+      }
+      findings_.push_back({"rule-pages-nobody",
+                           rule_name(i) + " has no `page`, and can take an alert of " + label +
+                               " from a later rule that has one. " + consequence(config_),
+                           remedy, false});
+    }
+  }
+
+  [[nodiscard]] bool pages(const Rule& rule, const Severity& severity) const {
+    return !config_.policies_for(rule, &severity).empty();
+  }
+
+  [[nodiscard]] bool can_page(const Severity& severity) const {
+    return pages({}, severity) || std::ranges::any_of(config_.rules.rules, [&](const Rule& rule) {
+             return can_have(rule, severity, settings_) && pages(rule, severity);
+           });
+  }
+
+  [[nodiscard]] bool hides_paging_rule(std::size_t index, const Severity& severity) const {
+    const std::vector<Rule>& rules = config_.rules.rules;
+    return std::any_of(rules.begin() + static_cast<std::ptrdiff_t>(index) + 1, rules.end(),
+                       [&](const Rule& later) {
+                         return can_have(later, severity, settings_) && pages(later, severity) &&
+                                may_overlap(rules[index], later);
+                       });
+  }
+
+  const AlertConfig& config_;
+  oncall::OnCallSetup& setup_;
+  const Settings& settings_;
+  Findings findings_;
+};
+
+}  // namespace
+
+Findings review_routes(const AlertConfig& config, oncall::OnCallSetup& setup) {
+  return RouteReview(config, setup).run();
+}
+
+std::vector<std::string> review_alert(const AlertConfig& config, const Routing& routing,
+                                      oncall::OnCallSetup& setup) {
+  std::vector<std::string> problems;
+  for (const std::string& policy : routing.policies) {
+    const std::string reason = dead_end(policy, setup);
+    if (reason.empty()) continue;
+    problems.push_back(
+        std::string("A page for ").append(policy).append(" reaches nobody, because "));
+    problems.back().append(reason).append(". ").append(consequence(config));
+  }
+  if (routing.policies.empty() && routing.has_first_severity) {
+    problems.push_back("It has the first severity, and no rule or severity pages for it. " +
+                       consequence(config));
+  }
+  return problems;
+}
+
+}  // namespace slack::alerts

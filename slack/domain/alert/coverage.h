@@ -1,0 +1,21 @@
+// Follows each route of an alert from its rule to a policy with people. slack/domain/oncall/review.h
+// goes on from there to their contacts. `muster apply`, `muster doctor`, the dry run and the
+// console all show these findings.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "slack/domain/alert/routing.h"
+#include "slack/domain/oncall/setup.h"
+
+namespace slack::alerts {
+
+[[nodiscard]] Findings review_routes(const AlertConfig& config, oncall::OnCallSetup& setup);
+
+// Returns a plain sentence for each reason why an alert would wake nobody now.
+[[nodiscard]] std::vector<std::string> review_alert(const AlertConfig& config,
+                                                    const Routing& routing,
+                                                    oncall::OnCallSetup& setup);
+
+}  // namespace slack::alerts

@@ -1,0 +1,38 @@
+// Lists the alerts of each incident, in a feature's own unreplicated rows.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "slack/domain/alert/scope.h"
+#include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/runtime/work/key_scan.h"
+
+namespace slack::alerts {
+
+class AlertIndex {
+ public:
+  struct Row {
+    std::string incident;  // A name.
+    std::string key;       // Of the alert's record.
+  };
+
+  explicit AlertIndex(FeatureContext& context) : context_(context) {}
+
+  void add(const Row& row) const;
+  void remove(const Row& row) const;
+  // Includes the rows of the incidents that were merged into this one.
+  [[nodiscard]] std::vector<Row> rows_of(const ChannelId& incident) const;
+
+  // A store has no index after an upgrade or a restore. Until is_complete(), this returns the next
+  // few of the documents below alert/, which the caller must treat as changed.
+  [[nodiscard]] std::vector<std::string> next_unindexed();
+  [[nodiscard]] bool is_complete() const { return complete_; }
+
+ private:
+  FeatureContext& context_;
+  work::KeyScan scan_{"alert/"};
+  bool complete_ = false;
+};
+
+}  // namespace slack::alerts

@@ -1,0 +1,165 @@
+#include "slack/domain/alert/record.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "crdt/base/hash64.h"
+#include "crdt/document/path.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::size_t kListingsKept = 8;
+constexpr std::size_t kPageEntriesKept = 6;  // For each policy, with those of its fallback.
+constexpr std::size_t kRecordHashChars = 32;
+// About 1.5 MB, which is more than the largest event. What is beyond reads as empty.
+constexpr std::size_t kDetailPartsMax = 90;
+constexpr std::size_t kFirstDetailPart = 10;  // So that the paths sort by number.
+
+std::string listing_path(const Listing& listing) {
+  return "l/" + to_string(crdt::request_id_of({listing.group, listing.id().text()}));
+}
+
+// Peers that took different reports concurrently leave several versions.
+std::optional<AlertDetails> read_details(const crdt::Document& document) {
+  struct Version {
+    crdt::Bytes bytes;
+    crdt::LwwTimestamp written;
+  };
+  std::map<std::string_view, Version> versions;
+  crdt::for_each_below(document, "d", [&](const auto& path, auto, std::string_view name) {
+    const crdt::Leaf& part = *document.winner(path);
+    Version& version = versions[name.substr(0, name.find('/'))];
+    version.bytes += part.value;
+    version.written = part.timestamp;
+  });
+  std::optional<AlertDetails> best;
+  crdt::LwwTimestamp best_written;
+  for (const auto& [hash, version] : versions) {
+    auto details = unpack<AlertDetails>(version.bytes);
+    if (best && std::tie(details.rank, best_written) >= std::tie(best->rank, version.written))
+      continue;
+    best = std::move(details);
+    best_written = version.written;
+  }
+  return best;
+}
+
+// Of concurrent values, returns the one with the greatest `order`.
+template <class T>
+std::optional<T> read_greatest(const crdt::Document& document, std::string_view path, auto order) {
+  std::optional<T> greatest;
+  for (const crdt::Leaf& leaf : document.at(path)) {
+    T value = unpack<T>(leaf.value);
+    if (!greatest || order(*greatest) < order(value)) greatest = std::move(value);
+  }
+  return greatest;
+}
+
+void remove_details_except(crdt::Edit& edit, std::string_view hash) {
+  crdt::for_each_below(edit.document(), "d", [&](const auto& path, auto, std::string_view name) {
+    if (name.substr(0, name.find('/')) != hash) edit.remove(path);
+  });
+}
+
+}  // namespace
+
+std::string alert_id(std::string_view key) {
+  key.remove_prefix(key.find('/') + 1);
+  return key.front() + std::string(key.substr(2));
+}
+
+std::string record_key(std::string_view id) {
+  if (id.size() != kRecordHashChars + 1 || id.find_first_not_of("0123456789abcdef", 1) != id.npos)
+    return "";
+  const std::string key = std::string("alert/") + id.front() + '/' + std::string(id.substr(1));
+  return is_record_key(key) ? key : "";
+}
+
+std::string inherited_record_key(const std::string& incident, const std::string& firing) {
+  return std::string(kGroupedRecordPrefix) +
+         to_string(crdt::request_id_of({"inherited", incident, firing}));
+}
+
+const Listing& AlertRecord::current() const {
+  // A partition can leave a later report with a lower severity.
+  return *std::ranges::max_element(listings, {}, [&](const Listing& one) {
+    const bool is_live = !has_ended(one);
+    return std::tuple(is_live, is_live && details && one.severity == details->severity,
+                      is_live ? one.start : crdt::WallTime(), one.triggered);
+  });
+}
+
+std::uint32_t AlertRecord::next_number() const {
+  return std::max(pages.empty() ? 0 : pages.back().number, answer ? answer->number : 0) + 1;
+}
+
+crdt::Result<AlertRecord> load_record(FeatureContext& context, const std::string& key) {
+  const auto document = context.copy_of(key);
+  if (!document) return document.error();
+  AlertRecord record{key};
+  crdt::for_each_below(*document, "l", [&](auto&, auto leaves, auto) {
+    for (const crdt::Leaf& leaf : leaves) record.listings.push_back(unpack<Listing>(leaf.value));
+  });
+  std::ranges::stable_sort(record.listings, {}, &Listing::triggered);
+  if (!record.listings.empty()) record.details = read_details(*document);
+  crdt::for_each_below(*document, "p", [&](auto&, auto leaves, std::string_view page) {
+    for (const crdt::Leaf& leaf : leaves)
+      record.pages.emplace_back(unpack<PageEntry>(leaf.value)).page = page;
+  });
+  std::ranges::stable_sort(record.pages, {}, &PageEntry::number);
+  record.end = read_greatest<Resolution>(*document, "end", [](const auto& one) {
+                 return one.at;
+               }).value_or(Resolution());
+  const auto reported = [](const auto& one) { return one.version.reported; };
+  record.answer = read_greatest<SenderAnswer>(*document, "ack", reported);
+  record.revival = read_greatest<Revival>(*document, "again", [](const Revival& one) {
+    return std::pair(one.closed_at, -one.version.reported.time_since_epoch());
+  });
+  return record;
+}
+
+void write_details(crdt::Edit& edit, const AlertDetails& details) {
+  const crdt::Bytes bytes = pack(details);
+  const std::string hash = crdt::to_hex(crdt::big_endian(crdt::hash64(bytes)));
+  remove_details_except(edit, hash);
+  for (std::size_t i = 0; i < kDetailPartsMax && i * crdt::kValueBytesMax < bytes.size(); ++i) {
+    const std::string path = "d/" + hash + '/' + std::to_string(kFirstDetailPart + i);
+    if (edit.document().at(path).empty())
+      edit.write(path, bytes.substr(i * crdt::kValueBytesMax, crdt::kValueBytesMax));
+  }
+}
+
+void remove_details(crdt::Edit& edit) { remove_details_except(edit, ""); }
+
+void write_listing(crdt::Edit& edit, const AlertRecord& record, const Listing& listing) {
+  const std::string path = listing_path(listing);
+  std::set<std::string> kept{path};
+  for (auto other = record.listings.rbegin(); other != record.listings.rend(); ++other) {
+    std::string other_path = listing_path(*other);
+    if (kept.size() < kListingsKept) {
+      kept.insert(std::move(other_path));
+    } else if (!kept.contains(other_path)) {
+      edit.remove(other_path);
+    }
+  }
+  edit.write(path, pack(listing));
+}
+
+void write_resolution(crdt::Edit& edit, const Resolution& end) { edit.write("end", pack(end)); }
+
+void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry) {
+  std::map<std::string_view, std::size_t> counts{{entry.policy, 1}};
+  for (auto other = record.pages.rbegin(); other != record.pages.rend(); ++other) {
+    if (++counts[other->policy] > kPageEntriesKept) edit.remove("p/" + other->page);
+  }
+  edit.write("p/" + entry.page, pack(entry));
+}
+
+void write_answer(crdt::Edit& edit, const SenderAnswer& answer) { edit.write("ack", pack(answer)); }
+
+void write_revival(crdt::Edit& edit, const Revival& revival) { edit.write("again", pack(revival)); }
+
+}  // namespace slack::alerts

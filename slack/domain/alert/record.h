@@ -1,0 +1,186 @@
+// An alert's own document. It holds facts, from which attention.h derives the alert's state.
+//
+// One document serves all firings of an alert. Its key is alert/k/<hash> for the key of a sender's
+// events, and alert/a/<hash> for an alert of a group. It has these paths:
+//
+//   d/<hash>/<n>  the parts of the AlertDetails
+//   l/<name>      a Listing, for each of the latest firings
+//   end           the Resolution
+//   p/<page>      a PageEntry, for each of the latest pages that were started for the alert
+//   ack           a SenderAnswer
+//   again         a Revival
+//
+// Release 0.3.0 writes only `l` and `end`, and only for keys. Times are in whole milliseconds, and
+// a report or a resolution is dated after all those that its peer has seen.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+#include "slack/domain/alert/alert.h"
+#include "slack/runtime/feature/context.h"
+
+namespace slack::alerts {
+
+inline constexpr std::string_view kEventRecordPrefix = "alert/k/";
+inline constexpr std::string_view kGroupedRecordPrefix = "alert/a/";
+inline constexpr std::chrono::milliseconds kTick{1};
+
+[[nodiscard]] inline bool is_record_key(std::string_view key) {
+  return key.starts_with(kEventRecordPrefix) || key.starts_with(kGroupedRecordPrefix);
+}
+// An alert's id is its key without "alert/" and the slash. The second returns "" for no id.
+[[nodiscard]] std::string alert_id(std::string_view key);
+[[nodiscard]] std::string record_key(std::string_view id);
+
+// The key of the record for an alert that a page of release 0.3.0 lists under `firing`.
+[[nodiscard]] std::string inherited_record_key(const std::string& incident,
+                                               const std::string& firing);
+
+// The latest report with the firing's highest severity.
+struct AlertDetails {
+  Alert alert{};
+  std::string group_key{};
+  Labels group_labels{};
+  std::string token{};  // The name of the sender's.
+  bool is_private = false;
+  std::string severity{};  // As the rules found it then, with its position among the severities.
+  std::uint32_t rank = 0;
+  Labels scope{};  // What the labels of the firing's reports have in common, if they differ.
+  // Set if the alert is known only from a page of release 0.3.0, and not by its labels.
+  std::vector<std::string> inherited_policies{};
+
+  static auto fields(auto& self) {
+    return std::tie(self.severity, self.rank, self.is_private, self.token, self.group_key,
+                    self.alert, self.group_labels, self.scope, self.inherited_policies);
+  }
+
+  // Those that a maintenance window must match.
+  [[nodiscard]] const Labels& window_labels() const { return scope.empty() ? alert.labels : scope; }
+};
+
+// The incident that shows one firing.
+struct Listing {
+  // The FiringId on the timeline of `group`. In a storm's summary, a key has that of its entry.
+  crdt::WallTime start;
+  std::uint64_t fingerprint = 0;
+  std::string group;
+  std::string incident;
+  std::string actor;
+  crdt::WallTime triggered;  // By the latest report.
+  std::string severity;      // The highest that a report demanded.
+  // These are set for an alert of a group: when its first report arrived, and the sender's start.
+  crdt::WallTime began{};
+  crdt::WallTime sent_start{};
+  std::string mark{};      // Stands for a seen flag, if the incident has none for the firing.
+  bool is_hidden = false;  // The alert is private, and the incident is not.
+
+  static auto fields(auto& self) {
+    return std::tie(self.start, self.fingerprint, self.group, self.incident, self.actor,
+                    self.triggered, self.severity, self.began, self.sent_start, self.mark,
+                    self.is_hidden);
+  }
+
+  [[nodiscard]] FiringId id() const { return {start, fingerprint}; }
+  [[nodiscard]] crdt::WallTime first_report() const {
+    return began == crdt::WallTime() ? start : began;
+  }
+};
+
+struct Resolution {
+  crdt::WallTime at{};
+  crdt::WallTime sent_end{};  // The sender's own time, for an alert of a group.
+
+  static auto fields(auto& self) { return std::tie(self.at, self.sent_end); }
+};
+
+// The state of an alert when something was done about it. What is done covers neither a later
+// firing nor a higher severity.
+struct AlertVersion {
+  crdt::WallTime reported{};
+  crdt::WallTime sent_start{};
+  std::string severity{};
+
+  static auto fields(auto& self) { return std::tie(self.reported, self.sent_start, self.severity); }
+};
+
+// Names a page that was started for the alert. Each page has its alerts from its start, so no merge
+// can extend an answer to another alert.
+struct PageEntry {
+  std::string page{};  // It is the entry's path.
+  std::string incident{};
+  std::string policy{};  // That the alert asked for. For the fallback, the one that has failed.
+  AlertVersion version{};
+  std::uint32_t number = 0;  // Above all that the starting peer had for the alert.
+  bool is_fallback = false;
+  bool voids_answers = false;  // Those with a lower number no longer count.
+  bool had_ended = false;      // Release 0.3.0 ended the page unanswered. It is not repeated.
+
+  static auto fields(auto& self) {
+    return std::tie(self.incident, self.policy, self.version, self.number, self.is_fallback,
+                    self.voids_answers, self.had_ended);
+  }
+};
+
+// An acknowledgement through the sender's own protocol.
+struct SenderAnswer {
+  AlertVersion version{};
+  std::uint32_t number = 0;  // As for pages.
+  crdt::WallTime at{};
+  std::string by{};
+
+  static auto fields(auto& self) { return std::tie(self.version, self.number, self.at, self.by); }
+};
+
+// The first report after a person had closed the alert's incident.
+struct Revival {
+  AlertVersion version{};
+  std::string incident{};
+  crdt::WallTime closed_at{};
+  bool had_ended = false;  // Release 0.3.0 had closed the alert for good.
+
+  static auto fields(auto& self) {
+    return std::tie(self.version, self.incident, self.closed_at, self.had_ended);
+  }
+};
+
+struct AlertRecord {
+  std::string key;
+  std::optional<AlertDetails> details{};  // Absent after a purge, and if release 0.3.0 wrote it.
+  std::vector<Listing> listings{};        // By their latest report.
+  Resolution end{};
+  std::vector<PageEntry> pages{};  // By number.
+  std::optional<SenderAnswer> answer{};
+  std::optional<Revival> revival{};
+
+  [[nodiscard]] crdt::WallTime reported() const {
+    return listings.empty() ? crdt::WallTime() : listings.back().triggered;
+  }
+  // Whether the sender's last word was that it fires.
+  [[nodiscard]] bool firing() const { return reported() > end.at; }
+  [[nodiscard]] bool has_ended(const Listing& listing) const {
+    return listing.first_report() <= end.at;
+  }
+  // Returns the listing of the latest firing. REQUIRES a listing.
+  [[nodiscard]] const Listing& current() const;
+  [[nodiscard]] std::uint32_t next_number() const;
+};
+
+// Fails while the document is corrupt. Leaves document pointers valid.
+[[nodiscard]] crdt::Result<AlertRecord> load_record(FeatureContext& context,
+                                                    const std::string& key);
+
+// These write to the document that `record` was read from, and drop what has become too old.
+void write_details(crdt::Edit& edit, const AlertDetails& details);
+void remove_details(crdt::Edit& edit);
+void write_listing(crdt::Edit& edit, const AlertRecord& record, const Listing& listing);
+void write_resolution(crdt::Edit& edit, const Resolution& end);
+void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry);
+void write_answer(crdt::Edit& edit, const SenderAnswer& answer);
+void write_revival(crdt::Edit& edit, const Revival& revival);
+
+}  // namespace slack::alerts

@@ -1,0 +1,50 @@
+// Finds an alert's severity and the policies that it pages, by the present configuration.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "slack/domain/alert/rules.h"
+#include "slack/domain/alert/safeguards.h"
+#include "slack/runtime/feature/context.h"
+#include "slack/runtime/hooks/hooks.h"
+
+namespace slack::alerts {
+
+struct Routing {
+  std::string severity{};  // A name, or "" for none.
+  std::set<std::string> policies{};
+  bool is_ignored = false;
+  bool has_first_severity = false;
+};
+
+// The parts of the replicated configuration that decide about alerts.
+struct AlertConfig {
+  Settings settings{};
+  Rules rules{};
+  std::vector<Playbook> playbooks{};
+  Safeguards safeguards{};
+
+  // The policies are those of the rule, of the severity, and of the playbooks that either runs.
+  [[nodiscard]] Routing route(const Labels& labels) const;
+  // `severity` may be null.
+  [[nodiscard]] std::set<std::string> policies_for(const Rule& rule,
+                                                   const Severity* severity) const;
+  [[nodiscard]] std::vector<const Playbook*> playbooks_for(const Rule& rule,
+                                                           const Severity* severity) const;
+  // Whether the alert pages a policy, or else the fallback.
+  [[nodiscard]] bool pages(const Routing& routing) const {
+    return !routing.policies.empty() ||
+           (routing.has_first_severity && !safeguards.fallback.empty());
+  }
+};
+
+// An invalid value counts as absent, so that it keeps no alert out. Fails while the rules are
+// corrupt, because a private alert could then become public. Leaves document pointers valid.
+[[nodiscard]] crdt::Result<AlertConfig> load_alert_config(FeatureContext& context,
+                                                          Settings settings);
+// Returns the configuration as an apply would leave it.
+[[nodiscard]] AlertConfig alert_config_of(const ApplyPreview& preview);
+
+}  // namespace slack::alerts

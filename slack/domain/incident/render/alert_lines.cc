@@ -1,0 +1,60 @@
+#include "slack/domain/incident/render/alert_lines.h"
+
+#include <algorithm>
+#include <set>
+
+#include "slack/domain/incident/model/firing_alerts.h"
+#include "slack/domain/incident/model/pages.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/render/reply.h"
+
+namespace slack::incident {
+namespace {
+
+constexpr std::size_t kPagedNamesMax = 8;
+
+std::string firing_phrase(const FiringAlerts& firing) {
+  return count_of(firing.count, "alert") + (firing.count == 1 ? " is" : " are") +
+         " still firing: " + listed_some(firing.names, firing.count);
+}
+
+}  // namespace
+
+std::string firing_line(const crdt::Document& document) {
+  const FiringAlerts firing = read_firing_alerts(document);
+  if (firing.count == 0) return "";
+  std::string line = "🔔 " + firing_phrase(firing);
+  if (firing.unattended == 0) return line;
+  return line + "\n⚠️ *Nobody has answered for " + count_of(firing.unattended, "alert") +
+         ", which " + (firing.unattended == 1 ? "is" : "are") + " unattended.*";
+}
+
+std::string paging_line(const crdt::Document& document) {
+  std::set<std::string> people;
+  for (const Page& page : read_pages(document)) {
+    if (!page.escalating()) continue;
+    for (std::string& user : page.people()) people.insert(std::move(user));
+  }
+  std::vector<std::string> names;
+  for (const std::string& user : people) {
+    if (names.size() < kPagedNamesMax) names.push_back(mention(user));
+  }
+  return names.empty() ? "" : "📟 Paging " + listed_some(names, people.size());
+}
+
+std::optional<Question> question_before_resolving(const crdt::Document& document,
+                                                  const std::string& command) {
+  const FiringAlerts firing = read_firing_alerts(document);
+  if (firing.count == 0) return std::nullopt;
+  Offer resolve{"Resolve anyway", {.action = RunText{command}, .is_confirmed = true}};
+  if (!fits_into_reply(resolve)) resolve.press.action = RunText{"resolve"};
+  Question question{firing_phrase(firing) +
+                        ". Resolving the incident stops the paging, until the monitor reports an "
+                        "alert again. Resolve it anyway?",
+                    {resolve}};
+  if (std::ranges::any_of(read_pages(document), &Page::awaits_answer))
+    question.offers.insert(question.offers.begin(), offer_command("Only acknowledge", "ack"));
+  return question;
+}
+
+}  // namespace slack::incident

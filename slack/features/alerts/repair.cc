@@ -1,0 +1,93 @@
+#include "slack/features/alerts/repair.h"
+
+#include <algorithm>
+
+#include "slack/domain/alert/attention.h"
+#include "slack/features/alerts/reports.h"
+
+namespace slack::alerts {
+namespace {
+
+// Delivers the alert again from its record. If a closed incident accounts for it, it gets a start
+// after that closure. Each start derives from stored times, so peers open the same incident.
+crdt::Result<void> list_again(FeatureContext& context, const AlertConfig& config,
+                              const AlertRecord& record, const IncidentFacts& shown_in) {
+  const AlertDetails& details = record.details.value();
+  const Listing& listing = record.current();
+  const bool is_grouped = record.key.starts_with(kGroupedRecordPrefix);
+  const Intake intake{{context, config.settings, listing.actor}, config, details.token};
+  Payload payload{details.group_key, details.group_labels, {details.alert}, 0, is_grouped};
+  Alert& alert = payload.alerts.front();
+  alert.since = alert.since.value_or(alert.id.start);
+  alert.id.start = !is_grouped && record.has_ended(listing) ? record.end.at + kTick : listing.start;
+  auto placed = place_alerts(intake, payload);
+  const auto is_closed = [&] {
+    return placed && !placed->placements.empty() && placed->placements.at(0).is_closed;
+  };
+  if (is_closed() && shown_in.closure) {
+    const auto closed_at = std::chrono::floor<std::chrono::milliseconds>(shown_in.closure->at);
+    alert.id.start = std::max<crdt::WallTime>(closed_at, alert.id.start) + kTick;
+    placed = place_alerts(intake, payload);
+  }
+  if (!placed || is_closed()) return alerts_not_stored();
+  if (placed->placements.empty()) return {};  // A rule ignores it now.
+  if (!ReportWriter(intake, payload).move(record, placed->placements.at(0)))
+    return alerts_not_stored();
+  return {};
+}
+
+}  // namespace
+
+bool may_need_repair(const AlertRecord& record, const IncidentLookup& incidents) {
+  if (record.listings.empty()) return false;
+  return !record.firing() || record.has_ended(record.current()) ||
+         incidents(record.current().incident).closure.has_value();
+}
+
+crdt::Result<std::optional<crdt::WallTime>> repair_alert(FeatureContext& context,
+                                                         const AlertConfig& config,
+                                                         const std::string& key,
+                                                         const IncidentLookup& incidents) {
+  const std::optional<crdt::WallTime> done;
+  const auto record = load_record(context, key);
+  if (!record) return record.error();
+  if (record->listings.empty()) return done;
+  if (const auto noted = note_ended_listings({context, config.settings, {}}, *record); !noted)
+    return noted.error();
+  if (!record->details) return done;
+  const IncidentFacts& shown_in = incidents(record->current().incident);
+  const Standing standing = standing_of(*record, incidents);
+  if (shown_in.is_purged && standing.state != AlertState::kFiring)
+    context.update(key, context.cluster_time(), remove_details);
+  if (!standing.is_unlisted || !record->details->inherited_policies.empty()) return done;
+  // What a person has closed gets another incident only when it pages.
+  const Routing routing = routing_of(*record, config);
+  if (const auto until = muted_by_closure(*record, standing, routing.severity, config)) {
+    if (!config.pages(routing) || *until == crdt::WallTime::max()) return done;
+    if (*until > context.cluster_time()) return until;
+  }
+  const auto listed = list_again(context, config, *record, shown_in);
+  if (!listed) return listed.error();
+  return done;
+}
+
+void copy_noted_resolution(FeatureContext& context, const std::string& key) {
+  const auto record = load_record(context, key);
+  if (!record || !record->firing() || !key.starts_with(kGroupedRecordPrefix)) return;
+  const Listing& listing = record->current();
+  const auto group = load_group(context, listing.group);
+  if (!group || record->has_ended(listing) || !record->details ||
+      !record->details->inherited_policies.empty()) {
+    return;
+  }
+  for (const Episode& episode : group->episodes) {
+    const auto firing = episode.firings.find(listing.id());
+    if (firing == episode.firings.end() || !firing->second.end) continue;
+    context.update(key, context.cluster_time(), [&](crdt::Edit& edit) {
+      write_resolution(edit, {record->reported() + kTick, *firing->second.end});
+    });
+    return;
+  }
+}
+
+}  // namespace slack::alerts

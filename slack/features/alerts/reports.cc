@@ -1,0 +1,222 @@
+#include "slack/features/alerts/reports.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "crdt/base/injected_bugs.h"
+#include "slack/features/alerts/demands.h"
+#include "slack/features/alerts/inherited.h"
+
+namespace slack::alerts {
+namespace {
+
+std::string grouped_record_key(const Intake& intake, const Payload& payload, const Alert& alert) {
+  return std::string(kGroupedRecordPrefix) +
+         to_string(crdt::request_id_of({intake.recording.actor, sender_of(intake.token),
+                                        payload.group_key, std::to_string(alert.id.fingerprint)}));
+}
+
+// Returns the listing that a report with the sender's `start` repeats, or nullptr.
+const Listing* repeated_listing(const AlertRecord& record, crdt::WallTime start) {
+  const Listing* found = nullptr;
+  for (const Listing& listing : record.listings) {
+    if (listing.sent_start != start || record.has_ended(listing)) continue;
+    if (found == nullptr || found->start < listing.start) found = &listing;
+  }
+  return found;
+}
+
+// A delivery can be repeated after the alert has fired again, with a new start or with its old one.
+bool is_outdated(const Alert& resolved, const AlertRecord& record) {
+  if (!record.firing()) return false;
+  const crdt::WallTime end = resolved.end.value_or(resolved.id.start);
+  const crdt::WallTime start = record.current().sent_start;
+  if (start != resolved.id.start) return start >= end;
+  return end > start && end <= record.end.sent_end;
+}
+
+// A resolution that finds no firing is kept, because the firing may be with another peer.
+bool store_resolution(const Intake& intake, const AlertRecord& record, const Alert& resolved,
+                      Receipt& receipt) {
+  const crdt::WallTime sent_end = resolved.end.value_or(resolved.id.start);
+  if (is_outdated(resolved, record) || (!record.firing() && sent_end <= record.end.sent_end))
+    return true;
+  if (record.listings.empty() && crdt::injected(crdt::Bug::kEarlyResolutionDropped)) return true;
+  if (record.firing())
+    receipt = {IntakeAction::kUpdated, ChannelId::from_name(record.current().incident)};
+  FeatureContext& context = intake.recording.context;
+  const Resolution end{std::max({intake.now(), record.reported() + kTick, record.end.at}),
+                       sent_end};
+  return intake.recording.dry_run ||
+         context.update(record.key, context.cluster_time(),
+                        [&](crdt::Edit& edit) { write_resolution(edit, end); });
+}
+
+}  // namespace
+
+ReportWriter::ReportWriter(const Intake& intake, const Payload& payload)
+    : intake_(intake),
+      context_(intake.recording.context),
+      payload_(payload),
+      incidents_(incidents_of(context_)) {}
+
+Listing ReportWriter::listing_for(const AlertRecord& record, const Placement& placement,
+                                  crdt::WallTime time) {
+  // A group's entry in a summary ends only with the whole group, so it is not the alert's own.
+  const bool is_entry = !payload_.repeats && !placement.summary.empty();
+  const FiringId id = is_entry ? placement.shown_as : placement.id;
+  Listing listing{.start = id.start,
+                  .fingerprint = id.fingerprint,
+                  .group = is_entry ? placement.summary : placement.group,
+                  .incident = placement.incident.name(),
+                  .actor = intake_.recording.actor,
+                  .triggered = std::max({time, record.reported(), record.end.at + kTick}),
+                  .severity = placement.severity,
+                  .is_hidden = placement.is_hidden};
+  if (payload_.repeats) listing.began = listing.triggered;
+  listing.triggered = std::max(listing.triggered, listing.first_report());
+  for (const Listing& earlier : record.listings) {
+    if (earlier.id() != id || record.has_ended(earlier)) continue;
+    listing.began = earlier.began;
+    if (earlier.incident == listing.incident) listing.mark = earlier.mark;
+    if (is_more_severe(intake_.recording.settings, earlier.severity, listing.severity))
+      listing.severity = earlier.severity;
+  }
+  const bool has_flag = placement.has_flag && id == placement.shown_as;
+  if (has_flag || placement.is_closed || !listing.mark.empty()) return listing;
+  const auto [mark, added] = marks_.try_emplace(placement.incident);
+  if (added) {
+    context_.update(placement.incident.incident_key(), context_.slack_time(),
+                    [&name = mark->second](crdt::Edit& edit) { name = add_seen_mark(edit); });
+  }
+  listing.mark = mark->second;
+  return listing;
+}
+
+// Returns nothing if the stored ones are of a higher severity.
+std::optional<AlertDetails> ReportWriter::details_for(const AlertRecord& record, const Alert& alert,
+                                                      const Placement& placement) const {
+  const Settings& settings = intake_.recording.settings;
+  AlertDetails details{alert,         payload_.group_key,   payload_.group_labels,
+                       intake_.token, placement.is_private, placement.severity};
+  details.rank = static_cast<std::uint32_t>(settings.severity_position(details.severity));
+  if (payload_.repeats || !record.firing() || !record.details) return details;
+  const AlertDetails& stored = *record.details;
+  if (placement.id.start != record.current().start) return details;
+  if (is_more_severe(settings, stored.severity, details.severity)) return std::nullopt;
+  // A key can come to be about more, such as a second host. A window must then cover both.
+  details.alert.since = stored.alert.since;
+  details.is_private |= stored.is_private;
+  if (stored.window_labels() != alert.labels)
+    details.scope = common_labels(stored.window_labels(), alert.labels);
+  return details;
+}
+
+std::optional<Revival> ReportWriter::revival_for(const AlertRecord& record, const Listing& listing,
+                                                 const Placement& placement) const {
+  const IncidentFacts* closed = placement.is_closed ? &incidents_(listing.incident) : nullptr;
+  if (record.firing() && !record.has_ended(record.current())) {
+    const Listing& earlier = record.current();
+    const bool is_same =
+        listing.sent_start <= earlier.sent_start + kStartsDifferMax &&
+        !is_more_severe(intake_.recording.settings, listing.severity, earlier.severity);
+    if (is_same && earlier.incident != listing.incident &&
+        incidents_(earlier.incident).has_closed(earlier)) {
+      closed = &incidents_(earlier.incident);
+    }
+  }
+  if (closed == nullptr || !closed->closure) return std::nullopt;
+  const std::optional<Revival>& stored = record.revival;
+  if (stored && stored->closed_at == closed->closure->at &&
+      stored->version.reported > record.end.at && incidents_(stored->incident).id == closed->id) {
+    return std::nullopt;
+  }
+  return Revival{{listing.triggered, listing.sent_start, listing.severity},
+                 closed->id.name(),
+                 closed->closure->at};
+}
+
+bool ReportWriter::store(const AlertRecord& record, const Alert& alert, const Placement& placement,
+                         crdt::WallTime time) {
+  if (intake_.recording.dry_run) return true;
+  if (!placement.has_flag && crdt::injected(crdt::Bug::kStormDropsAlerts)) return true;
+  Listing listing = listing_for(record, placement, time);
+  if (payload_.repeats) listing.sent_start = alert.id.start;
+  const auto details = details_for(record, alert, placement);
+  auto revival = revival_for(record, listing, placement);
+  std::optional<std::vector<PageEntry>> inherited;
+  if (!record.details) inherited = take_inherited_pages(context_, placement);
+  if (revival) {
+    revival->had_ended = record.listings.empty() && record.end.at == crdt::WallTime() && !inherited;
+    // The pages for earlier reports must not seem to be for this one.
+    revival->version.reported = listing.triggered =
+        std::max(listing.triggered, record.reported() + kTick);
+  }
+  return context_.update(record.key, context_.cluster_time(), [&](crdt::Edit& edit) {
+    if (details) write_details(edit, *details);
+    write_listing(edit, record, listing);
+    if (revival) return write_revival(edit, *revival);
+    for (PageEntry& entry : inherited.value_or(std::vector<PageEntry>())) {
+      entry.version = {listing.triggered, listing.sent_start, listing.severity};
+      write_page_entry(edit, record, entry);
+    }
+  });
+}
+
+bool ReportWriter::move(const AlertRecord& record, const Placement& placement) {
+  Listing listing = listing_for(record, placement, {});
+  listing.sent_start = record.current().sent_start;
+  return context_.update(record.key, context_.cluster_time(),
+                         [&](crdt::Edit& edit) { write_listing(edit, record, listing); });
+}
+
+crdt::Result<Receipt> receive_group(const Intake& intake, Payload payload) {
+  FeatureContext& context = intake.recording.context;
+  Receipt ended;
+  std::vector<Alert> reported;
+  std::vector<AlertRecord> records;
+  std::stable_partition(payload.alerts.begin(), payload.alerts.end(),
+                        [](const Alert& one) { return one.end.has_value(); });
+  for (Alert& alert : std::exchange(payload.alerts, {})) {
+    auto record = load_record(context, grouped_record_key(intake, payload, alert));
+    if (!record) return record.error();
+    if (!intake.admits(*record, alert.labels, alert.end.has_value())) continue;
+    if (alert.end && !store_resolution(intake, *record, alert, ended)) return alerts_not_stored();
+    Alert& shown = payload.alerts.emplace_back(alert);
+    if (const Listing* listing = alert.end ? nullptr : repeated_listing(*record, alert.id.start))
+      shown.id = listing->id();
+    reported.push_back(std::move(alert));
+    records.push_back(*std::move(record));
+  }
+  const auto placed = place_alerts(intake, payload);
+  if (!placed) return placed.error();
+  ReportWriter writer(intake, payload);
+  for (const auto& [index, placement] : placed->placements) {
+    if (!writer.store(records[index], reported[index], placement, intake.now()))
+      return alerts_not_stored();
+  }
+  return ended.action > placed->receipt.action ? ended : placed->receipt;
+}
+
+crdt::Result<Receipt> note_ended_listings(Recording recording, const AlertRecord& record) {
+  Receipt receipt{IntakeAction::kUnmatched};
+  const Resolution& end = record.end;
+  for (const Listing& listing : record.listings) {
+    if (!record.has_ended(listing)) continue;
+    auto group = load_group(recording.context, listing.group);
+    if (!group) return group.error();
+    recording.actor = listing.actor;
+    Recorder recorder(recording, *std::move(group));
+    const bool is_grouped = listing.began != crdt::WallTime();
+    recorder.end({listing.id(), is_grouped ? std::max(end.sent_end, listing.start) : end.at});
+    if (!recorder.finish()) return alerts_not_stored();
+    if (recorder.changed()) {
+      receipt = {IntakeAction::kUpdated, recorder.changed()};
+    } else if (receipt.action != IntakeAction::kUpdated) {
+      receipt = {IntakeAction::kRepeated, ChannelId::from_name(listing.incident)};
+    }
+  }
+  return receipt;
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,268 @@
+#include "slack/features/paging/work/alert_pager.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "crdt/base/deadline.h"
+#include "slack/domain/incident/change/page_changes.h"
+#include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
+#include "slack/features/paging/work/steps.h"
+
+namespace slack::paging {
+namespace {
+
+// In a storm, alerts collect for this long per escalating page, and then share the next one.
+constexpr std::chrono::milliseconds kPausePerPage{100};
+constexpr std::chrono::milliseconds kPagePauseMax{5000};
+constexpr std::size_t kPageAlertsMax = 1000;  // Starting a page writes to each of their records.
+// Between two examinations of an incident, so that they take a small part of the peer's time.
+constexpr std::chrono::microseconds kRestPerAlert{50};
+constexpr std::chrono::seconds kDoubtWait{2};  // See PageNeed::is_doubtful.
+constexpr int kSummaryTurns = 20;              // It is not urgent, and a standby's view may lag.
+
+// Alerts whose needs have the same key can share a page.
+std::string batch_key(const alerts::PageNeed& need) {
+  return pack(std::vector<std::string>{need.target, need.policy, need.hold ? need.hold->window : "",
+                                       join_names(need.ended_windows), std::to_string(need.step)}) +
+         pack(std::vector<bool>{need.is_fallback, need.voids_answers, need.is_doubtful,
+                                need.wait_left.has_value()});
+}
+
+}  // namespace
+
+AlertPager::AlertPager(PageStore& store, AlertWatch& watch, const Turns& turns)
+    : store_(store),
+      context_(store.context()),
+      watch_(watch),
+      turns_(turns),
+      queue_(context_, {.items_per_pass = kPagedIncidentsPerPass, .rests = true}) {}
+
+void AlertPager::schedule(const ChannelId& id) {
+  queue_.wait_until(id, std::max(context_.now().steady, queue_.add(id).rests_until));
+}
+
+void AlertPager::record_changed(const std::string& key) {
+  for (const ChannelId& id : watch_.changed(key)) schedule(id);
+}
+
+// An incident of alerts has no channel in its name.
+void AlertPager::incident_changed(const ChannelId& incident) {
+  if (incident.is_placeholder()) schedule(incident);
+}
+
+void AlertPager::surroundings_changed() {
+  for (const auto& [id, item] : queue_.items()) schedule(id);
+}
+
+std::optional<crdt::Instant> AlertPager::tick() {
+  if (!std::exchange(has_started_, true)) {
+    for (const ChannelId& id : watch_.active_incidents()) schedule(id);
+  }
+  for (const std::string& key : watch_.index().next_unindexed()) {
+    if (alerts::is_record_key(key)) record_changed(key);
+  }
+  auto deadline = queue_.run([this](const ChannelId& id) { examine(id); });
+  if (!watch_.index().is_complete())
+    keep_earliest(deadline, context_.now().steady + work::kSlicePause);
+  return deadline;
+}
+
+FiringAlerts AlertPager::totals() const {
+  FiringAlerts totals;
+  for (const auto& [id, item] : queue_.items()) {
+    totals.count += item.state.firing.count;
+    totals.unattended += item.state.firing.unattended;
+  }
+  return totals;
+}
+
+void AlertPager::examine(const ChannelId& id) {
+  const crdt::Instant now = context_.now().steady;
+  if (watch_.config() == nullptr || !context_.document(id.incident_key()))
+    return queue_.wait_until(id, now + work::kRepairWait);
+  AlertWatch::Moment moment(watch_);
+  const alerts::IncidentFacts& incident = moment.incident(id.name());
+  if (incident.id != id) {
+    queue_.at(id).firing = {};
+    watch_.set_active(id, false);
+    watch_.set_active(incident.id, true);
+    return schedule(incident.id);
+  }
+  const Survey found = survey(id, moment);
+  Memory& memory = queue_.at(id);
+  memory.firing = found.firing;
+  memory.rests_until = now + kRestPerAlert * found.firing.count;
+  if (found.is_complete && watch_.index().is_complete()) {
+    settle_pages(incident, found);
+    if (incident.is_readable && !incident.is_purged) store_summary(id, found.firing);
+  } else {
+    queue_.wait_until(id, now + work::kPollEvery);
+  }
+  start_pages(incident, found, moment.setup());
+  if (found.firing.count > 0) queue_.wait_until(id, now + kPageRecheckEvery);
+  watch_.set_active(id, found.firing.count > 0 || !found.is_complete ||
+                            memory.has_needless_page_since || memory.has_stale_summary_since);
+}
+
+AlertPager::Survey AlertPager::survey(const ChannelId& id, const AlertWatch::Moment& moment) {
+  Survey found;
+  std::optional<crdt::WallTime> changes_at;
+  for (WatchedAlert* alert : watch_.alerts_in(id, found.is_complete)) {
+    const alerts::Assessment assessment = moment.assess(*alert);
+    for (const alerts::PageEntry& entry : alert->record.pages) {
+      found.named.insert(entry.page);
+      if (assessment.answer) found.answered_by[entry.page] = assessment.answer->by;
+    }
+    for (const alerts::KeptPage& page : assessment.kept) {
+      // A page goes on while any of its alerts is outside maintenance.
+      std::optional<PageHold>& hold = found.kept.try_emplace(page.id, page.hold).first->second;
+      if (hold && (!page.hold || page.hold->until < hold->until)) hold = page.hold;
+    }
+    add_needs(found, *alert, assessment);
+    if (assessment.changes_at)
+      changes_at = std::min(changes_at.value_or(*assessment.changes_at), *assessment.changes_at);
+    if (assessment.state != alerts::AlertState::kFiring) continue;
+    ++found.firing.count;
+    found.firing.unattended += assessment.attention == alerts::Attention::kUnattended ? 1 : 0;
+    if (found.firing.names.size() < kFiringNamesMax)
+      found.firing.names.push_back(public_name_of(*alert));
+  }
+  if (changes_at) queue_.wait_until(id, turns_.steady_time_of(*changes_at));
+  return found;
+}
+
+void AlertPager::add_needs(Survey& survey, WatchedAlert& alert,
+                           const alerts::Assessment& assessment) const {
+  if (assessment.needs.empty()) return alert.needs_page_since.reset();
+  const crdt::Instant since = alert.needs_page_since.value_or(context_.now().steady);
+  alert.needs_page_since = since;
+  for (const alerts::PageNeed& need : assessment.needs) {
+    Batch& batch = survey.batches.try_emplace(batch_key(need), Batch{need, {}}).first->second;
+    if (batch.alerts.size() == kPageAlertsMax) continue;
+    batch.alerts.push_back(&alert);
+    batch.need.wait_left = std::min(batch.need.wait_left, need.wait_left);
+    batch.since = std::min(batch.since, std::max(since, turns_.trusts_at(alert.record.reported())));
+  }
+}
+
+bool AlertPager::has_been_due(const ChannelId& id, bool is_due, std::optional<crdt::Instant>& since,
+                              Turns::Wait wait) {
+  if (!is_due) {
+    since.reset();
+    return false;
+  }
+  const crdt::Instant now = context_.now().steady;
+  const crdt::Instant first = since.value_or(now);
+  since = first;
+  if (!queue_.reached(id, first + wait)) return false;
+  // If the change is stored, the log reports the document before then.
+  queue_.wait_until(id, now + work::kPollEvery);
+  return true;
+}
+
+void AlertPager::settle_pages(const alerts::IncidentFacts& incident, const Survey& survey) {
+  std::vector<const Page*> needless;
+  for (const Page& page : incident.pages) {
+    if (!page.has_alerts || !page.waiting()) continue;
+    const auto kept = survey.kept.find(page.id);
+    if (kept == survey.kept.end() ? has_record_of(context_, incident.id, page)
+                                  : kept->second && !page.hold) {
+      needless.push_back(&page);
+    }
+  }
+  auto& since = queue_.at(incident.id).has_needless_page_since;
+  if (!has_been_due(incident.id, !needless.empty(), since, turns_.wait())) return;
+  for (const Page* page : needless) {
+    if (const auto kept = survey.kept.find(page->id); kept != survey.kept.end()) {
+      store_.change(incident.id, page_path(page->id, "held"), kPagerActor,
+                    [&](Draft& draft) { hold_page(draft, *page, kept->second.value()); });
+      continue;
+    }
+    const auto answer = survey.answered_by.find(page->id);
+    const std::string by = answer == survey.answered_by.end() ? "" : answer->second;
+    store_.change(incident.id, page_path(page->id, "stopped"),
+                  is_alert_source(by) ? std::string_view(by) : kPagerActor,
+                  [&](Draft& draft) { stop_page(draft, *page, by); });
+  }
+}
+
+void AlertPager::start_pages(const alerts::IncidentFacts& incident, const Survey& survey,
+                             OnCallSetup& setup) {
+  Memory& memory = queue_.at(incident.id);
+  if (!incident.pages.empty() && incident.pages.back().id != memory.newest_page) {
+    memory.newest_page = incident.pages.back().id;
+    memory.newest_page_seen_at = context_.now().steady;
+  }
+  const auto running = std::ranges::count_if(incident.pages, [&](const Page& page) {
+    return page.escalating() && survey.kept.contains(page.id);
+  });
+  const crdt::Instant paused_until =
+      memory.newest_page_seen_at + std::min(kPausePerPage * running, kPagePauseMax);
+  const Turns::Wait turn = turns_.wait(2 * kRestPerAlert * survey.firing.count);
+  for (const auto& [key, batch] : survey.batches) {
+    const crdt::Instant due = batch.since + (batch.need.is_doubtful ? kDoubtWait : Turns::Wait());
+    if (!queue_.reached(incident.id, std::max(due, paused_until) + turn)) continue;
+    start_page_for(incident.id, batch, survey, setup);
+    queue_.wait_until(incident.id, context_.now().steady + work::kPollEvery);
+  }
+}
+
+// The alerts name the page before it exists. A peer that had only the page would stop it.
+void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const Survey& survey,
+                                OnCallSetup& setup) {
+  const alerts::PageNeed& need = batch.need;
+  std::string cause = "page " + need.target + ' ' + need.policy;
+  for (const WatchedAlert* alert : batch.alerts) {
+    const alerts::AlertRecord& record = alert->record;
+    cause += record.key + pack(record.end.at) + pack(record.current().sent_start) +
+             pack(record.next_number()) + alert->routing.value().severity;
+  }
+  const PageRef ref{id, page_id(PageStore::request_of(id, cause), need.target)};
+  const alerts::AlertRecord& first = batch.alerts.front()->record;
+  Labels common = first.details.value().window_labels();
+  for (WatchedAlert* alert : batch.alerts) {
+    alerts::AlertRecord& record = alert->record;
+    const alerts::PageEntry entry{ref.page,
+                                  id.name(),
+                                  need.policy,
+                                  version_of(record, alert->routing.value().severity),
+                                  record.next_number(),
+                                  need.is_fallback,
+                                  need.voids_answers};
+    if (!context_.update(record.key, context_.cluster_time(),
+                         [&](crdt::Edit& edit) { write_page_entry(edit, record, entry); })) {
+      return;
+    }
+    record.pages.push_back(entry);
+    common = common_labels(common, record.details.value().window_labels());
+  }
+  const PageStart start{.target = need.target,
+                        .text = text_of_alerts(context_, batch.alerts, true),
+                        .first_step = need.step,
+                        .first_wait = need.wait_left};
+  const bool is_first = std::ranges::none_of(first.pages, [&](const alerts::PageEntry& entry) {
+    return entry.page != ref.page && entry.policy == need.policy &&
+           entry.version.reported >= first.current().first_report();
+  });
+  const std::string actor(is_first && !need.is_fallback ? first.current().actor : kPagerActor);
+  store_.change(id, cause, actor, [&](Draft& draft) {
+    start_page(draft, start, [&](const Page& page) { return survey.named.contains(page.id); });
+    if (draft.changed())
+      prepare_alert_page(draft, ref.page, alerts::alert_id(first.key), common, need);
+  });
+  begin_page(store_, ref, need.hold, setup);
+}
+
+void AlertPager::store_summary(const ChannelId& id, const FiringAlerts& firing) {
+  const auto document = context_.document(id.incident_key());
+  const bool is_stale = document && read_firing_alerts(**document) != firing;
+  auto& since = queue_.at(id).has_stale_summary_since;
+  if (!has_been_due(id, is_stale, since, kSummaryTurns * turns_.wait())) return;
+  context_.update(id.incident_key(), context_.slack_time(), [&](crdt::Edit& edit) {
+    firing.count == 0 ? edit.remove(kFiringAlertsPath)
+                      : edit.write(kFiringAlertsPath, pack(firing));
+  });
+}
+
+}  // namespace slack::paging

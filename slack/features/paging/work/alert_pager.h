@@ -1,0 +1,81 @@
+// Makes each incident's pages agree with what its alerts need: starts, holds and stops them.
+//
+// Every peer does this for every incident with a firing alert. Peers that act on the same state
+// start the same page, so they only take turns to avoid needless writes.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "slack/domain/incident/model/firing_alerts.h"
+#include "slack/features/paging/work/alert_watch.h"
+#include "slack/features/paging/work/turns.h"
+#include "slack/runtime/work/queue.h"
+
+namespace slack::paging {
+
+class AlertPager {
+ public:
+  AlertPager(PageStore& store, AlertWatch& watch, const Turns& turns);
+
+  void record_changed(const std::string& key);
+  void incident_changed(const ChannelId& incident);
+  // For a change of the configuration, a schedule, a person or a maintenance window.
+  void surroundings_changed();
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+  // The sums over all incidents. They have no names.
+  [[nodiscard]] FiringAlerts totals() const;
+
+ private:
+  struct Memory {
+    FiringAlerts firing;
+    crdt::Instant rests_until = crdt::Instant::min();
+    std::string newest_page;
+    crdt::Instant newest_page_seen_at;
+    std::optional<crdt::Instant> has_needless_page_since;
+    std::optional<crdt::Instant> has_stale_summary_since;
+  };
+
+  // The alerts that get one page.
+  struct Batch {
+    alerts::PageNeed need;
+    std::vector<WatchedAlert*> alerts;
+    crdt::Instant since = crdt::Instant::max();
+  };
+
+  // What the alerts of one incident need.
+  struct Survey {
+    FiringAlerts firing;
+    std::map<std::string, Batch> batches;
+    std::map<std::string, std::optional<PageHold>> kept;  // By page.
+    std::map<std::string, std::string> answered_by;       // By page.
+    std::set<std::string> named;                          // The pages that the alerts name.
+    bool is_complete = true;
+  };
+
+  void schedule(const ChannelId& id);
+  void examine(const ChannelId& id);
+  [[nodiscard]] Survey survey(const ChannelId& id, const AlertWatch::Moment& moment);
+  void add_needs(Survey& survey, WatchedAlert& alert, const alerts::Assessment& assessment) const;
+  void settle_pages(const alerts::IncidentFacts& incident, const Survey& survey);
+  void start_pages(const alerts::IncidentFacts& incident, const Survey& survey, OnCallSetup& setup);
+  void start_page_for(const ChannelId& id, const Batch& batch, const Survey& survey,
+                      OnCallSetup& setup);
+  void store_summary(const ChannelId& id, const FiringAlerts& firing);
+  // Returns true once `is_due` has held for `wait`. `since` is kept for that purpose.
+  [[nodiscard]] bool has_been_due(const ChannelId& id, bool is_due,
+                                  std::optional<crdt::Instant>& since, Turns::Wait wait);
+
+  PageStore& store_;
+  FeatureContext& context_;
+  AlertWatch& watch_;
+  const Turns& turns_;
+  work::Queue<ChannelId, Memory> queue_;
+  bool has_started_ = false;
+};
+
+}  // namespace slack::paging

@@ -1,0 +1,141 @@
+// The pages of alerts across an upgrade: running ones go on, and ended ones wake nobody.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <map>
+
+#include "tests/upgrade/fixture.h"
+
+namespace tests {
+namespace {
+
+using nlohmann::json;
+
+// Each alert pages the policy of its name, whose first step is the person of that name.
+constexpr const char* kAlertNames[]{"running", "keyed", "unanswered", "answered",
+                                    "closed",  "held",  "old",        "new"};
+
+struct UpgradeAlerts : Upgrade {
+  static std::string person(std::string name) {
+    std::ranges::transform(name, name.begin(), [](char c) { return std::toupper(c); });
+    return 'U' + name;
+  }
+
+  void configure() {
+    json file;
+    for (const std::string name : kAlertNames) {
+      slack->with([&](auto& fake) {
+        fake.users().add({person(name), name});
+        fake.users().add({person(name) + '2', name + " 2"});
+      });
+      const auto step = [](const std::string& user, const char* wait) {
+        return json{{"notify", {{{"person", user}}}}, {"wait", wait}};
+      };
+      json& steps = file["policies"][name]["steps"];
+      steps.push_back(step(person(name), name == "unanswered" ? "1s" : "25s"));
+      if (name != "unanswered") steps.push_back(step(person(name) + '2', "1h"));
+      file["alerts"]["rules"].push_back({{"match", {{"alertname", name}}}, {"page", name}});
+    }
+    ASSERT_TRUE(cluster.admin_client(0).ask("POST", "/apply", file));
+    await_convergence(cluster);
+  }
+
+  json api(std::size_t peer, const std::string& method, const std::string& path,
+           const json& body = {}) const {
+    return cluster.admin_client(peer).ask(method, "/api/v1" + path, body).value();
+  }
+
+  // Returns the path of its incident.
+  std::string report(std::size_t peer, const std::string& name, const char* status = "firing") {
+    const json alert{{"status", status},
+                     {"labels", {{"alertname", name}, {"severity", "critical"}}},
+                     {"startsAt", "2026-01-01T00:00:00Z"}};
+    const json answer =
+        name == "keyed"
+            ? api(peer, "POST", "/alerts/generic", {{"title", name}, {"status", status}})
+            : api(peer, "POST", "/alerts/alertmanager", {{"groupKey", name}, {"alerts", {alert}}});
+    return "/incidents/" + answer.value("incident", "");
+  }
+
+  // The number of direct messages, by person.
+  [[nodiscard]] std::map<std::string, std::size_t> messages() const {
+    std::map<std::string, std::size_t> counts;
+    slack->with([&](auto& fake) {
+      for (const std::string name : kAlertNames) {
+        for (const std::string& user : {person(name), person(name) + '2'}) {
+          for (const auto& message : fake.messages("D" + user)) {
+            if (message.blocks.find("paging:ack") != std::string::npos) ++counts[user];
+          }
+        }
+      }
+    });
+    return counts;
+  }
+
+  void await_message(const std::string& user) {
+    ASSERT_TRUE(poll_until([&] { return messages().contains(user); })) << user << cluster.logs();
+  }
+
+  void upgrade(std::size_t peer) {
+    ASSERT_TRUE(cluster.stop(peer)) << cluster.logs();
+    start_upgraded(peer);
+    await_convergence(cluster);
+  }
+
+  [[nodiscard]] std::map<std::string, std::string> attentions() const {
+    std::map<std::string, std::string> found;
+    const json listed = api(0, "GET", "/alerts");
+    for (const json& alert : listed.at("alerts"))
+      found[alert.at("title")] += alert.value("attention", "");
+    return found;
+  }
+};
+
+TEST_F(UpgradeAlerts, NoStepIsLostAndNoEndedPageWakesAnyone) {
+  if (!released_has_paging()) GTEST_SKIP() << "this release cannot page";
+  await_convergence(cluster);
+  configure();
+  const json window =
+      api(0, "POST", "/maintenance", {{"match", {{"alertname", "held"}}}, {"duration", "1h"}});
+  std::map<std::string, std::string> incidents;
+  for (const char* name : {"held", "unanswered", "answered", "closed", "running", "keyed"})
+    incidents[name] = report(0, name);
+  for (const char* name : {"answered", "closed", "running", "keyed"}) await_message(person(name));
+  api(0, "POST", incidents["answered"] + "/commands", {{"text", "ack"}});
+  api(0, "POST", incidents["closed"] + "/commands", {{"text", "resolve"}});
+  ASSERT_TRUE(poll_until(
+      [&] { return api(0, "GET", incidents["unanswered"])["pages"][0]["state"] == "unanswered"; }));
+  await_convergence(cluster);
+
+  // Each release takes an alert that the other one then resolves.
+  upgrade(0);
+  for (const auto& [name, peer] : {std::pair("old", 2U), {"new", 0U}}) {
+    report(peer, name);
+    await_message(person(name));
+    await_convergence(cluster);
+    report(2 - peer, name, "resolved");
+  }
+  upgrade(1);
+  upgrade(2);
+  const json safeguards{{"repeat_after", "1s"}, {"mute_after_resolve", "1s"}, {"fallback", "new"}};
+  ASSERT_TRUE(cluster.admin_client(0).ask("POST", "/apply", {{"safeguards", safeguards}}));
+  for (const char* name : {"unanswered", "answered", "closed", "running"}) report(1, name);
+  api(1, "DELETE", "/maintenance/" + window.value("id", ""));
+  for (const char* user : {"UHELD", "URUNNING2", "UKEYED2"}) await_message(user);
+  ASSERT_TRUE(poll_until([&] { return messages().contains("UHELD2"); }, std::chrono::seconds(60)));
+
+  std::map<std::string, std::size_t> expected{{"URUNNING2", 1}, {"UKEYED2", 1}, {"UHELD2", 1}};
+  for (const char* name : kAlertNames) expected[person(name)] = 1;
+  EXPECT_EQ(messages(), expected);
+  EXPECT_EQ(attentions(), (std::map<std::string, std::string>{{"running", "escalating"},
+                                                              {"keyed", "escalating"},
+                                                              {"held", "escalating"},
+                                                              {"answered", "acknowledged"},
+                                                              {"unanswered", "unattended"},
+                                                              {"closed", "unattended"}}));
+  report(2, "keyed", "resolved");
+  EXPECT_TRUE(poll_until([&] { return !attentions().contains("keyed"); }));
+}
+
+}  // namespace
+}  // namespace tests
