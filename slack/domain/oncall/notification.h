@@ -64,6 +64,7 @@ struct SendResult {
   std::string error{};        // Empty if the provider has accepted the message.
   bool permanent = false;     // The provider objects to this message or its recipient.
   std::string external_id{};  // For withdrawing or polling the message.
+  bool is_outage = false;     // The provider is down, and has not asked for a pause.
 };
 
 using OnSendResult = std::function<void(const SendResult&)>;

@@ -92,6 +92,7 @@ class AlertFeature final : public Feature {
     if (group == nullptr || !group->value.starts_with(kGroupKeyPrefix)) return true;
     schedule(group->value, row);
     schedule(std::string(key), row);
+    monitor_->incident_changed();
     inherit_pages(context, *id);  // At once, or the pager would find them without alerts.
     return true;
   }

@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "crdt/base/instant.h"
@@ -23,6 +24,7 @@ struct Answer {
   Kind kind = Kind::kDelivered;
   std::string error{};
   std::chrono::seconds retry_after{0};
+  std::optional<std::chrono::seconds> retry_max{};  // Replaces the limits of the OutboxPolicy.
 };
 
 // Classifies a result by its HTTP status alone.

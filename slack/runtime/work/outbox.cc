@@ -208,12 +208,14 @@ void Outbox::on_success(const crdt::Bytes& receipt) {
 
 void Outbox::on_failure(Delivery& delivery, const Answer& answer) {
   const std::chrono::seconds asked = std::min(answer.retry_after, kRetryAfterMax);
-  const milliseconds delay = backoff(++delivery.failures, policy_.retry_max);
+  const milliseconds delay =
+      backoff(++delivery.failures, answer.retry_max.value_or(policy_.retry_max));
   // Up to a quarter more, so that messages that failed together do not return together.
   const auto jitter = delay * (static_cast<unsigned char>(delivery.receipt.back()) % 26) / 100;
   delivery.due_at = now() + std::max<milliseconds>(delay + jitter, asked);
   if (probing()) {
-    paused_until_ = now() + backoff(outage_failures_ - kFailuresOfAnOutage + 1, policy_.probe_max);
+    paused_until_ = now() + backoff(outage_failures_ - kFailuresOfAnOutage + 1,
+                                    answer.retry_max.value_or(policy_.probe_max));
   }
   if (answer.kind == Answer::Kind::kThrottled && asked.count() > 0) {
     status_.paused_until = context_.now().wall + asked;

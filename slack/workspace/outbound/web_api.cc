@@ -72,11 +72,12 @@ ApiVerdict classify_error(std::string_view error) {
 }
 
 std::string post_arguments(std::string_view channel, const MessageText& text,
-                           std::string_view effect, std::string_view thread) {
+                           std::string_view effect, std::string_view thread, bool is_broadcast) {
   std::string out;
   JsonWriter json(out);
   json.begin_object().field("channel", channel);
   if (!thread.empty()) json.field("thread_ts", thread);
+  if (is_broadcast) json.key("reply_broadcast").boolean(true);
   write_text(json, text);
   json.key("metadata").begin_object().field("event_type", kEffectType).key("event_payload");
   json.begin_object().field("id", effect).end_object().end_object();

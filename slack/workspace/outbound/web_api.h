@@ -68,7 +68,8 @@ struct MessageText {
 
 // `effect` names why it is posted; found_in() finds it again.
 [[nodiscard]] std::string post_arguments(std::string_view channel, const MessageText& text,
-                                         std::string_view effect, std::string_view thread = {});
+                                         std::string_view effect, std::string_view thread = {},
+                                         bool is_broadcast = false);
 // `reply`: JSON as it answers a slash command.
 [[nodiscard]] std::string ephemeral_arguments(std::string_view channel, std::string_view user,
                                               std::string_view reply, std::string_view thread = {});

@@ -4,6 +4,7 @@
 
 #include "crdt/base/duration.h"
 #include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/standing.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/features/alerts/events/receive.h"
@@ -50,6 +51,20 @@ bool HeartbeatMonitor::is_missing(const std::string& name, const HeartbeatState&
   return queue_.reached(name, std::max(due, settled));
 }
 
+// Muster is the sender here, so it reports again what a person has closed, when that would page.
+bool HeartbeatMonitor::is_due_again(const std::string& name, const AlertRecord& alert) {
+  const IncidentLookup incidents = incidents_of(context_);
+  if (!alert.details || standing_of(alert, incidents).state != AlertState::kClosed) return false;
+  const auto config = setup_.config();
+  const auto& closure = incidents(alert.current().incident).closure;
+  if (!config || !closure || !config->pages(config->route(alert.details->alert.labels)))
+    return false;
+  const auto left = closure->at + config->safeguards.mute_after_resolve - context_.cluster_time();
+  // A longer wait comes from a wrong clock. The alert is then muted from this report on.
+  return left > config->safeguards.mute_after_resolve ||
+         queue_.reached(name, context_.now().steady + left);
+}
+
 AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
                                            const HeartbeatState& state) const {
   const Heartbeat heartbeat = state.heartbeat.value_or(Heartbeat());
@@ -87,7 +102,7 @@ void HeartbeatMonitor::examine(const std::string& name) {
   missing_.erase(name);
   if (missing || (reported && state->heartbeat)) missing_.insert(name);
   const bool raises =
-      missing && !(reported && alert->firing()) &&
+      missing && (!(reported && alert->firing()) || is_due_again(name, *alert)) &&
       !(crdt::injected(crdt::Bug::kHeartbeatAlertsOnce) && !alert->listings.empty());
   const bool resolves = !missing && alert->firing() && !(reported && state->heartbeat);
   std::optional<crdt::Instant>& wrong_since = queue_.at(name).wrong_since;

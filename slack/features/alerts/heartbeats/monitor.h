@@ -19,6 +19,10 @@ class HeartbeatMonitor {
 
   // For a change to the heartbeat's declaration or its beats.
   void changed(const std::string& name) { queue_.wait_until(name, context_.now().steady); }
+  // For a change to an incident, which may have closed the alert of a missing heartbeat.
+  void incident_changed() {
+    for (const std::string& name : missing_) changed(name);
+  }
   [[nodiscard]] std::optional<crdt::Instant> tick();
   [[nodiscard]] std::size_t missing_count() const { return missing_.size(); }
 
@@ -33,6 +37,7 @@ class HeartbeatMonitor {
 
   void examine(const std::string& name);
   [[nodiscard]] bool is_missing(const std::string& name, const HeartbeatState& state);
+  [[nodiscard]] bool is_due_again(const std::string& name, const AlertRecord& alert);
   [[nodiscard]] AlertEvent missing_event(const std::string& name,
                                          const HeartbeatState& state) const;
 

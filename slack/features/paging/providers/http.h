@@ -42,11 +42,17 @@ void send_request(FeatureContext& context, const Notification& notification,
   const AppSettings& app = context.settings();
   HttpCall call = kWrite(Outgoing{notification, notification.contact.provider->settings_in(app),
                                   app, context.cluster_time()});
-  request_provider(context, std::move(call),
-                   [notification, on_result = std::move(on_result)](const HttpResult& result) {
-                     if (result.status != 0) return on_result(kRead(notification, result));
-                     on_result({result.error.empty() ? "there was no answer" : result.error});
-                   });
+  request_provider(
+      context, std::move(call),
+      [notification, on_result = std::move(on_result)](const HttpResult& result) {
+        SendResult read =
+            result.status != 0
+                ? kRead(notification, result)
+                : SendResult{result.error.empty() ? "there was no answer" : result.error};
+        read.is_outage = result.status == 0 || (result.status >= 500 && !read.permanent &&
+                                                result.retry_after.count() == 0);
+        on_result(read);
+      });
 }
 
 // Shortens text to at most `bytes_max` bytes of valid UTF-8, ending with "..." if it was longer.

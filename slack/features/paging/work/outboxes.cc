@@ -14,11 +14,16 @@ constexpr work::OutboxPolicy kPagingOutboxPolicy{.give_up_after = kMessageLifeti
                                                  .probe_max = std::chrono::seconds(5),
                                                  .takeover_after = std::chrono::seconds(1)};
 
+// A page must go out soon after its provider is back. A refusal is retried less often.
+constexpr std::chrono::seconds kOutageRetryEvery{2};
+
 }  // namespace
 
 work::Answer answer_of(const SendResult& result) {
   if (result.error.empty()) return {};
-  return {work::Answer::Kind::kUnreachable, result.error};
+  work::Answer answer{work::Answer::Kind::kUnreachable, result.error};
+  if (result.is_outage) answer.retry_max = kOutageRetryEvery;
+  return answer;
 }
 
 void Outboxes::add(const Provider& provider, const std::string& lane, crdt::WallTime time,

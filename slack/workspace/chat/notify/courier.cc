@@ -143,7 +143,8 @@ NoticeId notice_id(std::initializer_list<std::string_view> parts) {
 }
 
 std::optional<Call> prepare_post(const Handle& handle, std::string_view kind,
-                                 const Delivery& delivery, const MessageText& text) {
+                                 const Delivery& delivery, const MessageText& text,
+                                 bool is_broadcast) {
   const std::string id = std::string(kind) + '-' + to_string(handle.context.unique_id());
   if (!handle.update_record([&](crdt::Edit& edit) { begin_delivery(edit, id, delivery); })) {
     return std::nullopt;
@@ -161,7 +162,7 @@ std::optional<Call> prepare_post(const Handle& handle, std::string_view kind,
       complete_delivery(edit, id, delivery, posted_ts(outcome.body));
     });
   };
-  return Call{post_arguments(delivery.to, text, id, delivery.thread), on_result};
+  return Call{post_arguments(delivery.to, text, id, delivery.thread, is_broadcast), on_result};
 }
 
 bool propose_join(Turn& turn, const std::string& channel) {
@@ -203,7 +204,8 @@ void plan_notices(Turn& turn, const std::vector<Notice>& notices) {
       turn.handle.update_record([&](crdt::Edit& edit) {
         prune_deliveries(edit, turn.now - 2 * kNoticeLifetime, needed);
       });
-      return prepare_post(turn.handle, kind, delivery, text);
+      return prepare_post(turn.handle, kind, delivery, text,
+                          std::ranges::any_of(batch, &Notice::is_broadcast));
     };
     turn.steps.push_back({"post " + to, {turn.address().installation, kPostMessage, to}, prepare});
   }

@@ -28,7 +28,8 @@ bool propose_join(Turn& turn, const std::string& channel);
 // Stores the intent and returns the call that posts `text`. `kind`, a static string, starts the
 // message's id.
 [[nodiscard]] std::optional<Call> prepare_post(const Handle& handle, std::string_view kind,
-                                               const Delivery& delivery, const MessageText& text);
+                                               const Delivery& delivery, const MessageText& text,
+                                               bool is_broadcast = false);
 
 [[nodiscard]] inline MessageText text_of(const Message& message) {
   return {message.fallback, to_json(message.blocks)};

@@ -210,6 +210,10 @@ bool prepare_notice(Turn& turn, const crdt::Bytes& key, Notice& notice) {
     if (summary == nullptr || is_public(turn) != true) return false;
     notice.to = summary->channel;
     notice.thread = summary->ts;
+    const auto activity = load_activity(turn.handle.context, key);
+    notice.is_broadcast =
+        activity &&
+        std::ranges::count(activity->events, EventType::kPageUnanswered, &Event::type) > 0;
   } else if (!notice.to.empty()) {
     shown = is_public_to(turn, notice.to);
   }

@@ -123,6 +123,7 @@ struct Notice {
   bool reminder = false;
   std::function<bool(ReplyBuilder&)> write{};  // Returns false if the message is full.
   std::string thread{};
+  bool is_broadcast = false;  // It is shown in the channel as well as in the thread.
 };
 
 // Proposes to ask Slack about the incident's channel, unless that has been proposed.

@@ -75,6 +75,18 @@ TEST(Attention, AnAlertThatIsReportedOnlyOnceStaysClosed) {
   EXPECT_THAT(team.read("/alerts?state=closed")["alerts"], SizeIs(1));
 }
 
+TEST(Attention, AHeartbeatThatIsStillMissingPagesAgainAfterAResolution) {
+  Pager team(with_fallback(R"({"heartbeats": {"backup": {"every": "10s", "grace": "1s",
+                                                         "severity": "critical"}}})"));
+  team.wait(20s);
+  team.write("PATCH", "/incidents/" + team.only().name, {{"phase", "resolved"}});
+  team.wait(115s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+  team.wait(10s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann"));
+  EXPECT_THAT(team.incidents(), SizeIs(2));
+}
+
 TEST(Attention, UndoingAResolutionContinuesTheEscalation) {
   for (const char* command : {"undo", "reopen"}) {
     SCOPED_TRACE(command);
@@ -128,7 +140,9 @@ TEST(Attention, AnUnansweredPolicyIsLoudAndRunsAgain) {
   EXPECT_THAT(team.attentions(), ElementsAre("unattended"));
   EXPECT_THAT(team.metrics(1), HasSubstr("muster_alerts_unattended 1"));
   EXPECT_THAT(warning(team, "unattended-alerts"), HasSubstr("1 firing alert is unattended"));
-  EXPECT_THAT(team.posts("notice", "CNEWS"), ElementsAre(HasSubstr("unattended")));
+  EXPECT_THAT(team.posts("link", "CNEWS"), ElementsAre(HasSubstr("unattended")));
+  EXPECT_THAT(team.calls,
+              Contains(testing::Field(&node::ApiCall::body, HasSubstr("reply_broadcast"))));
   EXPECT_THAT(team.boards(team.only().channel),
               ElementsAre(AllOf(HasSubstr("HighErrorRate on web1"), HasSubstr("unattended"),
                                 HasSubstr("Paging <@U3>"))));

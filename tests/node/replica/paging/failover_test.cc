@@ -48,6 +48,16 @@ TEST(PageFailover, AMessageThatWaitedOutAnOutageIsDroppedIfThePageHasEnded) {
   EXPECT_THAT(team.read("/on-call/warnings").dump(), Not(HasSubstr("failing-provider")));
 }
 
+TEST(PageFailover, AMessageGoesOutSoonAfterALongOutage) {
+  Pager team;
+  team.fault = [](const Request&) { return slack::HttpResult{503}; };
+  team.fire();
+  team.wait(50s);
+  team.fault = {};
+  team.wait(4s);
+  EXPECT_THAT(team.received(), Contains("ntfy ann"));
+}
+
 TEST(PageFailover, AWrongAddressIsGivenUpAndDelaysNobodyElse) {
   Pager team(json::parse(R"({"people": {"U1": {"contacts": [{"sms": "+15005550009"}]},
                                         "U2": {"contacts": [{"sms": "+15005550002"}]}}})"));
