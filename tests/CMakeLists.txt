@@ -73,8 +73,8 @@ muster_tests(crdt crdt)
 muster_tests(gossip gossip)
 muster_tests(slack slack)
 # api.openapi and app.payloads check what these suites have sent.
-set(node_traffic MUSTER_API_LOG "^(Api|Schedules|PageContacts|Corrections)"
-                 MUSTER_PAYLOADS "^(Incident|LookBack)")
+set(node_traffic MUSTER_API_LOG "^(Api|Schedules|PageContacts|Corrections|AlertRecords)"
+                 MUSTER_PAYLOADS "^(Incident|LookBack|Answers)")
 muster_tests(node node benchmarks)
 add_dependencies(node_test muster)  # The picture worker.
 muster_tests(simulation simulation maelstrom)
@@ -120,10 +120,15 @@ muster_test(api.openapi LABEL slow NEEDS node_test
             PROPERTIES FIXTURES_REQUIRED MUSTER_API_LOG COST 40
             COMMAND ${here}/node/replica/api/openapi.sh ${out}/traffic/MUSTER_API_LOG ${out}/openapi)
 
-# The web console in Chromium, against the demo's three peers.
-foreach(name story editing markup demo paging outage review oidc)
-  muster_test(browser.${name} LABEL slow NEEDS muster-demo PROPERTIES COST 300 PROCESSORS 3
-              COMMAND ${here}/browser/run.sh ${name}_test ${muster})
+# The web console in Chromium, against the demo's three peers. Each browser takes most of a core, so
+# they run in three sequences. With PROCESSORS instead, ctest would start them last.
+foreach(sequence "story;markup;oidc" "editing;demo;review" "paging;outage")
+  list(GET sequence 0 first)
+  foreach(name ${sequence})
+    muster_test(browser.${name} LABEL slow NEEDS muster-demo
+                PROPERTIES COST 500 RESOURCE_LOCK browser_${first}
+                COMMAND ${here}/browser/run.sh ${name}_test ${muster})
+  endforeach()
 endforeach()
 
 # Builds the Debian package from the existing binaries and checks it.
