@@ -58,7 +58,13 @@ test("a paged person signs in, acknowledges, assigns a task by name and resolves
   await bob.role("searchbox", "Search people").fill("Le");
   await bob.role("dialog", "Assignees of #1").getByRole("button", { name: "lee" }).click();
   await bob.role("button", "Assignees of #1: lee").waitFor();
+  await bob.sees("1 alert is firing.");
   await bob.press("Resolve");
+  await bob.role("dialog", "1 alert is still firing").waitFor();
+  await bob.press("Cancel");
+  assert.equal((await demo.api(1, "GET", path)).state, "open");
+  await bob.press("Resolve");
+  await bob.press("Resolve anyway");
   await bob.role("button", "Reopen").waitFor();
   assert.doesNotMatch(await bob.page.locator("body").innerText(), /U0[A-Z]{3}/);
   const { state, tasks, pages } = await demo.api(1, "GET", path);

@@ -42,7 +42,8 @@ std::vector<std::string> AlertIndex::next_unindexed() {
   if (complete_) return {};
   std::vector<std::string> keys = scan_.next(context_);
   complete_ = scan_.done();
-  if (complete_) context_.local_rows().put(kIndexCompleteRow, "");
+  has_keys_ |= !keys.empty();
+  if (complete_ && has_keys_) context_.local_rows().put(kIndexCompleteRow, "");
   return keys;
 }
 

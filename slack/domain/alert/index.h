@@ -33,6 +33,7 @@ class AlertIndex {
   FeatureContext& context_;
   work::KeyScan scan_{"alert/"};
   bool complete_ = false;
+  bool has_keys_ = false;  // Without any, the next scan costs nothing.
 };
 
 }  // namespace slack::alerts

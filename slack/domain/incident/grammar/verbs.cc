@@ -121,7 +121,7 @@ constexpr Verb kVerbTable[] = {
      "Page people, or start an escalation policy.",
      "A schedule's name pages whoever is on call. Other text after `page` is a task."},
     {Section::kPaging, Shape::kAcknowledge, "ack acknowledge", "acked acknowledged", "ack",
-     "Acknowledge the incident's pages, which stops them."},
+     "Acknowledge your pages in this incident, which stops them."},
     {Section::kPaging, Shape::kOnCall, "oncall on-call", "",
      "oncall [NAME];oncall take [NAME] [2h];oncall give [NAME] @ann [2h]",
      "Show who is on call, or take or give a shift.",

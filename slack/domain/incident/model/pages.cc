@@ -32,6 +32,8 @@ class PageReader {
       page_.acknowledgements.push_back({unpack<crdt::WallTime>(leaf.value), name});
     } else if (part == "policy") {
       page_.policy = unpack<oncall::Policy>(leaf.value);
+    } else if (part == "alerts") {
+      page_.alerts = unpack<PageAlerts>(leaf.value);
     } else if (part == "alert") {
       add_alert(name, leaf);
     } else if (part == "over") {
@@ -58,7 +60,7 @@ class PageReader {
     }
     for (const std::string& name : ended_) page_.listed_alerts.erase(name);
     const bool has_subject =
-        page_.has_alerts ? !page_.first_alert.empty() || !page_.listed_alerts.empty() : !is_closed;
+        page_.has_alerts ? page_.alerts.count > 0 || !page_.listed_alerts.empty() : !is_closed;
     page_.stopped = page_.stopped_at || !has_subject;
     if (page_.acknowledgements.empty() && answered_elsewhere_)
       page_.acknowledgements.push_back(*answered_elsewhere_);
@@ -68,10 +70,7 @@ class PageReader {
  private:
   void add_alert(const std::string& name, const crdt::Leaf& leaf) {
     page_.has_alerts = true;
-    if (name.starts_with(kFirstAlertPrefix)) {
-      page_.first_alert = name.substr(kFirstAlertPrefix.size());
-      return;
-    }
+    if (name == kRecordedAlerts) return;
     page_.lists_alerts = true;
     const Labels labels = decode_labels(leaf.value);
     const auto [kept, added] = page_.listed_alerts.try_emplace(name, labels);

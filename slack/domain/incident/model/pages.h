@@ -9,7 +9,8 @@
 //   sent/<route>    a PageOutcome: the latest message that a provider has accepted
 //   failed/<route>  a PageOutcome: the latest failure
 //   ack/<actor>     the time of an acknowledgement
-//   alert/r-<id>    names the first of its alerts. Each alert's own document names the page.
+//   alerts          PageAlerts. Each alert's own document names the page.
+//   alert/records   the labels that its alerts share, for peers of release 0.3.0
 //   held            a PageHold, after which the page sends nothing more
 //   after/<window>  present if that window had ended when the page began
 //   exhausted       the time at which the last step ended
@@ -38,7 +39,7 @@
 namespace slack::incident {
 
 inline constexpr std::string_view kPagesPath = "i/page";
-inline constexpr std::string_view kFirstAlertPrefix = "r-";
+inline constexpr std::string_view kRecordedAlerts = "records";
 // The author of the steps and messages of pages.
 inline constexpr std::string_view kPagerActor = "@muster";
 
@@ -91,6 +92,21 @@ struct PageHold {
   static auto fields(auto& self) { return std::tie(self.at, self.until, self.window); }
 };
 
+struct PagedAlert {
+  std::string id;
+  std::string name;  // Markup.
+
+  static auto fields(auto& self) { return std::tie(self.id, self.name); }
+};
+
+// For a peer that has the page before it has the alerts' records.
+struct PageAlerts {
+  std::uint32_t count = 0;
+  std::vector<PagedAlert> first{};
+
+  static auto fields(auto& self) { return std::tie(self.count, self.first); }
+};
+
 struct PageStop {
   crdt::WallTime at;
   std::string answered_by{};  // Set if its alerts were acknowledged in some other way.
@@ -114,7 +130,7 @@ struct Page {
   std::map<std::string, PageOutcome> failed;
   std::vector<Acknowledgement> acknowledgements;  // The earliest first.
   std::optional<oncall::Policy> policy{};
-  std::string first_alert{};  // The id of one of its alerts, if it has any.
+  PageAlerts alerts{};
   // In a page of release 0.3.0: the labels of the alerts that are not over, by firing.
   std::map<std::string, Labels> listed_alerts{};
   bool lists_alerts = false;         // Including those that are over.

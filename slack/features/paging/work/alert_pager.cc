@@ -16,6 +16,7 @@ namespace {
 constexpr std::chrono::milliseconds kPausePerPage{100};
 constexpr std::chrono::milliseconds kPagePauseMax{5000};
 constexpr std::size_t kPageAlertsMax = 1000;  // Starting a page writes to each of their records.
+constexpr std::size_t kAlertsNamedInPage = 10;
 // Between two examinations of an incident, so that they take a small part of the peer's time.
 constexpr std::chrono::microseconds kRestPerAlert{50};
 constexpr std::chrono::seconds kDoubtWait{2};  // See PageNeed::is_doubtful.
@@ -166,7 +167,7 @@ void AlertPager::settle_pages(const alerts::IncidentFacts& incident, const Surve
   for (const Page& page : incident.pages) {
     if (!page.has_alerts || !page.waiting()) continue;
     const auto kept = survey.kept.find(page.id);
-    if (kept == survey.kept.end() ? has_record_of(context_, incident.id, page)
+    if (kept == survey.kept.end() ? unknown_alerts(context_, incident.id, page).empty()
                                   : kept->second && !page.hold) {
       needless.push_back(&page);
     }
@@ -220,6 +221,7 @@ void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const S
   }
   const PageRef ref{id, page_id(PageStore::request_of(id, cause), need.target)};
   const alerts::AlertRecord& first = batch.alerts.front()->record;
+  PageAlerts named{static_cast<std::uint32_t>(batch.alerts.size())};
   Labels common = first.details.value().window_labels();
   for (WatchedAlert* alert : batch.alerts) {
     alerts::AlertRecord& record = alert->record;
@@ -235,21 +237,24 @@ void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const S
       return;
     }
     record.pages.push_back(entry);
+    if (named.first.size() < kAlertsNamedInPage)
+      named.first.push_back({alerts::alert_id(record.key), public_name_of(*alert)});
     common = common_labels(common, record.details.value().window_labels());
   }
   const PageStart start{.target = need.target,
-                        .text = text_of_alerts(context_, batch.alerts, true),
+                        .text = text_of_alerts(context_, batch.alerts, batch.alerts.size(), true),
                         .first_step = need.step,
                         .first_wait = need.wait_left};
-  const bool is_first = std::ranges::none_of(first.pages, [&](const alerts::PageEntry& entry) {
-    return entry.page != ref.page && entry.policy == need.policy &&
-           entry.version.reported >= first.current().first_report();
-  });
+  // The sender pages for each new firing and severity, and Muster repeats that.
+  const bool is_first = std::ranges::count_if(first.pages, [&](const alerts::PageEntry& entry) {
+                          return entry.policy == need.policy &&
+                                 entry.version.reported > first.end.at &&
+                                 entry.version.severity == first.pages.back().version.severity;
+                        }) == 1;
   const std::string actor(is_first && !need.is_fallback ? first.current().actor : kPagerActor);
   store_.change(id, cause, actor, [&](Draft& draft) {
     start_page(draft, start, [&](const Page& page) { return survey.named.contains(page.id); });
-    if (draft.changed())
-      prepare_alert_page(draft, ref.page, alerts::alert_id(first.key), common, need);
+    if (draft.changed()) prepare_alert_page(draft, ref.page, named, common, need);
   });
   begin_page(store_, ref, need.hold, setup);
 }

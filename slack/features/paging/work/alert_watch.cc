@@ -157,8 +157,11 @@ bool AlertWatch::describe(FoundPage& found) {
     found.alerts.push_back({alerts::alert_id(alert->record.key), alert->name});
     found.began = std::min(found.began, alert->record.current().first_report());
   }
-  if (!firing.empty()) found.text = text_of_alerts(context_, firing, false);
-  return is_needed || !is_complete || !has_record_of(context_, found.incident, page);
+  const std::vector<PagedAlert> unknown = unknown_alerts(context_, found.incident, page);
+  found.alerts.insert(found.alerts.end(), unknown.begin(), unknown.end());
+  if (!firing.empty() && unknown.empty())
+    found.text = text_of_alerts(context_, firing, page.alerts.count, false);
+  return is_needed || !is_complete || !unknown.empty();
 }
 
 std::string public_name_of(const WatchedAlert& alert) {
@@ -166,7 +169,7 @@ std::string public_name_of(const WatchedAlert& alert) {
 }
 
 std::string text_of_alerts(FeatureContext& context, const std::vector<WatchedAlert*>& alerts,
-                           bool is_public) {
+                           std::size_t total, bool is_public) {
   std::vector<std::string> names;
   for (const WatchedAlert* alert : alerts) {
     if (names.size() == kNamedAlertsMax) break;
@@ -176,8 +179,12 @@ std::string text_of_alerts(FeatureContext& context, const std::vector<WatchedAle
   const auto first = alerts::load_record(context, alerts.front()->record.key);
   if (first && first->details && !(is_public && first->current().is_hidden))
     text = alerts::alert_text(first->details->alert, first->details->token);
-  if (alerts.size() == 1) return text;
-  return count_of(alerts.size(), "alert") + ": " + listed_some(names, alerts.size()) + '\n' + text;
+  if (std::max(alerts.size(), total) == 1) return text;
+  // The others have ended, unless this peer lacks them. An answer covers them, so they are counted.
+  const std::string count = total > alerts.size()
+                                ? std::to_string(alerts.size()) + " of " + count_of(total, "alert")
+                                : count_of(alerts.size(), "alert");
+  return count + ": " + listed_some(names, alerts.size()) + '\n' + text;
 }
 
 }  // namespace slack::paging

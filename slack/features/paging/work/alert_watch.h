@@ -82,10 +82,11 @@ class AlertWatch {
   std::map<crdt::WallTime, crdt::WallTime> future_times_;
 };
 
-// Returns the text of a page about these alerts, in markup. With `is_public`, it is for everyone
+// Returns the text of a page about these of its `total` alerts, in markup. With `is_public`, it is for everyone
 // who can see the incident. REQUIRES at least one alert.
 [[nodiscard]] std::string text_of_alerts(FeatureContext& context,
-                                         const std::vector<WatchedAlert*>& alerts, bool is_public);
+                                         const std::vector<WatchedAlert*>& alerts,
+                                         std::size_t total, bool is_public);
 // Returns the name that everyone who can see the incident may read.
 [[nodiscard]] std::string public_name_of(const WatchedAlert& alert);
 

@@ -43,17 +43,19 @@ std::string_view provider_name_in(std::string_view route) {
   return route.substr(route.rfind(' ') + 1);
 }
 
-bool has_record_of(FeatureContext& context, const ChannelId& incident, const Page& page) {
-  const auto is_stored = [&](const std::string& key) {
-    return !key.empty() && context.is_stored(key);
-  };
-  return page.first_alert.empty()
-             ? std::ranges::all_of(
-                   page.listed_alerts,
-                   [&](const auto& alert) {
-                     return is_stored(alerts::inherited_record_key(incident.name(), alert.first));
-                   })
-             : is_stored(alerts::record_key(page.first_alert));
+std::vector<PagedAlert> unknown_alerts(FeatureContext& context, const ChannelId& incident,
+                                       const Page& page) {
+  std::vector<PagedAlert> unknown = page.alerts.first;
+  std::erase_if(unknown, [&](const PagedAlert& alert) {
+    const auto record = alerts::load_record(context, alerts::record_key(alert.id));
+    return record && (record->end.at >= page.start.at ||
+                      std::ranges::count(record->pages, page.id, &alerts::PageEntry::page) > 0);
+  });
+  for (const auto& [name, labels] : page.listed_alerts) {
+    const std::string key = alerts::inherited_record_key(incident.name(), name);
+    if (!context.is_stored(key)) unknown.push_back({alerts::alert_id(key), "An alert"});
+  }
+  return unknown;
 }
 
 std::uint32_t steps_owed(const Page& page, const Recipient& recipient, crdt::WallTime now,

@@ -37,11 +37,6 @@ struct Recipient {
 // Returns the <provider> of a Recipient::route().
 [[nodiscard]] std::string_view provider_name_in(std::string_view route);
 
-struct PagedAlert {
-  std::string id;
-  std::string name;  // Markup.
-};
-
 // A page, with what its messages say. Texts are markup.
 struct FoundPage {
   ChannelId incident;        // The one that has taken over, after a merge.
@@ -57,9 +52,10 @@ struct FoundPage {
   [[nodiscard]] bool waiting() const { return page && page->waiting(); }
 };
 
-// Whether this peer has the record of one of the page's alerts. If not, it lets the page run.
-[[nodiscard]] bool has_record_of(FeatureContext& context, const ChannelId& incident,
-                                 const Page& page);
+// Returns those of the alerts that the page names whose records have not reached this peer. The page
+// must then go on.
+[[nodiscard]] std::vector<PagedAlert> unknown_alerts(FeatureContext& context,
+                                                     const ChannelId& incident, const Page& page);
 
 // Returns how many of the page's steps a message to the recipient would account for, or 0 if none
 // is owed. A message that is owed for several steps is sent once. Delays are measured against

@@ -95,11 +95,11 @@ void begin_next_step(Draft& draft, const Page& page, const Policy& policy, OnCal
   if (is_empty_round && page.has_alerts) run_out();
 }
 
-void prepare_alert_page(Draft& draft, const std::string& page, const std::string& first_alert,
+void prepare_alert_page(Draft& draft, const std::string& page, const PageAlerts& alerts,
                         const Labels& labels, const alerts::PageNeed& need) {
   crdt::Edit& edit = draft.edit();
-  edit.write(page_path(page, "alert", std::string(kFirstAlertPrefix) + first_alert),
-             encode_labels(labels));
+  edit.write(page_path(page, "alerts"), pack(alerts));
+  edit.write(page_path(page, "alert", kRecordedAlerts), encode_labels(labels));
   for (const std::string& window : need.ended_windows)
     edit.write(page_path(page, "after", window), "");
   for (std::uint32_t step = 0; step < need.step; ++step) {

@@ -26,7 +26,7 @@ void begin_next_step(Draft& draft, const Page& page, const Policy& policy, OnCal
 
 // Completes a page that the draft has started for alerts. A peer of release 0.3.0 matches its
 // maintenance windows against `labels`.
-void prepare_alert_page(Draft& draft, const std::string& page, const std::string& first_alert,
+void prepare_alert_page(Draft& draft, const std::string& page, const PageAlerts& alerts,
                         const Labels& labels, const alerts::PageNeed& need);
 // Holds a page that this peer has just started, or else begins its steps up to one with people.
 void begin_page(PageStore& store, const PageRef& ref, const std::optional<PageHold>& hold,

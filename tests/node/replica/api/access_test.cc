@@ -54,6 +54,8 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"POST /api/v1/session", "-rsao"},
     {"GET /api/v1/session", "rso"},
     {"DELETE /api/v1/session", "rso"},
+    {"GET /api/v1/alerts", "rso"},
+    {"GET /api/v1/alerts/{}", "rso"},
     {"GET /api/v1/sign-ins", "o"},
     {"POST /api/v1/sign-ins", "o"},
     {"DELETE /api/v1/sign-ins/", "o"},
