@@ -2,7 +2,7 @@
 //
 //   tests/browser/run.sh paging_bench build/release/muster [PART...]
 //
-// The parts are calm, kills, failover, alertmanager and idle.
+// The parts are calm, kills, failover, storm, alertmanager and idle.
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Alertmanager } from "./support/alertmanager.mjs";
@@ -14,6 +14,8 @@ const PAGES = 1000;
 const PAGE_EVERY_MS = 200;
 const TEAMS = 100; // Each has a rule, a policy, and a schedule with one person.
 const TRIALS = 5;
+const STORM_ALERTS = 10_000;
+const STORM_SENDERS = 10;
 const IDLE_SECONDS = 60;
 const TICKS_PER_SECOND = 100;
 
@@ -153,6 +155,31 @@ async function failover(peers) {
   }
 }
 
+// One team's keys fire at once. Halfway through, an alert of another team arrives.
+async function storm(peers) {
+  const rules = range(2).map((n) => ({ match: { team: `t${n}` }, page: `p${n}` }));
+  await peers[0].call("POST", "/apply?wait=all", { alerts: { rules } });
+  const send = (n, title, team) =>
+    peers[n % peers.length].call("POST", "/api/v1/alerts/generic", { title, labels: { team } });
+  const name = nextName();
+  const began = performance.now();
+  let urgentAt = 0;
+  const sender = async (first) => {
+    for (let n = first; n < STORM_ALERTS; n += STORM_SENDERS) {
+      await send(n, `Storm ${n}`, "t0");
+      if (n !== STORM_ALERTS / 2) continue;
+      urgentAt = performance.now();
+      await send(n, name, "t1");
+    }
+  };
+  await Promise.all(range(STORM_SENDERS).map(sender));
+  report(`  accepting ${STORM_ALERTS}`, `${((performance.now() - began) / 1000).toFixed(1)} s`);
+  report("  the other team's alert", `${((await arrival(name)).at - urgentAt).toFixed(0)} ms`);
+  await sleep(10_000);
+  const { alerts: listed } = await peers[0].call("GET", "/api/v1/alerts?state=firing");
+  report("  listed as escalating", listed.filter((one) => one.attention === "escalating").length);
+}
+
 // Its cluster settings are the defaults. It does not wait to group alerts.
 async function alertmanager() {
   const addresses = [await freeAddress(), await freeAddress(), await freeAddress()];
@@ -210,6 +237,7 @@ const parts = {
   calm: () => withMuster("Muster without faults", stream),
   kills: () => withMuster("Muster with a kill every 5 s", kills),
   failover: () => withMuster("Muster's failover", failover),
+  storm: () => withMuster("Muster in a storm", storm),
   async alertmanager() {
     console.log("Alertmanager's failover");
     await alertmanager();
