@@ -11,45 +11,41 @@
 #include "slack/features.h"
 
 namespace node {
-namespace {
-
-bool is_announced(const slack::Manifest& manifest, const slack::SlackManifest& in_slack,
-                  const ReplicaConfig& config) {
-  return manifest.is_announced && (!in_slack.prefers_oauth || config.app.oauth());
-}
-
-}  // namespace
 
 FeatureHosts host_features(ReplicaCore& core, SlackCalls& calls) {
   ReplicaConfig& config = core.config;
   FeatureHosts hosts;
   for (auto& feature :
        config.make_features ? config.make_features() : slack::make_features(config.app)) {
-    const slack::Manifest manifest = feature->manifest();
-    const slack::SlackManifest in_slack = slack::slack_manifest_of(*feature);
+    slack::SlackManifest in_slack = slack::slack_manifest_of(*feature);
     // Without the feature, its requests would be routed to another one.
     CHECK(
         !in_slack.needs_bot_token ||
         (in_slack.commands.empty() && in_slack.action_prefixes.empty() && in_slack.events.empty()));
     if (in_slack.needs_bot_token && !config.slack_calls) continue;
-    const bool unique = !is_announced(manifest, in_slack, config) ||
+    hosts.push_back(
+        std::make_unique<FeatureHost>(core, calls, std::move(feature), std::move(in_slack)));
+    const slack::Manifest& manifest = hosts.back()->manifest();
+    const bool unique = !hosts.back()->is_announced() ||
                         config.gossip.features.emplace(manifest.name, manifest.version).second;
     CHECK(unique && manifest.version > 0 && manifest.name.size() <= gossip::kFeatureNameBytesMax);
-    hosts.push_back(std::make_unique<FeatureHost>(core, calls, std::move(feature)));
   }
   CHECK(hosts.size() <= gossip::kFeaturesMax);
   return hosts;
 }
 
 FeatureHost::FeatureHost(ReplicaCore& core, SlackCalls& calls,
-                         std::unique_ptr<slack::Feature> feature)
+                         std::unique_ptr<slack::Feature> feature, slack::SlackManifest in_slack)
     : core_(core),
       calls_(core, calls, *this),
       feature_(std::move(feature)),
       slack_feature_(dynamic_cast<slack::SlackFeature*>(feature_.get())),
       manifest_(feature_->manifest()),
-      slack_manifest_(slack::slack_manifest_of(*feature_)),
+      slack_manifest_(std::move(in_slack)),
       log_(core.repository, core.repository.cursors(), manifest_) {
+  if (manifest_.is_announced && (!slack_manifest_.prefers_oauth || core.config.app.oauth()))
+    requirement_.feature = manifest_.name;
+  requirement_.predates_announcements = manifest_.predates_announcements;
   for (const slack::CounterInfo& counter : manifest_.counters) counters_[counter.name] = 0;
   feature_->start(*this);
 }
@@ -139,18 +135,13 @@ crdt::RequestId FeatureHost::unique_id() {
                               std::to_string(core_.now.wall.time_since_epoch().count())});
 }
 
-gossip::Requirement FeatureHost::requirement() const {
-  return {is_announced(manifest_, slack_manifest_, core_.config) ? manifest_.name : "",
-          manifest_.predates_announcements};
-}
-
 bool FeatureHost::owns(std::string_view key) const {
-  return core_.peer && core_.peer->owns(key, requirement());
+  return core_.peer && core_.peer->owns(key, requirement_);
 }
 
 slack::OwnerRank FeatureHost::owner_rank(std::string_view key) const {
   if (!core_.peer) return {};
-  const gossip::OwnerRank found = core_.peer->owner_rank(key, requirement());
+  const gossip::OwnerRank found = core_.peer->owner_rank(key, requirement_);
   return {found.index, found.count, found.working};
 }
 

@@ -16,11 +16,14 @@ namespace node {
 
 class FeatureHost final : private slack::FeatureContext {
  public:
-  FeatureHost(ReplicaCore& core, SlackCalls& calls, std::unique_ptr<slack::Feature> feature);
+  // `in_slack` is the result of slack_manifest_of().
+  FeatureHost(ReplicaCore& core, SlackCalls& calls, std::unique_ptr<slack::Feature> feature,
+              slack::SlackManifest in_slack);
 
   [[nodiscard]] const slack::Manifest& manifest() const { return manifest_; }
   [[nodiscard]] const slack::SlackManifest& slack_manifest() const { return slack_manifest_; }
   [[nodiscard]] const slack::Feature& feature() const { return *feature_; }
+  [[nodiscard]] bool is_announced() const { return !requirement_.feature.empty(); }
   [[nodiscard]] FeatureCalls& calls() { return calls_; }
 
   // Both REQUIRE a request that slack_manifest() lists.
@@ -36,8 +39,6 @@ class FeatureHost final : private slack::FeatureContext {
   void add_to(Status& status) const;
 
  private:
-  [[nodiscard]] gossip::Requirement requirement() const;
-
   const slack::AppSettings& settings() const override { return core_.config.app; }
   const crdt::Now& now() const override { return core_.now; }
   crdt::WallTime cluster_time() const override;
@@ -93,6 +94,7 @@ class FeatureHost final : private slack::FeatureContext {
   slack::SlackFeature* slack_feature_;  // The same object, or null.
   slack::Manifest manifest_;
   slack::SlackManifest slack_manifest_;
+  gossip::Requirement requirement_;
   LogFollower log_;
   std::map<std::string_view, std::uint64_t> counters_;
   std::uint64_t ids_drawn_ = 0;
