@@ -20,6 +20,7 @@
 #include "node/cli/diagnose/doctor_probe.h"
 #include "node/cli/diagnose/doctor_reload.h"
 #include "node/cli/diagnose/doctor_report.h"
+#include "node/cli/diagnose/doctor_routes.h"
 #include "node/cli/diagnose/doctor_slack.h"
 #include "node/cli/diagnose/doctor_socket.h"
 #include "node/cli/diagnose/member_states.h"
@@ -30,8 +31,6 @@
 #include "node/findings/status.h"
 #include "node/findings/storage.h"
 #include "node/os/text_file.h"
-#include "slack/base/json/json_reader.h"
-#include "slack/features.h"
 
 namespace node::cli {
 namespace {
@@ -138,15 +137,13 @@ class Examination {
     }
     report_.add(check_status(status, "muster " + std::string(kVersion)));
     report_.add(check_reload(status));
-    if (const auto metrics = client.call("GET", "/metrics")) {
-      report_.add(check_socket_mode(metrics->body));
-    }
-    for (const slack::HealthCheck& check : slack::app_hooks().health_checks) {
-      report_.add(check.run([&](const std::string& target) {
-        const auto response = client.call("GET", target);
-        return response ? slack::parse_json(response->body).value_or(nullptr) : nlohmann::json();
-      }));
-    }
+    // A peer that is joining or catching up refuses most routes, and its state is the problem.
+    const bool explained = !report_.not_ready.empty() && !report_.healthy();
+    Findings found =
+        examine_routes([&](const std::string& target) { return client.call("GET", target); });
+    std::erase_if(found,
+                  [&](const Finding& one) { return explained && one.code == "failed-check"; });
+    report_.add(std::move(found));
     if (config_) {
       const nlohmann::json& system = fields::child(status, "system");
       report_.checked.emplace_back("descriptors");

@@ -16,4 +16,11 @@ Finding skipped_parts_finding(const std::string& value, const std::vector<std::s
           "with `muster apply`"};
 }
 
+Finding failed_check_finding(std::string_view path, const std::string& reason) {
+  return {
+      "failed-check",
+      "The check of " + std::string(path) + " could not run, so it may hide problems: " + reason,
+      "Run `muster doctor` again, here or on another peer"};
+}
+
 }  // namespace slack

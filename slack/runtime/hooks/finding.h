@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace slack {
@@ -22,5 +23,8 @@ using Findings = std::vector<Finding>;
 // `value` names a stored value, as in "the key K". `reasons` is a result of skipped_parts().
 [[nodiscard]] Finding skipped_parts_finding(const std::string& value,
                                             const std::vector<std::string>& reasons);
+
+// For a check whose request to the admin route `path` has failed.
+[[nodiscard]] Finding failed_check_finding(std::string_view path, const std::string& reason);
 
 }  // namespace slack

@@ -13,6 +13,11 @@ Findings HealthCheck::run(const std::function<nlohmann::json(const std::string&)
   std::string target(path);
   for (;;) {
     const nlohmann::json response = get(target);
+    if (!response.is_object()) {
+      all.push_back(failed_check_finding(
+          path, response.is_string() ? response.get<std::string>() : "the response is invalid"));
+      return all;
+    }
     for (Finding& finding : check(response)) all.push_back(std::move(finding));
     const std::string next = string_at(response, "next");
     if (!is_paged || next.empty()) return all;

@@ -133,11 +133,11 @@ struct PurgeRule {
 // A check of `muster doctor`.
 struct HealthCheck {
   std::string_view path;  // An admin route to GET.
-  // The peer may be older and lack the route, so `response` can be any value.
+  // The peer may run another release, so `response` can be any object.
   Findings (*check)(const nlohmann::json& response) = nullptr;
   bool is_paged = false;  // The response's "next" goes into "after", which is added to a query.
 
-  // `get` returns null if the request fails.
+  // If the request fails, `get` returns null or the reason as a string. That is a problem too.
   [[nodiscard]] Findings run(const std::function<nlohmann::json(const std::string&)>& get) const;
 };
 
