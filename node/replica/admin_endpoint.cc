@@ -1,5 +1,6 @@
 #include "node/replica/admin_endpoint.h"
 
+#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "crdt/base/check.h"
@@ -9,15 +10,8 @@
 #include "node/replica/slack_calls.h"
 #include "node/state/retention.h"
 #include "node/web/routes.h"
-#include "slack/base/json/exact_json.h"
 
 namespace node {
-namespace {
-
-// The admin listener's connections that are not streams. Further replies are sent without waiting.
-constexpr std::size_t kPendingMax = 256;
-
-}  // namespace
 
 AdminEndpoint::AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes, HeldReplies& held)
     : core_(core), routes_(routes), held_(held), more_routes_(routes.admin_routes()) {
@@ -41,13 +35,9 @@ crdt::Result<std::uint64_t> AdminEndpoint::apply(const crdt::Change& change) {
 
 void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
                           std::function<Status()> status, std::function<SlackState()> slack_state) {
-  const auto answer_when_replicated = [this, &now](const AdminRequest& request, std::uint64_t seq,
-                                                   const WriteConcern& concern,
-                                                   nlohmann::json body) {
-    const bool waits = pending_.size() < kPendingMax;
-    const crdt::Instant until = waits ? now.steady + concern.timeout : now.steady;
-    if (core_.peer && concern.peers > 1) core_.peer->inquire(now.steady, seq);
-    pending_.push_back({seq, concern, until, request.http.exchange, std::move(body)});
+  const auto answer_when_replicated = [this](const AdminRequest& request, std::uint64_t seq,
+                                             const WriteConcern& concern, nlohmann::json body) {
+    held_.hold_for(concern, seq, {request.http.exchange, 200, kJson, {}, false}, std::move(body));
   };
   AdminContext context{
       now,
@@ -95,28 +85,15 @@ void AdminEndpoint::publish_grants() {
 void AdminEndpoint::release(crdt::Instant now) {
   publish_grants();
   if (!streams_.empty()) streams_.tick(now, core_.why_unavailable());
-  std::erase_if(pending_, [&](Pending& pending) {
-    const std::vector<gossip::Holder> others = core_.peer->holders(pending.seq);
-    if (count_durable_peers(others) < pending.concern.peers && pending.until > now) {
-      core_.peer->inquire(now, pending.seq);
-      return false;
-    }
-    pending.body["wait"] = wait_report(pending.concern, core_.config.name, others);
-    core_.effects.replies.push_back(
-        {pending.exchange, 200, kJson, slack::exact_json_text(pending.body), false});
-    return true;
-  });
 }
 
 void AdminEndpoint::cancel(ExchangeId exchange) {
-  std::erase_if(pending_, [&](const Pending& pending) { return pending.exchange == exchange; });
   streams_.cancel(exchange);
   removal_.cancel(exchange);
 }
 
 std::optional<crdt::Instant> AdminEndpoint::wake_at() const {
   std::optional<crdt::Instant> at = streams_.wake_at(core_.now.steady);
-  for (const Pending& pending : pending_) keep_earliest(at, pending.until);
   if (core_.peer) keep_earliest(at, removal_.wake_at(core_.now.steady, *core_.peer));
   return at;
 }

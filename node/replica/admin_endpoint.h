@@ -1,9 +1,7 @@
-// Serves the admin API (node/admin/api.h), holds replies until their write concern is met, and
-// feeds its streams.
+// Serves the admin API (node/admin/api.h), and feeds its streams.
 #pragma once
 
 #include <functional>
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <vector>
 
@@ -11,7 +9,6 @@
 #include "node/admin/streams.h"
 #include "node/replica/core.h"
 #include "node/replica/feature_routes.h"
-#include "node/state/write_concern.h"
 
 namespace node {
 
@@ -24,23 +21,14 @@ class AdminEndpoint {
   void cancel(ExchangeId exchange);
   // Advances the removal of a peer. Call in every batch, before gossip ends it.
   void tick(const crdt::Now& now);
-  // Sends the replies whose write concern is met or has timed out, and what is new for streams.
-  // Call at the end of every batch, after all writes.
+  // Sends what is new for streams. Call at the end of every batch, after all writes.
   void release(crdt::Instant now);
 
   [[nodiscard]] AdminStreams& streams() { return streams_; }
-  [[nodiscard]] bool idle() const { return pending_.empty() && removal_.idle(); }
+  [[nodiscard]] bool idle() const { return removal_.idle(); }
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 
  private:
-  struct Pending {
-    std::uint64_t seq = 0;
-    WriteConcern concern;
-    crdt::Instant until;
-    ExchangeId exchange;
-    nlohmann::json body;
-  };
-
   [[nodiscard]] crdt::Result<std::uint64_t> apply(const crdt::Change& change);
   void publish_grants();
 
@@ -48,7 +36,6 @@ class AdminEndpoint {
   FeatureRoutes& routes_;
   HeldReplies& held_;
   std::vector<AdminRoute> more_routes_;
-  std::vector<Pending> pending_;
   // The end of the log, and the state of the grants, when publish_grants() last ran.
   std::optional<std::uint64_t> grants_checked_at_;
   crdt::VersionVector grants_published_;

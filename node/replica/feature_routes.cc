@@ -5,6 +5,7 @@
 
 #include "node/audit/writer.h"
 #include "node/core/body_limit.h"
+#include "slack/base/json/exact_json.h"
 #include "slack/base/text/ascii.h"
 
 namespace node {
@@ -44,24 +45,43 @@ bool FeatureRoutes::serve(const HttpRequest& http) {
   return !allowed.empty();
 }
 
+slack::Respond FeatureRoutes::responder(ExchangeId exchange,
+                                        const std::optional<WriteConcern>& concern) {
+  return [this, exchange, concern, head = core_.repository.head()](slack::RouteResponse response) {
+    HttpReply reply{exchange,
+                    response.status,
+                    response.content_type,
+                    std::move(response.body),
+                    false,
+                    std::move(response.headers)};
+    auto body =
+        concern && reply.status / 100 == 2 ? slack::parse_exact_json(reply.body) : std::nullopt;
+    if (!body || !body->is_object()) return held_.send_after(head, std::move(reply));
+    // A repeated delivery changes nothing, and waits for the rows of the first.
+    held_.hold_for(*concern, core_.repository.head(), std::move(reply), *std::move(body));
+  };
+}
+
 void FeatureRoutes::dispatch(std::size_t feature_route, const HttpRequest& http,
                              std::vector<std::string_view> parts, const slack::Caller& caller) {
   const slack::Route& route = *routes_.at(feature_route).route;
-  const auto respond = [this, exchange = http.exchange,
-                        head = core_.repository.head()](slack::RouteResponse response) {
-    held_.send_after(head, {exchange, response.status, response.content_type,
-                            std::move(response.body), false, std::move(response.headers)});
-  };
+  slack::Respond respond = responder(http.exchange);
   if (const auto unavailable = core_.why_unavailable(); !unavailable.empty()) {
     return respond(slack::error_response(503, unavailable));
   }
-  const bool only_reads = route.method == "GET" && route.access != slack::Access::kPublic;
+  const bool only_reads = route.method == "GET" && route.access != slack::Access::kPublic &&
+                          route.access != slack::Access::kAlerts;
   if (core_.read_only() && !only_reads)
     return respond(slack::error_response(503, kReadOnlyRefusal));
   const std::string_view target = http.target;
   const std::string_view path = target.substr(0, target.find('?'));
   const auto query = slack::Form::parse(target.substr(std::min(path.size() + 1, target.size())));
   if (!query) return respond(slack::error_response(400, "invalid query: " + query.error().message));
+  if (route.access == slack::Access::kAlerts && query->has("wait") && core_.peer) {
+    const auto concern = parse_write_concern(*query, 1 + core_.peer->holders(0).size());
+    if (!concern) return respond(slack::error_response(400, concern.error().message));
+    respond = responder(http.exchange, *concern);
+  }
   const auto audit = [this, writer = AuditWriter(core_.config.name, http, caller)](
                          const slack::AuditEvent& event) {
     if (!core_.peer) return;  // A read-only replica has stored no change.

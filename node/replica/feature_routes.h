@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -31,6 +32,10 @@ class FeatureRoutes {
     FeatureHost* host = nullptr;
     const slack::Route* route = nullptr;
   };
+
+  // A successful response waits for the concern, if there is one.
+  [[nodiscard]] slack::Respond responder(ExchangeId exchange,
+                                         const std::optional<WriteConcern>& concern = {});
 
   ReplicaCore& core_;
   HeldReplies& held_;

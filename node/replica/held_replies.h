@@ -1,12 +1,18 @@
-// Delays the reply to a Slack request until the linked peers have stored its change, so that the
-// user's next request finds the change on any peer. Waits ReplicaConfig::reply_hold_max at most.
+// Delays replies until other peers have stored their change.
+//
+// By default a reply waits for the linked peers, so that the user's next request finds the change
+// on any peer, and for ReplicaConfig::reply_hold_max at most. A request can also ask for a write
+// concern.
 #pragma once
 
 #include <cstdint>
 #include <deque>
+#include <nlohmann/json.hpp>
 #include <optional>
+#include <vector>
 
 #include "node/replica/core.h"
+#include "node/state/write_concern.h"
 
 namespace node {
 
@@ -17,11 +23,15 @@ class HeldReplies {
   void hold(crdt::Instant now, std::uint64_t row, HttpReply reply);
   // Holds the reply if the log has grown beyond `old_head`, and otherwise sends it.
   void send_after(std::uint64_t old_head, HttpReply reply);
+  // Holds the reply until the concern is met or has timed out. Its body is then the object `body`
+  // with the member "wait". REQUIRES a peer that is not read-only.
+  void hold_for(const WriteConcern& concern, std::uint64_t row, HttpReply reply,
+                nlohmann::json body);
   void cancel(ExchangeId exchange);
   // Sends the replies that need not wait any longer.
   void release(crdt::Instant now);
 
-  [[nodiscard]] bool empty() const { return held_.empty(); }
+  [[nodiscard]] bool empty() const { return held_.empty() && concerned_.empty(); }
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 
  private:
@@ -31,8 +41,18 @@ class HeldReplies {
     HttpReply reply;
   };
 
+  struct Concerned {
+    Held held;
+    WriteConcern concern;
+    nlohmann::json body;
+  };
+
+  // Returns false if the reply must wait longer.
+  bool release_one(crdt::Instant now, Concerned& one);
+
   ReplicaCore& core_;
   std::deque<Held> held_;  // Ordered by seq, and therefore by deadline.
+  std::vector<Concerned> concerned_;
 };
 
 }  // namespace node

@@ -1,5 +1,5 @@
-// Write concern: how many peers must have a change durably before an admin request is answered. The
-// change is made even if the wait times out.
+// Write concern: how many peers must have a change durably before a request is answered. The change
+// is made even if the wait times out.
 //
 // The query sets it with wait=local (the default), wait=N (N peers, including this one) or
 // wait=all, and with a timeout such as timeout=500ms or timeout=2s. The reply's "wait" member lists
