@@ -50,8 +50,9 @@ struct ReplicaCore {
   SlackClock slack_clock;
   // The newest Slack timestamp among the records stored since startup.
   crdt::WallTime newest_record{};
-  crdt::Now now;                             // The time of the current step.
-  Effects effects;                           // The effects of the current step.
+  bool takes_alerts = false;  // What /readyz?for=alerts said at the end of the previous batch.
+  crdt::Now now;              // The time of the current step.
+  Effects effects;            // The effects of the current step.
   crdt::Transaction* transaction = nullptr;  // The transaction of the current step.
   crdt::Repository repository;
   std::optional<gossip::Peer> peer;  // Absent while read-only.

@@ -63,6 +63,7 @@ class FeatureHost final : private slack::FeatureContext {
   const crdt::RetentionCutoff& cutoff() const override { return core_.repository.cutoff(); }
   crdt::LocalRows local_rows() override { return {*core_.transaction, manifest_.name}; }
   bool read_only() const override { return core_.read_only(); }
+  bool takes_alerts() const override { return core_.takes_alerts; }
   crdt::Result<crdt::Edit> edit(const std::string& key,
                                 const slack::RequestOrigin& origin) override;
   bool commit(const crdt::Change& change) override;

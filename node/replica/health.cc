@@ -2,6 +2,9 @@
 
 #include <utility>
 
+#include "node/admin/grants.h"
+#include "slack/base/text/form.h"
+
 namespace node {
 namespace {
 
@@ -10,6 +13,17 @@ constexpr std::chrono::seconds kClockAheadMax{60};
 
 // How long a starting peer waits for a message from every other peer. Most links open sooner.
 constexpr std::chrono::seconds kStartMax{2};
+
+// Every delivery of alerts reads these documents, and is refused while one of them is corrupt.
+constexpr std::string_view kIntakeDocuments[] = {kGrantsKey, "config/incident/alerts"};
+
+// The purpose is a parameter and not a path, so that older peers answer with their readiness.
+bool asks_about_alerts(std::string_view target) {
+  const std::size_t mark = target.find('?');
+  if (mark == std::string_view::npos) return false;
+  const auto query = slack::Form::parse(target.substr(mark + 1));
+  return query && query->at("for") == "alerts";
+}
 
 }  // namespace
 
@@ -20,7 +34,9 @@ bool Health::serve(const crdt::Now& now, const HttpRequest& http) {
     core_.refuse_method(http, "GET");
   } else if (path == "/healthz") {
     core_.reply(http, 200, "ok\n", "text/plain");
-  } else if (const std::string_view why = why_not_ready(now); !why.empty()) {
+  } else if (const std::string_view why =
+                 asks_about_alerts(http.target) ? why_no_alerts(now) : why_not_ready(now);
+             !why.empty()) {
     core_.reply(http, 503, std::string(why) + "\n", "text/plain");
   } else {
     core_.reply(http, 200, "ready\n", "text/plain");
@@ -28,26 +44,50 @@ bool Health::serve(const crdt::Now& now, const HttpRequest& http) {
   return true;
 }
 
-std::string_view Health::why_not_ready(const crdt::Now& now) {
+bool Health::has_started(const crdt::Now& now) {
   started_ =
       started_ || !core_.peer || core_.peer->synchronized() || now.steady - began_ >= kStartMax;
-  if (core_.config.draining) return "draining";
-  if (const auto state = core_.member_state(); state && *state != gossip::RosterState::kActive) {
+  return started_;
+}
+
+std::string_view Health::why_not_storing() const {
+  const auto state = core_.member_state();
+  if (state == gossip::RosterState::kJoining || state == gossip::RosterState::kRemoved) {
     return gossip::name_of(*state);
   }
   if (core_.leaving()) return "leaving";
   if (core_.read_only()) return "read-only";
   if (!core_.repository.recovery().catching_up().empty()) return "catching up";
+  return {};
+}
+
+std::string_view Health::why_no_alerts(const crdt::Now& now) {
+  if (core_.config.draining) return "draining";  // The process is about to exit.
+  if (const std::string_view why = why_not_storing(); !why.empty()) return why;
+  if (core_.repository.repairs().unreadable_documents() > 0) {
+    for (const std::string_view key : kIntakeDocuments) {
+      if (!core_.repository.copy_of(std::string(key))) return "damaged";
+    }
+  }
+  return has_started(now) ? "" : "starting";
+}
+
+std::string_view Health::why_not_ready(const crdt::Now& now) {
+  const bool started = has_started(now);
+  if (core_.config.draining || core_.member_state() == gossip::RosterState::kDraining)
+    return "draining";
+  if (const std::string_view why = why_not_storing(); !why.empty()) return why;
   // Other peers can serve the corrupt channels. A peer without links keeps serving the rest.
   if (core_.repository.repairs().unreadable_documents() > 0 && core_.peer &&
       core_.peer->reach().linked > 0)
     return "damaged";
-  if (!started_) return "starting";
+  if (!started) return "starting";
   if (core_.slack_clock.is_off(now, kClockAheadMax)) return "clock";
   return {};
 }
 
 void Health::tick(const crdt::Now& now) {
+  core_.takes_alerts = why_no_alerts(now).empty();
   const std::string_view why = why_not_ready(now);
   if (why == std::exchange(logged_not_ready_, why)) return;
   core_.note(Level::kInfo, {},

@@ -1,4 +1,4 @@
-// Answers /healthz and /readyz, and logs changes in readiness.
+// Answers /healthz, /readyz and /readyz?for=alerts, and logs changes in readiness.
 #pragma once
 
 #include <string_view>
@@ -17,8 +17,14 @@ class Health {
 
   // Returns why load balancers should avoid this peer, or "" if it is ready.
   [[nodiscard]] std::string_view why_not_ready(const crdt::Now& now);
+  // The same for alerts and the links in pages, which a peer takes even while it is drained or its
+  // clock is off.
+  [[nodiscard]] std::string_view why_no_alerts(const crdt::Now& now);
 
  private:
+  [[nodiscard]] std::string_view why_not_storing() const;
+  [[nodiscard]] bool has_started(const crdt::Now& now);
+
   ReplicaCore& core_;
   crdt::Instant began_;
   bool started_ = false;  // Every peer has responded once, or the wait for that has ended.

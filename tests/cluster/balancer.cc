@@ -48,29 +48,31 @@ constexpr std::string_view kConsolePart = "frontend console";  // The last secti
 
 std::string name_of(int peer) { return std::string(kPeer) + std::to_string(peer); }
 
-// Replaces the servers of the one backend in `text`.
-std::string with_servers(const std::string& text, const std::vector<std::uint16_t>& peers,
-                         bool cookies) {
+// Replaces the servers of each backend in `text`.
+std::string with_servers(const std::string& text, const std::vector<std::uint16_t>& peers) {
   std::string kept;
-  for (const std::string& line : split(text, '\n')) {
-    const std::size_t start = std::min(line.find_first_not_of(' '), line.size());
-    const std::string rest = line.substr(start);
+  for (std::string line : split(text, '\n')) {
+    const std::string rest = line.substr(std::min(line.find_first_not_of(' '), line.size()));
+    if (rest.starts_with("default-server ")) {
+      replace(line, "inter 1s fastinter 250ms downinter 500ms",
+              "inter 200ms fastinter 100ms downinter 200ms");
+    }
+    if (rest.starts_with("server peer-a ")) {
+      for (std::size_t i = 0; i < peers.size(); ++i) {
+        const std::string name = name_of(static_cast<int>(i) + 1);
+        kept += "    server " + name + " " + node::cli::loopback_address(peers[i]);
+        kept += rest.find(" cookie ") != std::string::npos ? " cookie " + name + "\n" : "\n";
+      }
+    }
     const bool of_one_machine =
         rest.starts_with("server ") || rest.starts_with("user ") || rest.starts_with("group ");
     if (!of_one_machine) kept += line + "\n";
-  }
-  replace(kept, "inter 1s fastinter 250ms downinter 500ms",
-          "inter 200ms fastinter 100ms downinter 200ms");
-  for (std::size_t i = 0; i < peers.size(); ++i) {
-    const std::string name = name_of(static_cast<int>(i) + 1);
-    kept += "    server " + name + " " + node::cli::loopback_address(peers[i]);
-    kept += cookies ? " cookie " + name + "\n" : "\n";
   }
   return kept;
 }
 
 std::string adapt_console(const std::string& text, const Balancer::Console& console) {
-  std::string kept = with_servers(text.substr(text.find(kConsolePart)), console.admin_ports, true);
+  std::string kept = with_servers(text.substr(text.find(kConsolePart)), console.admin_ports);
   replace(kept, "bind :8443", "bind " + node::cli::loopback_address(console.port));
   replace(kept, "/etc/haproxy/muster.pem", console.certificate);
   return kept;
@@ -81,7 +83,7 @@ std::string adapt_console(const std::string& text, const Balancer::Console& cons
 std::string adapt_to_test(const std::string& text, const std::vector<std::uint16_t>& peers,
                           std::uint16_t port, std::uint16_t stats_port) {
   using node::cli::loopback_address;
-  std::string kept = with_servers(text.substr(0, text.find(kConsolePart)), peers, false);
+  std::string kept = with_servers(text.substr(0, text.find(kConsolePart)), peers);
   replace(kept, "log /dev/log", "log stdout format raw");
   replace(kept, "bind :80\n", "bind " + loopback_address(port) + "\n");
   return kept + "frontend statistics\n    bind " + loopback_address(stats_port) +

@@ -2,23 +2,33 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <fstream>
+#include <future>
+#include <regex>
+
 #include "node/demo/harness/loopback_port.h"
 #include "node/os/text_file.h"
 #include "slack/base/text/ascii.h"
 #include "tests/cluster/balancer.h"
 #include "tests/cluster/cluster.h"
+#include "tests/cluster/roster_cluster.h"
+#include "tests/support/loopback_server.h"
 #include "tests/support/places.h"
 
 namespace {
+
+void make_certificate(const std::string& pem) {
+  tests::Process openssl({"/usr/bin/openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
+                          "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=muster", "-addext",
+                          "subjectAltName=IP:127.0.0.1", "-out", pem, "-keyout", pem});
+  ASSERT_EQ(openssl.finish(), 0) << openssl.output();
+}
 
 struct ConsoleBehindTls : testing::Test {
   void SetUp() override {
     if (!tests::Balancer::missing().empty()) GTEST_SKIP() << tests::Balancer::missing();
     ASSERT_EQ(cluster.problem(), "");
-    tests::Process openssl({"/usr/bin/openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
-                            "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=muster", "-addext",
-                            "subjectAltName=IP:127.0.0.1", "-out", pem, "-keyout", pem});
-    ASSERT_EQ(openssl.finish(), 0) << openssl.output();
+    ASSERT_NO_FATAL_FAILURE(make_certificate(pem));
     tests::Balancer::Console console{{}, pem, node::cli::free_loopback_ports(1).value().front()};
     std::vector<std::uint16_t> slack_ports;
     for (int peer = 1; peer <= 3; ++peer) {
@@ -155,6 +165,70 @@ TEST_F(ConsoleBehindTls, TakesEventsFromCurlAndFromPagerDutysOwnClient) {
   EXPECT_EQ(client.finish(), 0);
   EXPECT_THAT(client.output(), testing::HasSubstr("trigger: opened\ntrigger: repeated\n"
                                                   "acknowledge: repeated\nresolve: updated\n"));
+}
+
+// Two peers that page Ann through a webhook, and that an operator has drained.
+struct DrainedBehindBalancer : testing::Test {
+  void SetUp() override {
+    if (!tests::Balancer::missing().empty()) GTEST_SKIP() << tests::Balancer::missing();
+    ASSERT_NO_FATAL_FAILURE(make_certificate(pem));
+    cluster.configure("a", "/paging/webhook/url",
+                      "http://" + node::cli::loopback_address(phone.port()));
+    ASSERT_TRUE(cluster.serve("a"));
+    ASSERT_EQ(cluster.join("b", cluster.invite()).code, 0);
+    ASSERT_TRUE(cluster.serve("b"));
+    const std::string file = scratch.path() / "muster.json";
+    std::ofstream(file) << R"({"people": {"U1": {"contacts": [{"webhook": true}]}},
+        "policies": {"all": {"steps": [{"notify": [{"person": "U1"}]}]}},
+        "alerts": {"rules": [{"page": "all"}]}})";
+    const std::string config = "--config=" + cluster.dir("a") + "/config.json";
+    ASSERT_EQ(cluster.muster({"apply", file, config}).code, 0);
+    ASSERT_EQ(
+        cluster.muster({"admins", "grant", "monitor", "--role=alerts", "--to", token, config}).code,
+        0);
+    auto started = tests::Balancer::start(
+        {cluster.slack_port("a"), cluster.slack_port("b")}, 2, scratch.path(),
+        tests::Balancer::Channels::kStick,
+        tests::Balancer::Console{{cluster.admin_port("a"), cluster.admin_port("b")}, pem, port});
+    ASSERT_TRUE(started) << started.error().message;
+    proxy = std::move(*started);
+    for (const char* name : {"b", "a"})
+      ASSERT_EQ(cluster.operate({"peers", "drain", name}).code, 0);
+    ASSERT_TRUE(proxy->wait_until(1, false) && proxy->wait_until(2, false));
+  }
+
+  std::promise<std::string> first_page;
+  tests::LoopbackServer phone{[this](int socket, int number) {
+    const std::string request = tests::read_until(socket, R"("type":"page"})");
+    if (number == 1) first_page.set_value(request);
+    tests::write_all(socket, "HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n");
+  }};
+  tests::RosterCluster cluster;
+  tests::TemporaryFolder scratch;
+  std::string pem = scratch.path() / "muster.pem";
+  std::string token = scratch.path() / "monitor.token";
+  std::uint16_t port = node::cli::free_loopback_ports(1).value().front();
+  std::unique_ptr<tests::Balancer> proxy;
+};
+
+TEST_F(DrainedBehindBalancer, TakeAnAlertPageAndTakeTheAnswer) {
+  const std::string url = "https://" + node::cli::loopback_address(port) +
+                          "/api/v1/alerts/generic?wait=all&timeout=30s&token=" +
+                          std::string(slack::trim(node::read_text_file(token).value().text));
+  tests::Process curl({"/usr/bin/curl", "-sS", "--noproxy", "*", "--cacert", pem, "--json",
+                       R"({"title": "Backup failed"})", url});
+  ASSERT_EQ(curl.finish(), 0) << curl.output();
+  ASSERT_THAT(curl.output(), testing::HasSubstr(R"("satisfied":true)"));
+  auto paged = first_page.get_future();
+  ASSERT_EQ(paged.wait_for(tests::Process::kPatience), std::future_status::ready);
+  const std::string page = paged.get();
+  std::smatch link;
+  ASSERT_TRUE(std::regex_search(page, link, std::regex(R"(/paging/ack\?t=[\w-]+)"))) << page;
+  node::HttpClient client("127.0.0.1", proxy->port(), std::chrono::seconds(5));
+  EXPECT_TRUE(cluster.eventually([&] {
+    const auto answer = client.call({"POST", link.str(), {}, {}});
+    return answer && answer->status == 200;
+  }));
 }
 
 }  // namespace

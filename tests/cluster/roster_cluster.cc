@@ -128,6 +128,10 @@ std::uint16_t RosterCluster::slack_port(const std::string& name) {
   return node::parse_host_port(node(name).slack).value().port;
 }
 
+std::uint16_t RosterCluster::admin_port(const std::string& name) {
+  return node::parse_host_port(node(name).admin).value().port;
+}
+
 crdt::Result<node::cli::PeerStatus> RosterCluster::status(const std::string& name) const {
   node::cli::AdminOptions options;
   options.config = dir(name) + "/config.json";

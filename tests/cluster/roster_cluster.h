@@ -61,6 +61,7 @@ class RosterCluster {
   std::string get(const std::string& name, const std::string& target) const;
   nlohmann::json peers(const std::string& at);
   [[nodiscard]] std::uint16_t slack_port(const std::string& name);
+  [[nodiscard]] std::uint16_t admin_port(const std::string& name);
   // Returns the node's status, or an error if it does not respond.
   [[nodiscard]] crdt::Result<node::cli::PeerStatus> status(const std::string& name) const;
   // Waits until these nodes have the same state hash and returns it. Fails after kPatience.

@@ -92,6 +92,8 @@ class FeatureContext {
   [[nodiscard]] virtual crdt::LocalRows local_rows() = 0;
   // Whether the store refuses changes, for example because the disk is full.
   [[nodiscard]] virtual bool read_only() const = 0;
+  // Whether this peer tells load balancers that it can store alerts.
+  [[nodiscard]] virtual bool takes_alerts() const { return !read_only(); }
 
   // Starts an edit on behalf of a request. The edit is valid as long as a document() pointer, so
   // read other documents first.

@@ -7,16 +7,24 @@ locals {
     console = { port = 8443, peer_port = 8081, paths = ["/ui", "/ui/*", "/api/v1/*", "/paging/*", "/v2/*"] }
   }
 
-  # Hosted monitors have no fixed addresses. Each of these routes needs a token.
-  alert_paths = ["/api/v1/alerts/*", "/v2/*"]
+  # Both ports take these, because hosted monitors have no fixed addresses. Each needs a token.
+  alert_paths = ["/api/v1/alerts/*", "/paging/*", "/v2/*"]
+
+  # Alerts and links go to every peer that can store them, even if it is not ready for Slack.
+  groups = {
+    slack   = { peer_port = 8080, check = "/readyz" }
+    console = { peer_port = 8081, check = "/readyz" }
+    alerts  = { peer_port = 8081, check = "/readyz?for=alerts" }
+  }
 
   routes = merge([for name, listener in local.listeners : {
-    for path in listener.paths : "${name} ${path}" => { listener = name, path = path }
+    for path in setsubtract(listener.paths, local.alert_paths) :
+    "${name} ${path}" => { listener = name, path = path }
   }]...)
 
   targets = {
-    for pair in setproduct(keys(local.listeners), range(3)) :
-    "${pair[0]} ${pair[1]}" => { listener = pair[0], peer = pair[1] }
+    for pair in setproduct(keys(local.groups), range(3)) :
+    "${pair[0]} ${pair[1]}" => { group = pair[0], peer = pair[1] }
   }
 }
 
@@ -38,7 +46,7 @@ resource "aws_lb" "this" {
 }
 
 resource "aws_lb_target_group" "this" {
-  for_each = local.listeners
+  for_each = local.groups
 
   name                 = "${local.full_name}-${each.key}"
   vpc_id               = local.vpc_id
@@ -48,7 +56,7 @@ resource "aws_lb_target_group" "this" {
 
   # These are the fastest checks that AWS allows. drain_ms must outlast two of them.
   health_check {
-    path                = "/readyz"
+    path                = each.value.check
     matcher             = "200"
     interval            = 5
     timeout             = 2
@@ -66,7 +74,7 @@ resource "aws_lb_target_group" "this" {
 resource "aws_lb_target_group_attachment" "peer" {
   for_each = local.targets
 
-  target_group_arn = aws_lb_target_group.this[each.value.listener].arn
+  target_group_arn = aws_lb_target_group.this[each.value.group].arn
   target_id        = aws_instance.peer[each.value.peer].id
 }
 
@@ -109,8 +117,10 @@ resource "aws_lb_listener_rule" "route" {
 }
 
 resource "aws_lb_listener_rule" "alerts" {
-  listener_arn = aws_lb_listener.this["slack"].arn
-  priority     = 1
+  for_each = local.listeners
+
+  listener_arn = aws_lb_listener.this[each.key].arn
+  priority     = 2
 
   condition {
     path_pattern {
@@ -120,8 +130,13 @@ resource "aws_lb_listener_rule" "alerts" {
 
   action {
     type             = "forward"
-    target_group_arn = aws_lb_target_group.this["console"].arn
+    target_group_arn = aws_lb_target_group.this["alerts"].arn
   }
+}
+
+moved {
+  from = aws_lb_listener_rule.alerts
+  to   = aws_lb_listener_rule.alerts["slack"]
 }
 
 resource "aws_lb_listener_rule" "console_home" {

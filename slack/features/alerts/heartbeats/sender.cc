@@ -10,6 +10,7 @@ namespace slack::alerts {
 namespace {
 
 constexpr std::chrono::seconds kFailedBeatPause{10};
+constexpr std::chrono::milliseconds kWithheldBeatRecheck{500};
 
 void load_heartbeat_settings(ValueReader& root, ConfigServices& services, AppSettings& app) {
   ValueReader section = root.object("heartbeat");
@@ -47,6 +48,7 @@ std::optional<crdt::Instant> HeartbeatSender::tick() {
   const std::chrono::seconds pause =
       failing_ ? std::min(settings.every, kFailedBeatPause) : settings.every;
   if (sent_at_ && now < *sent_at_ + pause) return *sent_at_ + pause;
+  if (!context_.takes_alerts()) return now + kWithheldBeatRecheck;
   sent_at_ = now;
   running_ = true;
   context_.request({.url = settings.url, .method = "GET"},

@@ -15,7 +15,7 @@ class HeartbeatSender {
  public:
   explicit HeartbeatSender(FeatureContext& context) : context_(context) {}
 
-  // A peer that cannot store alerts runs no background work, and so sends no heartbeat.
+  // Sends nothing while this peer cannot take alerts.
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
  private:

@@ -103,10 +103,13 @@ async function theTrailRecordsTheBucketForNinetyDays() {
   assert.deepEqual(Rules.map((rule) => [rule.Status, rule.Expiration.Days]), [["Enabled", 90]]);
 }
 
-// The paths that the load balancer forwards from `port` to a peer's `peerPort`.
-function forwarded(port, peerPort) {
+const groupNamed = (name) =>
+  resources("aws_lb_target_group").find((each) => each.name.endsWith(`-${name}`));
+
+// The paths that the load balancer forwards from `port` to a target group.
+function forwarded(port, name) {
   const listener = resources("aws_lb_listener").find((each) => each.port === port);
-  const group = resources("aws_lb_target_group").find((each) => each.port === peerPort);
+  const group = groupNamed(name);
   return resources("aws_lb_listener_rule")
     .filter((rule) => rule.listener_arn === listener.arn)
     .filter((rule) => rule.action[0].target_group_arn === group.arn)
@@ -119,15 +122,22 @@ function threeZonesAreBehindTheRoutesOfHaproxy() {
     .map(({ subnet_id }) => withId("aws_subnet", subnet_id).availability_zone);
   assert.deepEqual(zones, ["eu-west-1a", "eu-west-1b", "eu-west-1c"]);
   const frontends = readDeployFile("haproxy.cfg").matchAll(/deny_status 404 unless (.*)/g);
-  for (const [port, peerPort] of [[443, 8080], [8443, 8081]]) {
-    const group = resources("aws_lb_target_group").find((each) => each.port === peerPort);
+  for (const [name, peerPort, check] of [["slack", 8080, "/readyz"], ["console", 8081, "/readyz"],
+    ["alerts", 8081, "/readyz?for=alerts"]]) {
+    const group = groupNamed(name);
+    assert.deepEqual([group.port, group.health_check[0].path], [peerPort, check]);
     const targets = resources("aws_lb_target_group_attachment")
       .filter((each) => each.target_group_arn === group.arn).map((each) => each.target_id);
     assert.deepEqual(targets.sort(), machines.map((each) => each.id).sort());
-
+  }
+  const forAlerts = readDeployFile("haproxy.cfg")
+    .match(/use_backend alerts if \{ path_beg (.*?) \}/)[1].split(" ").map((path) => `${path}*`).sort();
+  for (const [port, name] of [[443, "slack"], [8443, "console"]]) {
     const expected = [...frontends.next().value[1].matchAll(/\{ path(_beg)? (.*?) \}/g)]
-      .flatMap(([, prefix, paths]) => paths.split(" ").map((path) => path + (prefix ? "*" : "")));
-    assert.deepEqual(forwarded(port, peerPort), expected.sort(), "must follow haproxy.cfg");
+      .flatMap(([, prefix, paths]) => paths.split(" ").map((path) => path + (prefix ? "*" : "")))
+      .filter((path) => !forAlerts.includes(path));
+    assert.deepEqual(forwarded(port, name), expected.sort(), "must follow haproxy.cfg");
+    assert.deepEqual(forwarded(port, "alerts"), forAlerts, "must follow haproxy.cfg");
   }
 }
 
@@ -192,7 +202,7 @@ async function aReloadAppliesOnlyValidSecrets() {
 function linksInPagesLeadToThePublicPort() {
   assert.deepEqual(JSON.parse(peers[0].read(`${peers[0].dir}/config.json`)).paging,
     { public_url: "https://muster.example.com", ntfy: { url: "http://127.0.0.1:9" } });
-  assert.ok(forwarded(443, 8080).includes("/paging/*"));
+  assert.ok(forwarded(443, "alerts").includes("/paging/*"));
 }
 
 async function invalidSettingsChangeNothing() {
@@ -268,7 +278,7 @@ async function dotSegmentsReachNoPrivateRoute() {
 }
 
 async function thePublicPortTakesOnlyAlertsWithAToken() {
-  assert.deepEqual(forwarded(443, 8081), ["/api/v1/alerts/*", "/v2/*"]);
+  assert.deepEqual(forwarded(443, "alerts"), ["/api/v1/alerts/*", "/paging/*", "/v2/*"]);
   const token = (await peers[0].muster("admins", "grant", "monitor", "--role", "alerts")).trim();
   const body = JSON.stringify({ title: "Disk", status: "resolved", key: "a" });
   const post = async (path) =>
