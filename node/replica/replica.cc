@@ -1,5 +1,7 @@
 #include "node/replica/replica.h"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "crdt/base/deadline.h"
@@ -199,7 +201,9 @@ class Replica::Impl {
     for (const auto& host : features_) {
       host->add_to(status);
       slack::Backlog backlog = host->feature().backlog();
-      status.gauges.insert(status.gauges.end(), backlog.gauges.begin(), backlog.gauges.end());
+      std::ranges::copy(backlog.gauges, std::back_inserter(status.gauges));
+      std::ranges::copy(backlog.counters, std::back_inserter(status.labelled_counters));
+      std::ranges::copy(backlog.histograms, std::back_inserter(status.histograms));
       if (host->manifest().name == "board") {  // /status lists it under a key of its own.
         status.boards = {std::move(backlog), !core_.read_only()};
       } else if (backlog.waiting + backlog.channels.count > 0 || !backlog.refused.empty()) {

@@ -40,10 +40,7 @@ class Exposition {
 
   // Starts a metric that has labels. Follow it with add_line().
   void begin(const std::string& name, const std::string& help) {
-    const bool counts_up = name.ends_with("_total");
-    name_ = "muster_" + name;
-    out_ += "# HELP " + name_ + " " + help + "\n";
-    out_ += "# TYPE " + name_ + (counts_up ? " counter\n" : " gauge\n");
+    describe(name, help, name.ends_with("_total") ? "counter" : "gauge");
   }
 
   // The values of the labels must need no escaping.
@@ -75,9 +72,29 @@ class Exposition {
     for (const std::string& key : keys) add_line({{"key", key}}, "1");
   }
 
+  void add_histogram(const slack::Histogram& histogram) {
+    describe(std::string(histogram.name) + "_seconds", std::string(histogram.help), "histogram");
+    const std::string family = std::exchange(name_, name_ + "_bucket");
+    for (const auto& [bound, count] : histogram.buckets) {
+      std::string text = in_seconds(bound);
+      text.erase(text.find_last_not_of('0') + 1);
+      if (text.ends_with('.')) text.pop_back();
+      add_line({{"le", text}}, std::to_string(count));
+    }
+    add_line({{"le", "+Inf"}}, std::to_string(histogram.count));
+    out_ += family + "_sum " + in_seconds(histogram.sum) + "\n";
+    out_ += family + "_count " + std::to_string(histogram.count) + "\n";
+  }
+
   [[nodiscard]] std::string take() { return std::move(out_); }
 
  private:
+  void describe(const std::string& name, const std::string& help, const char* type) {
+    name_ = "muster_" + name;
+    out_ += "# HELP " + name_ + " " + help + "\n";
+    out_ += "# TYPE " + name_ + " " + type + "\n";
+  }
+
   std::string name_;  // The metric that was begun last.
   std::string out_;
 };
@@ -161,6 +178,19 @@ void add_incident_delays(Exposition& out, const Status& status) {
     out.add_line({{"token", refusal.token}, {"cause", refusal.cause}},
                  std::to_string(refusal.count));
   }
+}
+
+void add_feature_metrics(Exposition& out, const Status& status) {
+  for (const auto& [name, help, value] : status.gauges) {
+    out.add(std::string(name), value, std::string(help));
+  }
+  for (const slack::LabelledCounter& counter : status.labelled_counters) {
+    out.begin(std::string(counter.name) + "_total", std::string(counter.help));
+    for (const auto& [value, count] : counter.counts) {
+      out.add_line({{counter.label, value}}, std::to_string(count));
+    }
+  }
+  for (const slack::Histogram& histogram : status.histograms) out.add_histogram(histogram);
 }
 
 void add_peers(Exposition& out, const Status& status) {
@@ -254,9 +284,7 @@ std::string to_prometheus(const Status& status) {
   if (status.system) add_backup(out, status.system->backup);
   out.add("oauth_tokens_undecryptable", status.tokens.undecryptable,
           "Stored OAuth tokens that this peer's cluster secret cannot decrypt.");
-  for (const auto& [name, help, value] : status.gauges) {
-    out.add(std::string(name), value, std::string(help));
-  }
+  add_feature_metrics(out, status);
   add_peers(out, status);
   for (const auto& [name, value] : status.counters) {
     const auto help = status.counter_help.find(name);

@@ -107,7 +107,10 @@ struct Status {
   RetentionStatus retention;
   BoardStatus boards;
   std::map<std::string, slack::Backlog> backlogs;  // By feature, for those with unfinished work.
-  std::vector<slack::Gauge> gauges;                // The gauges of all features.
+  // The metrics of all features.
+  std::vector<slack::Gauge> gauges;
+  std::vector<slack::LabelledCounter> labelled_counters;
+  std::vector<slack::Histogram> histograms;
   std::vector<AlertRefusal> refused_alerts;
   std::optional<SystemFacts> system;
   std::map<std::string, std::uint64_t> counters;    // By name.

@@ -1,4 +1,4 @@
-// A feature's unfinished work, as shown to operators.
+// A feature's unfinished work and its metrics, as shown to operators.
 #pragma once
 
 #include <chrono>
@@ -6,8 +6,9 @@
 #include <map>
 #include <set>
 #include <string>
-#include <string_view>
 #include <vector>
+
+#include "slack/runtime/feature/metrics.h"
 
 namespace slack {
 
@@ -18,13 +19,6 @@ struct WaitingChannels {
   std::string error{};  // The last failure of one of them, if this peer knows of one.
 };
 
-// Both views must refer to static strings.
-struct Gauge {
-  std::string_view name;  // Exported as muster_<name>.
-  std::string_view help;
-  std::size_t value = 0;
-};
-
 struct Backlog {
   std::size_t waiting = 0;
   // Slack's error code, by "<installation>" or "<installation>/<channel>".
@@ -32,6 +26,8 @@ struct Backlog {
   std::set<std::string> missing_scopes;
   WaitingChannels channels{};
   std::vector<Gauge> gauges{};
+  std::vector<LabelledCounter> counters{};
+  std::vector<Histogram> histograms{};
 };
 
 }  // namespace slack

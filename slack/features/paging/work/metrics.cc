@@ -1,0 +1,30 @@
+#include "slack/features/paging/work/metrics.h"
+
+namespace slack::paging {
+namespace {
+
+// The rule MusterPagesSlow reads the bucket of 60 seconds.
+constexpr int kPageDelayBoundsMs[] = {100,    250,    500,    1'000,   2'500,  5'000,
+                                      10'000, 30'000, 60'000, 300'000, 900'000};
+
+}  // namespace
+
+PageMetrics::PageMetrics() {
+  for (const Provider& provider : providers()) {
+    sent_.counts[provider.name] = 0;
+    failed_.counts[provider.name] = 0;
+  }
+  for (const int bound : kPageDelayBoundsMs) delay_.buckets[std::chrono::milliseconds(bound)] = 0;
+}
+
+void PageMetrics::count_sent(const Provider& provider, std::chrono::microseconds delay) {
+  ++sent_.counts[provider.name];
+  delay_.observe(std::chrono::ceil<std::chrono::milliseconds>(delay));
+}
+
+void PageMetrics::add_to(Backlog& backlog) const {
+  backlog.counters.insert(backlog.counters.end(), {sent_, failed_});
+  backlog.histograms.push_back(delay_);
+}
+
+}  // namespace slack::paging

@@ -1,0 +1,31 @@
+// What this peer's attempts to page have come to. Test pages and sign-in links do not count.
+#pragma once
+
+#include <chrono>
+
+#include "slack/domain/oncall/provider.h"
+#include "slack/features/paging/scope.h"
+#include "slack/runtime/feature/backlog.h"
+
+namespace slack::paging {
+
+class PageMetrics {
+ public:
+  PageMetrics();
+
+  // `delay` is the time from when the message was due until the provider accepted it.
+  void count_sent(const Provider& provider, std::chrono::microseconds delay);
+  void count_failed(const Provider& provider) { ++failed_.counts[provider.name]; }
+
+  void add_to(Backlog& backlog) const;
+
+ private:
+  LabelledCounter sent_{"provider_messages_sent",
+                        "Messages about pages that the named provider accepted.", "provider"};
+  LabelledCounter failed_{"provider_attempts_failed",
+                          "Failed attempts to page through the named provider.", "provider"};
+  Histogram delay_{"page_delay",
+                   "Time from when a message about a page was due until its provider accepted it."};
+};
+
+}  // namespace slack::paging
