@@ -70,6 +70,7 @@ class OnCallReview {
     const auto schedule = setup_.schedule(name);
     if (!schedule) return;
     zones_.insert(schedule->zone);
+    review_leavers(name, *schedule);
     std::vector<Shift> gaps;
     for (Shift& shift :
          shifts_between(*schedule, peer_.utc_offset, peer_.now, peer_.now + kLookAhead)) {
@@ -87,6 +88,19 @@ class OnCallReview {
                   ? ", and " + std::to_string(gaps.size() - 1) + " more in the next two weeks"
                   : ""),
          "Add a layer or an override, unless a later step of the policy covers it", false});
+  }
+
+  void review_leavers(const std::string& name, const Schedule& schedule) {
+    for (const auto& [user, since] : schedule.deactivated) {
+      const std::vector<Shift> turns =
+          turns_left_by(user, schedule, peer_.utc_offset, peer_.now, peer_.now + kLookAhead);
+      const auto hole = std::ranges::find(turns, "", &Shift::person);
+      if (hole == turns.end()) continue;
+      add({"deactivated-person",
+           std::string(user).append(" is deactivated, so nobody is on call for ").append(name) +
+               " from " + timestamp_text(hole->start) + " to " + timestamp_text(hole->end),
+           "Take them out of the rotation with an entry under `edits`, or add overrides"});
+    }
   }
 
   void review_policy(const std::string& name) {

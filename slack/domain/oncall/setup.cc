@@ -8,6 +8,7 @@
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/oncall/provider.h"
+#include "slack/domain/people/people.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -104,6 +105,20 @@ std::vector<std::string> OnCallSetup::names(std::string_view family) {
   return found;
 }
 
+std::set<std::string> OnCallSetup::named_people() {
+  std::set<std::string> named;
+  const auto add = [&](const auto& people) { named.insert(people.begin(), people.end()); };
+  add(names(kPeopleKeys));
+  for (const std::string& name : names(kScheduleKeys)) {
+    add(schedule(name).value_or(Schedule()).people());
+  }
+  for (const std::string& name : names(kPolicyKeys)) {
+    const Policy found = policy(name).value_or(Policy());
+    for (const PolicyStep& step : found.steps) add(step.people);
+  }
+  return named;
+}
+
 std::optional<Schedule> OnCallSetup::schedule(const std::string& name) {
   auto schedule = parse_stored(value(kScheduleKeys, name), read_schedule);
   if (!schedule) return std::nullopt;
@@ -111,7 +126,9 @@ std::optional<Schedule> OnCallSetup::schedule(const std::string& name) {
                     std::back_inserter(schedule->overrides));
   for (const std::string& user : schedule->people()) {
     const auto since = person(user).deactivated;
-    if (since) schedule->deactivated.emplace(user, *since);
+    if (!since) continue;
+    crdt::WallTime& earliest = schedule->deactivated.try_emplace(user, *since).first->second;
+    earliest = std::min(earliest, *since);
   }
   return *std::move(schedule);
 }
@@ -150,13 +167,28 @@ std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt
   return people;
 }
 
+// The person's document knows the order of Slack's reports, so it wins over the directory. It has
+// nothing about those who left before there was any on-call configuration.
+std::optional<crdt::WallTime> OnCallSetup::left_slack_at(const std::string& user,
+                                                         const crdt::Document& own) const {
+  if (own.winner(kDeactivationPath) != nullptr) return deactivation_in(own);
+  const auto directory = peer_.document(std::string(users::kPersonKeyPrefix) + user);
+  if (!directory) return std::nullopt;
+  const users::Person account = users::account_in(users::read_person_entries(*directory));
+  if (account.account_status != users::AccountStatus::kDeactivated) return std::nullopt;
+  return std::chrono::floor<std::chrono::seconds>(account.asked);
+}
+
 Pageable OnCallSetup::person(const std::string& user) {
   if (!is_slack_id(user)) return {};
   const std::string listed = value(kPeopleKeys, user);
   const auto parsed = parse_stored(listed, read_pageable);
   Pageable person = parsed ? *parsed : Pageable();
   const crdt::Document own = read(person_key(user));
-  if (!person.deactivated) person.deactivated = deactivation_in(own);
+  if (const auto left = left_slack_at(user, own)) {
+    // What Slack has reported has happened, even if this peer's clock is behind.
+    person.deactivated = std::min({*left, peer_.now, person.deactivated.value_or(*left)});
+  }
   const crdt::Leaf* edited = own.winner(kOwnContactsPath);
   if (edited == nullptr) return person;
   if (is_replaced(*edited, read(config_key_of(kPeopleKeys, user)), listed)) return person;

@@ -57,6 +57,9 @@ class OnCallSetup {
   // Returns the names within a family of keys, in order.
   [[nodiscard]] std::vector<std::string> names(std::string_view family);
 
+  // Everyone whom `people`, a schedule or a policy names.
+  [[nodiscard]] std::set<std::string> named_people();
+
   // Includes the stored overrides, and the people who are deactivated.
   [[nodiscard]] std::optional<Schedule> schedule(const std::string& name);
   // Returns "" for nobody.
@@ -69,12 +72,14 @@ class OnCallSetup {
   // Whether any step of policy_for() has someone to notify now.
   [[nodiscard]] bool reaches_anyone(const std::string& target);
 
-  // The user's own list or the operator's, whichever was changed last.
+  // The contacts are the user's own list or the operator's, whichever was changed last. The
+  // deactivation is the operator's or Slack's, whichever comes first.
   [[nodiscard]] Pageable person(const std::string& user);
   // Returns why each part of the user's own list is skipped.
   [[nodiscard]] std::vector<std::string> skipped_in_own_contacts(const std::string& user);
   // Whether an operator has put the user into `people`.
   [[nodiscard]] bool lists(const std::string& user) { return value(kPeopleKeys, user) != "null"; }
+  // Whether the user has left, however Muster learned of it.
   [[nodiscard]] bool is_deactivated(const std::string& user);
   // The contacts to page: with a Slack DM unless one is listed, and none after a deactivation.
   [[nodiscard]] std::vector<Contact> contacts(const std::string& user);
@@ -88,6 +93,9 @@ class OnCallSetup {
  private:
   [[nodiscard]] crdt::Document read(const std::string& key);
   [[nodiscard]] std::string value(std::string_view family, const std::string& name);
+  // `own` is the document at person_key().
+  [[nodiscard]] std::optional<crdt::WallTime> left_slack_at(const std::string& user,
+                                                            const crdt::Document& own) const;
 
   PeerView peer_;
   const ApplyPreview* preview_ = nullptr;

@@ -207,6 +207,24 @@ std::vector<Shift> shifts_between(const Schedule& schedule, const ZoneLookup& zo
   return coverage.shifts();
 }
 
+std::vector<Shift> turns_left_by(const std::string& leaver, const Schedule& schedule,
+                                 const ZoneLookup& zones, WallTime from, WallTime to) {
+  Schedule stayed = schedule;
+  stayed.deactivated.erase(leaver);
+  const std::vector<Shift> planned = shifts_between(stayed, zones, from, to);
+  const std::vector<Shift> actual = shifts_between(schedule, zones, from, to);
+  std::vector<Shift> turns;
+  for (auto plan = planned.begin(), fact = actual.begin(); plan != planned.end();) {
+    const WallTime end = std::min(plan->end, fact->end);
+    if (plan->person != fact->person) {
+      turns.push_back({std::max(plan->start, fact->start), end, fact->person});
+    }
+    if (plan->end == end) ++plan;
+    if (fact->end == end) ++fact;
+  }
+  return turns;
+}
+
 Duty duty_at(const Schedule& schedule, const ZoneLookup& zones, WallTime time) {
   const std::vector<Shift> shifts =
       shifts_between(schedule, zones, time, time + kLookAhead + std::chrono::seconds(1));

@@ -25,6 +25,13 @@ struct Shift {
 [[nodiscard]] std::vector<Shift> shifts_between(const Schedule& schedule, const ZoneLookup& zones,
                                                 crdt::WallTime from, crdt::WallTime to);
 
+// Returns the times in [from, to) at which `leaver` would be on call, or someone who stands in for
+// them, had they not been deactivated. Each names the person who is on call instead.
+// REQUIRES from < to.
+[[nodiscard]] std::vector<Shift> turns_left_by(const std::string& leaver, const Schedule& schedule,
+                                               const ZoneLookup& zones, crdt::WallTime from,
+                                               crdt::WallTime to);
+
 struct Duty {
   std::string person;
   std::optional<crdt::WallTime> until;  // Absent if nothing changes within kLookAhead.

@@ -48,6 +48,18 @@ PersonEntries read_person_entries(const crdt::Document& document) {
   return entries;
 }
 
+Person account_in(const PersonEntries& entries) {
+  const auto weight = [](const Person& one) {
+    return std::tuple(one.account_status != AccountStatus::kUnknown,
+                      one.is_at_home() && !one.installation.empty(), one.asked);
+  };
+  Person best;
+  for (const auto& [path, entry] : entries) {
+    if (weight(entry) > weight(best)) best = entry;
+  }
+  return best;
+}
+
 PersonEntries find_person_entries(FeatureContext& context, std::string_view user) {
   if (!is_slack_id(user)) return {};
   const auto document = context.copy_of(std::string(kPersonKeyPrefix).append(user));

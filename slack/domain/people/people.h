@@ -2,7 +2,7 @@
 //
 // The document "person/<user>" has one entry for each installation that has asked Slack about the
 // user. The first is at the path "facts", which release 0.2.0 also reads and writes. The others are
-// at "via/<installation>". Only sign-ins without Slack rely on a stored AccountStatus.
+// at "via/<installation>". Sign-ins without Slack, and paging, rely on a stored AccountStatus.
 #pragma once
 
 #include <chrono>
@@ -54,6 +54,9 @@ struct Person {
 using PersonEntries = std::map<std::string, Person>;  // By path.
 
 [[nodiscard]] PersonEntries read_person_entries(const crdt::Document& document);
+// Returns the entry that says most about the account: the newest from the user's own workspace, if
+// there is one. Its status is unknown if there are no entries.
+[[nodiscard]] Person account_in(const PersonEntries& entries);
 // Both leave document pointers valid.
 [[nodiscard]] PersonEntries find_person_entries(FeatureContext& context, std::string_view user);
 [[nodiscard]] std::optional<Person> find_person(FeatureContext& context, std::string_view user,

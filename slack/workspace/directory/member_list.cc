@@ -92,6 +92,23 @@ void MemberList::read_page() {
                            context_.now().steady + kMemberListOwnerPoll);
 }
 
+void MemberList::take_user(const std::string& workspace, const nlohmann::json& user,
+                           bool is_named) {
+  const std::string id = string_at(user, "id");
+  if (true_at(user, "is_bot") || id == "USLACKBOT") return;
+  has_addresses_ |= !string_at(child(user, "profile"), "email").empty();
+  const bool left = true_at(user, "deleted");
+  const bool has_room = left ? ++leavers_ <= kLeaversMax : ++members_ <= kMembersMax;
+  const auto known = users::find_person(context_, id, workspace);
+  // A user who is in `people` but not in the directory would sign in as a full member.
+  if (is_named || (!left && has_room) ||
+      (known && (!left || known->account_status != users::AccountStatus::kDeactivated))) {
+    users::record_user(context_, workspace, user);
+  } else if (left && !known && has_room) {
+    users::record_former_user(context_, workspace, user);  // A later schedule may name them.
+  }
+}
+
 void MemberList::take_page(const ApiOutcome& outcome) {
   const std::string workspace = unread_.back();
   if (outcome.transient()) {
@@ -99,19 +116,13 @@ void MemberList::take_page(const ApiOutcome& outcome) {
     return;
   }
   const nlohmann::json page = outcome.json();
+  const std::set<std::string> named = oncall::OnCallSetup(context_).named_people();
   for (const nlohmann::json& user : child(page, "members")) {
-    const std::string id = string_at(user, "id");
-    if (true_at(user, "is_bot") || id == "USLACKBOT") continue;
-    has_addresses_ |= !string_at(child(user, "profile"), "email").empty();
-    const bool has_room = !true_at(user, "deleted") && ++members_ <= kMembersMax;
-    // A user who is in `people` but not in the directory would sign in as a full member.
-    if (has_room || users::find_person(context_, id, workspace) ||
-        oncall::OnCallSetup(context_).lists(id))
-      users::record_user(context_, workspace, user);
+    take_user(workspace, user, named.contains(string_at(user, "id")));
   }
   cursor_ = string_at(child(page, "response_metadata"), "next_cursor");
   if (!cursor_.empty()) return;
-  members_ = 0;
+  members_ = leavers_ = 0;
   const bool had_addresses = std::exchange(has_addresses_, false);
   unread_.pop_back();
   if (unread_.empty()) next_round_ = context_.now().steady + kMemberListCheckEvery;

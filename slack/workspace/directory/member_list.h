@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <vector>
@@ -17,6 +18,8 @@ class MemberList {
  public:
   // Of one workspace. Further members are stored once they take part in an incident.
   static constexpr std::size_t kMembersMax = 5'000;
+  // Of one workspace. Further deactivated users are stored once the on-call settings name them.
+  static constexpr std::size_t kLeaversMax = 5'000;
   // A cluster that only serves Slack is in no hurry, and has other calls to make after a start.
   static constexpr std::chrono::minutes kFirstRoundAfter{10};
 
@@ -30,6 +33,8 @@ class MemberList {
   void start_round();
   void read_page();
   void take_page(const ApiOutcome& outcome);
+  // `is_named` says whether the on-call settings name the user.
+  void take_user(const std::string& workspace, const nlohmann::json& user, bool is_named);
 
   FeatureContext& context_;
   Workspaces workspaces_{context_};
@@ -39,6 +44,7 @@ class MemberList {
   std::vector<std::string> unread_;  // The workspaces of this round. The last is being read.
   std::string cursor_;
   std::size_t members_ = 0;     // Read so far from that workspace.
+  std::size_t leavers_ = 0;     // The same, for its deactivated users.
   bool has_addresses_ = false;  // Whether one of those members had an e-mail address.
 };
 

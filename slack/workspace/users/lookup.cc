@@ -6,10 +6,14 @@
 #include <utility>
 
 #include "slack/base/json/json_reader.h"
+#include "slack/domain/oncall/setup.h"
 #include "slack/workspace/users/leavers.h"
 
 namespace slack::users {
 namespace {
+
+// An answer can be older than an event that has overtaken it, and must not undo a deactivation.
+constexpr std::chrono::minutes kUserAnswerAgeMax{1};
 
 // The display name can be a persona, such as "Ann (on call)", so the real name comes first.
 std::string real_name_of(const nlohmann::json& user) {
@@ -63,6 +67,12 @@ Person person_of(const nlohmann::json& user, const std::string& installation,
           hash_of_mail(string_at(child(user, "profile"), "email"))};
 }
 
+bool store_user(FeatureContext& context, const std::string& installation,
+                const nlohmann::json& user) {
+  return end_sign_ins_of_leaver(context, user) &&
+         store_person(context, string_at(user, "id"), person_of(user, installation, {}));
+}
+
 }  // namespace
 
 bool Membership::is_outsider(const Tenant& tenant) const {
@@ -97,8 +107,23 @@ Answer finish_lookup(FeatureContext& context, const Query& query, const ApiOutco
 
 bool record_user(FeatureContext& context, const std::string& installation,
                  const nlohmann::json& user) {
+  if (!store_user(context, installation, user)) return false;
+  const std::string id = string_at(user, "id");
+  const Person account = account_in(find_person_entries(context, id));
+  if (account.installation != installation) return true;  // Another workspace knows better.
+  const bool left = account.account_status == AccountStatus::kDeactivated;
+  const crdt::WallTime time = left ? account.asked : context.slack_time() - kUserAnswerAgeMax;
+  // Slack's events are dated in whole seconds.
+  return oncall::store_deactivation(context, id, left,
+                                    std::chrono::floor<std::chrono::seconds>(time));
+}
+
+bool record_former_user(FeatureContext& context, const std::string& installation,
+                        const nlohmann::json& user) {
+  const Person full = person_of(user, installation, {});
   return end_sign_ins_of_leaver(context, user) &&
-         store_person(context, string_at(user, "id"), person_of(user, installation, {}));
+         store_person(context, string_at(user, "id"),
+                      {"", installation, {}, "", full.account_status, full.team, full.enterprise});
 }
 
 bool record_user_event(FeatureContext& context, const std::string& installation,
@@ -106,7 +131,7 @@ bool record_user_event(FeatureContext& context, const std::string& installation,
   const bool known = find_person(context, string_at(user, "id"), installation).has_value();
   if (!known && person_of(user, installation, {}).account_status == AccountStatus::kMember)
     return true;
-  return record_user(context, installation, user);
+  return store_user(context, installation, user);
 }
 
 }  // namespace slack::users

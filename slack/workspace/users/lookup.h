@@ -50,10 +50,15 @@ void lookup(FeatureContext& context, const Query& query, OnAnswer on_answer);
 Answer finish_lookup(FeatureContext& context, const Query& query, const ApiOutcome& outcome);
 
 // Stores a user object of Slack's in the directory. If the user has been deactivated or has become
-// a guest, it also ends their sign-ins. Returns false if the store refused a change.
+// a guest, it also ends their sign-ins. It tells paging of a deactivation or a reactivation.
+// Returns false if the store refused a change.
 bool record_user(FeatureContext& context, const std::string& installation,
                  const nlohmann::json& user);
-// Like record_user(), but it adds only guests and deactivated users to the directory.
+// For a deactivated user whom Muster has never known. It stores no name, only that they have left.
+bool record_former_user(FeatureContext& context, const std::string& installation,
+                        const nlohmann::json& user);
+// Like record_user(), but it adds only guests and deactivated users to the directory. The caller
+// tells paging, because it knows the event's time.
 [[nodiscard]] bool record_user_event(FeatureContext& context, const std::string& installation,
                                      const nlohmann::json& user);
 

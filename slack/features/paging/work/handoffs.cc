@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "crdt/document/path.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/runtime/feature/packed.h"
@@ -12,7 +13,10 @@ namespace slack::paging {
 namespace {
 
 constexpr std::string_view kHandoffPath = "handoff";  // In the schedule's document.
+// In the schedule's document, "left/<user>" holds the time at which a peer noticed the leaver.
+constexpr std::string_view kLeaversPath = "left";
 constexpr std::chrono::hours kHandoffNewsFor{1};
+constexpr std::chrono::hours kLeaverNewsFor{20};        // Less than an outbox keeps a message.
 constexpr std::chrono::hours kScheduleRecheckEvery{1};  // For deactivations and clock changes.
 
 // The latest change of the person on call that a peer has noticed.
@@ -27,11 +31,12 @@ struct Handoff {
 
 class HandoffMessage final : public work::Message {
  public:
-  HandoffMessage(FeatureContext& context, std::string user, std::string markup, crdt::WallTime time)
-      : context_(context), user_(std::move(user)), markup_(std::move(markup)), time_(time) {}
+  HandoffMessage(FeatureContext& context, std::string user, std::string markup,
+                 crdt::WallTime expires)
+      : context_(context), user_(std::move(user)), markup_(std::move(markup)), expires_(expires) {}
 
   work::Attempt send(crdt::Instant, OnAnswer on_answer) override {
-    if (time_ + kHandoffNewsFor < context_.cluster_time()) return {work::Attempt::Kind::kWithhold};
+    if (expires_ < context_.cluster_time()) return {work::Attempt::Kind::kWithhold};
     const Provider* provider = find_provider(kDirectMessages);
     provider->send(
         context_,
@@ -48,7 +53,7 @@ class HandoffMessage final : public work::Message {
   FeatureContext& context_;
   std::string user_;
   std::string markup_;
-  crdt::WallTime time_;
+  crdt::WallTime expires_;
 };
 
 std::string handoff_text(const std::string& schedule, const std::string& user, const Duty& duty,
@@ -62,6 +67,17 @@ std::string handoff_text(const std::string& schedule, const std::string& user, c
          (has_phone ? ""
                     : " You cannot be paged while Slack is down. Add a contact on the console's "
                       "On-call page.");
+}
+
+std::string leaver_text(const std::string& schedule, const std::string& leaver,
+                        const std::vector<Shift>& turns) {
+  const auto hole = std::ranges::find(turns, "", &Shift::person);
+  return "⚠️ " + mention(leaver) + " is deactivated, and still has turns in *" + schedule +
+         "*. " +
+         (hole == turns.end() ? "Others in the schedule now get them."
+                              : "Nobody is on call from " + local_time(hole->start) + " until " +
+                                    local_time(hole->end) + '.') +
+         " Add an override, or ask an operator to change the rotation.";
 }
 
 std::string schedule_config_prefix() { return std::string(kSharedKeyPrefix).append(kScheduleKeys); }
@@ -81,6 +97,49 @@ std::optional<crdt::Instant> Handoffs::tick() {
   return queue_.run([this](const std::string& name) { examine(name); });
 }
 
+void Handoffs::person_changed(const std::string& user) {
+  const auto named = schedules_.find(user);
+  if (named == schedules_.end()) return;
+  for (const std::string& schedule : named->second) changed(schedule);
+}
+
+void Handoffs::announce_leavers(OnCallSetup& setup, const std::string& name,
+                                const Schedule& schedule, const crdt::Document& stored) {
+  const crdt::WallTime now = setup.peer().now;
+  const Provider& provider = *find_provider(kDirectMessages);
+  const std::vector<std::string> people = schedule.people();
+  for (const std::string& user : people) {
+    schedules_[user].insert(name);
+    const std::string path = crdt::child_path(kLeaversPath, user);
+    const crdt::Leaf* noticed = stored.winner(path);
+    const auto since = schedule.deactivated.find(user);
+    // A peer whose clock is behind must not take a deactivation that others see for a return.
+    const bool returned = since == schedule.deactivated.end();
+    if (returned ? noticed == nullptr : since->second > now) continue;
+    const auto turns =
+        turns_left_by(user, schedule, setup.peer().utc_offset, now, now + kLookAhead);
+    if (!returned && turns.empty()) continue;
+    if (returned || noticed == nullptr) {
+      if (context_.owns(kPagingOwnerKey)) {
+        context_.update(schedule_key(name), now, [&](crdt::Edit& edit) {
+          returned ? edit.remove(path) : edit.write(path, pack(now));
+        });
+      } else {
+        queue_.wait_until(name, context_.now().steady + work::kOwnerWait);
+      }
+      continue;
+    }
+    const auto at = unpack<crdt::WallTime>(noticed->value);
+    if (at + kLeaverNewsFor < now || !can_send(context_, provider)) continue;
+    for (const std::string& other : people) {
+      if (schedule.deactivated.contains(other) && schedule.deactivated.at(other) <= now) continue;
+      outboxes_.add(provider, other, at, crdt::request_id_of({"leaver", name, user, other}),
+                    std::make_unique<HandoffMessage>(
+                        context_, other, leaver_text(name, user, turns), at + kLeaverNewsFor));
+    }
+  }
+}
+
 void Handoffs::examine(const std::string& name) {
   const crdt::Instant steady = context_.now().steady;
   OnCallSetup setup(context_);
@@ -95,6 +154,7 @@ void Handoffs::examine(const std::string& name) {
   const Duty duty = duty_at(*schedule, setup.peer().utc_offset, now);
   const crdt::WallTime recheck = now + kScheduleRecheckEvery;
   queue_.wait_until(name, steady + (std::min(duty.until.value_or(recheck), recheck) - now));
+  announce_leavers(setup, name, *schedule, *document);
 
   if (last.number == 0 || last.to != duty.person) {
     // Peers whose clocks or data differ must not overrule each other, so only the owner writes.
@@ -117,8 +177,9 @@ void Handoffs::examine(const std::string& name) {
     if (contacts == 0) continue;
     outboxes_.add(provider, user, last.at,
                   crdt::request_id_of({"handoff", name, std::to_string(last.number), user}),
-                  std::make_unique<HandoffMessage>(
-                      context_, user, handoff_text(name, user, duty, contacts > 1), last.at));
+                  std::make_unique<HandoffMessage>(context_, user,
+                                                   handoff_text(name, user, duty, contacts > 1),
+                                                   last.at + kHandoffNewsFor));
   }
 }
 

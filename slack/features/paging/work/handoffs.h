@@ -1,9 +1,13 @@
-// Tells people in Slack when their shift begins and ends.
+// Tells people in Slack when their shift begins and ends, and when someone with turns in their
+// schedule has left.
 #pragma once
 
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 
+#include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/work/outboxes.h"
 #include "slack/runtime/work/queue.h"
 
@@ -15,15 +19,21 @@ class Handoffs {
 
   // For a change to the schedule or its overrides.
   void changed(const std::string& schedule) { queue_.wait_until(schedule, context_.now().steady); }
+  // For a change that may have deactivated or reactivated the user.
+  void person_changed(const std::string& user);
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
  private:
   void examine(const std::string& name);
+  // `stored` is the document at schedule_key().
+  void announce_leavers(OnCallSetup& setup, const std::string& name, const Schedule& schedule,
+                        const crdt::Document& stored);
 
   FeatureContext& context_;
   Outboxes& outboxes_;
   work::KeyScan scan_;
   work::Queue<std::string> queue_;
+  std::map<std::string, std::set<std::string>> schedules_;  // That name or have named each user.
 };
 
 }  // namespace slack::paging
