@@ -58,7 +58,9 @@ set(CPACK_DEBIAN_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # systemd-sysusers and systemd-tmpfiles make the user and its folder; the certificates say who is
 # Slack. dpkg-shlibdeps cannot see libheif, which is loaded at run time.
-set(CPACK_DEBIAN_PACKAGE_DEPENDS "systemd, ca-certificates, tzdata, libheif1 (>= 1.15)")
+# From Debian 13 on, zone names such as US/Eastern are in a package of their own.
+set(CPACK_DEBIAN_PACKAGE_DEPENDS
+    "systemd, ca-certificates, tzdata, tzdata-legacy | base-files (<< 13), libheif1 (>= 1.15)")
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "haproxy")
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA ${deploy}/debian/postinst ${deploy}/debian/prerm
                                        ${deploy}/debian/postrm ${deploy}/debian/conffiles)

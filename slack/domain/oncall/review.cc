@@ -70,6 +70,13 @@ class OnCallReview {
     const auto schedule = setup_.schedule(name);
     if (!schedule) return;
     zones_.insert(schedule->zone);
+    if (!Zone(schedule->zone, peer_.utc_offset).known()) {
+      add({"unknown-zone",
+           "This peer does not know the time zone " + quote_typed(schedule->zone) +
+               " of the schedule " + name + ". It uses UTC, and can page the wrong person",
+           "Install the package tzdata-legacy and restart the peer, or use the zone's current "
+           "name, such as America/New_York for US/Eastern"});
+    }
     review_leavers(name, *schedule);
     std::vector<Shift> gaps;
     for (Shift& shift :

@@ -28,6 +28,7 @@ done
   fail "it names a package source other than Debian's"
 [[ -s $root/etc/ssl/certs/ca-certificates.crt ]] || fail "it has no certificate authorities"
 [[ -s $root/usr/share/zoneinfo/Europe/Berlin ]] || fail "it has no time zones"
+[[ -s $root/usr/share/zoneinfo/US/Eastern ]] || fail "it lacks the older names of time zones"
 [[ -x $root/usr/bin/muster-bench ]] || fail "it lacks muster-bench"
 [[ ! -e $root/usr/lib/systemd/systemd ]] || fail "it contains systemd"
 

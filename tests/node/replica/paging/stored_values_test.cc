@@ -135,5 +135,17 @@ TEST(StoredValues, DoctorNamesEverySkippedPartOnEveryPageOfKeys) {
                             HasSubstr("$.steps[0].wait: expected"), Not(HasSubstr("people"))));
 }
 
+TEST(StoredValues, AZoneThatThisPeerLacksIsAProblem) {
+  Pager team;
+  store_unchecked(team, R"({"schedules/primary": {"zone": "US/Gone", "layers":
+      [{"start": "2026-09-21T09:00", "period": {"weeks": 1}, "participants": ["U1"]}]}})");
+  const json warnings = team.read("/on-call/warnings")["warnings"];
+  const auto found =
+      std::ranges::find_if(warnings, [](const json& one) { return one["code"] == "unknown-zone"; });
+  ASSERT_NE(found, warnings.end());
+  EXPECT_EQ(found->at("urgent"), true);
+  EXPECT_THAT(found->dump(), AllOf(HasSubstr("US/Gone"), HasSubstr("tzdata-legacy")));
+}
+
 }  // namespace
 }  // namespace tests::paging
