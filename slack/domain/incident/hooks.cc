@@ -1,15 +1,20 @@
 #include "slack/domain/incident/hooks.h"
 
 #include <algorithm>
+#include <array>
 #include <string_view>
 
 #include "crdt/repository/read_view.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/domain/incident/change/purge.h"
 #include "slack/domain/incident/links/links.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/settings/reviews.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/runtime/feature/shared_config.h"
 
 namespace slack::incident {
 namespace {
@@ -35,7 +40,52 @@ crdt::Result<std::vector<std::string>> incident_keys_of(crdt::ReadView& reposito
   return keys;
 }
 
-void review_paging_of_settings(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+// An alert's severity is a name, or a common word that stands for a position in the list.
+void warn_of_moved_severities(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  constexpr std::array kWordsByPosition{"critical", "error", "warning", "info"};
+  if (preview.peer == nullptr) return;
+  const auto stored = preview.peer->document(std::string(kSettingsDocument));
+  if (!stored) return;
+  const auto settings_in = [](std::string_view json) {
+    const auto parsed = parse_stored(json, read_settings);
+    return parsed ? *parsed : Settings();
+  };
+  const Settings before = settings_in(config_value(*stored));
+  const Settings after = settings_in(preview.value(kSettingsKey));
+  const auto is_same = [](const Severity& a, const Severity& b) {
+    return a.name == b.name || equal_ignoring_case(a.label, b.label);
+  };
+  const auto is_kept = [&](const Severity& one) {
+    return std::ranges::any_of(after.severities,
+                               [&](const Severity& other) { return is_same(one, other); });
+  };
+  // A team that starts with its own names moves nothing.
+  if (config_value(*stored) == "null" && std::ranges::none_of(before.severities, is_kept)) return;
+  std::vector<std::string> moves;
+  for (std::size_t i = 0; i < kWordsByPosition.size(); ++i) {
+    const auto meaning = [&](const Settings& settings) -> const Severity& {
+      const Severity* named = find_severity(settings, kWordsByPosition.at(i));
+      return named != nullptr ? *named
+                              : settings.severities.at(std::min(i, settings.severities.size() - 1));
+    };
+    if (is_same(meaning(before), meaning(after))) continue;
+    moves.push_back(quote_typed(kWordsByPosition.at(i)) + " from " + meaning(before).label +
+                    " to " + meaning(after).label);
+  }
+  if (!moves.empty()) {
+    warnings.push_back(
+        "$.settings.severities: these severities of alerts, and their synonyms, move: " +
+        comma_list(moves));
+  }
+  for (const Severity& one : before.severities) {
+    if (is_kept(one)) continue;
+    warnings.push_back("$.settings.severities: " + one.label +
+                       " is removed, so alerts that name it can no longer get it");
+  }
+}
+
+void review_settings(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  warn_of_moved_severities(preview, warnings);
   const auto settings = parse_stored(preview.value(kSettingsKey), read_settings);
   for (std::size_t i = 0; settings && i < settings->severities.size(); ++i) {
     oncall::warn_unless_pageable(preview, "$.settings.severities[" + std::to_string(i) + "].page",
@@ -78,7 +128,7 @@ Hooks incident_hooks() {
                            .validate = validate_single<read_settings>,
                            .read = read_settings,
                            .section = "settings",
-                           .review = review_paging_of_settings,
+                           .review = review_settings,
                            .admit = admit_settings},
                           {.key = kPlaybookKeyPrefix,
                            .validate = validate_named<read_playbook>,

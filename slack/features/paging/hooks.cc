@@ -1,9 +1,11 @@
 #include "slack/features/paging/hooks.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/review.h"
@@ -38,12 +40,39 @@ crdt::Result<void> admit_schedules(const ApplyPreview& preview) {
   return {};
 }
 
+// Turns are counted from a layer's start, so a longer list can move the one that is running.
+void warn_of_changed_duty(OnCallSetup& applied, std::vector<std::string>& warnings) {
+  const PeerView& peer = applied.peer();
+  OnCallSetup current(peer);
+  const auto name_of = [](const Duty& duty) {
+    return duty.person.empty() ? "nobody" : duty.person;
+  };
+  for (const std::string& name : applied.names(kScheduleKeys)) {
+    const auto before = current.schedule(name);
+    const auto after = applied.schedule(name);
+    if (!before || !after) continue;
+    const Duty was = duty_at(*before, peer.utc_offset, peer.now);
+    const Duty is = duty_at(*after, peer.utc_offset, peer.now);
+    if (was.person == is.person) continue;
+    std::string text = "$.schedules." + name + ": this changes who is on call now, from ";
+    text += name_of(was) + " to " + name_of(is);
+    if (is.until) text += " until " + timestamp_text(*is.until);
+    if (before->layers.size() == after->layers.size() &&
+        !std::ranges::equal(before->layers, after->layers, {}, &Layer::participants,
+                            &Layer::participants)) {
+      text += "; to keep the running turn, put the new participants under `edits`";
+    }
+    warnings.push_back(std::move(text));
+  }
+}
+
 void review_on_call(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   const bool concerned = std::ranges::any_of(
       std::array{"people", "schedules", "policies"},
       [&](const char* section) { return member(preview.file, section) != nullptr; });
   if (preview.peer == nullptr || !concerned) return;
   OnCallSetup setup(preview);
+  warn_of_changed_duty(setup, warnings);
   for (const Finding& finding : review(setup)) warnings.push_back(finding.message);
 }
 
