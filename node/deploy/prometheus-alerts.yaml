@@ -23,6 +23,48 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has corrupt data that no other peer could repair."
 
+      - alert: MusterAlertsUnattended
+        expr: max by (job) (muster_alerts_unattended) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Firing alerts have reached nobody, or nobody has answered them."
+
+      # A failure is harmless if another peer or a retry then succeeds.
+      - alert: MusterProviderFailing
+        expr: >-
+          sum by (job, provider) (increase(muster_provider_attempts_failed_total[10m])) > 0
+          unless sum by (job, provider) (increase(muster_provider_messages_sent_total[10m])) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "No peer can send pages by {{ $labels.provider }}."
+
+      # Prometheus 3 stores the bound as "60.0". The margin absorbs the rounding of increase().
+      - alert: MusterPagesSlow
+        expr: >-
+          sum by (job) (increase(muster_page_delay_seconds_count[15m]))
+          - sum by (job) (increase(muster_page_delay_seconds_bucket{le=~"60|60.0"}[15m])) > 0.5
+        labels: {severity: warning}
+        annotations:
+          summary: "A page reached its provider more than a minute late."
+
+      - alert: MusterHeartbeatMissing
+        expr: max by (job) (muster_heartbeats_missing) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "A heartbeat that Muster expects has been missing for 15 minutes."
+
+      - alert: MusterOwnHeartbeatFailing
+        expr: >-
+          increase(muster_heartbeats_failed_total[5m]) > 0
+          unless increase(muster_heartbeats_sent_total[5m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot send its heartbeat to the outside monitor."
+
       - alert: MusterPeerDown
         expr: up{job="muster"} == 0
         for: 5m

@@ -326,3 +326,78 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: muster, instance: a}
             exp_annotations: {summary: "a has made no backup for two intervals."}
+
+  # One peer that sees an unattended alert is enough. Someone answers after 10 minutes.
+  - interval: 1m
+    input_series:
+      - {series: 'muster_alerts_unattended{job="muster", instance="a"}', values: 0+0x4 2+0x9 0+0x9}
+      - {series: 'muster_alerts_unattended{job="muster", instance="b"}', values: 0+0x24}
+    alert_rule_test:
+      - {alertname: MusterAlertsUnattended, eval_time: 4m}
+      - alertname: MusterAlertsUnattended
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: muster}
+            exp_annotations: {summary: "Firing alerts have reached nobody, or nobody has answered them."}
+      - {alertname: MusterAlertsUnattended, eval_time: 16m}
+
+  # Texts fail until minute 15. Pushes fail on peer a, but peer b sends them.
+  - interval: 1m
+    input_series:
+      - {series: 'muster_provider_attempts_failed_total{job="muster", instance="a", provider="sms"}', values: 0+0x4 2+2x9 20+0x9}
+      - {series: 'muster_provider_messages_sent_total{job="muster", instance="a", provider="sms"}', values: 0+0x14 1+0x9}
+      - {series: 'muster_provider_attempts_failed_total{job="muster", instance="a", provider="ntfy"}', values: 0+1x24}
+      - {series: 'muster_provider_messages_sent_total{job="muster", instance="a", provider="ntfy"}', values: 0+0x24}
+      - {series: 'muster_provider_messages_sent_total{job="muster", instance="b", provider="ntfy"}', values: 0+1x24}
+    alert_rule_test:
+      - {alertname: MusterProviderFailing, eval_time: 6m}
+      - alertname: MusterProviderFailing
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: muster, provider: sms}
+            exp_annotations: {summary: "No peer can send pages by sms."}
+      - {alertname: MusterProviderFailing, eval_time: 16m}
+
+  # One of many messages is late, in minute 20.
+  - interval: 1m
+    input_series:
+      - {series: 'muster_page_delay_seconds_count{job="muster", instance="a"}', values: 0+3x19 61+3x20}
+      - {series: 'muster_page_delay_seconds_bucket{job="muster", instance="a", le="60"}', values: 0+3x40}
+      - {series: 'muster_page_delay_seconds_bucket{job="muster", instance="a", le="1"}', values: 0+1x40}
+      - {series: 'muster_page_delay_seconds_count{job="muster", instance="b"}', values: 0+7x40}
+      - {series: 'muster_page_delay_seconds_bucket{job="muster", instance="b", le="60.0"}', values: 0+7x40}
+    alert_rule_test:
+      - {alertname: MusterPagesSlow, eval_time: 19m}
+      - alertname: MusterPagesSlow
+        eval_time: 21m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: muster}
+            exp_annotations: {summary: "A page reached its provider more than a minute late."}
+      - {alertname: MusterPagesSlow, eval_time: 37m}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_heartbeats_missing{job="muster", instance="a"}', values: 1+0x19 0+0x5}
+    alert_rule_test:
+      - {alertname: MusterHeartbeatMissing, eval_time: 14m}
+      - alertname: MusterHeartbeatMissing
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: muster}
+            exp_annotations: {summary: "A heartbeat that Muster expects has been missing for 15 minutes."}
+      - {alertname: MusterHeartbeatMissing, eval_time: 21m}
+
+  # The retries of peer b succeed.
+  - interval: 1m
+    input_series:
+      - {series: 'muster_heartbeats_failed_total{job="muster", instance="a"}', values: 0+6x20}
+      - {series: 'muster_heartbeats_sent_total{job="muster", instance="a"}', values: 9+0x20}
+      - {series: 'muster_heartbeats_failed_total{job="muster", instance="b"}', values: 0+1x20}
+      - {series: 'muster_heartbeats_sent_total{job="muster", instance="b"}', values: 0+1x20}
+    alert_rule_test:
+      - {alertname: MusterOwnHeartbeatFailing, eval_time: 4m}
+      - alertname: MusterOwnHeartbeatFailing
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: muster, instance: a}
+            exp_annotations: {summary: "a cannot send its heartbeat to the outside monitor."}
