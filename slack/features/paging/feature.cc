@@ -192,10 +192,13 @@ class PagingFeature final : public Feature {
 
   [[nodiscard]] Backlog backlog() const override {
     const FiringAlerts totals = parts_->alert_pager.totals();
-    return {.gauges = {{"alerts_firing", "Alerts that are firing.", totals.count},
-                       {"alerts_unattended",
-                        "Firing alerts that nobody has answered, or whose policy reaches nobody.",
-                        totals.unattended}}};
+    Backlog backlog{
+        .gauges = {{"alerts_firing", "Alerts that are firing.", totals.count},
+                   {"alerts_unattended",
+                    "Firing alerts that nobody has answered, or whose policy reaches nobody.",
+                    totals.unattended}}};
+    parts_->dispatcher.metrics().add_to(backlog);
+    return backlog;
   }
 
  private:
@@ -205,6 +208,8 @@ class PagingFeature final : public Feature {
     const bool is_schedule =
         key.starts_with(kScheduleConfigPrefix) || key.starts_with(kScheduleDocuments);
     if (is_schedule) parts_->handoffs.changed(std::string(key.substr(key.rfind('/') + 1)));
+    if (key.starts_with(kPeopleConfigPrefix) || key.starts_with(kPersonDocuments))
+      parts_->handoffs.person_changed(std::string(key.substr(key.rfind('/') + 1)));
     if (key.starts_with(kPeopleConfigPrefix))
       changed_people_.emplace(key.substr(kPeopleConfigPrefix.size()));
     needs_key_ |= is_schedule || !changed_people_.empty() || key.starts_with(kPersonDocuments);

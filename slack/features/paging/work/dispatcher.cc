@@ -165,7 +165,9 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
   const bool signs_in = is_personal(recipient.contact) &&
                         addresses_.belongs_to(recipient.user, recipient.contact.address);
   transmit(context_, queued.id, recipient, bundle.content, signs_in,
-           [this, bundle, recipient, on_answer = std::move(on_answer)](const SendResult& result) {
+           [this, bundle, recipient, due = queued.due,
+            on_answer = std::move(on_answer)](const SendResult& result) {
+             metrics_.count(*recipient.contact.provider, result, context_.cluster_time() - due);
              record(bundle, recipient, result);
              work::Answer answer = answer_of(result);
              if (result.permanent) answer.error += " (for " + recipient.user + ')';

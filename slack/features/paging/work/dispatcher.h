@@ -12,6 +12,7 @@
 #include "slack/domain/oncall/address_book.h"
 #include "slack/features/paging/work/alert_watch.h"
 #include "slack/features/paging/work/allowance.h"
+#include "slack/features/paging/work/metrics.h"
 #include "slack/features/paging/work/outboxes.h"
 #include "slack/features/paging/work/page_store.h"
 #include "slack/features/paging/work/transmit.h"
@@ -29,6 +30,7 @@ class Dispatcher {
         outboxes_(context_) {}
 
   [[nodiscard]] Outboxes& outboxes() { return outboxes_; }
+  [[nodiscard]] const PageMetrics& metrics() const { return metrics_; }
 
   // Both may be repeated. REQUIRES can_send(), and that `steps` is the result of steps_owed().
   void queue(const ChannelId& incident, const Page& page, const Recipient& recipient,
@@ -68,6 +70,7 @@ class Dispatcher {
   AddressBook& addresses_;
   FeatureContext& context_;
   StormPace pace_;
+  PageMetrics metrics_;
   std::map<std::string, std::multiset<PageRef>> queued_;  // By route. One for each PageMessage.
   std::set<std::string> refused_;  // Routes for which this peer's last attempt failed permanently.
   Outboxes outboxes_;              // Its messages use `queued_` until they are destroyed.

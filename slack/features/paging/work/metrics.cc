@@ -17,9 +17,10 @@ PageMetrics::PageMetrics() {
   for (const int bound : kPageDelayBoundsMs) delay_.buckets[std::chrono::milliseconds(bound)] = 0;
 }
 
-void PageMetrics::count_sent(const Provider& provider, std::chrono::microseconds delay) {
-  ++sent_.counts[provider.name];
-  delay_.observe(std::chrono::ceil<std::chrono::milliseconds>(delay));
+void PageMetrics::count(const Provider& provider, const SendResult& result,
+                        std::chrono::microseconds delay) {
+  ++(result.error.empty() ? sent_ : failed_).counts[provider.name];
+  if (result.error.empty()) delay_.observe(std::chrono::ceil<std::chrono::milliseconds>(delay));
 }
 
 void PageMetrics::add_to(Backlog& backlog) const {

@@ -13,9 +13,8 @@ class PageMetrics {
  public:
   PageMetrics();
 
-  // `delay` is the time from when the message was due until the provider accepted it.
-  void count_sent(const Provider& provider, std::chrono::microseconds delay);
-  void count_failed(const Provider& provider) { ++failed_.counts[provider.name]; }
+  // `delay` is the time from when the message was due until the result.
+  void count(const Provider& provider, const SendResult& result, std::chrono::microseconds delay);
 
   void add_to(Backlog& backlog) const;
 
