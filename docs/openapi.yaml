@@ -641,6 +641,9 @@ paths:
       summary: Deliver an Alertmanager notification
       x-roles: [alerts, operator]
       security: [{token: []}, {basic: []}, {query: []}, {session: []}]
+      parameters:
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/AlertGroup'}}}
@@ -656,6 +659,9 @@ paths:
       summary: Deliver a Grafana notification
       x-roles: [alerts, operator]
       security: [{token: []}, {basic: []}, {query: []}, {session: []}]
+      parameters:
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/AlertGroup'}}}
@@ -670,6 +676,9 @@ paths:
       summary: The same as POST
       x-roles: [alerts, operator]
       security: [{token: []}, {basic: []}, {query: []}, {session: []}]
+      parameters:
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/AlertGroup'}}}
@@ -705,6 +714,8 @@ paths:
             `generic`, `uptime-kuma`, `zabbix`, `sentry`, `cloudwatch`, `pagerduty`, `opsgenie`, or
             a name in the section `sources`.
           schema: {type: string}
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
       requestBody:
         required: true
         content:
@@ -727,6 +738,9 @@ paths:
       summary: Send a heartbeat
       x-roles: [alerts, operator]
       security: [{token: []}, {basic: []}, {query: []}, {session: []}]
+      parameters:
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
       requestBody:
         description: Any body counts, except a JSON object whose `status` is `resolved`.
         content: {application/json: {schema: {type: object}}}
@@ -741,6 +755,9 @@ paths:
       summary: The same as POST
       x-roles: [alerts, operator]
       security: [{token: []}, {basic: []}, {query: []}, {session: []}]
+      parameters:
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
       responses:
         '200':
           description: Whether it counted.
@@ -1764,6 +1781,7 @@ components:
       properties:
         heartbeat: {type: string}
         counted: {type: boolean}
+        wait: {type: object, description: Present if the request had `wait`.}
     OnCallWarnings:
       type: object
       required: [warnings]
@@ -1879,6 +1897,7 @@ components:
         action: {type: string}
         incident: {type: [string, 'null']}
         key: {type: string, description: The alert's key. Absent for Alertmanager and Grafana.}
+        wait: {type: object, description: Present if the request had `wait`.}
     AlertPlan:
       type: object
       required: [action, incident, alerts]
