@@ -4,6 +4,7 @@
 
 #include <map>
 
+#include "tests/cluster/persona/driver.h"
 #include "tests/upgrade/fixture.h"
 
 namespace tests {

@@ -1,6 +1,6 @@
-// Follows each route of an alert from its rule to a policy with people. slack/domain/oncall/review.h
-// goes on from there to their contacts. `muster apply`, `muster doctor`, the dry run and the
-// console all show these findings.
+// Follows each route of an alert from its rule to a policy with people.
+// slack/domain/oncall/review.h goes on from there to their contacts. `muster apply`, `muster
+// doctor`, the dry run and the console all show these findings.
 #pragma once
 
 #include <string>

@@ -329,7 +329,7 @@ std::string lead_of(const Intake& intake, const Rule& rule) {
   return known->second;
 }
 
-crdt::WallTime Intake::now() const {
+crdt::WallTime Intake::arrival() const {
   return std::chrono::floor<std::chrono::milliseconds>(recording.context.cluster_time());
 }
 

@@ -58,7 +58,7 @@ struct Intake {
   mutable std::map<std::string, std::string> on_call{};  // Caches lead_of(), by schedule.
 
   // The time of the delivery, in whole milliseconds.
-  [[nodiscard]] crdt::WallTime now() const;
+  [[nodiscard]] crdt::WallTime arrival() const;
   // Counts a report or a resolution that adds an alert. Returns false if it is beyond the limit.
   // What concerns a firing alert is always admitted.
   [[nodiscard]] bool admits(const AlertRecord& record, const Labels& labels,

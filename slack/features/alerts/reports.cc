@@ -45,7 +45,7 @@ bool store_resolution(const Intake& intake, const AlertRecord& record, const Ale
   if (record.firing())
     receipt = {IntakeAction::kUpdated, ChannelId::from_name(record.current().incident)};
   FeatureContext& context = intake.recording.context;
-  const Resolution end{std::max({intake.now(), record.reported() + kTick, record.end.at}),
+  const Resolution end{std::max({intake.arrival(), record.reported() + kTick, record.end.at}),
                        sent_end};
   return intake.recording.dry_run ||
          context.update(record.key, context.cluster_time(),
@@ -192,7 +192,7 @@ crdt::Result<Receipt> receive_group(const Intake& intake, Payload payload) {
   if (!placed) return placed.error();
   ReportWriter writer(intake, payload);
   for (const auto& [index, placement] : placed->placements) {
-    if (!writer.store(records[index], reported[index], placement, intake.now()))
+    if (!writer.store(records[index], reported[index], placement, intake.arrival()))
       return alerts_not_stored();
   }
   return ended.action > placed->receipt.action ? ended : placed->receipt;

@@ -101,7 +101,7 @@ crdt::Result<Receipt> receive_resolution(const Intake& intake, const AlertEvent&
   if (receipt && was_firing) receipt->action = IntakeAction::kUpdated;
   if (!receipt || intake.recording.dry_run) return receipt;
   const bool stored = intake.recording.context.update(
-      record.key, intake.now(), [&](crdt::Edit& edit) { write_resolution(edit, record.end); });
+      record.key, intake.arrival(), [&](crdt::Edit& edit) { write_resolution(edit, record.end); });
   return stored ? receipt : alerts_not_stored();
 }
 
@@ -117,7 +117,7 @@ crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& ow
   if (!record) return record.error();
   if (!record->firing()) return receipt;
   const SenderAnswer answer{version_of(*record, listing.severity), record->next_number(),
-                            intake.now(), actor};
+                            intake.arrival(), actor};
   const std::optional<SenderAnswer>& earlier = record->answer;
   if (earlier && earlier->number + 1 == answer.number &&
       covers(earlier->version, *record, listing.severity, settings)) {

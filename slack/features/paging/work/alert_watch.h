@@ -82,8 +82,8 @@ class AlertWatch {
   std::map<crdt::WallTime, crdt::WallTime> future_times_;
 };
 
-// Returns the text of a page about these of its `total` alerts, in markup. With `is_public`, it is for everyone
-// who can see the incident. REQUIRES at least one alert.
+// Returns the text of a page about these of its `total` alerts, in markup. With `is_public`, it is
+// for everyone who can see the incident. REQUIRES at least one alert.
 [[nodiscard]] std::string text_of_alerts(FeatureContext& context,
                                          const std::vector<WatchedAlert*>& alerts,
                                          std::size_t total, bool is_public);

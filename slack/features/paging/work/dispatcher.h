@@ -1,7 +1,7 @@
 // Turns the messages that pages owe into attempts, and records their outcomes.
 //
-// What a message says is decided when it is sent: nothing if the page has ended or no alert needs it,
-// and otherwise every page that owes the recipient a message.
+// What a message says is decided when it is sent: nothing if the page has ended or no alert needs
+// it, and otherwise every page that owes the recipient a message.
 #pragma once
 
 #include <map>

@@ -52,8 +52,8 @@ struct FoundPage {
   [[nodiscard]] bool waiting() const { return page && page->waiting(); }
 };
 
-// Returns those of the alerts that the page names whose records have not reached this peer. The page
-// must then go on.
+// Returns those of the alerts that the page names whose records have not reached this peer. The
+// page must then go on.
 [[nodiscard]] std::vector<PagedAlert> unknown_alerts(FeatureContext& context,
                                                      const ChannelId& incident, const Page& page);
 

@@ -121,7 +121,8 @@ TEST(AlertRecords, PrivateOnesAreNamedOnlyToThoseWhoMaySeeThem) {
       {"match": {"team": "security"}, "private": true, "lead": "U2", "page": "checkout"}]}})"));
   team.fire("own", 0, {{"team", "security"}, {"instance", "vault-1"}});
   team.wait(2s);
-  const std::string summary = team.fire("capped", 0, {{"team", "security"}, {"instance", "vault-2"}});
+  const std::string summary =
+      team.fire("capped", 0, {{"team", "security"}, {"instance", "vault-2"}});
   team.fire("public");
   team.wait(10s);
   EXPECT_THAT(team.last("ntfy").fields.value("message", ""), HasSubstr("vault-2"));
