@@ -28,6 +28,11 @@ struct PageRun {
 
 using PageRuns = std::vector<PageRun>;
 
+struct AlertAnswer {
+  Acknowledgement given;
+  const Page* page = nullptr;  // Null if it came from the sender.
+};
+
 // Two peers can start a page for the same need. All peers then choose the same one.
 const PageRun* latest_run(const PageRuns& runs, bool fallback) {
   const auto order = [](const PageRun& run) {
@@ -102,17 +107,17 @@ class Assessor {
     return runs;
   }
 
-  [[nodiscard]] std::optional<Acknowledgement> latest_answer(const PageRuns& runs) const {
+  [[nodiscard]] std::optional<AlertAnswer> latest_answer(const PageRuns& runs) const {
     std::uint32_t first = 0;
     for (const PageRun& run : runs) {
       if (run.entry->voids_answers) first = run.entry->number;
     }
-    std::optional<Acknowledgement> latest;
+    std::optional<AlertAnswer> latest;
     if (const auto& own = record_.answer; own && own->number >= first && is_current(own->version))
-      latest = {own->at, own->by};
+      latest = AlertAnswer{{own->at, own->by}};
     const auto add_answers = [&](const Page& page) {
       for (const Acknowledgement& one : page.acknowledgements) {
-        if (!one.is_indirect && latest < one) latest = one;
+        if (!one.is_indirect && (!latest || latest->given < one)) latest = {one, &page};
       }
     };
     for (const PageRun& run : runs) {
@@ -134,7 +139,7 @@ class Assessor {
                   .voids_answers = standing_.revived_after && runs.empty(),
                   .is_doubtful = awaits_incident_};
     if (const auto answer = latest_answer(runs)) {
-      if (is_acknowledged(*answer, policy, latest_run(runs, false))) return;
+      if (is_acknowledged(*answer, policy)) return;
       need.voids_answers = true;
       runs.clear();
     }
@@ -161,15 +166,23 @@ class Assessor {
     follow(is_this_round ? fallback : nullptr, need, !has_policy);
   }
 
-  bool is_acknowledged(const Acknowledgement& answer, const std::string& policy,
-                       const PageRun* last) {
-    std::optional<oncall::Policy> known = around_.reach(policy).policy;
-    if (!known && last != nullptr && last->page != nullptr) known = last->page->policy;
+  // The timeout is that of the policy that was answered, or else that of the alert's own.
+  bool is_acknowledged(const AlertAnswer& answer, const std::string& policy) {
+    const auto timeout_of = [](const std::optional<oncall::Policy>& known) {
+      return known ? known->ack_timeout : std::nullopt;
+    };
+    std::optional<std::chrono::seconds> timeout;
+    if (answer.page != nullptr) {
+      const std::optional<oncall::Policy>& present =
+          around_.reach(answer.page->start.target).policy;
+      timeout = timeout_of(present ? present : answer.page->policy);
+    }
+    if (!timeout) timeout = timeout_of(around_.reach(policy).policy);
     std::optional<crdt::WallTime> until;
-    if (known && known->ack_timeout) until = around_.past(answer.at) + *known->ack_timeout;
+    if (timeout) until = around_.past(answer.given.at) + *timeout;
     if (until && has_passed(*until)) return false;
-    result_.answer = answer;
-    raise(Attention::kAcknowledged, answer.by, until);
+    result_.answer = answer.given;
+    raise(Attention::kAcknowledged, answer.given.by, until);
     return true;
   }
 
@@ -325,11 +338,13 @@ std::string_view name_of(Attention attention) {
 
 bool Reach::has_anyone() const { return std::ranges::count(staffed, true) > 0; }
 
-Routing routing_of(const AlertRecord& record, const AlertConfig& config) {
-  const AlertDetails& details = record.details.value();
-  const std::vector<std::string>& inherited = details.inherited_policies;
-  if (inherited.empty()) return config.route(details.alert.labels);
-  return {details.severity, {inherited.begin(), inherited.end()}};
+Routing routing_of(const AlertDetails& details, const AlertConfig& config) {
+  const std::vector<std::string>& fixed = details.fixed_policies;
+  if (!fixed.empty()) return {details.severity, {fixed.begin(), fixed.end()}};
+  Routing routing = config.route(details.alert.labels);
+  for (const Labels& labels : details.other_labels)
+    routing.policies.merge(config.route(labels).policies);
+  return routing;
 }
 
 Assessment assess(const AlertRecord& record, const Routing& routing, const Surroundings& around) {

@@ -85,8 +85,8 @@ struct Assessment {
   std::optional<crdt::WallTime> changes_at{};  // The result is valid until then.
 };
 
-// REQUIRES details.
-[[nodiscard]] Routing routing_of(const AlertRecord& record, const AlertConfig& config);
+[[nodiscard]] Routing routing_of(const AlertDetails& details, const AlertConfig& config);
+// REQUIRES the record's details.
 [[nodiscard]] Assessment assess(const AlertRecord& record, const Routing& routing,
                                 const Surroundings& around);
 

@@ -14,8 +14,6 @@ namespace {
 constexpr std::size_t kListingsKept = 8;
 constexpr std::size_t kPageEntriesKept = 6;  // For each policy, with those of its fallback.
 constexpr std::size_t kRecordHashChars = 32;
-// About 1.5 MB, which is more than the largest event. What is beyond reads as empty.
-constexpr std::size_t kDetailPartsMax = 90;
 constexpr std::size_t kFirstDetailPart = 10;  // So that the paths sort by number.
 
 std::string listing_path(const Listing& listing) {
@@ -84,10 +82,11 @@ std::string inherited_record_key(const std::string& incident, const std::string&
 }
 
 const Listing& AlertRecord::current() const {
-  // A partition can leave a later report with a lower severity.
+  // A later report can have a lower severity, and be on a public incident while the alert is private.
   return *std::ranges::max_element(listings, {}, [&](const Listing& one) {
     const bool is_live = !has_ended(one);
     return std::tuple(is_live, is_live && details && one.severity == details->severity,
+                      is_live && details && one.is_private == details->is_private,
                       is_live ? one.start : crdt::WallTime(), one.triggered);
   });
 }
@@ -125,7 +124,7 @@ void write_details(crdt::Edit& edit, const AlertDetails& details) {
   const crdt::Bytes bytes = pack(details);
   const std::string hash = crdt::to_hex(crdt::big_endian(crdt::hash64(bytes)));
   remove_details_except(edit, hash);
-  for (std::size_t i = 0; i < kDetailPartsMax && i * crdt::kValueBytesMax < bytes.size(); ++i) {
+  for (std::size_t i = 0; i * crdt::kValueBytesMax < std::min(bytes.size(), kDetailBytesMax); ++i) {
     const std::string path = "d/" + hash + '/' + std::to_string(kFirstDetailPart + i);
     if (edit.document().at(path).empty())
       edit.write(path, bytes.substr(i * crdt::kValueBytesMax, crdt::kValueBytesMax));

@@ -41,6 +41,9 @@ inline constexpr std::chrono::milliseconds kTick{1};
 [[nodiscard]] std::string inherited_record_key(const std::string& incident,
                                                const std::string& firing);
 
+// The packed AlertDetails are cut at this size, which is more than the largest event.
+inline constexpr std::size_t kDetailBytesMax = 90 * crdt::kValueBytesMax;
+
 // The latest report with the firing's highest severity.
 struct AlertDetails {
   Alert alert{};
@@ -51,12 +54,15 @@ struct AlertDetails {
   std::string severity{};  // As the rules found it then, with its position among the severities.
   std::uint32_t rank = 0;
   Labels scope{};  // What the labels of the firing's reports have in common, if they differ.
-  // Set if the alert is known only from a page of release 0.3.0, and not by its labels.
-  std::vector<std::string> inherited_policies{};
+  // The labels of those of the firing's other reports that page another policy.
+  std::vector<Labels> other_labels{};
+  // Set if the labels do not tell them: the alert is inherited, or was too large to store whole.
+  std::vector<std::string> fixed_policies{};
 
   static auto fields(auto& self) {
     return std::tie(self.severity, self.rank, self.is_private, self.token, self.group_key,
-                    self.alert, self.group_labels, self.scope, self.inherited_policies);
+                    self.group_labels, self.scope, self.other_labels, self.fixed_policies,
+                    self.alert);
   }
 
   // Those that a maintenance window must match.
@@ -76,13 +82,13 @@ struct Listing {
   // These are set for an alert of a group: when its first report arrived, and the sender's start.
   crdt::WallTime began{};
   crdt::WallTime sent_start{};
-  std::string mark{};      // Stands for a seen flag, if the incident has none for the firing.
-  bool is_hidden = false;  // The alert is private, and the incident is not.
+  std::string mark{};       // Stands for a seen flag, if the incident has none for the firing.
+  bool is_private = false;  // The incident is.
 
   static auto fields(auto& self) {
     return std::tie(self.start, self.fingerprint, self.group, self.incident, self.actor,
                     self.triggered, self.severity, self.began, self.sent_start, self.mark,
-                    self.is_hidden);
+                    self.is_private);
   }
 
   [[nodiscard]] FiringId id() const { return {start, fingerprint}; }
@@ -167,6 +173,10 @@ struct AlertRecord {
   }
   // Returns the listing of the latest firing. REQUIRES a listing.
   [[nodiscard]] const Listing& current() const;
+  // Whether the alert is private, and its incident is not. REQUIRES a listing.
+  [[nodiscard]] bool is_hidden() const {
+    return details && details->is_private && !current().is_private;
+  }
   [[nodiscard]] std::uint32_t next_number() const;
 };
 

@@ -1,7 +1,9 @@
 #include "slack/domain/alert/safeguards.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/base/ids/person_id.h"
 #include "slack/base/text/ascii.h"
 #include "slack/domain/oncall/values.h"
 
@@ -15,13 +17,23 @@ bool is_never(const ValueReader& value) {
          equal_ignoring_case(trim(value.json().get_ref<const std::string&>()), "never");
 }
 
+// A name in capitals, such as WEB, is also a possible id, but Slack's ids have digits.
+bool is_person(const ValueReader& value) {
+  if (!value.json().is_string()) return false;
+  const auto& text = value.json().get_ref<const std::string&>();
+  return PersonId(text).is_person() && std::ranges::any_of(text, is_digit);
+}
+
 }  // namespace
 
 Safeguards read_safeguards(const ValueReader& root) {
   constexpr std::chrono::seconds kShortest{1};
   root.expect_keys({"alerts_per_hour", "fallback", "mute_after_resolve", "repeat_after"});
   Safeguards safeguards;
-  if (root["fallback"].present()) safeguards.fallback = oncall::read_name(root["fallback"]);
+  if (const ValueReader name = root["fallback"]; name.present()) {
+    safeguards.fallback = oncall::read_name(name);
+    if (is_person(name)) name.fail("expected a policy or a schedule; put the person into a policy");
+  }
   if (const ValueReader delay = root["repeat_after"]; is_never(delay)) {
     safeguards.repeat_after.reset();
   } else if (delay.present()) {

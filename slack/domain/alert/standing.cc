@@ -44,8 +44,9 @@ IncidentFacts read_incident_facts(FeatureContext& context, ChannelId id) {
 
 }  // namespace
 
-bool IncidentFacts::has_closed(const Listing& listing) const {
-  if (!closure) return false;
+bool IncidentFacts::has_closed(const AlertRecord& record) const {
+  if (!closure || record.is_hidden()) return false;
+  const Listing& listing = record.current();
   const auto flag = seen_flags.find(listing.id().text());
   return is_purged || (flag != seen_flags.end() && flag->second) ||
          is_mark_seen(seen_flags, listing.mark);
@@ -87,7 +88,7 @@ Standing standing_of(const AlertRecord& record, const IncidentLookup& incidents)
   if (record.has_ended(listing) && crdt::injected(crdt::Bug::kRepeatLostToResolution)) return {};
   const IncidentFacts& shown_in = incidents(listing.incident);
   Standing standing{AlertState::kFiring, record.has_ended(listing) || shown_in.closure};
-  bool is_closed = !record.has_ended(listing) && shown_in.has_closed(listing);
+  bool is_closed = !record.has_ended(listing) && shown_in.has_closed(record);
   if (record.revival && record.revival->version.reported > record.end.at) {
     const IncidentFacts& closed = incidents(record.revival->incident);
     if (closed.closure && closed.closure->at == record.revival->closed_at) {

@@ -30,8 +30,8 @@ struct IncidentFacts {
   SeenFlags seen_flags{};  // Read only if it is closed.
   std::vector<Page> pages{};
 
-  // Whether whoever closed the incident had the firing before them.
-  [[nodiscard]] bool has_closed(const Listing& listing) const;
+  // Whether whoever closed the incident had the alert's current firing before them.
+  [[nodiscard]] bool has_closed(const AlertRecord& record) const;
   [[nodiscard]] const Page* find_page(const std::string& page) const;
 };
 

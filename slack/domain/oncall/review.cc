@@ -254,7 +254,7 @@ void warn_unless_pageable(const ApplyPreview& preview, const std::string& path,
   if (target.empty()) return;
   if (preview.value(std::string(kPolicyKeys) + target) == "null" &&
       preview.value(std::string(kScheduleKeys) + target) == "null") {
-    warnings.push_back(path + ": there is no policy \"" + target + "\", so nobody would be paged");
+    warnings.push_back(path + ": there is no policy \"" + target + '"');
   }
   if (has_peer_without_paging(preview)) {
     warnings.push_back(path +

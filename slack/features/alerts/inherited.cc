@@ -26,7 +26,7 @@ void empty_record(FeatureContext& context, const std::string& key) {
 AlertDetails inherited_details(const Page& page, const Labels& labels, std::string severity) {
   AlertDetails details{.alert = {.id = {page.start.at}, .labels = labels},
                        .severity = std::move(severity),
-                       .inherited_policies = {page.start.target}};
+                       .fixed_policies = {page.start.target}};
   // The page's text is that of the alert that started it.
   const std::string text = plain_text(page.start.text);
   if (page.listed_alerts.size() == 1 || labels.empty())
@@ -47,8 +47,8 @@ void inherit_alert(FeatureContext& context, const Group& group, const Episode& e
       firing == episode.firings.end() ? Demand() : firing->second.demand.value_or(Demand());
   AlertDetails details = record->details.value_or(
       inherited_details(page, page.listed_alerts.at(name), demand.severity));
-  if (std::ranges::count(details.inherited_policies, page.start.target) == 0)
-    details.inherited_policies.push_back(page.start.target);
+  if (std::ranges::count(details.fixed_policies, page.start.target) == 0)
+    details.fixed_policies.push_back(page.start.target);
   Listing listing = is_new ? Listing{.start = id.start,
                                      .fingerprint = id.fingerprint,
                                      .group = group.key,

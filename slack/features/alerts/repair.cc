@@ -59,9 +59,9 @@ crdt::Result<std::optional<crdt::WallTime>> repair_alert(FeatureContext& context
   const Standing standing = standing_of(*record, incidents);
   if (shown_in.is_purged && standing.state != AlertState::kFiring)
     context.update(key, context.cluster_time(), remove_details);
-  if (!standing.is_unlisted || !record->details->inherited_policies.empty()) return done;
+  if (!standing.is_unlisted || !record->details->fixed_policies.empty()) return done;
   // What a person has closed gets another incident only when it pages.
-  const Routing routing = routing_of(*record, config);
+  const Routing routing = routing_of(*record->details, config);
   if (const auto until = muted_by_closure(*record, standing, routing.severity, config)) {
     if (!config.pages(routing) || *until == crdt::WallTime::max()) return done;
     if (*until > context.cluster_time()) return until;
@@ -77,7 +77,7 @@ void copy_noted_resolution(FeatureContext& context, const std::string& key) {
   const Listing& listing = record->current();
   const auto group = load_group(context, listing.group);
   if (!group || record->has_ended(listing) || !record->details ||
-      !record->details->inherited_policies.empty()) {
+      !record->details->fixed_policies.empty()) {
     return;
   }
   for (const Episode& episode : group->episodes) {

@@ -4,8 +4,10 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/attention.h"
 #include "slack/features/alerts/demands.h"
 #include "slack/features/alerts/inherited.h"
+#include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {
 namespace {
@@ -26,13 +28,37 @@ const Listing* repeated_listing(const AlertRecord& record, crdt::WallTime start)
   return found;
 }
 
-// A delivery can be repeated after the alert has fired again, with a new start or with its old one.
+// Whether a resolution is that of an earlier firing. One that repeats the latest is not: a lagging
+// replica of the sender reports the firing and its end once more.
 bool is_outdated(const Alert& resolved, const AlertRecord& record) {
   if (!record.firing()) return false;
   const crdt::WallTime end = resolved.end.value_or(resolved.id.start);
   const crdt::WallTime start = record.current().sent_start;
   if (start != resolved.id.start) return start >= end;
-  return end > start && end <= record.end.sent_end;
+  return end > start && end < record.end.sent_end;
+}
+
+// A report of a key can add a policy, but never takes one away.
+void keep_route(AlertDetails& details, const Labels& labels, const AlertConfig& config) {
+  const std::set<std::string> paged = routing_of(details, config).policies;
+  if (!std::ranges::includes(paged, config.route(labels).policies))
+    details.other_labels.push_back(labels);
+}
+
+// Only the texts at the end may be cut. If the labels do not fit either, their route is stored.
+AlertDetails within_limit(AlertDetails details, const AlertConfig& config) {
+  Labels annotations = std::exchange(details.alert.annotations, {});
+  if (pack(details).size() > kDetailBytesMax) {
+    const Routing routing = routing_of(details, config);
+    details.alert = {.id = details.alert.id,
+                     .labels = decode_labels(encode_labels(details.alert.labels))};
+    details.fixed_policies = {routing.policies.begin(), routing.policies.end()};
+    details.group_key = to_string(crdt::request_id_of({details.group_key}));
+    details.group_labels = details.scope = {};
+    details.other_labels.clear();
+  }
+  details.alert.annotations = std::move(annotations);
+  return details;
 }
 
 // A resolution that finds no firing is kept, because the firing may be with another peer.
@@ -72,14 +98,15 @@ Listing ReportWriter::listing_for(const AlertRecord& record, const Placement& pl
                   .actor = intake_.recording.actor,
                   .triggered = std::max({time, record.reported(), record.end.at + kTick}),
                   .severity = placement.severity,
-                  .is_hidden = placement.is_hidden};
+                  .is_private = placement.is_private && !placement.is_hidden};
   if (payload_.repeats) listing.began = listing.triggered;
   listing.triggered = std::max(listing.triggered, listing.first_report());
   for (const Listing& earlier : record.listings) {
     if (earlier.id() != id || record.has_ended(earlier)) continue;
     listing.began = earlier.began;
     if (earlier.incident == listing.incident) listing.mark = earlier.mark;
-    if (is_more_severe(intake_.recording.settings, earlier.severity, listing.severity))
+    if (earlier.group == listing.group &&
+        is_more_severe(intake_.recording.settings, earlier.severity, listing.severity))
       listing.severity = earlier.severity;
   }
   const bool has_flag = placement.has_flag && id == placement.shown_as;
@@ -93,23 +120,31 @@ Listing ReportWriter::listing_for(const AlertRecord& record, const Placement& pl
   return listing;
 }
 
-// Returns nothing if the stored ones are of a higher severity.
-std::optional<AlertDetails> ReportWriter::details_for(const AlertRecord& record, const Alert& alert,
-                                                      const Placement& placement) const {
-  const Settings& settings = intake_.recording.settings;
+AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& alert,
+                                       const Placement& placement) const {
+  const AlertConfig& config = intake_.config;
   AlertDetails details{alert,         payload_.group_key,   payload_.group_labels,
                        intake_.token, placement.is_private, placement.severity};
-  details.rank = static_cast<std::uint32_t>(settings.severity_position(details.severity));
-  if (payload_.repeats || !record.firing() || !record.details) return details;
+  details.rank = static_cast<std::uint32_t>(config.settings.severity_position(details.severity));
+  if (payload_.repeats || !record.firing() || !record.details)
+    return within_limit(std::move(details), config);
   const AlertDetails& stored = *record.details;
-  if (placement.id.start != record.current().start) return details;
-  if (is_more_severe(settings, stored.severity, details.severity)) return std::nullopt;
-  // A key can come to be about more, such as a second host. A window must then cover both.
-  details.alert.since = stored.alert.since;
-  details.is_private |= stored.is_private;
-  if (stored.window_labels() != alert.labels)
-    details.scope = common_labels(stored.window_labels(), alert.labels);
-  return details;
+  const bool is_new = placement.id.start != record.current().start;
+  if (is_new && !config.route(alert.labels).policies.empty()) return details;
+  if (!is_new && is_more_severe(config.settings, stored.severity, details.severity)) {
+    details = stored;
+  } else if (!is_new) {
+    // A key can come to be about more, such as a second host. A window must then cover both.
+    details.alert.since = stored.alert.since;
+    details.is_private |= stored.is_private;
+    if (stored.window_labels() != alert.labels)
+      details.scope = common_labels(stored.window_labels(), alert.labels);
+  }
+  details.other_labels.clear();
+  for (const Labels& labels : stored.other_labels) keep_route(details, labels, config);
+  keep_route(details, stored.alert.labels, config);
+  keep_route(details, alert.labels, config);
+  return within_limit(std::move(details), config);
 }
 
 std::optional<Revival> ReportWriter::revival_for(const AlertRecord& record, const Listing& listing,
@@ -121,7 +156,7 @@ std::optional<Revival> ReportWriter::revival_for(const AlertRecord& record, cons
         listing.sent_start <= earlier.sent_start + kStartsDifferMax &&
         !is_more_severe(intake_.recording.settings, listing.severity, earlier.severity);
     if (is_same && earlier.incident != listing.incident &&
-        incidents_(earlier.incident).has_closed(earlier)) {
+        incidents_(earlier.incident).has_closed(record)) {
       closed = &incidents_(earlier.incident);
     }
   }
@@ -142,7 +177,7 @@ bool ReportWriter::store(const AlertRecord& record, const Alert& alert, const Pl
   if (!placement.has_flag && crdt::injected(crdt::Bug::kStormDropsAlerts)) return true;
   Listing listing = listing_for(record, placement, time);
   if (payload_.repeats) listing.sent_start = alert.id.start;
-  const auto details = details_for(record, alert, placement);
+  const AlertDetails details = details_for(record, alert, placement);
   auto revival = revival_for(record, listing, placement);
   std::optional<std::vector<PageEntry>> inherited;
   if (!record.details) inherited = take_inherited_pages(context_, placement);
@@ -153,7 +188,7 @@ bool ReportWriter::store(const AlertRecord& record, const Alert& alert, const Pl
         std::max(listing.triggered, record.reported() + kTick);
   }
   return context_.update(record.key, context_.cluster_time(), [&](crdt::Edit& edit) {
-    if (details) write_details(edit, *details);
+    write_details(edit, details);
     write_listing(edit, record, listing);
     if (revival) return write_revival(edit, *revival);
     for (PageEntry& entry : inherited.value_or(std::vector<PageEntry>())) {

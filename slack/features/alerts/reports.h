@@ -23,9 +23,8 @@ class ReportWriter {
  private:
   [[nodiscard]] Listing listing_for(const AlertRecord& record, const Placement& placement,
                                     crdt::WallTime time);
-  [[nodiscard]] std::optional<AlertDetails> details_for(const AlertRecord& record,
-                                                        const Alert& alert,
-                                                        const Placement& placement) const;
+  [[nodiscard]] AlertDetails details_for(const AlertRecord& record, const Alert& alert,
+                                         const Placement& placement) const;
   [[nodiscard]] std::optional<Revival> revival_for(const AlertRecord& record,
                                                    const Listing& listing,
                                                    const Placement& placement) const;

@@ -38,7 +38,7 @@ TEST_F(AlertCommands, AGrantedSenderDeliversMegabytesAndDoctorNamesARefusal) {
     const auto answer =
         node::HttpClient("127.0.0.1", cluster.peers().admin_port(peer), tests::Cluster::kPatience)
             .call({"POST",
-                   "/api/v1/alerts/grafana",
+                   "/api/v1/alerts/grafana?wait=all&timeout=60s",
                    {{"Authorization", "Bearer " + token.substr(0, token.find('\n'))}},
                    body.dump()});
     return answer ? answer->status : 0;

@@ -28,8 +28,8 @@ bool has_started(const Draft& draft, const std::string& target) {
 
 bool is_open_in(const Draft& draft) { return draft.value({FieldKind::kPhase}) != kResolved; }
 
-// Someone who was paged answers for their own team. Nobody answers their own call for help, unless
-// it went to them too. A token answers everything.
+// Someone who was paged answers for their own team. Nobody answers their own call for help, or for an
+// alert that they cannot see, unless the page went to them too. A token answers everything.
 std::vector<const Page*> pages_for_actor(const std::vector<Page>& pages, const std::string& actor) {
   const auto names_actor = [&](const Page& page) {
     return std::ranges::count(page.people(), actor) > 0 || page.start.target == actor;
@@ -41,8 +41,9 @@ std::vector<const Page*> pages_for_actor(const std::vector<Page>& pages, const s
   std::vector<const Page*> chosen;
   for (const Page& page : pages) {
     const bool is_for_others = !own_targets.empty() && !own_targets.contains(page.start.target);
-    const bool is_own_call = page.start.by == actor && !names_actor(page);
-    if (!PersonId(actor).is_person() || !(is_for_others || is_own_call)) chosen.push_back(&page);
+    const bool needs_name = page.start.by == actor || page.alerts.has_hidden;
+    if (!PersonId(actor).is_person() || (!is_for_others && (!needs_name || names_actor(page))))
+      chosen.push_back(&page);
   }
   return chosen;
 }
@@ -137,19 +138,20 @@ void acknowledge_pages(Draft& draft) {
   const std::vector<Page> pages = read_pages(draft.document());
   if (pages.empty()) return draft.tell("Nobody has been paged for this incident.");
   const std::vector<const Page*> own = pages_for_actor(pages, draft.actor());
+  const bool answers_any = std::ranges::any_of(own, &Page::awaits_answer);
   std::set<std::string> others;
   for (const Page& page : pages) {
     if (!page.awaits_answer()) continue;
     if (std::ranges::count(own, &page) > 0) {
       acknowledge_page(draft, page);
-    } else if (page.escalating()) {
+    } else if (page.escalating() && !(page.alerts.is_fallback && answers_any)) {
       const std::string& target = page.start.target;
       others.insert(PersonId(target).is_person() ? "<@" + target + '>' : target);
     }
   }
   if (!others.empty()) {
     draft.tell("The page for " + comma_list(others) + " goes on until they answer it.");
-  } else if (!own.empty() && std::ranges::none_of(own, &Page::awaits_answer)) {
+  } else if (!own.empty() && !answers_any) {
     explain_nothing_to_answer(draft, own);
   }
   if (draft.changed() && draft.situation().partitioned) draft.tell(std::string(kPeerOutOfReach));

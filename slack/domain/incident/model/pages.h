@@ -99,12 +99,16 @@ struct PagedAlert {
   static auto fields(auto& self) { return std::tie(self.id, self.name); }
 };
 
-// For a peer that has the page before it has the alerts' records.
+// What is known of a page's alerts without their records.
 struct PageAlerts {
   std::uint32_t count = 0;
   std::vector<PagedAlert> first{};
+  bool has_hidden = false;  // One is private, and the incident is not.
+  bool is_fallback = false;
 
-  static auto fields(auto& self) { return std::tie(self.count, self.first); }
+  static auto fields(auto& self) {
+    return std::tie(self.count, self.first, self.has_hidden, self.is_fallback);
+  }
 };
 
 struct PageStop {

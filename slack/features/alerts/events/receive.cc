@@ -127,7 +127,7 @@ crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& ow
                                   [&](crdt::Edit& edit) { write_answer(edit, answer); })) {
     return alerts_not_stored();
   }
-  receipt.action = IntakeAction::kUpdated;
+  if (!record->pages.empty()) receipt.action = IntakeAction::kUpdated;
   return receipt;
 }
 

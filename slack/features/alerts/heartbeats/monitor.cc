@@ -4,9 +4,10 @@
 
 #include "crdt/base/duration.h"
 #include "crdt/base/injected_bugs.h"
-#include "slack/domain/alert/standing.h"
+#include "slack/domain/alert/attention.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/values.h"
+#include "slack/features/alerts/demands.h"
 #include "slack/features/alerts/events/receive.h"
 
 namespace slack::alerts {
@@ -51,18 +52,24 @@ bool HeartbeatMonitor::is_missing(const std::string& name, const HeartbeatState&
   return queue_.reached(name, std::max(due, settled));
 }
 
-// Muster is the sender here, so it reports again what a person has closed, when that would page.
-bool HeartbeatMonitor::is_due_again(const std::string& name, const AlertRecord& alert) {
-  const IncidentLookup incidents = incidents_of(context_);
-  if (!alert.details || standing_of(alert, incidents).state != AlertState::kClosed) return false;
+// Muster is the sender here. It reports the alert again if an edit has made it page someone else, and
+// when one that a person has closed would page.
+bool HeartbeatMonitor::is_due_again(const AlertEvent& event, const AlertRecord& alert) {
   const auto config = setup_.config();
+  if (!config || !alert.details) return false;
+  const Routing declared = config->route(alert_of(event, "heartbeat").labels);
+  const Routing stored = routing_of(*alert.details, *config);
+  if (!config->pages(declared)) return false;
+  const IncidentLookup incidents = incidents_of(context_);
   const auto& closure = incidents(alert.current().incident).closure;
-  if (!config || !closure || !config->pages(config->route(alert.details->alert.labels)))
-    return false;
+  if (!closure || standing_of(alert, incidents).state != AlertState::kClosed) {
+    return !std::ranges::includes(stored.policies, declared.policies) ||
+           is_more_severe(config->settings, declared.severity, alert.details->severity);
+  }
   const auto left = closure->at + config->safeguards.mute_after_resolve - context_.cluster_time();
   // A longer wait comes from a wrong clock. The alert is then muted from this report on.
   return left > config->safeguards.mute_after_resolve ||
-         queue_.reached(name, context_.now().steady + left);
+         queue_.reached(event.key, context_.now().steady + left);
 }
 
 AlertEvent HeartbeatMonitor::missing_event(const std::string& name,
@@ -102,7 +109,8 @@ void HeartbeatMonitor::examine(const std::string& name) {
   missing_.erase(name);
   if (missing || (reported && state->heartbeat)) missing_.insert(name);
   const bool raises =
-      missing && (!(reported && alert->firing()) || is_due_again(name, *alert)) &&
+      missing &&
+      (!(reported && alert->firing()) || is_due_again(missing_event(name, *state), *alert)) &&
       !(crdt::injected(crdt::Bug::kHeartbeatAlertsOnce) && !alert->listings.empty());
   const bool resolves = !missing && alert->firing() && !(reported && state->heartbeat);
   std::optional<crdt::Instant>& wrong_since = queue_.at(name).wrong_since;

@@ -138,7 +138,7 @@ class AlertLister {
     if (!record.details) return nlohmann::json();
     const alerts::Listing& listing = record.current();
     const ChannelId& incident = home_of(listing.incident);
-    if (caller_.role != Role::kOperator && (listing.is_hidden || !may_see(incident)))
+    if (caller_.role != Role::kOperator && (record.is_hidden() || !may_see(incident)))
       return nlohmann::json();
     const alerts::Assessment assessment = moment_.assess(alert);
     const alerts::Alert& sent = record.details->alert;

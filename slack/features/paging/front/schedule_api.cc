@@ -201,7 +201,8 @@ RouteResponse get_warnings(const OnCallRequest& call) {
     findings.push_back({"unattended-alerts",
                         count_of(count, "firing alert") + (count == 1 ? " is" : " are") +
                             " unattended: nobody has answered, or the policy reaches nobody",
-                        "Acknowledge the pages in their incidents. GET /api/v1/alerts lists them"});
+                        "GET /api/v1/alerts lists them. Acknowledge each in its incident, and "
+                        "reopen that first if it is resolved"});
   }
   if (const alerts::AlertConfig* config = call.watch.config())
     std::ranges::move(alerts::review_routes(*config, call.setup), std::back_inserter(findings));

@@ -221,7 +221,8 @@ void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const S
   }
   const PageRef ref{id, page_id(PageStore::request_of(id, cause), need.target)};
   const alerts::AlertRecord& first = batch.alerts.front()->record;
-  PageAlerts named{static_cast<std::uint32_t>(batch.alerts.size())};
+  PageAlerts named{.count = static_cast<std::uint32_t>(batch.alerts.size()),
+                   .is_fallback = need.is_fallback};
   Labels common = first.details.value().window_labels();
   for (WatchedAlert* alert : batch.alerts) {
     alerts::AlertRecord& record = alert->record;
@@ -237,6 +238,7 @@ void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const S
       return;
     }
     record.pages.push_back(entry);
+    named.has_hidden |= record.is_hidden();
     if (named.first.size() < kAlertsNamedInPage)
       named.first.push_back({alerts::alert_id(record.key), public_name_of(*alert)});
     common = common_labels(common, record.details.value().window_labels());

@@ -59,7 +59,8 @@ const alerts::Reach& AlertWatch::Moment::reach_of(const std::string& target) {
 }
 
 alerts::Assessment AlertWatch::Moment::assess(WatchedAlert& alert) const {
-  if (!alert.routing) alert.routing = alerts::routing_of(alert.record, around_.config);
+  if (!alert.routing)
+    alert.routing = alerts::routing_of(alert.record.details.value(), around_.config);
   return alerts::assess(alert.record, *alert.routing, around_);
 }
 
@@ -165,7 +166,7 @@ bool AlertWatch::describe(FoundPage& found) {
 }
 
 std::string public_name_of(const WatchedAlert& alert) {
-  return alert.record.current().is_hidden ? "A private alert" : alert.name;
+  return alert.record.is_hidden() ? "A private alert" : alert.name;
 }
 
 std::string text_of_alerts(FeatureContext& context, const std::vector<WatchedAlert*>& alerts,
@@ -177,7 +178,7 @@ std::string text_of_alerts(FeatureContext& context, const std::vector<WatchedAle
   }
   std::string text = names.front();
   const auto first = alerts::load_record(context, alerts.front()->record.key);
-  if (first && first->details && !(is_public && first->current().is_hidden))
+  if (first && first->details && !(is_public && first->is_hidden()))
     text = alerts::alert_text(first->details->alert, first->details->token);
   if (std::max(alerts.size(), total) == 1) return text;
   // The others have ended, unless this peer lacks them. An answer covers them, so they are counted.

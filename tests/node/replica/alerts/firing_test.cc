@@ -91,8 +91,8 @@ TEST(FiringAlert, ThatFiresAgainWithItsOldStartOpensAnIncident) {
   desk.command("resolve");
   EXPECT_EQ(desk.deliver({alert}), "opened");
   EXPECT_EQ(desk.deliver({alert}, 1), "repeated");
-  EXPECT_EQ(desk.deliver({expired}, 2), "repeated");
-  EXPECT_EQ(desk.deliver({desk.ended(alert)}), "updated");
+  EXPECT_EQ(desk.deliver({expired}, 2), "updated") << "from a replica that lags";
+  EXPECT_THAT(desk.attentions(), IsEmpty());
   EXPECT_EQ(desk.incidents().back().mentions("as resolved"), 1);
 }
 
@@ -105,8 +105,8 @@ TEST(FiringAlert, ThatIsPrivateIsNotClosedWithASummaryAndInvitesItsPeople) {
   const json secret = desk.alert("vault-1", {{"team", "sec"}, {"severity", "warning"}});
   EXPECT_EQ(desk.deliver({secret}, 0, "vault"), "capped");
   desk.command("resolve");
-  EXPECT_EQ(desk.deliver({secret}, 0, "vault"), "opened");
   desk.run(20s);
+  EXPECT_EQ(desk.incidents().back().mentions("on vault-1"), 1);
   desk.deliver({desk.alert("vault-2", {{"team", "sec"}, {"severity", "critical"}})}, 0, "vault");
   desk.run(20s);
   EXPECT_THAT(desk.slack.directory().at(desk.incidents().back().channel).members,

@@ -114,6 +114,49 @@ TEST(Answers, OfOneTeamLeaveThePageOfAnother) {
   EXPECT_THAT(team.attentions(), ElementsAre("acknowledged"));
 }
 
+TEST(Answers, DoNotCoverAnotherTeamThatALaterReportOfTheKeyNames) {
+  Pager team(json::parse(R"({"policies": {"db": {"steps": [{"notify": [{"person": "U2"}]}]}},
+      "alerts": {"rules": [{"match": {"team": "web"}, "page": "checkout"},
+                           {"match": {"team": "db"}, "page": "db"}]}})"));
+  trigger_key(team, "Down", 0, "warning", {{"team", "web"}});
+  trigger_key(team, "Down", 1, "warning");
+  team.wait(125s);
+  EXPECT_THAT(team.attentions(), ElementsAre("unattended"));
+  team.open("POST", team.last("ntfy").link());
+  team.requests.clear();
+  trigger_key(team, "Down", 2, "warning", {{"team", "db"}});
+  team.wait(2s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy bob"));
+  team.open("POST", team.last("ntfy").link());
+  trigger_key(team, "Down", 0, "error");
+  EXPECT_THAT(team.attentions(), ElementsAre("escalating"));
+}
+
+TEST(Answers, OfOutsidersLeaveAPrivateAlertInAPublicSummary) {
+  Pager team(json::parse(R"({"alerts": {"storm": {"max_incidents": 1}, "rules": [
+      {"match": {"team": "security"}, "private": true, "lead": "U1", "page": "checkout"}]}})"));
+  team.fire("first");
+  team.wait(2s);
+  team.fire("capped", 0, {{"team", "security"}});
+  team.wait(10s);
+  const std::string channel = team.incidents().back().channel;
+  EXPECT_THAT(team.ir("ack", "U3", 0, channel), HasSubstr("goes on"));
+  team.command("resolve");
+  team.wait(15s);
+  EXPECT_THAT(team.attentions(), UnorderedElementsAre("", "escalating"));
+  EXPECT_THAT(team.incidents(), SizeIs(3));
+}
+
+TEST(Answers, ToTheFallbackTimeOutByItsOwnPolicy) {
+  Pager team(json::parse(R"({"policies": {"checkout": {"ack_timeout": "30s"}},
+      "alerts": {"rules": []}, "safeguards": {"fallback": "checkout"}})"));
+  team.fire();
+  team.wait(2s);
+  team.open("POST", team.last("ntfy").link());
+  team.wait(33s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann"));
+}
+
 TEST(Answers, OfSomeoneWhoHasLeftAreRefused) {
   Pager team;
   team.fire();

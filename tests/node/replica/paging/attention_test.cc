@@ -87,6 +87,15 @@ TEST(Attention, AHeartbeatThatIsStillMissingPagesAgainAfterAResolution) {
   EXPECT_THAT(team.incidents(), SizeIs(2));
 }
 
+TEST(Attention, CorrectingTheSeverityOfAMissingHeartbeatPages) {
+  Pager team(json::parse(R"({"heartbeats": {"backup": {"every": "10s", "grace": "1s"}}})"));
+  team.wait(20s);
+  team.apply(json::parse(R"({"heartbeats":
+      {"backup": {"every": "10s", "grace": "1s", "severity": "critical"}}})"));
+  team.wait(15s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+}
+
 TEST(Attention, UndoingAResolutionContinuesTheEscalation) {
   for (const char* command : {"undo", "reopen"}) {
     SCOPED_TRACE(command);
@@ -346,6 +355,7 @@ TEST(Safeguards, MistakesAreRefusedWithTheirCause) {
       {R"({"repeat_after": "0s"})", "repeat_after"},
       {R"({"mute_after_resolve": "never"})", "mute_after_resolve"},
       {R"({"fallbak": "managers"})", "fallback"},
+      {R"({"fallback": "U012AB3CD"})", "put the person into a policy"},
       {R"({"fallback": ["a"]})", "fallback"}};
   for (const auto& [section, error] : cases) {
     const api::Answer answer = team.call("POST", "//apply", {{"safeguards", json::parse(section)}});

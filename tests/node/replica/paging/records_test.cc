@@ -134,6 +134,35 @@ TEST(AlertRecords, PrivateOnesAreNamedOnlyToThoseWhoMaySeeThem) {
   EXPECT_THAT(shown, AllOf(HasSubstr("A private alert"), Not(HasSubstr("vault"))));
 }
 
+TEST(AlertRecords, APublicReportOfAKeyRevealsNothingOfAPrivateOne) {
+  for (const char* severity : {"warning", "error", "critical"}) {
+    SCOPED_TRACE(severity);
+    Pager team(json::parse(R"({"alerts": {"rules": [
+        {"match": {"team": "security"}, "private": true, "lead": "U2", "page": "checkout"}]}})"));
+    team.write("POST", "/alerts/generic",
+               {{"key", "k"},
+                {"title", "Breach"},
+                {"severity", "error"},
+                {"labels", {{"team", "security"}}}});
+    team.wait(2s);
+    const json answer = team.write("POST", "/alerts/generic",
+                                   {{"key", "k"}, {"title", "Note"}, {"severity", severity}});
+    team.wait(10s);
+    const std::string timeline = "/incidents/" + answer.value("incident", "") + "/timeline";
+    EXPECT_THAT(team.read("/alerts", {kReader}).dump() + team.read(timeline, {kReader}).dump(),
+                Not(HasSubstr("Breach")));
+    EXPECT_THAT(team.attentions(), ElementsAre("escalating"));
+  }
+}
+
+TEST(AlertRecords, OneThatIsTooLargeToStoreWholeStillPages) {
+  Pager team;
+  team.fire("checkout", 0, {{"a", std::string(2 << 20, 'x')}});
+  team.wait(2s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+  EXPECT_EQ(team.read("/alerts")["alerts"].at(0)["title"], "HighErrorRate on web1");
+}
+
 TEST(AlertRecords, ATokenBeyondItsLimitCanStillRepeatAndResolve) {
   Pager team(json::parse(R"({"safeguards": {"alerts_per_hour": 60}})"));
   team.split_off(0);
