@@ -131,9 +131,12 @@ void Handoffs::announce_leavers(OnCallSetup& setup, const std::string& name,
     }
     const auto at = unpack<crdt::WallTime>(noticed->value);
     if (at + kLeaverNewsFor < now || !can_send(context_, provider)) continue;
+    // An outbox sends each id once, and a person can leave twice.
+    const std::string occasion = std::to_string(at.time_since_epoch().count());
     for (const std::string& other : people) {
       if (schedule.deactivated.contains(other) && schedule.deactivated.at(other) <= now) continue;
-      outboxes_.add(provider, other, at, crdt::request_id_of({"leaver", name, user, other}),
+      outboxes_.add(provider, other, at,
+                    crdt::request_id_of({"leaver", name, user, occasion, other}),
                     std::make_unique<HandoffMessage>(
                         context_, other, leaver_text(name, user, turns), at + kLeaverNewsFor));
     }
