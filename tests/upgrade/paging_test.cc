@@ -41,7 +41,8 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsSchedulesContactsAndPages) {
   EXPECT_EQ(get(1, "/schedules/primary/on-call")["person"], "UANN");
   EXPECT_THAT(get(1, "/people/UANN/contacts").dump(), testing::HasSubstr("ann@example.com"));
   EXPECT_EQ(page_on(1)["state"], "escalating");
-  ASSERT_THAT(cluster.reply(1, "C1", "ack"), testing::HasSubstr("cknowledged"));
+  ASSERT_TRUE(cluster.admin_client(1).ask("POST", "/api/v1/incidents/" + id + "/commands",
+                                          {{"text", "ack"}}));
   await_convergence(cluster, {1, 2});
 
   ASSERT_TRUE(cluster.stop(1));
@@ -116,7 +117,7 @@ TEST_F(UpgradePaging, SchedulesContactsARunningEscalationAndAPostmortemSurvive) 
   }
   ASSERT_TRUE(poll_until([&] { return pages_to("UBOB") > 0; })) << cluster.logs();
   EXPECT_EQ(pages_to("UANN"), 1U);
-  ASSERT_THAT(cluster.reply(2, "C1", "ack"), testing::HasSubstr("cknowledged"));
+  api(2, "POST", "/incidents/T1/C1/commands", {{"text", "ack"}});
   await_convergence(cluster);
   const nlohmann::json pages = api(0, "GET", "/incidents/T1/C1")["pages"];
   ASSERT_EQ(pages.size(), 1U);

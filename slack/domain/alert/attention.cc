@@ -255,6 +255,8 @@ class Assessor {
       keep(*last);
       return !page->people().empty() || reach.has_anyone();
     } else {
+      // The peer that has just stopped it may know of a resolution that is still on its way.
+      need.is_doubtful |= page->stopped_at && *page->stopped_at + kDoubtWait > around_.now;
       resume(page, reach, need);
     }
     result_.needs.push_back(std::move(need));

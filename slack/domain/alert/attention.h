@@ -51,6 +51,9 @@ struct Surroundings {
   std::function<crdt::WallTime(crdt::WallTime)> past;
 };
 
+// How long a doubtful PageNeed waits.
+inline constexpr std::chrono::seconds kDoubtWait{2};
+
 // A page to start. Alerts with equal needs share one.
 struct PageNeed {
   std::string target;

@@ -28,9 +28,9 @@ AlertDetails inherited_details(const Page& page, const Labels& labels, std::stri
                        .severity = std::move(severity),
                        .fixed_policies = {page.start.target}};
   // The page's text is that of the alert that started it.
-  const std::string text = plain_text(page.start.text);
+  const std::string& text = page.start.text;
   if (page.listed_alerts.size() == 1 || labels.empty())
-    details.alert.title = text.substr(0, text.find('\n'));
+    details.alert.title = plain_text(text.substr(0, text.find('\n')));
   return details;
 }
 

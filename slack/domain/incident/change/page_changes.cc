@@ -150,7 +150,8 @@ void acknowledge_pages(Draft& draft) {
     }
   }
   if (!others.empty()) {
-    draft.tell("The page for " + comma_list(others) + " goes on until they answer it.");
+    draft.tell("The page for " + comma_list(others) +
+               " goes on until they answer it, or the incident is resolved.");
   } else if (!own.empty() && !answers_any) {
     explain_nothing_to_answer(draft, own);
   }

@@ -94,9 +94,10 @@ struct PageHold {
 
 struct PagedAlert {
   std::string id;
-  std::string name;  // Markup.
+  std::string name;           // Markup.
+  crdt::WallTime reported{};  // Its latest report when the page began.
 
-  static auto fields(auto& self) { return std::tie(self.id, self.name); }
+  static auto fields(auto& self) { return std::tie(self.id, self.name, self.reported); }
 };
 
 // What is known of a page's alerts without their records.

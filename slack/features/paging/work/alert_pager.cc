@@ -19,8 +19,7 @@ constexpr std::size_t kPageAlertsMax = 1000;  // Starting a page writes to each 
 constexpr std::size_t kAlertsNamedInPage = 10;
 // Between two examinations of an incident, so that they take a small part of the peer's time.
 constexpr std::chrono::microseconds kRestPerAlert{50};
-constexpr std::chrono::seconds kDoubtWait{2};  // See PageNeed::is_doubtful.
-constexpr int kSummaryTurns = 20;              // It is not urgent, and a standby's view may lag.
+constexpr int kSummaryTurns = 20;  // It is not urgent, and a standby's view may lag.
 
 // Alerts whose needs have the same key can share a page.
 std::string batch_key(const alerts::PageNeed& need) {
@@ -202,7 +201,8 @@ void AlertPager::start_pages(const alerts::IncidentFacts& incident, const Survey
       memory.newest_page_seen_at + std::min(kPausePerPage * running, kPagePauseMax);
   const Turns::Wait turn = turns_.wait(2 * kRestPerAlert * survey.firing.count);
   for (const auto& [key, batch] : survey.batches) {
-    const crdt::Instant due = batch.since + (batch.need.is_doubtful ? kDoubtWait : Turns::Wait());
+    const crdt::Instant due =
+        batch.since + (batch.need.is_doubtful ? alerts::kDoubtWait : Turns::Wait());
     if (!queue_.reached(incident.id, std::max(due, paused_until) + turn)) continue;
     start_page_for(incident.id, batch, survey, setup);
     queue_.wait_until(incident.id, context_.now().steady + work::kPollEvery);
@@ -240,7 +240,8 @@ void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const S
     record.pages.push_back(entry);
     named.has_hidden |= record.is_hidden();
     if (named.first.size() < kAlertsNamedInPage)
-      named.first.push_back({alerts::alert_id(record.key), public_name_of(*alert)});
+      named.first.push_back(
+          {alerts::alert_id(record.key), public_name_of(*alert), record.reported()});
     common = common_labels(common, record.details.value().window_labels());
   }
   const PageStart start{.target = need.target,

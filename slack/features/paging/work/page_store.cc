@@ -48,7 +48,7 @@ std::vector<PagedAlert> unknown_alerts(FeatureContext& context, const ChannelId&
   std::vector<PagedAlert> unknown = page.alerts.first;
   std::erase_if(unknown, [&](const PagedAlert& alert) {
     const auto record = alerts::load_record(context, alerts::record_key(alert.id));
-    return record && (record->end.at >= page.start.at ||
+    return record && (record->end.at >= alert.reported ||
                       std::ranges::count(record->pages, page.id, &alerts::PageEntry::page) > 0);
   });
   for (const auto& [name, labels] : page.listed_alerts) {
