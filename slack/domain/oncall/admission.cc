@@ -1,6 +1,5 @@
 #include "slack/domain/oncall/admission.h"
 
-#include <tuple>
 
 #include "slack/base/text/form.h"
 #include "slack/domain/oncall/setup.h"
@@ -15,14 +14,7 @@ crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user
   const bool deactivated = setup.is_deactivated(user);
   if (!stored || setup.incomplete())
     return crdt::Error("this peer is repairing its data; try again");
-  users::Person best;
-  for (const auto& [path, entry] : users::read_person_entries(*stored)) {
-    const auto weight = [](const users::Person& one) {
-      return std::tuple(one.account_status != AccountStatus::kUnknown,
-                        one.is_at_home() && !one.installation.empty(), one.asked);
-    };
-    if (weight(entry) > weight(best)) best = entry;
-  }
+  const users::Person best = users::account_in(users::read_person_entries(*stored));
   if (deactivated || best.account_status == AccountStatus::kDeactivated)
     return crdt::Error("this account is deactivated");
   const bool member = best.account_status == AccountStatus::kUnknown

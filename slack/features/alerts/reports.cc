@@ -130,6 +130,7 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
     return within_limit(std::move(details), config);
   const AlertDetails& stored = *record.details;
   const bool is_new = placement.id.start != record.current().start;
+  // A new firing drops the earlier routes, unless it would then page nobody.
   if (is_new && !config.route(alert.labels).policies.empty()) return details;
   if (!is_new && is_more_severe(config.settings, stored.severity, details.severity)) {
     details = stored;
