@@ -1,6 +1,8 @@
-// Bodies and credentials of alert senders, and rules, mappings, heartbeats and windows.
+// Bodies and credentials of senders, and rules, safeguards, mappings, heartbeats and windows.
 #include "node/core/sender_token.h"
 #include "slack/domain/alert/rules.h"
+#include "slack/domain/alert/safeguards.h"
+#include "slack/runtime/feature/packed.h"
 #include "tests/fuzz/target.h"
 #include "tests/slack/features/alerts/event_laws.h"
 
@@ -14,6 +16,7 @@ void check_alert_group(crdt::BytesView bytes) {
   for (const Alert& alert : payload->alerts) {
     CHECK(FiringId::from_text(alert.id.text()) == alert.id);
     CHECK(tests::is_inert_markup(alert_text(alert)));
+    CHECK(alert_text(slack::unpack<Alert>(slack::pack(alert))) == alert_text(alert));
     all.push_back(&alert);
   }
   if (!all.empty()) CHECK(tests::is_inert_markup(group_title(payload->group_labels, all)));
@@ -21,6 +24,9 @@ void check_alert_group(crdt::BytesView bytes) {
 
 void check_alert_rules(crdt::BytesView bytes) {
   using namespace slack::alerts;
+  const auto safeguards = slack::parse_input(bytes, read_safeguards);
+  CHECK(safeguards ? safeguards->mute_after_resolve.count() > 0 && safeguards->alerts_per_hour > 0
+                   : safeguards.error().message.starts_with('$'));
   const auto rules = slack::parse_input(bytes, read_rules);
   CHECK(rules || rules.error().message.starts_with('$'));
   if (!rules) return;
