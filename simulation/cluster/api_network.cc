@@ -73,6 +73,7 @@ std::string ApiNetwork::rate_limit_scope(const node::ApiCall& call) {
 void ApiNetwork::call(NodeIndex from, std::uint64_t epoch, node::ApiCall call, OnAnswer deliver,
                       Duration commit_wait) {
   ++calls_;
+  if (call.method == "conversations.info") ++lookups_;
   const RateLimitKey key{from, epoch, rate_limit_scope(call)};
   const auto backoff = backoffs_.find(key);
   const Time now = scheduler_.now();

@@ -76,6 +76,8 @@ class ApiNetwork {
   void reset_conditions();
 
   [[nodiscard]] std::uint64_t calls() const { return calls_; }
+  // Those calls that look up a channel. Peers keep doing that for every incident.
+  [[nodiscard]] std::uint64_t lookups() const { return lookups_; }
   // Describes the first call that a node made before its Retry-After had passed, or returns "".
   [[nodiscard]] const std::string& early_call() const { return early_call_; }
   // Fails `verdict` after an early call, or if Slack rate-limited too many calls for a run of
@@ -110,6 +112,7 @@ class ApiNetwork {
   std::vector<std::function<void(const ExecutedCall&)>> observers_;
   OnSending on_sending_;
   std::uint64_t calls_ = 0;
+  std::uint64_t lookups_ = 0;
   // Calls that Slack refused because they came too often, by method.
   std::map<std::string, std::uint64_t> rate_limited_;
   struct Backoff {

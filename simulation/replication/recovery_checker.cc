@@ -18,7 +18,8 @@ constexpr std::size_t kLateWritesMax = 3;
 constexpr std::size_t kLateWritesAfterPurgeMax = kLateWritesMax + 2;
 
 std::uint64_t outgoing_requests(Cluster& cluster) {
-  return cluster.api().calls() + cluster.outbound().webhooks().requests().size();
+  return cluster.api().calls() - cluster.api().lookups() +
+         cluster.outbound().webhooks().requests().size();
 }
 
 }  // namespace
