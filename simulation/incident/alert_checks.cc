@@ -1,6 +1,7 @@
 #include "simulation/incident/alert_checks.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <stdexcept>
 
 #include "crdt/base/parse_integer.h"
@@ -58,9 +59,11 @@ void read_alert_history(const slack::incident::History& history,
         const std::string group = text_between(name, "(", ')');
         names[event.subject] = group.empty() ? firing_name_in(name) : group;
         if (group.empty() && is_resumed(event.subject, names[event.subject])) {
+          out.resumed.insert(names[event.subject]);
           names[event.subject] += '+' + event.subject;
-          out.resumed = names[event.subject];
         }
+        out.first_fired =
+            std::min<std::int64_t>(out.first_fired, (activity.time - kRunBegins) / 1s);
         out.fired.insert(names[event.subject]);
         const auto flag = flags.find(event.subject);
         if (flag == flags.end() || !flag->second) out.unseen.insert(names[event.subject]);
@@ -111,8 +114,12 @@ bool follows_resolution(const AlertIncident& later, const AlertIncident& earlier
          });
 }
 
-bool is_same_episode(const AlertIncident& a, const AlertIncident& b) {
+bool is_same_episode(const AlertIncident& a, const AlertIncident& b, bool clocks_jump) {
+  // A storm is over after the workload's limit of a minute. The rest allows for drifting clocks.
+  constexpr std::int64_t kStormSeconds = 50;
   if (a.group != b.group) return false;
+  if (a.group.empty() && (clocks_jump || std::abs(a.first_fired - b.first_fired) >= kStormSeconds))
+    return false;
   if (!a.resolved && !b.resolved) return true;
   const bool overlap =
       std::ranges::any_of(a.fired, [&](const std::string& one) { return b.fired.contains(one); });
@@ -252,13 +259,9 @@ std::optional<Failure> check_alert_incidents(const std::vector<AlertIncident>& i
   const std::size_t remembered = slack::alerts::kEpisodesKept - (clocks_jump ? 1 : 0);
   for (auto one = incidents.begin(); one != incidents.end(); ++one) {
     if (auto failure = check_alert_timeline(*one, coverage)) return failure;
-    // No repeat is five minutes late, so only a wrong clock can make it look like a new firing.
-    if (!one->resumed.empty() && coverage.runs_unless(clocks_jump, Check::kAlertTakesEffectOnce)) {
-      return Failure{Check::kAlertTakesEffectOnce, one->resumed};
-    }
     coverage.ran(Check::kEpisodeHasOneIncident);
     for (auto other = incidents.begin(); other != one; ++other) {
-      if (!is_same_episode(*one, *other)) continue;
+      if (!is_same_episode(*one, *other, clocks_jump)) continue;
       return Failure{Check::kEpisodeHasOneIncident,
                      *one->names.begin() + " and " + *other->names.begin() + " of " + one->group};
     }
@@ -266,6 +269,17 @@ std::optional<Failure> check_alert_incidents(const std::vector<AlertIncident>& i
   for (const AcknowledgedAlertStep& done : acknowledged) {
     if (auto failure = check_acknowledged_step(done, incidents, remembered, coverage))
       return failure;
+  }
+  return std::nullopt;
+}
+
+std::optional<Failure> check_resumed_alerts(const std::vector<AlertIncident>& incidents,
+                                            const std::set<std::string>& late, Coverage& coverage) {
+  for (const AlertIncident& incident : incidents) {
+    for (const std::string& name : incident.resumed) {
+      coverage.ran(Check::kAlertTakesEffectOnce);
+      if (!late.contains(name)) return Failure{Check::kAlertTakesEffectOnce, name + " fired again"};
+    }
   }
   return std::nullopt;
 }

@@ -1,10 +1,11 @@
 // Checks the incidents that alerts have opened against what the peers acknowledged.
 //
 // 1. A group has at most one open incident. Two incidents share an alert only if one has an alert
-//    that the other did not show when it was resolved.
+//    that the other did not show when it was resolved. A storm has one summary.
 // 2. An acknowledged alert is on a timeline, or its group is in a storm's summary. So is its
 //    resolution, unless the group has five newer incidents (four in a run with clock jumps).
-// 3. Nothing appears twice in an incident, and no alert undoes what people have set.
+// 3. Nothing appears twice in an incident, and no alert undoes what people have set. An alert fires
+//    again only if a peer may have got its report after its resolution.
 // 4. An alert that still fires is on an open incident of at least its severity, unless an incident
 //    showed it to the person who resolved it.
 #pragma once
@@ -36,7 +37,8 @@ struct AlertIncident {
   std::set<std::string> unseen{};  // Those of `fired` whose flag no resolution has set.
   std::size_t resolutions = 0;
   std::string severity{};
-  std::string resumed{};  // An ended firing that was reported again as a new one.
+  std::set<std::string> resumed{};       // Ended firings that were reported again as new ones.
+  std::int64_t first_fired = INT64_MAX;  // A second of the run.
 };
 
 // A request to resolve an incident, whether or not it took effect.
@@ -65,6 +67,12 @@ struct AcknowledgedAlertStep {
     const std::vector<AlertIncident>& incidents,
     const std::vector<AcknowledgedAlertStep>& acknowledged, Coverage& coverage,
     bool clocks_jump = false);
+
+// Checks the second part of rule 3. `late` has the firings that may have been reported after their
+// resolution.
+[[nodiscard]] std::optional<Failure> check_resumed_alerts(
+    const std::vector<AlertIncident>& incidents, const std::set<std::string>& late,
+    Coverage& coverage);
 
 // Checks rule 4.
 [[nodiscard]] std::optional<Failure> check_firing_alerts(

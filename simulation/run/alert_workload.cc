@@ -81,6 +81,7 @@ void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
   if (!delivers && incident.empty()) return;
   const NodeIndex peer = placement_.route(step.peers[attempt]);
   const auto on_answer = [this, &step, attempt, delivers, incident, peer](const auto& answer) {
+    if (delivers) note_delivery(step, answer.status);
     if (step.action == AlertAction::kResolve) note_resolution(incident, peer, answer.status);
     // A peer does not find an incident that has not reached it yet.
     if (answer.status == 0 || answer.status == 503 || (answer.status == 404 && !delivers)) {
@@ -98,7 +99,22 @@ void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
     const std::string named = slack::string_at(answer.body, "incident");
     if (delivers && !named.empty()) newest_[step.group] = named;
   };
+  if (delivers) note_delivery(step, std::nullopt);
   admin_.ask(peer, alert_question(step, incident), on_answer);
+}
+
+// `status` is absent when the request is sent. A paused peer may handle it long after a timeout.
+void AlertWorkload::note_delivery(const AlertStep& step, std::optional<int> status) {
+  for (const PlannedAlert& alert :
+       parse_planned_alerts(step.text).value_or(std::vector<PlannedAlert>())) {
+    const std::string name = firing_name(step.group, alert);
+    if (alert.end) {
+      ended_at_.try_emplace(name, scheduler_.now());
+    } else if (status) {
+      reported_until_[name] =
+          std::max(reported_until_[name], status == 0 ? Time::max() : scheduler_.now());
+    }
+  }
 }
 
 void AlertWorkload::note_resolution(const std::string& incident, NodeIndex peer, int status) {
@@ -123,6 +139,11 @@ void AlertWorkload::audit(const HealedCluster& healed) {
   });
   const auto incidents = read_alert_incidents(machines_[healed.peers.front()].store());
   auto failure = check_alert_incidents(incidents, acknowledged_, coverage_, clocks_jump);
+  std::set<std::string> late;
+  for (const auto& [name, ended] : ended_at_) {
+    if (reported_until_[name] >= ended) late.insert(name);
+  }
+  if (!failure) failure = check_resumed_alerts(incidents, late, coverage_);
   if (!failure)
     failure = check_firing_alerts(incidents, acknowledged_, resolutions_, coverage_, clocks_jump);
   if (!failure) return;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -32,6 +33,7 @@ class AlertWorkload final : public Workload {
  private:
   void configure(NodeIndex peer);
   void perform(const AlertStep& step, std::size_t attempt);
+  void note_delivery(const AlertStep& step, std::optional<int> status);
   void note_resolution(const std::string& incident, NodeIndex peer, int status);
 
   const Plan& plan_;
@@ -45,6 +47,9 @@ class AlertWorkload final : public Workload {
   std::map<std::string, std::string> targets_;  // By idempotency key: the incident.
   std::vector<AcknowledgedAlertStep> acknowledged_;
   std::vector<AlertResolution> resolutions_;
+  // By firing: when its resolution was first sent, and until when a peer may have got its report.
+  std::map<std::string, Time> ended_at_;
+  std::map<std::string, Time> reported_until_;
   SignInWorkload sign_ins_{plan_.options, scheduler_, coverage_, verdict_, admin_};
 };
 
