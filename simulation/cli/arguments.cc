@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "simulation/plan/injected_bugs.h"
+#include "simulation/plan/paging.h"
 
 namespace simulation {
 namespace {
@@ -143,6 +144,10 @@ crdt::Result<WorkerRequest> request_of(const Arguments& arguments) {
   options.models = arguments.models.value_or(0);
   options.alerts = arguments.alerts.value_or(0);
   options.pages = arguments.pages;
+  for (const FaultKind kind : options.faults) {
+    if (options.pages == 0 || !request.exactly || suits_paging(kind)) continue;
+    return crdt::Error("--pages cannot have the fault " + std::string(info_of(kind).name));
+  }
   // Runs skip these workloads if the injected bug needs none. The table selects them for each bug.
   const InjectedBug* bug = find_injected_bug(arguments.injected_bug);
   const bool wanted = !arguments.bug_table && (bug == nullptr || bug->scenario.has_workload());

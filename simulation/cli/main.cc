@@ -82,8 +82,8 @@ Workloads
   --incidents 3  Users run incidents in three channels. Each request goes to several peers.
   --models 3     Operators apply, delete, replay and query read models under three names.
   --alerts 3     Three groups of alerts fire and resolve. Deliveries repeat on several peers.
-  --pages 4      Four alerts a minute page two people, whose provider fails for some peers.
-                 Events with a key, heartbeats and maintenance windows come with them.
+  --pages 4      Four groups of alerts a minute page people, whose provider sometimes fails. Keys,
+                 heartbeats, storms, answers, windows and changes of settings come with them.
   With --all-features, any 12 consecutive seeds have all of these, webhooks and both stores. One
   seed in 12 has no faults.
 

@@ -135,6 +135,8 @@ enum class Check {
   // Paging
   kPagingRequestIsServed,
   kDuePageIsSent,
+  kUnansweredAlertPagesAgain,
+  kOnlyRightPersonIsPaged,
   kPageIsSentOnce,
   kNoPageAfterAcknowledgement,
   kNoPageDuringWindow,

@@ -142,12 +142,13 @@ enum class CoveragePoint {
   kResultKeptLostRecord,
   kSummaryOrphaned,
   // Only runs with --pages reach these.
-  kPageHeldAtOnce,
-  kPageHeldMidway,
-  kPageReleased,
-  kHeartbeatMissed,
-  kHeartbeatQuietChecked,
-  kResolvedKeyChecked,
+  kPageAnswered,
+  kPagedAfterAnswer,
+  kPagedAfterClosing,
+  kPagedAfterGap,
+  kPageBeyondTimeline,
+  kPageWasPaced,
+  kPageAfterPeerDied,
   kKeyUndecided,
 };
 

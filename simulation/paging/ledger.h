@@ -1,44 +1,113 @@
-// Records the requests of the paging workload, and says what the healed cluster must hold.
+// Everything that the checks of paging see: the requests of senders, people and operators with
+// their answers, the messages that the provider received, and the faults.
 //
-// 1. An accepted group has all of its alerts firing.
-// 2. A key fires if its last accepted event was a trigger, and not if it was a resolution. It is
-//    undecided if an opposite event was still under way, or if the peer had not seen that event and
-//    the clocks may have dated it later.
-// 3. An accepted window is stored. It has its full length unless someone asked to end it, and it
-//    ends no later than an accepted request to end it.
+// A request without an answer *may* have taken effect, anywhere, from the time that it was sent. An
+// accepted request has *surely* taken effect on the peers that have its changes. The checks demand
+// a message only for what is sure, and forbid one only for what is sure.
 #pragma once
 
 #include <cstddef>
 #include <map>
-#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
-#include "simulation/paging/clocks.h"
-#include "simulation/paging/view.h"
+#include "simulation/paging/arrivals.h"
+#include "simulation/plan/plan.h"
 
 namespace simulation {
 
-// One try of a step, at one peer.
-struct PagingAttempt {
-  PagingStep step;
-  Time sent{};
-  Time done{};  // It cannot take effect later.
-  bool accepted = false;
-  ClockRange clock{};    // The peer's clock, from `sent` to `done`.
-  std::string window{};  // Its id, if the step concerns one.
-  // The key's version vector on that peer, at `sent` and at `done`. Absent if the store was
-  // unreadable.
-  std::optional<crdt::VersionVector> before{};
-  std::optional<crdt::VersionVector> after{};
+inline constexpr Duration kMomentEvery = 250ms;
+
+// The lowest and the highest wall clock of all peers and of Slack.
+struct ClockRange {
+  crdt::WallTime low;
+  crdt::WallTime high;
 };
 
-// Returns how many alerts of each group and key must be firing: none, or at least that many.
-// Undecided keys have no value.
-[[nodiscard]] std::map<std::string, std::optional<std::size_t>> expected_firing(
-    const std::vector<PagingAttempt>& attempts);
+// One try of a step at one peer.
+struct PagingAttempt {
+  PagingStep step;
+  NodeIndex peer = 0;
+  Time sent{};              // Time::max() if the peer refused it, so that it had no effect.
+  Time done = Time::max();  // It cannot take effect later.
+  bool accepted = false;
+  ClockRange clock{};  // From `sent` to `done`.
+  Holdings before{};   // What the peer had at `sent`.
+  StoreMark after{};   // What the peer had at `done`.
+  // For kAnswer: the index of the message. For kClose: that of the attempt that named the incident.
+  std::size_t target = 0;
 
-[[nodiscard]] std::optional<Failure> check_windows(const std::vector<PagingAttempt>& attempts,
-                                                   const PagingView& view, Coverage& coverage);
+  // Whether the peer knew of `other` when it got this request.
+  [[nodiscard]] bool follows(const PagingAttempt& other) const {
+    return other.done <= sent && before.has(other.after);
+  }
+};
+
+// A request to the provider.
+struct PageMessage {
+  Time at{};
+  NodeIndex sender = 0;
+  bool delivered = false;
+  std::string id{};
+  std::string person{};
+  std::string label{};                          // Of the contact.
+  std::map<std::string, std::string> alerts{};  // Their ids, by title.
+  std::set<std::string> pages{};
+  std::string link{};
+};
+
+// What the provider does with the requests of a peer.
+enum class ProviderState { kWorks, kRefuses, kHangs, kLosesAnswers };
+
+struct PeerMoment {
+  bool running = false;
+  bool idle = false;  // All that it has decided so far has left it.
+  // Since then it has been a member that runs and can write. In the future if it is none.
+  Time works_since = Time::max();
+  ProviderState provider = ProviderState::kWorks;
+  Holdings holdings{};
+  bool misreads = false;  // Some reads of its store fail.
+
+  [[nodiscard]] bool works(Time now) const { return works_since <= now; }
+};
+
+// The cluster at one time.
+struct PagingMoment {
+  Time at{};
+  ClockRange clock{};
+  Duration drift{};     // By how much drift alone can make two peers disagree about a due time.
+  Time clock_set_at{};  // When a clock last jumped.
+  Time troubled_at{};   // When a peer, a link or the provider last had a fault.
+  bool has_dead_peer = false;  // A member has stopped for good.
+  std::vector<PeerMoment> peers{};
+
+  [[nodiscard]] bool has(NodeIndex peer, const PagingAttempt& attempt) const {
+    return attempt.done <= at && peers[peer].holdings.has(attempt.after);
+  }
+  [[nodiscard]] bool is_sure(NodeIndex peer, const PagingAttempt& attempt) const {
+    return attempt.accepted && has(peer, attempt);
+  }
+};
+
+using PagingAttempts = std::vector<const PagingAttempt*>;
+
+// All lists are in the order of time.
+struct PagingLedger {
+  std::vector<PagingAttempt> attempts;
+  std::vector<PageMessage> messages;
+  std::vector<PagingMoment> moments;  // One for each kMomentEvery, from time 0.
+
+  // Returns the index of the last moment up to `time`.
+  [[nodiscard]] std::size_t moment_index(Time time) const;
+  [[nodiscard]] const PagingMoment& moment_at(Time time) const {
+    return moments[moment_index(time)];
+  }
+  // An empty `name` selects all names.
+  [[nodiscard]] PagingAttempts attempts_of(PagingAction action, const std::string& name = {}) const;
+  // Returns the same story with one peer that has the right time, never fails, and has each
+  // accepted request at once.
+  [[nodiscard]] PagingLedger without_faults() const;
+};
 
 }  // namespace simulation

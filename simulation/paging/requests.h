@@ -1,25 +1,33 @@
-// The settings of the paging workload, and the request for each of its steps. The title of an
-// incident is the name of its group, key or heartbeat.
+// The alerts of a plan, and the request for each step of the paging workload.
 #pragma once
 
-#include <array>
+#include <map>
 #include <string>
-#include <utility>
+#include <vector>
 
 #include "simulation/operators/admin_client.h"
 
 namespace simulation {
 
-// The workload's policy notifies one person in each step, and each person has these contacts.
-inline constexpr Duration kPagingStepWait = 12s;
-inline constexpr std::array<const char*, 2> kPagedPeople{"U1", "U2"};
-inline constexpr std::array<std::pair<const char*, Duration>, 2> kPagedContacts{
-    {{"first", 0s}, {"later", 4s}}};
+// One alert as its sender sees it. The first step that reports it sets its labels.
+struct SentAlert {
+  PagingStep first;
+  std::string title;
+  std::string host;  // Empty unless it is in a group.
+  std::string zone;
+};
+using SentAlerts = std::map<std::string, SentAlert>;  // By title.
 
-[[nodiscard]] AdminClient::Question paging_settings_request(const Plan& plan);
+[[nodiscard]] SentAlerts sent_alerts_of(const Plan& plan);
+// Returns the titles of the alerts that a sender's step is about.
+[[nodiscard]] std::vector<std::string> titles_of(const PagingStep& step);
 
-// `window` is the id of the window that a kEnd step ends.
-[[nodiscard]] AdminClient::Question paging_request(const Plan& plan, const PagingStep& step,
-                                                   const std::string& window);
+// When a window or an override begins, if the request says so. It is a whole second.
+[[nodiscard]] crdt::WallTime planned_start(const PagingStep& step);
+
+// `target` is the id of the window or the incident that the step changes, or the link that it
+// presses.
+[[nodiscard]] AdminClient::Question paging_request(const SentAlerts& alerts, const PagingStep& step,
+                                                   const std::string& target);
 
 }  // namespace simulation

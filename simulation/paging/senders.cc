@@ -2,103 +2,162 @@
 
 #include <algorithm>
 
-#include "simulation/paging/requests.h"
 #include "simulation/plan/paging.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/calendar.h"
 
 namespace simulation {
 namespace {
 
 constexpr Duration kPagingRetryPause = 1s;
 
-// Whether the product may refuse the step with this status.
-bool is_valid_refusal(const PagingAttempt& attempt, int status) {
-  const PagingStep& step = attempt.step;
-  if (status == 404) return step.action == PagingAction::kEnd;  // The window is on its way.
-  if (status == 400) {  // The peer's clock is past the end of a window that was planned ahead.
-    return step.delay > 0us &&
-           attempt.clock.high + 2s >= kRunBegins + step.at + step.delay + step.lasts;
-  }
-  return status == 0 || status == 503;
-}
-
 }  // namespace
 
+ClockRange clock_range_of(Machines& machines, Time now) {
+  ClockRange range{kRunBegins + now, kRunBegins + now};
+  for (Machine& machine : machines) {
+    const crdt::WallTime wall = machine.clock().at(now).wall;
+    range = {std::min(range.low, wall), std::max(range.high, wall)};
+  }
+  return range;
+}
+
 void PagingSenders::schedule() {
-  for (NodeIndex peer = 0; peer < configured_.size(); ++peer) {
-    scheduler_.at(kPagingRetryPause, [this, peer] { configure(peer); });
+  for (NodeIndex peer = 0; peer < cluster_.size(); ++peer) {
+    scheduler_.at(peer == 0 ? 1s : 3s, [this, peer] { configure(peer); });
   }
   for (const PagingStep& step : plan_.paging) {
-    if (step.action == PagingAction::kFire && step.zones.empty()) pages_.always_due(step.name);
-    scheduler_.at(step.at, [this, &step] { perform(step); });
+    if (!is_provider_fault(step.action)) scheduler_.at(step.at, [this, &step] { perform(step); });
   }
 }
 
-// Each peer gets the settings from the operator, so that none takes an alert without them.
+// The operator applies the settings on each initial member that has not got them from another.
 void PagingSenders::configure(NodeIndex peer) {
-  admin_.ask(peer, paging_settings_request(plan_), [this, peer](const auto& answer) {
-    configured_[peer] = answer.status == 200;
-    if (!configured_[peer]) scheduler_.after(kPagingRetryPause, [this, peer] { configure(peer); });
-  });
-}
-
-void PagingSenders::retry(const PagingStep& step, std::size_t attempt) {
-  if (attempt + 1 == step.peers.size()) return;
-  scheduler_.after(kPagingRetryPause, [this, step, attempt] { perform(step, attempt + 1); });
-}
-
-void PagingSenders::perform(const PagingStep& step, std::size_t attempt) {
-  const NodeIndex peer = step.peers[attempt];
-  const Time now = scheduler_.now();
-  PagingAttempt sent{.step = step, .sent = now, .clock = clock_range_of(machines_, peer, now)};
-  if (step.action == PagingAction::kEnd) {
-    sent.window = window_ids_[step.name];
-    if (sent.window.empty()) return retry(step, attempt);
-    pages_.ended_early(sent.window);
+  if (!cluster_.placement().is_member(peer) || scheduler_.now() > plan_.options.length + 10s)
+    return;
+  for (const PagingAttempt* attempt : ledger_.attempts_of(PagingAction::kConfigure)) {
+    if (ledger_.moments.back().is_sure(peer, *attempt)) return;
   }
-  if (!configured_[peer] || !machines_[peer].running()) return retry(step, attempt);
-  sent.before = read_key_version(machines_[peer].store(), step.name);
-  admin_.ask(peer, paging_request(plan_, step, sent.window),
-             [this, sent, peer, attempt](const AdminClient::Answer& answer) {
-               answered(sent, peer, answer);
-               if (answer.status / 100 != 2) retry(sent.step, attempt);
+  perform({PagingAction::kConfigure, scheduler_.now(), "", {peer}});
+  scheduler_.after(2 * kPagingRetryPause, [this, peer] { configure(peer); });
+}
+
+std::optional<PagingSenders::Target> PagingSenders::target_of(const PagingStep& step) const {
+  const auto find_in = [&](const std::map<std::string, Target>& targets) {
+    const auto found = targets.find(step.name);
+    return found == targets.end() ? std::nullopt : std::optional(found->second);
+  };
+  if (step.action == PagingAction::kEnd) return find_in(windows_);
+  if (step.action == PagingAction::kClose) return find_in(incidents_);
+  if (step.action == PagingAction::kReopen) return find_in(closed_);
+  if (step.action == PagingAction::kClear && !alerts_.contains(titles_of(step).front()))
+    return std::nullopt;
+  if (step.action != PagingAction::kAnswer) return Target{};
+  for (std::size_t index = ledger_.messages.size(); index-- > 0;) {
+    const PageMessage& message = ledger_.messages[index];
+    if (!message.delivered || (!step.person.empty() && message.person != step.person)) continue;
+    for (const auto& [title, id] : message.alerts) {
+      if (title.substr(0, title.find(' ')) == step.name) return Target{message.link, index};
+    }
+  }
+  return std::nullopt;
+}
+
+void PagingSenders::perform(const PagingStep& step, std::size_t tried) {
+  const auto retry = [this, step, tried] {
+    if (tried + 1 == step.peers.size()) return;
+    scheduler_.after(kPagingRetryPause, [this, step, tried] { perform(step, tried + 1); });
+  };
+  const NodeIndex peer = cluster_.placement().route(step.peers[tried]);
+  const std::optional<Target> target = target_of(step);
+  if (!target || !cluster_.machine(peer).running()) return retry();
+  if (step.action == PagingAction::kClose) closed_[step.name] = *target;
+  const std::size_t index = ledger_.attempts.size();
+  ledger_.attempts.push_back({.step = step,
+                              .peer = peer,
+                              .sent = scheduler_.now(),
+                              .clock = clock_range_of(cluster_.machines(), scheduler_.now()),
+                              .before = arrivals_.holdings(peer),
+                              .target = target->index});
+  const std::uint64_t generation = cluster_.machine(peer).store_generation();
+  admin_.ask(peer, paging_request(alerts_, step, target->id),
+             [this, index, generation, retry](const AdminClient::Answer& answer) {
+               answered(index, generation, answer);
+               if (answer.status / 100 != 2) retry();
              });
 }
 
-void PagingSenders::answered(PagingAttempt attempt, NodeIndex peer,
+bool PagingSenders::is_valid_refusal(const PagingAttempt& attempt, int status) const {
+  const PagingStep& step = attempt.step;
+  if (status == 0 || status == 503) return true;
+  if (step.action == PagingAction::kAnswer) {
+    const std::string& person = ledger_.messages[attempt.target].person;
+    if (!ledger_.attempts_of(PagingAction::kLeave, person).empty()) return true;
+  }
+  // The peer may lack the heartbeat, the schedule, the window, the incident or the key of the link.
+  if (status == 404) return step.action >= PagingAction::kBeat && !plan_.faults.empty();
+  if (status == 409) return step.action == PagingAction::kReopen;  // Its group has a new incident.
+  // The peer's clock is past the planned end.
+  return (status == 400 || status == 422) && step.lasts > 0us &&
+         attempt.clock.high + 1s >= planned_start(step) + step.lasts;
+}
+
+void PagingSenders::answered(std::size_t index, std::uint64_t generation,
                              const AdminClient::Answer& answer) {
-  const PagingStep step = attempt.step;
-  const ClockRange clock = clock_range_of(machines_, peer, scheduler_.now());
-  attempt.clock = {std::min(attempt.clock.low, clock.low),
-                   std::max(attempt.clock.high, clock.high)};
+  finish(index, generation, answer.status != 0);
+  PagingAttempt& attempt = ledger_.attempts[index];
+  const PagingStep& step = attempt.step;
   attempt.accepted = answer.status / 100 == 2;
   const bool excused = !attempt.accepted && is_valid_refusal(attempt, answer.status);
   if (coverage_.runs_unless(excused, Check::kPagingRequestIsServed) && !attempt.accepted) {
-    return verdict_.fail({Check::kPagingRequestIsServed,
-                          description_of(step) + ": " + answer.error_text(), scheduler_.now()});
+    verdict_.fail(
+        {Check::kPagingRequestIsServed,
+         description_of(step) + ": " + std::to_string(answer.status) + ' ' + answer.error_text(),
+         scheduler_.now()});
   }
-  if (step.action == PagingAction::kBeat) {
-    if (attempt.accepted) heartbeats_.accepted(step.name, attempt.sent);
-    return;
+  if (answer.status / 100 == 4) attempt.sent = Time::max();
+  if (!attempt.accepted) return;
+  if (step.action == PagingAction::kAnswer) coverage_.reach(CoveragePoint::kPageAnswered);
+  if (step.action == PagingAction::kStart) {
+    windows_[step.name] = {slack::string_at(answer.body, "id")};
+    check_window(attempt, answer.body);
   }
-  if (attempt.accepted && step.action == PagingAction::kStart) {
-    attempt.window = window_ids_[step.name] = slack::string_at(answer.body, "id");
+  if (step.action != PagingAction::kFire && step.action != PagingAction::kTrigger) return;
+  // Nobody resolves a storm's summary, because it is not known which alerts that has.
+  const std::string incident = slack::string_at(answer.body, "incident");
+  const auto known = incidents_.find(step.name);
+  if (slack::string_at(answer.body, "action") == "opened" ||
+      (known != incidents_.end() && known->second.id == incident)) {
+    incidents_[step.name] = {incident, index};
   }
-  record(std::move(attempt), peer, answer.status != 0);
 }
 
 // A peer that is paused or waits for its disk handles a request after the sender has given up.
-void PagingSenders::record(PagingAttempt attempt, NodeIndex peer, bool answered) {
-  attempt.done = scheduler_.now();
-  const ClockRange clock = clock_range_of(machines_, peer, attempt.done);
+void PagingSenders::finish(std::size_t index, std::uint64_t generation, bool answered) {
+  PagingAttempt& attempt = ledger_.attempts[index];
+  Machine& machine = cluster_.machine(attempt.peer);
+  const ClockRange clock = clock_range_of(cluster_.machines(), scheduler_.now());
   attempt.clock = {std::min(attempt.clock.low, clock.low),
                    std::max(attempt.clock.high, clock.high)};
-  if (!answered && machines_[peer].running()) {
-    const bool idle = !machines_[peer].process().busy();
-    return scheduler_.after(100ms, [this, attempt, peer, idle] { record(attempt, peer, idle); });
+  if (!answered && machine.running()) {
+    const bool idle = !machine.process().busy();
+    return scheduler_.after(100ms,
+                            [this, index, generation, idle] { finish(index, generation, idle); });
   }
-  attempt.after = read_key_version(machines_[peer].store(), attempt.step.name);
-  attempts_.push_back(std::move(attempt));
+  attempt.done = scheduler_.now();
+  if (machine.store_generation() == generation) attempt.after = arrivals_.mark(attempt.peer);
+}
+
+// The checks of messages show that the window then lasts as long as the answer says.
+void PagingSenders::check_window(const PagingAttempt& attempt, const nlohmann::json& body) {
+  const PagingStep& step = attempt.step;
+  const auto start = slack::parse_rfc3339(slack::string_at(body, "start"));
+  const auto end = slack::parse_rfc3339(slack::string_at(body, "end"));
+  coverage_.ran(Check::kWindowHasItsLength);
+  const auto lasts = std::chrono::floor<std::chrono::seconds>(step.lasts);
+  if (start && end == (step.delay > 0us ? planned_start(step) : *start) + lasts) return;
+  verdict_.fail(
+      {Check::kWindowHasItsLength, description_of(step) + ": " + body.dump(), scheduler_.now()});
 }
 
 }  // namespace simulation

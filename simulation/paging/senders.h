@@ -1,56 +1,65 @@
-// Sends the settings and the steps of the paging workload, and records each attempt.
+// Performs the steps of senders, people and operators, and records each attempt in the ledger.
 #pragma once
 
-#include <functional>
 #include <map>
+#include <optional>
 #include <string>
-#include <vector>
 
-#include "simulation/cluster/machine.h"
-#include "simulation/operators/admin_client.h"
-#include "simulation/paging/heartbeat_checks.h"
+#include "simulation/core/failure.h"
 #include "simulation/paging/ledger.h"
+#include "simulation/paging/requests.h"
 
 namespace simulation {
 
+[[nodiscard]] ClockRange clock_range_of(Machines& machines, Time now);
+
 class PagingSenders {
  public:
-  PagingSenders(const Plan& plan, Machines& machines, Scheduler& scheduler, AdminClient& admin,
-                Coverage& coverage, Verdict& verdict, PagingChecks& pages,
-                HeartbeatChecks& heartbeats)
+  PagingSenders(const Plan& plan, Cluster& cluster, Scheduler& scheduler, AdminClient& admin,
+                Coverage& coverage, Verdict& verdict, Arrivals& arrivals, PagingLedger& ledger)
       : plan_(plan),
-        machines_(machines),
+        alerts_(sent_alerts_of(plan)),
+        cluster_(cluster),
         scheduler_(scheduler),
         admin_(admin),
         coverage_(coverage),
         verdict_(verdict),
-        pages_(pages),
-        heartbeats_(heartbeats),
-        configured_(machines.size()) {}
+        arrivals_(arrivals),
+        ledger_(ledger) {}
+
+  [[nodiscard]] const SentAlerts& alerts() const { return alerts_; }
 
   void schedule();
-  void perform(const PagingStep& step, std::size_t attempt = 0);
-
-  // The finished attempts, except for beats.
-  [[nodiscard]] const std::vector<PagingAttempt>& attempts() const { return attempts_; }
+  void perform(const PagingStep& step, std::size_t tried = 0);
 
  private:
+  // What a step refers to.
+  struct Target {
+    std::string id{};
+    std::size_t index = 0;  // See PagingAttempt::target.
+  };
+
   void configure(NodeIndex peer);
-  void retry(const PagingStep& step, std::size_t attempt);
-  void answered(PagingAttempt attempt, NodeIndex peer, const AdminClient::Answer& answer);
-  void record(PagingAttempt attempt, NodeIndex peer, bool answered);
+  // Returns nothing if the step has nothing to refer to.
+  [[nodiscard]] std::optional<Target> target_of(const PagingStep& step) const;
+  void answered(std::size_t index, std::uint64_t generation, const AdminClient::Answer& answer);
+  void finish(std::size_t index, std::uint64_t generation, bool answered);
+  void check_window(const PagingAttempt& attempt, const nlohmann::json& body);
+  [[nodiscard]] bool is_valid_refusal(const PagingAttempt& attempt, int status) const;
 
   const Plan& plan_;
-  Machines& machines_;
+  SentAlerts alerts_;
+  Cluster& cluster_;
   Scheduler& scheduler_;
   AdminClient& admin_;
   Coverage& coverage_;
   Verdict& verdict_;
-  PagingChecks& pages_;
-  HeartbeatChecks& heartbeats_;
-  std::vector<bool> configured_;
-  std::map<std::string, std::string> window_ids_;  // By the name in the plan.
-  std::vector<PagingAttempt> attempts_;
+  Arrivals& arrivals_;
+  PagingLedger& ledger_;
+  // By the name in the plan.
+  std::map<std::string, Target> windows_;
+  std::map<std::string, Target> incidents_;  // The latest that it has opened.
+  std::map<std::string, Target> closed_;
 };
 
 }  // namespace simulation

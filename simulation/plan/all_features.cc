@@ -7,6 +7,7 @@
 #include "simulation/plan/incidents.h"
 #include "simulation/plan/models.h"
 #include "simulation/plan/operator_steps.h"
+#include "simulation/plan/paging.h"
 #include "simulation/plan/personas.h"
 
 namespace simulation {
@@ -22,7 +23,7 @@ void select_workload(Options& options, std::uint64_t turn) {
   if (turn == 6 || turn == 7) options.incidents = 3;
   if (turn == 8) options.personas = 4;
   if (turn == 9) options.alerts = 3;
-  if (turn >= 10) options.pages = 4;
+  if (turn >= 10) options.pages = 3;
   if (options.members < kMembersMin) options.members = 0;
 }
 
@@ -57,7 +58,8 @@ void share_one_invitation(Plan& plan) {
 void focus_on_workloads(Options& options) {
   if (options.personas > 0) focus_on_personas(options);
   if (options.incidents > 0) focus_on_incidents(options);
-  if (options.alerts + options.pages > 0) focus_on_alerts(options);
+  if (options.alerts > 0) focus_on_alerts(options);
+  if (options.pages > 0) focus_on_paging(options);
 }
 
 Plan draw_all_features_plan(Options asked, bool exactly) {

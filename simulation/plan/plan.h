@@ -159,17 +159,45 @@ struct AlertStep {
   bool operator==(const AlertStep&) const = default;
 };
 
-enum class PagingAction { kFire, kTrigger, kResolve, kBeat, kStart, kEnd };
+enum class PagingAction {
+  // Senders. `name` is a group, a key or a heartbeat.
+  kFire,   // Alertmanager reports hosts of the group as firing.
+  kClear,  // Alertmanager reports them as resolved.
+  kTrigger,
+  kResolve,
+  kBeat,
+  // People. `name` is a group, a key or a heartbeat.
+  kAnswer,  // The recipient of the latest message about it presses the link.
+  kClose,   // Someone resolves its incident.
+  kReopen,
+  // Operators.
+  kStart,      // Adds the maintenance window `name`.
+  kEnd,        // Ends the maintenance window `name` early.
+  kOverride,   // Puts `person`, or nobody, on call in the schedule `name`.
+  kRoute,      // Makes the rule of the team "web" page the policy `name`.
+  kAssign,     // Makes the person `name` the second step of the policy "team".
+  kLeave,      // Deactivates the person `name`.
+  kConfigure,  // Applies the initial settings, which undoes the three actions above.
+  // Faults of the provider, for the requests of `peers`.
+  kRefuse,
+  kHang,
+  kLose,  // It delivers the message, and its answer is lost.
+};
 
-// A group of alerts, an event with a key, a heartbeat, or a request about a maintenance window.
+// See simulation/plan/paging.h.
 struct PagingStep {
   PagingAction action = PagingAction::kFire;
   Time at{};
-  std::string name{};                // The name of the group, the key, the heartbeat or the window.
+  std::string name{};
   std::vector<NodeIndex> peers{};    // Asked in turn, until one serves the request.
-  std::vector<std::string> zones{};  // The zones of the alerts, or those that the window covers.
-  Duration lasts{};                  // The length of a window. Fractions of a second are dropped.
-  Duration delay{};                  // Until a window begins.
+  std::vector<std::string> zones{};  // The hosts take these in turn. A window covers all of them.
+  Duration lasts{};                  // Of a window, an override or a fault.
+  Duration delay{};                  // Until a window or an override begins.
+  std::string team = "ops";          // The label by which a rule selects the policy.
+  bool critical = false;             // Otherwise the severity is "warning".
+  std::uint64_t first_host = 1;
+  std::uint64_t hosts = 1;  // How many alerts of the group the step reports.
+  std::string person{};     // If set for kAnswer, only a message to this person is answered.
 
   bool operator==(const PagingStep&) const = default;
 };

@@ -91,13 +91,9 @@ std::string line_of(const AlertStep& step) {
 }
 
 std::string line_of(const PagingStep& step) {
-  std::string text = to_text(step.at) + " paging " + std::string(name_of(step.action)) +
-                     " name=" + step.name + " to=" + list_of(step.peers);
-  for (const std::string& zone : step.zones) {
-    text.append(&zone == step.zones.data() ? " zones=" : ",").append(zone);
-  }
-  if (step.lasts > 0us) text += " for=" + to_text(step.lasts);
-  return step.delay > 0us ? text + " in=" + to_text(step.delay) : text;
+  return to_text(step.at) + " paging " + std::string(name_of(step.action)) +
+         (step.name.empty() ? "" : " name=" + step.name) + " to=" + list_of(step.peers) +
+         arguments_of(step);
 }
 
 std::string_view take(std::string_view& text, char until) {
@@ -374,14 +370,22 @@ crdt::Result<void> parse_paging_step(Time at, std::string_view line, Plan& plan)
     return crdt::Error("there is no paging step called \"" + std::string(name) + "\"");
   }
   Reader in(line, plan.options.nodes);
-  PagingStep step{static_cast<PagingAction>(action - kPagingActionNames.begin()), at,
-                  std::string(in.take("name")), in.nodes("to")};
+  PagingStep step{static_cast<PagingAction>(action - kPagingActionNames.begin()), at};
+  if (step.action < PagingAction::kConfigure) step.name = in.take("name");
+  step.peers = in.nodes("to");
   if (step.peers.empty()) in.fail("names no node", "to", "");
   const bool starts = step.action == PagingAction::kStart;
+  const bool planned = starts || step.action == PagingAction::kOverride;
   std::string_view zones = starts || in.has("zones") ? in.take("zones") : "";
   while (!zones.empty()) step.zones.emplace_back(take(zones, ','));
-  if (starts) step.lasts = in.time("for");
-  if (starts && in.has("in")) step.delay = in.time("in");
+  if (planned || is_provider_fault(step.action)) step.lasts = in.time("for");
+  if (planned && in.has("in")) step.delay = in.time("in");
+  if (in.has("team")) step.team = in.take("team");
+  if (in.has("person")) step.person = in.take("person");
+  step.critical = in.number("critical", 0) > 0;
+  step.first_host = in.number("first", 1);
+  step.hosts = in.number("hosts", 1);
+  if (const std::string error = error_in(step); !error.empty()) return crdt::Error(error);
   plan.paging.push_back(std::move(step));
   return in.end();
 }

@@ -6,7 +6,9 @@
 #include <string_view>
 
 #include "node/web/embedded.h"
+#include "simulation/plan/paging.h"
 #include "simulation/report/divergence.h"
+#include "simulation/report/report.h"
 #include "simulation/report/single_file.h"
 
 namespace node {
@@ -53,6 +55,10 @@ json faults_of(const Plan& plan) {
     rows.push_back({fault.at.count(), fault.lasts.count(), group_of(fault.kind), fault.nodes,
                     description_of(fault)});
   }
+  for (const PagingStep& step : plan.paging) {
+    if (!is_provider_fault(step.action)) continue;
+    rows.push_back({step.at.count(), step.lasts.count(), "link", step.peers, description_of(step)});
+  }
   return rows;
 }
 
@@ -60,6 +66,10 @@ json commands_of(const Plan& plan) {
   json rows = json::array();
   for (const Command& command : plan.commands) {
     rows.push_back({command.at.count(), command.attempts.front().node, description_of(command)});
+  }
+  for (const PagingStep& step : plan.paging) {
+    if (is_provider_fault(step.action)) continue;
+    rows.push_back({step.at.count(), step.peers.front(), description_of(step)});
   }
   return rows;
 }
@@ -137,6 +147,8 @@ json data_of(const Diagram& diagram, const Plan& plan, const Report& report) {
                        {"property", info_of(failure.check).property},
                        {"detail", failure.detail}};
   }
+  data["alerts"] = to_json(report.alerts);
+  data["alert_summary"] = summary_of(report.alerts);
   data["faults"] = faults_of(plan);
   data["commands"] = commands_of(plan);
   data["events"] = events_of(diagram, whats);

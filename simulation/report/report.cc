@@ -32,12 +32,53 @@ void for_each_count(Subject& report, Field field) {
   field("queue_max", report.queue_max);
 }
 
+json contacts_json(const std::vector<PagedAlert::Contact>& contacts) {
+  json rows = json::array();
+  for (const auto& [at, person] : contacts)
+    rows.push_back({{"at_us", at.count()}, {"person", person}});
+  return rows;
+}
+
+std::vector<PagedAlert::Contact> parse_contacts(const json& rows) {
+  std::vector<PagedAlert::Contact> contacts;
+  for (const json& row : rows) {
+    contacts.push_back({Time(row.at("at_us").get<std::int64_t>()), row.at("person")});
+  }
+  return contacts;
+}
+
+std::vector<PagedAlert> parse_paged_alerts(const json& rows) {
+  std::vector<PagedAlert> alerts;
+  for (const json& row : rows) {
+    alerts.push_back({row.at("title"), std::nullopt, parse_contacts(row.at("pages")),
+                      parse_contacts(row.at("answers"))});
+    const json& fired = row.at("fired_us");
+    if (!fired.is_null()) alerts.back().fired = Time(fired.get<std::int64_t>());
+  }
+  return alerts;
+}
+
 std::string count_column(const std::string& text) {
   constexpr std::size_t kColumns = 12;
   return std::string(kColumns - std::min(kColumns, text.size()), ' ') + text;
 }
 
 }  // namespace
+
+json to_json(const std::vector<PagedAlert>& alerts) {
+  const auto micros = [](std::optional<Duration> time) {
+    return time ? json(time->count()) : json();
+  };
+  json rows = json::array();
+  for (const PagedAlert& alert : alerts) {
+    rows.push_back({{"title", alert.title},
+                    {"fired_us", micros(alert.fired)},
+                    {"time_to_page_us", micros(alert.time_to_page())},
+                    {"pages", contacts_json(alert.pages)},
+                    {"answers", contacts_json(alert.answers)}});
+  }
+  return rows;
+}
 
 std::string to_json(const Report& report) {
   json out = json::object();
@@ -46,6 +87,7 @@ std::string to_json(const Report& report) {
   out["converged_after_us"] = report.converged_after.count();
   out["cpu_us"] = report.cpu.count();
   if (!report.description.empty()) out["description"] = report.description;
+  if (!report.alerts.empty()) out["alerts"] = to_json(report.alerts);
   for (std::size_t i = 0; i < kCoveragePoints; ++i) {
     out["marks"].push_back(report.coverage.count(static_cast<CoveragePoint>(i)));
   }
@@ -77,6 +119,7 @@ crdt::Result<Report> parse_report(std::string_view text) {
     report.converged_after = Duration(in.at("converged_after_us").get<std::int64_t>());
     report.cpu = Duration(in.at("cpu_us").get<std::int64_t>());
     report.description = in.value("description", "");
+    report.alerts = parse_paged_alerts(in.value("alerts", json::array()));
     for (std::size_t i = 0; i < kCoveragePoints; ++i) {
       report.coverage.add(static_cast<CoveragePoint>(i), in.at("marks").at(i).get<std::uint64_t>());
     }
@@ -105,13 +148,31 @@ std::string plural(std::uint64_t count, const std::string& noun) {
   return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
 }
 
+std::string summary_of(const std::vector<PagedAlert>& alerts) {
+  std::vector<Duration> times;
+  std::size_t paged = 0;
+  std::size_t answered = 0;
+  for (const PagedAlert& alert : alerts) {
+    if (const auto time = alert.time_to_page()) times.push_back(*time);
+    paged += alert.pages.empty() ? 0 : 1;
+    answered += alert.answers.empty() ? 0 : 1;
+  }
+  std::ranges::sort(times);
+  std::string text = plural(alerts.size(), "alert") + ", " + std::to_string(paged) + " paged, " +
+                     std::to_string(answered) + " answered";
+  if (times.empty()) return text;
+  return text + "; from alert to page " + to_text(times[times.size() / 2]) + " in the median, " +
+         to_text(times.back()) + " at most";
+}
+
 std::string summary_of(const Report& report) {
   return "seed " + std::to_string(report.seed) + ": " + plural(report.nodes, "node") + " for " +
          to_text(report.length) + ", " + plural(report.commands, "command") + ", " +
          plural(report.faults, "fault") + ", " + plural(report.acknowledged, "change") +
          " acknowledged; " +
          (report.failure ? "failed at " + to_text(report.failure->at)
-                         : "equal " + to_text(report.converged_after) + " after healing");
+                         : "equal " + to_text(report.converged_after) + " after healing") +
+         (report.alerts.empty() ? "" : '\n' + summary_of(report.alerts));
 }
 
 std::string headline_of(const Failure& failure) {

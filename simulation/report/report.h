@@ -2,8 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "crdt/base/result.h"
 #include "simulation/plan/plan.h"
@@ -14,11 +16,14 @@ namespace simulation {
 // Returns one line. Omits the digests of single steps.
 [[nodiscard]] std::string to_json(const Report& report);
 [[nodiscard]] crdt::Result<Report> parse_report(std::string_view json);
+[[nodiscard]] nlohmann::json to_json(const std::vector<PagedAlert>& alerts);
 
 // "1 seed", "2 seeds".
 [[nodiscard]] std::string plural(std::uint64_t count, const std::string& noun);
 
-// Returns a one-line summary: "seed 7: 5 nodes for 10:00.000000, ...".
+// Returns "3 alerts, 2 paged, 1 answered; from alert to page ...".
+[[nodiscard]] std::string summary_of(const std::vector<PagedAlert>& alerts);
+// Returns "seed 7: 5 nodes for 10:00.000000, ...", and a second line if the run has paged alerts.
 [[nodiscard]] std::string summary_of(const Report& report);
 
 // Returns "safety: <property> [<code>]".

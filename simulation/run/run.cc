@@ -371,10 +371,11 @@ class Runner {
   }
 
   void check_bytes(NodeIndex node) {
-    const auto beats = std::ranges::count(plan_.paging, PagingAction::kBeat, &PagingStep::action);
-    const auto changes = plan_.commands.size() + plan_.personas.size() + plan_.incidents.size() +
-                         plan_.alerts.size() + plan_.paging.size() -
-                         static_cast<std::size_t>(beats);
+    auto changes = plan_.commands.size() + plan_.personas.size() + plan_.incidents.size() +
+                   plan_.alerts.size();
+    for (const PagingStep& step : plan_.paging) {
+      if (step.action != PagingAction::kBeat) changes += step.hosts;
+    }
     coverage_.ran(Check::kStoreSizeIsBounded);
     if (cluster_.machine(node).disk().bytes() <= kBytesFixed + kBytesPerChange * changes) return;
     fail(Check::kStoreSizeIsBounded,
@@ -412,6 +413,7 @@ class Runner {
     report.queue_max = observed_.queue_max;
     report.converged_after = recovery_.longest_convergence();
     report.coverage = coverage_;
+    for (const auto& workload : workloads_) workload->report(report.alerts);
     if (report.failure) report.notices.assign(observed_.notices.begin(), observed_.notices.end());
     return report;
   }

@@ -14,6 +14,7 @@
 #include "simulation/cluster/cluster.h"
 #include "simulation/core/coverage.h"
 #include "simulation/core/failure.h"
+#include "simulation/paging/paged_alert.h"
 #include "simulation/plan/plan.h"
 
 namespace simulation {
@@ -49,6 +50,7 @@ struct Report {
   Duration converged_after{};  // The longest wait for convergence after healing.
   Duration cpu{};              // The CPU time of the run. Not part of the digest.
   Coverage coverage;
+  std::vector<PagedAlert> alerts;    // Of the paging workload, in the order in which they fired.
   std::vector<std::string> notices;  // The nodes' last log lines, if the run failed.
 };
 

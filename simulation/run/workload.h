@@ -12,6 +12,7 @@
 #include "simulation/cluster/store_view.h"
 #include "simulation/core/failure.h"
 #include "simulation/operators/admin_client.h"
+#include "simulation/paging/paged_alert.h"
 
 namespace simulation {
 
@@ -38,6 +39,8 @@ class Workload {
   virtual void audit(const HealedCluster& healed) = 0;
   // Checks it again at the end of the run, when more data has expired.
   virtual void audit_after_expiry(const HealedCluster& /*healed*/) {}
+  // Adds to the run's report.
+  virtual void report(std::vector<PagedAlert>& /*alerts*/) const {}
 };
 
 // The parts of a run that workloads use. All of them outlive the workloads.

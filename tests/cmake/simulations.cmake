@@ -31,14 +31,8 @@ if(MUSTER_PLANTED)
               COMMAND ${busy_launcher} $<TARGET_FILE:muster-sim>
                       --replay-bugs ${CMAKE_CURRENT_SOURCE_DIR}/simulation/injected)
 endif()
-# Released pages reach some peers long before the early end of their window does.
-muster_simulation(simulation.early_end_seed 1 1 --seed 46120002 --pages 4 --minutes 3 --faults=all)
-# A standby's clock is two seconds ahead of the owner's when a delayed message falls due.
-muster_simulation(simulation.fast_standby_seed 1 1 --seed 46130031 --pages 4 --minutes 3
-                  --faults=all)
-# A peer that has stepped aside hears late that the owner is sending.
-muster_simulation(simulation.stepped_aside_seed 1 1 --seed 46200004 --pages 4 --minutes 3
-                  --faults=all)
+# Paging under all faults. The quick suite has it in the entries above.
+muster_simulation(simulation.paging_seeds 1 100 --seed 101 --pages 4 --minutes 2 --faults=all)
 # An operator removes a peer that holds the only copy of a task, shortly after it has reconnected.
 muster_simulation(simulation.removal_seed 1 1 --seed 771000765 --webhooks 2 --minutes 5 --faults=all)
 # An operator keeps trying to remove a joining peer whose set reconciliation outlasts one attempt.

@@ -1,10 +1,11 @@
-// The report's page: the verdict, the timeline, the events and the run's options.
+// The report's page: the verdict, the timeline, the events, the alerts and the run's options.
 
 import { h, mount, redraw } from "../../../node/console/ui/dom.js";
 import { plural, titleOf } from "../../../node/console/ui/format.js";
 import { icon } from "../../../node/console/ui/icons.js";
 import { handleShortcut } from "../../../node/console/ui/shortcuts.js";
 import { badge, banner, button, card } from "../../../node/console/ui/widgets.js";
+import { alertsCard } from "./alerts.js";
 import { timeText } from "./describe.js";
 import { detailsCard, eventsCard } from "./events.js";
 import { divergence, failure, run } from "./run.js";
@@ -97,6 +98,7 @@ const page = () => [
   verdict(),
   timelineCard(),
   h("div.panels", eventsCard(), detailsCard()),
+  alertsCard(),
   card("Options", null, h("p.card-body.mono.prose", run.options)),
   shortcuts(),
 ];

@@ -14,6 +14,14 @@
  * @property {string} right
  * @property {string} right_value
  *
+ * @typedef {{at_us: number, person: string}} Contact
+ * @typedef {object} PagedAlert
+ * @property {string} title
+ * @property {number | null} fired_us A heartbeat has none.
+ * @property {number | null} time_to_page_us
+ * @property {Contact[]} pages
+ * @property {Contact[]} answers
+ *
  * @typedef {object} Encoded
  * @property {string} seed
  * @property {number} nodes
@@ -25,6 +33,8 @@
  * @property {[events: number, messages: number, changes: number]} left_out
  * @property {Failure | null} failure
  * @property {Divergence | null} divergence
+ * @property {PagedAlert[]} alerts
+ * @property {string} alert_summary
  * @property {string[]} whats The names of events.
  * @property {string[]} fields The names of stored values.
  * @property {[number, number, FaultGroup, number[], string][]} faults

@@ -32,7 +32,7 @@ const ARROWS = { delivered: "Message", slow: `Over ${SLOW_MS} ms`, lost: "Lost" 
 
 const BANDS = {
   cut: "Partition",
-  link: "Link or Slack fault",
+  link: "Link, Slack or provider fault",
   crash: "Node fault",
   down: "Down",
   pause: "Paused",

@@ -1,0 +1,283 @@
+#include "simulation/paging/alert_story.h"
+
+#include <algorithm>
+
+#include "simulation/plan/on_call.h"
+#include "simulation/plan/paging.h"
+
+namespace simulation {
+namespace {
+
+// The error of a peer's estimate of the majority's clock, and the rounding of times.
+constexpr Duration kEventClockError = 300ms;
+constexpr Duration kBeatArrivesWithin = 3s;  // Without faults.
+
+bool is_about(const PagingStep& step, const std::string& title) {
+  return std::ranges::count(titles_of(step), title) > 0;
+}
+
+bool any_sent_by(const PagingAttempts& attempts, Time time) {
+  return !attempts.empty() && attempts.front()->sent <= time;
+}
+
+// Returns the latest time that any clock shows until `until`.
+crdt::WallTime highest_clock(const PagingLedger& ledger, const PagingMoment& moment, Time until) {
+  return std::max<crdt::WallTime>(moment.clock.high + (until - moment.at),
+                                  ledger.moment_at(until + kMomentEvery).clock.high) +
+         kEventClockError;
+}
+
+// Only the policy "team" has an ack_timeout. An answer to the fallback takes that of the alert's.
+bool surely_expires(const PageMessage& answered, const SentAlert& alert) {
+  return role_of(answered.person) <= PagedRole::kSecond || alert.first.team == "ops";
+}
+
+}  // namespace
+
+AlertStory::AlertStory(const SentAlert& alert, const SentAlerts& all, const PagingLedger& ledger)
+    : alert_(alert), ledger_(ledger) {
+  const std::string& name = alert.first.name;
+  const bool group = alert.first.action == PagingAction::kFire;
+  const auto about_it = [&](PagingAction action) {
+    PagingAttempts found = ledger.attempts_of(action, name);
+    std::erase_if(found, [&](const auto* one) { return !is_about(one->step, alert.title); });
+    return found;
+  };
+  reports_ = about_it(group ? PagingAction::kFire : PagingAction::kTrigger);
+  ends_ = about_it(group ? PagingAction::kClear : PagingAction::kResolve);
+  beats_ = about_it(PagingAction::kBeat);
+  closes_ = ledger.attempts_of(PagingAction::kClose, name);
+  std::erase_if(closes_, [&](const auto* close) { return close->done < first_sent(); });
+  reopenings_ = ledger.attempts_of(PagingAction::kReopen, name);
+  for (const PagingAttempt* answer : ledger.attempts_of(PagingAction::kAnswer)) {
+    if (ledger.messages[answer->target].alerts.contains(alert.title)) answers_.push_back(answer);
+  }
+  for (const PagingAttempt* start : ledger.attempts_of(PagingAction::kStart)) {
+    if (std::ranges::count(start->step.zones, alert.zone) == 0) continue;
+    windows_.push_back({start, ledger.attempts_of(PagingAction::kEnd, start->step.name)});
+  }
+  for (const PageMessage& message : ledger.messages) {
+    if (message.delivered && message.alerts.contains(alert.title)) delivered_.push_back(&message);
+  }
+  if (alert.first.critical) raised_ = Time{};
+  for (const PagingAttempt* report : reports_) {
+    if (!group && report->step.critical) raised_ = std::min(raised_, report->sent);
+  }
+  for (const auto& [title, other] : all) {
+    shares_zone_ &= other.first.name != name || other.zone == alert.zone;
+  }
+}
+
+Time AlertStory::first_sent() const {
+  if (is_heartbeat()) return Time{};
+  return reports_.empty() ? Time::max() : reports_.front()->sent;
+}
+
+bool AlertStory::was_closed(Time now) const { return any_sent_by(closes_, now); }
+bool AlertStory::was_answered(Time now) const { return any_sent_by(answers_, now); }
+
+PagedAlert AlertStory::summary() const {
+  PagedAlert paged{alert_.title};
+  if (!reports_.empty()) paged.fired = first_sent();
+  for (const PageMessage* message : delivered_)
+    paged.pages.push_back({message->at, message->person});
+  for (const PagingAttempt* answer : answers_) {
+    if (!answer->accepted) continue;
+    paged.answers.push_back({answer->sent, ledger_.messages[answer->target].person});
+  }
+  return paged;
+}
+
+// The events of a key are ordered by the clocks if their peers did not know of each other. An event
+// is dated after those that its peer has seen, so one fast clock affects later events.
+bool AlertStory::is_later(const PagingAttempt& one, const PagingAttempt& other) const {
+  if (one.follows(other)) return true;
+  if (alert_.first.action == PagingAction::kFire || other.done >= one.sent) return false;
+  const auto may_be_later = [&](const PagingAttempt* earlier) {
+    return earlier->sent <= other.done && earlier->clock.high + kEventClockError >= one.clock.low;
+  };
+  return std::ranges::none_of(reports_, may_be_later) && std::ranges::none_of(ends_, may_be_later);
+}
+
+bool AlertStory::ends_all_before(const PagingAttempt& end) const {
+  return end.accepted && std::ranges::all_of(reports_, [&](const PagingAttempt* report) {
+           return end.follows(*report) || report->follows(end);
+         });
+}
+
+// After an earlier closing, the alert may be in another incident than the one that is closed.
+bool AlertStory::closes_it(const PagingAttempt& close) const {
+  return close.step.at ==
+             ledger_.attempts_of(PagingAction::kClose, close.step.name).front()->step.at &&
+         std::ranges::count(reports_, &ledger_.attempts[close.target]) > 0 &&
+         !any_sent_by(ends_, close.done) && ends_all_before(close);
+}
+
+std::optional<SureFiring> AlertStory::firing_of(const PagingAttempt& report,
+                                                const PagingMoment& moment, NodeIndex peer) const {
+  SureFiring firing{is_critical(moment.at) ? raised_ : Time{}};
+  for (const PagingAttempt* end : ends_) {
+    if (end->sent > moment.at) break;
+    if (!is_later(report, *end) || !moment.has(peer, *end)) return std::nullopt;
+    firing.continues = true;
+    if (report.follows(*end) && ends_all_before(*end))
+      firing.began = std::max(firing.began, end->sent);
+  }
+  for (const PagingAttempt* close : closes_) {
+    if (close->sent > moment.at) break;
+    const bool reopened = std::ranges::any_of(reopenings_, [&](const PagingAttempt* reopening) {
+      return reopening->follows(*close) && moment.is_sure(peer, *reopening);
+    });
+    if (!(reopened || report.follows(*close)) || !moment.has(peer, *close)) return std::nullopt;
+    firing.continues = true;
+    if (!any_sent_by(reopenings_, moment.at) && closes_it(*close) && close == closes_.front())
+      firing.renewed = close->sent;
+  }
+  return firing;
+}
+
+// A beat has surely ended the previous alert if the peer got it in time, and could act on it.
+std::optional<SureFiring> AlertStory::silence(const PagingMoment& moment, NodeIndex peer) const {
+  SureFiring firing{.continues = true};
+  for (const PagingAttempt* beat : beats_) {
+    if (beat->sent > moment.at) break;
+    if (beat->done > moment.at) return std::nullopt;
+    firing.beat = beat;
+  }
+  const PagingAttempt* beat = firing.beat;
+  if (beat == nullptr) return firing;
+  if (!moment.has(peer, *beat)) return std::nullopt;
+  if (moment.peers[peer].works(beat->sent) && moment.clock_set_at < beat->sent &&
+      beat->clock.high - beat->clock.low < kBeatSilenceMax / 2 &&
+      ledger_.moment_at(beat->done + kBeatArrivesWithin).is_sure(peer, *beat)) {
+    firing.began = beat->sent;
+  }
+  return firing;
+}
+
+std::optional<SureFiring> AlertStory::firing(const PagingMoment& moment, NodeIndex peer) const {
+  if (is_heartbeat()) return silence(moment, peer);
+  const bool is_key = alert_.first.action == PagingAction::kTrigger;
+  for (auto report = reports_.rbegin(); report != reports_.rend(); ++report) {
+    if (!moment.is_sure(peer, **report)) continue;
+    if (is_key && (*report)->step.critical != is_critical(moment.at)) continue;
+    if (const auto found = firing_of(**report, moment, peer)) return found;
+  }
+  return std::nullopt;
+}
+
+bool AlertStory::maybe_answered(const PagingMoment& moment, const SureFiring& firing) const {
+  return std::ranges::any_of(answers_, [&](const PagingAttempt* answer) {
+    const PageMessage& message = ledger_.messages[answer->target];
+    if (answer->sent > moment.at || message.at < firing.began) return false;
+    return !surely_expires(message, alert_) || answer->done > moment.at ||
+           moment.clock.low < answer->clock.high + kAckTimeout;
+  });
+}
+
+bool AlertStory::maybe_muted(const PagingMoment& moment) const {
+  return std::ranges::any_of(closes_, [&](const PagingAttempt* close) {
+    return close->sent <= moment.at && moment.clock.low < close->clock.high + kMuteAfterResolve;
+  });
+}
+
+bool AlertStory::maybe_in_window(const PagingMoment& moment, NodeIndex peer) const {
+  return std::ranges::any_of(windows_, [&](const Window& window) {
+    const PagingAttempt& start = *window.start;
+    const bool planned = start.step.delay > 0us;
+    if (start.sent > moment.at || (planned && moment.clock.high < planned_start(start.step)))
+      return false;
+    crdt::WallTime end =
+        (planned ? planned_start(start.step) : start.clock.high) + start.step.lasts;
+    for (const PagingAttempt* early : window.ends) {
+      if (moment.is_sure(peer, *early)) end = std::min(end, early->clock.high);
+    }
+    return moment.clock.low < end;
+  });
+}
+
+bool AlertStory::surely_ended(const PagingMoment& moment, NodeIndex peer, Time until) const {
+  return std::ranges::any_of(ends_, [&](const PagingAttempt* end) {
+    return moment.is_sure(peer, *end) && std::ranges::all_of(reports_, [&](const auto* report) {
+             return report->sent > until || end->follows(*report);
+           });
+  });
+}
+
+bool AlertStory::finally_ended(const PagingMoment& moment, NodeIndex peer) const {
+  return std::ranges::any_of(ends_, [&](const PagingAttempt* end) {
+    return moment.is_sure(peer, *end) && std::ranges::all_of(reports_, [&](const auto* report) {
+             return report->sent > moment.at || is_later(*end, *report);
+           });
+  });
+}
+
+// A higher severity is news to the person who closed it, and may page at once. A closing is dated
+// in whole seconds of Slack's time, which a peer knows only to a second.
+bool AlertStory::surely_closed(const PagingMoment& moment, NodeIndex peer, Time until) const {
+  if (closes_.empty() || any_sent_by(reopenings_, until)) return false;
+  const PagingAttempt& close = *closes_.front();
+  if (!moment.is_sure(peer, close) || !closes_it(close)) return false;
+  const bool repeated = std::ranges::any_of(reports_, [&](const PagingAttempt* report) {
+    return report->sent <= until && report->follows(close);
+  });
+  if (!repeated) return true;
+  return is_critical(until) == is_critical(close.sent) && !any_sent_by(ends_, until) &&
+         moment.clock_set_at < close.sent &&
+         highest_clock(ledger_, moment, until) < close.clock.low + kMuteAfterResolve - 2s;
+}
+
+bool AlertStory::surely_in_window(const PagingMoment& moment, NodeIndex peer, Time until) const {
+  return std::ranges::any_of(windows_, [&](const Window& window) {
+    const PagingAttempt& start = *window.start;
+    if (!moment.is_sure(peer, start) || any_sent_by(window.ends, until)) return false;
+    // Each try of the step may have begun it, at a whole second, and the earliest end counts.
+    crdt::WallTime earliest = planned_start(start.step);
+    crdt::WallTime latest = earliest;
+    for (const Window& other : windows_) {
+      if (other.start->step.name != start.step.name) continue;
+      if (start.step.delay == 0us) earliest = std::min(earliest, other.start->clock.low - 1s);
+      latest = std::max(latest, other.start->clock.high);
+    }
+    return moment.clock.low >= latest &&
+           highest_clock(ledger_, moment, until) < earliest + start.step.lasts;
+  });
+}
+
+// It covers one firing at one severity for one policy, so it is sure only while none has changed.
+const PagingAttempt* AlertStory::sure_answer(const PagingMoment& moment, NodeIndex peer, Time until,
+                                             const PageMessage* message) const {
+  const bool unchanged = !is_heartbeat() && alert_.first.team != "web" &&
+                         !any_sent_by(ends_, until) && !any_sent_by(closes_, until) &&
+                         is_critical(until) == is_critical(first_sent());
+  for (const PagingAttempt* answer : answers_) {
+    if (!moment.is_sure(peer, *answer)) continue;
+    const PageMessage& answered = ledger_.messages[answer->target];
+    const bool same_page = message != nullptr && !message->pages.empty() &&
+                           !any_sent_by(closes_, until) &&
+                           std::ranges::includes(answered.pages, message->pages);
+    const bool same_alert =
+        unchanged && (message == nullptr ||
+                      message->alerts.at(alert_.title) == answered.alerts.at(alert_.title));
+    const bool lasts =
+        !surely_expires(answered, alert_) &&
+        (alert_.first.team != "web" || role_of(answered.person) != PagedRole::kFallback);
+    // An answer does not extend the time of an earlier one.
+    const bool is_first = std::ranges::none_of(answers_, [&](const PagingAttempt* other) {
+      return other != answer && other->sent <= answer->done &&
+             other->sent + kAckTimeout + moment.drift > answered.at;
+    });
+    const bool current = is_first && moment.clock_set_at < answer->sent &&
+                         highest_clock(ledger_, moment, until) < answer->clock.low + kAckTimeout;
+    if ((same_page || same_alert) && (lasts || current)) return answer;
+  }
+  return nullptr;
+}
+
+AlertStories stories_of(const SentAlerts& alerts, const PagingLedger& ledger) {
+  AlertStories stories;
+  for (const auto& [title, alert] : alerts) stories.try_emplace(title, alert, alerts, ledger);
+  return stories;
+}
+
+}  // namespace simulation

@@ -1,0 +1,92 @@
+// What was done about one alert, and what follows from that for a peer at a moment.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "simulation/paging/ledger.h"
+#include "simulation/paging/paged_alert.h"
+#include "simulation/paging/requests.h"
+
+namespace simulation {
+
+struct SureFiring {
+  Time began{};    // Earlier messages, and the answers to them, were about another firing.
+  Time renewed{};  // A person closed it then. Earlier messages do not count.
+  // It may continue an earlier firing's escalation, and so need not begin with the first step.
+  bool continues = false;
+  const PagingAttempt* beat = nullptr;  // For a heartbeat: the last one. It fires some time later.
+
+  bool operator==(const SureFiring&) const = default;
+};
+
+class AlertStory {
+ public:
+  // All arguments must outlive this object.
+  AlertStory(const SentAlert& alert, const SentAlerts& all, const PagingLedger& ledger);
+
+  [[nodiscard]] const SentAlert& alert() const { return alert_; }
+  [[nodiscard]] bool is_heartbeat() const { return alert_.first.action == PagingAction::kBeat; }
+  // It cannot have fired earlier. Time::max() if it was never reported.
+  [[nodiscard]] Time first_sent() const;
+  [[nodiscard]] bool is_critical(Time now) const { return raised_ <= now; }
+  [[nodiscard]] const std::vector<const PageMessage*>& delivered() const { return delivered_; }
+  [[nodiscard]] const PagingAttempts& beats() const { return beats_; }
+  [[nodiscard]] std::size_t times_ended() const { return ends_.size() + closes_.size(); }
+  [[nodiscard]] bool was_closed(Time now) const;
+  [[nodiscard]] bool was_answered(Time now) const;
+  [[nodiscard]] PagedAlert summary() const;
+
+  // --- Whether it must page ---
+  [[nodiscard]] std::optional<SureFiring> firing(const PagingMoment& moment, NodeIndex peer) const;
+  [[nodiscard]] bool maybe_answered(const PagingMoment& moment, const SureFiring& firing) const;
+  [[nodiscard]] bool maybe_muted(const PagingMoment& moment) const;
+  [[nodiscard]] bool maybe_in_window(const PagingMoment& moment, NodeIndex peer) const;
+
+  // --- Whether it must not. Each holds from `moment` until `until`. ---
+  [[nodiscard]] bool surely_ended(const PagingMoment& moment, NodeIndex peer, Time until) const;
+  [[nodiscard]] bool surely_closed(const PagingMoment& moment, NodeIndex peer, Time until) const;
+  [[nodiscard]] bool surely_in_window(const PagingMoment& moment, NodeIndex peer, Time until) const;
+  // Returns the answer, or nullptr. If `message` is set, the answer must cover what that names.
+  [[nodiscard]] const PagingAttempt* sure_answer(const PagingMoment& moment, NodeIndex peer,
+                                                 Time until, const PageMessage* message) const;
+  // Whether the sender's last word is a resolution, once all peers have all requests.
+  [[nodiscard]] bool finally_ended(const PagingMoment& moment, NodeIndex peer) const;
+  // Whether a window that covers it also covers the rest of its group, and so holds their page.
+  [[nodiscard]] bool shares_zone_with_group() const { return shares_zone_; }
+
+ private:
+  struct Window {
+    const PagingAttempt* start;
+    PagingAttempts ends;
+  };
+
+  [[nodiscard]] bool is_later(const PagingAttempt& one, const PagingAttempt& other) const;
+  [[nodiscard]] bool ends_all_before(const PagingAttempt& end) const;
+  [[nodiscard]] bool closes_it(const PagingAttempt& close) const;
+  [[nodiscard]] std::optional<SureFiring> firing_of(const PagingAttempt& report,
+                                                    const PagingMoment& moment,
+                                                    NodeIndex peer) const;
+  [[nodiscard]] std::optional<SureFiring> silence(const PagingMoment& moment, NodeIndex peer) const;
+
+  const SentAlert& alert_;
+  const PagingLedger& ledger_;
+  PagingAttempts reports_;  // That it fires.
+  PagingAttempts ends_;     // By its sender.
+  PagingAttempts beats_;
+  PagingAttempts closes_;
+  PagingAttempts reopenings_;
+  PagingAttempts answers_;  // To messages that name it.
+  std::vector<Window> windows_;
+  std::vector<const PageMessage*> delivered_;
+  Time raised_ = Time::max();  // When it was first reported as critical.
+  bool shares_zone_ = true;
+};
+
+using AlertStories = std::map<std::string, AlertStory>;  // By title.
+
+[[nodiscard]] AlertStories stories_of(const SentAlerts& alerts, const PagingLedger& ledger);
+
+}  // namespace simulation

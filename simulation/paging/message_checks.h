@@ -1,0 +1,40 @@
+// Checks that no message is needless, or goes to the wrong person. These hold for each request to
+// the provider, whether or not it is delivered.
+//
+// 1. The recipient has had a turn in the policy of each alert since that fired, and is not known to
+//    have left. Without faults, the turn was recent, and the waits of the earlier steps are over.
+// 2. The message names no alert whose end its sender has, and no heartbeat that keeps arriving.
+// 3. It names an alert for which its sender has no answer, no closing and no window. A window does
+//    not count if a clock was set since the alert fired, because a page can be dated after its end.
+// 4. Without a fault in the preceding 15 s, it is not delivered twice. Nor does the end of a window
+//    then page a contact twice.
+// 5. A peer that knows that a person has left refuses their link.
+//
+// A peer that cannot read all of its store pages when in doubt, so 2 and 3 do not apply to it.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+
+#include "simulation/core/coverage.h"
+#include "simulation/core/failure.h"
+#include "simulation/paging/ledger.h"
+#include "simulation/paging/requests.h"
+
+namespace simulation {
+
+// Returns the earliest failure.
+[[nodiscard]] std::optional<Failure> check_page_messages(const SentAlerts& alerts,
+                                                         const PagingLedger& ledger,
+                                                         Coverage& coverage);
+
+// `listed` has the titles that `peer` lists as firing at the end of the ledger, after healing. An
+// alert is listed if its sender's last word is that it fires, and not if that is a resolution. It
+// is undecided if the order of the two is unknown, or if a lost disk may have had the only copy.
+[[nodiscard]] std::optional<Failure> check_listed_alerts(const SentAlerts& alerts,
+                                                         const PagingLedger& ledger, NodeIndex peer,
+                                                         const std::set<std::string>& listed,
+                                                         Coverage& coverage);
+
+}  // namespace simulation

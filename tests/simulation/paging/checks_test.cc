@@ -1,0 +1,114 @@
+// The checks of paging, on stories that no cluster has produced.
+#include <gtest/gtest.h>
+
+#include <utility>
+
+#include "simulation/paging/escalation_checks.h"
+#include "simulation/paging/message_checks.h"
+
+namespace simulation {
+namespace {
+
+// One peer that has each request at once. The key k1 of the team "ops" fires at 0:05.
+class PagingStory {
+ public:
+  explicit PagingStory(Time end) {
+    for (Time at{}; at <= end; at += kMomentEvery) {
+      ledger.moments.push_back({.at = at,
+                                .clock = {kRunBegins + at, kRunBegins + at},
+                                .peers = {{true, true, Time{}, ProviderState::kWorks, {{0}}}}});
+    }
+    step({PagingAction::kConfigure, 1s});
+    step({PagingAction::kTrigger, 5s, "k1"});
+  }
+
+  PagingAttempt& step(const PagingStep& step) {
+    plan_.paging.push_back(step);
+    const ClockRange clock{kRunBegins + step.at, kRunBegins + step.at};
+    return ledger.attempts.emplace_back(
+        PagingAttempt{step, 0, step.at, step.at + 1ms, true, clock, {{0}}, {0, 0}});
+  }
+
+  PagingStory& page(Time at, const std::string& person) {
+    ledger.messages.push_back({at, 0, true, to_text(at), person, "first", {{"k1", "id"}}});
+    return *this;
+  }
+
+  std::optional<Check> missing() {
+    return check_of(check_escalations(sent_alerts_of(plan_), ledger, coverage));
+  }
+  std::optional<Check> needless() {
+    return check_of(check_page_messages(sent_alerts_of(plan_), ledger, coverage));
+  }
+  std::optional<Check> listed(const std::set<std::string>& titles) {
+    return check_of(check_listed_alerts(sent_alerts_of(plan_), ledger, 0, titles, coverage));
+  }
+
+  PagingLedger ledger;
+  Coverage coverage;
+
+ private:
+  Plan plan_;
+};
+
+TEST(PagingChecks, DemandEachStepTheFallbackAndTheNextRoundWithinTheBound) {
+  EXPECT_EQ(PagingStory(12s).page(9s, "U1").missing(), std::nullopt);
+  EXPECT_EQ(PagingStory(12s).page(10s, "U1").missing(), Check::kDuePageIsSent);
+  PagingStory story(57s);
+  EXPECT_EQ(story.page(5s, "U1").missing(), Check::kDuePageIsSent);
+  EXPECT_EQ(story.page(15s, "U4").missing(), Check::kUnansweredAlertPagesAgain);
+  EXPECT_EQ(story.page(25s, "U9").missing(), Check::kUnansweredAlertPagesAgain);
+  EXPECT_EQ(story.page(51s, "U2").missing(), std::nullopt);
+  EXPECT_EQ(story.needless(), std::nullopt);
+}
+
+TEST(PagingChecks, CountAnOutageAsAnExcuseOnlyWhileItLasts) {
+  for (const auto& [at, check] : {std::pair(13s, std::optional<Check>()),
+                                  std::pair(17s, std::optional(Check::kDuePageIsSent))}) {
+    PagingStory story(18s);
+    for (PagingMoment& moment : story.ledger.moments) {
+      if (moment.at < 12s) moment.peers[0].provider = ProviderState::kRefuses;
+    }
+    EXPECT_EQ(story.page(at, "U1").missing(), check);
+    EXPECT_GT(story.coverage.count(Check::kDuePageIsSent).excused, 0U);
+  }
+}
+
+TEST(PagingChecks, RefuseTheWrongPersonAndTheWrongTime) {
+  for (const char* person : {"U2", "U4", "U6", "U9"}) {
+    EXPECT_EQ(PagingStory(9s).page(6s, person).needless(), Check::kOnlyRightPersonIsPaged);
+  }
+  PagingStory story(9s);
+  story.step({PagingAction::kLeave, 5s, "U1"});
+  EXPECT_EQ(story.page(6s, "U1").needless(), Check::kOnlyRightPersonIsPaged);
+}
+
+TEST(PagingChecks, LetAnAnswerCoverOneSeverityUntilItsTimeout) {
+  const auto answered = [](Time end) {
+    PagingStory story(end);
+    story.page(5s, "U1").step({PagingAction::kAnswer, 7s, "k1"});
+    return story;
+  };
+  EXPECT_EQ(answered(30s).missing(), std::nullopt);
+  EXPECT_EQ(answered(33s).missing(), Check::kDuePageIsSent);
+  EXPECT_EQ(answered(30s).page(15s, "U4").needless(), Check::kNoPageAfterAcknowledgement);
+  PagingStory raised = answered(15s);
+  raised.step({.action = PagingAction::kTrigger, .at = 9s, .name = "k1", .critical = true});
+  EXPECT_EQ(raised.missing(), Check::kDuePageIsSent);
+}
+
+TEST(PagingChecks, FollowTheLastEventOfAKeyUnlessItsOrderIsUnknown) {
+  PagingStory story(20s);
+  EXPECT_EQ(story.listed({}), Check::kAlertFiresUntilResolved);
+  story.step({PagingAction::kResolve, 7s, "k1"});
+  EXPECT_EQ(story.listed({"k1"}), Check::kResolvedKeyDoesNotFire);
+  EXPECT_EQ(story.page(9s, "U1").needless(), Check::kPageStopsWithItsAlerts);
+  story.step({PagingAction::kTrigger, 12s, "k1"}).before = {};  // Its peer lacks the resolution.
+  EXPECT_EQ(story.listed({}), Check::kAlertFiresUntilResolved);
+  story.ledger.attempts[2].clock.high += 1min;
+  EXPECT_EQ(story.listed({}), std::nullopt);
+  EXPECT_EQ(story.coverage.count(Check::kAlertFiresUntilResolved).excused, 1U);
+}
+
+}  // namespace
+}  // namespace simulation
