@@ -79,7 +79,7 @@ struct Listing {
   std::string actor;
   crdt::WallTime triggered;  // By the latest report.
   std::string severity;      // The highest that a report demanded.
-  // These are set for an alert of a group: when its first report arrived, and the sender's start.
+  // When its first report arrived, if that is not `start`, and the start that a group's sender gave.
   crdt::WallTime began{};
   crdt::WallTime sent_start{};
   std::string mark{};       // Stands for a seen flag, if the incident has none for the firing.

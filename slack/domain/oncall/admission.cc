@@ -1,6 +1,5 @@
 #include "slack/domain/oncall/admission.h"
 
-
 #include "slack/base/text/form.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/people/people.h"

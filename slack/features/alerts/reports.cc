@@ -202,6 +202,8 @@ bool ReportWriter::store(const AlertRecord& record, const Alert& alert, const Pl
 bool ReportWriter::move(const AlertRecord& record, const Placement& placement) {
   Listing listing = listing_for(record, placement, {});
   listing.sent_start = record.current().sent_start;
+  // This is no report, so it must not outdate a resolution that is still on its way to this peer.
+  if (listing.triggered > record.reported()) listing.began = listing.triggered = record.reported();
   return context_.update(record.key, context_.cluster_time(),
                          [&](crdt::Edit& edit) { write_listing(edit, record, listing); });
 }

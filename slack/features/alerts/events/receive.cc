@@ -51,7 +51,7 @@ crdt::Result<TriggeredFiring> firing_for_trigger(const Recording& recording,
   crdt::WallTime start = std::max<crdt::WallTime>(std::chrono::floor<std::chrono::minutes>(time),
                                                   record.end.at + kTick);
   for (auto listing = record.listings.rbegin(); listing != record.listings.rend(); ++listing) {
-    if (listing->start <= record.end.at) continue;
+    if (record.has_ended(*listing)) continue;
     const auto is_open = is_in_open_incident(recording.context, *listing, start);
     if (!is_open) return is_open.error();
     if (*is_open && !is_more_severe(recording.settings, severity, listing->severity))
