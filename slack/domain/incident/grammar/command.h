@@ -199,7 +199,7 @@ struct SetRole {
   bool operator==(const SetRole&) const = default;
 };
 
-// Pauses the incident's reminders. Zero resumes them.
+// Pauses the running pages, or else the incident's reminders. Zero resumes them.
 struct Snooze {
   std::chrono::minutes duration{60};
 
@@ -216,7 +216,21 @@ struct StartPage {
 };
 
 struct Acknowledge {
+  bool everywhere = false;  // `ack all`: also the sender's pages outside this incident.
+
   bool operator==(const Acknowledge&) const = default;
+};
+
+// `escalate`, `escalate to`, `reassign`, `unack` and `cancel page`.
+struct SteerPage {
+  enum class Kind { kEscalate, kReassign, kUnacknowledge, kCancel };
+
+  Kind kind = Kind::kEscalate;
+  // Whom to page. Reassigning has one of them, and escalating has at most one.
+  std::string user{};
+  std::string name{};  // Of a policy, a schedule or a service.
+
+  bool operator==(const SteerPage&) const = default;
 };
 
 // --- Commands that leave the incident as it is ---
@@ -328,8 +342,8 @@ struct Ask {
 using Command =
     std::variant<Show, Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
                  ReopenIncident, SetTime, SetMark, ChangeNote, AddToPostmortem, SetRole, Snooze,
-                 StartPage, Acknowledge, OnCall, List, ShowTask, ShowTimeline, ShowPast, ShowStats,
-                 OpenForm, Export, Help, Ask>;
+                 StartPage, Acknowledge, SteerPage, OnCall, List, ShowTask, ShowTimeline, ShowPast,
+                 ShowStats, OpenForm, Export, Help, Ask>;
 
 [[nodiscard]] std::string to_text(const TaskRef& task);
 [[nodiscard]] std::string to_text(const TypedTime& time);

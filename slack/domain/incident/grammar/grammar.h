@@ -17,6 +17,7 @@ namespace slack::incident {
 struct OnCallNames {
   std::vector<std::string> policies;
   std::vector<std::string> schedules;
+  std::vector<std::string> services{};  // Paging one pages its policy.
 };
 
 struct OpenTask {
