@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/base/text/ascii.h"
 #include "slack/domain/incident/english/words.h"
 
 namespace slack::incident::grammar {
@@ -16,10 +17,10 @@ constexpr std::string_view kWorkVerbs =
     "disable dm do document double downgrade download draft drain drop dump edit email enable "
     "engage ensure escalate estimate evict expand expire export extend fail failover figure file "
     "find finish fix flip flush follow force freeze gather generate get give grab grep grow halt "
-    "hold identify implement import increase inform inspect install invalidate investigate isolate "
-    "issue keep kick kill let limit list load lock look loop lower make measure merge message "
-    "migrate mitigate monitor move mute notify open order page patch pause pin ping plan post "
-    "prepare profile promote provision prune publish pull purge push put quantify query raise "
+    "hold identify implement import increase index inform inspect install invalidate investigate "
+    "isolate issue keep kick kill let limit list load lock look loop lower make measure merge "
+    "message migrate mitigate monitor move mute notify open order page patch pause pin ping plan "
+    "post prepare profile promote provision prune publish pull purge push put quantify query raise "
     "reach read reboot reconcile record recycle redirect reduce refresh refund release remind "
     "remove renew repair replace replay reply report reproduce request reset resize respond "
     "restore resume retry revert review revoke roll rollback rotate route run scale schedule "
@@ -49,7 +50,7 @@ constexpr std::string_view kOpeners =
     "whoops oh ah ooh huh um uh damn omg lol haha hmm ugh wow phew yay good great nice cool "
     "awesome perfect well never nevermind nvm brb afk fyi btw heads just still already maybe "
     "probably apparently looks seems sounds makes same false on agree love guess hope wonder will "
-    "been found got saw sent spoke took told went made ran done";
+    "been found going got saw sent spoke took told went made ran done";
 constexpr std::string_view kFaultWords =
     "broken dead down empty expired failing flapping full hanging high leaking low missing "
     "outdated overloaded slow stale stuck timing unhealthy unreachable wrong";
@@ -61,22 +62,9 @@ bool starts_with(Tokens tokens, std::string_view words) {
   return !tokens.empty() && is(tokens[0], words);
 }
 
-bool is_work_verb(const Token& token) {
-  if (token.kind != Kind::kWord) return false;
-  std::string_view key = token.key;
-  if (has_word(kWorkVerbs, key.substr(key.rfind('-') + 1))) return true;  // "double-check"
-  if (!key.starts_with("re") && !key.starts_with("un")) return false;
-  key.remove_prefix(2);
-  return has_word(kWorkVerbs, key);
-}
-
 bool has_ending(const Token& token, std::string_view ending) {
   return token.kind == Kind::kWord && token.key.size() > ending.size() + 2 &&
          token.key.ends_with(ending) && !token.key.ends_with("eed") && !is_work_verb(token);
-}
-
-bool is_finite_verb(const Token& token) {
-  return !token.literal && (is(token, kFiniteVerbs) || token.key.ends_with("n't"));
 }
 
 // The tokens before the first subordinate clause or aside.
@@ -105,7 +93,12 @@ bool is_imperative(Tokens tokens) {
   const bool takes_object =
       is(second, kDeterminers) ||
       (is(second, kParticles) && starts_with(tokens.subspan(2), kDeterminers));
-  if (takes_object) return is_work_verb(tokens[0]) || !is_function_word(tokens[0]);
+  if (takes_object) {
+    // "actually this started earlier", "man that was close"
+    return is_work_verb(tokens[0]) ||
+           (!is_function_word(tokens[0]) && !has_ending(tokens[0], "ly") &&
+            std::ranges::none_of(main_clause(tokens), is_finite_verb));
+  }
   if (!is_work_verb(tokens[0]) || is_finite_verb(second)) return false;
   if (is(tokens[0], kClauseVerbs)) return true;
   const Tokens clause = main_clause(tokens).subspan(1);
@@ -150,6 +143,7 @@ bool is_statement(Tokens tokens) {
   const Token& last = tokens.back();
   return std::ranges::any_of(tokens, is_finite_verb) || has_ending(last, "ed") ||
          is(last, "now again yet too fine good normal done over") || is_function_word(tokens[0]) ||
+         (tokens.size() > 1 && has_ending(tokens[0], "ly") && is_function_word(tokens[1])) ||
          std::ranges::any_of(tokens, [](const Token& token) {
            return !token.literal &&
                   (is(token, kPronouns) || is(token, "have us") || token.raw == ",");
@@ -167,6 +161,12 @@ bool ends_in_aside(Tokens tokens) {
 bool asks_for_time(Tokens tokens) {
   return tokens.size() > 1 && is(tokens[0], "one wait hold hang") &&
          (is(tokens[1], "on a sec second moment min what") || tokens[1].raw == ",");
+}
+
+// "do not page them", "let's not"
+bool forbids(Tokens tokens) {
+  tokens = skip(tokens, "do let's lets");
+  return !tokens.empty() && is_negation(tokens[0]);
 }
 
 // "zone b is down" names something to fix, and "errors are down to 2%" does not.
@@ -191,6 +191,47 @@ std::size_t label_size(Tokens tokens) {
 }
 
 }  // namespace
+
+bool is_clause_break(Tokens tokens, std::size_t at) {
+  const Token& token = tokens[at];
+  if (token.kind != Kind::kColon) return token.raw == "," || token.kind == Kind::kDash;
+  return at + 1 == tokens.size() || tokens[at + 1].starts_word || tokens[at + 1].key.empty() ||
+         !is_digit(tokens[at + 1].key[0]);
+}
+
+std::vector<Tokens> clauses_of(Tokens tokens) {
+  std::vector<Tokens> clauses;
+  std::size_t begin = 0;
+  const auto end_clause = [&](std::size_t end, std::size_t next) {
+    const Tokens clause = skip(tokens.subspan(begin, end - begin));
+    if (!clause.empty()) clauses.push_back(clause);
+    begin = next;
+  };
+  for (std::size_t at = 0; at < tokens.size(); ++at) {
+    const Token& token = tokens[at];
+    if (token.literal) continue;
+    if (is_clause_break(tokens, at) || is(token, "and but so then")) {
+      end_clause(at, at + 1);
+    } else if (!token.raw.empty() && has_word(". ; ! ?", token.raw.substr(token.raw.size() - 1))) {
+      end_clause(at + 1, at + 1);
+    }
+  }
+  end_clause(tokens.size(), tokens.size());
+  return clauses;
+}
+
+bool is_work_verb(const Token& token) {
+  if (token.kind != Kind::kWord) return false;
+  std::string_view key = token.key;
+  if (has_word(kWorkVerbs, key.substr(key.rfind('-') + 1))) return true;  // "double-check"
+  if (!key.starts_with("re") && !key.starts_with("un")) return false;
+  key.remove_prefix(2);
+  return has_word(kWorkVerbs, key);
+}
+
+bool is_finite_verb(const Token& token) {
+  return !token.literal && (is(token, kFiniteVerbs) || token.key.ends_with("n't"));
+}
 
 bool is_function_word(const Token& token) {
   return is(token, kDeterminers) || is(token, kPrepositions) || is(token, kSubordinators) ||
@@ -220,7 +261,7 @@ SentenceForm form_of(Tokens tokens) {
   if (is(first, kQuestionWords) || inverted) return kQuestion;
   if (label > 0 && !(label > 2 && is_work_verb(first))) return kLabeled;
   const bool participle = has_ending(first, "ing") || has_ending(first, "ed");
-  if (participle || is(first, kOpeners) || is(first, kPronouns) || is_negation(first) ||
+  if (participle || is(first, kOpeners) || is(first, kPronouns) || forbids(tokens) ||
       ends_in_aside(tokens) || asks_for_time(tokens))
     return kChatter;
   if (is_imperative(tokens)) return kInstruction;

@@ -1,6 +1,8 @@
 // Tells from the form of an English sentence what kind of sentence it is.
 #pragma once
 
+#include <vector>
+
 #include "slack/domain/incident/english/tokens.h"
 
 namespace slack::incident::grammar {
@@ -17,6 +19,15 @@ enum class SentenceForm {
 
 [[nodiscard]] SentenceForm form_of(Tokens tokens);
 
+// Splits at punctuation and at words such as "and". No clause is empty.
+[[nodiscard]] std::vector<Tokens> clauses_of(Tokens tokens);
+// Whether the token at `at` is a comma, a dash or a colon, other than the colon of "13:40".
+[[nodiscard]] bool is_clause_break(Tokens tokens, std::size_t at);
+
+// Whether the word is a common verb of work, such as "restart".
+[[nodiscard]] bool is_work_verb(const Token& token);
+// Whether the word is a verb that has a subject, such as "is" or "looks".
+[[nodiscard]] bool is_finite_verb(const Token& token);
 // Whether the word only connects or points to others, as "the", "to" and "is" do.
 [[nodiscard]] bool is_function_word(const Token& token);
 // Includes contractions such as "can't".
