@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "slack/base/ids/person_id.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/setup.h"
 
@@ -42,6 +43,23 @@ OnCallAnswer list_duties(oncall::OnCallSetup& setup, const std::vector<std::stri
   return {out.finish()};
 }
 
+// `name` is that of a policy or a service.
+OnCallAnswer show_first_step(oncall::OnCallSetup& setup, const std::string& name) {
+  const std::optional<oncall::Policy> policy = setup.policy_for(name);
+  if (!policy || policy->steps.empty())
+    return refuse_on_call("There is no schedule or policy for " + escape(name) + '.');
+  const oncall::PolicyStep& step = policy->steps.front();
+  const std::set<std::string> people = setup.people_to_notify(step, setup.peer().now);
+  std::string line;
+  for (const std::string& person : people)
+    line.append(line.empty() ? "" : ", ").append(page_target(person));
+  ReplyBuilder out;
+  out.line('*' + escape(name) + "*: its first step would page " +
+           (people.empty() ? "nobody" : line) + " now.");
+  for (const std::string& schedule : step.schedules) out.line(duty_line(setup, schedule));
+  return {out.finish()};
+}
+
 OnCallAnswer ask_which_schedule(OnCall command, const std::vector<std::string>& names) {
   std::vector<Offer> offers;
   for (std::size_t i = 0; i < std::min(names.size(), kSchedulesOfferedMax); ++i) {
@@ -70,6 +88,8 @@ OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command, const s
     return refuse_on_call(
         "There is no on-call schedule. An operator can add one with `muster apply`.");
   }
+  if (!command.user && !command.schedule.empty() && !setup.schedule(command.schedule))
+    return show_first_step(setup, command.schedule);
   if (!command.user) return list_duties(setup, names);
   if (names.size() > 1) return ask_which_schedule(command, names);
 
