@@ -51,6 +51,11 @@ struct VerbNamer {
   std::string_view operator()(const Help&) const { return "help"; }
   std::string_view operator()(const Ask&) const { return "ask"; }
 
+  std::string_view operator()(const SteerPage& command) const {
+    constexpr std::string_view kSteeringVerbs[] = {"escalate", "reassign", "unack", "cancel-page"};
+    return kSteeringVerbs[static_cast<std::size_t>(command.kind)];
+  }
+
   std::string_view operator()(const ShowTimeline& command) const {
     return command.task ? "history" : "timeline";
   }
@@ -115,7 +120,7 @@ const TypedTime* typed_time_in(const Command& command) {
 bool is_change(const Command& command) {
   return holds_any_of<Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
                       ReopenIncident, SetTime, SetMark, ChangeNote, AddToPostmortem, SetRole,
-                      Snooze, StartPage, Acknowledge>(command);
+                      Snooze, StartPage, Acknowledge, SteerPage>(command);
 }
 
 std::string_view verb_of(const Command& command) { return std::visit(VerbNamer{}, command); }

@@ -201,12 +201,12 @@ struct SetRole {
 
 // Pauses the running pages, or else the incident's reminders. Zero resumes them.
 struct Snooze {
-  std::chrono::minutes duration{60};
+  std::chrono::seconds duration = std::chrono::hours(1);
 
   bool operator==(const Snooze&) const = default;
 };
 
-// Pages people, a policy or schedule, or both.
+// Pages people, a policy, schedule or service, or both.
 struct StartPage {
   std::vector<std::string> users{};
   std::string name{};
@@ -237,7 +237,8 @@ struct SteerPage {
 
 // Shows who is on call, or with `user`, gives a shift to that user.
 struct OnCall {
-  std::string schedule{};  // Empty for all, or for the only one.
+  // Empty for all, or for the only one. Without `user`, it may also be a policy or a service.
+  std::string schedule{};
   std::optional<std::string> user{};
   std::chrono::minutes duration{0};  // Zero for the rest of the current shift.
 

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "slack/domain/incident/english/sentence.h"
+#include "slack/domain/incident/english/summons.h"
 #include "slack/domain/incident/english/words.h"
 #include "slack/domain/incident/grammar/description.h"
 #include "slack/domain/incident/grammar/readers.h"
@@ -38,6 +39,16 @@ Match read_handover(const Input& input, Tokens tokens) {
   return read_lead(input, plain);
 }
 
+// "ignore that", "wrong channel" and "take your time" name no work, but "fail over" does.
+bool names_nothing(Tokens tokens) {
+  const Tokens rest = tokens.subspan(1);
+  const auto is_small = [](const Token& token) {
+    return is_small_word(token) || is(token, "last previous message comment window");
+  };
+  return tokens[0].kind == Kind::kWord && !skip(rest, "up out off over now").empty() &&
+         std::ranges::all_of(rest, is_small);
+}
+
 bool reads_as_task(SentenceForm form, const Add& add, Source source) {
   using enum SentenceForm;
   const bool marked = !add.users.empty() || add.status;
@@ -49,7 +60,9 @@ bool reads_as_task(SentenceForm form, const Add& add, Source source) {
 
 // An export is sent as a file, so it waits for a button.
 bool is_report(const Command& command) {
-  return !is_change(command) && !std::holds_alternative<Export>(command);
+  const OnCall* shift = std::get_if<OnCall>(&command);
+  return !is_change(command) && !std::holds_alternative<Export>(command) &&
+         (shift == nullptr || !shift->user);
 }
 
 Reading ask_about_text(const Input& input, SentenceForm form, Commands guesses) {
@@ -76,6 +89,10 @@ Reading read_free_text(const Input& input, Tokens tokens, Add add) {
   if (Match match = read_phase_news(tokens)) return *std::move(match);
   if (Match match = read_handover(input, tokens)) return *std::move(match);
   const std::vector<Token> text = tokenize(add.text);
+  if (is(tokens[0], "invite") && text.size() <= 2 && tokens.back().kind == Kind::kUser) {
+    return ask_or_add(input, {}, "To invite someone to this channel, use Slack's `/invite`.");
+  }
+  if (Match match = ask_about_paging(input, tokens)) return *std::move(match);
   SentenceForm form = form_of(text);
   // "@ann can you check the logs?"
   if (form == SentenceForm::kQuestion && !add.users.empty() && tokens[0].kind == Kind::kUser) {
@@ -83,10 +100,7 @@ Reading read_free_text(const Input& input, Tokens tokens, Add add) {
         tokenize(std::string_view(add.text).substr(0, add.text.rfind('?')));
     if (form_of(request) == SentenceForm::kInstruction) form = SentenceForm::kInstruction;
   }
-  if (is(tokens[0], "invite") && text.size() <= 2 && tokens.back().kind == Kind::kUser) {
-    return ask_or_add(input, {}, "To invite someone to this channel, use Slack's `/invite`.");
-  }
-  const bool is_task = reads_as_task(form, add, source);
+  const bool is_task = reads_as_task(form, add, source) && !names_nothing(tokens);
   Commands guesses = guess_commands(input, tokens, is_task);
   if (is_task && guesses.empty()) return {.command = std::move(add), .by_default = true};
   // An answer in place of a question could lose a task.

@@ -6,6 +6,7 @@
 #include "slack/base/markup/markup.h"
 #include "slack/base/text/ascii.h"
 #include "slack/domain/incident/english/words.h"
+#include "slack/domain/incident/grammar/description.h"
 #include "slack/domain/incident/grammar/message.h"
 #include "slack/domain/incident/grammar/verbs.h"
 
@@ -30,6 +31,13 @@ std::optional<std::string> input_for(const grammar::Commands& option,
 }
 
 }  // namespace
+
+std::vector<std::string> OnCallNames::all() const {
+  std::vector<std::string> names = schedules;
+  for (const std::string& name : policies) grammar::add_once(names, name);
+  for (const std::string& name : services) grammar::add_once(names, name);
+  return names;
+}
 
 std::vector<Command> parse(std::string_view text, const Vocabulary& vocabulary) {
   if (text.size() > kInputBytesMax) return {Ask{"That message is too long. Send it in parts."}};

@@ -18,6 +18,9 @@ struct OnCallNames {
   std::vector<std::string> policies;
   std::vector<std::string> schedules;
   std::vector<std::string> services{};  // Paging one pages its policy.
+
+  // The schedules, policies and services, in that order and each name once.
+  [[nodiscard]] std::vector<std::string> all() const;
 };
 
 struct OpenTask {
@@ -28,7 +31,7 @@ struct OpenTask {
 enum class Source {
   kProgram,  // It cannot press a button, so text that is not a command becomes a task.
   kSlashCommand,
-  kMention,  // Or a direct message. It is usually conversation.
+  kMention,  // Or a direct message. It is usually conversation, so a task needs `add`.
 };
 
 // What the meaning of an input depends on.

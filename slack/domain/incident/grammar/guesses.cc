@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "slack/domain/incident/english/sentence.h"
+#include "slack/domain/incident/english/summons.h"
 #include "slack/domain/incident/english/words.h"
 #include "slack/domain/incident/grammar/description.h"
 #include "slack/domain/incident/grammar/readers.h"
@@ -36,10 +37,6 @@ std::set<std::string> stems_of(Tokens tokens) {
   return stems;
 }
 
-bool is_break(const Token& token) {
-  return token.raw == "," || token.kind == Kind::kDash || token.kind == Kind::kColon;
-}
-
 class Guesser {
  public:
   Guesser(const Input& input, Tokens tokens, bool is_task)
@@ -59,10 +56,16 @@ class Guesser {
   }
 
  private:
+  // The index of the first break from `at` on, or the number of tokens.
+  [[nodiscard]] std::size_t next_break(std::size_t at) const {
+    while (at < tokens_.size() && !is_clause_break(tokens_, at)) ++at;
+    return at;
+  }
+
   // The rest of the token's clause.
   [[nodiscard]] Tokens after(const Token& token) const {
-    const Token* end = std::find_if(&token + 1, tokens_.data() + tokens_.size(), is_break);
-    return skip({&token + 1, end});
+    const auto begin = static_cast<std::size_t>(&token - tokens_.data()) + 1;
+    return skip(tokens_.subspan(begin, next_break(begin) - begin));
   }
 
   [[nodiscard]] bool has(std::string_view words) const {
@@ -96,8 +99,13 @@ class Guesser {
 
   [[nodiscard]] bool negates() const { return std::ranges::any_of(tokens_, is_negation); }
 
-  [[nodiscard]] bool names_on_call() const {
-    return has("on-call oncall") || (has("on") && has("call"));
+  // The first policy, schedule or service that is named, or "".
+  [[nodiscard]] std::string pageable_name() const {
+    const std::vector<std::string> names = input_.vocabulary.on_call_names().all();
+    for (const Token& token : tokens_) {
+      if (const std::string* name = name_meant_by(token, names)) return *name;
+    }
+    return {};
   }
 
   // The first user who is named, or else the sender if the sentence is in the first person.
@@ -111,7 +119,7 @@ class Guesser {
 
   // "oops, undo that"
   void guess_from_clauses() {
-    const auto split = std::ranges::find_if(tokens_, is_break);
+    const auto split = tokens_.begin() + static_cast<std::ptrdiff_t>(next_break(0));
     if (is_task_ || (split != tokens_.end() && split->kind == Kind::kColon)) return;
     const Tokens without_opener =
         is_function_word(tokens_[0]) && form_ == SentenceForm::kChatter && !negates()
@@ -284,7 +292,7 @@ class Guesser {
     } else if (is_about("postmortem post-mortem markdown json")) {
       guesses_.emplace_back(Export{});
     } else if (is_about("on-call oncall") || (!is_task_ && has("who who's whos") && has("call"))) {
-      guesses_.emplace_back(OnCall{});
+      guesses_.emplace_back(OnCall{pageable_name()});
     } else if (is_about("summary recap status update updates latest roles severity sev phase board "
                         "long") ||
                (is(tokens_[0], "catch bring fill") && to_me) || (has("where") && has("we"))) {
@@ -315,14 +323,9 @@ class Guesser {
         tokens_.size() > 3 && is(tokens_[0], "log record") && is(tokens_[1], "that");
     if (records || (writes && is_about("note timeline")))
       guesses_.emplace_back(Note{std::nullopt, text});
-    // A task in place of a page would wake nobody.
-    if (is(tokens_[0], "page wake escalate") && (names_on_call() || is_about("this it")))
-      guesses_.emplace_back(Help{"page"});
-    if (is(tokens_[0], "stop") && is_about("paging pages")) guesses_.emplace_back(Acknowledge{});
     const bool renames = is(tokens_[0], "rename retitle") && tokens_.size() > 1;
     const Tokens title = skip(tokens_.subspan(1), "this it incident to");
-    if (renames && !title.empty() &&
-        (!is_task_ || has("is are") || title.size() + 1 < tokens_.size())) {
+    if (renames && !title.empty()) {
       guesses_.emplace_back(SetIncident{.title = std::string(text_of(title))});
     }
   }

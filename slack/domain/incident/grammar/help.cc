@@ -27,10 +27,12 @@ constexpr std::pair<std::string_view, std::string_view> kGuides[] = {
     {"users",
      "Pick people or user groups from the list that Slack opens when you type `@`. `me` is you.\n"
      "Users at the start or end of a task are its assignees. A user who is part of the sentence, "
-     "as in \"escalate to @ann\", stays in the text."},
+     "as in \"get approval from @ann\", stays in the text."},
     {"input",
      "A line is a command if its first words and their arguments fit one. It becomes a task if it "
-     "reads as one, or starts with `add`. Otherwise Muster changes nothing and asks.\n"
+     "reads as one, or starts with `add`. After a mention of Muster, a task needs `add` or a "
+     "leading assignee. Otherwise Muster changes nothing and asks, as it does if the line asks for "
+     "people.\n"
      "Case, formatting and small words don't matter: \"Task 3 is done.\" works. Text in quotes or "
      "backticks is never read as a user or a status.\n"
      "Each line of a message is one task or command. Indent a line to continue the task above "

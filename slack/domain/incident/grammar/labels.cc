@@ -126,9 +126,20 @@ struct Labeler {
     const bool both = !page.name.empty() && !page.users.empty();
     return "Page " + page.name + (both ? " and " : "") + names_of(page.users);
   }
-  std::string operator()(const Acknowledge&) const { return "Acknowledge"; }
+  std::string operator()(const Acknowledge& ack) const {
+    return ack.everywhere ? "Acknowledge all my pages" : "Acknowledge";
+  }
+  std::string operator()(const SteerPage& steer) const {
+    constexpr std::string_view kSteeringLabels[] = {"Escalate", "Reassign the page",
+                                                    "Unacknowledge", "Cancel the page"};
+    const std::string whom = steer.user.empty() ? steer.name : names_of({steer.user});
+    return std::string(kSteeringLabels[static_cast<std::size_t>(steer.kind)]) +
+           (whom.empty() ? "" : " to " + whom);
+  }
   std::string operator()(const OnCall& command) const {
-    return command.user ? "Put " + names_of({*command.user}) + " on call" : "Show who is on call";
+    return (command.user ? "Put " + names_of({*command.user}) + " on call"
+                         : "Show who is on call") +
+           (command.schedule.empty() ? "" : " for " + command.schedule);
   }
   std::string operator()(const Undo&) const { return "Undo my last change"; }
   std::string operator()(const ReopenIncident&) const { return "Reopen the incident"; }

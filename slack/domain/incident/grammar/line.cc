@@ -226,6 +226,7 @@ Match read_unknown_verb(const Input& input, Tokens tokens) {
       !std::all_of(word.key.begin(), word.key.end(), is_lower))
     return std::nullopt;
   if (!parse_ref(tokens[1].key) && !is(tokens[1], "task")) return std::nullopt;
+  if (input.from_person() && duration_in(tokens.subspan(1))) return std::nullopt;  // "mute 1h"
   const Phrase phrase = scan_phrase(tokens.subspan(1), input.vocabulary.statuses);
   const auto exists = [&](const TaskRef& task) { return input.has_task(task); };
   if (!phrase.rest.empty() || phrase.tasks.empty() ||
@@ -334,7 +335,8 @@ Match read_command(const Input& input, Tokens tokens) {
   const Phrase phrase = scan_phrase(tokens, input.vocabulary.statuses);
   const bool numbered = !phrase.tasks.empty();
   if (Match match = numbered ? read_task_phrase(input, tokens, phrase) : std::nullopt) return match;
-  Match match = read_introduced_call(input, tokens);
+  Match match = input.from_person() ? read_steering(input, tokens) : std::nullopt;
+  if (!match) match = read_introduced_call(input, tokens);
   if (!match) match = read_call(input, tokens, /*marked=*/false);
   if (!match) match = read_on_call_question(input, tokens);
   if (!match) match = read_lead(input, tokens);

@@ -98,6 +98,24 @@ bool continues(std::string_view before, std::string_view next, const Line& line)
   });
 }
 
+// "@ann check the logs"
+bool starts_with_assignee(const Line& line, const Add& add) {
+  const std::vector<Token> tokens = tokenize(line.body);
+  const auto first = std::ranges::find_if(
+      tokens, [](const Token& token) { return !is_padding(token) && token.kind != Kind::kStatus; });
+  return first != tokens.end() && first->kind == Kind::kUser &&
+         std::ranges::count(add.users, first->key) > 0;
+}
+
+// In release 0.3.0, these words became tasks. They still do unless they are the whole message.
+Match read_steering_of_program(std::string_view markup, const Vocabulary& vocabulary) {
+  if (vocabulary.source != Source::kProgram || trim(markup).find('\n') != markup.npos)
+    return std::nullopt;
+  const std::vector<Token> tokens = tokenize(markup);
+  if (tokens.empty() || tokens[0].literal) return std::nullopt;
+  return read_steering({tokens, vocabulary}, tokens);
+}
+
 class MessageReader {
  public:
   MessageReader(std::string_view markup, const Vocabulary& vocabulary)
@@ -115,6 +133,7 @@ class MessageReader {
     }
     Message message;
     if (lines_.size() == 1) {
+      if (needs_consent(lines_[0])) return offer_tasks({lines_[0].reading.command});
       message.commands.push_back(std::move(lines_[0].reading.command));
       message.options = std::move(lines_[0].reading.options);
       return message;
@@ -122,17 +141,35 @@ class MessageReader {
     for (const Line& line : lines_) message.commands.push_back(line.reading.command);
     const auto unclear =
         std::find_if_not(message.commands.begin(), message.commands.end(), can_be_batched);
-    if (unclear == message.commands.end()) return message;
+    if (unclear == message.commands.end()) {
+      const auto unsure = [&](const Line& line) { return needs_consent(line); };
+      return std::ranges::any_of(lines_, unsure) ? offer_tasks(message.commands) : message;
+    }
     return ask_about(static_cast<std::size_t>(unclear - message.commands.begin()),
                      message.commands);
   }
 
  private:
+  // A mention is usually conversation, so it adds a task only with `add` or a leading assignee.
+  bool needs_consent(const Line& line) const {
+    const Add* add = std::get_if<Add>(&line.reading.command);
+    return vocabulary_.source == Source::kMention && add != nullptr && !says_add_ && !line.adds &&
+           !starts_with_assignee(line, *add);
+  }
+
+  Message offer_tasks(Commands commands) const {
+    const std::string text(trim(markup_));
+    return {{Ask{"What should I do with " + in_quotes(text) +
+                 "? Start with `add` to add a task at once."}},
+            {std::move(commands), {Note{std::nullopt, text}}, {Help{}}}};
+  }
+
   void read_next() {
     const std::string_view start = rest_;
     if (auto exact = only_adds_ ? std::nullopt : take_exact_form(rest_, vocabulary_)) {
       lines_.push_back({.reading = {std::move(*exact)},
-                        .body = trim(start.substr(0, start.size() - rest_.size()))});
+                        .body = trim(start.substr(0, start.size() - rest_.size())),
+                        .adds = true});
       return;
     }
     std::string_view text = take_line(rest_);
@@ -147,6 +184,7 @@ class MessageReader {
     line.bullet = line.bullet || number > 0;
     if (lines_.empty() && (line.adds || (!alone && is_heading(line)))) {
       adds_ = true;
+      says_add_ = line.adds;
       only_adds_ = !line.adds || line.body.empty() || line.bullet;
       if (!line.adds) return;
     }
@@ -212,6 +250,7 @@ class MessageReader {
     if (first != nullptr)
       whole.reading.command = extended(*first, joined(text, last).substr(text.size()));
     whole.bullet = line.bullet;
+    whole.adds = line.adds;
     line = std::move(whole);
   }
 
@@ -279,13 +318,16 @@ class MessageReader {
   std::string_view rest_;
   const Vocabulary& vocabulary_;
   std::vector<Line> lines_;
-  bool adds_ = false;       // The message starts with `add`, so unclear lines are tasks.
+  bool adds_ = false;       // `add` or a heading starts the message, so unclear lines are tasks.
+  bool says_add_ = false;   // `add` starts the message.
   bool only_adds_ = false;  // `add` heads a list, so every line is a task.
 };
 
 }  // namespace
 
 Message read_message(std::string_view markup, const Vocabulary& vocabulary) {
+  if (Match match = read_steering_of_program(markup, vocabulary))
+    return {{std::move(match->command)}, std::move(match->options)};
   return MessageReader(markup, vocabulary).read();
 }
 

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/domain/incident/english/summons.h"
 #include "slack/domain/incident/english/words.h"
 #include "slack/domain/incident/grammar/readers.h"
 
@@ -36,65 +37,101 @@ StartPage take_page_targets(Tokens& tokens, const std::vector<std::string>& name
   return page;
 }
 
-std::vector<std::string> pageable_names(const Input& input) {
-  auto [names, schedules] = input.vocabulary.on_call_names();
-  names.insert(names.end(), schedules.begin(), schedules.end());
-  return std::move(names);
-}
+bool is_complete_page(Tokens rest) { return skip(rest, "now team oncall on-call").empty(); }
 
-Match ask_whom_to_page(const Call& call, const std::vector<std::string>& names) {
-  constexpr std::size_t kOfferedMax = 4;
-  Commands options;
-  for (const std::string& name : names) {
-    if (options.size() < kOfferedMax) options.emplace_back(StartPage{.name = name});
-  }
-  return ask_or_add(call.input, std::move(options),
-                    "Whom should I page? Name a person or a policy, as in `page @ann`.");
+// Returns nothing unless the arguments start with people or one of `names`.
+Match read_known_targets(const Call& call, const std::vector<std::string>& names) {
+  Tokens rest = call.arguments;
+  StartPage page = take_page_targets(rest, names);
+  if (!is_complete_page(rest)) page.text = page_text(rest);
+  if (!page.users.empty()) return Reading{std::move(page)};
+  if (page.name.empty()) return std::nullopt;
+  const bool clear = is_complete_page(rest) || rest[0].kind == Kind::kColon;
+  return clear ? Reading{page} : ask_or_add(call.input, {page});
 }
 
 }  // namespace
 
-// A task in place of a page would wake nobody, so near misses get a question.
-Match read_page(const Call& call) {
-  std::vector<std::string> names = pageable_names(call.input);
-  Tokens rest = call.arguments;
-  StartPage page = take_page_targets(rest, names);
-  const auto is_complete = [](Tokens tokens) {
-    return skip(tokens, "now team oncall on-call").empty();
-  };
-  if (!is_complete(rest)) page.text = page_text(rest);
-  if (!page.users.empty()) return Reading{std::move(page)};
-  if (!page.name.empty()) {
-    const bool clear = is_complete(rest) || rest[0].kind == Kind::kColon;
-    return clear ? Reading{page} : ask_or_add(call.input, {page});
+Reading ask_whom(const Input& input, Command command, std::vector<std::string> names,
+                 std::string message) {
+  constexpr std::size_t kOfferedMax = 3;  // Two more buttons escalate and add a task.
+  constexpr std::size_t kAbbreviationCharsMin = 3;
+  std::stable_partition(names.begin(), names.end(), [&](const std::string& name) {
+    return std::ranges::any_of(input.line.subspan(1), [&](const Token& token) {
+      return one_edit_apart(token.key, name) || token.key.starts_with(name) ||
+             (token.key.size() >= kAbbreviationCharsMin && name.starts_with(token.key));
+    });
+  });
+  names.resize(std::min(names.size(), kOfferedMax));
+  Commands options;
+  for (std::string& name : names) {
+    auto* page = std::get_if<StartPage>(&command);
+    (page != nullptr ? page->name : std::get<SteerPage>(command).name) = std::move(name);
+    options.push_back(command);
   }
-  if (names.empty()) return std::nullopt;
-  rest = skip(rest, "the");
-  if (rest.empty()) return ask_whom_to_page(call, names);
+  if (options.empty()) options.emplace_back(Help{std::string(verb_of(command))});
+  if (message.empty())
+    message = "Whom should I page? Name a person or a policy, as in `page @ann`.";
+  return ask_or_add(input, std::move(options), std::move(message));
+}
+
+// A task in place of a page would wake nobody, so near misses get a question. A program's
+// near miss of a service is a task, as in release 0.3.0.
+Match read_page(const Call& call) {
+  OnCallNames known = call.input.vocabulary.on_call_names();
+  Match match = read_known_targets(call, known.all());
+  if (match && (call.input.from_person() || !match->asks())) return match;
+  if (!call.input.from_person()) known.services.clear();
+  const std::vector<std::string> names = known.all();
+  match = read_known_targets(call, names);
+  if (match || names.empty()) return match;
+  const Tokens rest = skip(call.arguments, "the");
+  if (rest.empty()) return ask_whom(call.input, StartPage{}, names);
   if (rest[0].kind != Kind::kWord) return std::nullopt;
-  const bool alone = is_complete(rest.subspan(1));
+  const bool alone = is_complete_page(rest.subspan(1));
   if (!alone && rest[1].kind != Kind::kColon) return std::nullopt;
   const auto is_near = [&](const std::string& name) { return one_edit_apart(rest[0].key, name); };
-  const auto others = std::stable_partition(names.begin(), names.end(), is_near);
-  const bool likely = (alone && call.input.from_person()) || others != names.begin() ||
+  const bool likely = (alone && call.input.from_person()) || std::ranges::any_of(names, is_near) ||
                       is(rest[0], "oncall on-call");
-  return likely ? ask_whom_to_page(call, names) : std::nullopt;
+  return likely ? Match(ask_whom(call.input, StartPage{}, names)) : std::nullopt;
 }
 
 Match read_acknowledgement(const Call& call) {
-  if (skip(call.arguments, "the this it all page pages alert incident").empty()) {
-    return Reading{Acknowledge{}};
+  const Tokens all = call.arguments;
+  const bool person = call.input.from_person();
+  if (!all.empty() && is(all[0], "all everything") &&
+      (person ? skip(all.subspan(1), "of my the pages alerts").empty() : all.size() == 1)) {
+    return Reading{Acknowledge{.everywhere = true}};
   }
-  if (!call.input.from_person() || pageable_names(call.input).empty()) return std::nullopt;
+  if (skip(all, "the this it all page pages alert incident").empty()) return Reading{Acknowledge{}};
+  if (!person || call.input.vocabulary.on_call_names().all().empty()) return std::nullopt;
   return ask_or_add(call.input, {Acknowledge{}}, "Do you want to acknowledge the page?");
 }
 
 Match read_on_call_question(const Input& input, Tokens tokens) {
-  tokens = skip(tokens, "who who's whos is");
-  const bool apart = tokens.size() > 1 && is(tokens[0], "on") && is(tokens[1], "call");
-  if (!apart && (tokens.empty() || !is(tokens[0], "oncall on-call"))) return std::nullopt;
-  const bool complete = skip(tokens.subspan(apart ? 2 : 1), "right now today").empty();
-  return complete && input.from_person() ? Match(Reading{OnCall{}}) : std::nullopt;
+  const bool asks_who = is(tokens[0], "who who's whos");
+  if (!input.from_person() || (!asks_who && on_call_size(skip(tokens, "is")) == 0))
+    return std::nullopt;
+  const OnCallNames known = input.vocabulary.on_call_names();
+  const std::vector<std::string> names = known.all();
+  OnCall command;
+  bool on_call = false;
+  while (!tokens.empty()) {
+    const std::size_t size = on_call_size(tokens);
+    const std::string* name = command.schedule.empty() ? name_meant_by(tokens[0], names) : nullptr;
+    if (size > 0) {
+      on_call = true;
+    } else if (name != nullptr) {
+      command.schedule = *name;
+    } else if (!is_padding(tokens[0]) &&
+               !is(tokens[0], "who who's whos is the for in on team right now today tonight")) {
+      return std::nullopt;
+    }
+    tokens = tokens.subspan(std::max<std::size_t>(size, 1));
+  }
+  // "who is primary?"
+  on_call = on_call || std::ranges::count(known.schedules, command.schedule) > 0;
+  return on_call ? Match(Reading{std::move(command)}) : std::nullopt;
 }
 
 Match read_on_call(const Call& call) {
@@ -104,7 +141,9 @@ Match read_on_call(const Call& call) {
   const bool gives = is(tokens[0], "give");
   if (is(tokens[0], "take")) command.user = std::string(kMe);
   if (gives || command.user) tokens = tokens.subspan(1);
-  const std::vector<std::string> schedules = call.input.vocabulary.on_call_names().schedules;
+  const OnCallNames known = call.input.vocabulary.on_call_names();
+  const bool shows = call.input.from_person() && !gives && !command.user;
+  const std::vector<std::string> schedules = shows ? known.all() : known.schedules;
   for (; !tokens.empty(); tokens = tokens.subspan(1)) {
     const Token& token = tokens[0];
     if (gives && !command.user && token.kind == Kind::kUser) {
@@ -122,8 +161,9 @@ Match read_on_call(const Call& call) {
     return Reading{std::move(command)};
   }
   if (!gives && !command.user) {
-    if (!call.input.from_person() || schedules.empty() || !skip(tokens.subspan(1)).empty())
-      return std::nullopt;
+    const Tokens whole(&call.verb, tokens.data() + tokens.size());
+    if (Match match = read_on_call_question(call.input, whole)) return match;
+    if (!shows || known.schedules.empty() || !skip(tokens.subspan(1)).empty()) return std::nullopt;
     return ask_or_add(call.input, {OnCall{}},
                       "There is no schedule " + in_quotes(tokens[0].raw) + '.');
   }

@@ -10,6 +10,12 @@ namespace {
 // "set" only announces the change, so another verb may follow: "mark 3 done".
 bool is_neutral(const Verb* verb) { return verb == nullptr || verb->shape == Shape::kChange; }
 
+// Whether the word is also another verb, whose argument may be any text.
+bool may_introduce_text(const Token& verb) {
+  return std::ranges::count_if(verbs_called(verb.key),
+                               [](const Verb* one) { return one->shape != Shape::kSteering; }) > 1;
+}
+
 class PhraseScanner {
  public:
   PhraseScanner(Tokens tokens, const StatusSet& statuses) : tokens_(tokens), statuses_(statuses) {}
@@ -29,7 +35,7 @@ class PhraseScanner {
       case Kind::kColon:
         // "done: 3" is a phrase, but "status: 3 done" is a status update.
         return phrase_.tasks.empty() &&
-               (phrase_.verb == nullptr || verbs_called(phrase_.verb_token->key).size() == 1);
+               (phrase_.verb == nullptr || !may_introduce_text(*phrase_.verb_token));
       case Kind::kUser:
         return accept_user(token.key);
       case Kind::kStatus:

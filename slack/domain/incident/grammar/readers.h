@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "slack/domain/incident/grammar/reading.h"
 
@@ -51,8 +52,23 @@ struct Call {
 [[nodiscard]] Match read_page(const Call& call);
 [[nodiscard]] Match read_acknowledgement(const Call& call);
 [[nodiscard]] Match read_on_call(const Call& call);
-// Reads "who is on call".
+// Reads "who is on call" and "who's on call for payments tonight".
 [[nodiscard]] Match read_on_call_question(const Input& input, Tokens tokens);
+// Offers `command`, a StartPage or a SteerPage, for a few of `names`. Those that resemble a word of
+// the line come first.
+[[nodiscard]] Reading ask_whom(const Input& input, Command command, std::vector<std::string> names,
+                               std::string message = {});
+
+// --- steering_readers.cc ---
+
+// Reads a complete `escalate`, `reassign` without a task, `unack` or `cancel page`. REQUIRES at
+// least one token.
+[[nodiscard]] Match read_steering(const Input& input, Tokens tokens);
+
+// --- paging_guesses.cc ---
+
+// Returns a question if a person's text asks for people, answers a page or changes a shift.
+[[nodiscard]] Match ask_about_paging(const Input& input, Tokens tokens);
 
 // --- declaration.cc ---
 

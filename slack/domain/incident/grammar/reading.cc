@@ -88,8 +88,7 @@ struct LimitCheck {
 
   Excess operator()(const Snooze& snooze) const {
     if (snooze.duration <= kSnoozeMax) return std::nullopt;
-    return "Reminders can be snoozed for at most " + std::to_string(kSnoozeMax.count() / 24) +
-           " days.";
+    return "A snooze can last at most " + std::to_string(kSnoozeMax.count() / 24) + " days.";
   }
 };
 

@@ -126,13 +126,17 @@ std::optional<TypedTime> time_in(Tokens tokens) {
 }
 
 Match read_duration(const Call& call) {
-  const auto text = joined_amount(call.arguments, "for all the reminder reminders and");
+  const auto text = joined_amount(
+      call.arguments, call.input.from_person()
+                          ? "for all the reminder reminders and this it my page pages alert"
+                          : "for all the reminder reminders and");
   if (!text) return std::nullopt;
   const Snooze resume{std::chrono::minutes(0)};
   if (call.verb.key == "unsnooze") return text->empty() ? Match(Reading{resume}) : std::nullopt;
   if (text->empty()) return Reading{Snooze{}};
   if (has_word("off stop cancel 0", *text)) return Reading{resume};
-  if (const auto duration = parse_minutes(*text)) return Reading{Snooze{*duration}};
+  if (const auto duration = crdt::parse_whole<std::chrono::seconds>(*text))
+    return Reading{Snooze{*duration}};
   if (!is_numeric({Kind::kWord, {}, *text})) return std::nullopt;
   Commands options;
   for (const char* unit : {"m", "h"}) {

@@ -176,10 +176,11 @@ struct CommandWriter {
   }
 
   std::string operator()(const Snooze& snooze) const {
-    const auto minutes = snooze.duration.count();
-    if (minutes == 0) return "snooze off";
+    const auto seconds = snooze.duration.count();
+    if (seconds == 0) return "snooze off";
+    if (seconds % 3600 == 0) return "snooze " + std::to_string(seconds / 3600) + 'h';
     return "snooze " +
-           (minutes % 60 == 0 ? std::to_string(minutes / 60) + 'h' : std::to_string(minutes) + 'm');
+           (seconds % 60 == 0 ? std::to_string(seconds / 60) + 'm' : std::to_string(seconds) + 's');
   }
 
   std::string operator()(const StartPage& page) const {
@@ -195,7 +196,15 @@ struct CommandWriter {
     return minutes == 0 ? out : out + ' ' + std::to_string(minutes) + 'm';
   }
 
-  std::string operator()(const Acknowledge&) const { return "ack"; }
+  std::string operator()(const Acknowledge& ack) const {
+    return ack.everywhere ? "ack all" : "ack";
+  }
+
+  std::string operator()(const SteerPage& steer) const {
+    if (steer.kind == SteerPage::Kind::kCancel) return "cancel page";
+    const std::string whom = steer.user.empty() ? steer.name : written_user(steer.user);
+    return std::string(verb_of(steer)) + (whom.empty() ? "" : " to " + whom);
+  }
 
   std::string operator()(const List& list) const {
     constexpr std::string_view kScopeNames[] = {"",      " all",        " finished",

@@ -40,6 +40,7 @@ enum class Shape {
   kMoment,
   kPage,
   kOnCall,
+  kSteering,    // See read_steering().
   kCorrection,  // See read_correction().
   kPrevious,    // See after_previous().
   // No arguments.

@@ -43,15 +43,32 @@ TEST(FreeTextRules, AddWhatReadsAsATask) {
                             "/ir write the incident report",
                             "/ir add monitoring",
                             "/ir scale the workers to 3",
-                            "@Muster restart 2 pods",
-                            "@Muster frobnicate the widget",
-                            "@Muster disk full on db-3 @ann",
-                            "@Muster we need to rotate the keys",
-                            "@Muster todo: new certificate",
+                            "/ir restart 2 pods",
+                            "/ir frobnicate the widget",
+                            "/ir we need to rotate the keys",
+                            "/ir todo: new certificate",
+                            "/ir fail over",
+                            "/ir - is it down?",
+                            "@Muster @ann restart 2 pods",
+                            "@Muster + restart 2 pods",
+                            "@Muster add --text restart 2 pods",
                             "@Muster @ann can you check the logs?",
-                            "@Muster add thanks",
-                            "@Muster - is it down?"}) {
+                            "@Muster add thanks"}) {
     EXPECT_THAT(result_of(typed), testing::StartsWith("add ")) << typed;
+  }
+}
+
+TEST(FreeTextRules, OfferTheTasksOfAMentionWithoutAdd) {
+  expect_results({{"@Muster restart 2 pods", "? add restart 2 pods"},
+                  {"@Muster disk full on db-3 @ann", "? add disk full on db-3 @ann"},
+                  {"@Muster todo: new certificate", "? add todo: new certificate"},
+                  {"@Muster - is it down?", "? add is it down?"},
+                  {"@Muster fix dns\n  in eu", "? add --text fix dns\n  in eu"},
+                  {"@Muster todo:\n- fix dns\n- flush cache", "? add fix dns\nadd flush cache"},
+                  {"@Muster @ann fix dns\nflush cache", "? add fix dns @ann\nadd flush cache"}});
+  for (const char* text : {"add\n- fix dns\n- flush cache", "add fix dns\nflush cache",
+                           "@ann fix dns\n@bob flush cache", "done 1\nadd fix dns\n  in eu"}) {
+    EXPECT_EQ(parse(text, tests::three_tasks(Source::kMention)).size(), 2U) << text;
   }
 }
 
@@ -60,7 +77,7 @@ TEST(FreeTextRules, ChangeNothingForChatterOrFacts) {
        {"@Muster thanks!", "@Muster thank you :pray:", "@Muster hi", "@Muster ok",
         "@Muster :+1:", "@Muster good bot", "@Muster are you there?", "@Muster not resolved yet",
         "@Muster disk full", "/ir dns", "/ir nice work @ann", "/ir invite @dee",
-        "/ir assign 1 to dee"}) {
+        "/ir assign 1 to dee", "/ir ignore that", "/ir wrong channel"}) {
     EXPECT_THAT(result_of(typed), testing::StartsWith("? add ")) << typed;
   }
   for (const char* typed :
@@ -142,7 +159,7 @@ TEST(FreeTextRules, RunClearNewsAndOfferTheLikelyCommandOtherwise) {
                   {"@Muster roll back api is done", "? done 3"},
                   {"/ir done page the vendor", "? done 2"},
                   {"@Muster please wake up whoever's on call for the database", "? help page"},
-                  {"@Muster escalate this, nobody is answering", "? help page"},
+                  {"@Muster escalate this, nobody is answering", "? escalate"},
                   {"@Muster stop paging me, I'm here", "? ack"},
                   {"@Muster stop reminding us", "? snooze"},
                   {"@Muster oops, undo that", "? undo"}});
@@ -156,10 +173,12 @@ TEST(FreeTextRules, SeparateTheTasksOfASampleFromTheRest) {
     const auto row = nlohmann::json::parse(line);
     const std::string text = row.at("text");
     EXPECT_EQ(tests::broken_parse_law(text.substr(text.find(' '))), "") << text;
-    added[row.at("kind")] += result_of(text).starts_with("add ") ? 1 : 0;
+    const std::string result = result_of(text);
+    const bool offers = text.starts_with('@') && row.at("kind") == "task";
+    added[row.at("kind")] += result.starts_with("add ") || (offers && result.starts_with("? add "));
   }
-  EXPECT_GE(added.at("task"), 43);
-  EXPECT_LE(added.at("command") + added.at("conversation"), 3);
+  EXPECT_GE(added.at("task"), 44);
+  EXPECT_LE(added.at("command") + added.at("conversation"), 1);
 }
 
 }  // namespace

@@ -59,6 +59,20 @@ const Strings kCommandPieces{"add",
                              "and",
                              "please",
                              "page",
+                             "escalate",
+                             "unack",
+                             "ack",
+                             "all",
+                             "cancel",
+                             "get",
+                             "wake",
+                             "payments",
+                             "primary",
+                             "team",
+                             "on call",
+                             "who",
+                             "override",
+                             "mute",
                              "started",
                              "13:50",
                              "20m ago",
@@ -171,6 +185,7 @@ TypedTime any_moment() {
 
 // One command of each type.
 std::vector<Command> any_commands() {
+  using enum SteerPage::Kind;
   const std::optional<TaskRef> task =
       *rc::gen::arbitrary<bool>() ? std::optional(any_ref()) : std::nullopt;
   const auto page = *rc::gen::inRange<std::uint32_t>(1, 4);
@@ -186,7 +201,11 @@ std::vector<Command> any_commands() {
           any_incident_change(),
           ReopenIncident{},
           SetRole{*rc::gen::elementOf(names), any_of_or_none({"me", "S1"}).value_or("")},
-          Snooze{std::chrono::minutes(*rc::gen::element(0, 1, 60, 90, 7 * 24 * 60))},
+          Snooze{std::chrono::seconds(*rc::gen::element(0, 5, 60, 90, 5400, 7 * 24 * 3600))},
+          Acknowledge{*rc::gen::arbitrary<bool>()},
+          *rc::gen::element(SteerPage{kEscalate}, SteerPage{kEscalate, "U1"},
+                            SteerPage{kReassign, "me"}, SteerPage{kReassign, "@ann"},
+                            SteerPage{kUnacknowledge}, SteerPage{kCancel}),
           List{static_cast<Scope>(*rc::gen::inRange(0, 6)), any_users(),
                *rc::gen::element(Strings{}, Strings{"red", "done"}), page},
           ShowTask{any_ref()},
@@ -221,6 +240,20 @@ TEST(GrammarLaws, ReadsBackEveryCommand) {
                 RC_ASSERT(parse(text, tests::three_tasks()) == std::vector{command});
               }
             }));
+}
+
+TEST(GrammarLaws, ReadsBackEveryCommandThatHasAName) {
+  using enum SteerPage::Kind;
+  for (const Source source : {Source::kProgram, Source::kSlashCommand, Source::kMention}) {
+    for (const char* name : {"payments", "primary", "checkout"}) {
+      for (const Command& command :
+           std::vector<Command>{SteerPage{kEscalate, "", name}, SteerPage{kReassign, "", name},
+                                StartPage{{}, name}, StartPage{{"U1"}, name, "it is down"}}) {
+        EXPECT_TRUE(parse(to_text(command), tests::with_paging(source)) == std::vector{command})
+            << to_text(command);
+      }
+    }
+  }
 }
 
 TEST(GrammarLaws, HoldForInputsThatOnceBrokeThem) {

@@ -25,6 +25,17 @@ inline slack::incident::Vocabulary three_tasks(
           .source = source};
 }
 
+// The same channel, in a cluster that can page.
+inline slack::incident::Vocabulary with_paging(slack::incident::Source source) {
+  slack::incident::Vocabulary vocabulary = three_tasks(source);
+  vocabulary.on_call_names = [] {
+    return slack::incident::OnCallNames{{"database", "managers", "payments"},
+                                        {"primary", "secondary"},
+                                        {"billing", "checkout", "search"}};
+  };
+  return vocabulary;
+}
+
 inline std::string broken_ask_law(const slack::incident::Ask& ask) {
   using namespace slack::incident;
   if (ask.message.empty() || slack::utf8_length(ask.message) > 1000) return "message length";
@@ -33,7 +44,7 @@ inline std::string broken_ask_law(const slack::incident::Ask& ask) {
   for (const Choice& choice : ask.choices) {
     if (choice.label.empty() || slack::utf8_length(choice.label) > 75) return "label length";
     if (std::holds_alternative<Ask>(
-            parse(choice.command, three_tasks(Source::kSlashCommand)).front())) {
+            parse(choice.command, with_paging(Source::kSlashCommand)).front())) {
       return "choice asks again: " + choice.command;
     }
   }
@@ -42,7 +53,7 @@ inline std::string broken_ask_law(const slack::incident::Ask& ask) {
 
 inline std::string broken_parse_law(std::string_view text, slack::incident::Source source) {
   using namespace slack::incident;
-  const std::vector<Command> commands = parse(text, three_tasks(source));
+  const std::vector<Command> commands = parse(text, with_paging(source));
   if (commands.empty() || commands.size() > kCommandsMax) return "number of commands";
   for (const Command& command : commands) {
     if (commands.size() > 1 && !is_change(command)) return "batch with a query";
@@ -52,7 +63,7 @@ inline std::string broken_parse_law(std::string_view text, slack::incident::Sour
       return "text is not markup";
     }
     const std::string written = to_text(command);
-    if (parse(written, three_tasks(source)) != std::vector{command})
+    if (parse(written, with_paging(source)) != std::vector{command})
       return "round trip: " + written;
   }
   return {};

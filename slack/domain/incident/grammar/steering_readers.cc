@@ -1,0 +1,70 @@
+#include <algorithm>
+#include <utility>
+
+#include "slack/domain/incident/english/words.h"
+#include "slack/domain/incident/grammar/readers.h"
+
+namespace slack::incident::grammar {
+namespace {
+
+// Whether the tokens add nothing to a command. A program's text has to be the command exactly.
+bool adds_nothing(const Input& input, Tokens tokens, std::string_view fillers) {
+  return (input.from_person() ? skip(tokens, fillers) : tokens).empty();
+}
+
+// "escalate", "escalate this to the payments team", "reassign @ann"
+Match read_redirection(const Input& input, SteerPage steer, Tokens rest) {
+  const std::vector<std::string> names = input.vocabulary.on_call_names().all();
+  for (; !rest.empty(); rest = rest.subspan(1)) {
+    const Token& token = rest[0];
+    if (token.kind == Kind::kUser) {
+      steer.user = token.key;
+    } else if (token.kind == Kind::kWord && std::ranges::count(names, token.key) > 0) {
+      steer.name = token.key;
+    } else if (is(token, "to") ? rest.size() > 1
+                               : adds_nothing(input, {&token, 1}, "this it the my page now")) {
+      continue;
+    } else {
+      return std::nullopt;
+    }
+    if (!adds_nothing(input, rest.subspan(1), "now team oncall on-call")) return std::nullopt;
+    return Reading{std::move(steer)};
+  }
+  if (steer.kind == SteerPage::Kind::kEscalate) return Reading{std::move(steer)};
+  return ask_whom(input, steer, names,
+                  "Who should get the page? Name a person or a policy, as in `reassign @ann`. To "
+                  "reassign a task, include its number.");
+}
+
+Match read_steering_words(const Input& input, Tokens tokens) {
+  using enum SteerPage::Kind;
+  const Token& verb = tokens[0];
+  Tokens rest = tokens.subspan(1);
+  if (is(verb, "escalate")) return read_redirection(input, {kEscalate}, rest);
+  if (is(verb, "reassign")) return read_redirection(input, {kReassign}, rest);
+  if (is(verb, "unack unacknowledge")) {
+    if (!adds_nothing(input, rest, "this it that the my page alert")) return std::nullopt;
+    return Reading{SteerPage{kUnacknowledge}};
+  }
+  if (!is(verb, "cancel stop") || rest.empty()) return std::nullopt;
+  const bool cancels = is(verb, "cancel");
+  if (cancels && is(rest[0], input.from_person() ? "the this that my" : "the"))
+    rest = rest.subspan(1);
+  if (rest.empty() || !is(rest[0], cancels ? "page" : "paging") ||
+      !adds_nothing(input, rest.subspan(1), "now")) {
+    return std::nullopt;
+  }
+  return Reading{SteerPage{kCancel}};
+}
+
+}  // namespace
+
+Match read_steering(const Input& input, Tokens tokens) {
+  Match match = read_steering_words(input, tokens);
+  if (!match || match->asks() || !is_question(tokens)) return match;
+  if (!input.from_person()) return std::nullopt;
+  return ask_or_add(input, {std::move(match->command)},
+                    "That reads like a question, so I changed nothing.");
+}
+
+}  // namespace slack::incident::grammar
