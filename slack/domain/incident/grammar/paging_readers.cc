@@ -118,11 +118,10 @@ Match read_on_call_question(const Input& input, Tokens tokens) {
   bool on_call = false;
   while (!tokens.empty()) {
     const std::size_t size = on_call_size(tokens);
-    const std::string* name = command.schedule.empty() ? name_meant_by(tokens[0], names) : nullptr;
     if (size > 0) {
       on_call = true;
-    } else if (name != nullptr) {
-      command.schedule = *name;
+    } else if (command.schedule.empty() && std::ranges::count(names, tokens[0].key) > 0) {
+      command.schedule = tokens[0].key;
     } else if (!is_padding(tokens[0]) &&
                !is(tokens[0], "who who's whos is the for in on team right now today tonight")) {
       return std::nullopt;
