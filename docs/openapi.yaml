@@ -578,6 +578,25 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Contacts'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /people/{user}/commands:
+    post:
+      operationId: answerOwnPages
+      summary: Answer all of a person's pages
+      description: >-
+        Takes `ack`, `unack`, `snooze 30m`, `escalate`, `escalate to NAME`, `reassign NAME` and
+        `cancel`.
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Command'}}}
+      responses:
+        '200':
+          description: What happened.
+          content: {application/json: {schema: {$ref: '#/components/schemas/CommandReply'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /people/{user}/test-page:
     post:
       operationId: sendTestPage
@@ -621,18 +640,38 @@ paths:
       operationId: listAlerts
       summary: List alerts with their attention, by id
       description: >-
-        An alert is listed for those who may see its incident. A page can have fewer alerts than
+        An alert is listed for those who may see its incident, and without one for all members. A page can have fewer alerts than
         `limit`, so follow `next` until it is null.
       x-roles: [reader, responder, operator]
       parameters:
         - {name: state, in: query, schema: {enum: [firing, resolved, closed, all], default: firing}}
         - {name: incident, in: query, schema: {type: string}}
+        - {name: service, in: query, schema: {type: string}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 20000, default: 20000}}
         - {name: after, in: query, description: The `next` of a page., schema: {type: string}}
       responses:
         '200':
           description: One page.
           content: {application/json: {schema: {$ref: '#/components/schemas/Alerts'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /alerts/{id}/commands:
+    post:
+      operationId: runAlertCommand
+      summary: Run a command on one alert
+      description: >-
+        Takes `ack`, `unack`, `snooze 30m`, `escalate`, `escalate to NAME`, `reassign NAME`,
+        `cancel`, `resolve`, `declare` and `attach INCIDENT`.
+      x-roles: [responder, operator]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Command'}}}
+      responses:
+        '200':
+          description: What happened.
+          content: {application/json: {schema: {$ref: '#/components/schemas/CommandReply'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /alerts/alertmanager:
@@ -1614,6 +1653,7 @@ components:
       properties:
         reply: {type: string}
         changed: {type: boolean}
+        incident: {type: string, description: That an alert has been put on.}
     Version:
       type: object
       required: [version]
@@ -1727,6 +1767,7 @@ components:
                     wait: {type: string}
               repeat: {type: integer}
               ack_timeout: {type: [string, 'null']}
+              delay: {type: string}
         names: {$ref: '#/components/schemas/Names'}
     NewMaintenanceWindow:
       description: It needs either `duration` or `end`, and lasts at most seven days.
@@ -1797,7 +1838,9 @@ components:
               remedy: {type: string}
               urgent: {type: boolean}
     Contact:
-      description: One channel with its address, and `after`. In a test's result, also `error`.
+      description: >-
+        One channel with its address, `after`, and `urgent_only` if that is not the default. In a
+        test's result, also `error`.
       type: object
       additionalProperties: {type: [string, boolean, 'null']}
     NewContacts:
@@ -1812,6 +1855,7 @@ components:
         person: {type: string}
         contacts: {type: array, items: {$ref: '#/components/schemas/Contact'}}
         channels: {type: array, items: {type: string}, description: Those that this peer can use.}
+        urgent_only_by_default: {type: array, items: {type: string}}
     TestResults:
       type: object
       required: [results]
@@ -1831,12 +1875,12 @@ components:
     Alert:
       type: object
       required: [id, title, state, attention, attention_by, attention_until, incident, severity,
-                 started_at, reported_at, resolved_at]
+                 service, urgent, paged, started_at, reported_at, resolved_at]
       properties:
         id: {type: string}
         title: {type: string}
         state:
-          description: '`resolved` by its sender, or `closed` by a person and not reported since.'
+          description: '`resolved` by its sender, or `closed` by a person or after a silence.'
           enum: [firing, resolved, closed]
         attention:
           description: Null unless it fires and is meant to page.
@@ -1846,7 +1890,13 @@ components:
           description: When it pages again, if it is not escalating.
           type: [string, 'null']
           format: date-time
-        incident: {type: string}
+        incident: {type: [string, 'null']}
+        service: {type: [string, 'null']}
+        urgent: {type: boolean}
+        paged:
+          description: The people whom its unanswered pages have gone to.
+          type: array
+          items: {$ref: '#/components/schemas/Person'}
         severity: {type: [string, 'null'], description: Its name.}
         started_at: {type: string, format: date-time}
         reported_at: {type: string, format: date-time}
@@ -1896,7 +1946,9 @@ components:
       properties:
         action: {type: string}
         incident: {type: [string, 'null']}
+        service: {type: string, description: Present if it has the alerts without an incident.}
         key: {type: string, description: The alert's key. Absent for Alertmanager and Grafana.}
+        alert: {type: string, description: The alert's id. Present with `service` and `key`.}
         wait: {type: object, description: Present if the request had `wait`.}
     AlertPlan:
       type: object
@@ -1904,6 +1956,8 @@ components:
       properties:
         action: {type: string}
         incident: {type: [string, 'null']}
+        service: {type: string}
+        alert: {type: string}
         alerts:
           type: array
           items:
@@ -1921,6 +1975,8 @@ components:
               roles: {type: object, additionalProperties: {type: string}}
               playbook: {type: [string, 'null'], description: Those of the rule and the severity}
               page: {type: [string, 'null'], description: The policies that would reach someone now}
+              service: {type: [string, 'null']}
+              urgent: {type: boolean}
               problems: {type: array, items: {type: string}, description: Why it would wake nobody}
               private: {type: boolean}
               workspace: {type: string}
@@ -1981,12 +2037,14 @@ components:
               role: {$ref: '#/components/schemas/TokenRole'}
               state: {enum: [granted, revoked, void]}
               granted_by: {type: string}
+              service: {type: string}
     NewToken:
       type: object
       required: [name, role]
       properties:
         name: {type: string, maxLength: 64}
         role: {$ref: '#/components/schemas/TokenRole'}
+        service: {type: string, description: It owns the token's alerts. Only for `alerts`.}
         routing_key:
           description: Creates a key of 32 characters for PagerDuty's senders. Only for `alerts`.
           type: boolean
@@ -1996,6 +2054,7 @@ components:
       required: [token, wait]
       properties:
         token: {type: string}
+        warning: {type: string}
         wait: {type: object}
     TokenName:
       type: object

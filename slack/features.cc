@@ -60,13 +60,14 @@ Findings check_stored_keys(const nlohmann::json& response) {
 Features make_features(const AppSettings& settings) {
   Features features;
   auto read_models = std::make_unique<models::ModelFeature>();
-  chat::add_features(features, &read_models->models());
+  const auto pages = std::make_shared<alerts::PageDirectory>();
+  chat::add_features(features, &read_models->models(), pages);
   features.push_back(api::make_api_feature());
   features.push_back(std::move(read_models));
   features.push_back(alerts::make_alert_feature());
   webhooks::add_features(features, settings.of<WebhookEndpoints>());
-  features.push_back(paging::make_feature());
-  features.push_back(direct_pages::make_feature(paging::acknowledge_as));
+  features.push_back(paging::make_feature(pages));
+  features.push_back(direct_pages::make_feature(paging::answer_as));
   features.push_back(directory::make_feature());
   features.push_back(sign_on::make_feature());
   features.push_back(persona::make_feature());

@@ -14,10 +14,14 @@
 #include "crdt/types/mv_register.h"
 #include "crdt/types/remove_wins_set.h"
 #include "gossip/crypto/noise_keys.h"
+#include "node/admin/apply.h"
 #include "node/admin/audit.h"
 #include "node/admin/revocation.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/shared_config.h"
 
 namespace node {
 namespace {
@@ -26,7 +30,7 @@ using nlohmann::json;
 
 constexpr std::string_view kToken = "token";
 
-const crdt::RemoveWinsSet kGrantedNames("who");
+const crdt::RemoveWinsSet kGrantedNames{std::string(slack::kGrantedNamesPath)};
 
 crdt::MvRegister token_register(std::string_view name) {
   return crdt::MvRegister(crdt::child_path(kToken, name));
@@ -82,10 +86,13 @@ json row_of(const crdt::Document& grants, const std::string& name) {
     if (role != AdminRole::kOperator) role = token.role;
   }
   const crdt::MvRegister granted = token_register(name);
-  return {{"name", name},
-          {"role", to_string(role)},
-          {"state", kGrantedNames.contains(grants, name) ? "granted" : "revoked"},
-          {"granted_by", granted.winner(grants)->origin.author}};
+  json row{{"name", name},
+           {"role", to_string(role)},
+           {"state", kGrantedNames.contains(grants, name) ? "granted" : "revoked"},
+           {"granted_by", granted.winner(grants)->origin.author}};
+  if (const std::string service = slack::token_service_in(grants, name); !service.empty())
+    row["service"] = service;
+  return row;
 }
 
 // One grant in a chain: who made it, and the dot of the token's leaf.
@@ -175,6 +182,10 @@ struct GrantRefusal {
   std::string why;
 };
 
+std::string service_in(const json& body) {
+  return slack::to_lower(slack::trim(text_in(body, "service")));
+}
+
 std::optional<GrantRefusal> validate_grant(const json& body, const crdt::Document& grants,
                                            bool revoked) {
   const std::string name = text_in(body, "name");
@@ -186,6 +197,12 @@ std::optional<GrantRefusal> validate_grant(const json& body, const crdt::Documen
   }
   if (slack::role_named(text_in(body, "role")) == AdminRole::kNobody) {
     return GrantRefusal{400, R"("role" must be "reader", "responder", "alerts" or "operator")"};
+  }
+  if (const json& service = slack::child(body, "service"); !service.is_null()) {
+    if (!slack::is_setting_name(service_in(body)))
+      return GrantRefusal{400, "\"service\": " + std::string(slack::kSettingNameRule)};
+    if (slack::role_named(text_in(body, "role")) != AdminRole::kAlerts)
+      return GrantRefusal{400, R"(only a token with the role "alerts" can have a service)"};
   }
   if (!parse_token_hash(text_in(body, "hash"))) {
     return GrantRefusal{400, "\"hash\" must be the token's hash, as 64 hexadecimal digits"};
@@ -259,6 +276,12 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
     return refuse(context, request, 503, why);
   const std::string name = text_in(body, "name");
   const bool revoked = revocations_of(context.repository, name).any();
+  const std::string service = service_in(body);
+  if (!service.empty() && !slack::oncall::OnCallSetup(view_of_peer(context)).service(service)) {
+    response["warning"] =
+        "there is no service " + slack::quote_typed(service) +
+        " yet; until `muster apply` adds it, the token's alerts page nobody for it";
+  }
   const crdt::Document* grants = read_grants(context, request);
   if (grants == nullptr) return;
   if (const auto refusal = validate_grant(body, *grants, revoked)) {
@@ -266,11 +289,13 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
   }
   const std::string role = text_in(body, "role");
   const TokenHash hash = *parse_token_hash(text_in(body, "hash"));
-  const slack::AuditEvent event{"token.grant", name, {{"role", role}}};
+  const slack::AuditEvent event{"token.grant", name, {{"role", role}, {"service", service}}};
   response.update({{"name", name}, {"role", role}});
+  if (!service.empty()) response["service"] = service;
   change_grants(context, request, *grants, std::move(response), {}, event, [&](crdt::Edit& edit) {
     kGrantedNames.grant(edit, name);
     token_register(name).write(edit, role + " " + crdt::to_hex(gossip::view_of(hash)));
+    if (!service.empty()) edit.write(slack::token_service_path(name), service);
   });
 }
 

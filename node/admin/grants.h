@@ -25,10 +25,11 @@
 #include <vector>
 
 #include "node/admin/api.h"
+#include "slack/runtime/feature/token_service.h"
 
 namespace node {
 
-inline constexpr std::string_view kGrantsKey = "cluster/admins";
+using slack::kGrantsKey;
 
 // Enough for an organization's operators and scrapers over many years.
 inline constexpr std::size_t kGrantsMax = 1'000;

@@ -27,6 +27,7 @@ struct AdminsOptions {
   WaitOptions wait;
   std::string name;
   std::string role;
+  std::string service;
   std::string file;
   bool routing_key = false;
   bool json = false;
@@ -55,9 +56,9 @@ int report_unknown_outcome(const AdminsOptions& options, const crdt::Error& erro
 // A lost token can only be revoked. The token file is therefore written before the grant, and is
 // removed only if the grant certainly failed.
 int grant(const AdminsOptions& options) {
-  const std::string role = !options.role.empty() ? options.role
-                           : options.routing_key ? "alerts"
-                                                 : "reader";
+  const std::string role = !options.role.empty()                             ? options.role
+                           : options.routing_key || !options.service.empty() ? "alerts"
+                                                                             : "reader";
   if (options.routing_key && role != "alerts") {
     return failed(crdt::Error("--routing-key needs --role alerts"), kUnusable);
   }
@@ -71,9 +72,10 @@ int grant(const AdminsOptions& options) {
     if (written) written = file.finish();
     if (!written) return failed(written.error(), kUnusable);
   }
-  const json body{{"name", options.name},
-                  {"role", role},
-                  {"hash", crdt::to_hex(gossip::view_of(hash_token(token)))}};
+  json body{{"name", options.name},
+            {"role", role},
+            {"hash", crdt::to_hex(gossip::view_of(hash_token(token)))}};
+  if (!options.service.empty()) body["service"] = options.service;
   int code = kFailed;
   const auto sent = send(options, "/admins/grant", body, code);
   if (!sent && code == kFailed) return report_unknown_outcome(options, sent.error());
@@ -92,6 +94,13 @@ int grant(const AdminsOptions& options) {
               << " on every peer that has received this grant. The token is not shown again.\n";
     print_wait(answer->at("wait"), options.wait, std::cerr);
   }
+  if (!options.service.empty() && !answer->contains("service")) {
+    return failed(crdt::Error("this peer's release has no services, so the token has none; revoke "
+                              "it, and grant another after the upgrade"),
+                  kFailed);
+  }
+  if (answer->contains("warning"))
+    std::cerr << "Warning: " << escape_control(answer->value("warning", "")) << ".\n";
   return wait_outcome(answer->at("wait"), options.wait);
 }
 
@@ -130,7 +139,8 @@ int list(const AdminsOptions& options) {
   bool any_void = false;
   for (const json& row : answer->at("admins")) {
     const auto text = [&](const char* key) { return escape_control(row.value(key, "")); };
-    rows.push_back({text("name"), text("role"), text("state"), text("granted_by")});
+    const std::string service = row.contains("service") ? " for " + text("service") : "";
+    rows.push_back({text("name"), text("role") + service, text("state"), text("granted_by")});
     any_void = any_void || text("state") == "void";
   }
   std::cout << (rows.size() > 1 ? draw_rows(rows)
@@ -174,6 +184,8 @@ void add_admins(CLI::App& app, Action& action) {
       ->add_option("--role", granting->role,
                    "One of reader (the default), responder, alerts or operator")
       ->check(CLI::IsMember({"reader", "responder", "alerts", "operator"}));
+  command->add_option("--service", granting->service,
+                      "The service that owns the token's alerts. It implies --role alerts");
   command->add_flag("--routing-key", granting->routing_key,
                     "Create a key of 32 characters, for a sender of PagerDuty events");
   command->add_option_function<std::string>(

@@ -61,7 +61,7 @@ crdt::Result<nlohmann::json> delivery_to_test(const AlertTestOptions& options) {
   return read_edited_file(options.file);
 }
 
-void print_alert_plan(const nlohmann::json& alert, bool shows_labels) {
+void print_alert_plan(const nlohmann::json& alert, bool shows_labels, bool has_incident) {
   const auto line = [](const std::string& label, const std::string& value) {
     if (!value.empty()) std::cout << "  " << label << ": " << value << "\n";
   };
@@ -71,7 +71,10 @@ void print_alert_plan(const nlohmann::json& alert, bool shows_labels) {
   if (slack::true_at(alert, "ignore")) return line("ignored", "yes");
   const std::string severity = fields::text_at(alert, "severity");
   line("severity", severity.empty() ? "none" : severity);
-  line("channel", slack::true_at(alert, "private") ? "private" : "public");
+  line("service", fields::text_at(alert, "service"));
+  if (slack::child(alert, "service").is_string())
+    line("urgent", slack::true_at(alert, "urgent") ? "yes" : "no");
+  if (has_incident) line("channel", slack::true_at(alert, "private") ? "private" : "public");
   std::string labels;
   for (const auto& label : slack::child(alert, "labels").items()) {
     labels.append(labels.empty() ? "" : ", ")
@@ -93,6 +96,8 @@ void print_alert_plan(const nlohmann::json& alert, bool shows_labels) {
 }
 
 std::string predicted_result(const nlohmann::json& plan) {
+  if (const std::string service = fields::text_at(plan, "service"); !service.empty())
+    return "would go to the service " + service + ", without an incident";
   const std::string incident = fields::text_at(plan, "incident");
   const std::map<std::string, std::string> results{
       {"opened", "would open a new incident"},
@@ -121,7 +126,7 @@ int run_alert_test(const AlertTestOptions& options) {
     return kDone;
   }
   for (const nlohmann::json& alert : slack::child(*plan, "alerts"))
-    print_alert_plan(alert, !options.file.empty());
+    print_alert_plan(alert, !options.file.empty(), !plan->contains("service"));
   std::cout << "Dry run: this delivery " << predicted_result(*plan) << ".\n";
   return kDone;
 }

@@ -5,46 +5,19 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/runs.h"
 
 namespace slack::alerts {
 namespace {
 
 // An escalation that has paused for longer begins again with its first step.
 constexpr std::chrono::minutes kResumeWithin{30};
+constexpr std::chrono::hours kQuietRepeatAfter{24};
 
-// One page of the alert.
-struct PageRun {
-  const PageEntry* entry = nullptr;
-  const Page* page = nullptr;  // Null if this peer does not have it.
-  bool is_elsewhere = false;   // It is not in the incident that shows the alert now.
-
-  [[nodiscard]] bool goes_on() const { return page != nullptr && page->waiting() && !is_elsewhere; }
-  [[nodiscard]] bool escalates() const { return goes_on() && page->escalating(); }
-  // Release 0.3.0 has ended it for good. A peer of that release would also stop the next one.
-  [[nodiscard]] bool had_ended() const {
-    return entry->had_ended || (page != nullptr && page->is_stopped_for_good && !is_elsewhere);
-  }
+// A need, and what its page waits for.
+struct WantedPage : PageNeed {
+  bool is_requested = false;  // A person has asked for it, so it waits for nothing.
 };
-
-using PageRuns = std::vector<PageRun>;
-
-struct AlertAnswer {
-  Acknowledgement given;
-  const Page* page = nullptr;  // Null if it came from the sender.
-};
-
-// Two peers can start a page for the same need. All peers then choose the same one.
-const PageRun* latest_run(const PageRuns& runs, bool fallback) {
-  const auto order = [](const PageRun& run) {
-    return std::tuple(run.entry->number, run.goes_on(), std::string_view(run.entry->page));
-  };
-  const PageRun* latest = nullptr;
-  for (const PageRun& run : runs) {
-    if (run.entry->is_fallback != fallback) continue;
-    if (latest == nullptr || order(*latest) < order(run)) latest = &run;
-  }
-  return latest;
-}
 
 // Whether the page found nobody for a step that has someone now.
 bool has_filled_gap(const Page& page, const Reach& reach) {
@@ -55,135 +28,151 @@ bool has_filled_gap(const Page& page, const Reach& reach) {
   return page.people().empty();
 }
 
+// Returns the step of the alert's own policy that follows the run.
+std::uint32_t step_after(const PageRun* run) {
+  if (run == nullptr) return 0;
+  if (!run->entry->handed_to.empty()) return run->entry->next_step;
+  return run->page == nullptr ? 0 : static_cast<std::uint32_t>(run->page->steps.size());
+}
+
+void hand_over(PageNeed& need, const std::string& target, std::uint32_t next_step) {
+  need.target = target;
+  need.is_handover = true;
+  need.next_step = next_step;
+}
+
+// Returns when the alert began to fire, if pauses shorter than `gap` do not count.
+crdt::WallTime firing_since(const AlertRecord& record, std::chrono::seconds gap) {
+  const Listing& current = record.current();
+  crdt::WallTime since = current.began != crdt::WallTime()
+                             ? current.began
+                             : record.details.value().alert.since.value_or(current.start);
+  for (auto one = record.listings.rbegin(); one != record.listings.rend(); ++one) {
+    if (!record.has_ended(*one) || one->triggered + gap > since)
+      since = std::min(since, one->triggered);
+  }
+  const bool flaps =
+      record.listings.size() >= kListingsKept && since <= record.listings[0].triggered;
+  return flaps ? crdt::WallTime() : since;
+}
+
 class Assessor {
  public:
-  Assessor(const AlertRecord& record, const Routing& routing, const Surroundings& around)
+  // REQUIRES a firing alert.
+  Assessor(const AlertRecord& record, const Routing& routing, const Standing& standing,
+           const Surroundings& around)
       : record_(record),
         routing_(routing),
         around_(around),
         safeguards_(around.config.safeguards),
-        standing_(standing_of(record, around.incidents)) {}
+        standing_(standing),
+        runs_(record, routing, standing, around),
+        awaits_incident_(standing.is_unlisted ||
+                         !around.incidents(record.current().incident).is_readable) {}
 
   Assessment run() {
-    result_.state = standing_.state;
-    if (standing_.state != AlertState::kFiring || routing_.is_ignored) return result_;
-    sort_pages();
     for (const std::string& policy : routing_.policies) attend(policy);
     if (routing_.policies.empty()) attend("");
     return std::move(result_);
   }
 
  private:
-  [[nodiscard]] bool is_current(const AlertVersion& version) const {
-    const bool was_closed = standing_.revived_after && record_.revival &&
-                            version.reported < record_.revival->version.reported;
-    return !was_closed && covers(version, record_, routing_.severity, around_.config.settings);
-  }
-
-  void sort_pages() {
-    const IncidentFacts& home = around_.incidents(record_.current().incident);
-    for (const PageEntry& entry : record_.pages) {
-      const IncidentFacts& incident = around_.incidents(entry.incident);
-      const PageRun run{&entry, incident.find_page(entry.page), incident.id != home.id};
-      (is_current(entry.version) ? runs_ : earlier_runs_).push_back(run);
-    }
-    awaits_incident_ = standing_.is_unlisted || !home.is_readable;
-  }
-
-  // After a change of the rules, the pages of a former policy stand in for a policy that has none.
-  // An answer to them counts, and one that is paging people goes on to its end.
-  [[nodiscard]] PageRuns runs_for(const std::string& policy) const {
-    const bool has_own = std::ranges::any_of(runs_, [&](const PageRun& run) {
-      return run.entry->policy == policy && !run.entry->is_fallback;
-    });
-    PageRuns runs = runs_;
-    std::erase_if(runs, [&](const PageRun& run) {
-      if (run.entry->policy == policy) return false;
-      if (has_own || run.page == nullptr || routing_.policies.contains(run.entry->policy))
-        return true;
-      const bool pages = run.escalates() && !run.entry->is_fallback && !run.page->people().empty();
-      return !pages && run.page->acknowledgements.empty();
-    });
-    return runs;
-  }
-
-  [[nodiscard]] std::optional<AlertAnswer> latest_answer(const PageRuns& runs) const {
-    std::uint32_t first = 0;
-    for (const PageRun& run : runs) {
-      if (run.entry->voids_answers) first = run.entry->number;
-    }
-    std::optional<AlertAnswer> latest;
-    if (const auto& own = record_.answer; own && own->number >= first && is_current(own->version))
-      latest = AlertAnswer{{own->at, own->by}};
-    const auto add_answers = [&](const Page& page) {
-      for (const Acknowledgement& one : page.acknowledgements) {
-        if (!one.is_indirect && (!latest || latest->given < one)) latest = {one, &page};
-      }
-    };
-    for (const PageRun& run : runs) {
-      if (run.page != nullptr && run.entry->number >= first) add_answers(*run.page);
-    }
-    if (crdt::injected(crdt::Bug::kAnswerCoversLaterAlerts))
-      std::ranges::for_each(around_.incidents(record_.current().incident).pages, add_answers);
-    return latest;
-  }
-
   // `policy` is "" if the alert has none.
   void attend(const std::string& policy) {
-    PageRuns runs = runs_for(policy);
+    PageRuns runs = runs_.runs_for(policy);
     const bool has_route = !policy.empty() || around_.config.pages(routing_);
     if (!has_route && std::ranges::none_of(runs, &PageRun::escalates)) return;
     // The first page after a closure also voids the answers from before it.
-    PageNeed need{.target = policy,
-                  .policy = policy,
-                  .voids_answers = standing_.revived_after && runs.empty(),
-                  .is_doubtful = awaits_incident_};
-    if (const auto answer = latest_answer(runs)) {
-      if (is_acknowledged(*answer, policy)) return;
-      need.voids_answers = true;
+    WantedPage need{{.target = policy,
+                     .policy = policy,
+                     .voids_answers = standing_.revived_after && runs.empty(),
+                     .is_doubtful = awaits_incident_,
+                     .is_quiet = !routing_.is_urgent}};
+    if (const auto answer = runs_.latest_answer(runs)) {
+      if (still_holds(*answer, policy)) return;
+      begin_again(answer->given, latest_run(runs, false), need);
       runs.clear();
+    } else if (const auto snooze = runs.empty() ? runs_.earlier_snooze(policy) : std::nullopt) {
+      if (still_holds(*snooze, policy)) return;
     }
+    if (runs_.current().empty() && !need.is_requested && is_muted_by_closure()) return;
     const PageRun* last = latest_run(runs, false);
-    const PageRun* fallback = latest_run(runs, true);
-    if (runs_.empty() && is_muted_by_closure()) return;
+    if (last != nullptr && !last->entry->handed_to.empty()) {
+      if (last->page == nullptr || !last->page->exhausted) {
+        hand_over(need, last->entry->handed_to, last->entry->next_step);
+      } else {
+        need.step = std::exchange(last, nullptr)->entry->next_step;
+        need.is_requested = true;
+      }
+    }
+    escalate(last, latest_run(runs, true), std::move(need));
+  }
+
+  void escalate(const PageRun* last, const PageRun* fallback, WantedPage need) {
     if (is_in_maintenance(last, fallback, need)) return;
     if (fallback != nullptr && fallback->escalates()) keep(*fallback);
     if (last != nullptr && last->had_ended()) {
       keep(*last);
       return raise(Attention::kUnattended);
     }
-    const bool has_policy = !policy.empty() || last != nullptr;
-    if (has_policy && follow(last, need, true)) return raise(Attention::kEscalating);
+    const bool has_policy = !need.target.empty() || last != nullptr;
+    if (has_policy && follow(last, need, true)) return;
     raise(Attention::kUnattended, {}, repeat_time(has_policy ? last : fallback));
     if (has_policy && last == nullptr) return;  // Its page comes first, and records why it fails.
     if (crdt::injected(crdt::Bug::kUnansweredPageIsFinal)) return;
-    if (safeguards_.fallback.empty() || safeguards_.fallback == policy) return;
+    if (safeguards_.fallback.empty() || safeguards_.fallback == need.policy) return;
     if (fallback != nullptr && fallback->escalates()) return;
     const bool is_this_round =
         fallback != nullptr && (last == nullptr || last->entry->number < fallback->entry->number);
     need.target = safeguards_.fallback;
     need.is_fallback = true;
+    need.is_handover = false;
+    need.step = 0;
     follow(is_this_round ? fallback : nullptr, need, !has_policy);
   }
 
   // The timeout is that of the policy that was answered, or else that of the alert's own.
-  bool is_acknowledged(const AlertAnswer& answer, const std::string& policy) {
-    const auto timeout_of = [](const std::optional<oncall::Policy>& known) {
-      return known ? known->ack_timeout : std::nullopt;
-    };
-    std::optional<std::chrono::seconds> timeout;
-    if (answer.page != nullptr) {
-      const std::optional<oncall::Policy>& present =
-          around_.reach(answer.page->start.target).policy;
-      timeout = timeout_of(present ? present : answer.page->policy);
+  [[nodiscard]] std::optional<std::chrono::seconds> timeout_of(const Page* answered,
+                                                               const std::string& policy) const {
+    if (answered != nullptr) {
+      const std::optional<oncall::Policy>& present = around_.reach(answered->start.target).policy;
+      const std::optional<oncall::Policy>& known = present ? present : answered->policy;
+      if (known && known->ack_timeout) return known->ack_timeout;
     }
-    if (!timeout) timeout = timeout_of(around_.reach(policy).policy);
+    const std::optional<oncall::Policy>& own = around_.reach(policy).policy;
+    return own ? own->ack_timeout : std::nullopt;
+  }
+
+  bool still_holds(const AlertAnswer& answer, const std::string& policy) {
+    const Answer& given = answer.given;
+    if (!given.mutes() && given.kind != Answer::Kind::kAcknowledge) return false;
+    const auto length = given.mutes() ? given.duration : timeout_of(answer.page, policy);
     std::optional<crdt::WallTime> until;
-    if (timeout) until = around_.past(answer.given.at) + *timeout;
+    if (length) until = around_.past(given.at) + *length;
     if (until && has_passed(*until)) return false;
-    result_.answer = answer.given;
-    raise(Attention::kAcknowledged, answer.given.by, until);
+    result_.answer = given;
+    raise(given.mutes() ? Attention::kMuted : Attention::kAcknowledged, given.by, until);
     return true;
+  }
+
+  // Sets the page that follows an answer which has ended, or which asks for one.
+  void begin_again(const Answer& given, const PageRun* last, WantedPage& need) const {
+    need.voids_answers = true;
+    need.answered_at = given.at;
+    const bool escalates = given.kind == Answer::Kind::kEscalate;
+    need.is_requested = escalates || !given.target.empty();
+    const std::optional<oncall::Policy>& policy = around_.reach(need.policy).policy;
+    const std::uint32_t next = step_after(last);
+    const bool has_step = policy && next < policy->steps.size();
+    if (!given.target.empty()) {
+      hand_over(need, given.target, escalates && has_step ? next : 0);
+    } else if (escalates && has_step) {
+      need.step = next;
+    } else if (escalates && !safeguards_.fallback.empty()) {
+      hand_over(need, safeguards_.fallback, 0);
+    } else if (!escalates && last != nullptr && !last->entry->handed_to.empty()) {
+      hand_over(need, last->entry->handed_to, next);
+    }
   }
 
   bool is_muted_by_closure() {
@@ -236,42 +225,68 @@ class Assessor {
   }
 
   // Keeps the latest page, or asks for the next. Returns whether anyone is or will be notified.
-  bool follow(const PageRun* last, PageNeed need, bool repeats) {
+  bool follow(const PageRun* last, WantedPage need, bool repeats) {
     const Page* page = last == nullptr ? nullptr : last->page;
     const Reach& reach = around_.reach(need.target);
     if (page == nullptr) {
       need.is_doubtful |= last != nullptr;
-      if (last == nullptr && !need.voids_answers) resume(unanswered_firing(need), reach, need);
+      if (last == nullptr && !need.voids_answers && !need.is_requested && !need.is_fallback)
+        resume(runs_.unanswered_firing(need.policy), reach, need);
     } else if (page->hold) {
       // After maintenance, the policy begins again, with whoever is on call then.
     } else if (page->exhausted) {
-      const auto due = repeats ? repeat_time(last) : std::nullopt;
-      if (reach.next_handoff) changes_at(*reach.next_handoff);
-      if (!(due && has_passed(*due)) && !has_filled_gap(*page, reach)) {
+      if (!is_due_again(*last, reach, repeats)) {
         keep(*last);
-        return false;
+        return page->has_told_someone();
       }
     } else if (last->goes_on()) {
       keep(*last);
-      return !page->people().empty() || reach.has_anyone();
+      return escalates_if(!page->people().empty() || reach.has_anyone());
     } else {
       // The peer that has just stopped it may know of a resolution that is still on its way.
       need.is_doubtful |= page->stopped_at && *page->stopped_at + kDoubtWait > around_.now;
       resume(page, reach, need);
     }
-    result_.needs.push_back(std::move(need));
-    return reach.has_anyone();
+    if (const crdt::WallTime start = earliest_start(need, reach); !has_passed(start)) {
+      raise(Attention::kMuted, {}, start);
+      return true;
+    }
+    result_.needs.push_back(need);
+    return escalates_if(reach.has_anyone());
   }
 
-  // Returns the page of the previous firing, if nobody answered it.
-  [[nodiscard]] const Page* unanswered_firing(const PageNeed& need) const {
-    PageRuns runs = earlier_runs_;
-    std::erase_if(runs, [&](const PageRun& run) { return run.entry->policy != need.policy; });
-    const PageRun* last = need.is_fallback ? nullptr : latest_run(runs, false);
-    if (last == nullptr || last->page == nullptr || last->entry->version.reported > record_.end.at)
-      return nullptr;
-    const Page& page = *last->page;
-    return page.acknowledgements.empty() && !page.exhausted && !page.hold ? &page : nullptr;
+  bool escalates_if(bool reaches_anyone) {
+    if (reaches_anyone) raise(Attention::kEscalating);
+    return reaches_anyone;
+  }
+
+  // Whether a page that has run out is to be followed by the next now.
+  bool is_due_again(const PageRun& run, const Reach& reach, bool repeats) {
+    const Page& page = *run.page;
+    if (page.has_told_someone()) {
+      const crdt::WallTime due = around_.past(page.start.at) + kQuietRepeatAfter;
+      if (!has_passed(due)) raise(Attention::kMuted, {}, due);
+      return has_passed(due);
+    }
+    const auto due = repeats ? repeat_time(&run) : std::nullopt;
+    if (reach.next_handoff) changes_at(*reach.next_handoff);
+    return (due && has_passed(*due)) || has_filled_gap(page, reach);
+  }
+
+  // A first page waits for its policy's delay, and a quiet one for the service's hours.
+  [[nodiscard]] crdt::WallTime earliest_start(const WantedPage& need, const Reach& reach) const {
+    crdt::WallTime start;
+    if (need.is_requested || need.is_handover) return start;
+    const bool is_first = !need.is_fallback && !need.voids_answers &&
+                          std::ranges::none_of(runs_.current(), [&](const PageRun& run) {
+                            return run.entry->policy == need.policy;
+                          });
+    if (is_first && reach.policy && reach.policy->delay.count() > 0)
+      start = around_.past(firing_since(record_, reach.policy->delay)) + reach.policy->delay;
+    const oncall::Service* service = around_.config.service(routing_.service);
+    if (need.is_quiet && service != nullptr && service->hours)
+      start = std::max(start, around_.next_opening(*service->hours));
+    return start;
   }
 
   // A pause uses up at most half of the step's wait. An alert that keeps flapping then reaches the
@@ -322,12 +337,11 @@ class Assessor {
   const AlertRecord& record_;
   const Routing& routing_;
   const Surroundings& around_;
-  const Safeguards& safeguards_;
-  Standing standing_;
-  PageRuns runs_;  // Those that cover the alert as it is now, by number.
-  PageRuns earlier_runs_;
-  bool awaits_incident_ = false;
-  Assessment result_;
+  const oncall::Safeguards& safeguards_;
+  const Standing& standing_;
+  AlertRuns runs_;
+  bool awaits_incident_;
+  Assessment result_{AlertState::kFiring};
 };
 
 }  // namespace
@@ -343,14 +357,30 @@ bool Reach::has_anyone() const { return std::ranges::count(staffed, true) > 0; }
 Routing routing_of(const AlertDetails& details, const AlertConfig& config) {
   const std::vector<std::string>& fixed = details.fixed_policies;
   if (!fixed.empty()) return {details.severity, {fixed.begin(), fixed.end()}};
-  Routing routing = config.route(details.alert.labels);
-  for (const Labels& labels : details.other_labels)
-    routing.policies.merge(config.route(labels).policies);
+  Routing routing = config.route(details.alert.labels, details.token_service);
+  for (const Labels& labels : details.other_labels) {
+    Routing other = config.route(labels, details.token_service);
+    routing.is_urgent |= other.is_urgent && !other.policies.empty();
+    routing.policies.merge(other.policies);
+  }
   return routing;
 }
 
 Assessment assess(const AlertRecord& record, const Routing& routing, const Surroundings& around) {
-  return Assessor(record, routing, around).run();
+  const Standing standing = standing_of(record, around.incidents);
+  if (standing.state != AlertState::kFiring || routing.is_ignored) return {standing.state};
+  return Assessor(record, routing, standing, around).run();
+}
+
+std::set<std::string> people_paged(const AlertRecord& record, const Assessment& assessment,
+                                   const Surroundings& around) {
+  std::set<std::string> people;
+  for (const KeptPage& kept : assessment.kept) {
+    const Page* page = around.incidents(record.current().incident).find_page(kept.id);
+    if (page == nullptr || kept.hold) continue;
+    for (std::string& user : page->people()) people.insert(std::move(user));
+  }
+  return people;
 }
 
 }  // namespace slack::alerts

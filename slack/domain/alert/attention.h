@@ -49,6 +49,7 @@ struct Surroundings {
   std::function<const Reach&(const std::string& policy)> reach;
   // Returns a stored time, or if a wrong clock has put that in the future, when it was first seen.
   std::function<crdt::WallTime(crdt::WallTime)> past;
+  std::function<crdt::WallTime(const oncall::Hours&)> next_opening{};
 };
 
 // How long a doubtful PageNeed waits.
@@ -67,6 +68,11 @@ struct PageNeed {
   bool voids_answers = false;
   // Something that may make the page needless has not reached this peer, or is about to happen.
   bool is_doubtful = false;
+  bool is_quiet = false;
+  // These are as in PageEntry. The target of a handover is not the alert's own policy.
+  crdt::WallTime answered_at{};
+  bool is_handover = false;
+  std::uint32_t next_step = 0;
 };
 
 // A page that must not be stopped.
@@ -84,7 +90,7 @@ struct Assessment {
 
   std::vector<KeptPage> kept{};
   std::vector<PageNeed> needs{};
-  std::optional<Acknowledgement> answer{};     // Makes a page of the alert needless.
+  std::optional<Answer> answer{};  // An acknowledgement or a mute that makes its pages needless.
   std::optional<crdt::WallTime> changes_at{};  // The result is valid until then.
 };
 
@@ -92,5 +98,10 @@ struct Assessment {
 // REQUIRES the record's details.
 [[nodiscard]] Assessment assess(const AlertRecord& record, const Routing& routing,
                                 const Surroundings& around);
+
+// Returns the people whom the alert's unanswered pages have gone to.
+[[nodiscard]] std::set<std::string> people_paged(const AlertRecord& record,
+                                                 const Assessment& assessment,
+                                                 const Surroundings& around);
 
 }  // namespace slack::alerts

@@ -4,9 +4,11 @@
 #include <map>
 #include <optional>
 
+#include "crdt/types/remove_wins_set.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/runtime/feature/token_service.h"
 
 namespace slack::alerts {
 namespace {
@@ -48,7 +50,12 @@ class RouteReview {
   Findings run() {
     const std::map<std::string, std::vector<std::string>> routes = routes_by_target();
     for (const auto& [target, causes] : routes) review_target(target, causes);
-    if (!routes.empty() || !setup_.names(oncall::kPolicyKeys).empty()) review_severities();
+    for (const auto& [name, service] : config_.services) review_service(name, service);
+    // Tokens choose services, so no rule needs to page.
+    review_tokens();
+    const bool pages_by_rules =
+        config_.services.empty() && (!routes.empty() || !setup_.names(oncall::kPolicyKeys).empty());
+    if (pages_by_rules) review_severities();
     return std::move(findings_);
   }
 
@@ -61,6 +68,12 @@ class RouteReview {
       routes[severity.page].push_back("the severity " + escape_control(severity.label));
     for (const Playbook& playbook : config_.playbooks)
       routes[playbook.page].push_back("the playbook " + playbook.name);
+    for (std::size_t i = 0; i < rules.size(); ++i) {
+      if (config_.service(rules[i].service) == nullptr)
+        routes[rules[i].service].push_back(rule_name(i));
+    }
+    for (const auto& [name, service] : config_.services)
+      routes[service.policy].push_back("the service " + name);
     routes[config_.safeguards.fallback].emplace_back("safeguards.fallback");
     routes.erase("");
     return routes;
@@ -79,6 +92,37 @@ class RouteReview {
                              ") reach nobody, because " + reason + ". " +
                              (is_fallback ? "Nobody is paged" : consequence(config_)),
                          "Correct the name, the policy or its schedule with `muster apply`"});
+  }
+
+  void review_tokens() {
+    const auto grants = setup_.peer().document(std::string(kGrantsKey));
+    if (!grants) return;
+    const crdt::RemoveWinsSet granted{std::string(kGrantedNamesPath)};
+    crdt::for_each_below(
+        *grants, kTokenServicesPath, [&](const auto&, auto, std::string_view rest) {
+          const std::string token = crdt::unescape_part(rest);
+          const std::string service = token_service_in(*grants, token);
+          if (config_.service(service) != nullptr || !granted.contains(*grants, token)) return;
+          findings_.push_back({"route-to-nobody",
+                               "The token " + escape_control(token) + " is for the service " +
+                                   escape_control(service) + ", which does not exist. " +
+                                   consequence(config_),
+                               "Add the service with `muster apply`, or revoke the token"});
+        });
+  }
+
+  void review_service(const std::string& name, const oncall::Service& service) {
+    for (const auto& [list, result] :
+         {std::pair(&service.urgent, "urgent, so all of its alerts are urgent"),
+          std::pair(&service.incident, "incident, which has no effect")}) {
+      for (const std::string& word : list->value_or(std::vector<std::string>())) {
+        if (word.empty() || severity_of_word(settings_, word) != nullptr) continue;
+        findings_.push_back({"unknown-severity",
+                             "The service " + name + " has the unknown severity " +
+                                 quote_typed(word) + " under " + result,
+                             "Correct the service with `muster apply`", false});
+      }
+    }
   }
 
   void review_severities() {

@@ -20,8 +20,11 @@ void AlertIndex::remove(const Row& row) const {
 }
 
 std::vector<AlertIndex::Row> AlertIndex::rows_of(const ChannelId& incident) const {
-  const auto document = context_.document(incident.incident_key());
-  std::vector<ChannelId> parts = document ? sources_of(**document) : std::vector<ChannelId>();
+  std::vector<ChannelId> parts;
+  if (!incident.is_service()) {
+    if (const auto document = context_.document(incident.incident_key()))
+      parts = sources_of(**document);
+  }
   parts.push_back(incident);
   std::vector<Row> rows;
   for (const ChannelId& part : parts) {

@@ -11,7 +11,6 @@
 namespace slack::alerts {
 namespace {
 
-constexpr std::size_t kListingsKept = 8;
 constexpr std::size_t kPageEntriesKept = 6;  // For each policy, with those of its fallback.
 constexpr std::size_t kRecordHashChars = 32;
 constexpr std::size_t kFirstDetailPart = 10;  // So that the paths sort by number.
@@ -82,7 +81,7 @@ std::string inherited_record_key(const std::string& incident, const std::string&
 }
 
 const Listing& AlertRecord::current() const {
-  // A later report can have a lower severity, and be on a public incident while the alert is private.
+  // A later report can have a lower severity, and be on a public incident if the alert is private.
   return *std::ranges::max_element(listings, {}, [&](const Listing& one) {
     const bool is_live = !has_ended(one);
     return std::tuple(is_live, is_live && details && one.severity == details->severity,
@@ -112,21 +111,22 @@ crdt::Result<AlertRecord> load_record(FeatureContext& context, const std::string
   record.end = read_greatest<Resolution>(*document, "end", [](const auto& one) {
                  return one.at;
                }).value_or(Resolution());
-  const auto reported = [](const auto& one) { return one.version.reported; };
-  record.answer = read_greatest<SenderAnswer>(*document, "ack", reported);
+  record.answer = read_greatest<RecordedAnswer>(
+      *document, kAnswerPath,
+      [](const RecordedAnswer& one) { return std::pair(one.version.reported, one.given.at); });
   record.revival = read_greatest<Revival>(*document, "again", [](const Revival& one) {
     return std::pair(one.closed_at, -one.version.reported.time_since_epoch());
   });
   return record;
 }
 
-void write_details(crdt::Edit& edit, const AlertDetails& details) {
+void write_details(crdt::Edit& edit, const AlertDetails& details, bool renews) {
   const crdt::Bytes bytes = pack(details);
   const std::string hash = crdt::to_hex(crdt::big_endian(crdt::hash64(bytes)));
   remove_details_except(edit, hash);
   for (std::size_t i = 0; i * crdt::kValueBytesMax < std::min(bytes.size(), kDetailBytesMax); ++i) {
     const std::string path = "d/" + hash + '/' + std::to_string(kFirstDetailPart + i);
-    if (edit.document().at(path).empty())
+    if (renews || edit.document().at(path).empty())
       edit.write(path, bytes.substr(i * crdt::kValueBytesMax, crdt::kValueBytesMax));
   }
 }
@@ -157,8 +157,15 @@ void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEnt
   edit.write("p/" + entry.page, pack(entry));
 }
 
-void write_answer(crdt::Edit& edit, const SenderAnswer& answer) { edit.write("ack", pack(answer)); }
+void write_answer(crdt::Edit& edit, const RecordedAnswer& answer) {
+  edit.write(kAnswerPath, pack(answer));
+}
 
 void write_revival(crdt::Edit& edit, const Revival& revival) { edit.write("again", pack(revival)); }
+
+void write_closure(crdt::Edit& edit, const AlertRecord& record, std::string by,
+                   crdt::WallTime now) {
+  write_resolution(edit, {record.reported(), record.end.sent_end, now, std::move(by)});
+}
 
 }  // namespace slack::alerts

@@ -7,7 +7,7 @@
 //   l/<name>      a Listing, for each of the latest firings
 //   end           the Resolution
 //   p/<page>      a PageEntry, for each of the latest pages that were started for the alert
-//   ack           a SenderAnswer
+//   ack           a RecordedAnswer
 //   again         a Revival
 //
 // Release 0.3.0 writes only `l` and `end`, and only for keys. Times are in whole milliseconds, and
@@ -22,6 +22,9 @@
 #include <vector>
 
 #include "slack/domain/alert/alert.h"
+#include "slack/domain/alert/scope.h"
+#include "slack/domain/incident/model/pages.h"
+#include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::alerts {
@@ -29,6 +32,8 @@ namespace slack::alerts {
 inline constexpr std::string_view kEventRecordPrefix = "alert/k/";
 inline constexpr std::string_view kGroupedRecordPrefix = "alert/a/";
 inline constexpr std::chrono::milliseconds kTick{1};
+inline constexpr std::string_view kAnswerPath = "ack";
+inline constexpr std::size_t kListingsKept = 8;
 
 [[nodiscard]] inline bool is_record_key(std::string_view key) {
   return key.starts_with(kEventRecordPrefix) || key.starts_with(kGroupedRecordPrefix);
@@ -58,28 +63,29 @@ struct AlertDetails {
   std::vector<Labels> other_labels{};
   // Set if the labels do not tell them: the alert is inherited, or was too large to store whole.
   std::vector<std::string> fixed_policies{};
+  std::string token_service{};  // To which the token is bound.
 
   static auto fields(auto& self) {
     return std::tie(self.severity, self.rank, self.is_private, self.token, self.group_key,
                     self.group_labels, self.scope, self.other_labels, self.fixed_policies,
-                    self.alert);
+                    self.token_service, self.alert);
   }
 
   // Those that a maintenance window must match.
   [[nodiscard]] const Labels& window_labels() const { return scope.empty() ? alert.labels : scope; }
 };
 
-// The incident that shows one firing.
+// The incident that shows one firing, or else the service that has it.
 struct Listing {
   // The FiringId on the timeline of `group`. In a storm's summary, a key has that of its entry.
   crdt::WallTime start;
   std::uint64_t fingerprint = 0;
-  std::string group;
-  std::string incident;
+  std::string group;     // Empty if no group has put it there: it is with a service, or attached.
+  std::string incident;  // The name of a ChannelId.
   std::string actor;
   crdt::WallTime triggered;  // By the latest report.
   std::string severity;      // The highest that a report demanded.
-  // When its first report arrived, if that is not `start`, and the start that a group's sender gave.
+  // When its first report arrived, if not at `start`, and the start that a group's sender gave.
   crdt::WallTime began{};
   crdt::WallTime sent_start{};
   std::string mark{};       // Stands for a seen flag, if the incident has none for the firing.
@@ -92,6 +98,9 @@ struct Listing {
   }
 
   [[nodiscard]] FiringId id() const { return {start, fingerprint}; }
+  [[nodiscard]] ChannelId home() const {
+    return ChannelId::from_name(incident).value_or(ChannelId());
+  }
   [[nodiscard]] crdt::WallTime first_report() const {
     return began == crdt::WallTime() ? start : began;
   }
@@ -99,9 +108,13 @@ struct Listing {
 
 struct Resolution {
   crdt::WallTime at{};
-  crdt::WallTime sent_end{};  // The sender's own time, for an alert of a group.
+  crdt::WallTime sent_end{};   // The sender's own time, for an alert of a group.
+  crdt::WallTime stored_at{};  // Release 0.3.0 does not set it, and its records never expire.
+  std::string closed_by{};     // Set unless the sender has resolved the alert.
 
-  static auto fields(auto& self) { return std::tie(self.at, self.sent_end); }
+  static auto fields(auto& self) {
+    return std::tie(self.at, self.sent_end, self.stored_at, self.closed_by);
+  }
 };
 
 // The state of an alert when something was done about it. What is done covers neither a later
@@ -125,21 +138,27 @@ struct PageEntry {
   bool is_fallback = false;
   bool voids_answers = false;  // Those with a lower number no longer count.
   bool had_ended = false;      // Release 0.3.0 ended the page unanswered. It is not repeated.
+  bool is_quiet = false;
+  crdt::WallTime answered_at{};  // An answer that is later than this is not void.
+  // If a person has passed the alert on: to whom, and the step with which its policy goes on if
+  // they do not answer.
+  std::string handed_to{};
+  std::uint32_t next_step = 0;
 
   static auto fields(auto& self) {
     return std::tie(self.incident, self.policy, self.version, self.number, self.is_fallback,
-                    self.voids_answers, self.had_ended);
+                    self.voids_answers, self.had_ended, self.is_quiet, self.answered_at,
+                    self.handed_to, self.next_step);
   }
 };
 
-// An acknowledgement through the sender's own protocol.
-struct SenderAnswer {
+// An answer to this alert alone, from a person or through the sender's own protocol.
+struct RecordedAnswer {
   AlertVersion version{};
   std::uint32_t number = 0;  // As for pages.
-  crdt::WallTime at{};
-  std::string by{};
+  Answer given{};
 
-  static auto fields(auto& self) { return std::tie(self.version, self.number, self.at, self.by); }
+  static auto fields(auto& self) { return std::tie(self.version, self.number, self.given); }
 };
 
 // The first report after a person had closed the alert's incident.
@@ -160,7 +179,7 @@ struct AlertRecord {
   std::vector<Listing> listings{};        // By their latest report.
   Resolution end{};
   std::vector<PageEntry> pages{};  // By number.
-  std::optional<SenderAnswer> answer{};
+  std::optional<RecordedAnswer> answer{};
   std::optional<Revival> revival{};
 
   [[nodiscard]] crdt::WallTime reported() const {
@@ -185,12 +204,16 @@ struct AlertRecord {
                                                     const std::string& key);
 
 // These write to the document that `record` was read from, and drop what has become too old.
-void write_details(crdt::Edit& edit, const AlertDetails& details);
+// Details that are there already are written again only if `renews`, so that a concurrent expiry
+// does not remove them.
+void write_details(crdt::Edit& edit, const AlertDetails& details, bool renews = true);
 void remove_details(crdt::Edit& edit);
 void write_listing(crdt::Edit& edit, const AlertRecord& record, const Listing& listing);
 void write_resolution(crdt::Edit& edit, const Resolution& end);
 void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry);
-void write_answer(crdt::Edit& edit, const SenderAnswer& answer);
+void write_answer(crdt::Edit& edit, const RecordedAnswer& answer);
 void write_revival(crdt::Edit& edit, const Revival& revival);
+// Ends the reports that the record has, and none that arrives later or elsewhere.
+void write_closure(crdt::Edit& edit, const AlertRecord& record, std::string by, crdt::WallTime now);
 
 }  // namespace slack::alerts

@@ -1,12 +1,54 @@
 #include "slack/domain/alert/routing.h"
 
+#include <algorithm>
 #include <utility>
 
+#include "slack/base/text/ascii.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/settings/store.h"
+#include "slack/domain/oncall/setup.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::alerts {
+namespace {
+
+constexpr std::size_t kUrgentByDefault = 2;  // Of the severities, from the first.
+constexpr std::size_t kOpeningByDefault = 1;
+
+bool is_among(const oncall::SeverityNames& names, std::size_t count_by_default,
+              const Severity& severity, const Settings& settings) {
+  if (!names) return settings.severity_position(severity.name) < count_by_default;
+  return std::ranges::any_of(*names, [&](const std::string& name) {
+    return severity_of_word(settings, name) == &severity;
+  });
+}
+
+// A name that is mistyped or out of date may have meant any severity.
+bool is_urgent_in(const oncall::Service& service, const Severity* severity,
+                  const Settings& settings) {
+  if (severity == nullptr || is_among(service.urgent, kUrgentByDefault, *severity, settings))
+    return true;
+  return service.urgent && std::ranges::any_of(*service.urgent, [&](const std::string& name) {
+           return severity_of_word(settings, name) == nullptr;
+         });
+}
+
+// A label that names no service is the sender's business, and selects none.
+std::string service_name_for(const AlertConfig& config, const Rule& rule, const Labels& labels) {
+  if (rule.service_label.empty()) return rule.service;
+  for (const std::string_view value : label_values(labels, rule.service_label)) {
+    std::string name = to_lower(trim(value));
+    if (config.service(name) != nullptr) return name;
+  }
+  return "";
+}
+
+}  // namespace
+
+const oncall::Service* AlertConfig::service(std::string_view name) const {
+  const auto found = services.find(name);
+  return found == services.end() ? nullptr : &found->second;
+}
 
 std::vector<const Playbook*> AlertConfig::playbooks_for(const Rule& rule,
                                                         const Severity* severity) const {
@@ -28,20 +70,31 @@ std::set<std::string> AlertConfig::policies_for(const Rule& rule, const Severity
   return policies;
 }
 
-Routing AlertConfig::route(const Labels& labels) const {
+Routing AlertConfig::route(const Labels& labels, const std::string& token_service) const {
   const Rule rule = rules.rule_for(labels);
   const Severity* severity = severity_for(settings, rule, labels);
-  return {.severity = severity == nullptr ? "" : severity->name,
-          .policies = policies_for(rule, severity),
-          .is_ignored = rule.ignore,
-          .has_first_severity = !rule.ignore && severity == &settings.severities.front()};
+  Routing routing{.severity = severity == nullptr ? "" : severity->name,
+                  .policies = policies_for(rule, severity),
+                  .is_ignored = rule.ignore,
+                  .has_first_severity = !rule.ignore && severity == &settings.severities.front()};
+  std::string name = token_service.empty() ? service_name_for(*this, rule, labels) : token_service;
+  if (rule.ignore || name.empty()) return routing;
+  const oncall::Service* owner = service(name);
+  // The page for a service that does not exist reaches nobody, which makes the alert unattended.
+  if (owner == nullptr && routing.policies.empty()) routing.policies.insert(name);
+  if (owner == nullptr) return routing;
+  routing.policies.insert(owner->policy);
+  routing.service = std::move(name);
+  routing.is_urgent = is_urgent_in(*owner, severity, settings);
+  // Only an incident can limit who sees an alert.
+  routing.opens_incident =
+      rule.is_private ||
+      (severity != nullptr && is_among(owner->incident, kOpeningByDefault, *severity, settings));
+  return routing;
 }
 
 crdt::Result<AlertConfig> load_alert_config(FeatureContext& context, Settings settings) {
-  const auto stored = [&](std::string_view key) {
-    return context.copy_of(std::string(kSharedKeyPrefix).append(key));
-  };
-  const auto rules_document = stored(kRulesKey);
+  const auto rules_document = context.copy_of(std::string(kSharedKeyPrefix).append(kRulesKey));
   if (!rules_document) return rules_document.error();
   AlertConfig config{.settings = std::move(settings), .playbooks = read_playbooks(context)};
   if (auto rules = parse_stored(config_value(*rules_document), read_rules)) {
@@ -50,9 +103,10 @@ crdt::Result<AlertConfig> load_alert_config(FeatureContext& context, Settings se
     context.warn("ignored the invalid config key " + std::string(kRulesKey) + ": " +
                  rules.error().message);
   }
-  if (const auto document = stored(kSafeguardsKey)) {
-    if (auto read = parse_stored(config_value(*document), read_safeguards))
-      config.safeguards = *std::move(read);
+  oncall::OnCallSetup setup(context);
+  config.safeguards = setup.safeguards();
+  for (const std::string& name : setup.names(oncall::kServiceKeys)) {
+    if (auto service = setup.service(name)) config.services.emplace(name, *std::move(service));
   }
   return config;
 }
@@ -63,9 +117,13 @@ AlertConfig alert_config_of(const ApplyPreview& preview) {
     config.settings = *std::move(read);
   if (auto read = parse_stored(preview.value(kRulesKey), read_rules))
     config.rules = *std::move(read);
-  if (auto read = parse_stored(preview.value(kSafeguardsKey), read_safeguards))
+  if (auto read = parse_stored(preview.value(oncall::kSafeguardsKey), oncall::read_safeguards))
     config.safeguards = *std::move(read);
   for (const auto& [key, value] : preview.values) {
+    if (key.starts_with(oncall::kServiceKeys)) {
+      if (auto read = parse_stored(value, oncall::read_service))
+        config.services.emplace(key.substr(oncall::kServiceKeys.size()), *std::move(read));
+    }
     if (!key.starts_with(kPlaybookKeyPrefix)) continue;
     if (auto read = parse_stored(value, read_playbook))
       config.playbooks.emplace_back(*std::move(read)).name = key.substr(kPlaybookKeyPrefix.size());

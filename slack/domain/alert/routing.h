@@ -1,12 +1,14 @@
-// Finds an alert's severity and the policies that it pages, by the present configuration.
+// Finds an alert's severity, service and policies, by the present configuration.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "slack/domain/alert/rules.h"
-#include "slack/domain/alert/safeguards.h"
+#include "slack/domain/oncall/safeguards.h"
+#include "slack/domain/oncall/service.h"
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/hooks/hooks.h"
 
@@ -17,6 +19,9 @@ struct Routing {
   std::set<std::string> policies{};
   bool is_ignored = false;
   bool has_first_severity = false;
+  std::string service{};  // Empty unless it exists.
+  bool is_urgent = true;
+  bool opens_incident = true;
 };
 
 // The parts of the replicated configuration that decide about alerts.
@@ -24,10 +29,14 @@ struct AlertConfig {
   Settings settings{};
   Rules rules{};
   std::vector<Playbook> playbooks{};
-  Safeguards safeguards{};
+  oncall::Safeguards safeguards{};
+  std::map<std::string, oncall::Service, std::less<>> services{};
 
-  // The policies are those of the rule, of the severity, and of the playbooks that either runs.
-  [[nodiscard]] Routing route(const Labels& labels) const;
+  // The policies are those of the service, the rule and the severity, and of the playbooks that
+  // run. The service of the sender's token comes before that of a rule.
+  [[nodiscard]] Routing route(const Labels& labels, const std::string& token_service = {}) const;
+  // Returns nullptr if there is none.
+  [[nodiscard]] const oncall::Service* service(std::string_view name) const;
   // `severity` may be null.
   [[nodiscard]] std::set<std::string> policies_for(const Rule& rule,
                                                    const Severity* severity) const;

@@ -35,13 +35,6 @@ std::optional<std::size_t> position_of_word(std::string_view word) {
   return std::nullopt;
 }
 
-const Severity* severity_of_word(const Settings& settings, const std::string& word) {
-  if (const Severity* named = find_severity(settings, word)) return named;
-  const auto position = position_of_word(word);
-  if (!position) return nullptr;
-  return &settings.severities.at(std::min(*position, settings.severities.size() - 1));
-}
-
 // Without one of its conditions, a rule would take the alerts of later rules. A rule that ignores
 // alerts may have meant fewer. A skipped alternative only narrows a condition.
 Rule::Understood understanding_of(const ValueReader& item) {
@@ -79,8 +72,8 @@ void read_people(const ValueReader& item, Rule& rule) {
 
 Rule read_rule(const ValueReader& item) {
   if (!item.present() && !item.has_skipped_part()) item.fail("expected an object");
-  item.expect_keys(
-      {"ignore", "lead", "match", "page", "playbook", "private", "roles", "severity", "workspace"});
+  item.expect_keys({"ignore", "lead", "match", "page", "playbook", "private", "roles", "service",
+                    "severity", "workspace"});
   Rule rule;
   rule.match = oncall::read_label_patterns(item["match"]);
   rule.ignore = item["ignore"].present() && item["ignore"].boolean();
@@ -98,6 +91,14 @@ Rule read_rule(const ValueReader& item) {
   if (item["page"].present()) rule.page = oncall::read_name(item["page"]);
   if (rule.ignore && !rule.page.empty())
     item["page"].fail("a rule that ignores alerts cannot page");
+  if (const ValueReader service = item["service"]; service.json().is_object()) {
+    service.expect_keys({"label"});
+    rule.service_label = trim(service["label"].text(1, 200));
+  } else if (service.present()) {
+    rule.service = oncall::read_name(service);
+  }
+  if (rule.ignore && item["service"].present())
+    item["service"].fail("a rule that ignores alerts cannot have a service");
   read_people(item, rule);
   const bool has_user = PersonId(rule.lead).is_person() || !rule.lead_schedule.empty() ||
                         std::ranges::any_of(rule.roles, [](const auto& role) {
@@ -128,13 +129,13 @@ bool matches_another_value(const Rule& first, const Rule& later, const Labels& l
 
 // The part that is not understood may be a condition, or say whom to page.
 bool can_be_overruled(const Rule& rule) {
-  return rule.ignore || (rule.understood != Rule::Understood::kFully && rule.page.empty());
+  return rule.ignore || (rule.understood != Rule::Understood::kFully && !rule.routes());
 }
 
 // Whether `later` takes an alert that both rules match. REQUIRES can_be_overruled(first).
 bool overrules(const Rule& later, const Rule& first, const Labels& labels) {
   if (first.ignore) return !later.ignore && matches_another_value(first, later, labels);
-  return !later.page.empty();
+  return later.routes();
 }
 
 // Of several severities, rules see only the highest.
@@ -211,6 +212,13 @@ Rules read_rules(const ValueReader& root) {
     rules.storm.period = std::chrono::minutes(minutes.integer(1, kStormMinutesMax));
   }
   return rules;
+}
+
+const Severity* severity_of_word(const Settings& settings, const std::string& word) {
+  if (const Severity* named = find_severity(settings, word)) return named;
+  const auto position = position_of_word(word);
+  if (!position) return nullptr;
+  return &settings.severities.at(std::min(*position, settings.severities.size() - 1));
 }
 
 const Severity* severity_for(const Settings& settings, const Rule& rule, const Labels& labels) {

@@ -29,9 +29,15 @@ struct Rule {
   bool is_private = false;
   std::string page{};           // A policy.
   std::string lead_schedule{};  // In place of `lead`: whoever is on call.
+  std::string service{};
+  std::string service_label{};  // In place of `service`: the label whose value names it.
   // For a stored rule with a part that this release does not understand.
   enum class Understood { kFully, kItsConditions, kTooLittle };
   Understood understood = Understood::kFully;
+
+  [[nodiscard]] bool has_service() const { return !service.empty() || !service_label.empty(); }
+  // Whether it says whom to page.
+  [[nodiscard]] bool routes() const { return !page.empty() || has_service(); }
 };
 
 // Alerts open at most `incidents` incidents in any `period`.
@@ -57,6 +63,9 @@ struct Rules {
 // Accepts all rules that any release has stored. The feature checks new ones more strictly.
 [[nodiscard]] Rules read_rules(const ValueReader& root);
 
+// Takes a name, a label, or a word in common use such as "critical", in lower case. Returns nullptr
+// for anything else.
+[[nodiscard]] const Severity* severity_of_word(const Settings& settings, const std::string& word);
 // Returns the rule's severity, or else the highest in the alert's "severity" label, or nullptr.
 [[nodiscard]] const Severity* severity_for(const Settings& settings, const Rule& rule,
                                            const Labels& labels);

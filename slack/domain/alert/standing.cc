@@ -21,10 +21,12 @@ std::optional<Closure> closure_of(const crdt::Document& document, const Incident
   return Closure{field.time(), field.shown->origin.author};
 }
 
-IncidentFacts read_incident_facts(FeatureContext& context, ChannelId id) {
+IncidentFacts read_incident_facts(FeatureContext& context, ChannelId id, bool with_pages) {
+  if (id.is_service() && !with_pages) return {.id = id, .is_readable = true};
   for (int merges = 0;; ++merges) {
-    const auto document = context.copy_of(id.incident_key());
+    const auto document = context.copy_of(id.pages_key());
     if (!document) return {id};
+    if (id.is_service()) return {.id = id, .is_readable = true, .pages = read_pages(*document)};
     const Incident incident = read_incident(*document, id);
     if (incident.merged_into && merges < kAlertMergesFollowedMax) {
       id = *incident.merged_into;
@@ -37,9 +39,19 @@ IncidentFacts read_incident_facts(FeatureContext& context, ChannelId id) {
     if (facts.is_purged) facts.closure = {purge->second, ""};
     facts.is_readable = incident.declared || facts.closure;
     if (facts.closure) facts.seen_flags = read_seen_flags(*document);
-    facts.pages = read_pages(*document);
+    if (with_pages) facts.pages = read_pages(*document);
     return facts;
   }
+}
+
+IncidentLookup lookup_in(FeatureContext& context, bool with_pages) {
+  return [&context, with_pages, read = std::make_shared<std::map<std::string, IncidentFacts>>()](
+             const std::string& name) -> const IncidentFacts& {
+    const auto [found, added] = read->try_emplace(name);
+    if (const auto id = added ? ChannelId::from_name(name) : std::nullopt)
+      found->second = read_incident_facts(context, *id, with_pages);
+    return found->second;
+  };
 }
 
 }  // namespace
@@ -48,6 +60,10 @@ bool IncidentFacts::has_closed(const AlertRecord& record) const {
   if (!closure || record.is_hidden()) return false;
   const Listing& listing = record.current();
   const auto flag = seen_flags.find(listing.id().text());
+  // Release 0.2.0 sets no flag, and dates the closure in whole seconds.
+  const auto is_set = [](const auto& one) { return one.second; };
+  if (!listing.group.empty() && !is_purged && std::ranges::none_of(seen_flags, is_set))
+    return listing.first_report() < closure->at + std::chrono::seconds(1);
   return is_purged || (flag != seen_flags.end() && flag->second) ||
          is_mark_seen(seen_flags, listing.mark);
 }
@@ -57,25 +73,24 @@ const Page* IncidentFacts::find_page(const std::string& page) const {
   return found == pages.end() ? nullptr : &*found;
 }
 
-IncidentLookup incidents_of(FeatureContext& context) {
-  return [&context, read = std::make_shared<std::map<std::string, IncidentFacts>>()](
-             const std::string& name) -> const IncidentFacts& {
-    const auto [found, added] = read->try_emplace(name);
-    if (const auto id = added ? ChannelId::from_name(name) : std::nullopt)
-      found->second = read_incident_facts(context, *id);
-    return found->second;
-  };
-}
+IncidentLookup incidents_of(FeatureContext& context) { return lookup_in(context, true); }
+
+IncidentLookup closures_of(FeatureContext& context) { return lookup_in(context, false); }
 
 // A severity that has since been renamed or removed counts as the same.
+bool covers_severity(const std::string& earlier, const std::string& severity,
+                     const Settings& settings) {
+  if (crdt::injected(crdt::Bug::kAnswerCoversHigherSeverity)) return true;
+  const std::size_t position = settings.severity_position(earlier);
+  return position <= settings.severity_position(severity) ||
+         (!earlier.empty() && position == settings.severities.size());
+}
+
 bool covers(const AlertVersion& earlier, const AlertRecord& record, const std::string& severity,
             const Settings& settings) {
   if (earlier.reported <= record.end.at) return false;
   if (earlier.sent_start + kStartsDifferMax < record.current().sent_start) return false;
-  if (crdt::injected(crdt::Bug::kAnswerCoversHigherSeverity)) return true;
-  const std::size_t position = settings.severity_position(earlier.severity);
-  return position <= settings.severity_position(severity) ||
-         (!earlier.severity.empty() && position == settings.severities.size());
+  return covers_severity(earlier.severity, severity, settings);
 }
 
 AlertVersion version_of(const AlertRecord& record, std::string severity) {
@@ -83,7 +98,8 @@ AlertVersion version_of(const AlertRecord& record, std::string severity) {
 }
 
 Standing standing_of(const AlertRecord& record, const IncidentLookup& incidents) {
-  if (!record.firing()) return {};
+  if (!record.firing())
+    return {record.end.closed_by.empty() ? AlertState::kResolved : AlertState::kClosed};
   const Listing& listing = record.current();
   if (record.has_ended(listing) && crdt::injected(crdt::Bug::kRepeatLostToResolution)) return {};
   const IncidentFacts& shown_in = incidents(listing.incident);

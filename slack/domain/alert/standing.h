@@ -21,7 +21,7 @@ struct Closure {
   std::string by;
 };
 
-// What alerts depend on in one incident.
+// What alerts depend on in one incident, or in the pages of a service.
 struct IncidentFacts {
   ChannelId id;              // The incident that has taken over, after a merge.
   bool is_readable = false;  // False if it is corrupt, or has not reached this peer.
@@ -40,7 +40,12 @@ using IncidentLookup = std::function<const IncidentFacts&(const std::string&)>;
 
 // Returns a lookup that reads each incident once. It leaves document pointers valid.
 [[nodiscard]] IncidentLookup incidents_of(FeatureContext& context);
+// The same without their pages, which take the longest to read.
+[[nodiscard]] IncidentLookup closures_of(FeatureContext& context);
 
+// Whether what was done at the severity `earlier` also holds at `severity`.
+[[nodiscard]] bool covers_severity(const std::string& earlier, const std::string& severity,
+                                   const Settings& settings);
 // Whether what was done for `earlier` also holds for the alert as it fires now, with `severity`.
 [[nodiscard]] bool covers(const AlertVersion& earlier, const AlertRecord& record,
                           const std::string& severity, const Settings& settings);
@@ -50,7 +55,7 @@ using IncidentLookup = std::function<const IncidentFacts&(const std::string&)>;
 enum class AlertState {
   kFiring,
   kResolved,  // By its sender.
-  kClosed,    // By a person, and not reported since.
+  kClosed,    // By a person or after a silence, and not reported since.
 };
 
 struct Standing {

@@ -75,7 +75,8 @@ std::function<OnCallNames()> on_call_names_for(FeatureContext& context, std::str
   return [&context, actor = std::move(actor)] {
     oncall::OnCallSetup setup(context);
     if (!setup.admits(actor)) return OnCallNames();
-    return OnCallNames{setup.names(oncall::kPolicyKeys), setup.names(oncall::kScheduleKeys)};
+    return OnCallNames{setup.names(oncall::kPolicyKeys), setup.names(oncall::kScheduleKeys),
+                       setup.names(oncall::kServiceKeys)};
   };
 }
 

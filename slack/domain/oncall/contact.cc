@@ -16,7 +16,7 @@ constexpr std::size_t kContactsMax = 10;
 Contact read_contact(const ValueReader& item) {
   static const std::vector<const Provider*> kKnown = contact_providers();
   static const std::vector<std::string> kKeys = [] {
-    std::vector<std::string> keys{"after"};
+    std::vector<std::string> keys{"after", "urgent_only"};
     for (const Provider* provider : kKnown) keys.emplace_back(provider->name);
     std::ranges::sort(keys);
     return keys;
@@ -31,10 +31,14 @@ Contact read_contact(const ValueReader& item) {
   }
   if (given != 1) item.fail("expected exactly one of " + comma_list(kKnown, &Provider::name));
   if (item["after"].present()) contact.after = read_delay(item["after"], std::chrono::seconds(0));
+  if (item["urgent_only"].present() && contact.provider != nullptr)
+    contact.overrides_urgency = item["urgent_only"].boolean() != contact.provider->rings;
   return contact;
 }
 
 }  // namespace
+
+bool Contact::is_urgent_only() const { return provider->rings != overrides_urgency; }
 
 Pageable read_pageable(const ValueReader& root) {
   root.expect_keys({"contacts", "deactivated"});
@@ -56,6 +60,8 @@ nlohmann::json to_json(const std::vector<Contact>& contacts) {
         {{contact.provider->name,
           contact.address.empty() ? nlohmann::json(true) : nlohmann::json(contact.address)},
          {"after", crdt::compact_duration(contact.after)}});
+    // Release 0.3.0 does not read a list that has this key.
+    if (contact.overrides_urgency) list.back()["urgent_only"] = contact.is_urgent_only();
   }
   return list;
 }

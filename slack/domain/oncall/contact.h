@@ -18,6 +18,9 @@ struct Contact {
   const Provider* provider = nullptr;  // One of providers().
   std::string address{};               // Empty if the provider needs none.
   std::chrono::seconds after{0};       // From the start of the step.
+  bool overrides_urgency = false;      // `urgent_only` differs from the provider's default.
+
+  [[nodiscard]] bool is_urgent_only() const;
 
   bool operator==(const Contact&) const = default;
 };

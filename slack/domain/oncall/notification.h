@@ -16,8 +16,9 @@ inline constexpr std::string_view kSignInPath = "/paging/sign-in";
 // All texts but `markup` are plain. Users and alert senders control the title and the text.
 struct Notification {
   struct Subject {
-    std::string incident;
+    std::string incident;  // Empty for alerts without one.
     std::string page;
+    std::string service{};  // Set in that case.
   };
 
   struct Alert {
@@ -42,6 +43,7 @@ struct Notification {
 
   std::vector<Alert> alerts{};  // The first of the firing alerts that an answer covers.
   std::size_t alert_count = 0;
+  bool is_urgent = true;  // Otherwise it has the provider's normal priority.
 
   // For a provider that shows markup: the title, and then the lines of the text.
   std::vector<std::string> markup{};

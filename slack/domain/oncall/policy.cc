@@ -36,7 +36,7 @@ PolicyStep read_policy_step(const ValueReader& item) {
 }  // namespace
 
 Policy read_policy(const ValueReader& root) {
-  root.expect_keys({"ack_timeout", "repeat", "steps"});
+  root.expect_keys({"ack_timeout", "delay", "repeat", "steps"});
   Policy policy;
   for (const ValueReader& item : root["steps"].items(1, kPolicyStepsMax)) {
     policy.steps.push_back(read_policy_step(item));
@@ -47,6 +47,7 @@ Policy read_policy(const ValueReader& root) {
   if (root["ack_timeout"].present()) {
     policy.ack_timeout = read_delay(root["ack_timeout"], std::chrono::seconds(1));
   }
+  if (root["delay"].present()) policy.delay = read_delay(root["delay"], std::chrono::seconds(0));
   return policy;
 }
 

@@ -26,6 +26,8 @@ struct Policy {
   std::size_t repeat = 0;  // How many more times the steps run.
   // If set, an acknowledgement holds only for this long.
   std::optional<std::chrono::seconds> ack_timeout{};
+  // An alert must fire for this long before the first step. A page's copy does not need it.
+  std::chrono::seconds delay{0};
 
   static auto fields(auto& self) { return std::tie(self.steps, self.repeat, self.ack_timeout); }
 

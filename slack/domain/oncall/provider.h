@@ -71,6 +71,8 @@ struct Provider {
   // A message opens an alert at the provider, which stays open until Muster withdraws it. Each page
   // therefore gets a message of its own.
   bool opens_alert = false;
+  // It has no quiet form, so its contacts are by default only for urgent pages.
+  bool rings = false;
 
   // --- Withdrawing a message that has an external id, when its page ends ---
 

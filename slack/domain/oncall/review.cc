@@ -249,11 +249,22 @@ void publish_zone_rules(FeatureContext& context, const std::string& zone) {
   });
 }
 
+crdt::Result<void> require_services(const ApplyPreview& preview, const std::string& path) {
+  const PeerView* peer = preview.peer;
+  if (peer == nullptr || !peer->has_older_peer || !peer->has_older_peer("alerts", kServicesVersion))
+    return {};
+  return crdt::Error(path +
+                     ": some peers run a release that does not understand this, and would page "
+                     "nobody; upgrade them first");
+}
+
 void warn_unless_pageable(const ApplyPreview& preview, const std::string& path,
                           const std::string& target, std::vector<std::string>& warnings) {
   if (target.empty()) return;
-  if (preview.value(std::string(kPolicyKeys) + target) == "null" &&
-      preview.value(std::string(kScheduleKeys) + target) == "null") {
+  const auto is_absent = [&](std::string_view family) {
+    return preview.value(std::string(family) + target) == "null";
+  };
+  if (is_absent(kPolicyKeys) && is_absent(kScheduleKeys) && is_absent(kServiceKeys)) {
     warnings.push_back(path + ": there is no policy \"" + target + '"');
   }
   if (has_peer_without_paging(preview)) {

@@ -31,4 +31,11 @@ inline constexpr std::uint16_t kPagingIncidentVersion = 3;
          preview.peer->has_older_peer("incident", kPagingIncidentVersion);
 }
 
+// The version of the feature "alerts" that has alert records, services and urgency.
+inline constexpr std::uint16_t kServicesVersion = 4;
+
+// For SharedKey::admit. Refuses what is at `path` while a peer would ignore the whole value.
+[[nodiscard]] crdt::Result<void> require_services(const ApplyPreview& preview,
+                                                  const std::string& path);
+
 }  // namespace slack::oncall

@@ -1,7 +1,6 @@
 #include "slack/domain/oncall/schedule.h"
 
 #include <algorithm>
-#include <array>
 #include <nlohmann/json.hpp>
 #include <set>
 
@@ -44,24 +43,6 @@ LocalTime read_local_time(const ValueReader& value) {
   return {};
 }
 
-std::chrono::seconds read_time_of_day(const ValueReader& value) {
-  const std::string text = value.text(1, 8);
-  const auto clock = text == "24:00" ? std::chrono::days(1) : parse_clock(text);
-  if (!clock) value.fail(R"(expected a time of day, such as "09:00")");
-  return clock.value_or(std::chrono::seconds(0));
-}
-
-std::chrono::weekday read_weekday(const ValueReader& value) {
-  constexpr std::array<std::string_view, 7> kNames{"sunday",   "monday", "tuesday", "wednesday",
-                                                   "thursday", "friday", "saturday"};
-  const std::string text = to_lower(value.text(1, 20));
-  for (unsigned day = 0; day < kNames.size(); ++day) {
-    if (text.size() >= 3 && kNames.at(day).starts_with(text)) return std::chrono::weekday(day);
-  }
-  value.fail(R"(expected a day, from "mon" to "sun")");
-  return std::chrono::Monday;
-}
-
 Period read_rotation_period(const ValueReader& value) {
   value.expect_keys({"days", "hours", "months", "weeks"});
   const std::vector<std::string> units = value.keys();
@@ -79,13 +60,7 @@ Restriction read_restriction(const ValueReader& item) {
   item.expect_keys({"days", "from", "to", "to_day"});
   Restriction restriction{{}, read_time_of_day(item["from"]), read_time_of_day(item["to"])};
   if (item["to_day"].present()) restriction.to_day = read_weekday(item["to_day"]);
-  if (!item["days"].present()) {
-    restriction.days.set();
-    return restriction;
-  }
-  for (const ValueReader& day : item["days"].items(1, 7)) {
-    restriction.days.set(read_weekday(day).c_encoding());
-  }
+  restriction.days = read_weekdays(item["days"]);
   return restriction;
 }
 

@@ -146,11 +146,28 @@ std::optional<Policy> OnCallSetup::policy(const std::string& name) {
   return policy ? std::optional(*std::move(policy)) : std::nullopt;
 }
 
+std::optional<Service> OnCallSetup::service(const std::string& name) {
+  auto service = parse_stored(value(kServiceKeys, name), read_service);
+  return service ? std::optional(*std::move(service)) : std::nullopt;
+}
+
+Safeguards OnCallSetup::safeguards() {
+  const auto safeguards =
+      parse_stored(config_value(read(config_key_of(kSafeguardsKey, ""))), read_safeguards);
+  return safeguards ? *safeguards : Safeguards();
+}
+
+std::optional<Policy> OnCallSetup::policy_or_schedule(const std::string& name) {
+  if (auto named = policy(name)) return named;
+  if (value(kScheduleKeys, name) == "null") return std::nullopt;
+  return Policy{{{.schedules = {name}}}, kDirectPageRepeats};
+}
+
 std::optional<Policy> OnCallSetup::policy_for(const std::string& target) {
   if (PersonId(target).is_person()) return Policy{{{.people = {target}}}, kDirectPageRepeats};
-  if (auto named = policy(target)) return named;
-  if (value(kScheduleKeys, target) == "null") return std::nullopt;
-  return Policy{{{.schedules = {target}}}, kDirectPageRepeats};
+  if (auto named = policy_or_schedule(target)) return named;
+  const auto owner = service(target);
+  return owner ? policy_or_schedule(owner->policy) : std::nullopt;
 }
 
 bool OnCallSetup::reaches_anyone(const std::string& target) {

@@ -18,6 +18,8 @@
 
 #include "slack/domain/oncall/contact.h"
 #include "slack/domain/oncall/policy.h"
+#include "slack/domain/oncall/safeguards.h"
+#include "slack/domain/oncall/service.h"
 #include "slack/domain/oncall/shifts.h"
 #include "slack/runtime/feature/context.h"
 
@@ -66,7 +68,10 @@ class OnCallSetup {
   [[nodiscard]] std::string on_call(const std::string& schedule, crdt::WallTime time);
 
   [[nodiscard]] std::optional<Policy> policy(const std::string& name);
-  // `target` is a user, a policy or a schedule. Users and schedules get a policy of one step.
+  [[nodiscard]] std::optional<Service> service(const std::string& name);
+  [[nodiscard]] Safeguards safeguards();
+  // `target` is a user, a policy, a schedule or a service, in that order of preference. Users and
+  // schedules get a policy of one step.
   [[nodiscard]] std::optional<Policy> policy_for(const std::string& target);
   [[nodiscard]] std::set<std::string> people_to_notify(const PolicyStep& step, crdt::WallTime time);
   // Whether any step of policy_for() has someone to notify now.
@@ -92,6 +97,7 @@ class OnCallSetup {
 
  private:
   [[nodiscard]] crdt::Document read(const std::string& key);
+  [[nodiscard]] std::optional<Policy> policy_or_schedule(const std::string& name);
   [[nodiscard]] std::string value(std::string_view family, const std::string& name);
   // `own` is the document at person_key().
   [[nodiscard]] std::optional<crdt::WallTime> left_slack_at(const std::string& user,

@@ -9,6 +9,7 @@
 
 #include "crdt/base/duration.h"
 #include "slack/base/ids/person_id.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -56,6 +57,31 @@ std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds m
   value.fail("expected a duration from " + crdt::compact_duration(min) + " to " +
              crdt::compact_duration(max) + R"(, such as "10m" or "1h30m")");
   return min;
+}
+
+std::chrono::seconds read_time_of_day(const ValueReader& value) {
+  const std::string text = value.text(1, 8);
+  const auto clock = text == "24:00" ? std::chrono::days(1) : parse_clock(text);
+  if (!clock) value.fail(R"(expected a time of day, such as "09:00")");
+  return clock.value_or(std::chrono::seconds(0));
+}
+
+std::chrono::weekday read_weekday(const ValueReader& value) {
+  constexpr std::array<std::string_view, 7> kNames{"sunday",   "monday", "tuesday", "wednesday",
+                                                   "thursday", "friday", "saturday"};
+  const std::string text = to_lower(value.text(1, 20));
+  for (unsigned day = 0; day < kNames.size(); ++day) {
+    if (text.size() >= 3 && kNames.at(day).starts_with(text)) return std::chrono::weekday(day);
+  }
+  value.fail(R"(expected a day, from "mon" to "sun")");
+  return std::chrono::Monday;
+}
+
+std::bitset<7> read_weekdays(const ValueReader& list) {
+  std::bitset<7> days;
+  if (!list.present()) return days.set();
+  for (const ValueReader& day : list.items(1, 7)) days.set(read_weekday(day).c_encoding());
+  return days;
 }
 
 void respell_delays(nlohmann::json& value) {

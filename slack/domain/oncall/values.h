@@ -1,6 +1,7 @@
 // Readers of the values that schedules, policies and contacts have in common.
 #pragma once
 
+#include <bitset>
 #include <chrono>
 #include <string>
 
@@ -21,6 +22,11 @@ inline constexpr crdt::WallTime kLatestTime{std::chrono::seconds(4'102'444'800)}
 // Reads a text such as "90s" or "1h30m".
 [[nodiscard]] std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds min,
                                               std::chrono::seconds max = std::chrono::days(1));
+// Reads a time from "00:00" to "24:00".
+[[nodiscard]] std::chrono::seconds read_time_of_day(const ValueReader& value);
+[[nodiscard]] std::chrono::weekday read_weekday(const ValueReader& value);
+// The first bit is Sunday. An absent list has all days.
+[[nodiscard]] std::bitset<7> read_weekdays(const ValueReader& list);
 // A SharedKey::respell. Turns "1 week" into "7d", because a peer of release 0.3.0 ignores a whole
 // value if it does not know one of its units.
 void respell_delays(nlohmann::json& value);

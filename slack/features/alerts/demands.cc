@@ -64,6 +64,7 @@ void write_opening(Draft& draft, const std::string& title, const Demand& demand)
   request_channel(draft, rule.is_private,
                   {rule.workspace == kDefaultWorkspace ? "" : rule.workspace});
   add_seen_flag(draft.edit(), kOpeningFlag);
+  if (demand.has_service) draft.edit().write(kFollowsAlertsPath, "");
   if (!crdt::injected(crdt::Bug::kOpeningOverwritesEdits)) lower_ranks(draft);
 }
 

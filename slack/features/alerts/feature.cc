@@ -5,6 +5,8 @@
 #include "crdt/base/deadline.h"
 #include "slack/domain/alert/index.h"
 #include "slack/domain/incident/links/links.h"
+#include "slack/domain/oncall/review.h"
+#include "slack/features/alerts/expiry.h"
 #include "slack/features/alerts/front/deliveries.h"
 #include "slack/features/alerts/heartbeats/monitor.h"
 #include "slack/features/alerts/heartbeats/routes.h"
@@ -12,13 +14,14 @@
 #include "slack/features/alerts/hooks.h"
 #include "slack/features/alerts/inherited.h"
 #include "slack/features/alerts/reconcile.h"
+#include "slack/features/alerts/recovery.h"
 #include "slack/features/alerts/repair.h"
 #include "slack/runtime/work/queue.h"
 
 namespace slack::alerts {
 namespace {
 
-constexpr std::uint16_t kRecordsVersion = 4;      // Older peers keep no records of alerts.
+constexpr std::string_view kSafeguardsDocument = "config/incident/safeguards";
 constexpr std::size_t kRepairsWaitingMax = 2000;  // Beyond this, the log waits.
 constexpr int kRepairAttemptsMax = 8;             // They span about three minutes.
 // For an alert that is about to page. Paging waits two seconds for its incident.
@@ -40,10 +43,11 @@ class AlertFeature final : public Feature {
   [[nodiscard]] Manifest manifest() const override {
     return {
         .name = "alerts",
-        .version = kRecordsVersion,
+        .version = oncall::kServicesVersion,
         .routes = alert_routes(),
         .key_prefixes = {kGroupKeyPrefix, kChannelKeyPrefix, kEventRecordPrefix,
-                         kGroupedRecordPrefix, kBeatKeyPrefix, kHeartbeatConfigPrefix},
+                         kGroupedRecordPrefix, kBeatKeyPrefix, kHeartbeatConfigPrefix,
+                         kSafeguardsDocument},
         .initial_rows = 10'000,  // As for boards.
         .counters =
             {{"alert_deliveries", "Deliveries of alerts that were accepted."},
@@ -64,7 +68,7 @@ class AlertFeature final : public Feature {
     context_ = &context;
     monitor_.emplace(setup_.emplace(context));
     sender_.emplace(context);
-    index_.emplace(context);
+    expiry_.emplace(*setup_, index_.emplace(context));
     repairs_.emplace(context, work::QueuePolicy{.size_max = kRepairsWaitingMax});
   }
 
@@ -78,6 +82,10 @@ class AlertFeature final : public Feature {
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
     if (key.starts_with(kBeatKeyPrefix) || key.starts_with(kHeartbeatConfigPrefix)) {
       monitor_->changed(std::string(key.substr(key.rfind('/') + 1)));
+      return true;
+    }
+    if (key == kSafeguardsDocument) {
+      expiry_->config_changed();
       return true;
     }
     if (repairs_->full()) return false;
@@ -107,6 +115,7 @@ class AlertFeature final : public Feature {
     if (!index_->is_complete()) keep_earliest(deadline, context_->now().steady + work::kSlicePause);
     keep_earliest(deadline, monitor_->tick());
     keep_earliest(deadline, sender_->tick());
+    keep_earliest(deadline, expiry_->tick());
     return deadline;
   }
 
@@ -120,8 +129,9 @@ class AlertFeature final : public Feature {
   bool index_record(const std::string& key) {
     const auto record = load_record(*context_, key);
     if (!record) return true;
-    if (record->details) index_->add({record->current().incident, key});
-    return may_need_repair(*record, incidents_of(*context_));
+    if (record->details && !record->current().home().is_service())
+      index_->add({record->current().incident, key});
+    return may_need_repair(*record, closures_of(*context_));
   }
 
   void index_stored(const std::string& key) {
@@ -142,9 +152,10 @@ class AlertFeature final : public Feature {
   void repair(const std::string& key) {
     bool done = true;
     if (key.starts_with(kGroupKeyPrefix)) {
-      done = reconcile_group(*context_, setup_->settings(), key);
+      done = reconcile_group(*context_, setup_->settings(), key) &&
+             resolve_after_recovery(*context_, setup_->settings(), *index_, key);
     } else if (is_record_key(key)) {
-      done = repair_records(key, {{"", key}});
+      done = repair_records(key, {{"", key}}) && recover_with(key);
     } else if (const auto id = ChannelId::from_key(key)) {
       follow_merges(*context_, *id);
       done = repair_incident(*id);
@@ -154,9 +165,17 @@ class AlertFeature final : public Feature {
       repairs_->wait_until(key, attempts.retry_at);
   }
 
+  // The alert may be the last of its incident to end, and too many to be on the timeline.
+  bool recover_with(const std::string& key) {
+    const auto record = load_record(*context_, key);
+    if (!record || record->firing() || !record->details) return true;
+    const std::string& group = record->current().group;
+    return group.empty() || resolve_after_recovery(*context_, setup_->settings(), *index_, group);
+  }
+
   bool repair_incident(const ChannelId& id) {
-    const bool is_closed = incidents_of(*context_)(id.name()).closure.has_value();
-    const bool is_mixed = context_->has_older_peer(kRecordsVersion);
+    const bool is_closed = closures_of(*context_)(id.name()).closure.has_value();
+    const bool is_mixed = context_->has_older_peer(oncall::kServicesVersion);
     if (!is_closed && !is_mixed) return true;
     const std::vector<AlertIndex::Row> rows = index_->rows_of(id);
     for (std::size_t i = 0; is_mixed && i < rows.size(); ++i)
@@ -166,9 +185,10 @@ class AlertFeature final : public Feature {
 
   // `item` is the key in the queue.
   bool repair_records(const std::string& item, const std::vector<AlertIndex::Row>& rows) {
-    const auto config = setup_->config();
-    if (!config) return false;
-    const IncidentLookup incidents = incidents_of(*context_);
+    const auto loaded = setup_->config();
+    if (!loaded) return false;
+    const AlertConfig* config = *loaded;
+    const IncidentLookup incidents = closures_of(*context_);
     const auto turn = kRelistTurn * std::min(context_->owner_rank(item).index, kRelistTurnsMax);
     bool done = true;
     for (const AlertIndex::Row& row : rows) {
@@ -187,6 +207,7 @@ class AlertFeature final : public Feature {
   std::optional<HeartbeatMonitor> monitor_;
   std::optional<HeartbeatSender> sender_;
   std::optional<AlertIndex> index_;
+  std::optional<AlertExpiry> expiry_;
   std::optional<work::Queue<std::string, work::Attempts>> repairs_;  // Document keys.
 };
 

@@ -4,6 +4,7 @@
 
 #include "crdt/document/path.h"
 #include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/model/pages.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {
@@ -125,7 +126,10 @@ crdt::Result<std::optional<Episode>> load_episode(FeatureContext& context, Chann
         .record = {},
         .closed_at = closing_time(*document, incident, context.cutoff().of(id.incident_key())),
         .declared = incident.declared,
-        .seen_flags = read_seen_flags(*document)});
+        .seen_flags = read_seen_flags(*document),
+        .follows_alerts = !document->at(kFollowsAlertsPath).empty(),
+        .has_recovered = incident.resolved() && !incident.archived &&
+                         incident.phase.shown->origin.author == kPagerActor});
   }
 }
 

@@ -28,6 +28,7 @@ namespace slack::alerts {
 
 inline constexpr std::string_view kGroupKeyPrefix = "alert/g/";
 inline constexpr std::string_view kGroupPath = "c/alerts";
+inline constexpr std::string_view kFollowsAlertsPath = "c/recovers";  // In an incident.
 inline constexpr std::string_view kAllEndedNote = "all";  // The unlisted alerts have ended.
 
 struct EpisodeRecord {
@@ -46,6 +47,7 @@ struct Demand {
   std::string severity{};            // A name, or "" for none.
   Rule rule{};                       // Without `match` and `page`.
   std::set<std::string> policies{};  // Tells a peer of release 0.3.0 that they have been paged.
+  bool has_service = false;          // Not stored.
 
   [[nodiscard]] crdt::Bytes encode() const;
   [[nodiscard]] static Demand decode(crdt::BytesView bytes);
@@ -67,7 +69,9 @@ struct Episode {
   bool declared = true;
   std::map<FiringId, Firing> firings{};
   std::set<std::string> notes{};
-  SeenFlags seen_flags{};  // Of the incident. They include the firings that are not listed.
+  SeenFlags seen_flags{};       // Of the incident. They include the firings that are not listed.
+  bool follows_alerts = false;  // See recovery.h.
+  bool has_recovered = false;   // Muster has resolved it.
 
   [[nodiscard]] bool has_unlisted() const { return !notes.empty(); }
 };

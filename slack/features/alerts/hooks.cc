@@ -130,7 +130,7 @@ void review_rules(const ApplyPreview& preview, std::vector<std::string>& warning
 // Any of several sections can break a route.
 void review_coverage(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   const bool concerned = std::ranges::any_of(
-      std::array{"alerts", "people", "playbooks", "policies", "safeguards", "schedules",
+      std::array{"alerts", "people", "playbooks", "policies", "safeguards", "schedules", "services",
                  "settings"},
       [&](const char* section) { return member(preview.file, section) != nullptr; });
   if (preview.peer == nullptr || !concerned) return;
@@ -141,6 +141,8 @@ void review_coverage(const ApplyPreview& preview, std::vector<std::string>& warn
 
 crdt::Result<void> admit_rules(const ApplyPreview& preview) {
   const auto rules = parse_stored(preview.value(kRulesKey), read_rules);
+  if (rules && std::ranges::any_of(rules->rules, &Rule::has_service))
+    return oncall::require_services(preview, "$.alerts.rules[].service");
   if (!rules || !oncall::has_peer_without_paging(preview)) return {};
   const auto is_new = [](const Rule& rule) {
     return !rule.page.empty() || !rule.lead_schedule.empty();
@@ -202,6 +204,22 @@ Findings check_heartbeats(const nlohmann::json& response) {
 }
 
 constexpr std::size_t kSourcesMax = 200;
+constexpr std::size_t kServicesMax = 2000;  // Every peer keeps them all in memory.
+
+// Only a running peer knows the zones.
+crdt::Result<void> admit_services(const ApplyPreview& preview) {
+  const nlohmann::json& listed = child(preview.file, "services");
+  for (const auto& entry : listed.items()) {
+    const auto service = parse_stored(json_text(entry.value()), oncall::read_service);
+    if (!service || !service->hours) continue;
+    const std::string& zone = service->hours->zone;
+    if (oncall::Zone(zone, preview.peer->utc_offset).known()) continue;
+    return crdt::Error("$.services." + escape_control(entry.key()) +
+                       ".hours.zone: this peer does not know the time zone " + quote_typed(zone) +
+                       "; expected a name such as Europe/Berlin");
+  }
+  return listed.empty() ? crdt::Result<void>() : oncall::require_services(preview, "$.services");
+}
 
 crdt::Result<void> validate_source(std::string_view name, std::string_view json) {
   for (const std::string_view taken :
@@ -220,9 +238,15 @@ Hooks alert_hooks() {
                            .section = "alerts",
                            .review = review_rules,
                            .admit = admit_rules},
-                          {.key = kSafeguardsKey,
-                           .validate = validate_single<read_safeguards>,
-                           .read = read_safeguards,
+                          {.key = oncall::kServiceKeys,
+                           .validate = validate_named<oncall::read_service>,
+                           .read = oncall::read_service,
+                           .section = "services",
+                           .count_max = kServicesMax,
+                           .admit = admit_services},
+                          {.key = oncall::kSafeguardsKey,
+                           .validate = validate_single<oncall::read_safeguards>,
+                           .read = oncall::read_safeguards,
                            .section = "safeguards",
                            .review = review_coverage},
                           {.key = kSourceKeys,

@@ -10,7 +10,9 @@
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/alerts/demands.h"
 #include "slack/features/alerts/episodes.h"
+#include "slack/features/alerts/recovery.h"
 #include "slack/features/alerts/storm.h"
+#include "slack/runtime/feature/token_service.h"
 
 namespace slack::alerts {
 namespace {
@@ -67,14 +69,15 @@ crdt::Result<Group> find_group(const Intake& intake, const Payload& payload, con
 
 Demand demand_of(const Intake& intake, const Alert& alert) {
   const Rule& rule = intake.config.rules.rule_for(alert.labels);
-  const Severity* severity = severity_for(intake.recording.settings, rule, alert.labels);
-  return {severity == nullptr ? "" : severity->name,
+  Routing routing = intake.route(alert.labels);
+  return {std::move(routing.severity),
           {.playbook = rule.playbook,
            .lead = lead_of(intake, rule),
            .roles = rule.roles,
            .workspace = rule.workspace,
            .is_private = rule.is_private},
-          intake.config.policies_for(rule, severity)};
+          std::move(routing.policies),
+          !routing.service.empty()};
 }
 
 class BatchIntake {
@@ -90,6 +93,7 @@ class BatchIntake {
   // Returns nothing if the store failed.
   std::optional<Receipt> run() {
     const Alerts fresh = list_covered_alerts();
+    if (!fresh.empty()) reopen_after_recovery(recorder_);
     if (Episode* open = fresh.empty() ? nullptr : recorder_.group().open_episode()) {
       list(*open, fresh);
     } else if (!fresh.empty()) {
@@ -251,6 +255,7 @@ class BatchIntake {
         {highest_demand(alerts).severity}};
     if (has_private_summary()) entry.demand.rule = highest_demand(alerts).rule;
     entry.demand.rule.workspace = batch_.workspace;
+    entry.demand.has_service = highest_demand(alerts).has_service;
     for (auto& [alert, demand] : rank(alerts)) entry.demand.policies.merge(demand.policies);
     const StormLimit& limit = intake_.config.rules.storm;
     const crdt::WallTime now = intake_.recording.context.slack_time();
@@ -319,6 +324,13 @@ std::string_view sender_of(std::string_view token) {
   const bool versioned =
       suffix != token.npos && crdt::parse_integer<std::uint32_t>(token.substr(suffix + 2));
   return versioned ? token.substr(0, suffix) : token;
+}
+
+std::string service_of_token(FeatureContext& context, std::string_view token) {
+  const auto grants = context.document(std::string(kGrantsKey));
+  if (!grants) return "";
+  const std::string own = token_service_in(**grants, token);
+  return own.empty() ? token_service_in(**grants, sender_of(token)) : own;
 }
 
 std::string lead_of(const Intake& intake, const Rule& rule) {

@@ -22,7 +22,7 @@ enum class IntakeAction { kIgnored, kUnmatched, kRepeated, kUpdated, kCapped, kO
 
 struct Receipt {
   IntakeAction action = IntakeAction::kIgnored;
-  std::optional<ChannelId> incident{};
+  std::optional<ChannelId> incident{};  // Or a service.
 };
 
 // Where one firing alert is shown.
@@ -37,6 +37,7 @@ struct Placement {
   std::string group{};     // The key of its own group.
   bool is_private = false;
   std::string severity{};
+  bool is_new = false;  // Only of an alert without a group: it did not fire there before.
 };
 
 struct Placed {
@@ -53,10 +54,12 @@ struct Allowance {
 struct Intake {
   Recording recording;
   const AlertConfig& config;
-  std::string token;  // The name of the sender's token. Each sender has groups of its own.
+  std::string token;      // The name of the sender's token. Each sender has groups of its own.
+  std::string service{};  // To which the token is bound.
   Allowance* allowance = nullptr;                        // Null for no limit.
   mutable std::map<std::string, std::string> on_call{};  // Caches lead_of(), by schedule.
 
+  [[nodiscard]] Routing route(const Labels& labels) const { return config.route(labels, service); }
   // The time of the delivery, in whole milliseconds.
   [[nodiscard]] crdt::WallTime arrival() const;
   // Counts a report or a resolution that adds an alert. Returns false if it is beyond the limit.
@@ -71,6 +74,9 @@ inline constexpr std::uint16_t kTokenGroupsVersion = 2;
 // A token's name cannot be used again, so its replacement is NAME.v2, then NAME.v3. Returns NAME.
 [[nodiscard]] std::string_view sender_of(std::string_view token);
 
+// Returns the service of the token, or else of the one that it has replaced.
+[[nodiscard]] std::string service_of_token(FeatureContext& context, std::string_view token);
+
 // Returns the lead that the rule appoints now, or "".
 [[nodiscard]] std::string lead_of(const Intake& intake, const Rule& rule);
 
@@ -78,8 +84,8 @@ inline constexpr std::uint16_t kTokenGroupsVersion = 2;
   return crdt::Error("this peer could not store the alerts; try another one");
 }
 
-// Gives an alert that fires again after its end a new id. After an error, part of the delivery may
-// be stored. Repeating it completes the rest.
+// Places each alert in an incident of its group. Gives an alert that fires again after its end a
+// new id. After an error, part of the delivery may be stored. Repeating it completes the rest.
 [[nodiscard]] crdt::Result<Placed> place_alerts(const Intake& intake, Payload& payload);
 
 }  // namespace slack::alerts

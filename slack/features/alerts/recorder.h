@@ -47,6 +47,7 @@ class Recorder {
   Recorder(Recording recording, Group group);
 
   [[nodiscard]] Group& group() { return group_; }
+  [[nodiscard]] const Recording& recording() const { return recording_; }
 
   // Returns the episode that begins with `first`, and declares its incident unless it exists. The
   // result is closed only if it covers all of `firings`. Invalidates other episodes.

@@ -15,11 +15,16 @@ crdt::Result<void> list_again(FeatureContext& context, const AlertConfig& config
   const AlertDetails& details = record.details.value();
   const Listing& listing = record.current();
   const bool is_grouped = record.key.starts_with(kGroupedRecordPrefix);
-  const Intake intake{{context, config.settings, listing.actor}, config, details.token};
+  const Intake intake{
+      {context, config.settings, listing.actor}, config, details.token, details.token_service};
   Payload payload{details.group_key, details.group_labels, {details.alert}, 0, is_grouped};
   Alert& alert = payload.alerts.front();
   alert.since = alert.since.value_or(alert.id.start);
   alert.id.start = !is_grouped && record.has_ended(listing) ? record.end.at + kTick : listing.start;
+  if (const auto placement = place_without_group(intake, record, alert)) {
+    if (!ReportWriter(intake, payload).move(record, *placement)) return alerts_not_stored();
+    return {};
+  }
   auto placed = place_alerts(intake, payload);
   const auto is_closed = [&] {
     return placed && !placed->placements.empty() && placed->placements.at(0).is_closed;
@@ -40,7 +45,11 @@ crdt::Result<void> list_again(FeatureContext& context, const AlertConfig& config
 
 bool may_need_repair(const AlertRecord& record, const IncidentLookup& incidents) {
   if (record.listings.empty()) return false;
-  return !record.firing() || record.has_ended(record.current()) ||
+  if (!record.firing()) {
+    return !std::ranges::all_of(record.listings,
+                                [](const Listing& one) { return one.home().is_service(); });
+  }
+  return record.has_ended(record.current()) ||
          incidents(record.current().incident).closure.has_value();
 }
 
@@ -75,6 +84,7 @@ void copy_noted_resolution(FeatureContext& context, const std::string& key) {
   const auto record = load_record(context, key);
   if (!record || !record->firing() || !key.starts_with(kGroupedRecordPrefix)) return;
   const Listing& listing = record->current();
+  if (listing.group.empty()) return;
   const auto group = load_group(context, listing.group);
   if (!group || record->has_ended(listing) || !record->details ||
       !record->details->fixed_policies.empty()) {
@@ -84,7 +94,8 @@ void copy_noted_resolution(FeatureContext& context, const std::string& key) {
     const auto firing = episode.firings.find(listing.id());
     if (firing == episode.firings.end() || !firing->second.end) continue;
     context.update(key, context.cluster_time(), [&](crdt::Edit& edit) {
-      write_resolution(edit, {record->reported() + kTick, *firing->second.end});
+      write_resolution(edit,
+                       {record->reported() + kTick, *firing->second.end, context.cluster_time()});
     });
     return;
   }

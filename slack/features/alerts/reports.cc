@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/domain/alert/attachment.h"
 #include "slack/domain/alert/attention.h"
 #include "slack/features/alerts/demands.h"
 #include "slack/features/alerts/inherited.h"
@@ -38,11 +39,19 @@ bool is_outdated(const Alert& resolved, const AlertRecord& record) {
   return end > start && end < record.end.sent_end;
 }
 
-// A report of a key can add a policy, but never takes one away.
+// A report of a key can add a policy or make it urgent, but never takes that away.
 void keep_route(AlertDetails& details, const Labels& labels, const AlertConfig& config) {
-  const std::set<std::string> paged = routing_of(details, config).policies;
-  if (!std::ranges::includes(paged, config.route(labels).policies))
+  const Routing paged = routing_of(details, config);
+  const Routing other = config.route(labels, details.token_service);
+  if (!std::ranges::includes(paged.policies, other.policies) ||
+      (other.is_urgent && !paged.is_urgent && !other.policies.empty())) {
     details.other_labels.push_back(labels);
+  }
+}
+
+bool is_in_group(const AlertRecord& record) {
+  return std::ranges::any_of(record.listings,
+                             [](const Listing& one) { return !one.group.empty(); });
 }
 
 // Only the texts at the end may be cut. If the labels do not fit either, their route is stored.
@@ -72,7 +81,7 @@ bool store_resolution(const Intake& intake, const AlertRecord& record, const Ale
     receipt = {IntakeAction::kUpdated, ChannelId::from_name(record.current().incident)};
   FeatureContext& context = intake.recording.context;
   const Resolution end{std::max({intake.arrival(), record.reported() + kTick, record.end.at}),
-                       sent_end};
+                       sent_end, intake.arrival()};
   return intake.recording.dry_run ||
          context.update(record.key, context.cluster_time(),
                         [&](crdt::Edit& edit) { write_resolution(edit, end); });
@@ -84,7 +93,7 @@ ReportWriter::ReportWriter(const Intake& intake, const Payload& payload)
     : intake_(intake),
       context_(intake.recording.context),
       payload_(payload),
-      incidents_(incidents_of(context_)) {}
+      incidents_(closures_of(context_)) {}
 
 Listing ReportWriter::listing_for(const AlertRecord& record, const Placement& placement,
                                   crdt::WallTime time) {
@@ -110,7 +119,8 @@ Listing ReportWriter::listing_for(const AlertRecord& record, const Placement& pl
       listing.severity = earlier.severity;
   }
   const bool has_flag = placement.has_flag && id == placement.shown_as;
-  if (has_flag || placement.is_closed || !listing.mark.empty()) return listing;
+  if (has_flag || placement.is_closed || placement.incident.is_service() || !listing.mark.empty())
+    return listing;
   const auto [mark, added] = marks_.try_emplace(placement.incident);
   if (added) {
     context_.update(placement.incident.incident_key(), context_.slack_time(),
@@ -125,13 +135,16 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
   const AlertConfig& config = intake_.config;
   AlertDetails details{alert,         payload_.group_key,   payload_.group_labels,
                        intake_.token, placement.is_private, placement.severity};
+  details.token_service = intake_.service;
   details.rank = static_cast<std::uint32_t>(config.settings.severity_position(details.severity));
   if (payload_.repeats || !record.firing() || !record.details)
     return within_limit(std::move(details), config);
   const AlertDetails& stored = *record.details;
   const bool is_new = placement.id.start != record.current().start;
-  // A new firing drops the earlier routes, unless it would then page nobody.
-  if (is_new && !config.route(alert.labels).policies.empty()) return details;
+  // A new firing drops the earlier routes, unless it would then wake nobody.
+  if (const Routing own = intake_.route(alert.labels);
+      is_new && own.is_urgent && !own.policies.empty())
+    return details;
   if (!is_new && is_more_severe(config.settings, stored.severity, details.severity)) {
     details = stored;
   } else if (!is_new) {
@@ -181,7 +194,14 @@ bool ReportWriter::store(const AlertRecord& record, const Alert& alert, const Pl
   const AlertDetails details = details_for(record, alert, placement);
   auto revival = revival_for(record, listing, placement);
   std::optional<std::vector<PageEntry>> inherited;
-  if (!record.details) inherited = take_inherited_pages(context_, placement);
+  if (!record.details && !placement.group.empty())
+    inherited = take_inherited_pages(context_, placement);
+  const bool is_attached = placement.group.empty() && !placement.incident.is_service();
+  if (is_attached && placement.is_new &&
+      !note_attached(context_, intake_.recording.settings, details, listing,
+                     EventType::kAlertFired)) {
+    return false;
+  }
   if (revival) {
     revival->had_ended = record.listings.empty() && record.end.at == crdt::WallTime() && !inherited;
     // The pages for earlier reports must not seem to be for this one.
@@ -189,7 +209,7 @@ bool ReportWriter::store(const AlertRecord& record, const Alert& alert, const Pl
         std::max(listing.triggered, record.reported() + kTick);
   }
   return context_.update(record.key, context_.cluster_time(), [&](crdt::Edit& edit) {
-    write_details(edit, details);
+    write_details(edit, details, !record.firing() || revival);
     write_listing(edit, record, listing);
     if (revival) return write_revival(edit, *revival);
     for (PageEntry& entry : inherited.value_or(std::vector<PageEntry>())) {
@@ -208,9 +228,34 @@ bool ReportWriter::move(const AlertRecord& record, const Placement& placement) {
                          [&](crdt::Edit& edit) { write_listing(edit, record, listing); });
 }
 
+std::optional<Placement> place_without_group(const Intake& intake, const AlertRecord& record,
+                                             const Alert& alert) {
+  const Routing routing = intake.route(alert.labels);
+  if (routing.service.empty()) return std::nullopt;
+  const bool is_private = intake.config.rules.rule_for(alert.labels).is_private ||
+                          (record.firing() && record.details && record.details->is_private);
+  if (is_private) return std::nullopt;
+  Placement placement{.incident = ChannelId::of_service(routing.service),
+                      .id = alert.id,
+                      .shown_as = alert.id,
+                      .severity = routing.severity,
+                      .is_new = !record.firing()};
+  if (!record.listings.empty() && !record.current().home().is_service()) {
+    const Listing& listing = record.current();
+    const IncidentLookup incidents = closures_of(intake.recording.context);
+    if (const IncidentFacts& shown_in = incidents(listing.incident); !shown_in.closure) {
+      if (listing.group.empty()) placement.incident = listing.home();
+      if (listing.group.empty()) return placement;
+      if (record.firing()) return std::nullopt;
+    }
+  }
+  return routing.opens_incident ? std::nullopt : std::optional(placement);
+}
+
 crdt::Result<Receipt> receive_group(const Intake& intake, Payload payload) {
   FeatureContext& context = intake.recording.context;
-  Receipt ended;
+  ReportWriter writer(intake, payload);
+  Receipt apart;  // Of what does not go to the group's incident.
   std::vector<Alert> reported;
   std::vector<AlertRecord> records;
   std::stable_partition(payload.alerts.begin(), payload.alerts.end(),
@@ -219,21 +264,33 @@ crdt::Result<Receipt> receive_group(const Intake& intake, Payload payload) {
     auto record = load_record(context, grouped_record_key(intake, payload, alert));
     if (!record) return record.error();
     if (!intake.admits(*record, alert.labels, alert.end.has_value())) continue;
-    if (alert.end && !store_resolution(intake, *record, alert, ended)) return alerts_not_stored();
-    Alert& shown = payload.alerts.emplace_back(alert);
-    if (const Listing* listing = alert.end ? nullptr : repeated_listing(*record, alert.id.start))
-      shown.id = listing->id();
+    Alert shown = alert;
+    if (alert.end) {
+      if (!store_resolution(intake, *record, alert, apart)) return alerts_not_stored();
+      if (!is_in_group(*record) && !intake.route(alert.labels).opens_incident) {
+        apart.action = std::max(apart.action, IntakeAction::kUnmatched);
+        continue;
+      }
+    } else {
+      if (const Listing* listing = repeated_listing(*record, alert.id.start))
+        shown.id = listing->id();
+      if (const auto placement = place_without_group(intake, *record, shown)) {
+        if (!writer.store(*record, alert, *placement, intake.arrival())) return alerts_not_stored();
+        if (receipt_of(*placement).action > apart.action) apart = receipt_of(*placement);
+        continue;
+      }
+    }
+    payload.alerts.push_back(std::move(shown));
     reported.push_back(std::move(alert));
     records.push_back(*std::move(record));
   }
   const auto placed = place_alerts(intake, payload);
   if (!placed) return placed.error();
-  ReportWriter writer(intake, payload);
   for (const auto& [index, placement] : placed->placements) {
     if (!writer.store(records[index], reported[index], placement, intake.arrival()))
       return alerts_not_stored();
   }
-  return ended.action > placed->receipt.action ? ended : placed->receipt;
+  return apart.action > placed->receipt.action ? apart : placed->receipt;
 }
 
 crdt::Result<Receipt> note_ended_listings(Recording recording, const AlertRecord& record) {
@@ -241,6 +298,16 @@ crdt::Result<Receipt> note_ended_listings(Recording recording, const AlertRecord
   const Resolution& end = record.end;
   for (const Listing& listing : record.listings) {
     if (!record.has_ended(listing)) continue;
+    if (listing.group.empty()) {
+      if (receipt.action != IntakeAction::kUpdated)
+        receipt = {IntakeAction::kRepeated, listing.home()};
+      const bool is_noted = listing.home().is_service() || !record.details || recording.dry_run ||
+                            &listing != &record.listings.back() ||
+                            note_attached(recording.context, recording.settings, *record.details,
+                                          listing, EventType::kAlertResolved);
+      if (!is_noted) return alerts_not_stored();
+      continue;
+    }
     auto group = load_group(recording.context, listing.group);
     if (!group) return group.error();
     recording.actor = listing.actor;

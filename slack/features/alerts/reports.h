@@ -36,6 +36,16 @@ class ReportWriter {
   std::map<ChannelId, std::string> marks_;  // One serves all alerts of the delivery.
 };
 
+// Returns where a firing alert goes if that is not an incident of its group: to its service, or to
+// the incident that a person has attached it to.
+[[nodiscard]] std::optional<Placement> place_without_group(const Intake& intake,
+                                                           const AlertRecord& record,
+                                                           const Alert& alert);
+// For such a placement.
+[[nodiscard]] inline Receipt receipt_of(const Placement& placement) {
+  return {placement.is_new ? IntakeAction::kOpened : IntakeAction::kRepeated, placement.incident};
+}
+
 // Takes a delivery of Alertmanager or Grafana. After an error, part of it may be stored. Repeating
 // it completes the rest.
 [[nodiscard]] crdt::Result<Receipt> receive_group(const Intake& intake, Payload payload);

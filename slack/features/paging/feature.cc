@@ -10,6 +10,7 @@
 #include "slack/features/paging/front/alert_api.h"
 #include "slack/features/paging/front/answers.h"
 #include "slack/features/paging/front/calendar_feed.h"
+#include "slack/features/paging/front/command_api.h"
 #include "slack/features/paging/front/contact_api.h"
 #include "slack/features/paging/front/maintenance_api.h"
 #include "slack/features/paging/front/schedule_api.h"
@@ -26,8 +27,6 @@ constexpr std::string_view kScheduleConfigPrefix = "config/incident/schedules/";
 constexpr std::string_view kPagingReceiptPrefix = "tpaging/outbox/";
 constexpr std::string_view kTestPagePath = "/api/v1/people/{}/test-page";
 constexpr std::string_view kIncidentConfigPrefix = "config/incident/";
-// Older peers do not page for the records of alerts.
-constexpr std::uint16_t kAlertRecordsVersion = 2;
 
 struct OnCallRoute {
   Route route;
@@ -55,6 +54,8 @@ constexpr OnCallRoute kOnCallRoutes[] = {
      get_warnings},
     {{"GET", "/api/v1/people/{}/contacts", Access::kResponder, "Read contacts"}, get_contacts},
     {{"PUT", "/api/v1/people/{}/contacts", Access::kResponder, "Replace contacts"}, put_contacts},
+    {{"POST", "/api/v1/people/{}/commands", Access::kResponder, "Answer all of a person's pages"},
+     post_own_command},
     {{"POST", kTestPagePath, Access::kResponder, "Send a test page"}},
     {{"POST", "/api/v1/people/{}/calendar", Access::kResponder, "Get a calendar address"},
      serve_calendar_address},
@@ -90,7 +91,7 @@ struct PagingParts {
         alert_pager(store, watch, turns),
         dispatcher(store, watch, addresses),
         escalator(store, dispatcher, turns),
-        handoffs(context, dispatcher.outboxes()),
+        handoffs(watch, dispatcher.outboxes()),
         test_pages(dispatcher.outboxes()),
         link_requests(context, addresses) {}
 
@@ -108,42 +109,53 @@ struct PagingParts {
 
 class PagingFeature final : public Feature {
  public:
+  explicit PagingFeature(std::shared_ptr<alerts::PageDirectory> directory)
+      : directory_(std::move(directory)) {}
+
   [[nodiscard]] Manifest manifest() const override {
-    Manifest manifest{
-        .name = "paging",
-        .version = kAlertRecordsVersion,
-        .routes = routes_without_sign_in(),
-        .key_prefixes = {kChannelKeyPrefix, kIncidentConfigPrefix, alerts::kEventRecordPrefix,
-                         alerts::kGroupedRecordPrefix, kScheduleDocuments, kPersonDocuments,
-                         kPagingReceiptPrefix, kMaintenanceKey},
-        .initial_rows = 10'000,  // As for boards.
-        .counters = {kPageMessagesSent, kPageAttemptsFailed},
-        .hooks = paging_hooks()};
+    Manifest manifest{.name = "paging",
+                      .version = kAlertRecordsVersion,
+                      .routes = routes_without_sign_in(),
+                      .key_prefixes = {kChannelKeyPrefix, kServicePagesPrefix,
+                                       kIncidentConfigPrefix, alerts::kEventRecordPrefix,
+                                       alerts::kGroupedRecordPrefix, kScheduleDocuments,
+                                       kPersonDocuments, kPagingReceiptPrefix, kMaintenanceKey},
+                      .initial_rows = 10'000,  // As for boards.
+                      .counters = {kPageMessagesSent, kPageAttemptsFailed},
+                      .hooks = paging_hooks()};
     for (const OnCallRoute& one : kOnCallRoutes) manifest.routes.push_back(one.route);
     manifest.routes.insert(
         manifest.routes.end(),
         {{"GET", kAlertListPath, Access::kViewer, "List alerts; ?state=firing&incident=ID"},
-         {"GET", kAlertPath, Access::kViewer, "Read an alert"}});
+         {"GET", kAlertPath, Access::kViewer, "Read an alert"},
+         {"POST", kAlertCommandsPath, Access::kResponder, "Run a command on an alert"}});
     return manifest;
   }
 
-  void start(FeatureContext& context) override { parts_ = std::make_unique<PagingParts>(context); }
+  void start(FeatureContext& context) override {
+    parts_ = std::make_unique<PagingParts>(context);
+    directory_->homes = [&parts = *parts_] {
+      std::set<ChannelId> homes;
+      for (const auto& some : {parts.escalator.incidents(), parts.watch.active_incidents()})
+        homes.insert(some.begin(), some.end());
+      return homes;
+    };
+  }
 
   void serve(const RouteRequest& request, const Respond& respond) override {
     const std::string_view path = request.route.path;
     if (path == kAcknowledgePath) return respond(serve_link(parts_->store, request));
     if (path == kSignInPath) return respond(serve_sign_in_link(parts_->store.context(), request));
     if (path == kSignInRequestPath) return respond(parts_->link_requests.serve(request));
-    if (path == kAlertListPath || path == kAlertPath)
-      return respond(serve_alerts(parts_->watch, request));
     for (const Provider& provider : providers()) {
       if (std::ranges::count(provider.routes, path, &Route::path) == 0) continue;
       ProviderAnswers answers(parts_->store, parts_->escalator);
       return respond(provider.serve(parts_->store.context().settings(), request, answers));
     }
     OnCallSetup setup(parts_->store.context());
-    const OnCallRequest call{parts_->store.context(), request, setup, parts_->watch,
-                             parts_->alert_pager};
+    const OnCallRequest call{parts_->store.context(), request,    setup, parts_->watch,
+                             parts_->alert_pager,     *directory_};
+    if (path.starts_with(kAlertListPath)) return respond(serve_alerts(call));
     if (path == kCalendarFeedPath) return respond(get_calendar_feed(call));
     if (request.caller.guest || !setup.admits(request.caller.actor())) {
       return respond(error_response(403, "on-call is only for members of the team"));
@@ -156,7 +168,7 @@ class PagingFeature final : public Feature {
   }
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
-    if (key.starts_with(kChannelKeyPrefix)) {
+    if (key.starts_with(kChannelKeyPrefix) || key.starts_with(kServicePagesPrefix)) {
       const auto id = ChannelId::from_key(key);
       if (id) parts_->alert_pager.incident_changed(*id);
       if (id) parts_->escalator.changed(*id, row);
@@ -203,7 +215,6 @@ class PagingFeature final : public Feature {
 
  private:
   void setup_changed(std::string_view key) {
-    if (key.starts_with(kIncidentConfigPrefix)) parts_->watch.config_changed();
     parts_->alert_pager.surroundings_changed();
     const bool is_schedule =
         key.starts_with(kScheduleConfigPrefix) || key.starts_with(kScheduleDocuments);
@@ -215,6 +226,7 @@ class PagingFeature final : public Feature {
     needs_key_ |= is_schedule || !changed_people_.empty() || key.starts_with(kPersonDocuments);
   }
 
+  std::shared_ptr<alerts::PageDirectory> directory_;
   std::unique_ptr<PagingParts> parts_;
   std::set<std::string> changed_people_;
   bool needs_key_ = false;
@@ -222,6 +234,8 @@ class PagingFeature final : public Feature {
 
 }  // namespace
 
-std::unique_ptr<Feature> make_feature() { return std::make_unique<PagingFeature>(); }
+std::unique_ptr<Feature> make_feature(std::shared_ptr<alerts::PageDirectory> directory) {
+  return std::make_unique<PagingFeature>(std::move(directory));
+}
 
 }  // namespace slack::paging

@@ -3,10 +3,12 @@
 
 #include <memory>
 
+#include "slack/domain/alert/own_pages.h"
 #include "slack/runtime/feature/feature.h"
 
 namespace slack::paging {
 
-[[nodiscard]] std::unique_ptr<Feature> make_feature();
+[[nodiscard]] std::unique_ptr<Feature> make_feature(
+    std::shared_ptr<alerts::PageDirectory> directory);
 
 }  // namespace slack::paging

@@ -40,6 +40,23 @@ crdt::Result<void> admit_schedules(const ApplyPreview& preview) {
   return {};
 }
 
+crdt::Result<void> admit_people(const ApplyPreview& preview) {
+  for (const auto& person : child(preview.file, "people").items()) {
+    for (const nlohmann::json& contact : child(person.value(), "contacts")) {
+      if (member(contact, "urgent_only") != nullptr)
+        return require_services(preview, "$.people[].contacts[].urgent_only");
+    }
+  }
+  return {};
+}
+
+crdt::Result<void> admit_policies(const ApplyPreview& preview) {
+  for (const nlohmann::json& policy : child(preview.file, "policies")) {
+    if (member(policy, "delay") != nullptr) return require_services(preview, "$.policies[].delay");
+  }
+  return {};
+}
+
 // Turns are counted from a layer's start, so a longer list can move the one that is running.
 void warn_of_changed_duty(OnCallSetup& applied, std::vector<std::string>& warnings) {
   const PeerView& peer = applied.peer();
@@ -94,6 +111,7 @@ Hooks paging_hooks() {
                            .respell = respell_delays,
                            .section = "people",
                            .count_max = kOnCallEntriesMax,
+                           .admit = admit_people,
                            .is_private = true},
                           {.key = kScheduleKeys,
                            .validate = validate_named<read_schedule>,
@@ -107,7 +125,8 @@ Hooks paging_hooks() {
                            .respell = respell_delays,
                            .section = "policies",
                            .count_max = kOnCallEntriesMax,
-                           .review = review_on_call}},
+                           .review = review_on_call,
+                           .admit = admit_policies}},
           .config_sections = {config_section()},
           .health_checks = {{kOnCallWarningsPath, check_on_call}},
           // One for each outbox. Direct messages need none, which leaves room for test pages,

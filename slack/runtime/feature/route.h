@@ -21,7 +21,9 @@ inline constexpr std::string_view kPagerDutyEventsPath = "/v2/enqueue";
 
 // Whether the path is for senders of alerts. Peers report every such request that they refuse.
 [[nodiscard]] inline bool is_delivery_path(std::string_view target) {
-  return target.starts_with("/api/v1/alerts") || target.starts_with("/v2/");
+  if (!target.starts_with("/api/v1/alerts")) return target.starts_with("/v2/");
+  const std::string_view path = target.substr(0, target.find('?'));
+  return !path.ends_with("/commands") || path == "/api/v1/alerts/commands";
 }
 
 // Returns the target without its query. A sender's path also loses a trailing slash.

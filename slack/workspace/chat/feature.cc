@@ -142,9 +142,11 @@ class IncidentFeature final : public SlackFeature {
 
 }  // namespace
 
-void add_features(Features& features, StatsSource* stats) {
+void add_features(Features& features, StatsSource* stats,
+                  std::shared_ptr<alerts::PageDirectory> pages) {
   const auto shared = std::make_shared<Shared>();
   shared->stats = stats;
+  shared->pages = std::move(pages);
   features.push_back(std::make_unique<IncidentFeature>(shared));
   features.push_back(make_board_feature());
   features.push_back(make_notice_feature(shared));

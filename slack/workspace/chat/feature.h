@@ -3,6 +3,7 @@
 
 #include <memory>
 
+#include "slack/domain/alert/own_pages.h"
 #include "slack/domain/incident/fold/stats_source.h"
 #include "slack/workspace/chat/scope.h"
 #include "slack/workspace/feature/slack_feature.h"
@@ -10,7 +11,8 @@
 namespace slack::chat {
 
 // Adds the incident, board and notice features. `stats` may be null, and must outlive them.
-void add_features(Features& features, StatsSource* stats);
+void add_features(Features& features, StatsSource* stats,
+                  std::shared_ptr<alerts::PageDirectory> pages);
 
 // The incident feature alone, as on a peer that cannot call Slack.
 [[nodiscard]] std::unique_ptr<SlackFeature> make_feature();

@@ -1,6 +1,5 @@
 #include "slack/workspace/direct_pages/feature.h"
 
-#include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/workspace/direct_pages/provider.h"
 #include "slack/workspace/view/respond.h"
@@ -8,11 +7,9 @@
 namespace slack::direct_pages {
 namespace {
 
-constexpr std::size_t kAnswerCharsMax = 300;
-
 class DirectPageFeature final : public SlackFeature {
  public:
-  explicit DirectPageFeature(Acknowledge acknowledge) : acknowledge_(acknowledge) {}
+  explicit DirectPageFeature(AnswerPress answer) : answer_(answer) {}
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "direct_pages", .is_announced = false};
@@ -31,19 +28,19 @@ class DirectPageFeature final : public SlackFeature {
                                const std::string&) override {
     const SlashCommand& press = std::get<ButtonPress>(request).command;
     Outcome outcome = incident::reply_with(
-        incident::escaped(acknowledge_(context, press.text, press.user_id), kAnswerCharsMax));
+        answer_(context, press.text, {press.id, press.user_id, press.signed_at}));
     outcome.verb = "ack";
     return outcome;
   }
 
  private:
-  Acknowledge acknowledge_;
+  AnswerPress answer_;
 };
 
 }  // namespace
 
-std::unique_ptr<Feature> make_feature(Acknowledge acknowledge) {
-  return std::make_unique<DirectPageFeature>(acknowledge);
+std::unique_ptr<Feature> make_feature(AnswerPress answer) {
+  return std::make_unique<DirectPageFeature>(answer);
 }
 
 }  // namespace slack::direct_pages

@@ -9,9 +9,10 @@
 
 namespace slack::direct_pages {
 
-// Acknowledges the pages of a token that was sent to `user`. Returns a plain sentence for the user.
-using Acknowledge = std::string (*)(FeatureContext&, std::string_view token, std::string_view user);
+// Takes the value of a page's button, and returns markup for the user.
+using AnswerPress = std::string (*)(FeatureContext&, std::string_view value,
+                                    const RequestOrigin& press);
 
-[[nodiscard]] std::unique_ptr<Feature> make_feature(Acknowledge acknowledge);
+[[nodiscard]] std::unique_ptr<Feature> make_feature(AnswerPress answer);
 
 }  // namespace slack::direct_pages

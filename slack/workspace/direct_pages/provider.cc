@@ -32,11 +32,20 @@ MessageText direct_text_of(const Notification& notification) {
     out.last_line("The incident is in " + incident::channel_mention(notification.channel) + '.');
   const Message message = incident::to_message(out.finish());
   if (notification.is_handoff) return {message.fallback, to_json(message.blocks)};
-  nlohmann::json button = kit::button("Acknowledge", kAcknowledgeAction);
-  button["value"] = notification.token;
-  button["style"] = "primary";
+  nlohmann::json buttons = nlohmann::json::array();
+  const auto add_button = [&](std::string_view label, const std::string& command) {
+    const std::string verb = command.substr(0, command.find(' '));
+    buttons.push_back(kit::button(label, std::string(kAcknowledgeAction) + verb));
+    buttons.back()["value"] = (command.empty() ? "" : command + ':') + notification.token;
+  };
+  add_button("Acknowledge", "");
+  buttons.back()["style"] = "primary";
+  if (!notification.subjects.empty()) {
+    add_button("Snooze 30 min", "snooze 30m");
+    add_button("Escalate", "escalate");
+  }
   nlohmann::json blocks = kit::message_blocks(message.blocks);
-  blocks.push_back(kit::actions(nlohmann::json::array({button})));
+  blocks.push_back(kit::actions(std::move(buttons)));
   return {message.fallback, json_text(blocks)};
 }
 

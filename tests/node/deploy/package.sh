@@ -47,7 +47,7 @@ expect #1 check the disks
 2> /ir page @bob the database is down
 dm bob
 expect Paged by @ann
-3> /ir ack
+@bob 3> /ir ack
 expect cknowledged
 END
 

@@ -70,7 +70,7 @@ TEST(ShrunkCase, FailsLikeTheOriginalRun) {
   RunSettings settings;
   settings.wrap = tests::ForgetfulStore::wrap();
   Options options;
-  options.length = tests::case_count(10s, 30s);
+  options.length = tests::case_count(20s, 30s);
   const Plan plan = draw_plan(draw_options(options, true));
   const Report report = run(plan, settings);
   ASSERT_TRUE(report.failure);

@@ -5,6 +5,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "crdt/types/entity.h"
 #include "crdt/types/idempotency.h"
+#include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/corrections.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/change/page_changes.h"
@@ -12,6 +13,7 @@
 #include "slack/domain/incident/change/task_commands.h"
 #include "slack/domain/incident/change/undo.h"
 #include "slack/domain/incident/settings/store.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/domain/oncall/setup.h"
 
 namespace slack::incident {
@@ -31,7 +33,8 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
           .reaches_anyone =
               [&context](const std::string& name) {
                 return oncall::OnCallSetup(context).reaches_anyone(name);
-              }};
+              },
+          .safeguards = [&context] { return oncall::OnCallSetup(context).safeguards(); }};
 }
 
 bool apply_command(Draft& draft, const Command& command, std::size_t index) {
@@ -64,12 +67,13 @@ bool apply_command(Draft& draft, const Command& command, std::size_t index) {
     add_to_postmortem(draft, *text);
   } else if (const auto* role = std::get_if<SetRole>(&command)) {
     set_role(draft, *role);
-  } else if (const auto* snooze = std::get_if<Snooze>(&command)) {
+  } else if (const auto* snooze = std::get_if<Snooze>(&command);
+             snooze != nullptr && !concerns_pages(draft, command)) {
     snooze_reminders(draft, *snooze);
   } else if (const auto* page = std::get_if<StartPage>(&command)) {
     run_page_command(draft, *page);
-  } else if (std::holds_alternative<Acknowledge>(command)) {
-    acknowledge_pages(draft);
+  } else if (is_answer(command)) {
+    answer_pages(draft, command);
   } else {
     return false;
   }
@@ -106,7 +110,7 @@ std::optional<Question> commit_draft(FeatureContext& context, const Situation& s
                                      const RequestOrigin& origin,
                                      const std::function<void(Draft&)>& write) {
   const Question failed{"This peer could not store the change. Please try again."};
-  const std::string key = situation.id.incident_key();
+  const std::string key = situation.id.pages_key();
   auto edit = context.edit(key, origin);
   if (!edit) return failed;
   if (crdt::is_handled(edit->document(), origin.id)) return std::nullopt;
@@ -118,7 +122,7 @@ std::optional<Question> commit_draft(FeatureContext& context, const Situation& s
 
 bool commit_writes(FeatureContext& context, const Situation& situation, const RequestOrigin& origin,
                    const std::function<void(Draft&)>& write) {
-  const std::string key = situation.id.incident_key();
+  const std::string key = situation.id.pages_key();
   auto edit = context.edit(key, origin);
   if (!edit) return false;
   Draft draft(*edit, situation);
@@ -128,11 +132,17 @@ bool commit_writes(FeatureContext& context, const Situation& situation, const Re
 }
 
 bool commit_changes(FeatureContext& context, Draft& draft) {
-  const std::string key = draft.situation().id.incident_key();
+  const std::string key = draft.situation().id.pages_key();
   crdt::Edit& edit = draft.edit();
-  crdt::add_marker(edit);
-  crdt::expire_markers(edit, edit.time());
-  return context.commit({{{key, edit.finish()}}, {activity_record(key, draft.activity())}});
+  // A service has no timeline, and what Muster writes to its pages is safe to repeat.
+  const bool has_timeline = !draft.situation().id.is_service();
+  if (has_timeline || (draft.actor() != kPagerActor && !is_alert_source(draft.actor()))) {
+    crdt::add_marker(edit);
+    crdt::expire_markers(edit, edit.time());
+  }
+  crdt::Change change{{{key, edit.finish()}}, {}};
+  if (has_timeline) change.records.push_back(activity_record(key, draft.activity()));
+  return context.commit(change);
 }
 
 }  // namespace slack::incident

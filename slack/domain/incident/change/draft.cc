@@ -9,6 +9,7 @@
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/change/event_type.h"
 #include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/model/postmortem_parts.h"
 #include "slack/domain/incident/model/seen_flags.h"
 #include "slack/runtime/feature/field_write.h"
@@ -133,9 +134,8 @@ bool Draft::set(const FieldId& id, const std::string& value) {
   }
   if (event.type == EventType::kReopened) event.at = this->value(resolution());
   write(id, value);
-  if (event.type == EventType::kResolved || event.type == EventType::kWithdrawn) {
-    set_seen_flags(edit_);
-  }
+  const bool closes = event.type == EventType::kResolved || event.type == EventType::kWithdrawn;
+  if (closes && actor() != kPagerActor) set_seen_flags(edit_);
   record(std::move(event));
   return true;
 }

@@ -19,6 +19,7 @@
 #include "slack/domain/incident/model/history.h"
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/settings/settings.h"
+#include "slack/domain/oncall/safeguards.h"
 #include "slack/runtime/feature/field_write.h"
 
 namespace slack::incident {
@@ -41,6 +42,7 @@ struct Situation {
   std::function<bool(const std::string& actor)> may_page = [](const std::string&) { return true; };
   // Whether any step of the policy or schedule has someone to notify now.
   std::function<bool(const std::string& name)> reaches_anyone = [](const auto&) { return true; };
+  std::function<oncall::Safeguards()> safeguards = [] { return oncall::Safeguards(); };
   OffsetAt sender_offset{};  // Empty if the sender's time zone is unknown.
   // Takes SetMark::original. Returns nothing for an incident that the sender may not see.
   std::function<std::optional<Original>(const std::string&)> find_original = [](const auto&) {

@@ -1,12 +1,10 @@
 #include "slack/domain/incident/change/page_changes.h"
 
 #include <algorithm>
-#include <set>
 
 #include "crdt/document/path.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/markup.h"
-#include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/change/task_commands.h"
 #include "slack/domain/incident/model/incident.h"
@@ -28,49 +26,17 @@ bool has_started(const Draft& draft, const std::string& target) {
 
 bool is_open_in(const Draft& draft) { return draft.value({FieldKind::kPhase}) != kResolved; }
 
-// Someone who was paged answers for their own team. Nobody answers their own call for help, or for an
-// alert that they cannot see, unless the page went to them too. A token answers everything.
-std::vector<const Page*> pages_for_actor(const std::vector<Page>& pages, const std::string& actor) {
-  const auto names_actor = [&](const Page& page) {
-    return std::ranges::count(page.people(), actor) > 0 || page.start.target == actor;
-  };
-  std::set<std::string> own_targets;
-  for (const Page& page : pages) {
-    if (names_actor(page)) own_targets.insert(page.start.target);
-  }
-  std::vector<const Page*> chosen;
-  for (const Page& page : pages) {
-    const bool is_for_others = !own_targets.empty() && !own_targets.contains(page.start.target);
-    const bool needs_name = page.start.by == actor || page.alerts.has_hidden;
-    if (!PersonId(actor).is_person() || (!is_for_others && (!needs_name || names_actor(page))))
-      chosen.push_back(&page);
-  }
-  return chosen;
-}
-
-void explain_nothing_to_answer(Draft& draft, const std::vector<const Page*>& pages) {
-  if (std::ranges::any_of(pages, &Page::held)) {
-    return draft.tell("Nobody is being paged, because a maintenance window holds the page.");
-  }
-  const std::vector<Acknowledgement>& earlier = pages.back()->acknowledgements;
-  if (earlier.empty()) {
-    return draft.tell(is_open_in(draft) ? "Nobody is being paged any more."
-                                        : "The incident is closed, so nobody is being paged.");
-  }
-  const std::string& by = earlier.front().by;
-  draft.tell((PersonId(by).is_person() ? "<@" + by + '>' : by) +
-             " has already acknowledged the page.");
-}
-
 }  // namespace
 
-std::string page_id(const crdt::RequestId& request, const std::string& target) {
-  return crdt::to_hex(
-      crdt::big_endian(crdt::request_id_of({"page", to_string(request), target}).high));
+std::string page_id(const ChannelId& home, const crdt::RequestId& request,
+                    const std::string& target) {
+  return std::string(home.is_service() ? 1 : 0, kServicePageMark) +
+         crdt::to_hex(
+             crdt::big_endian(crdt::request_id_of({"page", to_string(request), target}).high));
 }
 
 void start_page(Draft& draft, PageStart start, const std::function<bool(const Page&)>& is_needed) {
-  const std::string id = page_id(draft.activity().request, start.target);
+  const std::string id = page_id(draft.situation().id, draft.activity().request, start.target);
   const std::string path = page_path(id, "start");
   if (has_started(draft, start.target) || draft.document().winner(path) != nullptr) return;
   start.text = shorten(start.text, kPageTextCharsMax, 2 * kPageTextCharsMax);
@@ -82,11 +48,12 @@ void start_page(Draft& draft, PageStart start, const std::function<bool(const Pa
   for (auto page = pages.rbegin(); page != pages.rend(); ++page) {
     if (page->start.target == start.target)
       start.generation = std::max(start.generation, page->start.generation + 1);
-    if (page->escalating() || is_needed(*page) || ++ended <= kEndedPagesKept) continue;
-    crdt::for_each_below(draft.document(), crdt::child_path(kPagesPath, page->id),
-                         [&](const std::string& old, auto, auto) { draft.edit().remove(old); });
+    const bool is_kept = page->escalating() || page->is_snoozed(start.at) || is_needed(*page);
+    if (!is_kept && ++ended > kEndedPagesKept) remove_page(draft.edit(), page->id);
   }
   draft.edit().write(path, pack(start));
+  for (std::uint32_t step = 0; step < start.first_step; ++step)
+    draft.edit().write(page_path(id, "step", std::to_string(step)), pack(PageStep{start.at}));
   draft.record(
       {.type = EventType::kPageStarted, .subject = start.target, .after = start.text, .page = id});
 }
@@ -125,37 +92,19 @@ void run_page_command(Draft& draft, const StartPage& command) {
   }
 }
 
-void acknowledge_page(Draft& draft, const Page& page) {
-  const std::string path = page_path(page.id, "ack", draft.actor());
-  if (draft.document().winner(path) != nullptr || draft.edit().written(path) != nullptr) return;
-  // A slow clock must not date it before the page.
-  draft.edit().write(path, pack(std::max(draft.situation().now.cluster_time, page.start.at)));
-  draft.record(
-      {.type = EventType::kPageAcknowledged, .subject = page.start.target, .page = page.id});
+void stop_page(Draft& draft, const Page& page, const std::string& answered_by) {
+  draft.edit().write(page_path(page.id, "stopped"),
+                     pack(PageStop{draft.situation().now.cluster_time, answered_by}));
+  // An answer to another page has its own event.
+  if (is_alert_source(answered_by)) {
+    draft.record(
+        {.type = EventType::kPageAcknowledged, .subject = page.start.target, .page = page.id});
+  }
 }
 
-void acknowledge_pages(Draft& draft) {
-  const std::vector<Page> pages = read_pages(draft.document());
-  if (pages.empty()) return draft.tell("Nobody has been paged for this incident.");
-  const std::vector<const Page*> own = pages_for_actor(pages, draft.actor());
-  const bool answers_any = std::ranges::any_of(own, &Page::awaits_answer);
-  std::set<std::string> others;
-  for (const Page& page : pages) {
-    if (!page.awaits_answer()) continue;
-    if (std::ranges::count(own, &page) > 0) {
-      acknowledge_page(draft, page);
-    } else if (page.escalating() && !(page.alerts.is_fallback && answers_any)) {
-      const std::string& target = page.start.target;
-      others.insert(PersonId(target).is_person() ? "<@" + target + '>' : target);
-    }
-  }
-  if (!others.empty()) {
-    draft.tell("The page for " + comma_list(others) +
-               " goes on until they answer it, or the incident is resolved.");
-  } else if (!own.empty() && !answers_any) {
-    explain_nothing_to_answer(draft, own);
-  }
-  if (draft.changed() && draft.situation().partitioned) draft.tell(std::string(kPeerOutOfReach));
+void remove_page(crdt::Edit& edit, const std::string& page) {
+  crdt::for_each_below(edit.document(), page_root(page),
+                       [&](const std::string& path, auto, auto) { edit.remove(path); });
 }
 
 }  // namespace slack::incident

@@ -1,9 +1,8 @@
-// Starts and acknowledges pages. The paging feature runs their steps.
+// Starts and stops pages. The paging feature runs their steps.
 #pragma once
 
 #include <functional>
 #include <string>
-#include <string_view>
 
 #include "slack/domain/incident/change/draft.h"
 #include "slack/domain/incident/grammar/command.h"
@@ -11,11 +10,9 @@
 
 namespace slack::incident {
 
-inline constexpr std::string_view kPeerOutOfReach =
-    "A Muster peer is out of reach, so it may still page others.";
-
 // Returns the id of the page that a request starts.
-[[nodiscard]] std::string page_id(const crdt::RequestId& request, const std::string& target);
+[[nodiscard]] std::string page_id(const ChannelId& home, const crdt::RequestId& request,
+                                  const std::string& target);
 // Sets the author, the time and the generation. Of the pages that have ended, it removes the oldest
 // unless they are needed.
 void start_page(Draft& draft, PageStart start,
@@ -26,9 +23,8 @@ void page_for_setting(Draft& draft, const std::string& target);
 
 void run_page_command(Draft& draft, const StartPage& command);
 
-// Does nothing if the actor has already acknowledged it.
-void acknowledge_page(Draft& draft, const Page& page);
-// Acknowledges the pages that the actor can answer for. See docs/guides/paging.md.
-void acknowledge_pages(Draft& draft);
+// See PageStop::answered_by.
+void stop_page(Draft& draft, const Page& page, const std::string& answered_by = {});
+void remove_page(crdt::Edit& edit, const std::string& page);
 
 }  // namespace slack::incident

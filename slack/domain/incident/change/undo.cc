@@ -5,6 +5,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
+#include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/model/notes.h"
 #include "slack/domain/incident/model/pages.h"
@@ -14,7 +15,23 @@ namespace {
 
 bool is_reversible(const Event& event) {
   return event.field() || event.type == EventType::kDeclaredElsewhere ||
-         event.type == EventType::kTaskAdded || is_about_note(event);
+         event.type == EventType::kTaskAdded || is_about_note(event) ||
+         event.type == EventType::kPageStarted || event.type >= EventType::kPageSnoozed;
+}
+
+// Cancels a page that the activity has started, or ends a snooze.
+void revert_paging(Draft& draft, const Activity& activity, const Event& event) {
+  if (event.type == EventType::kPageSnoozed) return answer_pages(draft, Snooze{{}});
+  if (std::ranges::any_of(activity.events,
+                          [](const Event& one) { return one.type > EventType::kPageSnoozed; })) {
+    return draft.refuse(
+        {"I can't undo what you did to the page. Use `page`, `reassign` or `ack`."});
+  }
+  const std::vector<Page> pages = read_pages(draft.document());
+  const Answer cancel{Answer::Kind::kCancel, {}, draft.actor()};
+  const auto page = std::ranges::find(pages, event.page, &Page::id);
+  if (page == pages.end()) return draft.record(answer_event(cancel, event.subject, event.page));
+  answer_page(draft, *page, cancel);
 }
 
 void revert_field(Draft& draft, const FieldId& id, const Event& event) {
@@ -110,6 +127,8 @@ void revert(Draft& draft, const History& history, const Activity& activity) {
     if (!event->task.empty() && draft.task(event->task) == nullptr) continue;  // Purged.
     if (is_about_note(*event)) {
       revert_note(draft, history, *event);
+    } else if (event->type == EventType::kPageStarted || event->type >= EventType::kPageSnoozed) {
+      revert_paging(draft, activity, *event);
     } else if (event->type == EventType::kReopened) {
       revert_reopening(draft, *event);
     } else if (event->type == EventType::kResolutionCorrected) {

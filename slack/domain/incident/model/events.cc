@@ -20,7 +20,7 @@ struct EventInfo {
 };
 
 // Indexed by EventType.
-constexpr std::array<EventInfo, 52> kEventInfo{{
+constexpr std::array<EventInfo, 57> kEventInfo{{
     {"task.added"},
     {"task.edited", FieldKind::kText},
     {"task.status_changed", FieldKind::kStatus},
@@ -73,8 +73,13 @@ constexpr std::array<EventInfo, 52> kEventInfo{{
     {"page.acknowledged"},
     {"page.unanswered"},
     {"page.held"},
+    {"page.snoozed"},
+    {"page.escalated"},
+    {"page.reassigned"},
+    {"page.unacknowledged"},
+    {"page.canceled"},
 }};
-static_assert(kEventInfo.size() == static_cast<std::size_t>(EventType::kPageHeld) + 1);
+static_assert(kEventInfo.size() == static_cast<std::size_t>(EventType::kPageCanceled) + 1);
 
 auto texts_of(auto& event) {
   return std::array{&event.task,   &event.label, &event.subject,

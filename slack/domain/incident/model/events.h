@@ -69,6 +69,11 @@ enum class EventType {
   kPageAcknowledged,
   kPageUnanswered,
   kPageHeld,
+  kPageSnoozed,
+  kPageEscalated,
+  kPageReassigned,
+  kPageUnacknowledged,
+  kPageCanceled,
 };
 
 // Whether the event sets a key time or the mark.

@@ -30,6 +30,10 @@ class PageReader {
       }
     } else if (part == "ack") {
       page_.acknowledgements.push_back({unpack<crdt::WallTime>(leaf.value), name});
+    } else if (part == "answer") {
+      auto answer = unpack<Answer>(leaf.value);
+      if (!page_.other_answer || page_.other_answer->at < answer.at)
+        page_.other_answer = std::move(answer);
     } else if (part == "policy") {
       page_.policy = unpack<oncall::Policy>(leaf.value);
     } else if (part == "alerts") {
@@ -114,20 +118,38 @@ void share_acknowledgements(std::vector<Page>& pages) {
 
 }  // namespace
 
+std::optional<Answer> Page::latest_answer() const {
+  std::optional<Answer> latest = other_answer;
+  for (const Acknowledgement& one : acknowledgements) {
+    if (!one.is_indirect && (!latest || latest->at <= one.at))
+      latest = {.at = one.at, .by = one.by};
+  }
+  return latest;
+}
+
+bool Page::is_snoozed(crdt::WallTime now) const {
+  const std::optional<Answer> answer = latest_answer();
+  return answer && answer->mutes() && now < answer->at + answer->duration;
+}
+
 std::vector<std::string> Page::people() const {
   std::set<std::string> all;
   for (const PageStep& step : steps) all.merge(split_names(step.people));
   return {all.begin(), all.end()};
 }
 
+std::string page_root(std::string_view id) {
+  return crdt::concat(id.starts_with(kServicePageMark) ? kServicePagesPath : kPagesPath, "/", id);
+}
+
 std::string page_path(std::string_view id, std::string_view part, std::string_view name) {
-  const std::string path = std::string(kPagesPath).append("/").append(id).append("/").append(part);
+  const std::string path = page_root(id).append("/").append(part);
   return name.empty() ? path : crdt::child_path(path, name);
 }
 
 std::vector<Page> read_pages(const crdt::Document& document) {
   std::map<std::string, PageReader> readers;
-  crdt::for_each_below(document, kPagesPath, [&](const auto&, auto leaves, std::string_view rest) {
+  const auto read = [&](const auto&, auto leaves, std::string_view rest) {
     const auto take_part = [&rest] {
       const std::string_view part = rest.substr(0, rest.find('/'));
       rest.remove_prefix(std::min(part.size() + 1, rest.size()));
@@ -136,7 +158,9 @@ std::vector<Page> read_pages(const crdt::Document& document) {
     PageReader& reader = readers[std::string(take_part())];
     const std::string_view part = take_part();
     for (const crdt::Leaf& leaf : leaves) reader.add(part, crdt::unescape_part(rest), leaf);
-  });
+  };
+  crdt::for_each_below(document, kPagesPath, read);
+  crdt::for_each_below(document, kServicePagesPath, read);
   const bool is_closed =
       read_field(document, FieldId{FieldKind::kDeclared}.path()).value() != kOn ||
       read_field(document, FieldId{FieldKind::kPhase}.path()).value() == kResolved;

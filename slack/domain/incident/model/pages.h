@@ -1,7 +1,9 @@
-// An incident's pages. A *page* is one run of an escalation policy, for a set of alerts or at
-// someone's request. Its end is not the end of its alerts: see slack/domain/alert/attention.h.
+// The pages of an incident or a service. A *page* is one run of an escalation policy, for a set of
+// alerts or at someone's request. Its end is not the end of its alerts: see
+// slack/domain/alert/attention.h.
 //
-// Each is stored below i/page/<id>/, so it is merged and purged with the incident:
+// Each is stored below i/page/<id>/, so it is merged and purged with the incident. A service has
+// many pages, and stores each below page/<id>/, which gives it a row of its own.
 //
 //   start           a PageStart
 //   policy          a copy of the Policy, for the case that it is renamed or deleted
@@ -9,6 +11,7 @@
 //   sent/<route>    a PageOutcome: the latest message that a provider has accepted
 //   failed/<route>  a PageOutcome: the latest failure
 //   ack/<actor>     the time of an acknowledgement
+//   answer          an Answer other than an acknowledgement. It comes with `stopped`.
 //   alerts          PageAlerts. Each alert's own document names the page.
 //   alert/records   the labels that its alerts share, for peers of release 0.3.0
 //   held            a PageHold, after which the page sends nothing more
@@ -39,6 +42,8 @@
 namespace slack::incident {
 
 inline constexpr std::string_view kPagesPath = "i/page";
+inline constexpr std::string_view kServicePagesPath = "page";
+inline constexpr char kServicePageMark = 's';  // Begins the id of a service's page.
 inline constexpr std::string_view kRecordedAlerts = "records";
 // The author of the steps and messages of pages.
 inline constexpr std::string_view kPagerActor = "@muster";
@@ -106,9 +111,12 @@ struct PageAlerts {
   std::vector<PagedAlert> first{};
   bool has_hidden = false;  // One is private, and the incident is not.
   bool is_fallback = false;
+  bool is_quiet = false;     // They are not urgent, so the page ends once it has reached someone.
+  bool is_handover = false;  // A person has passed them on, so the policy is not repeated.
 
   static auto fields(auto& self) {
-    return std::tie(self.count, self.first, self.has_hidden, self.is_fallback);
+    return std::tie(self.count, self.first, self.has_hidden, self.is_fallback, self.is_quiet,
+                    self.is_handover);
   }
 };
 
@@ -125,6 +133,24 @@ struct Acknowledgement {
   bool is_indirect = false;  // It comes from a PageStop, and acknowledges no further alert.
 
   auto operator<=>(const Acknowledgement&) const = default;
+};
+
+// What someone has said to a page, or to one alert. The latest counts.
+struct Answer {
+  // Stored as numbers.
+  enum class Kind { kAcknowledge, kSnooze, kEscalate, kReassign, kUnacknowledge, kCancel };
+
+  Kind kind = Kind::kAcknowledge;
+  crdt::WallTime at{};
+  std::string by{};
+  std::chrono::seconds duration{0};  // Of a snooze, and of the mute after canceling.
+  std::string target{};              // Whom to page instead.
+
+  static auto fields(auto& self) {
+    return std::tie(self.kind, self.at, self.by, self.duration, self.target);
+  }
+
+  [[nodiscard]] bool mutes() const { return kind == Kind::kSnooze || kind == Kind::kCancel; }
 };
 
 struct Page {
@@ -147,7 +173,11 @@ struct Page {
   // Also set without `stopped_at`, for a page without alerts while its incident is closed.
   bool stopped = false;
   std::set<std::string> ended_windows{};  // They do not hold it, even if this peer has no end yet.
+  std::optional<Answer> other_answer{};
 
+  // Leaves out indirect acknowledgements.
+  [[nodiscard]] std::optional<Answer> latest_answer() const;
+  [[nodiscard]] bool is_snoozed(crdt::WallTime now) const;
   // Whether it has neither been acknowledged nor stopped.
   [[nodiscard]] bool waiting() const { return acknowledgements.empty() && !stopped; }
   // Whether further steps follow.
@@ -156,14 +186,19 @@ struct Page {
   [[nodiscard]] bool held() const { return waiting() && hold; }
   // A page that has been held from its start has asked nobody.
   [[nodiscard]] bool awaits_answer() const { return waiting() && !(hold && steps.empty()); }
+  // Whether it is quiet and has reached someone, which is all that it does.
+  [[nodiscard]] bool has_told_someone() const { return alerts.is_quiet && !sent.empty(); }
   // Everyone whom its steps have named.
   [[nodiscard]] std::vector<std::string> people() const;
 };
 
-// Returns "i/page/<id>/<part>", followed by the escaped name if there is one.
+// Returns the path below which the page is stored.
+[[nodiscard]] std::string page_root(std::string_view id);
+// Returns "<root>/<part>", followed by the escaped name if there is one.
 [[nodiscard]] std::string page_path(std::string_view id, std::string_view part,
                                     std::string_view name = {});
 
+// Only for an incident's document.
 [[nodiscard]] inline bool has_pages(const crdt::Document& document) {
   return document.find_group(kPagesPath) != nullptr;
 }

@@ -16,6 +16,10 @@ std::string seen_flag_path(std::string_view name) {
 
 }  // namespace
 
+bool has_had_alerts(const crdt::Document& document) {
+  return document.find_group(kSeenFlagsPath) != nullptr;
+}
+
 SeenFlags read_seen_flags(const crdt::Document& document) {
   SeenFlags flags;
   crdt::for_each_below(document, kSeenFlagsPath, [&](const auto&, auto leaves, auto name) {
@@ -52,9 +56,13 @@ bool is_mark_seen(const SeenFlags& flags, std::string_view mark) {
   return false;
 }
 
+void set_seen_flag(crdt::Edit& edit, std::string_view name) {
+  edit.write(seen_flag_path(name), std::string(kOn));
+}
+
 void set_seen_flags(crdt::Edit& edit) {
   for (const auto& [name, seen] : read_seen_flags(edit.document())) {
-    if (!seen) edit.write(seen_flag_path(name), std::string(kOn));
+    if (!seen) set_seen_flag(edit, name);
   }
 }
 

@@ -19,6 +19,7 @@ namespace slack::incident {
 // By name: whether the alert was there when the incident was closed.
 using SeenFlags = std::map<std::string, bool, std::less<>>;
 
+[[nodiscard]] bool has_had_alerts(const crdt::Document& document);
 [[nodiscard]] SeenFlags read_seen_flags(const crdt::Document& document);
 
 // Does nothing if the flag exists.
@@ -29,7 +30,8 @@ void add_seen_flag(crdt::Edit& edit, std::string_view name);
 // Returns false for "".
 [[nodiscard]] bool is_mark_seen(const SeenFlags& flags, std::string_view mark);
 
-// Call in the edit that resolves or withdraws an incident, or that archives its channel.
+void set_seen_flag(crdt::Edit& edit, std::string_view name);
+// Call in the edit in which a person resolves or withdraws an incident, or archives its channel.
 void set_seen_flags(crdt::Edit& edit);
 
 }  // namespace slack::incident

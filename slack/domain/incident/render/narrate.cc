@@ -187,6 +187,20 @@ class DeedWriter {
         return "could not page " + whom + " by " + excerpt(event.after, 300);
       case kPageAcknowledged:
         return event.subject.empty() ? "acknowledged a page" : "acknowledged the page for " + whom;
+      case kPageSnoozed:
+        return "snoozed the page for " + whom + " until " + time_phrase(event.after);
+      case kPageEscalated:
+        return "escalated the page for " + whom + " to " +
+               (event.after.empty() ? "its next step" : page_target(event.after));
+      case kPageReassigned:
+        return "reassigned the page for " + whom + " to " + page_target(event.after);
+      case kPageUnacknowledged:
+        return "took back the answer to the page for " + whom + ", which begins again";
+      case kPageCanceled:
+        return "canceled the page for " + whom +
+               (event.after.empty() ? ""
+                                    : ", which pages again at " + time_phrase(event.after) +
+                                          " if its alerts still fire");
       default:
         return "ended the page for " + whom + ", which nobody has acknowledged";
     }

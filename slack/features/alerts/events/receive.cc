@@ -22,6 +22,7 @@ crdt::WallTime time_of_event(const Intake& intake, const AlertEvent& event) {
 // Whether an open incident lists the firing. If not, moves `start` past the closing of its own.
 crdt::Result<bool> is_in_open_incident(FeatureContext& context, const Listing& listing,
                                        crdt::WallTime& start) {
+  if (listing.group.empty()) return true;
   const auto incident = ChannelId::from_name(listing.incident);
   if (!incident) return false;
   const auto episode = load_episode(context, *incident);
@@ -68,7 +69,7 @@ crdt::Result<Receipt> receive_trigger(const Intake& intake, const AlertEvent& ev
   if (event.time && time < record.end.at) return Receipt{IntakeAction::kRepeated};
   Alert alert = alert_of(event, std::string_view(recording.actor).substr(kAlertActorPrefix.size()));
   const auto firing =
-      firing_for_trigger(recording, record, time, intake.config.route(alert.labels).severity);
+      firing_for_trigger(recording, record, time, intake.route(alert.labels).severity);
   if (!firing) return firing.error();
   // A sender's retry must not open an incident after a person has closed the first.
   const auto is_retried = [&](const Listing& one) {
@@ -81,6 +82,12 @@ crdt::Result<Receipt> receive_trigger(const Intake& intake, const AlertEvent& ev
   alert.since = time;
   if (!intake.admits(record, alert.labels, false)) return Receipt{};
   Payload payload{.group_key = record.key, .group_labels = {}, .alerts = {alert}, .repeats = false};
+  if (const auto placement = place_without_group(intake, record, alert)) {
+    if (!ReportWriter(intake, payload).store(record, alert, *placement, time))
+      return alerts_not_stored();
+    const bool rises = firing->is_new && record.firing();
+    return rises ? Receipt{IntakeAction::kUpdated, placement->incident} : receipt_of(*placement);
+  }
   const auto placed = place_alerts(intake, payload);
   if (!placed) return placed.error();
   for (const auto& [index, placement] : placed->placements) {
@@ -96,7 +103,8 @@ crdt::Result<Receipt> receive_resolution(const Intake& intake, const AlertEvent&
   if (event.time && time + kTick < record.reported()) return Receipt{IntakeAction::kRepeated};
   if (!intake.admits(record, {}, true)) return Receipt{};
   const bool was_firing = record.firing();
-  record.end.at = std::max({record.end.at, time, record.reported() + kTick});
+  record.end = {.at = std::max({record.end.at, time, record.reported() + kTick}),
+                .stored_at = intake.arrival()};
   auto receipt = note_ended_listings(intake.recording, record);
   if (receipt && was_firing) receipt->action = IntakeAction::kUpdated;
   if (!receipt || intake.recording.dry_run) return receipt;
@@ -116,14 +124,16 @@ crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& ow
           : load_record(context, inherited_record_key(listing.incident, listing.id().text()));
   if (!record) return record.error();
   if (!record->firing()) return receipt;
-  const SenderAnswer answer{version_of(*record, listing.severity), record->next_number(),
-                            intake.arrival(), actor};
-  const std::optional<SenderAnswer>& earlier = record->answer;
-  if (earlier && earlier->number + 1 == answer.number &&
+  const RecordedAnswer answer{version_of(*record, listing.severity),
+                              record->next_number(),
+                              {.at = intake.arrival(), .by = actor}};
+  const std::optional<RecordedAnswer>& earlier = record->answer;
+  if (earlier && earlier->given.kind == Answer::Kind::kAcknowledge &&
+      earlier->number + 1 == answer.number &&
       covers(earlier->version, *record, listing.severity, settings)) {
     return receipt;
   }
-  if (!dry_run && !context.update(record->key, answer.at,
+  if (!dry_run && !context.update(record->key, answer.given.at,
                                   [&](crdt::Edit& edit) { write_answer(edit, answer); })) {
     return alerts_not_stored();
   }

@@ -54,20 +54,24 @@ class DeliveryRequest {
       if (!dry_run_ && refusal_status_ == 400) context_.count("alert_deliveries_invalid");
       return refuse(refusal_status_, read.error().message);
     }
-    auto config = setup_.config();
-    if (!config) return refuse(503, config.error().message);
+    const auto stored = setup_.config();
+    if (!stored) return refuse(503, stored.error().message);
+    const AlertConfig* config = *stored;
+    std::optional<AlertConfig> with_tried_rules;
     // A dry run can bring rules that are not stored yet.
     const nlohmann::json tried =
         dry_run_ ? child(parse_json(request_.body).value_or(nullptr), "try") : nullptr;
     if (!tried.is_null()) {
       auto rules = parse_tried_rules(json_text(tried));
       if (!rules) return refuse(400, rules.error().message);
-      config->rules = *std::move(rules);
+      with_tried_rules.emplace(*config).rules = *std::move(rules);
+      config = &*with_tried_rules;
     }
     const std::string_view token = dry_run_ ? request_.query.at("token") : "";
     Intake intake{{context_, config->settings, actor(), dry_run_},
                   *config,
                   token.empty() ? request_.caller.name : std::string(token)};
+    intake.service = service_of_token(context_, intake.token);
     const std::size_t per_hour = config->safeguards.alerts_per_hour;
     if (!dry_run_) intake.allowance = &setup_.allowance_of(intake.token, per_hour);
     const auto receipt =
@@ -170,9 +174,14 @@ class DeliveryRequest {
   }
 
   RouteResponse accept(const Intake& intake, const Receipt& receipt) {
-    nlohmann::json body{
-        {"action", action_name(receipt.action)},
-        {"incident", receipt.incident ? nlohmann::json(receipt.incident->name()) : nullptr}};
+    nlohmann::json body{{"action", action_name(receipt.action)}, {"incident", nullptr}};
+    if (receipt.incident && receipt.incident->is_service()) {
+      body["service"] = receipt.incident->channel;
+      if (!is_group())
+        body["alert"] = alert_id(key_state_key(intake.recording.actor, intake.token, event_.key));
+    } else if (receipt.incident) {
+      body["incident"] = receipt.incident->name();
+    }
     if (dry_run_) {
       body["alerts"] =
           is_group() ? explain_alerts(intake, payload_) : explain_event(intake, event_, source_);

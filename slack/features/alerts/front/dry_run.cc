@@ -25,7 +25,7 @@ nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
     if (!rule.playbook.empty()) playbooks.insert(rule.playbook);
     for (const Playbook* playbook : config.playbooks_for(rule, severity))
       playbooks.insert(playbook->name);
-    const Routing routing = config.route(alert.labels);
+    const Routing routing = intake.route(alert.labels);
     std::set<std::string> paged = routing.policies;
     std::erase_if(paged, [&](const std::string& policy) { return !setup.reaches_anyone(policy); });
     const std::vector<std::string> problems = review_alert(config, routing, setup);
@@ -39,6 +39,8 @@ nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
                       {"severity", text_or_null(severity == nullptr ? "" : severity->label)},
                       {"lead", text_or_null(lead_of(intake, rule))},
                       {"page", text_or_null(comma_list(paged))},
+                      {"service", text_or_null(routing.service)},
+                      {"urgent", routing.is_urgent},
                       {"problems", problems},
                       {"roles", rule.roles},
                       {"playbook", text_or_null(comma_list(playbooks))},

@@ -4,10 +4,9 @@
 
 namespace slack::alerts {
 
-Settings IntakeSetup::settings() {
-  Settings settings = settings_.get(context_);
-  settings.declare = {};  // The permission restricts people.
-  return settings;
+const Settings& IntakeSetup::settings() {
+  const AlertConfig* config = config_.latest();
+  return config == nullptr ? Settings::standard() : config->settings;
 }
 
 Allowance& IntakeSetup::allowance_of(const std::string& token, std::size_t per_hour) {

@@ -4,22 +4,20 @@
 #include <map>
 #include <string>
 
-#include "slack/domain/alert/routing.h"
-#include "slack/domain/incident/settings/store.h"
+#include "slack/domain/alert/config_cache.h"
 #include "slack/features/alerts/intake.h"
 
 namespace slack::alerts {
 
 class IntakeSetup {
  public:
-  explicit IntakeSetup(FeatureContext& context) : context_(context) {}
+  explicit IntakeSetup(FeatureContext& context) : context_(context), config_(context) {}
 
   [[nodiscard]] FeatureContext& context() const { return context_; }
-  [[nodiscard]] Settings settings();
-  // Fails while the rules are corrupt.
-  [[nodiscard]] crdt::Result<AlertConfig> config() {
-    return load_alert_config(context_, settings());
-  }
+  // See AlertConfigCache::current().
+  [[nodiscard]] crdt::Result<const AlertConfig*> config() { return config_.current(); }
+  // Returns the standard ones until a configuration could be read.
+  [[nodiscard]] const Settings& settings();
 
   // Returns what is left of the token's limit. It grows back evenly within an hour.
   [[nodiscard]] Allowance& allowance_of(const std::string& token, std::size_t per_hour);
@@ -32,7 +30,7 @@ class IntakeSetup {
   };
 
   FeatureContext& context_;
-  SettingsCache settings_;
+  AlertConfigCache config_;
   std::map<std::string, Bucket> buckets_;
 };
 

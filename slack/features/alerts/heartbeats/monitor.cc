@@ -52,15 +52,16 @@ bool HeartbeatMonitor::is_missing(const std::string& name, const HeartbeatState&
   return queue_.reached(name, std::max(due, settled));
 }
 
-// Muster is the sender here. It reports the alert again if an edit has made it page someone else, and
-// when one that a person has closed would page.
+// Muster is the sender here. It reports the alert again if an edit has made it page someone else,
+// and when one that a person has closed would page.
 bool HeartbeatMonitor::is_due_again(const AlertEvent& event, const AlertRecord& alert) {
-  const auto config = setup_.config();
-  if (!config || !alert.details) return false;
+  const auto loaded = setup_.config();
+  if (!loaded || !alert.details) return false;
+  const AlertConfig* config = *loaded;
   const Routing declared = config->route(alert_of(event, "heartbeat").labels);
   const Routing stored = routing_of(*alert.details, *config);
   if (!config->pages(declared)) return false;
-  const IncidentLookup incidents = incidents_of(context_);
+  const IncidentLookup incidents = closures_of(context_);
   const auto& closure = incidents(alert.current().incident).closure;
   if (!closure || standing_of(alert, incidents).state != AlertState::kClosed) {
     return !std::ranges::includes(stored.policies, declared.policies) ||
@@ -124,7 +125,7 @@ void HeartbeatMonitor::examine(const std::string& name) {
   const auto config = setup_.config();
   if (!config || (raises && !reported && !store_missed(context_, name, state->beat))) return;
   const auto receipt =
-      receive_event({{context_, config->settings, event_actor("heartbeat")}, *config, ""},
+      receive_event({{context_, (*config)->settings, event_actor("heartbeat")}, **config, ""},
                     raises ? missing_event(name, *state) : AlertEvent{EventAction::kResolve, name});
   if (!receipt) context_.warn("the heartbeat " + name + ": " + receipt.error().message);
 }

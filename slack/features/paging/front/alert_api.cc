@@ -13,6 +13,7 @@
 #include "slack/domain/incident/links/links.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/people/person_json.h"
+#include "slack/features/paging/front/command_api.h"
 
 namespace slack::paging {
 namespace {
@@ -29,16 +30,19 @@ struct AlertQuery {
   std::string after;  // A record's key.
   std::size_t limit = kListedAlertsLimit;
   std::optional<ChannelId> incident{};
+  std::string service{};
 };
 
 crdt::Result<AlertQuery> read_alert_query(FeatureContext& context, const Form& form) {
   for (const auto& field : form.fields()) {
-    if (std::ranges::count(std::array{"after", "incident", "limit", "state"}, field.name) > 0)
+    if (std::ranges::count(std::array{"after", "incident", "limit", "service", "state"},
+                           field.name) > 0)
       continue;
     return crdt::Error("there is no parameter " + quote_typed(field.name) +
-                       "; use state, incident, limit or after");
+                       "; use state, incident, service, limit or after");
   }
   AlertQuery query{to_lower(trim(form.at("state"))), alerts::record_key(form.at("after"))};
+  query.service = to_lower(trim(form.at("service")));
   if (query.state.empty()) query.state = "firing";
   if (query.state == "all") {
     query.state.clear();
@@ -60,7 +64,7 @@ crdt::Result<AlertQuery> read_alert_query(FeatureContext& context, const Form& f
 class AlertLister {
  public:
   AlertLister(AlertWatch& watch, const Caller& caller)
-      : watch_(watch), context_(watch.context()), caller_(caller), moment_(watch) {}
+      : watch_(watch), context_(watch.context()), caller_(caller), moment_(watch.moment()) {}
 
   RouteResponse list(const AlertQuery& query) {
     nlohmann::json body{{"alerts", nlohmann::json::array()}, {"next", nullptr}};
@@ -75,6 +79,7 @@ class AlertLister {
       if (alert->is_null() || (!query.state.empty() && alert->at("state") != query.state)) continue;
       if (query.incident && alert->at("incident") != home_of(query.incident->name()).name())
         continue;
+      if (!query.service.empty() && alert->at("service") != query.service) continue;
       body["alerts"].push_back(*std::move(alert));
     }
     return json_response(body);
@@ -84,12 +89,30 @@ class AlertLister {
     const std::string key = alerts::record_key(id);
     const auto alert = key.empty() ? nlohmann::json() : render(key, true);
     if (!alert) return repairing();
-    if (alert->is_null())
-      return error_response(404, "there is no such alert, or you may not see it");
-    return json_response(*alert);
+    return alert->is_null() ? no_such_alert() : json_response(*alert);
+  }
+
+  RouteResponse run_command(const OnCallRequest& call) {
+    const auto text = command_text_in(call.request);
+    if (!text) return error_response(400, text.error().message);
+    const std::string key = alerts::record_key(call.request.parts.at(0));
+    auto record = key.empty() ? alerts::AlertRecord() : alerts::load_record(context_, key);
+    if (!record) return repairing();
+    if (!is_visible(*record)) return no_such_alert();
+    const Settings settings = settings_for(context_, caller_);
+    const auto find = [this](std::string_view name) {
+      const auto id = incident_named(context_, name);
+      return id && may_see(home_of(id->name())) ? id : std::nullopt;
+    };
+    return reply_response(context_, run_alert_command(request_of(call, settings), moment_,
+                                                      {*std::move(record)}, *text, find));
   }
 
  private:
+  static RouteResponse no_such_alert() {
+    return error_response(404, "there is no such alert, or you may not see it");
+  }
+
   static RouteResponse repairing() {
     return error_response(503, "this peer is repairing an alert; try another peer");
   }
@@ -119,6 +142,8 @@ class AlertLister {
   bool may_see(const ChannelId& id) {
     const auto [known, added] = visible_.try_emplace(id, false);
     if (!added) return known->second;
+    if (id.is_service())
+      return known->second = !caller_.guest && moment_.setup().admits(caller_.actor());
     const auto document = context_.copy_of(id.incident_key());
     const auto notices = context_.copy_of(id.notice_key());
     if (!document || !notices) return known->second = caller_.role == Role::kOperator;
@@ -129,22 +154,36 @@ class AlertLister {
                                          context_.settings());
   }
 
+  bool is_visible(const alerts::AlertRecord& record) {
+    return record.details && (caller_.role == Role::kOperator ||
+                              (!record.is_hidden() && may_see(home_of(record.current().incident))));
+  }
+
+  // The people whom its unanswered pages have gone to.
+  nlohmann::json paged_for(const alerts::AlertRecord& record,
+                           const alerts::Assessment& assessment) {
+    nlohmann::json people = nlohmann::json::array();
+    for (const std::string& user : alerts::people_paged(record, assessment, moment_.around()))
+      people.push_back(users::person_json(user, names_));
+    return people;
+  }
+
   // Returns null if there is no such alert for the caller.
   crdt::Result<nlohmann::json> render(const std::string& key, bool is_whole) {
     auto loaded = alerts::load_record(context_, key);
     if (!loaded) return loaded.error();
     WatchedAlert alert{*std::move(loaded), {}};
     const alerts::AlertRecord& record = alert.record;
-    if (!record.details) return nlohmann::json();
+    if (!is_visible(record)) return nlohmann::json();
     const alerts::Listing& listing = record.current();
     const ChannelId& incident = home_of(listing.incident);
-    if (caller_.role != Role::kOperator && (record.is_hidden() || !may_see(incident)))
-      return nlohmann::json();
-    const alerts::Assessment assessment = moment_.assess(alert);
+    const alerts::Assessment assessment = alert.assess(moment_);
     const alerts::Alert& sent = record.details->alert;
     const auto time = [](const std::optional<crdt::WallTime>& at) {
       return or_null(at ? timestamp_text(*at) : "");
     };
+    const crdt::WallTime closed_at =
+        record.end.closed_by.empty() ? crdt::WallTime() : record.end.stored_at;
     nlohmann::json out{
         {"id", alerts::alert_id(key)},
         {"title", plain_text(alerts::alert_name(sent))},
@@ -152,11 +191,16 @@ class AlertLister {
         {"attention", or_null(name_of(assessment.attention))},
         {"attention_by", users::person_json(assessment.by, names_)},
         {"attention_until", time(assessment.until)},
-        {"incident", incident.name()},
+        {"incident", or_null(incident.is_service() ? "" : incident.name())},
+        {"service",
+         or_null(incident.is_service() ? incident.channel : alert.routing.value().service)},
+        {"urgent", alert.routing.value().is_urgent},
+        {"paged", paged_for(record, assessment)},
         {"severity", or_null(alert.routing.value().severity)},
         {"started_at", time(sent.since.value_or(sent.id.start))},
         {"reported_at", time(record.reported())},
-        {"resolved_at", time(record.firing() ? std::nullopt : std::optional(record.end.at))}};
+        {"resolved_at",
+         time(record.firing() ? std::nullopt : std::optional(std::max(record.end.at, closed_at)))}};
     if (!is_whole) return out;
     out.update({{"source", users::person_json(listing.actor, names_).value("name", "")},
                 {"token", or_null(record.details->token)},
@@ -173,19 +217,21 @@ class AlertLister {
   AlertWatch& watch_;
   FeatureContext& context_;
   const Caller& caller_;
-  AlertWatch::Moment moment_;
+  alerts::Moment moment_;
   users::NameCache names_{context_};
   std::map<ChannelId, bool> visible_;
 };
 
 }  // namespace
 
-RouteResponse serve_alerts(AlertWatch& watch, const RouteRequest& request) {
-  if (watch.config() == nullptr)
+RouteResponse serve_alerts(const OnCallRequest& call) {
+  const RouteRequest& request = call.request;
+  if (call.watch.config() == nullptr)
     return error_response(503, "this peer is repairing the alert rules; try another peer");
-  AlertLister lister(watch, request.caller);
+  AlertLister lister(call.watch, request.caller);
   if (request.route.path == kAlertPath) return lister.get(request.parts.at(0));
-  const auto query = read_alert_query(watch.context(), request.query);
+  if (request.route.path == kAlertCommandsPath) return lister.run_command(call);
+  const auto query = read_alert_query(call.context, request.query);
   return query ? lister.list(*query) : error_response(400, query.error().message);
 }
 

@@ -1,7 +1,11 @@
 #include "slack/features/paging/front/answers.h"
 
+#include <algorithm>
+#include <set>
+
 #include "slack/base/markup/markup.h"
-#include "slack/domain/incident/change/page_changes.h"
+#include "slack/domain/alert/own_pages.h"
+#include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/notification.h"
 #include "slack/domain/people/people.h"
@@ -36,7 +40,8 @@ TicketState state_of(PageStore& store, const Ticket& ticket) {
   TicketState state;
   for (const PageRef& ref : ticket.pages) {
     const auto found = store.find(ref);
-    state.waiting |= !found || !found->page || found->waiting();
+    state.waiting |= !found || !found->page || found->waiting() ||
+                     found->page->is_snoozed(store.context().cluster_time());
     if (!found || !found->page) continue;
     const std::string title = to_named_text(found->title, name_of) + '\n';
     if (state.titles.find(title) == std::string::npos) state.titles += title;
@@ -73,7 +78,9 @@ RouteResponse serve_link(PageStore& store, const RouteRequest& request) {
   const PageButton acknowledge{"Acknowledge"};
   std::vector<PageButton> buttons;
   if (!ticket->pages.empty())
-    buttons.push_back({"Open the incident", "sign-in?" + form_encode("t", request.query.at("t"))});
+    buttons.push_back(
+        {ticket->pages.front().incident.is_service() ? "Open the alerts" : "Open the incident",
+         "sign-in?" + form_encode("t", request.query.at("t"))});
   if (request.route.method == "GET") {
     if (state.waiting) buttons.insert(buttons.begin(), acknowledge);
     return web_page(200, state.waiting ? "You are being paged" : state.heading, state.titles,
@@ -84,11 +91,28 @@ RouteResponse serve_link(PageStore& store, const RouteRequest& request) {
                 : web_page(503, "Not acknowledged", kAcknowledgementFailed, {acknowledge});
 }
 
-std::string acknowledge_as(FeatureContext& context, std::string_view token, std::string_view user) {
-  const auto ticket = valid_ticket(context, token);
-  if (!ticket || ticket->user != user) return std::string(kInvalidTicket);
-  PageStore store(context);
-  return answer_ticket(store, *ticket).value_or(std::string(kAcknowledgementFailed));
+std::string answer_as(FeatureContext& context, std::string_view value, const RequestOrigin& press) {
+  constexpr std::size_t kAnswerCharsMax = 300;
+  const std::size_t colon = value.find(':');
+  const auto ticket = valid_ticket(context, value.substr(colon + 1));
+  if (!ticket || ticket->user != press.user) return std::string(kInvalidTicket);
+  if (colon == value.npos || ticket->pages.empty()) {
+    PageStore store(context);
+    return escaped(answer_ticket(store, *ticket).value_or(std::string(kAcknowledgementFailed)),
+                   kAnswerCharsMax);
+  }
+  SettingsCache settings;
+  const alerts::AlertRequest request{context, settings.get(context), ticket->user, press.id};
+  const Command command = alerts::parse_answer(request, value.substr(0, colon));
+  std::set<ChannelId> homes;
+  for (const PageRef& ref : ticket->pages)
+    homes.insert(alerts::closures_of(context)(ref.incident.name()).id);
+  const auto is_named = [&](const ChannelId&, const Page& page) {
+    return std::ranges::count(ticket->pages, page.id, &PageRef::page) > 0;
+  };
+  const auto reply = is_answer(command) ? alerts::answer_pages_in(request, homes, is_named, command)
+                                        : std::nullopt;
+  return reply ? reply->text : "This page has ended, or has been answered.";
 }
 
 bool ProviderAnswers::is_valid(std::string_view token) {
@@ -119,13 +143,13 @@ std::vector<WaitingPage> ProviderAnswers::waiting_for(const Provider& provider,
   std::vector<WaitingPage> found;
   OnCallSetup setup(store_.context());
   for (const ChannelId& id : escalator_.incidents()) {
-    const auto document = store_.context().copy_of(id.incident_key());
+    const auto document = store_.context().copy_of(id.pages_key());
     for (const Page& page : document ? read_pages(*document) : std::vector<Page>()) {
       if (!page.waiting()) continue;
       for (const Recipient& one : recipients_of(page, setup)) {
         if (one.contact.provider != &provider || one.contact.address != address) continue;
         const auto sent = page.sent.find(one.route());
-        found.push_back({id.incident_key(), page.id, one.user, reply_code(page.id),
+        found.push_back({id.pages_key(), page.id, one.user, reply_code(page.id),
                          sent == page.sent.end() ? "" : sent->second.external_id});
       }
     }

@@ -1,5 +1,6 @@
 #include "slack/features/paging/front/contact_api.h"
 
+#include <algorithm>
 #include <memory>
 #include <nlohmann/json.hpp>
 
@@ -15,12 +16,15 @@ constexpr std::chrono::seconds kTestPagePause{5};
 
 RouteResponse contacts_response(const OnCallRequest& call, const std::string& user) {
   nlohmann::json available = nlohmann::json::array();
+  nlohmann::json ringing = nlohmann::json::array();
   for (const Provider* provider : contact_providers()) {
+    if (provider->rings) ringing.push_back(provider->name);
     if (can_send(call.context, *provider)) available.push_back(provider->name);
   }
   return json_response({{"person", user},
                         {"contacts", to_json(call.setup.person(user).contacts)},
-                        {"channels", std::move(available)}});
+                        {"channels", std::move(available)},
+                        {"urgent_only_by_default", std::move(ringing)}});
 }
 
 // Answers the request when the last result is in.
@@ -71,6 +75,10 @@ RouteResponse put_contacts(const OnCallRequest& call) {
     return read;
   });
   if (!person) return error_response(400, person.error().message);
+  if (std::ranges::any_of(person->contacts, &Contact::overrides_urgency) &&
+      call.context.has_older_peer(kAlertRecordsVersion)) {
+    return error_response(409, "urgent_only works once all peers have been upgraded");
+  }
   if (!store_contacts(call.context, *user, person->contacts)) {
     return error_response(503, "this peer could not store the change; try another peer");
   }

@@ -1,6 +1,9 @@
 // One request to the on-call API.
 #pragma once
 
+#include <cstdint>
+
+#include "slack/domain/alert/own_pages.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/scope.h"
 #include "slack/features/paging/work/alert_pager.h"
@@ -8,12 +11,16 @@
 
 namespace slack::paging {
 
+// Of this feature. Older peers know neither the records of alerts nor urgency.
+inline constexpr std::uint16_t kAlertRecordsVersion = 2;
+
 struct OnCallRequest {
   FeatureContext& context;
   const RouteRequest& request;
   OnCallSetup& setup;
   AlertWatch& watch;
   const AlertPager& pager;
+  const alerts::PageDirectory& directory;
 };
 
 }  // namespace slack::paging

@@ -189,7 +189,8 @@ RouteResponse get_policies(const OnCallRequest& call) {
          {"steps", std::move(steps)},
          {"repeat", policy.repeat},
          {"ack_timeout",
-          string_or_null(policy.ack_timeout ? crdt::compact_duration(*policy.ack_timeout) : "")}});
+          string_or_null(policy.ack_timeout ? crdt::compact_duration(*policy.ack_timeout) : "")},
+         {"delay", crdt::compact_duration(policy.delay)}});
   }
   return json_response(
       {{"policies", std::move(policies)}, {"names", names_json(call.context, people)}});
@@ -201,8 +202,8 @@ RouteResponse get_warnings(const OnCallRequest& call) {
     findings.push_back({"unattended-alerts",
                         count_of(count, "firing alert") + (count == 1 ? " is" : " are") +
                             " unattended: nobody has answered, or the policy reaches nobody",
-                        "GET /api/v1/alerts lists them. Acknowledge each in its incident, and "
-                        "reopen that first if it is resolved"});
+                        "The console's Alerts page and GET /api/v1/alerts list them. Acknowledge "
+                        "each, and repair its route"});
   }
   if (const alerts::AlertConfig* config = call.watch.config())
     std::ranges::move(alerts::review_routes(*config, call.setup), std::back_inserter(findings));

@@ -60,7 +60,7 @@ RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& re
                     {{"Sign in"}});
   }
   const std::string next =
-      ticket->pages.empty() ? "" : "/incidents/" + ticket->pages.front().incident.name();
+      ticket->pages.empty() ? "" : console_path_of(ticket->pages.front().incident);
   if (ticket->sign_in_minutes == 0)
     return redirect_to(context.settings().console_url + "/ui/#" + next);
   const auto refuse = [](const crdt::Error& error, int status) {

@@ -148,7 +148,7 @@ HttpCall mail_call(const Outgoing& outgoing) {
       {"Subject", mail_subject(notification.title)},
       {"Message-ID", '<' + notification.id + email.from.substr(email.from.find('@')) + '>'},
       {"Auto-Submitted", "auto-generated"},
-      {"Importance", "high"},
+      {"Importance", notification.is_urgent ? "high" : "normal"},
       {"MIME-Version", "1.0"},
       {"Content-Type", "text/plain; charset=UTF-8"},
       {"Content-Transfer-Encoding", "base64"}};

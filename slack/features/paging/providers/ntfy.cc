@@ -36,6 +36,7 @@ HttpCall ntfy_call(const Outgoing& outgoing) {
                       {"click", notification.link()},
                       {"actions", nlohmann::json::array({acknowledge})},
                       {"sequence_id", notification.id}};
+  if (!notification.is_urgent) body.update({{"priority", 3}, {"tags", {"bell"}}});
   if (notification.is_only_sign_in()) {
     for (const char* key : {"priority", "tags", "actions"}) body.erase(key);
     body["click"] = notification.link(kSignInPath);

@@ -44,7 +44,7 @@ HttpCall pagerduty_call(const ProviderSettings& settings, const Contact& contact
   return {.url = settings.url, .body = json_text(event)};
 }
 
-// A lower severity could let PagerDuty notify without urgency, but the policy asks to wake someone.
+// PagerDuty derives the urgency from the severity, so the alert's own would not do.
 HttpCall pagerduty_trigger(const Outgoing& outgoing) {
   const auto& [notification, settings, app, now] = outgoing;
   const Notification::Subject& subject = notification.subjects.at(0);
@@ -59,7 +59,7 @@ HttpCall pagerduty_trigger(const Outgoing& outgoing) {
        {"payload",
         {{"summary", cut_to_bytes(notification.title, kPushTextBytesMax)},
          {"source", "Muster"},
-         {"severity", "critical"},
+         {"severity", notification.is_urgent ? "critical" : "warning"},
          {"custom_details", {{"incident", subject.incident}, {"text", notification.text}}}}}});
 }
 

@@ -22,7 +22,7 @@ void load_pushover(ValueReader& section, ConfigServices& services, ProviderSetti
 // Only a push about one page repeats, since only that can be canceled when the page ends.
 HttpCall pushover_call(const Outgoing& outgoing) {
   const auto& [notification, settings, app, now] = outgoing;
-  const bool repeats = notification.subjects.size() == 1;
+  const bool repeats = notification.is_urgent && notification.subjects.size() == 1;
   const bool pages = !notification.is_only_sign_in();
   const std::string link = notification.link(pages ? kAcknowledgePath : kSignInPath);
   const bool fits = link.size() <= kPushoverUrlCharsMax;
@@ -36,9 +36,9 @@ HttpCall pushover_call(const Outgoing& outgoing) {
        {"url_title", !pages ? "Sign in"
                      : fits ? "Acknowledge"
                             : "Open the incident"},
-       {"priority", !pages    ? "0"
-                    : repeats ? "2"
-                              : "1"},
+       {"priority", !pages || !notification.is_urgent ? "0"
+                    : repeats                         ? "2"
+                                                      : "1"},
        {"retry", repeats ? "60" : ""},
        {"expire", repeats ? std::to_string(std::chrono::seconds(kPushoverRepeatsFor).count()) : ""},
        {"tags", repeats ? notification.subjects.front().page : ""},

@@ -266,6 +266,7 @@ Provider sms_provider() {
       .section = twilio_section(),
       .send = send_request<text_request, read_text_result>,
       .cap = [](const ProviderSettings& settings) { return kTextsMax.in(settings); },
+      .rings = true,
       .routes = {twilio_route(kTextReplyPath, "Receive a text from Twilio", kTwilioBodyBytesMax),
                  twilio_route(kDeliveryReportPath, "Receive a delivery report from Twilio")},
       .serve = serve_twilio};
@@ -278,6 +279,7 @@ Provider voice_provider() {
           .section = twilio_section(),
           .send = send_request<call_request>,
           .cap = [](const ProviderSettings& settings) { return kCallsMax.in(settings); },
+          .rings = true,
           .routes = {twilio_route(kKeyPressPath, "Receive a key press from Twilio")},
           .serve = serve_twilio};
 }

@@ -26,6 +26,8 @@ HttpCall page_webhook_call(const Outgoing& outgoing) {
   nlohmann::json pages = nlohmann::json::array();
   for (const Notification::Subject& subject : notification.subjects) {
     pages.push_back({{"incident", subject.incident}, {"id", subject.page}});
+    if (!subject.service.empty())
+      pages.back().update({{"incident", nullptr}, {"service", subject.service}});
   }
   nlohmann::json alerts = nlohmann::json::array();
   for (const Notification::Alert& alert : notification.alerts)
@@ -35,6 +37,7 @@ HttpCall page_webhook_call(const Outgoing& outgoing) {
                             {"title", notification.title},
                             {"text", notification.text},
                             {"pages", pages},
+                            {"urgent", notification.is_urgent},
                             {"alerts", alerts},
                             {"alert_count", notification.alert_count},
                             {"incident_url", notification.incident_url},

@@ -6,7 +6,9 @@
 #include "crdt/base/deadline.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/model/seen_flags.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
+#include "slack/features/paging/work/outboxes.h"
 #include "slack/features/paging/work/steps.h"
 
 namespace slack::paging {
@@ -21,12 +23,27 @@ constexpr std::size_t kAlertsNamedInPage = 10;
 constexpr std::chrono::microseconds kRestPerAlert{50};
 constexpr int kSummaryTurns = 20;  // It is not urgent, and a standby's view may lag.
 
+// Senders could not report while the cluster was down, so they get this long after a start.
+constexpr std::chrono::minutes kReportsAwaitedMax{15};
+
+// Returns when the alert's service closes it, unless it is reported before.
+std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
+                                        const alerts::AlertConfig& config) {
+  const Service* service = config.service(alert.routing.value().service);
+  if (service == nullptr || !service->close_after) return std::nullopt;
+  // Muster itself reports a missing heartbeat, and only once.
+  if (alert.record.current().actor == crdt::concat(kAlertActorPrefix, "heartbeat"))
+    return std::nullopt;
+  return alert.record.reported() + *service->close_after;
+}
+
 // Alerts whose needs have the same key can share a page.
 std::string batch_key(const alerts::PageNeed& need) {
   return pack(std::vector<std::string>{need.target, need.policy, need.hold ? need.hold->window : "",
-                                       join_names(need.ended_windows), std::to_string(need.step)}) +
+                                       join_names(need.ended_windows), std::to_string(need.step),
+                                       std::to_string(need.next_step)}) +
          pack(std::vector<bool>{need.is_fallback, need.voids_answers, need.is_doubtful,
-                                need.wait_left.has_value()});
+                                need.wait_left.has_value(), need.is_quiet, need.is_handover});
 }
 
 }  // namespace
@@ -46,9 +63,11 @@ void AlertPager::record_changed(const std::string& key) {
   for (const ChannelId& id : watch_.changed(key)) schedule(id);
 }
 
-// An incident of alerts has no channel in its name.
+// An incident of alerts has no channel in its name, unless they were attached to it.
 void AlertPager::incident_changed(const ChannelId& incident) {
-  if (incident.is_placeholder()) schedule(incident);
+  if (incident.is_placeholder() || incident.is_service()) return schedule(incident);
+  const auto document = context_.document(incident.incident_key());
+  if (document && has_had_alerts(**document)) schedule(incident);
 }
 
 void AlertPager::surroundings_changed() {
@@ -56,7 +75,11 @@ void AlertPager::surroundings_changed() {
 }
 
 std::optional<crdt::Instant> AlertPager::tick() {
-  if (!std::exchange(has_started_, true)) {
+  if (!started_at_) {
+    started_at_ = context_.now().steady;
+    for (const std::string& key : context_.document_keys(kServicePagesPrefix, {}, SIZE_MAX)) {
+      if (const auto id = ChannelId::from_key(key)) schedule(*id);
+    }
     for (const ChannelId& id : watch_.active_incidents()) schedule(id);
   }
   for (const std::string& key : watch_.index().next_unindexed()) {
@@ -79,9 +102,9 @@ FiringAlerts AlertPager::totals() const {
 
 void AlertPager::examine(const ChannelId& id) {
   const crdt::Instant now = context_.now().steady;
-  if (watch_.config() == nullptr || !context_.document(id.incident_key()))
+  if (watch_.config() == nullptr || !context_.document(id.pages_key()))
     return queue_.wait_until(id, now + work::kRepairWait);
-  AlertWatch::Moment moment(watch_);
+  alerts::Moment moment = watch_.moment();
   const alerts::IncidentFacts& incident = moment.incident(id.name());
   if (incident.id != id) {
     queue_.at(id).firing = {};
@@ -95,7 +118,12 @@ void AlertPager::examine(const ChannelId& id) {
   memory.rests_until = now + kRestPerAlert * found.firing.count;
   if (found.is_complete && watch_.index().is_complete()) {
     settle_pages(incident, found);
-    if (incident.is_readable && !incident.is_purged) store_summary(id, found.firing);
+    close_silent_alerts(id, found);
+    if (id.is_service()) {
+      expire_pages(incident, found, moment.around().config.safeguards.keep_ended);
+    } else if (incident.is_readable && !incident.is_purged) {
+      store_summary(id, found.firing);
+    }
   } else {
     queue_.wait_until(id, now + work::kPollEvery);
   }
@@ -105,14 +133,15 @@ void AlertPager::examine(const ChannelId& id) {
                             memory.has_needless_page_since || memory.has_stale_summary_since);
 }
 
-AlertPager::Survey AlertPager::survey(const ChannelId& id, const AlertWatch::Moment& moment) {
+AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment& moment) {
   Survey found;
   std::optional<crdt::WallTime> changes_at;
   for (WatchedAlert* alert : watch_.alerts_in(id, found.is_complete)) {
-    const alerts::Assessment assessment = moment.assess(*alert);
+    const alerts::Assessment assessment = alert->assess(moment);
     for (const alerts::PageEntry& entry : alert->record.pages) {
       found.named.insert(entry.page);
-      if (assessment.answer) found.answered_by[entry.page] = assessment.answer->by;
+      if (assessment.answer && !assessment.answer->mutes())
+        found.answered_by[entry.page] = assessment.answer->by;
     }
     for (const alerts::KeptPage& page : assessment.kept) {
       // A page goes on while any of its alerts is outside maintenance.
@@ -123,6 +152,11 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const AlertWatch::Mom
     if (assessment.changes_at)
       changes_at = std::min(changes_at.value_or(*assessment.changes_at), *assessment.changes_at);
     if (assessment.state != alerts::AlertState::kFiring) continue;
+    if (const auto closes = closes_at(*alert, moment.around().config)) {
+      if (*closes <= moment.around().now) found.silent.push_back(alert);
+      if (*closes > moment.around().now)
+        changes_at = std::min(changes_at.value_or(*closes), *closes);
+    }
     ++found.firing.count;
     found.firing.unattended += assessment.attention == alerts::Attention::kUnattended ? 1 : 0;
     if (found.firing.names.size() < kFiringNamesMax)
@@ -141,6 +175,7 @@ void AlertPager::add_needs(Survey& survey, WatchedAlert& alert,
     Batch& batch = survey.batches.try_emplace(batch_key(need), Batch{need, {}}).first->second;
     if (batch.alerts.size() == kPageAlertsMax) continue;
     batch.alerts.push_back(&alert);
+    batch.need.answered_at = std::max(batch.need.answered_at, need.answered_at);
     batch.need.wait_left = std::min(batch.need.wait_left, need.wait_left);
     batch.since = std::min(batch.since, std::max(since, turns_.trusts_at(alert.record.reported())));
   }
@@ -194,13 +229,15 @@ void AlertPager::start_pages(const alerts::IncidentFacts& incident, const Survey
     memory.newest_page = incident.pages.back().id;
     memory.newest_page_seen_at = context_.now().steady;
   }
-  const auto running = std::ranges::count_if(incident.pages, [&](const Page& page) {
-    return page.escalating() && survey.kept.contains(page.id);
-  });
-  const crdt::Instant paused_until =
-      memory.newest_page_seen_at + std::min(kPausePerPage * running, kPagePauseMax);
   const Turns::Wait turn = turns_.wait(2 * kRestPerAlert * survey.firing.count);
   for (const auto& [key, batch] : survey.batches) {
+    const auto running = std::ranges::count_if(
+        incident.pages, [&, is_quiet = batch.need.is_quiet](const Page& page) {
+          return page.escalating() && survey.kept.contains(page.id) &&
+                 (is_quiet || !page.alerts.is_quiet);
+        });
+    const crdt::Instant paused_until =
+        memory.newest_page_seen_at + std::min(kPausePerPage * running, kPagePauseMax);
     const crdt::Instant due =
         batch.since + (batch.need.is_doubtful ? alerts::kDoubtWait : Turns::Wait());
     if (!queue_.reached(incident.id, std::max(due, paused_until) + turn)) continue;
@@ -216,23 +253,31 @@ void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const S
   std::string cause = "page " + need.target + ' ' + need.policy;
   for (const WatchedAlert* alert : batch.alerts) {
     const alerts::AlertRecord& record = alert->record;
+    // The start tells the firings of a key apart whose record has expired in between.
     cause += record.key + pack(record.end.at) + pack(record.current().sent_start) +
-             pack(record.next_number()) + alert->routing.value().severity;
+             pack(record.current().start) + pack(record.next_number()) +
+             alert->routing.value().severity;
   }
-  const PageRef ref{id, page_id(PageStore::request_of(id, cause), need.target)};
+  const PageRef ref{id, page_id(id, PageStore::request_of(id, cause), need.target)};
   const alerts::AlertRecord& first = batch.alerts.front()->record;
   PageAlerts named{.count = static_cast<std::uint32_t>(batch.alerts.size()),
-                   .is_fallback = need.is_fallback};
+                   .is_fallback = need.is_fallback,
+                   .is_quiet = need.is_quiet,
+                   .is_handover = need.is_handover};
   Labels common = first.details.value().window_labels();
   for (WatchedAlert* alert : batch.alerts) {
     alerts::AlertRecord& record = alert->record;
-    const alerts::PageEntry entry{ref.page,
-                                  id.name(),
-                                  need.policy,
-                                  version_of(record, alert->routing.value().severity),
-                                  record.next_number(),
-                                  need.is_fallback,
-                                  need.voids_answers};
+    const alerts::PageEntry entry{.page = ref.page,
+                                  .incident = id.name(),
+                                  .policy = need.policy,
+                                  .version = version_of(record, alert->routing.value().severity),
+                                  .number = record.next_number(),
+                                  .is_fallback = need.is_fallback,
+                                  .voids_answers = need.voids_answers,
+                                  .is_quiet = need.is_quiet,
+                                  .answered_at = need.answered_at,
+                                  .handed_to = need.is_handover ? need.target : "",
+                                  .next_step = need.next_step};
     if (!context_.update(record.key, context_.cluster_time(),
                          [&](crdt::Edit& edit) { write_page_entry(edit, record, entry); })) {
       return;
@@ -262,12 +307,41 @@ void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const S
   begin_page(store_, ref, need.hold, setup);
 }
 
+void AlertPager::close_silent_alerts(const ChannelId& id, const Survey& survey) {
+  auto& since = queue_.at(id).has_silent_alert_since;
+  if (!has_been_due(id, !survey.silent.empty(), since, kSummaryTurns * turns_.wait())) return;
+  const crdt::WallTime now = context_.cluster_time();
+  const auto running_for = context_.now().steady - started_at_.value();
+  for (const WatchedAlert* alert : survey.silent) {
+    if (running_for < kReportsAwaitedMax && alert->record.reported() + running_for < now) continue;
+    context_.update(alert->record.key, now, [&](crdt::Edit& edit) {
+      write_closure(edit, alert->record, std::string(kPagerActor), now);
+    });
+  }
+}
+
+void AlertPager::expire_pages(const alerts::IncidentFacts& service, const Survey& survey,
+                              std::chrono::seconds keep) {
+  const crdt::WallTime now = context_.cluster_time();
+  std::vector<std::string> expired;
+  for (const Page& page : service.pages) {
+    if (page.waiting() || survey.named.contains(page.id) || page.is_snoozed(now)) continue;
+    const crdt::WallTime expires = page.stopped_at.value_or(page.start.at) + keep;
+    if (expires > now) queue_.wait_until(service.id, turns_.steady_time_of(expires));
+    if (expires <= now) expired.push_back(page.id);
+  }
+  if (expired.empty() || !context_.owns(kPagingOwnerKey)) return;
+  context_.update(service.id.pages_key(), now, [&](crdt::Edit& edit) {
+    for (const std::string& page : expired) remove_page(edit, page);
+  });
+}
+
 void AlertPager::store_summary(const ChannelId& id, const FiringAlerts& firing) {
-  const auto document = context_.document(id.incident_key());
+  const auto document = context_.document(id.pages_key());
   const bool is_stale = document && read_firing_alerts(**document) != firing;
   auto& since = queue_.at(id).has_stale_summary_since;
   if (!has_been_due(id, is_stale, since, kSummaryTurns * turns_.wait())) return;
-  context_.update(id.incident_key(), context_.slack_time(), [&](crdt::Edit& edit) {
+  context_.update(id.pages_key(), context_.slack_time(), [&](crdt::Edit& edit) {
     firing.count == 0 ? edit.remove(kFiringAlertsPath)
                       : edit.write(kFiringAlertsPath, pack(firing));
   });

@@ -1,4 +1,5 @@
-// Makes each incident's pages agree with what its alerts need: starts, holds and stops them.
+// Makes the pages of each incident and service agree with what its alerts need: starts, holds and
+// stops them.
 //
 // Every peer does this for every incident with a firing alert. Peers that act on the same state
 // start the same page, so they only take turns to avoid needless writes.
@@ -38,6 +39,7 @@ class AlertPager {
     crdt::Instant newest_page_seen_at;
     std::optional<crdt::Instant> has_needless_page_since;
     std::optional<crdt::Instant> has_stale_summary_since;
+    std::optional<crdt::Instant> has_silent_alert_since;
   };
 
   // The alerts that get one page.
@@ -54,17 +56,21 @@ class AlertPager {
     std::map<std::string, std::optional<PageHold>> kept;  // By page.
     std::map<std::string, std::string> answered_by;       // By page.
     std::set<std::string> named;                          // The pages that the alerts name.
+    std::vector<WatchedAlert*> silent;                    // For longer than their service allows.
     bool is_complete = true;
   };
 
   void schedule(const ChannelId& id);
   void examine(const ChannelId& id);
-  [[nodiscard]] Survey survey(const ChannelId& id, const AlertWatch::Moment& moment);
+  [[nodiscard]] Survey survey(const ChannelId& id, const alerts::Moment& moment);
   void add_needs(Survey& survey, WatchedAlert& alert, const alerts::Assessment& assessment) const;
   void settle_pages(const alerts::IncidentFacts& incident, const Survey& survey);
   void start_pages(const alerts::IncidentFacts& incident, const Survey& survey, OnCallSetup& setup);
   void start_page_for(const ChannelId& id, const Batch& batch, const Survey& survey,
                       OnCallSetup& setup);
+  void close_silent_alerts(const ChannelId& id, const Survey& survey);
+  void expire_pages(const alerts::IncidentFacts& service, const Survey& survey,
+                    std::chrono::seconds keep);
   void store_summary(const ChannelId& id, const FiringAlerts& firing);
   // Returns true once `is_due` has held for `wait`. `since` is kept for that purpose.
   [[nodiscard]] bool has_been_due(const ChannelId& id, bool is_due,
@@ -75,7 +81,7 @@ class AlertPager {
   AlertWatch& watch_;
   const Turns& turns_;
   work::Queue<ChannelId, Memory> queue_;
-  bool has_started_ = false;
+  std::optional<crdt::Instant> started_at_;
 };
 
 }  // namespace slack::paging

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/alert/wording.h"
+#include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 
 namespace slack::paging {
@@ -11,7 +13,6 @@ namespace {
 
 constexpr std::string_view kActiveRowPrefix = "a ";
 constexpr std::size_t kNamedAlertsMax = 5;  // The text of the first must still fit into a push.
-constexpr std::chrono::minutes kHandoffLookAhead{2};  // Each alert is assessed more often.
 
 bool is_member_of(const WatchedAlert& alert, const std::string& page) {
   return std::ranges::count(alert.record.pages, page, &alerts::PageEntry::page) > 0;
@@ -19,60 +20,17 @@ bool is_member_of(const WatchedAlert& alert, const std::string& page) {
 
 }  // namespace
 
-AlertWatch::Moment::Moment(AlertWatch& watch)
-    : setup_(watch.context_),
-      maintenance_(watch.context_),
-      around_{
-          setup_.peer().now,
-          watch.config_.value(),
-          maintenance_,
-          alerts::incidents_of(watch.context_),
-          [this](const std::string& target) -> const alerts::Reach& { return reach_of(target); },
-          [&watch, now = setup_.peer().now](crdt::WallTime time) {
-            const auto known = watch.future_times_.find(time);
-            if (known != watch.future_times_.end()) return known->second;
-            return time <= now ? time : watch.future_times_[time] = now;
-          }} {
-  // No wait that begins with such a time is longer than a day.
-  auto& times = watch.future_times_;
-  times.erase(times.begin(), times.lower_bound(around_.now - std::chrono::days(1)));
-}
-
-const alerts::Reach& AlertWatch::Moment::reach_of(const std::string& target) {
-  const auto [found, added] = reaches_.try_emplace(target);
-  alerts::Reach& reach = found->second;
-  if (added) reach.policy = setup_.policy_for(target);
-  if (!added || !reach.policy) return reach;
-  const crdt::WallTime now = around_.now;
-  for (const PolicyStep& step : reach.policy->steps) {
-    reach.staffed.push_back(!setup_.people_to_notify(step, now).empty());
-    if (reach.staffed.back()) continue;
-    for (const std::string& name : step.schedules) {
-      const auto schedule = setup_.schedule(name);
-      if (!schedule) continue;
-      const crdt::WallTime end =
-          shifts_between(*schedule, setup_.peer().utc_offset, now, now + kHandoffLookAhead)[0].end;
-      reach.next_handoff = std::min(reach.next_handoff.value_or(end), end);
-    }
-  }
-  return reach;
-}
-
-alerts::Assessment AlertWatch::Moment::assess(WatchedAlert& alert) const {
-  if (!alert.routing)
-    alert.routing = alerts::routing_of(alert.record.details.value(), around_.config);
-  return alerts::assess(alert.record, *alert.routing, around_);
+alerts::Assessment WatchedAlert::assess(const alerts::Moment& moment) {
+  if (!routing) routing = alerts::routing_of(record.details.value(), moment.around().config);
+  return alerts::assess(record, *routing, moment.around());
 }
 
 const alerts::AlertConfig* AlertWatch::config() {
-  if (!is_config_current_) {
-    if (auto loaded = alerts::load_alert_config(context_, settings_.get(context_))) {
-      config_ = *std::move(loaded);
-      is_config_current_ = true;
-      for (auto& [key, alert] : alerts_) alert.routing.reset();
-    }
+  latest_config_ = config_.latest();
+  if (std::exchange(routed_generation_, config_.generation()) != config_.generation()) {
+    for (auto& [key, alert] : alerts_) alert.routing.reset();
   }
-  return config_ ? &*config_ : nullptr;
+  return latest_config_;
 }
 
 std::set<ChannelId> AlertWatch::changed(const std::string& key) {
@@ -140,16 +98,42 @@ std::vector<ChannelId> AlertWatch::active_incidents() const {
   return incidents;
 }
 
+std::vector<std::string> AlertWatch::firing_for(const std::string& schedule) {
+  if (config() == nullptr) return {};
+  const alerts::Moment now = moment();
+  const auto pages_schedule = [&](const std::string& name) {
+    const std::optional<Policy>& policy = now.around().reach(name).policy;
+    return policy && std::ranges::any_of(policy->steps, [&](const PolicyStep& step) {
+             return std::ranges::count(step.schedules, schedule) > 0;
+           });
+  };
+  std::vector<std::string> names;
+  for (const ChannelId& home : active_incidents()) {
+    bool is_complete = true;
+    const bool is_public = home.is_service() || privacy_of(context_, home) == Privacy::kPublic;
+    for (WatchedAlert* alert : alerts_in(home, is_complete)) {
+      const alerts::Assessment assessment = alert->assess(now);
+      if (assessment.attention == alerts::Attention::kNone ||
+          std::ranges::none_of(alert->routing.value().policies, pages_schedule)) {
+        continue;
+      }
+      names.push_back((is_public ? public_name_of(*alert) : "A private alert") + " (" +
+                      std::string(name_of(assessment.attention)) + ')');
+    }
+  }
+  return names;
+}
+
 bool AlertWatch::describe(FoundPage& found) {
   if (!found.page || !found.page->has_alerts || config() == nullptr) return true;
   const Page& page = *found.page;
   bool is_complete = true;
   bool is_needed = false;
-  Moment moment(*this);
+  const alerts::Moment now = moment();
   std::vector<WatchedAlert*> firing;
   for (WatchedAlert* alert : alerts_in(found.incident, is_complete)) {
     if (!is_member_of(*alert, page.id)) continue;
-    const alerts::Assessment assessment = moment.assess(*alert);
+    const alerts::Assessment assessment = alert->assess(now);
     if (assessment.state != alerts::AlertState::kFiring) continue;
     is_needed |= std::ranges::any_of(assessment.kept, [&](const alerts::KeptPage& kept) {
       return kept.id == page.id && !kept.hold;
@@ -162,6 +146,12 @@ bool AlertWatch::describe(FoundPage& found) {
   found.alerts.insert(found.alerts.end(), unknown.begin(), unknown.end());
   if (!firing.empty() && unknown.empty())
     found.text = text_of_alerts(context_, firing, page.alerts.count, false);
+  // The title leads with what is wrong and where, which the incident's may not say.
+  const std::string severity = firing.empty() ? "" : firing.front()->routing.value().severity;
+  found.title =
+      (severity.empty() ? ""
+                        : escape(now.around().config.settings.severity_label(severity)) + ": ") +
+      found.text.substr(0, found.text.find('\n'));
   return is_needed || !is_complete || !unknown.empty();
 }
 

@@ -7,10 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/config_cache.h"
 #include "slack/domain/alert/index.h"
-#include "slack/domain/incident/settings/store.h"
-#include "slack/domain/oncall/setup.h"
+#include "slack/domain/alert/moment.h"
 #include "slack/features/paging/work/page_store.h"
 
 namespace slack::paging {
@@ -20,42 +19,24 @@ struct WatchedAlert {
   std::string name;            // Markup.
   std::optional<alerts::Routing> routing{};
   std::optional<crdt::Instant> needs_page_since{};
+
+  // Sets `routing`.
+  [[nodiscard]] alerts::Assessment assess(const alerts::Moment& moment);
 };
 
 // Invalidates document pointers.
 class AlertWatch {
  public:
-  // The surroundings of alerts at one moment. It reads each of them once.
-  class Moment {
-   public:
-    // REQUIRES watch.config().
-    explicit Moment(AlertWatch& watch);
-    Moment(const Moment&) = delete;
-    Moment& operator=(const Moment&) = delete;
-
-    [[nodiscard]] const alerts::IncidentFacts& incident(const std::string& name) const {
-      return around_.incidents(name);
-    }
-    [[nodiscard]] alerts::Assessment assess(WatchedAlert& alert) const;
-    [[nodiscard]] OnCallSetup& setup() { return setup_; }
-
-   private:
-    const alerts::Reach& reach_of(const std::string& target);
-
-    OnCallSetup setup_;
-    Maintenance maintenance_;
-    std::map<std::string, alerts::Reach> reaches_;
-    alerts::Surroundings around_;
-  };
-
-  explicit AlertWatch(FeatureContext& context) : context_(context), index_(context) {}
+  explicit AlertWatch(FeatureContext& context)
+      : context_(context), index_(context), config_(context) {}
 
   [[nodiscard]] FeatureContext& context() const { return context_; }
   [[nodiscard]] alerts::AlertIndex& index() { return index_; }
 
   // Returns nullptr while the rules are corrupt, unless they have been read before.
   [[nodiscard]] const alerts::AlertConfig* config();
-  void config_changed() { is_config_current_ = false; }
+  // REQUIRES config(). The result is valid until the next call of that.
+  [[nodiscard]] alerts::Moment moment() { return {context_, *latest_config_, future_times_}; }
 
   // For a change to an alert's record. Returns the incidents that it can concern.
   [[nodiscard]] std::set<ChannelId> changed(const std::string& key);
@@ -68,18 +49,20 @@ class AlertWatch {
   void set_active(const ChannelId& incident, bool is_active);
   [[nodiscard]] std::vector<ChannelId> active_incidents() const;
 
+  // Returns the names of the public alerts that fire and can page the schedule, in markup.
+  [[nodiscard]] std::vector<std::string> firing_for(const std::string& schedule);
+
   // Sets the page's alerts and its text. Returns false if none of its alerts needs it now.
   bool describe(FoundPage& found);
 
  private:
   FeatureContext& context_;
   alerts::AlertIndex index_;
-  SettingsCache settings_;
-  std::optional<alerts::AlertConfig> config_;
-  bool is_config_current_ = false;
+  alerts::AlertConfigCache config_;
+  const alerts::AlertConfig* latest_config_ = nullptr;
+  std::uint64_t routed_generation_ = 0;
   std::map<std::string, WatchedAlert> alerts_;  // By key.
-  // Stored times that were in the future, with the time at which this peer first saw each.
-  std::map<crdt::WallTime, crdt::WallTime> future_times_;
+  alerts::FutureTimes future_times_;
 };
 
 // Returns the text of a page about these of its `total` alerts, in markup. With `is_public`, it is

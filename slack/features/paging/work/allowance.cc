@@ -64,12 +64,12 @@ void count_toward_cap(FeatureContext& context, const Recipient& recipient, Cap k
   });
 }
 
-bool StormPace::admits(const std::string& route, crdt::Instant now) {
+bool StormPace::admits(const std::string& lane, crdt::Instant now) {
   while (!sent_.empty() && sent_.front().first + std::chrono::minutes(1) < now) sent_.pop_front();
   std::size_t count = 0;
   crdt::Instant last = crdt::Instant::min();
   for (const auto& [time, other] : sent_) {
-    if (other != route) continue;
+    if (other != lane) continue;
     ++count;
     last = time;
   }

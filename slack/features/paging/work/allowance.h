@@ -24,8 +24,8 @@ void count_toward_cap(FeatureContext& context, const Recipient& recipient, Cap k
 // Slows down the messages of a storm, so that pages collect and are bundled.
 class StormPace {
  public:
-  [[nodiscard]] bool admits(const std::string& route, crdt::Instant now);
-  void count(const std::string& route, crdt::Instant now) { sent_.emplace_back(now, route); }
+  [[nodiscard]] bool admits(const std::string& lane, crdt::Instant now);
+  void count(const std::string& lane, crdt::Instant now) { sent_.emplace_back(now, lane); }
 
  private:
   std::deque<std::pair<crdt::Instant, std::string>> sent_;  // Within the last minute.

@@ -14,6 +14,13 @@ namespace {
 
 constexpr std::size_t kBundledPagesMax = 20;  // Their token must fit into a Slack button.
 
+// Only the pages of one lane share a message or slow each other down. A storm of one service then
+// delays no page of another, and quiet pages delay no urgent one.
+std::string lane_of(const Recipient& recipient, const ChannelId& home, const Page& page) {
+  return recipient.route() + (home.is_service() ? ' ' + home.channel : "") +
+         (page.alerts.is_quiet ? " (quiet)" : "");
+}
+
 class Withdrawal final : public work::Message {
  public:
   Withdrawal(FeatureContext& context, HttpCall call, int attempts)
@@ -48,14 +55,14 @@ class Dispatcher::PageMessage final : public work::Message {
   PageMessage(Dispatcher& dispatcher, QueuedPage queued)
       : dispatcher_(dispatcher),
         queued_(std::move(queued)),
-        route_(dispatcher.queued_.try_emplace(queued_.recipient.route()).first),
-        entry_(route_->second.insert(queued_.ref)) {}
+        lane_(dispatcher.queued_.try_emplace(queued_.lane).first),
+        entry_(lane_->second.insert(queued_.ref)) {}
   PageMessage(const PageMessage&) = delete;
   PageMessage& operator=(const PageMessage&) = delete;
 
   ~PageMessage() override {
-    route_->second.erase(entry_);
-    if (route_->second.empty()) dispatcher_.queued_.erase(route_);
+    lane_->second.erase(entry_);
+    if (lane_->second.empty()) dispatcher_.queued_.erase(lane_);
   }
 
   work::Attempt send(crdt::Instant, OnAnswer on_answer) override {
@@ -69,7 +76,7 @@ class Dispatcher::PageMessage final : public work::Message {
  private:
   Dispatcher& dispatcher_;
   QueuedPage queued_;
-  std::map<std::string, std::multiset<PageRef>>::iterator route_;
+  std::map<std::string, std::multiset<PageRef>>::iterator lane_;
   std::multiset<PageRef>::iterator entry_;
 };
 
@@ -79,9 +86,10 @@ void Dispatcher::queue(const ChannelId& incident, const Page& page, const Recipi
   const crdt::RequestId id =
       crdt::request_id_of({"page message", incident.name(), page.id, route, std::to_string(steps)});
   const crdt::WallTime due = page.steps.at(steps - 1).at + recipient.contact.after;
-  outboxes_.add(*recipient.contact.provider, route, due, id,
+  const std::string lane = lane_of(recipient, incident, page);
+  outboxes_.add(*recipient.contact.provider, lane, due, id,
                 std::make_unique<PageMessage>(
-                    *this, QueuedPage{{incident, page.id}, recipient, to_string(id), due}));
+                    *this, QueuedPage{{incident, page.id}, recipient, to_string(id), due, lane}));
 }
 
 void Dispatcher::queue_withdrawal(const Page& page, const Recipient& recipient,
@@ -118,11 +126,12 @@ bool Dispatcher::add_to(Bundle& bundle, FoundPage found, const Recipient& recipi
 // Whoever answers the newest message about an incident expects that to answer the earlier ones.
 void Dispatcher::add_unanswered(MessageContent& content, const std::string& user) {
   const FoundPage first = content.pages.front();
-  const auto document = context_.copy_of(first.incident.incident_key());
+  const auto document = context_.copy_of(first.incident.pages_key());
   if (!document || !first.page || !first.page->has_alerts) return;
   for (Page& page : read_pages(*document)) {
     if (content.pages.size() + content.unanswered.size() >= kBundledPagesMax) return;
     if (!page.has_alerts || !page.waiting() || page.start.target != first.page->start.target ||
+        page.alerts.is_quiet != first.page->alerts.is_quiet ||
         content.has({first.incident, page.id}) || std::ranges::count(page.people(), user) == 0) {
       continue;
     }
@@ -136,7 +145,6 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
   using Kind = work::Attempt::Kind;
   const Recipient& recipient = queued.recipient;
   const crdt::Instant now = context_.now().steady;
-  const std::string route = recipient.route();
   const auto found = store_.find(queued.ref);
   // A peer that cannot send must leave no receipt, which would keep the others from sending.
   if (!found || !can_send(context_, recipient.contact)) {
@@ -149,7 +157,7 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
   if (!(listed || setup.incomplete()) || steps_to_add(bundle, *found, recipient) == 0)
     return {Kind::kWithhold};
   const bool bundles = !recipient.contact.provider->opens_alert;
-  if (bundles && !pace_.admits(route, now)) return {Kind::kWait};
+  if (bundles && !pace_.admits(queued.lane, now)) return {Kind::kWait};
   // The page is about to be held or stopped. A receipt would drop the message even if it is not.
   if (!add_to(bundle, *found, recipient))
     return {.kind = Kind::kPostpone, .until = now + work::kPollEvery};
@@ -157,7 +165,7 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
     record_failure(bundle, recipient, "the limit for 15 minutes has been reached", false);
     return {.kind = Kind::kPostpone, .until = now + *wait};
   }
-  for (const PageRef& other : queued_.at(route)) {
+  for (const PageRef& other : queued_.at(queued.lane)) {
     if (!bundles || bundle.steps.size() == kBundledPagesMax) break;
     if (const auto more = store_.find(other)) add_to(bundle, *more, recipient);
   }
@@ -165,10 +173,11 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
   const bool signs_in = is_personal(recipient.contact) &&
                         addresses_.belongs_to(recipient.user, recipient.contact.address);
   transmit(context_, queued.id, recipient, bundle.content, signs_in,
-           [this, bundle, recipient, due = queued.due,
+           [this, bundle, recipient, due = queued.due, lane = queued.lane,
             on_answer = std::move(on_answer)](const SendResult& result) {
              metrics_.count(*recipient.contact.provider, result, context_.cluster_time() - due);
              record(bundle, recipient, result);
+             if (result.error.empty()) pace_.count(lane, context_.now().steady);
              work::Answer answer = answer_of(result);
              if (result.permanent) answer.error += " (for " + recipient.user + ')';
              on_answer(answer);
@@ -188,7 +197,6 @@ void Dispatcher::record(const Bundle& bundle, const Recipient& recipient,
     return record_failure(bundle, recipient, result.error, result.permanent && refused_before);
   }
   context_.count(kPageMessagesSent.name);
-  pace_.count(route, context_.now().steady);
   count_toward_cap(context_, recipient);
   for (const auto& [ref, steps] : bundle.steps) {
     store_.record_sent(ref, route,

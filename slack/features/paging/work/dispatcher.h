@@ -46,6 +46,7 @@ class Dispatcher {
     Recipient recipient;
     std::string id;
     crdt::WallTime due;
+    std::string lane;
   };
 
   struct Bundle {
@@ -71,7 +72,7 @@ class Dispatcher {
   FeatureContext& context_;
   StormPace pace_;
   PageMetrics metrics_;
-  std::map<std::string, std::multiset<PageRef>> queued_;  // By route. One for each PageMessage.
+  std::map<std::string, std::multiset<PageRef>> queued_;  // By lane. One for each PageMessage.
   std::set<std::string> refused_;  // Routes for which this peer's last attempt failed permanently.
   Outboxes outboxes_;              // Its messages use `queued_` until they are destroyed.
 };

@@ -31,8 +31,8 @@ Escalator::Escalator(PageStore& store, Dispatcher& dispatcher, const Turns& turn
       queue_(context_, {.items_per_pass = kPagedIncidentsPerPass, .rests = true}) {}
 
 void Escalator::changed(const ChannelId& incident, std::uint64_t row) {
-  const auto document = context_.document(incident.incident_key());
-  if (document && !has_pages(**document)) return;
+  const auto document = context_.document(incident.pages_key());
+  if (document && !incident.is_service() && !has_pages(**document)) return;
   queue_.set_row(incident, row);
   queue_.wait_until(incident, context_.now().steady);
 }
@@ -49,7 +49,7 @@ std::vector<ChannelId> Escalator::incidents() const {
 
 void Escalator::examine(const ChannelId& id) {
   const crdt::Instant now = context_.now().steady;
-  const auto document = context_.document(id.incident_key());
+  const auto document = context_.document(id.pages_key());
   if (!document) return queue_.wait_until(id, now + work::kRepairWait);
   const Incident incident = read_incident(**document, id);
   if (incident.merged_into) return;
@@ -76,10 +76,10 @@ void Escalator::examine(const ChannelId& id) {
     const bool latest = std::none_of(page + 1, pages.end(), [&](const Page& later) {
       return !later.has_alerts && later.start.target == page->start.target;
     });
-    if (page->stopped) {
+    if (page->stopped && (!page->other_answer || !incident.declared || incident.resolved())) {
       stop_after_closure(turn, closed_at);
     } else if (latest) {
-      time_out_acknowledgement(turn);
+      time_out_answer(turn);
     }
   }
   if (setup.incomplete()) queue_.wait_until(id, now + work::kRepairWait);
@@ -195,7 +195,7 @@ void Escalator::poll_provider(const Turn& turn, const Recipient& recipient) {
 void Escalator::withdraw_pushes(const Turn& turn) {
   const auto recent = [&](const auto& sent) {
     const Provider* provider = find_provider(provider_name_in(sent.first));
-    return provider != nullptr &&
+    return provider != nullptr && provider->withdrawal != nullptr &&
            sent.second.at + provider->withdrawn_within > context_.cluster_time();
   };
   if (std::ranges::none_of(turn.page.sent, recent)) return;
@@ -206,12 +206,15 @@ void Escalator::withdraw_pushes(const Turn& turn) {
   }
 }
 
-void Escalator::time_out_acknowledgement(const Turn& turn) {
+void Escalator::time_out_answer(const Turn& turn) {
   const Page& page = turn.page;
-  const auto timeout = policy_of(page, turn.setup).ack_timeout;
+  const Answer answer = page.latest_answer().value_or(Answer{Answer::Kind::kCancel});
+  std::optional<std::chrono::seconds> timeout;
+  if (answer.kind == Answer::Kind::kAcknowledge) timeout = policy_of(page, turn.setup).ack_timeout;
+  if (answer.kind == Answer::Kind::kSnooze) timeout = answer.duration;
   if (!timeout) return;
-  change_at(turn, turns_.steady_time_of(page.acknowledgements.back().at + *timeout),
-            page_path(page.id, "again"), [&](Draft& draft) {
+  change_at(turn, turns_.steady_time_of(answer.at + *timeout), page_path(page.id, "again"),
+            [&](Draft& draft) {
               start_page(draft, {page.start.target, page.start.text});
             });
 }

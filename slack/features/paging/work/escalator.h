@@ -53,7 +53,7 @@ class Escalator {
   void report_missing_provider(const Turn& turn, const Recipient& recipient, std::uint32_t steps);
   void poll_provider(const Turn& turn, const Recipient& recipient);
   void withdraw_pushes(const Turn& turn);
-  void time_out_acknowledgement(const Turn& turn);
+  void time_out_answer(const Turn& turn);
   // Makes a change once `due` has passed and the peers ahead of this one have had time to make it.
   void change_at(const Turn& turn, crdt::Instant due, const std::string& cause,
                  const std::function<void(Draft&)>& write);

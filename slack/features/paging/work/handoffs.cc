@@ -69,6 +69,14 @@ std::string handoff_text(const std::string& schedule, const std::string& user, c
                       "On-call page.");
 }
 
+std::string still_open_text(const std::vector<std::string>& alerts) {
+  constexpr std::size_t kShownMax = 10;
+  if (alerts.empty()) return "\nNo alert is firing.";
+  std::string text = "\n" + count_of(alerts.size(), "alert") + " still firing:";
+  for (std::size_t i = 0; i < std::min(alerts.size(), kShownMax); ++i) text += "\n• " + alerts[i];
+  return alerts.size() > kShownMax ? text + "\nThe console's Alerts page has the rest." : text;
+}
+
 std::string leaver_text(const std::string& schedule, const std::string& leaver,
                         const std::vector<Shift>& turns) {
   const auto hole = std::ranges::find(turns, "", &Shift::person);
@@ -84,11 +92,12 @@ std::string schedule_config_prefix() { return std::string(kSharedKeyPrefix).appe
 
 }  // namespace
 
-Handoffs::Handoffs(FeatureContext& context, Outboxes& outboxes)
-    : context_(context),
+Handoffs::Handoffs(AlertWatch& watch, Outboxes& outboxes)
+    : context_(watch.context()),
+      watch_(watch),
       outboxes_(outboxes),
       scan_(schedule_config_prefix()),
-      queue_(context, {.items_per_pass = 4, .rests = true}) {}
+      queue_(context_, {.items_per_pass = 4, .rests = true}) {}
 
 std::optional<crdt::Instant> Handoffs::tick() {
   for (const std::string& key : scan_.next(context_)) {
@@ -178,10 +187,11 @@ void Handoffs::examine(const std::string& name) {
   for (const std::string& user : {last.to, last.from}) {
     const std::size_t contacts = user.empty() ? 0 : setup.contacts(user).size();
     if (contacts == 0) continue;
+    std::string text = handoff_text(name, user, duty, contacts > 1);
+    if (user == duty.person) text += still_open_text(watch_.firing_for(name));
     outboxes_.add(provider, user, last.at,
                   crdt::request_id_of({"handoff", name, std::to_string(last.number), user}),
-                  std::make_unique<HandoffMessage>(context_, user,
-                                                   handoff_text(name, user, duty, contacts > 1),
+                  std::make_unique<HandoffMessage>(context_, user, std::move(text),
                                                    last.at + kHandoffNewsFor));
   }
 }

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "slack/domain/oncall/setup.h"
+#include "slack/features/paging/work/alert_watch.h"
 #include "slack/features/paging/work/outboxes.h"
 #include "slack/runtime/work/queue.h"
 
@@ -15,7 +16,7 @@ namespace slack::paging {
 
 class Handoffs {
  public:
-  Handoffs(FeatureContext& context, Outboxes& outboxes);
+  Handoffs(AlertWatch& watch, Outboxes& outboxes);
 
   // For a change to the schedule or its overrides.
   void changed(const std::string& schedule) { queue_.wait_until(schedule, context_.now().steady); }
@@ -30,6 +31,7 @@ class Handoffs {
                         const crdt::Document& stored);
 
   FeatureContext& context_;
+  AlertWatch& watch_;
   Outboxes& outboxes_;
   work::KeyScan scan_;
   work::Queue<std::string> queue_;

@@ -5,8 +5,8 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/alert/record.h"
+#include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/apply.h"
-#include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/provider.h"
@@ -80,19 +80,21 @@ std::uint32_t steps_owed(const Page& page, const Recipient& recipient, crdt::Wal
 crdt::Result<FoundPage> PageStore::find(const PageRef& ref) {
   ChannelId id = ref.incident;
   for (int merges = 0;; ++merges) {
-    const auto document = context_.document(id.incident_key());
+    const auto document = context_.document(id.pages_key());
     if (!document) return document.error();
     const Incident incident = read_incident(**document, id);
     if (incident.merged_into && merges < kPageMergesFollowedMax) {
       id = *incident.merged_into;
       continue;
     }
-    FoundPage found{id, std::nullopt, !incident.declared || incident.resolved(),
+    FoundPage found{id, std::nullopt,
+                    !id.is_service() && (!incident.declared || incident.resolved()),
                     page_title(incident, settings_.get(context_)), incident.channel};
     for (Page& page : read_pages(**document)) {
       if (page.id != ref.page) continue;
       found.text = page.start.text;
       found.began = page.start.at;
+      if (id.is_service()) found.title = found.text.substr(0, found.text.find('\n'));
       found.page = std::move(page);
     }
     return found;
@@ -150,16 +152,15 @@ bool PageStore::acknowledge(const PageRef& ref, const std::string& user) {
   const auto found = find(ref);
   if (!found) return false;
   // An alert can have gone on to another page, for which the answer counts too.
-  if (found->page && found->page->stopped && (found->is_closed || !found->page->has_alerts))
-    return true;
-  const auto notices = context_.copy_of(found->incident.notice_key());
-  if (!notices) return false;
-  return change(found->incident, page_path(ref.page, "ack", user), user, [&](Draft& draft) {
-    acknowledge_page(draft, found->page.value_or(Page{.id = ref.page}));
-    // Otherwise the change would suggest that the user is in the channel.
-    if (draft.changed() && !members_of(draft.document(), *notices).contains(user)) {
-      draft.edit().write(visitor_path(user), "");
-    }
+  const Page page = found->page.value_or(Page{.id = ref.page});
+  const bool is_over = !page.has_alerts && !page.is_snoozed(context_.cluster_time());
+  if (page.stopped && (found->is_closed || is_over)) return true;
+  // A snooze may have replaced the person's earlier acknowledgement.
+  const std::string cause =
+      page_path(ref.page, "ack", user) + (page.other_answer ? pack(page.other_answer->at) : "");
+  return change(found->incident, cause, user, [&](Draft& draft) {
+    acknowledge_page(draft, page);
+    mark_as_visit(context_, draft);
   });
 }
 

@@ -34,6 +34,11 @@ struct Recipient {
   [[nodiscard]] std::string route() const;
 };
 
+// Returns the console's page for an incident, or for a service's alerts.
+[[nodiscard]] inline std::string console_path_of(const ChannelId& home) {
+  return home.is_service() ? "/alerts?service=" + home.channel : "/incidents/" + home.name();
+}
+
 // Returns the <provider> of a Recipient::route().
 [[nodiscard]] std::string_view provider_name_in(std::string_view route);
 

@@ -1,23 +1,29 @@
 #include "slack/features/paging/work/steps.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
-#include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::paging {
 namespace {
+
+std::vector<Contact> contacts_for(const Page& page, const std::string& user, OnCallSetup& setup) {
+  std::vector<Contact> contacts = setup.contacts(user);
+  if (page.alerts.is_quiet) std::erase_if(contacts, std::mem_fn(&Contact::is_urgent_only));
+  return contacts;
+}
 
 // Returns when the last of the step's routes counts as failed, if all have failed.
 std::optional<crdt::WallTime> all_routes_failed_at(const Page& page, OnCallSetup& setup) {
   const std::size_t steps = page.steps.size();
   std::optional<crdt::WallTime> latest;
   for (const std::string& user : split_names(page.steps.back().people)) {
-    for (const Contact& contact : setup.contacts(user)) {
+    for (const Contact& contact : contacts_for(page, user, setup)) {
       const std::string route = Recipient{user, contact}.route();
       const auto failed = page.failed.find(route);
       if (failed == page.failed.end() || failed->second.steps < steps) return std::nullopt;
@@ -49,7 +55,8 @@ void record_for_page(Draft& draft, const Page& page, EventType type, std::string
 std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup) {
   std::vector<Recipient> recipients;
   for (const std::string& user : page.people()) {
-    for (Contact& contact : setup.contacts(user)) recipients.push_back({user, std::move(contact)});
+    for (Contact& contact : contacts_for(page, user, setup))
+      recipients.push_back({user, std::move(contact)});
   }
   return recipients;
 }
@@ -70,11 +77,13 @@ void begin_next_step(Draft& draft, const Page& page, const Policy& policy, OnCal
   const std::size_t number = page.steps.size();
   const auto run_out = [&] {
     draft.edit().write(page_path(page.id, "exhausted"), pack(time));
-    record_for_page(draft, page, EventType::kPageUnanswered);
+    if (!page.has_told_someone()) record_for_page(draft, page, EventType::kPageUnanswered);
   };
   if (policy.steps.empty())
     record_for_page(draft, page, EventType::kPageStepSkipped, "there is no such policy");
-  if (number >= policy.total_steps()) return run_out();
+  const bool runs_once = page.alerts.is_quiet || page.alerts.is_handover;
+  if (number >= (runs_once ? policy.steps.size() : policy.total_steps()) || page.has_told_someone())
+    return run_out();
   const PolicyStep& step = policy.step(number);
   const std::set<std::string> people = setup.people_to_notify(step, time);
   if (setup.incomplete() && people.empty()) return;
@@ -102,10 +111,6 @@ void prepare_alert_page(Draft& draft, const std::string& page, const PageAlerts&
   edit.write(page_path(page, "alert", kRecordedAlerts), encode_labels(labels));
   for (const std::string& window : need.ended_windows)
     edit.write(page_path(page, "after", window), "");
-  for (std::uint32_t step = 0; step < need.step; ++step) {
-    edit.write(page_path(page, "step", std::to_string(step)),
-               pack(PageStep{draft.situation().now.cluster_time}));
-  }
 }
 
 void begin_page(PageStore& store, const PageRef& ref, const std::optional<PageHold>& hold,
@@ -131,13 +136,6 @@ void begin_page(PageStore& store, const PageRef& ref, const std::optional<PageHo
 void hold_page(Draft& draft, const Page& page, const PageHold& hold) {
   draft.edit().write(page_path(page.id, "held"), pack(hold));
   record_for_page(draft, page, EventType::kPageHeld, timestamp_text(hold.until));
-}
-
-void stop_page(Draft& draft, const Page& page, const std::string& answered_by) {
-  draft.edit().write(page_path(page.id, "stopped"),
-                     pack(PageStop{draft.situation().now.cluster_time, answered_by}));
-  // An answer to another page has its own event.
-  if (is_alert_source(answered_by)) record_for_page(draft, page, EventType::kPageAcknowledged);
 }
 
 }  // namespace slack::paging

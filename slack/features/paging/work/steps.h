@@ -33,7 +33,5 @@ void begin_page(PageStore& store, const PageRef& ref, const std::optional<PageHo
                 OnCallSetup& setup);
 
 void hold_page(Draft& draft, const Page& page, const PageHold& hold);
-// See PageStop::answered_by.
-void stop_page(Draft& draft, const Page& page, const std::string& answered_by = {});
 
 }  // namespace slack::paging

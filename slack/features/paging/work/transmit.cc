@@ -57,12 +57,14 @@ PageWording wording_of(const MessageContent& content, crdt::WallTime now) {
     }
     return wording;
   }
-  // The name of the new alert stays the first line.
-  const std::size_t line_end = first.text.find('\n');
-  if (!first.text.empty())
-    wording.lines.insert(wording.lines.begin(), first.text.substr(0, line_end));
-  if (line_end != std::string::npos) wording.lines.push_back(first.text.substr(line_end + 1));
+  // The title has the name of the alert.
+  for (std::string_view rest = first.text; !rest.empty();) {
+    const std::string_view line = rest.substr(0, rest.find('\n'));
+    rest.remove_prefix(std::min(line.size() + 1, rest.size()));
+    if (line.empty() || !first.title.ends_with(line)) wording.lines.emplace_back(line);
+  }
   const PageStart start = first.page.value_or(Page()).start;
+  if (first.incident.is_service()) wording.title += " (" + first.incident.channel + ')';
   wording.lines.push_back(
       "Paged by " + mention(start.by) +
       (PersonId(start.target).is_person() ? "" : " through " + page_target(start.target)) + '.');
@@ -78,7 +80,11 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   Ticket ticket{recipient.user, {}, notification.signs_in ? kPageSignInMinutes : 0};
   for (const FoundPage& one : pages) {
     ticket.pages.push_back({one.incident, one.page ? one.page->id : ""});
-    notification.subjects.push_back({one.incident.name(), ticket.pages.back().page});
+    const bool is_service = one.incident.is_service();
+    notification.subjects.push_back({is_service ? "" : one.incident.name(),
+                                     ticket.pages.back().page,
+                                     is_service ? one.incident.channel : ""});
+    notification.is_urgent = !one.page || !one.page->alerts.is_quiet;
   }
   for (const FoundPage& one : content.unanswered)
     ticket.pages.push_back({one.incident, one.page ? one.page->id : ""});
@@ -89,7 +95,7 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   notification.base_url = public_base_url(context.settings());
   if (!pages.empty()) {
     notification.incident_url =
-        context.settings().console_url + "/ui/#/incidents/" + pages.front().incident.name();
+        context.settings().console_url + "/ui/#" + console_path_of(pages.front().incident);
     const ChannelId channel = pages.front().channel.value_or(ChannelId());
     notification.installation = channel.installation;
     notification.channel = channel.channel;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "crdt/types/idempotency.h"
+#include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/incident/on_call_command.h"
 #include "slack/domain/incident/render/phrases.h"
@@ -33,6 +35,29 @@ Outcome offer_form(const OpenForm& form, std::string_view command_name) {
   out.line(form_alternative(form, command_name));
   out.offer({offer_command("Open the form", to_text(form))}, true);
   return {.reply = to_message(out.finish())};
+}
+
+// Returns nothing if the answer is meant for this channel's incident.
+std::optional<Outcome> answer_own_pages(Session& session, const Command& command) {
+  const auto* acknowledge = std::get_if<Acknowledge>(&command);
+  const bool is_declared = read_incident(session.document(), session.situation().id).declared;
+  if (acknowledge == nullptr || !acknowledge->everywhere) {
+    crdt::Edit edit = session.edit();
+    if (crdt::is_handled(edit.document(), session.sender().id) ||
+        concerns_pages(Draft(edit, session.situation()), command) ||
+        (is_declared && acknowledge == nullptr)) {
+      return std::nullopt;
+    }
+  }
+  const SlashCommand& sender = session.sender();
+  const alerts::AlertRequest request{session.context(), session.situation().settings,
+                                     sender.user_id, sender.id};
+  const auto reply = answer_pages_in(request, session.services().shared.pages->homes(),
+                                     alerts::pages_of(sender.user_id), command);
+  if (!reply && (is_declared || page_in_place_of(command))) return std::nullopt;
+  Outcome outcome = reply_with(reply ? reply->text : std::string(alerts::kNoOwnPage));
+  outcome.verb = verb_of(command);
+  return outcome;
 }
 
 bool needs_time_zone(const Command& command) {
@@ -93,6 +118,9 @@ Outcome run_text(Session& session, std::string_view text, Source source, bool qu
     return {.reply = to_message(
                 run_on_call(session.context(), *on_call, sender.user_id, sender.id).reply),
             .verb = "oncall"};
+  }
+  if (source != Source::kProgram && commands.size() == 1 && is_answer(first)) {
+    if (auto outcome = answer_own_pages(session, first)) return *std::move(outcome);
   }
   if (const auto* past = std::get_if<ShowPast>(&first)) return show_past(session, *past);
   if (const auto* stats = std::get_if<ShowStats>(&first)) return show_stats(session, *stats);

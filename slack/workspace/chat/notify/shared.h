@@ -3,11 +3,13 @@
 
 #include <chrono>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "slack/domain/alert/own_pages.h"
 #include "slack/domain/incident/fold/stats_source.h"
 #include "slack/domain/incident/links/links.h"
 #include "slack/domain/incident/model/incident.h"
@@ -79,6 +81,7 @@ struct Shared {
   ChannelBacklog waiting_channels;
   std::optional<work::Queue<std::string>> merges;  // Channels. The notice feature runs it.
   StatsSource* stats = nullptr;  // Owned by the model feature, if this replica runs it.
+  std::shared_ptr<alerts::PageDirectory> pages = std::make_shared<alerts::PageDirectory>();
 };
 
 }  // namespace slack::chat

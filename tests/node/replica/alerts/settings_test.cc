@@ -88,6 +88,7 @@ TEST(ApiAlertRules, ADryRunShowsTheRuleAndTheResultAndStoresNothing) {
   EXPECT_EQ(plan["action"], "opened");
   EXPECT_EQ(plan["alerts"][0], json::parse(R"({"name": "HighErrorRate on vault-1",
       "status": "firing", "rule": 1, "ignore": false, "severity": "SEV1", "lead": "U1", "roles": {},
+      "service": null, "urgent": true,
       "playbook": null, "page": null, "private": true, "workspace": "default", "problems":
       ["It has the first severity, and no rule or severity pages for it. Nobody is paged"],
       "labels": {"alertname": "HighErrorRate", "instance": "vault-1", "team": "security"}})"));

@@ -19,15 +19,14 @@ TEST(AlertPages, AlertsThatArriveTogetherShareAPageAndALaterOneGetsItsOwn) {
   team.deliver(firing);
   team.wait(40s);
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
-  EXPECT_THAT(team.last("ntfy").fields.value("message", ""),
+  EXPECT_THAT(team.last("ntfy").fields.dump(),
               AllOf(HasSubstr("2 alerts"), HasSubstr("web1"), HasSubstr("web2")));
   firing.front() = team.ended(firing.front());
   firing.push_back(team.alert("web3", kCriticalLabel));
   team.deliver(firing);
   team.wait(25s);
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann", "ntfy bob"));
-  EXPECT_THAT(team.last("ntfy").fields.value("message", ""),
-              AllOf(HasSubstr("web2"), Not(HasSubstr("web1"))));
+  EXPECT_THAT(team.last("ntfy").fields.dump(), AllOf(HasSubstr("web2"), Not(HasSubstr("web1"))));
 }
 
 TEST(AlertPages, ASeveritysPageFollowsItsAlerts) {

@@ -9,7 +9,10 @@ using alerts::trigger_key;
 
 const json kCriticalAlert{{"severity", "critical"}};
 
-std::string last_text(const Pager& team) { return team.last("ntfy").fields.value("message", ""); }
+std::string last_text(const Pager& team) {
+  const json& push = team.last("ntfy").fields;
+  return push.value("title", "") + '\n' + push.value("message", "");
+}
 
 TEST(Answers, DoNotCoverAnAlertThatTheOtherSideOfAPartitionAdded) {
   Pager team;
@@ -59,8 +62,8 @@ TEST(Answers, CoverTheAlertsThatTheMessageNames) {
   const std::string ledger = team.last("ntfy").link();
   trigger_key(team, "PaymentsDown");
   team.wait(1s);
-  EXPECT_THAT(last_text(team),
-              AllOf(testing::StartsWith("PaymentsDown"), HasSubstr("unanswered: LedgerDown")));
+  EXPECT_THAT(last_text(team), AllOf(testing::StartsWith("SEV1: PaymentsDown"),
+                                     HasSubstr("unanswered: LedgerDown")));
   team.open("POST", ledger);
   EXPECT_THAT(team.attentions(), UnorderedElementsAre("escalating", "acknowledged", "escalating"));
   trigger_key(team, "SearchDown");

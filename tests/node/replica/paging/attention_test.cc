@@ -205,7 +205,7 @@ TEST(Attention, AnAcknowledgementTimesOutWhateverTheGroupsOtherAlertsDo) {
   team.deliver({one, team.ended(two)});
   team.wait(10s);
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann", "ntfy ann"));
-  EXPECT_THAT(team.last("ntfy").fields.value("message", ""), HasSubstr("on one"));
+  EXPECT_THAT(team.last("ntfy").fields.value("title", ""), HasSubstr("on one"));
 }
 
 TEST(Attention, AFlappingAlertReachesTheNextStepAndASecondBlipDoesNot) {

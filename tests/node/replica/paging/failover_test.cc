@@ -37,14 +37,14 @@ TEST(PageFailover, AMessageThatWaitedOutAnOutageIsDroppedIfThePageHasEnded) {
   Pager team;
   team.fault = [](const Request&) { return slack::HttpResult{503}; };
   const std::string answered = team.fire("answered");
-  team.fire("unanswered");
+  team.fire("other", 0, {{"alertname", "Unanswered"}});
   team.wait(20s);
   EXPECT_THAT(team.read("/on-call/warnings").dump(), HasSubstr("failing-provider"));
   team.write("POST", answered + "/commands", {{"text", "ack"}});
   team.fault = {};
   team.wait(30s);
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
-  EXPECT_THAT(team.last("ntfy").fields.value("title", ""), HasSubstr("unanswered"));
+  EXPECT_THAT(team.last("ntfy").fields.value("title", ""), HasSubstr("Unanswered"));
   EXPECT_THAT(team.read("/on-call/warnings").dump(), Not(HasSubstr("failing-provider")));
 }
 

@@ -42,7 +42,7 @@ TEST(AlertRecords, OneBeyondAFullSummaryIsStoredPagesAndEnds) {
   EXPECT_EQ(trigger_key(team, "Late"), "capped");
   team.wait(6s);
   ASSERT_THAT(team.received(), ElementsAre("ntfy ann"));
-  EXPECT_THAT(team.last("ntfy").fields.value("message", ""), testing::StartsWith("Late"));
+  EXPECT_EQ(team.last("ntfy").fields["title"], "SEV1: Late");
   EXPECT_EQ(resolve_key(team, "Late"), "updated");
   team.wait(1min);
   EXPECT_THAT(team.received(), SizeIs(1));

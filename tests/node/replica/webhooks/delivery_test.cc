@@ -77,7 +77,8 @@ std::function<void(std::size_t, node::ReplicaConfig&)> with_limits(
   return [limits](std::size_t, node::ReplicaConfig& config) {
     config.make_features = [limits, endpoints = config.app.of<slack::WebhookEndpoints>()] {
       slack::Features features;
-      slack::chat::add_features(features, nullptr);
+      slack::chat::add_features(features, nullptr,
+                                std::make_shared<slack::alerts::PageDirectory>());
       slack::webhooks::add_features(features, endpoints, limits);
       return features;
     };

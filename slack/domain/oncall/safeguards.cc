@@ -1,4 +1,4 @@
-#include "slack/domain/alert/safeguards.h"
+#include "slack/domain/oncall/safeguards.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -7,10 +7,11 @@
 #include "slack/base/text/ascii.h"
 #include "slack/domain/oncall/values.h"
 
-namespace slack::alerts {
+namespace slack::oncall {
 namespace {
 
 constexpr std::int64_t kAlertsPerHourMax = 10'000'000;
+constexpr std::chrono::days kKeepEndedMax{3650};
 
 bool is_never(const ValueReader& value) {
   return value.json().is_string() &&
@@ -28,24 +29,28 @@ bool is_person(const ValueReader& value) {
 
 Safeguards read_safeguards(const ValueReader& root) {
   constexpr std::chrono::seconds kShortest{1};
-  root.expect_keys({"alerts_per_hour", "fallback", "mute_after_resolve", "repeat_after"});
+  root.expect_keys(
+      {"alerts_per_hour", "fallback", "keep_ended", "mute_after_resolve", "repeat_after"});
   Safeguards safeguards;
   if (const ValueReader name = root["fallback"]; name.present()) {
-    safeguards.fallback = oncall::read_name(name);
+    safeguards.fallback = read_name(name);
     if (is_person(name)) name.fail("expected a policy or a schedule; put the person into a policy");
   }
   if (const ValueReader delay = root["repeat_after"]; is_never(delay)) {
     safeguards.repeat_after.reset();
   } else if (delay.present()) {
-    safeguards.repeat_after = oncall::read_delay(delay, kShortest);
+    safeguards.repeat_after = read_delay(delay, kShortest);
   }
   if (const ValueReader delay = root["mute_after_resolve"]; delay.present()) {
-    safeguards.mute_after_resolve = oncall::read_delay(delay, kShortest);
+    safeguards.mute_after_resolve = read_delay(delay, kShortest);
   }
   if (const ValueReader count = root["alerts_per_hour"]; count.present()) {
     safeguards.alerts_per_hour = static_cast<std::size_t>(count.integer(1, kAlertsPerHourMax));
   }
+  if (const ValueReader delay = root["keep_ended"]; delay.present()) {
+    safeguards.keep_ended = read_delay(delay, kShortest, kKeepEndedMax);
+  }
   return safeguards;
 }
 
-}  // namespace slack::alerts
+}  // namespace slack::oncall

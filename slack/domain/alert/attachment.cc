@@ -1,0 +1,82 @@
+#include "slack/domain/alert/attachment.h"
+
+#include <array>
+
+#include "slack/domain/alert/wording.h"
+#include "slack/domain/incident/change/apply.h"
+#include "slack/domain/incident/change/channel_request.h"
+#include "slack/domain/incident/change/lifecycle.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::alerts {
+
+RequestOrigin AlertRequest::origin() const {
+  return {id, actor, std::chrono::floor<std::chrono::seconds>(context.slack_time())};
+}
+
+crdt::Result<ChannelId> declare_for_alert(const AlertRequest& request, const AlertRecord& record,
+                                          const std::string& severity) {
+  const AlertDetails& details = record.details.value();
+  const std::string& installation = request.tenant.installation();
+  const ChannelId id = ChannelId::placeholder(
+      installation.empty() ? std::string(kDefaultWorkspace) : installation,
+      crdt::request_id_of({"declared", record.key, pack(record.end.at),
+                           pack(record.revival.value_or(Revival()).closed_at)}));
+  if (closures_of(request.context)(id.name()).is_readable) return id;
+  Declare declare{group_title(details.group_labels, std::array{&details.alert})};
+  if (!severity.empty()) declare.severity = severity;
+  const auto refusal =
+      commit_draft(request.context, situation_of(request.context, id, request.settings),
+                   request.origin(), [&](Draft& draft) {
+                     declare_incident(draft, declare);
+                     request_channel(draft, false, request.tenant);
+                   });
+  if (refusal) return crdt::Error(refusal->message);
+  return id;
+}
+
+crdt::Result<void> attach_alert(const AlertRequest& request, const AlertRecord& record,
+                                const ChannelId& incident, const std::string& severity,
+                                const std::optional<Answer>& answer) {
+  FeatureContext& context = request.context;
+  const IncidentLookup incidents = closures_of(context);
+  const IncidentFacts& facts = incidents(incident.name());
+  if (incident.is_service() || !facts.is_readable || facts.closure)
+    return crdt::Error("That incident is not open.");
+  Listing listing = record.current();
+  listing.incident = facts.id.name();
+  listing.triggered = record.reported();
+  const bool stored =
+      context.update(facts.id.incident_key(), context.slack_time(),
+                     [&](crdt::Edit& edit) { listing.mark = add_seen_mark(edit); }) &&
+      note_attached(context, request.settings, record.details.value(), listing,
+                    EventType::kAlertFired) &&
+      context.update(record.key, context.cluster_time(), [&](crdt::Edit& edit) {
+        write_listing(edit, record, listing);
+        if (answer)
+          write_answer(edit, {version_of(record, severity), record.next_number(), *answer});
+      });
+  if (!stored) return crdt::Error(std::string(kAlertNotStored));
+  return {};
+}
+
+bool note_attached(FeatureContext& context, const Settings& settings, const AlertDetails& details,
+                   const Listing& listing, EventType type) {
+  const IncidentLookup incidents = closures_of(context);
+  const IncidentFacts& facts = incidents(listing.incident);
+  if (!facts.is_readable || facts.is_purged) return true;
+  const std::string name = listing.id().text();
+  const RequestOrigin origin{
+      crdt::request_id_of({"attached", listing.incident, name_of(type), name}), listing.actor,
+      std::chrono::floor<std::chrono::seconds>(context.slack_time())};
+  return !commit_draft(context, situation_of(context, facts.id, settings), origin,
+                       [&](Draft& draft) {
+                         draft.record({.type = type,
+                                       .subject = name,
+                                       .after = type == EventType::kAlertFired
+                                                    ? alert_text(details.alert, details.token)
+                                                    : alert_name(details.alert)});
+                       });
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,231 @@
+#include "slack/domain/alert/commands.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "slack/base/text/ascii.h"
+#include "slack/domain/incident/change/answer_changes.h"
+#include "slack/domain/incident/change/apply.h"
+#include "slack/domain/incident/on_call_command.h"
+#include "slack/domain/incident/render/phrases.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::string_view kAlertVerbs =
+    "An alert takes `ack`, `unack`, `snooze 30m`, `escalate`, `escalate to NAME`, `reassign NAME`, "
+    "`cancel`, `resolve`, `declare` and `attach INCIDENT`. NAME is a person, a policy, a schedule "
+    "or "
+    "a service.";
+
+struct FiringAlert {
+  const AlertRecord& record;
+  Routing routing;
+  Assessment assessment;
+};
+
+AlertReply refuse_alert_command(std::string_view text) {
+  return {.text = std::string(text), .is_refused = true};
+}
+
+class AlertCommand {
+ public:
+  AlertCommand(const AlertRequest& request, const Moment& moment,
+               const std::vector<AlertRecord>& records)
+      : request_(request), context_(request.context), around_(moment.around()) {
+    for (const AlertRecord& record : records) {
+      Routing routing = routing_of(record.details.value(), around_.config);
+      Assessment assessment = assess(record, routing, around_);
+      if (assessment.state == AlertState::kFiring)
+        alerts_.push_back({record, std::move(routing), std::move(assessment)});
+    }
+  }
+
+  AlertReply run(std::string_view text, const IncidentFinder& find) {
+    const std::string verb = to_lower(text.substr(0, text.find(' ')));
+    const std::string_view rest = trim(text.substr(verb.size()));
+    const bool closes = (verb == "resolve" || verb == "close") && rest.empty();
+    const bool moves = (verb == "declare" && rest.empty()) || (verb == "attach" && !rest.empty());
+    const Command command = parse_answer(request_, text);
+    if (!closes && !moves && !is_answer(command)) return refuse_alert_command(kAlertVerbs);
+    if (alerts_.empty()) return {"The alert does not fire any more, so there is nothing to do."};
+    if (!closes && !moves) return answer(command);
+    const auto is_in_incident = [](const FiringAlert* one) {
+      return !one->record.current().home().is_service();
+    };
+    std::vector<const FiringAlert*> free;
+    for (const FiringAlert& alert : alerts_) free.push_back(&alert);
+    std::erase_if(free, is_in_incident);
+    if (free.empty()) {
+      return {.text = closes
+                          ? "The alert is in an incident. Resolve that, or acknowledge the alert."
+                          : "The alert is in an incident already.",
+              .is_refused = verb != "declare",
+              .incident = around_.incidents(alerts_.front().record.current().incident).id};
+    }
+    if (closes) return close(free);
+    if (rest.empty()) return declare(free);
+    const auto incident = find(rest);
+    return incident ? attach(free, *incident)
+                    : refuse_alert_command("There is no such incident, or you may not see it.");
+  }
+
+ private:
+  // The checks of an answer are those of a page's, and need a draft.
+  crdt::Result<Answer> read_answer(const Command& command) {
+    const Situation situation = situation_of(context_, {}, request_.settings);
+    auto edit = context_.edit(alerts_.front().record.key, request_.origin());
+    if (!edit) return crdt::Error(std::string(kAlertNotStored));
+    Draft draft(*edit, situation);
+    if (auto given = answer_of(draft, command)) return *std::move(given);
+    return crdt::Error(draft.refusal().value_or(Question()).message);
+  }
+
+  // Returns why the answer would change nothing, or "".
+  [[nodiscard]] std::string why_needless(const FiringAlert& alert, const Answer& given) const {
+    const Assessment& now = alert.assessment;
+    if (now.attention == Attention::kNone) return "This alert pages nobody.";
+    if (given.kind == Answer::Kind::kAcknowledge && now.attention == Attention::kAcknowledged)
+      return mention(now.by) + " has already acknowledged it.";
+    if (given.kind == Answer::Kind::kUnacknowledge && !now.answer)
+      return "There is no answer to take back.";
+    const bool escalates = given.kind == Answer::Kind::kEscalate && given.target.empty();
+    return escalates && !can_escalate(alert) ? std::string(kNoFurtherStep) : "";
+  }
+
+  [[nodiscard]] bool can_escalate(const FiringAlert& alert) const {
+    const AlertRecord& record = alert.record;
+    if (!around_.config.safeguards.fallback.empty() || record.pages.empty()) return true;
+    const PageEntry& entry = record.pages.back();
+    const Page* page = around_.incidents(entry.incident).find_page(entry.page);
+    return page == nullptr || entry.version.reported <= record.end.at || has_further_step(*page);
+  }
+
+  // A slow clock must not date it before an answer that it replaces.
+  [[nodiscard]] crdt::WallTime time_for(const AlertRecord& record) const {
+    crdt::WallTime latest = record.answer ? record.answer->given.at : crdt::WallTime();
+    for (const PageEntry& entry : record.pages) {
+      const Page* page = around_.incidents(entry.incident).find_page(entry.page);
+      const auto answer = page == nullptr ? std::nullopt : page->latest_answer();
+      if (answer) latest = std::max(latest, answer->at);
+    }
+    return std::max(around_.now, latest + kTick);
+  }
+
+  bool store(const FiringAlert& alert, Answer given, bool closes) {
+    const AlertRecord& record = alert.record;
+    given.at = time_for(record);
+    auto edit = context_.edit(record.key, request_.origin());
+    if (!edit) return false;
+    const crdt::Leaf* earlier = edit->document().winner(kAnswerPath);
+    if (earlier != nullptr && earlier->origin.request == request_.id) return true;
+    write_answer(*edit, {version_of(record, alert.routing.severity), record.next_number(), given});
+    if (closes) write_closure(*edit, record, request_.actor, around_.now);
+    return context_.commit({{{record.key, edit->finish()}}, {}});
+  }
+
+  void note_on_timeline(const FiringAlert& alert, const Answer& given) {
+    const IncidentFacts& home = around_.incidents(alert.record.current().incident);
+    if (home.id.is_service() || !home.is_readable || home.is_purged) return;
+    const std::set<std::string>& policies = alert.routing.policies;
+    const Event event = answer_event(
+        given, policies.empty() ? around_.config.safeguards.fallback : *policies.begin());
+    const auto refusal = commit_draft(context_, situation_of(context_, home.id, request_.settings),
+                                      request_.origin(), [&](Draft& draft) {
+                                        draft.record(event);
+                                        mark_as_visit(context_, draft);
+                                      });
+    if (refusal) context_.warn("could not put an answer on the timeline of " + home.id.name());
+  }
+
+  AlertReply answer(const Command& command) {
+    const auto given = read_answer(command);
+    if (!given) return refuse_alert_command(given.error().message);
+    AlertReply reply;
+    for (const FiringAlert& alert : alerts_) {
+      if (std::string why = why_needless(alert, *given); !why.empty()) {
+        if (!reply.changed) reply = {.text = why, .is_refused = why == kNoFurtherStep};
+        continue;
+      }
+      if (!store(alert, *given, false)) return refuse_alert_command(kAlertNotStored);
+      note_on_timeline(alert, *given);
+      reply = {.text = confirmation_of(*given), .changed = true};
+    }
+    if (reply.changed && context_.cluster().partitioned())
+      reply.text.append(" ").append(kPeerOutOfReach);
+    return reply;
+  }
+
+  AlertReply close(const std::vector<const FiringAlert*>& alerts) {
+    const Answer mute{.kind = Answer::Kind::kCancel,
+                      .by = request_.actor,
+                      .duration = around_.config.safeguards.mute_after_resolve};
+    for (const FiringAlert* alert : alerts) {
+      if (!store(*alert, mute, true)) return refuse_alert_command(kAlertNotStored);
+    }
+    return {.text = "Closed. If its monitor reports it again, it pages in " +
+                    duration_text(mute.duration) + " at the earliest.",
+            .changed = true};
+  }
+
+  AlertReply declare(const std::vector<const FiringAlert*>& alerts) {
+    const FiringAlert& first = **std::ranges::min_element(alerts, {}, [&](const FiringAlert* one) {
+      return std::pair(around_.config.settings.severity_position(one->routing.severity),
+                       std::string_view(one->record.key));
+    });
+    const auto incident = declare_for_alert(request_, first.record, first.routing.severity);
+    if (!incident) return refuse_alert_command(incident.error().message);
+    AlertReply reply = attach(alerts, *incident);
+    if (reply.changed) reply.text = "Declared an incident for it.";
+    return reply;
+  }
+
+  AlertReply attach(const std::vector<const FiringAlert*>& alerts, const ChannelId& incident) {
+    for (const FiringAlert* alert : alerts) {
+      const auto attached = attach_alert(request_, alert->record, incident, alert->routing.severity,
+                                         alert->assessment.answer);
+      if (!attached) return refuse_alert_command(attached.error().message);
+    }
+    return {.text = "Attached it to the incident.", .changed = true, .incident = incident};
+  }
+
+  const AlertRequest& request_;
+  FeatureContext& context_;
+  const Surroundings& around_;
+  std::vector<FiringAlert> alerts_;
+};
+
+}  // namespace
+
+std::string confirmation_of(const Answer& answer) {
+  const std::string length = duration_text(answer.duration);
+  switch (answer.kind) {
+    case Answer::Kind::kAcknowledge:
+      return "Acknowledged. Nobody else will be paged for this.";
+    case Answer::Kind::kSnooze:
+      return "Snoozed for " + length + ". It pages again then, unless it is resolved.";
+    case Answer::Kind::kCancel:
+      return "The page is canceled. An alert that still fires pages again in " + length + '.';
+    case Answer::Kind::kUnacknowledge:
+      return "The answer is taken back, and paging begins again.";
+    default:
+      return "Paging " + (answer.target.empty() ? "the next step" : page_target(answer.target)) +
+             " now.";
+  }
+}
+
+Command parse_answer(const AlertRequest& request, std::string_view text) {
+  if (equal_ignoring_case(trim(text), "cancel")) return SteerPage{SteerPage::Kind::kCancel};
+  Vocabulary vocabulary{request.settings.statuses, request.settings.severities};
+  vocabulary.on_call_names = on_call_names_for(request.context, request.actor);
+  const std::vector<Command> commands = parse(text, vocabulary);
+  return commands.size() == 1 ? commands.front() : Command();
+}
+
+AlertReply run_alert_command(const AlertRequest& request, const Moment& moment,
+                             const std::vector<AlertRecord>& records, std::string_view text,
+                             const IncidentFinder& find) {
+  return AlertCommand(request, moment, records).run(trim(text), find);
+}
+
+}  // namespace slack::alerts

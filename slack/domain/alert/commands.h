@@ -1,0 +1,38 @@
+// Runs what a person says about certain alerts. Slack's buttons and the API share it.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/domain/alert/attachment.h"
+#include "slack/domain/alert/moment.h"
+
+namespace slack::alerts {
+
+struct AlertReply {
+  std::string text;  // Markup.
+  bool is_refused = false;
+  bool changed = false;
+  std::optional<ChannelId> incident{};  // That was declared, or that the alerts were attached to.
+};
+
+// Returns the incident with this name if the actor may see it.
+using IncidentFinder = std::function<std::optional<ChannelId>(std::string_view name)>;
+
+// Takes the answers to a page, such as `ack` or `snooze 30m`, and `resolve`, `declare` and `attach
+// INCIDENT`. `text` is markup. Skips the alerts that do not fire. REQUIRES records with details,
+// which the actor may see. Invalidates document pointers.
+[[nodiscard]] AlertReply run_alert_command(const AlertRequest& request, const Moment& moment,
+                                           const std::vector<AlertRecord>& records,
+                                           std::string_view text, const IncidentFinder& find);
+
+// Says what follows from the answer, in markup.
+[[nodiscard]] std::string confirmation_of(const Answer& answer);
+
+// Parses a command that is not meant for one incident.
+[[nodiscard]] Command parse_answer(const AlertRequest& request, std::string_view text);
+
+}  // namespace slack::alerts

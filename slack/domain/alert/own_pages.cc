@@ -1,0 +1,112 @@
+#include "slack/domain/alert/own_pages.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "crdt/types/idempotency.h"
+#include "slack/domain/incident/change/answer_changes.h"
+#include "slack/domain/incident/change/apply.h"
+#include "slack/domain/incident/model/incident.h"
+#include "slack/domain/incident/render/phrases.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::size_t kAnsweredNamesMax = 5;
+
+bool has_firing_alert(FeatureContext& context, const Page& page) {
+  return page.alerts.count > page.alerts.first.size() ||
+         std::ranges::any_of(page.alerts.first, [&](const PagedAlert& alert) {
+           const auto record = load_record(context, record_key(alert.id));
+           return !record || (record->firing() && record->end.at < alert.reported);
+         });
+}
+
+class OwnPageAnswers {
+ public:
+  OwnPageAnswers(const AlertRequest& request, const PageFilter& is_chosen, const Command& command)
+      : request_(request), context_(request.context), is_chosen_(is_chosen), command_(command) {}
+
+  void answer_in(const ChannelId& home) {
+    const auto document = context_.copy_of(home.pages_key());
+    if (!document) return;
+    is_repeated_ |= crdt::is_handled(*document, request_.id);
+    const Incident incident = read_incident(*document, home);
+    const std::vector<Page> all = read_pages(*document);
+    std::vector<const Page*> pages;
+    for (const Page& page : all) {
+      if (is_chosen_(home, page) && (page.has_alerts || !incident.resolved()))
+        pages.push_back(&page);
+    }
+    pages = pages_to_answer(std::move(pages), command_, context_.cluster_time(),
+                            [&](const Page& page) { return has_firing_alert(context_, page); });
+    if (pages.empty() || incident.merged_into) return;
+    bool changed = false;
+    auto refusal =
+        commit_draft(context_, situation_of(context_, home, request_.settings), request_.origin(),
+                     [&](Draft& draft) { changed = write(draft, pages); });
+    if (refusal) refusal_ = std::move(refusal->message);
+    if (refusal || !changed) return;
+    for (const Page* page : pages) {
+      for (const PagedAlert& alert : page->alerts.first) names_.insert(alert.name);
+      unnamed_ += page->alerts.count - page->alerts.first.size();
+      const std::string_view title = incident.title.value();
+      if (page->alerts.first.empty())
+        names_.insert(title.empty() ? "an incident" : in_quotes(title));
+    }
+  }
+
+  [[nodiscard]] std::optional<AlertReply> reply() const {
+    if (names_.empty() && !refusal_.empty())
+      return AlertReply{.text = refusal_, .is_refused = true};
+    if (names_.empty())
+      return is_repeated_ ? std::optional(AlertReply{"I have already done that."}) : std::nullopt;
+    std::vector<std::string> names(names_.begin(), names_.end());
+    names.resize(std::min(names.size(), kAnsweredNamesMax));
+    std::string text = confirmation_of(answer_) + "\nThis covers " +
+                       listed_some(names, names_.size() + unnamed_) + '.';
+    if (!refusal_.empty()) text += "\nSome of your pages go on as before. " + refusal_;
+    if (context_.cluster().partitioned()) text.append("\n").append(kPeerOutOfReach);
+    return AlertReply{.text = std::move(text), .changed = true};
+  }
+
+ private:
+  bool write(Draft& draft, const std::vector<const Page*>& pages) {
+    const std::optional<Answer> answer = answer_of(draft, command_);
+    if (!answer) return false;
+    answer_ = *answer;
+    for (const Page* page : pages) answer_page(draft, *page, *answer);
+    if (answer->kind == Answer::Kind::kEscalate && !draft.changed())
+      draft.refuse({std::string(kNoFurtherStep)});
+    mark_as_visit(context_, draft);
+    return draft.changed();
+  }
+
+  const AlertRequest& request_;
+  FeatureContext& context_;
+  const PageFilter& is_chosen_;
+  const Command& command_;
+  Answer answer_;
+  std::set<std::string> names_;  // Of what has been answered, in markup.
+  std::size_t unnamed_ = 0;
+  std::string refusal_;
+  bool is_repeated_ = false;
+};
+
+}  // namespace
+
+PageFilter pages_of(std::string person) {
+  return [person = std::move(person)](const ChannelId&, const Page& page) {
+    return page.start.target == person || std::ranges::count(page.people(), person) > 0;
+  };
+}
+
+std::optional<AlertReply> answer_pages_in(const AlertRequest& request,
+                                          const std::set<ChannelId>& homes,
+                                          const PageFilter& is_chosen, const Command& command) {
+  OwnPageAnswers answers(request, is_chosen, command);
+  for (const ChannelId& home : homes) answers.answer_in(home);
+  return answers.reply();
+}
+
+}  // namespace slack::alerts

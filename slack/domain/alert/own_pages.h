@@ -1,0 +1,34 @@
+// Answers a person's pages wherever they are: `ack` in a direct message, or `ack all`.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "slack/domain/alert/commands.h"
+
+namespace slack::alerts {
+
+inline constexpr std::string_view kNoOwnPage = "You have no page that this applies to.";
+
+// Shared by the features of one replica. The paging feature sets it when it starts.
+struct PageDirectory {
+  // Returns the incidents and services that may have a page to answer.
+  std::function<std::set<ChannelId>()> homes = [] { return std::set<ChannelId>(); };
+};
+
+// Selects among the pages of an incident or a service.
+using PageFilter = std::function<bool(const ChannelId& home, const Page&)>;
+
+// Selects the pages that have gone to the person.
+[[nodiscard]] PageFilter pages_of(std::string person);
+
+// Returns nothing if the command applies to none of the pages. REQUIRES is_answer(). Invalidates
+// document pointers.
+[[nodiscard]] std::optional<AlertReply> answer_pages_in(const AlertRequest& request,
+                                                        const std::set<ChannelId>& homes,
+                                                        const PageFilter& is_chosen,
+                                                        const Command& command);
+
+}  // namespace slack::alerts

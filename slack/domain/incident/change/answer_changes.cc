@@ -1,0 +1,264 @@
+#include "slack/domain/incident/change/answer_changes.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <utility>
+
+#include "slack/base/ids/person_id.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/domain/incident/change/page_changes.h"
+#include "slack/domain/incident/change/task_commands.h"
+#include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/model/firing_alerts.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::incident {
+namespace {
+
+using AnswerKind = Answer::Kind;
+using PageList = std::vector<const Page*>;
+
+AnswerKind answer_kind_of(const Command& command) {
+  constexpr std::array kSteered{AnswerKind::kEscalate, AnswerKind::kReassign,
+                                AnswerKind::kUnacknowledge, AnswerKind::kCancel};
+  if (const auto* steer = std::get_if<SteerPage>(&command))
+    return kSteered.at(static_cast<std::size_t>(steer->kind));
+  const auto* snooze = std::get_if<Snooze>(&command);
+  if (snooze == nullptr) return AnswerKind::kAcknowledge;
+  return snooze->duration.count() > 0 ? AnswerKind::kSnooze : AnswerKind::kUnacknowledge;
+}
+
+bool is_closed_in(const Draft& draft) { return draft.value({FieldKind::kPhase}) == kResolved; }
+
+// A slow clock must not date an answer before the page, or before the answer that it replaces.
+crdt::WallTime time_of_answer(const Draft& draft, const Page& page) {
+  crdt::WallTime time = std::max(draft.situation().now.cluster_time, page.start.at);
+  if (const std::optional<Answer> earlier = page.latest_answer())
+    time = std::max(time, earlier->at + std::chrono::microseconds(1));
+  return time;
+}
+
+// Someone who was paged answers for their own team. Nobody acknowledges or snoozes their own call
+// for help, or answers for an alert that they cannot see, unless the page went to them too. A token
+// answers everything.
+PageList pages_for_actor(const std::vector<Page>& pages, const std::string& actor,
+                         AnswerKind kind) {
+  const auto names_actor = [&](const Page& page) {
+    return std::ranges::count(page.people(), actor) > 0 || page.start.target == actor;
+  };
+  std::set<std::string> own_targets;
+  for (const Page& page : pages) {
+    if (names_actor(page)) own_targets.insert(page.start.target);
+  }
+  const bool silences = kind == AnswerKind::kAcknowledge || kind == AnswerKind::kSnooze;
+  PageList chosen;
+  for (const Page& page : pages) {
+    const bool is_starter = page.start.by == actor;
+    const bool is_for_others = !own_targets.empty() && !own_targets.contains(page.start.target);
+    const bool needs_name = is_starter || page.alerts.has_hidden;
+    if (!PersonId(actor).is_person() || (is_starter && !silences) ||
+        (!is_for_others && (!needs_name || names_actor(page)))) {
+      chosen.push_back(&page);
+    }
+  }
+  return chosen;
+}
+
+PageList pages_to_answer_in(const Draft& draft, const std::vector<Page>& pages,
+                            const Command& command) {
+  const AnswerKind kind = answer_kind_of(command);
+  const bool is_firing = read_firing_alerts(draft.document()).count > 0;
+  PageList chosen =
+      pages_to_answer(pages_for_actor(pages, draft.actor(), kind), command,
+                      draft.situation().now.cluster_time, [&](const Page&) { return is_firing; });
+  if (is_closed_in(draft))
+    std::erase_if(chosen, [](const Page* page) { return !page->has_alerts; });
+  // Whoever has paged someone by mistake means that page, and not the alerts'.
+  const auto is_others = [&](const Page* page) { return page->start.by != draft.actor(); };
+  if (kind == AnswerKind::kCancel && !std::ranges::all_of(chosen, is_others))
+    std::erase_if(chosen, is_others);
+  return chosen;
+}
+
+void explain_nothing_to_answer(Draft& draft, const PageList& pages, AnswerKind kind) {
+  if (std::ranges::any_of(pages, &Page::held)) {
+    return draft.tell("Nobody is being paged, because a maintenance window holds the page.");
+  }
+  if (kind == AnswerKind::kUnacknowledge) return draft.tell("There is no answer to take back.");
+  const std::vector<Acknowledgement>& earlier = pages.back()->acknowledgements;
+  if (earlier.empty()) {
+    return draft.tell(is_closed_in(draft) ? "The incident is closed, so nobody is being paged."
+                                          : "Nobody is being paged any more.");
+  }
+  const std::string& by = earlier.front().by;
+  draft.tell((PersonId(by).is_person() ? "<@" + by + '>' : by) +
+             " has already acknowledged the page.");
+}
+
+// Returns false if the page goes on.
+bool start_next_page(Draft& draft, const Page& page, const Answer& answer) {
+  if (answer.mutes()) return true;
+  PageStart next{answer.target.empty() ? page.start.target : answer.target, page.start.text};
+  const bool escalates = answer.kind == AnswerKind::kEscalate;
+  if (escalates && answer.target.empty())
+    next.first_step = static_cast<std::uint32_t>(page.steps.size());
+  start_page(draft, std::move(next));
+  // No alert would bring the policy back if the other person did not answer.
+  return !escalates || answer.target.empty();
+}
+
+}  // namespace
+
+bool is_answer(const Command& command) {
+  return std::holds_alternative<Acknowledge>(command) || std::holds_alternative<Snooze>(command) ||
+         std::holds_alternative<SteerPage>(command);
+}
+
+std::optional<StartPage> page_in_place_of(const Command& command) {
+  const auto* steer = std::get_if<SteerPage>(&command);
+  if (steer == nullptr || (steer->user.empty() && steer->name.empty())) return std::nullopt;
+  return steer->user.empty() ? StartPage{.name = steer->name} : StartPage{{steer->user}};
+}
+
+std::optional<Answer> answer_of(Draft& draft, const Command& command) {
+  const Situation& situation = draft.situation();
+  Answer answer{answer_kind_of(command), situation.now.cluster_time, draft.actor()};
+  if (const auto* snooze = std::get_if<Snooze>(&command)) answer.duration = snooze->duration;
+  if (answer.kind == AnswerKind::kCancel)
+    answer.duration = situation.safeguards().mute_after_resolve;
+  const auto* steer = std::get_if<SteerPage>(&command);
+  if (steer == nullptr) return answer;
+  answer.target = steer->user.empty() ? steer->name : require_user(draft, steer->user).value_or("");
+  if (!situation.may_page(draft.actor())) {
+    draft.refuse({"Only people who are set up for on-call can change a page here."});
+  } else if (!steer->user.empty() && !PersonId(answer.target).is_person()) {
+    draft.refuse({"I can page people and policies, but not groups."});
+  } else if (!answer.target.empty() && !situation.reaches_anyone(answer.target)) {
+    draft.refuse({steer->user.empty()
+                      ? "Nobody is on call for " + answer.target + " right now. Name a person."
+                      : "<@" + answer.target + "> is deactivated. Name someone else."});
+  }
+  return draft.refusal() ? std::nullopt : std::optional(answer);
+}
+
+Event answer_event(const Answer& answer, std::string target, std::string page) {
+  constexpr std::array kTypes{EventType::kPageAcknowledged,   EventType::kPageSnoozed,
+                              EventType::kPageEscalated,      EventType::kPageReassigned,
+                              EventType::kPageUnacknowledged, EventType::kPageCanceled};
+  return {.type = kTypes.at(static_cast<std::size_t>(answer.kind)),
+          .subject = std::move(target),
+          .after = answer.duration.count() > 0 ? timestamp_text(answer.at + answer.duration)
+                                               : answer.target,
+          .page = std::move(page)};
+}
+
+bool has_further_step(const Page& page) {
+  return !page.policy || page.steps.size() < page.policy->steps.size() || page.alerts.is_handover;
+}
+
+void mark_as_visit(FeatureContext& context, Draft& draft) {
+  const ChannelId& id = draft.situation().id;
+  if (id.is_service() || !draft.changed() || !PersonId(draft.actor()).is_person()) return;
+  const auto notices = context.copy_of(id.notice_key());
+  if (!notices || !members_of(draft.document(), *notices).contains(draft.actor()))
+    draft.edit().write(visitor_path(draft.actor()), "");
+}
+
+PageList pages_to_answer(PageList pages, const Command& command, crdt::WallTime now,
+                         const HasFiringAlerts& is_firing) {
+  const AnswerKind kind = answer_kind_of(command);
+  const auto is_replaced = [&](const Page* page) {
+    return !page->has_alerts && std::ranges::any_of(pages, [&](const Page* other) {
+      return !other->has_alerts && other->start.target == page->start.target &&
+             other->start.generation > page->start.generation;
+    });
+  };
+  PageList running;
+  PageList answered;
+  for (const Page* page : pages) {
+    const std::optional<Answer> answer = page->latest_answer();
+    const bool is_acknowledged =
+        answer ? answer->kind == AnswerKind::kAcknowledge : !page->acknowledgements.empty();
+    if (page->is_snoozed(now) && !is_replaced(page)) {
+      running.push_back(page);
+      answered.push_back(page);
+    } else if (page->awaits_answer()) {
+      running.push_back(page);
+    } else if (is_acknowledged && !std::holds_alternative<Snooze>(command) && !is_replaced(page) &&
+               (!page->has_alerts || is_firing(*page))) {
+      answered.push_back(page);
+    }
+  }
+  const bool passes_on = kind == AnswerKind::kEscalate || kind == AnswerKind::kReassign;
+  return kind == AnswerKind::kUnacknowledge || (passes_on && running.empty()) ? answered : running;
+}
+
+void answer_page(Draft& draft, const Page& page, Answer answer) {
+  if (answer.kind == AnswerKind::kAcknowledge) return acknowledge_page(draft, page);
+  if (answer.kind == AnswerKind::kEscalate && answer.target.empty() && !has_further_step(page)) {
+    const bool can_fall_back = page.has_alerts && !page.alerts.is_fallback &&
+                               !draft.situation().safeguards().fallback.empty();
+    if (!can_fall_back) return;
+  }
+  answer.at = time_of_answer(draft, page);
+  if (!page.has_alerts && answer.kind == AnswerKind::kCancel) answer.duration = {};
+  // One event stands for all pages of a target, of which a storm has many.
+  const Event event = answer_event(answer, page.start.target, page.id);
+  if (std::ranges::none_of(draft.activity().events, [&](const Event& earlier) {
+        return earlier.type == event.type && earlier.subject == event.subject;
+      })) {
+    draft.record(event);
+  }
+  if (!page.has_alerts && !start_next_page(draft, page, answer)) return;
+  draft.edit().write(page_path(page.id, "answer"), pack(answer));
+  if (!page.stopped_at) stop_page(draft, page);
+}
+
+void acknowledge_page(Draft& draft, const Page& page) {
+  const std::string path = page_path(page.id, "ack", draft.actor());
+  const std::optional<Answer> latest = page.latest_answer();
+  const bool is_outdated = latest && latest->kind != AnswerKind::kAcknowledge;
+  if ((draft.document().winner(path) != nullptr && !is_outdated) ||
+      draft.edit().written(path) != nullptr) {
+    return;
+  }
+  draft.edit().write(path, pack(time_of_answer(draft, page)));
+  draft.record(answer_event({}, page.start.target, page.id));
+}
+
+bool concerns_pages(const Draft& draft, const Command& command) {
+  return has_pages(draft.document()) &&
+         !pages_to_answer_in(draft, read_pages(draft.document()), command).empty();
+}
+
+void answer_pages(Draft& draft, const Command& command) {
+  const std::vector<Page> pages = read_pages(draft.document());
+  const PageList chosen = pages_to_answer_in(draft, pages, command);
+  if (const auto page = chosen.empty() ? page_in_place_of(command) : std::nullopt)
+    return run_page_command(draft, *page);
+  if (pages.empty()) return draft.tell("Nobody has been paged for this incident.");
+  const std::optional<Answer> answer = answer_of(draft, command);
+  if (!answer) return;
+  for (const Page* page : chosen) answer_page(draft, *page, *answer);
+  if (answer->kind == AnswerKind::kEscalate && !chosen.empty() && !draft.changed())
+    return draft.refuse({std::string(kNoFurtherStep)});
+  std::set<std::string> others;
+  for (const Page& page : pages) {
+    if (!page.escalating() || std::ranges::count(chosen, &page) > 0) continue;
+    if (page.alerts.is_fallback && !chosen.empty()) continue;
+    const std::string& target = page.start.target;
+    others.insert(PersonId(target).is_person() ? "<@" + target + '>' : target);
+  }
+  const PageList own = pages_for_actor(pages, draft.actor(), answer->kind);
+  if (!others.empty()) {
+    draft.tell("The page for " + comma_list(others) +
+               " goes on until they answer it, or the incident is resolved.");
+  } else if (!own.empty() && chosen.empty()) {
+    explain_nothing_to_answer(draft, own, answer->kind);
+  }
+  if (draft.changed() && draft.situation().partitioned) draft.tell(std::string(kPeerOutOfReach));
+}
+
+}  // namespace slack::incident

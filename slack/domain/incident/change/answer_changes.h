@@ -1,0 +1,55 @@
+// Stores what people say to pages: acknowledge, snooze, escalate, reassign, take back or cancel.
+//
+// A page with alerts only records the answer, from which slack/domain/alert/attention.h derives
+// the next page. For a page that a person has started, the answer starts the next one itself.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "slack/domain/incident/change/draft.h"
+#include "slack/domain/incident/grammar/command.h"
+#include "slack/domain/incident/model/pages.h"
+#include "slack/runtime/feature/context.h"
+
+namespace slack::incident {
+
+inline constexpr std::string_view kPeerOutOfReach =
+    "A Muster peer is out of reach, so it may still page others.";
+inline constexpr std::string_view kNoFurtherStep =
+    "There is no further step to escalate to. Name someone, as in `escalate to @ann`.";
+
+// Whether the command is `ack`, `snooze`, or a SteerPage.
+[[nodiscard]] bool is_answer(const Command& command);
+// Without a page to pass on, a command that names someone pages them.
+[[nodiscard]] std::optional<StartPage> page_in_place_of(const Command& command);
+// Returns the actor's answer as of now, or nothing if it has refused the draft. REQUIRES
+// is_answer().
+[[nodiscard]] std::optional<Answer> answer_of(Draft& draft, const Command& command);
+// The event for an answer to the page for `target`.
+[[nodiscard]] Event answer_event(const Answer& answer, std::string target, std::string page = {});
+
+// Whether `escalate` has a step to go to.
+[[nodiscard]] bool has_further_step(const Page& page);
+// Call it last in a change from outside the incident's channel, which would otherwise suggest that
+// its actor is in that channel. Leaves document pointers valid.
+void mark_as_visit(FeatureContext& context, Draft& draft);
+
+// Whether one of a page's alerts may still fire.
+using HasFiringAlerts = std::function<bool(const Page&)>;
+
+// Returns those of `pages` that the command applies to.
+[[nodiscard]] std::vector<const Page*> pages_to_answer(std::vector<const Page*> pages,
+                                                       const Command& command, crdt::WallTime now,
+                                                       const HasFiringAlerts& is_firing);
+void answer_page(Draft& draft, const Page& page, Answer answer);
+// Does nothing if that is the actor's latest answer to it.
+void acknowledge_page(Draft& draft, const Page& page);
+
+// These two take the incident's pages that the actor can answer for. See docs/guides/paging.md.
+[[nodiscard]] bool concerns_pages(const Draft& draft, const Command& command);
+void answer_pages(Draft& draft, const Command& command);
+
+}  // namespace slack::incident

@@ -1,0 +1,31 @@
+// Removes the records of alerts some time after their end. See docs/design/alerts.md.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "slack/domain/alert/index.h"
+#include "slack/features/alerts/front/intake_setup.h"
+
+namespace slack::alerts {
+
+class AlertExpiry {
+ public:
+  AlertExpiry(IntakeSetup& setup, const AlertIndex& index) : setup_(setup), index_(index) {}
+
+  void config_changed() { next_at_ = crdt::Instant::min(); }
+
+  // Each peer reads the records that it owns from time to time, a few at once.
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+ private:
+  void examine(const std::string& key, crdt::WallTime before);
+
+  IntakeSetup& setup_;
+  const AlertIndex& index_;
+  std::optional<work::KeyScan> scan_;
+  std::optional<crdt::Instant> rested_since_;
+  crdt::Instant next_at_ = crdt::Instant::min();
+};
+
+}  // namespace slack::alerts

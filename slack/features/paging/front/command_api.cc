@@ -1,0 +1,69 @@
+#include "slack/features/paging/front/command_api.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/base/markup/markup.h"
+#include "slack/domain/incident/change/answer_changes.h"
+#include "slack/domain/people/people.h"
+#include "slack/features/paging/front/contact_api.h"
+
+namespace slack::paging {
+
+crdt::Result<std::string> command_text_in(const RouteRequest& request) {
+  constexpr std::size_t kCommandCharsMax = 500;
+  return parse_input(request.body, [](const ValueReader& body) {
+    body.expect_keys({"text"});
+    return markup_from_plain(body["text"].text(1, kCommandCharsMax));
+  });
+}
+
+Settings settings_for(FeatureContext& context, const Caller& caller) {
+  Settings settings = SettingsCache().get(context);
+  if (caller.role == Role::kOperator) settings.declare = settings.resolve = Permission();
+  return settings;
+}
+
+alerts::AlertRequest request_of(const OnCallRequest& call, const Settings& settings) {
+  const RouteRequest& request = call.request;
+  const Caller& caller = request.caller;
+  Tenant tenant{caller.team, caller.enterprise};
+  tenant.organization_wide =
+      !caller.user.empty() && call.context.installation_of(tenant) != caller.team;
+  const crdt::RequestId id = request.idempotency_key.empty()
+                                 ? call.context.unique_id()
+                                 : crdt::request_id_of({caller.actor(), request.idempotency_key,
+                                                        request.parts.at(0), request.body});
+  return {call.context, settings, caller.actor(), id, std::move(tenant)};
+}
+
+RouteResponse reply_response(FeatureContext& context, const alerts::AlertReply& reply) {
+  users::NameCache names(context);
+  const std::string text =
+      to_named_text(reply.text, [&names](std::string_view user) { return names(user); });
+  if (reply.is_refused)
+    return error_response(reply.text == alerts::kAlertNotStored ? 503 : 422, text);
+  nlohmann::json body{{"reply", text}, {"changed", reply.changed}};
+  if (reply.incident) body["incident"] = reply.incident->name();
+  return json_response(body);
+}
+
+RouteResponse post_own_command(const OnCallRequest& call) {
+  const auto user = own_user_in(call);
+  if (!user) return user.error();
+  const auto text = command_text_in(call.request);
+  if (!text) return error_response(400, text.error().message);
+  const Settings settings = settings_for(call.context, call.request.caller);
+  const alerts::AlertRequest request = request_of(call, settings);
+  const Command command = alerts::parse_answer(request, *text);
+  if (!is_answer(command)) {
+    return error_response(422,
+                          "expected ack, unack, snooze 30m, escalate, escalate to NAME, reassign "
+                          "NAME or cancel page");
+  }
+  const auto reply =
+      answer_pages_in(request, call.directory.homes(), alerts::pages_of(*user), command);
+  return reply_response(call.context,
+                        reply.value_or(alerts::AlertReply{std::string(alerts::kNoOwnPage)}));
+}
+
+}  // namespace slack::paging
