@@ -24,7 +24,7 @@ void check_alert_group(crdt::BytesView bytes) {
 
 void check_alert_rules(crdt::BytesView bytes) {
   using namespace slack::alerts;
-  const auto safeguards = slack::parse_input(bytes, read_safeguards);
+  const auto safeguards = slack::parse_input(bytes, slack::oncall::read_safeguards);
   CHECK(safeguards ? safeguards->mute_after_resolve.count() > 0 && safeguards->alerts_per_hour > 0
                    : safeguards.error().message.starts_with('$'));
   const auto rules = slack::parse_input(bytes, read_rules);

@@ -1,10 +1,11 @@
-// Schedules, policies and contacts, and any text in a calendar or a mail header.
+// Schedules, policies, services and contacts, and any text in a calendar or a mail header.
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/duration.h"
 #include "node/os/time_zone.h"
 #include "slack/domain/oncall/policy.h"
+#include "slack/domain/oncall/service.h"
 #include "slack/domain/oncall/shifts.h"
 #include "slack/features/paging/front/calendar_feed.h"
 #include "slack/features/paging/providers/email.h"
@@ -24,6 +25,12 @@ FUZZ_TARGET(oncall) {
   }
   if (const auto policy = slack::parse_stored(bytes, oncall::read_policy))
     CHECK(policy->total_steps() > 0);
+  if (const auto service = slack::parse_stored(bytes, oncall::read_service);
+      service && service->hours) {
+    const crdt::WallTime now(std::chrono::days(20'240));
+    const crdt::WallTime opens = service->hours->next_opening(node::utc_offset_of, now);
+    CHECK(opens >= now && opens < now + std::chrono::days(9));
+  }
   if (const auto person = slack::parse_stored(bytes, oncall::read_pageable)) {
     const nlohmann::json written{{"contacts", to_json(person->contacts)}};
     CHECK(slack::parse_input(written.dump(), oncall::read_pageable).value().contacts ==

@@ -25,6 +25,8 @@ SeverityNames read_severity_names(const ValueReader& list) {
 
 Hours read_hours(const ValueReader& value) {
   value.expect_keys({"days", "from", "to", "zone"});
+  if (!value["zone"].present())
+    value["zone"].fail("is missing; expected a name such as Europe/Berlin");
   return {std::string(trim(value["zone"].text(1, 64))), read_weekdays(value["days"]),
           read_time_of_day(value["from"]), read_time_of_day(value["to"])};
 }
@@ -45,6 +47,8 @@ crdt::WallTime Hours::next_opening(const ZoneLookup& zones, crdt::WallTime time)
 
 Service read_service(const ValueReader& root) {
   root.expect_keys({"channel", "close_after", "hours", "incident", "policy", "urgent"});
+  if (!root["policy"].present())
+    root["policy"].fail("is missing; name the policy or schedule that its alerts page");
   Service service{.policy = read_name(root["policy"]),
                   .urgent = read_severity_names(root["urgent"]),
                   .incident = read_severity_names(root["incident"])};

@@ -224,12 +224,14 @@ std::vector<std::string> OnCallSetup::skipped_in_own_contacts(const std::string&
 std::vector<Contact> OnCallSetup::contacts(const std::string& user) {
   if (const PersonId id(user); id.is_pagerduty_service())
     return {{find_provider(kPagerDuty), std::string(id.name())}};
+  const auto [known, added] = contacts_.try_emplace(user);
+  if (!added) return known->second;
   Pageable found = person(user);
   if (found.deactivated && *found.deactivated <= peer_.now) return {};
   const Provider* direct = find_provider(kDirectMessages);
   if (std::ranges::count(found.contacts, direct, &Contact::provider) == 0)
     found.contacts.push_back({direct});
-  return found.contacts;
+  return known->second = std::move(found.contacts);
 }
 
 bool OnCallSetup::is_deactivated(const std::string& user) {

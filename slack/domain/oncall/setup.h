@@ -9,6 +9,7 @@
 //   paging/schedule/<name>  o/<id>      an Override
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -87,6 +88,7 @@ class OnCallSetup {
   // Whether the user has left, however Muster learned of it.
   [[nodiscard]] bool is_deactivated(const std::string& user);
   // The contacts to page: with a Slack DM unless one is listed, and none after a deactivation.
+  // Each user's are read once.
   [[nodiscard]] std::vector<Contact> contacts(const std::string& user);
 
   // Whether an operator has listed the user in `people` or in a layer of the schedule.
@@ -106,6 +108,7 @@ class OnCallSetup {
   PeerView peer_;
   const ApplyPreview* preview_ = nullptr;
   bool incomplete_ = false;
+  std::map<std::string, std::vector<Contact>> contacts_;  // By user.
 };
 
 // Both read the user's own list from the document at person_key(), even if it has been replaced.

@@ -8,7 +8,6 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/model/seen_flags.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
-#include "slack/features/paging/work/outboxes.h"
 #include "slack/features/paging/work/steps.h"
 
 namespace slack::paging {
@@ -21,20 +20,17 @@ constexpr std::size_t kPageAlertsMax = 1000;  // Starting a page writes to each 
 constexpr std::size_t kAlertsNamedInPage = 10;
 // Between two examinations of an incident, so that they take a small part of the peer's time.
 constexpr std::chrono::microseconds kRestPerAlert{50};
+constexpr std::chrono::milliseconds kServiceRest{50};  // Its alerts arrive one request at a time.
 constexpr int kSummaryTurns = 20;  // It is not urgent, and a standby's view may lag.
 
-// Senders could not report while the cluster was down, so they get this long after a start.
-constexpr std::chrono::minutes kReportsAwaitedMax{15};
-
-// Returns when the alert's service closes it, unless it is reported before.
-std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
-                                        const alerts::AlertConfig& config) {
-  const Service* service = config.service(alert.routing.value().service);
-  if (service == nullptr || !service->close_after) return std::nullopt;
-  // Muster itself reports a missing heartbeat, and only once.
-  if (alert.record.current().actor == crdt::concat(kAlertActorPrefix, "heartbeat"))
-    return std::nullopt;
-  return alert.record.reported() + *service->close_after;
+// Returns who has acknowledged one of the page's alerts in some other way, or "".
+std::string acknowledger_of(const Page& page, const PageUses& uses) {
+  const auto found = uses.find(page.id);
+  if (found == uses.end()) return "";
+  for (const PageUse& use : found->second) {
+    if (use.answer && !use.answer->mutes()) return use.answer->by;
+  }
+  return "";
 }
 
 // Alerts whose needs have the same key can share a page.
@@ -116,14 +112,10 @@ void AlertPager::examine(const ChannelId& id) {
   Memory& memory = queue_.at(id);
   memory.firing = found.firing;
   memory.rests_until = now + kRestPerAlert * found.firing.count;
+  if (id.is_service()) memory.rests_until += kServiceRest;
   if (found.is_complete && watch_.index().is_complete()) {
     settle_pages(incident, found);
-    close_silent_alerts(id, found);
-    if (id.is_service()) {
-      expire_pages(incident, found, moment.around().config.safeguards.keep_ended);
-    } else if (incident.is_readable && !incident.is_purged) {
-      store_summary(id, found.firing);
-    }
+    tidy_up(incident, found, moment.around().config);
   } else {
     queue_.wait_until(id, now + work::kPollEvery);
   }
@@ -139,9 +131,7 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
   for (WatchedAlert* alert : watch_.alerts_in(id, found.is_complete)) {
     const alerts::Assessment assessment = alert->assess(moment);
     for (const alerts::PageEntry& entry : alert->record.pages) {
-      found.named.insert(entry.page);
-      if (assessment.answer && !assessment.answer->mutes())
-        found.answered_by[entry.page] = assessment.answer->by;
+      found.uses[entry.page].push_back({alert, assessment.answer});
     }
     for (const alerts::KeptPage& page : assessment.kept) {
       // A page goes on while any of its alerts is outside maintenance.
@@ -214,8 +204,7 @@ void AlertPager::settle_pages(const alerts::IncidentFacts& incident, const Surve
                     [&](Draft& draft) { hold_page(draft, *page, kept->second.value()); });
       continue;
     }
-    const auto answer = survey.answered_by.find(page->id);
-    const std::string by = answer == survey.answered_by.end() ? "" : answer->second;
+    const std::string by = acknowledger_of(*page, survey.uses);
     store_.change(incident.id, page_path(page->id, "stopped"),
                   is_alert_source(by) ? std::string_view(by) : kPagerActor,
                   [&](Draft& draft) { stop_page(draft, *page, by); });
@@ -301,39 +290,21 @@ void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const S
                         }) == 1;
   const std::string actor(is_first && !need.is_fallback ? first.current().actor : kPagerActor);
   store_.change(id, cause, actor, [&](Draft& draft) {
-    start_page(draft, start, [&](const Page& page) { return survey.named.contains(page.id); });
+    start_page(draft, start, [&](const Page& page) { return survey.uses.contains(page.id); });
     if (draft.changed()) prepare_alert_page(draft, ref.page, named, common, need);
   });
   begin_page(store_, ref, need.hold, setup);
 }
 
-void AlertPager::close_silent_alerts(const ChannelId& id, const Survey& survey) {
-  auto& since = queue_.at(id).has_silent_alert_since;
-  if (!has_been_due(id, !survey.silent.empty(), since, kSummaryTurns * turns_.wait())) return;
-  const crdt::WallTime now = context_.cluster_time();
-  const auto running_for = context_.now().steady - started_at_.value();
-  for (const WatchedAlert* alert : survey.silent) {
-    if (running_for < kReportsAwaitedMax && alert->record.reported() + running_for < now) continue;
-    context_.update(alert->record.key, now, [&](crdt::Edit& edit) {
-      write_closure(edit, alert->record, std::string(kPagerActor), now);
-    });
-  }
-}
-
-void AlertPager::expire_pages(const alerts::IncidentFacts& service, const Survey& survey,
-                              std::chrono::seconds keep) {
-  const crdt::WallTime now = context_.cluster_time();
-  std::vector<std::string> expired;
-  for (const Page& page : service.pages) {
-    if (page.waiting() || survey.named.contains(page.id) || page.is_snoozed(now)) continue;
-    const crdt::WallTime expires = page.stopped_at.value_or(page.start.at) + keep;
-    if (expires > now) queue_.wait_until(service.id, turns_.steady_time_of(expires));
-    if (expires <= now) expired.push_back(page.id);
-  }
-  if (expired.empty() || !context_.owns(kPagingOwnerKey)) return;
-  context_.update(service.id.pages_key(), now, [&](crdt::Edit& edit) {
-    for (const std::string& page : expired) remove_page(edit, page);
-  });
+void AlertPager::tidy_up(const alerts::IncidentFacts& home, const Survey& survey,
+                         const alerts::AlertConfig& config) {
+  auto& since = queue_.at(home.id).has_silent_alert_since;
+  if (has_been_due(home.id, !survey.silent.empty(), since, kSummaryTurns * turns_.wait()))
+    close_silent_alerts(context_, survey.silent, context_.now().steady - started_at_.value());
+  if (const auto next = remove_old_pages(context_, home, survey.uses, config.safeguards.keep_ended))
+    queue_.wait_until(home.id, turns_.steady_time_of(*next));
+  if (!home.id.is_service() && home.is_readable && !home.is_purged)
+    store_summary(home.id, survey.firing);
 }
 
 void AlertPager::store_summary(const ChannelId& id, const FiringAlerts& firing) {

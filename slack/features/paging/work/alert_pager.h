@@ -14,6 +14,7 @@
 #include "slack/domain/incident/model/firing_alerts.h"
 #include "slack/features/paging/work/alert_watch.h"
 #include "slack/features/paging/work/turns.h"
+#include "slack/features/paging/work/upkeep.h"
 #include "slack/runtime/work/queue.h"
 
 namespace slack::paging {
@@ -54,9 +55,8 @@ class AlertPager {
     FiringAlerts firing;
     std::map<std::string, Batch> batches;
     std::map<std::string, std::optional<PageHold>> kept;  // By page.
-    std::map<std::string, std::string> answered_by;       // By page.
-    std::set<std::string> named;                          // The pages that the alerts name.
-    std::vector<WatchedAlert*> silent;                    // For longer than their service allows.
+    PageUses uses;
+    std::vector<WatchedAlert*> silent;  // For longer than their service allows.
     bool is_complete = true;
   };
 
@@ -68,9 +68,8 @@ class AlertPager {
   void start_pages(const alerts::IncidentFacts& incident, const Survey& survey, OnCallSetup& setup);
   void start_page_for(const ChannelId& id, const Batch& batch, const Survey& survey,
                       OnCallSetup& setup);
-  void close_silent_alerts(const ChannelId& id, const Survey& survey);
-  void expire_pages(const alerts::IncidentFacts& service, const Survey& survey,
-                    std::chrono::seconds keep);
+  void tidy_up(const alerts::IncidentFacts& home, const Survey& survey,
+               const alerts::AlertConfig& config);
   void store_summary(const ChannelId& id, const FiringAlerts& firing);
   // Returns true once `is_due` has held for `wait`. `since` is kept for that purpose.
   [[nodiscard]] bool has_been_due(const ChannelId& id, bool is_due,

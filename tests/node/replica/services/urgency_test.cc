@@ -1,7 +1,9 @@
 // An alert that is not urgent, or that ends soon, wakes nobody.
+#include "crdt/base/rng.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/oncall/service.h"
 #include "tests/node/replica/services/shop.h"
+#include "tests/support/seed.h"
 
 namespace tests::paging {
 namespace {
@@ -99,6 +101,31 @@ TEST(Urgency, APolicysDelayHidesABlipButNotAFlappingAlert) {
     team.wait(4s);
   }
   EXPECT_THAT(team.news(), Contains("ntfy ann"));
+}
+
+TEST(Urgency, HoursAgreeWithAMinuteByMinuteSearch) {
+  crdt::Rng rng(seed_of(1));
+  const slack::ZoneLookup utc = [](const std::string&, crdt::WallTime) {
+    return std::optional(0s);
+  };
+  for (int i = 0; i < 200; ++i) {
+    const auto minutes = [&](std::uint64_t count) {
+      return std::chrono::minutes(rng.below(count));
+    };
+    const slack::oncall::Hours hours{"UTC", 1 + rng.below(127), minutes(1440), minutes(1441)};
+    const auto is_open = [&](std::chrono::minutes time) {
+      const auto opens_on = [&](std::chrono::minutes at) {
+        return hours.days.test((at / 24h + 4) % 7);
+      };
+      const auto clock = time % 24h;
+      if (hours.from < hours.to) return opens_on(time) && clock >= hours.from && clock < hours.to;
+      return (opens_on(time) && clock >= hours.from) || (opens_on(time - 24h) && clock < hours.to);
+    };
+    const std::chrono::minutes now = 48h + minutes(20'000);
+    std::chrono::minutes expected = now;
+    while (!is_open(expected)) ++expected;
+    ASSERT_EQ(hours.next_opening(utc, crdt::WallTime(now)), crdt::WallTime(expected));
+  }
 }
 
 TEST(Urgency, HoursFollowTheirZoneAndCanSpanMidnight) {

@@ -1,0 +1,79 @@
+#include "slack/features/paging/work/upkeep.h"
+
+#include <algorithm>
+
+#include "slack/domain/incident/change/page_changes.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
+#include "slack/features/paging/work/outboxes.h"
+
+namespace slack::paging {
+namespace {
+
+// Senders could not report while the cluster was down, so they get this long after a start.
+constexpr std::chrono::minutes kReportsAwaitedMax{15};
+constexpr std::size_t kPagesRemovedAtOnce = 100;
+
+// An answer in the record covers all of the alert's policies, so one of several is not moved.
+bool move_answers(FeatureContext& context, const std::vector<PageUse>& uses) {
+  return std::ranges::all_of(uses, [&](const PageUse& use) {
+    const alerts::AlertRecord& record = use.alert->record;
+    const alerts::Routing& routing = use.alert->routing.value();
+    if (!use.answer || routing.policies.size() > 1) return true;
+    const alerts::RecordedAnswer moved{version_of(record, routing.severity), record.next_number(),
+                                       *use.answer};
+    return context.update(record.key, context.cluster_time(),
+                          [&](crdt::Edit& edit) { write_answer(edit, moved); });
+  });
+}
+
+}  // namespace
+
+std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
+                                        const alerts::AlertConfig& config) {
+  const Service* service = config.service(alert.routing.value().service);
+  if (service == nullptr || !service->close_after) return std::nullopt;
+  // Muster itself reports a missing heartbeat, and only once.
+  if (alert.record.current().actor == crdt::concat(kAlertActorPrefix, "heartbeat"))
+    return std::nullopt;
+  return alert.record.reported() + *service->close_after;
+}
+
+void close_silent_alerts(FeatureContext& context, const std::vector<WatchedAlert*>& silent,
+                         crdt::Instant::duration running_for) {
+  const crdt::WallTime now = context.cluster_time();
+  for (const WatchedAlert* alert : silent) {
+    if (running_for < kReportsAwaitedMax && alert->record.reported() + running_for < now) continue;
+    context.update(alert->record.key, now, [&](crdt::Edit& edit) {
+      write_closure(edit, alert->record, std::string(kPagerActor), now);
+    });
+  }
+}
+
+std::optional<crdt::WallTime> remove_old_pages(FeatureContext& context,
+                                               const alerts::IncidentFacts& home,
+                                               const PageUses& uses, std::chrono::seconds keep) {
+  const crdt::WallTime now = context.cluster_time();
+  const bool is_owner = context.owns(kPagingOwnerKey);
+  const bool is_crowded = is_owner && home.pages.size() > kPagesPerDocumentMax;
+  std::vector<std::string> removed;
+  std::optional<crdt::WallTime> next;
+  for (const Page& page : home.pages) {
+    const auto used = uses.find(page.id);
+    if (is_crowded && removed.size() < kPagesRemovedAtOnce && page.has_alerts &&
+        !page.escalating()) {
+      if (used == uses.end() || move_answers(context, used->second)) removed.push_back(page.id);
+    } else if (home.id.is_service() && !page.waiting() && used == uses.end() &&
+               !page.is_snoozed(now)) {
+      const crdt::WallTime expires = page.stopped_at.value_or(page.start.at) + keep;
+      if (expires <= now && is_owner) removed.push_back(page.id);
+      if (expires > now) next = std::min(next.value_or(expires), expires);
+    }
+  }
+  if (removed.empty()) return next;
+  context.update(home.id.pages_key(), now, [&](crdt::Edit& edit) {
+    for (const std::string& page : removed) remove_page(edit, page);
+  });
+  return next;
+}
+
+}  // namespace slack::paging

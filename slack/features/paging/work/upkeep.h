@@ -1,0 +1,41 @@
+// Closes alerts that have gone silent, and keeps documents of pages small.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "slack/features/paging/work/alert_watch.h"
+
+namespace slack::paging {
+
+// A document is never too full for a new page, however many of its alerts keep firing.
+inline constexpr std::size_t kPagesPerDocumentMax = 300;
+
+// An alert that names a page, with the acknowledgement or the mute that holds for it.
+struct PageUse {
+  const WatchedAlert* alert = nullptr;
+  std::optional<Answer> answer{};
+};
+
+using PageUses = std::map<std::string, std::vector<PageUse>>;  // By page.
+
+// All of these REQUIRE alerts that have been assessed. The last two invalidate document pointers.
+
+// Returns when the alert's service closes it, unless it is reported before.
+[[nodiscard]] std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
+                                                      const alerts::AlertConfig& config);
+// `running_for` is the time since this peer started.
+void close_silent_alerts(FeatureContext& context, const std::vector<WatchedAlert*>& silent,
+                         crdt::Instant::duration running_for);
+
+// Removes a service's pages that ended more than `keep` ago. If there are too many pages, it also
+// removes the oldest that have no further step. Their answers move to their alerts, and the alerts
+// without one share a new page. Returns when to call it again.
+[[nodiscard]] std::optional<crdt::WallTime> remove_old_pages(FeatureContext& context,
+                                                             const alerts::IncidentFacts& home,
+                                                             const PageUses& uses,
+                                                             std::chrono::seconds keep);
+
+}  // namespace slack::paging
