@@ -190,6 +190,7 @@ bool asks_for_strangers(const Approach& approach, Tokens clause, Tokens rest) {
   if (approach.anybody && approach.contacts() && (rest.empty() || has_any(before, "from who")))
     return true;
   if (!approach.fetches) return false;
+  if (is(verb, "call phone") && has_any(rest, "he he's hes she she's shes")) return true;
   const auto is_meeting = [](const Token& a, const Token& b) {
     return (is(a, "in") && is(b, "here")) || (is(a, "the") && is(b, "call bridge phone"));
   };
@@ -202,8 +203,9 @@ bool asks_for_strangers(const Approach& approach, Tokens clause, Tokens rest) {
 // Returns false if the token at `at` is not a verb that is done to people.
 bool note_contact_verb(Tokens clause, std::size_t at, Approach& approach) {
   const Token& token = clause[at];
-  const bool wakes =
-      is(token, kWakingVerbs) || (is(token, "paging") && at > 0 && is(clause[at - 1], "keep try"));
+  const bool is_mistyped = at == 0 && !is_work_verb(token) && one_edit_apart(token.key, "page");
+  const bool wakes = is(token, kWakingVerbs) || is_mistyped ||
+                     (is(token, "paging") && at > 0 && is(clause[at - 1], "keep try"));
   const bool fetches = is(token, kFetchingVerbs);
   const bool tells = is(token, kTellingVerbs);
   const bool passes = is(token, kPassingVerbs);

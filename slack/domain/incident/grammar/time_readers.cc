@@ -125,6 +125,20 @@ std::optional<TypedTime> time_in(Tokens tokens) {
   return time.clock ? std::optional(time) : std::nullopt;
 }
 
+namespace {
+
+// "snooze for 10 min getting to my laptop"
+Match ask_about_snooze_with_reason(const Call& call) {
+  for (std::size_t size = std::min<std::size_t>(call.arguments.size(), 4);
+       size > 0 && call.input.from_person(); --size) {
+    if (const auto duration = duration_in(call.arguments.first(size)))
+      return ask_or_add(call.input, {Snooze{*duration}});
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
 Match read_duration(const Call& call) {
   const auto text = joined_amount(
       call.arguments, call.input.from_person()
@@ -137,7 +151,7 @@ Match read_duration(const Call& call) {
   if (has_word("off stop cancel 0", *text)) return Reading{resume};
   if (const auto duration = crdt::parse_whole<std::chrono::seconds>(*text))
     return Reading{Snooze{*duration}};
-  if (!is_numeric({Kind::kWord, {}, *text})) return std::nullopt;
+  if (!is_numeric({Kind::kWord, {}, *text})) return ask_about_snooze_with_reason(call);
   Commands options;
   for (const char* unit : {"m", "h"}) {
     if (const auto duration = parse_minutes(*text + unit)) options.emplace_back(Snooze{*duration});
