@@ -16,6 +16,7 @@
 #include "node/os/entropy.h"
 #include "node/os/system_facts.h"
 #include "node/os/time_zone.h"
+#include "slack/runtime/feature/route.h"
 
 namespace node {
 
@@ -208,8 +209,10 @@ SystemFacts Server::measure(const HttpRequest& request) {
 
 bool Server::submit(Event event) {
   const auto* request = std::get_if<HttpRequest>(&event);
-  const bool is_admin = request != nullptr && request->listener == Listener::kAdmin;
-  if (is_admin) static_cast<void>(driver_->submit(measure(*request)));  // Never refused.
+  // Measuring costs more than storing an alert, and no answer to a sender shows the result.
+  const bool may_report = request != nullptr && request->listener == Listener::kAdmin &&
+                          !slack::is_delivery_path(request->target);
+  if (may_report) static_cast<void>(driver_->submit(measure(*request)));  // Never refused.
   if (!driver_->submit(std::move(event))) return false;
   schedule_turn();
   return true;
