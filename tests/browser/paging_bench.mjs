@@ -1,6 +1,6 @@
-// Measures paging on three real peers, and failover on three Alertmanagers.
+// Paging: delays on three real peers, and failover on three Alertmanagers
 //
-//   tests/browser/run.sh paging_bench build/release/muster [PART...]
+//   ./run bench paging [PART...]
 //
 // The parts are calm, kills, failover, storm, alertmanager and idle.
 import { readFileSync } from "node:fs";
@@ -155,10 +155,12 @@ async function failover(peers) {
   }
 }
 
-// One team's keys fire at once. Halfway through, an alert of another team arrives.
+// One service's keys fire at once. Halfway through, an alert of another service arrives.
 async function storm(peers) {
-  const rules = range(2).map((n) => ({ match: { team: `t${n}` }, page: `p${n}` }));
-  await peers[0].call("POST", "/apply?wait=all", { alerts: { rules } });
+  await peers[0].call("POST", "/apply?wait=all", {
+    services: { t0: { policy: "p0" }, t1: { policy: "p1" } },
+    alerts: { rules: [{ service: { label: "team" } }] },
+  });
   const send = (n, title, team) =>
     peers[n % peers.length].call("POST", "/api/v1/alerts/generic", { title, labels: { team } });
   const name = nextName();
@@ -174,7 +176,7 @@ async function storm(peers) {
   };
   await Promise.all(range(STORM_SENDERS).map(sender));
   report(`  accepting ${STORM_ALERTS}`, `${((performance.now() - began) / 1000).toFixed(1)} s`);
-  report("  the other team's alert", `${((await arrival(name)).at - urgentAt).toFixed(0)} ms`);
+  report("  the other service's alert", `${((await arrival(name)).at - urgentAt).toFixed(0)} ms`);
   await sleep(10_000);
   const { alerts: listed } = await peers[0].call("GET", "/api/v1/alerts?state=firing");
   report("  listed as escalating", listed.filter((one) => one.attention === "escalating").length);

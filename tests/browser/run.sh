@@ -21,7 +21,7 @@ if ! CHROMIUM=$(command -v chromium); then
   exit 77
 fi
 case $script in
-  */story_test.mjs | */paging_*.mjs)
+  */story_test.mjs | */paging_*.mjs | */alert_intake_bench.mjs)
     if ! command -v prometheus-alertmanager >/dev/null; then
       echo "skipped: prometheus-alertmanager is not installed"
       exit 77

@@ -7,16 +7,16 @@ import { Child } from "./child.mjs";
 export class Alertmanager extends Child {
   #url;
 
-  // `urls` is one webhook's, or a list of them.
-  static async start(urls, token, clusterFlags = ["--cluster.listen-address="]) {
+  // `urls` is one webhook's, or a list of them. `more` has keys for the `route` and the `webhook`.
+  static async start(urls, token, clusterFlags = ["--cluster.listen-address="], more = {}) {
     const manager = new Alertmanager();
     const http_config = { authorization: { credentials: token } };
-    const webhook_configs = [urls].flat().map((url) => ({ url, http_config }));
+    const webhook_configs = [urls].flat().map((url) => ({ url, http_config, ...more.webhook }));
     const file = join(manager.folder, "alertmanager.yml");
     writeFileSync(
       file,
       JSON.stringify({
-        route: { receiver: "muster", group_by: ["alertname"], group_wait: "0s" },
+        route: { receiver: "muster", group_by: ["alertname"], group_wait: "0s", ...more.route },
         receivers: [{ name: "muster", webhook_configs }],
       }),
     );
@@ -33,11 +33,11 @@ export class Alertmanager extends Child {
   }
 
   // Reports an alert, as Prometheus does.
-  async fire(labels, annotations) {
+  async fire(labels, annotations, endsAt) {
     const response = await fetch(`${this.#url}/api/v2/alerts`, {
       method: "POST",
       headers: { "Content-Type": "application/json" },
-      body: JSON.stringify([{ labels, annotations }]),
+      body: JSON.stringify([{ labels, annotations, endsAt }]),
     });
     assert.ok(response.ok, await response.text());
   }

@@ -42,11 +42,8 @@ class Peer extends Child {
   }
 }
 
-// The first peer gets the section `paging`, and the others get it by joining. `adjust` can then
-// change each peer's copy.
-export async function startJoinedCluster(paging, adjust = () => {}) {
-  const peers = [new Peer(), new Peer(), new Peer()];
-  const [first] = peers;
+export async function startSinglePeer(paging, adjust = () => {}) {
+  const first = new Peer();
   const keys = join(first.folder, "operator");
   await muster("init", "--cluster", "test", "--operator-dir", keys, ...(await first.place("a")));
   writeFileSync(join(first.folder, "peer", "signing-secret"), "0".repeat(32), { mode: 0o600 });
@@ -56,8 +53,16 @@ export async function startJoinedCluster(paging, adjust = () => {}) {
     adjust(config.paging, "a");
   });
   await first.start();
+  return first;
+}
+
+// The first peer gets the section `paging`, and the others get it by joining. `adjust` can then
+// change each peer's copy.
+export async function startJoinedCluster(paging, adjust = () => {}) {
+  const first = await startSinglePeer(paging, adjust);
+  const peers = [first, new Peer(), new Peer()];
   for (const [peer, name] of [[peers[1], "b"], [peers[2], "c"]]) {
-    const key = join(keys, "operator.key");
+    const key = join(first.folder, "operator", "operator.key");
     const invitation = await muster("invite", "--config", first.config, "--operator-key", key);
     await muster("join", invitation.match(/muster-join\S+/)[0], ...(await peer.place(name)));
     peer.edit((config) => adjust(config.paging, name));
