@@ -28,7 +28,7 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::string_view kToken = "token";
+constexpr std::string_view kToken = slack::kTokensPath;
 
 const crdt::RemoveWinsSet kGrantedNames{std::string(slack::kGrantedNamesPath)};
 

@@ -36,8 +36,8 @@ crdt::Result<ChannelId> declare_for_alert(const AlertRequest& request, const Ale
 }
 
 crdt::Result<void> attach_alert(const AlertRequest& request, const AlertRecord& record,
-                                const ChannelId& incident, const std::string& severity,
-                                const std::optional<Answer>& answer) {
+                                const ChannelId& incident,
+                                const std::optional<RecordedAnswer>& answer) {
   FeatureContext& context = request.context;
   const IncidentLookup incidents = closures_of(context);
   const IncidentFacts& facts = incidents(incident.name());
@@ -53,8 +53,7 @@ crdt::Result<void> attach_alert(const AlertRequest& request, const AlertRecord& 
                     EventType::kAlertFired) &&
       context.update(record.key, context.cluster_time(), [&](crdt::Edit& edit) {
         write_listing(edit, record, listing);
-        if (answer)
-          write_answer(edit, {version_of(record, severity), record.next_number(), *answer});
+        if (answer) write_answer(edit, *answer);
       });
   if (!stored) return crdt::Error(std::string(kAlertNotStored));
   return {};

@@ -35,8 +35,7 @@ struct AlertRequest {
 // `answer` is the alert's, which stays valid whatever becomes of the service's pages.
 [[nodiscard]] crdt::Result<void> attach_alert(const AlertRequest& request,
                                               const AlertRecord& record, const ChannelId& incident,
-                                              const std::string& severity,
-                                              const std::optional<Answer>& answer);
+                                              const std::optional<RecordedAnswer>& answer);
 
 // Notes the start or the end of an attached firing on its incident's timeline, once. Returns false
 // if the store failed.

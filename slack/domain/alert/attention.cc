@@ -47,13 +47,13 @@ crdt::WallTime firing_since(const AlertRecord& record, std::chrono::seconds gap)
   crdt::WallTime since = current.began != crdt::WallTime()
                              ? current.began
                              : record.details.value().alert.since.value_or(current.start);
+  std::chrono::seconds pause = current.pause;
   for (auto one = record.listings.rbegin(); one != record.listings.rend(); ++one) {
-    if (!record.has_ended(*one) || one->triggered + gap > since)
-      since = std::min(since, one->triggered);
+    if (record.has_ended(*one) && std::exchange(pause, one->pause) >= gap) return since;
+    since = std::min(since, one->began != crdt::WallTime() ? one->began : one->triggered);
   }
-  const bool flaps =
-      record.listings.size() >= kListingsKept && since <= record.listings[0].triggered;
-  return flaps ? crdt::WallTime() : since;
+  // The record has forgotten when the flapping began.
+  return record.listings.size() >= kListingsKept ? crdt::WallTime() : since;
 }
 
 class Assessor {
@@ -358,6 +358,8 @@ Routing routing_of(const AlertDetails& details, const AlertConfig& config) {
   const std::vector<std::string>& fixed = details.fixed_policies;
   if (!fixed.empty()) return {details.severity, {fixed.begin(), fixed.end()}};
   Routing routing = config.route(details.alert.labels, details.token_service);
+  if (routing.policies.empty() && !details.last_service.empty())
+    routing = config.route(details.alert.labels, details.last_service);
   for (const Labels& labels : details.other_labels) {
     Routing other = config.route(labels, details.token_service);
     routing.is_urgent |= other.is_urgent && !other.policies.empty();

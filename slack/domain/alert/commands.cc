@@ -16,7 +16,7 @@ constexpr std::string_view kAlertVerbs =
     "An alert takes `ack`, `unack`, `snooze 30m`, `escalate`, `escalate to NAME`, `reassign NAME`, "
     "`cancel`, `resolve`, `declare` and `attach INCIDENT`. NAME is a person, a policy, a schedule "
     "or "
-    "a service.";
+    "a service. Check its spelling, and write a person as @ and their id.";
 
 struct FiringAlert {
   const AlertRecord& record;
@@ -119,7 +119,7 @@ class AlertCommand {
     if (!edit) return false;
     const crdt::Leaf* earlier = edit->document().winner(kAnswerPath);
     if (earlier != nullptr && earlier->origin.request == request_.id) return true;
-    write_answer(*edit, {version_of(record, alert.routing.severity), record.next_number(), given});
+    write_answer(*edit, {version_of(record, alert.routing), record.next_number(), given});
     if (closes) write_closure(*edit, record, request_.actor, around_.now);
     return context_.commit({{{record.key, edit->finish()}}, {}});
   }
@@ -150,6 +150,11 @@ class AlertCommand {
       if (!store(alert, *given, false)) return refuse_alert_command(kAlertNotStored);
       note_on_timeline(alert, *given);
       reply = {.text = confirmation_of(*given), .changed = true};
+      const bool is_held =
+          around_.maintenance.covering(alert.record.details.value().window_labels(), around_.now) !=
+          nullptr;
+      if (const auto caveat = caveat_of(*given, !alert.routing.is_urgent, is_held); !caveat.empty())
+        reply.text.append(" ").append(caveat);
     }
     if (reply.changed && context_.cluster().partitioned())
       reply.text.append(" ").append(kPeerOutOfReach);
@@ -182,8 +187,9 @@ class AlertCommand {
 
   AlertReply attach(const std::vector<const FiringAlert*>& alerts, const ChannelId& incident) {
     for (const FiringAlert* alert : alerts) {
-      const auto attached = attach_alert(request_, alert->record, incident, alert->routing.severity,
-                                         alert->assessment.answer);
+      const auto attached =
+          attach_alert(request_, alert->record, incident,
+                       movable_answer(alert->record, alert->routing, alert->assessment.answer));
       if (!attached) return refuse_alert_command(attached.error().message);
     }
     return {.text = "Attached it to the incident.", .changed = true, .incident = incident};

@@ -51,11 +51,11 @@ class RouteReview {
     const std::map<std::string, std::vector<std::string>> routes = routes_by_target();
     for (const auto& [target, causes] : routes) review_target(target, causes);
     for (const auto& [name, service] : config_.services) review_service(name, service);
-    // Tokens choose services, so no rule needs to page.
-    review_tokens();
-    const bool pages_by_rules =
-        config_.services.empty() && (!routes.empty() || !setup_.names(oncall::kPolicyKeys).empty());
-    if (pages_by_rules) review_severities();
+    // The alerts of a token with a service need no rule that pages.
+    const bool has_other_alerts = review_tokens() || config_.services.empty() ||
+                                  !setup_.names("incident/heartbeats/").empty();
+    if (has_other_alerts && (!routes.empty() || !setup_.names(oncall::kPolicyKeys).empty()))
+      review_severities();
     return std::move(findings_);
   }
 
@@ -94,24 +94,41 @@ class RouteReview {
                          "Correct the name, the policy or its schedule with `muster apply`"});
   }
 
-  void review_tokens() {
+  // Returns whether a sender's token has no service.
+  bool review_tokens() {
     const auto grants = setup_.peer().document(std::string(kGrantsKey));
-    if (!grants) return;
+    if (!grants) return false;
     const crdt::RemoveWinsSet granted{std::string(kGrantedNamesPath)};
+    bool has_unbound = false;
     crdt::for_each_below(
-        *grants, kTokenServicesPath, [&](const auto&, auto, std::string_view rest) {
+        *grants, kTokensPath, [&](const auto&, auto leaves, std::string_view rest) {
           const std::string token = crdt::unescape_part(rest);
+          if (!leaves.front().value.starts_with("alerts ") || !granted.contains(*grants, token))
+            return;
           const std::string service = token_service_in(*grants, token);
-          if (config_.service(service) != nullptr || !granted.contains(*grants, token)) return;
+          has_unbound |= service.empty();
+          if (service.empty() || config_.service(service) != nullptr) return;
           findings_.push_back({"route-to-nobody",
                                "The token " + escape_control(token) + " is for the service " +
                                    escape_control(service) + ", which does not exist. " +
                                    consequence(config_),
                                "Add the service with `muster apply`, or revoke the token"});
         });
+    return has_unbound;
   }
 
   void review_service(const std::string& name, const oncall::Service& service) {
+    const auto is_urgent = [&](const Severity& severity) {
+      return config_.is_urgent(service, &severity);
+    };
+    const auto quiet = std::ranges::find_if_not(settings_.severities, is_urgent);
+    if (std::any_of(quiet, settings_.severities.end(), is_urgent)) {
+      findings_.push_back({"high-severity-is-quiet",
+                           "The service " + name + " does not list " +
+                               escape_control(quiet->label) +
+                               " under urgent, but a lower severity, so those alerts wake nobody",
+                           "List every urgent severity with `muster apply`"});
+    }
     for (const auto& [list, result] :
          {std::pair(&service.urgent, "urgent, so all of its alerts are urgent"),
           std::pair(&service.incident, "incident, which has no effect")}) {
@@ -157,7 +174,7 @@ class RouteReview {
   }
 
   [[nodiscard]] bool pages(const Rule& rule, const Severity& severity) const {
-    return !config_.policies_for(rule, &severity).empty();
+    return !rule.service.empty() || !config_.policies_for(rule, &severity).empty();
   }
 
   [[nodiscard]] bool can_page(const Severity& severity) const {

@@ -1,6 +1,7 @@
 #include "slack/domain/alert/own_pages.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "crdt/types/idempotency.h"
@@ -13,6 +14,7 @@ namespace slack::alerts {
 namespace {
 
 constexpr std::size_t kAnsweredNamesMax = 5;
+constexpr std::chrono::milliseconds kOneAnswerSpans{100};  // It is dated apart for each page.
 
 bool has_firing_alert(FeatureContext& context, const Page& page) {
   return page.alerts.count > page.alerts.first.size() ||
@@ -27,32 +29,47 @@ class OwnPageAnswers {
   OwnPageAnswers(const AlertRequest& request, const PageFilter& is_chosen, const Command& command)
       : request_(request), context_(request.context), is_chosen_(is_chosen), command_(command) {}
 
-  void answer_in(const ChannelId& home) {
+  void find_in(const ChannelId& home) {
     const auto document = context_.copy_of(home.pages_key());
     if (!document) return;
     is_repeated_ |= crdt::is_handled(*document, request_.id);
     const Incident incident = read_incident(*document, home);
+    if (incident.merged_into) return;
     const std::vector<Page> all = read_pages(*document);
     std::vector<const Page*> pages;
     for (const Page& page : all) {
       if (is_chosen_(home, page) && (page.has_alerts || !incident.resolved()))
         pages.push_back(&page);
     }
-    pages = pages_to_answer(std::move(pages), command_, context_.cluster_time(),
-                            [&](const Page& page) { return has_firing_alert(context_, page); });
-    if (pages.empty() || incident.merged_into) return;
-    bool changed = false;
-    auto refusal =
-        commit_draft(context_, situation_of(context_, home, request_.settings), request_.origin(),
-                     [&](Draft& draft) { changed = write(draft, pages); });
-    if (refusal) refusal_ = std::move(refusal->message);
-    if (refusal || !changed) return;
-    for (const Page* page : pages) {
-      for (const PagedAlert& alert : page->alerts.first) names_.insert(alert.name);
-      unnamed_ += page->alerts.count - page->alerts.first.size();
-      const std::string_view title = incident.title.value();
-      if (page->alerts.first.empty())
-        names_.insert(title.empty() ? "an incident" : in_quotes(title));
+    const auto is_firing = [&](const Page& page) { return has_firing_alert(context_, page); };
+    for (const Page* page : pages_to_answer(pages, command_, context_.cluster_time(), is_firing)) {
+      found_[home].title = incident.title.value();
+      found_[home].pages.push_back(*page);
+    }
+  }
+
+  // An alert can stay acknowledged for weeks, and `unack` must not bring all of those back. Of the
+  // pages that have an answer, only those of the latest count, and only if none is running.
+  void answer() {
+    const auto* steer = std::get_if<SteerPage>(&command_);
+    const bool takes_all = steer == nullptr || steer->kind == SteerPage::Kind::kCancel;
+    const auto answered_at = [](const Page& page) {
+      if (page.awaits_answer()) return crdt::WallTime::max();
+      return page.latest_answer()
+          .value_or(Answer{.at = page.stopped_at.value_or(page.start.at)})
+          .at;
+    };
+    crdt::WallTime latest;
+    for (const auto& [home, found] : found_) {
+      for (const Page& page : found.pages) latest = std::max(latest, answered_at(page));
+    }
+    for (auto& [home, found] : found_) {
+      if (!takes_all) {
+        std::erase_if(found.pages, [&](const Page& page) {
+          return latest - answered_at(page) > kOneAnswerSpans;
+        });
+      }
+      if (!is_repeated_ && !found.pages.empty()) answer_in(home, found);
     }
   }
 
@@ -65,17 +82,42 @@ class OwnPageAnswers {
     names.resize(std::min(names.size(), kAnsweredNamesMax));
     std::string text = confirmation_of(answer_) + "\nThis covers " +
                        listed_some(names, names_.size() + unnamed_) + '.';
+    if (!caveat_.empty()) text.append("\n").append(caveat_);
     if (!refusal_.empty()) text += "\nSome of your pages go on as before. " + refusal_;
     if (context_.cluster().partitioned()) text.append("\n").append(kPeerOutOfReach);
     return AlertReply{.text = std::move(text), .changed = true};
   }
 
  private:
-  bool write(Draft& draft, const std::vector<const Page*>& pages) {
+  struct Found {
+    std::string title;  // Of the incident.
+    std::vector<Page> pages;
+  };
+
+  void answer_in(const ChannelId& home, const Found& found) {
+    const std::vector<Page>& pages = found.pages;
+    bool changed = false;
+    auto refusal =
+        commit_draft(context_, situation_of(context_, home, request_.settings), request_.origin(),
+                     [&](Draft& draft) { changed = write(draft, pages); });
+    if (refusal) refusal_ = std::move(refusal->message);
+    if (refusal || !changed) return;
+    for (const Page& page : pages) {
+      for (const PagedAlert& alert : page.alerts.first) names_.insert(alert.name);
+      if (const std::string_view caveat = caveat_of(answer_, page.alerts.is_quiet, page.held());
+          !caveat.empty())
+        caveat_ = caveat;
+      unnamed_ += page.alerts.count - page.alerts.first.size();
+      if (page.alerts.first.empty())
+        names_.insert(found.title.empty() ? "an incident" : in_quotes(found.title));
+    }
+  }
+
+  bool write(Draft& draft, const std::vector<Page>& pages) {
     const std::optional<Answer> answer = answer_of(draft, command_);
     if (!answer) return false;
     answer_ = *answer;
-    for (const Page* page : pages) answer_page(draft, *page, *answer);
+    for (const Page& page : pages) answer_page(draft, page, *answer);
     if (answer->kind == Answer::Kind::kEscalate && !draft.changed())
       draft.refuse({std::string(kNoFurtherStep)});
     mark_as_visit(context_, draft);
@@ -86,7 +128,9 @@ class OwnPageAnswers {
   FeatureContext& context_;
   const PageFilter& is_chosen_;
   const Command& command_;
+  std::map<ChannelId, Found> found_;
   Answer answer_;
+  std::string_view caveat_;
   std::set<std::string> names_;  // Of what has been answered, in markup.
   std::size_t unnamed_ = 0;
   std::string refusal_;
@@ -105,7 +149,8 @@ std::optional<AlertReply> answer_pages_in(const AlertRequest& request,
                                           const std::set<ChannelId>& homes,
                                           const PageFilter& is_chosen, const Command& command) {
   OwnPageAnswers answers(request, is_chosen, command);
-  for (const ChannelId& home : homes) answers.answer_in(home);
+  for (const ChannelId& home : homes) answers.find_in(home);
+  answers.answer();
   return answers.reply();
 }
 

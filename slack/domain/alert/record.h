@@ -64,11 +64,12 @@ struct AlertDetails {
   // Set if the labels do not tell them: the alert is inherited, or was too large to store whole.
   std::vector<std::string> fixed_policies{};
   std::string token_service{};  // To which the token is bound.
+  std::string last_service{};   // It keeps a firing alert that the rules no longer give to anyone.
 
   static auto fields(auto& self) {
     return std::tie(self.severity, self.rank, self.is_private, self.token, self.group_key,
                     self.group_labels, self.scope, self.other_labels, self.fixed_policies,
-                    self.token_service, self.alert);
+                    self.token_service, self.last_service, self.alert);
   }
 
   // Those that a maintenance window must match.
@@ -90,11 +91,12 @@ struct Listing {
   crdt::WallTime sent_start{};
   std::string mark{};       // Stands for a seen flag, if the incident has none for the firing.
   bool is_private = false;  // The incident is.
+  std::chrono::seconds pause{0};  // From the end of the previous firing to its first report.
 
   static auto fields(auto& self) {
     return std::tie(self.start, self.fingerprint, self.group, self.incident, self.actor,
                     self.triggered, self.severity, self.began, self.sent_start, self.mark,
-                    self.is_private);
+                    self.is_private, self.pause);
   }
 
   [[nodiscard]] FiringId id() const { return {start, fingerprint}; }
@@ -118,13 +120,16 @@ struct Resolution {
 };
 
 // The state of an alert when something was done about it. What is done covers neither a later
-// firing nor a higher severity.
+// firing, nor a higher severity, nor its becoming urgent.
 struct AlertVersion {
   crdt::WallTime reported{};
   crdt::WallTime sent_start{};
   std::string severity{};
+  bool is_quiet = false;
 
-  static auto fields(auto& self) { return std::tie(self.reported, self.sent_start, self.severity); }
+  static auto fields(auto& self) {
+    return std::tie(self.reported, self.sent_start, self.severity, self.is_quiet);
+  }
 };
 
 // Names a page that was started for the alert. Each page has its alerts from its start, so no merge
@@ -136,9 +141,8 @@ struct PageEntry {
   AlertVersion version{};
   std::uint32_t number = 0;  // Above all that the starting peer had for the alert.
   bool is_fallback = false;
-  bool voids_answers = false;  // Those with a lower number no longer count.
-  bool had_ended = false;      // Release 0.3.0 ended the page unanswered. It is not repeated.
-  bool is_quiet = false;
+  bool voids_answers = false;    // Those with a lower number no longer count.
+  bool had_ended = false;        // Release 0.3.0 ended the page unanswered. It is not repeated.
   crdt::WallTime answered_at{};  // An answer that is later than this is not void.
   // If a person has passed the alert on: to whom, and the step with which its policy goes on if
   // they do not answer.
@@ -147,8 +151,8 @@ struct PageEntry {
 
   static auto fields(auto& self) {
     return std::tie(self.incident, self.policy, self.version, self.number, self.is_fallback,
-                    self.voids_answers, self.had_ended, self.is_quiet, self.answered_at,
-                    self.handed_to, self.next_step);
+                    self.voids_answers, self.had_ended, self.answered_at, self.handed_to,
+                    self.next_step);
   }
 };
 

@@ -23,16 +23,6 @@ bool is_among(const oncall::SeverityNames& names, std::size_t count_by_default,
   });
 }
 
-// A name that is mistyped or out of date may have meant any severity.
-bool is_urgent_in(const oncall::Service& service, const Severity* severity,
-                  const Settings& settings) {
-  if (severity == nullptr || is_among(service.urgent, kUrgentByDefault, *severity, settings))
-    return true;
-  return service.urgent && std::ranges::any_of(*service.urgent, [&](const std::string& name) {
-           return severity_of_word(settings, name) == nullptr;
-         });
-}
-
 // A label that names no service is the sender's business, and selects none.
 std::string service_name_for(const AlertConfig& config, const Rule& rule, const Labels& labels) {
   if (rule.service_label.empty()) return rule.service;
@@ -44,6 +34,15 @@ std::string service_name_for(const AlertConfig& config, const Rule& rule, const 
 }
 
 }  // namespace
+
+// A name that is mistyped or out of date may have meant any severity.
+bool AlertConfig::is_urgent(const oncall::Service& owner, const Severity* severity) const {
+  if (severity == nullptr || is_among(owner.urgent, kUrgentByDefault, *severity, settings))
+    return true;
+  return owner.urgent && std::ranges::any_of(*owner.urgent, [&](const std::string& name) {
+           return severity_of_word(settings, name) == nullptr;
+         });
+}
 
 const oncall::Service* AlertConfig::service(std::string_view name) const {
   const auto found = services.find(name);
@@ -85,7 +84,7 @@ Routing AlertConfig::route(const Labels& labels, const std::string& token_servic
   if (owner == nullptr) return routing;
   routing.policies.insert(owner->policy);
   routing.service = std::move(name);
-  routing.is_urgent = is_urgent_in(*owner, severity, settings);
+  routing.is_urgent = is_urgent(*owner, severity);
   // Only an incident can limit who sees an alert.
   routing.opens_incident =
       rule.is_private ||

@@ -35,6 +35,8 @@ struct AlertConfig {
   // The policies are those of the service, the rule and the severity, and of the playbooks that
   // run. The service of the sender's token comes before that of a rule.
   [[nodiscard]] Routing route(const Labels& labels, const std::string& token_service = {}) const;
+  // `severity` may be null.
+  [[nodiscard]] bool is_urgent(const oncall::Service& owner, const Severity* severity) const;
   // Returns nullptr if there is none.
   [[nodiscard]] const oncall::Service* service(std::string_view name) const;
   // `severity` may be null.

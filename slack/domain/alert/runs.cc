@@ -22,7 +22,8 @@ const PageRun* latest_run(const PageRuns& runs, bool fallback) {
 bool AlertRuns::is_current(const AlertVersion& version) const {
   const bool was_closed = standing_.revived_after && record_.revival &&
                           version.reported < record_.revival->version.reported;
-  return !was_closed && covers(version, record_, routing_.severity, around_.config.settings);
+  return !was_closed && !(version.is_quiet && routing_.is_urgent) &&
+         covers(version, record_, routing_.severity, around_.config.settings);
 }
 
 AlertRuns::AlertRuns(const AlertRecord& record, const Routing& routing, const Standing& standing,
@@ -32,9 +33,7 @@ AlertRuns::AlertRuns(const AlertRecord& record, const Routing& routing, const St
   for (const PageEntry& entry : record_.pages) {
     const IncidentFacts& incident = around_.incidents(entry.incident);
     const PageRun run{&entry, incident.find_page(entry.page), incident.id != home.id};
-    const bool is_too_quiet =
-        entry.is_quiet && routing_.is_urgent && (run.page == nullptr || !run.page->latest_answer());
-    (is_current(entry.version) && !is_too_quiet ? runs_ : earlier_runs_).push_back(run);
+    (is_current(entry.version) ? runs_ : earlier_runs_).push_back(run);
   }
 }
 
@@ -81,6 +80,7 @@ std::optional<AlertAnswer> AlertRuns::latest_answer(const PageRuns& runs) const 
 std::optional<AlertAnswer> AlertRuns::earlier_snooze(const std::string& policy) const {
   std::optional<AlertAnswer> latest;
   const auto add = [&](const std::optional<Answer>& given, const AlertVersion& version) {
+    if (version.is_quiet && routing_.is_urgent) return;
     if (given && (!latest || latest->given.at < given->at) &&
         covers_severity(version.severity, routing_.severity, around_.config.settings)) {
       latest = {*given};
@@ -88,8 +88,10 @@ std::optional<AlertAnswer> AlertRuns::earlier_snooze(const std::string& policy) 
   };
   if (record_.answer) add(record_.answer->given, record_.answer->version);
   for (const PageRun& run : earlier_runs_) {
+    // An acknowledgement of that firing leaves the snooze in force for this one.
     if (run.page != nullptr && run.entry->policy == policy)
-      add(run.page->latest_answer(), run.entry->version);
+      add(run.page->other_answer ? run.page->other_answer : run.page->latest_answer(),
+          run.entry->version);
   }
   return latest && latest->given.mutes() ? latest : std::nullopt;
 }

@@ -18,7 +18,7 @@ std::optional<Closure> closure_of(const crdt::Document& document, const Incident
                           ? incident.phase
                           : read_field(document, FieldId{FieldKind::kDeclared}.path());
   if (field.shown == nullptr) return std::nullopt;
-  return Closure{field.time(), field.shown->origin.author};
+  return Closure{field.time(), field.shown->origin.author, !incident.declared};
 }
 
 IncidentFacts read_incident_facts(FeatureContext& context, ChannelId id, bool with_pages) {
@@ -59,6 +59,8 @@ IncidentLookup lookup_in(FeatureContext& context, bool with_pages) {
 bool IncidentFacts::has_closed(const AlertRecord& record) const {
   if (!closure || record.is_hidden()) return false;
   const Listing& listing = record.current();
+  // Undoing a declaration says nothing about the alerts that were attached to it.
+  if (listing.group.empty() && closure->is_withdrawal) return false;
   const auto flag = seen_flags.find(listing.id().text());
   // Release 0.2.0 sets no flag, and dates the closure in whole seconds.
   const auto is_set = [](const auto& one) { return one.second; };
@@ -93,8 +95,14 @@ bool covers(const AlertVersion& earlier, const AlertRecord& record, const std::s
   return covers_severity(earlier.severity, severity, settings);
 }
 
-AlertVersion version_of(const AlertRecord& record, std::string severity) {
-  return {record.reported(), record.current().sent_start, std::move(severity)};
+AlertVersion version_of(const AlertRecord& record, const Routing& routing) {
+  return {record.reported(), record.current().sent_start, routing.severity, !routing.is_urgent};
+}
+
+std::optional<RecordedAnswer> movable_answer(const AlertRecord& record, const Routing& routing,
+                                             const std::optional<Answer>& answer) {
+  if (!answer || routing.policies.size() > 1) return std::nullopt;
+  return RecordedAnswer{version_of(record, routing), record.next_number(), *answer};
 }
 
 Standing standing_of(const AlertRecord& record, const IncidentLookup& incidents) {

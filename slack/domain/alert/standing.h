@@ -19,6 +19,7 @@ namespace slack::alerts {
 struct Closure {
   crdt::WallTime at;
   std::string by;
+  bool is_withdrawal = false;
 };
 
 // What alerts depend on in one incident, or in the pages of a service.
@@ -50,7 +51,12 @@ using IncidentLookup = std::function<const IncidentFacts&(const std::string&)>;
 [[nodiscard]] bool covers(const AlertVersion& earlier, const AlertRecord& record,
                           const std::string& severity, const Settings& settings);
 // REQUIRES a listing.
-[[nodiscard]] AlertVersion version_of(const AlertRecord& record, std::string severity);
+[[nodiscard]] AlertVersion version_of(const AlertRecord& record, const Routing& routing);
+// Returns the answer as the record would store it. There it covers all of the alert's policies, so
+// the answer to one of several gives nothing.
+[[nodiscard]] std::optional<RecordedAnswer> movable_answer(const AlertRecord& record,
+                                                           const Routing& routing,
+                                                           const std::optional<Answer>& answer);
 
 enum class AlertState {
   kFiring,

@@ -94,12 +94,13 @@ class AlertFeature final : public Feature {
       return true;
     }
     const auto id = ChannelId::from_key(key);
-    if (!id || !id->is_placeholder()) return true;
     const auto document = context.document(std::string(key));
-    const crdt::Leaf* group = document ? (*document)->winner(kGroupPath) : nullptr;
-    if (group == nullptr || !group->value.starts_with(kGroupKeyPrefix)) return true;
-    schedule(group->value, row);
-    schedule(std::string(key), row);
+    if (!id || !document) return true;
+    const crdt::Leaf* group = id->is_placeholder() ? (*document)->winner(kGroupPath) : nullptr;
+    const bool has_group = group != nullptr && group->value.starts_with(kGroupKeyPrefix);
+    if (has_group) schedule(group->value, row);
+    if (has_group || has_had_alerts(**document)) schedule(std::string(key), row);
+    if (!has_group) return true;
     monitor_->incident_changed();
     inherit_pages(context, *id);  // At once, or the pager would find them without alerts.
     return true;

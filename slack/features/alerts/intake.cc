@@ -12,7 +12,6 @@
 #include "slack/features/alerts/episodes.h"
 #include "slack/features/alerts/recovery.h"
 #include "slack/features/alerts/storm.h"
-#include "slack/runtime/feature/token_service.h"
 
 namespace slack::alerts {
 namespace {
@@ -319,18 +318,9 @@ std::string_view action_name(IntakeAction action) {
   return kNames.at(static_cast<std::size_t>(action));
 }
 
-std::string_view sender_of(std::string_view token) {
-  const std::size_t suffix = token.rfind(".v");
-  const bool versioned =
-      suffix != token.npos && crdt::parse_integer<std::uint32_t>(token.substr(suffix + 2));
-  return versioned ? token.substr(0, suffix) : token;
-}
-
 std::string service_of_token(FeatureContext& context, std::string_view token) {
   const auto grants = context.document(std::string(kGrantsKey));
-  if (!grants) return "";
-  const std::string own = token_service_in(**grants, token);
-  return own.empty() ? token_service_in(**grants, sender_of(token)) : own;
+  return grants ? token_service_in(**grants, token) : "";
 }
 
 std::string lead_of(const Intake& intake, const Rule& rule) {

@@ -9,6 +9,7 @@
 #include "slack/domain/alert/record.h"
 #include "slack/domain/alert/routing.h"
 #include "slack/features/alerts/recorder.h"
+#include "slack/runtime/feature/token_service.h"
 
 namespace slack::alerts {
 
@@ -71,10 +72,7 @@ struct Intake {
 // The version of the feature from which groups are kept apart by token.
 inline constexpr std::uint16_t kTokenGroupsVersion = 2;
 
-// A token's name cannot be used again, so its replacement is NAME.v2, then NAME.v3. Returns NAME.
-[[nodiscard]] std::string_view sender_of(std::string_view token);
-
-// Returns the service of the token, or else of the one that it has replaced.
+// Returns "" for none.
 [[nodiscard]] std::string service_of_token(FeatureContext& context, std::string_view token);
 
 // Returns the lead that the rule appoints now, or "".

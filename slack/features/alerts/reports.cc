@@ -110,6 +110,12 @@ Listing ReportWriter::listing_for(const AlertRecord& record, const Placement& pl
                   .is_private = placement.is_private && !placement.is_hidden};
   if (payload_.repeats) listing.began = listing.triggered;
   listing.triggered = std::max(listing.triggered, listing.first_report());
+  if (!record.listings.empty()) {
+    listing.pause =
+        record.firing()
+            ? record.current().pause
+            : std::chrono::floor<std::chrono::seconds>(listing.triggered - record.end.at);
+  }
   for (const Listing& earlier : record.listings) {
     if (earlier.id() != id || record.has_ended(earlier)) continue;
     listing.began = earlier.began;
@@ -136,6 +142,10 @@ AlertDetails ReportWriter::details_for(const AlertRecord& record, const Alert& a
   AlertDetails details{alert,         payload_.group_key,   payload_.group_labels,
                        intake_.token, placement.is_private, placement.severity};
   details.token_service = intake_.service;
+  details.last_service = placement.incident.is_service() ? placement.incident.channel
+                                                         : intake_.route(alert.labels).service;
+  if (details.last_service.empty() && record.firing() && record.details)
+    details.last_service = record.details->last_service;
   details.rank = static_cast<std::uint32_t>(config.settings.severity_position(details.severity));
   if (payload_.repeats || !record.firing() || !record.details)
     return within_limit(std::move(details), config);

@@ -154,6 +154,14 @@ Event answer_event(const Answer& answer, std::string target, std::string page) {
           .page = std::move(page)};
 }
 
+std::string_view caveat_of(const Answer& answer, bool is_quiet, bool is_held) {
+  if (answer.kind != AnswerKind::kEscalate && answer.kind != AnswerKind::kReassign) return "";
+  if (is_held)
+    return "Maintenance holds that page until it ends. To reach someone now, use `page`.";
+  return is_quiet ? "The alert is not urgent, so the page is quiet. To wake someone, use `page`."
+                  : "";
+}
+
 bool has_further_step(const Page& page) {
   return !page.policy || page.steps.size() < page.policy->steps.size() || page.alerts.is_handover;
 }
@@ -244,6 +252,10 @@ void answer_pages(Draft& draft, const Command& command) {
   for (const Page* page : chosen) answer_page(draft, *page, *answer);
   if (answer->kind == AnswerKind::kEscalate && !chosen.empty() && !draft.changed())
     return draft.refuse({std::string(kNoFurtherStep)});
+  const std::string_view caveat =
+      caveat_of(*answer, !chosen.empty() && chosen.back()->alerts.is_quiet,
+                !chosen.empty() && chosen.back()->held());
+  if (!caveat.empty()) draft.tell(std::string(caveat));
   std::set<std::string> others;
   for (const Page& page : pages) {
     if (!page.escalating() || std::ranges::count(chosen, &page) > 0) continue;

@@ -31,6 +31,8 @@ inline constexpr std::string_view kNoFurtherStep =
 // The event for an answer to the page for `target`.
 [[nodiscard]] Event answer_event(const Answer& answer, std::string target, std::string page = {});
 
+// Returns why passing a page on may not wake anyone, or "".
+[[nodiscard]] std::string_view caveat_of(const Answer& answer, bool is_quiet, bool is_held);
 // Whether `escalate` has a step to go to.
 [[nodiscard]] bool has_further_step(const Page& page);
 // Call it last in a change from outside the incident's channel, which would otherwise suggest that

@@ -124,7 +124,7 @@ crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& ow
           : load_record(context, inherited_record_key(listing.incident, listing.id().text()));
   if (!record) return record.error();
   if (!record->firing()) return receipt;
-  const RecordedAnswer answer{version_of(*record, listing.severity),
+  const RecordedAnswer answer{version_of(*record, Routing{listing.severity}),
                               record->next_number(),
                               {.at = intake.arrival(), .by = actor}};
   const std::optional<RecordedAnswer>& earlier = record->answer;

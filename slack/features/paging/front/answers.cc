@@ -33,6 +33,19 @@ struct TicketState {
   std::string titles{};
 };
 
+// Whether the page has stopped only because its alert has gone on in an incident.
+bool has_moved(FeatureContext& context, const Page& page) {
+  return !page.latest_answer() &&
+         std::ranges::any_of(page.alerts.first, [&](const PagedAlert& alert) {
+           const auto record = alerts::load_record(context, alerts::record_key(alert.id));
+           if (!record || !record->firing()) return false;
+           const auto own = std::ranges::find(record->pages, page.id, &alerts::PageEntry::page);
+           return own != record->pages.end() && own->version.reported > record->end.at &&
+                  own->incident != record->pages.back().incident &&
+                  own->version.severity == record->pages.back().version.severity;
+         });
+}
+
 TicketState state_of(PageStore& store, const Ticket& ticket) {
   if (ticket.pages.empty()) return {true, {}, "This is a test page."};
   users::NameCache names(store.context());
@@ -41,7 +54,8 @@ TicketState state_of(PageStore& store, const Ticket& ticket) {
   for (const PageRef& ref : ticket.pages) {
     const auto found = store.find(ref);
     state.waiting |= !found || !found->page || found->waiting() ||
-                     found->page->is_snoozed(store.context().cluster_time());
+                     found->page->is_snoozed(store.context().cluster_time()) ||
+                     (found->incident.is_service() && has_moved(store.context(), *found->page));
     if (!found || !found->page) continue;
     const std::string title = to_named_text(found->title, name_of) + '\n';
     if (state.titles.find(title) == std::string::npos) state.titles += title;

@@ -33,6 +33,19 @@ std::string acknowledger_of(const Page& page, const PageUses& uses) {
   return "";
 }
 
+// Returns the snooze that all of the page's alerts have, for the page to show.
+std::optional<Answer> shared_mute(const Page& page, const PageUses& uses) {
+  const auto found = uses.find(page.id);
+  if (found == uses.end()) return std::nullopt;
+  const std::optional<Answer>& first = found->second.front().answer;
+  const bool is_shared =
+      first && first->mutes() && std::ranges::all_of(found->second, [&](const PageUse& use) {
+        return use.answer && use.answer->at == first->at &&
+               use.alert->routing.value().policies.size() == 1;
+      });
+  return is_shared && page.alerts.count == found->second.size() ? first : std::nullopt;
+}
+
 // Alerts whose needs have the same key can share a page.
 std::string batch_key(const alerts::PageNeed& need) {
   return pack(std::vector<std::string>{need.target, need.policy, need.hold ? need.hold->window : "",
@@ -142,7 +155,7 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
     if (assessment.changes_at)
       changes_at = std::min(changes_at.value_or(*assessment.changes_at), *assessment.changes_at);
     if (assessment.state != alerts::AlertState::kFiring) continue;
-    if (const auto closes = closes_at(*alert, moment.around().config)) {
+    if (const auto closes = closes_at(*alert, assessment, moment.around())) {
       if (*closes <= moment.around().now) found.silent.push_back(alert);
       if (*closes > moment.around().now)
         changes_at = std::min(changes_at.value_or(*closes), *closes);
@@ -207,7 +220,10 @@ void AlertPager::settle_pages(const alerts::IncidentFacts& incident, const Surve
     const std::string by = acknowledger_of(*page, survey.uses);
     store_.change(incident.id, page_path(page->id, "stopped"),
                   is_alert_source(by) ? std::string_view(by) : kPagerActor,
-                  [&](Draft& draft) { stop_page(draft, *page, by); });
+                  [&, mute = shared_mute(*page, survey.uses)](Draft& draft) {
+                    stop_page(draft, *page, by);
+                    if (mute) draft.edit().write(page_path(page->id, "answer"), pack(*mute));
+                  });
   }
 }
 
@@ -259,11 +275,10 @@ void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const S
     const alerts::PageEntry entry{.page = ref.page,
                                   .incident = id.name(),
                                   .policy = need.policy,
-                                  .version = version_of(record, alert->routing.value().severity),
+                                  .version = version_of(record, alert->routing.value()),
                                   .number = record.next_number(),
                                   .is_fallback = need.is_fallback,
                                   .voids_answers = need.voids_answers,
-                                  .is_quiet = need.is_quiet,
                                   .answered_at = need.answered_at,
                                   .handed_to = need.is_handover ? need.target : "",
                                   .next_step = need.next_step};

@@ -13,29 +13,35 @@ namespace {
 constexpr std::chrono::minutes kReportsAwaitedMax{15};
 constexpr std::size_t kPagesRemovedAtOnce = 100;
 
-// An answer in the record covers all of the alert's policies, so one of several is not moved.
 bool move_answers(FeatureContext& context, const std::vector<PageUse>& uses) {
   return std::ranges::all_of(uses, [&](const PageUse& use) {
     const alerts::AlertRecord& record = use.alert->record;
-    const alerts::Routing& routing = use.alert->routing.value();
-    if (!use.answer || routing.policies.size() > 1) return true;
-    const alerts::RecordedAnswer moved{version_of(record, routing.severity), record.next_number(),
-                                       *use.answer};
-    return context.update(record.key, context.cluster_time(),
-                          [&](crdt::Edit& edit) { write_answer(edit, moved); });
+    const auto moved = movable_answer(record, use.alert->routing.value(), use.answer);
+    return !moved || context.update(record.key, context.cluster_time(),
+                                    [&](crdt::Edit& edit) { write_answer(edit, *moved); });
   });
 }
 
 }  // namespace
 
 std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
-                                        const alerts::AlertConfig& config) {
-  const Service* service = config.service(alert.routing.value().service);
+                                        const alerts::Assessment& assessment,
+                                        const alerts::Surroundings& around) {
+  const Service* service = around.config.service(alert.routing.value().service);
   if (service == nullptr || !service->close_after) return std::nullopt;
   // Muster itself reports a missing heartbeat, and only once.
   if (alert.record.current().actor == crdt::concat(kAlertActorPrefix, "heartbeat"))
     return std::nullopt;
-  return alert.record.reported() + *service->close_after;
+  crdt::WallTime since = alert.record.reported();
+  bool is_held_back = assessment.attention == alerts::Attention::kMuted;
+  for (const alerts::KeptPage& kept : assessment.kept) {
+    const Page* page = around.incidents(alert.record.current().incident).find_page(kept.id);
+    if (page == nullptr) continue;
+    is_held_back &= !page->has_told_someone();
+    if (page->escalating()) since = std::max(since, page->start.at);
+  }
+  if (is_held_back || !assessment.needs.empty()) return std::nullopt;
+  return since + *service->close_after;
 }
 
 void close_silent_alerts(FeatureContext& context, const std::vector<WatchedAlert*>& silent,

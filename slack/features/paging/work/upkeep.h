@@ -23,9 +23,11 @@ using PageUses = std::map<std::string, std::vector<PageUse>>;  // By page.
 
 // All of these REQUIRE alerts that have been assessed. The last two invalidate document pointers.
 
-// Returns when the alert's service closes it, unless it is reported before.
+// Returns when the alert's service closes it, unless it is reported before. Returns nothing while
+// Muster holds its page back.
 [[nodiscard]] std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
-                                                      const alerts::AlertConfig& config);
+                                                      const alerts::Assessment& assessment,
+                                                      const alerts::Surroundings& around);
 // `running_for` is the time since this peer started.
 void close_silent_alerts(FeatureContext& context, const std::vector<WatchedAlert*>& silent,
                          crdt::Instant::duration running_for);

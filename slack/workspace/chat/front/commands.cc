@@ -45,15 +45,20 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
     crdt::Edit edit = session.edit();
     if (crdt::is_handled(edit.document(), session.sender().id) ||
         concerns_pages(Draft(edit, session.situation()), command) ||
-        (is_declared && acknowledge == nullptr)) {
+        (is_declared && page_in_place_of(command))) {
       return std::nullopt;
     }
   }
   const SlashCommand& sender = session.sender();
   const alerts::AlertRequest request{session.context(), session.situation().settings,
                                      sender.user_id, sender.id};
-  const auto reply = answer_pages_in(request, session.services().shared.pages->homes(),
-                                     alerts::pages_of(sender.user_id), command);
+  // In an incident, other verbs than `ack` reach only the pages that are running elsewhere.
+  const auto is_meant = [&, is_own = alerts::pages_of(sender.user_id)](const ChannelId& home,
+                                                                       const Page& page) {
+    return is_own(home, page) && (!is_declared || acknowledge != nullptr || page.escalating());
+  };
+  const auto reply =
+      answer_pages_in(request, session.services().shared.pages->homes(), is_meant, command);
   if (!reply && (is_declared || page_in_place_of(command))) return std::nullopt;
   Outcome outcome = reply_with(reply ? reply->text : std::string(alerts::kNoOwnPage));
   outcome.verb = verb_of(command);

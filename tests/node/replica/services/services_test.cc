@@ -165,6 +165,10 @@ TEST(Services, RefuseWhatCannotWork) {
       HasSubstr("Berln"));
   EXPECT_THAT(error_for(R"({"policy": "nobody", "urgent": ["SEV 9"]})"),
               AllOf(HasSubstr("the service db"), HasSubstr("all of its alerts are urgent")));
+  EXPECT_THAT(error_for(R"({"policy": "managers", "urgent": ["SEV2"]})"),
+              HasSubstr("does not list SEV1"));
+  team.grant("unbound", "alerts");
+  EXPECT_THAT(team.finding("severity-pages-nobody"), HasSubstr("critical alerts do not page"));
   const json grant{
       {"name", "x"}, {"role", "reader"}, {"service", "shop"}, {"hash", std::string(64, '0')}};
   EXPECT_EQ(team.call("POST", "//admins/grant", grant).status, 400);
@@ -194,6 +198,44 @@ TEST(Services, ADeclarationOrAnAttachmentKeepsTheAnswerAndTheEscalation) {
   EXPECT_EQ(team.listed("Disk")["attention"], "muted");
   team.wait(2min);
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+}
+
+TEST(Services, ADeclarationEndsNoOtherTeamsPageAndUndoingItClosesNothing) {
+  Shop team(R"({"alerts": {"rules": [{"page": "managers"}]}})");
+  team.trigger("Disk");
+  team.ir("ack", "U3", 0, "DU3");
+  ASSERT_EQ(team.say("Disk", "declare").status, 200);
+  EXPECT_EQ(team.listed("Disk")["attention"], "escalating");
+  team.ir("declare Oops", "U3", 0, "C2");
+  team.trigger("Queue");
+  ASSERT_EQ(team.say("Queue", "attach T1/C2").status, 200);
+  team.ir("undo", "U3", 0, "C2");
+  team.wait(15s);
+  EXPECT_EQ(team.listed("Queue")["attention"], "escalating");
+}
+
+TEST(Services, AFiringAlertOfARemovedServiceIsUnattended) {
+  Shop team(R"({"services": {"db": {"policy": "checkout"}}, "safeguards": {"fallback": "managers"},
+                "alerts": {"rules": [{"service": {"label": "team"}}]}})");
+  alerts::trigger_key(team, "Disk", 0, "error", {{"team", "db"}});
+  team.say("Disk", "snooze 10s");
+  team.apply({{"services", {{"db", nullptr}}}});
+  team.wait(30s);
+  EXPECT_THAT(team.attentions(), ElementsAre("unattended"));
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy cy"));
+}
+
+TEST(Services, AnAlertWhosePageIsStillToComeIsNotClosed) {
+  Shop team(
+      R"({"services": {"shop": {"close_after": "5s"}}, "policies": {"checkout": {"delay": "10s"}}})");
+  team.trigger("Disk");
+  team.wait(11s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  team.say("Disk", "snooze 20s");
+  team.wait(21s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  team.wait(15s);
+  EXPECT_EQ(team.listed("Disk")["state"], "closed");
 }
 
 TEST(Services, AClosedAlertStaysClosedUnlessItIsReportedAgain) {

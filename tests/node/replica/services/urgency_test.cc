@@ -65,6 +65,7 @@ TEST(Urgency, AnAlertThatBecomesUrgentPagesAtOnce) {
   team.trigger("Answered", "warning");
   team.open("POST", team.last("ntfy").link());
   team.trigger("Unrated", "warning");
+  team.say("Unrated", "ack");
   team.trigger("Edited", "warning");
   static_cast<void>(team.news());
   const auto expect_ring = [&](const std::string& title) {
@@ -99,6 +100,13 @@ TEST(Urgency, APolicysDelayHidesABlipButNotAFlappingAlert) {
     team.wait(5s);
     team.recover("Flap");
     team.wait(4s);
+  }
+  EXPECT_THAT(team.news(), Contains("ntfy ann"));
+  for (int i = 0; i < 2; ++i) {
+    team.trigger("Slow");
+    team.wait(22s);
+    team.recover("Slow");
+    team.wait(10s);
   }
   EXPECT_THAT(team.news(), Contains("ntfy ann"));
 }

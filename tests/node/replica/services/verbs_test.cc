@@ -138,6 +138,32 @@ TEST(OwnPages, AckAnywhereAnswersOnlyTheSendersPages) {
               UnorderedElementsAre("acknowledged", "acknowledged", "unattended"));
 }
 
+TEST(OwnPages, UnackAndReassignMeanTheLatestAnswer) {
+  Shop team;
+  team.trigger("Old");
+  team.ir("ack", "U1", 0, "DU1");
+  team.trigger("New");
+  team.say("New", "snooze 1h");
+  EXPECT_THAT(team.ir("unack", "U1", 0, "DU1"), AllOf(HasSubstr("New"), Not(HasSubstr("Old"))));
+  team.wait(1s);
+  EXPECT_THAT(team.ir("reassign <@U3>", "U1", 0, "DU1"), Not(HasSubstr("Old")));
+  team.wait(1s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann", "ntfy ann", "ntfy ann", "ntfy cy"));
+  EXPECT_EQ(team.listed("Old")["attention"], "acknowledged");
+}
+
+TEST(OwnPages, ASnoozeInAnotherIncidentReachesThePageAndOutlastsAnAckAfterAFlap) {
+  Shop team;
+  team.ir("declare Unrelated", "U2");
+  team.trigger("Disk");
+  EXPECT_THAT(team.ir("snooze 30m"), HasSubstr("Disk"));
+  team.recover("Disk");
+  team.trigger("Disk");
+  team.ir("ack");
+  team.wait(70s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+}
+
 TEST(OwnPages, TheButtonsOfADirectMessageAnswerItsPage) {
   Shop team;
   team.trigger("Disk");
