@@ -1340,6 +1340,20 @@ components:
             properties:
               by: {$ref: '#/components/schemas/Person'}
               at: {type: string, format: date-time}
+        answer:
+          description: >-
+            The latest answer to the page, which `state` does not show: a snoozed page is `stopped`.
+            An answer to a single alert is in that alert's `attention`.
+          type: [object, 'null']
+          required: [kind, by, at, until]
+          properties:
+            kind: {enum: [acknowledged, snoozed, escalated, reassigned, unacknowledged, canceled]}
+            by: {$ref: '#/components/schemas/Person'}
+            at: {type: string, format: date-time}
+            until:
+              description: When paging continues after a snooze, or after canceling an alert's page.
+              type: [string, 'null']
+              format: date-time
     Update:
       type: object
       required: [text, by, at]

@@ -1,5 +1,7 @@
 #include "slack/features/api/render.h"
 
+#include <array>
+
 #include "slack/base/ids/person_id.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/model/click.h"
@@ -11,6 +13,10 @@
 
 namespace slack::api {
 namespace {
+
+// Indexed by Answer::Kind.
+constexpr std::array<std::string_view, 6> kAnswerKindNames{
+    "acknowledged", "snoozed", "escalated", "reassigned", "unacknowledged", "canceled"};
 
 nlohmann::json text_or_null(std::string_view text) {
   return text.empty() ? nlohmann::json() : nlohmann::json(text);
@@ -202,6 +208,15 @@ nlohmann::json Renderer::page(const Page& page) {
   for (const std::string& user : page.people()) out["people"].push_back(person(user));
   for (const Acknowledgement& one : page.acknowledgements) {
     out["acknowledgements"].push_back({{"by", person(one.by)}, {"at", timestamp_text(one.at)}});
+  }
+  out["answer"] = nullptr;
+  if (const std::optional<Answer> answer = page.latest_answer()) {
+    const bool pauses = answer->mutes() && answer->duration.count() > 0;
+    out["answer"] = {
+        {"kind", kAnswerKindNames.at(static_cast<std::size_t>(answer->kind))},
+        {"by", person(answer->by)},
+        {"at", timestamp_text(answer->at)},
+        {"until", text_or_null(pauses ? timestamp_text(answer->at + answer->duration) : "")}};
   }
   return out;
 }
