@@ -6,6 +6,7 @@
 
 #include "node/cli/common/peer_action.h"
 #include "node/cli/common/since_option.h"
+#include "node/cli/data/ir_resolve.h"
 #include "node/cli/data/ir_text.h"
 #include "node/os/clock.h"
 #include "slack/base/json/json_reader.h"
@@ -198,6 +199,7 @@ void add_ir(CLI::App& app, Action& action) {
   IrCommand(ir, action, "postmortem", "Print the postmortem as Markdown", "T012AB/C034CD",
             export_postmortem)
       .incident();
+  add_ir_resolve(ir, action);
 }
 
 }  // namespace node::cli
