@@ -1,5 +1,7 @@
 // The console's sections, and the roles that may open them.
 
+import { alertPage } from "./pages/alerts/detail.js";
+import { AlertListPage } from "./pages/alerts/list.js";
 import { clusterPage } from "./pages/cluster/page.js";
 import { IncidentPage } from "./pages/incident/page.js";
 import { IncidentListPage } from "./pages/incident_list.js";
@@ -31,11 +33,16 @@ function incidentsPage(signal, { parts: [, ...id], query }) {
   return new IncidentPage(signal, id.join("/"), query.get("at"));
 }
 
+/** @type {Section["open"]} */
+const alertsPage = (signal, { parts: [, id], query }) =>
+  id ? alertPage(signal, id) : new AlertListPage(signal, query);
+
 /** @type {Section[]} */
 const SECTIONS = [
   { path: "incidents", title: "Incidents", icon: "alert", open: incidentsPage },
+  { path: "alerts", title: "Alerts", icon: "bell", open: alertsPage },
   { path: "tasks", title: "Tasks", icon: "ok", open: tasksPage },
-  { path: "on-call", title: "On-call", icon: "bell", open: onCallPage },
+  { path: "on-call", title: "On-call", icon: "calendar", open: onCallPage },
   { path: "insights", title: "Insights", icon: "chart", open: insightsPage },
   { path: "cluster", title: "Cluster", icon: "cluster", open: clusterPage, roles: STAFF },
   { path: "personas", title: "Personas", icon: "person", open: personasPage, roles: STAFF },

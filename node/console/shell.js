@@ -16,7 +16,7 @@ import { avatar, button, iconButton } from "./ui/widgets.js";
 /** @import { Session, User } from "./api/types.js" */
 
 const SHORTCUTS = [
-  ["1 2 3 4 5 6 7", "Go to a section"],
+  ["1 2 3 4 5 6 7 8", "Go to a section"],
   ["/", "Search"],
   ["j k", "Next or previous row"],
   ["n", "Declare an incident"],

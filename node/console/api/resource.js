@@ -51,11 +51,12 @@ export class Resource {
 
   /**
    * Loads now and then at intervals, while the tab is visible.
-   * @param {number} intervalMs
+   * @param {number | (() => number)} interval In milliseconds.
    */
-  poll(intervalMs) {
+  poll(interval) {
     void this.#repeat(async () => {
       await this.load();
+      const intervalMs = typeof interval === "number" ? interval : interval();
       await sleep(this.error ? Math.min(intervalMs, ROUND_MS_MAX) : intervalMs, this.#signal);
     });
     return this;

@@ -105,7 +105,13 @@ export type StoredSection = {
   conflicts: { key: string; set_by: string; value: unknown }[];
 };
 
-export type Token = { name: string; role: string; state: string; granted_by: string };
+export type Token = {
+  name: string;
+  role: string;
+  state: string;
+  granted_by: string;
+  service?: string;
+};
 
 export type Conflict = {
   field: string;
@@ -121,7 +127,33 @@ export type IncidentPage = {
   policy: string | null;
   started_at: string;
   people: Person[];
+  started_by: Person | null;
   acknowledgements: { by: Person; at: string }[];
+  answer?: { kind: string; by: Person; at: string; until: string | null } | null;
+};
+
+export type Alert = {
+  id: string;
+  title: string;
+  state: "firing" | "resolved" | "closed";
+  attention: "escalating" | "acknowledged" | "muted" | "unattended" | null;
+  attention_by: Person | null;
+  attention_until: string | null;
+  incident: string | null;
+  service: string | null;
+  urgent: boolean;
+  paged?: Person[]; // An older peer has none.
+  severity: string | null;
+  started_at: string;
+  reported_at: string;
+  resolved_at: string | null;
+};
+
+export type WholeAlert = Alert & {
+  source: string;
+  labels: Record<string, string>;
+  annotations: Record<string, string>;
+  links: { label: string; url: string }[];
 };
 
 export type Incident = Summary & {
@@ -239,6 +271,7 @@ export type Policy = {
   steps: { people: string[]; schedules: string[]; wait: string }[];
   repeat: number;
   ack_timeout: string | null;
+  delay?: string;
 };
 
 export type MaintenanceWindow = {
@@ -260,9 +293,14 @@ export type Heartbeat = {
 };
 
 export type OnCallWarning = { code: string; message: string; remedy: string; urgent: boolean };
-/** Has `after`, and one channel's name with its address. */
-export type Contact = Record<string, string | true | null>;
-export type Contacts = { person: string; contacts: Contact[]; channels: string[] };
+/** Has `after`, one channel's name with its address, and perhaps `urgent_only`. */
+export type Contact = Record<string, string | boolean | null>;
+export type Contacts = {
+  person: string;
+  contacts: Contact[];
+  channels: string[];
+  urgent_only_by_default?: string[]; // An older peer has none.
+};
 
 export type Pair = {
   name: string;

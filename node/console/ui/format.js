@@ -20,6 +20,13 @@ export const date = (time) => DATE.format(new Date(time));
 /** @param {string} time */
 export const clock = (time) => CLOCK.format(new Date(time));
 
+/**
+ * Leaves out the date if it is today's.
+ * @param {string} time
+ */
+export const nearTime = (time) =>
+  date(time) === DATE.format(new Date()) ? clock(time) : `${clock(time)} on ${date(time)}`;
+
 /** @param {string} day Such as "2026-03-04". */
 export const shortDay = (day) => DAY.format(new Date(day));
 

@@ -13,6 +13,7 @@ import { loaded, person } from "./widgets.js";
 /** @import { Person } from "../api/types.js" */
 /** @import { Child } from "./dom.js" */
 /** @typedef {{key: string, label: Child, chosen?: boolean, choose: () => unknown}} Choice */
+/** @typedef {Pick<Event, "currentTarget">} Anchor The click on a button. */
 
 const MARGIN_PX = 8;
 const TYPED_ID = /^(@[\w.-]{1,64}|[UW][A-Z0-9]{8,})$/;
@@ -45,7 +46,7 @@ function choiceList(choices, close, focusChosen = true) {
 }
 
 /**
- * @param {Pick<Event, "currentTarget">} event The click on the button.
+ * @param {Anchor} event
  * @param {string} label
  * @param {(close: () => void) => Child} view
  */
@@ -69,7 +70,7 @@ function openBeside(event, label, view) {
 }
 
 /**
- * @param {Pick<Event, "currentTarget">} event The click on the button.
+ * @param {Anchor} event
  * @param {string} label
  * @param {Choice[]} choices
  */
@@ -80,11 +81,12 @@ export function pick(event, label, choices) {
 /**
  * Offers the signed-in user, the people in `chosen` and `nearby`, the Slack users that match a
  * search, and an id that is typed in full.
- * @param {Event} event The click on the button.
- * @param {{label: string, chosen: Person[], nearby?: Person[], none?: string,
- *   choose: (who: Person | null) => unknown}} options `none` labels a choice of nobody.
+ * @param {Anchor} event
+ * @param {{label: string, chosen: Person[], nearby?: Person[], none?: string, teams?: Choice[],
+ *   choose: (who: Person | null) => unknown}} options `none` labels a choice of nobody. `teams`
+ *   come before the people, and are found by their keys.
  */
-export function pickPerson(event, { label, chosen, nearby = [], none, choose }) {
+export function pickPerson(event, { label, chosen, nearby = [], none, teams = [], choose }) {
   const closed = new AbortController();
   let search = "";
   /** @type {Resource<{people: Person[]}>} */
@@ -108,8 +110,9 @@ export function pickPerson(event, { label, chosen, nearby = [], none, choose }) 
       chosen: chosen.some(({ id }) => id === who.id),
       choose: () => choose(who),
     }));
-    if (!none || chosen.length === 0 || words) return list;
-    return [...list, { key: "", label: h("span.muted", none), choose: () => choose(null) }];
+    const all = [...teams.filter(({ key }) => key.includes(words)), ...list];
+    if (!none || chosen.length === 0 || words) return all;
+    return [...all, { key: "", label: h("span.muted", none), choose: () => choose(null) }];
   };
   /** @param {{target: HTMLInputElement}} typed */
   const oninput = (typed) => {
@@ -125,7 +128,7 @@ export function pickPerson(event, { label, chosen, nearby = [], none, choose }) 
   const dialog = openBeside(event, label, (close) => [
     h("input.input", {
       type: "search",
-      placeholder: "Name, Slack id or @token",
+      placeholder: teams.length > 0 ? "Person or policy" : "Name, Slack id or @token",
       "aria-label": "Search people",
       value: search,
       oninput,

@@ -5,7 +5,10 @@ import { icon } from "./icons.js";
 import { button, iconButton } from "./widgets.js";
 
 /** @typedef {{label: string, run: () => unknown}} ToastAction */
-/** @typedef {{id: number, text: string, failed: boolean, action?: ToastAction}} Toast */
+/**
+ * @typedef {{id: number, text: string, failed: boolean, action?: ToastAction,
+ *   topic?: string}} Toast
+ */
 
 const TOASTS_MAX = 4;
 const TOAST_MS = 8000;
@@ -21,13 +24,15 @@ function dismiss(id) {
 }
 
 /**
- * A message about a failure stays until it is dismissed.
+ * A message about a failure stays until it is dismissed. One with a `topic` replaces the previous
+ * one of that topic, because on a phone several would cover the buttons.
  * @param {string} text
- * @param {{failed?: boolean, action?: ToastAction}} [options]
+ * @param {{failed?: boolean, action?: ToastAction, topic?: string}} [options]
  */
-export function toast(text, { failed = false, action } = {}) {
+export function toast(text, { failed = false, action, topic } = {}) {
   const id = ++lastId;
-  toasts = [...toasts, { id, text, failed, action }].slice(-TOASTS_MAX);
+  const others = toasts.filter((each) => !topic || each.topic !== topic);
+  toasts = [...others, { id, text, failed, action, topic }].slice(-TOASTS_MAX);
   if (!failed) setTimeout(() => dismiss(id), TOAST_MS);
   redraw();
 }

@@ -1,5 +1,6 @@
 // The live page of one incident.
 
+import { queryString } from "../../api/client.js";
 import { session } from "../../api/session.js";
 import { editText } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
@@ -151,12 +152,13 @@ function postmortemNotice(store, { postmortem }) {
 }
 
 /** @param {Incident} incident */
-function firingNotice({ firing_alerts: count = 0, unattended_alerts: unattended = 0 }) {
+function firingNotice({ id, firing_alerts: count = 0, unattended_alerts: unattended = 0 }) {
   if (count === 0) return null;
   const title = count === 1 ? "1 alert is firing." : `${count} alerts are firing.`;
+  const link = h("a", { href: `#/alerts${queryString({ incident: id })}` }, "Show alerts");
   return unattended === 0
-    ? banner("info", "bell", title, "")
-    : banner("warning", "alert", title, `Unattended: ${unattended}. Nobody has answered.`);
+    ? banner("info", "bell", title, link)
+    : banner("warning", "alert", title, `Unattended: ${unattended}. Nobody has answered. `, link);
 }
 
 /** @param {Incident} incident */

@@ -1,42 +1,26 @@
-// The pages of an incident: starting one, those that wait or are held, and the latest answer.
+// The pages of an incident: starting one, answering those that wait, and the latest answer.
 
-import { asApiError, request } from "../../api/client.js";
+import { session } from "../../api/session.js";
+import { answerButtons, policyChoices } from "../../ui/answers.js";
 import { h } from "../../ui/dom.js";
+import { nearTime } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { pick } from "../../ui/picker.js";
 import { toast } from "../../ui/toasts.js";
-import { banner, button, timeAgo } from "../../ui/widgets.js";
+import { button, timeAgo } from "../../ui/widgets.js";
 
 /** @import { Incident, IncidentPage } from "../../api/types.js" */
+/** @import { Verb } from "../../ui/answers.js" */
+/** @import { Child } from "../../ui/dom.js" */
 /** @import { IncidentStore } from "./store.js" */
-
-/** Returns the names of the policies and schedules, each with its label. */
-async function loadTargets() {
-  /** @type {Record<string, {name: string}[]>[]} */
-  const [{ policies }, { schedules }] = await Promise.all(
-    ["/policies", "/schedules"].map((path) => request("GET", path)),
-  );
-  return new Map([
-    ...schedules.map(({ name }) => /** @type {const} */ ([name, `On call for ${name}`])),
-    ...policies.map(({ name }) => /** @type {const} */ ([name, `The policy ${name}`])),
-  ]);
-}
 
 /** @param {IncidentStore} store */
 export function pageButton(store) {
   /** @param {Event} event */
   const onclick = async ({ currentTarget }) => {
-    try {
-      const choices = [...(await loadTargets())].map(([key, label]) => ({
-        key,
-        label,
-        choose: () => store.attempt("POST", "/commands", { text: `page ${key}` }),
-      }));
-      if (choices.length > 0) pick({ currentTarget }, "Whom to page", choices);
-      else toast("There is no escalation policy or schedule yet.");
-    } catch (caught) {
-      toast(asApiError(caught).message, { failed: true });
-    }
+    const choices = await policyChoices((name) => store.command(`page ${name}`));
+    if (choices?.length) pick({ currentTarget }, "Whom to page", choices);
+    else if (choices) toast("There is no escalation policy or schedule yet.");
   };
   const look = { class: "quiet compact", "aria-haspopup": "dialog" };
   return button([icon("bell"), "Page"], { ...look, onclick });
@@ -44,11 +28,42 @@ export function pageButton(store) {
 
 /**
  * @param {IncidentStore} store
- * @param {string} look
+ * @param {import("../../ui/widgets.js").Tone} tone
+ * @param {Verb[]} verbs
+ * @param {string} title
+ * @param {...Child} text
  */
-function acknowledgeButton(store, look) {
-  const onclick = () => store.attempt("POST", "/commands", { text: "ack" });
-  return store.editable && button("Acknowledge", { class: look, onclick });
+function pageBanner(store, tone, verbs, title, ...text) {
+  const offers = store.editable && verbs.length > 0;
+  return h(
+    "div.banner.paging",
+    { key: tone, class: tone, role: tone === "danger" && "alert" },
+    h("p.grow", h("strong", title), " ", text),
+    offers && answerButtons(verbs, (command) => store.command(command)),
+  );
+}
+
+/**
+ * @param {IncidentStore} store
+ * @param {IncidentPage[]} waiting
+ */
+function waitingView(store, waiting) {
+  const people = waiting.flatMap((page) => page.people);
+  const names = new Set(people.map(({ name }) => name));
+  const me = session.current?.user.id ?? "";
+  // Nobody can snooze their own call for help. The command would snooze the reminders instead.
+  const isOwnCall =
+    !me.startsWith("@") &&
+    waiting.every((page) => page.started_by?.id === me) &&
+    !people.some(({ id }) => id === me);
+  const over = waiting.every((page) => page.state === "unanswered");
+  return pageBanner(
+    store,
+    "danger",
+    isOwnCall ? ["escalate", "cancel"] : ["ack", "snooze", "escalate", "cancel"],
+    over ? "Nobody has answered the page." : "Paging.",
+    names.size > 0 && `Notified so far: ${[...names].join(", ")}.`,
+  );
 }
 
 /**
@@ -57,17 +72,38 @@ function acknowledgeButton(store, look) {
  * @param {IncidentPage[]} held
  */
 function heldView(store, held) {
-  return h(
-    "div.banner.warning.paging",
-    h(
-      "p.grow",
-      h("strong", "Maintenance is holding the page."),
-      " If the alert still fires when the ",
-      h("a", { href: "#/on-call" }, "window"),
-      " ends and this incident is open, Muster pages then.",
-    ),
-    held.some(({ people }) => people.length > 0) && acknowledgeButton(store, ""),
+  return pageBanner(
+    store,
+    "warning",
+    held.some(({ people }) => people.length > 0) ? ["ack"] : [],
+    "Maintenance is holding the page.",
+    "If the alert still fires when the ",
+    h("a", { href: "#/on-call" }, "window"),
+    " ends and this incident is open, Muster pages then.",
   );
+}
+
+/**
+ * @param {IncidentStore} store
+ * @param {IncidentPage[]} pages None of them waits.
+ */
+function answeredView(store, pages) {
+  const pause = pages.findLast(({ answer }) => Date.parse(answer?.until ?? "") > Date.now());
+  // A later page for the same people has replaced a snooze, as after taking it back.
+  const last = pages.findLast(({ policy }) => !pause || policy === pause.policy);
+  const answer = last?.answer;
+  if (answer?.until && last === pause) {
+    const title = `${answer.by.name} ${answer.kind} the page.`;
+    const text = `Unless the problem ends, it pages again at ${nearTime(answer.until)}.`;
+    return pageBanner(store, "warning", ["ack", "snooze", "escalate", "unack"], title, text);
+  }
+  const ack = answer ? answer.kind === "acknowledged" && answer : last?.acknowledgements[0];
+  if (!ack) return null;
+  // An answer to a single alert is changed on that alert.
+  /** @type {Verb[]} */
+  const verbs = answer ? ["escalate", "unack"] : [];
+  const title = `${ack.by.name} acknowledged the page`;
+  return pageBanner(store, "success", verbs, title, timeAgo(ack.at));
 }
 
 /**
@@ -75,26 +111,9 @@ function heldView(store, held) {
  * @param {Incident} incident
  */
 export function pagesView(store, { pages = [], state }) {
-  const held = pages.filter((page) => page.state === "held");
   const waiting = pages.filter((page) => ["escalating", "unanswered"].includes(page.state));
-  if (waiting.length === 0) {
-    if (held.length > 0) return heldView(store, held);
-    const answer = state === "open" && pages.at(-1)?.acknowledgements[0];
-    return (
-      answer &&
-      banner("success", "check", `${answer.by.name} acknowledged the page`, timeAgo(answer.at))
-    );
-  }
-  const names = new Set(waiting.flatMap((page) => page.people.map(({ name }) => name)));
-  const over = waiting.every((page) => page.state === "unanswered");
-  return h(
-    "div.banner.danger.paging",
-    { role: "alert" },
-    h(
-      "p.grow",
-      h("strong", over ? "Nobody has answered the page." : "Paging."),
-      names.size > 0 && ` Notified so far: ${[...names].join(", ")}.`,
-    ),
-    acknowledgeButton(store, "primary"),
-  );
+  if (waiting.length > 0) return waitingView(store, waiting);
+  const held = pages.filter((page) => page.state === "held");
+  if (held.length > 0) return heldView(store, held);
+  return state !== "resolved" && answeredView(store, pages);
 }

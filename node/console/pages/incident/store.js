@@ -123,7 +123,8 @@ export class IncidentStore {
     try {
       /** @type {{remarks?: string[], reply?: string}} */
       const { remarks = [], reply } = await write(method, this.path + route, body);
-      for (const text of reply ? [reply] : remarks) toast(text);
+      if (reply) toast(reply, { topic: "reply" });
+      else for (const text of remarks) toast(text);
     } catch (caught) {
       const { status, message } = asApiError(caught);
       if (status !== 409 || !body?.versions) throw caught;
@@ -133,6 +134,11 @@ export class IncidentStore {
       }
     }
     await this.live.load();
+  }
+
+  /** @param {string} text What would follow /ir in Slack. */
+  command(text) {
+    return this.attempt("POST", "/commands", { text });
   }
 
   /**

@@ -10,6 +10,7 @@ import {
   badge,
   button,
   card,
+  checkbox,
   field,
   formError,
   iconButton,
@@ -19,7 +20,10 @@ import {
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { Contact, Contacts } from "../../api/types.js" */
-/** @typedef {{channel: string, address: string, after: string}} Row */
+/**
+ * `urgentOnly` is absent while the channel's default applies.
+ * @typedef {{channel: string, address: string, after: string, urgentOnly?: boolean}} Row
+ */
 
 const PATH = "/people/me";
 const TEST_TIMEOUT_MS = 30_000;
@@ -42,13 +46,19 @@ const CHANNELS = {
 function rowOf(contact) {
   const channel = Object.keys(CHANNELS).find((name) => name in contact) ?? "slack";
   const address = contact[channel];
-  return { channel, address: typeof address === "string" ? address : "", after: `${contact.after}` };
+  return {
+    channel,
+    address: typeof address === "string" ? address : "",
+    after: `${contact.after}`,
+    urgentOnly: typeof contact.urgent_only === "boolean" ? contact.urgent_only : undefined,
+  };
 }
 
 /** @param {Row} row */
-const contactOf = ({ channel, address, after }) => ({
+const contactOf = ({ channel, address, after, urgentOnly }) => ({
   [channel]: channel === "slack" || (channel === "webhook" && !address) ? true : address,
   after: after.trim() || "0s",
+  urgent_only: urgentOnly,
 });
 
 /**
@@ -117,9 +127,9 @@ export class ContactsCard {
   /**
    * @param {Row[]} rows
    * @param {number} index
-   * @param {string[]} available
+   * @param {Contacts} stored
    */
-  #rowView(rows, index, available) {
+  #rowView(rows, index, { channels: available, urgent_only_by_default: ringing }) {
     const row = rows[index];
     const [, label, placeholder] = CHANNELS[row.channel];
     /** @param {Partial<Row>} change */
@@ -139,18 +149,23 @@ export class ContactsCard {
       "li.contact",
       field(
         "Channel",
-        select(choices, row.channel, (channel) => edit({ channel })),
+        select(choices, row.channel, (channel) => edit({ channel, urgentOnly: undefined })),
       ),
       label ? field(label, h("input.input", { ...bound("address"), placeholder })) : h("p.field"),
       field("After", h("input.input", { ...bound("after"), placeholder: "5m" })),
       iconButton("trash", `Remove contact ${index + 1}`, {
         onclick: () => (this.#edited = rows.filter((each) => each !== row)),
       }),
+      ringing &&
+        checkbox("Urgent pages only", row.urgentOnly ?? ringing.includes(row.channel), (checked) =>
+          edit({ urgentOnly: checked }),
+        ),
     );
   }
 
   /** @param {Contacts} stored */
-  #form({ contacts, channels }) {
+  #form(stored) {
+    const { contacts, channels } = stored;
     const rows = this.#edited ?? contacts.map(rowOf);
     const channel = Object.keys(CHANNELS).find((name) => channels.includes(name)) ?? "slack";
     const add = () => (this.#edited = [...rows, { channel, address: "", after: "0s" }]);
@@ -165,7 +180,7 @@ export class ContactsCard {
       h("p.muted.small", "Only you and operators see these. You also get a message in Slack."),
       h(
         "ul.stack",
-        rows.map((_, index) => this.#rowView(rows, index, channels)),
+        rows.map((_, index) => this.#rowView(rows, index, stored)),
       ),
       formError(this.#error),
       h(

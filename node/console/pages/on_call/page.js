@@ -26,7 +26,7 @@ const warningView = ({ message, remedy, urgent }) =>
  * @param {Policy} policy
  * @param {Names} names
  */
-function policyView({ name, steps, repeat, ack_timeout }, names) {
+function policyView({ name, steps, repeat, ack_timeout, delay }, names) {
   const stepViews = steps.map(({ people, schedules, wait }) => {
     const targets = [
       ...schedules.map((schedule) => `whoever is on call for ${schedule}`),
@@ -38,6 +38,7 @@ function policyView({ name, steps, repeat, ack_timeout }, names) {
     "li.stack.tight",
     { key: name },
     h("h3", name),
+    delay && delay !== "0s" && h("p.muted.small", `An alert waits ${delay} before the first step.`),
     h("ol.policy-steps", stepViews),
     repeat > 0 && h("p.muted.small", `Repeats ${plural(repeat, "time")}.`),
     ack_timeout &&

@@ -1,5 +1,6 @@
 // The form for alert rules.
 
+import { ApiError } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
 import { icon } from "../../ui/icons.js";
 import { labelLines, parseLabels } from "../../ui/label_lines.js";
@@ -12,13 +13,21 @@ import { editableList, linesField, setKey, textField } from "./controls.js";
 /** @import { Layout, Value } from "./editor.js" */
 
 /** @param {Value} rule */
-const readRule = ({ match, ...rest }) => ({ ...rest, match: labelLines(match) });
+const readRule = ({ match, service, ...rest }) => ({
+  ...rest,
+  ...(service?.label ? { serviceLabel: service.label } : { service }),
+  match: labelLines(match),
+});
 
 /**
  * @param {Value} rule
  * @param {number} index
  */
-function writeRule({ match = "", ...rest }, index) {
+function writeRule({ match = "", serviceLabel, ...rest }, index) {
+  if (serviceLabel && rest.service) {
+    throw new ApiError(400, `rule ${index + 1}: name a service or a label for it, not both`);
+  }
+  if (serviceLabel) rest.service = { label: serviceLabel };
   const labels = parseLabels(match, `rule ${index + 1}`);
   const pairs = labels.map(([name, all]) => [name, all.length > 1 ? all : all[0]]);
   return pairs.length > 0 ? { ...rest, match: Object.fromEntries(pairs) } : rest;
@@ -77,6 +86,11 @@ function ruleView(rule, settings, nameOf) {
   return h(
     "div.stack.tight",
     linesField("Labels to match", rule, "match", { placeholder: "Every alert" }),
+    h(
+      "div.fields",
+      textField("Service", rule, "service"),
+      textField("Or the label that names it", rule, "serviceLabel"),
+    ),
     h(
       "div.fields",
       menu("Severity", rule, "severity", [["", "From the alert"], ...severities]),

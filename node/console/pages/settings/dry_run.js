@@ -10,7 +10,7 @@ import { parseObject } from "./senders.js";
 
 /** @import { Child } from "../../ui/dom.js" */
 /** @import { SectionEditor, Value } from "./editor.js" */
-/** @typedef {{action: string, alerts: Value[]}} Outcome */
+/** @typedef {{action: string, service?: string, alerts: Value[]}} Outcome */
 
 const BUILT_IN_SOURCES =
   "generic alertmanager cloudwatch grafana opsgenie pagerduty sentry uptime-kuma zabbix".split(" ");
@@ -28,11 +28,16 @@ const ACTIONS = {
  * @param {(id: string) => string} nameOf
  * @param {boolean} showsAlert Adds the name and the labels that Muster has read.
  */
-function outcomeView({ action, alerts: [alert] }, nameOf, showsAlert) {
-  const title = ACTIONS[action] ?? "";
+function outcomeView({ action, service, alerts: [alert] }, nameOf, showsAlert) {
+  const title =
+    service && action !== "ignored" && alert?.status === "firing"
+      ? "This alert would go to its service, without an incident."
+      : (ACTIONS[action] ?? "");
   if (!alert) return banner("info", "info", title);
   const effects = [
     alert.severity && `Severity: ${alert.severity}.`,
+    alert.service && `Service: ${alert.service}.`,
+    alert.service && (alert.urgent ? "It is urgent." : "It is not urgent."),
     alert.page ? `Pages: ${alert.page}.` : "Nobody is paged.",
     ...(alert.problems ?? []).map((/** @type {string} */ problem) => `${problem}.`),
     alert.lead && `Lead: ${nameOf(alert.lead)}.`,

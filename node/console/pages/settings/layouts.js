@@ -37,15 +37,17 @@ export const SEVERITIES = {
  * @param {Value} object
  * @param {string} key
  * @param {Resource<Settings>} settings
+ * @param {string[]} [defaults] What an absent key means. Without them, an empty list is left out.
  */
-function severityChoices(label, object, key, settings) {
-  /** @type {string[]} */
-  const chosen = (object[key] ?? []).map((/** @type {unknown} */ name) => `${name}`.toLowerCase());
+export function severityChoices(label, object, key, settings, defaults) {
+  /** @type {unknown[]} */
+  const stored = object[key] ?? defaults ?? [];
+  const chosen = stored.map((name) => `${name}`.toLowerCase());
   const boxes = (settings.data?.severities ?? []).map(({ name, label: text }) => {
     const others = chosen.filter((each) => each !== name && each !== text.toLowerCase());
     return checkbox(text, others.length < chosen.length, (checked) => {
       object[key] = checked ? [...others, name] : others;
-      if (object[key].length === 0) delete object[key];
+      if (object[key].length === 0 && !defaults) delete object[key];
     });
   });
   return h("div.row.choices-row", { role: "group", "aria-label": label }, `${label}:`, boxes);

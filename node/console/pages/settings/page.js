@@ -9,6 +9,7 @@ import { rulesDryRun, sourceDryRun } from "./dry_run.js";
 import { SectionEditor } from "./editor.js";
 import { SEVERITIES, playbooksLayout, reviewsLayout } from "./layouts.js";
 import { HEARTBEATS, SOURCES } from "./senders.js";
+import { servicesLayout } from "./services.js";
 import { tokensSection } from "./tokens.js";
 
 /** @import { Child } from "../../ui/dom.js" */
@@ -46,6 +47,7 @@ const TABS = [
     "Playbooks",
     (signal) => editorOf(signal, playbooksLayout(loadSettings(signal), nameLookup(signal))),
   ],
+  ["services", "Services", (signal) => editorOf(signal, servicesLayout(loadSettings(signal)))],
   ["alerts", "Alert rules", alertsTab],
   ["sources", "Sources", sourcesTab],
   ["heartbeats", "Heartbeats", (signal) => editorOf(signal, HEARTBEATS)],

@@ -21,7 +21,7 @@ import {
 } from "../../ui/widgets.js";
 
 /** @import { Resource } from "../../api/resource.js" */
-/** @import { Token } from "../../api/types.js" */
+/** @import { StoredSection, Token } from "../../api/types.js" */
 
 const POLL_MS = 5000;
 const HEADINGS = ["Name", "Role", "Granted by", "State"];
@@ -54,24 +54,29 @@ export function tokensSection(signal) {
   /** @type {Resource<{admins: Token[]}>} */
   const list = resourceAt(signal, "/tokens");
   list.poll(POLL_MS);
+  /** @type {Resource<StoredSection>} */
+  const services = resourceAt(signal, "/configuration", () => ({ section: "services" }));
+  services.poll(POLL_MS);
   const draft = draftOf("settings token");
   let role = ROLES[0][0];
+  let service = "";
   let routingKey = false;
   let created = "";
 
   /** @param {string} name */
   async function grant(name) {
-    const body = { name, role, ...(role === "alerts" && routingKey && { routing_key: true }) };
+    const sender = { service: service || undefined, routing_key: routingKey || undefined };
+    const body = { name, role, ...(role === "alerts" && sender) };
     created = (await request("POST", "/tokens", { body })).token;
     await list.load();
   }
 
   /** @param {Token} token */
-  const row = ({ name, role: granted, granted_by, state }) => ({
+  const row = ({ name, role: granted, granted_by, state, service: owner }) => ({
     key: name,
     cells: [
       h("strong", name),
-      titleOf(granted),
+      titleOf(granted) + (owner ? ` for ${owner}` : ""),
       granted_by,
       state === "granted"
         ? button("Revoke", {
@@ -82,6 +87,15 @@ export function tokensSection(signal) {
         : badge("neutral", titleOf(state)),
     ],
   });
+
+  function serviceField() {
+    const names = Object.keys(services.data?.value ?? {});
+    const options = [["", "None: the rules decide"], ...names.map((name) => [name, name])];
+    return field(
+      "Service",
+      select(options, service, (name) => (service = name)),
+    );
+  }
 
   const form = () =>
     h(
@@ -94,6 +108,7 @@ export function tokensSection(signal) {
           "Role",
           select(ROLES, role, (value) => (role = value)),
         ),
+        role === "alerts" && serviceField(),
       ),
       role === "alerts" &&
         checkbox(

@@ -1,0 +1,112 @@
+// What the user can do with an alert.
+
+import { asApiError, incidentPath, request, write } from "../../api/client.js";
+import { session } from "../../api/session.js";
+import { answerButtons } from "../../ui/answers.js";
+import { ask } from "../../ui/dialog.js";
+import { h } from "../../ui/dom.js";
+import { pick } from "../../ui/picker.js";
+import { toast } from "../../ui/toasts.js";
+
+/** @import { Alert, IncidentList } from "../../api/types.js" */
+/** @import { Verb } from "../../ui/answers.js" */
+/** @import { Anchor } from "../../ui/picker.js" */
+/** @typedef {(text: string) => Promise<{incident?: string} | null>} Run */
+
+const INCIDENTS_OFFERED = 50;
+
+/** @type {Set<string>} The commands that are under way. */
+const sending = new Set();
+
+/** @param {string} id */
+export const alertPath = (id) => `/alerts/${encodeURIComponent(id)}`;
+
+/**
+ * Runs a command, and shows the reply or the failure. Returns the response, or null.
+ * @param {string} path Of an alert or a person.
+ * @param {string} text
+ * @param {() => Promise<unknown>} reload
+ * @returns {ReturnType<Run>}
+ */
+export async function runCommand(path, text, reload) {
+  const command = `${path} ${text}`;
+  if (sending.has(command)) return null;
+  sending.add(command);
+  try {
+    const response = await write("POST", `${path}/commands`, { text });
+    toast(response.reply, { topic: "reply" });
+    await reload();
+    return response;
+  } catch (caught) {
+    const { message, transient } = asApiError(caught);
+    const retry = { label: "Try again", run: () => runCommand(path, text, reload) };
+    toast(message, { failed: true, action: transient ? retry : undefined });
+    return null;
+  } finally {
+    sending.delete(command);
+  }
+}
+
+/**
+ * @param {Alert} alert
+ * @returns {Verb[]}
+ */
+function verbsOf({ attention, attention_by }) {
+  if (!attention) return [];
+  if (attention === "acknowledged") return ["snooze", "escalate", "unack"];
+  return ["ack", "snooze", "escalate", attention_by ? "unack" : "cancel"];
+}
+
+/** @param {Run} run */
+async function declare(run) {
+  const from = location.hash;
+  const incident = (await run("declare"))?.incident;
+  if (incident && location.hash === from) location.hash = incidentPath(incident);
+}
+
+/**
+ * @param {Anchor} anchor
+ * @param {Run} run
+ */
+async function attach(anchor, run) {
+  try {
+    const query = { state: "open", limit: INCIDENTS_OFFERED };
+    /** @type {IncidentList} */
+    const { incidents } = await request("GET", "/incidents", { query });
+    const choices = incidents.map(({ id, title }) => ({
+      key: id,
+      label: h("span.prose", title),
+      choose: () => run(`attach ${id}`),
+    }));
+    if (choices.length > 0) pick(anchor, "Attach to", choices);
+    else toast("No incident is open.");
+  } catch (caught) {
+    toast(asApiError(caught).message, { failed: true });
+  }
+}
+
+/**
+ * @param {Alert} alert
+ * @param {Run} run
+ */
+async function close({ title }, run) {
+  const text = `${title}\n\nIt pages nobody until its monitor reports it again.`;
+  if (await ask({ title: "Close this alert?", text, yes: "Close alert" })) await run("resolve");
+}
+
+/**
+ * Returns nothing for a reader, or if there is nothing to do.
+ * @param {Alert} alert
+ * @param {() => Promise<unknown>} reload
+ */
+export function alertButtons(alert, reload) {
+  if (!session.canWrite || alert.state !== "firing") return null;
+  /** @type {Run} */
+  const run = (text) => runCommand(alertPath(alert.id), text, reload);
+  if (alert.incident) return alert.attention && answerButtons(verbsOf(alert), run);
+  return answerButtons(verbsOf(alert), run, (anchor) => [
+    { key: "declare", label: "Declare incident", choose: () => declare(run) },
+    { key: "attach", label: "Attach to an incident…", choose: () => attach(anchor, run) },
+    { key: "close", label: "Close alert…", choose: () => close(alert, run) },
+  ]);
+}

@@ -1,0 +1,94 @@
+// One alert, with all that its monitor has sent.
+
+import { resourceAt } from "../../api/resource.js";
+import { session } from "../../api/session.js";
+import { h } from "../../ui/dom.js";
+import { dateTime, titleOf } from "../../ui/format.js";
+import { icon } from "../../ui/icons.js";
+import { banner, card, loaded, verbatim } from "../../ui/widgets.js";
+import { loadSettings } from "../incident/labels.js";
+import { alertButtons, alertPath } from "./commands.js";
+import { attentionView, factsView } from "./status.js";
+
+/** @import { Resource } from "../../api/resource.js" */
+/** @import { WholeAlert } from "../../api/types.js" */
+/** @import { Child } from "../../ui/dom.js" */
+
+const POLL_MS = 2000;
+
+/** @param {[string, Child][]} pairs */
+const pairsView = (pairs) =>
+  h(
+    "dl.card-body.pairs",
+    pairs.map(([name, value]) => [h("dt.muted.prose", name), h("dd", value)]),
+  );
+
+/**
+ * The sender chooses the label, so the host is shown beside it.
+ * @param {WholeAlert["links"][number]} link
+ */
+function linkView({ label, url }) {
+  if (!/^https?:\/\//i.test(url) || !URL.canParse(url)) return h("li.prose", `${label}: ${url}`);
+  return h(
+    "li.prose",
+    h("a", { href: url, target: "_blank", rel: "noopener noreferrer" }, label || url),
+    h("span.muted", ` ${new URL(url).host}`),
+  );
+}
+
+/** @param {WholeAlert} alert */
+function reportView({ annotations, labels, links, source, reported_at }) {
+  const { summary, description, ...others } = annotations;
+  /** @type {(texts: Record<string, string>, name: (key: string) => string) => [string, Child][]} */
+  const pairsOf = (texts, name) =>
+    Object.entries(texts)
+      .filter(([, text]) => text)
+      .map(([key, text]) => [name(key), verbatim(text)]);
+  const report = pairsView([
+    ...pairsOf({ summary, description, ...others }, titleOf),
+    ["Last report", `${dateTime(reported_at)}${source && `, from ${source}`}`],
+  ]);
+  return [
+    card("Summary", null, report),
+    links.length > 0 && card("Links", null, h("ul.items", links.map(linkView))),
+    card("Labels", null, pairsView(pairsOf(labels, String))),
+  ];
+}
+
+/**
+ * @param {AbortSignal} signal
+ * @param {string} id
+ * @returns {import("../../router.js").Page}
+ */
+export function alertPage(signal, id) {
+  const settings = loadSettings(signal);
+  /** @type {Resource<WholeAlert>} */
+  const live = resourceAt(signal, alertPath(id));
+  live.poll(POLL_MS);
+
+  /** @param {WholeAlert} alert */
+  const alertView = (alert) => [
+    h("div.stack.tight", h("h1.prose", alert.title), factsView(alert, settings.data)),
+    live.error &&
+      !session.outage &&
+      banner("warning", "alert", "This page may be out of date.", live.error.message),
+    h(
+      "div.card.card-body.alert-row",
+      { tabindex: -1 },
+      h("div.grow", { role: "status" }, attentionView(alert)),
+      alertButtons(alert, () => live.load()),
+    ),
+    reportView(alert),
+  ];
+  return {
+    get title() {
+      return live.data?.title ?? "Alert";
+    },
+    view: () => [
+      h("a.back", { href: "#/alerts" }, icon("left"), "Alerts"),
+      live.data
+        ? alertView(live.data)
+        : [h("h1.visually-hidden", "Alert"), h("div.card", loaded(live, alertView))],
+    ],
+  };
+}

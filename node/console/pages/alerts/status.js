@@ -1,0 +1,107 @@
+// Says what an alert is and what is being done about it, and which alerts come first.
+
+import { incidentPath, queryString } from "../../api/client.js";
+import { session } from "../../api/session.js";
+import { h } from "../../ui/dom.js";
+import { nearTime } from "../../ui/format.js";
+import { icon } from "../../ui/icons.js";
+import { timeAgo } from "../../ui/widgets.js";
+import { severityBadge } from "../incident/labels.js";
+
+/** @import { Alert, Person, Settings } from "../../api/types.js" */
+/** @import { IconName } from "../../ui/icons.js" */
+/** @import { Tone } from "../../ui/widgets.js" */
+
+/** @param {Person} who */
+const isUser = ({ id }) => id === session.current?.user.id;
+
+/** @param {Person} who */
+const nameOf = (who) => (isUser(who) ? "you" : who.name);
+
+/** @param {Alert} alert */
+export const needsSomeone = ({ attention, urgent }) =>
+  attention === "unattended" || (attention === "escalating" && urgent);
+
+/**
+ * Whether a page for it waits for the user's answer.
+ * @param {Alert} alert
+ */
+export const waitsForUser = ({ attention, attention_by, paged = [] }) =>
+  attention !== "acknowledged" && !attention_by && paged.some(isUser);
+
+/** @param {Alert} alert */
+function stageOf(alert) {
+  if (needsSomeone(alert)) return waitsForUser(alert) ? 0 : 1;
+  if (!alert.attention) return 4;
+  return alert.attention === "acknowledged" || alert.attention_by ? 3 : 2;
+}
+
+/**
+ * Sorts by need, then by urgency and severity, and then puts the newest first.
+ * @param {Alert[]} alerts
+ * @param {Settings | null} settings
+ */
+export function byNeed(alerts, settings) {
+  const names = settings?.severities.map(({ name }) => name) ?? [];
+  /** @param {Alert} alert */
+  const rank = ({ severity }) => names.indexOf(severity ?? "") + 1 || names.length + 1;
+  return alerts.toSorted(
+    (a, b) =>
+      stageOf(a) - stageOf(b) ||
+      Number(b.urgent) - Number(a.urgent) ||
+      rank(a) - rank(b) ||
+      Date.parse(b.started_at) - Date.parse(a.started_at),
+  );
+}
+
+/**
+ * @param {Alert} alert
+ * @returns {[Tone, IconName, string]}
+ */
+function attentionOf({ state, attention, attention_by: by, attention_until, ...alert }) {
+  if (state !== "firing") {
+    const at = alert.resolved_at ? `, ${nearTime(alert.resolved_at)}` : "";
+    return ["success", "check", `${state === "closed" ? "Closed" : "Resolved"}${at}.`];
+  }
+  const people = (alert.paged ?? []).map(nameOf).join(", ");
+  const time = attention_until && nearTime(attention_until);
+  const again = time ? ` Pages again at ${time}.` : "";
+  const until = time ? ` until ${time}` : "";
+  const author = by ? ` by ${nameOf(by)}` : "";
+  switch (attention) {
+    case "escalating":
+      if (!alert.urgent) return ["info", "bell", `Not urgent. Notifying ${people || "someone"}.`];
+      return ["danger", "bell", people ? `Paging ${people}.` : "Paging."];
+    case "unattended":
+      return ["danger", "alert", `Nobody has answered.${people && ` Paged: ${people}.`}${again}`];
+    case "acknowledged":
+      return ["success", "check", `Acknowledged${author}.${again}`];
+    case "muted":
+      if (by || alert.urgent) return ["warning", "clock", `Muted${author}${until}.`];
+      if (people) return ["info", "clock", `Not urgent. Notified ${people}.${again}`];
+      return ["info", "clock", `Not urgent. Waits${until}.`];
+    default:
+      return ["neutral", "dash", "Pages nobody."];
+  }
+}
+
+/** @param {Alert} alert */
+export function attentionView(alert) {
+  const [tone, name, text] = attentionOf(alert);
+  return h("p.attention", { class: tone }, icon(name), h("span.prose", text));
+}
+
+/**
+ * @param {Alert} alert
+ * @param {Settings | null} settings
+ */
+export function factsView({ severity: name, service, incident, started_at }, settings) {
+  const label = settings?.severities.find((each) => each.name === name)?.label;
+  return h(
+    "div.facts.small",
+    name && severityBadge({ name, label: label ?? name }, settings),
+    service && h("a", { href: `#/alerts${queryString({ service })}` }, service),
+    h("span.muted", "Started ", timeAgo(started_at)),
+    incident && h("a", { href: `#${incidentPath(incident)}` }, "Open its incident"),
+  );
+}
