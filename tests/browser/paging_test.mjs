@@ -60,10 +60,12 @@ test("a page outlives its peer, and an answer across a partition ends it", async
   );
   t.after(() => alertmanager.stop());
   await demo.type("slack down");
-  await alertmanager.fire({ alertname: "DiskFull", severity: "critical" }, { summary: SUMMARY });
+  const labels = { alertname: "DiskFull", severity: "critical", service: "checkout" };
+  await alertmanager.fire(labels, { summary: SUMMARY });
 
   const push = await until("the push", async () => (await ntfy.events("ann"))[0]);
-  assert.match(push.title, /Größe <b>zu<\/b> groß & kaputt/);
+  assert.equal(push.title, "SEV1: DiskFull on checkout");
+  assert.match(push.message, /Größe <b>zu<\/b> groß & kaputt/);
   assert.equal(push.priority, 5);
   const sender = await until("the sender's count", async () => {
     const counts = await Promise.all(PEERS.map(messagesSentBy));
@@ -73,7 +75,8 @@ test("a page outlives its peer, and an answer across a partition ends it", async
   await demo.type(`kill ${sender}`);
 
   const mail = await until("the mail", async () => (await mailpit.messages())[0]);
-  assert.match(mail.Subject, /Größe <b>zu<\/b> groß & kaputt/);
+  assert.equal(mail.Subject, push.title);
+  assert.match(mail.Text, /Größe <b>zu<\/b> groß & kaputt/);
   assert.deepEqual([mail.To.map(({ Address }) => Address), mail.Bcc], [["bob@example.com"], []]);
   const link = mail.Text.match(/Acknowledge: (\S+)/)[1].replace(PUBLIC_URL, demo.url(far));
   const path = `/incidents/${(await demo.api(near, "GET", "/incidents")).incidents[0].id}`;

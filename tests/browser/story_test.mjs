@@ -26,7 +26,7 @@ test("responders work through a Slack outage and a partition", async (t) => {
 
   await demo.type("slack down");
   await alertmanager.fire(
-    { alertname: "HighErrorRate", service: "checkout" },
+    { alertname: "HighErrorRate", service: "checkout", severity: "critical" },
     { summary: SUMMARY },
   );
   for (const tab of [ann, bob]) {

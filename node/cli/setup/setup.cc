@@ -84,6 +84,9 @@ void print_setup_steps(const SetupOptions& options, const SetupPlan& plan, const
   step() << "In Slack, invite the app to a channel and type: /ir declare Setup test\n";
   if (plan.personas) step() << "Type /persona and press Connect my profile.\n";
   const std::string sudo = commands.start.starts_with("sudo ") ? "sudo " : "";
+  step() << "To be paged, apply a policy and a service (see docs/guides/paging.md). Then grant\n"
+         << "     your monitor a token for that service:\n       " << sudo
+         << "muster admins grant monitor --service NAME" << commands.config << "\n";
   const std::string key = options.peer.operator_dir + "/operator.key";
   const bool name_key = !options.peer.operator_dir.empty() && key != commands.default_key;
   step() << "To add a peer, run this here, then muster join on its machine:\n       " << sudo

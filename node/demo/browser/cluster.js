@@ -65,7 +65,7 @@ function controlRow(name, tone, [title, text], action) {
 }
 
 function surroundings() {
-  const { slack: { down }, cluster: { firing, peers } } = state();
+  const { slack: { down }, cluster: { firing, warning, peers } } = state();
   const routes = peers.map(({ number }) => [`${number}`, `Peer ${number}`]);
   return h("ul",
     controlRow("message", down ? "danger" : "success", ["Slack", down ? "Down" : "Up"],
@@ -78,6 +78,13 @@ function surroundings() {
       button(firing ? "Resolve alert" : "Fire alert", {
         class: "compact",
         onclick: () => reported(control(`alert ${takePeer()} ${firing ? "resolved" : "firing"}`)),
+      })),
+    controlRow("bell", warning ? "warning" : "neutral",
+      ["A warning", warning ? "SlowResponses is firing" : "It needs no incident"],
+      button(warning ? "Resolve warning" : "Fire warning", {
+        class: "compact",
+        onclick: () => reported(
+          control(`alert ${takePeer()} ${warning ? "resolved" : "warning"} SlowResponses`)),
       })),
     controlRow("cluster", "neutral", ["Load balancer", "Sends requests to"],
       select([["0", "Each in turn"], ...routes], `${chosen.peer}`,

@@ -129,7 +129,8 @@ nlohmann::json demo_slack_state(DemoSlack& slack, const std::string& user, std::
 }
 
 nlohmann::json demo_cluster_state(const DemoWorld& world) {
-  nlohmann::json state = {{"firing", world.controls.alerts().firing(kDemoAlert)}};
+  nlohmann::json state = {{"firing", world.controls.alerts().firing(kDemoAlert)},
+                          {"warning", world.controls.alerts().firing(kDemoWarning)}};
   state["pushes"] = nlohmann::json::array();
   for (const DemoPhone::Push& push : world.phone.pushes()) {
     state["pushes"].push_back(

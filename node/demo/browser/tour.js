@@ -53,8 +53,8 @@ const STEPS = [
   },
   {
     title: "An alert fires",
-    text: "Alertmanager notifies one peer. It opens an incident without Slack, and Muster pages " +
-      "Ann, who is on call.",
+    text: "Alertmanager notifies one peer. The alert is critical, so it opens an incident " +
+      "without Slack. Muster pages Ann, who is on call for its service.",
     action: "Fire the alert",
     async run() {
       // After an earlier tour, a new firing is needed for a new page.
@@ -69,7 +69,7 @@ const STEPS = [
       "after two minutes.",
     action: "Acknowledge for her",
     done: () => state().cluster.pushes.length === 0,
-    run: () => Promise.all(state().cluster.pushes.slice(0, 1).map(acknowledge)),
+    run: () => Promise.all(state().cluster.pushes.map(acknowledge)),
   },
   {
     title: "The network splits",

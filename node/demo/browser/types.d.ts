@@ -118,5 +118,5 @@ export interface Push {
 
 export interface State {
   slack: Slack;
-  cluster: { firing: boolean; peers: Peer[]; pushes: Push[] };
+  cluster: { firing: boolean; warning: boolean; peers: Peer[]; pushes: Push[] };
 }

@@ -3,7 +3,6 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/request_id.h"
-#include "node/demo/prompt/line.h"
 #include "slack/base/text/calendar.h"
 
 namespace node::cli {
@@ -18,19 +17,24 @@ std::string alertmanager_time(crdt::WallTime time) {
 
 }  // namespace
 
-crdt::Result<nlohmann::json> DemoAlerts::notification(crdt::WallTime now, const std::string& name,
-                                                      bool firing) {
+crdt::Result<nlohmann::json> DemoAlerts::notification(crdt::WallTime now, const AlertLine& line) {
   using nlohmann::json;
   constexpr std::size_t kFingerprintDigits = 16;
+  const std::string& name = line.name;
+  const bool firing = line.firing;
   if (!started_.contains(name)) {
     if (!firing) return crdt::Error("the alert " + name + " is not firing");
     if (started_.size() == kFiringMax) {
       return crdt::Error(std::to_string(kFiringMax) + " alerts are firing; resolve one first");
     }
-    started_[name] = now;
+    started_[name].at = now;
   }
+  Firing& started = started_.at(name);
+  if (firing) started.is_warning = line.is_warning;
   const char* status = firing ? "firing" : "resolved";
-  const json common = {{"alertname", name}, {"service", "checkout"}, {"severity", "critical"}};
+  const json common = {{"alertname", name},
+                       {"service", "checkout"},
+                       {"severity", started.is_warning ? "warning" : "critical"}};
   const json annotations = {
       {"runbook_url", "https://runbooks.example.com/checkout"},
       {"summary", name == kDemoAlert ? "Checkout fails for more than 5% of requests"
@@ -43,7 +47,7 @@ crdt::Result<nlohmann::json> DemoAlerts::notification(crdt::WallTime now, const 
     alerts.push_back({{"status", status},
                       {"labels", labels},
                       {"annotations", annotations},
-                      {"startsAt", alertmanager_time(started_.at(name))},
+                      {"startsAt", alertmanager_time(started.at)},
                       {"endsAt", firing ? "0001-01-01T00:00:00Z" : alertmanager_time(now)},
                       {"generatorURL", "http://prometheus.example.com:9090/graph"},
                       {"fingerprint", hash.substr(0, kFingerprintDigits)}});

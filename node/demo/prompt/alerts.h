@@ -8,6 +8,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
+#include "node/demo/prompt/line.h"
 
 namespace node::cli {
 
@@ -18,14 +19,19 @@ class DemoAlerts {
   // Returns the notification for the group of two instances with this alert name. An alert keeps
   // its start time until it is resolved, so firing it again is a repeat.
   [[nodiscard]] crdt::Result<nlohmann::json> notification(crdt::WallTime now,
-                                                          const std::string& name, bool firing);
+                                                          const AlertLine& line);
   // Call this once a peer has accepted the resolution.
   void forget(const std::string& name) { started_.erase(name); }
 
   [[nodiscard]] bool firing(const std::string& name) const { return started_.contains(name); }
 
  private:
-  std::map<std::string, crdt::WallTime> started_;
+  struct Firing {
+    crdt::WallTime at;
+    bool is_warning = false;
+  };
+
+  std::map<std::string, Firing> started_;
 };
 
 }  // namespace node::cli

@@ -46,15 +46,17 @@ DemoControls::Report DemoControls::perform(const OutageLine& line) {
 
 DemoControls::Report DemoControls::perform(const AlertLine& line) {
   if (!cluster_.running(line.peer)) return crdt::Error(name_of(line.peer) + " is down");
-  const auto body = alerts_.notification(read_clock().wall, line.name, line.firing);
+  const auto body = alerts_.notification(read_clock().wall, line);
   if (!body) return body.error();
   const auto answer = cluster_.admin(line.peer).ask("POST", "/api/v1/alerts/alertmanager", *body);
   if (!answer) return answer.error();
   if (!line.firing) alerts_.forget(line.name);
   const std::string incident = slack::string_at(*answer, "incident");
+  const std::string service = slack::string_at(*answer, "service");
   return line.name + (line.firing ? " is firing; " : " is resolved; ") + name_of(line.peer) +
          " answered: " + slack::string_at(*answer, "action") +
-         (incident.empty() ? "" : ", incident " + incident);
+         (incident.empty() ? "" : ", incident " + incident) +
+         (service.empty() ? "" : ", service " + service);
 }
 
 }  // namespace node::cli

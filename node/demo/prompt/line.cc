@@ -167,8 +167,11 @@ crdt::Result<DemoLine> parse_alert_line(std::string_view rest, int peers) {
   if (!peer) return peer.error();
   AlertLine line{*peer};
   std::string_view after = rest;
-  if (const auto state = take_word(after); state == "firing" || state == "resolved") {
-    line.firing = state == "firing";
+  const auto state = take_word(after);
+  if (state == "firing" || state == "warning" || state == "resolved") {
+    line.firing = state != "resolved";
+    line.is_warning = state == "warning";
+    if (line.is_warning) line.name = kDemoWarning;
     rest = after;
   }
   if (rest.size() > kDemoAlertNameMax) {
@@ -275,8 +278,9 @@ std::string_view demo_help() {
   start 2                restart peer 2 with its stored data
   status                 show each peer's links and log, and whether all have converged
   slack down | slack up  Slack refuses connections, sends no events and takes no input; it recovers
-  alert 1 [firing|resolved] [NAME]
-                         Alertmanager notifies peer 1; by default, HighErrorRate is firing
+  alert 1 [firing|warning|resolved] [NAME]
+                         Alertmanager notifies peer 1; by default, HighErrorRate is firing.
+                         That opens an incident. A warning only notifies whoever is on call
 
   wait                   wait up to 5 s for the connected peers to converge
   sleep 2                wait two seconds

@@ -96,12 +96,14 @@ struct OutageLine {
 };
 
 inline constexpr const char* kDemoAlert = "HighErrorRate";
+inline constexpr const char* kDemoWarning = "SlowResponses";
 
 // "alert 1", "alert 2 resolved DiskFull": Alertmanager notifies one peer.
 struct AlertLine {
   int peer = 0;
   bool firing = true;
   std::string name = kDemoAlert;
+  bool is_warning = false;  // Otherwise it is critical.
 };
 
 struct StatusLine {};

@@ -17,7 +17,8 @@ crdt::Result<void> set_up_on_call(AdminClient& admin) {
     "schedules": {"primary": {"layers": [{"period": {"days": 3}}]}},
     "policies": {"checkout": {"steps": [{"notify": [{"schedule": "primary"}], "wait": "2m"},
                                         {"notify": [{"person": "U0BOB"}], "wait": "5m"}]}},
-    "alerts": {"rules": [{"match": {"severity": "critical"}, "page": "checkout"}]}})");
+    "services": {"checkout": {"policy": "checkout"}},
+    "alerts": {"rules": [{"match": {"service": "checkout"}, "service": "checkout"}]}})");
   nlohmann::json& layer = file["schedules"]["primary"]["layers"][0];
   const auto today = std::chrono::floor<std::chrono::days>(read_clock().wall.time_since_epoch());
   layer["start"] = slack::date_text(std::chrono::sys_days(today));

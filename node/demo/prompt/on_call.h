@@ -6,8 +6,8 @@
 
 namespace node::cli {
 
-// Puts Ann on call, and makes critical alerts page her. Each user's ntfy topic is their name. Does
-// nothing if the cluster has a schedule, as after an earlier run in the same folder.
+// Puts Ann on call for the service "checkout". Each user's ntfy topic is their name. Does nothing
+// if the cluster has a schedule, as after an earlier run in the same folder.
 [[nodiscard]] crdt::Result<void> set_up_on_call(AdminClient& admin);
 
 }  // namespace node::cli
