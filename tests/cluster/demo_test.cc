@@ -92,6 +92,15 @@ TEST(DemoScript, AnAlertDuringAnOutageGetsItsChannelAfterwards) {
   EXPECT_THAT(demo.process.output(), HasSubstr("line 11: 1> /ir list\n  failed: Slack is down"));
 }
 
+TEST(DemoScript, AWarningStaysWithItsServiceUntilItBecomesCritical) {
+  Demo demo;
+  EXPECT_EQ(demo.run("alert 1 warning\nexpect service checkout\nexpect-not incident\n"
+                     "channels\nexpect-not #inc-\n"
+                     "alert 2 firing SlowResponses\nexpect incident\nchannels\nexpect #inc-\n"),
+            0)
+      << demo.process.output();
+}
+
 TEST(DemoScript, EachLineSeesThePreviousChangeFromAnotherPeer) {
   std::string script;
   for (int i = 1; i <= 12; ++i) {

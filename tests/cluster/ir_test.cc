@@ -40,6 +40,42 @@ struct IrClient : testing::Test {
   tests::Cluster cluster;
 };
 
+TEST_F(IrClient, ResolvesOldIncidentsExceptThoseThatStillNeedSomeone) {
+  const std::string token = node::read_text_file(token_file()).value().text;
+  node::HttpClient http("127.0.0.1", cluster.peers().admin_port(2), tests::Cluster::kPatience);
+  const auto post = [&](const std::string& route, const nlohmann::json& body) {
+    const std::string bearer = "Bearer " + token.substr(0, token.find('\n'));
+    return nlohmann::json::parse(
+        http.call({"POST", "/api/v1" + route, {{"Authorization", bearer}}, body.dump()})
+            .value()
+            .body);
+  };
+  const auto declare = [&]() -> std::string {
+    return post("/incidents", {{"title", "Old"}}).at("incident").at("id");
+  };
+  constexpr int kIdle = 201;  // More than one page of the list.
+  for (int i = 0; i < kIdle; ++i) declare();
+  const std::string firing = post("/alerts/generic", {{"title", "Disk full"}}).at("incident");
+  const std::string paging = declare();
+  const std::string snoozed = declare();
+  ir({"run", paging, "page @U012AB3CD"});
+  ir({"run", snoozed, "page @U012AB3CD"});
+  ir({"run", snoozed, "snooze 1h"});
+
+  EXPECT_THAT(ir({"resolve", "--older-than", "1d"}), HasSubstr("Resolved 0, skipped 0."));
+  EXPECT_THAT(ir({"resolve", "--older-than", "soon"}, 2), HasSubstr("such as 12h"));
+  EXPECT_THAT(ir({"resolve", "--older-than", "0", "--dry-run"}),
+              AllOf(HasSubstr("would resolve 201, skipped 3."),
+                    HasSubstr(firing + ": its alerts still fire"),
+                    HasSubstr(paging + ": someone is being paged"),
+                    HasSubstr(snoozed + ": someone is being paged")));
+  const std::vector<std::string> all{"resolve", "--older-than", "0", "--per-minute", "0", "--json"};
+  EXPECT_EQ(nlohmann::json::parse(ir(all))["resolved"].size(), kIdle);
+  EXPECT_EQ(nlohmann::json::parse(ir(all))["resolved"].size(), 0);
+  EXPECT_EQ(nlohmann::json::parse(ir({"list", "--state", "open", "--json"}))["incidents"].size(),
+            3);
+}
+
 TEST_F(IrClient, WorksAnIncidentAndPurgesItByItsId) {
   const std::vector<std::string> declare = {"declare", "Checkout",          "is down", "--severity",
                                             "2",       "--idempotency-key", "k"};
