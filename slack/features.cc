@@ -14,6 +14,7 @@
 #include "slack/features/sign_on/feature.h"
 #include "slack/features/webhooks/feature.h"
 #include "slack/features/webhooks/settings.h"
+#include "slack/workspace/alert_messages/feature.h"
 #include "slack/workspace/chat/feature.h"
 #include "slack/workspace/direct_pages/feature.h"
 #include "slack/workspace/directory/feature.h"
@@ -61,13 +62,14 @@ Features make_features(const AppSettings& settings) {
   Features features;
   auto read_models = std::make_unique<models::ModelFeature>();
   const auto pages = std::make_shared<alerts::PageDirectory>();
-  chat::add_features(features, &read_models->models(), pages);
+  auto open_incidents = chat::add_features(features, &read_models->models(), pages);
   features.push_back(api::make_api_feature());
   features.push_back(std::move(read_models));
   features.push_back(alerts::make_alert_feature());
   webhooks::add_features(features, settings.of<WebhookEndpoints>());
   features.push_back(paging::make_feature(pages));
   features.push_back(direct_pages::make_feature(paging::answer_as));
+  alert_messages::add_features(features, std::move(open_incidents));
   features.push_back(directory::make_feature());
   features.push_back(sign_on::make_feature());
   features.push_back(persona::make_feature());

@@ -14,6 +14,7 @@ const MethodInfo* find_method(std::string_view name) {
       {"chat.postEphemeral", kTier4, "chat:write"},
       {"chat.postMessage", 60, "chat:write"},  // Per channel.
       {"chat.update", kTier3, "chat:write"},
+      {"conversations.archive", kTier2, "channels:manage"},
       {"conversations.create", kTier2, "channels:manage"},
       {"conversations.history", kTier3, "channels:history", false},
       {"conversations.info", kTier3, "channels:read", false},

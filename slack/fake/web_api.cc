@@ -141,6 +141,14 @@ json SlackWebApi::answer(crdt::WallTime now, const std::string& method, const To
     return {{"ok", true}, {"revoked", true}};
   }
   if (auto answered = directory_.call(method, arguments)) return *std::move(answered);
+  if (method == "conversations.archive") {
+    const std::string channel = string_at(arguments, "channel");
+    const std::string_view error = directory_.access_error(channel, true);
+    if (!error.empty()) return refusal(error == "is_archived" ? "already_archived" : error);
+    if (directory_.at(channel).is_direct()) return refusal("method_not_supported_for_channel_type");
+    people_.set_archived(now, channel, grant.user, true);
+    return {{"ok", true}};
+  }
   if (method == "files.getUploadURLExternal") return uploads_.start(arguments);
   if (method == "files.completeUploadExternal") return uploads_.complete(now, arguments);
   if (method == "emoji.list") return emoji_.list(flag_argument(arguments, "include_categories"));

@@ -50,8 +50,10 @@ struct Notification {
   // The Slack channel of the first subject. Both are empty if it has none.
   std::string installation{};
   std::string channel{};
-  bool is_handoff =
-      false;  // It has only `user` and `markup`, and is only sent as a direct message.
+  // It has only `user` and `markup`, and is only sent as a direct message.
+  bool is_handoff = false;
+  // Set in a revision if no subject needs an answer any more. It says why, in lines of markup.
+  std::vector<std::string> endings{};
 
   // Whether the user has asked for this message in order to sign in.
   [[nodiscard]] bool is_only_sign_in() const { return signs_in && subjects.empty(); }
@@ -65,7 +67,7 @@ struct Notification {
 struct SendResult {
   std::string error{};        // Empty if the provider has accepted the message.
   bool permanent = false;     // The provider objects to this message or its recipient.
-  std::string external_id{};  // For withdrawing or polling the message.
+  std::string external_id{};  // For withdrawing, revising or polling the message.
   bool is_outage = false;     // The provider is down, and has not asked for a pause.
 };
 

@@ -81,6 +81,13 @@ struct Provider {
   std::chrono::hours withdrawn_within{1};  // From the sending.
   int withdrawal_attempts = 1;
 
+  // --- Revising such a message, when its pages end or their incident gets a channel ---
+
+  // Like `send`, but replaces the message. Returns false, and does nothing, if it would have to
+  // wait for a rate limit.
+  bool (*revise)(FeatureContext&, const Notification&, const std::string& external_id,
+                 OnSendResult on_result) = nullptr;
+
   // --- Asking whether such a message has been acknowledged in the provider's app ---
 
   HttpCall (*poll)(const ProviderSettings&, const std::string& external_id) = nullptr;

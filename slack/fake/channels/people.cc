@@ -159,6 +159,18 @@ void People::set_member(crdt::WallTime now, const std::string& channel, const st
                      {"team", setup_.team}});
 }
 
+void People::set_archived(crdt::WallTime now, const std::string& channel, const std::string& user,
+                          bool archived) {
+  directory_.at(channel).archived = archived;
+  const std::string type =
+      std::string(directory_.at(channel).type()) + (archived ? "_archive" : "_unarchive");
+  channels_.append(now, channel,
+                   {.user = user,
+                    .text = archived ? "archived the channel" : "un-archived the channel",
+                    .subtype = type});
+  if (bot_is_in(channel)) events_.push(now, {{"type", type}, {"channel", channel}, {"user", user}});
+}
+
 void People::delete_channel(crdt::WallTime now, const std::string& channel) {
   events_.push(now,
                {{"type", directory_.at(channel).is_private ? "group_deleted" : "channel_deleted"},

@@ -44,6 +44,10 @@ class People {
   // Queues member_joined_channel or member_left_channel, unless nothing changes.
   void set_member(crdt::WallTime now, const std::string& channel, const std::string& user,
                   bool is_member);
+  // Adds Slack's note to the channel, and queues channel_archive or channel_unarchive. For a
+  // private channel, both begin with "group".
+  void set_archived(crdt::WallTime now, const std::string& channel, const std::string& user,
+                    bool archived);
   // Queues channel_deleted, or group_deleted for a private channel.
   void delete_channel(crdt::WallTime now, const std::string& channel);
   // Queues a message of subtype channel_convert_to_private. The members stay.

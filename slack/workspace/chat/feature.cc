@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/base/json/json_reader.h"
 #include "slack/domain/incident/hooks.h"
 #include "slack/domain/incident/links/links.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/runtime/feature/shared_config.h"
+#include "slack/workspace/chat/archiver.h"
 #include "slack/workspace/chat/board/feature.h"
 #include "slack/workspace/chat/front/commands.h"
 #include "slack/workspace/chat/front/interactions.h"
@@ -19,6 +22,25 @@
 namespace slack::chat {
 namespace {
 
+SharedKey& settings_key_in(Hooks& hooks) {
+  return *std::ranges::find(hooks.shared_keys, kSettingsKey, &SharedKey::key);
+}
+
+// Release 0.3.0 ignores all settings if they have a key that it does not know.
+crdt::Result<void> admit_archiving(const ApplyPreview& preview) {
+  Hooks hooks = incident_hooks();
+  const auto admitted = settings_key_in(hooks).admit(preview);
+  const auto settings = parse_json(preview.value(kSettingsKey));
+  if (!admitted || !settings || member(*settings, "archive_after_days") == nullptr) return admitted;
+  return oncall::require_services(preview, "$.settings.archive_after_days");
+}
+
+Hooks chat_hooks() {
+  Hooks hooks = incident_hooks();
+  settings_key_in(hooks).admit = admit_archiving;
+  return hooks;
+}
+
 class IncidentFeature final : public SlackFeature {
  public:
   explicit IncidentFeature(std::shared_ptr<Shared> shared) : shared_(std::move(shared)) {}
@@ -27,7 +49,7 @@ class IncidentFeature final : public SlackFeature {
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "incident",
             .version = std::max(oncall::kPagingIncidentVersion, kSeriesVersion),
-            .hooks = incident_hooks()};
+            .hooks = chat_hooks()};
   }
 
   [[nodiscard]] SlackManifest slack_manifest() const override {
@@ -142,14 +164,22 @@ class IncidentFeature final : public SlackFeature {
 
 }  // namespace
 
-void add_features(Features& features, StatsSource* stats,
-                  std::shared_ptr<alerts::PageDirectory> pages) {
+OpenIncidents add_features(Features& features, StatsSource* stats,
+                           std::shared_ptr<alerts::PageDirectory> pages) {
   const auto shared = std::make_shared<Shared>();
   shared->stats = stats;
   shared->pages = std::move(pages);
   features.push_back(std::make_unique<IncidentFeature>(shared));
   features.push_back(make_board_feature());
   features.push_back(make_notice_feature(shared));
+  features.push_back(make_archiver());
+  return [shared] {
+    std::vector<ChannelId> open;
+    for (const auto& [id, entry] : shared->directory.entries()) {
+      if (entry.open) open.push_back(id);
+    }
+    return open;
+  };
 }
 
 std::unique_ptr<SlackFeature> make_feature() {

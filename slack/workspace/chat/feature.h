@@ -1,7 +1,9 @@
 // The incident feature: takes every request about incidents. See docs/design/incidents.md.
 #pragma once
 
+#include <functional>
 #include <memory>
+#include <vector>
 
 #include "slack/domain/alert/own_pages.h"
 #include "slack/domain/incident/fold/stats_source.h"
@@ -10,9 +12,13 @@
 
 namespace slack::chat {
 
-// Adds the incident, board and notice features. `stats` may be null, and must outlive them.
-void add_features(Features& features, StatsSource* stats,
-                  std::shared_ptr<alerts::PageDirectory> pages);
+// Lists the open incidents. It finds none on a peer that cannot call Slack.
+using OpenIncidents = std::function<std::vector<incident::ChannelId>()>;
+
+// Adds the incident, board, notice and archiver features. `stats` may be null, and must outlive
+// them.
+OpenIncidents add_features(Features& features, StatsSource* stats,
+                           std::shared_ptr<alerts::PageDirectory> pages);
 
 // The incident feature alone, as on a peer that cannot call Slack.
 [[nodiscard]] std::unique_ptr<SlackFeature> make_feature();

@@ -1,5 +1,6 @@
 #include "slack/workspace/direct_pages/provider.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -8,6 +9,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/domain/people/people.h"
+#include "slack/runtime/feature/packed.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/outbound/block_kit.h"
 #include "slack/workspace/view/message.h"
@@ -16,6 +18,15 @@ namespace slack::direct_pages {
 namespace {
 
 using oncall::Notification;
+
+// Where a direct message is. It is stored as the message's external id.
+struct DirectMessage {
+  std::string installation;
+  std::string channel;
+  std::string ts;
+
+  static auto fields(auto& self) { return std::tie(self.installation, self.channel, self.ts); }
+};
 
 std::string read_no_address(const ValueReader& value) {
   if (value.json() != true) value.fail("expected true");
@@ -28,10 +39,15 @@ MessageText direct_text_of(const Notification& notification) {
     const bool is_title = !notification.is_handoff && &line == &notification.markup.front();
     out.line(is_title ? "📟 " + line : line);
   }
-  if (notification.subjects.size() == 1 && !notification.channel.empty())
+  const auto is_of_first = [&](const Notification::Subject& subject) {
+    return subject.incident == notification.subjects.front().incident;
+  };
+  if (!notification.channel.empty() && std::ranges::all_of(notification.subjects, is_of_first))
     out.last_line("The incident is in " + incident::channel_mention(notification.channel) + '.');
+  for (const std::string& ending : notification.endings) out.line(ending);
   const Message message = incident::to_message(out.finish());
-  if (notification.is_handoff) return {message.fallback, to_json(message.blocks)};
+  if (notification.is_handoff || !notification.endings.empty())
+    return {message.fallback, to_json(message.blocks)};
   nlohmann::json buttons = nlohmann::json::array();
   const auto add_button = [&](std::string_view label, const std::string& command) {
     const std::string verb = command.substr(0, command.find(' '));
@@ -74,11 +90,30 @@ void send_direct_message(FeatureContext& context, const Notification& notificati
                          oncall::OnSendResult on_result) {
   const std::string cause =
       (notification.is_handoff ? "handoff-" : "page-") + to_string(context.unique_id());
-  context.slack().call_soon(direct_target_of(context, notification),
-                            post_arguments(notification.user, direct_text_of(notification), cause),
-                            [on_result = std::move(on_result)](const ApiOutcome& outcome) {
-                              on_result(read_slack_result(outcome));
-                            });
+  const CallTarget target = direct_target_of(context, notification);
+  const auto on_outcome = [installation = target.installation,
+                           on_result = std::move(on_result)](const ApiOutcome& outcome) {
+    oncall::SendResult result = read_slack_result(outcome);
+    const DirectMessage sent{installation, string_at(outcome.json(), "channel"),
+                             posted_ts(outcome.body)};
+    if (!sent.channel.empty() && !sent.ts.empty()) result.external_id = pack(sent);
+    on_result(result);
+  };
+  context.slack().call_soon(
+      target, post_arguments(notification.user, direct_text_of(notification), cause), on_outcome);
+}
+
+bool revise_direct_message(FeatureContext& context, const Notification& notification,
+                           const std::string& external_id, oncall::OnSendResult on_result) {
+  const auto sent = unpack<DirectMessage>(external_id);
+  return context.slack().call({sent.installation, kUpdateMessage},
+                              update_arguments(sent.channel, sent.ts, direct_text_of(notification)),
+                              [on_result = std::move(on_result)](const ApiOutcome& outcome) {
+                                oncall::SendResult result = read_slack_result(outcome);
+                                result.permanent |= outcome.verdict == ApiVerdict::kNoMessage ||
+                                                    outcome.verdict == ApiVerdict::kImmutable;
+                                on_result(result);
+                              });
 }
 
 }  // namespace
@@ -88,7 +123,8 @@ oncall::Provider provider() {
           .read_address = read_no_address,
           .is_available = [](FeatureContext& context) { return context.slack().calls_slack(); },
           .send = send_direct_message,
-          .failure_grace = std::chrono::seconds(5)};  // Slack's outages are rarely brief.
+          .failure_grace = std::chrono::seconds(5),  // Slack's outages are rarely brief.
+          .revise = revise_direct_message};
 }
 
 }  // namespace slack::direct_pages

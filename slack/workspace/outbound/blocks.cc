@@ -23,7 +23,7 @@ void write_buttons(JsonWriter& json, const std::vector<Button>& buttons) {
   for (std::size_t i = 0; i < buttons.size(); ++i) {
     json.begin_object().field("type", "button").key("text").begin_object();
     json.field("type", "plain_text").field("text", buttons[i].label).end_object();
-    json.field("action_id", std::string(kButtonActionPrefix) + std::to_string(i));
+    json.field("action_id", std::string(buttons[i].action_prefix) + std::to_string(i));
     if (buttons[i].primary) json.field("style", "primary");
     json.field("value", buttons[i].value).end_object();
   }

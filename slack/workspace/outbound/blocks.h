@@ -16,16 +16,18 @@ namespace slack {
 
 enum class BlockKind { kSection, kContext, kDivider, kActions };
 
+// The action_id of a Button is its prefix and its position in the block.
+inline constexpr std::string_view kButtonActionPrefix = "button:";
+
 struct Button {
   std::string label;  // Plain text.
   std::string value;
   bool primary = false;
+  // A static string that selects the feature. encode() does not keep it.
+  std::string_view action_prefix = kButtonActionPrefix;
 
   bool operator==(const Button&) const = default;
 };
-
-// The action_id of a Button is this prefix and its position in the block.
-inline constexpr std::string_view kButtonActionPrefix = "button:";
 
 struct Block {
   BlockKind kind = BlockKind::kSection;

@@ -39,6 +39,7 @@ inline constexpr std::string_view kPublishView = "views.publish";
 inline constexpr std::string_view kChannelInfo = "conversations.info";
 inline constexpr std::string_view kChannelMembers = "conversations.members";
 inline constexpr std::string_view kCreateChannel = "conversations.create";
+inline constexpr std::string_view kArchiveChannel = "conversations.archive";
 inline constexpr std::string_view kJoinChannel = "conversations.join";
 inline constexpr std::string_view kInviteToChannel = "conversations.invite";
 inline constexpr std::string_view kOpenDirect = "conversations.open";

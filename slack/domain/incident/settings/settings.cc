@@ -18,6 +18,7 @@ constexpr std::size_t kListItemsMax = 16;  // Of statuses and severities. Help l
 constexpr std::size_t kSeverityCharsMax = 16;
 constexpr std::size_t kPermittedUsersMax = 500;
 constexpr std::int64_t kReminderMinutesMax = std::int64_t{7} * 24 * 60;
+constexpr std::int64_t kArchiveDaysMax = 3650;
 
 bool has_only(std::string_view name, std::string_view punctuation) {
   return std::ranges::all_of(name, [&](char c) {
@@ -162,8 +163,8 @@ const Severity* find_severity(const Settings& settings, std::string_view word) {
 }
 
 Settings read_settings(const ValueReader& root) {
-  root.expect_keys({"announcements", "channel_prefix", "permissions", "reactions", "reminders",
-                    "severities", "statuses"});
+  root.expect_keys({"announcements", "archive_after_days", "channel_prefix", "permissions",
+                    "reactions", "reminders", "severities", "statuses"});
   Settings settings;
   read_statuses(root["statuses"], settings.statuses);
   read_severities(root["severities"], settings.severities);
@@ -177,6 +178,8 @@ Settings read_settings(const ValueReader& root) {
     settings.channel_prefix = to_lower(prefix.text(0, 20));
     if (!has_only(settings.channel_prefix, "-_")) prefix.fail("use only a-z, 0-9, - and _");
   }
+  if (const ValueReader days = root["archive_after_days"]; days.present())
+    settings.archive_after = std::chrono::days(days.integer(0, kArchiveDaysMax));
   return settings;
 }
 

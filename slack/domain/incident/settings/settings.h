@@ -57,6 +57,8 @@ struct Settings {
   // Channel ids by installation. The empty key applies to all other installations.
   std::map<std::string, std::string> announcements;
   std::string channel_prefix = "inc-";
+  // From an incident's resolution until the channel that Muster created is archived. Zero is never.
+  std::chrono::days archive_after{0};
 
   [[nodiscard]] static const Settings& standard();
 

@@ -198,12 +198,15 @@ void Dispatcher::record(const Bundle& bundle, const Recipient& recipient,
   }
   context_.count(kPageMessagesSent.name);
   count_toward_cap(context_, recipient);
+  const std::string external_id = recipient.contact.provider->revise == nullptr
+                                      ? result.external_id
+                                      : revisable_id(result.external_id, bundle.content);
   for (const auto& [ref, steps] : bundle.steps) {
     store_.record_sent(ref, route,
                        {.steps = steps,
                         .at = context_.cluster_time(),
                         .bundled = bundle.steps.size() > 1,
-                        .external_id = result.external_id});
+                        .external_id = external_id});
   }
 }
 

@@ -15,6 +15,7 @@
 #include "slack/features/paging/work/metrics.h"
 #include "slack/features/paging/work/outboxes.h"
 #include "slack/features/paging/work/page_store.h"
+#include "slack/features/paging/work/reviser.h"
 #include "slack/features/paging/work/transmit.h"
 
 namespace slack::paging {
@@ -37,6 +38,10 @@ class Dispatcher {
              std::uint32_t steps);
   // Takes the push about an ended page off the phone.
   void queue_withdrawal(const Page& page, const Recipient& recipient, const PageOutcome& sent);
+  // Brings the page's messages up to date, where their providers can. It may be repeated.
+  void queue_revisions(const ChannelId& incident, const Page& page) {
+    reviser_.queue(outboxes_, incident, page);
+  }
 
  private:
   class PageMessage;
@@ -72,6 +77,7 @@ class Dispatcher {
   FeatureContext& context_;
   StormPace pace_;
   PageMetrics metrics_;
+  Reviser reviser_{store_, watch_};
   std::map<std::string, std::multiset<PageRef>> queued_;  // By lane. One for each PageMessage.
   std::set<std::string> refused_;  // Routes for which this peer's last attempt failed permanently.
   Outboxes outboxes_;              // Its messages use `queued_` until they are destroyed.

@@ -63,6 +63,7 @@ void Escalator::examine(const ChannelId& id) {
     Sighting& seen = queue_.at(id)[page->id] =
         same ? earlier->second : Sighting{page->steps.size(), now};
     const Turn turn{id, *page, setup, seen};
+    withdraw_pushes(turn);
     if (page->waiting() && !page->hold) {
       const crdt::WallTime as_of =
           page->steps.empty() ? page->start.at : page->steps.back().ends_at();
@@ -71,7 +72,6 @@ void Escalator::examine(const ChannelId& id) {
       if (page->escalating()) advance(turn);
       continue;
     }
-    withdraw_pushes(turn);
     if (page->has_alerts) continue;  // The AlertPager decides what follows.
     const bool latest = std::none_of(page + 1, pages.end(), [&](const Page& later) {
       return !later.has_alerts && later.start.target == page->start.target;
@@ -193,6 +193,8 @@ void Escalator::poll_provider(const Turn& turn, const Recipient& recipient) {
 }
 
 void Escalator::withdraw_pushes(const Turn& turn) {
+  dispatcher_.queue_revisions(turn.incident, turn.page);
+  if (turn.page.waiting() && !turn.page.hold) return;
   const auto recent = [&](const auto& sent) {
     const Provider* provider = find_provider(provider_name_in(sent.first));
     return provider != nullptr && provider->withdrawal != nullptr &&

@@ -44,7 +44,7 @@ PageWording wording_of(const MessageContent& content, crdt::WallTime now) {
   if (pages.empty()) return {"Test page", {"Pages will reach you here. Try to acknowledge it."}};
   const FoundPage& first = pages.front();
   PageWording wording{first.title, {}};
-  if (first.began + kStatedAgeMin < now)
+  if (first.began + kStatedAgeMin < now && content.endings.empty())
     wording.lines.push_back("This began " + duration_text(now - first.began) + " ago.");
   if (!content.unanswered.empty())
     wording.lines.push_back("Still unanswered: " + names_of_alerts(alerts_of(content.unanswered)));
@@ -77,6 +77,7 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   const std::vector<FoundPage>& pages = content.pages;
   Notification notification{id, recipient.user, recipient.contact, recipient.route()};
   notification.signs_in = signs_in;
+  notification.endings = content.endings;
   Ticket ticket{recipient.user, {}, notification.signs_in ? kPageSignInMinutes : 0};
   for (const FoundPage& one : pages) {
     ticket.pages.push_back({one.incident, one.page ? one.page->id : ""});
@@ -96,7 +97,7 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   if (!pages.empty()) {
     notification.incident_url =
         context.settings().console_url + "/ui/#" + console_path_of(pages.front().incident);
-    const ChannelId channel = pages.front().channel.value_or(ChannelId());
+    const ChannelId channel = content.channel();
     notification.installation = channel.installation;
     notification.channel = channel.channel;
   }
@@ -128,10 +129,23 @@ bool MessageContent::has(const PageRef& ref) const {
   });
 }
 
+// A service's name reads as the address of a channel.
+ChannelId MessageContent::channel() const {
+  const ChannelId found = pages.empty() ? ChannelId() : pages.front().channel.value_or(ChannelId());
+  return found.is_service() ? ChannelId() : found;
+}
+
 void transmit(FeatureContext& context, const std::string& id, const Recipient& recipient,
               const MessageContent& content, bool signs_in, OnSendResult on_result) {
   recipient.contact.provider->send(
       context, notification_of(context, id, recipient, content, signs_in), std::move(on_result));
+}
+
+bool retransmit(FeatureContext& context, const std::string& external_id, const Recipient& recipient,
+                const MessageContent& content, OnSendResult on_result) {
+  return recipient.contact.provider->revise(
+      context, notification_of(context, external_id, recipient, content, false), external_id,
+      std::move(on_result));
 }
 
 void send_sign_in_link(FeatureContext& context, const Recipient& recipient,

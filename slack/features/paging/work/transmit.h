@@ -13,14 +13,22 @@ namespace slack::paging {
 struct MessageContent {
   std::vector<FoundPage> pages{};       // None for a test page.
   std::vector<FoundPage> unanswered{};  // Earlier pages. The message names and answers them too.
+  std::vector<std::string> endings{};   // See Notification::endings.
 
   [[nodiscard]] bool has(const PageRef& ref) const;
+  // Returns the Slack channel of the first page's incident, or an empty id.
+  [[nodiscard]] ChannelId channel() const;
 };
 
 // `on_result` runs later. With `signs_in`, the message's link also signs the recipient in.
 // REQUIRES can_send().
 void transmit(FeatureContext& context, const std::string& id, const Recipient& recipient,
               const MessageContent& content, bool signs_in, OnSendResult on_result);
+
+// Replaces a message that was sent. See Provider::revise, which it REQUIRES, like can_send().
+[[nodiscard]] bool retransmit(FeatureContext& context, const std::string& external_id,
+                              const Recipient& recipient, const MessageContent& content,
+                              OnSendResult on_result);
 
 // REQUIRES can_send(), and a contact that is_personal().
 void send_sign_in_link(FeatureContext& context, const Recipient& recipient, OnSendResult on_result);

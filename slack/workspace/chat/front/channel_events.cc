@@ -35,6 +35,11 @@ bool is_own_joining(const ChannelEvent& event) {
 
 bool record_archiving(FeatureContext& context, const ChannelId& id, const ChannelEvent& event,
                       bool archived) {
+  if (id.is_placeholder() && event.type.ends_with("_unarchive") &&
+      !context.update(id.notice_key(), event.sender.signed_at,
+                      [](crdt::Edit& edit) { set_presence(edit, kLeftAlonePath, true); })) {
+    return false;
+  }
   return context.update(id.incident_key(), event.sender.signed_at, [&](crdt::Edit& edit) {
     if (event.type.ends_with("_deleted")) edit.write(kDeletedPath, "");
     if (archived && edit.document().at(kArchivedPath).empty()) set_seen_flags(edit);

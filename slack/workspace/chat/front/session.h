@@ -10,9 +10,9 @@
 #include "slack/domain/incident/fold/stats_source.h"
 #include "slack/workspace/chat/front/exporter.h"
 #include "slack/workspace/chat/front/home_publisher.h"
-#include "slack/workspace/chat/front/pending.h"
 #include "slack/workspace/chat/notify/shared.h"
 #include "slack/workspace/feature/outcome.h"
+#include "slack/workspace/feature/pending.h"
 #include "slack/workspace/users/lookup.h"
 
 namespace slack::chat {

@@ -13,6 +13,10 @@
 
 namespace slack::chat {
 
+// In the notice document: Muster has archived the channel or someone has unarchived it, so it is
+// not archived again.
+inline constexpr std::string_view kLeftAlonePath = "left_alone";
+
 // Whether a failed lookup says something about the channel, and not only about the call.
 [[nodiscard]] inline bool is_final_answer(const ApiOutcome& outcome) {
   return !outcome.transient() && outcome.verdict != ApiVerdict::kNoAccess;

@@ -1,10 +1,13 @@
 #include "slack/workspace/chat/notify/onboarding.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/markup/mrkdwn.h"
+#include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/model/pages.h"
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/render/moments.h"
 #include "slack/domain/incident/render/phrases.h"
@@ -32,13 +35,46 @@ bool is_outside_channel(const Turn& turn, const std::string& user) {
          !turn.document.at(visitor_path(user)).empty();
 }
 
+// An invitation to a private channel that people have made would also disclose what else is in it.
+bool invites_paged_people(const Turn& turn) {
+  const Incident& incident = turn.incident;
+  return incident.open() && has_facts(incident) &&
+         (turn.handle.id.is_placeholder() ||
+          privacy_of(turn.document, incident, turn.notices) == Privacy::kPublic);
+}
+
+using Appointments = std::map<std::string, const crdt::Leaf*>;
+
+void keep_latest(Appointments& latest, std::string_view user, const crdt::Leaf* appointment) {
+  if (!PersonId(user).is_slack_user() || appointment == nullptr) return;
+  const crdt::Leaf*& leaf = latest[std::string(user)];
+  if (leaf == nullptr || leaf->timestamp < appointment->timestamp) leaf = appointment;
+}
+
+// A page appoints a user once, with the first step that names them.
+void add_paged_people(const Turn& turn, Appointments& latest) {
+  for (const Page& page : read_pages(turn.document)) {
+    std::set<std::string> named;
+    for (std::size_t i = 0; i < page.steps.size(); ++i) {
+      const auto leaves = turn.document.at(page_path(page.id, "step", std::to_string(i)));
+      if (leaves.empty()) continue;
+      const crdt::Leaf& step = *std::ranges::min_element(leaves, {}, &crdt::Leaf::timestamp);
+      for (const std::string& user : split_names(page.steps[i].people)) {
+        const crdt::Leaf* left = turn.document.winner(left_path(user));
+        if (named.insert(user).second && (left == nullptr || left->timestamp < step.timestamp))
+          keep_latest(latest, user, &step);
+      }
+    }
+  }
+}
+
 // Returns each user's latest appointment.
-std::map<std::string, const crdt::Leaf*> appointments_of(const Turn& turn) {
-  std::map<std::string, const crdt::Leaf*> latest;
+Appointments appointments_of(const Turn& turn) {
+  Appointments latest;
+  if (has_pages(turn.document) && invites_paged_people(turn)) add_paged_people(turn, latest);
+  if (!needs_onboarding(turn)) return latest;
   const auto add = [&](std::string_view user, const Field& field) {
-    if (!PersonId(user).is_slack_user() || field.shown == nullptr) return;
-    const crdt::Leaf*& leaf = latest[std::string(user)];
-    if (leaf == nullptr || leaf->timestamp < field.shown->timestamp) leaf = field.shown;
+    keep_latest(latest, user, field.shown);
   };
   add(turn.incident.lead.value(), turn.incident.lead);
   for (const auto& [role, user] : turn.incident.roles) {
@@ -128,7 +164,6 @@ void collect_links(Turn& turn, std::vector<Notice>& notices) {
 }  // namespace
 
 std::map<std::string, const crdt::Leaf*> appointees_to_invite(const Turn& turn) {
-  if (!needs_onboarding(turn)) return {};
   const crdt::WallTime created_at = read_field(turn.document, kAddressPath).time();
   auto appointees = appointments_of(turn);
   std::erase_if(appointees, [&](const auto& entry) {
@@ -151,8 +186,8 @@ void record_invitation(const Handle& handle, const std::string& user, crdt::Wall
 }
 
 void plan_onboarding(Turn& turn, std::vector<Notice>& notices) {
-  if (!needs_onboarding(turn)) return;
   plan_invitations(turn, notices);
+  if (!needs_onboarding(turn)) return;
   collect_links(turn, notices);
   if (turn.notices.winner(kTopicWantedPath) != nullptr) propose_topic(turn);
 }

@@ -1,4 +1,4 @@
-// Leads people to a channel that Muster has created.
+// Leads people to a channel that Muster has created, and those who are paged to any public one.
 #pragma once
 
 #include <map>
@@ -16,8 +16,8 @@ namespace slack::chat {
 void record_invitation(const Handle& handle, const std::string& user, crdt::WallTime appointed_at,
                        const ApiOutcome& outcome);
 
-// Sets the topic and invites whoever has the lead, a role or a task. Appends the links to and from
-// the place of the declaration, and the notices about invitations that failed.
+// Sets the topic and invites whoever is paged, or has the lead, a role or a task. Appends the links
+// to and from the place of the declaration, and the notices about invitations that failed.
 void plan_onboarding(Turn& turn, std::vector<Notice>& notices);
 
 }  // namespace slack::chat

@@ -11,7 +11,7 @@
 #include "crdt/base/instant.h"
 #include "crdt/base/request_id.h"
 
-namespace slack::chat {
+namespace slack {
 
 template <class T>
 class Pending {
@@ -44,4 +44,4 @@ class Pending {
   std::map<crdt::RequestId, std::shared_ptr<Slot>> slots_;
 };
 
-}  // namespace slack::chat
+}  // namespace slack

@@ -1,0 +1,200 @@
+#include "slack/workspace/alert_messages/view.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/markup/mrkdwn.h"
+#include "slack/base/text/base64.h"
+#include "slack/domain/alert/wording.h"
+#include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/render/phrases.h"
+#include "slack/workspace/outbound/block_kit.h"
+#include "slack/workspace/view/message.h"
+
+namespace slack::alert_messages {
+namespace {
+
+using alerts::Attention;
+
+constexpr std::size_t kAlertsListedMax = 10;
+constexpr std::size_t kStatesListedMax = 5;  // The same for incidents, and for people in a line.
+
+const alerts::Alert& sent_of(const AssessedAlert& one) {
+  return one.alert->record.details.value().alert;
+}
+
+std::string severity_prefix(const AssessedAlert& one, const Settings& settings) {
+  const std::string& severity = one.alert->routing.severity;
+  return severity.empty() ? "" : escape(settings.severity_label(severity)) + ": ";
+}
+
+std::string headline_of(const AssessedAlerts& all, const Settings& settings) {
+  const AssessedAlert& worst = *std::ranges::min_element(all, {}, [&](const AssessedAlert& one) {
+    return settings.severity_position(one.alert->routing.severity);
+  });
+  std::vector<const alerts::Alert*> sent;
+  sent.reserve(all.size());
+  for (const AssessedAlert& one : all) sent.push_back(&sent_of(one));
+  return severity_prefix(worst, settings) +
+         (all.size() == 1
+              ? alerts::alert_name(*sent.front())
+              : alerts::group_title(worst.alert->record.details.value().group_labels, sent)) +
+         " · " + escape(worst.alert->routing.service);
+}
+
+// Returns "" for an alert that pages nobody.
+std::string state_of(const AssessedAlert& one, const alerts::Surroundings& around) {
+  const alerts::Assessment& now = one.assessment;
+  if (now.attention == Attention::kNone) return "";
+  if (now.attention == Attention::kAcknowledged) return "Acknowledged by " + mention(now.by);
+  if (now.attention == Attention::kMuted) {
+    const bool ends = now.until && *now.until != crdt::WallTime::max();
+    return (now.answer ? "Muted by " + mention(now.answer->by) : "Muted") +
+           (ends ? " until " + local_time(*now.until) : "");
+  }
+  const std::set<std::string> paged = people_paged(one.alert->record, now, around);
+  std::vector<std::string> names;
+  for (const std::string& user : paged) {
+    if (names.size() < kStatesListedMax) names.push_back(mention(user));
+  }
+  const std::string people = paged.empty() ? "" : listed_some(std::move(names), paged.size());
+  if (now.attention == Attention::kEscalating)
+    return people.empty() ? "About to page" : "Paging " + people;
+  return people.empty() ? "Nobody has answered" : "No answer from " + people;
+}
+
+void write_states(ReplyBuilder& out, const AssessedAlerts& firing,
+                  const alerts::Surroundings& around) {
+  std::map<std::string, std::size_t> counts;
+  for (const AssessedAlert& one : firing) {
+    std::string state = state_of(one, around);
+    if (!state.empty() && (counts.size() < kStatesListedMax || counts.contains(state)))
+      ++counts[std::move(state)];
+  }
+  for (const auto& [state, count] : counts)
+    out.line(state + (count == firing.size() ? "" : " (" + count_of(count, "alert") + ')'));
+}
+
+void write_incidents(ReplyBuilder& out, FeatureContext& context, const alerts::Moment& moment,
+                     const AssessedAlerts& all) {
+  std::set<ChannelId> incidents;
+  for (const AssessedAlert& one : all) {
+    const ChannelId& home = moment.incident(one.alert->record.current().incident).id;
+    if (!home.is_service() && incidents.size() < kStatesListedMax) incidents.insert(home);
+  }
+  for (const ChannelId& id : incidents) {
+    const auto document = context.copy_of(id.incident_key());
+    const auto channel = document ? read_incident(*document, id).channel : std::nullopt;
+    out.line(channel && privacy_of(context, id) == Privacy::kPublic
+                 ? "The incident is in " + channel_mention(channel->channel) + '.'
+                 : "There is an incident.");
+  }
+}
+
+void write_alerts(ReplyBuilder& out, const AssessedAlerts& firing, const Settings& settings) {
+  if (firing.size() == 1) {
+    const std::string& text = firing.front().alert->text;  // Its first line is the name.
+    if (const std::size_t end = text.find('\n'); end != text.npos) out.line(text.substr(end + 1));
+    return;
+  }
+  for (std::size_t i = 0; i < std::min(firing.size(), kAlertsListedMax); ++i)
+    out.line("• " + severity_prefix(firing[i], settings) + alerts::alert_name(sent_of(firing[i])));
+  if (firing.size() > kAlertsListedMax)
+    out.line("and " + std::to_string(firing.size() - kAlertsListedMax) + " more");
+}
+
+nlohmann::json buttons_for(const std::string& topic, const AssessedAlerts& firing) {
+  AlertPress press{"", topic, ""};
+  bool is_unacknowledged = false;
+  bool has_no_incident = false;
+  for (std::size_t i = 0; i < std::min(firing.size(), kMembersMax); ++i) {
+    const auto& [alert, now] = firing[i];
+    press.stamps += stamp_of(alert->record, alert->routing.severity);
+    is_unacknowledged |= now.attention > Attention::kAcknowledged;
+    has_no_incident |= alert->record.current().home().is_service();
+  }
+  nlohmann::json buttons = nlohmann::json::array();
+  const auto add = [&](std::string_view label, std::string_view command) {
+    press.command = command;
+    buttons.push_back(
+        kit::button(label, crdt::concat(kAlertActionPrefix, command.substr(0, command.find(' ')))));
+    buttons.back()["value"] = press.encode();
+  };
+  if (is_unacknowledged) {
+    add("Acknowledge", "ack");
+    buttons.back()["style"] = "primary";
+    add("Snooze 30 min", "snooze 30m");
+  }
+  if (has_no_incident) {
+    add("Declare incident", "declare");
+    add("Attach to incident", kChooseIncident);
+  }
+  return buttons;
+}
+
+}  // namespace
+
+std::string AlertPress::encode() const {
+  return command + ':' + topic + ':' + to_base64url(stamps);
+}
+
+std::optional<AlertPress> AlertPress::decode(std::string_view value) {
+  const std::size_t first = value.find(':');
+  const std::size_t last = value.rfind(':');
+  if (first == last) return std::nullopt;
+  return AlertPress{std::string(value.substr(0, first)),
+                    std::string(value.substr(first + 1, last - first - 1)),
+                    from_base64url(value.substr(last + 1))};
+}
+
+bool AlertPress::has(std::string_view stamp) const {
+  for (std::size_t at = 0; at < stamps.size(); at += kStampBytes) {
+    if (stamps.compare(at, kStampBytes, stamp) == 0) return true;
+  }
+  return false;
+}
+
+MessageText draw_firing(FeatureContext& context, const alerts::Moment& moment,
+                        const std::string& topic, const AssessedAlerts& firing, std::size_t total) {
+  const Settings& settings = moment.around().config.settings;
+  const bool is_summary = topic == kSummaryTopic;
+  ReplyBuilder out;
+  out.line("🔴 " + (is_summary ? "Too many alerts for a message each: " +
+                                    std::to_string(firing.size()) + " more firing"
+                              : headline_of(firing, settings)));
+  if (is_summary && firing.size() == 1) out.line(headline_of(firing, settings));
+  if (!is_summary && total > 1)
+    out.line(std::to_string(firing.size()) + " of " + count_of(total, "alert") + " firing");
+  write_alerts(out, firing, settings);
+  write_states(out, firing, moment.around());
+  write_incidents(out, context, moment, firing);
+  if (firing.size() > kMembersMax)
+    out.footer("The buttons take " + count_of(kMembersMax, "alert") + " at a time.");
+  const Message message = to_message(out.finish());
+  nlohmann::json blocks = kit::message_blocks(message.blocks);
+  if (nlohmann::json buttons = buttons_for(topic, firing); !buttons.empty())
+    blocks.push_back(kit::actions(std::move(buttons)));
+  return {message.fallback, json_text(blocks)};
+}
+
+MessageText draw_ended(FeatureContext& context, const alerts::Moment& moment,
+                       const std::string& topic, const AssessedAlerts& members) {
+  const auto has = [&](alerts::AlertState state) {
+    return std::ranges::any_of(
+        members, [&](const AssessedAlert& one) { return one.assessment.state == state; });
+  };
+  const std::string verdict = has(alerts::AlertState::kFiring)   ? "No longer shown here"
+                              : has(alerts::AlertState::kClosed) ? "✅ Closed"
+                                                                 : "✅ Resolved";
+  ReplyBuilder out;
+  out.line(verdict + " · " +
+           (topic == kSummaryTopic ? "The alerts that had no message of their own"
+                                   : headline_of(members, moment.around().config.settings)));
+  write_incidents(out, context, moment, members);
+  const Message message = to_message(out.finish());
+  return {message.fallback, to_json(message.blocks)};
+}
+
+}  // namespace slack::alert_messages
