@@ -83,7 +83,7 @@ Workloads
   --models 3     Operators apply, delete, replay and query read models under three names.
   --alerts 3     Three groups of alerts fire and resolve. Deliveries repeat on several peers.
   --pages 4      Four groups of alerts a minute page people, whose provider sometimes fails. Keys,
-                 heartbeats, storms, answers, windows and changes of settings come with them.
+                 heartbeats, storms, services, answers, windows and changes of settings come too.
   With --all-features, any 12 consecutive seeds have all of these, webhooks and both stores. One
   seed in 12 has no faults.
 

@@ -10,6 +10,8 @@ namespace {
 
 // The error of a peer's estimate of the majority's clock, and the rounding of times.
 constexpr Duration kEventClockError = 300ms;
+// Slack waits three seconds for a reply. Its timestamp and the closing each lose up to one.
+constexpr Duration kSlackTimeLagMax = 5s;
 constexpr Duration kBeatArrivesWithin = 3s;  // Without faults.
 
 bool is_about(const PagingStep& step, const std::string& title) {
@@ -29,7 +31,22 @@ crdt::WallTime highest_clock(const PagingLedger& ledger, const PagingMoment& mom
 
 // Only the policy "team" has an ack_timeout. An answer to the fallback takes that of the alert's.
 bool surely_expires(const PageMessage& answered, const SentAlert& alert) {
-  return role_of(answered.person) <= PagedRole::kSecond || alert.first.team == "ops";
+  return role_of(answered.person) <= PagedRole::kSecond ||
+         policy_team_of(alert.first.team) == "ops";
+}
+
+// Whether `later` follows each other attempt that was sent by `until`.
+bool follows_all(const PagingAttempt& later, const PagingAttempts& attempts, Time until) {
+  return std::ranges::all_of(attempts, [&](const PagingAttempt* one) {
+    return one == &later || one->sent > until || later.follows(*one);
+  });
+}
+
+// Returns the first pause in the service's hours that ends after `time`.
+ClockRange next_pause(const PagedService& service, crdt::WallTime time) {
+  const auto days = std::chrono::floor<std::chrono::days>(time - (kRunBegins + service.opens)) +
+                    std::chrono::days(1);
+  return {kRunBegins + days + service.closes, kRunBegins + days + service.opens};
 }
 
 }  // namespace
@@ -51,6 +68,9 @@ AlertStory::AlertStory(const SentAlert& alert, const SentAlerts& all, const Pagi
   reopenings_ = ledger.attempts_of(PagingAction::kReopen, name);
   for (const PagingAttempt* answer : ledger.attempts_of(PagingAction::kAnswer)) {
     if (ledger.messages[answer->target].alerts.contains(alert.title)) answers_.push_back(answer);
+  }
+  for (const PagingAttempt& attempt : ledger.attempts) {
+    if (attempt.sent != Time::max() && attempt.title == alert.title) commands_.push_back(&attempt);
   }
   for (const PagingAttempt* start : ledger.attempts_of(PagingAction::kStart)) {
     if (std::ranges::count(start->step.zones, alert.zone) == 0) continue;
@@ -75,6 +95,12 @@ Time AlertStory::first_sent() const {
 
 bool AlertStory::was_closed(Time now) const { return any_sent_by(closes_, now); }
 bool AlertStory::was_answered(Time now) const { return any_sent_by(answers_, now); }
+
+bool AlertStory::was_told(PagingAction command, Time now) const {
+  return std::ranges::any_of(commands_, [&](const PagingAttempt* one) {
+    return one->step.action == command && one->sent <= now;
+  });
+}
 
 PagedAlert AlertStory::summary() const {
   PagedAlert paged{alert_.title};
@@ -105,8 +131,29 @@ bool AlertStory::ends_all_before(const PagingAttempt& end) const {
          });
 }
 
-// After an earlier closing, the alert may be in another incident than the one that is closed.
+bool AlertStory::is_replaced(const PagingAttempt& answer, const PagingMoment& moment,
+                             NodeIndex peer) const {
+  return std::ranges::any_of(commands_, [&](const PagingAttempt* command) {
+    return moment.is_sure(peer, *command) && command->follows(answer);
+  });
+}
+
+const PagingAttempt* AlertStory::last_command(const PagingMoment& moment, NodeIndex peer,
+                                              Time until) const {
+  const auto found = std::ranges::find_if(commands_, [&](const PagingAttempt* command) {
+    return moment.is_sure(peer, *command) && follows_all(*command, commands_, until) &&
+           follows_all(*command, answers_, until);
+  });
+  return found == commands_.end() ? nullptr : *found;
+}
+
+// After an earlier closing, the alert may be in another incident than the one that is closed. A
+// service's quiet alert is in none.
 bool AlertStory::closes_it(const PagingAttempt& close) const {
+  const bool is_key = alert_.first.action == PagingAction::kTrigger;
+  if (service() != nullptr &&
+      !(is_key ? ledger_.attempts[close.target].step : alert_.first).critical)
+    return false;
   return close.step.at ==
              ledger_.attempts_of(PagingAction::kClose, close.step.name).front()->step.at &&
          std::ranges::count(reports_, &ledger_.attempts[close.target]) > 0 &&
@@ -166,13 +213,73 @@ std::optional<SureFiring> AlertStory::firing(const PagingMoment& moment, NodeInd
   return std::nullopt;
 }
 
-bool AlertStory::maybe_answered(const PagingMoment& moment, const SureFiring& firing) const {
+bool AlertStory::maybe_answered(const PagingMoment& moment, NodeIndex peer,
+                                const SureFiring& firing) const {
   return std::ranges::any_of(answers_, [&](const PagingAttempt* answer) {
     const PageMessage& message = ledger_.messages[answer->target];
     if (answer->sent > moment.at || message.at < firing.began) return false;
+    if (is_replaced(*answer, moment, peer)) return false;
     return !surely_expires(message, alert_) || answer->done > moment.at ||
            moment.clock.low < answer->clock.high + kAckTimeout;
   });
+}
+
+// A snooze is dated after the answers that it replaces, which a fast clock may have dated.
+bool AlertStory::maybe_snoozed(const PagingMoment& moment, NodeIndex peer) const {
+  return std::ranges::any_of(commands_, [&](const PagingAttempt* snooze) {
+    if (snooze->step.action != PagingAction::kSnooze || snooze->sent > moment.at) return false;
+    if (snooze->done > moment.at) return true;
+    if (is_critical(moment.at) != is_critical(snooze->done) || is_replaced(*snooze, moment, peer))
+      return false;
+    crdt::WallTime dated = snooze->clock.high;
+    for (const PagingAttempts* earlier : {&answers_, &commands_}) {
+      for (const PagingAttempt* one : *earlier) {
+        if (one->sent <= snooze->done) dated = std::max(dated, one->clock.high);
+      }
+    }
+    return moment.clock.low < dated + snooze->step.lasts;
+  });
+}
+
+bool AlertStory::maybe_outside_hours(const PagingMoment& moment) const {
+  return is_quiet(moment.at) &&
+         next_pause(*service(), moment.clock.low).low <= moment.clock.high + kMomentEvery;
+}
+
+bool AlertStory::surely_outside_hours(const PagingMoment& moment, Time until) const {
+  if (!is_quiet(until) || ledger_.moment_at(until + kMomentEvery).clock_set_at >= moment.at)
+    return false;
+  const ClockRange pause = next_pause(*service(), moment.clock.low);
+  return pause.low + kEventClockError <= moment.clock.low &&
+         highest_clock(ledger_, moment, until) < pause.high;
+}
+
+const PagingAttempt* AlertStory::sure_handover(const PagingMoment& moment, NodeIndex peer) const {
+  const PagingAttempt* last = last_command(moment, peer, moment.at);
+  const bool holds = last != nullptr && last->step.action != PagingAction::kSnooze &&
+                     !is_heartbeat() && !any_sent_by(ends_, moment.at) &&
+                     !any_sent_by(closes_, moment.at) &&
+                     is_critical(moment.at) == is_critical(first_sent());
+  return holds ? last : nullptr;
+}
+
+// It covers later firings, up to the severity that its peer had.
+const PagingAttempt* AlertStory::sure_snooze(const PagingMoment& moment, NodeIndex peer,
+                                             Time until) const {
+  const PagingAttempt* last = last_command(moment, peer, until);
+  if (last == nullptr || last->step.action != PagingAction::kSnooze) return nullptr;
+  const bool is_always_critical = std::ranges::all_of(reports_, [&](const PagingAttempt* report) {
+    return report->step.critical || alert_.first.action == PagingAction::kFire;
+  });
+  const bool had_severity =
+      !is_critical(until) || is_always_critical ||
+      (!any_sent_by(ends_, last->done) && !any_sent_by(closes_, last->done) &&
+       std::ranges::any_of(reports_, [&](const PagingAttempt* report) {
+         return report->accepted && report->step.critical && last->follows(*report);
+       }));
+  const bool lasts = moment.clock_set_at < last->sent &&
+                     highest_clock(ledger_, moment, until) < last->clock.low + last->step.lasts;
+  return had_severity && lasts ? last : nullptr;
 }
 
 bool AlertStory::maybe_muted(const PagingMoment& moment) const {
@@ -213,7 +320,7 @@ bool AlertStory::finally_ended(const PagingMoment& moment, NodeIndex peer) const
 }
 
 // A higher severity is news to the person who closed it, and may page at once. A closing is dated
-// in whole seconds of Slack's time, which a peer knows only to a second.
+// in whole seconds of Slack's time, which a peer estimates from requests that can be late.
 bool AlertStory::surely_closed(const PagingMoment& moment, NodeIndex peer, Time until) const {
   if (closes_.empty() || any_sent_by(reopenings_, until)) return false;
   const PagingAttempt& close = *closes_.front();
@@ -224,7 +331,8 @@ bool AlertStory::surely_closed(const PagingMoment& moment, NodeIndex peer, Time 
   if (!repeated) return true;
   return is_critical(until) == is_critical(close.sent) && !any_sent_by(ends_, until) &&
          moment.clock_set_at < close.sent &&
-         highest_clock(ledger_, moment, until) < close.clock.low + kMuteAfterResolve - 2s;
+         highest_clock(ledger_, moment, until) <
+             close.clock.low + kMuteAfterResolve - kSlackTimeLagMax;
 }
 
 bool AlertStory::surely_in_window(const PagingMoment& moment, NodeIndex peer, Time until) const {
@@ -251,14 +359,16 @@ const PagingAttempt* AlertStory::sure_answer(const PagingMoment& moment, NodeInd
                          !any_sent_by(ends_, until) && !any_sent_by(closes_, until) &&
                          is_critical(until) == is_critical(first_sent());
   for (const PagingAttempt* answer : answers_) {
-    if (!moment.is_sure(peer, *answer)) continue;
+    if (!moment.is_sure(peer, *answer) || !follows_all(*answer, commands_, until)) continue;
     const PageMessage& answered = ledger_.messages[answer->target];
     const bool same_page = message != nullptr && !message->pages.empty() &&
                            !any_sent_by(closes_, until) &&
                            std::ranges::includes(answered.pages, message->pages);
-    const bool same_alert =
-        unchanged && (message == nullptr ||
-                      message->alerts.at(alert_.title) == answered.alerts.at(alert_.title));
+    // A link works on a peer that does not have its page, and so cannot tell which alerts that has.
+    const bool has_page = moment.peers[peer].holdings.includes(ledger_.holdings_of(answered));
+    const bool same_alert = unchanged && has_page &&
+                            (message == nullptr ||
+                             message->alerts.at(alert_.title) == answered.alerts.at(alert_.title));
     const bool lasts =
         !surely_expires(answered, alert_) &&
         (alert_.first.team != "web" || role_of(answered.person) != PagedRole::kFallback);

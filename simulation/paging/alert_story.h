@@ -9,6 +9,7 @@
 #include "simulation/paging/ledger.h"
 #include "simulation/paging/paged_alert.h"
 #include "simulation/paging/requests.h"
+#include "simulation/plan/on_call.h"
 
 namespace simulation {
 
@@ -32,6 +33,13 @@ class AlertStory {
   // It cannot have fired earlier. Time::max() if it was never reported.
   [[nodiscard]] Time first_sent() const;
   [[nodiscard]] bool is_critical(Time now) const { return raised_ <= now; }
+  [[nodiscard]] const PagedService* service() const { return paged_service_of(alert_.first.team); }
+  [[nodiscard]] bool is_quiet(Time now) const { return service() != nullptr && !is_critical(now); }
+  [[nodiscard]] const PagingAttempts& commands() const { return commands_; }
+  [[nodiscard]] bool was_told(PagingAction command, Time now) const;
+  [[nodiscard]] bool was_passed_on(Time now) const {
+    return was_told(PagingAction::kEscalate, now) || was_told(PagingAction::kReassign, now);
+  }
   [[nodiscard]] const std::vector<const PageMessage*>& delivered() const { return delivered_; }
   [[nodiscard]] const PagingAttempts& beats() const { return beats_; }
   [[nodiscard]] std::size_t times_ended() const { return ends_.size() + closes_.size(); }
@@ -41,14 +49,24 @@ class AlertStory {
 
   // --- Whether it must page ---
   [[nodiscard]] std::optional<SureFiring> firing(const PagingMoment& moment, NodeIndex peer) const;
-  [[nodiscard]] bool maybe_answered(const PagingMoment& moment, const SureFiring& firing) const;
+  [[nodiscard]] bool maybe_answered(const PagingMoment& moment, NodeIndex peer,
+                                    const SureFiring& firing) const;
+  [[nodiscard]] bool maybe_snoozed(const PagingMoment& moment, NodeIndex peer) const;
+  [[nodiscard]] bool maybe_outside_hours(const PagingMoment& moment) const;
   [[nodiscard]] bool maybe_muted(const PagingMoment& moment) const;
   [[nodiscard]] bool maybe_in_window(const PagingMoment& moment, NodeIndex peer) const;
+  // Returns the escalation or the reassignment that is the last word on this firing, or nullptr.
+  [[nodiscard]] const PagingAttempt* sure_handover(const PagingMoment& moment,
+                                                   NodeIndex peer) const;
 
   // --- Whether it must not. Each holds from `moment` until `until`. ---
   [[nodiscard]] bool surely_ended(const PagingMoment& moment, NodeIndex peer, Time until) const;
   [[nodiscard]] bool surely_closed(const PagingMoment& moment, NodeIndex peer, Time until) const;
   [[nodiscard]] bool surely_in_window(const PagingMoment& moment, NodeIndex peer, Time until) const;
+  [[nodiscard]] bool surely_outside_hours(const PagingMoment& moment, Time until) const;
+  // Returns the snooze, or nullptr.
+  [[nodiscard]] const PagingAttempt* sure_snooze(const PagingMoment& moment, NodeIndex peer,
+                                                 Time until) const;
   // Returns the answer, or nullptr. If `message` is set, the answer must cover what that names.
   [[nodiscard]] const PagingAttempt* sure_answer(const PagingMoment& moment, NodeIndex peer,
                                                  Time until, const PageMessage* message) const;
@@ -65,6 +83,12 @@ class AlertStory {
 
   [[nodiscard]] bool is_later(const PagingAttempt& one, const PagingAttempt& other) const;
   [[nodiscard]] bool ends_all_before(const PagingAttempt& end) const;
+  // Whether the peer has a command that was given after the answer or command.
+  [[nodiscard]] bool is_replaced(const PagingAttempt& answer, const PagingMoment& moment,
+                                 NodeIndex peer) const;
+  // Returns the command that follows all other answers and commands until `until`, or nullptr.
+  [[nodiscard]] const PagingAttempt* last_command(const PagingMoment& moment, NodeIndex peer,
+                                                  Time until) const;
   [[nodiscard]] bool closes_it(const PagingAttempt& close) const;
   [[nodiscard]] std::optional<SureFiring> firing_of(const PagingAttempt& report,
                                                     const PagingMoment& moment,
@@ -79,6 +103,7 @@ class AlertStory {
   PagingAttempts closes_;
   PagingAttempts reopenings_;
   PagingAttempts answers_;  // To messages that name it.
+  PagingAttempts commands_;
   std::vector<Window> windows_;
   std::vector<const PageMessage*> delivered_;
   Time raised_ = Time::max();  // When it was first reported as critical.

@@ -27,6 +27,12 @@ struct Holdings {
   [[nodiscard]] bool has(const StoreMark& mark) const {
     return mark.store < changes.size() && changes[mark.store] >= mark.changes;
   }
+  [[nodiscard]] bool includes(const Holdings& other) const {
+    for (std::size_t store = 0; store < other.changes.size(); ++store) {
+      if (other.changes[store] > 0 && !has({store, other.changes[store]})) return false;
+    }
+    return true;
+  }
 };
 
 class Arrivals {

@@ -53,6 +53,7 @@ class Escalation {
     for (std::size_t index = first; index < ledger_.moments.size() && !failure_; ++index) {
       moment_ = &ledger_.moments[index];
       follow_rota(rotas_[index]);
+      if (story_.maybe_outside_hours(*moment_)) closed_until_ = now();
       for (NodeIndex peer = 0; peer < peers_.size(); ++peer) follow(peer, rotas_[index]);
       take_messages();
       for (NodeIndex peer = 0; peer < peers_.size(); ++peer) {
@@ -71,6 +72,8 @@ class Escalation {
     std::optional<Time> held_since{};
     Time window_until{};  // The last time that a window may have covered the alert.
     Time reaches_since{};
+    std::ptrdiff_t commands = 0;  // How many of the alert's it has.
+    const PagingAttempt* handover = nullptr;
   };
 
   [[nodiscard]] Time now() const { return moment_->at; }
@@ -105,10 +108,11 @@ class Escalation {
     }
     if (!firing) return peer.held_since.reset();
     const bool in_window = story_.maybe_in_window(*moment_, index);
-    const bool answered = story_.maybe_answered(*moment_, *firing);
+    const bool answered = story_.maybe_answered(*moment_, index, *firing);
     if (in_window) peer.window_until = now();
-    if (in_window && now() >= peer.fires_at && story_.shares_zone_with_group() &&
-        story_.surely_in_window(*moment_, index, now())) {
+    // A quiet page that has reached someone is over, so a window has nothing to hold.
+    if (in_window && now() >= peer.fires_at && !story_.is_quiet(now()) &&
+        story_.shares_zone_with_group() && story_.surely_in_window(*moment_, index, now())) {
       peer.held_since = peer.held_since.value_or(now());
       if (now() >= *peer.held_since + kHeldAfter) peer.counts_from = *peer.held_since;
     } else {
@@ -117,10 +121,24 @@ class Escalation {
     if (const auto* answer =
             answered ? story_.sure_answer(*moment_, index, now(), nullptr) : nullptr)
       peer.counts_from = std::max(peer.counts_from, answer->sent);
-    if (in_window || answered || story_.maybe_muted(*moment_) || now() < peer.fires_at) {
+    follow_commands(index);
+    if (in_window || answered || story_.maybe_muted(*moment_) || now() < peer.fires_at ||
+        story_.maybe_snoozed(*moment_, index) || story_.maybe_outside_hours(*moment_)) {
       peer.owed_since.reset();
     } else if (!peer.owed_since) {
       peer.owed_since = now();
+    }
+  }
+
+  // Each command begins the escalation anew, from when it reaches the peer.
+  void follow_commands(NodeIndex index) {
+    Peer& peer = peers_[index];
+    const auto commands = std::ranges::count_if(
+        story_.commands(), [&](const PagingAttempt* one) { return moment_->has(index, *one); });
+    if (std::exchange(peer.commands, commands) != commands) peer.owed_since.reset();
+    peer.handover = story_.sure_handover(*moment_, index);
+    for (const auto* last : {peer.handover, story_.sure_snooze(*moment_, index, now())}) {
+      if (last != nullptr) peer.counts_from = std::max(peer.counts_from, last->sent);
     }
   }
 
@@ -135,6 +153,7 @@ class Escalation {
     const auto& messages = story_.delivered();
     for (; taken_ < messages.size() && messages[taken_]->at <= now(); ++taken_) {
       const PageMessage& message = *messages[taken_];
+      if (!message.urgent && !story_.is_quiet(message.at)) continue;
       const PagedContact contact(role_of(message.person), message.label);
       const auto peer =
           std::ranges::find_if(peers_, [](const Peer& one) { return one.firing.has_value(); });
@@ -156,6 +175,13 @@ class Escalation {
     const auto nights = static_cast<std::size_t>(PagedRole::kNights);
     reach_if(first && story_.was_answered(now()), CoveragePoint::kPagedAfterAnswer);
     reach_if(first && story_.was_closed(now()), CoveragePoint::kPagedAfterClosing);
+    reach_if(first && story_.was_told(PagingAction::kSnooze, now()),
+             CoveragePoint::kPagedAfterSnooze);
+    reach_if(first && peer.handover != nullptr, CoveragePoint::kPagedAfterHandover);
+    reach_if(first && story_.is_quiet(now()) && closed_until_ > Time{},
+             CoveragePoint::kPagedAtOpening);
+    reach_if(first && story_.is_quiet(story_.first_sent()) && !story_.is_quiet(now()),
+             CoveragePoint::kPagedWhenUrgent);
     reach_if(!again && contact.first == PagedRole::kNights && gap_until_.at(nights) > Time{},
              CoveragePoint::kPagedAfterGap);
     reach_if(first && story_.alert().host == "host51", CoveragePoint::kPageBeyondTimeline);
@@ -172,15 +198,23 @@ class Escalation {
     const Peer& peer = peers_[index];
     const Time since = peer.owed_since.value_or(now());
     if (!last_told({}, peer.counts_from)) expect(index, {{}, since, {}, first_check(peer)});
-    // With a wrong clock or an earlier firing, the escalation may be at any point of its round.
+    if (peer.handover != nullptr && peer.handover->step.action == PagingAction::kReassign &&
+        gap_until_.at(static_cast<std::size_t>(PagedRole::kTwice)) == Time{}) {
+      const PagedContact contact(PagedRole::kTwice, "first");
+      if (!last_told(contact, peer.handover->sent)) expect(index, {contact, since});
+    }
+    if (story_.is_quiet(now())) return;
+    // With a wrong clock, an earlier firing or a handover, the escalation may be at any point of
+    // its round.
     const bool clock_set = moment_->clock_set_at > Time{} &&
                            moment_->clock_set_at + kLongestRound >= story_.first_sent();
     const Time resumed = clock_set ? std::max(since, moment_->clock_set_at) : since;
     if (policies_.count() == 1) {
       std::size_t policy = 0;
       while (!policies_[policy]) ++policy;
-      return check_steps(index, kPagedPolicies.at(policy), std::max(resumed, routed_at_),
-                         clock_set || peer.firing.value_or(SureFiring()).continues);
+      return check_steps(
+          index, kPagedPolicies.at(policy), std::max(resumed, routed_at_),
+          clock_set || peer.firing.value_or(SureFiring()).continues || story_.was_passed_on(now()));
     }
     const Time last = last_told({}, peer.counts_from).value_or(since);
     expect(index,
@@ -289,8 +323,9 @@ class Escalation {
   std::array<Time, kPagedRoles> gap_until_{};  // The last time that it may have had nobody.
   std::array<bool, kPagedRoles> ever_staffed_{};
   PagedPolicies policies_;
-  Time routed_at_{};                   // From then on, no earlier policy is running.
-  std::size_t taken_ = 0;              // How many of the alert's messages are in `told_`.
+  Time routed_at_{};       // From then on, no earlier policy is running.
+  Time closed_until_{};    // The last time that it may have waited for its service's hours.
+  std::size_t taken_ = 0;  // How many of the alert's messages are in `told_`.
   std::map<PagedContact, Time> told_;  // The latest message.
   std::set<std::tuple<PagedContact, Time, Time>> late_;
   std::optional<Failure> failure_;

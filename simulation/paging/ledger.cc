@@ -30,6 +30,7 @@ PagingLedger PagingLedger::without_faults() const {
     attempt.before = everything;
     attempt.after = {0, 0};
   }
+  for (PageMessage& message : ideal.messages) message.sender = 0;
   for (PagingMoment& moment : ideal.moments) {
     moment = {.at = moment.at,
               .clock = {kRunBegins + moment.at, kRunBegins + moment.at},

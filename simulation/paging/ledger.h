@@ -35,8 +35,10 @@ struct PagingAttempt {
   ClockRange clock{};  // From `sent` to `done`.
   Holdings before{};   // What the peer had at `sent`.
   StoreMark after{};   // What the peer had at `done`.
-  // For kAnswer: the index of the message. For kClose: that of the attempt that named the incident.
+  // For an answer or a command: the index of the message. For kClose: that of the attempt that
+  // named the incident.
   std::size_t target = 0;
+  std::string title{};  // For a command: that of its alert.
 
   // Whether the peer knew of `other` when it got this request.
   [[nodiscard]] bool follows(const PagingAttempt& other) const {
@@ -51,10 +53,12 @@ struct PageMessage {
   bool delivered = false;
   std::string id{};
   std::string person{};
-  std::string label{};                          // Of the contact.
-  std::map<std::string, std::string> alerts{};  // Their ids, by title.
+  std::string label{};                                    // Of the contact.
+  std::map<std::string, std::set<std::string>> alerts{};  // Their ids, by title.
   std::set<std::string> pages{};
+  std::set<std::string> homes{};  // The incidents or services of the pages.
   std::string link{};
+  bool urgent = true;
 };
 
 // What the provider does with the requests of a peer.
@@ -102,6 +106,10 @@ struct PagingLedger {
   [[nodiscard]] std::size_t moment_index(Time time) const;
   [[nodiscard]] const PagingMoment& moment_at(Time time) const {
     return moments[moment_index(time)];
+  }
+  // Returns what the sender had just after the message, which includes its pages.
+  [[nodiscard]] const Holdings& holdings_of(const PageMessage& message) const {
+    return moment_at(message.at + kMomentEvery).peers.at(message.sender).holdings;
   }
   // An empty `name` selects all names.
   [[nodiscard]] PagingAttempts attempts_of(PagingAction action, const std::string& name = {}) const;

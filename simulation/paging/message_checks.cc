@@ -64,7 +64,7 @@ class MessageChecker {
  private:
   void fail(Check check, const PageMessage& message, const std::string& why) {
     std::string titles;
-    for (const auto& [title, id] : message.alerts) {
+    for (const auto& [title, ids] : message.alerts) {
       if (titles.size() < 80) titles.append(titles.empty() ? "" : ", ").append(title);
     }
     verdict_.fail({check,
@@ -89,7 +89,7 @@ class MessageChecker {
 
   void check(const PageMessage& message) {
     std::vector<const AlertStory*> named;
-    for (const auto& [title, id] : message.alerts) {
+    for (const auto& [title, ids] : message.alerts) {
       const auto story = stories_.find(title);
       if (story == stories_.end() || story->second.first_sent() > message.at) {
         return fail(Check::kOnlyRightPersonIsPaged, message, "nobody has sent " + title);
@@ -101,12 +101,13 @@ class MessageChecker {
     if (moment_before(message).peers[message.sender].misreads ||
         ledger_.moment_at(message.at + kMomentEvery).peers[message.sender].misreads) {
       for (const Check check : {Check::kPageStopsWithItsAlerts, Check::kNoPageAfterAcknowledgement,
-                                Check::kNoPageDuringWindow}) {
+                                Check::kNoPageDuringWindow, Check::kNoPageWhileSnoozed}) {
         coverage_.excused(check);
       }
     } else {
       check_need(message, named);
     }
+    check_quiet(message, named);
     if (message.delivered) check_once(message, named);
   }
 
@@ -116,6 +117,8 @@ class MessageChecker {
                               bool timely) const {
     const std::optional<PagedRole> role = role_of(message.person);
     if (!role) return false;
+    if (role == PagedRole::kTwice && story.was_told(PagingAction::kReassign, message.at))
+      return true;
     PagedPolicies policies;
     std::array<bool, kPagedRoles> gaps{};
     bool on_call = false;
@@ -133,7 +136,7 @@ class MessageChecker {
                          1s * story.times_ended();
     for (std::size_t i = 0; i < policies.size() && on_call; ++i) {
       const PagedPolicy& policy = kPagedPolicies.at(i);
-      bool skips = !timely;
+      bool skips = !timely || story.was_told(PagingAction::kEscalate, message.at);
       for (std::size_t step = 0; step <= policy.size && policies[i]; ++step) {
         const PagedRole turn = step < policy.size ? policy.steps.at(step) : PagedRole::kFallback;
         if (turn == role && (skips || age + kMomentEvery >= kPagingStepWait * step)) return true;
@@ -181,6 +184,8 @@ class MessageChecker {
       }
       if (story->sure_answer(before, peer, message.at, &message) != nullptr) {
         reason = Check::kNoPageAfterAcknowledgement;
+      } else if (story->sure_snooze(before, peer, message.at) != nullptr) {
+        reason = Check::kNoPageWhileSnoozed;
       } else if (story->surely_closed(before, peer, message.at)) {
         reason = Check::kPageStopsWithItsAlerts;
       } else if (story->surely_in_window(before, peer, message.at)) {
@@ -192,9 +197,55 @@ class MessageChecker {
     }
     coverage_.ran(Check::kPageStopsWithItsAlerts);
     coverage_.ran(Check::kNoPageAfterAcknowledgement);
+    coverage_.ran(Check::kNoPageWhileSnoozed);
     if (!coverage_.runs_unless(!needed && clock_set, Check::kNoPageDuringWindow) || needed) return;
     fail(reason.value_or(Check::kNoPageDuringWindow), message,
-         "it knew that each was answered, closed or in a window");
+         "it knew that each was answered, snoozed, closed or in a window");
+  }
+
+  // Whether `holds` is true of each moment and its rota, from when the alert fired until `until`.
+  template <typename Predicate>
+  [[nodiscard]] bool always(const AlertStory& story, Time until, Predicate holds) const {
+    for (std::size_t i = ledger_.moment_index(story.first_sent());
+         i <= ledger_.moment_index(until + kMomentEvery); ++i) {
+      if (!holds(ledger_.moments[i], rotas_[i])) return false;
+    }
+    return true;
+  }
+
+  void check_quiet(const PageMessage& message, const std::vector<const AlertStory*>& named) {
+    const Time troubled_at = ledger_.moment_at(message.at + kMomentEvery).troubled_at;
+    const Time recently = message.at - kTurnIsRecentFor;
+    const auto knows_services = [](const PagingMoment& moment, const Rota& rota) {
+      return !rota.unknown && std::ranges::none_of(moment.peers, &PeerMoment::misreads);
+    };
+    std::size_t closed = 0;
+    for (const AlertStory* story : named) {
+      if (!story->is_quiet(message.at)) continue;
+      const std::string& title = story->alert().title;
+      const bool is_doubtful = !always(*story, message.at, knows_services);
+      if (!coverage_.runs_unless(is_doubtful, Check::kQuietAlertStaysQuiet)) continue;
+      if (message.urgent || message.label == "later")
+        return fail(Check::kQuietAlertStaysQuiet, message, title + " is not urgent");
+      if (story->was_passed_on(message.at)) continue;
+      const PagedRole first = story->service()->policy.steps.front();
+      const auto is_staffed = [&](const PagingMoment&, const Rota& rota) {
+        return rota.surely_staffed(first);
+      };
+      if (role_of(message.person) != first &&
+          troubled_at + kPagingCalmAfter < story->first_sent() &&
+          always(*story, message.at, is_staffed)) {
+        return fail(Check::kQuietAlertStaysQuiet, message, title + " needs only the first step");
+      }
+      coverage_.ran(Check::kNoQuietPageOutsideHours);
+      if (story->surely_outside_hours(ledger_.moment_at(story->first_sent()), message.at))
+        return fail(Check::kNoQuietPageOutsideHours, message, title + " fired after hours");
+      if (troubled_at < recently &&
+          story->surely_outside_hours(ledger_.moment_at(recently), message.at))
+        ++closed;
+    }
+    if (closed == named.size())
+      fail(Check::kNoQuietPageOutsideHours, message, "the hours are over");
   }
 
   void check_once(const PageMessage& message, const std::vector<const AlertStory*>& named) {
@@ -218,6 +269,7 @@ class MessageChecker {
       return std::ranges::any_of(story->delivered(), [&](const PageMessage* other) {
         return other < &message && other->at > recently && other->person == message.person &&
                other->label == message.label && other->alerts == message.alerts &&
+               other->homes == message.homes && story->commands().empty() &&
                !std::ranges::includes(other->pages, message.pages) &&
                story->firing(ledger_.moment_at(other->at), message.sender) ==
                    story->firing(moment, message.sender);

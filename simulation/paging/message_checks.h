@@ -4,13 +4,19 @@
 // 1. The recipient has had a turn in the policy of each alert since that fired, and is not known to
 //    have left. Without faults, the turn was recent, and the waits of the earlier steps are over.
 // 2. The message names no alert whose end its sender has, and no heartbeat that keeps arriving.
-// 3. It names an alert for which its sender has no answer, no closing and no window. A window does
+// 3. It names an alert for which its sender has no answer, snooze, closing or window. A window does
 //    not count if a clock was set since the alert fired, because a page can be dated after its end.
 // 4. Without a fault in the preceding 15 s, it is not delivered twice. Nor does the end of a window
-//    then page a contact twice.
+//    then page a contact twice for one incident.
 // 5. A peer that knows that a person has left refuses their link.
+// 6. A message that names a quiet alert is not urgent, and does not go to a contact for urgent
+//    pages. Without faults or a gap, it goes to the first step.
+// 7. A quiet alert has been within its service's hours since it fired. Without faults, that was
+//    recent.
 //
 // A peer that cannot read all of its store pages when in doubt, so 2 and 3 do not apply to it.
+// Nor do 6 and 7 apply to an alert while any peer may have lacked its service. An alert that a
+// person has passed on can page any step at once, at any hour.
 #pragma once
 
 #include <optional>

@@ -63,9 +63,13 @@ void PagingObserver::receive(NodeIndex sender, const slack::HttpCall& call,
   PageMessage message{scheduler_.now(),  sender,          delivered, call.headers.at(0).second,
                       data.at("person"), data.at("label")};
   for (const auto& alert : slack::child(data, "alerts")) {
-    message.alerts[alert.at("title")] += alert.at("id");
+    message.alerts[alert.at("title")].insert(alert.at("id").get<std::string>());
   }
-  for (const auto& page : data.at("pages")) message.pages.insert(page.at("id").get<std::string>());
+  for (const auto& page : data.at("pages")) {
+    message.pages.insert(page.at("id").get<std::string>());
+    message.homes.insert(slack::string_at(page, "incident") + slack::string_at(page, "service"));
+  }
+  message.urgent = data.at("urgent");
   const std::string link = data.at("acknowledge_url");
   message.link = link.substr(std::min(link.find("/paging/"), link.size()));
   ledger_.messages.push_back(std::move(message));

@@ -53,6 +53,8 @@ json paging_rules(std::string_view web_policy) {
     if (policy.size > 0)
       rules.push_back({{"match", {{"team", policy.team}}}, {"page", policy.name}});
   }
+  for (const PagedService& service : kPagedServices)
+    rules.push_back({{"match", {{"team", service.name}}}, {"service", service.name}});
   return {{"rules", rules}, {"storm", {{"max_incidents", 10}, {"minutes", 1}}}};
 }
 
@@ -69,7 +71,9 @@ json team_policy_json(std::string_view second) {
 json paged_person_json(std::string_view person) {
   json contacts = json::array({{{"webhook", "first"}}});
   if (role_of(person) == PagedRole::kNights) {
-    contacts.push_back({{"webhook", "later"}, {"after", whole_seconds_text(kLaterContactAfter)}});
+    contacts.push_back({{"webhook", "later"},
+                        {"after", whole_seconds_text(kLaterContactAfter)},
+                        {"urgent_only", true}});
   }
   return {{"contacts", contacts}};
 }
@@ -82,6 +86,20 @@ json paged_schedule_json(const PagedSchedule& schedule) {
     layer["participants"].push_back(person.empty() ? json() : json(person));
   }
   return {{"layers", json::array({layer})}};
+}
+
+json paged_service_json(const PagedService& service) {
+  const auto time_of_day = [](Time time) {
+    const std::string text = slack::timestamp_text(kRunBegins + time);
+    return text.substr(text.find('T') + 1, std::string_view("00:00:00").size());
+  };
+  json value{{"policy", service.policy.name},
+             {"hours",
+              {{"zone", "UTC"},
+               {"from", time_of_day(service.opens)},
+               {"to", time_of_day(service.closes)}}}};
+  if (!service.opens_incidents) value["incident"] = json::array();
+  return value;
 }
 
 // Reminders are off, because they would keep the cluster from becoming quiet.
@@ -104,6 +122,8 @@ json initial_paging_settings(const SentAlerts& alerts) {
   for (const PagedSchedule& schedule : kPagedSchedules) {
     config["schedules"][std::string(schedule.name)] = paged_schedule_json(schedule);
   }
+  for (const PagedService& service : kPagedServices)
+    config["services"][std::string(service.name)] = paged_service_json(service);
   for (const auto& [title, alert] : alerts) {
     if (alert.first.action != PagingAction::kBeat) continue;
     config["heartbeats"][title] = {{"every", whole_seconds_text(kBeatEvery)},
@@ -176,6 +196,10 @@ crdt::WallTime planned_start(const PagingStep& step) {
 
 AdminClient::Question paging_request(const SentAlerts& alerts, const PagingStep& step,
                                      const std::string& target) {
+  const auto command = [&](const std::string& text) {
+    return AdminClient::Question{
+        "POST", "/api/v1/alerts/" + target + "/commands", {{"text", text}}};
+  };
   switch (step.action) {
     case PagingAction::kFire:
     case PagingAction::kClear:
@@ -187,6 +211,12 @@ AdminClient::Question paging_request(const SentAlerts& alerts, const PagingStep&
       return {"POST", "/api/v1/alerts/heartbeats/" + step.name, nullptr};
     case PagingAction::kAnswer:
       return {"POST", target, nullptr};
+    case PagingAction::kSnooze:
+      return command("snooze " + whole_seconds_text(step.lasts));
+    case PagingAction::kEscalate:
+      return command("escalate");
+    case PagingAction::kReassign:
+      return command("reassign twice");
     case PagingAction::kClose:
       return {"PATCH", "/api/v1/incidents/" + target, {{"phase", "resolved"}}};
     case PagingAction::kReopen:

@@ -25,8 +25,8 @@ using SentAlerts = std::map<std::string, SentAlert>;  // By title.
 // When a window or an override begins, if the request says so. It is a whole second.
 [[nodiscard]] crdt::WallTime planned_start(const PagingStep& step);
 
-// `target` is the id of the window or the incident that the step changes, or the link that it
-// presses.
+// `target` is the id of the window, the incident or the alert that the step changes, or the link
+// that it presses.
 [[nodiscard]] AdminClient::Question paging_request(const SentAlerts& alerts, const PagingStep& step,
                                                    const std::string& target);
 

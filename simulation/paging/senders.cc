@@ -52,12 +52,14 @@ std::optional<PagingSenders::Target> PagingSenders::target_of(const PagingStep& 
   if (step.action == PagingAction::kReopen) return find_in(closed_);
   if (step.action == PagingAction::kClear && !alerts_.contains(titles_of(step).front()))
     return std::nullopt;
-  if (step.action != PagingAction::kAnswer) return Target{};
+  const bool is_command = is_alert_command(step.action);
+  if (step.action != PagingAction::kAnswer && !is_command) return Target{};
   for (std::size_t index = ledger_.messages.size(); index-- > 0;) {
     const PageMessage& message = ledger_.messages[index];
     if (!message.delivered || (!step.person.empty() && message.person != step.person)) continue;
-    for (const auto& [title, id] : message.alerts) {
-      if (title.substr(0, title.find(' ')) == step.name) return Target{message.link, index};
+    for (const auto& [title, ids] : message.alerts) {
+      if (title.substr(0, title.find(' ')) != step.name) continue;
+      return is_command ? Target{*ids.begin(), index, title} : Target{message.link, index};
     }
   }
   return std::nullopt;
@@ -78,7 +80,8 @@ void PagingSenders::perform(const PagingStep& step, std::size_t tried) {
                               .sent = scheduler_.now(),
                               .clock = clock_range_of(cluster_.machines(), scheduler_.now()),
                               .before = arrivals_.holdings(peer),
-                              .target = target->index});
+                              .target = target->index,
+                              .title = target->title});
   const std::uint64_t generation = cluster_.machine(peer).store_generation();
   admin_.ask(peer, paging_request(alerts_, step, target->id),
              [this, index, generation, retry](const AdminClient::Answer& answer) {
@@ -94,7 +97,24 @@ bool PagingSenders::is_valid_refusal(const PagingAttempt& attempt, int status) c
     const std::string& person = ledger_.messages[attempt.target].person;
     if (!ledger_.attempts_of(PagingAction::kLeave, person).empty()) return true;
   }
-  // The peer may lack the heartbeat, the schedule, the window, the incident or the key of the link.
+  // Even without faults, a new alert or incident takes a moment to reach the peer.
+  const bool is_command = is_alert_command(step.action);
+  if (status == 404 && step.action == PagingAction::kClose &&
+      !attempt.follows(ledger_.attempts[attempt.target]))
+    return true;
+  if (status == 404 && is_command) {
+    const PageMessage& message = ledger_.messages[attempt.target];
+    if (attempt.sent <= message.at + kMomentEvery ||
+        !attempt.before.includes(ledger_.holdings_of(message)))
+      return true;
+  }
+  // The peer may lack the settings, and the policy "twice" may reach nobody.
+  if (status == 422 && is_command) {
+    return step.action != PagingAction::kSnooze &&
+           (!plan_.faults.empty() || !ledger_.attempts_of(PagingAction::kLeave, "U8").empty());
+  }
+  // The peer may lack the heartbeat, the schedule, the window, the incident, the alert or the key
+  // of the link.
   if (status == 404) return step.action >= PagingAction::kBeat && !plan_.faults.empty();
   if (status == 409) return step.action == PagingAction::kReopen;  // Its group has a new incident.
   // The peer's clock is past the planned end.
@@ -115,7 +135,11 @@ void PagingSenders::answered(std::size_t index, std::uint64_t generation,
          description_of(step) + ": " + std::to_string(answer.status) + ' ' + answer.error_text(),
          scheduler_.now()});
   }
-  if (answer.status / 100 == 4) attempt.sent = Time::max();
+  // A command for an alert that has ended does nothing.
+  const bool is_void =
+      attempt.accepted && is_alert_command(step.action) && answer.body.at("changed") == false;
+  attempt.accepted &= !is_void;
+  if (answer.status / 100 == 4 || is_void) attempt.sent = Time::max();
   if (!attempt.accepted) return;
   if (step.action == PagingAction::kAnswer) coverage_.reach(CoveragePoint::kPageAnswered);
   if (step.action == PagingAction::kStart) {
@@ -125,6 +149,7 @@ void PagingSenders::answered(std::size_t index, std::uint64_t generation,
   if (step.action != PagingAction::kFire && step.action != PagingAction::kTrigger) return;
   // Nobody resolves a storm's summary, because it is not known which alerts that has.
   const std::string incident = slack::string_at(answer.body, "incident");
+  if (incident.empty()) return;  // Its service has it.
   const auto known = incidents_.find(step.name);
   if (slack::string_at(answer.body, "action") == "opened" ||
       (known != incidents_.end() && known->second.id == incident)) {

@@ -37,6 +37,7 @@ class PagingSenders {
   struct Target {
     std::string id{};
     std::size_t index = 0;  // See PagingAttempt::target.
+    std::string title{};
   };
 
   void configure(NodeIndex peer);

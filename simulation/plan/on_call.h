@@ -7,8 +7,10 @@
 //   net    twice     U8, and U8 again
 //   web    any of these, or "typo", which does not exist. At first it is "team".
 //   other  none
+//   shop   team      A service. Its critical alerts open an incident.
+//   desk   solo      A service without incidents.
 //
-// The fallback pages U9.
+// The fallback pages U9. A service's alert is urgent if it is critical, and quiet otherwise.
 #pragma once
 
 #include <algorithm>
@@ -25,7 +27,8 @@ inline constexpr Duration kPagingStepWait = 10s;
 inline constexpr Duration kRepeatAfter = 25s;
 inline constexpr Duration kAckTimeout = 20s;
 inline constexpr Duration kMuteAfterResolve = 10s;
-inline constexpr Duration kLaterContactAfter = 4s;  // The people of "nights" have a second contact.
+// The people of "nights" have a second contact, which is for urgent pages only.
+inline constexpr Duration kLaterContactAfter = 4s;
 
 enum class PagedRole { kDays, kSecond, kNights, kTwice, kFallback };
 inline constexpr std::size_t kPagedRoles = 5;
@@ -65,5 +68,28 @@ inline constexpr std::array<PagedPolicy, 4> kPagedPolicies{
      {"solo", "db", 1, {PagedRole::kNights}},
      {"twice", "net", 2, {PagedRole::kTwice, PagedRole::kTwice}},
      {"typo"}}};
+
+struct PagedService {
+  std::string_view name;  // Also that of the team whose rule names it.
+  const PagedPolicy& policy;
+  bool opens_incidents = false;
+  // Its hours have this one pause each day.
+  Time closes;
+  Time opens;
+};
+inline constexpr std::array<PagedService, 2> kPagedServices{
+    {{"shop", kPagedPolicies[0], true, 40s, 75s}, {"desk", kPagedPolicies[1], false, 70s, 105s}}};
+
+// Returns nullptr if the team has none.
+[[nodiscard]] inline const PagedService* paged_service_of(std::string_view team) {
+  const auto* found = std::ranges::find(kPagedServices, team, &PagedService::name);
+  return found == kPagedServices.end() ? nullptr : found;
+}
+
+// Returns the team under which kPagedPolicies lists the policy of `team`.
+[[nodiscard]] inline std::string_view policy_team_of(std::string_view team) {
+  const PagedService* service = paged_service_of(team);
+  return service == nullptr ? team : service->policy.team;
+}
 
 }  // namespace simulation

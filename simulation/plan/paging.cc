@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "simulation/core/random_stream.h"
 #include "simulation/plan/on_call.h"
@@ -30,6 +31,7 @@ class PagingPlanner {
     const Duration gap = Duration(1min) / options_.pages;
     every(gap, &PagingPlanner::draw_group);
     every(2 * gap, &PagingPlanner::draw_key);
+    every(4 * gap, &PagingPlanner::draw_snoozed_key);
     every(40s, &PagingPlanner::draw_override);
     every(50s, &PagingPlanner::draw_change);
     if (!options_.faults.empty()) every(kProviderFaultEvery, &PagingPlanner::draw_provider_fault);
@@ -58,7 +60,8 @@ class PagingPlanner {
   PagingStep draw_alert(PagingAction action, Time at) {
     PagingStep step{action, at, next_name(action == PagingAction::kFire ? 'p' : 'k')};
     if (random_.chance(1, 2)) step.zones = {random_.chance(1, 2) ? "red" : "blue"};
-    step.team = random_.pick<std::string>({"ops", "ops", "db", "db", "net", "web", "web", "other"});
+    step.team = random_.pick<std::string>(
+        {"ops", "ops", "db", "db", "net", "web", "web", "other", "shop", "shop", "desk", "desk"});
     step.critical = random_.chance(1, step.team == "other" ? 2 : 4);
     for (const std::string& zone : step.zones) draw_window_near(at, zone);
     return step;
@@ -92,7 +95,29 @@ class PagingPlanner {
 
   void draw_answer(const PagingStep& alert) {
     if (random_.chance(2, 3)) return;
-    add({PagingAction::kAnswer, alert.at + random_.between(1s, 25s), alert.name});
+    const Time at = alert.at + random_.between(1s, 25s);
+    if (random_.chance(2, 3)) return add({PagingAction::kAnswer, at, alert.name});
+    if (random_.chance(1, 3)) return draw_snooze(alert.name, at);
+    add({random_.chance(1, 2) ? PagingAction::kEscalate : PagingAction::kReassign, at, alert.name});
+  }
+
+  void draw_snooze(const std::string& name, Time at) {
+    add({PagingAction::kSnooze, at, name, {}, {}, in_whole_seconds(random_.between(5s, 35s))});
+  }
+
+  // After the snooze, the alert flaps, becomes critical, does both, or just keeps firing.
+  void draw_snoozed_key(Time at) {
+    PagingStep step = draw_alert(PagingAction::kTrigger, at);
+    add(step);
+    draw_snooze(step.name, step.at += random_.between(1s, 12s));
+    if (random_.chance(1, 2)) {
+      add({PagingAction::kResolve, step.at += random_.between(0us, 5s), step.name});
+      step.at += random_.between(0us, 5s);
+      add(step);
+    }
+    step.at += random_.between(1s, 10s);
+    if (!std::exchange(step.critical, true) && random_.chance(1, 2)) add(step);
+    add({PagingAction::kResolve, step.at + random_.between(30s, kAlertLastsMax), step.name});
   }
 
   // Someone resolves the incident by mistake. Then they reopen it, or the sender repeats the alert.
@@ -284,6 +309,8 @@ std::string error_in(const PagingStep& step) {
   if (!step.person.empty() && !role_of(step.person)) return "person= must be one of U1 to U9";
   const auto* schedule = std::ranges::find(kPagedSchedules, step.name, &PagedSchedule::name);
   switch (step.action) {
+    case PagingAction::kSnooze:
+      return step.lasts >= 1s && step.lasts % 1s == 0us ? "" : "for= must be whole seconds";
     case PagingAction::kOverride:
       if (schedule == kPagedSchedules.end()) return "name= must be days or nights";
       return step.person.empty() || role_of(step.person) == schedule->role
@@ -312,6 +339,9 @@ std::string description_of(const PagingStep& step) {
       "a monitor resolves the key ",
       "a job sends the heartbeat ",
       "someone answers the latest message about ",
+      "someone snoozes an alert of ",
+      "someone escalates an alert of ",
+      "someone reassigns an alert of ",
       "someone resolves the incident of ",
       "someone reopens the incident of ",
       "an operator adds the window ",

@@ -13,9 +13,10 @@
 namespace simulation {
 
 // Indexed by PagingAction.
-inline constexpr std::array<std::string_view, 18> kPagingActionNames{
-    "fire", "clear",    "trigger", "resolve", "beat",  "answer",    "close",  "reopen", "start",
-    "end",  "override", "route",   "assign",  "leave", "configure", "refuse", "hang",   "lose"};
+inline constexpr std::array<std::string_view, 21> kPagingActionNames{
+    "fire",     "clear",    "trigger", "resolve",   "beat",   "answer", "snooze",
+    "escalate", "reassign", "close",   "reopen",    "start",  "end",    "override",
+    "route",    "assign",   "leave",   "configure", "refuse", "hang",   "lose"};
 
 [[nodiscard]] inline std::string_view name_of(PagingAction action) {
   return kPagingActionNames.at(static_cast<std::size_t>(action));
@@ -23,6 +24,10 @@ inline constexpr std::array<std::string_view, 18> kPagingActionNames{
 
 [[nodiscard]] inline bool is_provider_fault(PagingAction action) {
   return action >= PagingAction::kRefuse;
+}
+
+[[nodiscard]] inline bool is_alert_command(PagingAction action) {
+  return action >= PagingAction::kSnooze && action <= PagingAction::kReassign;
 }
 
 inline constexpr Duration kBeatEvery = 5s;

@@ -168,7 +168,11 @@ enum class PagingAction {
   kBeat,
   // People. `name` is a group, a key or a heartbeat.
   kAnswer,  // The recipient of the latest message about it presses the link.
-  kClose,   // Someone resolves its incident.
+  // Commands for the first of its alerts in that message.
+  kSnooze,
+  kEscalate,
+  kReassign,  // To the policy "twice".
+  kClose,     // Someone resolves its incident.
   kReopen,
   // Operators.
   kStart,      // Adds the maintenance window `name`.
@@ -191,9 +195,9 @@ struct PagingStep {
   std::string name{};
   std::vector<NodeIndex> peers{};    // Asked in turn, until one serves the request.
   std::vector<std::string> zones{};  // The hosts take these in turn. A window covers all of them.
-  Duration lasts{};                  // Of a window, an override or a fault.
+  Duration lasts{};                  // Of a window, an override, a snooze or a fault.
   Duration delay{};                  // Until a window or an override begins.
-  std::string team = "ops";          // The label by which a rule selects the policy.
+  std::string team = "ops";          // The label by which a rule selects a policy or a service.
   bool critical = false;             // Otherwise the severity is "warning".
   std::uint64_t first_host = 1;
   std::uint64_t hosts = 1;  // How many alerts of the group the step reports.

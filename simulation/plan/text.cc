@@ -378,7 +378,8 @@ crdt::Result<void> parse_paging_step(Time at, std::string_view line, Plan& plan)
   const bool planned = starts || step.action == PagingAction::kOverride;
   std::string_view zones = starts || in.has("zones") ? in.take("zones") : "";
   while (!zones.empty()) step.zones.emplace_back(take(zones, ','));
-  if (planned || is_provider_fault(step.action)) step.lasts = in.time("for");
+  if (planned || step.action == PagingAction::kSnooze || is_provider_fault(step.action))
+    step.lasts = in.time("for");
   if (planned && in.has("in")) step.delay = in.time("in");
   if (in.has("team")) step.team = in.take("team");
   if (in.has("person")) step.person = in.take("person");

@@ -101,6 +101,7 @@ class Assessor {
       if (last->page == nullptr || !last->page->exhausted) {
         hand_over(need, last->entry->handed_to, last->entry->next_step);
       } else {
+        if (crdt::injected(crdt::Bug::kHandoverIsFinal)) return;
         need.step = std::exchange(last, nullptr)->entry->next_step;
         need.is_requested = true;
       }
@@ -149,6 +150,7 @@ class Assessor {
     const auto length = given.mutes() ? given.duration : timeout_of(answer.page, policy);
     std::optional<crdt::WallTime> until;
     if (length) until = around_.past(given.at) + *length;
+    if (given.mutes() && crdt::injected(crdt::Bug::kSnoozeNeverEnds)) until.reset();
     if (until && has_passed(*until)) return false;
     result_.answer = given;
     raise(given.mutes() ? Attention::kMuted : Attention::kAcknowledged, given.by, until);
@@ -283,6 +285,7 @@ class Assessor {
                           });
     if (is_first && reach.policy && reach.policy->delay.count() > 0)
       start = around_.past(firing_since(record_, reach.policy->delay)) + reach.policy->delay;
+    if (crdt::injected(crdt::Bug::kQuietPageIgnoresHours)) return start;
     const oncall::Service* service = around_.config.service(routing_.service);
     if (need.is_quiet && service != nullptr && service->hours)
       start = std::max(start, around_.next_opening(*service->hours));

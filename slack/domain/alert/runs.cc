@@ -78,11 +78,13 @@ std::optional<AlertAnswer> AlertRuns::latest_answer(const PageRuns& runs) const 
 }
 
 std::optional<AlertAnswer> AlertRuns::earlier_snooze(const std::string& policy) const {
+  if (crdt::injected(crdt::Bug::kSnoozeEndsWithFlap)) return std::nullopt;
   std::optional<AlertAnswer> latest;
   const auto add = [&](const std::optional<Answer>& given, const AlertVersion& version) {
     if (version.is_quiet && routing_.is_urgent) return;
     if (given && (!latest || latest->given.at < given->at) &&
-        covers_severity(version.severity, routing_.severity, around_.config.settings)) {
+        (covers_severity(version.severity, routing_.severity, around_.config.settings) ||
+         crdt::injected(crdt::Bug::kSnoozeCoversHigherSeverity))) {
       latest = {*given};
     }
   };

@@ -109,6 +109,36 @@ options nodes=3 pages=1 length_us=40000000
   EXPECT_EQ(report.coverage.count(Check::kHeldPageIsReleased).ran, 2U);
 }
 
+// The service "shop" is closed from 0:40 to 1:15.
+TEST(PagingRun, PagesAQuietAlertOnceWithinItsHoursAndAnUrgentOneAtOnce) {
+  const Report report = run_paging_plan(R"plan(
+options nodes=3 pages=1 length_us=60000000
+0:10.000000 paging trigger name=k1 to=a team=shop
+0:45.000000 paging trigger name=k2 to=b team=shop
+0:46.000000 paging trigger name=k3 to=c team=shop
+0:55.000000 paging trigger name=k3 to=a team=shop critical=1
+)plan");
+  EXPECT_EQ(paged_for(report, "k1", 1h), "U1");
+  EXPECT_EQ(paged_for(report, "k2", 75s), "");
+  EXPECT_EQ(paged_for(report, "k2", 1h), "U2");
+  EXPECT_EQ(paged_for(report, "k3", 70s), "U2 U4");
+}
+
+TEST(PagingRun, PagesAfterASnoozeAndAfterAHandover) {
+  const Report report = run_paging_plan(R"plan(
+options nodes=3 pages=1 length_us=20000000
+0:06.000000 paging trigger name=k1 to=a
+0:07.000000 paging trigger name=k2 to=b
+0:08.000000 paging snooze name=k1 to=b for=0:30.000000
+0:09.000000 paging reassign name=k2 to=c
+0:10.000000 paging resolve name=k1 to=c
+0:12.000000 paging trigger name=k1 to=c
+)plan");
+  EXPECT_EQ(paged_for(report, "k1", 38s), "U1");
+  EXPECT_EQ(paged_for(report, "k1", 45s), "U1 U1");
+  EXPECT_EQ(paged_for(report, "k2", 25s), "U1 U8 U1");
+}
+
 // The second alert is for the beats that resume and stop after healing.
 TEST(PagingRun, RaisesAnAlertEachTimeThatAHeartbeatStops) {
   const Report report = run_paging_plan(R"plan(

@@ -4,6 +4,7 @@
 #include <functional>
 #include <set>
 
+#include "crdt/base/injected_bugs.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
@@ -14,7 +15,8 @@ namespace {
 
 std::vector<Contact> contacts_for(const Page& page, const std::string& user, OnCallSetup& setup) {
   std::vector<Contact> contacts = setup.contacts(user);
-  if (page.alerts.is_quiet) std::erase_if(contacts, std::mem_fn(&Contact::is_urgent_only));
+  if (page.alerts.is_quiet && !crdt::injected(crdt::Bug::kQuietPageRings))
+    std::erase_if(contacts, std::mem_fn(&Contact::is_urgent_only));
   return contacts;
 }
 
@@ -82,7 +84,8 @@ void begin_next_step(Draft& draft, const Page& page, const Policy& policy, OnCal
   if (policy.steps.empty())
     record_for_page(draft, page, EventType::kPageStepSkipped, "there is no such policy");
   const bool runs_once = page.alerts.is_quiet || page.alerts.is_handover;
-  if (number >= (runs_once ? policy.steps.size() : policy.total_steps()) || page.has_told_someone())
+  const bool is_done = page.has_told_someone() && !crdt::injected(crdt::Bug::kQuietPageEscalates);
+  if (number >= (runs_once ? policy.steps.size() : policy.total_steps()) || is_done)
     return run_out();
   const PolicyStep& step = policy.step(number);
   const std::set<std::string> people = setup.people_to_notify(step, time);
