@@ -5,13 +5,26 @@
 #include "crdt/base/injected_bugs.h"
 
 namespace slack::work {
+namespace {
+
+// A success of one peer does not show that another has stopped failing.
+constexpr std::chrono::seconds kFailureIsRecentFor{10};
+
+bool reports_failure(const DestinationStatus& status) {
+  return status.failed_at > status.succeeded_at ||
+         std::chrono::abs(status.written_at - status.failed_at) < kFailureIsRecentFor;
+}
+
+}  // namespace
 
 void SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t handovers,
                          const DestinationStatus& status) {
   const bool was_owner = owner();
   const bool is_first = !observed_;
   const bool handed_over = handovers != handovers_;
-  if (status.written_at != status_time_) heard_at_ = now;
+  // No hand-over reaches a peer that has stepped aside, so it does not wait for peers that fail.
+  const bool is_last_resort = rank.index >= rank.count && reports_failure(status);
+  if (status.written_at != status_time_ && !is_last_resort) heard_at_ = now;
   observed_ = true;
   now_ = now;
   rank_ = rank;

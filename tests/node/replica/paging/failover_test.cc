@@ -33,6 +33,18 @@ TEST(PageFailover, TheNextPeerSendsWhenTheOwnerCannotUseTheProvider) {
   }
 }
 
+TEST(PageFailover, APeerThatHasSteppedAsideSendsWhenTheProviderRefusesAllOthers) {
+  Pager team;
+  static_cast<void>(team.cluster.driver(2).submit(node::Draining{}));
+  team.wait(5s);
+  team.fault = [](const Request& request) {
+    return request.peer == 2 ? std::nullopt : std::optional(slack::HttpResult{503});
+  };
+  team.fire();
+  team.wait(5s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+}
+
 TEST(PageFailover, AMessageThatWaitedOutAnOutageIsDroppedIfThePageHasEnded) {
   Pager team;
   team.fault = [](const Request&) { return slack::HttpResult{503}; };
