@@ -35,6 +35,24 @@ std::uint32_t step_after(const PageRun* run) {
   return run->page == nullptr ? 0 : static_cast<std::uint32_t>(run->page->steps.size());
 }
 
+// Whether a message of the page has not been tried yet, or is still being retried.
+bool has_unsent_message(const Page& page) {
+  const auto is_retried = [&](const auto& failed) {
+    const auto sent = page.sent.find(failed.first);
+    return !failed.second.final &&
+           (sent == page.sent.end() || sent->second.steps < failed.second.steps);
+  };
+  const auto is_untried = [&](const std::string& user) {
+    const auto is_theirs = [&](const auto& outcome) {
+      return outcome.first.starts_with(user + ' ');
+    };
+    return std::ranges::none_of(page.sent, is_theirs) &&
+           std::ranges::none_of(page.failed, is_theirs);
+  };
+  return std::ranges::any_of(page.failed, is_retried) ||
+         std::ranges::any_of(page.people(), is_untried);
+}
+
 void hand_over(PageNeed& need, const std::string& target, std::uint32_t next_step) {
   need.target = target;
   need.is_handover = true;
@@ -106,11 +124,25 @@ class Assessor {
         need.is_requested = true;
       }
     }
-    escalate(last, latest_run(runs, true), std::move(need));
+    const PageRun* fallback = latest_run(runs, true);
+    if (is_in_maintenance(last, fallback, need)) return;
+    keep_unsent(runs);
+    escalate(last, fallback, std::move(need));
+  }
+
+  // An outage of a provider can outlast a round. The next round must not drop the messages of the
+  // later steps and the fallback, so each target's last page that has run out stays until they go.
+  void keep_unsent(const PageRuns& runs) {
+    std::set<std::string_view> targets;
+    for (auto run = runs.rbegin(); run != runs.rend(); ++run) {
+      const Page* page = run->page;
+      if (page == nullptr || !page->exhausted || !targets.insert(page->start.target).second)
+        continue;
+      if (!page->hold && has_unsent_message(*page)) keep(*run);
+    }
   }
 
   void escalate(const PageRun* last, const PageRun* fallback, WantedPage need) {
-    if (is_in_maintenance(last, fallback, need)) return;
     if (fallback != nullptr && fallback->escalates()) keep(*fallback);
     if (last != nullptr && last->had_ended()) {
       keep(*last);

@@ -70,6 +70,16 @@ TEST(PageFailover, AMessageGoesOutSoonAfterALongOutage) {
   EXPECT_THAT(team.received(), Contains("ntfy ann"));
 }
 
+TEST(PageFailover, AnOutageThatOutlastsARoundLosesNoneOfItsMessages) {
+  Pager team(json::parse(R"({"safeguards": {"repeat_after": "10s"}})"));
+  team.fault = [](const Request&) { return slack::HttpResult{503}; };
+  team.fire();
+  team.wait(135s);
+  team.fault = {};
+  team.wait(10s);
+  EXPECT_THAT(team.received(), UnorderedElementsAre("ntfy ann", "ntfy bob"));
+}
+
 TEST(PageFailover, AWrongAddressIsGivenUpAndDelaysNobodyElse) {
   Pager team(json::parse(R"({"people": {"U1": {"contacts": [{"sms": "+15005550009"}]},
                                         "U2": {"contacts": [{"sms": "+15005550002"}]}}})"));
