@@ -110,8 +110,17 @@ class Assessor {
       if (still_holds(*answer, policy)) return;
       begin_again(answer->given, latest_run(runs, false), need);
       runs.clear();
-    } else if (const auto snooze = runs.empty() ? runs_.earlier_snooze(policy) : std::nullopt) {
-      if (still_holds(*snooze, policy)) return;
+    } else if (const auto snooze = runs_.earlier_snooze(policy)) {
+      // A peer that did not have the snooze may have started pages for this firing.
+      const auto follows_it = [&](const PageRun& run) {
+        return run.entry->answered_at >= snooze->given.at;
+      };
+      need.answered_at = snooze->given.at;
+      if (std::ranges::none_of(runs, follows_it)) {
+        if (still_holds(*snooze, policy)) return;
+        need.voids_answers |= !runs.empty();
+        runs.clear();
+      }
     }
     if (runs_.current().empty() && !need.is_requested && is_muted_by_closure()) return;
     const PageRun* last = latest_run(runs, false);

@@ -230,6 +230,28 @@ TEST(StartedPages, CanBeSnoozedEscalatedReassignedAndCanceled) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy bob"));
 }
 
+TEST(Snoozes, CoverAFlapThatTheOtherSideOfAPartitionHasPagedFor) {
+  Shop team;
+  team.trigger("Disk");
+  team.split_off(2);
+  team.say("Disk", "snooze 5m", {.peer = 2});
+  team.recover("Disk");
+  team.trigger("Disk");
+  team.wait(2s);
+  EXPECT_THAT(team.news(), Contains("ntfy ann"));
+  team.rejoin();
+  team.wait(5s);
+  static_cast<void>(team.news());
+  team.wait(2min);
+  EXPECT_EQ(team.listed("Disk").value("attention", ""), "muted");
+  EXPECT_THAT(team.news(), IsEmpty());
+  for (int seconds = 0; seconds < 180 && team.attentions() == std::vector<std::string>{"muted"};
+       ++seconds)
+    team.wait(1s);
+  team.wait(2s);
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+}
+
 TEST(Handoff, ListsWhatStillFires) {
   Shop team(
       R"({"schedules": {"primary": {"layers": [
