@@ -12,6 +12,8 @@ namespace slack::alerts {
 namespace {
 
 constexpr std::size_t kPageEntriesKept = 6;  // For each policy, with those of its fallback.
+// Any page of the present firing may have been answered on the other side of a partition.
+constexpr std::size_t kFiringPageEntriesKept = 16;
 constexpr std::size_t kRecordHashChars = 32;
 constexpr std::size_t kFirstDetailPart = 10;  // So that the paths sort by number.
 
@@ -152,7 +154,9 @@ void write_resolution(crdt::Edit& edit, const Resolution& end) { edit.write("end
 void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry) {
   std::map<std::string_view, std::size_t> counts{{entry.policy, 1}};
   for (auto other = record.pages.rbegin(); other != record.pages.rend(); ++other) {
-    if (++counts[other->policy] > kPageEntriesKept) edit.remove("p/" + other->page);
+    const bool is_firing = other->version.reported > record.end.at;
+    if (++counts[other->policy] > (is_firing ? kFiringPageEntriesKept : kPageEntriesKept))
+      edit.remove("p/" + other->page);
   }
   edit.write("p/" + entry.page, pack(entry));
 }

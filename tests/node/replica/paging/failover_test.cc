@@ -112,6 +112,20 @@ TEST(PageFailover, BothSidesOfAPartitionPageAndEitherSidesAnswerEndsIt) {
   EXPECT_THAT(team.received(), SizeIs(3));
 }
 
+TEST(PageFailover, AnAnswerOutlastsManyRoundsOnTheOtherSideOfAPartition) {
+  Pager team(json::parse(R"({"safeguards": {"repeat_after": "1s"}, "policies": {"checkout":
+      {"steps": [{"notify": [{"person": "U1"}], "wait": "10s"}]}}})"));
+  team.fire();
+  team.wait(1s);
+  team.split_off(2);
+  EXPECT_EQ(team.open("POST", team.last("ntfy").link(), 2).status, 200);
+  team.wait(100s);
+  ASSERT_GE(team.received().size(), 8);
+  team.rejoin();
+  team.wait(5s);
+  EXPECT_THAT(team.attentions(), ElementsAre("acknowledged"));
+}
+
 TEST(PageFailover, ALinkWorksOnAPeerThatHasNotReceivedThePage) {
   Pager team;
   team.split_off(2);
