@@ -25,14 +25,31 @@ int per_minute(std::string_view method) {
   return 45;
 }
 
+constexpr std::string_view kDefaultInstallation = "default";
+constexpr std::string_view kAnyInstallation = "*";
+
 // Callers name the configured token's workspace "" or "default" until they know it.
 std::string name_of(std::string_view installation, std::string_view method) {
-  return std::string(installation.empty() ? "default" : installation).append(" ").append(method);
+  return std::string(installation.empty() ? kDefaultInstallation : installation)
+      .append(" ")
+      .append(method);
 }
 
 Instant at(const std::map<std::string, Instant, std::less<>>& times, const std::string& name) {
   const auto found = times.find(name);
   return found == times.end() ? Instant::min() : found->second;
+}
+
+// Whether the names of the clocks have at most one installation besides the default one.
+bool has_one_workspace(const std::map<std::string, Instant, std::less<>>& clocks) {
+  std::string_view only;
+  for (const auto& [name, clock] : clocks) {
+    const std::string_view installation = std::string_view(name).substr(0, name.find(' '));
+    if (installation == kDefaultInstallation) continue;
+    if (!only.empty() && installation != only) return false;
+    only = installation;
+  }
+  return true;
 }
 
 }  // namespace
@@ -58,8 +75,9 @@ std::int64_t RateBudget::burst_of(std::string_view method) const {
 
 Instant RateBudget::held_until(Instant now, const std::string& installation,
                                std::string_view method) const {
-  return std::max(
-      {now, at(held_, name_of(installation, "")), at(held_, name_of(installation, method))});
+  return std::max({now, at(held_, name_of(installation, "")),
+                   at(held_, name_of(installation, method)),
+                   at(held_, name_of(kAnyInstallation, method))});
 }
 
 Instant RateBudget::next(Instant now, const std::string& installation, std::string_view method,
@@ -86,6 +104,10 @@ void RateBudget::refused(const std::string& installation, std::string_view metho
   hold(installation, method, until);
   Instant& clock = spent_.try_emplace(name_of(installation, method), until).first->second;
   clock = std::max(clock, until + interval(method) * (burst_of(method) - 1));
+  // A single workspace is called both by its id and as the default one.
+  if (!has_one_workspace(spent_)) return;
+  const bool is_default = installation.empty() || installation == kDefaultInstallation;
+  hold(std::string(is_default ? kAnyInstallation : kDefaultInstallation), method, until);
 }
 
 void RateBudget::hold(const std::string& installation, std::string_view method, Instant until) {

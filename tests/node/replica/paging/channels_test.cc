@@ -1,6 +1,8 @@
 // What each channel sends, and how it is answered.
 #include <regex>
 
+#include "slack/workspace/outbound/rate_budget.h"
+#include "slack/workspace/outbound/web_api.h"
 #include "tests/node/replica/paging/pager.h"
 
 namespace tests::paging {
@@ -51,6 +53,20 @@ TEST(PageChannels, TheButtonInSlackAcknowledges) {
   team.act(team.slack.client().press_in_channel(team.now(), "U1", "Acknowledge", "DU1"), 1);
   EXPECT_EQ(state_of(team, incident), "acknowledged");
   EXPECT_THAT(team.last_ephemeral("U1"), HasSubstr("Acknowledged"));
+}
+
+// A page calls Slack by the workspace's id, and as the default one once its incident has a channel.
+TEST(PageChannels, RetryAfterHoldsASingleWorkspaceUnderBothNames) {
+  const crdt::Instant until(20s);
+  for (const auto& [refused, next] : {std::pair("T1", "default"), {"default", "T1"}}) {
+    slack::RateBudget budget;
+    budget.refused(refused, slack::kPostMessage, until);
+    EXPECT_EQ(budget.next({}, next, slack::kPostMessage, "U1"), until) << refused;
+  }
+  slack::RateBudget shared;
+  shared.spend({}, "T2", slack::kPostMessage, "U2");
+  shared.refused("T1", slack::kPostMessage, until);
+  EXPECT_EQ(shared.next({}, "default", slack::kPostMessage, "U1"), crdt::Instant());
 }
 
 TEST(PageChannels, AReplyToATextAcknowledgesOnlyThePageThatItNames) {
