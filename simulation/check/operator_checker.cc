@@ -217,7 +217,9 @@ void OperatorChecker::check_rosters(const std::map<NodeIndex, json>& rosters) {
       const auto has_row = [&](const auto& joined) {
         return joined.second.contains(row.value("key", ""));
       };
-      if (std::ranges::any_of(joined_, has_row)) coverage_.ran(Check::kJoinedPeerBecomesActive);
+      // A node that was admitted, but never got the answer, has not started.
+      if (std::ranges::none_of(joined_, has_row)) continue;
+      coverage_.ran(Check::kJoinedPeerBecomesActive);
       if (row.value("state", "") == "joining") {
         fail(Check::kJoinedPeerBecomesActive, row.value("name", ""));
       }
