@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "crdt/base/hash64.h"
 #include "crdt/document/path.h"
@@ -153,7 +154,11 @@ void write_resolution(crdt::Edit& edit, const Resolution& end) { edit.write("end
 
 void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry) {
   std::map<std::string_view, std::size_t> counts{{entry.policy, 1}};
+  std::map<std::string_view, bool> has_voider{{entry.policy, entry.voids_answers}};
   for (auto other = record.pages.rbegin(); other != record.pages.rend(); ++other) {
+    // Without the last page that has made it void, the record's answer would count again.
+    if (record.answer && other->voids_answers && !std::exchange(has_voider[other->policy], true))
+      continue;
     const bool is_firing = other->version.reported > record.end.at;
     if (++counts[other->policy] > (is_firing ? kFiringPageEntriesKept : kPageEntriesKept))
       edit.remove("p/" + other->page);

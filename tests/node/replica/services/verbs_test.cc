@@ -252,6 +252,16 @@ TEST(Snoozes, CoverAFlapThatTheOtherSideOfAPartitionHasPagedFor) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
 }
 
+TEST(Handovers, AreNotRepeatedAfterManyRounds) {
+  Shop team(R"({"safeguards": {"repeat_after": "1s"},
+      "policies": {"checkout": {"steps": [{"notify": [{"person": "U1"}], "wait": "10s"}]}}})");
+  team.trigger("Disk");
+  team.say("Disk", "reassign managers");
+  team.wait(5min);
+  EXPECT_GT(std::ranges::count(team.received(), "ntfy ann"), 18);
+  EXPECT_EQ(std::ranges::count(team.received(), "ntfy cy"), 1);
+}
+
 TEST(Handoff, ListsWhatStillFires) {
   Shop team(
       R"({"schedules": {"primary": {"layers": [
