@@ -97,9 +97,8 @@ export function pickPerson(event, { label, chosen, nearby = [], none, teams = []
   const choices = () => {
     const words = search.trim().toLowerCase();
     // The server's answer may still be that for an earlier search.
-    const matches = [...me, ...chosen, ...nearby, ...(found.data?.people ?? [])].filter(({ id, name }) =>
-      `${name} ${id}`.toLowerCase().includes(words),
-    );
+    const known = [...me, ...chosen, ...nearby, ...(found.data?.people ?? [])];
+    const matches = known.filter(({ id, name }) => `${name} ${id}`.toLowerCase().includes(words));
     if (TYPED_ID.test(search.trim())) {
       matches.unshift({ id: search.trim(), name: search.trim().replace("@", "") });
     }

@@ -21,16 +21,6 @@ json with_fallback(const std::string& more = "{}") {
   return file;
 }
 
-// What `doctor` and the console show under this code, if it is a problem.
-std::string warning(Pager& team, const std::string& code) {
-  std::string text;
-  const json report = team.read("/on-call/warnings");
-  for (const json& one : report.at("warnings")) {
-    if (one.at("code") == code && one.at("urgent") == true) text += one.value("message", "");
-  }
-  return text;
-}
-
 TEST(Attention, AnAlertThatIsReportedAfterAResolutionPagesAfterTheMute) {
   for (const bool is_keyed : {false, true}) {
     SCOPED_TRACE(is_keyed);
@@ -148,7 +138,7 @@ TEST(Attention, AnUnansweredPolicyIsLoudAndRunsAgain) {
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob", "ntfy cy"));
   EXPECT_THAT(team.attentions(), ElementsAre("unattended"));
   EXPECT_THAT(team.metrics(1), HasSubstr("muster_alerts_unattended 1"));
-  EXPECT_THAT(warning(team, "unattended-alerts"), HasSubstr("1 firing alert is unattended"));
+  EXPECT_THAT(team.warning("unattended-alerts"), HasSubstr("1 firing alert is unattended"));
   EXPECT_THAT(team.posts("link", "CNEWS"), ElementsAre(HasSubstr("unattended")));
   EXPECT_THAT(team.calls,
               Contains(testing::Field(&node::ApiCall::body, HasSubstr("reply_broadcast"))));
@@ -291,7 +281,7 @@ TEST(Attention, APeerThatReturnsAfterAWeekWaitsForItsPeersAndThenSendsOneMessage
 
 TEST(RouteToNobody, IsALastingProblemPagesTheFallbackAndPagesOnceRepaired) {
   Pager team(with_fallback(R"({"alerts": {"rules": [{"page": "chekout"}]}})"));
-  EXPECT_THAT(warning(team, "route-to-nobody"),
+  EXPECT_THAT(team.warning("route-to-nobody"),
               AllOf(HasSubstr("chekout (alerts.rules[0])"), HasSubstr("no such policy")));
   const json body{{"groupKey", "g"}, {"alerts", {team.alert("web1", kCritical)}}};
   const json tried = team.write("POST", "/alert-rules/test", body)["alerts"][0];
@@ -303,7 +293,7 @@ TEST(RouteToNobody, IsALastingProblemPagesTheFallbackAndPagesOnceRepaired) {
   team.apply(json::parse(R"({"alerts": {"rules": [{"page": "checkout"}]}})"));
   team.wait(2s);
   EXPECT_THAT(team.received(), ElementsAre("ntfy cy", "ntfy ann"));
-  EXPECT_EQ(warning(team, "route-to-nobody"), "");
+  EXPECT_EQ(team.warning("route-to-nobody"), "");
   EXPECT_THAT(team.apply(json::parse(R"({"policies": {"checkout": null}})"))["warnings"].dump(),
               HasSubstr("no such policy"));
 }
@@ -312,7 +302,7 @@ TEST(RouteToNobody, RulesThatNoLongerPageAreReported) {
   Pager team;
   const json rules = json::parse(R"({"alerts": {"rules": [{"match": {"heartbeat": "*"}}]}})");
   EXPECT_THAT(team.apply(rules)["warnings"].dump(), HasSubstr("critical alerts do not page"));
-  EXPECT_THAT(warning(team, "severity-pages-nobody"), HasSubstr("SEV1, SEV2"));
+  EXPECT_THAT(team.warning("severity-pages-nobody"), HasSubstr("SEV1, SEV2"));
 }
 
 TEST(RouteToNobody, TheFallbackTakesACriticalAlertThatAnEarlierRuleHides) {
@@ -337,7 +327,7 @@ TEST(RouteToNobody, TheFallbackIsPagedWhenThePersonOnCallHasLeft) {
   team.fire();
   team.wait(2s);
   EXPECT_THAT(team.received(), ElementsAre("ntfy cy"));
-  EXPECT_THAT(warning(team, "route-to-nobody"), HasSubstr("anyone to notify now"));
+  EXPECT_THAT(team.warning("route-to-nobody"), HasSubstr("anyone to notify now"));
 }
 
 TEST(RouteToNobody, TheFirstSeverityPagesForEverySource) {

@@ -208,6 +208,15 @@ const Request& Pager::last(const std::string& channel) const {
   throw std::runtime_error("there was no request by " + channel);
 }
 
+std::string Pager::warning(const std::string& code) {
+  std::string text;
+  const json report = read("/on-call/warnings");
+  for (const json& one : report.at("warnings")) {
+    if (one.at("code") == code && one.at("urgent") == true) text += one.value("message", "");
+  }
+  return text;
+}
+
 std::size_t Pager::owner() {
   fire("finds the owner");
   wait(1s);

@@ -56,6 +56,8 @@ class Pager : public alerts::Desk {
   // "<channel> <recipient>" for each page that a provider has accepted.
   [[nodiscard]] std::vector<std::string> received() const;
   [[nodiscard]] const Request& last(const std::string& channel) const;
+  // What `doctor` and the console show under this code, if it is a problem.
+  [[nodiscard]] std::string warning(const std::string& code);
   // The peer that sends while nothing fails.
   [[nodiscard]] std::size_t owner();
 

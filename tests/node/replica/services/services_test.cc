@@ -142,7 +142,7 @@ TEST(Services, ATokenOfAMissingServiceIsUnattendedAndPagesTheFallback) {
   team.wait(15s);
   EXPECT_THAT(team.news(), ElementsAre("ntfy cy"));
   EXPECT_THAT(team.attentions(), ElementsAre("unattended"));
-  EXPECT_THAT(team.finding("route-to-nobody"), HasSubstr("typo is for the service shpo"));
+  EXPECT_THAT(team.warning("route-to-nobody"), HasSubstr("typo is for the service shpo"));
 }
 
 TEST(Services, APrivateAlertAlwaysGetsItsIncident) {
@@ -168,7 +168,7 @@ TEST(Services, RefuseWhatCannotWork) {
   EXPECT_THAT(error_for(R"({"policy": "managers", "urgent": ["SEV2"]})"),
               HasSubstr("does not list SEV1"));
   team.grant("unbound", "alerts");
-  EXPECT_THAT(team.finding("severity-pages-nobody"), HasSubstr("critical alerts do not page"));
+  EXPECT_THAT(team.warning("severity-pages-nobody"), HasSubstr("critical alerts do not page"));
   const json grant{
       {"name", "x"}, {"role", "reader"}, {"service", "shop"}, {"hash", std::string(64, '0')}};
   EXPECT_EQ(team.call("POST", "//admins/grant", grant).status, 400);
@@ -226,8 +226,8 @@ TEST(Services, AFiringAlertOfARemovedServiceIsUnattended) {
 }
 
 TEST(Services, AnAlertWhosePageIsStillToComeIsNotClosed) {
-  Shop team(
-      R"({"services": {"shop": {"close_after": "5s"}}, "policies": {"checkout": {"delay": "10s"}}})");
+  Shop team(R"({"services": {"shop": {"close_after": "5s"}},
+                "policies": {"checkout": {"delay": "10s"}}})");
   team.trigger("Disk");
   team.wait(11s);
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
