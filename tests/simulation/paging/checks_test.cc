@@ -30,7 +30,7 @@ class PagingStory {
   }
 
   PagingStory& page(Time at, const std::string& person) {
-    ledger.messages.push_back({at, 0, true, to_text(at), person, "first", {{"k1", "id"}}});
+    ledger.messages.push_back({at, 0, true, to_text(at), person, "first", {{"k1", {"id"}}}});
     return *this;
   }
 
