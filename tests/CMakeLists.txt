@@ -73,7 +73,7 @@ muster_tests(crdt crdt)
 muster_tests(gossip gossip)
 muster_tests(slack slack)
 # api.openapi and app.payloads check what these suites have sent.
-set(node_traffic MUSTER_API_LOG "^(Api|Schedules|PageContacts|Corrections|AlertRecords)"
+set(node_traffic MUSTER_API_LOG "^(Api|Schedules|PageContacts|Corrections|AlertRecords|Ways)"
                  MUSTER_PAYLOADS "^(Incident|LookBack|Answers)")
 muster_tests(node node benchmarks)
 add_dependencies(node_test muster)  # The picture worker.

@@ -41,7 +41,8 @@ struct IrClient : testing::Test {
 };
 
 TEST_F(IrClient, ResolvesOldIncidentsExceptThoseThatStillNeedSomeone) {
-  const std::string token = node::read_text_file(token_file()).value().text;
+  const std::string token =
+      as_operator({"admins", "grant", "script", "--role", "operator", "--wait", "all"});
   node::HttpClient http("127.0.0.1", cluster.peers().admin_port(2), tests::Cluster::kPatience);
   const auto post = [&](const std::string& route, const nlohmann::json& body) {
     const std::string bearer = "Bearer " + token.substr(0, token.find('\n'));

@@ -203,7 +203,8 @@ bool asks_for_strangers(const Approach& approach, Tokens clause, Tokens rest) {
 // Returns false if the token at `at` is not a verb that is done to people.
 bool note_contact_verb(Tokens clause, std::size_t at, Approach& approach) {
   const Token& token = clause[at];
-  const bool is_mistyped = at == 0 && !is_work_verb(token) && one_edit_apart(token.key, "page");
+  const bool is_mistyped = at == 0 && !is_work_verb(token) && !is(token, "paged pager pages") &&
+                           one_edit_apart(token.key, "page");
   const bool wakes = is(token, kWakingVerbs) || is_mistyped ||
                      (is(token, "paging") && at > 0 && is(clause[at - 1], "keep try"));
   const bool fetches = is(token, kFetchingVerbs);

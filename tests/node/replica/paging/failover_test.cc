@@ -121,8 +121,8 @@ TEST(PageFailover, AnAnswerOutlastsManyRoundsOnTheOtherSideOfAPartition) {
   EXPECT_EQ(team.open("POST", team.last("ntfy").link(), 2).status, 200);
   team.wait(100s);
   ASSERT_GE(team.received().size(), 8);
-  team.rejoin();
-  team.wait(5s);
+  team.cluster.heal();
+  team.wait(30s);
   EXPECT_THAT(team.attentions(), ElementsAre("acknowledged"));
 }
 

@@ -239,8 +239,8 @@ TEST(Snoozes, CoverAFlapThatTheOtherSideOfAPartitionHasPagedFor) {
   team.trigger("Disk");
   team.wait(2s);
   EXPECT_THAT(team.news(), Contains("ntfy ann"));
-  team.rejoin();
-  team.wait(5s);
+  team.cluster.heal();
+  team.wait(30s);
   static_cast<void>(team.news());
   team.wait(2min);
   EXPECT_EQ(team.listed("Disk").value("attention", ""), "muted");
