@@ -98,6 +98,7 @@ crdt::Result<S3Config> load_s3_access(const std::string& path, const AwsVariable
   if (!partial.root.has("s3")) return s3_access_from(variables);
   partial.config.replica.name = partial.root.name("name");
   partial.config.replica.gossip.cluster = partial.root.object("peers").name("cluster");
+  load_network_section(partial.root.object("network"), partial.files, partial.config);
   load_s3_section(partial.root.object("s3"), partial.files, partial.config);
   if (partial.error) return crdt::Error(path + ": " + partial.error->message);
 

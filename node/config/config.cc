@@ -68,11 +68,13 @@ class Loader {
     const slack::ValueReader metrics = root_.object("metrics");
     const slack::ValueReader spool = root_.object("spool");
     const slack::ValueReader s3 = root_.object("s3");
+    const slack::ValueReader network = root_.object("network");
     for (const slack::ConfigSection& section : slack::app_hooks().config_sections) {
       std::ignore = root_.has(section.key);
     }
     // This comes first, because the keys of a misspelled section would be reported as missing.
     root_.refuse_unknown();
+    load_network_section(network, files_, config);
     load_slack_section(slack, files_, config);
     if (has_admin) {
       load_admin(admin);

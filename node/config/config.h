@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
@@ -22,6 +23,12 @@
 #include "slack/base/json/value_reader.h"
 
 namespace node {
+
+// For all connections to other systems.
+struct NetworkConfig {
+  Proxy proxy;          // slack.proxy and s3.proxy replace it.
+  std::string ca_file;  // Adds to the system's certificate authorities.
+};
 
 struct Config {
   ReplicaConfig replica;
@@ -41,11 +48,13 @@ struct Config {
   LogConfig log;
   TelemetryConfig telemetry;
   std::optional<S3Config> s3;
+  NetworkConfig network;
   // Set only by --accept-restored: serves a restored or copied store without catching up first.
   bool accept_restored = false;
   std::vector<std::string> warnings;
-  std::string file;            // Its absolute path.
-  slack::SettingTexts values;  // Secrets appear only as fingerprints.
+  std::string file;                                 // Its absolute path.
+  slack::SettingTexts values;                       // Secrets appear only as fingerprints.
+  std::map<std::string, std::string> secret_files;  // See MemberSecrets::file_names.
 
   // Returns what a joining peer receives. See member_secrets.h.
   [[nodiscard]] std::string member_secrets() const;

@@ -23,6 +23,7 @@ class FileConfigServices final : public slack::ConfigServices {
       }
       const std::string text = required ? files.require(source) : files.read_optional(source);
       if (text.empty()) return;
+      files.note_file_name(source, text);
       const auto used = use(text);
       if (!used) files.fail(source.key, source.name() + ": " + used.error().message);
     });

@@ -3,6 +3,7 @@
 #include <cstdlib>
 
 #include "gossip/crypto/secret_fingerprint.h"
+#include "node/config/member_secrets.h"
 #include "node/os/log.h"
 #include "node/os/secret_text.h"
 #include "node/os/text_file.h"
@@ -35,6 +36,7 @@ SecretSource ConfigFiles::source(slack::ValueReader& section, const std::string&
 std::string ConfigFiles::read(const SecretSource& source, std::string_view hint) {
   if (source.file.empty()) {
     const char* value = std::getenv(source.variable.c_str());
+    if (value == nullptr) inputs_.note_unset(source.variable);
     return clean(source, value == nullptr ? "" : value);
   }
   const auto file = inputs_.read(source.file);
@@ -48,6 +50,11 @@ std::string ConfigFiles::read(const SecretSource& source, std::string_view hint)
   }
   record_contents(source.key, file->text);
   return clean(source, file->text);
+}
+
+void ConfigFiles::note_file_name(const SecretSource& source, std::string_view secret) {
+  if (!source.file.empty())
+    config_.secret_files[file_name_key(secret)] = std::filesystem::path(source.file).filename();
 }
 
 std::string ConfigFiles::clean(const SecretSource& source, std::string_view text) {

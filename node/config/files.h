@@ -17,8 +17,8 @@ namespace node {
 
 // The location of a secret. At most one of `file` and `variable` is set.
 struct SecretSource {
-  std::string key;  // The setting, such as "slack.bot_token_file".
-  std::string file;
+  std::string key{};  // The setting, such as "slack.bot_token_file".
+  std::string file{};
   std::string variable{};
 
   [[nodiscard]] bool is_set() const { return !file.empty() || !variable.empty(); }
@@ -55,6 +55,9 @@ class ConfigFiles {
 
   // Fails unless `secret` is a single line without control characters.
   void check_line(const SecretSource& source, std::string_view secret);
+
+  // Lets a joining peer give the secret's file the same name.
+  void note_file_name(const SecretSource& source, std::string_view secret);
 
   // Makes the contents of a file that is read elsewhere part of the value of `key`.
   void watch(std::string_view key, const std::string& file);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 
 #include "crdt/base/result.h"
@@ -14,6 +15,10 @@ class ConfigInputs {
   // Reads a file, and remembers its contents or why it could not be read.
   [[nodiscard]] crdt::Result<TextFile> read(const std::string& path);
 
+  // The environment variables that the configuration names, and that this process lacks.
+  void note_unset(const std::string& variable) { unset_.insert(variable); }
+  [[nodiscard]] const std::set<std::string>& unset() const { return unset_; }
+
   // Whether reading the files again, through any symbolic links, gives another result.
   [[nodiscard]] bool changed() const;
 
@@ -21,6 +26,7 @@ class ConfigInputs {
 
  private:
   std::map<std::string, std::string> results_;  // By path.
+  std::set<std::string> unset_;
 };
 
 }  // namespace node

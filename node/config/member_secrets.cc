@@ -6,6 +6,7 @@
 
 #include "node/config/config.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/sha256.h"
 #include "slack/features.h"
 
 namespace node {
@@ -31,14 +32,28 @@ std::string from_white_space(std::string_view text) {
   return out;
 }
 
+nlohmann::json copy_proxy(const Proxy& proxy) {
+  nlohmann::json copy{{"proxy", proxy.address}, {"no_proxy", proxy.direct}};
+  if (!proxy.user.empty())
+    copy.update({{"proxy_user", proxy.user}, {"proxy_password_file", proxy.password}});
+  return copy;
+}
+
 }  // namespace
+
+std::string file_name_key(std::string_view secret) {
+  return slack::sha256_hex(secret).substr(0, 12);
+}
 
 std::string member_secrets_text(const Config& config) {
   const slack::AppSettings& app = config.replica.app;
   const SlackApiConfig& api = config.slack_api;
   nlohmann::json rest = nlohmann::json::object();
   if (api.url != SlackApiConfig().url) rest["slack"]["api_url"] = api.url;
-  if (!api.proxy.empty()) rest["slack"]["proxy"] = api.proxy;
+  if (api.proxy.address != config.network.proxy.address) rest["slack"]["proxy"] = api.proxy.address;
+  if (config.network.proxy.is_set()) rest["sections"]["network"] = copy_proxy(config.network.proxy);
+  if (!config.network.ca_file.empty()) rest["not_copied"].push_back("network.ca_file");
+  if (!config.secret_files.empty()) rest["file_names"] = config.secret_files;
   if (app.workspaces.size() > kCopiedWorkspacesMax) {
     rest["not_copied"].push_back("slack.workspaces");
   } else if (!app.workspaces.empty()) {
@@ -79,6 +94,9 @@ MemberSecrets parse_member_secrets(const std::string& text) {
     const nlohmann::json& copy = slack::child(slack::child(*rest, "sections"), section.key);
     if (copy.is_object()) secrets.sections[std::string(section.key)] = copy;
   }
+  if (const auto& copy = slack::child(slack::child(*rest, "sections"), "network"); copy.is_object())
+    secrets.sections["network"] = copy;
+  secrets.file_names = slack::child(*rest, "file_names");
   for (const nlohmann::json& key : slack::child(*rest, "not_copied")) {
     if (key.is_string()) secrets.not_copied.push_back(key.get<std::string>());
   }

@@ -10,6 +10,7 @@
 
 #include <nlohmann/json.hpp>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace node {
@@ -23,9 +24,13 @@ struct MemberSecrets {
   std::string client_secret;
   nlohmann::json slack_settings = nlohmann::json::object();  // Keys of the `slack` section.
   nlohmann::json sections = nlohmann::json::object();        // See slack::ConfigSection::copy.
+  // What the sender calls the files of those sections' secrets, by file_name_key().
+  nlohmann::json file_names{};
   std::vector<std::string> not_copied;  // Other keys that the sender has set and does not send.
   bool has_settings = false;            // False if the sender runs an older release.
 };
+
+[[nodiscard]] std::string file_name_key(std::string_view secret);
 
 [[nodiscard]] std::string member_secrets_text(const Config& config);
 

@@ -130,7 +130,8 @@ void load_s3_section(slack::ValueReader section, ConfigFiles& files, Config& con
   S3Config& s3 = config.s3.emplace();
   load_s3_endpoints(section, s3);
   s3.ca_file = files.path(section.text_or("ca_file", ""));
-  if (section.has("proxy")) s3.proxy = read_address(section, "proxy");
+  s3.extra_ca_file = config.network.ca_file;
+  load_proxy(section, files, config, s3.proxy);
   s3.keys.id = section.trimmed_or("access_key_id", "");
   const SecretSource secret = files.source(section, "secret_access_key");
   s3.metadata_endpoint = load_metadata_endpoint(section);

@@ -14,6 +14,12 @@ namespace node {
 // Reads a required "host:port".
 [[nodiscard]] std::string read_address(slack::ValueReader& section, std::string_view key);
 
+// It must come before the sections that can have a proxy of their own.
+void load_network_section(slack::ValueReader section, ConfigFiles& files, Config& config);
+// Reads the "proxy" of such a section. Without one, the network's applies.
+void load_proxy(slack::ValueReader& section, ConfigFiles& files, const Config& config,
+                Proxy& proxy);
+
 void load_slack_section(slack::ValueReader section, ConfigFiles& files, Config& config);
 
 // REQUIRES the peer's name and the slack section.

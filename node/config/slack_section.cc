@@ -131,7 +131,8 @@ void load_slack_section(slack::ValueReader section, ConfigFiles& files, Config& 
   SlackApiConfig& api = config.slack_api;
   api.url = section.text_or("api_url", api.url);
   if (const auto url = parse_api_url(api.url); !url) section.fail("api_url", url.error().message);
-  if (section.has("proxy")) api.proxy = read_address(section, "proxy");
+  load_proxy(section, files, config, api.proxy);
+  api.extra_ca_file = config.network.ca_file;
 
   config.replica.app.authorize_url = authorize_url_for(api.url);
   load_workspaces(section, config.replica.app);

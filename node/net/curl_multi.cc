@@ -156,6 +156,23 @@ void CurlMulti::retire_stale_connections() {
   }
 }
 
+void set_curl_proxy(CURL* easy, const Proxy& proxy) {
+  std::string direct;
+  for (const std::string& host : proxy.direct) direct.append(direct.empty() ? "" : ",") += host;
+  set_curl_option(easy, CURLOPT_PROXY, proxy.address.c_str());
+  set_curl_option(easy, CURLOPT_NOPROXY, direct.c_str());
+  set_curl_option(easy, CURLOPT_HTTPPROXYTUNNEL, proxy.is_set() ? 1L : 0L);
+  if (proxy.user.empty()) return;
+  // libcurl decodes both.
+  const auto encoded = [](std::string_view text) {
+    std::string out;
+    for (const char c : text) out += c == '%' ? std::string("%25") : std::string(1, c);
+    return out;
+  };
+  set_curl_option(easy, CURLOPT_PROXYUSERNAME, encoded(proxy.user).c_str());
+  set_curl_option(easy, CURLOPT_PROXYPASSWORD, encoded(proxy.password).c_str());
+}
+
 void set_curl_trust(CURL* easy, const TlsTrust& trust) {
   const curl_ssl_ctx_callback install = [](CURL*, void* context, void* authorities) {
     const bool installed =

@@ -13,6 +13,7 @@
 #include <string>
 
 #include "crdt/base/check.h"
+#include "node/net/proxy.h"
 #include "node/net/tcp.h"
 #include "node/net/tls_trust.h"
 
@@ -73,6 +74,9 @@ template <class Value>
 void set_curl_option(CURL* easy, CURLoption option, Value value) {
   CHECK(curl_easy_setopt(easy, option, value) == CURLE_OK);
 }
+
+// Makes libcurl ignore the proxy environment variables, also if there is no proxy.
+void set_curl_proxy(CURL* easy, const Proxy& proxy);
 
 // Requires TLS 1.2 and a certificate from one of these authorities. `trust` must outlive `easy`.
 void set_curl_trust(CURL* easy, const TlsTrust& trust);

@@ -27,8 +27,7 @@ std::string lower_case(std::string_view text) {
 
 }  // namespace
 
-CurlTransfer::CurlTransfer(const WebRequest& request, const std::string& proxy,
-                           const TlsTrust& trust)
+CurlTransfer::CurlTransfer(const WebRequest& request, const Proxy& proxy, const TlsTrust& trust)
     : request_(request), easy_(curl_easy_init()) {
   CHECK(easy_ != nullptr);
   set_route(proxy, trust);
@@ -54,7 +53,7 @@ CurlTransfer::~CurlTransfer() {
   curl_slist_free_all(headers_);
 }
 
-void CurlTransfer::set_route(const std::string& proxy, const TlsTrust& trust) {
+void CurlTransfer::set_route(const Proxy& proxy, const TlsTrust& trust) {
   // If libcurl rejects the URL here, the transfer ends with CURLE_URL_MALFORMAT.
   curl_easy_setopt(easy_, CURLOPT_URL, request_.url.c_str());
   set_curl_option(easy_, CURLOPT_PROTOCOLS_STR, "http,https");
@@ -63,11 +62,7 @@ void CurlTransfer::set_route(const std::string& proxy, const TlsTrust& trust) {
   // CurlMulti assumes that an idle connection receives nothing, which is not true of HTTP/2.
   set_curl_option(easy_, CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
 
-  // Setting both options, even to "", makes libcurl ignore the proxy environment variables.
-  set_curl_option(easy_, CURLOPT_PROXY, proxy.c_str());
-  set_curl_option(easy_, CURLOPT_NOPROXY, "");
-  set_curl_option(easy_, CURLOPT_HTTPPROXYTUNNEL, proxy.empty() ? 0L : 1L);
-
+  set_curl_proxy(easy_, proxy);
   set_curl_trust(easy_, trust);
 }
 

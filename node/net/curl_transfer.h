@@ -10,6 +10,7 @@
 #include <string>
 #include <string_view>
 
+#include "node/net/proxy.h"
 #include "node/net/tls_trust.h"
 #include "node/net/web_request.h"
 
@@ -18,7 +19,7 @@ namespace node {
 class CurlTransfer {
  public:
   // REQUIRES: validate(request) succeeded; `request` and `trust` outlive this object.
-  CurlTransfer(const WebRequest& request, const std::string& proxy, const TlsTrust& trust);
+  CurlTransfer(const WebRequest& request, const Proxy& proxy, const TlsTrust& trust);
   ~CurlTransfer();
 
   CurlTransfer(const CurlTransfer&) = delete;
@@ -34,7 +35,7 @@ class CurlTransfer {
   static std::size_t on_header(char* data, std::size_t, std::size_t size, void* self);
   static std::size_t on_body(char* data, std::size_t, std::size_t size, void* self);
 
-  void set_route(const std::string& proxy, const TlsTrust& trust);
+  void set_route(const Proxy& proxy, const TlsTrust& trust);
   void set_headers();
   void set_body();
   void take_header(std::string_view line);

@@ -8,15 +8,17 @@
 #include <string_view>
 
 #include "crdt/base/result.h"
+#include "node/net/proxy.h"
 
 namespace node {
 
 struct SlackApiConfig {
   std::string url = "https://slack.com/api/";
-  std::string proxy;                 // "host:port" of an HTTP proxy, or empty for none.
+  Proxy proxy;
   std::string token;                 // The bot token, "xoxb-...". Empty if none is configured.
   std::string missing_token_reason;  // Set if a token is configured but unavailable.
   std::string app_token{};           // "xapp-...". If set, the peer uses Socket Mode.
+  std::string extra_ca_file{};       // See TlsTrust::load().
 };
 
 // Plain HTTP is allowed only on loopback, as for the fake Slack, because it exposes the token.

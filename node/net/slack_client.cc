@@ -42,7 +42,8 @@ crdt::Result<std::unique_ptr<SlackClient>> SlackClient::open(boost::asio::io_con
   if (!options.api.token.empty()) {
     if (const auto valid = check_token(options.api.token); !valid) return valid.error();
   }
-  const auto trust = url->tls ? TlsTrust::load(options.ca_file) : TlsTrust();
+  const auto trust =
+      url->tls ? TlsTrust::load(options.ca_file, options.api.extra_ca_file) : TlsTrust();
   if (!trust) return trust.error();
   return std::unique_ptr<SlackClient>(
       new SlackClient(io, options, *url, *trust, std::move(on_answer)));

@@ -14,18 +14,23 @@ TlsTrust TlsTrust::with_empty_store() {
   return trust;
 }
 
-crdt::Result<TlsTrust> TlsTrust::load(const std::string& ca_file) {
+crdt::Result<TlsTrust> TlsTrust::load(const std::string& ca_file,
+                                      const std::string& extra_ca_file) {
   TlsTrust trust = with_empty_store();
   const int loaded = ca_file.empty() ? X509_STORE_set_default_paths(trust.store_.get())
                                      : X509_STORE_load_file(trust.store_.get(), ca_file.c_str());
+  const bool has_extra =
+      extra_ca_file.empty() || X509_STORE_load_file(trust.store_.get(), extra_ca_file.c_str()) == 1;
   ERR_clear_error();
+  if (!has_extra) return crdt::Error("cannot load CA certificates from " + extra_ca_file);
   if (loaded == 1) return trust;
   return crdt::Error("cannot load CA certificates from " +
                      (ca_file.empty() ? "the system" : ca_file));
 }
 
-crdt::Result<TlsTrust> TlsTrust::load_when_needed(const std::string& ca_file) {
-  if (!ca_file.empty()) return load(ca_file);
+crdt::Result<TlsTrust> TlsTrust::load_when_needed(const std::string& ca_file,
+                                                  const std::string& extra_ca_file) {
+  if (!ca_file.empty() || !extra_ca_file.empty()) return load(ca_file, extra_ca_file);
   TlsTrust trust = with_empty_store();
   trust.deferred_ = std::make_shared<std::once_flag>();
   return trust;

@@ -18,11 +18,13 @@ class TlsTrust {
   TlsTrust() = default;
 
   // Loads the authorities in `ca_file`. If it is empty, loads those of the system, which
-  // SSL_CERT_FILE and SSL_CERT_DIR override.
-  [[nodiscard]] static crdt::Result<TlsTrust> load(const std::string& ca_file = "");
+  // SSL_CERT_FILE and SSL_CERT_DIR override. Those in `extra_ca_file` are added.
+  [[nodiscard]] static crdt::Result<TlsTrust> load(const std::string& ca_file = "",
+                                                   const std::string& extra_ca_file = "");
   // Like load(), but reads the system's authorities at the first install(). Parsing them takes
   // longer than the rest of a peer's start.
-  [[nodiscard]] static crdt::Result<TlsTrust> load_when_needed(const std::string& ca_file);
+  [[nodiscard]] static crdt::Result<TlsTrust> load_when_needed(
+      const std::string& ca_file, const std::string& extra_ca_file = "");
 
   // Makes `context` verify servers against these authorities only. Returns false on failure.
   [[nodiscard]] bool install(SSL_CTX* context) const;

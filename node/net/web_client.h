@@ -15,6 +15,7 @@
 #include <memory>
 #include <string>
 
+#include "node/net/proxy.h"
 #include "node/net/tls_trust.h"
 #include "node/net/web_request.h"
 
@@ -23,8 +24,8 @@ namespace node {
 class WebClient {
  public:
   struct Options {
-    TlsTrust trust;     // Required for HTTPS.
-    std::string proxy;  // "host:port" of an HTTP proxy that supports CONNECT; empty for none.
+    TlsTrust trust;  // Required for HTTPS.
+    Proxy proxy;
     std::size_t active_max = 4;      // Concurrent requests, and the size of the connection pool.
     std::size_t queued_max = 1'024;  // Requests that may wait for a free slot.
     // If set, approves each IP address before a connection to it is attempted. With a proxy, that

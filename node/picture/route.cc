@@ -63,7 +63,7 @@ crdt::Result<void> check_picture_url(const PictureOptions& options, slack::Pictu
   if (options.allow_private_addresses || scope == AddressScope::kPublic) return {};
   if (scope != AddressScope::kUnknown) return crdt::Error(kPrivateAddressRefused);
   // A proxy resolves the name itself, and a user could choose a name with a private address.
-  if (!options.slack.proxy.empty() && origin == slack::PictureOrigin::kUser) {
+  if (options.slack.proxy.is_set() && origin == slack::PictureOrigin::kUser) {
     return crdt::Error(
         "behind a proxy, picture URLs need personas.allow_private_addresses; upload the picture "
         "instead");
@@ -93,7 +93,7 @@ crdt::Result<PictureRoute> route_picture(const PictureOptions& options, slack::P
   if (const auto allowed = check_picture_url(options, origin, *parsed); !allowed) {
     return allowed.error();
   }
-  route.check_address = !options.allow_private_addresses && options.slack.proxy.empty();
+  route.check_address = !options.allow_private_addresses && !options.slack.proxy.is_set();
   return route;
 }
 

@@ -103,7 +103,7 @@ class PictureService::Impl {
 crdt::Result<std::unique_ptr<PictureService>> PictureService::open(boost::asio::io_context& io,
                                                                    const Options& options,
                                                                    OnAnswer on_answer) {
-  const auto trust = TlsTrust::load_when_needed(options.ca_file);
+  const auto trust = TlsTrust::load_when_needed(options.ca_file, options.slack.extra_ca_file);
   if (!trust) return trust.error();
   return std::unique_ptr<PictureService>(
       new PictureService(std::make_unique<Impl>(io, options, *trust, std::move(on_answer))));

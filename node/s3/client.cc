@@ -16,7 +16,7 @@ crdt::Result<std::unique_ptr<S3Client>> S3Client::open(boost::asio::io_context& 
                                                        const S3Config& config) {
   const bool tls =
       config.endpoint.starts_with("https:") || config.role.sts_endpoint.starts_with("https:");
-  const auto trust = tls ? TlsTrust::load(config.ca_file) : TlsTrust();
+  const auto trust = tls ? TlsTrust::load(config.ca_file, config.extra_ca_file) : TlsTrust();
   if (!trust) return trust.error();
   return std::unique_ptr<S3Client>(new S3Client(io, config, *trust));
 }

@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <string>
 
+#include "node/net/proxy.h"
+
 namespace node {
 
 struct AwsKeys {
@@ -34,9 +36,10 @@ struct S3BackupConfig {
 struct S3Config {
   std::string endpoint;  // A URL without a trailing slash.
   std::string region = "us-east-1";
-  bool path_style = true;  // If false, the bucket is part of the host name.
-  std::string ca_file;     // Replaces the system's certificate authorities.
-  std::string proxy;       // "host:port", or empty.
+  bool path_style = true;     // If false, the bucket is part of the host name.
+  std::string ca_file;        // Replaces the system's certificate authorities.
+  std::string extra_ca_file;  // See TlsTrust::load().
+  Proxy proxy;
   AwsKeys keys;
   AwsRole role;
   S3BackupConfig backup{};

@@ -1,10 +1,14 @@
 #include "node/server/mail_client.h"
 
 #include <curl/curl.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <boost/asio/post.hpp>
 #include <memory>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -16,66 +20,153 @@ namespace {
 
 constexpr std::size_t kMailThreads = 5;  // A full outbox and a test page.
 
-std::size_t read_mail_body(char* buffer, std::size_t, std::size_t size, void* unsent) {
-  auto& rest = *static_cast<std::string_view*>(unsent);
-  const std::size_t copied = rest.copy(buffer, size);
-  rest.remove_prefix(copied);
-  return copied;
-}
-
-int is_mail_client_stopping(void* stopping, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
-  return static_cast<const std::atomic<bool>*>(stopping)->load() ? 1 : 0;
-}
+// A server that is still deciding would get the message twice if this peer gave up and tried again.
+constexpr std::chrono::seconds kMailConfirmWait{60};
+constexpr const char* kSimpleLogins = "AUTH=PLAIN;AUTH=LOGIN";
+constexpr const char* kAnyLogin = "AUTH=*";
+constexpr std::string_view kNoUsableLogin = "the server offers no login that works with a password";
 
 long curl_tls_mode(slack::MailTls tls) {
   if (tls == slack::MailTls::kOff) return CURLUSESSL_NONE;
   return tls == slack::MailTls::kRequired ? CURLUSESSL_ALL : CURLUSESSL_TRY;
 }
 
-slack::HttpResult deliver_mail(const slack::HttpCall& call, std::chrono::milliseconds timeout,
-                               const TlsTrust& trust, const std::atomic<bool>& stopping) {
-  const slack::MailEnvelope mail = call.mail.value_or(slack::MailEnvelope{});
-  const std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> recipients(
-      curl_slist_append(nullptr, ('<' + mail.to + '>').c_str()), &curl_slist_free_all);
-  const std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> handle(curl_easy_init(),
-                                                                   &curl_easy_cleanup);
-  CURL* easy = handle.get();
-  std::string_view unsent = call.body;
-  curl_easy_setopt(easy, CURLOPT_URL, call.url.c_str());
-  set_curl_option(easy, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
-  set_curl_option(easy, CURLOPT_PROXY, "");
-  set_curl_option(easy, CURLOPT_NOSIGNAL, 1L);
-  set_curl_option(easy, CURLOPT_TIMEOUT_MS, timeout.count());
-  set_curl_option(easy, CURLOPT_SERVER_RESPONSE_TIMEOUT, 1 + timeout.count() / 1000);
-  set_curl_option(easy, CURLOPT_USE_SSL, curl_tls_mode(mail.tls));
-  set_curl_trust(easy, trust);
-  if (!mail.user.empty()) {
-    set_curl_option(easy, CURLOPT_USERNAME, mail.user.c_str());
-    set_curl_option(easy, CURLOPT_PASSWORD, mail.password.c_str());
-  }
-  set_curl_option(easy, CURLOPT_MAIL_FROM, ('<' + mail.from + '>').c_str());
-  set_curl_option(easy, CURLOPT_MAIL_RCPT, recipients.get());
-  set_curl_option(easy, CURLOPT_UPLOAD, 1L);
-  set_curl_option(easy, CURLOPT_READFUNCTION, &read_mail_body);
-  set_curl_option(easy, CURLOPT_READDATA, &unsent);
-  set_curl_option(easy, CURLOPT_NOPROGRESS, 0L);
-  set_curl_option(easy, CURLOPT_XFERINFOFUNCTION, &is_mail_client_stopping);
-  set_curl_option(easy, CURLOPT_XFERINFODATA, &stopping);
+// One connection to the server.
+class MailTransfer {
+ public:
+  MailTransfer(const slack::HttpCall& call, crdt::Instant deadline,
+               const std::atomic<bool>& stopping)
+      : call_(call),
+        mail_(call.mail.value_or(slack::MailEnvelope{})),
+        unsent_(call.body),
+        deadline_(deadline),
+        stopping_(stopping) {}
 
-  const CURLcode code = curl_easy_perform(easy);
-  if (code == CURLE_OK) return {250};
-  long status = 0;
-  curl_easy_getinfo(easy, CURLINFO_RESPONSE_CODE, &status);
+  // `logins` are the mechanisms among which libcurl chooses one.
+  slack::HttpResult run(const TlsTrust& trust, const Proxy& proxy, const char* logins) {
+    const std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> recipients(
+        curl_slist_append(nullptr, ('<' + mail_.to + '>').c_str()), &curl_slist_free_all);
+    const std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> handle(curl_easy_init(),
+                                                                     &curl_easy_cleanup);
+    CURL* easy = handle.get();
+    curl_easy_setopt(easy, CURLOPT_URL, call_.url.c_str());
+    set_curl_option(easy, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
+    set_curl_option(easy, CURLOPT_NOSIGNAL, 1L);
+    set_curl_option(easy, CURLOPT_ERRORBUFFER, detail_.data());
+    set_curl_option(easy, CURLOPT_USE_SSL, curl_tls_mode(mail_.tls));
+    set_curl_proxy(easy, proxy);
+    set_curl_trust(easy, trust);
+    set_deadlines(easy);
+    if (!mail_.user.empty()) {
+      set_curl_option(easy, CURLOPT_USERNAME, mail_.user.c_str());
+      set_curl_option(easy, CURLOPT_PASSWORD, mail_.password.c_str());
+      set_curl_option(easy, CURLOPT_LOGIN_OPTIONS, logins);
+    }
+    set_curl_option(easy, CURLOPT_MAIL_FROM, ('<' + mail_.from + '>').c_str());
+    set_curl_option(easy, CURLOPT_MAIL_RCPT, recipients.get());
+    set_curl_option(easy, CURLOPT_UPLOAD, 1L);
+    set_curl_option(easy, CURLOPT_READFUNCTION, &read_body);
+    set_curl_option(easy, CURLOPT_READDATA, this);
+    const CURLcode code = curl_easy_perform(easy);
+    long status = 0;
+    curl_easy_getinfo(easy, CURLINFO_RESPONSE_CODE, &status);
+    // libcurl would wait that long for the answer to QUIT too.
+    for (const curl_socket_t socket : sockets_) ::shutdown(socket, SHUT_RD);
+    return result_of(code, static_cast<int>(status));
+  }
+
+ private:
+  void set_deadlines(CURL* easy) {
+    using std::chrono::milliseconds;
+    const milliseconds left =
+        std::max(std::chrono::ceil<milliseconds>(deadline_ - read_clock().steady), milliseconds(1));
+    set_curl_option(easy, CURLOPT_CONNECTTIMEOUT_MS, left.count());
+    set_curl_option(easy, CURLOPT_TIMEOUT_MS, (left + kMailConfirmWait).count());
+    set_curl_option(easy, CURLOPT_SERVER_RESPONSE_TIMEOUT, kMailConfirmWait.count());
+    set_curl_option(easy, CURLOPT_NOPROGRESS, 0L);
+    set_curl_option(easy, CURLOPT_XFERINFOFUNCTION, &check_progress);
+    set_curl_option(easy, CURLOPT_XFERINFODATA, this);
+    set_curl_option(easy, CURLOPT_SOCKOPTFUNCTION, &note_socket);
+    set_curl_option(easy, CURLOPT_SOCKOPTDATA, this);
+    set_curl_option(easy, CURLOPT_CLOSESOCKETFUNCTION, &close_socket);
+    set_curl_option(easy, CURLOPT_CLOSESOCKETDATA, this);
+  }
+
   // libcurl's detailed message can quote the recipient.
-  if (status >= 400) return {static_cast<int>(status)};
-  return {.error = code == CURLE_USE_SSL_FAILED ? "the server does not offer STARTTLS"
-                                                : curl_easy_strerror(code)};
+  [[nodiscard]] slack::HttpResult result_of(CURLcode code, int status) const {
+    if (code == CURLE_OK) return {250};
+    if (code == CURLE_LOGIN_DENIED || code == CURLE_AUTH_ERROR) {
+      return status >= 400 ? slack::HttpResult{status, {}, std::string(slack::kMailLoginRefused)}
+                           : slack::HttpResult{.error = std::string(kNoUsableLogin)};
+    }
+    if (status >= 400) {
+      const bool is_sender = std::string_view(detail_.data()).starts_with("MAIL failed");
+      return {status, {}, std::string(is_sender ? slack::kMailSenderRefused : "")};
+    }
+    if (is_abandoned_) code = CURLE_OPERATION_TIMEDOUT;
+    return {.error = code == CURLE_USE_SSL_FAILED ? "the server does not offer STARTTLS"
+                                                  : curl_easy_strerror(code)};
+  }
+
+  static std::size_t read_body(char* buffer, std::size_t, std::size_t size, void* transfer) {
+    std::string_view& rest = static_cast<MailTransfer*>(transfer)->unsent_;
+    const std::size_t copied = rest.copy(buffer, size);
+    rest.remove_prefix(copied);
+    return copied;
+  }
+
+  // Closing the sockets keeps libcurl from saying goodbye to a server that hangs.
+  static int check_progress(void* transfer, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
+    auto& self = *static_cast<MailTransfer*>(transfer);
+    self.is_abandoned_ |=
+        self.stopping_ || (!self.unsent_.empty() && read_clock().steady >= self.deadline_);
+    if (!self.is_abandoned_) return 0;
+    for (const curl_socket_t socket : self.sockets_) ::shutdown(socket, SHUT_RDWR);
+    return 1;
+  }
+
+  static int note_socket(void* transfer, curl_socket_t socket, curlsocktype) {
+    static_cast<MailTransfer*>(transfer)->sockets_.insert(socket);
+    return CURL_SOCKOPT_OK;
+  }
+
+  static int close_socket(void* transfer, curl_socket_t socket) {
+    static_cast<MailTransfer*>(transfer)->sockets_.erase(socket);
+    return ::close(socket);
+  }
+
+  const slack::HttpCall& call_;
+  slack::MailEnvelope mail_;
+  std::string_view unsent_;
+  crdt::Instant deadline_;
+  const std::atomic<bool>& stopping_;
+  std::set<curl_socket_t> sockets_;
+  std::array<char, CURL_ERROR_SIZE> detail_{};
+  bool is_abandoned_ = false;
+};
+
+// libcurl tries only the strongest mechanism that a server lists, and many list one that cannot
+// work. The simple ones reveal the password, so they come first only if TLS is certain.
+slack::HttpResult deliver_mail(const slack::HttpCall& call, crdt::Instant deadline,
+                               const TlsTrust& trust, const Proxy& proxy,
+                               const std::atomic<bool>& stopping) {
+  const bool is_encrypted =
+      call.url.starts_with("smtps:") || (call.mail && call.mail->tls == slack::MailTls::kRequired);
+  const auto attempt = [&](const char* logins) {
+    return MailTransfer(call, deadline, stopping).run(trust, proxy, logins);
+  };
+  slack::HttpResult result = attempt(is_encrypted ? kSimpleLogins : kAnyLogin);
+  const bool another_may_work =
+      result.error == kNoUsableLogin || (!is_encrypted && result.error == slack::kMailLoginRefused);
+  if (!another_may_work) return result;
+  slack::HttpResult second = attempt(is_encrypted ? kAnyLogin : kSimpleLogins);
+  return second.error == kNoUsableLogin ? result : second;
 }
 
 }  // namespace
 
-MailClient::MailClient(boost::asio::io_context& io, TlsTrust trust)
-    : io_(io), trust_(std::move(trust)), threads_(kMailThreads) {}
+MailClient::MailClient(boost::asio::io_context& io, TlsTrust trust, Proxy proxy)
+    : io_(io), trust_(std::move(trust)), proxy_(std::move(proxy)), threads_(kMailThreads) {}
 
 MailClient::~MailClient() {
   stopping_ = true;
@@ -85,13 +176,11 @@ MailClient::~MailClient() {
 
 void MailClient::send(slack::HttpCall call, slack::OnHttpResult on_result) {
   const crdt::Instant deadline = read_clock().steady + call.timeout;
-  boost::asio::post(threads_, [this, deadline, call = std::move(call),
-                               on_result = std::move(on_result)] {
-    const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - read_clock().steady);
-    const slack::HttpResult result =
-        deliver_mail(call, std::max(left, std::chrono::milliseconds(1)), trust_, stopping_);
-    boost::asio::post(io_, [on_result, result] { on_result(result); });
-  });
+  boost::asio::post(
+      threads_, [this, deadline, call = std::move(call), on_result = std::move(on_result)] {
+        const slack::HttpResult result = deliver_mail(call, deadline, trust_, proxy_, stopping_);
+        boost::asio::post(io_, [on_result, result] { on_result(result); });
+      });
 }
 
 }  // namespace node

@@ -8,6 +8,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/thread_pool.hpp>
 
+#include "node/net/proxy.h"
 #include "node/net/tls_trust.h"
 #include "slack/runtime/feature/http_call.h"
 
@@ -15,7 +16,7 @@ namespace node {
 
 class MailClient {
  public:
-  MailClient(boost::asio::io_context& io, TlsTrust trust);
+  MailClient(boost::asio::io_context& io, TlsTrust trust, Proxy proxy);
   MailClient(const MailClient&) = delete;
   MailClient& operator=(const MailClient&) = delete;
   ~MailClient();  // Abandons the messages that are under way.
@@ -26,6 +27,7 @@ class MailClient {
  private:
   boost::asio::io_context& io_;
   TlsTrust trust_;
+  Proxy proxy_;
   std::atomic<bool> stopping_ = false;
   boost::asio::thread_pool threads_;
 };

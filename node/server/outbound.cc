@@ -34,6 +34,7 @@ crdt::Result<std::unique_ptr<OutboundServices>> OutboundServices::open(boost::as
                                                                        Intake& intake, Log& log) {
   std::unique_ptr<OutboundServices> services(new OutboundServices(io, intake, log));
   services->name_ = config.replica.name;
+  services->network_ = config.network;
   services->bot_token_ = config.slack_api.token;
   if (config.s3) {
     auto s3 = S3Client::open(io, *config.s3);
@@ -84,11 +85,11 @@ crdt::Result<void> OutboundServices::open_pictures(boost::asio::io_context& io,
 // It has room for the requests of all endpoints, so that a slow one delays no other.
 PostClient& OutboundServices::post_client() {
   if (posts_) return *posts_;
-  const auto trust = TlsTrust::load();
+  const auto trust = TlsTrust::load("", network_.ca_file);
   if (!trust)
     log_.write(Level::kError, "webhooks and pages cannot use TLS: " + trust.error().message);
   posts_ = std::make_unique<PostClient>(
-      io_, trust ? *trust : TlsTrust(), slack::app_hooks().requests_max,
+      io_, trust ? *trust : TlsTrust(), network_.proxy, slack::app_hooks().requests_max,
       [this](PostAnswer answer) { static_cast<void>(intake_.submit(std::move(answer))); });
   return *posts_;
 }

@@ -54,6 +54,7 @@ class OutboundServices {
   Intake& intake_;
   Log& log_;
   std::string name_;
+  NetworkConfig network_;
   std::string bot_token_;         // For calls that have no token of their own.
   std::unique_ptr<S3Client> s3_;  // Null unless S3 is configured.
   std::unique_ptr<Telemetry> telemetry_;

@@ -6,16 +6,17 @@
 
 namespace node {
 
-PostClient::PostClient(boost::asio::io_context& io, TlsTrust trust, std::size_t active_max,
-                       OnAnswer on_answer)
+PostClient::PostClient(boost::asio::io_context& io, TlsTrust trust, Proxy proxy,
+                       std::size_t active_max, OnAnswer on_answer)
     : on_answer_(std::move(on_answer)),
       io_(io),
       trust_(std::move(trust)),
-      web_(io, {trust_, "", active_max}) {}
+      proxy_(std::move(proxy)),
+      web_(io, {trust_, proxy_, active_max}) {}
 
 void PostClient::call(PostCall call) {
   if (call.request.mail) {
-    if (!mail_) mail_.emplace(io_, trust_);
+    if (!mail_) mail_.emplace(io_, trust_, proxy_);
     return mail_->send(std::move(call.request), [this, id = call.call](const auto& result) {
       on_answer_({id, result});
     });

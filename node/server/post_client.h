@@ -18,7 +18,7 @@ class PostClient {
   using OnAnswer = std::function<void(PostAnswer answer)>;
 
   // `on_answer` is called once for each call, never from within call().
-  PostClient(boost::asio::io_context& io, TlsTrust trust, std::size_t active_max,
+  PostClient(boost::asio::io_context& io, TlsTrust trust, Proxy proxy, std::size_t active_max,
              OnAnswer on_answer);
 
   void call(PostCall call);
@@ -27,6 +27,7 @@ class PostClient {
   OnAnswer on_answer_;
   boost::asio::io_context& io_;
   TlsTrust trust_;
+  Proxy proxy_;
   WebClient web_;
   std::optional<MailClient> mail_;  // It has threads, so it starts with the first message.
 };

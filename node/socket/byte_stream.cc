@@ -9,6 +9,7 @@
 
 #include "node/net/host_port.h"
 #include "node/net/web_request.h"
+#include "slack/base/text/base64.h"
 
 namespace node {
 
@@ -20,12 +21,16 @@ class ByteStream::Impl {
   explicit Impl(TcpSocket connected)
       : socket(std::move(connected)), resolver_(socket.get_executor()) {}
 
-  void dial(const SlackUrl& url, const std::string& proxy, const TlsTrust& trust,
-            const OnDialled& done) {
+  void dial(const SlackUrl& url, const Proxy& proxy, const TlsTrust& trust, const OnDialled& done) {
     url_ = url;
     trust_ = trust;
-    proxied_ = !proxy.empty();
-    const HostPort first = proxied_ ? parse_host_port(proxy).value() : HostPort{url.host, url.port};
+    proxied_ = proxy.is_used_for(url.host);
+    if (!proxy.user.empty()) {
+      login_ = "Proxy-Authorization: Basic " + slack::to_base64(proxy.user + ':' + proxy.password) +
+               "\r\n";
+    }
+    const HostPort first =
+        proxied_ ? parse_host_port(proxy.address).value() : HostPort{url.host, url.port};
     resolver_.async_resolve(first.host, std::to_string(first.port),
                             [this, done](ErrorCode error, const Resolver::results_type& found) {
                               if (!failed(error, done)) connect(found, done);
@@ -53,7 +58,7 @@ class ByteStream::Impl {
 
   void request_tunnel(const OnDialled& done) {
     const std::string address = to_string(HostPort{url_.host, url_.port});
-    text_ = "CONNECT " + address + " HTTP/1.1\r\nHost: " + address + "\r\n\r\n";
+    text_ = "CONNECT " + address + " HTTP/1.1\r\nHost: " + address + "\r\n" + login_ + "\r\n";
     boost::asio::async_write(socket, boost::asio::buffer(text_),
                              [this, done](ErrorCode error, std::size_t) {
                                if (!failed(error, done)) await_tunnel(done);
@@ -105,7 +110,8 @@ class ByteStream::Impl {
   Resolver resolver_;
   SlackUrl url_;
   TlsTrust trust_;
-  std::string text_;  // The CONNECT request, then its response.
+  std::string login_;  // A header line for the proxy, if it needs one.
+  std::string text_;   // The CONNECT request, then its response.
   bool proxied_ = false;
   bool closed_ = false;
 };
@@ -114,7 +120,7 @@ ByteStream::ByteStream(TcpSocket socket) : impl_(std::make_unique<Impl>(std::mov
 
 ByteStream::~ByteStream() = default;
 
-void ByteStream::dial(const SlackUrl& url, const std::string& proxy, const TlsTrust& trust,
+void ByteStream::dial(const SlackUrl& url, const Proxy& proxy, const TlsTrust& trust,
                       const OnDialled& done) {
   impl_->dial(url, proxy, trust, done);
 }

@@ -25,9 +25,8 @@ class ByteStream {
   explicit ByteStream(TcpSocket socket);
   ~ByteStream();
 
-  // `proxy` is "host:port" or empty. TLS needs version 1.2 and a trusted certificate for the host.
-  void dial(const SlackUrl& url, const std::string& proxy, const TlsTrust& trust,
-            const OnDialled& done);
+  // TLS needs version 1.2 and a trusted certificate for the host.
+  void dial(const SlackUrl& url, const Proxy& proxy, const TlsTrust& trust, const OnDialled& done);
 
   void read_some(boost::asio::mutable_buffer buffer, OnTransfer done);
   void write_some(boost::asio::const_buffer buffer, OnTransfer done);

@@ -29,7 +29,7 @@ crdt::Result<std::unique_ptr<SocketConnector>> SocketConnector::open(boost::asio
       });
   if (!api) return api.error();
   connector->api_ = std::move(*api);
-  const auto trust = TlsTrust::load(options.ca_file);
+  const auto trust = TlsTrust::load(options.ca_file, options.api.extra_ca_file);
   if (!trust) return trust.error();
   connector->trust_ = *trust;
   return connector;

@@ -90,7 +90,7 @@ class BeastWebSocket final : public WebSocket, public std::enable_shared_from_th
                                                        options.idle_timeout, true});
   }
 
-  void start_client(const SlackUrl& url, const std::string& proxy, const TlsTrust& trust) {
+  void start_client(const SlackUrl& url, const Proxy& proxy, const TlsTrust& trust) {
     stream_.next_layer().bytes().dial(
         url, proxy, trust, [self = shared_from_this(), url](const std::string& error) {
           if (!error.empty()) return self->finish(error);
@@ -192,7 +192,7 @@ class BeastWebSocket final : public WebSocket, public std::enable_shared_from_th
 }  // namespace
 
 std::shared_ptr<WebSocket> WebSocket::dial(boost::asio::io_context& io, const SlackUrl& url,
-                                           const std::string& proxy, const TlsTrust& trust,
+                                           const Proxy& proxy, const TlsTrust& trust,
                                            const Options& options, Callbacks callbacks) {
   auto socket =
       std::make_shared<BeastWebSocket>(TcpSocket(io.get_executor()), options, std::move(callbacks));

@@ -35,8 +35,7 @@ class WebSocket {
 
   // Starts to connect. There is no time limit for that; call close() to give up.
   [[nodiscard]] static std::shared_ptr<WebSocket> dial(boost::asio::io_context& io,
-                                                       const SlackUrl& url,
-                                                       const std::string& proxy,
+                                                       const SlackUrl& url, const Proxy& proxy,
                                                        const TlsTrust& trust,
                                                        const Options& options, Callbacks callbacks);
 

@@ -175,6 +175,17 @@ TEST_F(Doctor, FindsAnUnknownConfigurationKey) {
               AllOf(HasSubstr("slack.lisen"), HasSubstr("did you mean \"listen\"?")));
 }
 
+TEST_F(Doctor, DoesNotBlameARunningPeerForAVariableThatOnlyItHas) {
+  const Peer a = make("a");
+  edit(a, "/paging/ntfy", {{"url", "http://127.0.0.1:9"}, {"token_env", "MUSTER_TEST_NTFY"}});
+  EXPECT_THAT(examine(a).words("bad-configuration"), HasSubstr("MUSTER_TEST_NTFY"));
+  start({"/usr/bin/env", "MUSTER_TEST_NTFY=tk_1", tests::muster_binary(), "serve", "--config",
+         a.config()});
+  const Diagnosis found = examine(a);
+  EXPECT_EQ(found.code, 0) << found.text;
+  EXPECT_THAT(found.text, HasSubstr("this shell lacks a variable"));
+}
+
 // A running peer is unaffected by a later mistake in its file.
 TEST_F(Doctor, DoesNotReportAPeerAsStoppedIfItsConfigurationIsInvalid) {
   const Peer a = make("a");

@@ -210,6 +210,7 @@ TEST(RosterCluster, AJoinerGetsTheSettingsForSingleSignOn) {
   EXPECT_EQ(node::load_config(config).value().replica.app.of<slack::OidcSettings>(),
             (slack::OidcSettings{"https://id.test", "muster", "hush", "slack_id", false}));
   EXPECT_THAT(node::read_text_file(config).value().text, Not(HasSubstr("hush")));
+  EXPECT_EQ(node::read_text_file(cluster.dir("b") + "/sso").value().text, "hush\n");
 }
 
 TEST(RosterCluster, EveryBadTokenIsRefusedWithAReasonAndLeavesNoFiles) {

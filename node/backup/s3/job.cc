@@ -50,7 +50,7 @@ struct PackedBackupJob {
                     s3.role.session_name, s3.role.external_id, self.role_seconds, s3.backup.bucket,
                     s3.backup.folder, self.interval_seconds, s3.backup.keep, place.data_dir,
                     place.node, place.cluster, place.membership_file, self.job.maker,
-                    self.job.list_only, s3.role.read_arn, s3.metadata_endpoint);
+                    self.job.list_only, s3.role.read_arn, s3.metadata_endpoint, s3.extra_ca_file);
   }
 };
 

@@ -114,6 +114,7 @@ std::vector<std::string> apply_join_answer(gossip::JoinAnswer answer, NodeFiles&
   files.client_secret = secrets.client_secret;
   files.slack_settings = secrets.slack_settings;
   files.sections = secrets.sections;
+  files.file_names = secrets.file_names;
   files.socket_mode = !files.app_token.empty();
   if (secrets.has_settings) return secrets.not_copied;
   return {"slack.api_url",

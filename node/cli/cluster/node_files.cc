@@ -15,25 +15,40 @@
 
 #include "node/cli/common/default_config.h"
 #include "node/config/config.h"
+#include "node/config/member_secrets.h"
 #include "node/net/host_port.h"
 #include "node/os/entropy.h"
 #include "node/os/text_file.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/base/text/typed_text.h"
 
 namespace node::cli {
 namespace {
 
+// A name is kept only if it cannot be that of another of the peer's files.
+bool is_free_name(const std::string& name, const std::map<std::string, std::string>& secrets) {
+  constexpr std::array kOwnNames{"cluster-secret", "config.json", "identity.key", "membership",
+                                 "store"};
+  return slack::is_name(name) && !name.starts_with('.') && !secrets.contains(name) &&
+         std::ranges::count(kOwnNames, name) == 0;
+}
+
 // Replaces each secret in `settings` with a file name, and adds it to `secrets` under that name.
-void extract_secrets(const std::string& prefix, nlohmann::json& settings,
-                     std::map<std::string, std::string>& secrets) {
+void extract_secrets(const std::string& prefix, const nlohmann::json& file_names,
+                     nlohmann::json& settings, std::map<std::string, std::string>& secrets) {
   constexpr std::string_view kSuffix = "_file";
   for (const auto& item : settings.items()) {
     std::string name = prefix + item.key();
-    if (item.value().is_structured()) extract_secrets(name + '-', item.value(), secrets);
+    if (item.value().is_structured())
+      extract_secrets(name + '-', file_names, item.value(), secrets);
     if (!item.value().is_string() || !name.ends_with(kSuffix)) continue;
     name.resize(name.size() - kSuffix.size());
     std::ranges::replace(name, '_', '-');
-    secrets[name] = std::exchange(item.value(), name).get<std::string>();
+    const std::string secret = item.value();
+    const std::string original = slack::string_at(file_names, file_name_key(secret));
+    if (is_free_name(original, secrets)) name = original;
+    item.value() = name;
+    secrets[name] = secret;
   }
 }
 
@@ -182,7 +197,7 @@ crdt::Result<void> write_files(const NodeFiles& files) {
                                              {"app-token", files.app_token},
                                              {"client-secret", files.client_secret}};
   nlohmann::json sections = files.sections;
-  extract_secrets("", sections, secrets);
+  extract_secrets("", files.file_names, sections, secrets);
   for (const auto& [name, secret] : secrets) {
     std::error_code ignored;
     const bool present = std::filesystem::exists(files.dir + "/" + name, ignored);

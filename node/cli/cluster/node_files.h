@@ -38,6 +38,7 @@ struct NodeFiles {
   std::string client_secret;
   nlohmann::json slack_settings = nlohmann::json::object();  // More keys for the `slack` section.
   nlohmann::json sections = nlohmann::json::object();        // See slack::ConfigSection::copy.
+  nlohmann::json file_names{};                               // See MemberSecrets.
   bool socket_mode = false;
 };
 

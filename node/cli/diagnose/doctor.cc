@@ -25,6 +25,7 @@
 #include "node/cli/diagnose/doctor_socket.h"
 #include "node/cli/diagnose/member_states.h"
 #include "node/config/config.h"
+#include "node/config/files.h"
 #include "node/core/display_text.h"
 #include "node/core/version.h"
 #include "node/findings/fields.h"
@@ -68,21 +69,36 @@ class Examination {
     if (path.empty()) return {};
     if (const auto file = read_text_file(path); !file) return file.error();
     report_.checked.emplace_back("configuration");
-    auto config = load_config(path);
+    ConfigInputs inputs;
+    auto config = load_config(path, inputs);
     if (config) {
       config_ = std::move(*config);
       data_dir_ = config_->data_dir;
       return {};
     }
-    report_.add_problem("bad-configuration",
-                        "The configuration is invalid: " + config.error().message,
-                        "Correct it. Until then, the peer cannot start, and a running peer keeps "
-                        "its old settings");
     data_dir_ = place ? place->data_dir : data_dir_of_peer_using(path);
+    add_configuration_error(config.error().message, inputs);
     if (place || data_dir_.empty()) return {};
     admin_.data = data_dir_;
     admin_.config.clear();
     return {};
+  }
+
+  // A service has variables that a shell lacks. If the peer runs, it had them.
+  void add_configuration_error(const std::string& error, const ConfigInputs& inputs) {
+    const bool lacks_variable = std::ranges::any_of(inputs.unset(), [&](const std::string& name) {
+      return error.find(SecretSource{.variable = name}.absence()) != error.npos;
+    });
+    if (lacks_variable && !data_dir_.empty() && !holder_of_store(data_dir_).empty()) {
+      return report_.add({{"unchecked-configuration",
+                           "The settings were not checked, because this shell lacks a variable "
+                           "that the running peer has: " +
+                               error,
+                           "To check them too, run doctor with that variable", false}});
+    }
+    report_.add_problem("bad-configuration", "The configuration is invalid: " + error,
+                        "Correct it. Until then, the peer cannot start, and a running peer keeps "
+                        "its old settings");
   }
 
   void examine_settings(const Config& config) {

@@ -18,7 +18,7 @@ Findings unreachable(const std::string& url, const std::string& why) {
   return {{"unreachable-slack",
            "The Slack Web API at " + url +
                " is unreachable, so boards are not updated: " + escape_control(why),
-           "Check the firewall, DNS and slack.proxy, and that CA certificates are installed (apt "
+           "Check the firewall, DNS and the proxy, and that CA certificates are installed (apt "
            "install ca-certificates). The peer retries automatically"}};
 }
 

@@ -14,7 +14,7 @@ constexpr const char* kReplaceAppToken =
     "Tokens\" of your app, and put it where slack.app_token_file or app_token_env points. The "
     "peer reloads a file automatically; a variable needs a restart";
 constexpr const char* kCheckSocketRoute =
-    "Check that this machine can reach Slack, and that any firewall or slack.proxy allows "
+    "Check that this machine can reach Slack, and that any firewall or proxy allows "
     "WebSockets. The peer's log has the details, and it retries automatically";
 
 Findings socket_down(const std::string& why, const std::string& todo, bool wrong = true) {

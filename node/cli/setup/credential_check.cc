@@ -43,7 +43,7 @@ WebRequest check_request(Credential credential, const std::string& value,
 crdt::Result<HttpAnswer> call_slack_once(const SlackApiConfig& api, WebRequest request) {
   const auto url = parse_api_url(api.url);
   if (!url) return url.error();
-  const auto trust = url->tls ? TlsTrust::load() : TlsTrust();
+  const auto trust = url->tls ? TlsTrust::load("", api.extra_ca_file) : TlsTrust();
   if (!trust) return trust.error();
   request.url = api.url + (api.url.ends_with('/') ? "" : "/") + request.url;
   boost::asio::io_context io(1);

@@ -182,7 +182,7 @@ crdt::Result<SetupDir> plan_setup(SetupRequest& request, SetupPlan& plan, std::o
                                                   !dir->variable_of(Credential::kAppToken).empty());
   if (const auto used = refuse_unused(request, plan.socket_mode); !used) return used.error();
   plan.api.url = first_given({request.api_url, dir->setting("/slack/api_url"), plan.api.url});
-  plan.api.proxy = first_given({request.proxy, dir->setting("/slack/proxy")});
+  plan.api.proxy.address = first_given({request.proxy, dir->setting("/slack/proxy")});
   plan.url = first_given({request.url, dir->setting("/slack/public_url"), dir->answer("url")});
   plan.client_id =
       first_given({request.client_id, dir->setting("/slack/client_id"), dir->answer("client_id")});
@@ -204,7 +204,7 @@ crdt::Result<void> apply_setup(const SetupPlan& plan, SetupDir& dir) {
   if (plan.api.url != SlackApiConfig().url || !dir.setting("/slack/api_url").empty()) {
     dir.set_slack("api_url", plan.api.url);
   }
-  dir.set_slack("proxy", plan.api.proxy);
+  dir.set_slack("proxy", plan.api.proxy.address);
   if (plan.personas) {
     dir.set_slack("client_id", plan.client_id);
     dir.set_slack("public_url", plan.url);

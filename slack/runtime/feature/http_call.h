@@ -7,6 +7,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -23,6 +24,10 @@ struct MailEnvelope {
 
   bool operator==(const MailEnvelope&) const = default;
 };
+
+// HttpResult::error has one of these beside the status of SMTP.
+inline constexpr std::string_view kMailLoginRefused = "the login was refused";
+inline constexpr std::string_view kMailSenderRefused = "the sender was refused";
 
 // Gets an object, or lists one page of objects, with the peer's S3 settings.
 struct BucketRead {
@@ -51,7 +56,7 @@ struct HttpCall {
   std::chrono::milliseconds timeout{15'000};
   std::size_t response_bytes_max = 1 << 20;  // A longer response body fails the request.
   // If set, `url` names an SMTP server and `body` is a whole message. The result's status is that
-  // of SMTP.
+  // of SMTP. Once the server has the message, it gets longer than `timeout` to confirm it.
   std::optional<MailEnvelope> mail{};
   std::optional<BucketRead> read{};  // If set, only `response_bytes_max` also applies.
 

@@ -33,7 +33,7 @@ TEST(MemberSecrets, TheFirstReleaseStillFindsItsBotToken) {
   node::Config config;
   config.replica.signing_secret = "signing";
   config.slack_api.token = "xoxb-1";
-  config.slack_api.proxy = "proxy.test:3128";
+  config.slack_api.proxy = {"proxy.test:3128"};
   for (int i = 0; i <= 200; ++i) config.replica.app.workspaces.insert("T" + std::to_string(i));
   const std::string text = node::member_secrets_text(config);
   EXPECT_EQ(node::without_padding(text), "signing\nxoxb-1");

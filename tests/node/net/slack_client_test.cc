@@ -43,7 +43,7 @@ class SlackClientTest : public testing::Test {
             std::chrono::milliseconds timeout = std::chrono::minutes(1),
             const std::string& proxy = "") {
     SlackClient::Options options;
-    options.api.proxy = proxy;
+    options.api.proxy = {proxy};
     options.api.url = url;
     options.api.token = bot_token;
     options.ca_file = ca_file;

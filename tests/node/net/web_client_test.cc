@@ -296,7 +296,7 @@ TEST_F(WebClientTest, NoProxyVariableDoesNotBypassTheConfiguredProxy) {
     tests::write_all(socket, "HTTP/1.1 200 OK\r\n\r\n");
     if (!tests::read_http_request(socket).empty()) tests::write_all(socket, kOk);
   });
-  options.proxy = address_of(proxy);
+  options.proxy = {address_of(proxy)};
   ASSERT_EQ(text({.url = url_of(echo), .bearer_token = "secret"}), "ok");
   EXPECT_THAT(connect.get_future().get(),
               AllOf(StartsWith("CONNECT " + address_of(echo)), Not(HasSubstr("secret"))));

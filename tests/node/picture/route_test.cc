@@ -71,7 +71,7 @@ TEST_F(PictureRouteTest, SendsTheTokenOnlyToTheFileServer) {
 }
 
 TEST_F(PictureRouteTest, BehindAProxyNamesFromUsersNeedTheSetting) {
-  options.slack.proxy = "127.0.0.1:3128";
+  options.slack.proxy.address = "127.0.0.1:3128";
   EXPECT_THAT(follow(Origin::kUser, {web}), HasSubstr("behind a proxy"));
   EXPECT_EQ(follow(Origin::kOperator, {web}), "unchecked");
   EXPECT_EQ(follow(Origin::kOperator, {"https://10.0.0.1/"}), node::kPrivateAddressRefused);

@@ -93,7 +93,7 @@ TEST_F(InstanceProfile, AMissingProfileIsNotAMissingObject) {
 
 TEST_F(InstanceProfile, IsNotFetchedThroughTheProxy) {
   const tests::LoopbackServer refusing_proxy([](int, int) {});
-  config.proxy = "127.0.0.1:" + std::to_string(refusing_proxy.port());
+  config.proxy.address = "127.0.0.1:" + std::to_string(refusing_proxy.port());
   EXPECT_THAT(read().error().message, HasSubstr("S3 request failed"));
   EXPECT_EQ(fetches, 1);
 }

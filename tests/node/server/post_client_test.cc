@@ -16,7 +16,7 @@ slack::HttpResult post_and_get(const std::string& response, slack::HttpCall call
   });
   boost::asio::io_context io(1);
   slack::HttpResult result;
-  node::PostClient client(io, {}, 1, [&](const node::PostAnswer& answer) {
+  node::PostClient client(io, {}, {}, 1, [&](const node::PostAnswer& answer) {
     result = answer.result;
     io.stop();
   });

@@ -33,7 +33,7 @@ std::string upgrade_and_greet(const std::string& request) {
 
 class WebSocketTest : public testing::Test {
  protected:
-  void dial(std::uint16_t port, const tests::TlsServer& trusted, const std::string& proxy = "") {
+  void dial(std::uint16_t port, const tests::TlsServer& trusted, const node::Proxy& proxy = {}) {
     const std::string ca_file = folder.path() / "ca.pem";
     std::ofstream(ca_file) << trusted.certificate();
     closed.reset();
@@ -92,16 +92,21 @@ TEST_F(WebSocketTest, RefusesAnUntrustedCertificateAndOneForAnotherHost) {
 TEST_F(WebSocketTest, TunnelsThroughAProxy) {
   tests::LoopbackServer proxy([&](int accepted, int number) {
     EXPECT_THAT(tests::read_until(accepted, "\r\n\r\n"),
-                testing::StartsWith("CONNECT localhost:" + std::to_string(server.port()) + " "));
+                testing::AllOf(
+                    testing::StartsWith("CONNECT localhost:" + std::to_string(server.port()) + " "),
+                    testing::HasSubstr("Proxy-Authorization: Basic YW5uOnB3\r\n")));
     if (number == 1) return tests::write_all(accepted, "HTTP/1.1 403 Forbidden\r\n\r\n");
     tests::write_all(accepted, "HTTP/1.1 200 OK\r\n\r\n");
     greet(accepted);
   });
-  const std::string address = "127.0.0.1:" + std::to_string(proxy.port());
+  node::Proxy address{"127.0.0.1:" + std::to_string(proxy.port()), "ann", "pw"};
   dial(server.port(), tls, address);
   EXPECT_EQ(close_reason(), "the proxy says HTTP/1.1 403 Forbidden");
   dial(server.port(), tls, address);
   EXPECT_TRUE(greeted());
+  address.direct = {"corp.test"};
+  EXPECT_FALSE(address.is_used_for("chat.corp.test"));
+  EXPECT_TRUE(address.is_used_for("notcorp.test"));
 }
 
 TEST_F(WebSocketTest, PingsAndThenClosesASilentConnection) {
