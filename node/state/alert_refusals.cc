@@ -11,6 +11,7 @@ namespace node {
 namespace {
 
 constexpr std::size_t kRefusalErrorBytesMax = 400;  // An error can quote a key of the body.
+constexpr std::string_view kSnsDeliveryPath = "/api/v1/alerts/cloudwatch";
 
 std::string_view refusal_cause(int status) {
   switch (status) {
@@ -42,6 +43,8 @@ void AlertRefusals::watch(const HttpRequest& http) {
   if (on_route ? http.method == "GET" && authorization.empty()
                : http.method == "GET" || authorization.empty())
     return;
+  // SNS sends its credentials only after a 401, and perhaps to another peer.
+  if (authorization.empty() && slack::route_path(http.target) == kSnsDeliveryPath) return;
   watched_.emplace(http.exchange, Watched{std::move(authorization),
                                           on_route && http.listener == Listener::kAdmin});
 }

@@ -80,6 +80,11 @@ std::string group_title(const Labels& group_labels, AlertList alerts) {
     const bool in_title = name == "alertname" || name == "rulename";
     if (!in_title && name != "severity") append_part(scope, ", ", value);
   }
+  // An event has no labels of a group. Zabbix's names, for one, do not say where.
+  if (const std::string_view host = label_value(alerts.front()->labels, "host");
+      !alerts.front()->title.empty() && scope.empty() && title.find(host) == title.npos) {
+    append_part(title, " on ", host);
+  }
   if (!scope.empty()) title += " (" + scope + ')';
   append_part(title, ": ", shared_by(alerts, summary_of));
   return inert_line(title, kTitleCharsMax);
@@ -109,6 +114,7 @@ std::string alert_text(const Alert& alert, std::string_view token) {
     if (plain.empty()) return;
     append_part(text, "\n", std::string(label) + inert_line(plain, kDetailCharsMax));
   };
+  add_labeled("note: ", label_value(alert.annotations, "note"));
   add_labeled("error: ", label_value(alert.annotations, "error"));
   add_labeled("values: ", alert.values);
   append_part(text, "\n", "since " + utc_text(alert.since.value_or(alert.id.start)) + " UTC");

@@ -34,6 +34,10 @@ std::vector<Route> alert_routes() {
     routes.push_back(
         {method, kBeatPath, Access::kAlerts, "Receive a heartbeat", kEventBodyBytesMax});
   }
+  for (const char* method : {"POST", "GET", "PUT", "PATCH"}) {
+    routes.push_back({method, kOpsgeniePingPath, Access::kAlerts, "Receive an Opsgenie heartbeat",
+                      kEventBodyBytesMax});
+  }
   routes.push_back({"GET", kHeartbeatListPath, Access::kViewer, "List the heartbeats"});
   return routes;
 }
@@ -73,7 +77,8 @@ class AlertFeature final : public Feature {
   }
 
   void serve(const RouteRequest& request, const Respond& respond) override {
-    if (request.route.path == kBeatPath) return respond(serve_beat(*context_, request));
+    if (request.route.path == kBeatPath || request.route.path == kOpsgeniePingPath)
+      return respond(serve_beat(*context_, request));
     if (request.route.path == kHeartbeatListPath)
       return respond(list_heartbeats(*context_, request));
     respond(serve_delivery(*setup_, request));

@@ -1,5 +1,10 @@
 #include "slack/features/alerts/events/built_in.h"
 
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "slack/base/json/json_reader.h"
+
 namespace slack::alerts {
 namespace {
 
@@ -89,15 +94,52 @@ constexpr std::string_view kCloudWatchMapping = R"json({
   "labels_from": ["${Message.Trigger.Dimensions}", "${Trigger.Dimensions}"]
 })json";
 
+// The body's own value stays as a second one, for the rules that were written for it.
+void lead_label_with(AlertEvent& event, const std::string& name, std::string_view value) {
+  Labels labels;
+  add_label(labels, name, value);
+  for (const auto& [other, text] : event.labels) insert_label(labels, other, text);
+  event.labels = std::move(labels);
+}
+
+// Returns the part with this index, or "".
+std::string_view separated_part(std::string_view text, char separator, int index) {
+  for (; index > 0; --index) {
+    const std::size_t end = text.find(separator);
+    text.remove_prefix(end == text.npos ? text.size() : end + 1);
+  }
+  return text.substr(0, text.find(separator));
+}
+
+// An issue alert has only the project's number. Its slug is in ".../projects/ORG/SLUG/events/ID/".
+void add_sentry_slug(const nlohmann::json& body, AlertEvent& event) {
+  const std::string url = string_at(child(child(body, "data"), "event"), "url");
+  const std::size_t start = url.find("/projects/");
+  if (start != url.npos)
+    lead_label_with(event, "project", separated_part(std::string_view(url).substr(start), '/', 3));
+}
+
+// "Region" is a name such as "US East (N. Virginia)". The key is the alarm's ARN.
+void add_region_code(const nlohmann::json&, AlertEvent& event) {
+  if (event.key.starts_with("arn:"))
+    lead_label_with(event, "region", separated_part(event.key, ':', 3));
+}
+
+Mapping built_in_mapping(std::string_view json, decltype(Mapping::complete) complete = nullptr) {
+  Mapping mapping = parse_input(json, read_mapping).value();
+  mapping.complete = complete;
+  return mapping;
+}
+
 }  // namespace
 
 const std::map<std::string_view, Mapping>& built_in_mappings() {
   static const std::map<std::string_view, Mapping> kMappings{
-      {"cloudwatch", parse_input(kCloudWatchMapping, read_mapping).value()},
-      {"generic", parse_input(kGenericMapping, read_mapping).value()},
-      {"sentry", parse_input(kSentryMapping, read_mapping).value()},
-      {"uptime-kuma", parse_input(kUptimeKumaMapping, read_mapping).value()},
-      {"zabbix", parse_input(kZabbixMapping, read_mapping).value()}};
+      {"cloudwatch", built_in_mapping(kCloudWatchMapping, add_region_code)},
+      {"generic", built_in_mapping(kGenericMapping)},
+      {"sentry", built_in_mapping(kSentryMapping, add_sentry_slug)},
+      {"uptime-kuma", built_in_mapping(kUptimeKumaMapping)},
+      {"zabbix", built_in_mapping(kZabbixMapping)}};
   return kMappings;
 }
 

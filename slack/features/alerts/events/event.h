@@ -14,7 +14,8 @@ namespace slack::alerts {
 inline constexpr std::size_t kEventBodyBytesMax = 1 << 20;
 inline constexpr std::size_t kEventValuesMax = 50'000;  // Their tree takes at most about 7 MB.
 
-enum class EventAction { kTrigger, kAcknowledge, kResolve, kIgnore };
+// kAmend changes only the texts that the event has.
+enum class EventAction { kTrigger, kAcknowledge, kUnacknowledge, kAmend, kResolve, kIgnore };
 
 // All texts are untrusted plain text.
 struct AlertEvent {
@@ -26,6 +27,7 @@ struct AlertEvent {
   std::string url{};
   Labels labels{};
   std::optional<crdt::WallTime> time{};  // By the sender's clock. It orders the events of a key.
+  std::string note{};
 };
 
 // Replaces each escape of half a surrogate pair, which the parser refuses, with U+FFFD. JavaScript

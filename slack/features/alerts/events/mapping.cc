@@ -221,6 +221,7 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
                    reader.read(mapping.url)};
   event.time = parse_alert_time(reader.read(mapping.time));
   const Labels identifying = add_mapped_labels(mapping, reader, event.labels);
+  if (mapping.complete != nullptr) mapping.complete(body, event);
   const bool needs_title = event.action == EventAction::kTrigger ||
                            (event.action == EventAction::kResolve && event.key.empty());
   if (needs_title && event.title.empty()) {

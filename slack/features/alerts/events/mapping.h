@@ -31,6 +31,8 @@ struct Mapping {
   MappedField time{};
   std::map<std::string, MappedField> labels{};
   std::vector<std::string> label_paths{};  // Of objects or lists, for add_labels().
+  // A built-in source can add what no placeholder expresses.
+  void (*complete)(const nlohmann::json& body, AlertEvent& event) = nullptr;
 };
 
 [[nodiscard]] Mapping read_mapping(const ValueReader& root);

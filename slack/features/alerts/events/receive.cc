@@ -2,12 +2,17 @@
 
 #include <algorithm>
 
+#include "slack/base/text/utf8.h"
+#include "slack/domain/alert/standing.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/features/alerts/demands.h"
 #include "slack/features/alerts/reports.h"
+#include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {
 namespace {
+
+constexpr std::size_t kAmendedTextBytesMax = 4096;
 
 crdt::WallTime in_whole_ticks(crdt::WallTime time) {
   return std::chrono::floor<std::chrono::milliseconds>(time);
@@ -113,7 +118,17 @@ crdt::Result<Receipt> receive_resolution(const Intake& intake, const AlertEvent&
   return stored ? receipt : alerts_not_stored();
 }
 
-crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& own) {
+// Whether a person has acknowledged or snoozed the latest page of the present firing.
+bool has_answered_page(FeatureContext& context, const AlertRecord& record) {
+  if (record.pages.empty() || record.pages.back().version.reported <= record.end.at) return false;
+  const IncidentLookup incidents = incidents_of(context);
+  const Page* page = incidents(record.pages.back().incident).find_page(record.pages.back().page);
+  const std::optional<Answer> answer = page == nullptr ? std::nullopt : page->latest_answer();
+  return answer && (answer->kind == Answer::Kind::kAcknowledge || answer->mutes());
+}
+
+crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& own,
+                                     Answer::Kind kind) {
   if (own.listings.empty()) return Receipt{IntakeAction::kUnmatched};
   const auto& [context, settings, actor, dry_run] = intake.recording;
   const Listing& listing = own.current();
@@ -126,10 +141,15 @@ crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& ow
   if (!record->firing()) return receipt;
   const RecordedAnswer answer{version_of(*record, Routing{listing.severity}),
                               record->next_number(),
-                              {.at = intake.arrival(), .by = actor}};
+                              {.kind = kind, .at = intake.arrival(), .by = actor}};
   const std::optional<RecordedAnswer>& earlier = record->answer;
-  if (earlier && earlier->given.kind == Answer::Kind::kAcknowledge &&
-      earlier->number + 1 == answer.number &&
+  // A sender takes back only its own answer, and not that of a person in Muster.
+  if (kind == Answer::Kind::kUnacknowledge &&
+      (!earlier || earlier->given.by != actor || earlier->given.kind == kind ||
+       has_answered_page(context, *record))) {
+    return receipt;
+  }
+  if (earlier && earlier->given.kind == kind && earlier->number + 1 == answer.number &&
       covers(earlier->version, *record, listing.severity, settings)) {
     return receipt;
   }
@@ -138,6 +158,30 @@ crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& ow
     return alerts_not_stored();
   }
   if (!record->pages.empty()) receipt.action = IntakeAction::kUpdated;
+  return receipt;
+}
+
+// The labels stay, so that the alert keeps its route.
+crdt::Result<Receipt> receive_amendment(const Intake& intake, const AlertEvent& event,
+                                        const AlertRecord& record) {
+  if (!record.details) return Receipt{IntakeAction::kUnmatched};
+  AlertDetails details = *record.details;
+  const auto cut = [](std::string_view text) {
+    return to_valid_utf8(text.substr(0, kAmendedTextBytesMax));
+  };
+  if (!event.title.empty()) details.alert.title = cut(event.title);
+  if (!event.description.empty())
+    set_label(details.alert.annotations, "description", cut(event.description));
+  if (!event.note.empty()) set_label(details.alert.annotations, "note", cut(event.note));
+  Receipt receipt{IntakeAction::kRepeated, ChannelId::from_name(record.current().incident)};
+  const crdt::Bytes amended = pack(details);
+  if (amended == pack(*record.details) || amended.size() > kDetailBytesMax) return receipt;
+  if (!intake.recording.context.update(record.key, intake.arrival(), [&](crdt::Edit& edit) {
+        write_details(edit, details, false);
+      })) {
+    return alerts_not_stored();
+  }
+  receipt.action = IntakeAction::kUpdated;
   return receipt;
 }
 
@@ -159,7 +203,10 @@ crdt::Result<Receipt> receive_event(const Intake& intake, const AlertEvent& even
   if (!record) return record.error();
   if (event.action == EventAction::kTrigger) return receive_trigger(intake, event, *record);
   if (event.action == EventAction::kResolve) return receive_resolution(intake, event, *record);
-  return receive_answer(intake, *record);
+  if (event.action == EventAction::kAmend) return receive_amendment(intake, event, *record);
+  return receive_answer(intake, *record,
+                        event.action == EventAction::kAcknowledge ? Answer::Kind::kAcknowledge
+                                                                  : Answer::Kind::kUnacknowledge);
 }
 
 }  // namespace slack::alerts

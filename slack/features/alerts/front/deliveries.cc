@@ -1,6 +1,7 @@
 #include "slack/features/alerts/front/deliveries.h"
 
 #include <algorithm>
+#include <iterator>
 #include <nlohmann/json.hpp>
 #include <set>
 
@@ -13,6 +14,7 @@
 #include "slack/features/alerts/events/pager_formats.h"
 #include "slack/features/alerts/events/receive.h"
 #include "slack/features/alerts/front/dry_run.h"
+#include "slack/features/alerts/front/opsgenie.h"
 #include "slack/features/alerts/hooks.h"
 #include "slack/features/alerts/reports.h"
 #include "slack/runtime/feature/shared_config.h"
@@ -23,9 +25,6 @@ namespace {
 constexpr std::string_view kAlertmanagerPath = "/api/v1/alerts/alertmanager";
 constexpr std::string_view kGrafanaPath = "/api/v1/alerts/grafana";
 constexpr std::string_view kSourcePath = "/api/v1/alerts/{}";
-constexpr std::string_view kOpsgenieCreatePath = "/v2/alerts";
-constexpr std::string_view kOpsgenieClosePath = "/v2/alerts/{}/close";
-constexpr std::string_view kOpsgenieAcknowledgePath = "/v2/alerts/{}/acknowledge";
 constexpr std::string_view kDryRunPath = "/api/v1/alert-rules/test";
 // Grafana's default body repeats every alert in its message, and takes up to 8 KiB for each.
 constexpr std::size_t kAlertBodyBytesMax = 16 << 20;
@@ -124,13 +123,8 @@ class DeliveryRequest {
   }
 
   crdt::Result<AlertEvent> read_event() {
-    if (path_ == kOpsgenieClosePath || path_ == kOpsgenieAcknowledgePath) {
-      const auto alias = decode_path_part(request_.parts.at(0));
-      if (!alias) return crdt::Error("the URL is malformed; encode special characters as %XX");
-      return AlertEvent{
-          path_ == kOpsgenieClosePath ? EventAction::kResolve : EventAction::kAcknowledge,
-          std::string(trim(*alias))};
-    }
+    if (path_.starts_with(kOpsgenieCreatePath) && path_ != kOpsgenieCreatePath)
+      return read_opsgenie_action(request_);
     const bool is_pager = source_ == "pagerduty" || source_ == "opsgenie";
     const auto mapping = is_pager ? Mapping() : find_mapping();
     if (!mapping) return mapping.error();
@@ -217,7 +211,7 @@ class DeliveryRequest {
 }  // namespace
 
 std::vector<Route> delivery_routes() {
-  return {
+  std::vector<Route> routes{
       {"POST", kAlertmanagerPath, Access::kAlerts, "Receive alerts from Alertmanager",
        kAlertBodyBytesMax},
       {"POST", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana", kAlertBodyBytesMax},
@@ -226,16 +220,14 @@ std::vector<Route> delivery_routes() {
        "Receive an alert as generic JSON, or from a named source", kEventBodyBytesMax},
       {"POST", kPagerDutyEventsPath, Access::kAlerts, "Receive a PagerDuty event",
        kPagerBodyBytesMax},
-      {"POST", kOpsgenieCreatePath, Access::kAlerts, "Create an Opsgenie alert",
-       kPagerBodyBytesMax},
-      {"POST", kOpsgenieClosePath, Access::kAlerts, "Close an Opsgenie alert", kPagerBodyBytesMax},
-      {"POST", kOpsgenieAcknowledgePath, Access::kAlerts, "Acknowledge an Opsgenie alert",
-       kPagerBodyBytesMax},
       {"POST", kDryRunPath, Access::kOperator,
        "Show what a delivery would do; ?source=NAME&token=NAME", kEventBodyBytesMax}};
+  std::ranges::move(opsgenie_routes(kPagerBodyBytesMax), std::back_inserter(routes));
+  return routes;
 }
 
 RouteResponse serve_delivery(IntakeSetup& setup, const RouteRequest& request) {
+  if (request.route.path == kOpsgenieRequestPath) return serve_opsgenie_request_status(request);
   return DeliveryRequest(setup, request).serve();
 }
 

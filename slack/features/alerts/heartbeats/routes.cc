@@ -28,7 +28,10 @@ RouteResponse serve_beat(FeatureContext& context, const RouteRequest& request) {
     return error_response(503, "this peer could not store the heartbeat; try another one");
   }
   if (counts) context.count("heartbeats_received");
-  return json_response({{"heartbeat", name}, {"counted", counts}});
+  nlohmann::json reply{{"heartbeat", name}, {"counted", counts}};
+  if (request.route.path != kOpsgeniePingPath) return json_response(reply);
+  reply.update({{"result", "PONG - Heartbeat received"}, {"took", 0}, {"requestId", name}});
+  return json_response(reply, 202);
 }
 
 RouteResponse list_heartbeats(FeatureContext& context, const RouteRequest& request) {

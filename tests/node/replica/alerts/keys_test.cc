@@ -31,7 +31,7 @@ TEST(EventKey, RulesApplyByLabelAndBySource) {
   EXPECT_EQ(resolve_key(desk, "Leak", 1), "updated") << "although it has no labels";
   desk.run();
   EXPECT_EQ(fired_and_resolved(desk.incidents().back()), std::pair(1, 1));
-  EXPECT_THAT(desk.titles("", {kReader}), ElementsAre("High CPU utilization"));
+  EXPECT_THAT(desk.titles("", {kReader}), ElementsAre("High CPU utilization on db-1"));
 }
 
 TEST(EventKey, PagesOnceUntilItIsResolvedAndAgainIfItReturns) {

@@ -117,5 +117,50 @@ TEST_F(EventSenders, CloseAnOpsgenieAlertByItsEncodedAlias) {
   EXPECT_EQ(closed.body["action"], "updated");
 }
 
+TEST_F(EventSenders, ServeTheRestOfOpsgeniesRoutes) {
+  desk.write("POST", "//apply", json::parse(R"({"heartbeats": {"backup": {"every": "1h"}},
+      "policies": {"ops": {"steps": [{"notify": [{"person": "U1"}]}]}},
+      "alerts": {"rules": [{"page": "ops"}]}})"));
+  const std::string header = "GenieKey " + new_token("genie", "alerts", false);
+  const auto ask = [&](const char* method, const std::string& target, const json& body = {}) {
+    node::HttpRequest http = desk.request(method, '/' + target, body, {""});
+    http.authorization = header;
+    const node::HttpReply reply = desk.cluster.ask(1, http);
+    EXPECT_EQ(reply.status / 100, 2) << target << reply.body;
+    desk.cluster.pass(2s);
+    return json::parse(reply.body);
+  };
+  const std::string request =
+      ask("POST", "/v2/alerts", {{"message", "Disk"}, {"alias", "db/1"}})["requestId"];
+  const json status = ask("GET", "/v2/alerts/requests/" + request)["data"];
+  EXPECT_EQ(status["success"], true);
+  EXPECT_EQ(status["alertId"], "db/1");
+  ask("PUT", "/v2/alerts/db%2F1/message", {{"message", "Disk is full"}});
+  ask("PUT", "/v2/alerts/db%2F1/description", {{"description", "99% used"}});
+  ask("POST", "/v2/alerts/db%2F1/notes", {{"note", "Ann is on it"}});
+  const std::string id = desk.read("/alerts")["alerts"][0]["id"];
+  EXPECT_THAT(desk.read("/alerts/" + id).dump(),
+              AllOf(HasSubstr("Disk is full"), HasSubstr("99% used"), HasSubstr("Ann is on it")));
+  ask("POST", "/v2/alerts/db%2F1/acknowledge");
+  EXPECT_THAT(desk.attentions(), ElementsAre("acknowledged"));
+  ask("POST", "/v2/alerts/db%2F1/unacknowledge");
+  EXPECT_THAT(desk.attentions(), ElementsAre("escalating"));
+  desk.write("POST", "/incidents/" + desk.only().name + "/commands", {{"text", "ack"}});
+  desk.cluster.pass(2s);
+  ask("POST", "/v2/alerts/db%2F1/acknowledge");
+  ask("POST", "/v2/alerts/db%2F1/unacknowledge");
+  EXPECT_THAT(desk.attentions(), ElementsAre("acknowledged"));
+  for (const char* method : {"GET", "POST", "PUT", "PATCH"})
+    EXPECT_EQ(ask(method, "/v2/heartbeats/Backup/ping")["result"], "PONG - Heartbeat received");
+  EXPECT_EQ(desk.read("/heartbeats")["heartbeats"][0]["state"], "ok");
+}
+
+TEST_F(EventSenders, SnssFirstRequestWithoutCredentialsIsNoRefusedAlert) {
+  EXPECT_EQ(send("/api/v1/alerts/cloudwatch", "", {{"Subject", "x"}}).status, 401);
+  EXPECT_EQ(desk.finding("refused-alerts", 1), "");
+  EXPECT_EQ(send("/api/v1/alerts/cloudwatch", "Bearer wrong", {{"Subject", "x"}}).status, 401);
+  EXPECT_THAT(desk.finding("refused-alerts", 1), HasSubstr("(unknown)"));
+}
+
 }  // namespace
 }  // namespace tests::alerts

@@ -69,7 +69,8 @@ TEST(AlertSources, Zabbix) {
     const json recovery{{"event_value", "0"}, {"event_update_status", update}};
     const SeenIncident incident =
         fire_and_resolve(desk, "zabbix", "zabbix", changed_sample("zabbix", recovery.dump()));
-    EXPECT_EQ(std::tie(incident.title, incident.severity), std::tuple("High CPU utilization", "2"));
+    EXPECT_EQ(std::tie(incident.title, incident.severity),
+              std::tuple("High CPU utilization on db-1", "2"));
     EXPECT_THAT(incident.timeline.at(1),
                 AllOf(HasSubstr("utilization on db-1"), HasSubstr("team=db"),
                       HasSubstr("/tr_events.php?triggerid=23&amp;eventid=4711|")));
@@ -104,6 +105,21 @@ TEST(AlertSources, SentrysMetricAlertHasTheSeverityOfItsThreshold) {
               AllOf(HasSubstr("environment=production"), HasSubstr("project=shop")));
   send_event(desk, "sentry", changed_sample("sentry-metric-alert", R"({"action": "critical"})"));
   EXPECT_EQ(desk.only().severity, "1");
+}
+
+TEST(AlertSources, RulesMatchAProjectsSlugAndARegionsCodeAsWellAsTheBodysOwnValue) {
+  for (const auto& [source, sample, label, value] :
+       {std::tuple("sentry", "sentry-issue-alert", "project", "shop"),
+        {"sentry", "sentry-issue-alert", "project", "1"},
+        {"cloudwatch", "cloudwatch", "region", "eu-west-1"},
+        {"cloudwatch", "cloudwatch", "region", "EU (Ireland)"}}) {
+    Desk desk;
+    json file;
+    file["alerts"]["rules"][0] = {{"match", {{label, value}}}, {"severity", "4"}};
+    desk.write("POST", "//apply", file);
+    send_event(desk, source, changed_sample(sample));
+    EXPECT_EQ(desk.only().severity, "4") << value;
+  }
 }
 
 TEST(AlertSources, CloudWatchWithAndWithoutTheEnvelopeOfSns) {
