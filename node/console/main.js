@@ -40,7 +40,7 @@ async function followAddress() {
     replaceAddress(/^\/(?!link)/.test(next) ? next : "/incidents");
   }
   showPage();
-  if (first === "link") await signInWithLink(code.join("/"));
+  if (first === "link") await signInWithLink(code.join("/"), true);
 }
 
 function followSession() {

@@ -41,13 +41,17 @@ crdt::Result<std::uint64_t> edit_sign_ins(AdminContext& context, const AdminRequ
   return apply_audited(context, request, std::move(change), *event);
 }
 
-// A browser names its page's origin in every POST, so this holds behind a TLS proxy too.
-std::pair<std::string, std::string> cookie_header(const AdminRequest& request,
+// A browser names its page's origin in every POST, so this holds behind a TLS proxy too. Without
+// its attribute, the cookie's path is the request's folder, with any prefix that a proxy removes.
+std::pair<std::string, std::string> cookie_header(const AdminContext& context,
+                                                  const AdminRequest& request,
                                                   const std::string& value,
                                                   std::chrono::seconds lifetime) {
   const bool secure = request.http.origin.starts_with("https://");
+  const bool has_prefix = std::ranges::count(context.config.app.console_url, '/') > 2;
   return {"Set-Cookie", std::string(kSessionCookie) + '=' + value +
-                            "; Path=/api/v1; Max-Age=" + std::to_string(lifetime.count()) +
+                            (has_prefix ? "" : "; Path=/api/v1") +
+                            "; Max-Age=" + std::to_string(lifetime.count()) +
                             "; HttpOnly; SameSite=Strict" + (secure ? "; Secure" : "")};
 }
 
@@ -82,12 +86,13 @@ void start_session(AdminContext& context, const AdminRequest& request, slack::Si
   if (!row) return refuse(context, request, 503, row.error().message);
   context.effects.notices.push_back(
       {Level::kInfo, request.http.uuid, cookie.subject + " signed in to the console"});
-  context.hold_reply(*row, {request.http.exchange,
-                            200,
-                            kJson,
-                            slack::json_text(describe_session(context, session.caller)),
-                            false,
-                            {cookie_header(request, cookie.text(), kSessionCookieLifetime)}});
+  context.hold_reply(*row,
+                     {request.http.exchange,
+                      200,
+                      kJson,
+                      slack::json_text(describe_session(context, session.caller)),
+                      false,
+                      {cookie_header(context, request, cookie.text(), kSessionCookieLifetime)}});
 }
 
 void sign_in_with_token(AdminContext& context, const AdminRequest& request, std::string_view text) {
@@ -112,6 +117,8 @@ void sign_in_with_link(AdminContext& context, const AdminRequest& request, std::
            : std::nullopt;
   if (found && is_deactivated(context, found->caller))
     return refuse(context, request, 401, kDeactivatedRefusal);
+  if (found && found->needs_press && slack::true_at(request.body, "automatic"))
+    return refuse(context, request, 409, "this link needs a press of its button");
   if (found) return start_session(context, request, *found, link);
   refuse(context, request, 401, "this link has expired or has been used; get a new one");
 }
@@ -170,7 +177,7 @@ void serve_sign_out(AdminContext& context, const AdminRequest& request) {
                             kJson,
                             "{}",
                             false,
-                            {cookie_header(request, "", std::chrono::seconds(0))}});
+                            {cookie_header(context, request, "", std::chrono::seconds(0))}});
 }
 
 void serve_sign_ins(AdminContext& context, const AdminRequest& request) {

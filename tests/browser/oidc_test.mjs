@@ -1,4 +1,5 @@
-// Single sign-on against oidc-provider, while Slack is down. Each step goes to another peer.
+// Single sign-on against oidc-provider, while Slack is down. Each step goes to another peer,
+// through a balancer that publishes the console below a path.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,6 +11,7 @@ import { Child } from "./support/child.mjs";
 import { freeAddress } from "./support/providers.mjs";
 
 const SECRET = "made-up secret+with/odd%characters";
+const PREFIX = "/tools/muster";
 const BUTTON = "Continue with single sign-on";
 
 const provider = new Child();
@@ -20,10 +22,11 @@ let editCallback = null;
 before(async () => {
   balancer = await startBalancer((path) => {
     const peer = path.includes("/oidc/start") ? 1 : path.includes("/oidc/callback") ? 2 : 3;
-    const url = new URL(path, demo.url(peer));
+    const url = new URL(path.replace(PREFIX, ""), demo.url(peer));
     if (peer === 2) editCallback?.(url.searchParams);
     return url;
   });
+  balancer.url += PREFIX;
   const address = await freeAddress();
   const packages = process.env.OIDC_PACKAGES;
   const script = fileURLToPath(new URL("support/oidc_server.mjs", import.meta.url));

@@ -92,6 +92,10 @@ test("an operator's link works once", async () => {
   const refuse = (route) => route.fulfill({ status: 401, json: { error: "unknown" } });
   await lee.page.route("**/api/v1/session", refuse, { times: 1 });
   await lee.go(hash.slice(1));
+  await lee.sees("This link is personal");
+  // A mail scanner runs the page's scripts, and presses nothing.
+  await (await world.open(3, hash.slice(1))).sees("This link is personal");
+  await lee.press("Sign in");
   await lee.role("link", "Tasks").click();
   await lee.sees("Move the logs off db-3", "My tasks");
   await lee.sees("Slack is unreachable.");
@@ -170,6 +174,8 @@ test("a hidden tab announces a new incident and a page", async () => {
   });
   const firstList = tab.page.waitForResponse(/incidents\?state=open/);
   await tab.go(hash.slice(1));
+  await tab.sees("This link is personal");
+  await tab.press("Sign in");
   await firstList;
   await tab.page.evaluate(() => Object.defineProperty(document, "hidden", { value: true }));
   const hasTitle = (title) => until(title, async () => (await tab.page.title()) === title);

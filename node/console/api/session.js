@@ -34,7 +34,7 @@ class SessionState extends EventTarget {
     }
   }
 
-  /** @param {{token: string} | {link: string}} credential */
+  /** @param {{token: string} | {link: string, automatic: boolean}} credential */
   async signIn(credential) {
     const session = await request("POST", "/session", { body: credential });
     ++this.#generation;

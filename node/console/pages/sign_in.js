@@ -20,12 +20,13 @@ const OR = new Intl.ListFormat("en", { type: "disjunction" });
 const token = new Draft();
 const address = new Draft();
 let requested = "";
-/** `retry` holds the code of a link that the peer could not check. */
-const link = { busy: false, error: "", retry: "" };
+/** `retry` is the code of a link that the peer could not check. `offered` awaits a press. */
+const link = { busy: false, error: "", retry: "", offered: "" };
 
 // A used link is no error for a browser that turns out to be signed in.
 session.addEventListener("change", () => {
   if (!session.current) return;
+  if (link.offered) void signInWithLink(link.offered);
   Object.assign(link, { error: "", retry: "" });
   requested = "";
 });
@@ -39,33 +40,39 @@ export function takeReturnPath() {
 
 /**
  * Another peer may have made the link a moment ago, so a refusal is not final at once.
- * @param {string} code
+ * @param {{link: string, automatic: boolean}} credential
  */
-async function redeem(code) {
+async function redeem(credential) {
   for (const delayMs of LINK_RETRY_DELAYS_MS) {
     try {
-      return await session.signIn({ link: code });
+      return await session.signIn(credential);
     } catch (caught) {
       if (asApiError(caught).status !== 401) throw caught;
       await sleep(delayMs);
     }
   }
-  return session.signIn({ link: code });
+  return session.signIn(credential);
 }
 
-/** @param {string} code Empty if the peer has refused the link of a page or a message. */
-export async function signInWithLink(code) {
+/**
+ * @param {string} code Empty if the peer has refused the link of a page or a message.
+ * @param {boolean} [automatic] Nobody has pressed a button, so this may be a mail scanner.
+ */
+export async function signInWithLink(code, automatic = false) {
   if (!code) {
     if (!session.current) link.error = "This link has expired or has been used. Get a new one.";
     return redraw();
   }
-  Object.assign(link, { busy: true, error: "", retry: "" });
+  Object.assign(link, { busy: true, error: "", retry: "", offered: "" });
   redraw();
   try {
-    await redeem(code);
+    await redeem({ link: code, automatic });
   } catch (caught) {
-    const { message, transient } = asApiError(caught);
-    if (session.current) toast(message, { failed: true });
+    const { message, transient, status } = asApiError(caught);
+    // A browser that is signed in is no scanner.
+    if (status === 409 && automatic && session.current) return signInWithLink(code);
+    if (status === 409) link.offered = code;
+    else if (session.current) toast(message, { failed: true });
     else Object.assign(link, { error: message, retry: transient ? code : "" });
   }
   link.busy = false;
@@ -129,6 +136,14 @@ function linkForm({ oidc, email, sms, push }) {
 
 /** @param {SignInMethods | null} methods */
 function choices(methods) {
+  if (link.offered) {
+    const onclick = () => signInWithLink(link.offered);
+    return h(
+      "div.card.stack",
+      h("p", "This link is personal, and works once."),
+      button("Sign in", { class: "primary", onclick }),
+    );
+  }
   const withoutSlack = [methods?.oidc && singleSignOn(methods.oidc), methods && linkForm(methods)];
   return h(
     "div.card.stack",

@@ -5,6 +5,18 @@
 #include "slack/domain/people/people.h"
 
 namespace slack::oncall {
+namespace {
+
+crdt::Result<std::string> store_link(FeatureContext& context, const SignIn& sign_in) {
+  const Credential link{subject_of(sign_in.caller), context.draw_secret()};
+  const bool stored = context.update(link.key(), context.slack_time(), [&](crdt::Edit& edit) {
+    add_sign_in(edit, SignInKind::kLink, link.secret, sign_in);
+  });
+  if (!stored) return crdt::Error("this peer could not store the sign-in; try again");
+  return context.settings().console_url + "/ui/#/link/" + link.text();
+}
+
+}  // namespace
 
 crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user) {
   using users::AccountStatus;
@@ -27,15 +39,17 @@ crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user
 crdt::Result<std::string> create_sign_in_link(FeatureContext& context, const Caller& caller,
                                               std::string_view next,
                                               std::optional<crdt::WallTime> issued) {
-  const Credential link{subject_of(caller), context.draw_secret()};
   const crdt::WallTime now = context.slack_time();
-  const bool stored = context.update(link.key(), now, [&](crdt::Edit& edit) {
-    add_sign_in(edit, SignInKind::kLink, link.secret,
-                {caller, issued.value_or(now), now + kLinkLifetime});
-  });
-  if (!stored) return crdt::Error("this peer could not store the sign-in; try again");
-  return context.settings().console_url + "/ui/#/link/" + link.text() +
-         (next.empty() ? "" : '?' + form_encode("next", next));
+  auto url = store_link(context, {caller, issued.value_or(now), now + kLinkLifetime});
+  if (url && !next.empty()) *url += '?' + form_encode("next", next);
+  return url;
+}
+
+crdt::Result<std::string> create_link_to_pass_on(FeatureContext& context, const Caller& caller) {
+  const crdt::WallTime now = context.slack_time();
+  return store_link(
+      context,
+      {.caller = caller, .created = now, .expires = now + kLinkLifetime, .needs_press = true});
 }
 
 }  // namespace slack::oncall

@@ -20,5 +20,8 @@ namespace slack::oncall {
 [[nodiscard]] crdt::Result<std::string> create_sign_in_link(
     FeatureContext& context, const Caller& caller, std::string_view next = {},
     std::optional<crdt::WallTime> issued = {});
+// The same, for a link that someone sends on. A mail scanner that opens it does not use it up.
+[[nodiscard]] crdt::Result<std::string> create_link_to_pass_on(FeatureContext& context,
+                                                               const Caller& caller);
 
 }  // namespace slack::oncall

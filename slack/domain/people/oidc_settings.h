@@ -12,6 +12,7 @@ struct OidcSettings {
   std::string client_secret{};
   std::string user_claim{};  // The claim that holds a Slack user id, if there is one.
   bool trust_email = false;  // Accepts addresses that the provider does not mark as verified.
+  std::string email_claim = "email";
 
   bool operator==(const OidcSettings&) const = default;
 };

@@ -23,6 +23,7 @@ constexpr std::array kOidcSettingPaths{"oidc.url",
                                        "oidc.client_secret_file",
                                        "oidc.client_secret_env",
                                        "oidc.user_claim",
+                                       "oidc.email_claim",
                                        "oidc.trust_email"};
 
 void load_oidc(ValueReader& root, ConfigServices& services, AppSettings& app) {
@@ -44,18 +45,23 @@ void load_oidc(ValueReader& root, ConfigServices& services, AppSettings& app) {
   });
   oidc.user_claim = section.trimmed_or("user_claim", "");
   oidc.trust_email = section.flag_or("trust_email", false);
+  oidc.email_claim = section.trimmed_or("email_claim", "email");
+  if (oidc.email_claim != "email" && !oidc.trust_email)
+    section.fail("email_claim", "needs trust_email, because providers verify only the claim email");
   section.refuse_unknown();
 }
 
 nlohmann::json copy_oidc(const AppSettings& app) {
   const OidcSettings& oidc = app.of<OidcSettings>();
   if (oidc.issuer.empty()) return nlohmann::json::object();
-  return {{"url", oidc.issuer},
-          {"allow_http", oidc.issuer.starts_with("http://")},
-          {"client_id", oidc.client_id},
-          {"client_secret_file", oidc.client_secret},
-          {"user_claim", oidc.user_claim},
-          {"trust_email", oidc.trust_email}};
+  nlohmann::json copy{{"url", oidc.issuer},
+                      {"allow_http", oidc.issuer.starts_with("http://")},
+                      {"client_id", oidc.client_id},
+                      {"client_secret_file", oidc.client_secret},
+                      {"user_claim", oidc.user_claim},
+                      {"trust_email", oidc.trust_email}};
+  if (oidc.email_claim != "email") copy["email_claim"] = oidc.email_claim;
+  return copy;
 }
 
 Hooks sign_on_hooks() {
@@ -76,7 +82,7 @@ RouteResponse serve_operator_link(FeatureContext& context, const RouteRequest& r
   if (!user) return error_response(404, user.error().message);
   const auto caller = oncall::admit_user(context, *user);
   if (!caller) return error_response(422, caller.error().message);
-  const auto url = oncall::create_sign_in_link(context, *caller);
+  const auto url = oncall::create_link_to_pass_on(context, *caller);
   if (!url) return error_response(503, url.error().message);
   request.audit({"signin.link", subject_of(*caller)});
   return json_response({{"url", *url},

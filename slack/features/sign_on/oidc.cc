@@ -51,14 +51,22 @@ crdt::Result<OidcProvider> read_discovery(const nlohmann::json& document,
   return provider;
 }
 
+nlohmann::json claims_in(std::string_view token) {
+  if (std::ranges::count(token, '.') != 2) return {};
+  const std::size_t start = token.find('.') + 1;
+  return parse_json(from_base64url(token.substr(start, token.rfind('.') - start)))
+      .value_or(nullptr);
+}
+
 crdt::Result<nlohmann::json> read_id_token(std::string_view token, const ExpectedToken& expected) {
   if (std::ranges::count(token, '.') != 2)
     return crdt::Error("the provider sent no signed ID token");
-  const std::size_t start = token.find('.') + 1;
-  nlohmann::json claims =
-      parse_json(from_base64url(token.substr(start, token.rfind('.') - start))).value_or(nullptr);
+  nlohmann::json claims = claims_in(token);
   if (string_at(claims, "sub").empty()) return crdt::Error("the ID token names no user");
-  if (string_at(claims, "iss") != expected.issuer)
+  // Google documents its issuer both with and without the scheme.
+  const std::string issuer = string_at(claims, "iss");
+  if (issuer != expected.issuer &&
+      (issuer != "accounts.google.com" || expected.issuer != "https://" + issuer))
     return crdt::Error("the ID token has another issuer");
   const nlohmann::json& audience = child(claims, "aud");
   const bool named =

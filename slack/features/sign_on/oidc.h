@@ -31,6 +31,9 @@ struct ExpectedToken {
   crdt::WallTime now;
 };
 
+// Returns the claims of a signed token without checking anything, or null.
+[[nodiscard]] nlohmann::json claims_in(std::string_view token);
+
 // Returns the token's claims. REQUIRES a token that came straight from the token endpoint: the
 // connection to it takes the place of the signature check (Core 1.0, 3.1.3.7).
 [[nodiscard]] crdt::Result<nlohmann::json> read_id_token(std::string_view token,

@@ -26,7 +26,7 @@ std::string flow_value(const std::string& secret, std::string_view name) {
 }
 
 std::string identifying_claim(const OidcSettings& settings) {
-  return settings.user_claim.empty() ? "email" : settings.user_claim;
+  return settings.user_claim.empty() ? settings.email_claim : settings.user_claim;
 }
 
 crdt::Result<std::string> user_of_claims(FeatureContext& context, const OidcSettings& settings,
@@ -38,8 +38,10 @@ crdt::Result<std::string> user_of_claims(FeatureContext& context, const OidcSett
     if (PersonId(value).is_person()) return value;
     return crdt::Error("the claim " + settings.user_claim + " is not a Slack user id");
   }
-  const bool verified =
-      true_at(claims, "email_verified") || string_at(claims, "email_verified") == "true";
+  // Entra has a claim of its own for that. Neither says anything about another claim's address.
+  const bool verified = settings.email_claim == "email" &&
+                        (true_at(claims, "email_verified") || true_at(claims, "xms_edov") ||
+                         string_at(claims, "email_verified") == "true");
   if (!verified && !settings.trust_email) {
     return crdt::Error(
         "the provider has not verified the e-mail address, and oidc.trust_email is off");
@@ -77,23 +79,27 @@ void OidcFlow::serve(const RouteRequest& request, const Respond& respond) {
            });
 }
 
-void OidcFlow::ask_provider(const Attempt& attempt, HttpCall call, Step next) {
+void OidcFlow::ask_provider(const Attempt& attempt, HttpCall call, Step next,
+                            std::optional<HttpCall> second_try) {
   if (requests_ == kRequestsMax) return fail(attempt, 429, "too many people are signing in");
   ++requests_;
   call.timeout = kOidcTimeout;
   call.headers.emplace_back("Accept", "application/json");
-  context_.request(std::move(call),
-                   [this, attempt, next = std::move(next)](const HttpResult& result) {
-                     --requests_;
-                     const nlohmann::json body = parse_json(result.body).value_or(nullptr);
-                     if (result.status == 200) return next(body);
-                     if (result.status == 0)
-                       return fail(attempt, 502, "the provider did not answer: " + result.error);
-                     const std::string error = string_at(body, "error");
-                     fail(attempt, result.status >= 500 ? 502 : 403,
-                          "the provider answered HTTP " + std::to_string(result.status) +
-                              (error.empty() ? "" : ", " + quote_typed(error)));
-                   });
+  context_.request(std::move(call), [this, attempt, next = std::move(next),
+                                     second_try = std::move(second_try)](const HttpResult& result) {
+    --requests_;
+    // Userinfo can come as a signed token.
+    const nlohmann::json body = parse_json(result.body).value_or(claims_in(result.body));
+    if (result.status == 200) return next(body);
+    const std::string error = string_at(body, "error");
+    if (second_try && result.status / 100 == 4 && error != "invalid_grant")
+      return ask_provider(attempt, *second_try, next);
+    if (result.status == 0)
+      return fail(attempt, 502, "the provider did not answer: " + result.error);
+    fail(attempt, result.status >= 500 ? 502 : 403,
+         "the provider answered HTTP " + std::to_string(result.status) +
+             (error.empty() ? "" : ", " + quote_typed(error)));
+  });
 }
 
 void OidcFlow::discover(Attempt attempt, const std::function<void(const Attempt&)>& next) {
@@ -130,11 +136,12 @@ void OidcFlow::redirect(const Attempt& attempt) const {
                    {"nonce", flow_value(attempt.secret, "nonce")},
                    {"code_challenge", to_base64url(crdt::from_hex(sha256_hex(verifier)))},
                    {"code_challenge_method", "S256"}}));
-  response.headers.emplace_back("Set-Cookie",
-                                std::string(kFlowCookie) + '=' + attempt.secret +
-                                    "; Path=/api/v1/oidc; HttpOnly; SameSite=Lax; Max-Age=" +
-                                    std::to_string(kFlowLifetime.count()) +
-                                    (callback_url().starts_with("https:") ? "; Secure" : ""));
+  // Its path defaults to the folder of the request's, with any prefix that a proxy has removed.
+  response.headers.emplace_back(
+      "Set-Cookie",
+      std::string(kFlowCookie) + '=' + attempt.secret +
+          "; HttpOnly; SameSite=Lax; Max-Age=" + std::to_string(kFlowLifetime.count()) +
+          (callback_url().starts_with("https:") ? "; Secure" : ""));
   attempt.respond(std::move(response));
 }
 
@@ -146,17 +153,22 @@ void OidcFlow::redeem_code(const Attempt& attempt, const std::string& code) {
                                      {"redirect_uri", callback_url()},
                                      {"code_verifier", flow_value(attempt.secret, "verifier")}}),
                 .content_type = "application/x-www-form-urlencoded"};
+  std::optional<HttpCall> unencoded;
   if (attempt.provider.takes_basic_auth) {
     const auto encoded = [](const std::string& text) { return form_encode("", text).substr(1); };
-    call.headers.emplace_back(
-        "Authorization",
-        "Basic " + to_base64(encoded(settings.client_id) + ':' + encoded(settings.client_secret)));
+    const std::string login = encoded(settings.client_id) + ':' + encoded(settings.client_secret);
+    // RFC 6749 says to encode both, but LemonLDAP::NG and Glewlwyd do not decode them.
+    if (const std::string plain = settings.client_id + ':' + settings.client_secret; plain != login)
+      unencoded.emplace(call).headers.emplace_back("Authorization", "Basic " + to_base64(plain));
+    call.headers.emplace_back("Authorization", "Basic " + to_base64(login));
   } else {
     call.body += '&' + encode_form({{"client_id", settings.client_id},
                                     {"client_secret", settings.client_secret}});
   }
-  ask_provider(attempt, std::move(call),
-               [this, attempt](const nlohmann::json& tokens) { take_tokens(attempt, tokens); });
+  ask_provider(
+      attempt, std::move(call),
+      [this, attempt](const nlohmann::json& tokens) { take_tokens(attempt, tokens); },
+      std::move(unencoded));
 }
 
 void OidcFlow::take_tokens(const Attempt& attempt, const nlohmann::json& tokens) {
@@ -167,7 +179,7 @@ void OidcFlow::take_tokens(const Attempt& attempt, const nlohmann::json& tokens)
   const std::string access = string_at(tokens, "access_token");
   const bool complete = claims->contains(identifying_claim(attempt.settings)) &&
                         (!attempt.settings.user_claim.empty() || attempt.settings.trust_email ||
-                         claims->contains("email_verified"));
+                         claims->contains("email_verified") || claims->contains("xms_edov"));
   if (complete || attempt.provider.userinfo_endpoint.empty() || escape_control(access) != access) {
     return sign_in(attempt, *claims);
   }
@@ -188,8 +200,7 @@ void OidcFlow::sign_in(const Attempt& attempt, const nlohmann::json& claims) {
   const auto link = oncall::create_sign_in_link(context_, *caller);
   if (!link) return fail(attempt, 503, link.error().message);
   RouteResponse response = redirect_to(*link);
-  response.headers.emplace_back("Set-Cookie",
-                                std::string(kFlowCookie) + "=; Path=/api/v1/oidc; Max-Age=0");
+  response.headers.emplace_back("Set-Cookie", std::string(kFlowCookie) + "=; Max-Age=0");
   attempt.respond(std::move(response));
 }
 

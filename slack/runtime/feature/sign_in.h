@@ -38,11 +38,12 @@ struct SignIn {
   crdt::WallTime created;  // For a session from a link, when the link was created.
   crdt::WallTime expires;
   std::string token_hash{};  // Of the granted token on which the session depends, if any.
+  bool needs_press = false;  // Of a link: loading the console is not enough to use it.
 
   static auto fields(auto& self) {
     auto& who = self.caller;
     return std::tie(who.role, who.name, who.user, who.team, who.enterprise, who.guest, self.created,
-                    self.expires, self.token_hash);
+                    self.expires, self.token_hash, self.needs_press);
   }
 };
 

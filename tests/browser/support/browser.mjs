@@ -43,7 +43,8 @@ class Tab {
     page.on("console", (message) => {
       const expected =
         FAILED_REQUEST.test(message.text()) &&
-        message.location().url.startsWith(`${origin}/api/v1/`);
+        message.location().url.startsWith(origin) &&
+        message.location().url.includes("/api/v1/");
       if (message.type() === "error" && !expected) this.problems.push(message.text());
     });
   }

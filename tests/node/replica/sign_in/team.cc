@@ -5,14 +5,9 @@
 
 #include "slack/base/text/base64.h"
 #include "slack/base/text/form.h"
-#include "slack/domain/people/oidc_settings.h"
 
 namespace tests::sign_in {
 namespace {
-
-void add_identity_provider(slack::AppSettings& app) {
-  app.of<slack::OidcSettings>() = {"https://id.test", "muster", "oidc-secret"};
-}
 
 std::string decoded_mail(std::string mail) {
   mail.erase(0, mail.find("\r\n\r\n"));
@@ -31,7 +26,11 @@ json listing(const std::string& user, const std::string& contacts) {
 json ann_with_mail() { return listing("U1", R"([{"email": "ann@example.com"}])"); }
 
 SignInTeam::SignInTeam(const json& more, bool sign_on)
-    : Pager(more, sign_on ? add_identity_provider : nullptr) {
+    : SignInTeam(more, sign_on ? slack::OidcSettings{"https://id.test", "muster", "oidc-secret"}
+                               : slack::OidcSettings()) {}
+
+SignInTeam::SignInTeam(const json& more, const slack::OidcSettings& oidc)
+    : Pager(more, [oidc](slack::AppSettings& app) { app.of<slack::OidcSettings>() = oidc; }) {
   identity_provider = [this](const slack::HttpCall& call) {
     const json tokens{{"id_token", "e30." + slack::to_base64url(claims_.dump()) + ".c2ln"}};
     const json discovery{{"issuer", "https://id.test"},
@@ -43,7 +42,10 @@ SignInTeam::SignInTeam(const json& more, bool sign_on)
 
 std::string SignInTeam::message(const std::string& channel) const {
   const paging::Request& request = last(channel);
-  return request.call.mail ? decoded_mail(request.call.body) : request.fields.dump();
+  if (request.call.mail) return decoded_mail(request.call.body);
+  json shown = request.fields;
+  for (const char* key : {"callback", "StatusCallback"}) shown.erase(key);
+  return shown.dump();
 }
 
 std::string SignInTeam::token(const std::string& channel) const {
@@ -96,7 +98,7 @@ node::HttpReply SignInTeam::visit(const std::string& path, const api::Via& via) 
   return *reply;
 }
 
-std::string SignInTeam::by_provider(const std::string& address) {
+std::string SignInTeam::by_provider(const std::string& address, const json& changed_claims) {
   const node::HttpReply start = visit("/oidc/start", {""});
   const std::string location = app::header_of(start, "Location");
   const std::string cookie = app::header_of(start, "Set-Cookie");
@@ -109,6 +111,7 @@ std::string SignInTeam::by_provider(const std::string& address) {
              {"nonce", query.at("nonce")},
              {"email", address},
              {"email_verified", true}};
+  claims_.merge_patch(changed_claims);
   const node::HttpReply end = visit("/oidc/callback?code=c&state=" + std::string(query.at("state")),
                                     {cookie.substr(0, cookie.find(';')), 1});
   return by_url(app::header_of(end, "Location"));

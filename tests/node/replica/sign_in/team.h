@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "slack/domain/people/oidc_settings.h"
 #include "tests/node/replica/paging/pager.h"
 
 namespace tests::sign_in {
@@ -26,6 +27,7 @@ class SignInTeam : public paging::Pager {
  public:
   // With single sign-on, the peers read Slack's member list as they start, when it is still empty.
   explicit SignInTeam(const json& more = ann_with_mail(), bool sign_on = false);
+  SignInTeam(const json& more, const slack::OidcSettings& oidc);
 
   // The text of the newest message by a channel, and the token of its first link.
   [[nodiscard]] std::string message(const std::string& channel = "email") const;
@@ -42,7 +44,7 @@ class SignInTeam : public paging::Pager {
   std::string by_token(const std::string& token, std::size_t peer = 0);
   std::string by_operator(const std::string& user);
   // Starts on peer 0 and returns to peer 1.
-  std::string by_provider(const std::string& address);
+  std::string by_provider(const std::string& address, const json& changed_claims = json::object());
 
   // "member", "guest", or "nobody" if the cookie has no session.
   [[nodiscard]] std::string access_level(const std::string& cookie, std::size_t peer = 0);
