@@ -610,6 +610,19 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/TestResults'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /rooms/{name}/test-page:
+    post:
+      operationId: sendTestPageToRoom
+      summary: Send a test page to a room
+      x-roles: [operator]
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: What its provider answered.
+          content: {application/json: {schema: {$ref: '#/components/schemas/TestResults'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /people/{user}/calendar:
     post:
       operationId: getCalendarAddress
@@ -782,7 +795,7 @@ paths:
         - $ref: '#/components/parameters/Timeout'
       requestBody:
         description: Any body counts, except a JSON object whose `status` is `resolved`.
-        content: {application/json: {schema: {type: object}}}
+        content: {application/json: {schema: {type: object, additionalProperties: true}}}
       responses:
         '200':
           description: Whether it counted.
@@ -868,8 +881,8 @@ paths:
       requestBody:
         required: true
         content:
-          application/json: {schema: {type: object}}
-          application/yaml: {schema: {type: object}}
+          application/json: {schema: {type: object, additionalProperties: true}}
+          application/yaml: {schema: {type: object, additionalProperties: true}}
       responses:
         '200':
           description: What has changed, or would change.
@@ -1008,7 +1021,7 @@ paths:
         '200':
           description: The session has ended.
           content:
-            application/json: {schema: {type: object}}
+            application/json: {schema: {type: object, additionalProperties: true}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /sign-ins:
@@ -1836,7 +1849,7 @@ components:
       properties:
         heartbeat: {type: string}
         counted: {type: boolean}
-        wait: {type: object, description: Present if the request had `wait`.}
+        wait: {type: object, additionalProperties: true, description: Present if the request had `wait`.}
     OnCallWarnings:
       type: object
       required: [warnings]
@@ -1854,9 +1867,19 @@ components:
     Contact:
       description: >-
         One channel with its address, `after`, and `urgent_only` if that is not the default. In a
-        test's result, also `error`.
+        test's result, also `error`, and `awaits_report` if the provider will report the delivery.
       type: object
-      additionalProperties: {type: [string, boolean, 'null']}
+      additionalProperties: {type: [string, integer, boolean, 'null']}
+    ContactStatus:
+      description: >-
+        What is known of the contact's messages, or null before the first. A message that is only
+        accepted does not replace a report.
+      type: [object, 'null']
+      required: [state, sent_at, error]
+      properties:
+        state: {enum: [accepted, delivered, unanswered, failed]}
+        sent_at: {type: string, description: The time of the message that showed it.}
+        error: {type: [string, 'null']}
     NewContacts:
       type: object
       required: [contacts]
@@ -1868,6 +1891,10 @@ components:
       properties:
         person: {type: string}
         contacts: {type: array, items: {$ref: '#/components/schemas/Contact'}}
+        statuses:
+          description: One for each contact.
+          type: array
+          items: {$ref: '#/components/schemas/ContactStatus'}
         channels: {type: array, items: {type: string}, description: Those that this peer can use.}
         urgent_only_by_default: {type: array, items: {type: string}}
     TestResults:
@@ -1875,6 +1902,7 @@ components:
       required: [results]
       properties:
         results: {type: array, items: {$ref: '#/components/schemas/Contact'}}
+        sent_at: {type: string, description: A report about this test has the same time.}
     CalendarAddress:
       type: object
       required: [url]
@@ -1933,13 +1961,13 @@ components:
       required: [groupKey, alerts]
       properties:
         groupKey: {type: string}
-        alerts: {type: array, items: {type: object}}
+        alerts: {type: array, items: {type: object, additionalProperties: true}}
     GenericAlert:
       type: object
       properties:
         title: {type: string, description: 'Required, except to resolve by `key`.'}
         key: {type: string, description: By default the title and the labels identify the alert.}
-        status: {enum: [firing, resolved], default: firing}
+        status: {enum: [firing, resolved], description: By default firing.}
         severity: {type: string}
         description: {type: string}
         url: {type: string}
@@ -1947,6 +1975,7 @@ components:
     SourceBody:
       description: What the named source sends.
       type: object
+      additionalProperties: true
     AlertTest:
       allOf: [{$ref: '#/components/schemas/AlertGroup'}]
       type: object
@@ -1954,6 +1983,7 @@ components:
         try:
           description: An `alerts` section to use instead of the stored one.
           type: object
+          additionalProperties: true
     AlertResult:
       type: object
       required: [action, incident]
@@ -1963,7 +1993,7 @@ components:
         service: {type: string, description: Present if it has the alerts without an incident.}
         key: {type: string, description: The alert's key. Absent for Alertmanager and Grafana.}
         alert: {type: string, description: The alert's id. Present with `service` and `key`.}
-        wait: {type: object, description: Present if the request had `wait`.}
+        wait: {type: object, additionalProperties: true, description: Present if the request had `wait`.}
     AlertPlan:
       type: object
       required: [action, incident, alerts]
@@ -1998,7 +2028,7 @@ components:
       type: object
       required: [value, conflicts, version]
       properties:
-        value: {type: object, description: Empty if nothing is stored.}
+        value: {type: object, additionalProperties: true, description: Empty if nothing is stored.}
         conflicts:
           description: Values that were set concurrently, and are not in effect.
           type: array
@@ -2035,7 +2065,7 @@ components:
           type: array
           items: {type: string}
         warnings: {type: array, items: {type: string}}
-        wait: {type: object}
+        wait: {type: object, additionalProperties: true}
     TokenRole: {enum: [reader, responder, alerts, operator]}
     Tokens:
       type: object
@@ -2069,7 +2099,7 @@ components:
       properties:
         token: {type: string}
         warning: {type: string}
-        wait: {type: object}
+        wait: {type: object, additionalProperties: true}
     TokenName:
       type: object
       required: [name]
@@ -2085,7 +2115,7 @@ components:
           description: The tokens that this one has granted. They stay valid.
           type: array
           items: {type: string}
-        wait: {type: object}
+        wait: {type: object, additionalProperties: true}
     SignInMethods:
       type: object
       required: [oidc, email, sms, push]
@@ -2124,11 +2154,14 @@ components:
             guest: {type: boolean}
         expires_at: {type: string, format: date-time}
     SignIn:
-      description: Exactly one of the two.
+      description: Exactly one of `token` and `link`.
       type: object
       properties:
         token: {type: string}
         link: {type: string}
+        automatic:
+          description: Nobody has pressed anything. An operator's link then gets 409, and stays valid.
+          type: boolean
     Session:
       type: object
       required: [user, peer, slack]
@@ -2183,7 +2216,7 @@ components:
       properties:
         subject: {type: string}
         ended: {type: integer}
-        wait: {type: object}
+        wait: {type: object, additionalProperties: true}
     Cluster:
       type: object
       required: [status, findings]
@@ -2213,9 +2246,9 @@ components:
         state: {enum: [live, back_filling, catching_up, invalid]}
         partial: {type: boolean}
         built_in: {type: boolean}
-        progress: {type: object}
+        progress: {type: object, additionalProperties: true}
         error: {type: string}
-        definition: {type: object}
+        definition: {type: object, additionalProperties: true}
         set_by: {type: string}
         set_at: {type: integer}
     ModelResult:
@@ -2224,7 +2257,7 @@ components:
       required: [columns, rows, truncated]
       properties:
         columns: {type: array, items: {type: string}}
-        rows: {type: array, items: {type: object}}
+        rows: {type: array, items: {type: object, additionalProperties: true}}
         truncated: {type: boolean}
     Personas:
       type: object
@@ -2245,7 +2278,7 @@ components:
         emoji: {type: string}
         queue: {type: string}
         error: {type: string}
-        pairs: {type: object}
+        pairs: {type: object, additionalProperties: true}
     Webhooks:
       type: object
       required: [webhooks]

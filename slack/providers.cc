@@ -4,6 +4,8 @@
 #include "slack/features/paging/providers/ntfy.h"
 #include "slack/features/paging/providers/pagerduty.h"
 #include "slack/features/paging/providers/pushover.h"
+#include "slack/features/paging/providers/rooms.h"
+#include "slack/features/paging/providers/telegram.h"
 #include "slack/features/paging/providers/twilio.h"
 #include "slack/features/paging/providers/webhook.h"
 #include "slack/workspace/direct_pages/provider.h"
@@ -21,6 +23,11 @@ const std::vector<oncall::Provider>& oncall::providers() {
       paging::voice_provider(),
       paging::webhook_provider(),
       paging::pagerduty_provider(),
+      paging::telegram_provider(),
+      paging::teams_provider(),
+      paging::mattermost_provider(),
+      paging::discord_provider(),
+      paging::google_chat_provider(),
   };
   // clang-format on
   return kProviders;

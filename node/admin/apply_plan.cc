@@ -103,6 +103,13 @@ void add_differences(const std::string& path, const nlohmann::json& before,
   }
 }
 
+// `key` is the one that has the value.
+void hide_secrets(const slack::SharedKey& shared, std::string_view key, nlohmann::json& value) {
+  if ((value.is_string() || value.is_number()) && shared.is_secret(key)) value = "(hidden)";
+  if (!value.is_structured()) return;
+  for (const auto& item : value.items()) hide_secrets(shared, item.key(), item.value());
+}
+
 }  // namespace
 
 crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& file, const StoredSettings& stored,
@@ -154,6 +161,14 @@ std::string settings_version(const StoredSettings& stored) {
 nlohmann::json differences(const PlannedChange& change) {
   nlohmann::json out = nlohmann::json::array();
   add_differences(change.path, change.before, change.after, out);
+  for (const slack::SharedKey& shared : slack::app_hooks().shared_keys) {
+    if (shared.is_secret == nullptr || !shared.covers(change.key)) continue;
+    for (nlohmann::json& difference : out) {
+      const std::string path = difference["path"];
+      for (const char* side : {"before", "after"})
+        hide_secrets(shared, path.substr(path.rfind('.') + 1), difference[side]);
+    }
+  }
   return out;
 }
 

@@ -40,6 +40,12 @@ groups:
         annotations:
           summary: "No peer can send pages by {{ $labels.provider }}."
 
+      - alert: MusterPagesUndelivered
+        expr: sum by (job, provider) (increase(muster_provider_messages_undelivered_total[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A message that was accepted for {{ $labels.provider }} did not arrive."
+
       # Prometheus 3 stores the bound as "60.0". The margin absorbs the rounding of increase().
       - alert: MusterPagesSlow
         expr: >-

@@ -147,7 +147,8 @@ test("a peer that joins can page with the providers of the first", async (t) => 
   const person = "/api/v1/people/U0ANN";
   await peers[2].call("PUT", `${person}/contacts`, { contacts: [{ email: "ann@example.com" }] });
   const { results } = await peers[2].call("POST", `${person}/test-page`);
-  assert.deepEqual(results[0], { email: "ann@example.com", after: "0s", error: null });
+  const accepted = { after: "0s", error: null, awaits_report: false };
+  assert.deepEqual(results[0], { email: "ann@example.com", ...accepted });
   assert.equal((await mailpit.messages())[0].Subject, "Test page");
 });
 

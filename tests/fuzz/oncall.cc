@@ -5,10 +5,13 @@
 #include "crdt/base/duration.h"
 #include "node/os/time_zone.h"
 #include "slack/domain/oncall/policy.h"
+#include "slack/domain/oncall/room.h"
 #include "slack/domain/oncall/service.h"
 #include "slack/domain/oncall/shifts.h"
 #include "slack/features/paging/front/calendar_feed.h"
 #include "slack/features/paging/providers/email.h"
+#include "slack/features/paging/providers/rooms.h"
+#include "slack/features/paging/work/transmit.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(oncall) {
@@ -36,6 +39,11 @@ FUZZ_TARGET(oncall) {
     CHECK(slack::parse_input(written.dump(), oncall::read_pageable).value().contacts ==
           person->contacts);
   }
+
+  if (const auto room = slack::parse_input(bytes, oncall::read_room))
+    CHECK(room->provider->is_room && room->address.starts_with("http"));
+  CHECK(slack::paging::read_attempts(bytes).size() <= bytes.size());
+  CHECK(slack::paging::to_inert_markdown(bytes).find("@here") == std::string::npos);
 
   CHECK(slack::skipped_parts(bytes, oncall::read_schedule).empty() ==
         slack::parse_input(bytes, oncall::read_schedule).has_value());

@@ -113,15 +113,16 @@ void add_apply(CLI::App& app, Action& action) {
   command->add_flag("--dry-run", options->dry_run, "Show the changes and apply nothing");
   command->add_flag(
       "--prune", options->prune,
-      "Delete the people, schedules, policies, services, sources, heartbeats, playbooks and "
-      "models that are missing from a section that the file has. Deleting a person "
+      "Delete the people, schedules, policies, services, rooms, sources, heartbeats, playbooks "
+      "and models that are missing from a section that the file has. Deleting a person "
       "erases their contacts");
   command->add_option("--message", options->message, "A note to record, such as a commit id");
   command->add_flag("--json", options->json, "Print the result as JSON");
   add_wait_options(*command, options->wait);
   command->footer(
-      "The file can have the sections people, schedules, policies, services, alerts, safeguards,\n"
-      "sources, heartbeats, settings, playbooks, reviews, models and personas. For example:\n"
+      "The file can have the sections people, schedules, policies, services, rooms, alerts,\n"
+      "safeguards, sources, heartbeats, settings, playbooks, reviews, models and personas.\n"
+      "For example:\n"
       R"(  {"models": {"added": {"events": ["task.added"], "aggregate": "count"}}})"
       "\nIf anything in it is invalid, nothing is applied.\n\n" +
       std::string(wait_help()) + "\nExample:\n  muster apply muster.json --dry-run");

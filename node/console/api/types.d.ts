@@ -295,9 +295,16 @@ export type Heartbeat = {
 export type OnCallWarning = { code: string; message: string; remedy: string; urgent: boolean };
 /** Has `after`, one channel's name with its address, and perhaps `urgent_only`. */
 export type Contact = Record<string, string | boolean | null>;
+export type ContactStatus = {
+  state: "accepted" | "delivered" | "unanswered" | "failed";
+  sent_at: string;
+  error: string | null;
+};
+export type TestResults = { results: Contact[]; sent_at?: string };
 export type Contacts = {
   person: string;
   contacts: Contact[];
+  statuses?: (ContactStatus | null)[]; // An older peer has none.
   channels: string[];
   urgent_only_by_default?: string[]; // An older peer has none.
 };

@@ -7,6 +7,7 @@ namespace {
 
 constexpr std::string_view kTokenActorPrefix = "@";
 constexpr std::string_view kPagerDutyPrefix = "@pagerduty/";
+constexpr std::string_view kRoomPrefix = "@room/";
 // The first letters of Slack's ids.
 constexpr std::string_view kUserLetters = "UW";
 constexpr std::string_view kUserOrGroupLetters = "UWS";
@@ -17,6 +18,9 @@ PersonId::PersonId(std::string_view spelling) : name_(spelling) {
   if (spelling.starts_with(kPagerDutyPrefix)) {
     kind_ = Kind::kPagerDutyService;
     name_.remove_prefix(kPagerDutyPrefix.size());
+  } else if (spelling.starts_with(kRoomPrefix)) {
+    kind_ = Kind::kRoom;
+    name_.remove_prefix(kRoomPrefix.size());
   } else if (spelling.starts_with(kTokenActorPrefix)) {
     kind_ = Kind::kToken;
     name_.remove_prefix(kTokenActorPrefix.size());
@@ -31,6 +35,10 @@ std::string PersonId::of_token(std::string_view name) {
 
 std::string PersonId::of_pagerduty_service(std::string_view name) {
   return std::string(kPagerDutyPrefix).append(name);
+}
+
+std::string PersonId::of_room(std::string_view name) {
+  return std::string(kRoomPrefix).append(name);
 }
 
 std::string read_person_id(const ValueReader& value, std::string_view what) {

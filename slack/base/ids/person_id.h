@@ -20,16 +20,18 @@ class PersonId {
     kSlackGroup,        // "S012AB3CD"
     kToken,             // "@deploy". Also a source of alerts, or a name that a user has typed.
     kPagerDutyService,  // "@pagerduty/shop"
+    kRoom,              // "@room/ops", in another chat system.
   };
 
   explicit PersonId(std::string_view spelling);
 
-  // Both return a spelling.
+  // These return a spelling.
   [[nodiscard]] static std::string of_token(std::string_view name);
   [[nodiscard]] static std::string of_pagerduty_service(std::string_view name);
+  [[nodiscard]] static std::string of_room(std::string_view name);
 
   [[nodiscard]] Kind kind() const { return kind_; }
-  // Returns the name of a token or a service, and otherwise the whole spelling.
+  // Returns the name of a token, a service or a room, and otherwise the whole spelling.
   [[nodiscard]] std::string_view name() const { return name_; }
 
   // Whether it is one human being, who can have contacts, be on call and sign in.
@@ -39,6 +41,7 @@ class PersonId {
   [[nodiscard]] bool is_slack_group() const { return kind_ == Kind::kSlackGroup; }
   [[nodiscard]] bool is_token() const { return kind_ == Kind::kToken; }
   [[nodiscard]] bool is_pagerduty_service() const { return kind_ == Kind::kPagerDutyService; }
+  [[nodiscard]] bool is_room() const { return kind_ == Kind::kRoom; }
 
  private:
   Kind kind_ = Kind::kInvalid;

@@ -83,6 +83,9 @@ void ValueReader::refuse_other_keys(const std::vector<std::string>& known) const
       skip(child(*value_, key), path_of(key), "unknown key");
       continue;
     }
+    // YAML takes "key:value" for one key. The value may be a secret.
+    if (const std::size_t colon = key.find(':'); colon != std::string::npos)
+      return fail(key.substr(0, colon), "expected a space after the colon");
     const std::string nearest = nearest_of(key, known);
     std::string message = "unknown key; ";
     message += nearest.empty() ? "the" : "did you mean \"" + nearest + "\"? The";

@@ -38,9 +38,7 @@ std::uint32_t step_after(const PageRun* run) {
 // Whether a message of the page has not been tried yet, or is still being retried.
 bool has_unsent_message(const Page& page) {
   const auto is_retried = [&](const auto& failed) {
-    const auto sent = page.sent.find(failed.first);
-    return !failed.second.final &&
-           (sent == page.sent.end() || sent->second.steps < failed.second.steps);
+    return !failed.second.final && page.failure_of(failed.first) != nullptr;
   };
   const auto is_untried = [&](const std::string& user) {
     const auto is_theirs = [&](const auto& outcome) {

@@ -1,9 +1,11 @@
 // One message to one contact, before it takes the form that its provider expects.
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "slack/domain/oncall/contact.h"
@@ -55,20 +57,47 @@ struct Notification {
   // Set in a revision if no subject needs an answer any more. It says why, in lines of markup.
   std::vector<std::string> endings{};
 
+  // For each subject, which of its messages this is. Reports bring it back.
+  std::string attempts{};
+
+  // Names the subjects, for withdrawing all messages about exactly these.
+  [[nodiscard]] std::string tag() const;
+
   // Whether the user has asked for this message in order to sign in.
   [[nodiscard]] bool is_only_sign_in() const { return signs_in && subjects.empty(); }
 
   [[nodiscard]] std::string link(std::string_view path = kAcknowledgePath) const {
     return base_url + std::string(path) + "?t=" + token;
   }
+  // An address that the provider calls. It signs nobody in. See PageAnswers::report().
+  [[nodiscard]] std::string callback(std::string_view path) const;
 };
+
+// Returns Notification::tag() for the ids of its pages.
+[[nodiscard]] std::string tag_of_pages(std::vector<std::string> pages);
 
 // Errors hold no address and no text of the provider's, which could quote one.
 struct SendResult {
-  std::string error{};        // Empty if the provider has accepted the message.
-  bool permanent = false;     // The provider objects to this message or its recipient.
-  std::string external_id{};  // For withdrawing, revising or polling the message.
-  bool is_outage = false;     // The provider is down, and has not asked for a pause.
+  std::string error{};         // Empty if the provider has accepted the message.
+  bool permanent = false;      // The provider objects to this message or its recipient.
+  std::string external_id{};   // For withdrawing, revising or polling the message.
+  bool is_outage = false;      // The provider is down, and has not asked for a pause.
+  bool is_final = false;       // It is permanent, and another peer would be refused too.
+  bool awaits_report = false;  // The provider will report whether the message has arrived.
+  // Three kinds of pause: for all peers, as the provider has asked; for this peer, which doubles
+  // with each further refusal; and for this message on this peer.
+  std::chrono::seconds retry_after{0};
+  std::chrono::seconds backoff{0};
+  std::chrono::seconds retry_in{0};
+
+  // For an address that cannot work.
+  [[nodiscard]] static SendResult bad_address(std::string error) {
+    return {.error = std::move(error), .permanent = true, .is_final = true};
+  }
+  // For a refused login or an exhausted quota. Providers ban those who keep trying.
+  [[nodiscard]] static SendResult bad_account(std::string error) {
+    return {.error = std::move(error), .backoff = std::chrono::minutes(2)};
+  }
 };
 
 using OnSendResult = std::function<void(const SendResult&)>;

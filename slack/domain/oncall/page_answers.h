@@ -6,12 +6,17 @@
 #include <string_view>
 #include <vector>
 
+#include "slack/base/text/form.h"
+#include "slack/domain/oncall/contact_status.h"
+
 namespace slack::oncall {
 
 struct Provider;
 
 inline constexpr std::string_view kAcknowledgementFailed =
     "The acknowledgement could not be stored. Please try again.";
+inline constexpr std::string_view kTestWorked =
+    "The test worked. Real pages are acknowledged in the same way.";
 
 // A page that waits for an answer from one contact.
 struct WaitingPage {
@@ -32,12 +37,15 @@ class PageAnswers {
   // Acknowledges the token's pages. Returns a plain sentence for the person who has answered, or
   // nothing if the change could not be stored. REQUIRES is_valid().
   [[nodiscard]] virtual std::optional<std::string> acknowledge(std::string_view token) = 0;
-  // Records that a message which the provider had accepted was not delivered. `route` is that of
-  // its Notification. REQUIRES is_valid().
-  virtual void report_failure(std::string_view token, const std::string& route,
-                              const std::string& error) = 0;
+  // Records what has become of a message that the provider had accepted. `callback` is the query of
+  // its Notification::callback(). REQUIRES is_valid() for its "t".
+  virtual void report(const Form& callback, DeliveryState state, const std::string& error) = 0;
+  // Records whether an address takes messages. Returns false if it is nobody's contact.
+  virtual bool report(const Provider& provider, std::string_view address, DeliveryState state,
+                      const std::string& error) = 0;
 
   // For an answer without a token.
+  [[nodiscard]] virtual bool is_test_code(std::string_view code) const = 0;
   [[nodiscard]] virtual std::vector<WaitingPage> waiting_for(const Provider& provider,
                                                              std::string_view address) = 0;
   // Returns false if the change could not be stored.

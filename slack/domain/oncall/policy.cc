@@ -17,12 +17,14 @@ PolicyStep read_policy_step(const ValueReader& item) {
   item.expect_keys({"notify", "wait"});
   PolicyStep step;
   for (const ValueReader& target : item["notify"].items(1, kStepTargetsMax)) {
-    target.expect_keys({"pagerduty", "person", "schedule"});
+    target.expect_keys({"pagerduty", "person", "room", "schedule"});
     if (std::ranges::count_if(target.keys(),
                               [&](const std::string& key) { return target[key].present(); }) != 1) {
-      target.fail(R"(expected one of "person", "schedule" and "pagerduty")");
+      target.fail(R"(expected one of "person", "schedule", "room" and "pagerduty")");
     } else if (target["pagerduty"].present()) {
       step.people.push_back(PersonId::of_pagerduty_service(read_name(target["pagerduty"])));
+    } else if (target["room"].present()) {
+      step.people.push_back(PersonId::of_room(read_name(target["room"])));
     } else if (target["person"].present()) {
       step.people.push_back(read_person(target["person"]));
     } else {

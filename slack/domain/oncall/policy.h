@@ -14,7 +14,7 @@
 namespace slack::oncall {
 
 struct PolicyStep {
-  std::vector<std::string> people{};  // Each a PersonId of a person or a PagerDuty service.
+  std::vector<std::string> people{};  // Each a PersonId of a person, a room or a PagerDuty service.
   std::vector<std::string> schedules{};
   std::chrono::seconds wait = std::chrono::minutes(5);
 

@@ -24,7 +24,8 @@ std::vector<const Provider*> contact_providers() {
 }
 
 bool can_send(FeatureContext& context, const Provider& provider) {
-  if (provider.section == nullptr) return provider.is_available(context);
+  if (provider.section == nullptr)
+    return provider.is_available == nullptr || provider.is_available(context);
   return !provider.settings_in(context.settings()).url.empty();
 }
 

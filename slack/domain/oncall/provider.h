@@ -50,11 +50,16 @@ struct Provider {
   std::string_view sign_in_method{};    // What the sign-in page offers: "email", "sms" or "push".
   std::string_view sign_in_provider{};  // Another provider, which sends links to these addresses.
 
+  // Its addresses are those of rooms. See slack/domain/oncall/room.h.
+  bool is_room = false;
+  // Release 0.3.0 does not read a list of contacts that has one of its addresses.
+  bool needs_upgrade = false;
+
   // --- Settings ---
 
   const ProviderSection* section = nullptr;
-  bool (*is_available)(FeatureContext&) = nullptr;  // REQUIRED without a section.
-  // For a provider whose addresses must be configured too.
+  bool (*is_available)(FeatureContext&) = nullptr;  // Without a section. Null if always.
+  // For a provider whose addresses need settings that its section may lack.
   bool (*knows_address)(const ProviderSettings&, std::string_view address) = nullptr;
   // What `muster doctor` advises after a failure.
   std::string_view failure_advice =
@@ -66,6 +71,8 @@ struct Provider {
   void (*send)(FeatureContext&, const Notification&, OnSendResult on_result) = nullptr;
   // For messages that cost money: how many one person may get in 15 minutes.
   std::size_t (*cap)(const ProviderSettings&) = nullptr;
+  std::size_t requests_max = 4;      // At one time, from one peer.
+  bool limits_each_address = false;  // A pause then holds only for the address that caused it.
   // How long a step still waits for a message that fails. Every peer has tried it by then.
   std::chrono::seconds failure_grace{30};
   // A message opens an alert at the provider, which stays open until Muster withdraws it. Each page
@@ -76,7 +83,7 @@ struct Provider {
 
   // --- Withdrawing a message that has an external id, when its page ends ---
 
-  HttpCall (*withdrawal)(const ProviderSettings&, const Contact&, const std::string& page,
+  HttpCall (*withdrawal)(const ProviderSettings&, const Contact&, const std::string& tag,
                          const std::string& external_id) = nullptr;
   std::chrono::hours withdrawn_within{1};  // From the sending.
   int withdrawal_attempts = 1;
@@ -89,6 +96,7 @@ struct Provider {
                  OnSendResult on_result) = nullptr;
 
   // --- Asking whether such a message has been acknowledged in the provider's app ---
+  // Each of these messages is polled and withdrawn, and not only a contact's latest.
 
   HttpCall (*poll)(const ProviderSettings&, const std::string& external_id) = nullptr;
   bool (*is_acknowledged)(const HttpResult& polled) = nullptr;
@@ -98,6 +106,8 @@ struct Provider {
 
   std::vector<Route> routes{};
   RouteResponse (*serve)(const AppSettings&, const RouteRequest&, PageAnswers&) = nullptr;
+  // Returns the request that tells the provider where these routes are, if it should be made.
+  std::optional<HttpCall> (*registration)(const AppSettings&) = nullptr;
 
   // Returns empty settings for a provider without a section.
   [[nodiscard]] const ProviderSettings& settings_in(const AppSettings& app) const;

@@ -18,6 +18,13 @@ struct ProviderSettings {
   std::string from{};    // The sender's address.
   // What only this provider has. It chooses the keys.
   std::map<std::string, std::string, std::less<>> more{};
+  std::map<std::string, std::string, std::less<>> secrets{};
+
+  // Returns "" for an absent key of `more`.
+  [[nodiscard]] std::string at(std::string_view key) const {
+    const auto found = more.find(key);
+    return found == more.end() ? "" : found->second;
+  }
 
   bool operator==(const ProviderSettings&) const = default;
 };

@@ -10,8 +10,10 @@
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/contact_status.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/secret_marks.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/work/ledger.h"
 
@@ -47,7 +49,12 @@ class OnCallReview {
   Findings run() {
     for (const std::string& name : setup_.names(kScheduleKeys)) review_schedule(name);
     for (const std::string& name : setup_.names(kPolicyKeys)) review_policy(name);
+    for (const std::string& name : setup_.names(kServiceKeys))
+      paged_.merge(setup_.service(name).value_or(Service()).rooms);
     for (const std::string& user : paged_) review_person(user);
+    for (const std::string& user : setup_.names(kPeopleKeys)) paged_.insert(user);
+    for (const std::string& user : paged_) review_deliveries(user);
+    for (Finding& finding : review_secret_marks(peer_)) add(std::move(finding));
     for (const Provider& provider : providers()) review_provider(provider);
     review_links();
     review_zones();
@@ -130,9 +137,17 @@ class OnCallReview {
   void review_person(const std::string& user) {
     const std::vector<Contact> contacts = setup_.contacts(user);
     if (PersonId(user).is_pagerduty_service()) return review_pagerduty_service(contacts.front());
+    if (PersonId(user).is_room()) return review_room(PersonId(user).name(), contacts);
     if (const auto skipped = setup_.skipped_in_own_contacts(user); !skipped.empty())
       add(skipped_parts_finding("the contacts that " + user + " has chosen", skipped));
-    for (const Contact& contact : contacts) used_.insert(contact.provider->name);
+    for (const Contact& contact : contacts) {
+      const Provider& provider = *contact.provider;
+      used_.insert(provider.name);
+      if (provider.knows_address != nullptr &&
+          !provider.knows_address(provider.settings_in(peer_.settings), contact.address)) {
+        unusable_.insert(provider.name);
+      }
+    }
     if (contacts.empty()) {
       add({"deactivated-person", user + " is deactivated, but a policy still notifies them",
            "Correct the policy with `muster apply`"});
@@ -141,6 +156,28 @@ class OnCallReview {
       add({"slack-only-contact",
            user + " has no contact besides Slack, and cannot be paged while Slack is down",
            "Add a contact on the console's On-call page, or with `muster apply`", false});
+    }
+  }
+
+  void review_room(std::string_view name, const std::vector<Contact>& contacts) {
+    if (!contacts.empty()) {
+      used_.insert(contacts.front().provider->name);
+      return;
+    }
+    add({"unknown-room",
+         "A policy or a service notifies the room " + std::string(name) + ", which does not exist",
+         "Add it under `rooms`, or correct the name, with `muster apply`"});
+  }
+
+  void review_deliveries(const std::string& user) {
+    for (const Contact& contact : setup_.contacts(user)) {
+      const auto status = read_contact_status(peer_, user, contact);
+      if (!status || status->state != DeliveryState::kFailed) continue;
+      add({"failing-contact",
+           "The last message to " + user + " by " + std::string(contact.provider->name) + ", at " +
+               timestamp_text(status->sent_at) +
+               ", did not arrive: " + escape_control(status->error),
+           "Correct or remove the contact, then send a test page"});
     }
   }
 
@@ -155,12 +192,12 @@ class OnCallReview {
 
   void review_provider(const Provider& provider) {
     const std::string name(provider.name);
-    if (provider.section != nullptr && provider.settings_in(peer_.settings).url.empty() &&
-        used_.contains(provider.name)) {
+    if (provider.section != nullptr && used_.contains(provider.name) &&
+        (provider.settings_in(peer_.settings).url.empty() || unusable_.contains(provider.name))) {
       add({"missing-provider",
            "People have " + name + " contacts, but this peer cannot send to them",
-           "Add paging." + std::string(provider.section->key) +
-               " to the configuration of every peer"});
+           "Add or complete paging." + std::string(provider.section->key) +
+               " in the configuration of every peer"});
     }
     const auto ledger = peer_.document(provider.outbox_key());
     const auto status = ledger ? work::read_destination_status(*ledger) : work::DestinationStatus();
@@ -229,6 +266,7 @@ class OnCallReview {
   std::set<std::string> paged_;
   std::set<std::string> zones_;
   std::set<std::string_view> used_;            // Providers.
+  std::set<std::string_view> unusable_;        // Those that lack a setting for some address.
   std::map<std::string, std::size_t> counts_;  // By code.
   Findings findings_;
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/base/ids/person_id.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/text/ascii.h"
 #include "slack/domain/oncall/values.h"
@@ -11,6 +12,7 @@ namespace slack::oncall {
 namespace {
 
 constexpr std::size_t kSeverityNamesMax = 20;
+constexpr std::size_t kServiceRoomsMax = 5;
 constexpr std::chrono::days kCloseAfterMax{365};
 
 SeverityNames read_severity_names(const ValueReader& list) {
@@ -46,7 +48,7 @@ crdt::WallTime Hours::next_opening(const ZoneLookup& zones, crdt::WallTime time)
 }
 
 Service read_service(const ValueReader& root) {
-  root.expect_keys({"channel", "close_after", "hours", "incident", "policy", "urgent"});
+  root.expect_keys({"channel", "close_after", "hours", "incident", "policy", "rooms", "urgent"});
   if (!root["policy"].present())
     root["policy"].fail("is missing; name the policy or schedule that its alerts page");
   Service service{.policy = read_name(root["policy"]),
@@ -59,6 +61,12 @@ Service read_service(const ValueReader& root) {
   if (root["hours"].present()) service.hours = read_hours(root["hours"]);
   if (root["close_after"].present())
     service.close_after = read_delay(root["close_after"], std::chrono::seconds(1), kCloseAfterMax);
+  if (const ValueReader rooms = root["rooms"]; rooms.present()) {
+    for (const ValueReader& room :
+         rooms.json().is_string() ? std::vector{rooms} : rooms.items(0, kServiceRoomsMax)) {
+      service.rooms.insert(PersonId::of_room(read_name(room)));
+    }
+  }
   // A part that is not understood must not make an alert wait.
   if (root["urgent"].has_skipped_part()) service.urgent = std::vector<std::string>(1);
   if (root["hours"].has_skipped_part()) service.hours.reset();

@@ -5,6 +5,7 @@
 #include <bitset>
 #include <chrono>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,6 +39,7 @@ struct Service {
   std::optional<Hours> hours{};
   // An alert ends if its sender has not reported it for this long.
   std::optional<std::chrono::seconds> close_after{};
+  std::set<std::string> rooms{};  // Each a PersonId. They are told of each page.
 };
 
 [[nodiscard]] Service read_service(const ValueReader& root);

@@ -8,6 +8,7 @@
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/oncall/provider.h"
+#include "slack/domain/oncall/room.h"
 #include "slack/domain/people/people.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
@@ -181,6 +182,10 @@ std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt
   for (const std::string& schedule : step.schedules) people.insert(on_call(schedule, time));
   std::erase_if(people,
                 [&](const std::string& user) { return user.empty() || contacts(user).empty(); });
+  // A room wakes nobody, so a step does not wait for it in place of its people.
+  const auto is_room = [](const std::string& one) { return PersonId(one).is_room(); };
+  const bool names_people = !step.schedules.empty() || !std::ranges::all_of(step.people, is_room);
+  if (names_people && std::ranges::all_of(people, is_room)) people.clear();
   return people;
 }
 
@@ -224,6 +229,10 @@ std::vector<std::string> OnCallSetup::skipped_in_own_contacts(const std::string&
 std::vector<Contact> OnCallSetup::contacts(const std::string& user) {
   if (const PersonId id(user); id.is_pagerduty_service())
     return {{find_provider(kPagerDuty), std::string(id.name())}};
+  if (const PersonId id(user); id.is_room()) {
+    const auto room = parse_stored(value(kRoomKeys, std::string(id.name())), read_room);
+    return room && room->provider != nullptr ? std::vector{*room} : std::vector<Contact>();
+  }
   const auto [known, added] = contacts_.try_emplace(user);
   if (!added) return known->second;
   Pageable found = person(user);

@@ -1,4 +1,4 @@
-// How the API names a person, a token or a service.
+// How the API names a person, a token, a service or a room.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -14,8 +14,7 @@ namespace slack::users {
 [[nodiscard]] inline nlohmann::json person_json(std::string_view id, NameCache& names) {
   if (id.empty()) return {};
   const PersonId who(id);
-  if (who.is_pagerduty_service())
-    return {{"id", id}, {"name", "pagerduty/" + std::string(who.name())}};
+  if (who.is_pagerduty_service() || who.is_room()) return {{"id", id}, {"name", id.substr(1)}};
   const std::string_view name = who.is_token() ? who.name() : std::string_view(names(id));
   return {{"id", id}, {"name", name.empty() ? id : name}};
 }

@@ -17,6 +17,7 @@
 #include "slack/features/paging/front/sign_in_links.h"
 #include "slack/features/paging/hooks.h"
 #include "slack/features/paging/work/handoffs.h"
+#include "slack/features/paging/work/provider_setup.h"
 #include "slack/features/paging/work/tickets.h"
 
 namespace slack::paging {
@@ -24,6 +25,7 @@ namespace {
 
 constexpr std::string_view kPeopleConfigPrefix = "config/incident/people/";
 constexpr std::string_view kScheduleConfigPrefix = "config/incident/schedules/";
+constexpr std::string_view kRoomConfigPrefix = "config/incident/rooms/";
 constexpr std::string_view kPagingReceiptPrefix = "tpaging/outbox/";
 constexpr std::string_view kTestPagePath = "/api/v1/people/{}/test-page";
 constexpr std::string_view kIncidentConfigPrefix = "config/incident/";
@@ -57,6 +59,7 @@ constexpr OnCallRoute kOnCallRoutes[] = {
     {{"POST", "/api/v1/people/{}/commands", Access::kResponder, "Answer all of a person's pages"},
      post_own_command},
     {{"POST", kTestPagePath, Access::kResponder, "Send a test page"}},
+    {{"POST", kRoomTestPath, Access::kOperator, "Send a test page to a room"}},
     {{"POST", "/api/v1/people/{}/calendar", Access::kResponder, "Get a calendar address"},
      serve_calendar_address},
     {{"DELETE", "/api/v1/people/{}/calendar", Access::kResponder, "Revoke a calendar address"},
@@ -92,7 +95,8 @@ struct PagingParts {
         dispatcher(store, watch, addresses),
         escalator(store, dispatcher, turns),
         handoffs(watch, dispatcher.outboxes()),
-        test_pages(dispatcher.outboxes()),
+        provider_setup(context, dispatcher.outboxes()),
+        test_pages(dispatcher.outboxes(), dispatcher.outcomes()),
         link_requests(context, addresses) {}
 
   PageStore store;
@@ -103,6 +107,7 @@ struct PagingParts {
   Dispatcher dispatcher;
   Escalator escalator;
   Handoffs handoffs;
+  ProviderSetup provider_setup;
   TestPages test_pages;
   LinkRequests link_requests;
 };
@@ -149,7 +154,8 @@ class PagingFeature final : public Feature {
     if (path == kSignInRequestPath) return respond(parts_->link_requests.serve(request));
     for (const Provider& provider : providers()) {
       if (std::ranges::count(provider.routes, path, &Route::path) == 0) continue;
-      ProviderAnswers answers(parts_->store, parts_->escalator);
+      ProviderAnswers answers(parts_->store, parts_->escalator, parts_->dispatcher.outcomes(),
+                              parts_->addresses);
       return respond(provider.serve(parts_->store.context().settings(), request, answers));
     }
     OnCallSetup setup(parts_->store.context());
@@ -194,7 +200,8 @@ class PagingFeature final : public Feature {
     for (const std::string& user : std::exchange(changed_people_, {})) {
       remove_replaced_contacts(context, user);
     }
-    std::optional<crdt::Instant> deadline = parts_->alert_pager.tick();
+    std::optional<crdt::Instant> deadline = parts_->provider_setup.tick();
+    keep_earliest(deadline, parts_->alert_pager.tick());
     keep_earliest(deadline, parts_->escalator.tick());
     keep_earliest(deadline, parts_->handoffs.tick());
     keep_earliest(deadline, parts_->link_requests.tick());
@@ -209,7 +216,7 @@ class PagingFeature final : public Feature {
                    {"alerts_unattended",
                     "Firing alerts that nobody has answered, or whose policy reaches nobody.",
                     totals.unattended}}};
-    parts_->dispatcher.metrics().add_to(backlog);
+    parts_->dispatcher.outcomes().metrics().add_to(backlog);
     return backlog;
   }
 
@@ -223,7 +230,8 @@ class PagingFeature final : public Feature {
       parts_->handoffs.person_changed(std::string(key.substr(key.rfind('/') + 1)));
     if (key.starts_with(kPeopleConfigPrefix))
       changed_people_.emplace(key.substr(kPeopleConfigPrefix.size()));
-    needs_key_ |= is_schedule || !changed_people_.empty() || key.starts_with(kPersonDocuments);
+    needs_key_ |= is_schedule || !changed_people_.empty() || key.starts_with(kPersonDocuments) ||
+                  key.starts_with(kRoomConfigPrefix);
   }
 
   std::shared_ptr<alerts::PageDirectory> directory_;

@@ -9,6 +9,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/domain/oncall/room.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/features/paging/config.h"
 #include "slack/features/paging/front/schedule_api.h"
@@ -19,6 +20,9 @@ namespace slack::paging {
 namespace {
 
 constexpr std::size_t kOnCallEntriesMax = 10'000;  // In each section.
+constexpr std::size_t kRoomsMax = 2'000;
+
+bool is_address(std::string_view key) { return find_provider(key) != nullptr; }
 
 crdt::Result<void> validate_pageable(std::string_view name, std::string_view json) {
   if (!PersonId(name).is_person())
@@ -45,6 +49,10 @@ crdt::Result<void> admit_people(const ApplyPreview& preview) {
     for (const nlohmann::json& contact : child(person.value(), "contacts")) {
       if (member(contact, "urgent_only") != nullptr)
         return require_services(preview, "$.people[].contacts[].urgent_only");
+      for (const Provider& provider : providers()) {
+        if (provider.needs_upgrade && member(contact, provider.name) != nullptr)
+          return require_services(preview, "$.people[].contacts[]." + std::string(provider.name));
+      }
     }
   }
   return {};
@@ -53,6 +61,12 @@ crdt::Result<void> admit_people(const ApplyPreview& preview) {
 crdt::Result<void> admit_policies(const ApplyPreview& preview) {
   for (const nlohmann::json& policy : child(preview.file, "policies")) {
     if (member(policy, "delay") != nullptr) return require_services(preview, "$.policies[].delay");
+    for (const nlohmann::json& step : child(policy, "steps")) {
+      for (const nlohmann::json& target : child(step, "notify")) {
+        if (member(target, "room") != nullptr)
+          return require_services(preview, "$.policies[].steps[].notify[].room");
+      }
+    }
   }
   return {};
 }
@@ -85,7 +99,7 @@ void warn_of_changed_duty(OnCallSetup& applied, std::vector<std::string>& warnin
 
 void review_on_call(const ApplyPreview& preview, std::vector<std::string>& warnings) {
   const bool concerned = std::ranges::any_of(
-      std::array{"people", "schedules", "policies"},
+      std::array{"people", "schedules", "policies", "rooms", "services"},
       [&](const char* section) { return member(preview.file, section) != nullptr; });
   if (preview.peer == nullptr || !concerned) return;
   OnCallSetup setup(preview);
@@ -112,7 +126,15 @@ Hooks paging_hooks() {
                            .section = "people",
                            .count_max = kOnCallEntriesMax,
                            .admit = admit_people,
-                           .is_private = true},
+                           .is_private = true,
+                           .is_secret = is_address},
+                          {.key = kRoomKeys,
+                           .validate = validate_named<read_room>,
+                           .read = read_room,
+                           .section = "rooms",
+                           .count_max = kRoomsMax,
+                           .is_private = true,
+                           .is_secret = is_address},
                           {.key = kScheduleKeys,
                            .validate = validate_named<read_schedule>,
                            .read = read_schedule,

@@ -76,6 +76,8 @@ struct SharedKey {
   // Refuses valid values that the cluster cannot use in its present state. REQUIRES `peer`.
   crdt::Result<void> (*admit)(const ApplyPreview&) = nullptr;
   bool is_private = false;  // Only operators can read it.
+  // Whether the text under this key of an object must not appear in the plan of an apply.
+  bool (*is_secret)(std::string_view key) = nullptr;
 
   [[nodiscard]] bool is_family() const { return key.ends_with('/'); }
   [[nodiscard]] bool covers(std::string_view other) const {

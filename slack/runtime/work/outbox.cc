@@ -136,7 +136,7 @@ std::vector<crdt::Bytes> Outbox::choose_due() {
 void Outbox::send_due() {
   const auto asked = status_.paused_until - context_.now().wall;
   if (now() < paused_until_ || (asked.count() > 0 && asked <= kRetryAfterMax)) return;
-  const std::size_t limit = probing() ? 1 : kRequestsInFlightMax;
+  const std::size_t limit = probing() ? 1 : policy_.in_flight_max;
   if (handing_over_ || in_flight_.size() >= limit) return;
   for (const crdt::Bytes& receipt : choose_due()) {
     if (in_flight_.size() < limit) attempt(receipt);

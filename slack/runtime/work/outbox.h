@@ -37,6 +37,7 @@ struct OutboxPolicy {
   // way rewrites the status three times per period. The n-th peer after the owner sends a message
   // once it has seen no write for n + 1 periods, even if no peer is ready to own work.
   std::optional<std::chrono::milliseconds> takeover_after{};
+  std::size_t in_flight_max = kRequestsInFlightMax;
 };
 
 enum class OutboxEvent { kDelivered, kAttemptFailed, kGivenUp, kWithheld };

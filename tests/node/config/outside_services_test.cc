@@ -21,9 +21,10 @@ class ConfigOutsideServices : public tests::ConfigTest {
 
 TEST_F(ConfigOutsideServices, BothReloadWithoutARestart) {
   const node::Config running = load().value();
-  EXPECT_EQ(
-      running.replica.app.of<slack::oncall::PagingSettings>().section("pagerduty").more.at("shop"),
-      "key-1");
+  EXPECT_EQ(running.replica.app.of<slack::oncall::PagingSettings>()
+                .section("pagerduty")
+                .secrets.at("shop"),
+            "key-1");
   EXPECT_EQ(running.replica.app.of<slack::HeartbeatSettings>().url,
             "http://127.0.0.1:9/ping?key=1");
   write("shop-key", "key-2");
@@ -33,7 +34,7 @@ TEST_F(ConfigOutsideServices, BothReloadWithoutARestart) {
                                                             "heartbeat.every_seconds"));
   EXPECT_EQ(update.config.replica.app.of<slack::oncall::PagingSettings>()
                 .section("pagerduty")
-                .more.at("shop"),
+                .secrets.at("shop"),
             "key-2");
   EXPECT_EQ(update.config.replica.app.of<slack::HeartbeatSettings>().every.count(), 5);
 }

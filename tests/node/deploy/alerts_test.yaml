@@ -358,6 +358,19 @@ tests:
             exp_annotations: {summary: "No peer can send pages by sms."}
       - {alertname: MusterProviderFailing, eval_time: 16m}
 
+  # A carrier blocks a text in minute 5.
+  - interval: 1m
+    input_series:
+      - {series: 'muster_provider_messages_undelivered_total{job="muster", instance="a", provider="sms"}', values: 0+0x4 1+0x70}
+    alert_rule_test:
+      - {alertname: MusterPagesUndelivered, eval_time: 4m}
+      - alertname: MusterPagesUndelivered
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: muster, provider: sms}
+            exp_annotations: {summary: "A message that was accepted for sms did not arrive."}
+      - {alertname: MusterPagesUndelivered, eval_time: 70m}
+
   # One of many messages is late, in minute 20.
   - interval: 1m
     input_series:

@@ -17,7 +17,7 @@ const ENTRIES_PER_STEP = 50;
 const MARKS = [
   [/resolved/, "check", "success"],
   [/^alert|^page.(failed|unanswered)/, "bell", "danger"],
-  [/^page.acknowledged/, "check", "success"],
+  [/^page.(acknowledged|delivered)/, "check", "success"],
   [/^page.(held|snoozed)/, "clock", "warning"],
   [/^page.escalated/, "twoUp", "warning"],
   [/^page.reassigned/, "person", "info"],

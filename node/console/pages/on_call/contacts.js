@@ -2,12 +2,12 @@
 
 import { asApiError, request, write } from "../../api/client.js";
 import { resourceAt } from "../../api/resource.js";
+import { sleep } from "../../api/timing.js";
 import { ask } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { icon } from "../../ui/icons.js";
 import { toast } from "../../ui/toasts.js";
 import {
-  badge,
   button,
   card,
   checkbox,
@@ -17,21 +17,25 @@ import {
   loaded,
   select,
 } from "../../ui/widgets.js";
+import { awaitsReports, statusLines } from "./contact_status.js";
 
 /** @import { Resource } from "../../api/resource.js" */
-/** @import { Contact, Contacts } from "../../api/types.js" */
+/** @import { Contact, Contacts, TestResults } from "../../api/types.js" */
 /**
  * `urgentOnly` is absent while the channel's default applies.
  * @typedef {{channel: string, address: string, after: string, urgentOnly?: boolean}} Row
  */
 
 const PATH = "/people/me";
-const TEST_TIMEOUT_MS = 30_000;
+const TEST_TIMEOUT_MS = 75_000;
+const REPORT_POLL_MS = 2000;
+const REPORT_WAIT_MS = 300_000;
 
 /** @type {Record<string, string[]>} A channel's name, that of its address, and an example. */
 const CHANNELS = {
   ntfy: ["ntfy", "Topic", "A name that nobody can guess"],
   pushover: ["Pushover", "User key", ""],
+  telegram: ["Telegram", "Your number from the bot", "Send the bot /start"],
   sms: ["Text message", "Phone number", "+15005550001"],
   voice: ["Phone call", "Phone number", "+15005550001"],
   email: ["E-mail", "Address", "ann@example.com"],
@@ -73,14 +77,16 @@ export class ContactsCard {
   #stored;
   /** @type {Row[] | null} Null until the user edits the list. */
   #edited = null;
-  /** @type {Contact[]} Of the last test page, each with its `error`. */
-  #results = [];
+  /** @type {TestResults | null} Of the last test page. */
+  #tested = null;
+  #signal;
   #error = "";
   #busy = false;
   #calendarUrl = "";
 
   /** @param {AbortSignal} signal */
   constructor(signal) {
+    this.#signal = signal;
     this.#stored = resourceAt(signal, `${PATH}/contacts`);
     void this.#stored.load();
   }
@@ -106,15 +112,26 @@ export class ContactsCard {
     if (!this.#edited) return;
     const contacts = this.#edited.map(contactOf);
     this.#stored.data = await write("PUT", `${PATH}/contacts`, { contacts });
-    this.#edited = null;
+    this.#edited = this.#tested = null;
     toast("Your contacts are saved.");
   }
 
   async #test() {
     await this.#save();
-    this.#results = [];
+    this.#tested = null;
     const options = { timeoutMs: TEST_TIMEOUT_MS };
-    this.#results = (await request("POST", `${PATH}/test-page`, options)).results;
+    this.#tested = await request("POST", `${PATH}/test-page`, options);
+    void this.#followReports(this.#tested);
+  }
+
+  /** @param {TestResults | null} tested */
+  async #followReports(tested) {
+    const until = performance.now() + REPORT_WAIT_MS;
+    while (tested && tested === this.#tested && !this.#signal.aborted) {
+      const stored = await this.#stored.load();
+      if ((stored && !awaitsReports(tested, stored)) || performance.now() > until) return;
+      await sleep(REPORT_POLL_MS, this.#signal);
+    }
   }
 
   async #revokeCalendar() {
@@ -192,9 +209,17 @@ export class ContactsCard {
         }),
         this.#edited && button("Save", { type: "submit", class: "primary" }),
       ),
-      h("ul.stack.tight", { "aria-live": "polite" }, this.#results.map(resultView)),
+      h("ul.stack.tight", { "aria-live": "polite" }, this.#statusViews(stored)),
       this.#calendarView(),
     );
+  }
+
+  /** @param {Contacts} stored */
+  #statusViews(stored) {
+    return statusLines(this.#tested, stored).map(({ contact, view }) => {
+      const { channel, address } = rowOf(contact);
+      return view(`${CHANNELS[channel][0]} ${address}`);
+    });
   }
 
   #calendarView() {
@@ -211,15 +236,4 @@ export class ContactsCard {
       h("div", button("Revoke", { onclick: () => this.#run(() => this.#revokeCalendar()) })),
     );
   }
-}
-
-/** @param {Contact} result */
-function resultView(result) {
-  const { channel, address } = rowOf(result);
-  return h(
-    "li.row",
-    result.error ? badge("danger", "Failed") : badge("success", "Sent"),
-    h("span.prose", `${CHANNELS[channel][0]} ${address}`),
-    result.error && h("span.problem", result.error),
-  );
 }

@@ -30,7 +30,11 @@ function policyView({ name, steps, repeat, ack_timeout, delay }, names) {
   const stepViews = steps.map(({ people, schedules, wait }) => {
     const targets = [
       ...schedules.map((schedule) => `whoever is on call for ${schedule}`),
-      ...people.map((id) => nameIn(names, id).replace(/^@pagerduty\//, "the PagerDuty service ")),
+      ...people.map((id) =>
+        nameIn(names, id)
+          .replace(/^@pagerduty\//, "the PagerDuty service ")
+          .replace(/^@room\//, "the room "),
+      ),
     ];
     return h("li", `Page ${targets.join(" and ")}, then wait ${wait}`);
   });

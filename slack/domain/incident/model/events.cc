@@ -20,7 +20,7 @@ struct EventInfo {
 };
 
 // Indexed by EventType.
-constexpr std::array<EventInfo, 57> kEventInfo{{
+constexpr std::array<EventInfo, 58> kEventInfo{{
     {"task.added"},
     {"task.edited", FieldKind::kText},
     {"task.status_changed", FieldKind::kStatus},
@@ -73,6 +73,7 @@ constexpr std::array<EventInfo, 57> kEventInfo{{
     {"page.acknowledged"},
     {"page.unanswered"},
     {"page.held"},
+    {"page.delivered"},
     {"page.snoozed"},
     {"page.escalated"},
     {"page.reassigned"},

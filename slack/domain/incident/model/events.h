@@ -69,6 +69,7 @@ enum class EventType {
   kPageAcknowledged,
   kPageUnanswered,
   kPageHeld,
+  kPageDelivered,
   kPageSnoozed,
   kPageEscalated,
   kPageReassigned,

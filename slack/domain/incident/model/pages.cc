@@ -5,6 +5,7 @@
 
 #include "crdt/base/parse_integer.h"
 #include "crdt/document/path.h"
+#include "slack/base/ids/person_id.h"
 #include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/model/field.h"
@@ -25,9 +26,9 @@ class PageReader {
     } else if (part == "sent" || part == "failed") {
       PageOutcome& kept = (part == "sent" ? page_.sent : page_.failed)[name];
       auto outcome = unpack<PageOutcome>(leaf.value);
-      if (std::tie(outcome.steps, outcome.final) > std::tie(kept.steps, kept.final)) {
-        kept = std::move(outcome);
-      }
+      if (outcome.replaces(kept)) kept = std::move(outcome);
+    } else if (part == "receipt") {
+      page_.receipts.push_back(unpack<PageReceipt>(leaf.value));
     } else if (part == "ack") {
       page_.acknowledgements.push_back({unpack<crdt::WallTime>(leaf.value), name});
     } else if (part == "answer") {
@@ -117,6 +118,28 @@ void share_acknowledgements(std::vector<Page>& pages) {
 }
 
 }  // namespace
+
+const PageOutcome* Page::failure_of(const std::string& route) const {
+  const auto failure = failed.find(route);
+  if (failure == failed.end()) return nullptr;
+  const auto accepted = sent.find(route);
+  return accepted == sent.end() || failure->second.replaces(accepted->second) ? &failure->second
+                                                                              : nullptr;
+}
+
+// A room counts only in a step without people.
+bool Page::has_told_someone() const {
+  const auto is_room = [](std::string_view one) { return PersonId(one).is_room(); };
+  const auto counts = [&](const auto& accepted) {
+    const std::string user = accepted.first.substr(0, accepted.first.find(' '));
+    const auto is_its_own = [&](const PageStep& step) {
+      return has_name(step.people, user) && std::ranges::all_of(split_names(step.people), is_room);
+    };
+    return failure_of(accepted.first) == nullptr &&
+           (!is_room(user) || std::ranges::any_of(steps, is_its_own));
+  };
+  return alerts.is_quiet && std::ranges::any_of(sent, counts);
+}
 
 std::optional<Answer> Page::latest_answer() const {
   std::optional<Answer> latest = other_answer;

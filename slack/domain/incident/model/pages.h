@@ -10,6 +10,8 @@
 //   step/<n>        a PageStep, once that step has begun
 //   sent/<route>    a PageOutcome: the latest message that a provider has accepted
 //   failed/<route>  a PageOutcome: the latest failure
+//   receipt/<id>    a PageReceipt, for each message that repeats on a phone until it is withdrawn
+//   arrived/<route> present once a provider has reported a delivery. It has the number of steps.
 //   ack/<actor>     the time of an acknowledgement
 //   answer          an Answer other than an acknowledgement. It comes with `stopped`.
 //   alerts          PageAlerts. Each alert's own document names the page.
@@ -32,6 +34,7 @@
 #include <string>
 #include <string_view>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "crdt/base/instant.h"
@@ -82,10 +85,26 @@ struct PageOutcome {
   bool final = false;       // Of a failure: it is not retried.
   bool bundled = false;     // The message was also about other pages.
   std::string external_id{};
+  // 1 for the second message about the same steps. A failure with that number asks for it.
+  std::uint32_t repeats = 0;
 
   static auto fields(auto& self) {
-    return std::tie(self.steps, self.at, self.final, self.bundled, self.external_id);
+    return std::tie(self.steps, self.at, self.final, self.bundled, self.external_id, self.repeats);
   }
+
+  // Identifies the message among those of its route. Later ones are greater.
+  [[nodiscard]] auto attempt() const { return std::pair(steps, repeats); }
+  [[nodiscard]] bool replaces(const PageOutcome& other) const {
+    return std::pair(attempt(), final) > std::pair(other.attempt(), other.final);
+  }
+};
+
+struct PageReceipt {
+  std::string route;
+  crdt::WallTime at;
+  std::string message;  // A packed SentMessage.
+
+  static auto fields(auto& self) { return std::tie(self.route, self.at, self.message); }
 };
 
 // A maintenance window has covered all of the page's alerts.
@@ -113,10 +132,11 @@ struct PageAlerts {
   bool is_fallback = false;
   bool is_quiet = false;     // They are not urgent, so the page ends once it has reached someone.
   bool is_handover = false;  // A person has passed them on, so the policy is not repeated.
+  std::string rooms{};       // Those of their service. See join_names().
 
   static auto fields(auto& self) {
     return std::tie(self.count, self.first, self.has_hidden, self.is_fallback, self.is_quiet,
-                    self.is_handover);
+                    self.is_handover, self.rooms);
   }
 };
 
@@ -174,7 +194,10 @@ struct Page {
   bool stopped = false;
   std::set<std::string> ended_windows{};  // They do not hold it, even if this peer has no end yet.
   std::optional<Answer> other_answer{};
+  std::vector<PageReceipt> receipts{};
 
+  // Returns nullptr unless the route's latest message has failed, before or after it was accepted.
+  [[nodiscard]] const PageOutcome* failure_of(const std::string& route) const;
   // Leaves out indirect acknowledgements.
   [[nodiscard]] std::optional<Answer> latest_answer() const;
   [[nodiscard]] bool is_snoozed(crdt::WallTime now) const;
@@ -187,7 +210,7 @@ struct Page {
   // A page that has been held from its start has asked nobody.
   [[nodiscard]] bool awaits_answer() const { return waiting() && !(hold && steps.empty()); }
   // Whether it is quiet and has reached someone, which is all that it does.
-  [[nodiscard]] bool has_told_someone() const { return alerts.is_quiet && !sent.empty(); }
+  [[nodiscard]] bool has_told_someone() const;
   // Everyone whom its steps have named.
   [[nodiscard]] std::vector<std::string> people() const;
 };

@@ -183,6 +183,8 @@ class DeedWriter {
                time_phrase(event.after);
       case kPageSent:
         return "sent " + whom + " a page by " + excerpt(event.after);
+      case kPageDelivered:
+        return "learned that the page by " + excerpt(event.after) + " has reached " + whom;
       case kPageFailed:
         return "could not page " + whom + " by " + excerpt(event.after, 300);
       case kPageAcknowledged:

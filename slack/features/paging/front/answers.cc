@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "slack/base/ids/person_id.h"
 #include "slack/base/markup/markup.h"
 #include "slack/domain/alert/own_pages.h"
 #include "slack/domain/incident/change/answer_changes.h"
@@ -58,7 +59,9 @@ TicketState state_of(PageStore& store, const Ticket& ticket) {
                      (found->incident.is_service() && has_moved(store.context(), *found->page));
     if (!found || !found->page) continue;
     const std::string title = to_named_text(found->title, name_of) + '\n';
-    if (state.titles.find(title) == std::string::npos) state.titles += title;
+    const bool is_hidden =
+        PersonId(ticket.user).is_room() && is_hidden_from_rooms(store.context(), *found);
+    if (!is_hidden && state.titles.find(title) == std::string::npos) state.titles += title;
     if (const auto& answers = found->page->acknowledgements; !answers.empty()) {
       state.heading = "Acknowledged by " + to_named_text(mention(answers.front().by), name_of);
     }
@@ -76,7 +79,7 @@ bool acknowledge_all(PageStore& store, const Ticket& ticket) {
 std::optional<std::string> answer_ticket(PageStore& store, const Ticket& ticket) {
   const TicketState before = state_of(store, ticket);
   if (!acknowledge_all(store, ticket)) return std::nullopt;
-  if (ticket.pages.empty()) return "The test worked. Real pages are acknowledged in the same way.";
+  if (ticket.pages.empty()) return std::string(kTestWorked);
   if (!before.waiting) return before.heading + '.';
   return store.context().cluster().partitioned()
              ? "Acknowledged. " + std::string(kPeerOutOfReach)
@@ -101,8 +104,12 @@ RouteResponse serve_link(PageStore& store, const RouteRequest& request) {
                     buttons);
   }
   const auto answer = answer_ticket(store, *ticket);
-  return answer ? web_page(200, *answer, state.titles, buttons)
-                : web_page(503, "Not acknowledged", kAcknowledgementFailed, {acknowledge});
+  RouteResponse response =
+      answer ? web_page(200, *answer, state.titles, buttons)
+             : web_page(503, "Not acknowledged", kAcknowledgementFailed, {acknowledge});
+  // ntfy's web app posts from its own origin. The token is the only credential.
+  response.headers.emplace_back("Access-Control-Allow-Origin", "*");
+  return response;
 }
 
 std::string answer_as(FeatureContext& context, std::string_view value, const RequestOrigin& press) {
@@ -137,20 +144,30 @@ std::optional<std::string> ProviderAnswers::acknowledge(std::string_view token) 
   return answer_ticket(store_, redeem_token(store_.context(), token).value());
 }
 
-void ProviderAnswers::report_failure(std::string_view token, const std::string& route,
-                                     const std::string& error) {
-  const Ticket ticket = redeem_token(store_.context(), token).value();
-  if (!route.starts_with(ticket.user + ' ')) return;
-  for (const PageRef& ref : ticket.pages) {
-    const auto found = store_.find(ref);
-    if (!found || !found->page) continue;
-    const auto sent = found->page->sent.find(route);
-    if (sent == found->page->sent.end()) continue;
-    store_.record_failure(
-        ref, route,
-        {.steps = sent->second.steps, .at = store_.context().cluster_time(), .final = true}, error);
-  }
+void ProviderAnswers::report(const Form& callback, DeliveryState state, const std::string& error) {
+  outcomes_.record_report(redeem_token(store_.context(), callback.at("t")).value(),
+                          std::string(callback.at("route")), callback.at("attempts"), state, error);
 }
+
+bool ProviderAnswers::report(const Provider& provider, std::string_view address,
+                             DeliveryState state, const std::string& error) {
+  FeatureContext& context = store_.context();
+  const ContactStatus status{std::chrono::floor<std::chrono::seconds>(context.cluster_time()),
+                             state, error};
+  bool is_known = false;
+  for (const auto& [comparable, users] : addresses_.users_with({comparable_address(address)})) {
+    for (const std::string& user : users) {
+      for (const Contact& contact : OnCallSetup(context).contacts(user)) {
+        if (contact.provider != &provider || contact.address != address) continue;
+        store_contact_status(context, user, contact, status);
+        is_known = true;
+      }
+    }
+  }
+  return is_known;
+}
+
+bool ProviderAnswers::is_test_code(std::string_view code) const { return code == reply_code(""); }
 
 std::vector<WaitingPage> ProviderAnswers::waiting_for(const Provider& provider,
                                                       std::string_view address) {

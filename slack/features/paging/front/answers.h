@@ -16,19 +16,24 @@ namespace slack::paging {
 
 class ProviderAnswers final : public PageAnswers {
  public:
-  ProviderAnswers(PageStore& store, const Escalator& escalator)
-      : store_(store), escalator_(escalator) {}
+  ProviderAnswers(PageStore& store, const Escalator& escalator, Outcomes& outcomes,
+                  AddressBook& addresses)
+      : store_(store), escalator_(escalator), outcomes_(outcomes), addresses_(addresses) {}
 
   bool is_valid(std::string_view token) override;
   std::optional<std::string> acknowledge(std::string_view token) override;
-  void report_failure(std::string_view token, const std::string& route,
-                      const std::string& error) override;
+  void report(const Form& callback, DeliveryState state, const std::string& error) override;
+  bool report(const Provider& provider, std::string_view address, DeliveryState state,
+              const std::string& error) override;
+  [[nodiscard]] bool is_test_code(std::string_view code) const override;
   std::vector<WaitingPage> waiting_for(const Provider& provider, std::string_view address) override;
   bool acknowledge(const WaitingPage& page) override;
 
  private:
   PageStore& store_;
   const Escalator& escalator_;
+  Outcomes& outcomes_;
+  AddressBook& addresses_;
 };
 
 }  // namespace slack::paging

@@ -6,6 +6,8 @@
 
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/calendar.h"
 #include "slack/features/paging/work/allowance.h"
 #include "slack/features/paging/work/transmit.h"
 
@@ -14,6 +16,24 @@ namespace {
 
 constexpr std::chrono::seconds kTestPagePause{5};
 
+nlohmann::json text_or_null(const std::string& text) {
+  return text.empty() ? nlohmann::json() : nlohmann::json(text);
+}
+
+nlohmann::json statuses_of(const OnCallRequest& call, const std::string& user,
+                           const std::vector<Contact>& contacts) {
+  nlohmann::json statuses = nlohmann::json::array();
+  for (const Contact& contact : contacts) {
+    nlohmann::json& one = statuses.emplace_back();
+    if (const auto status = read_contact_status(call.setup.peer(), user, contact)) {
+      one = {{"state", name_of(status->state)},
+             {"sent_at", timestamp_text(status->sent_at)},
+             {"error", text_or_null(status->error)}};
+    }
+  }
+  return statuses;
+}
+
 RouteResponse contacts_response(const OnCallRequest& call, const std::string& user) {
   nlohmann::json available = nlohmann::json::array();
   nlohmann::json ringing = nlohmann::json::array();
@@ -21,8 +41,10 @@ RouteResponse contacts_response(const OnCallRequest& call, const std::string& us
     if (provider->rings) ringing.push_back(provider->name);
     if (can_send(call.context, *provider)) available.push_back(provider->name);
   }
+  const std::vector<Contact> contacts = call.setup.person(user).contacts;
   return json_response({{"person", user},
-                        {"contacts", to_json(call.setup.person(user).contacts)},
+                        {"contacts", to_json(contacts)},
+                        {"statuses", statuses_of(call, user, contacts)},
                         {"channels", std::move(available)},
                         {"urgent_only_by_default", std::move(ringing)}});
 }
@@ -30,16 +52,24 @@ RouteResponse contacts_response(const OnCallRequest& call, const std::string& us
 // Answers the request when the last result is in.
 class TestResults {
  public:
-  TestResults(const std::vector<Contact>& contacts, Respond respond)
-      : results_(to_json(contacts)), missing_(contacts.size()), respond_(std::move(respond)) {}
+  TestResults(std::vector<Contact> contacts, crdt::WallTime time, Respond respond)
+      : time_(time), missing_(contacts.size()), respond_(std::move(respond)) {
+    for (Contact& contact : contacts) {
+      if (contact.provider->is_room) contact.address.clear();
+    }
+    results_ = to_json(contacts);
+  }
 
-  void set(std::size_t index, const std::string& error) {
-    results_[index]["error"] = error.empty() ? nlohmann::json() : nlohmann::json(error);
-    if (--missing_ == 0) respond_(json_response({{"results", results_}}));
+  void set(std::size_t index, const SendResult& result) {
+    results_[index]["error"] = text_or_null(result.error);
+    results_[index]["awaits_report"] = result.awaits_report;
+    if (--missing_ == 0)
+      respond_(json_response({{"results", results_}, {"sent_at", timestamp_text(time_)}}));
   }
 
  private:
   nlohmann::json results_;
+  crdt::WallTime time_;
   std::size_t missing_;
   Respond respond_;
 };
@@ -75,9 +105,11 @@ RouteResponse put_contacts(const OnCallRequest& call) {
     return read;
   });
   if (!person) return error_response(400, person.error().message);
-  if (std::ranges::any_of(person->contacts, &Contact::overrides_urgency) &&
-      call.context.has_older_peer(kAlertRecordsVersion)) {
-    return error_response(409, "urgent_only works once all peers have been upgraded");
+  for (const Contact& contact : person->contacts) {
+    const bool is_new = contact.overrides_urgency || contact.provider->needs_upgrade;
+    if (!is_new || !call.context.has_older_peer(kAlertRecordsVersion)) continue;
+    const std::string key(contact.overrides_urgency ? "urgent_only" : contact.provider->name);
+    return error_response(409, key + " works once all peers have been upgraded");
   }
   if (!store_contacts(call.context, *user, person->contacts)) {
     return error_response(503, "this peer could not store the change; try another peer");
@@ -87,8 +119,12 @@ RouteResponse put_contacts(const OnCallRequest& call) {
 }
 
 void TestPages::serve(const OnCallRequest& call, const Respond& respond) {
-  const auto user = own_user_in(call);
+  const bool is_room = call.request.route.path == kRoomTestPath;
+  const boost::system::result<std::string, RouteResponse> user =
+      is_room ? PersonId::of_room(to_lower(call.request.parts.at(0))) : own_user_in(call);
   if (!user) return respond(user.error());
+  if (is_room && call.setup.contacts(*user).empty())
+    return respond(error_response(404, "there is no such room"));
   FeatureContext& context = call.context;
   const crdt::Instant now = context.now().steady;
   std::erase_if(next_at_, [&](const auto& entry) { return entry.second <= now; });
@@ -97,20 +133,27 @@ void TestPages::serve(const OnCallRequest& call, const Respond& respond) {
   }
   const std::vector<Contact> contacts = call.setup.contacts(*user);
   if (contacts.empty()) return respond(error_response(422, "this person is deactivated"));
-  const auto results = std::make_shared<TestResults>(contacts, respond);
+  const crdt::WallTime time = context.cluster_time();
+  const auto results = std::make_shared<TestResults>(contacts, time, respond);
   for (std::size_t i = 0; i < contacts.size(); ++i) {
-    const Recipient recipient{*user, contacts[i]};
+    const Sending sending{{*user, contacts[i]}, {}, time, time};
+    const Recipient& recipient = sending.recipient;
     const Provider& provider = *recipient.contact.provider;
-    if (!can_send(context, provider)) {
-      results->set(i, "it is not configured");
+    if (!can_send(context, recipient.contact)) {
+      results->set(i, {"it is not configured"});
     } else if (wait_for_cap(context, recipient, Cap::kTests)) {
-      results->set(i, "the limit for 15 minutes has been reached");
+      results->set(i, {"the limit for 15 minutes has been reached"});
     } else {
       count_toward_cap(context, recipient, Cap::kTests);
+      outboxes_.throttle().begin(provider);
       transmit(context, to_string(context.unique_id()), recipient, {}, /*signs_in=*/false,
-               [this, results, i, &provider](const SendResult& result) {
+               [this, results, i, sending, &provider](const SendResult& result) {
+                 outboxes_.throttle().end(sending.recipient.contact, result);
+                 if (result.error.empty())
+                   outboxes_.throttle().end_shared_pause(sending.recipient.contact);
                  outboxes_.record_test(provider, result);
-                 results->set(i, result.error);
+                 outcomes_.record_test(sending, result);
+                 results->set(i, result);
                });
     }
   }

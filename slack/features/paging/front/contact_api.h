@@ -1,4 +1,4 @@
-// The API for a person's contacts and test pages. See docs/openapi.yaml.
+// The API for a person's contacts, and for test pages. See docs/openapi.yaml.
 #pragma once
 
 #include <map>
@@ -6,8 +6,11 @@
 
 #include "slack/features/paging/front/request.h"
 #include "slack/features/paging/work/outboxes.h"
+#include "slack/features/paging/work/outcomes.h"
 
 namespace slack::paging {
+
+inline constexpr std::string_view kRoomTestPath = "/api/v1/rooms/{}/test-page";
 
 // Returns the user in the request's path, if the caller is that user or an operator.
 [[nodiscard]] boost::system::result<std::string, RouteResponse> own_user_in(
@@ -16,15 +19,17 @@ namespace slack::paging {
 [[nodiscard]] RouteResponse get_contacts(const OnCallRequest& call);
 [[nodiscard]] RouteResponse put_contacts(const OnCallRequest& call);
 
-// Sends from this peer alone and without delays, so that the response can have the results.
+// Sends from this peer alone and without delays, so that the response can have the results. It does
+// so during a pause too, which is how a corrected account is tried.
 class TestPages {
  public:
-  explicit TestPages(Outboxes& outboxes) : outboxes_(outboxes) {}
+  TestPages(Outboxes& outboxes, Outcomes& outcomes) : outboxes_(outboxes), outcomes_(outcomes) {}
 
   void serve(const OnCallRequest& call, const Respond& respond);
 
  private:
   Outboxes& outboxes_;
+  Outcomes& outcomes_;
   std::map<std::string, crdt::Instant> next_at_;  // By user.
 };
 

@@ -68,9 +68,13 @@ void copy_email(const ProviderSettings& email, nlohmann::json& out) {
 SendResult read_smtp_status(const Notification&, const HttpResult& response) {
   const int status = response.status;
   if (status / 100 == 2) return {};
-  const bool login = status == 530 || status == 535;
-  return {"SMTP " + std::to_string(status) + (login ? ", the login was refused" : ""),
-          status >= 550};
+  const std::string error = "SMTP " + std::to_string(status);
+  // A relay can ask for a login for one recipient only, which must not hold up the others.
+  if (response.error.empty() && status == 530)
+    return {error + ", this recipient needs a login", true};
+  if (response.error.empty()) return {error, status >= 550};
+  if (status < 500) return {error + ", " + response.error};
+  return SendResult::bad_account(error + ", " + response.error);
 }
 
 std::string mail_date(crdt::WallTime time) {
@@ -155,7 +159,9 @@ HttpCall mail_call(const Outgoing& outgoing) {
   std::string message;
   for (const auto& [name, value] : headers)
     message.append(name).append(": ").append(value) += "\r\n";
-  return {.url = email.url,
+  // The path is the name in EHLO. Strict servers refuse this machine's short one.
+  const bool has_name = email.url.find('/', email.url.find("://") + 3) != std::string::npos;
+  return {.url = email.url + (has_name ? "" : '/' + email.from.substr(email.from.find('@') + 1)),
           .body = message + "\r\n" + mail_body(notification),
           .mail = MailEnvelope{email.from, to, email.user, email.secret, tls_of(email)}};
 }

@@ -7,13 +7,26 @@
 #include "slack/base/text/utf8.h"
 
 namespace slack::paging {
+namespace {
+
+constexpr std::chrono::seconds kRateLimitBackoff{30};
+
+}  // namespace
 
 SendResult read_http_status(const Notification&, const HttpResult& result) {
   const int status = result.status;
   if (status / 100 == 2) return {};
   std::string error = "HTTP " + std::to_string(status);
-  if (status == 401 || status == 403) return {error + ", the credentials were refused"};
-  if (status == 429) return {error + ", the provider's rate limit was reached"};
+  if (status == 401) return SendResult::bad_account(error + ", the credentials were refused");
+  // It may be about one recipient only, so the others must not wait.
+  if (status == 403)
+    return {.error = error + ", the credentials were refused", .retry_in = kRefusedRetryIn};
+  if (status == 429) {
+    return {.error = error + ", the provider's rate limit was reached",
+            .retry_after = result.retry_after,
+            .backoff = kRateLimitBackoff};
+  }
+  if (status == 503) return {.error = error, .retry_after = result.retry_after};
   if (const auto code = number_at(parse_json(result.body).value_or(nullptr), "code"))
     error += ", error " + std::to_string(*code);
   return {error, status == 400 || status == 413 || status == 422};

@@ -22,6 +22,10 @@ inline void request_provider(FeatureContext& context, HttpCall call, OnHttpResul
 // Pushover's limits, which the other providers exceed.
 inline constexpr std::size_t kPushTitleBytesMax = 250;
 inline constexpr std::size_t kPushTextBytesMax = 1'024;
+inline constexpr std::size_t kPushUrlCharsMax = 512;
+
+// For a refusal that may be about one recipient only. See SendResult::retry_in.
+inline constexpr std::chrono::seconds kRefusedRetryIn{120};
 
 // What a provider needs to write a request.
 struct Outgoing {
@@ -35,24 +39,32 @@ struct Outgoing {
 [[nodiscard]] SendResult read_http_status(const Notification& notification,
                                           const HttpResult& result);
 
+// Like `kRead`, but also for a request that got no response.
+template <auto kRead>
+SendResult read_response(const Notification& notification, const HttpResult& result) {
+  SendResult read = result.status != 0
+                        ? kRead(notification, result)
+                        : SendResult{result.error.empty() ? "there was no answer" : result.error};
+  read.is_outage = result.status == 0 || (result.status >= 500 && !read.permanent &&
+                                          read.retry_after.count() + read.backoff.count() == 0);
+  return read;
+}
+
+[[nodiscard]] inline Outgoing outgoing_of(FeatureContext& context,
+                                          const Notification& notification) {
+  const AppSettings& app = context.settings();
+  return {notification, notification.contact.provider->settings_in(app), app,
+          context.cluster_time()};
+}
+
 // A Provider::send that makes the request of `kWrite`, and passes its response to `kRead`.
 template <auto kWrite, auto kRead = read_http_status>
 void send_request(FeatureContext& context, const Notification& notification,
                   OnSendResult on_result) {
-  const AppSettings& app = context.settings();
-  HttpCall call = kWrite(Outgoing{notification, notification.contact.provider->settings_in(app),
-                                  app, context.cluster_time()});
-  request_provider(
-      context, std::move(call),
-      [notification, on_result = std::move(on_result)](const HttpResult& result) {
-        SendResult read =
-            result.status != 0
-                ? kRead(notification, result)
-                : SendResult{result.error.empty() ? "there was no answer" : result.error};
-        read.is_outage = result.status == 0 || (result.status >= 500 && !read.permanent &&
-                                                result.retry_after.count() == 0);
-        on_result(read);
-      });
+  request_provider(context, kWrite(outgoing_of(context, notification)),
+                   [notification, on_result = std::move(on_result)](const HttpResult& result) {
+                     on_result(read_response<kRead>(notification, result));
+                   });
 }
 
 // Shortens text to at most `bytes_max` bytes of valid UTF-8, ending with "..." if it was longer.

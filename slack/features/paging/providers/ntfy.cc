@@ -9,6 +9,7 @@ namespace slack::paging {
 namespace {
 
 constexpr std::size_t kSecretTopicCharsMin = 20;  // Anyone who guesses a topic can read it.
+constexpr std::int64_t kNtfyDailyQuotaCode = 42908;
 
 void load_ntfy(ValueReader& section, ConfigServices& services, ProviderSettings& settings) {
   settings.url = without_trailing_slashes(load_provider_url(section, services));
@@ -36,6 +37,8 @@ HttpCall ntfy_call(const Outgoing& outgoing) {
                       {"click", notification.link()},
                       {"actions", nlohmann::json::array({acknowledge})},
                       {"sequence_id", notification.id}};
+  // Apple discards a push of more than 4,096 bytes, and a bundle's link is long.
+  if (notification.link().size() > kPushUrlCharsMax) body["click"] = notification.incident_url;
   if (!notification.is_urgent) body.update({{"priority", 3}, {"tags", {"bell"}}});
   if (notification.is_only_sign_in()) {
     for (const char* key : {"priority", "tags", "actions"}) body.erase(key);
@@ -45,6 +48,11 @@ HttpCall ntfy_call(const Outgoing& outgoing) {
 }
 
 SendResult read_ntfy_result(const Notification& notification, const HttpResult& response) {
+  if (number_at(parse_json(response.body).value_or(nullptr), "code") == kNtfyDailyQuotaCode) {
+    SendResult result = SendResult::bad_account("HTTP 429, the daily quota of messages is used up");
+    result.retry_after = response.retry_after;
+    return result;
+  }
   SendResult result = read_http_status(notification, response);
   if (result.error.empty()) result.external_id = notification.id;
   return result;

@@ -10,7 +10,7 @@
 namespace slack::paging {
 namespace {
 
-// ProviderSettings::more has the routing key of each service.
+// ProviderSettings::secrets has the routing key of each service.
 void load_pagerduty(ValueReader& section, ConfigServices& services, ProviderSettings& settings) {
   settings.url = load_provider_url(section, services, "https://events.pagerduty.com/v2/enqueue");
   std::vector<ValueReader> list = section.list("services");
@@ -20,12 +20,12 @@ void load_pagerduty(ValueReader& section, ConfigServices& services, ProviderSett
     if (!service.has("name")) service.fail("name", "is missing");
     const std::string name = read_name(service["name"]);
     service.record("name", name);
-    if (!settings.more.emplace(name, "").second)
+    if (!settings.secrets.emplace(name, "").second)
       service.fail("name", "another service has this name");
     services.secret(service, "routing_key", true,
                     [&settings, name](const std::string& text) -> crdt::Result<void> {
                       if (!is_printable_word(text)) return crdt::Error("expected one word");
-                      settings.more[name] = text;
+                      settings.secrets[name] = text;
                       return {};
                     });
     service.refuse_unknown();
@@ -33,13 +33,13 @@ void load_pagerduty(ValueReader& section, ConfigServices& services, ProviderSett
 }
 
 void copy_pagerduty(const ProviderSettings& settings, nlohmann::json& out) {
-  for (const auto& [name, key] : settings.more)
+  for (const auto& [name, key] : settings.secrets)
     out["services"].push_back({{"name", name}, {"routing_key_file", key}});
 }
 
 HttpCall pagerduty_call(const ProviderSettings& settings, const Contact& contact,
                         const std::string& page, nlohmann::json event) {
-  event["routing_key"] = settings.more.at(contact.address);
+  event["routing_key"] = settings.secrets.at(contact.address);
   event["dedup_key"] = "muster-" + page;
   return {.url = settings.url, .body = json_text(event)};
 }
@@ -81,16 +81,17 @@ HttpCall pagerduty_resolution(const ProviderSettings& settings, const Contact& c
 Provider pagerduty_provider() {
   static const ProviderSection kSection{
       "pagerduty", {"url", "allow_http", "services"}, load_pagerduty, copy_pagerduty};
-  return {.name = kPagerDuty,
-          .section = &kSection,
-          .knows_address = [](const ProviderSettings& settings,
-                              std::string_view service) { return settings.more.contains(service); },
-          .failure_advice = "Check paging.pagerduty and the service's routing key",
-          .send = send_request<pagerduty_trigger, read_pagerduty_result>,
-          .opens_alert = true,
-          .withdrawal = pagerduty_resolution,
-          .withdrawn_within = std::chrono::days(30),
-          .withdrawal_attempts = 10};
+  return {
+      .name = kPagerDuty,
+      .section = &kSection,
+      .knows_address = [](const ProviderSettings& settings,
+                          std::string_view service) { return settings.secrets.contains(service); },
+      .failure_advice = "Check paging.pagerduty and the service's routing key",
+      .send = send_request<pagerduty_trigger, read_pagerduty_result>,
+      .opens_alert = true,
+      .withdrawal = pagerduty_resolution,
+      .withdrawn_within = std::chrono::days(30),
+      .withdrawal_attempts = 10};
 }
 
 }  // namespace slack::paging

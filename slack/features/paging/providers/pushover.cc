@@ -1,5 +1,6 @@
 #include "slack/features/paging/providers/pushover.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
@@ -11,7 +12,9 @@ namespace slack::paging {
 namespace {
 
 constexpr std::chrono::minutes kPushoverRepeatsFor{30};
-constexpr std::size_t kPushoverUrlCharsMax = 512;
+constexpr std::chrono::minutes kPushoverTestRepeatsFor{2};
+constexpr std::chrono::seconds kPushoverOutagePause{5};
+constexpr std::size_t kPushoverRequestsMax = 2;
 
 void load_pushover(ValueReader& section, ConfigServices& services, ProviderSettings& settings) {
   settings.url =
@@ -19,50 +22,68 @@ void load_pushover(ValueReader& section, ConfigServices& services, ProviderSetti
   load_provider_secret(section, services, "token", true, settings);
 }
 
-// Only a push about one page repeats, since only that can be canceled when the page ends.
-HttpCall pushover_call(const Outgoing& outgoing) {
-  const auto& [notification, settings, app, now] = outgoing;
-  const bool repeats = notification.is_urgent && notification.subjects.size() == 1;
-  const bool pages = !notification.is_only_sign_in();
-  const std::string link = notification.link(pages ? kAcknowledgePath : kSignInPath);
-  const bool fits = link.size() <= kPushoverUrlCharsMax;
-  return form_call(
-      settings.url + "/1/messages.json",
-      {{"token", settings.secret},
-       {"user", notification.contact.address},
-       {"title", cut_to_bytes(notification.title, kPushTitleBytesMax)},
-       {"message", cut_to_bytes(notification.text, kPushTextBytesMax)},
-       {"url", fits ? link : notification.incident_url},
-       {"url_title", !pages ? "Sign in"
-                     : fits ? "Acknowledge"
-                            : "Open the incident"},
-       {"priority", !pages || !notification.is_urgent ? "0"
-                    : repeats                         ? "2"
-                                                      : "1"},
-       {"retry", repeats ? "60" : ""},
-       {"expire", repeats ? std::to_string(std::chrono::seconds(kPushoverRepeatsFor).count()) : ""},
-       {"tags", repeats ? notification.subjects.front().page : ""},
-       {"callback", repeats && !app.of<PagingSettings>().public_url.empty() ? link : ""}});
+bool is_emergency(const Notification& notification) {
+  return notification.is_urgent && !notification.is_only_sign_in();
 }
 
+// A test is sent like a page, because a phone has a separate setting for each priority.
+HttpCall pushover_call(const Outgoing& outgoing) {
+  const auto& [notification, settings, app, now] = outgoing;
+  const bool repeats = is_emergency(notification);
+  const bool pages = !notification.is_only_sign_in();
+  const std::string link = notification.link(pages ? kAcknowledgePath : kSignInPath);
+  const bool fits = link.size() <= kPushUrlCharsMax;
+  const std::chrono::seconds expires =
+      notification.subjects.empty() ? kPushoverTestRepeatsFor : kPushoverRepeatsFor;
+  const std::string callback = notification.callback(kAcknowledgePath);
+  const bool calls_back = repeats && !app.of<PagingSettings>().public_url.empty() &&
+                          callback.size() <= kPushUrlCharsMax;
+  return form_call(settings.url + "/1/messages.json",
+                   {{"token", settings.secret},
+                    {"user", notification.contact.address},
+                    {"title", cut_to_bytes(notification.title, kPushTitleBytesMax)},
+                    {"message", cut_to_bytes(notification.text, kPushTextBytesMax)},
+                    {"url", fits ? link : notification.incident_url},
+                    {"url_title", !pages ? "Sign in"
+                                  : fits ? "Acknowledge"
+                                         : "Open the incident"},
+                    {"priority", repeats ? "2" : "0"},
+                    {"retry", repeats ? "60" : ""},
+                    {"expire", repeats ? std::to_string(expires.count()) : ""},
+                    {"tags", repeats ? notification.tag() : ""},
+                    {"callback", calls_back ? callback : ""}});
+}
+
+// Pushover blocks an address that repeats a refused request.
 SendResult read_pushover_result(const Notification& notification, const HttpResult& response) {
   const nlohmann::json body = parse_json(response.body).value_or(nullptr);
-  SendResult result = read_http_status(notification, response);
   const std::string status = "HTTP " + std::to_string(response.status);
-  if (result.error.empty()) {
-    if (const std::string receipt = string_at(body, "receipt"); is_name(receipt))
-      result.external_id = receipt;
-  } else if (string_at(body, "token") == "invalid") {
-    result = {status + ", the credentials were refused"};
-  } else if (response.status == 400 && string_at(body, "user") == "invalid") {
-    result = {status + ", the user key is invalid", true};
+  if (response.status / 100 == 2) {
+    const std::string receipt = string_at(body, "receipt");
+    if (string_at(body, "info").find("no active devices") != std::string::npos ||
+        (is_emergency(notification) && !is_name(receipt))) {
+      return SendResult::bad_address("the user has no active devices");
+    }
+    return {.external_id = is_name(receipt) ? receipt : ""};
   }
+  if (string_at(body, "token") == "invalid")
+    return SendResult::bad_account(status + ", the credentials were refused");
+  if (string_at(body, "user") == "invalid")
+    return SendResult::bad_address(status + ", the user key is invalid");
+  SendResult result = read_http_status(notification, response);
+  if (response.status == 429) {
+    result = SendResult::bad_account(status + ", the monthly quota of messages is used up");
+    result.retry_after = response.retry_after;
+  }
+  result.is_final = result.permanent;
+  if (response.status >= 500)
+    result.retry_after = std::max(result.retry_after, kPushoverOutagePause);
   return result;
 }
 
 HttpCall pushover_withdrawal(const ProviderSettings& settings, const Contact&,
-                             const std::string& page, const std::string&) {
-  return form_call(settings.url + "/1/receipts/cancel_by_tag/" + page + ".json",
+                             const std::string& tag, const std::string&) {
+  return form_call(settings.url + "/1/receipts/cancel_by_tag/" + tag + ".json",
                    {{"token", settings.secret}});
 }
 
@@ -94,7 +115,9 @@ Provider pushover_provider() {
           .sign_in_method = "push",
           .section = &kSection,
           .send = send_request<pushover_call, read_pushover_result>,
+          .requests_max = kPushoverRequestsMax,
           .withdrawal = pushover_withdrawal,
+          .withdrawal_attempts = 10,
           .poll = receipt_call,
           .is_acknowledged = receipt_is_acknowledged,
           .polled_for = kPushoverRepeatsFor};

@@ -174,8 +174,12 @@ void AlertPager::add_needs(Survey& survey, WatchedAlert& alert,
   if (assessment.needs.empty()) return alert.needs_page_since.reset();
   const crdt::Instant since = alert.needs_page_since.value_or(context_.now().steady);
   alert.needs_page_since = since;
+  const Service* service = watch_.config()->service(alert.routing.value().service);
   for (const alerts::PageNeed& need : assessment.needs) {
-    Batch& batch = survey.batches.try_emplace(batch_key(need), Batch{need, {}}).first->second;
+    const bool tells_rooms = service != nullptr && need.policy == service->policy;
+    const std::string rooms = tells_rooms ? join_names(service->rooms) : "";
+    Batch& batch =
+        survey.batches.try_emplace(batch_key(need) + rooms, Batch{need, rooms}).first->second;
     if (batch.alerts.size() == kPageAlertsMax) continue;
     batch.alerts.push_back(&alert);
     batch.need.answered_at = std::max(batch.need.answered_at, need.answered_at);
@@ -268,7 +272,8 @@ void AlertPager::start_page_for(const ChannelId& id, const Batch& batch, const S
   PageAlerts named{.count = static_cast<std::uint32_t>(batch.alerts.size()),
                    .is_fallback = need.is_fallback,
                    .is_quiet = need.is_quiet,
-                   .is_handover = need.is_handover};
+                   .is_handover = need.is_handover,
+                   .rooms = batch.rooms};
   Labels common = first.details.value().window_labels();
   for (WatchedAlert* alert : batch.alerts) {
     alerts::AlertRecord& record = alert->record;

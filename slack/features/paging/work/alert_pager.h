@@ -46,7 +46,8 @@ class AlertPager {
   // The alerts that get one page.
   struct Batch {
     alerts::PageNeed need;
-    std::vector<WatchedAlert*> alerts;
+    std::string rooms;  // See PageAlerts.
+    std::vector<WatchedAlert*> alerts{};
     crdt::Instant since = crdt::Instant::max();
   };
 

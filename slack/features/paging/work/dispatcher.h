@@ -1,4 +1,4 @@
-// Turns the messages that pages owe into attempts, and records their outcomes.
+// Turns the messages that pages owe into attempts.
 //
 // What a message says is decided when it is sent: nothing if the page has ended or no alert needs
 // it, and otherwise every page that owes the recipient a message.
@@ -12,8 +12,8 @@
 #include "slack/domain/oncall/address_book.h"
 #include "slack/features/paging/work/alert_watch.h"
 #include "slack/features/paging/work/allowance.h"
-#include "slack/features/paging/work/metrics.h"
 #include "slack/features/paging/work/outboxes.h"
+#include "slack/features/paging/work/outcomes.h"
 #include "slack/features/paging/work/page_store.h"
 #include "slack/features/paging/work/reviser.h"
 #include "slack/features/paging/work/transmit.h"
@@ -31,13 +31,11 @@ class Dispatcher {
         outboxes_(context_) {}
 
   [[nodiscard]] Outboxes& outboxes() { return outboxes_; }
-  [[nodiscard]] const PageMetrics& metrics() const { return metrics_; }
+  [[nodiscard]] Outcomes& outcomes() { return outcomes_; }
 
-  // Both may be repeated. REQUIRES can_send(), and that `steps` is the result of steps_owed().
+  // It may be repeated. REQUIRES can_send(), and that `steps` is the result of steps_owed().
   void queue(const ChannelId& incident, const Page& page, const Recipient& recipient,
              std::uint32_t steps);
-  // Takes the push about an ended page off the phone.
-  void queue_withdrawal(const Page& page, const Recipient& recipient, const PageOutcome& sent);
   // Brings the page's messages up to date, where their providers can. It may be repeated.
   void queue_revisions(const ChannelId& incident, const Page& page) {
     reviser_.queue(outboxes_, incident, page);
@@ -57,7 +55,6 @@ class Dispatcher {
   struct Bundle {
     crdt::WallTime delays_at;  // See steps_owed().
     MessageContent content;
-    std::vector<std::pair<PageRef, std::uint32_t>> steps;  // What each page owes.
   };
 
   [[nodiscard]] work::Attempt send(const QueuedPage& queued, work::Message::OnAnswer on_answer);
@@ -67,20 +64,17 @@ class Dispatcher {
   // Returns false if the page owes nothing, or no alert needs it.
   bool add_to(Bundle& bundle, FoundPage found, const Recipient& recipient);
   void add_unanswered(MessageContent& content, const std::string& user);
-  void record(const Bundle& bundle, const Recipient& recipient, const SendResult& result);
-  void record_failure(const Bundle& bundle, const Recipient& recipient, const std::string& error,
-                      bool final);
+  void start(const QueuedPage& queued, Sending sending, work::Message::OnAnswer on_answer);
 
   PageStore& store_;
   AlertWatch& watch_;
   AddressBook& addresses_;
   FeatureContext& context_;
   StormPace pace_;
-  PageMetrics metrics_;
+  Outcomes outcomes_{store_};
   Reviser reviser_{store_, watch_};
   std::map<std::string, std::multiset<PageRef>> queued_;  // By lane. One for each PageMessage.
-  std::set<std::string> refused_;  // Routes for which this peer's last attempt failed permanently.
-  Outboxes outboxes_;              // Its messages use `queued_` until they are destroyed.
+  Outboxes outboxes_;  // Its messages use `queued_` until they are destroyed.
 };
 
 }  // namespace slack::paging

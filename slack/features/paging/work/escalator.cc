@@ -2,11 +2,10 @@
 
 #include <algorithm>
 
+#include "crdt/base/deadline.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/model/audience.h"
-#include "slack/features/paging/providers/http.h"
 #include "slack/features/paging/work/steps.h"
-#include "slack/features/paging/work/transmit.h"
 
 namespace slack::paging {
 namespace {
@@ -16,8 +15,6 @@ constexpr std::chrono::seconds kOtherPeersWait{10};
 // After a longer stop, the missed steps are not made up for: the next one begins with its wait.
 constexpr std::chrono::hours kCatchUpMax{1};
 constexpr std::chrono::seconds kClockLeadMax{5};  // Of this peer, over the one that began a step.
-constexpr std::chrono::seconds kOwnerPollsEvery{10};
-constexpr std::chrono::seconds kOthersPollEvery{60};
 // Reopening an incident within this time continues the pages that people have started.
 constexpr std::chrono::minutes kReopenWithin{30};
 
@@ -28,6 +25,7 @@ Escalator::Escalator(PageStore& store, Dispatcher& dispatcher, const Turns& turn
       context_(store.context()),
       dispatcher_(dispatcher),
       turns_(turns),
+      pushes_(store, dispatcher.outboxes()),
       queue_(context_, {.items_per_pass = kPagedIncidentsPerPass, .rests = true}) {}
 
 void Escalator::changed(const ChannelId& incident, std::uint64_t row) {
@@ -38,7 +36,9 @@ void Escalator::changed(const ChannelId& incident, std::uint64_t row) {
 }
 
 std::optional<crdt::Instant> Escalator::tick() {
-  return queue_.run([this](const ChannelId& id) { examine(id); });
+  auto deadline = queue_.run([this](const ChannelId& id) { examine(id); });
+  keep_earliest(deadline, pushes_.tick());
+  return deadline;
 }
 
 std::vector<ChannelId> Escalator::incidents() const {
@@ -63,7 +63,8 @@ void Escalator::examine(const ChannelId& id) {
     Sighting& seen = queue_.at(id)[page->id] =
         same ? earlier->second : Sighting{page->steps.size(), now};
     const Turn turn{id, *page, setup, seen};
-    withdraw_pushes(turn);
+    dispatcher_.queue_revisions(id, *page);
+    pushes_.follow(id, *page, setup);
     if (page->waiting() && !page->hold) {
       const crdt::WallTime as_of =
           page->steps.empty() ? page->start.at : page->steps.back().ends_at();
@@ -144,7 +145,6 @@ void Escalator::queue_messages(const Turn& turn) {
         queue_.wait_until(turn.incident, context_.now().steady + (due - now));
       }
     }
-    poll_provider(turn, recipient);
     const std::uint32_t steps = steps_owed(page, recipient, time, now);
     if (steps == 0) continue;
     if (can_send(context_, recipient.contact)) {
@@ -169,43 +169,6 @@ void Escalator::report_missing_provider(const Turn& turn, const Recipient& recip
     return;
   store_.record_failure({turn.incident, turn.page.id}, recipient.route(),
                         {.steps = steps, .at = context_.cluster_time()}, "it is not configured");
-}
-
-void Escalator::poll_provider(const Turn& turn, const Recipient& recipient) {
-  const Provider& provider = *recipient.contact.provider;
-  if (provider.poll == nullptr || !can_send(context_, provider)) return;
-  const auto sent = turn.page.sent.find(recipient.route());
-  if (sent == turn.page.sent.end() || sent->second.external_id.empty()) return;
-  if (sent->second.at + provider.polled_for < context_.cluster_time()) return;
-  const bool owner = context_.owner_rank(kPagingOwnerKey).index == 0;
-  const auto period = owner ? kOwnerPollsEvery : kOthersPollEvery;
-  if (!queue_.reached(turn.incident,
-                      std::max(turn.seen.at, turn.seen.polled_at[recipient.route()]) + period))
-    return;
-  turn.seen.polled_at[recipient.route()] = context_.now().steady;
-  queue_.wait_until(turn.incident, context_.now().steady + period);
-  request_provider(
-      context_, provider.poll(provider.settings_in(context_.settings()), sent->second.external_id),
-      [this, &provider, ref = PageRef{turn.incident, turn.page.id},
-       user = recipient.user](const HttpResult& result) {
-        if (provider.is_acknowledged(result)) store_.acknowledge(ref, user);
-      });
-}
-
-void Escalator::withdraw_pushes(const Turn& turn) {
-  dispatcher_.queue_revisions(turn.incident, turn.page);
-  if (turn.page.waiting() && !turn.page.hold) return;
-  const auto recent = [&](const auto& sent) {
-    const Provider* provider = find_provider(provider_name_in(sent.first));
-    return provider != nullptr && provider->withdrawal != nullptr &&
-           sent.second.at + provider->withdrawn_within > context_.cluster_time();
-  };
-  if (std::ranges::none_of(turn.page.sent, recent)) return;
-  for (const Recipient& recipient : recipients_of(turn.page, turn.setup)) {
-    const auto sent = turn.page.sent.find(recipient.route());
-    if (sent == turn.page.sent.end() || !recent(*sent)) continue;
-    dispatcher_.queue_withdrawal(turn.page, recipient, sent->second);
-  }
 }
 
 void Escalator::time_out_answer(const Turn& turn) {

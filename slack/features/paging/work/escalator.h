@@ -11,6 +11,7 @@
 
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/work/dispatcher.h"
+#include "slack/features/paging/work/pushes.h"
 #include "slack/features/paging/work/turns.h"
 #include "slack/runtime/work/queue.h"
 
@@ -34,7 +35,6 @@ class Escalator {
     std::size_t steps = 0;
     crdt::Instant at;
     std::optional<crdt::Instant> due_since{};
-    std::map<std::string, crdt::Instant> polled_at{};  // By route.
   };
   using Sightings = std::map<std::string, Sighting>;  // By page.
 
@@ -51,8 +51,6 @@ class Escalator {
   void advance(const Turn& turn);
   void queue_messages(const Turn& turn);
   void report_missing_provider(const Turn& turn, const Recipient& recipient, std::uint32_t steps);
-  void poll_provider(const Turn& turn, const Recipient& recipient);
-  void withdraw_pushes(const Turn& turn);
   void time_out_answer(const Turn& turn);
   // Makes a change once `due` has passed and the peers ahead of this one have had time to make it.
   void change_at(const Turn& turn, crdt::Instant due, const std::string& cause,
@@ -62,6 +60,7 @@ class Escalator {
   FeatureContext& context_;
   Dispatcher& dispatcher_;
   const Turns& turns_;
+  Pushes pushes_;
   work::Queue<ChannelId, Sightings> queue_;
 };
 

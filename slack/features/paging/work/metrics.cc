@@ -11,8 +11,8 @@ constexpr int kPageDelayBoundsMs[] = {100,    250,    500,    1'000,   2'500,  5
 
 PageMetrics::PageMetrics() {
   for (const Provider& provider : providers()) {
-    sent_.counts[provider.name] = 0;
-    failed_.counts[provider.name] = 0;
+    for (LabelledCounter* counter : {&sent_, &failed_, &delivered_, &undelivered_})
+      counter->counts[provider.name] = 0;
   }
   for (const int bound : kPageDelayBoundsMs) delay_.buckets[std::chrono::milliseconds(bound)] = 0;
 }
@@ -23,8 +23,13 @@ void PageMetrics::count(const Provider& provider, const SendResult& result,
   if (result.error.empty()) delay_.observe(std::chrono::ceil<std::chrono::milliseconds>(delay));
 }
 
+void PageMetrics::count_report(const Provider& provider, DeliveryState state) {
+  if (state == DeliveryState::kDelivered) ++delivered_.counts[provider.name];
+  if (state == DeliveryState::kFailed) ++undelivered_.counts[provider.name];
+}
+
 void PageMetrics::add_to(Backlog& backlog) const {
-  backlog.counters.insert(backlog.counters.end(), {sent_, failed_});
+  backlog.counters.insert(backlog.counters.end(), {sent_, failed_, delivered_, undelivered_});
   backlog.histograms.push_back(delay_);
 }
 

@@ -21,7 +21,7 @@ constexpr std::chrono::seconds kOutageRetryEvery{2};
 
 work::Answer answer_of(const SendResult& result) {
   if (result.error.empty()) return {};
-  work::Answer answer{work::Answer::Kind::kUnreachable, result.error};
+  work::Answer answer{work::Answer::Kind::kUnreachable, result.error, result.retry_in};
   if (result.is_outage) answer.retry_max = kOutageRetryEvery;
   return answer;
 }
@@ -31,8 +31,10 @@ void Outboxes::add(const Provider& provider, const std::string& lane, crdt::Wall
   const work::Destination destination{provider.outbox_key(), std::string(kPagingOwnerKey),
                                       "paging by " + std::string(provider.name),
                                       [](work::OutboxEvent) {}};
+  work::OutboxPolicy policy = kPagingOutboxPolicy;
+  policy.in_flight_max = provider.requests_max;
   work::Outbox& outbox =
-      outboxes_.try_emplace(&provider, context_, destination, kPagingOutboxPolicy).first->second;
+      outboxes_.try_emplace(&provider, context_, destination, policy).first->second;
   outbox.add({std::move(message), outbox.ledger().receipt_key(time, id), lane});
 }
 
@@ -51,11 +53,12 @@ void Outboxes::record_test(const Provider& provider, const SendResult& result) {
   ledger.write(std::move(status));
 }
 
+void Outboxes::settings_changed() {
+  throttle_.reset();
+  for (auto& [provider, outbox] : outboxes_) outbox.configure({}, {});
+}
+
 std::optional<crdt::Instant> Outboxes::tick() {
-  if (!outboxes_.empty() && settings_ != context_.settings().of<PagingSettings>()) {
-    settings_ = context_.settings().of<PagingSettings>();
-    for (auto& [provider, outbox] : outboxes_) outbox.configure({}, {});
-  }
   std::optional<crdt::Instant> deadline;
   for (auto& [provider, outbox] : outboxes_) keep_earliest(deadline, outbox.tick());
   return deadline;

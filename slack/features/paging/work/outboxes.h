@@ -8,6 +8,7 @@
 
 #include "slack/domain/oncall/provider.h"
 #include "slack/features/paging/scope.h"
+#include "slack/features/paging/work/throttle.h"
 #include "slack/runtime/feature/manifest.h"
 #include "slack/runtime/work/outbox.h"
 
@@ -29,6 +30,8 @@ class Outboxes {
  public:
   explicit Outboxes(FeatureContext& context) : context_(context) {}
 
+  [[nodiscard]] Throttle& throttle() { return throttle_; }
+
   // All peers must give a message the same `time` and `id`. Messages of one `lane` are sent one at
   // a time. Ignores a message that is waiting or has been sent.
   void add(const Provider& provider, const std::string& lane, crdt::WallTime time,
@@ -37,12 +40,14 @@ class Outboxes {
   void receipt_stored(std::string_view key);
   // Shows the result of a test page in the provider's status.
   void record_test(const Provider& provider, const SendResult& result);
+  // Ends all delays.
+  void settings_changed();
 
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
  private:
   FeatureContext& context_;
-  PagingSettings settings_;  // Those that the outboxes have last tried.
+  Throttle throttle_{context_};
   std::map<const Provider*, work::Outbox> outboxes_;
 };
 

@@ -23,6 +23,12 @@ PageOutcome outcome_at(const std::map<std::string, PageOutcome>& outcomes,
   return found == outcomes.end() ? PageOutcome() : found->second;
 }
 
+// Tells the changes of one outcome apart.
+std::string cause_of(const PageOutcome& outcome) {
+  return std::to_string(outcome.steps) + (outcome.repeats > 0 ? " again" : "") +
+         (outcome.final ? " final" : "");
+}
+
 std::string page_title(const Incident& incident, const Settings& settings) {
   const std::string_view severity = incident.severity.value();
   const std::string title = excerpt(incident.title.value(), 200);
@@ -41,6 +47,11 @@ std::string Recipient::route() const {
 std::string_view provider_name_in(std::string_view route) {
   route = route.substr(0, route.rfind(' '));
   return route.substr(route.rfind(' ') + 1);
+}
+
+bool is_hidden_from_rooms(FeatureContext& context, const FoundPage& found) {
+  return (found.page && found.page->alerts.has_hidden) ||
+         (!found.incident.is_service() && privacy_of(context, found.incident) != Privacy::kPublic);
 }
 
 std::vector<PagedAlert> unknown_alerts(FeatureContext& context, const ChannelId& incident,
@@ -66,6 +77,8 @@ std::uint32_t steps_owed(const Page& page, const Recipient& recipient, crdt::Wal
   std::uint32_t done =
       std::max(outcome_at(page.sent, route).steps, failed.final ? failed.steps : 0);
   if (crdt::injected(crdt::Bug::kFailedPageCountsAsSent)) done = std::max(done, failed.steps);
+  if (failed.repeats > 0 && !failed.final && page.failure_of(route) != nullptr)
+    done = std::min(done, failed.steps - 1);
   const std::chrono::seconds after = recipient.contact.after;
   for (auto count = static_cast<std::uint32_t>(page.steps.size()); count > done; --count) {
     const PageStep& step = page.steps[count - 1];
@@ -75,6 +88,11 @@ std::uint32_t steps_owed(const Page& page, const Recipient& recipient, crdt::Wal
     if (due && !expired && has_name(step.people, recipient.user)) return count;
   }
   return 0;
+}
+
+PageOutcome attempt_owed(const Page& page, const std::string& route, std::uint32_t steps) {
+  const PageOutcome failed = outcome_at(page.failed, route);
+  return {.steps = steps, .repeats = failed.steps == steps ? failed.repeats : 0};
 }
 
 crdt::Result<FoundPage> PageStore::find(const PageRef& ref) {
@@ -113,39 +131,74 @@ bool PageStore::change(const ChannelId& incident, const std::string& cause, std:
                        write);
 }
 
+bool PageStore::write_for_route(const ChannelId& incident, const std::string& page,
+                                std::string_view part, const std::string& route,
+                                const std::string& value, const std::string& cause,
+                                std::optional<EventType> event, const std::string& error) {
+  const std::string path = page_path(page, part, route);
+  const std::string channel(provider_name_in(route));
+  return change(incident, path + cause, kPagerActor, [&](Draft& draft) {
+    const crdt::Leaf* stored = draft.document().winner(path);
+    if (stored != nullptr && stored->value == value) return;
+    draft.edit().write(path, value);
+    if (!event) return;
+    draft.record({.type = *event,
+                  .subject = route.substr(0, route.find(' ')),
+                  .after = error.empty() ? channel : channel + ": " + escaped(error, 200),
+                  .page = page});
+  });
+}
+
 bool PageStore::record_sent(const PageRef& ref, const std::string& route,
                             const PageOutcome& outcome) {
-  return record_outcome(ref, route, outcome, "");
+  const auto found = find(ref);
+  if (!found) return false;
+  if (!found->page || !outcome.replaces(outcome_at(found->page->sent, route))) return true;
+  // The report of its failure can come first.
+  const bool has_failed = outcome_at(found->page->failed, route).replaces(outcome);
+  return write_for_route(found->incident, ref.page, "sent", route, pack(outcome), cause_of(outcome),
+                         has_failed ? std::nullopt : std::optional(EventType::kPageSent));
 }
 
 bool PageStore::record_failure(const PageRef& ref, const std::string& route,
                                const PageOutcome& outcome, const std::string& error) {
-  return record_outcome(ref, route, outcome, error);
-}
-
-bool PageStore::record_outcome(const PageRef& ref, const std::string& route,
-                               const PageOutcome& outcome, const std::string& error) {
   const auto found = find(ref);
   if (!found) return false;
-  const std::optional<Page>& page = found->page;
-  if (!page) return true;
-  const bool sent = error.empty();
-  const PageOutcome earlier = outcome_at(sent ? page->sent : page->failed, route);
-  if (std::tie(outcome.steps, outcome.final) <= std::tie(earlier.steps, earlier.final)) return true;
-  const std::string path = page_path(ref.page, sent ? "sent" : "failed", route);
-  const std::size_t user_end = route.find(' ');
-  const std::string channel = route.substr(user_end + 1, route.rfind(' ') - user_end - 1);
-  const std::string cause = path + std::to_string(outcome.steps) + (outcome.final ? " final" : "");
-  return change(found->incident, cause, kPagerActor, [&](Draft& draft) {
-    draft.edit().write(path, pack(outcome));
-    // A failure that only becomes final has been reported, unless a success followed it.
-    if (outcome.steps == earlier.steps && outcome_at(page->sent, route).steps < outcome.steps)
-      return;
-    draft.record({.type = sent ? EventType::kPageSent : EventType::kPageFailed,
-                  .subject = route.substr(0, user_end),
-                  .after = sent ? channel : channel + ": " + escaped(error, 200),
-                  .page = ref.page});
-  });
+  if (!found->page) return true;
+  const PageOutcome earlier = outcome_at(found->page->failed, route);
+  if (!outcome.replaces(earlier)) return true;
+  // A failure that only becomes final is on the timeline, unless a success has followed it.
+  const bool is_known =
+      outcome.attempt() == earlier.attempt() && found->page->failure_of(route) != nullptr;
+  return write_for_route(found->incident, ref.page, "failed", route, pack(outcome),
+                         cause_of(outcome),
+                         is_known ? std::nullopt : std::optional(EventType::kPageFailed), error);
+}
+
+bool PageStore::record_receipt(const PageRef& ref, const PageReceipt& receipt) {
+  const auto found = find(ref);
+  const std::string name = to_string(crdt::request_id_of({receipt.message}));
+  return found && write_for_route(found->incident, ref.page, "receipt", name, pack(receipt), "",
+                                  std::nullopt);
+}
+
+bool PageStore::record_arrival(const PageRef& ref, const std::string& route, std::uint32_t steps) {
+  const auto found = find(ref);
+  return found && write_for_route(found->incident, ref.page, "arrived", route, pack(steps),
+                                  std::to_string(steps), EventType::kPageDelivered);
+}
+
+bool PageStore::record_reported_failure(const PageRef& ref, const std::string& route,
+                                        const PageOutcome& outcome, const std::string& error) {
+  const auto found = find(ref);
+  if (!found) return false;
+  if (found->page) {
+    const bool is_needless_repeat = !outcome.final && !found->page->waiting();
+    if (is_needless_repeat || !outcome.replaces(outcome_at(found->page->failed, route)))
+      return true;
+  }
+  return write_for_route(found->incident, ref.page, "failed", route, pack(outcome),
+                         cause_of(outcome), EventType::kPageFailed, error);
 }
 
 bool PageStore::acknowledge(const PageRef& ref, const std::string& user) {

@@ -57,6 +57,9 @@ struct FoundPage {
   [[nodiscard]] bool waiting() const { return page && page->waiting(); }
 };
 
+// Whether it may be about a private incident or alert. Anyone can be in a room.
+[[nodiscard]] bool is_hidden_from_rooms(FeatureContext& context, const FoundPage& found);
+
 // Returns those of the alerts that the page names whose records have not reached this peer. The
 // page must then go on.
 [[nodiscard]] std::vector<PagedAlert> unknown_alerts(FeatureContext& context,
@@ -67,6 +70,9 @@ struct FoundPage {
 // `delays_at`, which is later than `now` if a step was dated in the future.
 [[nodiscard]] std::uint32_t steps_owed(const Page& page, const Recipient& recipient,
                                        crdt::WallTime now, crdt::WallTime delays_at);
+// Returns the `steps` and `repeats` of that message.
+[[nodiscard]] PageOutcome attempt_owed(const Page& page, const std::string& route,
+                                       std::uint32_t steps);
 
 // All methods invalidate document pointers. Those that return false could not store the change.
 class PageStore {
@@ -84,17 +90,23 @@ class PageStore {
   bool change(const ChannelId& incident, const std::string& cause, std::string_view actor,
               const std::function<void(Draft&)>& write);
 
-  // Both do nothing if the page already has such an outcome.
+  // These do nothing if the page already has such an outcome.
   bool record_sent(const PageRef& ref, const std::string& route, const PageOutcome& outcome);
   bool record_failure(const PageRef& ref, const std::string& route, const PageOutcome& outcome,
                       const std::string& error);
+  bool record_receipt(const PageRef& ref, const PageReceipt& receipt);
 
-  // Also works for a page that has not reached this peer.
+  // These also work for a page that has not reached this peer.
+  bool record_arrival(const PageRef& ref, const std::string& route, std::uint32_t steps);
+  bool record_reported_failure(const PageRef& ref, const std::string& route,
+                               const PageOutcome& outcome, const std::string& error);
   bool acknowledge(const PageRef& ref, const std::string& user);
 
  private:
-  bool record_outcome(const PageRef& ref, const std::string& route, const PageOutcome& outcome,
-                      const std::string& error);
+  // Writes `value` at the page's <part>/<route>, and adds `event` to the timeline.
+  bool write_for_route(const ChannelId& incident, const std::string& page, std::string_view part,
+                       const std::string& route, const std::string& value, const std::string& cause,
+                       std::optional<EventType> event, const std::string& error = {});
 
   FeatureContext& context_;
   SettingsCache settings_;

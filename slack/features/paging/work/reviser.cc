@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/features/paging/work/sent_message.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::paging {
@@ -23,36 +24,6 @@ constexpr std::chrono::hours kRevisionLifetime{1};  // Bounds the backlog after 
 constexpr std::chrono::minutes kRevisedWithin{15};
 constexpr std::chrono::minutes kNewChannelAwaited{2};
 constexpr std::size_t kShownRevisionsMax = 1000;
-
-struct NamedPage {
-  std::string incident;
-  std::string page;
-
-  static auto fields(auto& self) { return std::tie(self.incident, self.page); }
-
-  [[nodiscard]] PageRef ref() const {
-    return {ChannelId::from_name(incident).value_or(ChannelId()), page};
-  }
-};
-
-struct SentMessage {
-  std::string id;
-  bool has_channel = false;
-  std::vector<NamedPage> pages{};  // These two are as in MessageContent.
-  std::vector<NamedPage> unanswered{};
-
-  static auto fields(auto& self) {
-    return std::tie(self.id, self.has_channel, self.pages, self.unanswered);
-  }
-};
-
-std::vector<NamedPage> names_of_pages(const std::vector<FoundPage>& pages) {
-  std::vector<NamedPage> names;
-  for (const FoundPage& one : pages) {
-    if (one.page) names.push_back({one.incident.name(), one.page->id});
-  }
-  return names;
-}
 
 // Returns nothing while the page waits, or would go on if its incident were reopened.
 std::optional<crdt::WallTime> last_ending_of(const Page& page) {
@@ -177,6 +148,10 @@ class Reviser::Revision final : public work::Message {
       std::optional<Answer> answer = now.answer;
       if (!answer && record->answer && record->answer->given.at >= page.start.at)
         answer = record->answer->given;
+      // The page's end can arrive before the answer in the alert's record.
+      const bool is_latest = !record->pages.empty() && record->pages.back().page == page.id;
+      if (!answer && is_latest && !page.acknowledgements.empty())
+        answer = {.at = page.acknowledgements.front().at, .by = page.acknowledgements.front().by};
       if (!answer) return "";
       ending = ending_by(*answer);
     }
@@ -200,12 +175,6 @@ class Reviser::Revision final : public work::Message {
   bool lacks_channel_ = false;
   int attempts_ = 0;
 };
-
-std::string revisable_id(const std::string& id, const MessageContent& content) {
-  if (id.empty() || content.pages.empty()) return "";
-  return pack(SentMessage{id, !content.channel().channel.empty(), names_of_pages(content.pages),
-                          names_of_pages(content.unanswered)});
-}
 
 void Reviser::queue(Outboxes& outboxes, const ChannelId& incident, const Page& page) {
   const std::optional<crdt::WallTime> ended = last_ending_of(page);

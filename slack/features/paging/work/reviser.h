@@ -14,10 +14,6 @@
 
 namespace slack::paging {
 
-// Returns the PageOutcome::external_id of such a message: the provider's id, and what the message
-// is about. It is empty if the provider's id is.
-[[nodiscard]] std::string revisable_id(const std::string& id, const MessageContent& content);
-
 // Invalidates document pointers. It must outlive the outboxes.
 class Reviser {
  public:

@@ -5,9 +5,11 @@
 #include <set>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/base/ids/person_id.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/oncall/provider.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::paging {
@@ -20,21 +22,30 @@ std::vector<Contact> contacts_for(const Page& page, const std::string& user, OnC
   return contacts;
 }
 
-// Returns when the last of the step's routes counts as failed, if all have failed.
-std::optional<crdt::WallTime> all_routes_failed_at(const Page& page, OnCallSetup& setup) {
-  const std::size_t steps = page.steps.size();
-  std::optional<crdt::WallTime> latest;
-  for (const std::string& user : split_names(page.steps.back().people)) {
-    for (const Contact& contact : contacts_for(page, user, setup)) {
-      const std::string route = Recipient{user, contact}.route();
-      const auto failed = page.failed.find(route);
-      if (failed == page.failed.end() || failed->second.steps < steps) return std::nullopt;
-      const auto sent = page.sent.find(route);
-      if (sent != page.sent.end() && sent->second.steps >= steps && !failed->second.final) {
-        return std::nullopt;
-      }
-      latest = std::max(latest.value_or(failed->second.at), failed->second.at);
+// Returns the routes that can wake the step's people. A direct message counts only for a person
+// with no other contact, and a room only in a step without people.
+std::vector<std::string> waking_routes(const Page& page, OnCallSetup& setup) {
+  std::set<std::string> people = split_names(page.steps.back().people);
+  const auto is_room = [](const std::string& one) { return PersonId(one).is_room(); };
+  if (!std::ranges::all_of(people, is_room)) std::erase_if(people, is_room);
+  std::vector<std::string> routes;
+  for (const std::string& user : people) {
+    const std::vector<Contact> contacts = contacts_for(page, user, setup);
+    for (const Contact& contact : contacts) {
+      if (contact.provider->name != kDirectMessages || contacts.size() == 1)
+        routes.push_back(Recipient{user, contact}.route());
     }
+  }
+  return routes;
+}
+
+// Returns when the last of those routes counts as failed, if all have failed.
+std::optional<crdt::WallTime> all_routes_failed_at(const Page& page, OnCallSetup& setup) {
+  std::optional<crdt::WallTime> latest;
+  for (const std::string& route : waking_routes(page, setup)) {
+    const PageOutcome* failure = page.failure_of(route);
+    if (failure == nullptr || failure->steps < page.steps.size()) return std::nullopt;
+    latest = std::max(latest.value_or(failure->at), failure->at);
   }
   return latest;
 }
@@ -88,8 +99,9 @@ void begin_next_step(Draft& draft, const Page& page, const Policy& policy, OnCal
   if (number >= (runs_once ? policy.steps.size() : policy.total_steps()) || is_done)
     return run_out();
   const PolicyStep& step = policy.step(number);
-  const std::set<std::string> people = setup.people_to_notify(step, time);
+  std::set<std::string> people = setup.people_to_notify(step, time);
   if (setup.incomplete() && people.empty()) return;
+  if (!people.empty() && page.people().empty()) people.merge(split_names(page.alerts.rooms));
   // After an empty round, a page waits so that a repetition can find someone. One with alerts runs
   // out instead, because they then page the fallback, and whoever comes on call.
   const bool is_empty_round = people.empty() && ends_empty_round(page, policy);
@@ -102,7 +114,7 @@ void begin_next_step(Draft& draft, const Page& page, const Policy& policy, OnCal
       pack(PageStep{time, static_cast<std::uint32_t>(wait.count()), join_names(people)}));
   if (!people.empty()) return;
   record_for_page(draft, page, EventType::kPageStepSkipped,
-                  step.schedules.empty() ? "everyone in it is deactivated"
+                  step.schedules.empty() ? "it has nobody who can be notified"
                                          : "nobody is on call for " + listed(step.schedules));
   if (is_empty_round && page.has_alerts) run_out();
 }

@@ -16,7 +16,7 @@ namespace slack::paging {
 // Returns the policy that the page names, or else its copy. It has no steps if there is neither.
 [[nodiscard]] Policy policy_of(const Page& page, OnCallSetup& setup);
 
-// A step ends early if it has reached nobody, unless it is a repetition.
+// A step ends early if it can have woken nobody, unless it is a repetition.
 [[nodiscard]] crdt::WallTime next_step_due(const Page& page, const Policy& policy,
                                            OnCallSetup& setup);
 

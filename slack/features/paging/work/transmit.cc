@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "crdt/base/parse_integer.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/markup.h"
 #include "slack/base/text/typed_text.h"
@@ -71,6 +72,22 @@ PageWording wording_of(const MessageContent& content, crdt::WallTime now) {
   return wording;
 }
 
+bool has_private_page(FeatureContext& context, const MessageContent& content) {
+  const auto is_private = [&](const FoundPage& one) { return is_hidden_from_rooms(context, one); };
+  return std::ranges::any_of(content.pages, is_private) ||
+         std::ranges::any_of(content.unanswered, is_private);
+}
+
+// Such as "1.0-3.1", for two pages with their steps and repeats.
+std::string attempts_text(const std::vector<PageOutcome>& attempts) {
+  std::string text;
+  for (const PageOutcome& one : attempts) {
+    text.append(text.empty() ? "" : "-").append(std::to_string(one.steps));
+    text.append(".").append(std::to_string(one.repeats));
+  }
+  return text;
+}
+
 Notification notification_of(FeatureContext& context, const std::string& id,
                              const Recipient& recipient, const MessageContent& content,
                              bool signs_in) {
@@ -78,6 +95,7 @@ Notification notification_of(FeatureContext& context, const std::string& id,
   Notification notification{id, recipient.user, recipient.contact, recipient.route()};
   notification.signs_in = signs_in;
   notification.endings = content.endings;
+  notification.attempts = attempts_text(content.attempts);
   Ticket ticket{recipient.user, {}, notification.signs_in ? kPageSignInMinutes : 0};
   for (const FoundPage& one : pages) {
     ticket.pages.push_back({one.incident, one.page ? one.page->id : ""});
@@ -109,7 +127,10 @@ Notification notification_of(FeatureContext& context, const std::string& id,
         notification.alerts.push_back({alert.id, to_named_text(alert.name, name_of)});
     }
   }
-  const PageWording wording = wording_of(content, context.cluster_time());
+  const PageWording wording =
+      recipient.contact.provider->is_room && has_private_page(context, content)
+          ? PageWording{"A page about a private incident", {"Its details are in the console."}}
+          : wording_of(content, context.cluster_time());
   notification.markup = wording.lines;
   notification.markup.insert(notification.markup.begin(), wording.title);
   notification.title = to_named_text(wording.title, name_of);
@@ -135,6 +156,20 @@ ChannelId MessageContent::channel() const {
   return found.is_service() ? ChannelId() : found;
 }
 
+std::vector<PageOutcome> read_attempts(std::string_view text) {
+  std::vector<PageOutcome> attempts;
+  const auto take_number = [&text](char separator) {
+    const std::string_view digits = text.substr(0, text.find(separator));
+    text.remove_prefix(std::min(digits.size() + 1, text.size()));
+    return crdt::parse_integer<std::uint32_t>(digits).value_or(0);
+  };
+  while (!text.empty()) {
+    attempts.emplace_back().steps = take_number('.');
+    attempts.back().repeats = take_number('-');
+  }
+  return attempts;
+}
+
 void transmit(FeatureContext& context, const std::string& id, const Recipient& recipient,
               const MessageContent& content, bool signs_in, OnSendResult on_result) {
   recipient.contact.provider->send(
@@ -157,6 +192,7 @@ void send_sign_in_link(FeatureContext& context, const Recipient& recipient,
                       ". If you did not ask for it, ignore this message.";
   notification.base_url = public_base_url(context.settings());
   notification.token = issue_token(context, {recipient.user, {}, kRequestedSignInMinutes});
+  notification.report_token = issue_token(context, {recipient.user});
   notification.signs_in = true;
   recipient.contact.provider->send(context, notification, std::move(on_result));
 }

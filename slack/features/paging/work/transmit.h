@@ -14,11 +14,15 @@ struct MessageContent {
   std::vector<FoundPage> pages{};       // None for a test page.
   std::vector<FoundPage> unanswered{};  // Earlier pages. The message names and answers them too.
   std::vector<std::string> endings{};   // See Notification::endings.
+  std::vector<PageOutcome> attempts{};  // For each of `pages`, the result of attempt_owed().
 
   [[nodiscard]] bool has(const PageRef& ref) const;
   // Returns the Slack channel of the first page's incident, or an empty id.
   [[nodiscard]] ChannelId channel() const;
 };
+
+// The inverse of Notification::attempts.
+[[nodiscard]] std::vector<PageOutcome> read_attempts(std::string_view text);
 
 // `on_result` runs later. With `signs_in`, the message's link also signs the recipient in.
 // REQUIRES can_send().

@@ -1,26 +1,10 @@
 // What each channel sends, and how it is answered.
-#include <regex>
-
 #include "slack/workspace/outbound/rate_budget.h"
 #include "slack/workspace/outbound/web_api.h"
 #include "tests/node/replica/paging/pager.h"
 
 namespace tests::paging {
 namespace {
-
-json ann_has(const std::string& contacts) {
-  return {{"people", {{"U1", {{"contacts", json::parse(contacts)}}}}}};
-}
-
-std::string first_match(const std::string& text, const std::string& pattern) {
-  std::smatch found;
-  EXPECT_TRUE(std::regex_search(text, found, std::regex(pattern))) << text;
-  return found.str(1);
-}
-
-std::string state_of(Pager& team, const std::string& incident) {
-  return team.read(incident)["pages"][0]["state"];
-}
 
 TEST(PageChannels, ALinkShowsAButtonAndOnlyAPostAcknowledges) {
   Pager team;
@@ -35,10 +19,12 @@ TEST(PageChannels, ALinkShowsAButtonAndOnlyAPostAcknowledges) {
        {forged, link.substr(0, link.size() - 4), std::string("/paging/ack")}) {
     EXPECT_EQ(team.open("POST", wrong, 1).status, 404);
   }
-  EXPECT_EQ(state_of(team, incident), "escalating");
-  EXPECT_EQ(team.call("POST", '/' + link, {}, {.who = "", .peer = 1}).status, 200);
+  EXPECT_EQ(team.state_of(incident), "escalating");
+  const api::Answer pressed = team.call("POST", '/' + link, {}, {.who = "", .peer = 1});
+  EXPECT_EQ(pressed.status, 200);
+  EXPECT_EQ(app::header_of(pressed.reply, "Access-Control-Allow-Origin"), "*");
   team.wait(1s);
-  EXPECT_EQ(state_of(team, incident), "acknowledged");
+  EXPECT_EQ(team.state_of(incident), "acknowledged");
   EXPECT_THAT(team.open("GET", link, 2).body,
               AllOf(HasSubstr("Acknowledged by"), Not(HasSubstr("<button>Acknowledge"))));
   team.open("POST", link, 2);
@@ -51,7 +37,7 @@ TEST(PageChannels, TheButtonInSlackAcknowledges) {
   team.wait(2s);
   ASSERT_THAT(team.posts("page", "DU1"), SizeIs(1));
   team.act(team.slack.client().press_in_channel(team.now(), "U1", "Acknowledge", "DU1"), 1);
-  EXPECT_EQ(state_of(team, incident), "acknowledged");
+  EXPECT_EQ(team.state_of(incident), "acknowledged");
   EXPECT_THAT(team.last_ephemeral("U1"), HasSubstr("Acknowledged"));
 }
 
@@ -83,51 +69,13 @@ TEST(PageChannels, AReplyToATextAcknowledgesOnlyThePageThatItNames) {
   EXPECT_EQ(reply("+15005550001", "ack", "guessed").status, 403);
   EXPECT_THAT(reply("+15005550007", "ack", "twilio-token").body, Not(HasSubstr("<Message>")));
   EXPECT_THAT(reply("+15005550001", "what?", "twilio-token").body, HasSubstr("Not acknowledged"));
-  EXPECT_EQ(state_of(team, first), "escalating");
+  EXPECT_EQ(team.state_of(first), "escalating");
   EXPECT_THAT(reply("+15005550001", " Ack " + code + ".\n", "twilio-token").body,
               HasSubstr("Acknowledged"));
-  EXPECT_EQ(state_of(team, first), "acknowledged");
-  EXPECT_EQ(state_of(team, second), "escalating");
+  EXPECT_EQ(team.state_of(first), "acknowledged");
+  EXPECT_EQ(team.state_of(second), "escalating");
   reply("+15005550001", "OK", "twilio-token");
-  EXPECT_EQ(state_of(team, second), "acknowledged");
-}
-
-TEST(PageChannels, OnlyAKeyPressAcknowledgesACall) {
-  Pager team(ann_has(R"([{"voice": "+15005550001"}])"));
-  const std::string incident = team.fire();
-  team.wait(1s);
-  const json call = team.last("voice").fields;
-  const std::string action = first_match(call["Twiml"], "action=\"https://page.test([^\"]+)\"");
-  const std::string report = first_match(call["StatusCallback"], "https://page.test(.+)");
-  EXPECT_EQ(team.from_twilio(report, {{"CallStatus", "completed"}}).status, 200);
-  EXPECT_THAT(team.from_twilio(action, {{"Digits", "5"}}).body, HasSubstr("not acknowledged"));
-  EXPECT_EQ(state_of(team, incident), "escalating");
-  EXPECT_THAT(team.from_twilio(action, {{"Digits", "1"}}, 2).body, HasSubstr("<Say>Acknowledged"));
-  EXPECT_EQ(state_of(team, incident), "acknowledged");
-}
-
-TEST(PageChannels, ATextThatTheCarrierRefusesCountsAsFailed) {
-  Pager team(ann_has(R"([{"sms": "+15005550001"}])"));
-  team.outage = true;
-  team.fire();
-  team.wait(10s);
-  team.from_twilio(first_match(team.last("sms").fields["StatusCallback"], "https://page.test(.+)"),
-                   {{"MessageStatus", "undelivered"}, {"ErrorCode", "30034"}});
-  team.wait(1s);
-  EXPECT_EQ(team.only().mentions("by sms: Twilio reported undelivered, error 30034"), 1);
-  EXPECT_THAT(team.received(), ElementsAre("sms +15005550001", "ntfy bob"));
-}
-
-TEST(PageChannels, AnAcknowledgementInPushoverIsFetchedAndItsRepeatsAreCanceled) {
-  Pager team(ann_has(R"([{"pushover": "annkey"}])"));
-  const std::string incident = team.fire();
-  team.wait(15s);
-  EXPECT_EQ(state_of(team, incident), "escalating");
-  team.pushover_acknowledged = true;
-  team.wait(11s);
-  EXPECT_EQ(state_of(team, incident), "acknowledged");
-  EXPECT_THAT(team.last("withdrawal").call.url,
-              HasSubstr("/cancel_by_tag/" + team.last("pushover").fields.value("tags", "")));
+  EXPECT_EQ(team.state_of(second), "acknowledged");
 }
 
 TEST(PageChannels, AlertTextStaysTextInEveryChannel) {
@@ -170,11 +118,7 @@ TEST(PageContacts, APersonEditsAndTestsOnlyTheirOwn) {
   team.apply(json::parse(R"({"people": {"U2": {"contacts": [{"ntfy": "bob"}]}}})"));
   EXPECT_EQ(team.read("/people/U2/contacts")["contacts"][1]["ntfy"], "bob-2");
 
-  const auto exchange =
-      team.cluster.submit(0, team.request("POST", "/people/me/test-page", {}, bob));
-  team.wait(1s);
-  ASSERT_NE(team.cluster.reply(0, exchange), nullptr);
-  const json results = json::parse(team.cluster.reply(0, exchange)->body)["results"];
+  const json results = team.test_page("/people/me", bob)["results"];
   EXPECT_EQ(results[0]["error"], "HTTP 400, the user key is invalid");
   EXPECT_EQ(results[1]["error"], nullptr);
   EXPECT_THAT(team.open("POST", team.last("ntfy").link(), 1).body, HasSubstr("The test worked"));
@@ -221,6 +165,28 @@ TEST(PageContacts, ReachNoReaderEventOrLog) {
   for (std::size_t peer = 0; peer < 3; ++peer) seen += json(team.cluster.notices(peer)).dump();
   EXPECT_THAT(seen, AllOf(HasSubstr("page.sent"), Not(HasSubstr("secret-topic")),
                           Not(HasSubstr("5550009"))));
+}
+
+TEST(PageContacts, AreHiddenInThePlanOfAnApply) {
+  Pager team;
+  const std::string plan =
+      team.apply(json::parse(R"({"people": {"U1": {"contacts": [{"ntfy": "secret", "after": "5m"}]},
+                                            "U9": {"contacts": [{"telegram": 1001}]}}})"))
+          .dump();
+  EXPECT_THAT(plan, AllOf(HasSubstr("(hidden)"), HasSubstr("5m"), Not(HasSubstr("secret")),
+                          Not(HasSubstr("\"ann\"")), Not(HasSubstr("1001"))));
+}
+
+TEST(PageChannels, ALargeBundleFitsIntoAPushForApple) {
+  Pager team;
+  team.fault = [](const Request&) { return slack::HttpResult{503}; };
+  for (int i = 0; i < 20; ++i)
+    team.fire("group" + std::to_string(i), 0, {{"alertname", std::string(100, 'x')}});
+  team.wait(10s);
+  team.fault = {};
+  team.wait(5s);
+  EXPECT_THAT(team.last("ntfy").fields.value("title", ""), HasSubstr(" pages, starting"));
+  EXPECT_LT(team.last("ntfy").call.body.size(), 3600);  // ntfy adds its own fields.
 }
 
 TEST(Contacts, ABodyWithoutAListErasesNothing) {

@@ -4,11 +4,9 @@
 
 #include <array>
 #include <regex>
-#include <set>
 
 #include "slack/base/text/base64.h"
 #include "slack/base/text/form.h"
-#include "slack/base/text/utf8.h"
 #include "slack/domain/oncall/provider_settings.h"
 
 namespace tests::paging {
@@ -23,90 +21,11 @@ void add_providers(slack::AppSettings& app) {
        {"twilio", {"https://twilio.test", "AC1", "twilio-token", "+15005550006"}},
        {"webhook", {.url = "https://hook.test/page"}},
        {"pagerduty",
-        {.url = "https://pagerduty.test/v2/enqueue", .more = {{"shop", std::string(32, 'a')}}}}}};
-}
-
-json form_fields(const std::string& body) {
-  json fields = json::object();
-  const slack::Form form = slack::Form::parse(body).value();
-  for (const auto& field : form.fields()) fields[std::string(field.name)] = field.value;
-  return fields;
-}
-
-bool longer_than(const json& fields, const char* name, std::size_t chars) {
-  return slack::utf8_length(fields.value(name, "")) > chars;
-}
-
-slack::HttpResult serve_ntfy(Request& request) {
-  request.fields = json::parse(request.call.body);
-  request.channel = "ntfy";
-  request.to = request.fields["topic"];
-  const bool fits = request.fields.value("message", "").size() < 4096 &&
-                    request.call.body.size() < 8192 && request.fields["actions"].size() <= 3;
-  return {fits ? 200 : 400};
-}
-
-slack::HttpResult serve_pushover(Request& request) {
-  const json& fields = request.fields = form_fields(request.call.body);
-  request.channel = "pushover";
-  request.to = fields["user"];
-  if (fields["token"] != "pushover-token")
-    return {400, {}, {}, R"({"token":"invalid","status":0})"};
-  if (request.to == "unknown") return {400, {}, {}, R"({"user":"invalid","status":0})"};
-  const bool repeats = fields["priority"] == "2";
-  const bool valid = !fields.value("message", "").empty() &&
-                     !longer_than(fields, "message", 1024) && !longer_than(fields, "title", 250) &&
-                     !longer_than(fields, "url", 512) &&
-                     (!repeats || (std::stoi(fields.value("retry", "0")) >= 30 &&
-                                   std::stoi(fields.value("expire", "99999")) <= 10'800));
-  if (!valid) return {400, {}, {}, R"({"status":0})"};
-  return {200, {}, {}, repeats ? R"({"status":1,"receipt":"r1"})" : R"({"status":1})"};
-}
-
-slack::HttpResult serve_twilio(Request& request) {
-  const json& fields = request.fields = form_fields(request.call.body);
-  const bool text = request.call.url.ends_with("/2010-04-01/Accounts/AC1/Messages.json");
-  request.channel = text ? "sms" : "voice";
-  request.to = fields["To"];
-  const std::pair<std::string, std::string> login{"Authorization",
-                                                  "Basic QUMxOnR3aWxpby10b2tlbg=="};
-  if (std::ranges::count(request.call.headers, login) == 0)
-    return {401, {}, {}, R"({"code":20003})"};
-  if (!text && !request.call.url.ends_with("/2010-04-01/Accounts/AC1/Calls.json")) return {404};
-  if (request.to == "+15005550009")
-    return {400, {}, {}, R"({"code":21614})"};  // Twilio's own example.
-  const bool valid = fields.contains("From") && fields.contains(text ? "Body" : "Twiml") &&
-                     !longer_than(fields, "Body", 1600) && !longer_than(fields, "Twiml", 4000);
-  return {valid ? 201 : 400, {}, {}, R"({"status":"queued"})"};
-}
-
-slack::HttpResult serve_pagerduty(Request& request) {
-  const json& fields = request.fields = json::parse(request.call.body);
-  const bool triggers = fields["event_action"] == "trigger";
-  request.channel = triggers ? "pagerduty" : "withdrawal";
-  if (triggers) request.to = fields["routing_key"].get<std::string>().substr(0, 1);
-  const json payload = fields.value("payload", json::object());
-  const std::set<std::string> severities{"critical", "error", "warning", "info"};
-  const bool complete =
-      triggers
-          ? !payload.value("summary", "").empty() && !longer_than(payload, "summary", 1024) &&
-                payload.contains("source") && severities.contains(payload.value("severity", ""))
-          : fields["event_action"] == "resolve" && fields.contains("dedup_key");
-  if (!complete || fields.value("routing_key", "").size() != 32 ||
-      longer_than(fields, "dedup_key", 255)) {
-    return {400, {}, {}, R"({"status":"invalid event"})"};
-  }
-  return {202, {}, {}, json{{"status", "success"}, {"dedup_key", fields["dedup_key"]}}.dump()};
+        {.url = "https://pagerduty.test/v2/enqueue",
+         .secrets = {{"shop", std::string(32, 'a')}}}}}};
 }
 
 }  // namespace
-
-std::string Request::link() const {
-  std::smatch found;
-  const std::string text = fields.dump();
-  EXPECT_TRUE(std::regex_search(text, found, std::regex(R"(/paging/ack\?t=[\w-]+)"))) << text;
-  return found.str();
-}
 
 Pager::Pager(const json& more, const std::function<void(slack::AppSettings&)>& configure)
     : Desk([configure](slack::AppSettings& app) {
@@ -142,40 +61,16 @@ void Pager::wait(std::chrono::milliseconds time) {
   }
 }
 
-slack::HttpResult Pager::serve(Request& request) const {
-  const slack::HttpCall& call = request.call;
-  if (call.url.ends_with("/clear") || call.url.find("/cancel_by_tag/") != std::string::npos) {
-    request.channel = "withdrawal";
-    return {200};
-  }
-  if (call.url.starts_with("https://pushover.test/1/receipts/r1.json?token=pushover-token")) {
-    request.channel = "receipt";
-    return {200, {}, {}, json{{"acknowledged", pushover_acknowledged ? 1 : 0}}.dump()};
-  }
-  if (call.url.starts_with("https://id.test/")) return identity_provider(call);
-  if (call.url == "https://ntfy.test/") return serve_ntfy(request);
-  if (call.url == "https://pushover.test/1/messages.json") return serve_pushover(request);
-  if (call.url.starts_with("https://twilio.test/")) return serve_twilio(request);
-  if (call.url == "https://pagerduty.test/v2/enqueue") return serve_pagerduty(request);
-  if (call.url.starts_with("https://monitor.test/")) {
-    request.channel = "heartbeat";
-    return {200};
-  }
-  if (call.mail) {
-    request.channel = "email";
-    request.to = call.mail->to;
-    return {250};
-  }
-  request.fields = json::parse(call.body);
-  request.channel = "webhook";
-  request.to = request.fields["data"]["person"];
-  return {204};
-}
-
 void Pager::take(std::size_t peer, const node::PostCall& call) {
   Request request{peer, cluster.now().steady, call.request};
-  slack::HttpResult result = serve(request);
-  if (fault) result = fault(request).value_or(result);
+  // A provider that refuses has done nothing. One whose answer is lost has done its work.
+  FakeProviders served = providers;
+  slack::HttpResult result = request.call.url.starts_with("https://id.test/")
+                                 ? identity_provider(request.call)
+                                 : served.serve(request);
+  const auto failure = fault ? fault(request) : std::nullopt;
+  if (!failure || failure->status == 0) providers = std::move(served);
+  result = failure.value_or(result);
   request.accepted = result.status / 100 == 2;
   const crdt::Instant at = request.time + (result.status == 0 ? call.request.timeout : 0ms);
   answers_.emplace(at, std::pair(peer, node::PostAnswer{call.call, result}));
@@ -215,6 +110,29 @@ std::string Pager::warning(const std::string& code) {
     if (one.at("code") == code && one.at("urgent") == true) text += one.value("message", "");
   }
   return text;
+}
+
+std::string first_match(const std::string& text, const std::string& pattern) {
+  std::smatch found;
+  EXPECT_TRUE(std::regex_search(text, found, std::regex(pattern))) << text;
+  return found.str(1);
+}
+
+std::string Pager::state_of(const std::string& incident) {
+  return read(incident)["pages"][0]["state"];
+}
+
+std::size_t Pager::count(const std::string& channel) const {
+  return static_cast<std::size_t>(std::ranges::count(requests, channel, &Request::channel));
+}
+
+json Pager::test_page(const std::string& whose, const api::Via& via) {
+  const auto exchange = cluster.submit(via.peer, request("POST", whose + "/test-page", {}, via));
+  wait(1s);
+  const node::HttpReply* reply = cluster.reply(via.peer, exchange);
+  if (reply == nullptr) throw std::runtime_error("the test page got no answer");
+  api::log_exchange("POST", whose + "/test-page", {}, *reply);
+  return json::parse(reply->body);
 }
 
 std::size_t Pager::owner() {

@@ -1,7 +1,4 @@
 // A team with every paging provider, in virtual time.
-//
-// The fake providers refuse what the documentation of ntfy, Pushover, Twilio and PagerDuty says
-// they refuse.
 #pragma once
 
 #include <functional>
@@ -11,6 +8,7 @@
 #include <vector>
 
 #include "tests/node/replica/alerts/desk.h"
+#include "tests/node/replica/paging/fake_providers.h"
 
 namespace tests::paging {
 
@@ -25,18 +23,13 @@ using testing::Not;
 using testing::SizeIs;
 using testing::UnorderedElementsAre;
 
-struct Request {
-  std::size_t peer = 0;
-  crdt::Instant time;
-  slack::HttpCall call;
-  std::string channel{};  // "withdrawal" or "receipt" for a request that is no page.
-  std::string to{};
-  json fields{};  // Of the JSON or the form.
-  bool accepted = false;
+// A section `people` that gives Ann these contacts.
+[[nodiscard]] inline json ann_has(const std::string& contacts) {
+  return {{"people", {{"U1", {{"contacts", json::parse(contacts)}}}}}};
+}
 
-  // The path and query of the acknowledgement link.
-  [[nodiscard]] std::string link() const;
-};
+// Returns the first group of the pattern, which must match.
+[[nodiscard]] std::string first_match(const std::string& text, const std::string& pattern);
 
 class Pager : public alerts::Desk {
  public:
@@ -56,6 +49,12 @@ class Pager : public alerts::Desk {
   // "<channel> <recipient>" for each page that a provider has accepted.
   [[nodiscard]] std::vector<std::string> received() const;
   [[nodiscard]] const Request& last(const std::string& channel) const;
+  // The number of requests, including those that were refused.
+  [[nodiscard]] std::size_t count(const std::string& channel) const;
+  // Of the incident's first page.
+  [[nodiscard]] std::string state_of(const std::string& incident);
+  // `whose` is a path such as "/people/U1". Returns the response. A second passes.
+  json test_page(const std::string& whose, const api::Via& via = {});
   // What `doctor` and the console show under this code, if it is a problem.
   [[nodiscard]] std::string warning(const std::string& code);
   // The peer that sends while nothing fails.
@@ -70,12 +69,11 @@ class Pager : public alerts::Desk {
   // Returns a result to replace the provider's. One with the status 0 arrives after the timeout.
   std::function<std::optional<slack::HttpResult>(const Request&)> fault;
   std::function<slack::HttpResult(const slack::HttpCall&)> identity_provider;  // At id.test.
-  bool pushover_acknowledged = false;
+  FakeProviders providers;
   std::vector<Request> requests;
 
  private:
   void take(std::size_t peer, const node::PostCall& call);
-  [[nodiscard]] slack::HttpResult serve(Request& request) const;
 
   std::size_t seen_ = 0;
   std::multimap<crdt::Instant, std::pair<std::size_t, node::PostAnswer>> answers_;

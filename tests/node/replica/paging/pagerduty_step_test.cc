@@ -52,7 +52,7 @@ TEST(PagerDutyStep, TheEventIsResolvedDaysLaterDespiteARateLimit) {
   team.wait(5s);
   int refusals = 4;
   team.fault = [&](const Request&) {
-    return refusals-- > 0 ? std::optional(slack::HttpResult{429}) : std::nullopt;
+    return refusals-- > 0 ? std::optional(slack::HttpResult{429, 10s}) : std::nullopt;
   };
   team.deliver({team.ended(alert)});
   team.wait(2min);

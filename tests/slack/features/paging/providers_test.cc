@@ -6,7 +6,8 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/features/paging/front/calendar_feed.h"
-#include "slack/features/paging/providers/twilio.h"
+#include "slack/features/paging/providers/http.h"
+#include "slack/features/paging/providers/twilio_callbacks.h"
 #include "tests/support/places.h"
 
 namespace slack::paging {

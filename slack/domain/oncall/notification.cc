@@ -1,0 +1,30 @@
+#include "slack/domain/oncall/notification.h"
+
+#include <algorithm>
+
+#include "crdt/base/request_id.h"
+#include "slack/base/text/form.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::oncall {
+
+std::string tag_of_pages(std::vector<std::string> pages) {
+  if (pages.size() <= 1) return pages.empty() ? "" : pages.front();
+  std::ranges::sort(pages);
+  return to_string(crdt::request_id_of({pack(pages)}));
+}
+
+std::string Notification::tag() const {
+  std::vector<std::string> pages;
+  pages.reserve(subjects.size());
+  for (const Subject& subject : subjects) pages.push_back(subject.page);
+  return tag_of_pages(std::move(pages));
+}
+
+std::string Notification::callback(std::string_view path) const {
+  return base_url + std::string(path) + '?' +
+         encode_form(
+             {{"t", signs_in ? report_token : token}, {"route", route}, {"attempts", attempts}});
+}
+
+}  // namespace slack::oncall

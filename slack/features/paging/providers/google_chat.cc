@@ -1,0 +1,45 @@
+// Posts a card to the webhook of a Google Chat space.
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/features/paging/providers/rooms.h"
+
+namespace slack::paging {
+namespace {
+
+// A card's paragraph is HTML, which can be escaped. A message's own text has markup that cannot.
+std::string google_chat_html(std::string_view text, std::size_t bytes_max) {
+  const std::string cut = cut_to_bytes(text, bytes_max);
+  std::string html;
+  for (std::string_view rest = cut; !rest.empty();) {
+    const std::string_view line = rest.substr(0, rest.find('\n'));
+    html.append(html.empty() ? "" : "<br>").append(escape_xml(line));
+    rest.remove_prefix(std::min(line.size() + 1, rest.size()));
+  }
+  return html;
+}
+
+HttpCall google_chat_call(const Outgoing& outgoing) {
+  const Notification& notification = outgoing.notification;
+  nlohmann::json message{{"fallbackText", cut_to_bytes(notification.title, kPushTitleBytesMax)}};
+  message["cardsV2"][0]["cardId"] = "page";
+  nlohmann::json& widgets = message["cardsV2"][0]["card"]["sections"][0]["widgets"];
+  widgets[0]["textParagraph"]["text"] =
+      "<b>" + google_chat_html(notification.title, kPushTitleBytesMax) + "</b><br>" +
+      google_chat_html(notification.text, kPushTextBytesMax);
+  nlohmann::json& button = widgets[1]["buttonList"]["buttons"][0];
+  button["text"] = "Acknowledge";
+  button["onClick"]["openLink"]["url"] = notification.link();
+  const std::string& url = notification.contact.address;
+  // With the same id, a repeated request posts nothing.
+  return {.url = url + (url.find('?') == url.npos ? '?' : '&') + "requestId=" + notification.id,
+          .body = json_text(message)};
+}
+
+}  // namespace
+
+Provider google_chat_provider() { return room_provider<google_chat_call>("google_chat"); }
+
+}  // namespace slack::paging

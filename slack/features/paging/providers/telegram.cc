@@ -1,0 +1,165 @@
+#include "slack/features/paging/providers/telegram.h"
+
+#include <openssl/crypto.h>
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+
+#include "crdt/base/parse_integer.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/base64.h"
+#include "slack/base/text/sha256.h"
+#include "slack/features/paging/providers/readers.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::string_view kTelegramSection = "telegram";
+constexpr std::string_view kTelegramUpdatePath = "/paging/telegram";
+constexpr std::array<std::string_view, 1> kTelegramHeaders{"X-Telegram-Bot-Api-Secret-Token"};
+constexpr std::size_t kTelegramBodyBytesMax = 256 << 10;  // A refused update would be repeated.
+constexpr std::size_t kTelegramAnswerBytesMax = 200;
+
+// A group's id is negative. Its members could all use a link that signs in.
+std::string read_chat_id(const ValueReader& value) {
+  const std::string id =
+      value.json().is_number_integer() ? value.json().dump() : std::string(trim(value.text(1, 20)));
+  if (crdt::parse_integer<std::int64_t>(id).value_or(0) <= 0)
+    value.fail("expected the number that the bot answers to /start, not a user name or a group");
+  return id;
+}
+
+void load_telegram(ValueReader& section, ConfigServices& services, ProviderSettings& settings) {
+  settings.url =
+      without_trailing_slashes(load_provider_url(section, services, "https://api.telegram.org"));
+  load_provider_secret(section, services, "token", true, settings,
+                       [](const std::string& text) -> crdt::Result<void> {
+                         if (consists_of(text, ":-_") && text.find(':') != text.npos) return {};
+                         return crdt::Error("expected the token from BotFather, such as 123:ABC");
+                       });
+}
+
+HttpCall telegram_method(const ProviderSettings& settings, std::string_view method,
+                         const nlohmann::json& arguments) {
+  return {.url = settings.url + "/bot" + settings.secret + '/' + std::string(method),
+          .body = json_text(arguments)};
+}
+
+// Telegram posts only to HTTPS.
+bool takes_updates(const AppSettings& app) { return public_base_url(app).starts_with("https://"); }
+
+// All peers derive the same one.
+std::string update_secret(const ProviderSettings& settings) {
+  return to_base64url(hmac_sha256(settings.secret, "updates"));
+}
+
+std::optional<HttpCall> telegram_registration(const AppSettings& app) {
+  const ProviderSettings& settings = app.of<PagingSettings>().section(kTelegramSection);
+  if (settings.url.empty() || !takes_updates(app)) return std::nullopt;
+  return telegram_method(
+      settings, "setWebhook",
+      {{"url", public_base_url(app) + std::string(kTelegramUpdatePath)},
+       {"secret_token", update_secret(settings)},
+       {"allowed_updates", nlohmann::json::array({"message", "callback_query"})}});
+}
+
+// Without a parse mode, the text stays text. A button has room for 64 bytes, but a press brings the
+// message with it, so the token is read from the link at its end.
+HttpCall telegram_message(const Outgoing& outgoing) {
+  const auto& [notification, settings, app, now] = outgoing;
+  const bool pages = !notification.is_only_sign_in();
+  nlohmann::json message{{"chat_id", notification.contact.address},
+                         {"text", cut_to_bytes(notification.title, kPushTitleBytesMax) + "\n\n" +
+                                      cut_to_bytes(notification.text, kPushTextBytesMax) + "\n\n" +
+                                      notification.link(pages ? kAcknowledgePath : kSignInPath)},
+                         {"link_preview_options", {{"is_disabled", true}}}};
+  if (pages && takes_updates(app)) {
+    message["reply_markup"]["inline_keyboard"][0][0] = {{"text", "Acknowledge"},
+                                                        {"callback_data", "ack"}};
+  }
+  return telegram_method(settings, "sendMessage", message);
+}
+
+SendResult read_telegram_result(const Notification& notification, const HttpResult& response) {
+  const nlohmann::json body = parse_json(response.body).value_or(nullptr);
+  const std::string description = string_at(body, "description");
+  const std::string status = "HTTP " + std::to_string(response.status);
+  if (description.starts_with("Forbidden") || description.ends_with("chat not found"))
+    return SendResult::bad_address(status + ", the person has not started the bot, or blocked it");
+  if (response.status == 404)
+    return SendResult::bad_account(status + ", the credentials were refused");
+  SendResult result = read_http_status(notification, response);
+  if (const auto seconds = number_at(child(body, "parameters"), "retry_after"))
+    result.retry_after = std::chrono::seconds(std::clamp<std::int64_t>(*seconds, 0, 86'400));
+  return result;
+}
+
+// Telegram runs the method that a response names.
+RouteResponse serve_button_press(const nlohmann::json& press, PageAnswers& answers) {
+  constexpr std::string_view kTokenMark = "?t=";
+  const nlohmann::json& message = child(press, "message");
+  const std::string text = string_at(message, "text");
+  const std::size_t mark = text.rfind(kTokenMark);
+  const std::string token = mark == text.npos ? "" : text.substr(mark + kTokenMark.size());
+  std::string reply = "This page is too old. Open the console.";
+  if (answers.is_valid(token)) {
+    const auto answer = answers.acknowledge(token);
+    if (!answer) return error_response(503, kAcknowledgementFailed);
+    reply = *answer;
+  }
+  return json_response({{"method", "answerCallbackQuery"},
+                        {"callback_query_id", string_at(press, "id")},
+                        {"text", cut_to_bytes(reply, kTelegramAnswerBytesMax)},
+                        {"show_alert", true}});
+}
+
+RouteResponse serve_telegram(const AppSettings& app, const RouteRequest& request,
+                             PageAnswers& answers) {
+  const ProviderSettings& settings = app.of<PagingSettings>().section(kTelegramSection);
+  if (settings.url.empty()) return error_response(404, "Telegram is not configured");
+  const std::string expected = update_secret(settings);
+  const std::string_view given = request.headers.at(0);
+  if (given.size() != expected.size() ||
+      CRYPTO_memcmp(given.data(), expected.data(), given.size()) != 0) {
+    return error_response(403, "the secret does not match; check paging.telegram.token_file");
+  }
+  const nlohmann::json update = parse_json(request.body).value_or(nullptr);
+  if (const nlohmann::json* press = member(update, "callback_query"))
+    return serve_button_press(*press, answers);
+  const nlohmann::json& message = child(update, "message");
+  const std::int64_t chat = number_at(child(message, "chat"), "id").value_or(0);
+  if (chat <= 0) return json_response(nlohmann::json::object());
+  return json_response(
+      {{"method", "sendMessage"},
+       {"chat_id", chat},
+       {"text", string_at(message, "text").starts_with("/start")
+                    ? "To be paged here, add this number as a Telegram contact in Muster: " +
+                          std::to_string(chat)
+                    : "That acknowledges nothing. Press Acknowledge below the page."}});
+}
+
+}  // namespace
+
+Provider telegram_provider() {
+  static const ProviderSection kSection{kTelegramSection,
+                                        {"url", "allow_http", "token_file", "token_env"},
+                                        load_telegram,
+                                        [](const ProviderSettings& settings, nlohmann::json& out) {
+                                          copy_secret(settings, "token", out);
+                                        }};
+  return {.name = "telegram",
+          .read_address = read_chat_id,
+          .is_personal = [](std::string_view) { return true; },
+          .needs_upgrade = true,
+          .section = &kSection,
+          .send = send_request<telegram_message, read_telegram_result>,
+          .limits_each_address = true,
+          .routes = {{"POST", kTelegramUpdatePath, Access::kPublic,
+                      "Receive an update from Telegram", kTelegramBodyBytesMax, kTelegramHeaders}},
+          .serve = serve_telegram,
+          .registration = telegram_registration};
+}
+
+}  // namespace slack::paging

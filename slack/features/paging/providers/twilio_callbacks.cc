@@ -1,0 +1,235 @@
+#include "slack/features/paging/providers/twilio_callbacks.h"
+
+#include <openssl/crypto.h>
+#include <openssl/hmac.h>
+
+#include <algorithm>
+#include <array>
+
+#include "crdt/base/parse_integer.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/base64.h"
+#include "slack/base/text/typed_text.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::string_view kTextReplyPath = "/paging/twilio/sms";
+constexpr std::array<std::string_view, 1> kTwilioHeaders{"X-Twilio-Signature"};
+constexpr std::size_t kTwilioBodyBytesMax = 32 << 10;  // A text of 1,600 characters, encoded.
+constexpr std::string_view kTwimlStart = R"(<?xml version="1.0" encoding="UTF-8"?><Response>)";
+constexpr std::string_view kTwimlType = "text/xml; charset=utf-8";
+constexpr int kWrongKeysMax = 3;
+constexpr std::int64_t kStoppedCode = 21610;
+
+constexpr TwilioError kTwilioErrors[] = {
+    {21210, "the account has not verified its caller id", true},
+    {21211, "the number is invalid"},
+    {21212, "the sender is invalid", true},
+    {21215, "the account may not call this country"},
+    {21219, "a trial account can call only verified numbers"},
+    {21408, "the account may not text this country"},
+    {21606, "the account cannot text from its number", true},
+    {21608, "a trial account can text only verified numbers"},
+    {kStoppedCode, "the person has replied STOP, and must reply START"},
+    {21614, "it is not a mobile number"},
+    {21659, "the sender is not one of the account's numbers"},
+    {30002, "the account is suspended", true},
+    {30003, "the phone is unreachable"},
+    {30005, "the number is unknown"},
+    {30006, "it is a landline, or its carrier is unreachable"},
+    {30007, "the carrier has filtered it"},
+    {30032, "the toll-free number is not verified"},
+    {30034, "the number is not registered for A2P 10DLC"},
+};
+
+std::string twilio_signature_of(std::string_view key, const std::string& text) {
+  std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
+  unsigned size = 0;
+  const std::vector<unsigned char> bytes(text.begin(), text.end());
+  HMAC(EVP_sha1(), key.data(), static_cast<int>(key.size()), bytes.data(), bytes.size(),
+       digest.data(), &size);
+  return to_base64(std::string(digest.begin(), digest.begin() + size));
+}
+
+// Returns the URL without its port if it has one, and otherwise with the default port.
+std::string with_port_toggled(std::string url) {
+  const std::size_t host = url.find("://") + 3;
+  const std::size_t end = std::min(url.find('/', host), url.size());
+  const std::size_t colon = url.find_last_of(":]", end - 1);
+  if (colon != std::string::npos && colon >= host && url[colon] == ':') {
+    return url.erase(colon, end - colon);
+  }
+  return url.insert(end, url.starts_with("https") ? ":443" : ":80");
+}
+
+// Has one verb, such as "Say", or none if `text` is empty.
+RouteResponse twiml_response(std::string_view verb, std::string_view text) {
+  std::string document(kTwimlStart);
+  if (!text.empty()) {
+    document.append("<").append(verb).append(">").append(escape_xml(text));
+    document.append("</").append(verb).append(">");
+  }
+  return {200, kTwimlType, document + "</Response>"};
+}
+
+// Accepts "ack", "OK 1234", "1234" and the like. Returns the code, which may be empty.
+std::optional<std::string> read_text_reply(std::string_view body) {
+  std::string word;
+  std::string code;
+  for (const char c : to_lower(body.substr(0, 100))) {
+    if (is_digit(c)) code += c;
+    if (is_letter(c)) word += c;
+  }
+  constexpr std::array kWords{"a", "ack", "acked", "acknowledge", "acknowledged", "ok", "okay"};
+  const bool meant = word.empty() ? !code.empty() : std::ranges::count(kWords, word) > 0;
+  return meant ? std::optional(code) : std::nullopt;
+}
+
+// Twilio itself answers these, and blocks texts from STOP until START.
+bool serve_opt_out(PageAnswers& answers, const Provider& sms, const Form& form) {
+  constexpr std::array kStopWords{"cancel", "end",  "optout",  "quit",
+                                  "revoke", "stop", "stopall", "unsubscribe"};
+  const std::string word = to_lower(trim(form.at("Body")));
+  if (std::ranges::count(kStopWords, word) > 0 || form.at("OptOutType") == "STOP") {
+    answers.report(sms, form.at("From"), DeliveryState::kFailed,
+                   std::string(find_twilio_error(kStoppedCode)->meaning));
+    return true;
+  }
+  if (word != "start" && word != "unstop" && form.at("OptOutType") != "START") return false;
+  answers.report(sms, form.at("From"), DeliveryState::kDelivered, "");
+  return true;
+}
+
+// Each reply costs a text, so numbers that no page is waiting for get none.
+RouteResponse serve_text_reply(PageAnswers& answers, const Form& form) {
+  const Provider& sms = *find_provider("sms");
+  if (serve_opt_out(answers, sms, form)) return twiml_response("Message", "");
+  const auto code = read_text_reply(form.at("Body"));
+  std::vector<WaitingPage> pages = answers.waiting_for(sms, form.at("From"));
+  if (pages.empty()) {
+    const bool is_test = code && answers.is_test_code(*code) &&
+                         answers.report(sms, form.at("From"), DeliveryState::kDelivered, "");
+    return twiml_response("Message", is_test ? kTestWorked : "");
+  }
+  if (!code) return twiml_response("Message", "Not acknowledged. Reply ACK to acknowledge.");
+  const bool any_texted =
+      std::ranges::any_of(pages, [](const WaitingPage& one) { return !one.external_id.empty(); });
+  std::erase_if(pages, [&](const WaitingPage& one) {
+    if (code->empty()) return any_texted && one.external_id.empty();
+    return *code != one.code && *code != one.external_id;
+  });
+  if (pages.empty()) {
+    return twiml_response("Message",
+                          "No page with that number is waiting, but another is. Reply ACK.");
+  }
+  for (const WaitingPage& one : pages) {
+    if (!answers.acknowledge(one)) return error_response(503, kAcknowledgementFailed);
+  }
+  return twiml_response("Message", "Acknowledged.");
+}
+
+// Voicemail also completes a call. A key press has been reported before, and counts for more.
+RouteResponse serve_delivery_report(PageAnswers& answers, const Form& query, const Form& form) {
+  const std::string status(form.has("CallStatus") ? form.at("CallStatus")
+                                                  : form.at("MessageStatus"));
+  std::string error = "Twilio reported " + status;
+  if (status == "delivered") {
+    answers.report(query, DeliveryState::kDelivered, "");
+  } else if (status == "completed") {
+    answers.report(query, DeliveryState::kUnanswered,
+                   "the call ended without a key, perhaps in voicemail");
+  } else if (status == "busy" || status == "no-answer") {
+    answers.report(query, DeliveryState::kUnanswered, error);
+  } else if (status == "failed" || status == "undelivered") {
+    const auto code = crdt::parse_integer<std::int64_t>(form.at("ErrorCode"));
+    if (code) error += ", error " + std::to_string(*code);
+    if (const TwilioError* known = find_twilio_error(code.value_or(0)))
+      error += " (" + std::string(known->meaning) + ')';
+    answers.report(query, DeliveryState::kFailed, error);
+  }
+  return twiml_response("", "");
+}
+
+RouteResponse serve_key_press(const AppSettings& app, PageAnswers& answers, const Form& query,
+                              const Form& form) {
+  if (form.at("Digits") == "1") {
+    const auto answer = answers.acknowledge(query.at("t"));
+    if (!answer) return error_response(503, kAcknowledgementFailed);
+    answers.report(query, DeliveryState::kDelivered, "");
+    return twiml_response("Say", *answer);
+  }
+  const int wrong_keys = 1 + crdt::parse_integer<std::uint8_t>(query.at("wrong")).value_or(0);
+  if (wrong_keys >= kWrongKeysMax) return twiml_response("Say", "The page was not acknowledged.");
+  std::string again = public_base_url(app) + std::string(kKeyPressPath) + '?';
+  for (const char* name : {"t", "route", "attempts"})
+    again += form_encode(name, query.at(name)) + '&';
+  return {200, kTwimlType,
+          twiml_to_say("The page is not acknowledged yet.",
+                       again + "wrong=" + std::to_string(wrong_keys))};
+}
+
+Route twilio_route(std::string_view path, std::string_view description,
+                   std::size_t body_bytes_max = kSmallBodyBytesMax) {
+  return {"POST", path, Access::kPublic, description, body_bytes_max, kTwilioHeaders};
+}
+
+}  // namespace
+
+const TwilioError* find_twilio_error(std::int64_t code) {
+  const auto* found = std::ranges::find(kTwilioErrors, code, &TwilioError::code);
+  return found == std::end(kTwilioErrors) ? nullptr : found;
+}
+
+std::string twiml_to_say(std::string_view speech, std::string_view action) {
+  const std::string say = R"(<Say loop="3">)" + escape_xml(speech) +
+                          (action.empty() ? "</Say>" : " Press 1 to acknowledge.</Say>");
+  if (action.empty()) return std::string(kTwimlStart) + say + "</Response>";
+  return std::string(kTwimlStart) + R"(<Gather numDigits="1" method="POST" action=")" +
+         escape_xml(action) + R"(">)" + say + "</Gather></Response>";
+}
+
+std::vector<Route> text_routes() {
+  return {twilio_route(kTextReplyPath, "Receive a text from Twilio", kTwilioBodyBytesMax),
+          twilio_route(kDeliveryReportPath, "Receive a delivery report from Twilio")};
+}
+
+std::vector<Route> call_routes() {
+  return {twilio_route(kKeyPressPath, "Receive a key press from Twilio")};
+}
+
+RouteResponse serve_twilio(const AppSettings& app, const RouteRequest& request,
+                           PageAnswers& answers) {
+  const ProviderSettings& twilio = app.of<PagingSettings>().section(kTwilioSection);
+  if (twilio.url.empty()) return error_response(404, "Twilio is not configured");
+  const auto form = Form::parse(request.body);
+  if (!form) return error_response(400, "invalid form: " + form.error().message);
+  if (!has_twilio_signature(twilio.secret, public_base_url(app) + std::string(request.target),
+                            *form, request.headers.at(0))) {
+    return error_response(403,
+                          "the signature does not match; check paging.public_url and "
+                          "paging.twilio.auth_token_file");
+  }
+  if (request.route.path == kTextReplyPath) return serve_text_reply(answers, *form);
+  if (!answers.is_valid(request.query.at("t")))
+    return twiml_response("Say", "This page is too old.");
+  if (request.route.path == kDeliveryReportPath)
+    return serve_delivery_report(answers, request.query, *form);
+  return serve_key_press(app, answers, request.query, *form);
+}
+
+bool has_twilio_signature(std::string_view auth_token, const std::string& url, const Form& form,
+                          std::string_view signature) {
+  std::vector<Form::Field> fields = form.fields();
+  std::ranges::sort(fields, {}, &Form::Field::name);
+  std::string rest;
+  for (const Form::Field& field : fields) rest.append(field.name).append(field.value);
+  const auto matches = [&](const std::string& signed_url) {
+    const std::string expected = twilio_signature_of(auth_token, signed_url + rest);
+    return expected.size() == signature.size() &&
+           CRYPTO_memcmp(expected.data(), signature.data(), expected.size()) == 0;
+  };
+  return !auth_token.empty() && (matches(url) || matches(with_port_toggled(url)));
+}
+
+}  // namespace slack::paging

@@ -1,0 +1,42 @@
+// Acts on the providers' settings when this peer starts, and whenever they change.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+
+#include "slack/domain/people/oidc_settings.h"
+#include "slack/features/paging/work/outboxes.h"
+#include "slack/runtime/work/backoff.h"
+
+namespace slack::paging {
+
+// Invalidates document pointers.
+class ProviderSetup {
+ public:
+  ProviderSetup(FeatureContext& context, Outboxes& outboxes)
+      : context_(context), outboxes_(outboxes) {}
+
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+ private:
+  // See Provider::registration.
+  struct Registration {
+    std::optional<HttpCall> wanted;  // Absent once it has been made.
+    work::Attempts attempts;
+  };
+
+  [[nodiscard]] bool adopt_settings();
+  [[nodiscard]] std::optional<crdt::Instant> keep_registered(const Provider& provider,
+                                                             Registration& registration);
+
+  FeatureContext& context_;
+  Outboxes& outboxes_;
+  std::optional<PagingSettings> paging_;
+  std::string base_url_;
+  std::string oidc_secret_;
+  std::optional<crdt::Instant> marks_due_at_;
+  std::map<const Provider*, Registration> registrations_;
+};
+
+}  // namespace slack::paging

@@ -1,0 +1,200 @@
+#include "tests/node/replica/paging/fake_providers.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <regex>
+
+#include "slack/base/text/base64.h"
+#include "slack/base/text/form.h"
+#include "slack/base/text/utf8.h"
+
+namespace tests::paging {
+namespace {
+
+using nlohmann::json;
+
+slack::HttpResult reply_with(int status, const json& body) { return {status, {}, {}, body.dump()}; }
+
+json form_fields(const std::string& body) {
+  json fields = json::object();
+  const slack::Form form = slack::Form::parse(body).value();
+  for (const auto& field : form.fields()) fields[std::string(field.name)] = field.value;
+  return fields;
+}
+
+bool longer_than(const json& fields, const char* name, std::size_t chars) {
+  return slack::utf8_length(fields.value(name, "")) > chars;
+}
+
+slack::HttpResult serve_ntfy(Request& request) {
+  request.fields = json::parse(request.call.body);
+  request.channel = "ntfy";
+  request.to = request.fields["topic"];
+  const bool fits = request.fields.value("message", "").size() < 4096 &&
+                    request.call.body.size() < 8192 && request.fields["actions"].size() <= 3;
+  return {fits ? 200 : 400};
+}
+
+// The numbers are those of Twilio's test credentials.
+slack::HttpResult serve_twilio(Request& request) {
+  const json& fields = request.fields = form_fields(request.call.body);
+  const bool text = request.call.url.ends_with("/2010-04-01/Accounts/AC1/Messages.json");
+  request.channel = text ? "sms" : "voice";
+  request.to = fields["To"];
+  const auto has_login = [&](const char* login) {
+    const std::pair<std::string, std::string> header{"Authorization",
+                                                     "Basic " + slack::to_base64(login)};
+    return std::ranges::count(request.call.headers, header) > 0;
+  };
+  if (!has_login("AC1:twilio-token") && !has_login("SK1:key-secret"))
+    return reply_with(401, {{"code", 20003}});
+  if (!text && !request.call.url.ends_with("/2010-04-01/Accounts/AC1/Calls.json")) return {404};
+  if (std::regex_search(fields.value("StatusCallback", ""), std::regex("://(localhost|[^/]*_)")))
+    return reply_with(400, {{"code", 21609}});
+  if (fields.value("From", "") == "+15005550007") return reply_with(400, {{"code", 21606}});
+  if (request.to == "+15005550004") return reply_with(400, {{"code", 21610}});
+  if (request.to == "+15005550009") return reply_with(400, {{"code", 21614}});
+  const bool has_sender =
+      fields.contains("From") || (text && fields.contains("MessagingServiceSid"));
+  const bool valid = has_sender && fields.contains(text ? "Body" : "Twiml") &&
+                     !longer_than(fields, "Body", 1600) && !longer_than(fields, "Twiml", 4000);
+  return reply_with(valid ? 201 : 400, {{"status", "queued"}});
+}
+
+slack::HttpResult serve_pagerduty(Request& request) {
+  const json& fields = request.fields = json::parse(request.call.body);
+  const bool triggers = fields["event_action"] == "trigger";
+  request.channel = triggers ? "pagerduty" : "withdrawal";
+  if (triggers) request.to = fields["routing_key"].get<std::string>().substr(0, 1);
+  const json payload = fields.value("payload", json::object());
+  const std::set<std::string> severities{"critical", "error", "warning", "info"};
+  const bool complete =
+      triggers
+          ? !payload.value("summary", "").empty() && !longer_than(payload, "summary", 1024) &&
+                payload.contains("source") && severities.contains(payload.value("severity", ""))
+          : fields["event_action"] == "resolve" && fields.contains("dedup_key");
+  if (!complete || fields.value("routing_key", "").size() != 32 ||
+      longer_than(fields, "dedup_key", 255)) {
+    return {400, {}, {}, R"({"status":"invalid event"})"};
+  }
+  return {202, {}, {}, json{{"status", "success"}, {"dedup_key", fields["dedup_key"]}}.dump()};
+}
+
+// Only the chat 1001 has started the bot.
+slack::HttpResult serve_telegram(Request& request) {
+  json& fields = request.fields = json::parse(request.call.body);
+  const auto refuse = [](int status, const char* description) {
+    return reply_with(status,
+                      {{"ok", false}, {"error_code", status}, {"description", description}});
+  };
+  const bool registers = request.call.url.ends_with("/setWebhook");
+  request.channel = registers ? "registration" : "telegram";
+  if (!request.call.url.starts_with("https://telegram.test/bot7:bot-token/"))
+    return refuse(401, "Unauthorized");
+  if (registers) {
+    if (!fields.value("url", "").starts_with("https://"))
+      return refuse(400, "Bad Request: bad webhook: An HTTPS URL must be provided for webhook");
+    if (!std::regex_match(fields.value("secret_token", ""), std::regex(R"([\w-]{0,256})")))
+      return refuse(400, "Bad Request: secret token contains unallowed characters");
+    return reply_with(200, {{"ok", true}, {"result", true}});
+  }
+  request.to = fields["chat_id"];
+  if (request.to != "1001") return refuse(400, "Bad Request: chat not found");
+  if (longer_than(fields, "text", 4096)) return refuse(400, "Bad Request: message is too long");
+  const json::json_pointer data("/reply_markup/inline_keyboard/0/0/callback_data");
+  if (fields.value(data, "").size() > 64) return refuse(400, "Bad Request: BUTTON_DATA_INVALID");
+  return reply_with(200, {{"ok", true}, {"result", {{"message_id", 1}}}});
+}
+
+// The address is "https://rooms.test/KIND/NAME". The room "gone" has been deleted.
+slack::HttpResult serve_room(Request& request) {
+  std::smatch parts;
+  std::regex_search(request.call.url, parts, std::regex(R"(rooms\.test/(\w+)/([\w-]+))"));
+  const json& fields = request.fields = json::parse(request.call.body);
+  request.channel = parts.str(1);
+  request.to = parts.str(2);
+  if (request.to == "gone") return {404};
+  const std::size_t bytes = request.call.body.size();
+  if (request.channel == "discord")
+    return {fields.contains("content") && !longer_than(fields, "content", 2000) ? 200 : 400};
+  if (request.channel == "mattermost") return {fields.contains("text") ? 200 : 400};
+  if (request.channel == "google_chat")
+    return {(fields.contains("text") || fields.contains("cardsV2")) && bytes <= 32'000 ? 200 : 400};
+  const bool has_card = fields.value("/attachments/0/contentType"_json_pointer, "") ==
+                        "application/vnd.microsoft.card.adaptive";
+  return {fields.value("type", "") == "message" && has_card && bytes <= 28'000 ? 202 : 400};
+}
+
+}  // namespace
+
+std::string Request::link() const {
+  std::smatch found;
+  const std::string text = fields.dump();
+  EXPECT_TRUE(std::regex_search(text, found, std::regex(R"(/paging/ack\?t=[\w-]+)"))) << text;
+  return found.str();
+}
+
+slack::HttpResult FakeProviders::serve_pushover(Request& request) {
+  std::smatch found;
+  const std::string& url = request.call.url;
+  if (std::regex_search(url, found, std::regex(R"(/cancel_by_tag/(\w+)\.json)"))) {
+    request.channel = "withdrawal";
+    std::erase_if(ringing, [&](const auto& push) {
+      return (',' + push.second + ',').find(',' + found.str(1) + ',') != std::string::npos;
+    });
+    return reply_with(200, {{"status", 1}});
+  }
+  if (std::regex_search(url, found, std::regex(R"(/receipts/(\w+)\.json\?token=pushover-token)"))) {
+    request.channel = "receipt";
+    return reply_with(200, {{"status", 1}, {"acknowledged", acknowledged.count(found.str(1))}});
+  }
+  const json& fields = request.fields = form_fields(request.call.body);
+  request.channel = "pushover";
+  request.to = fields["user"];
+  if (fields["token"] != "pushover-token")
+    return reply_with(400, {{"token", "invalid"}, {"status", 0}});
+  if (request.to == "unknown") return reply_with(400, {{"user", "invalid"}, {"status", 0}});
+  if (request.to == "nodevice")
+    return reply_with(200, {{"info", "no active devices to send to"}, {"status", 1}});
+  const bool repeats = fields["priority"] == "2";
+  const bool valid = !fields.value("message", "").empty() &&
+                     !longer_than(fields, "message", 1024) && !longer_than(fields, "title", 250) &&
+                     !longer_than(fields, "url", 512) &&
+                     (!repeats || (std::stoi(fields.value("retry", "0")) >= 30 &&
+                                   std::stoi(fields.value("expire", "99999")) <= 10'800));
+  if (!valid) return reply_with(400, {{"status", 0}});
+  if (!repeats) return reply_with(200, {{"status", 1}});
+  const std::string receipt = 'r' + std::to_string(++receipts_);
+  ringing[receipt] = fields.value("tags", "");
+  return reply_with(200, {{"status", 1}, {"receipt", receipt}});
+}
+
+slack::HttpResult FakeProviders::serve(Request& request) {
+  const slack::HttpCall& call = request.call;
+  if (call.url.ends_with("/clear")) {
+    request.channel = "withdrawal";
+    return {200};
+  }
+  if (call.url == "https://ntfy.test/") return serve_ntfy(request);
+  if (call.url.starts_with("https://pushover.test/1/")) return serve_pushover(request);
+  if (call.url.starts_with("https://twilio.test/")) return serve_twilio(request);
+  if (call.url.starts_with("https://telegram.test/")) return serve_telegram(request);
+  if (call.url.starts_with("https://rooms.test/")) return serve_room(request);
+  if (call.url == "https://pagerduty.test/v2/enqueue") return serve_pagerduty(request);
+  if (call.url.starts_with("https://monitor.test/")) {
+    request.channel = "heartbeat";
+    return {200};
+  }
+  if (call.mail) {
+    request.channel = "email";
+    request.to = call.mail->to;
+    return {250};
+  }
+  request.fields = json::parse(call.body);
+  request.channel = "webhook";
+  request.to = request.fields["data"]["person"];
+  return {204};
+}
+
+}  // namespace tests::paging
