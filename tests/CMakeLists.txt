@@ -100,6 +100,11 @@ muster_test(deploy.stack LABEL interop NEEDS muster-demo
             COMMAND ${here}/node/deploy/stack.sh ${out}/deploy ${muster})
 muster_test(deploy.aws LABEL interop NEEDS muster-demo PROPERTIES COST 100
             COMMAND ${here}/node/deploy/aws/run.sh ${out}/aws_tools ${muster})
+# Real senders, an identity provider, Kubernetes' API server and a generator of API clients.
+foreach(name zabbix senders glewlwyd kubernetes openapi)
+  muster_test(interop.${name} LABEL interop NEEDS muster
+              COMMAND ${here}/interop/run.sh ${name} ${muster})
+endforeach()
 
 # Checks the alert rules and the dashboard against running peers.
 muster_test(deploy.monitoring LABEL slow NEEDS muster-demo PROPERTIES COST 100
@@ -122,7 +127,7 @@ muster_test(api.openapi LABEL slow NEEDS node_test
 
 # The web console in Chromium, against the demo's three peers. Each browser takes most of a core, so
 # they run in three sequences. With PROCESSORS instead, ctest would start them last.
-foreach(sequence "story;markup;oidc" "editing;demo;review" "paging;outage")
+foreach(sequence "story;markup;oidc" "editing;demo;review" "paging;outage;alerts")
   list(GET sequence 0 first)
   foreach(name ${sequence})
     muster_test(browser.${name} LABEL slow NEEDS muster-demo

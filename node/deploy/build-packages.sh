@@ -78,6 +78,16 @@ iptables: the firewall of netavark on Debian 12
 nftables: the firewall of netavark on Debian 13
 aardvark-dns: resolves the names of the containers'
 
+interop_packages='
+zabbix-server-pgsql: sends alerts
+zabbix-frontend-php: has the API that sets Zabbix up
+postgresql: the database of Zabbix
+php-cli: serves that API
+php-pgsql: connects it to the database
+icinga2-bin: sends alerts
+glewlwyd: an identity provider
+sqlite3: the database of Glewlwyd'
+
 gcc_packages='
 g++: compiles the optimized programs'
 

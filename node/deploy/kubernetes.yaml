@@ -4,7 +4,7 @@
 #   muster bootstrap init --cluster production --file bootstrap.json --operator-dir muster-operator
 #   kubectl create secret generic muster-bootstrap --from-file=bootstrap.json
 #   kubectl create secret generic muster-slack --from-file=signing-secret --from-file=bot-token
-#   kubectl apply -f kubernetes.yaml
+#   kubectl apply --server-side -f kubernetes.yaml
 # Finally, point an Ingress with TLS at the Service `muster`.
 #
 # Peers reload Slack's secrets when the kubelet updates the volume. Do not mount it with subPath or
@@ -53,7 +53,7 @@ metadata:
   labels: {app.kubernetes.io/name: muster}
 spec:
   serviceName: muster-peers
-  replicas: 3
+  replicas: 3  # After `kubectl scale`, --server-side refuses this file until the number matches.
   podManagementPolicy: Parallel  # A new cluster is ready only when all initial peers run.
   selector:
     matchLabels: {app.kubernetes.io/name: muster}

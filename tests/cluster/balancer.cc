@@ -75,6 +75,7 @@ std::string adapt_console(const std::string& text, const Balancer::Console& cons
   std::string kept = with_servers(text.substr(text.find(kConsolePart)), console.admin_ports);
   replace(kept, "bind :8443", "bind " + node::cli::loopback_address(console.port));
   replace(kept, "/etc/haproxy/muster.pem", console.certificate);
+  if (console.admits_only_monitors) replace(kept, "src 0.0.0.0/0 ::/0", "src 192.0.2.0/24");
   return kept;
 }
 

@@ -28,6 +28,7 @@ class Balancer {
     std::vector<std::uint16_t> admin_ports;
     std::filesystem::path certificate;  // Includes the private key.
     std::uint16_t port = 0;
+    bool admits_only_monitors = false;
   };
 
   // Returns why HAProxy cannot run on this machine, or "" if it can.

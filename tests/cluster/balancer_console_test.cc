@@ -30,6 +30,7 @@ struct ConsoleBehindTls : testing::Test {
     ASSERT_EQ(cluster.problem(), "");
     ASSERT_NO_FATAL_FAILURE(make_certificate(pem));
     tests::Balancer::Console console{{}, pem, node::cli::free_loopback_ports(1).value().front()};
+    console.admits_only_monitors = admits_only_monitors;
     std::vector<std::uint16_t> slack_ports;
     for (int peer = 1; peer <= 3; ++peer) {
       slack_ports.push_back(cluster.peers().slack_port(peer));
@@ -70,6 +71,7 @@ struct ConsoleBehindTls : testing::Test {
                                    : tests::Balancer::peer_named(response.substr(at + name.size()));
   }
 
+  bool admits_only_monitors = false;
   tests::Cluster cluster;
   tests::TemporaryFolder scratch;
   std::string pem = scratch.path() / "muster.pem";
@@ -165,6 +167,21 @@ TEST_F(ConsoleBehindTls, TakesEventsFromCurlAndFromPagerDutysOwnClient) {
   EXPECT_EQ(client.finish(), 0);
   EXPECT_THAT(client.output(), testing::HasSubstr("trigger: opened\ntrigger: repeated\n"
                                                   "acknowledge: repeated\nresolve: updated\n"));
+}
+
+struct MonitorsBehindTls : ConsoleBehindTls {
+  MonitorsBehindTls() { admits_only_monitors = true; }
+};
+
+TEST_F(MonitorsBehindTls, AreAdmittedFromWhereTheConsoleIsNot) {
+  const std::string bearer = "Authorization: Bearer " + new_routing_key();
+  const std::string body = R"({"title": "Backup failed", "message": "Backup failed"})";
+  for (const char* path : {"/api/v1/alerts/generic", "/v2/alerts"})
+    EXPECT_THAT(fetch(path, {"-H", bearer, "--json", body}), testing::StartsWith("HTTP/2 20"));
+  for (const char* path : {"/ui/", "/api/v1/session", "/api/v1/alerts", "/api/v1/alerts/k1"})
+    EXPECT_EQ(peer_of(fetch(path)), 0) << path;
+  for (const char* path : {"/api/v1/incidents", "/api/v1/alerts/k1/commands"})
+    EXPECT_EQ(peer_of(fetch(path, {"--json", body})), 0) << path;
 }
 
 // Two peers that page Ann through a webhook, and that an operator has drained.

@@ -1,0 +1,62 @@
+// A peer that pages Ann through a webhook, and helpers for the programs that are tried against it.
+import { execFile } from "node:child_process";
+import { chmodSync, chownSync, readFileSync } from "node:fs";
+import { after } from "node:test";
+import { promisify } from "node:util";
+import { Child } from "../browser/support/child.mjs";
+import { startSinglePeer } from "../browser/support/joined_cluster.mjs";
+import { freeAddress, listen } from "../browser/support/providers.mjs";
+import { until } from "../browser/support/waiting.mjs";
+
+export { until };
+
+export const run = async (program, args, options = {}) =>
+  (await promisify(execFile)(program, args, options)).stdout;
+export const shell = (script, options) => run("bash", ["-ec", script], options);
+export const freePort = async () => Number((await freeAddress()).split(":")[1]);
+export const sourcePath = (path) => new URL(`../../${path}`, import.meta.url).pathname;
+
+// Returns a section of the guide to alert sources.
+export const guideSection = (title) =>
+  readFileSync(sourcePath("docs/guides/sources.md"), "utf8").split(`\n## ${title}\n`)[1].split("\n## ")[0];
+
+const children = [];
+after(async () => {
+  for (const child of children.reverse()) await child.stop();
+});
+
+// It is stopped after the file's tests, before those that were made earlier.
+export function newChild() {
+  children.push(new Child());
+  return children.at(-1);
+}
+
+// Some servers refuse to run as root. Returns the words that run a command as `user` if needed.
+export async function asUser(user, folder) {
+  if (process.getuid() !== 0) return ["env"];
+  const [uid, gid] = [await run("id", ["-u", user]), await run("id", ["-g", user])].map(Number);
+  chownSync(folder, uid, gid);
+  chmodSync(folder, 0o755);
+  return ["setpriv", `--reuid=${uid}`, `--regid=${gid}`, "--clear-groups"];
+}
+
+export async function startMuster() {
+  const pages = [];
+  const receiver = await listen((_, body) => void pages.push(JSON.parse(body).data));
+  after(receiver.close);
+  const peer = await startSinglePeer({ webhook: { url: receiver.url } });
+  children.push(peer);
+  await peer.call("POST", "/apply", {
+    people: { U0ANN: { contacts: [{ webhook: true }, { email: "ann@example.com" }] } },
+    policies: { ops: { steps: [{ notify: [{ person: "U0ANN" }] }] } },
+    services: { shop: { policy: "ops" } },
+  });
+  const grant = async (name) =>
+    (await peer.call("POST", "/api/v1/tokens", { name, role: "alerts", service: "shop" })).token;
+  const alertIn = (state, wanted = () => true) =>
+    until(`an alert that is ${state}`, async () =>
+      (await peer.call("GET", `/api/v1/alerts?state=${state}`)).alerts.find(wanted),
+    );
+  const refusals = async () => (await peer.call("GET", "/status")).refused_alerts ?? [];
+  return { peer, pages, grant, alertIn, refusals };
+}
