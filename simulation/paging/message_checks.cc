@@ -32,9 +32,9 @@ bool keeps_arriving(const AlertStory& story, const PagingMoment& moment) {
   return covered > moment.at + kMomentEvery;
 }
 
-class MessageChecker {
+class PageMessageChecker {
  public:
-  MessageChecker(const SentAlerts& alerts, const PagingLedger& ledger, Coverage& coverage)
+  PageMessageChecker(const SentAlerts& alerts, const PagingLedger& ledger, Coverage& coverage)
       : ledger_(ledger),
         stories_(stories_of(alerts, ledger)),
         rotas_(rotas_of(ledger)),
@@ -292,7 +292,7 @@ class MessageChecker {
 
 std::optional<Failure> check_page_messages(const SentAlerts& alerts, const PagingLedger& ledger,
                                            Coverage& coverage) {
-  return MessageChecker(alerts, ledger, coverage).check();
+  return PageMessageChecker(alerts, ledger, coverage).check();
 }
 
 std::optional<Failure> check_listed_alerts(const SentAlerts& alerts, const PagingLedger& ledger,

@@ -159,7 +159,7 @@ class Examination {
         examine_routes([&](const std::string& target) { return client.call("GET", target); });
     std::erase_if(found,
                   [&](const Finding& one) { return explained && one.code == "failed-check"; });
-    report_.add(std::move(found));
+    report_.add(found);
     if (config_) {
       const nlohmann::json& system = fields::child(status, "system");
       report_.checked.emplace_back("descriptors");
