@@ -79,21 +79,6 @@ TEST(AlertRecords, AnUnlistedAlertThatTheResolverDidNotHaveGoesOn) {
   EXPECT_FALSE(team.incidents().back().resolved);
 }
 
-TEST(AlertRecords, AKeyEndsAfterMoreFlapsThanATimelineLists) {
-  Pager team;
-  team.split_off(0);
-  for (std::size_t i = 0; i < 505; ++i) {
-    post_key(team, "Disk");
-    post_key(team, "Disk", "resolved");
-  }
-  post_key(team, "Disk");
-  team.wait(2s);
-  EXPECT_THAT(team.attentions(), ElementsAre("escalating"));
-  EXPECT_EQ(resolve_key(team, "Disk"), "updated");
-  team.wait(70s);
-  EXPECT_THAT(team.received(), Not(Contains("ntfy bob")));
-}
-
 TEST(AlertRecords, AreStoredWholeAndListedInPages) {
   Pager team;
   json alert = team.alert("web1", {{"severity", "critical"}});

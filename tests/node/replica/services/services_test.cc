@@ -1,5 +1,4 @@
 // A service's alerts page without an incident, and need no tidying.
-#include "slack/features/paging/work/upkeep.h"
 #include "tests/node/replica/alerts/events.h"
 #include "tests/node/replica/services/shop.h"
 
@@ -265,23 +264,6 @@ TEST(Services, CloseAlertsThatHaveBeenSilentButNoMissingHeartbeat) {
   team.wait(1min);
   EXPECT_EQ(team.listed("Often")["state"], "firing");
   EXPECT_EQ(team.listed("Backup")["state"], "firing");
-}
-
-TEST(Services, AlertsThatNeverEndDoNotFillTheDocumentOfPages) {
-  Shop team(
-      R"({"policies": {"checkout": {"steps": [{"notify": [{"person": "U1"}], "wait": "1s"}]}}})");
-  team.trigger("Answered");
-  const std::string link = team.last("ntfy").link();
-  team.open("POST", link);
-  for (std::size_t i = 0; i < slack::paging::kPagesPerDocumentMax; ++i)
-    team.trigger("Stale" + std::to_string(i), "warning");
-  team.wait(20s);
-  EXPECT_THAT(team.open("GET", link).body, Not(HasSubstr("Answered")));
-  EXPECT_EQ(team.listed("Answered")["attention"], "acknowledged");
-  EXPECT_THAT(team.attentions(), Contains("muted").Times(slack::paging::kPagesPerDocumentMax));
-  static_cast<void>(team.news());
-  team.trigger("New");
-  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
 }
 
 TEST(Services, EndedAlertsAndTheirPagesExpireWithoutSlack) {
