@@ -42,9 +42,18 @@ class Clients {
   ~Clients() { join(); }
 
   void join() {
+    allow(KillLoad::kCommands);
     for (std::thread& thread : threads_) {
       if (thread.joinable()) thread.join();
     }
+  }
+
+  // Lets the clients send the first `commands`. Without a limit, they could send everything during
+  // a few slow restarts, and later kills would hit idle peers.
+  void allow(int commands) {
+    const std::lock_guard lock(mutex_);
+    allowed_ = commands;
+    changed_.notify_all();
   }
 
   void aim_at(int peer) { target_ = peer; }
@@ -64,11 +73,17 @@ class Clients {
  private:
   void run(int client) {
     for (int number = client; number < KillLoad::kCommands; number += kClients) {
+      wait_until_allowed(number);
       const bool done = send_until_acknowledged(number);
       const std::lock_guard lock(mutex_);
       ++(done ? acknowledged_ : given_up_);
       changed_.notify_all();
     }
+  }
+
+  void wait_until_allowed(int number) {
+    std::unique_lock lock(mutex_);
+    changed_.wait(lock, [&] { return number < allowed_; });
   }
 
   bool send_until_acknowledged(int number) {
@@ -97,6 +112,7 @@ class Clients {
   std::atomic<int> retried_{0};
   std::mutex mutex_;
   std::condition_variable changed_;
+  int allowed_ = 0;
   int acknowledged_ = 0;
   int given_up_ = 0;
   std::vector<std::thread> threads_;  // Declared last, because they use the members above.
@@ -126,6 +142,7 @@ std::string KillLoad::run() {
   for (int kill = 1; kill <= kKills; ++kill) {
     clients.aim_at(target);
     const int moment = (kill - 1) * kBetweenKills + static_cast<int>(random() % kBetweenKills);
+    clients.allow(moment + kBetweenKills / 2);
     if (!clients.wait_for(moment)) return "a command found no peer";
     // Kills at a random point of a request, possibly between its commit and its reply.
     std::this_thread::sleep_for(std::chrono::microseconds(random() % 4000));
@@ -134,6 +151,7 @@ std::string KillLoad::run() {
     for (int peer = 1; peer <= peers.size(); ++peer) clients.moved(peer, peers.slack_port(peer));
     target = 1 + static_cast<int>(random() % 3);
   }
+  clients.allow(kCommands);
   if (!clients.wait_for(kCommands)) return "a command found no peer";
   clients.join();
   if (options_.all_every > 0) {
