@@ -38,7 +38,8 @@ class OidcFlow {
 
   using Step = std::function<void(const nlohmann::json&)>;
 
-  // Runs `next` with the response's JSON, or ends the attempt. `second_try` follows a refusal of the client.
+  // Runs `next` with the response's JSON, or ends the attempt. `second_try` follows a refusal of
+  // the client.
   void ask_provider(const Attempt& attempt, HttpCall call, Step next,
                     std::optional<HttpCall> second_try = {});
   void discover(Attempt attempt, const std::function<void(const Attempt&)>& next);
