@@ -58,15 +58,13 @@ struct UpgradeAlerts : Upgrade {
     return "/incidents/" + answer.value("incident", "");
   }
 
-  // The number of direct messages, by person.
+  // The number of direct messages, by person. That of an ended page has lost its buttons.
   [[nodiscard]] std::map<std::string, std::size_t> messages() const {
     std::map<std::string, std::size_t> counts;
     slack->with([&](auto& fake) {
       for (const std::string name : kAlertNames) {
         for (const std::string& user : {person(name), person(name) + '2'}) {
-          for (const auto& message : fake.messages("D" + user)) {
-            if (message.blocks.find("paging:ack") != std::string::npos) ++counts[user];
-          }
+          if (const std::size_t count = fake.messages("D" + user).size()) counts[user] = count;
         }
       }
     });

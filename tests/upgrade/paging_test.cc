@@ -113,7 +113,12 @@ TEST_F(UpgradePaging, SchedulesContactsARunningEscalationAndAPostmortemSurvive) 
     ASSERT_TRUE(cluster.stop(peer)) << cluster.logs();
     start_upgraded(peer);
     await_convergence(cluster);
-    EXPECT_EQ(nlohmann::json::diff(before, stored_on(peer)), nlohmann::json::array());
+    for (const nlohmann::json& change : nlohmann::json::diff(before, stored_on(peer))) {
+      // A release may add keys to an object, but no element to a list.
+      const nlohmann::json::json_pointer path(change.at("path"));
+      EXPECT_TRUE(change.at("op") == "add" && before.at(path.parent_pointer()).is_object())
+          << change;
+    }
   }
   ASSERT_TRUE(poll_until([&] { return pages_to("UBOB") > 0; })) << cluster.logs();
   EXPECT_EQ(pages_to("UANN"), 1U);
