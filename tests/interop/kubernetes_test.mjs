@@ -40,6 +40,7 @@ async function startControlPlane() {
     kubectl config set-credentials test --token test-token
     kubectl config set-context test --cluster test --user test
     kubectl config use-context test`);
+  // The pause keeps a stream of kubectl processes from slowing the start of the server.
   await until("the API server", () => sh("sleep 0.5; kubectl get --raw /readyz").catch(() => null));
   newChild().spawn("kube-controller-manager", [
     ...["--kubeconfig", env.KUBECONFIG, "--secure-port", "0", "--leader-elect=false"],

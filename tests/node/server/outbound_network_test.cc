@@ -35,7 +35,7 @@ slack::HttpResult perform_call(const slack::HttpCall& call, const node::Proxy& p
 struct SmtpScript {
   std::string mechanisms = "LOGIN";
   std::map<std::string, std::string> replies{};  // By verb, in place of the usual ones.
-  std::chrono::milliseconds confirms_after{0};
+  std::chrono::milliseconds confirms_after{0};   // Outlasts a real socket timeout.
   std::vector<std::string> heard{};
 
   void serve(int socket) {
