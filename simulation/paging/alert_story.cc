@@ -247,8 +247,10 @@ bool AlertStory::maybe_outside_hours(const PagingMoment& moment) const {
 }
 
 bool AlertStory::surely_outside_hours(const PagingMoment& moment, Time until) const {
-  if (!is_quiet(until) || ledger_.moment_at(until + kMomentEvery).clock_set_at >= moment.at)
+  if (!is_quiet(until) || moment.may_misjudge_time ||
+      ledger_.moment_at(until + kMomentEvery).clock_set_at >= moment.at) {
     return false;
+  }
   const ClockRange pause = next_pause(*service(), moment.clock.low);
   return pause.low + kEventClockError <= moment.clock.low &&
          highest_clock(ledger_, moment, until) < pause.high;

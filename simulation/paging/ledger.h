@@ -82,7 +82,10 @@ struct PagingMoment {
   ClockRange clock{};
   Duration drift{};     // By how much drift alone can make two peers disagree about a due time.
   Time clock_set_at{};  // When a clock last jumped.
-  Time troubled_at{};   // When a peer, a link or the provider last had a fault.
+  // A peer corrects its clock by the others' as it last heard them. After a jump, that estimate can
+  // be wrong until the cluster has been without faults for a while.
+  bool may_misjudge_time = false;
+  Time troubled_at{};          // When a peer, a link or the provider last had a fault.
   bool has_dead_peer = false;  // A member has stopped for good.
   std::vector<PeerMoment> peers{};
 

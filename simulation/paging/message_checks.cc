@@ -32,6 +32,14 @@ bool keeps_arriving(const AlertStory& story, const PagingMoment& moment) {
   return covered > moment.at + kMomentEvery;
 }
 
+// Whether a command, the end of a snooze or the end of a handover can have begun a page in between.
+bool is_steered(const AlertStory& story, Time from, Time to) {
+  return std::ranges::any_of(story.commands(), [&](const PagingAttempt* command) {
+    const Duration acts_for = std::max(command->step.lasts, 2 * kPagingStepWait);
+    return command->sent <= to && command->done >= from - acts_for - kPagingCalmAfter;
+  });
+}
+
 class PageMessageChecker {
  public:
   PageMessageChecker(const SentAlerts& alerts, const PagingLedger& ledger, Coverage& coverage)
@@ -269,7 +277,7 @@ class PageMessageChecker {
       return std::ranges::any_of(story->delivered(), [&](const PageMessage* other) {
         return other < &message && other->at > recently && other->person == message.person &&
                other->label == message.label && other->alerts == message.alerts &&
-               other->homes == message.homes && story->commands().empty() &&
+               other->homes == message.homes && !is_steered(*story, other->at, message.at) &&
                !std::ranges::includes(other->pages, message.pages) &&
                story->firing(ledger_.moment_at(other->at), message.sender) ==
                    story->firing(moment, message.sender);

@@ -16,6 +16,7 @@ constexpr Duration kStartWaitsForPeers = 3s;  // Before a peer pages.
 constexpr Duration kClockJumpMin = 500ms;     // Far more than the drift between two moments.
 // Without faults, a peer has another's changes this soon, even if a third peer must offer them.
 constexpr std::size_t kSpreadMoments = 3s / kMomentEvery;
+constexpr Duration kClocksComparedWithin = 15s;
 constexpr Duration kLongestPagingWait = 1min;
 
 }  // namespace
@@ -141,6 +142,9 @@ void PagingObserver::sample() {
       if (!is_connected(moment, from, to)) moment.troubled_at = now;
     }
   }
+  const bool was_in_doubt = !ledger_.moments.empty() && ledger_.moments.back().may_misjudge_time;
+  moment.may_misjudge_time = (now > Time{} && moment.clock_set_at == now) ||
+                             (was_in_doubt && moment.troubled_at + kClocksComparedWithin > now);
   ledger_.moments.push_back(std::move(moment));
   scheduler_.after(kMomentEvery, [this] { sample(); });
 }

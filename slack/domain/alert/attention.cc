@@ -278,7 +278,7 @@ class Assessor {
     } else if (page->exhausted) {
       if (!is_due_again(*last, reach, repeats)) {
         keep(*last);
-        return page->has_told_someone();
+        return page->has_told_someone(around_.has_left);
       }
     } else if (last->goes_on()) {
       keep(*last);
@@ -304,11 +304,12 @@ class Assessor {
   // Whether a page that has run out is to be followed by the next now.
   bool is_due_again(const PageRun& run, const Reach& reach, bool repeats) {
     const Page& page = *run.page;
-    if (page.has_told_someone()) {
+    if (page.has_told_someone(around_.has_left)) {
       const crdt::WallTime due = around_.past(page.start.at) + kQuietRepeatAfter;
       if (!has_passed(due)) raise(Attention::kMuted, {}, due);
       return has_passed(due);
     }
+    if (page.has_told_someone([](const std::string&) { return false; })) return true;  // They left.
     const auto due = repeats ? repeat_time(&run) : std::nullopt;
     if (reach.next_handoff) changes_at(*reach.next_handoff);
     return (due && has_passed(*due)) || has_filled_gap(page, reach);

@@ -50,6 +50,7 @@ struct Surroundings {
   // Returns a stored time, or if a wrong clock has put that in the future, when it was first seen.
   std::function<crdt::WallTime(crdt::WallTime)> past;
   std::function<crdt::WallTime(const oncall::Hours&)> next_opening{};
+  std::function<bool(const std::string& user)> has_left{};
 };
 
 // How long a doubtful PageNeed waits.

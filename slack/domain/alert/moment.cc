@@ -24,7 +24,8 @@ Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& 
                 if (known != future_times.end()) return known->second;
                 return time <= now ? time : future_times[time] = now;
               },
-              [this](const oncall::Hours& hours) { return opening_of(hours); }} {
+              [this](const oncall::Hours& hours) { return opening_of(hours); },
+              [this](const std::string& user) { return setup_.contacts(user).empty(); }} {
   // No wait that begins with such a time is longer than a snooze.
   future_times.erase(future_times.begin(), future_times.lower_bound(around_.now - kSnoozeMax));
 }

@@ -198,6 +198,8 @@ void Outbox::on_success(const crdt::Bytes& receipt) {
   settle(receipt);
   destination_.count(OutboxEvent::kDelivered);
   status_.succeeded_at = context_.now().wall;
+  // A failure that a fast clock has dated would otherwise count as the latest outcome.
+  status_.failed_at = std::min(status_.failed_at, status_.succeeded_at);
   const auto failing = [&](const auto& entry) {
     return entry.second.failures > 0 || held_until_.contains(entry.second.channel);
   };
@@ -230,6 +232,7 @@ void Outbox::record_failure(std::string error, int attempts) {
                   " waiting: " + error);
   }
   status_.failed_at = context_.now().wall;
+  status_.succeeded_at = std::min(status_.succeeded_at, status_.failed_at - milliseconds(1));
   status_.error = std::move(error);
   status_.attempts = static_cast<std::uint64_t>(attempts);
 }

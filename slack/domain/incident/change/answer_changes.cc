@@ -32,12 +32,12 @@ AnswerKind answer_kind_of(const Command& command) {
 
 bool is_closed_in(const Draft& draft) { return draft.value({FieldKind::kPhase}) == kResolved; }
 
-// A slow clock must not date an answer before the page, or before the answer that it replaces.
+// A slow clock must not date an answer before the page, or before the answer that it replaces. Nor
+// may it have their time: peers count from when they first saw a time that is in the future.
 crdt::WallTime time_of_answer(const Draft& draft, const Page& page) {
-  crdt::WallTime time = std::max(draft.situation().now.cluster_time, page.start.at);
-  if (const std::optional<Answer> earlier = page.latest_answer())
-    time = std::max(time, earlier->at + std::chrono::microseconds(1));
-  return time;
+  const crdt::WallTime earlier = page.latest_answer().value_or(Answer()).at;
+  return std::max(draft.situation().now.cluster_time,
+                  std::max(earlier, page.start.at) + std::chrono::microseconds(1));
 }
 
 // Someone who was paged answers for their own team. Nobody acknowledges or snoozes their own call
@@ -224,14 +224,20 @@ void answer_page(Draft& draft, const Page& page, Answer answer) {
   if (!page.stopped_at) stop_page(draft, page);
 }
 
+bool is_answer_outdated(const crdt::Document& document, const Page& page) {
+  const std::optional<Answer> latest = page.latest_answer();
+  if (!latest) return false;
+  if (latest->kind != AnswerKind::kAcknowledge) return true;
+  return page.has_alerts && std::ranges::any_of(read_pages(document), [&](const Page& other) {
+           return other.has_alerts && other.waiting() && other.start.at >= latest->at;
+         });
+}
+
 void acknowledge_page(Draft& draft, const Page& page) {
   const std::string path = page_path(page.id, "ack", draft.actor());
-  const std::optional<Answer> latest = page.latest_answer();
-  const bool is_outdated = latest && latest->kind != AnswerKind::kAcknowledge;
-  if ((draft.document().winner(path) != nullptr && !is_outdated) ||
-      draft.edit().written(path) != nullptr) {
+  if (draft.edit().written(path) != nullptr) return;
+  if (draft.document().winner(path) != nullptr && !is_answer_outdated(draft.document(), page))
     return;
-  }
   draft.edit().write(path, pack(time_of_answer(draft, page)));
   draft.record(answer_event({}, page.start.target, page.id));
 }

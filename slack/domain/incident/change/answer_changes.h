@@ -47,6 +47,9 @@ using HasFiringAlerts = std::function<bool(const Page&)>;
                                                        const Command& command, crdt::WallTime now,
                                                        const HasFiringAlerts& is_firing);
 void answer_page(Draft& draft, const Page& page, Answer answer);
+// Whether a snooze has followed the page's acknowledgement, or its alerts may be paging again. The
+// same person can then acknowledge it once more.
+[[nodiscard]] bool is_answer_outdated(const crdt::Document& document, const Page& page);
 // Does nothing if that is the actor's latest answer to it.
 void acknowledge_page(Draft& draft, const Page& page);
 

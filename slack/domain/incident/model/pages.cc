@@ -128,14 +128,14 @@ const PageOutcome* Page::failure_of(const std::string& route) const {
 }
 
 // A room counts only in a step without people.
-bool Page::has_told_someone() const {
+bool Page::has_told_someone(const std::function<bool(const std::string&)>& has_left) const {
   const auto is_room = [](std::string_view one) { return PersonId(one).is_room(); };
   const auto counts = [&](const auto& accepted) {
     const std::string user = accepted.first.substr(0, accepted.first.find(' '));
     const auto is_its_own = [&](const PageStep& step) {
       return has_name(step.people, user) && std::ranges::all_of(split_names(step.people), is_room);
     };
-    return failure_of(accepted.first) == nullptr &&
+    return failure_of(accepted.first) == nullptr && !has_left(user) &&
            (!is_room(user) || std::ranges::any_of(steps, is_its_own));
   };
   return alerts.is_quiet && std::ranges::any_of(sent, counts);

@@ -28,6 +28,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -209,8 +210,9 @@ struct Page {
   [[nodiscard]] bool held() const { return waiting() && hold; }
   // A page that has been held from its start has asked nobody.
   [[nodiscard]] bool awaits_answer() const { return waiting() && !(hold && steps.empty()); }
-  // Whether it is quiet and has reached someone, which is all that it does.
-  [[nodiscard]] bool has_told_someone() const;
+  // Whether it is quiet and has reached someone who is still here, which is all that it does.
+  [[nodiscard]] bool has_told_someone(
+      const std::function<bool(const std::string&)>& has_left) const;
   // Everyone whom its steps have named.
   [[nodiscard]] std::vector<std::string> people() const;
 };

@@ -141,6 +141,9 @@ void AlertPager::examine(const ChannelId& id) {
 AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment& moment) {
   Survey found;
   std::optional<crdt::WallTime> changes_at;
+  const auto look_again_at = [&](crdt::WallTime time) {
+    changes_at = std::min(changes_at.value_or(time), time);
+  };
   for (WatchedAlert* alert : watch_.alerts_in(id, found.is_complete)) {
     const alerts::Assessment assessment = alert->assess(moment);
     for (const alerts::PageEntry& entry : alert->record.pages) {
@@ -152,13 +155,10 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
       if (hold && (!page.hold || page.hold->until < hold->until)) hold = page.hold;
     }
     add_needs(found, *alert, assessment);
-    if (assessment.changes_at)
-      changes_at = std::min(changes_at.value_or(*assessment.changes_at), *assessment.changes_at);
+    if (assessment.changes_at) look_again_at(*assessment.changes_at);
     if (assessment.state != alerts::AlertState::kFiring) continue;
     if (const auto closes = closes_at(*alert, assessment, moment.around())) {
-      if (*closes <= moment.around().now) found.silent.push_back(alert);
-      if (*closes > moment.around().now)
-        changes_at = std::min(changes_at.value_or(*closes), *closes);
+      *closes <= moment.around().now ? found.silent.push_back(alert) : look_again_at(*closes);
     }
     ++found.firing.count;
     found.firing.unattended += assessment.attention == alerts::Attention::kUnattended ? 1 : 0;
@@ -239,12 +239,14 @@ void AlertPager::start_pages(const alerts::IncidentFacts& incident, const Survey
     memory.newest_page_seen_at = context_.now().steady;
   }
   const Turns::Wait turn = turns_.wait(2 * kRestPerAlert * survey.firing.count);
+  std::ptrdiff_t urgent_pages = 0;
+  std::ptrdiff_t quiet_pages = 0;
+  for (const Page& page : incident.pages) {
+    if (page.escalating() && survey.kept.contains(page.id))
+      ++(page.alerts.is_quiet ? quiet_pages : urgent_pages);
+  }
   for (const auto& [key, batch] : survey.batches) {
-    const auto running = std::ranges::count_if(
-        incident.pages, [&, is_quiet = batch.need.is_quiet](const Page& page) {
-          return page.escalating() && survey.kept.contains(page.id) &&
-                 (is_quiet || !page.alerts.is_quiet);
-        });
+    const std::ptrdiff_t running = urgent_pages + (batch.need.is_quiet ? quiet_pages : 0);
     const crdt::Instant paused_until =
         memory.newest_page_seen_at + std::min(kPausePerPage * running, kPagePauseMax);
     const crdt::Instant due =

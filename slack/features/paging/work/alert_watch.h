@@ -49,7 +49,8 @@ class AlertWatch {
   void set_active(const ChannelId& incident, bool is_active);
   [[nodiscard]] std::vector<ChannelId> active_incidents() const;
 
-  // Returns the names of the public alerts that fire and can page the schedule, in markup.
+  // Returns the names of the alerts that fire and can page the schedule, in markup. A private alert
+  // is only called that.
   [[nodiscard]] std::vector<std::string> firing_for(const std::string& schedule);
 
   // Sets the page's alerts and its text. Returns false if none of its alerts needs it now.

@@ -112,8 +112,10 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
   const bool listed = std::ranges::count(setup.contacts(recipient.user), recipient.contact) > 0;
   // The message stays due if the clock has been set back.
   Bundle bundle{std::max(context_.cluster_time(), queued.due), {}};
-  if (!(listed || setup.incomplete()) || steps_to_add(bundle, *found, recipient) == 0)
-    return {Kind::kWithhold};
+  if (steps_to_add(bundle, *found, recipient) == 0) return {Kind::kWithhold};
+  // A contact that was removed by mistake gets the message when it is back.
+  if (!listed && !setup.incomplete())
+    return {.kind = Kind::kPostpone, .until = now + work::kPollEvery};
   const bool bundles = !recipient.contact.provider->opens_alert;
   if (bundles && !pace_.admits(queued.lane, now)) return {Kind::kWait};
   // The page is about to be held or stopped. A receipt would drop the message even if it is not.

@@ -208,9 +208,9 @@ bool PageStore::acknowledge(const PageRef& ref, const std::string& user) {
   const Page page = found->page.value_or(Page{.id = ref.page});
   const bool is_over = !page.has_alerts && !page.is_snoozed(context_.cluster_time());
   if (page.stopped && (found->is_closed || is_over)) return true;
-  // A snooze may have replaced the person's earlier acknowledgement.
-  const std::string cause =
-      page_path(ref.page, "ack", user) + (page.other_answer ? pack(page.other_answer->at) : "");
+  // The person's earlier acknowledgement may be outdated.
+  const std::optional<Answer> latest = page.latest_answer();
+  const std::string cause = page_path(ref.page, "ack", user) + (latest ? pack(latest->at) : "");
   return change(found->incident, cause, user, [&](Draft& draft) {
     acknowledge_page(draft, page);
     mark_as_visit(context_, draft);

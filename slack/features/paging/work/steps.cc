@@ -50,6 +50,12 @@ std::optional<crdt::WallTime> all_routes_failed_at(const Page& page, OnCallSetup
   return latest;
 }
 
+bool have_all_left(const std::set<std::string>& people, OnCallSetup& setup) {
+  return !people.empty() && std::ranges::all_of(people, [&](const std::string& user) {
+    return setup.contacts(user).empty() && !setup.incomplete();
+  });
+}
+
 // Whether the next step is the last of a round in which nobody could be notified so far.
 bool ends_empty_round(const Page& page, const Policy& policy) {
   const std::size_t earlier = page.steps.size() % policy.steps.size();
@@ -81,6 +87,8 @@ Policy policy_of(const Page& page, OnCallSetup& setup) {
 crdt::WallTime next_step_due(const Page& page, const Policy& policy, OnCallSetup& setup) {
   if (page.steps.empty()) return page.start.at;
   const crdt::WallTime due = page.steps.back().ends_at();
+  if (have_all_left(split_names(page.steps.back().people), setup))
+    return std::min(due, setup.peer().now);
   if (page.failed.empty() || page.steps.size() >= policy.steps.size()) return due;
   return std::min(due, all_routes_failed_at(page, setup).value_or(due));
 }
@@ -88,14 +96,16 @@ crdt::WallTime next_step_due(const Page& page, const Policy& policy, OnCallSetup
 void begin_next_step(Draft& draft, const Page& page, const Policy& policy, OnCallSetup& setup,
                      crdt::WallTime time) {
   const std::size_t number = page.steps.size();
+  const bool has_told =
+      page.has_told_someone([&](const std::string& user) { return setup.is_deactivated(user); });
   const auto run_out = [&] {
     draft.edit().write(page_path(page.id, "exhausted"), pack(time));
-    if (!page.has_told_someone()) record_for_page(draft, page, EventType::kPageUnanswered);
+    if (!has_told) record_for_page(draft, page, EventType::kPageUnanswered);
   };
   if (policy.steps.empty())
     record_for_page(draft, page, EventType::kPageStepSkipped, "there is no such policy");
   const bool runs_once = page.alerts.is_quiet || page.alerts.is_handover;
-  const bool is_done = page.has_told_someone() && !crdt::injected(crdt::Bug::kQuietPageEscalates);
+  const bool is_done = has_told && !crdt::injected(crdt::Bug::kQuietPageEscalates);
   if (number >= (runs_once ? policy.steps.size() : policy.total_steps()) || is_done)
     return run_out();
   const PolicyStep& step = policy.step(number);

@@ -37,7 +37,7 @@ std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
   for (const alerts::KeptPage& kept : assessment.kept) {
     const Page* page = around.incidents(alert.record.current().incident).find_page(kept.id);
     if (page == nullptr) continue;
-    is_held_back &= !page->has_told_someone();
+    is_held_back &= !page->has_told_someone(around.has_left);
     if (page->escalating()) since = std::max(since, page->start.at);
   }
   if (is_held_back || !assessment.needs.empty()) return std::nullopt;
