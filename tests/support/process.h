@@ -17,7 +17,8 @@ namespace tests {
 
 class Process {
  public:
-  static constexpr std::chrono::seconds kPatience{60};  // Allows for sanitizers on a busy machine.
+  // Allows for a sanitized simulation that runs at a low priority on a slow, busy machine.
+  static constexpr std::chrono::seconds kPatience{400};
 
   enum class Input { kPipe, kTerminal };
 
