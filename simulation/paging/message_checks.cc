@@ -273,12 +273,20 @@ class PageMessageChecker {
     };
     if (!std::ranges::all_of(named, is_released)) return;
     if (!coverage_.runs_unless(troubled, Check::kWindowHoldsAlertOnce)) return;
+    // The end of a further window pages again.
+    const auto was_held_since = [&](const AlertStory* story, Time since) {
+      for (Time at = since + kMomentEvery; at < message.at; at += kMomentEvery) {
+        if (story->maybe_in_window(ledger_.moment_at(at), message.sender)) return true;
+      }
+      return false;
+    };
     const auto is_repeated = [&](const AlertStory* story) {
       return std::ranges::any_of(story->delivered(), [&](const PageMessage* other) {
         return other < &message && other->at > recently && other->person == message.person &&
                other->label == message.label && other->alerts == message.alerts &&
                other->homes == message.homes && !is_steered(*story, other->at, message.at) &&
                !std::ranges::includes(other->pages, message.pages) &&
+               !was_held_since(story, other->at) &&
                story->firing(ledger_.moment_at(other->at), message.sender) ==
                    story->firing(moment, message.sender);
       });

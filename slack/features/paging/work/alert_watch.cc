@@ -152,7 +152,15 @@ bool AlertWatch::describe(FoundPage& found) {
       (severity.empty() ? ""
                         : escape(now.around().config.settings.severity_label(severity)) + ": ") +
       found.text.substr(0, found.text.find('\n'));
-  return is_needed || !is_complete || !unknown.empty();
+  // A page can arrive before its entry in the record, and after a window that holds it.
+  const auto is_held = [&](const PagedAlert& alert) {
+    const auto record = alerts::load_record(context_, alerts::record_key(alert.id));
+    return record && record->details && page.alerts.count == page.alerts.first.size() &&
+           now.around().maintenance.covering(record->details->window_labels(),
+                                             std::max(now.around().now, page.start.at),
+                                             page.ended_windows) != nullptr;
+  };
+  return is_needed || !is_complete || !std::ranges::all_of(unknown, is_held);
 }
 
 std::string public_name_of(const WatchedAlert& alert) {
