@@ -37,6 +37,7 @@ paths:
         - {name: phase, in: query, schema: {$ref: '#/components/schemas/Phase'}}
         - {name: lead, in: query, schema: {$ref: '#/components/schemas/PersonId'}}
         - {name: participant, in: query, schema: {$ref: '#/components/schemas/PersonId'}}
+        - $ref: '#/components/parameters/Team'
         - name: since
           in: query
           description: Started at this RFC 3339 time or date, or later.
@@ -354,6 +355,7 @@ paths:
           in: query
           description: The length of the period, including the present week.
           schema: {type: integer, minimum: 1, maximum: 104, default: 12}
+        - $ref: '#/components/parameters/Team'
       responses:
         '200':
           description: The figures, which docs/guides/reports.md defines.
@@ -406,6 +408,17 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/People'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /directory:
+    get:
+      operationId: getDirectory
+      summary: List people, teams, schedules, policies and services
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: Their names, their teams, and who is on call.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Directory'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /schedules:
     get:
       operationId: listSchedules
@@ -423,7 +436,7 @@ paths:
       summary: Read a schedule's shifts and overrides
       x-roles: [reader, responder, operator]
       parameters:
-        - $ref: '#/components/parameters/Schedule'
+        - $ref: '#/components/parameters/Name'
         - {name: from, in: query, description: The default is now., schema: {type: string}}
         - {name: to, in: query, description: At most 100 days later. The default is 14., schema: {type: string}}
       responses:
@@ -438,7 +451,7 @@ paths:
       summary: Show who is on call
       x-roles: [reader, responder, operator]
       parameters:
-        - $ref: '#/components/parameters/Schedule'
+        - $ref: '#/components/parameters/Name'
         - {name: at, in: query, description: An RFC 3339 time. The default is now., schema: {type: string}}
       responses:
         '200':
@@ -452,7 +465,7 @@ paths:
       summary: Put someone on call for a time
       x-roles: [responder, operator]
       parameters:
-        - $ref: '#/components/parameters/Schedule'
+        - $ref: '#/components/parameters/Name'
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
         required: true
@@ -469,12 +482,87 @@ paths:
       summary: Remove an override, or end it now if it has begun
       x-roles: [responder, operator]
       parameters:
-        - $ref: '#/components/parameters/Schedule'
+        - $ref: '#/components/parameters/Name'
         - {name: id, in: path, required: true, schema: {type: string}}
       responses:
         '200':
           description: It has ended.
           content: {application/json: {schema: {$ref: '#/components/schemas/Id'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /schedules/{name}/preview:
+    post:
+      operationId: previewSchedule
+      summary: Show the shifts that a schedule would have
+      description: The body is an entry of `schedules`. The name need not exist.
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+      requestBody:
+        content: {application/json: {schema: {type: object, additionalProperties: true}}}
+      responses:
+        '200':
+          description: The next 14 days. Nothing is stored.
+          content: {application/json: {schema: {$ref: '#/components/schemas/SchedulePreview'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /policies/{name}/preview:
+    post:
+      operationId: previewPolicy
+      summary: Show whom a policy would page now
+      description: The body is an entry of `policies`. The name need not exist.
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+      requestBody:
+        content: {application/json: {schema: {type: object, additionalProperties: true}}}
+      responses:
+        '200':
+          description: One round of its steps. Nothing is stored.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PolicyPreview'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /services/{name}:
+    get:
+      operationId: getService
+      summary: Show a service's latest delivery and test
+      x-roles: [reader, responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+      responses:
+        '200':
+          description: The service.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Service'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /services/{name}/test-alert:
+    post:
+      operationId: sendTestAlert
+      summary: Send an urgent test alert
+      description: For operators and the members of the service's team.
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+      responses:
+        '201':
+          description: It pages until someone answers.
+          content: {application/json: {schema: {$ref: '#/components/schemas/TestAlert'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /services/{name}/tokens:
+    post:
+      operationId: grantServiceToken
+      summary: Grant a monitor's token for a service
+      description: For operators and the managers of the service's team.
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+      requestBody:
+        content: {application/json: {schema: {type: object, properties: {routing_key: {type: boolean}}}}}
+      responses:
+        '200':
+          description: The token. It cannot be read again.
+          content: {application/json: {schema: {$ref: '#/components/schemas/GrantedToken'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /policies:
@@ -608,6 +696,35 @@ paths:
         '200':
           description: What each provider answered.
           content: {application/json: {schema: {$ref: '#/components/schemas/TestResults'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /people/{user}/shifts:
+    get:
+      operationId: listShifts
+      summary: List a person's shifts
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/User'
+      responses:
+        '200':
+          description: Those of the next 70 days, in all schedules.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Shifts'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /people/{user}/invitation:
+    post:
+      operationId: invitePerson
+      summary: Invite a person to sign in
+      description: Operators and managers can send it by e-mail. With `link`, an operator gets it instead.
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/User'
+      requestBody:
+        content: {application/json: {schema: {type: object, properties: {link: {type: boolean}}}}}
+      responses:
+        '201':
+          description: The link works once, within a week.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Invitation'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /rooms/{name}/test-page:
@@ -845,14 +962,16 @@ paths:
     get:
       operationId: getSection
       summary: Read a section of the file that `muster apply` takes
-      x-roles: [operator]
+      description: A responder must be a manager, and name an entry of their team.
+      x-roles: [responder, operator]
       parameters:
+        - {name: name, in: query, description: Reads only this entry., schema: {type: string}}
         - name: section
           in: query
           required: true
           schema:
             enum: [settings, playbooks, reviews, alerts, sources, heartbeats, models, people,
-                   schedules, policies]
+                   teams, schedules, policies, services, rooms, safeguards]
       responses:
         '200':
           description: The stored section.
@@ -862,11 +981,14 @@ paths:
     post:
       operationId: applySettings
       summary: Apply a file, as `muster apply` does
-      x-roles: [operator]
+      description: A responder must be a manager, and change only what their team owns.
+      x-roles: [responder, operator]
       parameters:
         - name: if_version
           in: query
-          description: The `version` of the file's one section. If it differs, the status is 409.
+          description: >-
+            The `version` of the file's one section or entry, or `none` for new entries. If it
+            differs, the status is 409.
           schema: {type: string}
         - {name: dry_run, in: query, schema: {type: boolean}}
         - name: prune
@@ -1173,12 +1295,17 @@ components:
   parameters:
     Workspace: {name: workspace, in: path, required: true, schema: {type: string}}
     Key: {name: key, in: path, required: true, schema: {type: string}}
-    Schedule: {name: name, in: path, required: true, schema: {type: string}}
+    Team:
+      name: team
+      in: query
+      description: Only incidents that page the team, or in which one of its members takes part.
+      schema: {type: string}
+    Name: {name: name, in: path, required: true, schema: {type: string}}
     User:
       name: user
       in: path
       required: true
-      description: '`me`, or a Slack user id. Only operators may name someone else.'
+      description: '`me`, a handle, an e-mail address or a Slack user id. Only operators may name someone else.'
       schema: {type: string}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
     After: {name: after, in: query, description: The `next` of the previous page., schema: {type: string}}
@@ -1210,7 +1337,9 @@ components:
   schemas:
     Phase: {enum: [investigating, identified, monitoring, resolved]}
     PersonId:
-      description: '`me`, a Slack user id, or `@` and the name of a token.'
+      description: >-
+        A Slack user id, `P-` and the handle of a person without Slack, or `@` and the name of a
+        token. A request can also give `me`, a handle or an e-mail address.
       type: string
     Error:
       type: object
@@ -1223,6 +1352,7 @@ components:
       properties:
         id: {$ref: '#/components/schemas/PersonId'}
         name: {type: string}
+        handle: {type: string, description: Only in the list of people.}
     Severity:
       type: object
       required: [name, label]
@@ -1709,6 +1839,126 @@ components:
       description: The known names of the people in the response, by id.
       type: object
       additionalProperties: {type: string}
+    Strings: {type: array, items: {type: string}}
+    Directory:
+      type: object
+      required: [people, teams, schedules, policies, services, rooms, channels]
+      properties:
+        people:
+          description: Everyone whom `people`, a team, a schedule or a policy names.
+          type: array
+          items:
+            type: object
+            required: [id, entry, name, zone, listed, operator, deactivated, channels]
+            properties:
+              id: {$ref: '#/components/schemas/PersonId'}
+              entry: {type: string, description: Their handle or Slack id.}
+              name: {type: string}
+              zone: {type: [string, 'null']}
+              listed: {type: boolean, description: Whether they are in `people`.}
+              operator: {type: boolean}
+              deactivated: {type: boolean}
+              channels: {$ref: '#/components/schemas/Strings'}
+              email: {type: [string, 'null'], description: Only for operators.}
+        teams:
+          type: array
+          items:
+            type: object
+            required: [name, title, members, managers]
+            properties:
+              name: {type: string}
+              title: {type: string}
+              members: {$ref: '#/components/schemas/Strings'}
+              managers: {$ref: '#/components/schemas/Strings'}
+        schedules: {$ref: '#/components/schemas/OwnedEntries'}
+        policies: {$ref: '#/components/schemas/OwnedEntries'}
+        services: {$ref: '#/components/schemas/OwnedEntries'}
+        rooms: {$ref: '#/components/schemas/Strings'}
+        channels: {$ref: '#/components/schemas/Strings', description: Those that this peer can use.}
+    OwnedEntries:
+      type: array
+      items:
+        type: object
+        required: [name, team]
+        properties:
+          name: {type: string}
+          team: {type: [string, 'null']}
+          policy: {type: string, description: Of a service.}
+          person: {type: [string, 'null'], description: Who is on call for a schedule.}
+          until: {type: [string, 'null'], format: date-time}
+          next: {type: [string, 'null'], description: Who follows them.}
+    Shifts:
+      type: object
+      required: [shifts]
+      properties:
+        shifts: {type: array, items: {$ref: '#/components/schemas/Shift'}}
+    Shift:
+      type: object
+      required: [start, end, person]
+      properties:
+        start: {type: string, format: date-time}
+        end: {type: string, format: date-time}
+        person: {type: [string, 'null']}
+        schedule: {type: string, description: Only among a person's shifts.}
+    SchedulePreview:
+      type: object
+      required: [zone, shifts, on_call, on_call_before, names]
+      properties:
+        zone: {type: string}
+        shifts: {type: array, items: {$ref: '#/components/schemas/Shift'}}
+        on_call: {$ref: '#/components/schemas/OnCall'}
+        on_call_before: {oneOf: [{$ref: '#/components/schemas/OnCall'}, {type: 'null'}]}
+        names: {$ref: '#/components/schemas/Names'}
+    PolicyPreview:
+      type: object
+      required: [steps, round_seconds, fallback]
+      properties:
+        steps:
+          type: array
+          items:
+            type: object
+            required: [after_seconds, people]
+            properties:
+              after_seconds: {type: integer}
+              people:
+                type: array
+                items:
+                  type: object
+                  required: [id, name]
+                  properties:
+                    id: {type: string}
+                    name: {type: string}
+                    by: {$ref: '#/components/schemas/Strings'}
+        round_seconds: {type: integer}
+        fallback: {type: [string, 'null']}
+    Service:
+      type: object
+      required: [name, policy, url, may_test, latest_delivery, test]
+      properties:
+        name: {type: string}
+        policy: {type: string}
+        url: {type: string, description: Where monitors reach Muster.}
+        may_test: {type: boolean}
+        latest_delivery:
+          description: With one of its tokens. It is updated once a minute, or when the outcome changes.
+          type: [object, 'null']
+          required: [at, token, error]
+          properties:
+            at: {type: string, format: date-time}
+            token: {type: string}
+            error: {type: [string, 'null']}
+        test: {oneOf: [{$ref: '#/components/schemas/TestAlert'}, {type: 'null'}]}
+    TestAlert:
+      type: object
+      required: [alert]
+      properties:
+        alert: {type: string, description: Its id.}
+        at: {type: string, format: date-time}
+    Invitation:
+      type: object
+      required: [url]
+      properties:
+        url: {type: [string, 'null'], description: Null if it was sent by e-mail.}
     Schedules:
       type: object
       required: [schedules]
@@ -1732,15 +1982,7 @@ components:
         name: {type: string}
         zone: {type: string}
         on_call: {$ref: '#/components/schemas/OnCall'}
-        shifts:
-          type: array
-          items:
-            type: object
-            required: [start, end, person]
-            properties:
-              start: {type: string, format: date-time}
-              end: {type: string, format: date-time}
-              person: {type: [string, 'null']}
+        shifts: {type: array, items: {$ref: '#/components/schemas/Shift'}}
         overrides:
           type: array
           items:
@@ -1939,6 +2181,17 @@ components:
           description: The people whom its unanswered pages have gone to.
           type: array
           items: {$ref: '#/components/schemas/Person'}
+        teams:
+          description: Those that own its service, or a policy or a schedule that it pages.
+          type: array
+          items: {type: string}
+        next:
+          description: Whom the next step pages. It is not in lists.
+          type: [object, 'null']
+          required: [at, people]
+          properties:
+            at: {type: string, format: date-time}
+            people: {type: array, items: {$ref: '#/components/schemas/Person'}}
         severity: {type: [string, 'null'], description: Its name.}
         started_at: {type: string, format: date-time}
         reported_at: {type: string, format: date-time}
@@ -2065,6 +2318,10 @@ components:
           type: array
           items: {type: string}
         warnings: {type: array, items: {type: string}}
+        overwrites:
+          description: Those warnings that are about replacing an edit made in the console.
+          type: array
+          items: {type: string}
         wait: {type: object, additionalProperties: true}
     TokenRole: {enum: [reader, responder, alerts, operator]}
     Tokens:
@@ -2124,6 +2381,7 @@ components:
         email: {type: boolean}
         sms: {type: boolean}
         push: {type: boolean}
+        slack: {type: boolean, description: 'False without Slack, and otherwise absent.'}
     LinkRequest:
       type: object
       required: [address]
@@ -2172,6 +2430,7 @@ components:
           type: object
           required: [unreachable, waiting]
           properties:
+            enabled: {type: boolean}
             unreachable: {type: boolean, description: Whether this peer gets no answer from Slack.}
             waiting:
               description: What waits meanwhile, such as `channels`, `board`, `notices` or `persona`.

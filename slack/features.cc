@@ -100,6 +100,7 @@ bool fetches_private_addresses(const AppSettings& settings) {
 
 nlohmann::json sign_in_methods(const AppSettings& settings) {
   nlohmann::json methods{{"oidc", nullptr}};
+  if (!settings.has_slack) methods["slack"] = false;
   if (!settings.of<OidcSettings>().issuer.empty())
     methods["oidc"] = settings.console_url + "/api/v1/oidc/start";
   for (const oncall::Provider& provider : oncall::providers()) {

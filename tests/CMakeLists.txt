@@ -127,7 +127,7 @@ muster_test(api.openapi LABEL slow NEEDS node_test
 
 # The web console in Chromium, against the demo's three peers. Each browser takes most of a core, so
 # they run in three sequences. With PROCESSORS instead, ctest would start them last.
-foreach(sequence "story;markup;oidc" "editing;demo;review" "paging;outage;alerts")
+foreach(sequence "story;markup;oidc;setup" "editing;demo;review" "paging;outage;alerts")
   list(GET sequence 0 first)
   foreach(name ${sequence})
     muster_test(browser.${name} LABEL slow NEEDS muster-demo

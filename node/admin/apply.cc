@@ -5,6 +5,7 @@
 
 #include "node/admin/apply_plan.h"
 #include "node/admin/audit.h"
+#include "node/admin/caller.h"
 #include "node/admin/config_key.h"
 #include "node/state/parameters.h"
 #include "slack/base/json/json_file.h"
@@ -30,8 +31,9 @@ crdt::Result<StoredSettings> read_stored_settings(crdt::ReadView& repository) {
       const auto document = repository.copy_of(document_key);
       if (!document) return document.error();
       const auto value = slack::parse_json(config_value(*document).value_or("null"));
-      stored[key] = {value.value_or(nlohmann::json()),
-                     slack::child(describe_config(key, *document), "conflict")};
+      const nlohmann::json described = describe_config(key, *document);
+      stored[key] = {value.value_or(nlohmann::json()), slack::child(described, "conflict"),
+                     slack::string_at(described, "set_by")};
     }
   }
   return stored;
@@ -53,8 +55,26 @@ crdt::Result<void> check_apply_query(const slack::Form& query) {
   return {};
 }
 
+bool is_from_console(const AdminRequest& request) { return request.token.name.empty(); }
+
+// Returns a warning for each change that replaces what someone has set in the console.
+std::vector<std::string> overwritten_edits(const ApplyPlan& plan, const StoredSettings& stored) {
+  std::vector<std::string> warnings;
+  for (const PlannedChange& change : plan.changes) {
+    const auto found = stored.find(change.key);
+    if (found == stored.end() || change.before == change.after) continue;
+    const std::string& author = found->second.set_by;
+    if (!author.ends_with(kConsoleAuthorSuffix)) continue;
+    warnings.push_back(change.path + ": this overwrites what " +
+                       author.substr(0, author.size() - kConsoleAuthorSuffix.size()) +
+                       " has set in the console");
+  }
+  return warnings;
+}
+
 // A peer's own token is shared by its operators, so the client may add the user's name.
 std::string apply_author(const AdminRequest& request) {
+  if (is_from_console(request)) return console_author(request.caller);
   std::string user(request.query.has("user") ? request.query.at("user")
                                              : request.http.reported_user);
   user.resize(std::min(user.size(), kApplyUserBytesMax));
@@ -74,8 +94,11 @@ nlohmann::json describe_plan(const ApplyPlan& plan, bool dry_run) {
                        {"action", action},
                        {"differences", differences(change)}});
   }
-  return {
-      {"dry_run", dry_run}, {"changes", changes}, {"kept", plan.kept}, {"warnings", plan.warnings}};
+  return {{"dry_run", dry_run},
+          {"changes", changes},
+          {"kept", plan.kept},
+          {"warnings", plan.warnings},
+          {"overwrites", plan.overwrites}};
 }
 
 crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest& request,
@@ -112,6 +135,26 @@ crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest
                         {{"file", std::string(request.query.at("file"))},
                          {"message", std::string(request.query.at("message"))},
                          {"deleted", deleted}}});
+}
+
+// The version is that of the file's sections, or of only its entries. "none" asks for new entries.
+bool has_version(std::string_view version, const nlohmann::json& file, const StoredSettings& stored,
+                 bool prune) {
+  if (version == settings_version(stored_sections(file, stored))) return true;
+  const StoredSettings entries = stored_entries(file, stored);
+  return !prune && (version == settings_version(entries) || (version == "none" && entries.empty()));
+}
+
+// Returns false after a refusal.
+bool authorize_caller(AdminContext& context, const AdminRequest& request,
+                      const nlohmann::json& file, const StoredSettings& stored) {
+  const slack::Caller& caller = request.caller;
+  if (caller.role == slack::Role::kOperator) return true;
+  const bool may_manage = !caller.guest && request.query.at("prune") != "true";
+  const auto allowed =
+      authorize_file(file, stored, view_of_peer(context), may_manage ? caller.user : "");
+  if (!allowed) refuse(context, request, 403, allowed.error().message);
+  return allowed.has_value();
 }
 
 std::string unknown_key_warning(const std::string& key) {
@@ -171,6 +214,7 @@ slack::PeerView view_of_peer(AdminContext& context) {
 }
 
 void serve_section(AdminContext& context, const AdminRequest& request) {
+  if (refuse_unless_manager(context, request)) return;
   const std::string section(request.query.at("section"));
   const auto& keys = slack::app_hooks().shared_keys;
   const auto shared = std::ranges::find(keys, section, &slack::SharedKey::section);
@@ -179,7 +223,12 @@ void serve_section(AdminContext& context, const AdminRequest& request) {
   }
   const auto stored = read_stored_settings(context.repository);
   if (!stored) return refuse(context, request, 503, stored.error().message);
-  const StoredSettings chosen = stored_sections({{section, nullptr}}, *stored);
+  const std::string name(request.query.at("name"));
+  nlohmann::json wanted{{section, nlohmann::json::object()}};
+  if (const auto found = stored->find(std::string(shared->key) + name); !name.empty())
+    wanted[section][name] = found == stored->end() ? nlohmann::json() : found->second.value;
+  if (!authorize_caller(context, request, wanted, *stored)) return;
+  const StoredSettings chosen = (name.empty() ? stored_sections : stored_entries)(wanted, *stored);
   nlohmann::json value = nlohmann::json::object();
   nlohmann::json conflicts = nlohmann::json::array();
   for (const auto& [key, one] : chosen) {
@@ -194,6 +243,7 @@ void serve_section(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_apply(AdminContext& context, const AdminRequest& request) {
+  if (refuse_unless_manager(context, request)) return;
   const auto refuse_file = [&](int status, const crdt::Error& error) {
     refuse(context, request, status, error.message + "; nothing was applied");
   };
@@ -209,14 +259,18 @@ void serve_apply(AdminContext& context, const AdminRequest& request) {
   if (!file) return refuse_file(400, file.error());
   const auto stored = read_stored_settings(context.repository);
   if (!stored) return refuse_file(503, stored.error());
+  if (!authorize_caller(context, request, *file, *stored)) return;
+  const bool prune = request.query.at("prune") == "true";
   if (request.query.has("if_version") &&
-      request.query.at("if_version") != settings_version(stored_sections(*file, *stored))) {
+      !has_version(request.query.at("if_version"), *file, *stored, prune)) {
     return refuse_file(409, crdt::Error("someone has changed these settings since you read them"));
   }
   const slack::PeerView peer = view_of_peer(context);
-  const auto plan = plan_apply(*file, *stored, request.query.at("prune") == "true", &peer);
+  auto plan = plan_apply(*file, *stored, prune, &peer);
   if (!plan) return refuse_file(400, plan.error());
   if (!plan->refusal.empty()) return refuse_file(400, crdt::Error(plan->refusal));
+  if (!is_from_console(request)) plan->overwrites = overwritten_edits(*plan, *stored);
+  plan->warnings.insert(plan->warnings.end(), plan->overwrites.begin(), plan->overwrites.end());
   const bool dry_run = request.query.at("dry_run") == "true";
   if (dry_run) return answer(context, request, describe_plan(*plan, dry_run));
   const auto row = store_plan(context, request, *plan);

@@ -18,7 +18,7 @@ namespace node {
 // Valid as long as the context.
 [[nodiscard]] slack::PeerView view_of_peer(AdminContext& context);
 
-// Returns one section of a file for `muster apply`, and the `if_version` that protects it.
+// Returns a section or an entry for `muster apply`, and the `if_version` that protects it.
 void serve_section(AdminContext& context, const AdminRequest& request);
 void serve_apply(AdminContext& context, const AdminRequest& request);
 

@@ -10,6 +10,8 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/json/value_reader.h"
 #include "slack/base/text/sha256.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/people/people_list.h"
 #include "slack/features.h"
 
 namespace node {
@@ -87,6 +89,23 @@ crdt::Result<void> check_top_level(const nlohmann::json& file,
   return {};
 }
 
+// Returns the file with its people as they are stored. They can be new in the same file.
+crdt::Result<nlohmann::json> with_resolved_people(nlohmann::json file, const StoredSettings& stored,
+                                                  const slack::PeerView& peer) {
+  slack::ApplyPreview known{file, {}, &peer};
+  for (const auto& [key, current] : stored) known.values[key] = slack::json_text(current.value);
+  for (const auto& person : slack::child(file, "people").items())
+    known.values[std::string(slack::users::kPeopleKeys) + person.key()] =
+        slack::json_text(person.value());
+  for (const slack::SharedKey& shared : apply_sections()) {
+    const std::string section(shared.section);
+    if (shared.resolve == nullptr || !file.contains(section)) continue;
+    if (const auto done = shared.resolve(known, "$." + section, file[section]); !done)
+      return done.error();
+  }
+  return {boost::system::in_place_value, std::move(file)};
+}
+
 void add_differences(const std::string& path, const nlohmann::json& before,
                      const nlohmann::json& after, nlohmann::json& out) {
   if (!before.is_object() || !after.is_object()) {
@@ -112,11 +131,19 @@ void hide_secrets(const slack::SharedKey& shared, std::string_view key, nlohmann
 
 }  // namespace
 
-crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& file, const StoredSettings& stored,
+crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& given, const StoredSettings& stored,
                                    bool prune, const slack::PeerView* peer) {
   const std::vector<slack::SharedKey> sections = apply_sections();
-  if (const auto valid = check_top_level(file, sections); !valid) return valid.error();
+  if (const auto valid = check_top_level(given, sections); !valid) return valid.error();
   ApplyPlan plan;
+  const auto resolved = peer == nullptr
+                            ? crdt::Result<nlohmann::json>(boost::system::in_place_value, given)
+                            : with_resolved_people(given, stored, *peer);
+  if (!resolved) {
+    plan.refusal = resolved.error().message;
+    return plan;
+  }
+  const nlohmann::json& file = *resolved;
   for (const slack::SharedKey& shared : sections) {
     const nlohmann::json* value = slack::member(file, shared.section);
     if (value == nullptr) continue;
@@ -150,6 +177,42 @@ StoredSettings stored_sections(const nlohmann::json& file, const StoredSettings&
     }
   }
   return chosen;
+}
+
+StoredSettings stored_entries(const nlohmann::json& file, const StoredSettings& stored) {
+  StoredSettings chosen = stored_sections(file, stored);
+  for (const slack::SharedKey& shared : apply_sections()) {
+    std::erase_if(chosen, [&](const auto& entry) {
+      return shared.is_family() && shared.covers(entry.first) &&
+             slack::member(slack::child(file, shared.section),
+                           entry.first.substr(shared.key.size())) == nullptr;
+    });
+  }
+  return chosen;
+}
+
+// Unchanged entries count too, or a manager could test guesses of private values.
+crdt::Result<void> authorize_file(const nlohmann::json& file, const StoredSettings& stored,
+                                  const slack::PeerView& peer, const std::string& user) {
+  const std::vector<slack::SharedKey> sections = apply_sections();
+  if (user.empty() || !file.is_object() || file.empty())
+    return crdt::Error("only an operator or a team's manager can change settings");
+  for (const auto& section : file.items()) {
+    const auto shared = std::ranges::find(sections, section.key(), &slack::SharedKey::section);
+    if (shared == sections.end() || shared->authorize == nullptr || !section.value().is_object() ||
+        section.value().empty())
+      return crdt::Error("only an operator can change " + slack::quote_typed(section.key()));
+    for (const auto& item : section.value().items()) {
+      const auto found = stored.find(std::string(shared->key) + item.key());
+      const nlohmann::json before = found == stored.end() ? nlohmann::json() : found->second.value;
+      const auto allowed =
+          shared->authorize(peer, user, {shared->key, item.key(), before, item.value()});
+      if (!allowed)
+        return crdt::Error("$." + section.key() + '.' + item.key() + ": " +
+                           allowed.error().message);
+    }
+  }
+  return {};
 }
 
 std::string settings_version(const StoredSettings& stored) {

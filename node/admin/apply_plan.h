@@ -5,7 +5,6 @@
 #include <map>
 #include <nlohmann/json.hpp>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "crdt/base/result.h"
@@ -19,6 +18,7 @@ inline constexpr std::size_t kApplyFileBytesMax = 120 << 10;
 struct StoredSetting {
   nlohmann::json value;
   nlohmann::json siblings{};  // The values that were set concurrently, or null.
+  std::string set_by{};
 };
 
 using StoredSettings = std::map<std::string, StoredSetting>;  // By config key.
@@ -34,18 +34,27 @@ struct ApplyPlan {
   std::vector<PlannedChange> changes;
   std::vector<std::string> kept;  // The paths of stored keys that the file's sections do not list.
   std::vector<std::string> warnings;
-  std::string refusal;  // If not empty, why the cluster cannot use the values now.
+  std::vector<std::string> overwrites;  // The warnings about edits in the console.
+  std::string refusal;                  // If not empty, why the cluster cannot use the values now.
 };
 
 // Returns the changes, or an error that starts with the JSON path of an invalid value. With
 // `prune`, it deletes what `kept` would list.
-[[nodiscard]] crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& file,
+[[nodiscard]] crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& given,
                                                  const StoredSettings& stored, bool prune,
                                                  const slack::PeerView* peer = nullptr);
 
 // Returns the stored keys that belong to the sections of a file.
 [[nodiscard]] StoredSettings stored_sections(const nlohmann::json& file,
                                              const StoredSettings& stored);
+// Returns only those that the file itself lists.
+[[nodiscard]] StoredSettings stored_entries(const nlohmann::json& file,
+                                            const StoredSettings& stored);
+// Refuses a file unless `user`, who is not an operator, may change all that it lists.
+[[nodiscard]] crdt::Result<void> authorize_file(const nlohmann::json& file,
+                                                const StoredSettings& stored,
+                                                const slack::PeerView& peer,
+                                                const std::string& user);
 // Returns a hash of the values, which is equal on peers that agree.
 [[nodiscard]] std::string settings_version(const StoredSettings& stored);
 

@@ -4,8 +4,12 @@
 
 #include "node/admin/apply.h"
 #include "node/admin/grants.h"
+#include "node/admin/local_sessions.h"
 #include "node/core/sender_token.h"
+#include "slack/base/text/utf8.h"
+#include "slack/domain/oncall/admission.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/domain/oncall/teams.h"
 #include "slack/runtime/feature/route.h"
 #include "slack/runtime/feature/web_page.h"
 
@@ -37,7 +41,7 @@ std::optional<AccessRefusal> identify_session(AdminContext& context, const HttpR
   if (is_deactivated(context, session->caller))
     return AccessRefusal{401, std::string(kDeactivatedRefusal)};
   if (http.method != "GET" && !http.csrf) return AccessRefusal{403, std::string(kCsrfRefusal)};
-  identity.caller = session->caller;
+  identity.caller = present_caller(context, session->caller);
   return std::nullopt;
 }
 
@@ -55,7 +59,7 @@ TokenSearch search_tokens(AdminContext& context, std::string_view authorization)
 }  // namespace
 
 bool token_still_granted(AdminContext& context, const slack::SignIn& session) {
-  if (session.token_hash.empty()) return true;
+  if (session.token_hash.empty()) return !is_from_replaced_token(context.config, session);
   AdminToken token{session.caller.name, session.caller.role};
   if (session.token_hash.size() != token.hash.size()) return false;
   std::ranges::copy(session.token_hash, token.hash.begin());
@@ -65,6 +69,25 @@ bool token_still_granted(AdminContext& context, const slack::SignIn& session) {
 bool is_deactivated(AdminContext& context, const slack::Caller& caller) {
   return !caller.user.empty() &&
          slack::oncall::OnCallSetup(view_of_peer(context)).is_deactivated(caller.user);
+}
+
+slack::Caller present_caller(AdminContext& context, const slack::Caller& caller) {
+  slack::oncall::OnCallSetup setup(view_of_peer(context));
+  return with_present_rights(setup, caller);
+}
+
+bool refuse_unless_manager(AdminContext& context, const AdminRequest& request) {
+  const slack::Caller& caller = request.caller;
+  if (caller.role == slack::Role::kOperator) return false;
+  slack::oncall::OnCallSetup setup(view_of_peer(context));
+  if (!caller.guest && !slack::oncall::Teams(setup).managed_by(caller.user).empty()) return false;
+  refuse(context, request, 403, "this needs the role operator, or a team's manager");
+  return true;
+}
+
+std::string console_author(const slack::Caller& caller) {
+  constexpr std::size_t kNameBytesMax = 48;  // A replacement character can add two.
+  return slack::to_valid_utf8(caller.name.substr(0, kNameBytesMax)).append(kConsoleAuthorSuffix);
 }
 
 bool knows_grants(AdminContext& context) {

@@ -35,11 +35,20 @@ struct AccessRefusal {
 // Whether this peer's copy of the grants is readable and can be trusted to be current.
 [[nodiscard]] bool knows_grants(AdminContext& context);
 
-// A session that began with a granted token ends when that token is revoked.
+// A session that began with a token ends when that token is revoked, or when its peer replaces it.
 [[nodiscard]] bool token_still_granted(AdminContext& context, const slack::SignIn& session);
 // Whether an operator or Slack has deactivated the user. That ends their sessions.
 [[nodiscard]] bool is_deactivated(AdminContext& context, const slack::Caller& caller);
 inline constexpr std::string_view kDeactivatedRefusal = "this account is deactivated";
+// See slack::oncall::with_present_rights().
+[[nodiscard]] slack::Caller present_caller(AdminContext& context, const slack::Caller& caller);
+// Returns true, and refuses the request, unless it is from an operator or a team's manager.
+[[nodiscard]] bool refuse_unless_manager(AdminContext& context, const AdminRequest& request);
+
+// The author of a change from a session. No token has such a name.
+inline constexpr std::string_view kConsoleAuthorSuffix = " (console)";
+[[nodiscard]] std::string console_author(const slack::Caller& caller);
+
 [[nodiscard]] std::optional<slack::Credential> session_credential(const HttpRequest& http);
 
 // Fills in `identity`, or returns why the request is refused. Cookies count only below

@@ -16,11 +16,13 @@
 #include "gossip/crypto/noise_keys.h"
 #include "node/admin/apply.h"
 #include "node/admin/audit.h"
+#include "node/admin/caller.h"
 #include "node/admin/revocation.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/domain/oncall/teams.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace node {
@@ -236,7 +238,9 @@ void change_grants(AdminContext& context, const AdminRequest& request, const crd
   const std::string key(kGrantsKey);
   const std::string id = to_string(request.http.uuid);
   crdt::Edit edit(
-      grants, context.repository.epoch(), {crdt::request_id_of({"admin", id}), request.caller.name},
+      grants, context.repository.epoch(),
+      {crdt::request_id_of({"admin", id}),
+       request.caller.user.empty() ? request.caller.name : console_author(request.caller)},
       {context.now.wall.time_since_epoch().count()}, context.repository.previous_version(key));
   write(edit);
   crdt::Change whole{{}, records};
@@ -297,6 +301,18 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
     token_register(name).write(edit, role + " " + crdt::to_hex(gossip::view_of(hash)));
     if (!service.empty()) edit.write(slack::token_service_path(name), service);
   });
+}
+
+void grant_new_token(AdminContext& context, const AdminRequest& request, json body) {
+  const bool routing_key = slack::true_at(body, "routing_key");
+  if (routing_key && slack::role_named(text_in(body, "role")) != AdminRole::kAlerts) {
+    return refuse(context, request, 400, R"(a routing key needs the role "alerts")");
+  }
+  const std::string secret = context.draw_secret();
+  const std::string token =
+      routing_key ? secret.substr(0, kRoutingKeyChars) : text_in(body, "name") + '.' + secret;
+  body["hash"] = crdt::to_hex(gossip::view_of(hash_token(token)));
+  grant_token(context, request, body, {{"token", token}});
 }
 
 }  // namespace
@@ -361,16 +377,24 @@ void serve_grant(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_new_token(AdminContext& context, const AdminRequest& request) {
-  const bool routing_key = slack::true_at(request.body, "routing_key");
-  if (routing_key && slack::role_named(text_in(request.body, "role")) != AdminRole::kAlerts) {
-    return refuse(context, request, 400, R"(a routing key needs the role "alerts")");
-  }
-  const std::string secret = context.draw_secret();
-  const std::string token = routing_key ? secret.substr(0, kRoutingKeyChars)
-                                        : text_in(request.body, "name") + '.' + secret;
-  json body = request.body;
-  body["hash"] = crdt::to_hex(gossip::view_of(hash_token(token)));
-  grant_token(context, request, body, {{"token", token}});
+  grant_new_token(context, request, request.body);
+}
+
+void serve_service_token(AdminContext& context, const AdminRequest& request) {
+  if (const auto why = why_unwritable(context); !why.empty())
+    return refuse(context, request, 503, why);
+  slack::oncall::OnCallSetup setup(view_of_peer(context));
+  const std::string& service = request.rest;
+  if (!slack::oncall::Teams(setup).may_edit(request.caller, slack::oncall::kServiceKeys, service))
+    return refuse(context, request, 403,
+                  "this needs the role operator, or a manager of the service's team");
+  if (!setup.service(service)) return refuse(context, request, 404, "there is no such service");
+  // Another peer may be granting one at the same time, so the name is random.
+  grant_new_token(context, request,
+                  {{"name", service + '-' + context.draw_secret().substr(0, 6)},
+                   {"role", "alerts"},
+                   {"service", service},
+                   {"routing_key", slack::true_at(request.body, "routing_key")}});
 }
 
 void serve_revoke(AdminContext& context, const AdminRequest& request) {

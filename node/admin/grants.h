@@ -56,6 +56,8 @@ void serve_admins(AdminContext& context, const AdminRequest& request);
 void serve_grant(AdminContext& context, const AdminRequest& request);
 // Like serve_grant(), but this peer draws the token and returns it.
 void serve_new_token(AdminContext& context, const AdminRequest& request);
+// Like serve_new_token(), for a sender of the service in the path. This peer chooses the name.
+void serve_service_token(AdminContext& context, const AdminRequest& request);
 void serve_revoke(AdminContext& context, const AdminRequest& request);
 
 }  // namespace node

@@ -103,7 +103,7 @@ void add_restart_keys(std::vector<ConfigKey>& keys) {
     for (const char* name : names) keys.push_back({section + name, nullptr});
   };
   add("", {"name", "letter", "data_dir", "identity_file", "retention_days"});
-  add("slack.", {"listen", "api_url", "proxy", "client_id", "public_url"});
+  add("slack.", {"enabled", "listen", "api_url", "proxy", "client_id", "public_url"});
   add("admin.", {"listen"});
   add("network.", {"proxy", "proxy_user", "proxy_password_file", "proxy_password_env"});
   add("network.", {"no_proxy", "ca_file"});

@@ -4,8 +4,8 @@
 // - operator.token: allows every request.
 // - reader.token: allows only reading, for dashboards and Prometheus.
 //
-// The tokens are created at the first start, with mode 0600. To replace one, delete its file and
-// restart the peer. Errors name the file.
+// `muster setup` or the first start creates the tokens, with mode 0600. To replace one, delete its
+// file and restart the peer. Errors name the file.
 #pragma once
 
 #include <string>
@@ -22,8 +22,8 @@ namespace node {
 [[nodiscard]] std::string reader_token_file(const std::string& data_dir);
 [[nodiscard]] std::string admin_address_file(const std::string& data_dir);
 
-// Returns both tokens, and creates any that is missing. Adds a warning for a world-readable file.
-// REQUIRES the store's lock.
+// Returns the operator's token and the reader's, and creates any that is missing. Adds a warning
+// for a world-readable file.
 [[nodiscard]] crdt::Result<std::vector<AdminToken>> open_local_tokens(
     const std::string& data_dir, crdt::Rng& rng, std::vector<std::string>& warnings);
 

@@ -49,6 +49,7 @@ std::string member_secrets_text(const Config& config) {
   const slack::AppSettings& app = config.replica.app;
   const SlackApiConfig& api = config.slack_api;
   nlohmann::json rest = nlohmann::json::object();
+  if (!app.has_slack) rest["slack"]["enabled"] = false;
   if (api.url != SlackApiConfig().url) rest["slack"]["api_url"] = api.url;
   if (api.proxy.address != config.network.proxy.address) rest["slack"]["proxy"] = api.proxy.address;
   if (config.network.proxy.is_set()) rest["sections"]["network"] = copy_proxy(config.network.proxy);

@@ -32,13 +32,15 @@ bool load_app_token(slack::ValueReader& section, ConfigFiles& files, std::string
   return true;
 }
 
-void load_signing_secret(slack::ValueReader& section, ConfigFiles& files, bool socket_mode,
+void load_signing_secret(slack::ValueReader& section, ConfigFiles& files, bool is_optional,
                          std::string& secret) {
   const SecretSource source = files.source(section, "signing_secret");
   if (!source.is_set()) {
-    if (socket_mode) return;
+    if (is_optional) return;
     files.fail(source.key, std::string("is missing; set it or signing_secret_env") +
-                               kWhereSecretIs + ". Socket Mode needs app_token_file instead");
+                               kWhereSecretIs +
+                               ". Socket Mode needs app_token_file instead. To run without Slack, "
+                               "set slack.enabled to false");
   }
   files.defer([source, &files, &secret] {
     secret = files.require_line(source, kWhereSecretIs);
@@ -123,9 +125,12 @@ void load_workspaces(slack::ValueReader& section, slack::AppSettings& app) {
 void load_slack_section(slack::ValueReader section, ConfigFiles& files, Config& config) {
   config.slack_listen = read_address(section, "listen");
   const bool socket_mode = load_app_token(section, files, config.slack_api.app_token);
-  load_signing_secret(section, files, socket_mode, config.replica.signing_secret);
+  const bool has_slack = config.replica.app.has_slack = section.flag_or("enabled", true);
+  load_signing_secret(section, files, socket_mode || !has_slack, config.replica.signing_secret);
   load_previous_signing_secret(section, files, config.replica);
   const SecretSource token = files.source(section, "bot_token");
+  if (!has_slack && (socket_mode || token.is_set()))
+    section.fail("enabled", "is false, but a token is set; remove one of the two");
   files.defer([token, &files, &config] { read_bot_token(token, files, config); });
 
   SlackApiConfig& api = config.slack_api;

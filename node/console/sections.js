@@ -1,5 +1,6 @@
 // The console's sections, and the roles that may open them.
 
+import { session } from "./api/session.js";
 import { alertPage } from "./pages/alerts/detail.js";
 import { AlertListPage } from "./pages/alerts/list.js";
 import { clusterPage } from "./pages/cluster/page.js";
@@ -51,7 +52,9 @@ const SECTIONS = [
 
 /** @param {User} user */
 export const sectionsOf = ({ role }) =>
-  SECTIONS.filter(({ roles }) => roles?.includes(role) ?? true);
+  SECTIONS.filter(
+    ({ path, roles }) => (roles?.includes(role) ?? true) && (path !== "personas" || session.hasSlack),
+  );
 
 /** @param {Route} route */
 export const sectionAt = ({ parts }) =>

@@ -52,6 +52,7 @@ haproxy: the load balancer of the rolling restart and of the Compose file
 iproute2: sets up private networks
 promtool|prometheus: tests the alert rules
 prometheus-alertmanager: delivers an alert
+caddy: publishes the console
 strace: makes the disk of a process fail'
 
 node_packages='

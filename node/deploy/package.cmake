@@ -13,7 +13,7 @@ install(FILES README.md ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md LICENSE
               ${deploy}/debian/copyright
         DESTINATION share/doc/muster)
 install(DIRECTORY docs DESTINATION share/doc/muster)
-install(FILES ${deploy}/haproxy.cfg ${deploy}/kubernetes.yaml
+install(FILES ${deploy}/Caddyfile ${deploy}/haproxy.cfg ${deploy}/kubernetes.yaml
               ${deploy}/gitea-bridge.mjs ${deploy}/Containerfile ${deploy}/compose.yaml
               ${deploy}/compose-haproxy.cfg ${deploy}/prometheus-alerts.yaml
               ${deploy}/grafana-dashboard.json
@@ -61,7 +61,7 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # From Debian 13 on, zone names such as US/Eastern are in a package of their own.
 set(CPACK_DEBIAN_PACKAGE_DEPENDS
     "systemd, ca-certificates, tzdata, tzdata-legacy | base-files (<< 13), libheif1 (>= 1.15)")
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "haproxy")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "caddy | haproxy")
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA ${deploy}/debian/postinst ${deploy}/debian/prerm
                                        ${deploy}/debian/postrm ${deploy}/debian/conffiles)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)

@@ -7,6 +7,7 @@
 #include "crdt/base/deadline.h"
 #include "node/admin/api.h"
 #include "node/admin/grants.h"
+#include "node/admin/local_sessions.h"
 #include "node/replica/slack_calls.h"
 #include "node/state/retention.h"
 #include "node/web/routes.h"
@@ -67,7 +68,12 @@ void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
 }
 
 void AdminEndpoint::tick(const crdt::Now& now) {
-  if (core_.peer) removal_.tick(now, *core_.peer);
+  if (!core_.peer) return;
+  removal_.tick(now, *core_.peer);
+  // A peer that has lost its store learns of its earlier sessions only when it has caught up.
+  if (has_checked_sessions_ || !core_.why_unavailable().empty()) return;
+  const auto change = end_replaced_sessions(core_.config, core_.repository, now.wall);
+  has_checked_sessions_ = change && (change->deltas.empty() || apply(*change));
 }
 
 void AdminEndpoint::publish_grants() {

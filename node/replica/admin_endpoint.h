@@ -19,7 +19,8 @@ class AdminEndpoint {
   void serve(const crdt::Now& now, const HttpRequest& http, std::function<Status()> status,
              std::function<SlackState()> slack_state);
   void cancel(ExchangeId exchange);
-  // Advances the removal of a peer. Call in every batch, before gossip ends it.
+  // Advances the removal of a peer, and ends the sessions of replaced tokens. Call in every batch,
+  // before gossip ends it.
   void tick(const crdt::Now& now);
   // Sends what is new for streams. Call at the end of every batch, after all writes.
   void release(crdt::Instant now);
@@ -39,6 +40,7 @@ class AdminEndpoint {
   // The end of the log, and the state of the grants, when publish_grants() last ran.
   std::optional<std::uint64_t> grants_checked_at_;
   crdt::VersionVector grants_published_;
+  bool has_checked_sessions_ = false;
   AdminStreams streams_{core_.repository, core_.config, core_.effects};
   PendingRemoval removal_{core_.repository, core_.effects};
 };

@@ -19,7 +19,10 @@ void SlackEndpoint::reconfigure(const ReplicaConfig& next) {
 void SlackEndpoint::serve(const crdt::Now& now, const HttpRequest& http) {
   if (core_.config.signing_secret.empty()) {  // Anyone can sign with an empty secret.
     ++core_.counters.slack_rejected;
-    return core_.reply(http, 401, "Refused: this peer uses only Socket Mode.\n", "text/plain");
+    return core_.reply(http, 401,
+                       core_.config.app.has_slack ? "Refused: this peer uses only Socket Mode.\n"
+                                                  : "Refused: this peer runs without Slack.\n",
+                       "text/plain");
   }
   const slack::HttpRequest request{http.method,
                                    http.target,

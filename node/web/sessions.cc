@@ -6,6 +6,7 @@
 
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
+#include "node/admin/local_sessions.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
@@ -30,10 +31,11 @@ crdt::Result<std::uint64_t> edit_sign_ins(AdminContext& context, const AdminRequ
   if (context.peer == nullptr) return crdt::Error(std::string(kReadOnlyRefusal));
   const auto document = context.repository.document(key);
   if (!document) return document.error();
-  crdt::Edit edit(
-      **document, context.repository.epoch(),
-      {crdt::request_id_of({"admin", to_string(request.http.uuid)}), request.caller.name},
-      {admin_time(context).time_since_epoch().count()}, context.repository.previous_version(key));
+  crdt::Edit edit(**document, context.repository.epoch(),
+                  {crdt::request_id_of({"admin", to_string(request.http.uuid)}),
+                   request.caller.name.substr(0, crdt::kAuthorBytesMax)},
+                  {admin_time(context).time_since_epoch().count()},
+                  context.repository.previous_version(key));
   write(edit);
   if (edit.empty()) return context.repository.head();
   crdt::Change change{{{key, edit.finish()}}, {}};
@@ -66,7 +68,10 @@ nlohmann::json describe_session(AdminContext& context, const slack::Caller& call
   const slack::ClusterView cluster = context.cluster();
   const SlackState slack = context.slack_state();
   return {{"user", describe_caller(caller)},
-          {"slack", {{"unreachable", slack.unreachable}, {"waiting", slack.waiting}}},
+          {"slack",
+           {{"enabled", context.config.app.has_slack},
+            {"unreachable", slack.unreachable},
+            {"waiting", slack.waiting}}},
           {"peer",
            {{"name", context.config.name},
             {"peers", cluster.peers},
@@ -80,19 +85,24 @@ void start_session(AdminContext& context, const AdminRequest& request, slack::Si
   const slack::Credential cookie{subject_of(session.caller), context.draw_secret()};
   session.expires = admin_time(context) + slack::kSessionLifetime;
   const auto row = edit_sign_ins(context, request, cookie.key(), [&](crdt::Edit& edit) {
-    if (link) remove_sign_in(edit, SignInKind::kLink, link->secret);
+    if (link && link->subject == kSetupLinkSubject) {
+      add_sign_in(edit, SignInKind::kSpent, link->secret,
+                  {{}, session.created, session.created + 2 * kSetupLinkLifetime});
+    } else if (link) {
+      remove_sign_in(edit, SignInKind::kLink, link->secret);
+    }
     add_sign_in(edit, SignInKind::kSession, cookie.secret, session);
   });
   if (!row) return refuse(context, request, 503, row.error().message);
   context.effects.notices.push_back(
       {Level::kInfo, request.http.uuid, cookie.subject + " signed in to the console"});
-  context.hold_reply(*row,
-                     {request.http.exchange,
-                      200,
-                      kJson,
-                      slack::json_text(describe_session(context, session.caller)),
-                      false,
-                      {cookie_header(context, request, cookie.text(), kSessionCookieLifetime)}});
+  context.hold_reply(
+      *row, {request.http.exchange,
+             200,
+             kJson,
+             slack::json_text(describe_session(context, present_caller(context, session.caller))),
+             false,
+             {cookie_header(context, request, cookie.text(), kSessionCookieLifetime)}});
 }
 
 void sign_in_with_token(AdminContext& context, const AdminRequest& request, std::string_view text) {
@@ -101,20 +111,39 @@ void sign_in_with_token(AdminContext& context, const AdminRequest& request, std:
   if (!permits(slack::Access::kViewer, token->role)) {
     return refuse(context, request, 403, "this token can only deliver alerts");
   }
-  slack::SignIn session{{token->role, token->name}, admin_time(context), {}};
-  if (std::ranges::count(context.config.admin_tokens, *token) == 0) {
-    session.token_hash.assign(token->hash.begin(), token->hash.end());
+  const crdt::WallTime now = admin_time(context);
+  if (std::ranges::count(context.config.admin_tokens, *token) > 0)
+    return start_session(context, request, session_of_local_token(context.config, *token, now), {});
+  start_session(context, request,
+                {{token->role, token->name}, now, {}, {token->hash.begin(), token->hash.end()}},
+                {});
+}
+
+// Returns nothing if the link is unknown, has expired or has been used.
+crdt::Result<std::optional<slack::SignIn>> find_link(AdminContext& context,
+                                                     const slack::Credential& link) {
+  const crdt::WallTime now = admin_time(context);
+  const auto signer = link.subject == kSetupLinkSubject
+                          ? signer_of_setup_link(context.config, link, now)
+                          : std::nullopt;
+  if (!signer) {
+    const auto document = context.repository.copy_of(link.key());
+    if (!document) return document.error();
+    return find_sign_in(*document, SignInKind::kLink, link.secret, now);
   }
-  start_session(context, request, std::move(session), std::nullopt);
+  const slack::SignIn session = session_of_local_token(context.config, *signer, now);
+  const auto document =
+      context.repository.copy_of(slack::Credential{subject_of(session.caller), {}}.key());
+  if (!document) return document.error();
+  const bool is_spent = find_sign_in(*document, SignInKind::kSpent, link.secret, now).has_value();
+  return is_spent ? std::nullopt : std::optional(session);
 }
 
 void sign_in_with_link(AdminContext& context, const AdminRequest& request, std::string_view text) {
   const auto link = slack::Credential::parse(slack::trim(text));
-  const auto document = link ? context.repository.copy_of(link->key()) : crdt::Document();
-  if (!document) return refuse(context, request, 503, document.error().message);
-  const auto found =
-      link ? find_sign_in(*document, SignInKind::kLink, link->secret, admin_time(context))
-           : std::nullopt;
+  const auto stored = link ? find_link(context, *link) : std::optional<slack::SignIn>();
+  if (!stored) return refuse(context, request, 503, stored.error().message);
+  const std::optional<slack::SignIn>& found = *stored;
   if (found && is_deactivated(context, found->caller))
     return refuse(context, request, 401, kDeactivatedRefusal);
   if (found && found->needs_press && slack::true_at(request.body, "automatic"))
@@ -123,7 +152,7 @@ void sign_in_with_link(AdminContext& context, const AdminRequest& request, std::
   refuse(context, request, 401, "this link has expired or has been used; get a new one");
 }
 
-// Replacing a peer's own token does not end its sessions, so those are not renewed.
+// A session from a peer's own token is not renewed, because that peer may be gone.
 void renew_session(AdminContext& context, const AdminRequest& request) {
   const auto cookie = session_credential(request.http);
   if (!cookie || !request.token.name.empty()) return;
@@ -169,7 +198,7 @@ void serve_sign_out(AdminContext& context, const AdminRequest& request) {
   const auto cookie = session_credential(request.http);
   if (!cookie) return refuse(context, request, 400, "the request has no session cookie");
   const auto row = edit_sign_ins(context, request, cookie->key(), [&](crdt::Edit& edit) {
-    remove_sign_in(edit, SignInKind::kSession, cookie->secret);
+    slack::end_session(edit, cookie->secret);
   });
   if (!row) return refuse(context, request, 503, row.error().message);
   context.hold_reply(*row, {request.http.exchange,
@@ -193,11 +222,12 @@ void serve_sign_ins(AdminContext& context, const AdminRequest& request) {
       return !token_still_granted(context, one) || is_deactivated(context, one.caller);
     });
     if (sessions.empty()) continue;
-    page["sign_ins"].push_back({{"subject", key.substr(prefix.size())},
-                                {"user", describe_caller(sessions.back().caller)},
-                                {"sessions", sessions.size()},
-                                {"signed_in_at", slack::timestamp_text(sessions.back().created)},
-                                {"expires_at", slack::timestamp_text(sessions.back().expires)}});
+    page["sign_ins"].push_back(
+        {{"subject", key.substr(prefix.size())},
+         {"user", describe_caller(present_caller(context, sessions.back().caller))},
+         {"sessions", sessions.size()},
+         {"signed_in_at", slack::timestamp_text(sessions.back().created)},
+         {"expires_at", slack::timestamp_text(sessions.back().expires)}});
   }
   if (keys.size() == kSubjectsPerPage) page["next"] = keys.back().substr(prefix.size());
   answer(context, request, page);
@@ -208,7 +238,7 @@ void serve_revoke_sign_ins(AdminContext& context, const AdminRequest& request) {
   const std::string& subject = request.rest;
   const auto named = slack::Credential::parse(subject + '.');
   if (!named || !(subject.starts_with("user-") || subject.starts_with("token-"))) {
-    return refuse(context, request, 400, "the subject must be user-SLACK_ID or token-NAME");
+    return refuse(context, request, 400, "the subject must be user-ID or token-NAME");
   }
   if (context.peer == nullptr) return refuse(context, request, 503, kReadOnlyRefusal);
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());

@@ -122,9 +122,22 @@ test("an alert becomes an incident, whose page takes the same answers", async ()
   await ann.sees(/Notified so far: .*U045EF6GH/);
 });
 
+test("a responder closes several alerts at once", async () => {
+  for (const name of ["Noise1", "Noise2", "Kept"]) await fire(name, "warning");
+  await ann.go("/alerts?service=checkout");
+  await shows("Kept", "Not urgent.");
+  for (const name of ["Noise1", "Noise2"]) await row(name).getByRole("checkbox").check();
+  await checkPage(ann);
+  await ann.role("group", "Selected alerts").getByRole("button", { name: "Close" }).click();
+  await ann.press("Close them");
+  await ann.sees("Done for 2 of 2 alerts.");
+  await row("Noise2").waitFor({ state: "hidden" });
+  await shows("Kept", "Not urgent.");
+});
+
 test("a contact stays for urgent pages only when another field is saved", async () => {
   const stored = async () => (await demo.api(1, "GET", "/people/U0ANN/contacts")).contacts[0];
-  await ann.go("/on-call");
+  await ann.go("/on-call/me");
   await ann.role("checkbox", "Urgent pages only").check();
   await ann.press("Save");
   await ann.sees("Your contacts are saved.");
@@ -135,12 +148,12 @@ test("a contact stays for urgent pages only when another field is saved", async 
 });
 
 test("an operator changes a service, tries it and grants a token for it", async () => {
-  const tab = await world.openAsOperator(1, "/settings/services", PHONE);
+  const tab = await world.openAsOperator(1, "/on-call/services/checkout/edit", PHONE);
   await tab.role("group", "Opens an incident").getByLabel("SEV1").uncheck();
   await tab.role("checkbox", "Other alerts wait for working hours").check();
   await checkPage(tab);
   await tab.press("Save");
-  await tab.sees("Services saved.");
+  await tab.sees("The service checkout is saved.");
   await tab.go("/settings/alerts");
   await tab.role("textbox", "Service").waitFor();
   await tab.fill("The labels of an alert", "service=checkout\nseverity=critical");

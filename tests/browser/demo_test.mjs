@@ -10,6 +10,7 @@ const TOUR = [
   "Kill a peer",
   "Fire the alert",
   "Acknowledge",
+  "Open the console",
   "Cut off peer 3",
   "Add both tasks",
   "Heal the links",
@@ -34,7 +35,12 @@ test("a visitor takes the tour and then uses the fake Slack", async (t) => {
       await tab.sees("Checkout fails for more than 5% of requests", "Phone");
       assert.deepEqual(await tab.accessibilityFindings(), []);
     }
+    const opened = action === "Open the console" && tab.page.context().waitForEvent("page");
     await tab.press(action);
+    if (opened) {
+      await (await opened).getByRole("link", { name: /HighErrorRate/ }).waitFor();
+      await (await opened).close();
+    }
   }
   await tab.role("button", TOUR.at(-1)).waitFor();
   const board = tab.role("article").filter({ hasText: "Pinned" });

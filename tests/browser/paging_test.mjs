@@ -157,6 +157,7 @@ test("a responder on a phone sets a contact, takes a shift and acknowledges", as
   await tab.role("link", "On-call").click();
   await tab.sees("is on call until", "Schedule");
   await tab.sees("then wait 15s", "Escalation policies");
+  await tab.role("link", "You").click();
   await tab.fill("Topic", "not a topic");
   await tab.press("Save");
   await tab.sees("Contact 1: expected a topic");
@@ -165,6 +166,7 @@ test("a responder on a phone sets a contact, takes a shift and acknowledges", as
   await tab.sees("ntfy lee-new", "Your contacts");
   assert.equal((await ntfy.events("lee-new"))[0].title, "Test page");
 
+  await tab.role("link", "Calendar").click();
   await tab.press("Take or give a shift");
   await tab.press("Add override");
   await tab.role("button", /^End the override/).waitFor();

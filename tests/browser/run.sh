@@ -21,15 +21,19 @@ if ! CHROMIUM=$(command -v chromium); then
   exit 77
 fi
 case $script in
-  */story_test.mjs | */paging_*.mjs | */alert_intake_bench.mjs)
+  */story_test.mjs | */setup_test.mjs | */paging_*.mjs | */alert_intake_bench.mjs)
     if ! command -v prometheus-alertmanager >/dev/null; then
       echo "skipped: prometheus-alertmanager is not installed"
       exit 77
     fi
     ;;
 esac
+if [ "$script" = "$here/setup_test.mjs" ] && ! command -v caddy >/dev/null; then
+  echo "skipped: caddy is not installed"
+  exit 77
+fi
 case $script in
-  */paging_test.mjs | */outage_test.mjs)
+  */paging_test.mjs | */outage_test.mjs | */setup_test.mjs | */on_call_screenshots.mjs)
     servers=$(dirname "$MUSTER")/tests/paging_servers
     "$here/../support/conda_install.sh" "$servers" mailpit=1.30.1 ntfy=2.21.0
     PATH=$servers/env/bin:$PATH

@@ -126,6 +126,8 @@ class ReplicaCluster {
   [[nodiscard]] node::MemoryStore& store(std::size_t node) { return nodes_[node]->store; }
   // Returns a copy of the store with the journal applied. REQUIRES no open transaction.
   [[nodiscard]] node::MemoryStore placed(std::size_t node) const;
+  // A change takes effect at the next start.
+  [[nodiscard]] node::ReplicaConfig& config(std::size_t node) { return nodes_[node]->config; }
   [[nodiscard]] node::Driver& driver(std::size_t node) { return *nodes_[node]->driver; }
   [[nodiscard]] const std::vector<std::string>& notices(std::size_t node) const {
     return nodes_[node]->notices;

@@ -14,10 +14,16 @@ namespace node::cli {
 namespace {
 
 struct InitOptions : NewPeer {
+  bool no_slack = false;
   bool json = false;
 };
 
 void print_secret_step(const InitOptions& options) {
+  if (options.no_slack) {
+    std::cout << "Next steps:\n  1. Add a provider, such as e-mail, under \"paging\" in "
+              << options.dir << "/config.json.\n";
+    return;
+  }
   std::cout << "Next steps:\n  1. Save Slack's "
             << (options.socket_mode ? "app-level token" : "signing secret") << " as " << options.dir
             << (options.socket_mode ? "/app-token" : "/signing-secret")
@@ -57,6 +63,10 @@ void print_json(const InitOptions& options, const NodeFiles& files) {
     made.erase("signing_secret");
     made["app_token"] = options.dir + "/app-token";
   }
+  if (options.no_slack) {
+    made.erase("signing_secret");
+    made.erase("bot_token");
+  }
   made["address"] = options.address;
   if (!options.operator_dir.empty()) {
     made["operator_key"] = options.operator_dir + "/operator.key";
@@ -66,6 +76,7 @@ void print_json(const InitOptions& options, const NodeFiles& files) {
 }
 
 crdt::Result<void> init(InitOptions& options) {
+  if (options.no_slack) options.slack_settings["enabled"] = false;
   const auto created = create_peer(options);
   if (!created) return created.error();
   const NodeFiles& files = *created;
@@ -90,7 +101,7 @@ int run(InitOptions& options) {
 
 void add_init(CLI::App& app, Action& action) {
   auto options = std::make_shared<InitOptions>();
-  CLI::App* command = app.add_subcommand("init", "Create a peer without connecting it to Slack");
+  CLI::App* command = app.add_subcommand("init", "Create a peer, and ask nothing");
   command->add_option("--name", options->name, "Name of the peer")->required();
   command->add_option("--cluster", options->cluster, "Name of the cluster")->required();
   command->add_option("--dir", options->dir, "Directory for the peer; no file is overwritten")
@@ -103,6 +114,8 @@ void add_init(CLI::App& app, Action& action) {
   add_address_options(*command, options->address, options->listen_addresses);
   command->add_flag("--socket-mode", options->socket_mode,
                     "Connect to Slack with an app-level token instead of a public URL");
+  command->add_flag("--no-slack", options->no_slack, "Run without Slack")
+      ->excludes("--socket-mode");
   command->add_flag("--json", options->json, "Print the public key and file paths as JSON");
   command->footer(
       "For a guided first run, use muster setup.\n\n"

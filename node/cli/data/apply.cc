@@ -6,6 +6,7 @@
 #include <memory>
 
 #include "node/admin/apply_plan.h"
+#include "node/cli/cluster/prompt.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/invoking_user.h"
 #include "node/cli/common/wait_options.h"
@@ -13,6 +14,7 @@
 #include "node/os/log.h"
 #include "node/os/named_file.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/form.h"
 
 namespace node::cli {
@@ -25,6 +27,7 @@ struct ApplyOptions {
   std::string message;
   bool dry_run = false;
   bool prune = false;
+  bool yes = false;
   bool json = false;
 };
 
@@ -73,6 +76,15 @@ void print_plan(const nlohmann::json& plan) {
   }
 }
 
+// Asks first if the plan would undo edits that were made in the console.
+bool may_overwrite(const nlohmann::json& plan) {
+  const nlohmann::json& edits = slack::child(plan, "overwrites");
+  if (edits.empty()) return true;
+  for (const nlohmann::json& edit : edits) std::cerr << "Warning: " << shown_path(edit) << "\n";
+  const auto answer = prompt_line("Apply the file anyway? [y/N]");
+  return answer && slack::to_lower(slack::trim(*answer)).starts_with('y');
+}
+
 int run_apply(const ApplyOptions& options) {
   auto query = wait_query(options.wait);
   if (!query) return failed(query.error(), kUnusable);
@@ -80,7 +92,6 @@ int run_apply(const ApplyOptions& options) {
   const auto file = read_apply_file(options.file);
   if (!file) return failed(file.error(), kUnusable);
   for (const auto& [name, value] : std::initializer_list<std::pair<const char*, std::string>>{
-           {"dry_run", options.dry_run ? "true" : "false"},
            {"prune", options.prune ? "true" : "false"},
            {"user", invoking_user()},
            {"file", std::filesystem::path(options.file).filename().string()},
@@ -89,7 +100,12 @@ int run_apply(const ApplyOptions& options) {
   }
   auto client = AdminClient::open(options.admin, AdminClient::kWriteConcernTimeout);
   if (!client) return failed(client.error(), kUnusable);
-  const auto plan = client->ask("POST", "/apply" + *query, *file);
+  const std::string target = "/apply" + *query + "&dry_run=";
+  if (!options.dry_run && !options.json && !options.yes && can_prompt()) {
+    const auto tried = client->ask("POST", target + "true", *file);
+    if (tried && !may_overwrite(*tried)) return failed(crdt::Error("nothing was applied"), kFailed);
+  }
+  const auto plan = client->ask("POST", target + (options.dry_run ? "true" : "false"), *file);
   if (!plan) return failed(plan.error(), client->failure());
   const nlohmann::json& wait = slack::child(*plan, "wait");
   if (options.json) {
@@ -113,14 +129,18 @@ void add_apply(CLI::App& app, Action& action) {
   command->add_flag("--dry-run", options->dry_run, "Show the changes and apply nothing");
   command->add_flag(
       "--prune", options->prune,
-      "Delete the people, schedules, policies, services, rooms, sources, heartbeats, playbooks "
+      "Delete the people, teams, schedules, policies, services, rooms, sources, heartbeats, "
+      "playbooks "
       "and models that are missing from a section that the file has. Deleting a person "
       "erases their contacts");
+  command->add_flag("--yes", options->yes,
+                    "Do not ask before overwriting edits made in the console");
   command->add_option("--message", options->message, "A note to record, such as a commit id");
   command->add_flag("--json", options->json, "Print the result as JSON");
   add_wait_options(*command, options->wait);
   command->footer(
-      "The file can have the sections people, schedules, policies, services, rooms, alerts,\n"
+      "The file can have the sections people, teams, schedules, policies, services, rooms, "
+      "alerts,\n"
       "safeguards, sources, heartbeats, settings, playbooks, reviews, models and personas.\n"
       "For example:\n"
       R"(  {"models": {"added": {"events": ["task.added"], "aggregate": "count"}}})"

@@ -17,6 +17,7 @@
 #include "node/cli/cluster/peer_options.h"
 #include "node/cli/cluster/prompt.h"
 #include "node/cli/setup/collector.h"
+#include "node/cli/setup/paging_setup.h"
 #include "node/config/config.h"
 #include "node/net/host_port.h"
 #include "node/os/named_file.h"
@@ -32,6 +33,7 @@ struct CredentialFlags {
 
 struct SetupOptions : SetupRequest {
   std::map<Credential, CredentialFlags> sources;
+  PagingRequest paging;
   bool json = false;
 };
 
@@ -40,6 +42,7 @@ struct NextCommands {
   std::string start;
   std::string config;  // The argument that names the peer, if one is needed.
   std::string default_key;
+  std::string sign_in_url{};
 };
 
 crdt::Result<std::string> read_credential_flag(const CredentialFlags& flags) {
@@ -64,6 +67,10 @@ crdt::Result<void> read_given_credentials(SetupOptions& options) {
     }
     options.given[credential] = *value;
   }
+  if (options.paging.smtp_password_file.empty()) return {};
+  const auto password = read_first_line(options.paging.smtp_password_file);
+  if (!password) return crdt::Error("--smtp-password-file: " + password.error().message);
+  options.paging.smtp_password = *password;
   return {};
 }
 
@@ -78,29 +85,35 @@ void print_setup_steps(const SetupOptions& options, const SetupPlan& plan, const
       !plan.url.ends_with("//" + dir.setting("/slack/listen"))) {
     step() << "Forward " << plan.url << " to " << dir.setting("/slack/listen") << ".\n";
   }
-  if (!plan.socket_mode) {
+  if (plan.has_slack && !plan.socket_mode) {
     step() << "Under Event Subscriptions in the app's settings, press Retry to verify the URL.\n";
   }
-  step() << "In Slack, invite the app to a channel and type: /ir declare Setup test\n";
+  if (plan.has_slack)
+    step() << "In Slack, invite the app to a channel and type: /ir declare Setup test\n";
   if (plan.personas) step() << "Type /persona and press Connect my profile.\n";
   const std::string sudo = commands.start.starts_with("sudo ") ? "sudo " : "";
-  step() << "To be paged, apply a policy and a service (see docs/guides/paging.md). Then grant\n"
-         << "     your monitor a token for that service:\n       " << sudo
-         << "muster admins grant monitor --service NAME" << commands.config << "\n";
+  if (const std::string url = dir.setting("/admin/public_url"); !url.empty()) {
+    step() << "Forward " << url << " to " << dir.setting("/admin/listen")
+           << ". The package's Caddyfile does that.\n";
+  }
+  step() << "Open the console, which leads you to a first page. This link signs you in as an\n"
+         << "     operator, once within a day:\n       " << commands.sign_in_url << "\n";
   const std::string key = options.peer.operator_dir + "/operator.key";
   const bool name_key = !options.peer.operator_dir.empty() && key != commands.default_key;
   step() << "To add a peer, run this here, then muster join on its machine:\n       " << sudo
          << "muster invite" << commands.config << (name_key ? " --operator-key " + key : "")
          << "\n";
   if (!plan.personas) {
-    std::cout << "\nTo add personas later, run this on each peer: " << sudo
-              << "muster setup --personas"
+    std::cout << (plan.has_slack ? "\nTo add personas" : "\nTo connect Slack")
+              << " later, run this on each peer: " << sudo
+              << (plan.has_slack ? "muster setup --personas" : "muster setup")
               << (commands.config.empty() ? "" : " --dir " + options.peer.dir) << "\n";
   }
 }
 
 void print_setup_json(const SetupOptions& options, const SetupPlan& plan, const SetupDir& dir,
-                      const CredentialCollector& collector, bool complete) {
+                      const CredentialCollector& collector, const std::string& sign_in_url) {
+  const bool complete = !sign_in_url.empty();
   nlohmann::json report{{"complete", complete},
                         {"created", plan.created},
                         {"name", dir.setting("/name")},
@@ -111,6 +124,7 @@ void print_setup_json(const SetupOptions& options, const SetupPlan& plan, const 
                         {"create_app_url", plan.create_app_url()},
                         {"credentials", collector.states()},
                         {"missing", collector.missing()}};
+  if (complete) report["sign_in_url"] = sign_in_url;
   if (plan.created) report["operator_key"] = options.peer.operator_dir + "/operator.key";
   if (plan.personas) report["redirect_url"] = plan.redirect_url();
   std::cout << slack::json_text(report) << "\n";
@@ -131,7 +145,7 @@ int run_setup(SetupOptions& options) {
   if (!path) return failed(path.error(), kUnusable);
   options.peer.dir = *path;
   options.interactive = can_prompt() && !options.json;
-  const NextCommands commands{start_command(*path), config_argument(*path), default_operator_key()};
+  NextCommands commands{start_command(*path), config_argument(*path), default_operator_key()};
   if (const auto read = read_given_credentials(options); !read) {
     return failed(read.error(), kUnusable);
   }
@@ -141,9 +155,16 @@ int run_setup(SetupOptions& options) {
   auto dir = plan_setup(options, plan, out);
   if (!dir) return failed(dir.error(), kUnusable);
   CredentialCollector collector(options, plan, *dir, out);
-  auto done = collector.collect();
+  auto done = plan.has_slack ? collector.collect() : crdt::Result<void>();
+  const bool asks = options.interactive && (plan.created || !plan.has_slack);
+  if (done) done = set_up_paging(options.paging, asks, *dir, out);
   if (done) done = finish_setup(plan, *dir);
-  if (options.json) print_setup_json(options, plan, *dir, collector, done.has_value());
+  if (done) {
+    const auto url = first_sign_in_url(*dir);
+    if (!url) done = url.error();
+    if (url) commands.sign_in_url = *url;
+  }
+  if (options.json) print_setup_json(options, plan, *dir, collector, commands.sign_in_url);
   if (!done) return failed(done.error(), collector.failure());
   if (!options.json) print_setup_steps(options, plan, *dir, commands);
   return kDone;
@@ -204,8 +225,14 @@ void add_slack_app_options(CLI::App& command, SetupOptions& options) {
 
 void add_setup(CLI::App& app, Action& action) {
   auto options = std::make_shared<SetupOptions>();
-  CLI::App* command = app.add_subcommand("setup", "Create the first peer and connect it to Slack");
+  CLI::App* command =
+      app.add_subcommand("setup", "Create the first peer, and connect it to Slack and a provider");
   add_slack_app_options(*command, *options);
+  const std::vector<CLI::Option*> for_slack =
+      command->get_options([](CLI::Option* one) { return one->get_name() != "--help"; });
+  CLI::Option* no_slack = command->add_flag("--no-slack", options->no_slack, "Run without Slack");
+  for (CLI::Option* option : for_slack) no_slack->excludes(option);
+  add_paging_options(*command, options->paging);
   NewPeer& peer = options->peer;
   add_dir_option(*command, peer.dir);
   command->add_option("--name", peer.name, "Name of the peer (default: the host name)");
@@ -218,7 +245,7 @@ void add_setup(CLI::App& app, Action& action) {
       "At a terminal, setup asks for what the options leave open. Run it again to continue after\n"
       "an interruption, to replace a secret, or to add personas. The file name - reads one line\n"
       "from standard input; several such secrets are read in the order of the options above.\n\n"
-      "Examples:\n  sudo muster setup\n"
+      "Examples:\n  sudo muster setup\n  sudo muster setup --no-slack\n"
       "  sudo muster setup --app-token-file app-token --bot-token-file bot-token");
   command->callback([options, &action] { action = [options] { return run_setup(*options); }; });
 }

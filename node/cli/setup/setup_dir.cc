@@ -1,5 +1,6 @@
 #include "node/cli/setup/setup_dir.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <utility>
 
@@ -49,6 +50,16 @@ void SetupDir::set_slack(const std::string& key, const std::string& value) {
   } else {
     config_["slack"][key] = value;
   }
+}
+
+void SetupDir::set(const std::string& place, nlohmann::ordered_json value) {
+  config_[nlohmann::ordered_json::json_pointer(place)] = std::move(value);
+}
+
+bool SetupDir::has_provider() const {
+  const auto paging = config_.find("paging");
+  return paging != config_.end() &&
+         std::ranges::any_of(*paging, &nlohmann::ordered_json::is_object);
 }
 
 crdt::Result<void> SetupDir::save_config() {

@@ -15,12 +15,17 @@ class SetupDir {
   // Drops root privileges to the owner of `dir`. REQUIRES that config.json exists.
   [[nodiscard]] static crdt::Result<SetupDir> open(const std::string& dir);
 
+  [[nodiscard]] const std::string& path() const { return dir_; }
   [[nodiscard]] std::string config_file() const { return dir_ + "/config.json"; }
 
   // Returns the string at a place such as "/slack/listen", or an empty string.
   [[nodiscard]] std::string setting(const std::string& place) const;
   // Changes a key of the `slack` section until save_config(). An empty value removes the key.
   void set_slack(const std::string& key, const std::string& value);
+  // Does the same for any place.
+  void set(const std::string& place, nlohmann::ordered_json value);
+  [[nodiscard]] bool has_slack() const { return config_["slack"].value("enabled", true); }
+  [[nodiscard]] bool has_provider() const;
   [[nodiscard]] crdt::Result<void> save_config();
 
   [[nodiscard]] std::string answer(const std::string& question) const;

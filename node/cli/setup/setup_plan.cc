@@ -60,7 +60,11 @@ crdt::Result<void> choose_transport(SetupRequest& request, std::ostream& out) {
 
 crdt::Result<void> create_first_peer(SetupRequest& request, std::ostream& out) {
   NewPeer& peer = request.peer;
-  if (const auto chosen = choose_transport(request, out); !chosen) return chosen;
+  if (request.no_slack) {
+    peer.slack_settings["enabled"] = false;
+  } else if (const auto chosen = choose_transport(request, out); !chosen) {
+    return chosen;
+  }
   if (peer.name.empty()) peer.name = default_name();
   peer.suffix = "a";  // Invitations continue with b.
   peer.reuse_operator_key = peer.cluster.empty();
@@ -148,6 +152,7 @@ bool has_configuration(const std::string& dir) {
 }  // namespace
 
 std::vector<Credential> SetupPlan::credentials() const {
+  if (!has_slack) return {};
   std::vector needed{socket_mode ? Credential::kAppToken : Credential::kSigningSecret,
                      Credential::kBotToken};
   if (personas) needed.push_back(Credential::kClientSecret);
@@ -178,6 +183,16 @@ crdt::Result<SetupDir> plan_setup(SetupRequest& request, SetupPlan& plan, std::o
     out << "Continuing with the peer " << dir->setting("/name") << " in " << request.peer.dir
         << ". Its addresses and keys stay as they are.\n";
   }
+  if (request.no_slack) {
+    if (dir->has_slack())
+      return crdt::Error("this peer uses Slack; to end that, edit " + dir->config_file());
+    plan.has_slack = plan.socket_mode = false;
+    return dir;
+  }
+  if (!dir->has_slack()) {
+    if (const auto chosen = choose_transport(request, out); !chosen) return chosen.error();
+    request.socket_mode = request.peer.socket_mode;
+  }
   plan.socket_mode = request.socket_mode.value_or(!dir->setting("/slack/app_token_file").empty() ||
                                                   !dir->variable_of(Credential::kAppToken).empty());
   if (const auto used = refuse_unused(request, plan.socket_mode); !used) return used.error();
@@ -194,6 +209,8 @@ crdt::Result<SetupDir> plan_setup(SetupRequest& request, SetupPlan& plan, std::o
 }
 
 crdt::Result<void> apply_setup(const SetupPlan& plan, SetupDir& dir) {
+  if (!plan.has_slack) return dir.save_config();
+  dir.set_slack("enabled", "");
   for (const Credential credential : plan.credentials()) dir.configure(credential);
   if (!plan.socket_mode) {
     dir.set_slack("app_token_file", "");

@@ -25,12 +25,14 @@ struct SetupRequest {
   std::string api_url;
   std::string proxy;
   std::map<Credential, std::string> given;  // Results of parse_credential().
+  bool no_slack = false;
   bool check = true;
   bool interactive = false;
 };
 
 struct SetupPlan {
   bool created = false;  // This run created the peer.
+  bool has_slack = true;
   bool socket_mode = true;
   bool personas = false;
   std::string url;  // May be empty without personas.

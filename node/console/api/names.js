@@ -27,7 +27,7 @@ export function nameLookup(signal) {
   }
 
   return (/** @type {string} */ id) => {
-    if (!names.has(id) && /^[UW][A-Z0-9]+$/.test(id)) {
+    if (!names.has(id) && /^([UW][A-Z0-9]+|P-.+)$/.test(id)) {
       names.set(id, id);
       queue = queue.then(() => load(id));
     }

@@ -24,6 +24,19 @@ class SessionState extends EventTarget {
     return this.current !== null && this.current.user.role !== "reader";
   }
 
+  get isOperator() {
+    return this.current?.user.role === "operator";
+  }
+
+  /** Whether a person is signed in, and not a token. */
+  get isPerson() {
+    return this.canWrite && !this.current?.user.id.startsWith("@");
+  }
+
+  get hasSlack() {
+    return this.current?.slack?.enabled !== false;
+  }
+
   /** Checks the session for as long as the page is open. Fires "change" after each check. */
   async watch() {
     apiEvents.addEventListener("unauthorized", () => void this.#check());

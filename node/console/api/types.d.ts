@@ -7,10 +7,16 @@ export type User = Person & { role: "operator" | "reader" | "responder"; guest: 
 export type Session = {
   user: User;
   peer: { name: string; peers: number; reachable: number; read_only: boolean };
-  slack?: { unreachable: boolean; waiting: string[] }; // An older peer has none.
+  slack?: { enabled?: boolean; unreachable: boolean; waiting: string[] }; // An older peer has none.
 };
 
-export type SignInMethods = { oidc: string | null; email: boolean; sms: boolean; push: boolean };
+export type SignInMethods = {
+  oidc: string | null;
+  email: boolean;
+  sms: boolean;
+  push: boolean;
+  slack?: boolean;
+};
 
 export type Settings = {
   statuses: { name: string; finished: boolean }[];
@@ -143,6 +149,7 @@ export type Alert = {
   service: string | null;
   urgent: boolean;
   paged?: Person[]; // An older peer has none.
+  teams?: string[];
   severity: string | null;
   started_at: string;
   reported_at: string;
@@ -154,6 +161,7 @@ export type WholeAlert = Alert & {
   labels: Record<string, string>;
   annotations: Record<string, string>;
   links: { label: string; url: string }[];
+  next?: { people: Person[]; at: string } | null;
 };
 
 export type Incident = Summary & {
@@ -326,4 +334,47 @@ export type PersonaUser = {
   queue: string;
   error: string;
   pairs: Record<string, Pair>;
+};
+
+export type Owned = { name: string; team: string | null };
+
+export type Member = Person & {
+  entry: string;
+  zone: string | null;
+  listed: boolean;
+  operator: boolean;
+  deactivated: boolean;
+  channels: string[];
+  email?: string | null;
+};
+
+export type Team = { name: string; title: string; members: string[]; managers: string[] };
+
+export type Directory = {
+  people: Member[];
+  teams: Team[];
+  schedules: (Owned & { person: string | null; until: string | null; next: string | null })[];
+  policies: Owned[];
+  services: (Owned & { policy: string })[];
+  rooms: string[];
+  channels: string[];
+};
+
+export type SchedulePreview = Pick<Schedule, "shifts" | "names" | "on_call"> & {
+  on_call_before: Schedule["on_call"] | null;
+};
+
+export type PolicyPreview = {
+  steps: { after_seconds: number; people: (Person & { by: string[] })[] }[];
+  round_seconds: number;
+  fallback: string | null;
+};
+
+export type ServiceStatus = {
+  name: string;
+  policy: string;
+  url: string;
+  may_test: boolean;
+  latest_delivery: { at: string; token: string; error: string | null } | null;
+  test: { at: string; alert: string } | null;
 };

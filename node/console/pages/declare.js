@@ -1,6 +1,7 @@
 // The form that declares an incident.
 
 import { incidentPath, write } from "../api/client.js";
+import { session } from "../api/session.js";
 import { openForm } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
 import { draftOf } from "../ui/draft.js";
@@ -80,7 +81,8 @@ export function openDeclareForm(settings) {
       choices.private,
       (checked) => (choices.private = checked),
     ),
-    h("p.muted.small", "Muster creates the Slack channel as soon as Slack is reachable."),
+    session.hasSlack &&
+      h("p.muted.small", "Muster creates the Slack channel as soon as Slack is reachable."),
   ];
   openForm({ title: "Declare an incident", action: "Declare", draft, fields, send: declare });
 }

@@ -1,14 +1,15 @@
 // The live list of incidents, with search, filters and paging.
 
-import { incidentPath } from "../api/client.js";
+import { incidentPath, request } from "../api/client.js";
 import { nameLookup } from "../api/names.js";
-import { resourceAt } from "../api/resource.js";
+import { Resource } from "../api/resource.js";
 import { session } from "../api/session.js";
 import { replaceAddress } from "../router.js";
 import { h } from "../ui/dom.js";
 import { plural, titleOf } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
 import { Pager } from "../ui/pager.js";
+import { TeamChoice } from "../ui/team_choice.js";
 import {
   badge,
   banner,
@@ -33,7 +34,6 @@ import {
 } from "./incident/labels.js";
 import { LINKED_FILTERS, linkedFiltersView, matchesView } from "./incident_search.js";
 
-/** @import { Resource } from "../api/resource.js" */
 /** @import { IncidentList, Summary } from "../api/types.js" */
 /** @import { Child } from "../ui/dom.js" */
 
@@ -60,6 +60,7 @@ const PERIODS = [
 export class IncidentListPage {
   title = "Incidents";
   #pager = new Pager();
+  #team = new TeamChoice();
   #searchTimer = 0;
   #filters;
   #settings;
@@ -75,7 +76,10 @@ export class IncidentListPage {
     this.#settings = loadSettings(signal);
     this.#nameOf = nameLookup(signal);
     /** @type {Resource<IncidentList>} */
-    const list = resourceAt(signal, "/incidents", () => this.#query());
+    const list = new Resource(signal, async () => {
+      const team = await this.#team.load();
+      return request("GET", "/incidents", { query: { ...this.#query(), team }, signal });
+    });
     this.#list = list.follow(async ({ partial, version }) => (partial ? null : { version }));
     signal.addEventListener("abort", () => clearTimeout(this.#searchTimer));
   }
@@ -131,6 +135,7 @@ export class IncidentListPage {
   }
 
   #clear() {
+    if (this.#team.value) this.#team.set("");
     this.#filter(Object.fromEntries(FILTERS.map((name) => [name, ""])));
   }
 
@@ -151,6 +156,7 @@ export class IncidentListPage {
         ...severities.map(({ name, label }) => [name, label]),
       ]),
       menu("phase", "Phase", [["", "Any phase"], ...phases.map((name) => [name, titleOf(name)])]),
+      this.#team.view(() => this.#filter({})),
       menu("mine", "People", PEOPLE),
       menu("days", "Started", PERIODS),
     );
@@ -172,7 +178,7 @@ export class IncidentListPage {
         ),
       ];
     }
-    if (!Object.values(this.#filters).some(Boolean)) {
+    if (!this.#team.value && !Object.values(this.#filters).some(Boolean)) {
       return empty(
         "ok",
         "No incidents",

@@ -153,9 +153,13 @@ function choices(methods) {
     withoutSlack.map((view) => view && [view, h("div.divider", "or")]),
     h(
       "p",
-      "In Slack, type ",
-      h("code", "/ir web"),
-      " and open your personal link. If Slack is down, an operator can make you one with ",
+      methods?.slack === false
+        ? "An operator can make you a personal link with "
+        : [
+            "In Slack, type ",
+            h("code", "/ir web"),
+            " and open your personal link. If Slack is down, an operator can make you one with ",
+          ],
       h("code", "muster sign-ins link"),
       ".",
     ),

@@ -9,12 +9,15 @@ const UNITS = [
 ];
 
 const DATE_TIME = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "medium" });
+const SHIFT_TIME = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
 const DATE = new Intl.DateTimeFormat(undefined, { dateStyle: "medium" });
 const DAY = new Intl.DateTimeFormat(undefined, { month: "short", day: "numeric", timeZone: "UTC" });
 const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: "short" });
 
 /** @param {string} time */
 export const dateTime = (time) => DATE_TIME.format(new Date(time));
+/** @param {string} time */
+export const shiftTime = (time) => SHIFT_TIME.format(new Date(time));
 /** @param {string} time */
 export const date = (time) => DATE.format(new Date(time));
 /** @param {string} time */

@@ -79,14 +79,15 @@ export function pick(event, label, choices) {
 }
 
 /**
- * Offers the signed-in user, the people in `chosen` and `nearby`, the Slack users that match a
+ * Offers the signed-in user, the people in `chosen` and `nearby`, the others that match a
  * search, and an id that is typed in full.
  * @param {Anchor} event
  * @param {{label: string, chosen: Person[], nearby?: Person[], none?: string, teams?: Choice[],
- *   choose: (who: Person | null) => unknown}} options `none` labels a choice of nobody. `teams`
- *   come before the people, and are found by their keys.
+ *   peopleOnly?: boolean, choose: (who: Person | null) => unknown}} options `none` labels a choice
+ *   of nobody. `teams` come before the people, and are found by their keys.
  */
-export function pickPerson(event, { label, chosen, nearby = [], none, teams = [], choose }) {
+export function pickPerson(event, options) {
+  const { label, chosen, nearby = [], none, teams = [], peopleOnly = false, choose } = options;
   const closed = new AbortController();
   let search = "";
   /** @type {Resource<{people: Person[]}>} */
@@ -102,7 +103,8 @@ export function pickPerson(event, { label, chosen, nearby = [], none, teams = []
     if (TYPED_ID.test(search.trim())) {
       matches.unshift({ id: search.trim(), name: search.trim().replace("@", "") });
     }
-    const people = new Map(matches.map((who) => [who.id, who]));
+    const offered = matches.filter(({ id }) => !peopleOnly || !id.startsWith("@"));
+    const people = new Map(offered.map((who) => [who.id, who]));
     const list = [...people.values()].map((who) => ({
       key: who.id,
       label: [person(who), who.id === me[0]?.id && h("span.muted", " (you)")],
@@ -127,7 +129,7 @@ export function pickPerson(event, { label, chosen, nearby = [], none, teams = []
   const dialog = openBeside(event, label, (close) => [
     h("input.input", {
       type: "search",
-      placeholder: teams.length > 0 ? "Person or policy" : "Name, Slack id or @token",
+      placeholder: teams.length > 0 ? "Person, schedule or policy" : "Name",
       "aria-label": "Search people",
       value: search,
       oninput,

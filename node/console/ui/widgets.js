@@ -195,6 +195,21 @@ export function pageHead(title, subtitle, ...actions) {
   return h("div.page-head", h("div.grow", h("h1", title), h("p.muted", subtitle)), actions);
 }
 
+/**
+ * @param {string} name
+ * @param {string[][]} links Pairs of a path and its label.
+ * @param {string} current
+ */
+export function tabs(name, links, current) {
+  return h(
+    "nav.tabs",
+    { "aria-label": name },
+    links.map(([path, label]) =>
+      h("a", { href: `#${path}`, "aria-current": path === current ? "page" : null }, label),
+    ),
+  );
+}
+
 /** @param {[string, Child][]} figures Pairs of a label and its value. */
 export function stats(figures) {
   return h(

@@ -72,6 +72,17 @@ const STEPS = [
     run: () => Promise.all(state().cluster.pushes.map(acknowledge)),
   },
   {
+    title: "The console",
+    text: "Every peer serves the console, with the incident, its alert, and the editors of " +
+      "schedules, policies and services. It opens in a new tab.",
+    action: "Open the console",
+    async run() {
+      const peer = state().cluster.peers.find(({ up }) => up);
+      if (!peer) throw new Error("No peer is running. Start one.");
+      window.open(`open?peer=${peer.number}`, "_blank", "noopener,noreferrer");
+    },
+  },
+  {
     title: "The network splits",
     text: "Peer 1 returns and catches up. Then peer 3 loses both of its links. Each side keeps " +
       "accepting changes.",
@@ -85,8 +96,8 @@ const STEPS = [
   },
   {
     title: "Both sides work",
-    text: "Responders carry on in the web console: open one from the list of peers. Or let this " +
-      "step add a task on peer 1 and another on peer 3.",
+    text: "Responders carry on in the console, on either side. This step adds a task on peer 1 " +
+      "and another on peer 3.",
     action: "Add both tasks",
     async run() {
       for (const { peer, user, text } of [

@@ -14,6 +14,7 @@
 #include "slack/domain/incident/settings/reviews.h"
 #include "slack/domain/incident/settings/store.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/domain/people/people_list.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::incident {
@@ -129,12 +130,14 @@ Hooks incident_hooks() {
                            .read = read_settings,
                            .section = "settings",
                            .review = review_settings,
-                           .admit = admit_settings},
+                           .admit = admit_settings,
+                           .resolve = users::resolve_to_ids},
                           {.key = kPlaybookKeyPrefix,
                            .validate = validate_named<read_playbook>,
                            .read = read_playbook,
                            .section = "playbooks",
-                           .count_max = kPlaybooksMax},
+                           .count_max = kPlaybooksMax,
+                           .resolve = users::resolve_to_ids},
                           {.key = kReviewsKey,
                            .validate = validate_single<read_review_settings>,
                            .read = read_review_settings,

@@ -95,9 +95,13 @@ OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command, const s
   if (names.size() > 1) return ask_which_schedule(command, names);
 
   const oncall::Schedule schedule = setup.schedule(names.front()).value_or(oncall::Schedule());
-  const std::string user = *command.user == kMe ? actor : *command.user;
-  if (!PersonId(user).is_person())
-    return refuse_on_call("Pick one person from the list that `@` opens.");
+  const auto found = setup.people().find(*command.user == kMe ? actor : *command.user);
+  if (!found) {
+    const std::string& why = found.error().message;
+    return refuse_on_call(why.ends_with('?') ? escape(capitalized(why))
+                                             : "Pick one person from the list that `@` opens.");
+  }
+  const std::string& user = *found;
   if (PersonId(actor).is_person() && !setup.may_override(actor, schedule)) {
     return refuse_on_call(
         "Only people who are set up for on-call can change a shift. Ask one of them to give it to "
@@ -117,7 +121,7 @@ OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command, const s
   if (!added) return refuse_on_call(capitalized(added.error().message) + '.');
   ReplyBuilder out;
   out.line("Done. " + duty_line(setup, names.front()));
-  if (setup.contacts(user).size() < 2) {
+  if (PersonId(user).is_slack_user() && setup.contacts(user).size() < 2) {
     out.footer(mention(user) +
                " has no contact besides Slack. Add one on the console's On-call page.");
   }

@@ -46,16 +46,19 @@ void AddressBook::update(Index& index, std::string_view prefix, ReadContacts rea
 void AddressBook::update_listed() {
   update(listed_, std::string(kSharedKeyPrefix).append(kPeopleKeys),
          [](const crdt::Document& config) {
-           const auto person = parse_stored(config_value(config), read_pageable);
+           auto person = parse_stored(config_value(config), read_pageable);
+           if (person && person->email) person->contacts.push_back(*person->email);
            return person ? person->contacts : std::vector<Contact>();
          });
 }
 
 std::vector<AddressBook::Entry> AddressBook::listed_with(std::string_view address) {
   update_listed();
+  users::PeopleList people(context_);
   std::vector<Entry> found;
   for (auto [at, end] = listed_.entries.equal_range(comparable_address(address)); at != end; ++at) {
-    if (equal_ignoring_case(at->second.contact.address, address)) found.push_back(at->second);
+    if (equal_ignoring_case(at->second.contact.address, address))
+      found.push_back({people.id_of(at->second.user), at->second.contact});
   }
   return found;
 }
@@ -64,11 +67,12 @@ std::map<std::string, std::set<std::string>> AddressBook::users_with(
     const std::set<std::string>& addresses) {
   update_listed();
   update(chosen_, kPersonDocuments, chosen_contacts);
+  users::PeopleList people(context_);
   std::map<std::string, std::set<std::string>> users;
   for (const std::string& address : addresses) {
     for (const Index* index : {&listed_, &chosen_}) {
       for (auto [at, end] = index->entries.equal_range(address); at != end; ++at)
-        users[address].insert(at->second.user);
+        users[address].insert(people.id_of(at->second.user));
     }
   }
   return users;

@@ -18,8 +18,9 @@ crdt::Result<std::string> store_link(FeatureContext& context, const SignIn& sign
 
 }  // namespace
 
-crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user) {
+crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& given) {
   using users::AccountStatus;
+  const std::string user = users::PeopleList(context).id_of(given);
   const auto stored = context.copy_of(std::string(users::kPersonKeyPrefix) + user);
   OnCallSetup setup(context);
   const bool deactivated = setup.is_deactivated(user);
@@ -31,9 +32,17 @@ crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user
   const bool member = best.account_status == AccountStatus::kUnknown
                           ? setup.lists(user)
                           : best.account_status == AccountStatus::kMember && best.is_at_home();
-  return Caller{
-      Role::kResponder, best.name.empty() ? user : best.name, user, best.team, best.enterprise,
-      !member};
+  return Caller{Role::kResponder, setup.label(user), user, best.team, best.enterprise, !member};
+}
+
+Caller with_present_rights(OnCallSetup& setup, Caller caller) {
+  if (caller.user.empty()) return caller;
+  caller.user = setup.people().id_of(caller.user);
+  const users::Profile& profile = setup.people().profile(caller.user);
+  if (!profile.name.empty()) caller.name = profile.name;
+  if (profile.is_operator) caller.role = Role::kOperator;
+  caller.guest &= !profile.is_operator;
+  return caller;
 }
 
 crdt::Result<std::string> create_sign_in_link(FeatureContext& context, const Caller& caller,

@@ -1,10 +1,11 @@
-// Signs a Slack user in to the console without asking Slack. See docs/design/security.md.
+// Signs a person in to the console without asking Slack. See docs/design/security.md.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "slack/domain/oncall/setup.h"
 #include "slack/runtime/feature/context.h"
 #include "slack/runtime/feature/sign_in.h"
 
@@ -12,7 +13,10 @@ namespace slack::oncall {
 
 // Returns the rights of a user, from what Slack and the operators last said. Fails, with a message
 // for that user or an operator, if the user is deactivated.
-[[nodiscard]] crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user);
+[[nodiscard]] crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& given);
+// A session stores its caller as of the sign-in. This adds what `people` says now, so that the
+// role of an operator begins and ends with their entry.
+[[nodiscard]] Caller with_present_rights(OnCallSetup& setup, Caller caller);
 
 // Stores a one-time link and returns its address. `next` is the console's path to open, or empty.
 // `issued` is the time of an earlier credential that the link replaces. A revocation after that

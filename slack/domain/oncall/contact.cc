@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <tuple>
 
 #include "crdt/base/duration.h"
+#include "slack/base/ids/slack_id.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/values.h"
@@ -12,6 +14,7 @@ namespace slack::oncall {
 namespace {
 
 constexpr std::size_t kContactsMax = 10;
+constexpr std::size_t kPersonNameCharsMax = 80;
 
 Contact read_contact(const ValueReader& item) {
   static const std::vector<const Provider*> kKnown = contact_providers();
@@ -41,8 +44,17 @@ Contact read_contact(const ValueReader& item) {
 bool Contact::is_urgent_only() const { return provider->rings != overrides_urgency; }
 
 Pageable read_pageable(const ValueReader& root) {
-  root.expect_keys({"contacts", "deactivated"});
+  root.expect_keys({"contacts", "deactivated", "email", "name", "operator", "slack", "zone"});
+  if (root["name"].present()) std::ignore = root["name"].text(1, kPersonNameCharsMax);
+  if (root["zone"].present()) std::ignore = root["zone"].text(1, 64);
+  if (root["operator"].present()) std::ignore = root["operator"].boolean();
+  if (root["slack"].present())
+    std::ignore = read_slack_id(root["slack"], "UW", R"(a Slack user's id, such as "U012AB3CD")");
   Pageable person;
+  if (root["email"].present()) {
+    const Provider* email = find_provider(kEmail);
+    person.email = {email, email->read_address(root["email"])};
+  }
   if (root["contacts"].present()) {
     for (const ValueReader& item : root["contacts"].items(0, kContactsMax)) {
       const Contact contact = read_contact(item);

@@ -25,10 +25,11 @@ struct Contact {
   bool operator==(const Contact&) const = default;
 };
 
-// An entry of `people`.
+// An entry of `people`. users::Profile has its other parts.
 struct Pageable {
   std::vector<Contact> contacts{};
   std::optional<crdt::WallTime> deactivated{};
+  std::optional<Contact> email{};  // It identifies the person, and stands in for missing contacts.
 };
 
 [[nodiscard]] Pageable read_pageable(const ValueReader& root);

@@ -38,7 +38,8 @@ PolicyStep read_policy_step(const ValueReader& item) {
 }  // namespace
 
 Policy read_policy(const ValueReader& root) {
-  root.expect_keys({"ack_timeout", "delay", "repeat", "steps"});
+  root.expect_keys({"ack_timeout", "delay", "repeat", "steps", "team"});
+  check_owner(root);
   Policy policy;
   for (const ValueReader& item : root["steps"].items(1, kPolicyStepsMax)) {
     policy.steps.push_back(read_policy_step(item));

@@ -52,8 +52,10 @@ class OnCallReview {
     for (const std::string& name : setup_.names(kServiceKeys))
       paged_.merge(setup_.service(name).value_or(Service()).rooms);
     for (const std::string& user : paged_) review_person(user);
-    for (const std::string& user : setup_.names(kPeopleKeys)) paged_.insert(user);
+    for (const std::string& name : setup_.names(kPeopleKeys))
+      paged_.insert(setup_.people().id_of(name));
     for (const std::string& user : paged_) review_deliveries(user);
+    about_.clear();
     for (Finding& finding : review_secret_marks(peer_)) add(std::move(finding));
     for (const Provider& provider : providers()) review_provider(provider);
     review_links();
@@ -70,10 +72,12 @@ class OnCallReview {
 
  private:
   void add(Finding finding) {
+    finding.about = about_;
     if (++counts_[finding.code] <= kFindingsPerKindMax) findings_.push_back(std::move(finding));
   }
 
   void review_schedule(const std::string& name) {
+    about_ = std::string(kScheduleKeys) + name;
     const auto schedule = setup_.schedule(name);
     if (!schedule) return;
     zones_.insert(schedule->zone);
@@ -111,13 +115,14 @@ class OnCallReview {
       const auto hole = std::ranges::find(turns, "", &Shift::person);
       if (hole == turns.end()) continue;
       add({"deactivated-person",
-           std::string(user).append(" is deactivated, so nobody is on call for ").append(name) +
+           setup_.label(user).append(" is deactivated, so nobody is on call for ").append(name) +
                " from " + timestamp_text(hole->start) + " to " + timestamp_text(hole->end),
            "Take them out of the rotation with an entry under `edits`, or add overrides"});
     }
   }
 
   void review_policy(const std::string& name) {
+    about_ = std::string(kPolicyKeys) + name;
     const Policy policy = setup_.policy(name).value_or(Policy());
     for (const PolicyStep& step : policy.steps) {
       paged_.insert(step.people.begin(), step.people.end());
@@ -135,11 +140,13 @@ class OnCallReview {
   }
 
   void review_person(const std::string& user) {
+    about_ = user;
     const std::vector<Contact> contacts = setup_.contacts(user);
     if (PersonId(user).is_pagerduty_service()) return review_pagerduty_service(contacts.front());
     if (PersonId(user).is_room()) return review_room(PersonId(user).name(), contacts);
     if (const auto skipped = setup_.skipped_in_own_contacts(user); !skipped.empty())
-      add(skipped_parts_finding("the contacts that " + user + " has chosen", skipped));
+      add(skipped_parts_finding("the contacts that " + setup_.label(user) + " has chosen",
+                                skipped));
     for (const Contact& contact : contacts) {
       const Provider& provider = *contact.provider;
       used_.insert(provider.name);
@@ -148,13 +155,18 @@ class OnCallReview {
         unusable_.insert(provider.name);
       }
     }
-    if (contacts.empty()) {
-      add({"deactivated-person", user + " is deactivated, but a policy still notifies them",
+    if (contacts.empty() && !setup_.is_deactivated(user)) {
+      add({"no-contact", setup_.label(user) + " has no contact, and cannot be paged",
+           "Add one on the console's On-call page, or give them an e-mail address"});
+    } else if (contacts.empty()) {
+      add({"deactivated-person",
+           setup_.label(user) + " is deactivated, but a policy still notifies them",
            "Correct the policy with `muster apply`"});
     } else if (std::ranges::all_of(
                    contacts, [](auto& one) { return one.provider->name == kDirectMessages; })) {
       add({"slack-only-contact",
-           user + " has no contact besides Slack, and cannot be paged while Slack is down",
+           setup_.label(user) +
+               " has no contact besides Slack, and cannot be paged while Slack is down",
            "Add a contact on the console's On-call page, or with `muster apply`", false});
     }
   }
@@ -170,12 +182,13 @@ class OnCallReview {
   }
 
   void review_deliveries(const std::string& user) {
+    about_ = user;
     for (const Contact& contact : setup_.contacts(user)) {
       const auto status = read_contact_status(peer_, user, contact);
       if (!status || status->state != DeliveryState::kFailed) continue;
       add({"failing-contact",
-           "The last message to " + user + " by " + std::string(contact.provider->name) + ", at " +
-               timestamp_text(status->sent_at) +
+           "The last message to " + setup_.label(user) + " by " +
+               std::string(contact.provider->name) + ", at " + timestamp_text(status->sent_at) +
                ", did not arrive: " + escape_control(status->error),
            "Correct or remove the contact, then send a test page"});
     }
@@ -268,6 +281,7 @@ class OnCallReview {
   std::set<std::string_view> used_;            // Providers.
   std::set<std::string_view> unusable_;        // Those that lack a setting for some address.
   std::map<std::string, std::size_t> counts_;  // By code.
+  std::string about_;                          // Of the next findings.
   Findings findings_;
 };
 

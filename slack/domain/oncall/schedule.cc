@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
+#include <utility>
 
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
@@ -119,8 +120,23 @@ std::vector<std::string> Schedule::people() const {
   return {all.begin(), all.end()};
 }
 
+void Schedule::rename_people(const std::function<std::string(const std::string&)>& rename) {
+  for (Layer& layer : layers) {
+    std::ranges::transform(layer.participants, layer.participants.begin(), rename);
+    for (RotationEdit& edit : layer.edits)
+      std::ranges::transform(edit.participants, edit.participants.begin(), rename);
+  }
+  for (Override& one : overrides) {
+    one.person = rename(one.person);
+    one.replaces = rename(one.replaces);
+  }
+  for (const auto& [person, since] : std::exchange(deactivated, {}))
+    deactivated[rename(person)] = since;
+}
+
 Schedule read_schedule(const ValueReader& root) {
-  root.expect_keys({"deactivated", "layers", "overrides", "persona", "zone"});
+  root.expect_keys({"deactivated", "layers", "overrides", "persona", "team", "zone"});
+  check_owner(root);
   Schedule schedule;
   if (root["zone"].present()) schedule.zone = root["zone"].text(1, 64);
   if (root["persona"].present()) schedule.persona = root["persona"].text(1, 100);

@@ -1,11 +1,12 @@
 // An on-call schedule. docs/reference/on-call.md states its format and rules.
 //
-// A *person* is a Slack user id, or "" for nobody.
+// A *person* is a PersonId, or "" for nobody.
 #pragma once
 
 #include <bitset>
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -70,6 +71,7 @@ struct Schedule {
 
   // Everyone whom its layers and overrides name, without repeats.
   [[nodiscard]] std::vector<std::string> people() const;
+  void rename_people(const std::function<std::string(const std::string&)>& rename);
 };
 
 [[nodiscard]] Schedule read_schedule(const ValueReader& root);

@@ -48,7 +48,9 @@ crdt::WallTime Hours::next_opening(const ZoneLookup& zones, crdt::WallTime time)
 }
 
 Service read_service(const ValueReader& root) {
-  root.expect_keys({"channel", "close_after", "hours", "incident", "policy", "rooms", "urgent"});
+  root.expect_keys(
+      {"channel", "close_after", "hours", "incident", "policy", "rooms", "team", "urgent"});
+  check_owner(root);
   if (!root["policy"].present())
     root["policy"].fail("is missing; name the policy or schedule that its alerts page");
   Service service{.policy = read_name(root["policy"]),

@@ -7,6 +7,7 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/room.h"
 #include "slack/domain/people/people.h"
@@ -15,6 +16,8 @@
 
 namespace slack::oncall {
 namespace {
+
+using users::config_key_of;
 
 constexpr std::string_view kOwnContactsPath = "contacts";
 constexpr std::string_view kDeactivationPath = "left";  // The epoch after a reactivation.
@@ -62,54 +65,21 @@ bool is_replaced(const crdt::Leaf& own, const crdt::Document& config, std::strin
   return current != basis && !(basis.empty() && current == "[]");
 }
 
-std::string config_key_of(std::string_view family, std::string_view name) {
-  return std::string(kSharedKeyPrefix).append(family).append(name);
+std::string entry_key_of(users::PeopleList& people, const std::string& user) {
+  return config_key_of(kPeopleKeys, people.entry_of(user));
 }
 
 }  // namespace
 
-PeerView view_of(FeatureContext& context) {
-  return {
-      context.cluster_time(), context.settings(),
-      [&context](const std::string& zone, crdt::WallTime time) {
-        return context.utc_offset(zone, time);
-      },
-      [&context](const std::string& key) { return context.copy_of(key); },
-      [&context](std::string_view prefix) { return context.document_keys(prefix, {}, SIZE_MAX); }};
-}
-
-crdt::Document OnCallSetup::read(const std::string& key) {
-  auto document = peer_.document(key);
-  incomplete_ |= !document;
-  return document ? *std::move(document) : crdt::Document();
-}
-
-std::string OnCallSetup::value(std::string_view family, const std::string& name) {
-  if (preview_ != nullptr) return std::string(preview_->value(std::string(family) + name));
-  if (!is_setting_name(name) && !is_slack_id(name)) return "null";
-  return std::string(config_value(read(config_key_of(family, name))));
-}
-
-std::vector<std::string> OnCallSetup::names(std::string_view family) {
-  std::vector<std::string> found;
-  if (preview_ != nullptr) {
-    for (const auto& [key, text] : preview_->values) {
-      if (key.starts_with(family)) found.push_back(key.substr(family.size()));
-    }
-  } else {
-    const std::string prefix = config_key_of(family, "");
-    for (const std::string& key : peer_.document_keys(prefix)) {
-      found.push_back(key.substr(prefix.size()));
-    }
-  }
-  std::erase_if(found, [&](const std::string& name) { return value(family, name) == "null"; });
-  return found;
+std::string OnCallSetup::label(const std::string& user) {
+  const std::string name = people_.name_of(user);
+  return name.empty() ? user : escape_control(name);
 }
 
 std::set<std::string> OnCallSetup::named_people() {
   std::set<std::string> named;
   const auto add = [&](const auto& people) { named.insert(people.begin(), people.end()); };
-  add(names(kPeopleKeys));
+  for (const std::string& name : names(kPeopleKeys)) named.insert(people_.id_of(name));
   for (const std::string& name : names(kScheduleKeys)) {
     add(schedule(name).value_or(Schedule()).people());
   }
@@ -122,29 +92,42 @@ std::set<std::string> OnCallSetup::named_people() {
 
 std::optional<Schedule> OnCallSetup::schedule(const std::string& name) {
   auto schedule = parse_stored(value(kScheduleKeys, name), read_schedule);
-  if (!schedule) return std::nullopt;
-  std::ranges::move(stored_overrides(read(schedule_key(name))),
-                    std::back_inserter(schedule->overrides));
-  for (const std::string& user : schedule->people()) {
+  return schedule ? std::optional(complete(*std::move(schedule), name)) : std::nullopt;
+}
+
+Schedule OnCallSetup::complete(Schedule schedule, const std::string& name) {
+  if (is_setting_name(name)) {
+    std::ranges::move(stored_overrides(read(schedule_key(name))),
+                      std::back_inserter(schedule.overrides));
+  }
+  schedule.rename_people([&](const std::string& user) { return people_.id_of(user); });
+  for (const std::string& user : schedule.people()) {
     const auto since = person(user).deactivated;
     if (!since) continue;
-    crdt::WallTime& earliest = schedule->deactivated.try_emplace(user, *since).first->second;
+    crdt::WallTime& earliest = schedule.deactivated.try_emplace(user, *since).first->second;
     earliest = std::min(earliest, *since);
   }
-  return *std::move(schedule);
+  return schedule;
 }
 
 std::string OnCallSetup::on_call(const std::string& schedule, crdt::WallTime time) {
   const auto found = this->schedule(schedule);
   if (!found) return {};
-  return shifts_between(*found, peer_.utc_offset, time, time + std::chrono::seconds(1))
+  return shifts_between(*found, peer().utc_offset, time, time + std::chrono::seconds(1))
       .front()
       .person;
 }
 
 std::optional<Policy> OnCallSetup::policy(const std::string& name) {
   auto policy = parse_stored(value(kPolicyKeys, name), read_policy);
-  return policy ? std::optional(*std::move(policy)) : std::nullopt;
+  return policy ? std::optional(complete(*std::move(policy))) : std::nullopt;
+}
+
+Policy OnCallSetup::complete(Policy policy) {
+  for (PolicyStep& step : policy.steps) {
+    for (std::string& user : step.people) user = people_.id_of(user);
+  }
+  return policy;
 }
 
 std::optional<Service> OnCallSetup::service(const std::string& name) {
@@ -174,7 +157,7 @@ std::optional<Policy> OnCallSetup::policy_for(const std::string& target) {
 bool OnCallSetup::reaches_anyone(const std::string& target) {
   return std::ranges::any_of(
       policy_for(target).value_or(Policy()).steps,
-      [&](const PolicyStep& step) { return !people_to_notify(step, peer_.now).empty(); });
+      [&](const PolicyStep& step) { return !people_to_notify(step, peer().now).empty(); });
 }
 
 std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt::WallTime time) {
@@ -194,7 +177,7 @@ std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt
 std::optional<crdt::WallTime> OnCallSetup::left_slack_at(const std::string& user,
                                                          const crdt::Document& own) const {
   if (own.winner(kDeactivationPath) != nullptr) return deactivation_in(own);
-  const auto directory = peer_.document(std::string(users::kPersonKeyPrefix) + user);
+  const auto directory = peer().document(std::string(users::kPersonKeyPrefix) + user);
   if (!directory) return std::nullopt;
   const users::Person account = users::account_in(users::read_person_entries(*directory));
   if (account.account_status != users::AccountStatus::kDeactivated) return std::nullopt;
@@ -203,19 +186,28 @@ std::optional<crdt::WallTime> OnCallSetup::left_slack_at(const std::string& user
 
 Pageable OnCallSetup::person(const std::string& user) {
   if (!is_slack_id(user)) return {};
-  const std::string listed = value(kPeopleKeys, user);
+  const std::string id = people_.id_of(user);
+  const std::string entry = people_.entry_of(id);
+  const std::string listed = value(kPeopleKeys, entry);
   const auto parsed = parse_stored(listed, read_pageable);
   Pageable person = parsed ? *parsed : Pageable();
-  const crdt::Document own = read(person_key(user));
-  if (const auto left = left_slack_at(user, own)) {
+  crdt::Document own = read(person_key(id));
+  if (const auto left = left_slack_at(id, own)) {
     // What Slack has reported has happened, even if this peer's clock is behind.
-    person.deactivated = std::min({*left, peer_.now, person.deactivated.value_or(*left)});
+    person.deactivated = std::min({*left, peer().now, person.deactivated.value_or(*left)});
   }
+  // Someone who has been deleted can still be in an override.
+  if (PersonId(id).is_local() && listed == "null" && !incomplete()) return {{}, crdt::WallTime()};
+  // They may have chosen their contacts before they had a Slack account.
+  if (own.winner(kOwnContactsPath) == nullptr && PersonId(id).is_slack_user() && is_handle(entry))
+    own = read(person_key(PersonId::of_handle(entry)));
   const crdt::Leaf* edited = own.winner(kOwnContactsPath);
-  if (edited == nullptr) return person;
-  if (is_replaced(*edited, read(config_key_of(kPeopleKeys, user)), listed)) return person;
-  const auto newer = parse_stored(unpack<OwnContacts>(edited->value).json, read_pageable);
-  if (newer) person.contacts = newer->contacts;
+  if (edited != nullptr && !is_replaced(*edited, read(entry_key_of(people_, id)), listed)) {
+    const auto newer = parse_stored(unpack<OwnContacts>(edited->value).json, read_pageable);
+    if (newer) person.contacts = newer->contacts;
+    if (newer && (!person.contacts.empty() || PersonId(id).is_slack_user())) return person;
+  }
+  if (person.contacts.empty() && person.email) person.contacts = {*person.email};
   return person;
 }
 
@@ -236,16 +228,19 @@ std::vector<Contact> OnCallSetup::contacts(const std::string& user) {
   const auto [known, added] = contacts_.try_emplace(user);
   if (!added) return known->second;
   Pageable found = person(user);
-  if (found.deactivated && *found.deactivated <= peer_.now) return {};
+  if (found.deactivated && *found.deactivated <= peer().now) return {};
   const Provider* direct = find_provider(kDirectMessages);
-  if (std::ranges::count(found.contacts, direct, &Contact::provider) == 0)
+  if (!PersonId(user).is_slack_user()) {
+    std::erase_if(found.contacts, [&](const Contact& one) { return one.provider == direct; });
+  } else if (std::ranges::count(found.contacts, direct, &Contact::provider) == 0) {
     found.contacts.push_back({direct});
+  }
   return known->second = std::move(found.contacts);
 }
 
 bool OnCallSetup::is_deactivated(const std::string& user) {
   const auto since = person(user).deactivated;
-  return since && *since <= peer_.now;
+  return since && *since <= peer().now;
 }
 
 bool OnCallSetup::may_override(const std::string& user, const Schedule& schedule) {
@@ -254,7 +249,12 @@ bool OnCallSetup::may_override(const std::string& user, const Schedule& schedule
 }
 
 bool OnCallSetup::admits(const std::string& user) {
-  return !peer_.settings.workspaces.contains("*") || !PersonId(user).is_person() || lists(user);
+  if (!PersonId(user).is_person() || lists(user)) return true;
+  if (peer().settings.workspaces.contains("*") || PersonId(user).is_local()) return false;
+  const auto directory = peer().document(std::string(users::kPersonKeyPrefix) + user);
+  const users::Person account =
+      directory ? users::account_in(users::read_person_entries(*directory)) : users::Person();
+  return account.account_status != users::AccountStatus::kGuest || named_people().contains(user);
 }
 
 std::vector<Contact> chosen_contacts(const crdt::Document& person) {
@@ -312,7 +312,8 @@ bool store_contacts(FeatureContext& context, const std::string& user,
                     const std::vector<Contact>& contacts) {
   // It must outrank the operator's list, even if that was applied on a peer with a fast clock.
   crdt::WallTime time = context.cluster_time();
-  const auto config = context.copy_of(config_key_of(kPeopleKeys, user));
+  users::PeopleList people(context);
+  const auto config = context.copy_of(entry_key_of(people, user));
   if (!config) return false;
   if (const crdt::Leaf* applied = config->winner("value")) {
     time = std::max(time, crdt::WallTime(std::chrono::microseconds(applied->timestamp.micros)));
@@ -327,7 +328,8 @@ void remove_replaced_contacts(FeatureContext& context, const std::string& user) 
   const auto person = context.copy_of(person_key(user));
   const crdt::Leaf* own = person ? person->winner(kOwnContactsPath) : nullptr;
   if (own == nullptr) return;
-  const auto config = context.copy_of(config_key_of(kPeopleKeys, user));
+  users::PeopleList people(context);
+  const auto config = context.copy_of(entry_key_of(people, user));
   if (!config || !is_replaced(*own, *config, config_value(*config))) return;
   context.update(person_key(user), context.cluster_time(),
                  [](crdt::Edit& edit) { edit.remove(kOwnContactsPath); });

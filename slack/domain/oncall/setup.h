@@ -22,12 +22,13 @@
 #include "slack/domain/oncall/safeguards.h"
 #include "slack/domain/oncall/service.h"
 #include "slack/domain/oncall/shifts.h"
+#include "slack/domain/people/people_list.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::oncall {
 
 // Families of shared keys.
-inline constexpr std::string_view kPeopleKeys = "incident/people/";
+using users::kPeopleKeys;
 inline constexpr std::string_view kScheduleKeys = "incident/schedules/";
 inline constexpr std::string_view kPolicyKeys = "incident/policies/";
 
@@ -42,33 +43,40 @@ inline constexpr std::string_view kScheduleDocuments = "paging/schedule/";
   return std::string(kScheduleDocuments).append(name);
 }
 
-// Its functions leave document pointers valid.
-[[nodiscard]] PeerView view_of(FeatureContext& context);
+using users::view_of;
 
 // Reads each value as far as it is understood. See slack/base/json/read_value.h.
 class OnCallSetup {
  public:
-  explicit OnCallSetup(FeatureContext& context) : peer_(view_of(context)) {}
-  explicit OnCallSetup(PeerView peer) : peer_(std::move(peer)) {}
+  explicit OnCallSetup(FeatureContext& context) : people_(context) {}
+  explicit OnCallSetup(PeerView peer) : people_(users::SharedReader(std::move(peer))) {}
   // Reads the values that an apply would leave. REQUIRES preview.peer.
-  explicit OnCallSetup(const ApplyPreview& preview) : peer_(*preview.peer), preview_(&preview) {}
+  explicit OnCallSetup(const ApplyPreview& preview) : people_(users::SharedReader(preview)) {}
 
-  [[nodiscard]] const PeerView& peer() const { return peer_; }
+  [[nodiscard]] const PeerView& peer() const { return people_.reader().peer(); }
   // Whether a document was corrupt, so that something may wrongly have seemed absent.
-  [[nodiscard]] bool incomplete() const { return incomplete_; }
+  [[nodiscard]] bool incomplete() const { return people_.reader().incomplete(); }
+  [[nodiscard]] users::PeopleList& people() { return people_; }
 
   // Returns the names within a family of keys, in order.
-  [[nodiscard]] std::vector<std::string> names(std::string_view family);
+  [[nodiscard]] std::vector<std::string> names(std::string_view family) {
+    return people_.reader().names(family);
+  }
+  // Returns the person's name, or else the id.
+  [[nodiscard]] std::string label(const std::string& user);
 
   // Everyone whom `people`, a schedule or a policy names.
   [[nodiscard]] std::set<std::string> named_people();
 
   // Includes the stored overrides, and the people who are deactivated.
   [[nodiscard]] std::optional<Schedule> schedule(const std::string& name);
+  // Does the same for a value that is not stored under that name yet.
+  [[nodiscard]] Schedule complete(Schedule schedule, const std::string& name);
   // Returns "" for nobody.
   [[nodiscard]] std::string on_call(const std::string& schedule, crdt::WallTime time);
 
   [[nodiscard]] std::optional<Policy> policy(const std::string& name);
+  [[nodiscard]] Policy complete(Policy policy);
   [[nodiscard]] std::optional<Service> service(const std::string& name);
   [[nodiscard]] Safeguards safeguards();
   // `target` is a user, a policy, a schedule or a service, in that order of preference. Users and
@@ -84,30 +92,32 @@ class OnCallSetup {
   // Returns why each part of the user's own list is skipped.
   [[nodiscard]] std::vector<std::string> skipped_in_own_contacts(const std::string& user);
   // Whether an operator has put the user into `people`.
-  [[nodiscard]] bool lists(const std::string& user) { return value(kPeopleKeys, user) != "null"; }
+  [[nodiscard]] bool lists(const std::string& user) { return people_.profile(user).is_listed; }
   // Whether the user has left, however Muster learned of it.
   [[nodiscard]] bool is_deactivated(const std::string& user);
-  // The contacts to page: with a Slack DM unless one is listed, and none after a deactivation.
-  // Each user's are read once.
+  // The contacts to page: with a DM for a Slack user unless one is listed, and none after a
+  // deactivation. Each user's are read once.
   [[nodiscard]] std::vector<Contact> contacts(const std::string& user);
 
   // Whether an operator has listed the user in `people` or in a layer of the schedule.
   [[nodiscard]] bool may_override(const std::string& user, const Schedule& schedule);
-  // Whether the user may see schedules and page. If any workspace can install the app, that is
-  // only those in `people`.
+  // Whether the user may see schedules and page. A guest in Slack must be among the
+  // named_people(). If any workspace can install the app, everyone must be in `people`.
   [[nodiscard]] bool admits(const std::string& user);
 
  private:
-  [[nodiscard]] crdt::Document read(const std::string& key);
+  [[nodiscard]] crdt::Document read(const std::string& key) {
+    return people_.reader().document(key);
+  }
   [[nodiscard]] std::optional<Policy> policy_or_schedule(const std::string& name);
-  [[nodiscard]] std::string value(std::string_view family, const std::string& name);
+  [[nodiscard]] std::string value(std::string_view family, const std::string& name) {
+    return people_.reader().value(family, name);
+  }
   // `own` is the document at person_key().
   [[nodiscard]] std::optional<crdt::WallTime> left_slack_at(const std::string& user,
                                                             const crdt::Document& own) const;
 
-  PeerView peer_;
-  const ApplyPreview* preview_ = nullptr;
-  bool incomplete_ = false;
+  users::PeopleList people_;
   std::map<std::string, std::vector<Contact>> contacts_;  // By user.
 };
 

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string_view>
+#include <tuple>
 
 #include "crdt/base/duration.h"
 #include "slack/base/ids/person_id.h"
@@ -32,7 +33,14 @@ bool has_only_released_units(const std::string& text) {
 }  // namespace
 
 std::string read_person(const ValueReader& value) {
-  return read_person_id(value, R"(a Slack user's id, such as "U012AB3CD")");
+  if (value.json().is_string() && is_handle(value.json().get_ref<const std::string&>()))
+    return PersonId::of_handle(value.json().get_ref<const std::string&>());
+  return read_person_id(value,
+                        R"(a handle from `people`, or a Slack user's id such as "U012AB3CD")");
+}
+
+void check_owner(const ValueReader& root) {
+  if (root["team"].present()) std::ignore = read_name(root["team"]);
 }
 
 std::string read_name(const ValueReader& value) {

@@ -1,6 +1,7 @@
 #include "slack/domain/people/local_time.h"
 
 #include "slack/domain/people/people.h"
+#include "slack/domain/people/people_list.h"
 
 namespace slack::users {
 namespace {
@@ -27,13 +28,17 @@ std::function<std::chrono::seconds(crdt::WallTime)> zone_offset(
   };
 }
 
+std::string zone_of(FeatureContext& context, const std::string& user) {
+  std::string zone = PeopleList(context).profile(user).zone;
+  for (const auto& [path, person] : find_person_entries(context, user)) {
+    if (zone.empty()) zone = person.time_zone;
+  }
+  return zone;
+}
+
 crdt::WallTime LocalClocks::local(const std::string& user, crdt::WallTime time) {
   const auto [zone, is_new] = zones_.try_emplace(user);
-  if (is_new) {
-    for (const auto& [path, person] : find_person_entries(context_, user)) {
-      if (zone->second.empty()) zone->second = person.time_zone;
-    }
-  }
+  if (is_new) zone->second = zone_of(context_, user);
   if (zone->second.empty()) return time;
   return time + context_.utc_offset(zone->second, time).value_or(std::chrono::seconds(0));
 }

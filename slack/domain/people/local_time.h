@@ -20,6 +20,9 @@ namespace slack::users {
     const FeatureContext& context, const std::string& zone,
     std::optional<std::chrono::seconds> current = {});
 
+// Returns the time zone in the person's entry, or else the one in Slack, or "".
+[[nodiscard]] std::string zone_of(FeatureContext& context, const std::string& user);
+
 // Reads each user's time zone once. The context must outlive it.
 class LocalClocks {
  public:

@@ -6,6 +6,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/sha256.h"
 #include "slack/base/text/utf8.h"
+#include "slack/domain/people/people_list.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::users {
@@ -103,11 +104,8 @@ std::string hash_of_mail(std::string_view address) {
 const std::string& NameCache::operator()(std::string_view id) {
   const auto known = names_.find(id);
   if (known != names_.end()) return known->second;
-  Person newest;
-  for (const auto& [path, person] : find_person_entries(context_, id)) {
-    if (!person.name.empty() && person.asked >= newest.asked) newest = person;
-  }
-  return names_[std::string(id)] = newest.name;
+  const std::string person(id);
+  return names_[person] = PeopleList(context_).name_of(person);
 }
 
 }  // namespace slack::users

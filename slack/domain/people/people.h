@@ -69,7 +69,7 @@ bool store_person(FeatureContext& context, const std::string& user, Person perso
 // Ignores case. Returns "" for an empty address.
 [[nodiscard]] std::string hash_of_mail(std::string_view address);
 
-// Reads each user's newest name once. The context must outlive it.
+// Reads each person's name once. See PeopleList::name_of(). The context must outlive it.
 class NameCache {
  public:
   explicit NameCache(FeatureContext& context) : context_(context) {}

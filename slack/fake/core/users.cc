@@ -99,10 +99,9 @@ void Users::expire(crdt::WallTime now) {
 json Users::call(crdt::WallTime now, std::string_view method, const std::string& caller,
                  const json& arguments, const std::string& image) {
   std::string id = method.ends_with("Photo") ? caller : string_at(arguments, "user");
-  if (id.empty() && method != "users.info") id = caller;
+  if (id.empty()) id = caller;
   if (find(id) == nullptr) return refusal("user_not_found");
   SlackUser& user = edit(id);
-  if (method == "users.info") return {{"ok", true}, {"user", user_json(user)}};
   if (method == "users.profile.get") return {{"ok", true}, {"profile", profile_json(user)}};
   if (method == "users.profile.set") {
     return id == caller ? set_profile(now, user, arguments) : refusal("not_admin");
@@ -115,6 +114,14 @@ json Users::call(crdt::WallTime now, std::string_view method, const std::string&
   if (image_format(image).empty()) return refusal("bad_image");
   set_photo(now, id, image);
   return {{"ok", true}, {"profile", avatar_json(user)}};
+}
+
+json Users::info(const json& arguments, bool with_email) const {
+  const SlackUser* user = find(string_at(arguments, "user"));
+  if (user == nullptr) return refusal("user_not_found");
+  json described = user_json(*user);
+  if (with_email && !user->email.empty()) described["profile"]["email"] = user->email;
+  return {{"ok", true}, {"user", std::move(described)}};
 }
 
 json Users::list(const json& arguments, bool with_email) const {

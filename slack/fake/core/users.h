@@ -58,6 +58,7 @@ class Users {
                                     const std::string& caller, const nlohmann::json& arguments,
                                     const std::string& image);
   // Answers users.list.
+  [[nodiscard]] nlohmann::json info(const nlohmann::json& arguments, bool with_email) const;
   [[nodiscard]] nlohmann::json list(const nlohmann::json& arguments, bool with_email) const;
 
  private:

@@ -8,6 +8,7 @@
 #include "slack/domain/oncall/review.h"
 #include "slack/features/alerts/expiry.h"
 #include "slack/features/alerts/front/deliveries.h"
+#include "slack/features/alerts/front/services.h"
 #include "slack/features/alerts/heartbeats/monitor.h"
 #include "slack/features/alerts/heartbeats/routes.h"
 #include "slack/features/alerts/heartbeats/sender.h"
@@ -39,6 +40,7 @@ std::vector<Route> alert_routes() {
                       kEventBodyBytesMax});
   }
   routes.push_back({"GET", kHeartbeatListPath, Access::kViewer, "List the heartbeats"});
+  std::ranges::move(ServiceDesk::routes(), std::back_inserter(routes));
   return routes;
 }
 
@@ -72,6 +74,7 @@ class AlertFeature final : public Feature {
     context_ = &context;
     monitor_.emplace(setup_.emplace(context));
     sender_.emplace(context);
+    services_.emplace(*setup_);
     expiry_.emplace(*setup_, index_.emplace(context));
     repairs_.emplace(context, work::QueuePolicy{.size_max = kRepairsWaitingMax});
   }
@@ -81,7 +84,10 @@ class AlertFeature final : public Feature {
       return respond(serve_beat(*context_, request));
     if (request.route.path == kHeartbeatListPath)
       return respond(list_heartbeats(*context_, request));
-    respond(serve_delivery(*setup_, request));
+    if (ServiceDesk::serves(request.route)) return respond(services_->serve(request));
+    RouteResponse response = serve_delivery(*setup_, request);
+    services_->note_delivery(request, response);
+    respond(std::move(response));
   }
 
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
@@ -212,6 +218,7 @@ class AlertFeature final : public Feature {
   std::optional<IntakeSetup> setup_;
   std::optional<HeartbeatMonitor> monitor_;
   std::optional<HeartbeatSender> sender_;
+  std::optional<ServiceDesk> services_;
   std::optional<AlertIndex> index_;
   std::optional<AlertExpiry> expiry_;
   std::optional<work::Queue<std::string, work::Attempts>> repairs_;  // Document keys.

@@ -11,6 +11,7 @@
 #include "slack/domain/alert/rules.h"
 #include "slack/domain/incident/hooks.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/domain/oncall/teams.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/features/alerts/events/mapping.h"
 #include "slack/features/alerts/heartbeats/heartbeat.h"
@@ -237,13 +238,15 @@ Hooks alert_hooks() {
                            .read = read_rules,
                            .section = "alerts",
                            .review = review_rules,
-                           .admit = admit_rules},
+                           .admit = admit_rules,
+                           .resolve = users::resolve_to_ids},
                           {.key = oncall::kServiceKeys,
                            .validate = validate_named<oncall::read_service>,
                            .read = oncall::read_service,
                            .section = "services",
                            .count_max = kServicesMax,
-                           .admit = admit_services},
+                           .admit = admit_services,
+                           .authorize = oncall::authorize_manager},
                           {.key = oncall::kSafeguardsKey,
                            .validate = validate_single<oncall::read_safeguards>,
                            .read = oncall::read_safeguards,

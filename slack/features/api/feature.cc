@@ -25,7 +25,7 @@ constexpr std::size_t kApiBodyBytesMax = 128 << 10;
 
 constexpr ApiRoute kApiRoutes[] = {
     {"GET", "/api/v1/changes", "Wait for a change; ?version=V&incident=ID"},
-    {"GET", "/api/v1/people", "List known Slack users; ?q=TEXT", get_people},
+    {"GET", "/api/v1/people", "List known people; ?q=TEXT", get_people},
     {"GET", "/api/v1/settings", "List statuses, severities, phases and playbooks", get_settings},
     {"GET", "/api/v1/incidents", "List and search incidents", nullptr, list_incidents},
     {"GET", "/api/v1/tasks", "List open tasks; ?follow_up=true&assignee=me", nullptr, list_tasks},

@@ -11,11 +11,13 @@
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/unicode.h"
 #include "slack/domain/incident/grammar/command.h"
+#include "slack/domain/oncall/teams.h"
 
 namespace slack::api {
 namespace {
 
 constexpr std::size_t kInputWordCharsMax = 65;  // "@" and a token's name.
+constexpr std::size_t kInputAddressCharsMax = 254;
 
 bool is_token_actor(std::string_view text) {
   return text.size() > 1 && PersonId(text).is_token() &&
@@ -123,10 +125,14 @@ Inputs::Text Inputs::status(const ValueReader& value) const {
 
 Inputs::Text Inputs::person(const ValueReader& value) const {
   if (!value.present()) return std::nullopt;
-  std::string word = value.text(1, kInputWordCharsMax);
+  std::string word = value.text(1, kInputAddressCharsMax);
   if (to_lower(word) == kMe) return call_.request.caller.actor();
-  if (is_token_actor(word)) return word;
-  return read_person_or_group_id(value, R"("me", a Slack user id, or "@" and the name of a token)");
+  if (is_token_actor(word) && word.size() <= kInputWordCharsMax) return word;
+  const auto found = users::PeopleList(call_.context).find(word);
+  if (found) return *found;
+  if (found.error().message.ends_with('?')) value.fail(found.error().message);
+  return read_person_or_group_id(
+      value, R"("me", a handle, a Slack user id, or "@" and the name of a token)");
 }
 
 std::vector<std::string> Inputs::people(const ValueReader& value) const {
@@ -138,6 +144,17 @@ std::vector<std::string> Inputs::people(const ValueReader& value) const {
     if (std::ranges::count(people, user) == 0) people.push_back(user);
   }
   return people;
+}
+
+std::optional<TeamFilter> Inputs::team(const ValueReader& value) const {
+  if (!value.present()) return std::nullopt;
+  oncall::OnCallSetup setup(call_.context);
+  oncall::Teams teams(setup);
+  const std::string name = to_lower(value.text(1, kInputWordCharsMax));
+  auto team = call_.request.caller.guest ? std::nullopt : teams.find(name);
+  if (team) return TeamFilter{std::move(team->members), teams.owned_by(name)};
+  value.fail("there is no such team");
+  return std::nullopt;
 }
 
 std::optional<RouteResponse> Inputs::refusal() const {

@@ -45,6 +45,7 @@ class Inputs {
   [[nodiscard]] Text status(const ValueReader& value) const;
   [[nodiscard]] Text person(const ValueReader& value) const;
   [[nodiscard]] std::vector<std::string> people(const ValueReader& value) const;
+  [[nodiscard]] std::optional<TeamFilter> team(const ValueReader& value) const;
 
   // Returns a 400 response if anything read so far was invalid.
   [[nodiscard]] std::optional<RouteResponse> refusal() const;

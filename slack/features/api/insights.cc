@@ -45,8 +45,11 @@ nlohmann::json spread_of(std::vector<std::int64_t>& seconds) {
 class Insights final : public IndexRead {
  public:
   // The period is the present week, from Monday in UTC, and the weeks before it.
-  Insights(const ApiRequest& call, std::uint32_t weeks)
-      : context_(call.context), caller_(call.request.caller), weeks_(weeks) {
+  Insights(const ApiRequest& call, std::uint32_t weeks, std::optional<TeamFilter> team)
+      : context_(call.context),
+        caller_(call.request.caller),
+        team_(std::move(team)),
+        weeks_(weeks) {
     since_ = users::start_of_week(now_) - std::chrono::weeks(weeks - 1);
   }
 
@@ -55,7 +58,7 @@ class Insights final : public IndexRead {
     std::vector<PagedPerson> paged;
     index.scan(IncidentIndex::Range::kAll, std::string(position_), [&](const IndexEntry& entry) {
       const IncidentSummary summary = entry.summary();
-      if (summary.state != IncidentState::kUndeclared &&
+      if (summary.state != IncidentState::kUndeclared && (!team_ || team_->matches(summary)) &&
           may_see(caller_, summary, context_.settings())) {
         add(summary, paged);
       }
@@ -97,14 +100,15 @@ class Insights final : public IndexRead {
  private:
   // A false alarm or a duplicate is not an incident, but its alerts and pages were real.
   void add(const IncidentSummary& summary, std::vector<PagedPerson>& paged) {
+    const std::string_view mark = Mark::from_value(summary.mark).kind;
+    if (mark == kDrill) return;
     const bool resolved = summary.state == IncidentState::kResolved;
     if (resolved) {
       follow_ups_ += summary.open_tasks;
       overdue_ +=
           std::ranges::count_if(summary.due, [&](auto due) { return is_overdue(due, now_); });
     }
-    const std::string_view mark = Mark::from_value(summary.mark).kind;
-    if (summary.started < since_ || mark == kDrill) return;
+    if (summary.started < since_) return;
     for (const AlertCount& alert : summary.alerts) {
       alerts_[alert.name].count += alert.count;
       ++alerts_[alert.name].incidents;
@@ -125,6 +129,7 @@ class Insights final : public IndexRead {
 
   FeatureContext& context_;
   Caller caller_;
+  std::optional<TeamFilter> team_;
   crdt::WallTime now_ = context_.slack_time();
   crdt::WallTime since_;
   users::LocalClocks clocks_{context_};
@@ -142,10 +147,11 @@ class Insights final : public IndexRead {
 }  // namespace
 
 IndexReadResult compute_insights(const ApiRequest& call) {
-  const Inputs in(call, Inputs::Source::kQuery, {"weeks"});
+  const Inputs in(call, Inputs::Source::kQuery, {"weeks", "team"});
+  std::optional<TeamFilter> team = in.team(in["team"]);
   const std::uint32_t weeks = Inputs::count(in["weeks"], 12, kInsightWeeksMax);
   if (auto refusal = in.refusal()) return *refusal;
-  return std::unique_ptr<IndexRead>(std::make_unique<Insights>(call, weeks));
+  return std::unique_ptr<IndexRead>(std::make_unique<Insights>(call, weeks, std::move(team)));
 }
 
 }  // namespace slack::api

@@ -27,6 +27,7 @@ class Listing final : public IndexRead {
         lead_(in.person(in["lead"])),
         participant_(in.person(in["participant"])),
         paged_(in.person(in["paged"])),
+        team_(in.team(in["team"])),
         alert_(Inputs::text(in["alert"], kTitleCharsMax)),
         mark_(Inputs::one_of(in["mark"], {"none", "not_drill"})),
         at_night_(Inputs::flag(in["at_night"]).value_or(false)),
@@ -119,7 +120,8 @@ class Listing final : public IndexRead {
            (!severity_ || summary.severity == *severity_) &&
            (!phase_ || summary.phase == *phase_) && (!lead_ || summary.lead == *lead_) &&
            (!participant_ || has_name(summary.participants, *participant_)) &&
-           (!since_ || summary.started >= *since_) && (!until_ || summary.started < *until_) &&
+           (!team_ || team_->matches(summary)) && (!since_ || summary.started >= *since_) &&
+           (!until_ || summary.started < *until_) &&
            (!mark_ || (mark_ == "none" ? mark.empty() : mark != kDrill)) &&
            (!alert_ || std::ranges::count(summary.alerts, *alert_, &AlertCount::name) > 0) &&
            (!acknowledged_ || *acknowledged_ == (summary.acknowledged != crdt::WallTime{}));
@@ -140,6 +142,7 @@ class Listing final : public IndexRead {
   Inputs::Text lead_;
   Inputs::Text participant_;
   Inputs::Text paged_;
+  std::optional<TeamFilter> team_;
   Inputs::Text alert_;
   Inputs::Text mark_;
   bool at_night_;
@@ -163,7 +166,7 @@ class Listing final : public IndexRead {
 IndexReadResult list_incidents(const ApiRequest& call) {
   const Inputs in(call, Inputs::Source::kQuery,
                   {"q", "state", "severity", "phase", "lead", "participant", "since", "until",
-                   "mark", "alert", "paged", "at_night", "acknowledged", "limit", "after"});
+                   "mark", "alert", "paged", "at_night", "acknowledged", "team", "limit", "after"});
   std::unique_ptr<IndexRead> listing = std::make_unique<Listing>(call, in);
   if (auto refusal = in.refusal()) return *refusal;
   return listing;

@@ -1,13 +1,16 @@
 #include "slack/features/api/reads.h"
 
 #include <algorithm>
+#include <set>
 
+#include "slack/base/ids/person_id.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/unicode.h"
 #include "slack/domain/incident/fold/rewind.h"
 #include "slack/domain/incident/render/moments.h"
 #include "slack/domain/incident/settings/store.h"
+#include "slack/domain/people/people_list.h"
 #include "slack/features/api/inputs.h"
 #include "slack/features/api/render.h"
 
@@ -92,6 +95,21 @@ RouteResponse get_people(const ApiRequest& call) {
   const Caller& caller = call.request.caller;
   nlohmann::json people = nlohmann::json::array();
   if (caller.guest) return json_response({{"people", std::move(people)}});
+  users::PeopleList listed(call.context);
+  const bool is_shared = call.context.settings().workspaces.contains("*");
+  const bool sees_listed =
+      !is_shared || caller.user.empty() || listed.profile(caller.user).is_listed;
+  std::set<std::string> seen;
+  for (const std::string& entry :
+       sees_listed ? listed.reader().names(users::kPeopleKeys) : std::vector<std::string>()) {
+    const std::string id = listed.id_of(entry);
+    if (!is_handle(entry) || people.size() == kPeopleListedMax) continue;
+    const std::string name = listed.name_of(id);
+    if (casefold(crdt::concat(name, " ", entry, " ", id)).find(wanted) == std::string::npos)
+      continue;
+    people.push_back({{"id", id}, {"name", name}, {"handle", entry}});
+    seen.insert(id);
+  }
   const std::string_view typed = call.request.query.at("q");
   const std::string own_key = std::string(users::kPersonKeyPrefix).append(typed);
   std::vector<std::string> keys;
@@ -100,6 +118,8 @@ RouteResponse get_people(const ApiRequest& call) {
     keys = call.context.document_keys(users::kPersonKeyPrefix, {}, kPeopleReadMax);
   for (const std::string& key : keys) {
     const std::string id = key.substr(users::kPersonKeyPrefix.size());
+    if (people.size() == kPeopleListedMax) break;
+    if (seen.contains(id)) continue;
     users::Person person;
     for (const auto& [path, entry] : users::find_person_entries(call.context, id)) {
       const bool colleague = caller.user.empty() || entry.installation == caller.team ||
@@ -111,7 +131,6 @@ RouteResponse get_people(const ApiRequest& call) {
     if (person.account_status == users::AccountStatus::kDeactivated && key != own_key) continue;
     if (casefold(person.name + ' ' + id).find(wanted) == std::string::npos) continue;
     people.push_back({{"id", id}, {"name", person.name}});
-    if (people.size() == kPeopleListedMax) break;
   }
   return json_response({{"people", std::move(people)}});
 }

@@ -30,8 +30,7 @@ class TaskListing final : public IndexRead {
     if (!version_) version_ = index.version();
     std::size_t count = 0;
     index.scan_tasks(std::string(position_), [&](std::string_view name, const IncidentTasks& row) {
-      const bool wanted =
-          !follow_up_ || *follow_up_ == (row.summary.state == IncidentState::kResolved);
+      const bool wanted = !follow_up_ || *follow_up_ == has_follow_ups(row.summary);
       if (wanted && may_see(caller_, row.summary, context_.settings())) {
         for (const OpenTask& task : row.tasks) consider(name, row.summary, task);
       }
@@ -56,7 +55,7 @@ class TaskListing final : public IndexRead {
                        {"created_at", timestamp_text(task.created)},
                        {"due", task.due.empty() ? nlohmann::json() : nlohmann::json(task.due)},
                        {"overdue", is_late(task)},
-                       {"follow_up", found.summary.state == IncidentState::kResolved},
+                       {"follow_up", has_follow_ups(found.summary)},
                        {"incident", render.summary(found.incident, found.summary)}});
     }
     return {{"tasks", std::move(tasks)},

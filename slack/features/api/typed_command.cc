@@ -1,5 +1,7 @@
 #include "slack/features/api/typed_command.h"
 
+#include <algorithm>
+
 #include "slack/domain/incident/answer.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/on_call_command.h"
@@ -31,6 +33,12 @@ std::string why_not_runnable(const Command& command) {
   return elsewhere ? "This command works only in Slack." : "";
 }
 
+// A guest who is paged can still acknowledge and snooze.
+bool concerns_on_call(const Command& command) {
+  return std::holds_alternative<OnCall>(command) || std::holds_alternative<StartPage>(command) ||
+         std::holds_alternative<SteerPage>(command);
+}
+
 std::string plain_reply(const ApiRequest& call, const Reply& reply) {
   return Renderer(call.context, call.settings).text(reply.text());
 }
@@ -39,10 +47,7 @@ std::string plain_reply(const ApiRequest& call, const Reply& reply) {
 OffsetAt caller_offset(const ApiRequest& call) {
   const Caller& caller = call.request.caller;
   if (caller.user.empty()) return [](crdt::WallTime) { return std::chrono::seconds(0); };
-  for (const auto& [path, person] : users::find_person_entries(call.context, caller.user)) {
-    if (auto offset = users::zone_offset(call.context, person.time_zone)) return offset;
-  }
-  return {};
+  return users::zone_offset(call.context, users::zone_of(call.context, caller.user));
 }
 
 }  // namespace
@@ -56,8 +61,11 @@ RouteResponse post_command(const ApiRequest& call) {
   if (auto refusal = in.refusal()) return *refusal;
   const std::string actor = call.request.caller.actor();
   Vocabulary vocabulary = vocabulary_of(kApiCommandName, call.settings, incident->document);
-  vocabulary.on_call_names = on_call_names_for(call.context, actor);
+  const bool is_guest = call.request.caller.guest;
+  if (!is_guest) vocabulary.on_call_names = on_call_names_for(call.context, actor);
   const std::vector<Command> commands = parse(text, vocabulary);
+  if (is_guest && std::ranges::any_of(commands, concerns_on_call))
+    return error_response(403, "on-call is only for members of the team");
   std::optional<Reply> answer;
   ApiTransaction transaction(call);
   if (const auto* on_call = std::get_if<OnCall>(&commands.front())) {

@@ -119,6 +119,7 @@ Tenant tenant_for(const ApiRequest& call, const ValueReader& workspace) {
 }  // namespace
 
 RouteResponse post_incident(const ApiRequest& call) {
+  if (call.request.caller.guest) return error_response(403, "a guest cannot declare an incident");
   const Inputs in(call, kFromBody, {"title", "severity", "lead", "private", "workspace"});
   const Declare declare{markup_from_plain(title_in(in.required("title")).value_or("")),
                         in.severity(in["severity"])};

@@ -7,11 +7,13 @@
 #include "crdt/base/deadline.h"
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/provider.h"
+#include "slack/domain/people/account_links.h"
 #include "slack/features/paging/front/alert_api.h"
 #include "slack/features/paging/front/answers.h"
 #include "slack/features/paging/front/calendar_feed.h"
 #include "slack/features/paging/front/command_api.h"
 #include "slack/features/paging/front/contact_api.h"
+#include "slack/features/paging/front/directory_api.h"
 #include "slack/features/paging/front/maintenance_api.h"
 #include "slack/features/paging/front/schedule_api.h"
 #include "slack/features/paging/front/sign_in_links.h"
@@ -36,6 +38,17 @@ struct OnCallRoute {
 };
 
 constexpr OnCallRoute kOnCallRoutes[] = {
+    {{"GET", "/api/v1/directory", Access::kViewer, "List people, teams and who is on call"},
+     get_directory},
+    {{"POST", "/api/v1/schedules/{}/preview", Access::kResponder, "Show a schedule's shifts",
+      crdt::kValueBytesMax},
+     preview_schedule},
+    {{"POST", "/api/v1/policies/{}/preview", Access::kResponder, "Show whom a policy would page",
+      crdt::kValueBytesMax},
+     preview_policy},
+    {{"GET", "/api/v1/people/{}/shifts", Access::kResponder, "List a person's next shifts"},
+     get_own_shifts},
+    {{"POST", kInvitationPath, Access::kResponder, "Invite a person: {link}"}},
     {{"GET", "/api/v1/schedules", Access::kViewer, "List the schedules"}, get_schedules},
     {{"GET", "/api/v1/schedules/{}", Access::kViewer, "Read the shifts; ?from=TIME&to=TIME"},
      get_schedule},
@@ -88,6 +101,7 @@ std::vector<Route> routes_without_sign_in() {
 struct PagingParts {
   explicit PagingParts(FeatureContext& context)
       : store(context),
+        accounts(context),
         addresses(context),
         turns(context),
         watch(context),
@@ -100,6 +114,7 @@ struct PagingParts {
         link_requests(context, addresses) {}
 
   PageStore store;
+  users::AccountLinks accounts;
   AddressBook addresses;
   Turns turns;
   AlertWatch watch;
@@ -118,16 +133,17 @@ class PagingFeature final : public Feature {
       : directory_(std::move(directory)) {}
 
   [[nodiscard]] Manifest manifest() const override {
-    Manifest manifest{.name = "paging",
-                      .version = kAlertRecordsVersion,
-                      .routes = routes_without_sign_in(),
-                      .key_prefixes = {kChannelKeyPrefix, kServicePagesPrefix,
-                                       kIncidentConfigPrefix, alerts::kEventRecordPrefix,
-                                       alerts::kGroupedRecordPrefix, kScheduleDocuments,
-                                       kPersonDocuments, kPagingReceiptPrefix, kMaintenanceKey},
-                      .initial_rows = 10'000,  // As for boards.
-                      .counters = {kPageMessagesSent, kPageAttemptsFailed},
-                      .hooks = paging_hooks()};
+    Manifest manifest{
+        .name = "paging",
+        .version = kAlertRecordsVersion,
+        .routes = routes_without_sign_in(),
+        .key_prefixes = {kChannelKeyPrefix, kServicePagesPrefix, kIncidentConfigPrefix,
+                         alerts::kEventRecordPrefix, alerts::kGroupedRecordPrefix,
+                         kScheduleDocuments, kPersonDocuments, kPagingReceiptPrefix,
+                         kMaintenanceKey, users::kPersonKeyPrefix, users::kAccountDocuments},
+        .initial_rows = 10'000,  // As for boards.
+        .counters = {kPageMessagesSent, kPageAttemptsFailed},
+        .hooks = paging_hooks()};
     for (const OnCallRoute& one : kOnCallRoutes) manifest.routes.push_back(one.route);
     manifest.routes.insert(
         manifest.routes.end(),
@@ -170,7 +186,8 @@ class PagingFeature final : public Feature {
       if (one.route.method != request.route.method || one.route.path != path) continue;
       if (one.serve != nullptr) return respond(one.serve(call));
     }
-    parts_->test_pages.serve(call, respond);
+    path == kInvitationPath ? serve_invitation(call, respond)
+                            : parts_->test_pages.serve(call, respond);
   }
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
@@ -182,6 +199,8 @@ class PagingFeature final : public Feature {
       parts_->alert_pager.record_changed(std::string(key));
     } else if (key.starts_with(kPagingReceiptPrefix)) {
       parts_->dispatcher.outboxes().receipt_stored(key);
+    } else if (key.starts_with(users::kPersonKeyPrefix)) {
+      parts_->accounts.account_changed(std::string(key.substr(users::kPersonKeyPrefix.size())));
     } else {
       setup_changed(key);
     }
@@ -194,11 +213,12 @@ class PagingFeature final : public Feature {
 
   std::optional<crdt::Instant> tick(FeatureContext& context) override {
     const crdt::Instant now = context.now().steady;
+    parts_->accounts.update();
     if (const auto starts_at = parts_->turns.starts_at())
       return std::min(*starts_at, now + work::kPollEvery / 5);
     if (std::exchange(needs_key_, false)) ensure_ticket_key(context);
-    for (const std::string& user : std::exchange(changed_people_, {})) {
-      remove_replaced_contacts(context, user);
+    for (const std::string& entry : std::exchange(changed_people_, {})) {
+      for (const std::string& user : ids_of_entry(entry)) remove_replaced_contacts(context, user);
     }
     std::optional<crdt::Instant> deadline = parts_->provider_setup.tick();
     keep_earliest(deadline, parts_->alert_pager.tick());
@@ -221,15 +241,27 @@ class PagingFeature final : public Feature {
   }
 
  private:
+  // A person with a handle has data from before they had a Slack account.
+  [[nodiscard]] std::set<std::string> ids_of_entry(const std::string& name) const {
+    return {users::PeopleList(parts_->store.context()).id_of(name),
+            is_handle(name) ? PersonId::of_handle(name) : name};
+  }
+
   void setup_changed(std::string_view key) {
     parts_->alert_pager.surroundings_changed();
     const bool is_schedule =
         key.starts_with(kScheduleConfigPrefix) || key.starts_with(kScheduleDocuments);
-    if (is_schedule) parts_->handoffs.changed(std::string(key.substr(key.rfind('/') + 1)));
-    if (key.starts_with(kPeopleConfigPrefix) || key.starts_with(kPersonDocuments))
-      parts_->handoffs.person_changed(std::string(key.substr(key.rfind('/') + 1)));
-    if (key.starts_with(kPeopleConfigPrefix))
-      changed_people_.emplace(key.substr(kPeopleConfigPrefix.size()));
+    const std::string name(key.substr(key.rfind('/') + 1));
+    if (is_schedule) parts_->handoffs.changed(name);
+    if (key.starts_with(kPersonDocuments)) parts_->handoffs.person_changed(name);
+    if (key.starts_with(kPeopleConfigPrefix)) parts_->escalator.people_changed();
+    if (key.starts_with(kPeopleConfigPrefix) || key.starts_with(users::kAccountDocuments)) {
+      for (const std::string& user : ids_of_entry(name)) parts_->handoffs.person_changed(user);
+    }
+    if (key.starts_with(kPeopleConfigPrefix)) {
+      changed_people_.insert(name);
+      parts_->accounts.entry_changed(name);
+    }
     needs_key_ |= is_schedule || !changed_people_.empty() || key.starts_with(kPersonDocuments) ||
                   key.starts_with(kRoomConfigPrefix);
   }

@@ -5,11 +5,13 @@
 
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/oncall/room.h"
+#include "slack/domain/oncall/teams.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/features/paging/config.h"
 #include "slack/features/paging/front/schedule_api.h"
@@ -22,12 +24,18 @@ namespace {
 constexpr std::size_t kOnCallEntriesMax = 10'000;  // In each section.
 constexpr std::size_t kRoomsMax = 2'000;
 
-bool is_address(std::string_view key) { return find_provider(key) != nullptr; }
+bool is_address(std::string_view key) {
+  return key != kDirectMessages && find_provider(key) != nullptr;
+}
 
 crdt::Result<void> validate_pageable(std::string_view name, std::string_view json) {
-  if (!PersonId(name).is_person())
-    return crdt::Error("$: the name must be a Slack user id, such as U012AB3CD");
-  return json == "null" ? crdt::Result<void>() : error_of(parse_input(json, read_pageable));
+  if (json == "null") return {};
+  if (!is_handle(name) &&
+      (!PersonId(name).is_slack_user() || std::ranges::any_of(name, is_lower))) {
+    return crdt::Error("$: the name must be a handle, or a Slack user id such as U012AB3CD; " +
+                       std::string(kHandleRule));
+  }
+  return error_of(parse_input(json, read_pageable));
 }
 
 // Only a running peer knows the zones.
@@ -75,8 +83,8 @@ crdt::Result<void> admit_policies(const ApplyPreview& preview) {
 void warn_of_changed_duty(OnCallSetup& applied, std::vector<std::string>& warnings) {
   const PeerView& peer = applied.peer();
   OnCallSetup current(peer);
-  const auto name_of = [](const Duty& duty) {
-    return duty.person.empty() ? "nobody" : duty.person;
+  const auto name_of = [&](const Duty& duty) {
+    return duty.person.empty() ? "nobody" : applied.label(duty.person);
   };
   for (const std::string& name : applied.names(kScheduleKeys)) {
     const auto before = current.schedule(name);
@@ -127,7 +135,16 @@ Hooks paging_hooks() {
                            .count_max = kOnCallEntriesMax,
                            .admit = admit_people,
                            .is_private = true,
-                           .is_secret = is_address},
+                           .is_secret = is_address,
+                           .authorize = authorize_manager},
+                          {.key = kTeamKeys,
+                           .validate = validate_named<read_team>,
+                           .read = read_team,
+                           .section = "teams",
+                           .count_max = kOnCallEntriesMax,
+                           .admit = admit_references,
+                           .resolve = users::resolve_to_handles,
+                           .authorize = authorize_manager},
                           {.key = kRoomKeys,
                            .validate = validate_named<read_room>,
                            .read = read_room,
@@ -140,7 +157,9 @@ Hooks paging_hooks() {
                            .read = read_schedule,
                            .section = "schedules",
                            .count_max = kOnCallEntriesMax,
-                           .admit = admit_schedules},
+                           .admit = admit_schedules,
+                           .resolve = users::resolve_to_handles,
+                           .authorize = authorize_manager},
                           {.key = kPolicyKeys,
                            .validate = validate_named<read_policy>,
                            .read = read_policy,
@@ -148,7 +167,9 @@ Hooks paging_hooks() {
                            .section = "policies",
                            .count_max = kOnCallEntriesMax,
                            .review = review_on_call,
-                           .admit = admit_policies}},
+                           .admit = admit_policies,
+                           .resolve = users::resolve_to_handles,
+                           .authorize = authorize_manager}},
           .config_sections = {config_section()},
           .health_checks = {{kOnCallWarningsPath, check_on_call}},
           // One for each outbox. Direct messages need none, which leaves room for test pages,

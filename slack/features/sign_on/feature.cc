@@ -76,8 +76,8 @@ RouteResponse serve_operator_link(FeatureContext& context, const RouteRequest& r
   const std::string typed(
       trim_typed(string_at(parse_json(request.body).value_or(nullptr), "user")));
   if (typed.empty())
-    return error_response(400,
-                          R"(the body needs a "user": a Slack id, a name or an e-mail address)");
+    return error_response(
+        400, R"(the body needs a "user": a handle, a Slack id, a name or an e-mail address)");
   const auto user = find_known_user(context, typed);
   if (!user) return error_response(404, user.error().message);
   const auto caller = oncall::admit_user(context, *user);

@@ -48,15 +48,16 @@ crdt::Result<std::string> find_user_by_mail(FeatureContext& context, const std::
   });
   if (found.empty()) found = listed_users_with(context, address);
   if (found.size() == 1) return found.begin()->first;
-  return crdt::Error(
-      std::string(found.empty() ? "no known Slack user has" : "several Slack users have") +
-      " the address " + quote_typed(address));
+  return crdt::Error(std::string(found.empty() ? "no known person has" : "several people have") +
+                     " the address " + quote_typed(address));
 }
 
 crdt::Result<std::string> find_known_user(FeatureContext& context, const std::string& typed) {
   const std::string id = typed.starts_with("user-") ? typed.substr(typed.find('-') + 1) : typed;
-  if (PersonId(id).is_person() && (!users::find_person_entries(context, id).empty() ||
-                                   oncall::OnCallSetup(context).lists(id))) {
+  users::PeopleList people(context);
+  if (const auto listed = people.find(id); listed && people.profile(*listed).is_listed)
+    return listed;
+  if (PersonId(id).is_person() && !users::find_person_entries(context, id).empty()) {
     return id;
   }
   if (typed.find('@', 1) != std::string::npos) return find_user_by_mail(context, typed);
@@ -71,7 +72,7 @@ crdt::Result<std::string> find_known_user(FeatureContext& context, const std::st
   if (found.size() == 1) return found.begin()->first;
   if (found.empty()) {
     return crdt::Error("Muster knows no user " + quote_typed(typed) +
-                       "; list their Slack id under `people`, or grant them a token");
+                       "; add them under `people`, or grant them a token");
   }
   std::string candidates;
   std::size_t named = 0;

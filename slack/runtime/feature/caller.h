@@ -32,14 +32,14 @@ enum class Access {
 
 struct Caller {
   Role role = Role::kNobody;
-  std::string name{};  // Of the token, or the Slack user's handle.
-  // These are set only for a user from Slack. The team can be unknown.
+  std::string name{};  // Of the token or the person.
+  // These are set only for a person. The team can be unknown.
   std::string user{};
   std::string team{};
   std::string enterprise{};
   bool guest = false;  // Slack did not confirm that the user is a full member.
 
-  // The author of the caller's changes: a Slack user id, or "@" and the token's name.
+  // The author of the caller's changes: a person's id, or "@" and the token's name.
   [[nodiscard]] std::string actor() const { return user.empty() ? PersonId::of_token(name) : user; }
 
   bool operator==(const Caller&) const = default;

@@ -9,6 +9,7 @@
 namespace slack {
 
 struct AppSettings {
+  bool has_slack = true;  // The setting slack.enabled.
   // OAuth. Either all three are set, and the peer has a cluster secret, or none is.
   std::string client_id;
   std::string client_secret;

@@ -18,6 +18,7 @@ constexpr std::string_view kSignInsRevokedPath = "revoked";
 
 std::string_view sign_in_folder(SignInKind kind) {
   if (kind == SignInKind::kSpent) return "spent";
+  if (kind == SignInKind::kEnded) return "ended";
   return kind == SignInKind::kLink ? "link" : "session";
 }
 
@@ -38,8 +39,12 @@ crdt::WallTime revoked_until(const crdt::Document& document) {
   return latest == nullptr ? crdt::WallTime{} : wall_time_of(latest->timestamp);
 }
 
-bool is_valid_sign_in(const SignIn& sign_in, const crdt::Document& document, crdt::WallTime now) {
-  return now < sign_in.expires && !is_revoked(document, sign_in.created);
+bool is_valid_sign_in(const std::string& path, const SignIn& sign_in,
+                      const crdt::Document& document, crdt::WallTime now) {
+  const std::string mark =
+      std::string(sign_in_folder(SignInKind::kEnded)) + path.substr(path.find('/'));
+  return now < sign_in.expires && !is_revoked(document, sign_in.created) &&
+         (mark == path || document.winner(mark) == nullptr);
 }
 
 // With their paths, by the time of creation.
@@ -71,7 +76,7 @@ std::optional<SignIn> find_sign_in(const crdt::Document& document, SignInKind ki
   const crdt::Leaf* leaf = document.winner(sign_in_path(kind, secret));
   if (leaf == nullptr) return std::nullopt;
   auto sign_in = unpack<SignIn>(leaf->value);
-  if (!is_valid_sign_in(sign_in, document, now)) return std::nullopt;
+  if (!is_valid_sign_in(leaf->path, sign_in, document, now)) return std::nullopt;
   return sign_in;
 }
 
@@ -79,7 +84,8 @@ std::vector<SignIn> list_sessions(const crdt::Document& document, crdt::WallTime
                                   SignInKind kind) {
   std::vector<SignIn> sessions;
   for (const auto& [created, entry] : read_sign_ins(document, kind)) {
-    if (is_valid_sign_in(entry.second, document, now)) sessions.push_back(entry.second);
+    if (is_valid_sign_in(entry.first, entry.second, document, now))
+      sessions.push_back(entry.second);
   }
   return sessions;
 }
@@ -90,7 +96,8 @@ void add_sign_in(crdt::Edit& edit, SignInKind kind, std::string_view secret, Sig
   auto others = read_sign_ins(document, kind);
   std::erase_if(others, [&](const auto& other) {
     if (other.second.first == path) return true;  // A renewal needs no room.
-    const bool valid = is_valid_sign_in(other.second.second, document, wall_time_of(edit.time()));
+    const bool valid = is_valid_sign_in(other.second.first, other.second.second, document,
+                                        wall_time_of(edit.time()));
     if (!valid) edit.remove(other.second.first);
     return !valid;
   });
@@ -103,6 +110,19 @@ void add_sign_in(crdt::Edit& edit, SignInKind kind, std::string_view secret, Sig
 
 void remove_sign_in(crdt::Edit& edit, SignInKind kind, std::string_view secret) {
   edit.remove(sign_in_path(kind, secret));
+}
+
+// The mark outlasts the renewals of a partition that lasts for two months.
+void end_session(crdt::Edit& edit, std::string_view secret) {
+  const crdt::WallTime now = wall_time_of(edit.time());
+  remove_sign_in(edit, SignInKind::kSession, secret);
+  add_sign_in(edit, SignInKind::kEnded, secret, {{}, now, now + 3 * kSessionLifetime});
+}
+
+void remove_sessions_if(crdt::Edit& edit, const std::function<bool(const SignIn&)>& is_removed) {
+  for (const auto& [created, entry] : read_sign_ins(edit.document(), SignInKind::kSession)) {
+    if (is_removed(entry.second)) edit.remove(entry.first);
+  }
 }
 
 void revoke_sign_ins(crdt::Edit& edit) {

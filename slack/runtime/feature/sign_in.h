@@ -1,16 +1,18 @@
 // Console sessions and the one-time links that start them. See docs/design/security.md.
 //
-// Each *subject*, a Slack user or a token, has one document "signin/<subject>":
+// Each *subject*, a person or a token, has one document "signin/<subject>":
 //
 //   session/<hash>  a SignIn. The hash is that of the secret, which only its holder has.
 //   link/<hash>     a SignIn that can be exchanged once for a session.
 //   spent/<hash>    a SignIn that marks a message's link as used, until that link expires.
+//   ended/<hash>    a SignIn that marks a session as signed out. A concurrent renewal keeps it.
 //   revoked         all sign-ins created up to this leaf's time are invalid.
 //
 // The last path also ends the sign-ins that another side of a partition has created.
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -31,7 +33,7 @@ inline constexpr std::chrono::days kSessionLifetime{30};
 // Of one subject and kind. A further one ends the oldest.
 inline constexpr std::size_t kSignInsMax = 50;
 
-enum class SignInKind { kSession, kLink, kSpent };
+enum class SignInKind { kSession, kLink, kSpent, kEnded };
 
 struct SignIn {
   Caller caller;
@@ -39,11 +41,14 @@ struct SignIn {
   crdt::WallTime expires;
   std::string token_hash{};  // Of the granted token on which the session depends, if any.
   bool needs_press = false;  // Of a link: loading the console is not enough to use it.
+  // For a session from a peer's own token: that peer, and a fingerprint of the token.
+  std::string peer{};
+  std::string local_token{};
 
   static auto fields(auto& self) {
     auto& who = self.caller;
     return std::tie(who.role, who.name, who.user, who.team, who.enterprise, who.guest, self.created,
-                    self.expires, self.token_hash, self.needs_press);
+                    self.expires, self.token_hash, self.needs_press, self.peer, self.local_token);
   }
 };
 
@@ -70,6 +75,8 @@ struct Credential {
 // Also removes the sign-ins that are no longer valid at the edit's time.
 void add_sign_in(crdt::Edit& edit, SignInKind kind, std::string_view secret, SignIn sign_in);
 void remove_sign_in(crdt::Edit& edit, SignInKind kind, std::string_view secret);
+void end_session(crdt::Edit& edit, std::string_view secret);
+void remove_sessions_if(crdt::Edit& edit, const std::function<bool(const SignIn&)>& is_removed);
 void revoke_sign_ins(crdt::Edit& edit);
 [[nodiscard]] bool is_revoked(const crdt::Document& document, crdt::WallTime created);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "crdt/base/bytes.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/typed_text.h"
 
@@ -16,26 +17,46 @@ constexpr std::string_view kPageHead = R"(<!doctype html>
 <meta name="color-scheme" content="light dark">
 <title>Muster</title>
 <style>
-  body { font: 1.1rem/1.5 system-ui, sans-serif; max-width: 32rem; margin: 20vh auto; }
+  body { font: 1.05rem/1.4 system-ui, sans-serif; max-width: 32rem; margin: 4vh auto; }
   main { padding: 0 1rem; overflow-wrap: anywhere; white-space: pre-line; }
-  button { font: inherit; font-weight: 600; width: 100%; padding: 1rem; margin-bottom: 1rem; }
+  h1 { font-size: 1.5rem; margin: 0; }
+  h1 + p { font-size: 1.2rem; margin: .5rem 0 1rem; }
+  dl { display: grid; grid-template-columns: auto 1fr; gap: .25rem 1rem; margin: 0 0 1rem; }
+  dt, small { opacity: .75; }
+  dd { margin: 0; }
+  div { display: flex; flex-wrap: wrap; gap: .75rem; margin-bottom: 1rem; }
+  form { flex: 1 1 100%; }
+  form.minor { flex-basis: 40%; }
+  button { font: inherit; font-weight: 600; width: 100%; padding: 1.1rem; border-radius: .5rem;
+           border: 1px solid #1a56c4; background: #1a56c4; color: #fff; cursor: pointer; }
+  .minor button { padding: .75rem; border-color: #888; background: none; color: inherit; }
 </style>
 )";
 
 }  // namespace
 
 RouteResponse web_page(int status, std::string_view title, std::string_view text,
-                       const std::vector<PageButton>& buttons) {
+                       const std::vector<PageButton>& buttons, const std::vector<PageFact>& facts,
+                       std::string_view details) {
+  std::string list;
+  for (const auto& [label, shown, url] : facts) {
+    const bool is_link = url.starts_with("https://") || url.starts_with("http://");
+    list += crdt::concat("<dt>", escape_xml(label), "</dt><dd>",
+                         is_link ? R"(<a href=")" + escape_xml(url) + R"(">)" : "",
+                         escape_xml(shown), is_link ? "</a></dd>" : "</dd>");
+  }
   std::string form;
-  for (const auto& [label, action] : buttons) {
+  for (const auto& [label, action, is_minor] : buttons) {
     form += R"(<form method="post")";
+    if (is_minor) form += R"( class="minor")";
     if (!action.empty()) form.append(R"( action=")").append(escape_xml(action)) += '"';
     form.append("><button>").append(escape_xml(label)).append("</button></form>");
   }
   return {status,
           "text/html; charset=utf-8",
           std::string(kPageHead) + "<main><h1>" + escape_xml(title) + "</h1><p>" +
-              escape_xml(text) + "</p>" + form + "</main>\n",
+              escape_xml(text) + "</p>" + (list.empty() ? "" : "<dl>" + list + "</dl>") + "<div>" +
+              form + "</div><small>" + escape_xml(details) + "</small></main>\n",
           {{"Content-Security-Policy",
             "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'"},
            {"Referrer-Policy", "no-referrer"}}};

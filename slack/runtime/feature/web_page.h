@@ -11,12 +11,21 @@ namespace slack {
 
 struct PageButton {
   std::string label;
-  std::string action{};  // The address to which it posts, if that is not the page's own.
+  std::string action{};   // The address to which it posts, if that is not the page's own.
+  bool is_minor = false;  // It is less prominent, and shares a row with others.
 };
 
-// All texts are plain.
+struct PageFact {
+  std::string label;
+  std::string text;
+  std::string url{};  // If it is a web address, the text links to it.
+};
+
+// All texts are plain. `facts` come before the buttons, and `details` after them.
 [[nodiscard]] RouteResponse web_page(int status, std::string_view title, std::string_view text,
-                                     const std::vector<PageButton>& buttons = {});
+                                     const std::vector<PageButton>& buttons = {},
+                                     const std::vector<PageFact>& facts = {},
+                                     std::string_view details = {});
 
 // Sends the browser on to `url` with a GET.
 [[nodiscard]] RouteResponse redirect_to(std::string url);

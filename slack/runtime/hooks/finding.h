@@ -14,6 +14,8 @@ struct Finding {
   std::string message;     // What is wrong, and its effect.
   std::string remedy;      // What the operator should do.
   bool is_problem = true;  // False for a note: a state that is deliberate, optional or brief.
+  // The shared key or the person that it is about, if someone other than an operator can repair it.
+  std::string about{};
 
   bool operator==(const Finding&) const = default;
 };

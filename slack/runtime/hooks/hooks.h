@@ -58,6 +58,14 @@ struct ApplyPreview {
   }
 };
 
+// A change to one key of a family. A missing value is null.
+struct SettingEdit {
+  std::string_view family;
+  const std::string& name;
+  const nlohmann::json& before;
+  const nlohmann::json& after;
+};
+
 // A replicated configuration key, or a family of named ones.
 struct SharedKey {
   std::string_view key;  // A family's ends with '/', and the name follows.
@@ -78,6 +86,12 @@ struct SharedKey {
   bool is_private = false;  // Only operators can read it.
   // Whether the text under this key of an object must not appear in the plan of an apply.
   bool (*is_secret)(std::string_view key) = nullptr;
+  // Rewrites the people that a section of a file names, before it is checked. REQUIRES `peer`.
+  crdt::Result<void> (*resolve)(const ApplyPreview&, const std::string& path,
+                                nlohmann::json& section) = nullptr;
+  // Lets a person who is not an operator change a family's key. Unset if only operators may.
+  crdt::Result<void> (*authorize)(const PeerView&, const std::string& user,
+                                  const SettingEdit&) = nullptr;
 
   [[nodiscard]] bool is_family() const { return key.ends_with('/'); }
   [[nodiscard]] bool covers(std::string_view other) const {

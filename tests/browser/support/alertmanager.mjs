@@ -8,18 +8,20 @@ export class Alertmanager extends Child {
   #url;
 
   // `urls` is one webhook's, or a list of them. `more` has keys for the `route` and the `webhook`.
-  static async start(urls, token, clusterFlags = ["--cluster.listen-address="], more = {}) {
-    const manager = new Alertmanager();
+  static start(urls, token, clusterFlags, more = {}) {
     const http_config = { authorization: { credentials: token } };
     const webhook_configs = [urls].flat().map((url) => ({ url, http_config, ...more.webhook }));
+    const configuration = JSON.stringify({
+      route: { receiver: "muster", group_by: ["alertname"], group_wait: "0s", ...more.route },
+      receivers: [{ name: "muster", webhook_configs }],
+    });
+    return Alertmanager.startWith(configuration, clusterFlags);
+  }
+
+  static async startWith(configuration, clusterFlags = ["--cluster.listen-address="]) {
+    const manager = new Alertmanager();
     const file = join(manager.folder, "alertmanager.yml");
-    writeFileSync(
-      file,
-      JSON.stringify({
-        route: { receiver: "muster", group_by: ["alertname"], group_wait: "0s", ...more.route },
-        receivers: [{ name: "muster", webhook_configs }],
-      }),
-    );
+    writeFileSync(file, configuration);
     manager.spawn("prometheus-alertmanager", [
       `--config.file=${file}`,
       `--storage.path=${manager.folder}`,

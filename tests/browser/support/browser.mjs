@@ -114,12 +114,14 @@ export class World {
   tabs = [];
 
   static async start(settings) {
+    const [demo, world] = await Promise.all([Demo.start(settings), World.withoutDemo()]);
+    return Object.assign(world, { demo });
+  }
+
+  static async withoutDemo() {
     const world = new World();
     const { chromium } = require("playwright-core");
-    [world.demo, world.browser] = await Promise.all([
-      Demo.start(settings),
-      chromium.launch({ executablePath: process.env.CHROMIUM, args: FLAGS }),
-    ]);
+    world.browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: FLAGS });
     return world;
   }
 
@@ -157,6 +159,6 @@ export class World {
 
   async stop() {
     await this.browser.close();
-    await this.demo.stop();
+    await this.demo?.stop();
   }
 }

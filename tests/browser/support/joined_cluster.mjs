@@ -45,15 +45,28 @@ class Peer extends Child {
 export async function startSinglePeer(paging, adjust = () => {}) {
   const first = new Peer();
   const keys = join(first.folder, "operator");
-  await muster("init", "--cluster", "test", "--operator-dir", keys, ...(await first.place("a")));
-  writeFileSync(join(first.folder, "peer", "signing-secret"), "0".repeat(32), { mode: 0o600 });
+  const place = await first.place("a");
+  await muster("init", "--no-slack", "--cluster", "test", "--operator-dir", keys, ...place);
   first.edit((config) => {
-    delete config.slack.bot_token_file;
     config.paging = paging;
     adjust(config.paging, "a");
   });
   await first.start();
   return first;
+}
+
+// Runs `muster setup --no-slack` for paging through Mailpit, and starts the peer.
+export async function setUpPeer(mailpit, ...options) {
+  const peer = new Peer();
+  const { url, from, user, password_file } = mailpit.settings;
+  const output = await muster(
+    ...["setup", "--no-slack", "--operator-dir", join(peer.folder, "operator")],
+    ...["--smtp-url", url, "--smtp-from", from, "--smtp-user", user],
+    ...["--smtp-password-file", password_file, ...(await peer.place("a")), ...options],
+  );
+  [peer.signInUrl] = output.match(/http\S+#\/link\/\S+/);
+  await peer.start();
+  return peer;
 }
 
 // The first peer gets the section `paging`, and the others get it by joining. `adjust` can then

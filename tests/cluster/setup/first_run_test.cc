@@ -34,7 +34,8 @@ class FirstRun : public testing::Test {
                 answer_prompt(*setup, "App-level token (hidden): ", shown("App-level token")) &&
                 answer_prompt(*setup, "OAuth Token (hidden): ", shown("OAuth Token")) &&
                 answer_prompt(*setup, "Client ID: ", shown("Client ID")) &&
-                answer_prompt(*setup, "Client Secret (hidden): ", shown("Client Secret")))
+                answer_prompt(*setup, "Client Secret (hidden): ", shown("Client Secret")) &&
+                answer_prompt(*setup, "(Enter to decide later): ", ""))
         << setup->output();
     ASSERT_EQ(setup->finish(), 0) << setup->output();
     EXPECT_THAT(setup->output(),

@@ -5,6 +5,7 @@ import { session } from "../../api/session.js";
 import { answerButtons } from "../../ui/answers.js";
 import { ask } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
+import { plural } from "../../ui/format.js";
 import { pick } from "../../ui/picker.js";
 import { toast } from "../../ui/toasts.js";
 
@@ -109,4 +110,24 @@ export function alertButtons(alert, reload) {
     { key: "attach", label: "Attach to an incident…", choose: () => attach(anchor, run) },
     { key: "close", label: "Close alert…", choose: () => close(alert, run) },
   ]);
+}
+
+/**
+ * Runs a command on each alert, and reports how many refused it. Returns those.
+ * @param {Alert[]} alerts
+ * @param {string} text
+ */
+export async function runOnEach(alerts, text) {
+  /** @type {Alert[]} */
+  const failed = [];
+  let reason = "";
+  for (const alert of alerts) {
+    await write("POST", `${alertPath(alert.id)}/commands`, { text }).catch((error) => {
+      failed.push(alert);
+      reason = asApiError(error).message;
+    });
+  }
+  const done = `Done for ${alerts.length - failed.length} of ${plural(alerts.length, "alert")}.`;
+  toast(`${done} ${reason}`, { failed: failed.length > 0, topic: "reply" });
+  return failed;
 }

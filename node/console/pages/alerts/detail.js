@@ -7,6 +7,7 @@ import { dateTime, titleOf } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { banner, card, loaded, verbatim } from "../../ui/widgets.js";
 import { loadSettings } from "../incident/labels.js";
+import { briefingView } from "./briefing.js";
 import { alertButtons, alertPath } from "./commands.js";
 import { attentionView, factsView } from "./status.js";
 
@@ -75,7 +76,11 @@ export function alertPage(signal, id) {
     h(
       "div.card.card-body.alert-row",
       { tabindex: -1 },
-      h("div.grow", { role: "status" }, attentionView(alert)),
+      h(
+        "div.grow.stack.tight",
+        briefingView(alert),
+        h("div", { role: "status" }, attentionView(alert)),
+      ),
       alertButtons(alert, () => live.load()),
     ),
     reportView(alert),

@@ -1,6 +1,7 @@
 // The badges that describe an incident, in the list and on its page.
 
 import { resourceAt } from "../../api/resource.js";
+import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
 import { titleOf } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
@@ -77,6 +78,7 @@ export function phaseLabel(phase) {
 
 /** @param {Summary} incident */
 export function channelLabel({ channel, private: isPrivate }) {
+  if (!channel && !session.hasSlack) return isPrivate && h("span.channel", icon("lock"), "Private");
   return h(
     "span.channel",
     icon(isPrivate ? "lock" : "hash"),

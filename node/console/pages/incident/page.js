@@ -7,11 +7,12 @@ import { h } from "../../ui/dom.js";
 import { duration, secondsBetween } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { banner, button, iconButton, loaded } from "../../ui/widgets.js";
+import { leadingAlert } from "../alerts/briefing.js";
 import { conflictsView } from "./conflicts.js";
 import { detailsView } from "./details.js";
 import { historyBar, historyButton } from "./history.js";
 import { channelLabel, markBadge, notFoundView, phaseLabel, severityBadge } from "./labels.js";
-import { pagesView } from "./pages.js";
+import { isPaging, pagesView } from "./pages.js";
 import { StatusCard } from "./status.js";
 import { IncidentStore } from "./store.js";
 import { TaskList } from "./tasks.js";
@@ -24,6 +25,7 @@ export class IncidentPage {
   #status;
   #tasks;
   #timeline;
+  #alert;
 
   /**
    * @param {AbortSignal} signal
@@ -35,6 +37,10 @@ export class IncidentPage {
     this.#status = new StatusCard(this.#store);
     this.#tasks = new TaskList(this.#store);
     this.#timeline = new Timeline(this.#store);
+    this.#alert = leadingAlert(signal, () => {
+      const incident = this.#store.live.data;
+      return incident?.firing_alerts && !this.#store.at ? incident.id : undefined;
+    });
   }
 
   get title() {
@@ -86,12 +92,18 @@ export class IncidentPage {
           channelLabel(incident),
         ),
       ),
-      h(
-        "div.row",
-        historyButton(store),
-        h("a.button", { href: `#${store.path}/postmortem` }, icon("note"), "Postmortem"),
-        store.editable && incident.state !== "undeclared" && this.#resolveButton(incident),
-      ),
+      !isPaging(incident) && this.#actions(incident),
+    );
+  }
+
+  /** @param {Incident} incident */
+  #actions(incident) {
+    const store = this.#store;
+    return h(
+      "div.row",
+      historyButton(store),
+      h("a.button", { href: `#${store.path}/postmortem` }, icon("note"), "Postmortem"),
+      store.editable && incident.state !== "undeclared" && this.#resolveButton(incident),
     );
   }
 
@@ -104,7 +116,8 @@ export class IncidentPage {
   }
 
   /** @param {Incident} incident */
-  #resolveButton({ state, versions }) {
+  #resolveButton(incident) {
+    const { state, versions, firing_alerts } = incident;
     const open = state === "open";
     const body = {
       phase: open ? "resolved" : "investigating",
@@ -114,7 +127,7 @@ export class IncidentPage {
     const onclick = (/** @type {MouseEvent} */ event) =>
       event.detail < 2 && this.#store.attempt("PATCH", "", body);
     return button([icon(open ? "check" : "undo"), open ? "Resolve" : "Reopen"], {
-      class: open && "primary",
+      class: open && !firing_alerts && !isPaging(incident) && "primary",
       onclick,
     });
   }
@@ -122,8 +135,11 @@ export class IncidentPage {
   /** @param {Incident} incident */
   #body(incident) {
     return [
+      this.#alert(),
       pagesView(this.#store, incident),
       firingNotice(incident),
+      // While a page waits, Resolve keeps its distance from Acknowledge.
+      isPaging(incident) && this.#actions(incident),
       h(
         "div.incident-columns",
         h(
@@ -163,7 +179,7 @@ function firingNotice({ id, firing_alerts: count = 0, unattended_alerts: unatten
 
 /** @param {Incident} incident */
 function channelNotice({ channel, channel_error }) {
-  if (channel) return null;
+  if (channel || !session.hasSlack) return null;
   if (channel_error) {
     return banner(
       "warning",

@@ -106,12 +106,18 @@ function answeredView(store, pages) {
   return pageBanner(store, "success", verbs, title, timeAgo(ack.at));
 }
 
+/** @param {IncidentPage} page */
+const isWaiting = ({ state }) => ["escalating", "unanswered"].includes(state);
+
+/** @param {Incident} incident */
+export const isPaging = ({ pages = [] }) => pages.some(isWaiting);
+
 /**
  * @param {IncidentStore} store
  * @param {Incident} incident
  */
 export function pagesView(store, { pages = [], state }) {
-  const waiting = pages.filter((page) => ["escalating", "unanswered"].includes(page.state));
+  const waiting = pages.filter(isWaiting);
   if (waiting.length > 0) return waitingView(store, waiting);
   const held = pages.filter((page) => page.state === "held");
   if (held.length > 0) return heldView(store, held);

@@ -100,7 +100,7 @@ export class StatusCard {
           ),
         button(isNote ? "Add note" : "Post update", {
           type: "submit",
-          class: "primary",
+          class: draft.text && "primary",
           "aria-disabled": draft.busy,
         }),
       ),

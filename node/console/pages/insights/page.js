@@ -1,15 +1,16 @@
 // Figures about the incidents that the user may see.
 
-import { resourceAt } from "../../api/resource.js";
+import { request } from "../../api/client.js";
+import { Resource } from "../../api/resource.js";
 import { session } from "../../api/session.js";
 import { replaceAddress } from "../../router.js";
+import { TeamChoice } from "../../ui/team_choice.js";
 import { loaded, pageHead, select } from "../../ui/widgets.js";
 import { indexingNotice, loadSettings } from "../incident/labels.js";
 import { ChartView } from "./chart.js";
 import { modelsSection } from "./models.js";
 import { overviewView } from "./overview.js";
 
-/** @import { Resource } from "../../api/resource.js" */
 /** @import { Insights } from "../../api/types.js" */
 
 const POLL_MS = 15_000; // Each answer costs a scan of the index.
@@ -24,8 +25,11 @@ const PERIODS = ["4", DEFAULT_WEEKS, "26", "52"].map((weeks) => [weeks, `Last ${
 export function insightsPage(signal, route) {
   let weeks = PERIODS.find(([each]) => each === route.query.get("weeks"))?.[0] ?? DEFAULT_WEEKS;
   const settings = loadSettings(signal);
+  const team = new TeamChoice();
   /** @type {Resource<Insights>} */
-  const insights = resourceAt(signal, "/insights", () => ({ weeks }));
+  const insights = new Resource(signal, async () =>
+    request("GET", "/insights", { query: { team: await team.load(), weeks }, signal }),
+  );
   insights.poll(POLL_MS);
   const chart = new ChartView();
   signal.addEventListener("abort", () => chart.destroy());
@@ -43,6 +47,7 @@ export function insightsPage(signal, route) {
     pageHead(
       "Insights",
       "The incidents that you may see. Each figure links to its incidents.",
+      team.view(() => insights.load()),
       select(PERIODS, weeks, setPeriod, { "aria-label": "Period" }),
     ),
     insights.data?.partial && indexingNotice(),

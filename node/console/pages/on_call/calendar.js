@@ -29,7 +29,7 @@ export function dayStart(offset) {
 export const nameIn = (names, id) => (id ? (names[id] ?? id) : "Nobody");
 
 /**
- * @param {Schedule} schedule
+ * @param {Pick<Schedule, "people" | "names" | "shifts">} schedule
  * @param {Shift} shift
  * @param {Date} day
  */
@@ -44,7 +44,7 @@ function shiftView({ people, names }, { person, start }, day) {
 }
 
 /**
- * @param {Schedule} schedule
+ * @param {Pick<Schedule, "people" | "names" | "shifts">} schedule
  * @param {number} firstDay Days from today.
  */
 export function calendarView(schedule, firstDay) {

@@ -5,6 +5,7 @@ import { resourceAt } from "../../api/resource.js";
 import { sleep } from "../../api/timing.js";
 import { ask } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
+import { titleOf } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { toast } from "../../ui/toasts.js";
 import {
@@ -42,6 +43,9 @@ const CHANNELS = {
   webhook: ["Webhook", "Label", "Optional"],
   slack: ["Slack", "", ""],
 };
+
+/** @param {string} channel */
+export const channelTitle = (channel) => CHANNELS[channel]?.[0] ?? titleOf(channel);
 
 /**
  * @param {Contact} contact
@@ -194,7 +198,11 @@ export class ContactsCard {
     return h(
       "form.card-body.stack",
       { onsubmit },
-      h("p.muted.small", "Only you and operators see these. You also get a message in Slack."),
+      h(
+        "p.muted.small",
+        "Only you and operators see these.",
+        channels.includes("slack") && " You also get a message in Slack.",
+      ),
       h(
         "ul.stack",
         rows.map((_, index) => this.#rowView(rows, index, stored)),

@@ -5,7 +5,7 @@ import { session } from "../../api/session.js";
 import { openForm } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { draftOf } from "../../ui/draft.js";
-import { dateTime, localInputText } from "../../ui/format.js";
+import { localInputText, shiftTime } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { pickPerson } from "../../ui/picker.js";
 import { toast } from "../../ui/toasts.js";
@@ -35,6 +35,7 @@ function openOverrideForm({ name, people, names, on_call }, reload) {
       chosen: who ? [who] : [],
       nearby,
       none: "Nobody",
+      peopleOnly: true,
       choose: (chosen) => (who = chosen),
     });
   /** @param {{target: HTMLInputElement}} event */
@@ -83,7 +84,7 @@ function overrideView(schedule, { id, person: who, start, end, replaces }, reloa
       "div.grow",
       h("strong", h("bdi", name)),
       replaces && ` in place of ${nameIn(schedule.names, replaces)}`,
-      h("p.muted.small", `${dateTime(start)} to ${dateTime(end)}`),
+      h("p.muted.small", `${shiftTime(start)} to ${shiftTime(end)}`),
     ),
     id && schedule.may_override && iconButton("trash", `End the override by ${name}`, { onclick }),
   );

@@ -1,149 +1,85 @@
-// Who is on call, how pages escalate, and how they reach the signed-in user.
+// The On-call section: who is on call, and the editors of all that decides who is paged.
 
 import { request } from "../../api/client.js";
-import { Resource, resourceAt } from "../../api/resource.js";
+import { Resource } from "../../api/resource.js";
 import { session } from "../../api/session.js";
-import { replaceAddress } from "../../router.js";
 import { h } from "../../ui/dom.js";
-import { dateTime, plural } from "../../ui/format.js";
-import { banner, card, empty, iconButton, loaded, pageHead, select } from "../../ui/widgets.js";
-import { DAYS_SHOWN, calendarView, dayStart, nameIn } from "./calendar.js";
-import { ContactsCard } from "./contacts.js";
-import { heartbeatsCard } from "./heartbeats.js";
-import { Maintenance } from "./maintenance.js";
-import { overridesView } from "./overrides.js";
+import { TeamChoice } from "../../ui/team_choice.js";
+import { loaded, pageHead, tabs } from "../../ui/widgets.js";
+import { checklist } from "../setup/checklist.js";
+import { EntryEditor, NEW } from "../setup/editor.js";
+import { entryList } from "../setup/lists.js";
+import { PERSON, SELF, TEAM } from "../setup/people.js";
+import { POLICY } from "../setup/policy.js";
+import { SCHEDULE } from "../setup/schedule.js";
+import { serviceKind } from "../setup/service.js";
+import { ServicePage } from "../setup/service_page.js";
+import { overview } from "./overview.js";
+import { ownTab } from "./own.js";
 
-/** @import { Names, OnCallWarning, Policy, Schedule } from "../../api/types.js" */
+/** @import { Directory } from "../../api/types.js" */
+/** @import { Page, Route } from "../../router.js" */
+/** @import { Child } from "../../ui/dom.js" */
 
-const POLL_MS = 5000;
-const SETUP_POLL_MS = 60_000; // These requests read every schedule and policy.
+const POLL_MS = 15_000; // The request reads every person and schedule.
 
-/** @param {OnCallWarning} warning */
-const warningView = ({ message, remedy, urgent }) =>
-  banner(urgent ? "danger" : "warning", "alert", "", `${message}. ${remedy}.`);
+const links = () =>
+  [
+    ["/on-call", "Calendar"],
+    session.isPerson ? ["/on-call/me", "You"] : [],
+    ["/on-call/schedules", "Schedules"],
+    ["/on-call/policies", "Policies"],
+    ["/on-call/services", "Services"],
+    ["/on-call/people", "People"],
+    ["/on-call/teams", "Teams"],
+    session.isOperator ? ["/on-call/start", "Get started"] : [],
+  ].filter((link) => link.length > 0);
 
 /**
- * @param {Policy} policy
- * @param {Names} names
+ * @param {AbortSignal} signal
+ * @param {Route} route
+ * @param {TeamChoice} team
+ * @param {Resource<Directory>} directory
+ * @returns {(directory: Directory) => Child}
  */
-function policyView({ name, steps, repeat, ack_timeout, delay }, names) {
-  const stepViews = steps.map(({ people, schedules, wait }) => {
-    const targets = [
-      ...schedules.map((schedule) => `whoever is on call for ${schedule}`),
-      ...people.map((id) =>
-        nameIn(names, id)
-          .replace(/^@pagerduty\//, "the PagerDuty service ")
-          .replace(/^@room\//, "the room "),
-      ),
-    ];
-    return h("li", `Page ${targets.join(" and ")}, then wait ${wait}`);
-  });
-  return h(
-    "li.stack.tight",
-    { key: name },
-    h("h3", name),
-    delay && delay !== "0s" && h("p.muted.small", `An alert waits ${delay} before the first step.`),
-    h("ol.policy-steps", stepViews),
-    repeat > 0 && h("p.muted.small", `Repeats ${plural(repeat, "time")}.`),
-    ack_timeout &&
-      h("p.muted.small", `Pages again ${ack_timeout} after an acknowledgement, if still open.`),
-  );
-}
-
-/** @param {{policies: Policy[], names: Names}} data */
-function policiesView({ policies, names }) {
-  if (policies.length === 0) return h("p.card-body.muted", "There is no escalation policy yet.");
-  return h(
-    "ul.items",
-    policies.map((policy) => policyView(policy, names)),
-  );
-}
-
-/** @param {Schedule} schedule */
-function dutyView({ on_call: { person, until }, names }) {
-  return h(
-    "p.card-body",
-    h("strong", h("bdi", nameIn(names, person))),
-    until ? ` is on call until ${dateTime(until)}.` : " is on call.",
-    h("span.muted", ` Times are in ${Intl.DateTimeFormat().resolvedOptions().timeZone}.`),
-  );
+function openTab(signal, route, team, directory) {
+  const [, tab, name, action] = route.parts;
+  if (tab === "me" && session.isPerson) return ownTab(signal);
+  if (tab === "start" && session.isOperator) return checklist(signal);
+  const kind =
+    tab === "services"
+      ? serviceKind(signal)
+      : [PERSON, TEAM, SCHEDULE, POLICY].find(({ section }) => section === tab);
+  if (!kind) return overview(signal, route, team, directory);
+  if (!name) return entryList(kind, team);
+  const isSelf = kind === PERSON && name === "+me";
+  const page =
+    tab === "services" && name !== NEW && action !== "edit"
+      ? new ServicePage(signal, name)
+      : new EntryEditor(signal, isSelf ? SELF : kind, isSelf ? NEW : name);
+  return (data) => page.view(data);
 }
 
 /**
  * @param {AbortSignal} signal
- * @param {import("../../router.js").Route} route
- * @returns {import("../../router.js").Page}
+ * @param {Route} route
+ * @returns {Page}
  */
 export function onCallPage(signal, route) {
-  let chosen = route.query.get("schedule") ?? "";
-  let firstDay = 0;
-  /** @type {Resource<{schedules: {name: string}[]}>} */
-  const list = resourceAt(signal, "/schedules");
-  /** @type {Resource<{policies: Policy[], names: Names}>} */
-  const policies = resourceAt(signal, "/policies");
-  /** @type {Resource<{warnings: OnCallWarning[]}>} */
-  const warnings = resourceAt(signal, "/on-call/warnings");
-  /** @type {Resource<Schedule | null>} */
-  const schedule = new Resource(signal, async () => {
-    const names = (list.data ?? (await list.load()))?.schedules.map(({ name }) => name) ?? [];
-    if (names.length === 0) return null;
-    if (!names.includes(chosen)) chosen = names[0];
-    const from = dayStart(firstDay).toISOString();
-    const to = dayStart(firstDay + DAYS_SHOWN).toISOString();
-    return request("GET", `/schedules/${chosen}`, { query: { from, to }, signal });
+  const team = new TeamChoice();
+  /** @type {Resource<Directory>} */
+  const directory = new Resource(signal, async () => {
+    const data = await request("GET", "/directory", { signal });
+    team.use(data);
+    return data;
   });
-  for (const resource of [list, policies, warnings]) resource.poll(SETUP_POLL_MS);
-  schedule.poll(POLL_MS);
-  const isPerson = session.canWrite && !session.current?.user.id.startsWith("@");
-  const contacts = isPerson ? new ContactsCard(signal) : null;
-  const maintenance = new Maintenance(signal);
-  const heartbeats = heartbeatsCard(signal);
-
-  /** @param {string} name */
-  function choose(name) {
-    chosen = name;
-    replaceAddress("/on-call", { schedule: name });
-    return schedule.load();
-  }
-
-  /** @param {number} days */
-  function move(days) {
-    firstDay += days;
-    return schedule.load();
-  }
-
-  /** @param {{schedules: {name: string}[]}} data */
-  function scheduleView({ schedules }) {
-    if (schedules.length === 0) {
-      const text = ["An operator adds one with ", h("code", "muster apply"), "."];
-      return h("div.card", empty("bell", "There is no schedule yet", text));
-    }
-    const options = schedules.map(({ name }) => [name, name]);
-    return card(
-      "Schedule",
-      [
-        select(options, chosen, choose, { "aria-label": "Schedule" }),
-        iconButton("left", "Earlier", { onclick: () => move(-DAYS_SHOWN) }),
-        iconButton("right", "Later", { onclick: () => move(DAYS_SHOWN) }),
-      ],
-      loaded(schedule, (data) => data && [dutyView(data), calendarView(data, firstDay)]),
-    );
-  }
-
-  const reload = () => Promise.all([schedule.load(), warnings.load()]);
+  directory.poll(POLL_MS);
+  const content = openTab(signal, route, team, directory);
+  const path = `/${route.parts.slice(0, 2).join("/")}`;
   const view = () => [
     pageHead("On-call", "Who is paged, when, and how."),
-    maintenance.notice(),
-    warnings.data?.warnings.filter(({ code }) => code !== "in-maintenance").map(warningView),
-    loaded(list, scheduleView),
-    h(
-      "div.card-grid",
-      maintenance.view(),
-      heartbeats(),
-      contacts?.view(),
-      schedule.data && overridesView(schedule.data, reload),
-      card("Escalation policies", null, loaded(policies, policiesView)),
-    ),
+    tabs("On-call", links(), path),
+    h("div.stack", { key: route.parts.join("/") }, loaded(directory, content)),
   ];
   return { title: "On-call", view };
 }

@@ -35,7 +35,7 @@ const states = new WeakMap();
  */
 export function inPlainWords(message) {
   const numbered = message
-    .replace(/^(\$\.)?(settings|alerts|playbooks|reviews|services|sources|heartbeats)\./i, "")
+    .replace(/^(\$\.)?(settings|alerts|playbooks|reviews|sources|heartbeats)\./i, "")
     .replace(/^\S+(?=:)/, (path) => path.replaceAll(".", ", "))
     .replace(
       /(rules|tasks|severities)\[(\d+)\]/gi,
@@ -52,7 +52,7 @@ const jsonDetails = (label, value) =>
   h("details", h("summary", label), h("pre.prose.mono", JSON.stringify(value, null, 2)));
 
 /** @param {StoredSection["conflicts"][number]} rival */
-const rivalView = ({ key, set_by, value }) =>
+export const rivalView = ({ key, set_by, value }) =>
   banner(
     "warning",
     "conflict",

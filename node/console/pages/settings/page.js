@@ -2,14 +2,13 @@
 
 import { nameLookup } from "../../api/names.js";
 import { h } from "../../ui/dom.js";
-import { pageHead } from "../../ui/widgets.js";
+import { pageHead, tabs } from "../../ui/widgets.js";
 import { loadSettings } from "../incident/labels.js";
 import { alertRulesLayout } from "./alert_rules.js";
 import { rulesDryRun, sourceDryRun } from "./dry_run.js";
 import { SectionEditor } from "./editor.js";
 import { SEVERITIES, playbooksLayout, reviewsLayout } from "./layouts.js";
 import { HEARTBEATS, SOURCES } from "./senders.js";
-import { servicesLayout } from "./services.js";
 import { tokensSection } from "./tokens.js";
 
 /** @import { Child } from "../../ui/dom.js" */
@@ -47,7 +46,6 @@ const TABS = [
     "Playbooks",
     (signal) => editorOf(signal, playbooksLayout(loadSettings(signal), nameLookup(signal))),
   ],
-  ["services", "Services", (signal) => editorOf(signal, servicesLayout(loadSettings(signal)))],
   ["alerts", "Alert rules", alertsTab],
   ["sources", "Sources", sourcesTab],
   ["heartbeats", "Heartbeats", (signal) => editorOf(signal, HEARTBEATS)],
@@ -63,14 +61,10 @@ const TABS = [
 export function settingsPage(signal, { parts }) {
   const [current, , open] = TABS.find(([path]) => path === parts[1]) ?? TABS[0];
   const content = open(signal);
-  const tabs = () =>
-    TABS.map(([path, label]) => {
-      const state = { "aria-current": path === current ? "page" : null };
-      return h("a", { href: `#/settings/${path}`, ...state }, label);
-    });
+  const links = TABS.map(([path, label]) => [`/settings/${path}`, label]);
   const view = () => [
     pageHead("Settings", "A change applies to every peer."),
-    h("nav.tabs", { "aria-label": "Settings" }, tabs()),
+    tabs("Settings", links, `/settings/${current}`),
     h("div.stack.settings", { key: current }, content()),
   ];
   return { title: "Settings", view };

@@ -93,7 +93,7 @@ void explain_nothing_to_answer(Draft& draft, const PageList& pages, AnswerKind k
                                           : "Nobody is being paged any more.");
   }
   const std::string& by = earlier.front().by;
-  draft.tell((PersonId(by).is_person() ? "<@" + by + '>' : by) +
+  draft.tell((PersonId(by).is_person() ? PersonId(by).mention() : by) +
              " has already acknowledged the page.");
 }
 
@@ -138,7 +138,7 @@ std::optional<Answer> answer_of(Draft& draft, const Command& command) {
   } else if (!answer.target.empty() && !situation.reaches_anyone(answer.target)) {
     draft.refuse({steer->user.empty()
                       ? "Nobody is on call for " + answer.target + " right now. Name a person."
-                      : "<@" + answer.target + "> is deactivated. Name someone else."});
+                      : PersonId(answer.target).mention() + " is deactivated. Name someone else."});
   }
   return draft.refusal() ? std::nullopt : std::optional(answer);
 }
@@ -267,7 +267,7 @@ void answer_pages(Draft& draft, const Command& command) {
     if (!page.escalating() || std::ranges::count(chosen, &page) > 0) continue;
     if (page.alerts.is_fallback && !chosen.empty()) continue;
     const std::string& target = page.start.target;
-    others.insert(PersonId(target).is_person() ? "<@" + target + '>' : target);
+    others.insert(PersonId(target).is_person() ? PersonId(target).mention() : target);
   }
   const PageList own = pages_for_actor(pages, draft.actor(), answer->kind);
   if (!others.empty()) {

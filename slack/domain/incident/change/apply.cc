@@ -30,6 +30,11 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
               [&context](const std::string& actor) {
                 return oncall::OnCallSetup(context).admits(actor);
               },
+          .find_person = [&context](std::string_view handle) -> std::optional<std::string> {
+            users::PeopleList people(context);
+            const auto id = people.find(handle);
+            return id && people.profile(*id).is_listed ? std::optional(*id) : std::nullopt;
+          },
           .reaches_anyone =
               [&context](const std::string& name) {
                 return oncall::OnCallSetup(context).reaches_anyone(name);

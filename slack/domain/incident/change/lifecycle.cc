@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/base/ids/person_id.h"
 #include "slack/base/markup/markup.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/ascii.h"
@@ -22,7 +23,7 @@ bool require_permission(Draft& draft, const Permission& permission, std::string_
   for (const std::string& user : permission.allowed) {
     if (named == kNamedMax) break;
     message.append(named++ == 0 ? "" : " or ");
-    message.append(user == "lead" ? "the incident's lead" : "<@" + user + '>');
+    message.append(user == "lead" ? "the incident's lead" : PersonId(user).mention());
   }
   draft.refuse({message + '.'});
   return false;

@@ -115,8 +115,8 @@ bool is_near_incident(const Draft& draft, crdt::WallTime time) {
 std::optional<std::string> user_id_of(const Draft& draft, const std::string& user) {
   if (user == kMe) return draft.actor();
   if (!PersonId(user).is_token()) return user;
-  return user.substr(1) == draft.situation().user_name ? std::optional(draft.actor())
-                                                       : std::nullopt;
+  if (user.substr(1) == draft.situation().user_name) return draft.actor();
+  return draft.situation().find_person(user.substr(1));
 }
 
 std::optional<std::string> require_user(Draft& draft, const std::string& user) {

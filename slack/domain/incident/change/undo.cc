@@ -5,6 +5,8 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
+#include "slack/base/ids/person_id.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/model/notes.h"
@@ -106,7 +108,8 @@ bool is_built_upon(Draft& draft, const Activity& activity, const Event& event) {
   const std::string author = later_author(draft, "t/" + event.task, activity.time);
   if (author.empty() || draft.task(event.task) == nullptr) return false;
   const SetField remove{{FieldKind::kRemoved, event.task}, std::string(kOn)};
-  draft.refuse({"<@" + author + "> has changed #" + draft.task(event.task)->label() +
+  draft.refuse({(PersonId(author).is_person() ? PersonId(author).mention() : escape(author)) +
+                    " has changed #" + draft.task(event.task)->label() +
                     " since you added it, so I did not remove it.",
                 {{"Remove it anyway", {remove}}}});
   return true;

@@ -20,7 +20,7 @@ std::string written_user(const std::string& user) {
   if (user.empty()) return "none";
   if (user == kMe) return "@me";  // Unlike "me", this is never part of a sentence.
   if (PersonId(user).is_token()) return user;
-  return (PersonId(user).is_slack_group() ? '<' + std::string(kGroupPrefix) : "<@") + user + '>';
+  return PersonId(user).mention();
 }
 
 std::string written_users(const std::vector<std::string>& users, std::string_view sign = {}) {

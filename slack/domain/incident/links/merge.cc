@@ -47,6 +47,8 @@ void copy_fields(const crdt::Document& source, crdt::Edit& edit, bool first,
   const crdt::Document& target = edit.document();
   const auto copy = [&](const crdt::Leaf& leaf, bool is_section) {
     const crdt::Leaf* held = target.winner(leaf.path);
+    if (is_section && std::ranges::count(target.at(leaf.path), leaf.value, &crdt::Leaf::value) > 0)
+      return;
     const bool replaces = held == nullptr || replaces_in_merge(leaf, *held);
     const bool may_conflict =
         is_section ? first || replaces : first && differences == Differences::kBecomeConflicts;
@@ -77,10 +79,37 @@ void mark_merged(FeatureContext& context, const ChannelId& id, const std::string
 
 }  // namespace
 
+// Copies the earlier versions of the sections for which with_all_versions() has no room. An edit
+// has one value for a path, so each takes its own.
+bool copy_long_versions(FeatureContext& context, const crdt::Document& source, const ChannelId& id,
+                        const ChannelId& target) {
+  bool stored = true;
+  for (const std::string_view section : sections_in_conflict(source)) {
+    if (section_markup(source, section).size() <= kMarkupBytesMax) continue;
+    for (const crdt::Leaf* version : section_versions(source, section)) {
+      stored &= context.update(target.incident_key(), context.slack_time(), [&](crdt::Edit& edit) {
+        const crdt::Document::Siblings held = edit.document().at(version->path);
+        const bool is_first = std::ranges::count(sources_of(edit.document()), id) == 0;
+        // A later merge must not bring back a version that has been settled.
+        if (std::ranges::any_of(held, [&](const crdt::Leaf& own) {
+              return own.value == version->value ||
+                     (!is_first && own.timestamp > version->timestamp);
+            })) {
+          return;
+        }
+        edit.write_with_timestamp(version->path, version->value, version->timestamp,
+                                  version->origin);
+        for (const crdt::Leaf& own : held) edit.keep(own.dot);
+      });
+    }
+  }
+  return stored;
+}
+
 bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& target,
             Differences differences) {
   const auto document = context.copy_of(source.incident_key());
-  if (!document) return false;
+  if (!document || !copy_long_versions(context, *document, source, target)) return false;
   std::vector<ChannelId> sources = sources_of(*document);
   sources.push_back(source);
   const std::string key = target.incident_key();

@@ -64,8 +64,7 @@ std::string in_quotes(std::string_view markup, std::size_t shown_max) {
 
 std::string mention(std::string_view user) {
   if (user.empty()) return "someone";
-  if (!is_slack_id(user)) return escaped(user, kWordCharsMax);
-  return (PersonId(user).is_slack_group() ? "<!subteam^" : "<@") + std::string(user) + '>';
+  return is_slack_id(user) ? PersonId(user).mention() : escaped(user, kWordCharsMax);
 }
 
 std::string page_target(std::string_view target) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "slack/base/markup/markup.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/render/phrases.h"
@@ -13,14 +14,27 @@ namespace {
 constexpr std::size_t kCountedAlertNamesMax = 50;  // Of one incident. A storm's summary has more.
 constexpr std::size_t kIndexedTaskCharsMax = 300;
 
-// An alert's text starts with a line such as "DiskFull on db-3".
+// An alert's text starts with a line such as "DiskFull on db-3", and lists its labels further down.
+// Alerts on several machines count as one. Those of several services do not.
+std::string name_without_machine(const std::string& markup) {
+  const std::string text = to_named_lines(markup, [](std::string_view) { return ""; }) + '\n';
+  std::string name = text.substr(0, text.find('\n'));
+  const std::size_t on = name.rfind(" on ");
+  if (on == std::string::npos) return name;
+  for (const char* label : {"instance=", "pod=", "node=", "host="}) {
+    const std::string pair = label + name.substr(on + 4);
+    if (text.find(pair + ',') != text.npos || text.find(pair + '\n') != text.npos)
+      return name.substr(0, on);
+  }
+  return name;
+}
+
 std::vector<AlertCount> count_alerts(const History& history) {
   std::map<std::string, std::set<std::string>> firings;  // Two peers can record the same one.
   for (const Activity& activity : history) {
     for (const Event& event : activity.events) {
       if (event.type != EventType::kAlertFired) continue;
-      std::string name = plain_text(event.after.substr(0, event.after.find('\n')));
-      name.resize(std::min(name.size(), name.rfind(" on ")));
+      const std::string name = name_without_machine(event.after);
       if (firings.size() < kCountedAlertNamesMax || firings.contains(name))
         firings[name].insert(event.subject);
     }

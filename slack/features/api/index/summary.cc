@@ -32,7 +32,9 @@ void summarize_tasks(const crdt::Document& document, const StatusSet& statuses,
 
 void summarize_pages(const crdt::Document& document, IncidentSummary& summary) {
   std::set<std::string> waited_for;
+  std::set<std::string> targets;
   for (const Page& page : read_pages(document)) {
+    targets.insert(page.start.target);
     std::set<std::string> reached;
     for (const PageStep& step : page.steps) {
       for (const std::string& user : split_names(step.people)) {
@@ -48,6 +50,7 @@ void summarize_pages(const crdt::Document& document, IncidentSummary& summary) {
     summary.acknowledged = std::max(page.acknowledgements.front().at, page.start.at);
   }
   summary.paging = join_names(waited_for);
+  summary.targets = join_names(targets);
 }
 
 }  // namespace
@@ -79,6 +82,19 @@ IncidentSummary summarize(const ChannelId& id, const crdt::Document& document,
       std::max({summary.started, summary.resolved, time_of(crdt::last_handled(document))});
   if (incident.merged_into) summary.state = IncidentState::kHidden;
   return summary;
+}
+
+bool has_follow_ups(const IncidentSummary& summary) {
+  return summary.state == IncidentState::kResolved && Mark::from_value(summary.mark).kind != kDrill;
+}
+
+bool TeamFilter::matches(const IncidentSummary& summary) const {
+  const auto is_theirs = [&](const std::string& name) {
+    return targets.contains(name) || members.contains(name);
+  };
+  return members.contains(summary.lead) ||
+         std::ranges::any_of(split_names(summary.targets), is_theirs) ||
+         std::ranges::any_of(split_names(summary.participants), is_theirs);
 }
 
 std::vector<Conflict> open_conflicts(const crdt::Document& document) {

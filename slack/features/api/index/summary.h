@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -62,19 +63,31 @@ struct IncidentSummary {
   crdt::WallTime acknowledged;      // Of the same page.
   std::vector<crdt::WallTime> due;  // The start of each open task's due day, in UTC.
   std::vector<AlertCount> alerts;   // Set only in the index.
+  std::string targets;              // Of its pages. See join_names().
 
   static auto fields(auto& self) {
     return std::tie(self.state, self.privacy, self.installation, self.channel, self.channel_name,
                     self.title, self.phase, self.severity, self.lead, self.participants,
                     self.audience, self.started, self.resolved, self.updated, self.open_tasks,
                     self.total_tasks, self.conflicts, self.mark, self.paging, self.last_paged,
-                    self.paged, self.first_paged, self.acknowledged, self.due, self.alerts);
+                    self.paged, self.first_paged, self.acknowledged, self.due, self.alerts,
+                    self.targets);
   }
+};
+
+// Selects the incidents that have paged something of a team's, or involve one of its members.
+struct TeamFilter {
+  std::set<std::string> members;
+  std::set<std::string> targets;
+
+  [[nodiscard]] bool matches(const IncidentSummary& summary) const;
 };
 
 [[nodiscard]] IncidentSummary summarize(const ChannelId& id, const crdt::Document& document,
                                         const crdt::Document& notices, const StatusSet& statuses);
 
+// Whether its open tasks are follow-ups: it is resolved, and was no drill.
+[[nodiscard]] bool has_follow_ups(const IncidentSummary& summary);
 // The conflicts that users should settle: those of the incident and of tasks that are not removed.
 [[nodiscard]] std::vector<Conflict> open_conflicts(const crdt::Document& document);
 

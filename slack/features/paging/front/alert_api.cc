@@ -10,10 +10,13 @@
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/wording.h"
+#include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/links/links.h"
 #include "slack/domain/incident/model/audience.h"
+#include "slack/domain/oncall/teams.h"
 #include "slack/domain/people/person_json.h"
 #include "slack/features/paging/front/command_api.h"
+#include "slack/features/paging/work/steps.h"
 
 namespace slack::paging {
 namespace {
@@ -99,6 +102,8 @@ class AlertLister {
     auto record = key.empty() ? alerts::AlertRecord() : alerts::load_record(context_, key);
     if (!record) return repairing();
     if (!is_visible(*record)) return no_such_alert();
+    if (caller_.guest && !is_own_answer(call, *text))
+      return error_response(403, "a guest can only acknowledge or snooze an alert");
     const Settings settings = settings_for(context_, caller_);
     const auto find = [this](std::string_view name) {
       const auto id = incident_named(context_, name);
@@ -109,6 +114,12 @@ class AlertLister {
   }
 
  private:
+  bool is_own_answer(const OnCallRequest& call, const std::string& text) {
+    const Settings settings = settings_for(context_, caller_);
+    const Command command = alerts::parse_answer(request_of(call, settings), text);
+    return is_answer(command) && !std::holds_alternative<SteerPage>(command);
+  }
+
   static RouteResponse no_such_alert() {
     return error_response(404, "there is no such alert, or you may not see it");
   }
@@ -159,6 +170,22 @@ class AlertLister {
                               (!record.is_hidden() && may_see(home_of(record.current().incident))));
   }
 
+  // Those that own its service, or a policy or a schedule that it pages.
+  std::set<std::string> teams_of(const alerts::Routing& routing) {
+    std::set<std::string> teams;
+    const auto add = [&](std::string_view family, const std::string& name) {
+      const auto [known, added] = owners_.try_emplace(std::string(family) + name);
+      if (added) known->second = Teams(moment_.setup()).owner_of(family, name);
+      if (!known->second.empty() && !caller_.guest) teams.insert(known->second);
+    };
+    add(kServiceKeys, routing.service);
+    for (const std::string& policy : routing.policies) {
+      add(kPolicyKeys, policy);
+      add(kScheduleKeys, policy);
+    }
+    return teams;
+  }
+
   // The people whom its unanswered pages have gone to.
   nlohmann::json paged_for(const alerts::AlertRecord& record,
                            const alerts::Assessment& assessment) {
@@ -166,6 +193,20 @@ class AlertLister {
     for (const std::string& user : alerts::people_paged(record, assessment, moment_.around()))
       people.push_back(users::person_json(user, names_));
     return people;
+  }
+
+  nlohmann::json next_for(const alerts::AlertRecord& record, const alerts::Assessment& assessment) {
+    for (const alerts::KeptPage& kept : assessment.kept) {
+      const Page* page = moment_.incident(record.current().incident).find_page(kept.id);
+      const auto next =
+          page == nullptr || kept.hold ? std::nullopt : next_turn(*page, moment_.setup());
+      if (!next) continue;
+      nlohmann::json out{{"at", timestamp_text(next->at)}};
+      for (const std::string& user : next->people)
+        out["people"].push_back(users::person_json(user, names_));
+      return out;
+    }
+    return nullptr;
   }
 
   // Returns null if there is no such alert for the caller.
@@ -194,6 +235,7 @@ class AlertLister {
         {"incident", or_null(incident.is_service() ? "" : incident.name())},
         {"service",
          or_null(incident.is_service() ? incident.channel : alert.routing.value().service)},
+        {"teams", teams_of(alert.routing.value())},
         {"urgent", alert.routing.value().is_urgent},
         {"paged", paged_for(record, assessment)},
         {"severity", or_null(alert.routing.value().severity)},
@@ -202,6 +244,7 @@ class AlertLister {
         {"resolved_at",
          time(record.firing() ? std::nullopt : std::optional(std::max(record.end.at, closed_at)))}};
     if (!is_whole) return out;
+    out["next"] = next_for(record, assessment);
     out.update({{"source", users::person_json(listing.actor, names_).value("name", "")},
                 {"token", or_null(record.details->token)},
                 {"labels", joined_labels(sent.labels)},
@@ -220,6 +263,7 @@ class AlertLister {
   alerts::Moment moment_;
   users::NameCache names_{context_};
   std::map<ChannelId, bool> visible_;
+  std::map<std::string, std::string> owners_;  // By shared key.
 };
 
 }  // namespace

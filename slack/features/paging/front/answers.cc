@@ -10,6 +10,7 @@
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/notification.h"
 #include "slack/domain/people/people.h"
+#include "slack/features/paging/front/page_facts.h"
 #include "slack/features/paging/work/steps.h"
 #include "slack/features/paging/work/tickets.h"
 #include "slack/runtime/feature/web_page.h"
@@ -32,6 +33,7 @@ struct TicketState {
   bool waiting = false;
   std::string heading = "This page has ended";
   std::string titles{};
+  std::optional<FoundPage> shown{};  // The first that waits, or else the first.
 };
 
 // Whether the page has stopped only because its alert has gone on in an incident.
@@ -62,6 +64,8 @@ TicketState state_of(PageStore& store, const Ticket& ticket) {
     const bool is_hidden =
         PersonId(ticket.user).is_room() && is_hidden_from_rooms(store.context(), *found);
     if (!is_hidden && state.titles.find(title) == std::string::npos) state.titles += title;
+    if (!is_hidden && (!state.shown || (!state.shown->waiting() && found->waiting())))
+      state.shown = *found;
     if (const auto& answers = found->page->acknowledgements; !answers.empty()) {
       state.heading = "Acknowledged by " + to_named_text(mention(answers.front().by), name_of);
     }
@@ -86,26 +90,65 @@ std::optional<std::string> answer_ticket(PageStore& store, const Ticket& ticket)
              : "Acknowledged. Nobody else will be paged for this.";
 }
 
+// Runs a command such as `snooze 30m` on the ticket's pages. Returns the reply in markup.
+std::string steer_ticket(FeatureContext& context, const Ticket& ticket, std::string_view text,
+                         const crdt::RequestId& id) {
+  SettingsCache settings;
+  const alerts::AlertRequest request{context, settings.get(context), ticket.user, id};
+  const Command command = alerts::parse_answer(request, text);
+  std::set<ChannelId> homes;
+  for (const PageRef& ref : ticket.pages)
+    homes.insert(alerts::closures_of(context)(ref.incident.name()).id);
+  const auto is_named = [&](const ChannelId&, const Page& page) {
+    return std::ranges::count(ticket.pages, page.id, &PageRef::page) > 0;
+  };
+  const auto reply = is_answer(command) ? alerts::answer_pages_in(request, homes, is_named, command)
+                                        : std::nullopt;
+  return reply ? reply->text : "This page has ended, or has been answered.";
+}
+
 }  // namespace
 
 RouteResponse serve_link(PageStore& store, const RouteRequest& request) {
-  const auto ticket = valid_ticket(store.context(), request.query.at("t"));
+  FeatureContext& context = store.context();
+  const auto ticket = valid_ticket(context, request.query.at("t"));
   if (!ticket) return web_page(404, "This link does not work", kInvalidTicket);
   const TicketState state = state_of(store, *ticket);
-  const PageButton acknowledge{"Acknowledge"};
+  const std::string query = '?' + form_encode("t", request.query.at("t"));
+  const PageButton acknowledge{"Acknowledge", "ack" + query};
+  const PageBriefing briefing = state.shown ? briefing_of(context, *state.shown) : PageBriefing();
+  const bool can_steer = !ticket->pages.empty() && PersonId(ticket->user).is_person();
   std::vector<PageButton> buttons;
-  if (!ticket->pages.empty())
-    buttons.push_back(
-        {ticket->pages.front().incident.is_service() ? "Open the alerts" : "Open the incident",
-         "sign-in?" + form_encode("t", request.query.at("t"))});
+  const auto respond = [&](const std::string& heading, bool has_answered) {
+    if (!ticket->pages.empty())
+      buttons.push_back(
+          {ticket->pages.front().incident.is_service() ? "Open the alerts" : "Open the incident",
+           "sign-in" + query, true});
+    std::vector<PageFact> facts = briefing.facts;
+    if (has_answered)
+      std::erase_if(facts, [](const PageFact& fact) { return fact.label == "Next"; });
+    return web_page(200, heading, state.titles, buttons, facts, briefing.details);
+  };
   if (request.route.method == "GET") {
-    if (state.waiting) buttons.insert(buttons.begin(), acknowledge);
-    return web_page(200, state.waiting ? "You are being paged" : state.heading, state.titles,
-                    buttons);
+    if (state.waiting) buttons.push_back(acknowledge);
+    if (state.waiting && can_steer)
+      buttons.push_back({"Snooze 30 min", "ack" + query + "&do=snooze", true});
+    if (can_steer && briefing.can_escalate)
+      buttons.push_back({"Escalate", "ack" + query + "&do=escalate", true});
+    return respond(state.waiting ? "You are being paged" : state.heading, false);
+  }
+  if (const std::string_view verb = request.query.at("do"); !verb.empty()) {
+    if (!can_steer || (verb != "snooze" && verb != "escalate"))
+      return web_page(400, "This link does not work", kInvalidTicket);
+    const std::string reply =
+        steer_ticket(context, *ticket, verb == "snooze" ? "snooze 30m" : verb, context.unique_id());
+    users::NameCache names(context);
+    buttons.push_back({acknowledge.label, acknowledge.action, true});
+    return respond(to_named_text(reply, [&](std::string_view user) { return names(user); }), true);
   }
   const auto answer = answer_ticket(store, *ticket);
   RouteResponse response =
-      answer ? web_page(200, *answer, state.titles, buttons)
+      answer ? respond(*answer, true)
              : web_page(503, "Not acknowledged", kAcknowledgementFailed, {acknowledge});
   // ntfy's web app posts from its own origin. The token is the only credential.
   response.headers.emplace_back("Access-Control-Allow-Origin", "*");
@@ -117,23 +160,11 @@ std::string answer_as(FeatureContext& context, std::string_view value, const Req
   const std::size_t colon = value.find(':');
   const auto ticket = valid_ticket(context, value.substr(colon + 1));
   if (!ticket || ticket->user != press.user) return std::string(kInvalidTicket);
-  if (colon == value.npos || ticket->pages.empty()) {
-    PageStore store(context);
-    return escaped(answer_ticket(store, *ticket).value_or(std::string(kAcknowledgementFailed)),
-                   kAnswerCharsMax);
-  }
-  SettingsCache settings;
-  const alerts::AlertRequest request{context, settings.get(context), ticket->user, press.id};
-  const Command command = alerts::parse_answer(request, value.substr(0, colon));
-  std::set<ChannelId> homes;
-  for (const PageRef& ref : ticket->pages)
-    homes.insert(alerts::closures_of(context)(ref.incident.name()).id);
-  const auto is_named = [&](const ChannelId&, const Page& page) {
-    return std::ranges::count(ticket->pages, page.id, &PageRef::page) > 0;
-  };
-  const auto reply = is_answer(command) ? alerts::answer_pages_in(request, homes, is_named, command)
-                                        : std::nullopt;
-  return reply ? reply->text : "This page has ended, or has been answered.";
+  if (colon != value.npos && !ticket->pages.empty())
+    return steer_ticket(context, *ticket, value.substr(0, colon), press.id);
+  PageStore store(context);
+  return escaped(answer_ticket(store, *ticket).value_or(std::string(kAcknowledgementFailed)),
+                 kAnswerCharsMax);
 }
 
 bool ProviderAnswers::is_valid(std::string_view token) {

@@ -38,7 +38,9 @@ std::string feed_owner(const OnCallRequest& call) {
            CRYPTO_memcmp(leaf.value.data(), secret.data(), secret.size()) == 0;
   };
   const bool valid = document && std::ranges::any_of(document->at(kFeedSecretPath), matches);
-  return valid && call.setup.admits(user) && !call.setup.contacts(user).empty() ? user : "";
+  return valid && call.setup.admits(user) && !call.setup.is_deactivated(user)
+             ? call.setup.people().id_of(user)
+             : "";
 }
 
 // Events are single and in UTC, because calendars disagree about rules and zones.

@@ -39,7 +39,8 @@ RouteResponse contacts_response(const OnCallRequest& call, const std::string& us
   nlohmann::json ringing = nlohmann::json::array();
   for (const Provider* provider : contact_providers()) {
     if (provider->rings) ringing.push_back(provider->name);
-    if (can_send(call.context, *provider)) available.push_back(provider->name);
+    const bool needs_slack = provider->name == kDirectMessages && PersonId(user).is_local();
+    if (can_send(call.context, *provider) && !needs_slack) available.push_back(provider->name);
   }
   const std::vector<Contact> contacts = call.setup.person(user).contacts;
   return json_response({{"person", user},
@@ -79,10 +80,14 @@ class TestResults {
 boost::system::result<std::string, RouteResponse> own_user_in(const OnCallRequest& call) {
   const Caller& caller = call.request.caller;
   const std::string_view named = call.request.parts.at(0);
-  std::string user = named == "me" ? caller.user : std::string(named);
-  if (!PersonId(user).is_person()) {
-    return error_response(404, "expected a Slack user id, or `me` after signing in from Slack");
-  }
+  const auto found =
+      call.setup.people().find(named == "me" ? caller.user : decode_path_part(named).value_or(""));
+  if (!found && caller.role == Role::kOperator && named != "me")
+    return error_response(404, found.error().message);
+  if (!found)
+    return error_response(
+        404, "expected a handle, a Slack user id, or `me` for a person who has signed in");
+  std::string user = *found;
   if (user != caller.user && caller.role != Role::kOperator) {
     return error_response(403, "only operators can see or change another person's contacts");
   }
@@ -98,6 +103,7 @@ RouteResponse put_contacts(const OnCallRequest& call) {
   const auto user = own_user_in(call);
   if (!user) return user.error();
   const auto person = parse_input(call.request.body, [](const ValueReader& body) {
+    body.expect_keys({"contacts", "deactivated"});
     Pageable read = read_pageable(body);
     if (read.deactivated) body["deactivated"].fail("set it with `muster apply`");
     if (!body["contacts"].present())
@@ -132,7 +138,10 @@ void TestPages::serve(const OnCallRequest& call, const Respond& respond) {
     return respond(error_response(429, "wait a few seconds before the next test page"));
   }
   const std::vector<Contact> contacts = call.setup.contacts(*user);
-  if (contacts.empty()) return respond(error_response(422, "this person is deactivated"));
+  if (contacts.empty())
+    return respond(error_response(422, call.setup.is_deactivated(*user)
+                                           ? "this person is deactivated"
+                                           : "this person has no contact"));
   const crdt::WallTime time = context.cluster_time();
   const auto results = std::make_shared<TestResults>(contacts, time, respond);
   for (std::size_t i = 0; i < contacts.size(); ++i) {

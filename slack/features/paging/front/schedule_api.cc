@@ -2,17 +2,23 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/duration.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/json/read_value.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/coverage.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/domain/oncall/teams.h"
 #include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/zone.h"
 #include "slack/domain/people/people.h"
+#include "slack/domain/people/person_json.h"
+#include "slack/features/paging/front/contact_api.h"
 
 namespace slack::paging {
 namespace {
@@ -36,6 +42,37 @@ nlohmann::json names_json(FeatureContext& context, const std::vector<std::string
     if (!user.empty() && !names(user).empty()) out[user] = names(user);
   }
   return out;
+}
+
+nlohmann::json shift_json(const Shift& shift) {
+  return {{"start", timestamp_text(shift.start)},
+          {"end", timestamp_text(shift.end)},
+          {"person", string_or_null(shift.person)}};
+}
+
+nlohmann::json shifts_json(const std::vector<Shift>& shifts) {
+  nlohmann::json out = nlohmann::json::array();
+  for (const Shift& shift : shifts) out.push_back(shift_json(shift));
+  return out;
+}
+
+// A person sees what they can repair, and what everyone should know.
+bool concerns_caller(const OnCallRequest& call, const Finding& finding) {
+  const Caller& caller = call.request.caller;
+  if (caller.role != Role::kResponder || caller.user.empty() || finding.about == caller.user)
+    return true;
+  if (finding.code == "unattended-alerts" || finding.code == "in-maintenance") return true;
+  const std::string family = finding.about.substr(0, finding.about.rfind('/') + 1);
+  const std::string name = finding.about.substr(family.size());
+  Teams teams(call.setup);
+  if (family == kScheduleKeys &&
+      std::ranges::count(call.setup.schedule(name).value_or(Schedule()).people(), caller.user) > 0)
+    return true;
+  if (!PersonId(finding.about).is_person())
+    return !family.empty() && teams.may_edit(caller, family, name);
+  return std::ranges::any_of(teams.managed_by(caller.user), [&](const std::string& team) {
+    return teams.find(team).value_or(Team()).members.contains(finding.about);
+  });
 }
 
 crdt::Result<crdt::WallTime> time_in_query(const OnCallRequest& call, const std::string& name,
@@ -107,20 +144,81 @@ RouteResponse get_schedule(const OnCallRequest& call) {
   if (*to <= *from || *to - *from > kCalendarSpanMax) {
     return error_response(400, "to: expected a time within 100 days after `from`");
   }
-  nlohmann::json shifts = nlohmann::json::array();
-  for (const Shift& shift : shifts_between(*schedule, peer.utc_offset, *from, *to)) {
-    shifts.push_back({{"start", timestamp_text(shift.start)},
-                      {"end", timestamp_text(shift.end)},
-                      {"person", string_or_null(shift.person)}});
+  return json_response(
+      {{"name", schedule_name_in(call)},
+       {"zone", schedule->zone},
+       {"on_call", duty_json(duty_at(*schedule, peer.utc_offset, peer.now))},
+       {"shifts", shifts_json(shifts_between(*schedule, peer.utc_offset, *from, *to))},
+       {"overrides", overrides_json(*schedule, *from)},
+       {"people", schedule->people()},
+       {"names", names_json(call.context, schedule->people())},
+       {"may_override", may_change(call, *schedule)}});
+}
+
+RouteResponse get_own_shifts(const OnCallRequest& call) {
+  const auto user = own_user_in(call);
+  if (!user) return user.error();
+  const PeerView& peer = call.setup.peer();
+  const crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(peer.now);
+  std::multimap<crdt::WallTime, nlohmann::json> found;
+  for (const std::string& name : call.setup.names(kScheduleKeys)) {
+    const Schedule schedule = call.setup.schedule(name).value_or(Schedule());
+    if (std::ranges::count(schedule.people(), *user) == 0) continue;
+    for (const Shift& shift : shifts_between(schedule, peer.utc_offset, now, now + kLookAhead)) {
+      if (shift.person == *user)
+        found.emplace(shift.start, shift_json(shift))->second["schedule"] = name;
+    }
   }
-  return json_response({{"name", schedule_name_in(call)},
-                        {"zone", schedule->zone},
-                        {"on_call", duty_json(duty_at(*schedule, peer.utc_offset, peer.now))},
-                        {"shifts", std::move(shifts)},
-                        {"overrides", overrides_json(*schedule, *from)},
-                        {"people", schedule->people()},
-                        {"names", names_json(call.context, schedule->people())},
-                        {"may_override", may_change(call, *schedule)}});
+  nlohmann::json shifts = nlohmann::json::array();
+  for (auto& [start, shift] : found) shifts.push_back(std::move(shift));
+  return json_response({{"shifts", std::move(shifts)}});
+}
+
+RouteResponse preview_schedule(const OnCallRequest& call) {
+  auto given = parse_input(call.request.body, read_schedule);
+  if (!given) return error_response(400, given.error().message);
+  const PeerView& peer = call.setup.peer();
+  if (!Zone(given->zone, peer.utc_offset).known())
+    return error_response(400, "$.zone: expected a name such as Europe/Berlin");
+  const Schedule schedule = call.setup.complete(*std::move(given), schedule_name_in(call));
+  const auto stored = call.setup.schedule(schedule_name_in(call));
+  const crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(peer.now);
+  std::vector<std::string> people = schedule.people();
+  nlohmann::json before;
+  if (stored) {
+    const Duty duty = duty_at(*stored, peer.utc_offset, now);
+    before = duty_json(duty);
+    people.push_back(duty.person);
+  }
+  return json_response(
+      {{"zone", schedule.zone},
+       {"shifts", shifts_json(shifts_between(schedule, peer.utc_offset, now, now + kGapNotice))},
+       {"on_call", duty_json(duty_at(schedule, peer.utc_offset, now))},
+       {"on_call_before", std::move(before)},
+       {"names", names_json(call.context, people)}});
+}
+
+RouteResponse preview_policy(const OnCallRequest& call) {
+  auto given = parse_input(call.request.body, read_policy);
+  if (!given) return error_response(400, given.error().message);
+  const Policy policy = call.setup.complete(*std::move(given));
+  users::NameCache names(call.context);
+  nlohmann::json steps = nlohmann::json::array();
+  std::chrono::seconds after = policy.delay;
+  for (const PolicyStep& step : policy.steps) {
+    nlohmann::json people = nlohmann::json::array();
+    for (const std::string& user :
+         call.setup.people_to_notify(step, call.setup.peer().now + after)) {
+      nlohmann::json& person = people.emplace_back(users::person_json(user, names));
+      for (const Contact& contact : call.setup.contacts(user))
+        person["by"].push_back(contact.provider->name);
+    }
+    steps.push_back({{"after_seconds", after.count()}, {"people", people}});
+    if (!people.empty()) after += step.wait;
+  }
+  return json_response({{"steps", std::move(steps)},
+                        {"round_seconds", (after - policy.delay).count()},
+                        {"fallback", string_or_null(call.setup.safeguards().fallback)}});
 }
 
 RouteResponse get_on_call(const OnCallRequest& call) {
@@ -140,14 +238,20 @@ RouteResponse post_override(const OnCallRequest& call) {
   std::optional<crdt::Error> error;
   const ValueReader in(*body, error, "");
   in.expect_keys({"end", "person", "replaces", "start"});
-  if (!body->contains("person")) in.fail("person", "expected a user id, or null for nobody");
+  if (!body->contains("person")) in.fail("person", "expected a person, or null for nobody");
   const std::string actor = call.request.caller.actor();
   const std::string_view key = call.request.idempotency_key;
+  const auto person_at = [&](const char* name) -> std::string {
+    if (!in[name].present()) return "";
+    const auto found = call.setup.people().find(in[name].text(1, 254));
+    if (!found) in[name].fail(found.error().message);
+    return found ? *found : "";
+  };
   const Override added{
-      .person = in["person"].present() ? read_person(in["person"]) : "",
+      .person = person_at("person"),
       .start = in["start"].present() ? read_instant(in["start"]) : crdt::WallTime(),
       .end = read_instant(in["end"]),
-      .replaces = in["replaces"].present() ? read_person(in["replaces"]) : "",
+      .replaces = person_at("replaces"),
       .by = actor,
       .id = to_string(key.empty() ? call.context.unique_id()
                                   : crdt::request_id_of({actor, key, call.request.body}))};
@@ -210,6 +314,7 @@ RouteResponse get_warnings(const OnCallRequest& call) {
   std::ranges::move(review(call.setup), std::back_inserter(findings));
   nlohmann::json warnings = nlohmann::json::array();
   for (const Finding& finding : findings) {
+    if (!concerns_caller(call, finding)) continue;
     warnings.push_back({{"code", finding.code},
                         {"message", finding.message},
                         {"remedy", finding.remedy},

@@ -11,6 +11,11 @@ inline constexpr std::string_view kOnCallWarningsPath = "/api/v1/on-call/warning
 
 [[nodiscard]] RouteResponse get_schedules(const OnCallRequest& call);
 [[nodiscard]] RouteResponse get_schedule(const OnCallRequest& call);
+[[nodiscard]] RouteResponse get_own_shifts(const OnCallRequest& call);
+// These two take a value that is being edited, and store nothing.
+[[nodiscard]] RouteResponse preview_schedule(const OnCallRequest& call);
+[[nodiscard]] RouteResponse preview_policy(const OnCallRequest& call);
+
 [[nodiscard]] RouteResponse get_on_call(const OnCallRequest& call);
 [[nodiscard]] RouteResponse post_override(const OnCallRequest& call);
 [[nodiscard]] RouteResponse delete_override(const OnCallRequest& call);

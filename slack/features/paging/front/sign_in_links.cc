@@ -7,6 +7,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/oncall/admission.h"
 #include "slack/domain/oncall/setup.h"
+#include "slack/domain/oncall/teams.h"
 #include "slack/features/paging/work/allowance.h"
 #include "slack/features/paging/work/tickets.h"
 #include "slack/features/paging/work/transmit.h"
@@ -25,6 +26,7 @@ std::vector<Contact> personal_contacts(OnCallSetup& setup, const std::string& us
     if (const Provider* other = find_provider(contact.provider->sign_in_provider))
       contact.provider = other;
   }
+  if (const auto email = setup.person(user).email) contacts.push_back(*email);
   std::erase_if(contacts, [](const Contact& contact) { return !is_personal(contact); });
   return contacts;
 }
@@ -59,8 +61,8 @@ RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& re
     return web_page(200, "Sign in to Muster", "This link is personal, and works once.",
                     {{"Sign in"}});
   }
-  const std::string next =
-      ticket->pages.empty() ? "" : console_path_of(ticket->pages.front().incident);
+  std::string next = ticket->sign_in_minutes == kInvitationMinutes ? "/on-call/me" : "";
+  if (!ticket->pages.empty()) next = console_path_of(ticket->pages.front().incident);
   if (ticket->sign_in_minutes == 0)
     return redirect_to(context.settings().console_url + "/ui/#" + next);
   const auto refuse = [](const crdt::Error& error, int status) {
@@ -73,6 +75,47 @@ RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& re
   if (!*unused) return redirect_to(expired + (next.empty() ? "" : '?' + form_encode("next", next)));
   const auto link = create_sign_in_link(context, *caller, next, ticket->issued);
   return link ? redirect_to(*link) : refuse(link.error(), 503);
+}
+
+void serve_invitation(const OnCallRequest& call, const Respond& respond) {
+  const Caller& caller = call.request.caller;
+  const bool is_operator = caller.role == Role::kOperator;
+  if (!is_operator && Teams(call.setup).managed_by(caller.user).empty())
+    return respond(error_response(403, "only an operator or a team's manager can invite people"));
+  const auto user =
+      call.setup.people().find(decode_path_part(call.request.parts.at(0)).value_or(""));
+  if (!user) return respond(error_response(404, user.error().message));
+  if (!call.setup.lists(*user) || call.setup.is_deactivated(*user))
+    return respond(error_response(422, "this person is not in `people`, or is deactivated"));
+  if (true_at(parse_json(call.request.body).value_or(nullptr), "link")) {
+    if (!is_operator) return respond(error_response(403, "only an operator can see the link"));
+    const std::string token = issue_token(call.context, {*user, {}, kInvitationMinutes});
+    if (token.empty())
+      return respond(error_response(503, "this peer cannot store data; try another"));
+    call.request.audit({"signin.link", subject_of({.user = *user})});
+    return respond(json_response({{"url", crdt::concat(public_base_url(call.context.settings()),
+                                                       kSignInPath, "?t=", token)}},
+                                 201));
+  }
+  const std::optional<Contact> email = call.setup.person(*user).email;
+  if (!email || !can_send(call.context, *email)) {
+    return respond(error_response(
+        422, email ? "no mail server is set up; an operator can pass on a link instead"
+                   : "this person has no e-mail address"));
+  }
+  const Recipient recipient{*user, *email};
+  if (wait_for_cap(call.context, recipient, Cap::kSignIns))
+    return respond(error_response(429, "this person has had three links within 15 minutes"));
+  count_toward_cap(call.context, recipient, Cap::kSignIns);
+  call.request.audit({"signin.link", subject_of({.user = *user})});
+  send_sign_in_link(
+      call.context, recipient, caller.user.empty() ? "An operator" : caller.name,
+      [respond](const SendResult& result) {
+        respond(result.error.empty()
+                    ? json_response({{"url", nullptr}}, 201)
+                    : error_response(
+                          422, "the mail server did not take the invitation: " + result.error));
+      });
 }
 
 RouteResponse LinkRequests::serve(const RouteRequest& request) {
@@ -109,7 +152,7 @@ void LinkRequests::send_link(const std::string& user, const std::string& address
   const Recipient recipient{user, *contact};
   if (wait_for_cap(context_, recipient, Cap::kSignIns)) return;
   count_toward_cap(context_, recipient, Cap::kSignIns);
-  send_sign_in_link(context_, recipient, [this, user](const SendResult& result) {
+  send_sign_in_link(context_, recipient, "", [this, user](const SendResult& result) {
     if (!result.error.empty())
       context_.warn("could not send " + user + " a sign-in link: " + result.error);
   });

@@ -8,17 +8,22 @@
 #include <string_view>
 
 #include "slack/domain/oncall/address_book.h"
+#include "slack/features/paging/front/request.h"
 #include "slack/features/paging/work/page_store.h"
 #include "slack/runtime/feature/route.h"
 
 namespace slack::paging {
 
 inline constexpr std::string_view kSignInRequestPath = "/api/v1/sign-in/link";
+inline constexpr std::string_view kInvitationPath = "/api/v1/people/{}/invitation";
 
 // GET shows a button, and only POST signs in, because mail scanners open links. A link that has
 // been used or has expired leads to the console without signing in.
 [[nodiscard]] RouteResponse serve_sign_in_link(FeatureContext& context,
                                                const RouteRequest& request);
+
+// Sends the person an e-mail with a link that lasts a week. Only an operator gets to see one.
+void serve_invitation(const OnCallRequest& call, const Respond& respond);
 
 // Sends a link to the contact that has an address.
 class LinkRequests {

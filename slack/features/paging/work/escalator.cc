@@ -35,6 +35,10 @@ void Escalator::changed(const ChannelId& incident, std::uint64_t row) {
   queue_.wait_until(incident, context_.now().steady);
 }
 
+void Escalator::people_changed() {
+  for (const ChannelId& id : incidents()) queue_.wait_until(id, context_.now().steady);
+}
+
 std::optional<crdt::Instant> Escalator::tick() {
   auto deadline = queue_.run([this](const ChannelId& id) { examine(id); });
   keep_earliest(deadline, pushes_.tick());

@@ -23,6 +23,8 @@ class Escalator {
 
   // For a change to an incident's document.
   void changed(const ChannelId& incident, std::uint64_t row);
+  // Someone whom a step waits for may have left, or have other contacts.
+  void people_changed();
   [[nodiscard]] std::optional<std::uint64_t> oldest_row() const { return queue_.oldest_row(); }
   [[nodiscard]] std::optional<crdt::Instant> tick();
 

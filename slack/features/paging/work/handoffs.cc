@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "crdt/document/path.h"
+#include "slack/base/ids/person_id.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/runtime/feature/packed.h"
@@ -143,6 +144,7 @@ void Handoffs::announce_leavers(OnCallSetup& setup, const std::string& name,
     // An outbox sends each id once, and a person can leave twice.
     const std::string occasion = std::to_string(at.time_since_epoch().count());
     for (const std::string& other : people) {
+      if (!PersonId(other).is_slack_user()) continue;
       if (schedule.deactivated.contains(other) && schedule.deactivated.at(other) <= now) continue;
       outboxes_.add(provider, other, at,
                     crdt::request_id_of({"leaver", name, user, occasion, other}),
@@ -185,7 +187,7 @@ void Handoffs::examine(const std::string& name) {
   const Provider& provider = *find_provider(kDirectMessages);
   if (last.number == 1 || last.at + kHandoffNewsFor < now || !can_send(context_, provider)) return;
   for (const std::string& user : {last.to, last.from}) {
-    const std::size_t contacts = user.empty() ? 0 : setup.contacts(user).size();
+    const std::size_t contacts = PersonId(user).is_slack_user() ? setup.contacts(user).size() : 0;
     if (contacts == 0) continue;
     std::string text = handoff_text(name, user, duty, contacts > 1);
     if (user == duty.person) text += still_open_text(watch_.firing_for(name));

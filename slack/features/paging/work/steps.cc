@@ -93,6 +93,26 @@ crdt::WallTime next_step_due(const Page& page, const Policy& policy, OnCallSetup
   return std::min(due, all_routes_failed_at(page, setup).value_or(due));
 }
 
+std::optional<NextTurn> next_turn(const Page& page, OnCallSetup& setup) {
+  if (!page.escalating() || page.alerts.is_quiet) return std::nullopt;
+  const Policy policy = policy_of(page, setup);
+  const crdt::WallTime at = next_step_due(page, policy, setup);
+  std::vector<PolicyStep> rest;
+  const std::size_t total = page.alerts.is_handover ? policy.steps.size() : policy.total_steps();
+  for (std::size_t step = page.steps.size(); step < total && rest.size() < policy.steps.size();
+       ++step)
+    rest.push_back(policy.step(step));
+  if (page.has_alerts && !page.alerts.is_fallback && !page.alerts.is_handover) {
+    std::ranges::move(setup.policy_for(setup.safeguards().fallback).value_or(Policy()).steps,
+                      std::back_inserter(rest));
+  }
+  for (const PolicyStep& step : rest) {
+    if (auto people = setup.people_to_notify(step, at); !people.empty())
+      return NextTurn{std::move(people), at};
+  }
+  return std::nullopt;
+}
+
 void begin_next_step(Draft& draft, const Page& page, const Policy& policy, OnCallSetup& setup,
                      crdt::WallTime time) {
   const std::size_t number = page.steps.size();

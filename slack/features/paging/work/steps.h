@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 
 #include "slack/domain/alert/attention.h"
@@ -33,5 +34,13 @@ void begin_page(PageStore& store, const PageRef& ref, const std::optional<PageHo
                 OnCallSetup& setup);
 
 void hold_page(Draft& draft, const Page& page, const PageHold& hold);
+
+struct NextTurn {
+  std::set<std::string> people;
+  crdt::WallTime at;
+};
+
+// Returns who is paged next if nobody answers: in a later step, or through the fallback.
+[[nodiscard]] std::optional<NextTurn> next_turn(const Page& page, OnCallSetup& setup);
 
 }  // namespace slack::paging

@@ -17,6 +17,7 @@ namespace slack::paging {
 inline constexpr std::chrono::days kTicketLifetime{7};
 inline constexpr std::uint32_t kPageSignInMinutes = 60;
 inline constexpr std::uint32_t kRequestedSignInMinutes = 15;
+inline constexpr std::uint32_t kInvitationMinutes = kTicketLifetime / std::chrono::minutes(1);
 
 struct Ticket {
   std::string user{};

@@ -184,14 +184,23 @@ bool retransmit(FeatureContext& context, const std::string& external_id, const R
 }
 
 void send_sign_in_link(FeatureContext& context, const Recipient& recipient,
-                       OnSendResult on_result) {
+                       const std::string& inviter, OnSendResult on_result) {
   Notification notification{to_string(context.unique_id()), recipient.user, recipient.contact,
                             recipient.route()};
   notification.title = "Your link to sign in to Muster";
   notification.text = "It works once, within " + count_of(kRequestedSignInMinutes, "minute") +
                       ". If you did not ask for it, ignore this message.";
+  if (!inviter.empty()) {
+    notification.title = "You are invited to be on call with Muster";
+    notification.text = inviter +
+                        " has invited you. Sign in, and choose how you want to be paged. The link "
+                        "works once, within " +
+                        count_of(kTicketLifetime.count(), "day") + '.';
+  }
   notification.base_url = public_base_url(context.settings());
-  notification.token = issue_token(context, {recipient.user, {}, kRequestedSignInMinutes});
+  notification.token = issue_token(
+      context,
+      {recipient.user, {}, inviter.empty() ? kRequestedSignInMinutes : kInvitationMinutes});
   notification.report_token = issue_token(context, {recipient.user});
   notification.signs_in = true;
   recipient.contact.provider->send(context, notification, std::move(on_result));

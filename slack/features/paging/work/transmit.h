@@ -34,7 +34,9 @@ void transmit(FeatureContext& context, const std::string& id, const Recipient& r
                               const Recipient& recipient, const MessageContent& content,
                               OnSendResult on_result);
 
-// REQUIRES can_send(), and a contact that is_personal().
-void send_sign_in_link(FeatureContext& context, const Recipient& recipient, OnSendResult on_result);
+// It is an invitation if `inviter` is not empty. REQUIRES can_send(), and a contact that
+// is_personal().
+void send_sign_in_link(FeatureContext& context, const Recipient& recipient,
+                       const std::string& inviter, OnSendResult on_result);
 
 }  // namespace slack::paging

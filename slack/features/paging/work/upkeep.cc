@@ -11,6 +11,7 @@ namespace {
 
 // Senders could not report while the cluster was down, so they get this long after a start.
 constexpr std::chrono::minutes kReportsAwaitedMax{15};
+constexpr std::chrono::minutes kAnsweredTestLasts{1};
 constexpr std::size_t kPagesRemovedAtOnce = 100;
 
 bool move_answers(FeatureContext& context, const std::vector<PageUse>& uses) {
@@ -27,6 +28,10 @@ bool move_answers(FeatureContext& context, const std::vector<PageUse>& uses) {
 std::optional<crdt::WallTime> closes_at(const WatchedAlert& alert,
                                         const alerts::Assessment& assessment,
                                         const alerts::Surroundings& around) {
+  // No monitor will resolve a test.
+  if (alert.record.current().actor == kTestAlertActor && assessment.answer &&
+      !assessment.answer->mutes())
+    return assessment.answer->at + kAnsweredTestLasts;
   const Service* service = around.config.service(alert.routing.value().service);
   if (service == nullptr || !service->close_after) return std::nullopt;
   // Muster itself reports a missing heartbeat, and only once.

@@ -15,6 +15,7 @@ using testing::Not;
 using testing::UnorderedElementsAre;
 
 // Who may use each route: "-" without credentials, (r)eader, re(s)ponder, (a)lerts, (o)perator.
+// teams_test.cc has what depends on being a guest, a member or a manager.
 const std::map<std::string, std::string> kRouteRoles = {
     {"GET /", "ro"},
     {"GET /admins", "ro"},
@@ -111,6 +112,14 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"POST /paging/twilio/status", "-rsao"},
     {"POST /paging/telegram", "-rsao"},
     {"POST /api/v1/rooms/{}/test-page", "o"},
+    {"GET /api/v1/directory", "rso"},
+    {"GET /api/v1/people/{}/shifts", "so"},
+    {"POST /api/v1/people/{}/invitation", "o"},
+    {"POST /api/v1/schedules/{}/preview", "so"},
+    {"POST /api/v1/policies/{}/preview", "so"},
+    {"GET /api/v1/services/{}", "rso"},
+    {"POST /api/v1/services/{}/test-alert", "so"},
+    {"POST /api/v1/services/{}/tokens", "o"},
     {"GET /api/v1/schedules", "rso"},
     {"GET /api/v1/schedules/{}", "rso"},
     {"GET /api/v1/schedules/{}/on-call", "rso"},

@@ -57,6 +57,32 @@ TEST(ApiTasks, ADueDateIsSetClearedAndUndone) {
   EXPECT_EQ(team.call("PATCH", path + "/tasks/1", {{"due", "2026-10-02"}}).status, 422);
 }
 
+TEST(ApiTasks, ThoseOfADrillAreNoFollowUps) {
+  ApiTeam team;
+  for (const std::string title : {"real", "drill"}) {
+    const std::string path = team.declare({{"title", title}});
+    team.write("POST", path + "/tasks", {{"text", title}});
+    if (title == "drill") team.write("PATCH", path, {{"mark", "drill"}});
+    team.write("PATCH", path, {{"phase", "resolved"}});
+  }
+  EXPECT_EQ(team.read("/tasks?follow_up=true")["total"], 1);
+  EXPECT_EQ(team.read("/insights")["follow_ups"]["open"], 1);
+}
+
+TEST(ApiInsights, CountsAnAlertAcrossMachinesButNotAcrossServices) {
+  ApiTeam team;
+  for (const char* body : {R"({"title": "Errors on checkout"})",
+                           R"({"title": "Errors", "labels": {"service": "search"}})",
+                           R"({"title": "Full", "labels": {"host": "a"}})",
+                           R"({"title": "Full", "labels": {"host": "b"}})"}) {
+    team.write("POST", "/alerts/generic", json::parse(body));
+  }
+  std::vector<std::string> names;
+  const json insights = team.read("/insights");
+  for (const json& alert : insights["alerts"]) names.push_back(alert["name"]);
+  EXPECT_THAT(names, ElementsAre("Full", "Errors on checkout", "Errors on search"));
+}
+
 TEST(ApiTasks, ListsOpenTasksByDueDateAndFiltersThem) {
   ApiTeam team;
   team.ir(
@@ -227,8 +253,8 @@ TEST(ApiInsights, CountIncidentsAndFollowUpsAsTheirListsDo) {
   EXPECT_EQ(insights["time_to_resolve"],
             json({{"incidents", 3}, {"median_seconds", 7200}, {"p90_seconds", 14'400}}));
   EXPECT_THAT(team.titles("?state=resolved&mark=none&since=2026-09-14"), SizeIs(3));
-  EXPECT_EQ(insights["follow_ups"], json({{"open", 6}, {"overdue", 1}}));
-  EXPECT_EQ(team.read("/tasks?follow_up=true")["total"], 6);
+  EXPECT_EQ(insights["follow_ups"], json({{"open", 5}, {"overdue", 1}}));
+  EXPECT_EQ(team.read("/tasks?follow_up=true")["total"], 5);
   EXPECT_EQ(team.read("/tasks?follow_up=true&overdue=true")["total"], 1);
 }
 

@@ -29,7 +29,10 @@ ReplicaCluster::Options World::options(const std::function<void(slack::AppSettin
   ReplicaCluster::Options options;
   options.configure = [this, configure](std::size_t, node::ReplicaConfig& config) {
     config.gossip.cluster_secret.emplace().bytes.fill(7);
-    config.app = {slack.setup().client_id, slack.setup().client_secret, "https://muster.test"};
+    config.app = {};
+    config.app.client_id = slack.setup().client_id;
+    config.app.client_secret = slack.setup().client_secret;
+    config.app.public_url = "https://muster.test";
     config.utc_offset = node::utc_offset_of;
     config.app.console_url = "https://console.test";
     config.app.of<slack::PersonaSettings>().sweep_every = 24h * 365;

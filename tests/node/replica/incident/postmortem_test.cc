@@ -1,6 +1,7 @@
 // The postmortem's sections, state and key events, in Slack and through the API.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <algorithm>
 
 #include "slack/base/text/calendar.h"
 #include "tests/node/replica/api/client.h"
@@ -266,6 +267,31 @@ TEST_F(ApiPostmortem, ACommandJoinsTheVersionsThatCommandsLeftInAPartition) {
   rejoin();
   team.ir("impact: d", "U3", 1);
   EXPECT_THAT(texts("impact"), ElementsAre("a\n\nb\n\nc\n\nd"));
+}
+
+TEST_F(ApiPostmortem, IncidentsThatMergeKeepVersionsThatAreTooLongToJoin) {
+  team.split_off(2);
+  std::vector<std::string> written;
+  for (const std::size_t peer : {0, 2}) {
+    const json alert = {{"fingerprint", std::to_string(peer)},
+                        {"status", "firing"},
+                        {"labels", {{"alertname", "A"}}},
+                        {"startsAt", slack::timestamp_text(team.now())}};
+    const api::Via via{kOperator, peer};
+    const json fired =
+        team.write("POST", "/alerts/alertmanager", {{"groupKey", "g"}, {"alerts", {alert}}}, via);
+    path = "/incidents/" + fired["incident"].get<std::string>() + "/postmortem";
+    for (const char letter : {'a', 'b'}) {
+      written.emplace_back(9000, static_cast<char>(letter + peer));
+      patch({{"cause", written.back()}, {"versions", {{"cause", ""}}}}, via);
+    }
+    team.run();
+  }
+  rejoin();
+  EXPECT_TRUE(std::ranges::is_permutation(texts("cause", 1), written));
+  patch({{"cause", "all"}, {"versions", {{"cause", section("cause")["version"]}}}});
+  team.run(30s);
+  EXPECT_THAT(texts("cause", 2), ElementsAre("all"));
 }
 
 TEST_F(ApiPostmortem, IncidentsThatMergeKeepEveryVersion) {

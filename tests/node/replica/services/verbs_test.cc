@@ -276,5 +276,28 @@ TEST(Handoff, ListsWhatStillFires) {
   EXPECT_THAT(team.slack.messages("DU2")[0].blocks, HasSubstr("Disk (acknowledged)"));
 }
 
+TEST(Services, TheFirstMessageAcknowledgesAgainAfterAReassignment) {
+  Shop shop;
+  shop.trigger("disk");
+  const std::string link = shop.last("ntfy").link();
+  shop.open("POST", link);
+  shop.say("disk", "reassign managers");
+  ASSERT_EQ(shop.listed("disk")["attention"], "escalating");
+  shop.open("POST", link);
+  shop.wait(1s);
+  EXPECT_EQ(shop.listed("disk")["attention"], "acknowledged");
+}
+
+TEST(Services, AStepDoesNotWaitForSomeoneWhoHasLeft) {
+  for (const char* severity : {"error", "warning"}) {
+    Shop shop;
+    shop.trigger("disk", severity);
+    ASSERT_THAT(shop.news(), ElementsAre("ntfy ann"));
+    shop.apply({{"people", {{"U1", {{"deactivated", "2026-01-01T00:00:00Z"}}}}}});
+    shop.wait(2s);
+    EXPECT_THAT(shop.news(), ElementsAre("ntfy bob")) << severity;
+  }
+}
+
 }  // namespace
 }  // namespace tests::paging

@@ -1,4 +1,5 @@
 // How long a session lasts, and which access it grants.
+#include "node/admin/local_sessions.h"
 #include "slack/features/sign_on/oidc_flow.h"
 #include "tests/node/replica/sign_in/team.h"
 
@@ -48,6 +49,52 @@ TEST(ApiSession, ARenewalDoesNotUndoARevocationAcrossAPartition) {
   ASSERT_EQ(team.access_level(cookie, 2), "member");
   team.rejoin();
   EXPECT_EQ(team.access_level(cookie, 2), "nobody");
+}
+
+TEST(ApiSession, ARenewalDoesNotUndoASignOutAcrossAPartition) {
+  SignInTeam team;
+  const std::string cookie = team.by_operator("U1");
+  team.skip(48h);
+  team.split_off(2);
+  team.write("DELETE", "/session", {}, {cookie});
+  team.wait(5s);
+  ASSERT_EQ(team.access_level(cookie, 2), "member");
+  team.rejoin();
+  for (const std::size_t peer : {0, 1, 2}) EXPECT_EQ(team.access_level(cookie, peer), "nobody");
+}
+
+TEST(ApiSession, EndsOnAllPeersWhenItsPeerReplacesTheToken) {
+  SignInTeam team;
+  const std::string replaced = team.sign_in({{"token", "operator.0123"}}, 0);
+  const std::string other = team.sign_in({{"token", "operator.0123"}}, 1);
+  team.wait(1s);
+  team.cluster.crash(0);
+  for (node::AdminToken& token : team.cluster.config(0).admin_tokens)
+    token.hash = node::hash_token("new " + token.name);
+  team.cluster.start(0);
+  team.wait(10s);
+  for (const std::size_t peer : {0, 1, 2}) {
+    EXPECT_EQ(team.access_level(replaced, peer), "nobody");
+    EXPECT_EQ(team.access_level(other, peer), "member");
+  }
+}
+
+TEST(ApiSession, ASetupLinkWorksOnceUntilItExpires) {
+  SignInTeam team;
+  const node::AdminToken own{"operator", node::AdminRole::kOperator,
+                             node::hash_token("operator.0123")};
+  const auto use = [&](const std::string& link) {
+    return team.by_url("https://console.test/ui/#/link/" + link);
+  };
+  const std::string link = node::setup_link(own, team.now() + 1h).text();
+  EXPECT_EQ(use(node::setup_link(own, team.now() - 1s).text()), "");
+  EXPECT_EQ(use(node::setup_link({own.name, own.role, node::hash_token("other")}, team.now() + 1h)
+                    .text()),
+            "");
+  for (std::size_t cut = 0; cut < link.size(); cut += 3)
+    EXPECT_EQ(use(link.substr(0, cut) + '0' + link.substr(cut)), "");
+  EXPECT_EQ(team.read("/session", {use(link)})["user"]["role"], "operator");
+  EXPECT_EQ(use(link), "");
 }
 
 TEST(ApiSession, EndsWhenSlackReportsADeactivation) {

@@ -1,0 +1,46 @@
+// The signed-in person's next shifts and contacts.
+
+import { resourceAt } from "../../api/resource.js";
+import { h } from "../../ui/dom.js";
+import { duration, secondsBetween, shiftTime } from "../../ui/format.js";
+import { badge, card, loaded } from "../../ui/widgets.js";
+import { ContactsCard } from "./contacts.js";
+
+/** @import { Resource } from "../../api/resource.js" */
+/** @import { Shift } from "../../api/types.js" */
+/** @typedef {Shift & {schedule: string}} OwnShift */
+
+const POLL_MS = 30_000;
+const SHIFTS_SHOWN = 12;
+
+/** @param {OwnShift} shift */
+function shiftView({ schedule, start, end }) {
+  const isRunning = secondsBetween(start, null) > -5;
+  const length = duration(secondsBetween(start, end));
+  const time = isRunning ? `Until ${shiftTime(end)}` : `${shiftTime(start)}, for ${length}`;
+  return h(
+    "li.row",
+    h(
+      "div.grow",
+      h("a", { href: `#/on-call?schedule=${schedule}` }, schedule),
+      h("p.muted.small", time),
+    ),
+    isRunning && badge("success", "On call now"),
+  );
+}
+
+/** @param {{shifts: OwnShift[]}} data */
+const shiftsView = ({ shifts }) =>
+  shifts.length > 0
+    ? h("ul.items", shifts.slice(0, SHIFTS_SHOWN).map(shiftView))
+    : h("p.card-body.muted", "You have no shift in the next ten weeks.");
+
+/** @param {AbortSignal} signal */
+export function ownTab(signal) {
+  /** @type {Resource<{shifts: OwnShift[]}>} */
+  const shifts = resourceAt(signal, "/people/me/shifts");
+  shifts.poll(POLL_MS);
+  const contacts = new ContactsCard(signal);
+  return () =>
+    h("div.card-grid", contacts.view(), card("Your shifts", null, loaded(shifts, shiftsView)));
+}

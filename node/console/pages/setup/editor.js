@@ -1,0 +1,266 @@
+// Edits one entry of a section of the file for `muster apply`, such as one schedule.
+
+import { ApiError, asApiError, request } from "../../api/client.js";
+import { Resource, resourceAt } from "../../api/resource.js";
+import { session } from "../../api/session.js";
+import { ask } from "../../ui/dialog.js";
+import { h } from "../../ui/dom.js";
+import { draftOf } from "../../ui/draft.js";
+import { capitalized } from "../../ui/format.js";
+import { icon } from "../../ui/icons.js";
+import { toast } from "../../ui/toasts.js";
+import { banner, button, card, formError, loaded } from "../../ui/widgets.js";
+import { textField } from "../settings/controls.js";
+import { rivalView } from "../settings/editor.js";
+
+/** @import { Directory, StoredSection } from "../../api/types.js" */
+/** @import { Child } from "../../ui/dom.js" */
+/** @import { Value } from "../settings/editor.js" */
+
+/**
+ * @typedef {object} Form
+ * @property {Value} value Keeps the keys that no control shows.
+ * @property {Value} before The stored value when the edit began.
+ * @property {string} name
+ * @property {string} version
+ * @property {boolean} isNew
+ */
+
+/**
+ * @typedef {object} Kind
+ * @property {"people" | "teams" | "schedules" | "policies" | "services"} section
+ * @property {string} noun
+ * @property {(directory: Directory) => Value} blank
+ * @property {(form: Form, directory: Directory) => Child} fields They change the form in place.
+ * @property {(form: Form) => string} [suggestName] If set, the user need not give a name.
+ * @property {(preview: any, form: Form) => Child} [preview] Shows the answer of the preview route.
+ * @property {(form: Form, name: string, directory: Directory) => Promise<string>} [saved] Returns
+ *   the path to go on to.
+ */
+
+export const NEW = "+new";
+const PREVIEW_DELAY_MS = 200;
+const ITEMS = { layers: "rotation", steps: "step", restrictions: "hours" };
+
+/** @type {WeakMap<object, Form>} Edits last as long as their drafts. */
+const forms = new WeakMap();
+
+/**
+ * Turns "schedules.main.layers[1].start: ..." into "Rotation 2, start: ...".
+ * @param {string} message
+ */
+function inPlainWords(message) {
+  const [, path = "", rest] = /^(?:(\S+): )?(.*)$/s.exec(message) ?? [];
+  const place = path
+    .replace(/^(\$\.)?((people|teams|schedules|policies|services)\.[^.]+\.?)?/i, "")
+    .replace(/(\w+)\[(\d+)\]/g, (_, list, index) => {
+      const noun = Reflect.get(ITEMS, list.toLowerCase());
+      return noun ? `${noun} ${Number(index) + 1}` : list;
+    })
+    .replaceAll(".", ", ");
+  return capitalized(place ? `${place}: ${rest}` : rest);
+}
+
+/**
+ * Turns "Ann Lee" into "ann-lee".
+ * @param {string} text
+ */
+export const nameFrom = (text) =>
+  text
+    .normalize("NFKD")
+    .toLowerCase()
+    .replace(/\p{M}/gu, "")
+    .replace(/[^a-z0-9_-]+/g, "-")
+    .replace(/^[^a-z]+|-+$/g, "")
+    .slice(0, 30);
+
+export class EntryEditor {
+  #kind;
+  #name;
+  #draft;
+  #signal;
+  /** @type {Resource<StoredSection>} */
+  #stored;
+  /** @type {Resource<any> | null} */
+  #preview = null;
+  #previewed = "";
+  #previewTimer = 0;
+
+  /**
+   * @param {AbortSignal} signal
+   * @param {Kind} kind
+   * @param {string} name Or NEW.
+   */
+  constructor(signal, kind, name) {
+    this.#kind = kind;
+    this.#name = name;
+    this.#signal = signal;
+    this.#draft = draftOf(`entry ${kind.section} ${name}`);
+    this.#stored = resourceAt(signal, "/configuration", () => ({ section: kind.section, name }));
+    if (name === NEW) this.#stored.data = { value: {}, conflicts: [], version: "none" };
+    else void this.#stored.load();
+    const form = forms.get(this.#draft);
+    if (form && JSON.stringify(form.value) === JSON.stringify(form.before)) this.#forget();
+    signal.addEventListener("abort", () => clearTimeout(this.#previewTimer));
+  }
+
+  get #list() {
+    return `/on-call/${this.#kind.section}`;
+  }
+
+  /** @param {Directory} directory */
+  view(directory) {
+    const { noun, section } = this.#kind;
+    const content = loaded(this.#stored, (stored) => this.#formView(stored, directory));
+    const form = forms.get(this.#draft);
+    const known = form?.before.name ?? `the ${noun} ${this.#name}`;
+    const title = this.#name === NEW ? `New ${noun}` : `Edit ${known}`;
+    return [
+      h("a.back", { href: `#${this.#list}` }, icon("left"), capitalized(section)),
+      h("div.editor", card(title, null, content), form && this.#previewView(form)),
+    ];
+  }
+
+  #forget() {
+    forms.delete(this.#draft);
+    this.#draft.error = "";
+  }
+
+  /**
+   * @param {StoredSection} stored
+   * @param {Directory} directory
+   */
+  #formOf({ value, version }, directory) {
+    const known = forms.get(this.#draft);
+    if (known) return known;
+    const before = value?.[this.#name] ?? this.#kind.blank(directory);
+    const isNew = !value?.[this.#name];
+    const name = this.#name === NEW ? "" : this.#name;
+    const form = { value: structuredClone(before), before, name, version, isNew };
+    forms.set(this.#draft, form);
+    return form;
+  }
+
+  /** @param {Form} form */
+  #previewView(form) {
+    const { preview: view, section } = this.#kind;
+    if (!view) return null;
+    const path = `/${section}/${this.#name === NEW ? "-" : this.#name}/preview`;
+    const options = () => ({ body: forms.get(this.#draft)?.value ?? {}, signal: this.#signal });
+    const preview = (this.#preview ??= new Resource(this.#signal, () =>
+      request("POST", path, options()),
+    ));
+    if (this.#previewed !== JSON.stringify(form.value)) {
+      this.#previewed = JSON.stringify(form.value);
+      clearTimeout(this.#previewTimer);
+      this.#previewTimer = setTimeout(() => preview.load(), PREVIEW_DELAY_MS);
+    }
+    const incomplete = preview.error && h("p.card-body.muted", inPlainWords(preview.error.message));
+    return card("Preview", null, incomplete || loaded(preview, (data) => view(data, form)));
+  }
+
+  /**
+   * @param {Form} form
+   * @param {Value | null} value Null deletes the entry.
+   * @param {Directory} directory
+   */
+  async #store(form, value, directory) {
+    const draft = this.#draft;
+    if (draft.busy) return;
+    Object.assign(draft, { busy: true, error: "" });
+    const { section, noun, suggestName, saved } = this.#kind;
+    const typed = form.name || (suggestName?.(form) ?? "");
+    const name = this.#name === NEW ? nameFrom(typed) : this.#name;
+    try {
+      if (!name) throw new ApiError(400, "give it a short name that starts with a letter a to z");
+      const query = { if_version: form.version, message: "Saved in the console" };
+      await request("POST", "/configuration", { query, body: { [section]: { [name]: value } } });
+      this.#forget();
+      toast(`The ${noun} ${name} is ${value ? "saved" : "deleted"}.`, { topic: "saved" });
+      location.hash = (value && (await saved?.(form, name, directory))) || this.#list;
+    } catch (caught) {
+      const { status, message } = asApiError(caught);
+      draft.error = inPlainWords(message);
+      if (status === 409 && form.isNew) draft.error = `The name ${name} is taken.`;
+      else if (status === 409) await this.#stored.load().then(() => (draft.error = ""));
+    }
+    draft.busy = false;
+  }
+
+  /**
+   * @param {Form} form
+   * @param {Directory} directory
+   */
+  async #delete(form, directory) {
+    const { section, noun } = this.#kind;
+    const body = { [section]: { [this.#name]: null } };
+    try {
+      const query = { dry_run: "true" };
+      /** @type {{warnings: string[]}} */
+      const { warnings } = await request("POST", "/configuration", { query, body });
+      const effects = warnings.filter((text) => text.includes(this.#name)).map(inPlainWords);
+      const text = [...effects, "This cannot be undone."].join("\n\n");
+      const title = `Delete the ${noun} ${this.#name}?`;
+      if (await ask({ title, text, yes: "Delete" })) await this.#store(form, null, directory);
+    } catch (caught) {
+      this.#draft.error = capitalized(asApiError(caught).message);
+    }
+  }
+
+  /**
+   * @param {Form} form
+   * @param {StoredSection} stored
+   */
+  #concurrentEdit(form, { version }) {
+    const keep = () => (form.version = version);
+    return banner(
+      "warning",
+      "conflict",
+      "Someone else has changed this since you began. Nothing was saved.",
+      h(
+        "div.row",
+        button("Take theirs", { class: "compact", onclick: () => this.#forget() }),
+        button("Keep editing mine", { class: "compact", onclick: keep }),
+      ),
+    );
+  }
+
+  /**
+   * @param {StoredSection} stored
+   * @param {Directory} directory
+   */
+  #formView(stored, directory) {
+    const form = this.#formOf(stored, directory);
+    const { fields, suggestName, section } = this.#kind;
+    /** @param {Event} event */
+    const onsubmit = (event) => {
+      event.preventDefault();
+      return this.#store(form, form.value, directory);
+    };
+    const nameField = suggestName
+      ? textField("Short name, for files and commands", form, "name", {
+          placeholder: nameFrom(suggestName(form)),
+          autocapitalize: "off",
+        })
+      : textField("Name", form, "name", { required: true, autocapitalize: "off" });
+    const mayDelete = !form.isNew && (session.isOperator || section !== "teams");
+    const cancel = { href: `#${this.#list}`, onclick: () => this.#forget() };
+    return h(
+      "form.card-body.stack",
+      { onsubmit },
+      stored.conflicts.map(rivalView),
+      this.#name === NEW && !suggestName && nameField,
+      fields(form, directory),
+      this.#name === NEW && suggestName && nameField,
+      form.version !== stored.version && this.#concurrentEdit(form, stored),
+      formError(this.#draft.error),
+      h(
+        "div.row.end",
+        mayDelete && button("Delete", { onclick: () => this.#delete(form, directory) }),
+        h("span.grow"),
+        h("a.button", cancel, "Cancel"),
+        button("Save", { type: "submit", class: "primary", "aria-disabled": this.#draft.busy }),
+      ),
+    );
+  }
+}

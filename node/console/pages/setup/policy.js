@@ -1,0 +1,99 @@
+// The form of an escalation policy, and whom it would page.
+
+import { h } from "../../ui/dom.js";
+import { duration, plural } from "../../ui/format.js";
+import { icon } from "../../ui/icons.js";
+import { badge, person } from "../../ui/widgets.js";
+import { channelTitle } from "../on_call/contacts.js";
+import { editableList, textField } from "../settings/controls.js";
+import { addButton, chips, personAt, teamField } from "./controls.js";
+import { defaultOwner } from "./schedule.js";
+
+/** @import { Directory, PolicyPreview } from "../../api/types.js" */
+/** @import { Child } from "../../ui/dom.js" */
+/** @import { Value } from "../settings/editor.js" */
+/** @import { Form, Kind } from "./editor.js" */
+
+const BLANK_STEP = { notify: [], wait: "5m" };
+
+/**
+ * @param {Value} target
+ * @param {Directory} directory
+ * @returns {[string, Child]}
+ */
+function describeTarget(target, directory) {
+  if (target.person) {
+    const who = personAt(directory, target.person);
+    return [who.name, person(who)];
+  }
+  const other = target.room ? `The room ${target.room}` : `PagerDuty: ${target.pagerduty}`;
+  const name = target.schedule ? `On call for ${target.schedule}` : other;
+  return [name, h("span.person", icon(target.schedule ? "calendar" : "message"), name)];
+}
+
+/**
+ * @param {Value} step
+ * @param {Directory} directory
+ */
+function stepView(step, directory) {
+  /** @param {Value} target */
+  const choice = (target) => ({
+    key: Object.entries(target)[0].join(" "),
+    label: describeTarget(target, directory)[0],
+    choose: () => step.notify.push(target),
+  });
+  const others = [
+    ...directory.schedules.map(({ name }) => choice({ schedule: name })),
+    ...directory.rooms.map((room) => choice({ room })),
+  ];
+  const add = addButton("Add", directory, (who) => step.notify.push({ person: who }), others);
+  return h(
+    "div.stack.tight",
+    chips("Page", step.notify, (target) => describeTarget(target, directory), add),
+    h("div.fields", textField("If nobody answers, wait", step, "wait", { placeholder: "5m" })),
+  );
+}
+
+/**
+ * @param {PolicyPreview} preview
+ * @param {Form} form
+ */
+function previewView({ steps, round_seconds, fallback }, { value: { repeat = 0 } }) {
+  /** @param {PolicyPreview["steps"][number]["people"][number]} who */
+  const paged = (who) =>
+    h("div.row", person(who), h("span.muted.small", who.by.map(channelTitle).join(", ")));
+  const rows = steps.map(({ after_seconds: after, people }) => [
+    h("dt.muted", after > 0 ? `After ${duration(after)}` : "At once"),
+    h("dd", people.length > 0 ? people.map(paged) : badge("warning", "Nobody; it is skipped")),
+  ]);
+  const end = steps[0].after_seconds + round_seconds * (1 + repeat);
+  const last = fallback ? `The fallback ${fallback} is paged.` : "The alert is unattended.";
+  return [
+    h("p.card-body.muted", "If an urgent alert fired now, and nobody answered:"),
+    h(
+      "dl.card-body.pairs",
+      rows,
+      repeat > 0 && [h("dt.muted", "Then"), h("dd", `All steps repeat ${plural(repeat, "time")}.`)],
+      h("dt.muted", `After ${duration(end)}`),
+      h("dd", last),
+    ),
+  ];
+}
+
+/** @type {Kind} */
+export const POLICY = {
+  section: "policies",
+  noun: "policy",
+  blank: (directory) => ({ ...defaultOwner(directory), steps: [structuredClone(BLANK_STEP)] }),
+  fields: ({ value }, directory) => [
+    teamField(value, directory),
+    editableList("step", value.steps, (step) => stepView(step, directory), { blank: BLANK_STEP }),
+    h(
+      "div.fields.wide",
+      textField("Times to repeat", value, "repeat", { type: "number", min: 0, placeholder: "0" }),
+      textField("Wait before the first step", value, "delay", { placeholder: "No wait" }),
+      textField("An acknowledgement lasts", value, "ack_timeout", { placeholder: "To the end" }),
+    ),
+  ],
+  preview: previewView,
+};

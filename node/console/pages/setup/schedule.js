@@ -1,0 +1,150 @@
+// The form of a schedule, and its calendar while it is edited.
+
+import { managedTeams } from "../../api/directory.js";
+import { session } from "../../api/session.js";
+import { h } from "../../ui/dom.js";
+import { localInputText, shiftTime } from "../../ui/format.js";
+import { banner, button, checkbox, field, select } from "../../ui/widgets.js";
+import { calendarView, dayStart, nameIn } from "../on_call/calendar.js";
+import { editableList, setKey, textField } from "../settings/controls.js";
+import { DAYS, browserZone, hoursFields, peopleField, teamField, zoneField } from "./controls.js";
+
+/** @import { Directory, SchedulePreview } from "../../api/types.js" */
+/** @import { Value } from "../settings/editor.js" */
+/** @import { Form, Kind } from "./editor.js" */
+
+const UNITS = ["hours", "days", "weeks", "months"].map((unit) => [unit, unit]);
+const WORKING_HOURS = { days: DAYS.slice(0, 5), from: "09:00", to: "17:00" };
+
+/**
+ * A manager's new entry must belong to their team.
+ * @param {Directory} directory
+ */
+export const defaultOwner = (directory) =>
+  session.isOperator ? {} : { team: managedTeams(directory)[0]?.name };
+
+// It has begun already, so that someone is on call at once.
+function blankLayer() {
+  const start = dayStart(new Date().getHours() < 9 ? -1 : 0);
+  start.setHours(9);
+  return { start: localInputText(start), period: { weeks: 1 }, participants: [] };
+}
+
+/**
+ * Returns the object whose `participants` take the next turns.
+ * @param {Value} layer
+ * @returns {Value}
+ */
+function rotationOf(layer) {
+  /** @type {Value[]} */
+  const edits = layer.edits ?? [];
+  const past = edits.filter(({ at }) => Date.parse(at) <= Date.now());
+  return past.toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at)).at(-1) ?? layer;
+}
+
+/**
+ * @param {Value} layer
+ * @param {Directory} directory
+ */
+function layerView(layer, directory) {
+  const [unit] = Object.keys(layer.period);
+  const start = `${layer.start ?? ""}`.replace(" ", "T").replace(/^.{10}$/, "$&T00:00");
+  /** @param {{target: HTMLInputElement}} event */
+  const count = ({ target }) => (layer.period = { [unit]: target.valueAsNumber || "" });
+  const number = { type: "number", min: 1, required: true, value: `${layer.period[unit]}` };
+  const setUnit = (/** @type {string} */ next) => (layer.period = { [next]: layer.period[unit] });
+  const planned = layer.edits?.some((/** @type {Value} */ { at }) => Date.parse(at) > Date.now());
+  return h(
+    "div.stack.tight",
+    peopleField("Take turns, in this order", rotationOf(layer), "participants", directory, {
+      add: "Add a person",
+      ordered: true,
+    }),
+    planned && h("p.muted.small", "A later change of the people is planned, which saving keeps."),
+    h(
+      "div.fields.wide",
+      field("Hand over every", h("input.input", { ...number, oninput: count })),
+      field("Unit", select(UNITS, unit, setUnit)),
+      textField("First turn begins", layer, "start", { type: "datetime-local", value: start }),
+    ),
+    checkbox("Only at certain hours", Boolean(layer.restrictions?.length), (checked) =>
+      setKey(layer, "restrictions", checked && [structuredClone(WORKING_HOURS)]),
+    ),
+    layer.restrictions?.length > 0 &&
+      editableList("period", layer.restrictions, hoursFields, {
+        ordered: false,
+        blank: WORKING_HOURS,
+      }),
+  );
+}
+
+/**
+ * Returns the rotations whose people have been edited, each with its stored version.
+ * @param {Form} form
+ * @returns {Value[][]}
+ */
+function editedRotations({ value, before }) {
+  const people = (/** @type {Value} */ layer) => JSON.stringify(rotationOf(layer).participants);
+  return value.layers.flatMap((/** @type {Value} */ layer) => {
+    const old = before.layers.find((/** @type {Value} */ { start }) => start === layer.start);
+    return old && layer.edits?.length === old.edits?.length && people(old) !== people(layer)
+      ? [[layer, old]]
+      : [];
+  });
+}
+
+/**
+ * Records the new people as an edit, which takes effect after the running turn.
+ * @param {Form} form
+ */
+function keepRunningTurn(form) {
+  const at = new Date().toISOString().replace(/\.\d+/, "");
+  for (const [layer, old] of editedRotations(form)) {
+    const { participants } = rotationOf(layer);
+    rotationOf(layer).participants = [...rotationOf(old).participants];
+    layer.edits = [...(layer.edits ?? []), { at, participants }];
+  }
+}
+
+/**
+ * @param {SchedulePreview} preview
+ * @param {Form} form
+ */
+function changeView({ on_call: { person, until }, on_call_before: before, names }, form) {
+  const name = nameIn(names, person);
+  const end = until ? ` until ${shiftTime(until)}` : "";
+  if (!before || before.person === person) {
+    const text = `${name} ${before ? "stays" : "will be"} on call${end}.`;
+    return banner(person ? "info" : "warning", person ? "info" : "alert", "", text);
+  }
+  const keep = { class: "compact", onclick: () => keepRunningTurn(form) };
+  return banner(
+    "warning",
+    "alert",
+    "Saving changes who is on call now.",
+    `${name} takes over from ${nameIn(names, before.person)}${end}. `,
+    before.person && editedRotations(form).length > 0 && button("Keep the running turn", keep),
+  );
+}
+
+/** @type {Kind} */
+export const SCHEDULE = {
+  section: "schedules",
+  noun: "schedule",
+  blank: (directory) => ({
+    ...defaultOwner(directory),
+    zone: browserZone(),
+    layers: [blankLayer()],
+  }),
+  fields: ({ value }, directory) => [
+    h("div.fields.wide", teamField(value, directory), zoneField(value)),
+    editableList("rotation", value.layers, (layer) => layerView(layer, directory), {
+      blank: blankLayer(),
+    }),
+    value.layers.length > 1 && h("p.muted.small", "Where rotations overlap, the later one wins."),
+  ],
+  preview: (/** @type {SchedulePreview} */ preview, form) => [
+    h("div.card-body", { role: "status" }, changeView(preview, form)),
+    calendarView({ ...preview, people: Object.keys(preview.names) }, 0),
+  ],
+};

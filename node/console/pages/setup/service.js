@@ -1,0 +1,80 @@
+// The form of a service.
+
+import { session } from "../../api/session.js";
+import { h } from "../../ui/dom.js";
+import { checkbox, field, select } from "../../ui/widgets.js";
+import { loadSettings } from "../incident/labels.js";
+import { setKey, textField } from "../settings/controls.js";
+import { severityChoices } from "../settings/layouts.js";
+import { DAYS, browserZone, hoursFields, teamField, zoneField } from "./controls.js";
+import { defaultOwner } from "./schedule.js";
+
+/** @import { Directory } from "../../api/types.js" */
+/** @import { Value } from "../settings/editor.js" */
+
+const officeHours = () => ({
+  zone: browserZone(),
+  days: DAYS.slice(0, 5),
+  from: "09:00",
+  to: "17:00",
+});
+
+/**
+ * @param {Value} service
+ * @param {Directory} directory
+ */
+function policyField(service, { policies, schedules }) {
+  const current = `${service.policy ?? ""}`.toLowerCase();
+  const options = new Map([[current, current ? `${current} (does not exist)` : "Choose one"]]);
+  for (const { name } of schedules) options.set(name, `Whoever is on call for ${name}`);
+  for (const { name } of policies) options.set(name, `The policy ${name}`);
+  const choose = (/** @type {string} */ name) => setKey(service, "policy", name);
+  return field("Pages", select([...options], current, choose, { required: true }));
+}
+
+/**
+ * @param {Value} service
+ * @param {string[]} rooms
+ */
+function roomsField(service, rooms) {
+  const chosen = [service.rooms ?? []].flat();
+  /** @param {string} room */
+  const box = (room) =>
+    checkbox(room, chosen.includes(room), (checked) => {
+      service.rooms = [...chosen.filter((each) => each !== room), ...(checked ? [room] : [])];
+    });
+  const group = { role: "group", "aria-label": "Rooms" };
+  return rooms.length > 0 && h("div.row.choices-row", group, "Also tell:", rooms.map(box));
+}
+
+/**
+ * @param {AbortSignal} signal
+ * @returns {import("./editor.js").Kind}
+ */
+export function serviceKind(signal) {
+  const settings = loadSettings(signal);
+  const highest = (/** @type {number} */ count) =>
+    settings.data?.severities.slice(0, count).map(({ name }) => name) ?? [];
+  return {
+    section: "services",
+    noun: "service",
+    blank: defaultOwner,
+    fields: ({ value }, directory) => [
+      h("div.fields.wide", policyField(value, directory), teamField(value, directory)),
+      severityChoices("Urgent", value, "urgent", settings, highest(2)),
+      severityChoices("Opens an incident", value, "incident", settings, highest(1)),
+      h("p.muted.small", "Urgent alerts page at any hour and escalate. The others notify quietly."),
+      checkbox("Other alerts wait for working hours", Boolean(value.hours), (checked) =>
+        setKey(value, "hours", checked && officeHours()),
+      ),
+      value.hours && [zoneField(value.hours), hoursFields(value.hours)],
+      roomsField(value, directory.rooms),
+      h(
+        "div.fields.wide",
+        textField("Close after a silence of", value, "close_after", { placeholder: "Never" }),
+        session.hasSlack && textField("Slack channel ID", value, "channel", { placeholder: "None" }),
+      ),
+    ],
+    saved: async (_, name) => `/on-call/services/${name}`,
+  };
+}

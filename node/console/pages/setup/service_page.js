@@ -1,0 +1,152 @@
+// One service: how to connect a monitor, what has arrived, and a test alert.
+
+import { asApiError, request } from "../../api/client.js";
+import { mayEdit, titleOfTeam } from "../../api/directory.js";
+import { Resource } from "../../api/resource.js";
+import { h } from "../../ui/dom.js";
+import { icon } from "../../ui/icons.js";
+import { toast } from "../../ui/toasts.js";
+import { banner, button, card, field, loaded, select, timeAgo } from "../../ui/widgets.js";
+import { alertPath } from "../alerts/commands.js";
+import { attentionView } from "../alerts/status.js";
+import { MONITORS } from "./monitors.js";
+
+/** @import { Alert, Directory, ServiceStatus } from "../../api/types.js" */
+/** @typedef {ServiceStatus & {alert: Alert | null}} TestedService */
+
+const POLL_MS = 2000;
+
+/**
+ * Returns the service's status with its test alert, unless that has expired.
+ * @param {string} name
+ * @param {AbortSignal} signal
+ * @returns {Promise<TestedService>}
+ */
+export async function loadService(name, signal) {
+  /** @type {ServiceStatus} */
+  const status = await request("GET", `/services/${encodeURIComponent(name)}`, { signal });
+  const found = status.test && request("GET", alertPath(status.test.alert), { signal });
+  const alert = await found?.catch((error) => {
+    if (asApiError(error).status !== 404) throw error;
+  });
+  return { ...status, alert: alert ?? null };
+}
+
+/** @param {ServiceStatus["latest_delivery"]} delivery */
+function deliveryView(delivery) {
+  if (!delivery) return h("p.muted", "No monitor has sent anything with this service's tokens.");
+  const { at, token, error } = delivery;
+  const when = [timeAgo(at), `, with the token ${token}.`];
+  return error
+    ? banner("danger", "alert", "Refused", when, h("p.prose", error))
+    : banner("success", "check", "Accepted", when);
+}
+
+export class ServicePage {
+  #name;
+  /** @type {Resource<TestedService>} */
+  #status;
+  #monitor = "alertmanager";
+  /** @type {Map<string, string>} The new tokens, by monitor. */
+  #tokens = new Map();
+
+  /**
+   * @param {AbortSignal} signal
+   * @param {string} name
+   */
+  constructor(signal, name) {
+    this.#name = name;
+    this.#status = new Resource(signal, () => loadService(name, signal)).poll(POLL_MS);
+  }
+
+  /** @param {Directory} directory */
+  view(directory) {
+    const service = directory.services.find(({ name }) => name === this.#name) ?? { team: null };
+    const editable = mayEdit(directory, service);
+    const team = titleOfTeam(directory, service.team);
+    return [
+      h("a.back", { href: "#/on-call/services" }, icon("left"), "Services"),
+      loaded(this.#status, (status) => [
+        h(
+          "div.page-head",
+          h(
+            "div.grow",
+            h("h2", this.#name),
+            h("div.muted", `It pages ${status.policy}.`, team && ` Its team is ${team}.`),
+          ),
+          h("a.button", { href: `#/alerts?service=${this.#name}` }, "Its alerts"),
+          editable && h("a.button", { href: `#/on-call/services/${this.#name}/edit` }, "Edit"),
+        ),
+        h(
+          "div.card-grid",
+          this.#testView(status),
+          card("Latest delivery", null, h("div.card-body", deliveryView(status.latest_delivery))),
+        ),
+        this.#connectView(status, editable),
+      ]),
+    ];
+  }
+
+  /**
+   * Returns null after it has reported a failure.
+   * @param {string} action
+   * @param {object} body
+   */
+  #post(action, body) {
+    return request("POST", `/services/${this.#name}/${action}`, { body }).catch((error) => {
+      toast(asApiError(error).message, { failed: true });
+      return null;
+    });
+  }
+
+  /** @param {TestedService} status */
+  #testView({ test, alert, may_test }) {
+    const onclick = () => this.#post("test-alert", {}).then(() => this.#status.load());
+    return card(
+      "Test alert",
+      may_test && button([icon("bell"), "Send a test alert"], { onclick }),
+      h(
+        "div.card-body.stack.tight",
+        { role: "status" },
+        alert && attentionView(alert),
+        test
+          ? h("p.muted.small", "The last one was sent ", timeAgo(test.at), ". ")
+          : h("p.muted", "It pages whoever is on call, and escalates until someone answers."),
+        alert?.state === "firing" && h("a", { href: `#${alertPath(alert.id)}` }, "Open the alert"),
+      ),
+    );
+  }
+
+  /**
+   * @param {ServiceStatus} status
+   * @param {boolean} editable
+   */
+  #connectView({ url }, editable) {
+    const id = this.#monitor;
+    const { path, where, snippet, routingKey = false } = MONITORS[id];
+    const token = this.#tokens.get(id);
+    const create = async () => {
+      const granted = await this.#post("tokens", { routing_key: routingKey });
+      if (granted) this.#tokens.set(id, granted.token);
+    };
+    const options = Object.entries(MONITORS).map(([key, { title }]) => [key, title]);
+    const text = snippet(url + path, token ?? "TOKEN", this.#name);
+    const advice = editable
+      ? h("div", button("Create its token", { class: "primary", onclick: create }))
+      : h("p.muted", "An operator or a manager of its team can create a token.");
+    return card(
+      "Connect a monitor",
+      null,
+      h(
+        "div.card-body.stack",
+        field(
+          "Monitor",
+          select(options, id, (chosen) => (this.#monitor = chosen)),
+        ),
+        token ? banner("info", "lock", "Copy it now.", "The token is not shown again.") : advice,
+        h("p", where),
+        h("pre.snippet.mono", { tabindex: 0, role: "group", "aria-label": "Snippet" }, text),
+      ),
+    );
+  }
+}

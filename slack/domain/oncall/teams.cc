@@ -1,0 +1,237 @@
+#include "slack/domain/oncall/teams.h"
+
+#include <algorithm>
+#include <map>
+#include <nlohmann/json.hpp>
+
+#include "slack/base/ids/person_id.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/review.h"
+#include "slack/domain/oncall/values.h"
+#include "slack/domain/oncall/zone.h"
+#include "slack/runtime/feature/shared_config.h"
+
+namespace slack::oncall {
+namespace {
+
+constexpr std::size_t kTeamMembersMax = 400;  // They fit into one value.
+constexpr std::size_t kTeamNameCharsMax = 80;
+
+std::string owner_in(const nlohmann::json& value) {
+  return to_lower(trim(string_at(value, "team")));
+}
+
+// Returns "schedules" for kScheduleKeys.
+std::string section_of(std::string_view family) {
+  family.remove_suffix(1);
+  return std::string(family.substr(family.rfind('/') + 1));
+}
+
+// A person's other keys would let the manager sign in as them, or take their pages.
+crdt::Result<void> authorize_new_person(const SettingEdit& edit) {
+  const auto is_harmless = [](const auto& item) {
+    return item.key() == "email" || item.key() == "name" || item.key() == "zone";
+  };
+  bool is_allowed = edit.before.is_null() && edit.after.is_object() && is_handle(edit.name);
+  for (const auto& item : edit.after.items()) is_allowed &= is_harmless(item);
+  if (is_allowed) return {};
+  return crdt::Error(
+      "a manager can only add a person with a new handle, a name, an e-mail address and a time "
+      "zone");
+}
+
+// Checks the values that an apply would leave.
+class ReferenceCheck {
+ public:
+  explicit ReferenceCheck(const ApplyPreview& preview)
+      : preview_(preview), setup_(preview), reader_(setup_.people().reader()) {}
+
+  crdt::Result<void> run() {
+    check_people();
+    for (const std::string& name : reader_.names(kTeamKeys)) {
+      const auto team = parse_stored(reader_.value(kTeamKeys, name), read_team);
+      if (team) check_named("$.teams." + name, team->members);
+      note_new_feature("teams", name);
+    }
+    for (const std::string_view family : kOwnedKeys) {
+      for (const std::string& name : reader_.names(family)) check_owned(family, name);
+    }
+    if (!error_.empty()) return crdt::Error(error_);
+    return new_feature_.empty() ? crdt::Result<void>() : require_services(preview_, new_feature_);
+  }
+
+ private:
+  void fail(const std::string& path, const std::string& message) {
+    if (error_.empty()) error_ = path + ": " + message;
+  }
+
+  // What is already stored must not block an unrelated change.
+  [[nodiscard]] bool has_section(const char* section) const {
+    return member(preview_.file, section) != nullptr;
+  }
+  [[nodiscard]] bool is_in_file(const std::string& section, const std::string& name) const {
+    return member(child(preview_.file, section), name) != nullptr;
+  }
+  void note_new_feature(const std::string& section, const std::string& name) {
+    if (is_in_file(section, name)) new_feature_ = "$." + section + '.' + name;
+  }
+
+  void check_people() {
+    std::map<std::string, std::string> owners;  // By Slack id or e-mail address.
+    for (const std::string& name :
+         has_section("people") ? reader_.names(kPeopleKeys) : std::vector<std::string>()) {
+      const std::string path = "$.people." + name;
+      const users::Profile& profile =
+          setup_.people().profile(is_handle(name) ? PersonId::of_handle(name) : name);
+      for (const std::string& key :
+           {is_handle(name) ? profile.slack : name, to_lower(profile.email)}) {
+        const auto [owner, added] = owners.try_emplace(key, name);
+        if (added || key.empty() ||
+            !(is_in_file("people", name) || is_in_file("people", owner->second)))
+          continue;
+        fail(path, owner->second + " has the same " +
+                       (key.find('@') == key.npos ? "Slack account" : "e-mail address"));
+      }
+      if (!is_in_file("people", name)) continue;
+      if (!is_handle(name) && !profile.slack.empty())
+        fail(path + ".slack", "only an entry that is named by a handle can have this key");
+      if (!profile.zone.empty() && !Zone(profile.zone, preview_.peer->utc_offset).known()) {
+        fail(path + ".zone", "this peer does not know the time zone " + quote_typed(profile.zone) +
+                                 "; expected a name such as Europe/Berlin");
+      }
+      if (is_handle(name) || profile.is_operator ||
+          !(profile.name + profile.email + profile.zone).empty())
+        note_new_feature("people", name);
+    }
+  }
+
+  template <class People>
+  void check_named(const std::string& path, const People& people) {
+    for (const std::string& user : people) {
+      const PersonId id(user);
+      if (!id.is_local() || setup_.lists(user) || !has_section("people")) continue;
+      fail(path, "it still names " + std::string(id.name()) +
+                     ", who would be deleted; take them out first, or set their `deactivated`");
+    }
+  }
+
+  void check_owned(std::string_view family, const std::string& name) {
+    const std::string section = section_of(family);
+    if (!is_in_file(section, name) && !has_section("people") && !has_section("teams")) return;
+    const std::string path = "$." + section + '.' + name;
+    const std::string text = reader_.value(family, name);
+    if (family == kScheduleKeys) {
+      if (const auto schedule = parse_stored(text, read_schedule))
+        check_named(path, schedule->people());
+    } else if (family == kPolicyKeys) {
+      const auto policy = parse_stored(text, read_policy);
+      for (const PolicyStep& step : policy ? policy->steps : std::vector<PolicyStep>())
+        check_named(path, step.people);
+    }
+    const std::string team = owner_in(parse_json(text).value_or(nullptr));
+    if (team.empty()) return;
+    note_new_feature(section, name);
+    if (reader_.value(kTeamKeys, team) != "null") return;
+    if (!is_in_file(section, name)) {
+      if (has_section("teams"))
+        fail(path, "its team " + team + " would be deleted; give it another first");
+      return;
+    }
+    const std::string nearest = nearest_of(team, reader_.names(kTeamKeys));
+    fail(path + ".team", "there is no team " + quote_typed(team) +
+                             (nearest.empty() ? "" : "; did you mean " + nearest + '?'));
+  }
+
+  const ApplyPreview& preview_;
+  OnCallSetup setup_;
+  users::SharedReader& reader_;
+  std::string error_;
+  std::string new_feature_;  // The path of a value that release 0.3.0 does not understand.
+};
+
+}  // namespace
+
+Team read_team(const ValueReader& root) {
+  root.expect_keys({"managers", "members", "name"});
+  Team team;
+  if (root["name"].present()) team.name = root["name"].text(1, kTeamNameCharsMax);
+  for (const auto& [key, people] :
+       {std::pair("members", &team.members), std::pair("managers", &team.managers)}) {
+    if (!root[key].present()) continue;
+    for (const ValueReader& item : root[key].items(0, kTeamMembersMax))
+      people->insert(read_person(item));
+  }
+  team.members.insert(team.managers.begin(), team.managers.end());
+  return team;
+}
+
+std::optional<Team> Teams::find(const std::string& name) {
+  const std::string text = setup_.people().reader().value(kTeamKeys, name);
+  auto team = parse_stored(text, read_team);
+  if (text == "null" || !team) return std::nullopt;
+  for (std::set<std::string>* people : {&team->members, &team->managers}) {
+    for (const std::string& user : std::exchange(*people, {}))
+      people->insert(setup_.people().id_of(user));
+  }
+  return *std::move(team);
+}
+
+std::string Teams::owner_of(std::string_view family, const std::string& name) {
+  return owner_in(parse_json(setup_.people().reader().value(family, name)).value_or(nullptr));
+}
+
+std::set<std::string> Teams::owned_by(const std::string& team) {
+  std::set<std::string> owned;
+  for (const std::string_view family : kOwnedKeys) {
+    for (const std::string& name : setup_.names(family)) {
+      if (owner_of(family, name) == team) owned.insert(name);
+    }
+  }
+  return owned;
+}
+
+std::set<std::string> Teams::managed_by(const std::string& user) {
+  std::set<std::string> managed;
+  for (const std::string& name : setup_.names(kTeamKeys)) {
+    if (find(name).value_or(Team()).managers.contains(user)) managed.insert(name);
+  }
+  return managed;
+}
+
+bool Teams::may_edit(const Caller& caller, std::string_view family, const std::string& name) {
+  if (caller.role == Role::kOperator) return true;
+  return !caller.guest &&
+         find(owner_of(family, name)).value_or(Team()).managers.contains(caller.user);
+}
+
+crdt::Result<void> authorize_manager(const PeerView& peer, const std::string& user,
+                                     const SettingEdit& edit) {
+  OnCallSetup setup(peer);
+  Teams teams(setup);
+  const std::set<std::string> managed = teams.managed_by(user);
+  if (managed.empty()) return crdt::Error("only an operator or a team's manager can change this");
+  if (edit.family == kPeopleKeys) return authorize_new_person(edit);
+  if (edit.family == kTeamKeys) {
+    if (managed.contains(edit.name) && !edit.after.is_null()) return {};
+    return crdt::Error("only an operator can add or delete a team, or change another team");
+  }
+  for (const nlohmann::json* value : {&edit.before, &edit.after}) {
+    if (!value->is_null() && !managed.contains(owner_in(*value)))
+      return crdt::Error("it must belong to a team that you manage");
+  }
+  // A page for a name goes to the policy, the schedule or the service of that name.
+  for (const std::string_view family : kOwnedKeys) {
+    const bool exists = setup.people().reader().value(family, edit.name) != "null";
+    if (edit.before.is_null() && exists && !managed.contains(teams.owner_of(family, edit.name)))
+      return crdt::Error("another team uses this name");
+  }
+  return {};
+}
+
+crdt::Result<void> admit_references(const ApplyPreview& preview) {
+  return ReferenceCheck(preview).run();
+}
+
+}  // namespace slack::oncall

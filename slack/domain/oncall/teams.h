@@ -1,0 +1,54 @@
+// A team has members and managers, and owns the schedules, policies and services that name it. See
+// docs/reference/on-call.md.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "slack/domain/oncall/setup.h"
+#include "slack/runtime/feature/caller.h"
+
+namespace slack::oncall {
+
+inline constexpr std::string_view kTeamKeys = "incident/teams/";
+// The families of keys whose values can have an owner.
+inline constexpr std::array kOwnedKeys{kScheduleKeys, kPolicyKeys, kServiceKeys};
+
+struct Team {
+  std::string name{};               // For display. May be empty.
+  std::set<std::string> members{};  // Includes the managers.
+  std::set<std::string> managers{};
+};
+
+[[nodiscard]] Team read_team(const ValueReader& root);
+
+class Teams {
+ public:
+  // `setup` must outlive this object.
+  explicit Teams(OnCallSetup& setup) : setup_(setup) {}
+
+  [[nodiscard]] std::optional<Team> find(const std::string& name);
+  // `family` is one of kOwnedKeys. Returns "" if no team owns the value.
+  [[nodiscard]] std::string owner_of(std::string_view family, const std::string& name);
+  // Returns the names of the schedules, policies and services that the team owns.
+  [[nodiscard]] std::set<std::string> owned_by(const std::string& team);
+  [[nodiscard]] std::set<std::string> managed_by(const std::string& user);
+  // Whether the caller is an operator, or manages the team that owns the value.
+  [[nodiscard]] bool may_edit(const Caller& caller, std::string_view family,
+                              const std::string& name);
+
+ private:
+  OnCallSetup& setup_;
+};
+
+// For SharedKey::authorize. A manager can change their team and what it owns, and can add people.
+[[nodiscard]] crdt::Result<void> authorize_manager(const PeerView& peer, const std::string& user,
+                                                   const SettingEdit& edit);
+// For SharedKey::admit. Refuses values that name a missing team or person, people who share an
+// account or an address, and anything of this that an older peer would not understand.
+[[nodiscard]] crdt::Result<void> admit_references(const ApplyPreview& preview);
+
+}  // namespace slack::oncall

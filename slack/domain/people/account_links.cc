@@ -1,0 +1,78 @@
+#include "slack/domain/people/account_links.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "slack/base/ids/person_id.h"
+#include "slack/domain/people/people.h"
+#include "slack/runtime/feature/sign_in.h"
+
+namespace slack::users {
+
+void AccountLinks::entry_changed(const std::string& name) {
+  if (is_handle(name)) changed_entries_.insert(name);
+}
+
+AccountLinks::Accounts AccountLinks::read_accounts() const {
+  Accounts accounts;
+  for (const std::string& key : context_.document_keys(kPersonKeyPrefix, {}, SIZE_MAX)) {
+    const std::string user = key.substr(kPersonKeyPrefix.size());
+    const Person account = account_in(find_person_entries(context_, user));
+    if (!account.mail_hash.empty() && account.account_status != AccountStatus::kDeactivated &&
+        account.is_at_home()) {
+      accounts[account.mail_hash].insert(user);
+    }
+  }
+  return accounts;
+}
+
+void AccountLinks::store(const std::string& id, const std::string& link) {
+  context_.update(
+      std::string(kAccountDocuments) + id, context_.cluster_time(), [&](crdt::Edit& edit) {
+        const crdt::Leaf* stored = edit.document().winner(kAccountLinkPath);
+        if (stored == nullptr ? link.empty() : stored->value == link) return;
+        link.empty() ? edit.remove(kAccountLinkPath) : edit.write(kAccountLinkPath, link);
+      });
+}
+
+void AccountLinks::update() {
+  if (changed_entries_.empty() && changed_accounts_.empty()) return;
+  PeopleList people(context_);
+  std::set<std::string> hashes;
+  for (const std::string& user : std::exchange(changed_accounts_, {}))
+    hashes.insert(account_in(find_person_entries(context_, user)).mail_hash);
+  hashes.erase("");
+  for (const std::string& name :
+       hashes.empty() ? std::vector<std::string>() : people.reader().names(kPeopleKeys)) {
+    if (hashes.contains(hash_of_mail(people.profile(people.id_of(name)).email)))
+      entry_changed(name);
+  }
+  std::optional<Accounts> accounts;
+  for (const std::string& handle : std::exchange(changed_entries_, {})) {
+    const std::string local = PersonId::of_handle(handle);
+    const Profile& profile = people.profile(local);
+    if (people.reader().incomplete()) return;
+    // Whoever gets the handle next must not inherit the sessions.
+    if (!profile.is_listed) {
+      context_.update(Credential{subject_of({.user = local}), {}}.key(), context_.cluster_time(),
+                      [](crdt::Edit& edit) {
+                        if (!edit.document().empty()) revoke_sign_ins(edit);
+                      });
+    }
+    // A match lasts when its account is deactivated, so that the person counts as having left.
+    const std::string hash = profile.slack.empty() ? hash_of_mail(profile.email) : "";
+    std::string match = people.link_of(local);
+    if (hash.empty() || account_in(find_person_entries(context_, match)).mail_hash != hash)
+      match.clear();
+    if (!hash.empty()) {
+      if (!accounts) accounts = read_accounts();
+      if (const auto& found = (*accounts)[hash]; found.size() == 1) match = *found.begin();
+    }
+    const std::string& account = profile.slack.empty() ? match : profile.slack;
+    if (!account.empty()) store(account, handle);
+    store(local, match);
+  }
+}
+
+}  // namespace slack::users

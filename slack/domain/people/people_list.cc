@@ -1,0 +1,232 @@
+#include "slack/domain/people/people_list.h"
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+
+#include "slack/base/ids/person_id.h"
+#include "slack/base/ids/slack_id.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/base/text/unicode.h"
+#include "slack/domain/people/people.h"
+#include "slack/runtime/feature/shared_config.h"
+
+namespace slack::users {
+namespace {
+
+bool has_shape_of_slack_id(std::string_view text) {
+  const PersonId id(text);
+  return (id.is_slack_user() || id.is_slack_group()) && std::ranges::none_of(text, is_lower);
+}
+
+// Rewrites the people that the members with certain keys name.
+class PersonResolver {
+ public:
+  PersonResolver(const ApplyPreview& preview, bool writes_handles)
+      : people_(SharedReader(preview)), writes_handles_(writes_handles) {}
+
+  crdt::Result<void> walk(const std::string& path, nlohmann::json& value, bool names_people) {
+    if (value.is_string()) return names_people ? resolve(path, value) : crdt::Result<void>();
+    if (!value.is_structured()) return {};
+    for (const auto& item : value.items()) {
+      const std::string& key = item.key();
+      if (key == "match" || key == "labels") continue;
+      const bool inherits = value.is_array() || path.ends_with(".roles");
+      const auto done = walk(path + (value.is_array() ? '[' + key + ']' : '.' + key), item.value(),
+                             inherits ? names_people : takes_people(key));
+      if (!done) return done;
+    }
+    return {};
+  }
+
+ private:
+  [[nodiscard]] bool takes_people(std::string_view key) const {
+    constexpr std::array<std::string_view, 6> kOnCall{"managers", "members",  "participants",
+                                                      "person",   "replaces", "user"};
+    constexpr std::array<std::string_view, 5> kOthers{"assignees", "declare", "lead", "resolve",
+                                                      "roles"};
+    return (writes_handles_ ? std::ranges::count(kOnCall, key) : std::ranges::count(kOthers, key)) >
+           0;
+  }
+
+  crdt::Result<void> resolve(const std::string& path, nlohmann::json& value) {
+    const std::string typed(trim(value.get_ref<const std::string&>()));
+    const bool is_word = !writes_handles_ && (typed == "anyone" || typed == "lead");
+    const bool is_handle_too = people_.profile(PersonId::of_handle(to_lower(typed))).is_listed;
+    if (is_word || (has_shape_of_slack_id(typed) && !is_handle_too)) return {};
+    const auto id = people_.find(typed);
+    if (!id) return crdt::Error(escape_control(path) + ": " + id.error().message);
+    value = writes_handles_ ? people_.entry_of(*id) : *id;
+    return {};
+  }
+
+  PeopleList people_;
+  bool writes_handles_;
+};
+
+}  // namespace
+
+PeerView view_of(FeatureContext& context) {
+  return {
+      context.cluster_time(), context.settings(),
+      [&context](const std::string& zone, crdt::WallTime time) {
+        return context.utc_offset(zone, time);
+      },
+      [&context](const std::string& key) { return context.copy_of(key); },
+      [&context](std::string_view prefix) { return context.document_keys(prefix, {}, SIZE_MAX); }};
+}
+
+std::string config_key_of(std::string_view family, std::string_view name) {
+  return std::string(kSharedKeyPrefix).append(family).append(name);
+}
+
+crdt::Document SharedReader::document(const std::string& key) {
+  auto document = peer_.document(key);
+  incomplete_ |= !document;
+  return document ? *std::move(document) : crdt::Document();
+}
+
+std::string SharedReader::value(std::string_view family, const std::string& name) {
+  if (preview_ != nullptr) return std::string(preview_->value(std::string(family) + name));
+  if (!is_slack_id(name)) return "null";
+  return std::string(config_value(document(config_key_of(family, name))));
+}
+
+std::vector<std::string> SharedReader::names(std::string_view family) {
+  std::vector<std::string> found;
+  if (preview_ != nullptr) {
+    for (const auto& [key, text] : preview_->values) {
+      if (key.starts_with(family)) found.push_back(key.substr(family.size()));
+    }
+  } else {
+    const std::string prefix = config_key_of(family, "");
+    for (const std::string& key : peer_.document_keys(prefix)) {
+      found.push_back(key.substr(prefix.size()));
+    }
+  }
+  std::erase_if(found, [&](const std::string& name) { return value(family, name) == "null"; });
+  return found;
+}
+
+const Profile& PeopleList::entry(const std::string& name) {
+  const auto [known, added] = entries_.try_emplace(name);
+  if (!added) return known->second;
+  const std::string text = reader_.value(kPeopleKeys, name);
+  if (text == "null") return known->second;
+  const nlohmann::json stored = parse_json(text).value_or(nullptr);
+  const auto field = [&](const char* key) { return std::string(trim(string_at(stored, key))); };
+  Profile& profile = known->second;
+  profile = {true,          field("name"),  field("email"),
+             field("zone"), field("slack"), true_at(stored, "operator")};
+  if (!PersonId(profile.slack).is_slack_user()) profile.slack.clear();
+  return profile;
+}
+
+std::string PeopleList::link_of(const std::string& id) {
+  const crdt::Document links = reader_.document(std::string(kAccountDocuments) + id);
+  const crdt::Leaf* link = links.winner(kAccountLinkPath);
+  return link == nullptr ? "" : link->value;
+}
+
+std::string PeopleList::id_of(const std::string& name) {
+  const PersonId given(name);
+  const std::string handle(given.is_local() ? given.name() : name);
+  if (!is_handle(handle)) return name;
+  const Profile& profile = entry(handle);
+  std::string local = PersonId::of_handle(handle);
+  const bool may_match = profile.slack.empty() && !profile.email.empty();
+  std::string account = may_match ? link_of(local) : profile.slack;
+  if (account.empty() || (may_match && entry(account).is_listed)) return local;
+  handles_[account] = handle;
+  return account;
+}
+
+std::string PeopleList::entry_of(const std::string& id) {
+  const PersonId who(id);
+  if (who.is_local()) return std::string(who.name());
+  if (!who.is_slack_user() || entry(id).is_listed) return id;
+  // An apply has not written the links of its new entries yet.
+  if (reader_.is_preview() && !std::exchange(has_all_handles_, true)) {
+    for (const std::string& name : reader_.names(kPeopleKeys)) std::ignore = id_of(name);
+  }
+  if (const auto known = handles_.find(id); known != handles_.end()) return known->second;
+  const std::string handle = link_of(id);
+  return handles_[id] = !handle.empty() && id_of(handle) == id ? handle : id;
+}
+
+std::string PeopleList::name_of(const std::string& id) {
+  if (!is_slack_id(id)) return "";
+  std::string name = entry_of(id);
+  if (const Profile& profile = entry(name); !profile.name.empty()) return profile.name;
+  Person newest;
+  const auto directory = reader_.peer().document(std::string(kPersonKeyPrefix) + id_of(id));
+  for (const auto& [path, person] : directory ? read_person_entries(*directory) : PersonEntries()) {
+    if (!person.name.empty() && person.asked >= newest.asked) newest = person;
+  }
+  return newest.name.empty() && name != id ? name : newest.name;
+}
+
+std::vector<std::string> PeopleList::entries_with(std::string_view address) {
+  if (!std::exchange(has_addresses_, true)) {
+    for (const std::string& name : reader_.names(kPeopleKeys)) {
+      if (!entry(name).email.empty()) own_addresses_.emplace(to_lower(entry(name).email), name);
+      const nlohmann::json stored = parse_json(reader_.value(kPeopleKeys, name)).value_or(nullptr);
+      for (const nlohmann::json& contact : child(stored, "contacts"))
+        contact_addresses_.emplace(to_lower(trim(string_at(contact, "email"))), name);
+    }
+  }
+  std::vector<std::string> found;
+  for (const Addresses* addresses : {&own_addresses_, &contact_addresses_}) {
+    if (!found.empty() || address.empty()) break;
+    for (auto [at, end] = addresses->equal_range(to_lower(address)); at != end; ++at) {
+      if (std::ranges::count(found, at->second) == 0) found.push_back(at->second);
+    }
+  }
+  return found;
+}
+
+crdt::Error PeopleList::unknown(std::string_view typed) {
+  std::vector<std::string> known;
+  std::string nearest;
+  const bool is_address = typed.find('@') != std::string_view::npos;
+  for (std::string& name : reader_.names(kPeopleKeys)) {
+    const Profile& profile = entry(name);
+    if (casefold(profile.name) == casefold(typed)) nearest = name;
+    if (is_address ? !profile.email.empty() : is_handle(name))
+      known.push_back(is_address ? to_lower(profile.email) : std::move(name));
+  }
+  if (nearest.empty()) nearest = nearest_of(to_lower(typed), known);
+  return crdt::Error("there is no person " + quote_typed(typed) +
+                     (nearest.empty() ? "; give a handle or an e-mail address from `people`, or a "
+                                        "Slack id such as U012AB3CD"
+                                      : "; did you mean " + nearest + '?'));
+}
+
+crdt::Result<std::string> PeopleList::find(std::string_view typed) {
+  typed = trim_typed(typed);
+  if (typed.starts_with('@')) typed.remove_prefix(1);
+  const PersonId given(typed);
+  const std::string handle = to_lower(given.is_local() ? given.name() : typed);
+  if (is_handle(handle) && entry(handle).is_listed) return id_of(handle);
+  if (given.is_slack_user() && has_shape_of_slack_id(typed)) return std::string(typed);
+  if (typed.find('@') == std::string_view::npos) return unknown(given.is_local() ? handle : typed);
+  const std::vector<std::string> owners = entries_with(typed);
+  if (owners.size() > 1)
+    return crdt::Error("several people have the address " + quote_typed(typed) + "; give a handle");
+  if (owners.empty()) return unknown(typed);
+  return id_of(owners.front());
+}
+
+crdt::Result<void> resolve_to_handles(const ApplyPreview& preview, const std::string& path,
+                                      nlohmann::json& value) {
+  return PersonResolver(preview, true).walk(path, value, false);
+}
+
+crdt::Result<void> resolve_to_ids(const ApplyPreview& preview, const std::string& path,
+                                  nlohmann::json& value) {
+  return PersonResolver(preview, false).walk(path, value, false);
+}
+
+}  // namespace slack::users

@@ -1,0 +1,113 @@
+// Finds a person's entry in `people`, and the id that stands for an entry.
+//
+// An entry is named by a handle or by a Slack id. The id of a handle's entry is that of its Slack
+// account if it has one, and otherwise PersonId::of_handle(). Schedules and policies store handles,
+// so they follow when a person gets an account.
+//
+// The documents "account/<id>" are derived from the entries (see account_links.h). That of a Slack
+// id has its handle. That of a local id has the Slack account with the same e-mail address.
+#pragma once
+
+#include <map>
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "slack/runtime/feature/context.h"
+#include "slack/runtime/hooks/hooks.h"
+
+namespace slack::users {
+
+inline constexpr std::string_view kPeopleKeys = "incident/people/";  // A family of shared keys.
+inline constexpr std::string_view kAccountDocuments = "account/";
+inline constexpr std::string_view kAccountLinkPath = "is";
+
+// What an entry says besides its contacts.
+struct Profile {
+  bool is_listed = false;
+  std::string name{};
+  std::string email{};
+  std::string zone{};
+  std::string slack{};
+  bool is_operator = false;
+};
+
+// Its functions leave document pointers valid.
+[[nodiscard]] PeerView view_of(FeatureContext& context);
+
+// Reads shared keys and other documents, and remembers whether one was corrupt.
+class SharedReader {
+ public:
+  explicit SharedReader(PeerView peer) : peer_(std::move(peer)) {}
+  // Reads the values that an apply would leave. REQUIRES preview.peer.
+  explicit SharedReader(const ApplyPreview& preview) : peer_(*preview.peer), preview_(&preview) {}
+
+  [[nodiscard]] const PeerView& peer() const { return peer_; }
+  [[nodiscard]] bool is_preview() const { return preview_ != nullptr; }
+  [[nodiscard]] bool incomplete() const { return incomplete_; }
+
+  [[nodiscard]] crdt::Document document(const std::string& key);
+  // Returns JSON text, which is "null" if the key is not set.
+  [[nodiscard]] std::string value(std::string_view family, const std::string& name);
+  // Returns the names within a family of keys, in order.
+  [[nodiscard]] std::vector<std::string> names(std::string_view family);
+
+ private:
+  PeerView peer_;
+  const ApplyPreview* preview_ = nullptr;
+  bool incomplete_ = false;
+};
+
+[[nodiscard]] std::string config_key_of(std::string_view family, std::string_view name);
+
+// Reads each entry once.
+class PeopleList {
+ public:
+  explicit PeopleList(SharedReader reader) : reader_(std::move(reader)) {}
+  explicit PeopleList(FeatureContext& context) : reader_(view_of(context)) {}
+
+  [[nodiscard]] SharedReader& reader() { return reader_; }
+  [[nodiscard]] const SharedReader& reader() const { return reader_; }
+
+  // Takes the name of an entry or any id, and returns the id that stands for it now.
+  [[nodiscard]] std::string id_of(const std::string& name);
+  // Returns the name that the person's entry has, or would have.
+  [[nodiscard]] std::string entry_of(const std::string& id);
+  [[nodiscard]] const Profile& profile(const std::string& id) { return entry(entry_of(id)); }
+  // Returns the entry's name or handle, or else the name in Slack. Empty if none is known.
+  [[nodiscard]] std::string name_of(const std::string& id);
+
+  // Returns the id for a handle, an e-mail address or an id. Any Slack id is accepted. An error
+  // names the nearest handle.
+  [[nodiscard]] crdt::Result<std::string> find(std::string_view typed);
+  // Returns the names of the entries that have the address, as `email` or else as a contact.
+  [[nodiscard]] std::vector<std::string> entries_with(std::string_view address);
+
+  // Returns what the document of `id` in kAccountDocuments holds, or "".
+  [[nodiscard]] std::string link_of(const std::string& id);
+
+ private:
+  using Addresses = std::multimap<std::string, std::string>;  // Entries by lower-case address.
+
+  const Profile& entry(const std::string& name);
+  [[nodiscard]] crdt::Error unknown(std::string_view typed);
+
+  SharedReader reader_;
+  std::map<std::string, Profile> entries_;
+  std::map<std::string, std::string> handles_;  // By the Slack ids that id_of() has returned.
+  bool has_all_handles_ = false;
+  bool has_addresses_ = false;
+  Addresses own_addresses_;
+  Addresses contact_addresses_;
+};
+
+// Two functions for SharedKey::resolve, which refuse an unknown person. The first is for on-call
+// values, and writes handles. The second is for all others, and writes ids.
+[[nodiscard]] crdt::Result<void> resolve_to_handles(const ApplyPreview& preview,
+                                                    const std::string& path, nlohmann::json& value);
+[[nodiscard]] crdt::Result<void> resolve_to_ids(const ApplyPreview& preview,
+                                                const std::string& path, nlohmann::json& value);
+
+}  // namespace slack::users

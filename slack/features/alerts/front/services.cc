@@ -1,0 +1,133 @@
+#include "slack/features/alerts/front/services.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <tuple>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/utf8.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
+#include "slack/domain/oncall/teams.h"
+#include "slack/features/alerts/events/receive.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::string_view kServiceRoute = "/api/v1/services/{}";
+constexpr std::string_view kTestAlertRoute = "/api/v1/services/{}/test-alert";
+constexpr std::string_view kLatestDeliveryPath = "delivery";
+constexpr std::string_view kTestedPath = "tested";
+constexpr const char* kTestAlertToken = "operator";  // Texts do not name this sender.
+constexpr std::chrono::minutes kDeliveryNotedEvery{1};
+constexpr std::chrono::seconds kDeliveryNotesApartMin{1};
+constexpr std::size_t kNotedErrorBytesMax = 300;
+
+struct LatestDelivery {
+  crdt::WallTime at;
+  std::string token;
+  std::string error;  // Empty if it was accepted.
+
+  static auto fields(auto& self) { return std::tie(self.at, self.token, self.error); }
+};
+
+std::string status_key_of(const std::string& service) { return "service-status/" + service; }
+
+nlohmann::json status_json(const crdt::Document& status, const std::string& service) {
+  nlohmann::json out{{"latest_delivery", nullptr}, {"test", nullptr}};
+  if (const crdt::Leaf* leaf = status.winner(kLatestDeliveryPath)) {
+    const auto [at, token, error] = unpack<LatestDelivery>(leaf->value);
+    out["latest_delivery"] = {{"at", timestamp_text(at)},
+                              {"token", token},
+                              {"error", error.empty() ? nlohmann::json() : nlohmann::json(error)}};
+  }
+  if (const crdt::Leaf* leaf = status.winner(kTestedPath)) {
+    out["test"] = {{"at", timestamp_text(unpack<crdt::WallTime>(leaf->value))},
+                   {"alert", alert_id(key_state_key(kTestAlertActor, kTestAlertToken, service))}};
+  }
+  return out;
+}
+
+}  // namespace
+
+std::vector<Route> ServiceDesk::routes() {
+  return {{"GET", kServiceRoute, Access::kViewer, "Show a service's latest delivery and test"},
+          {"POST", kTestAlertRoute, Access::kResponder, "Send a test alert to a service"}};
+}
+
+bool ServiceDesk::serves(const Route& route) {
+  return route.path == kServiceRoute || route.path == kTestAlertRoute;
+}
+
+RouteResponse ServiceDesk::serve(const RouteRequest& request) {
+  const Caller& caller = request.caller;
+  oncall::OnCallSetup on_call(context_);
+  if (caller.guest || !on_call.admits(caller.actor()))
+    return error_response(403, "on-call is only for members of the team");
+  const std::string name(request.parts.at(0));
+  const auto service = on_call.service(name);
+  if (!service) return error_response(404, "there is no such service");
+  oncall::Teams teams(on_call);
+  const auto team = teams.find(teams.owner_of(oncall::kServiceKeys, name));
+  const bool may_test =
+      caller.role == Role::kOperator || (team && team->members.contains(caller.user));
+  if (request.route.path == kTestAlertRoute) {
+    return may_test ? send_test(name, caller)
+                    : error_response(403, "only an operator or the service's team can test it");
+  }
+  const auto status = context_.copy_of(status_key_of(name));
+  nlohmann::json out = status_json(status ? *status : crdt::Document(), name);
+  out.update({{"name", name},
+              {"policy", service->policy},
+              {"url", context_.settings().console_url},
+              {"may_test", may_test}});
+  return json_response(out);
+}
+
+// A service has one test alert. It is resolved first, so that each test pages again.
+RouteResponse ServiceDesk::send_test(const std::string& service, const Caller& caller) {
+  const auto config = setup_.config();
+  if (!config) return error_response(503, config.error().message);
+  const Intake intake{{context_, (*config)->settings, std::string(kTestAlertActor), false},
+                      **config,
+                      kTestAlertToken,
+                      service};
+  AlertEvent event{
+      .action = EventAction::kResolve,
+      .key = service,
+      .title = "Test alert for " + service,
+      .description = caller.name + " is testing the pager. Acknowledge this alert to end it."};
+  auto receipt = receive_event(intake, event);
+  event.action = EventAction::kTrigger;
+  if (receipt) receipt = receive_event(intake, event);
+  if (!receipt) return error_response(503, receipt.error().message);
+  if (receipt->action == IntakeAction::kIgnored)
+    return error_response(422, "an alert rule ignores the test alert");
+  const crdt::WallTime now = context_.cluster_time();
+  context_.update(status_key_of(service), now,
+                  [&](crdt::Edit& edit) { edit.write(kTestedPath, pack(now)); });
+  return json_response(
+      {{"alert", alert_id(key_state_key(kTestAlertActor, kTestAlertToken, service))}}, 201);
+}
+
+void ServiceDesk::note_delivery(const RouteRequest& request, const RouteResponse& response) {
+  if (request.caller.role != Role::kAlerts) return;
+  const std::string& token = request.caller.name;
+  const Noted noted{context_.now().steady, response.status / 100 == 2};
+  const auto [last, added] = noted_.try_emplace(token, noted);
+  const auto pause =
+      last->second.is_accepted == noted.is_accepted ? kDeliveryNotedEvery : kDeliveryNotesApartMin;
+  if (!added && noted.at < last->second.at + pause) return;
+  last->second = noted;
+  const std::string service = service_of_token(context_, token);
+  if (service.empty()) return;
+  LatestDelivery delivery{context_.cluster_time(), token, ""};
+  if (!noted.is_accepted)
+    delivery.error = to_valid_utf8(string_at(parse_json(response.body).value_or(nullptr), "error")
+                                       .substr(0, kNotedErrorBytesMax));
+  context_.update(status_key_of(service), delivery.at,
+                  [&](crdt::Edit& edit) { edit.write(kLatestDeliveryPath, pack(delivery)); });
+}
+
+}  // namespace slack::alerts

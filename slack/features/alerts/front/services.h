@@ -1,0 +1,40 @@
+// What the console shows of a service: its latest delivery and its test alert.
+//
+// The document "service-status/<name>" has the leaves `delivery` and `tested`.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "slack/features/alerts/front/intake_setup.h"
+#include "slack/runtime/feature/route.h"
+
+namespace slack::alerts {
+
+class ServiceDesk {
+ public:
+  explicit ServiceDesk(IntakeSetup& setup) : setup_(setup), context_(setup.context()) {}
+
+  [[nodiscard]] static std::vector<Route> routes();
+  [[nodiscard]] static bool serves(const Route& route);
+  [[nodiscard]] RouteResponse serve(const RouteRequest& request);
+
+  // Call it after each request of a sender. A token's outcome is stored once a minute, or when it
+  // changes between acceptance and refusal.
+  void note_delivery(const RouteRequest& request, const RouteResponse& response);
+
+ private:
+  struct Noted {
+    crdt::Instant at;
+    bool is_accepted = false;
+  };
+
+  [[nodiscard]] RouteResponse send_test(const std::string& service, const Caller& caller);
+
+  IntakeSetup& setup_;
+  FeatureContext& context_;
+  std::map<std::string, Noted> noted_;  // By token.
+};
+
+}  // namespace slack::alerts

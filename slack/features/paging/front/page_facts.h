@@ -1,0 +1,22 @@
+// What the web page behind a page's link says about it: where, since when, and who is next.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "slack/features/paging/work/page_store.h"
+#include "slack/runtime/feature/web_page.h"
+
+namespace slack::paging {
+
+// All texts are plain.
+struct PageBriefing {
+  std::vector<PageFact> facts;
+  std::string details;
+  bool can_escalate = false;
+};
+
+// REQUIRES found.page.
+[[nodiscard]] PageBriefing briefing_of(FeatureContext& context, const FoundPage& found);
+
+}  // namespace slack::paging

@@ -1,0 +1,200 @@
+// A team without Slack sets up on-call. After `muster setup`, it uses only the browser.
+import assert from "node:assert/strict";
+import { request } from "node:http";
+import { after, before, test } from "node:test";
+import { Alertmanager } from "./support/alertmanager.mjs";
+import { World } from "./support/browser.mjs";
+import { Caddy } from "./support/caddy.mjs";
+import { muster } from "./support/demo.mjs";
+import { setUpPeer } from "./support/joined_cluster.mjs";
+import { Mailpit } from "./support/providers.mjs";
+import { until } from "./support/waiting.mjs";
+
+const PHONE = { viewport: { width: 390, height: 700 }, hasTouch: true, isMobile: true };
+
+let world, mailpit, caddy, peer, manager, olga, ann, bob;
+
+before(async () => {
+  [world, mailpit] = await Promise.all([World.withoutDemo(), Mailpit.start()]);
+  caddy = await Caddy.create();
+  peer = await setUpPeer(mailpit, "--console-url", caddy.url);
+  await caddy.forwardTo(peer);
+});
+
+after(() => Promise.all([world, mailpit, caddy, peer, manager].map((one) => one?.stop())));
+
+// Waits for an e-mail, and returns its first link.
+async function linkIn(to, subject) {
+  const matches = ({ To, Subject }) => To[0].Address === to && Subject.includes(subject);
+  const mail = await until(subject, async () => (await mailpit.messages()).find(matches));
+  return mail.Text.match(/http\S+/)[0];
+}
+
+async function checkPage(tab) {
+  assert.deepEqual(await tab.accessibilityFindings(), []);
+  const width = await tab.page.evaluate(() => document.documentElement.scrollWidth);
+  assert.equal(width, tab.page.viewportSize().width);
+  assert.doesNotMatch(await tab.page.locator("body").innerText(), /\bP-[a-z]|Slack/);
+  assert.deepEqual(world.problems, []);
+}
+
+async function isOnFirstScreen(tab, name) {
+  const { y, height } = await tab.role("button", name).boundingBox();
+  return y + height <= tab.page.viewportSize().height;
+}
+
+const open = (tab, name) => tab.role("link", name).first().click();
+
+async function pick(tab, opener, name) {
+  await tab.role("button", opener).last().click();
+  await tab.role("dialog").getByRole("button", { name }).click();
+}
+
+async function save(tab, text) {
+  await checkPage(tab);
+  await tab.press("Save");
+  await tab.sees(text);
+}
+
+async function acceptInvitation(address, options) {
+  const tab = await world.visit(await linkIn(address, "invited"), options);
+  await tab.press("Sign in");
+  await tab.role("region", "Your contacts").getByRole("textbox", { name: "Address" }).waitFor();
+  return tab;
+}
+
+test("Caddy publishes the console, and no other admin route", async () => {
+  // Unlike fetch(), this sends the path as it is written.
+  const statusOf = (method, path) =>
+    new Promise((resolve) =>
+      request(caddy.url, { method, path }, (reply) => resolve(reply.resume().statusCode)).end(),
+    );
+  assert.equal(await statusOf("GET", "/"), 302);
+  assert.equal(await statusOf("POST", "/"), 404);
+  assert.equal(await statusOf("GET", "/api/v1/incidents"), 401);
+  for (const path of ["/status", "/metrics", "/readyz", "/ui/../readyz", "/ui/%2e%2e/readyz"]) {
+    assert.equal(await statusOf("GET", path), 404, path);
+  }
+});
+
+test("the link from setup works once, and its holder becomes a person", async () => {
+  olga = await world.visit(peer.signInUrl);
+  await olga.sees("1 of 9 done", "Get started");
+  await (await world.visit(peer.signInUrl)).sees("has expired or has been used");
+  await open(olga, "Add yourself");
+  await olga.fill("Full name", "Olga Berg");
+  await olga.fill("E-mail address", "olga@example.com");
+  await save(olga, "3 of 9 done");
+  await olga.role("banner").getByText("Olga Berg").waitFor();
+});
+
+test("two people are invited, and sign in", async () => {
+  for (const name of ["Ann Lee", "Bob Ito"]) {
+    const handle = name.split(" ")[0].toLowerCase();
+    await open(olga, "People");
+    await open(olga, "Add a person");
+    await olga.fill("Full name", name);
+    await olga.fill("E-mail address", `${handle}@example.com`);
+    await save(olga, `The invitation for ${handle} is sent.`);
+  }
+  ann = await acceptInvitation("ann@example.com", PHONE);
+  bob = await acceptInvitation("bob@example.com");
+  await checkPage(ann);
+
+  await open(olga, "Teams");
+  await open(olga, "Add a team");
+  await olga.fill("Name", "Payments");
+  await pick(olga, "Add a member", "Ann Lee");
+  await pick(olga, "Add a manager", "Bob Ito");
+  await save(olga, "2 members");
+});
+
+test("the team's manager makes a rotation, a policy and a service", async () => {
+  await open(bob, "Schedules");
+  await open(bob, "Add a schedule");
+  await bob.fill("Name", "Payments primary");
+  await pick(bob, "Add a person", "Ann Lee");
+  await pick(bob, "Add a person", "Bob Ito");
+  await bob.sees("Ann Lee will be on call until", "Preview");
+  await bob.role("list", "Calendar").getByText("Bob Ito").first().waitFor();
+  await save(bob, "then Bob Ito");
+
+  await open(bob, "Edit payments-primary");
+  await bob.press("Move Bob Ito forward");
+  await bob.sees("Bob Ito takes over from Ann Lee");
+  await bob.press("Keep the running turn");
+  await bob.sees("Ann Lee stays on call");
+  await open(bob, "Cancel");
+
+  await open(bob, "Policies");
+  await open(bob, "Add a policy");
+  await bob.fill("Name", "payments");
+  await pick(bob, "Add", "On call for payments-primary");
+  await bob.press("Add a step");
+  await pick(bob, "Add", "Olga Berg");
+  await bob.sees("After 5m", "Preview");
+  await bob.sees("Olga Berg", "Preview");
+  await save(bob, "The policy payments is saved.");
+
+  await open(bob, "Services");
+  await open(bob, "Add a service");
+  await bob.fill("Name", "checkout");
+  await bob.role("combobox", "Pages").selectOption("payments");
+  await save(bob, "It pages payments. Its team is Payments.");
+});
+
+test("a test alert is acknowledged, and doctor finds nothing", async () => {
+  await bob.press("Send a test alert");
+  const phone = await world.visit(await linkIn("ann@example.com", "Test alert"), PHONE);
+  await phone.press("Acknowledge");
+  await bob.sees("Acknowledged by Ann Lee", "Test alert");
+  await open(olga, "Get started");
+  await olga.sees("8 of 9 done");
+  const { findings } = JSON.parse(await muster("doctor", "--json", "--config", peer.config));
+  assert.deepEqual(findings, []);
+});
+
+test("Alertmanager pages with the snippet shown, and a phone answers", async () => {
+  await bob.press("Create its token");
+  await bob.sees("Copy it now.");
+  await checkPage(bob);
+  manager = await Alertmanager.startWith(await bob.role("group", "Snippet").innerText());
+  await manager.fire(
+    { alertname: "HighErrorRate", severity: "critical", instance: "web-3" },
+    { summary: "5% of payments fail", runbook_url: "https://wiki.example.com/errors" },
+  );
+  await bob.sees("Accepted", "Latest delivery");
+
+  const phone = await world.visit(await linkIn("ann@example.com", "HighErrorRate"), PHONE);
+  for (const text of ["5% of payments fail", "web-3", "Open the runbook", /Olga Berg, in \d/]) {
+    await phone.sees(text);
+  }
+  for (const name of ["Acknowledge", "Snooze 30 min", "Escalate"]) {
+    assert.ok(await isOnFirstScreen(phone, name), name);
+  }
+  await checkPage(phone);
+
+  await ann.go("/incidents");
+  await ann.role("link", /HighErrorRate/).click();
+  await ann.sees(/Olga Berg, in \d/, "Alert");
+  assert.ok(await isOnFirstScreen(ann, "Acknowledge"));
+  assert.deepEqual(await ann.page.locator("main .button.primary").allInnerTexts(), ["Acknowledge"]);
+  await checkPage(ann);
+
+  await phone.press("Acknowledge");
+  await phone.sees("Acknowledged.");
+  await ann.sees("Ann Lee acknowledged the page");
+});
+
+test("a shift is handed over", async () => {
+  await ann.go("/on-call/me");
+  await ann.sees("On call now", "Your shifts");
+  await open(ann, "Calendar");
+  await ann.press("Take or give a shift");
+  await ann.choose("Person", "Bob Ito");
+  await ann.press("Add override");
+  await ann.sees("Bob Ito is on call until", "Schedule");
+  await checkPage(ann);
+  await bob.go("/on-call/me");
+  await bob.sees("On call now", "Your shifts");
+});
