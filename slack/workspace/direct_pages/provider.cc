@@ -92,8 +92,11 @@ void send_direct_message(FeatureContext& context, const Notification& notificati
       (notification.is_handoff ? "handoff-" : "page-") + to_string(context.unique_id());
   const CallTarget target = direct_target_of(context, notification);
   const auto on_outcome = [installation = target.installation,
+                           is_only_workspace = incident::serves_one_workspace(context.settings()),
                            on_result = std::move(on_result)](const ApiOutcome& outcome) {
     oncall::SendResult result = read_slack_result(outcome);
+    // With several workspaces, another peer may know the user's.
+    result.is_final = is_only_workspace && outcome.error == "channel_not_found";
     const DirectMessage sent{installation, string_at(outcome.json(), "channel"),
                              posted_ts(outcome.body)};
     if (!sent.channel.empty() && !sent.ts.empty()) result.external_id = pack(sent);

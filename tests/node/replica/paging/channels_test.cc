@@ -41,6 +41,15 @@ TEST(PageChannels, TheButtonInSlackAcknowledges) {
   EXPECT_THAT(team.last_ephemeral("U1"), HasSubstr("Acknowledged"));
 }
 
+TEST(PageChannels, AUserWhomSlackDoesNotKnowIsTriedOnce) {
+  Pager team(json::parse(R"({"services": {"shop": {"policy": "typo"}},
+      "policies": {"typo": {"steps": [{"notify": [{"person": "U99"}], "wait": "10m"}]}}})"));
+  const std::uint64_t before = team.slack.calls("chat.postMessage");
+  team.write("POST", "/services/shop/test-alert", json::object());
+  team.wait(2min);
+  EXPECT_EQ(team.slack.calls("chat.postMessage") - before, 1);
+}
+
 // A page calls Slack by the workspace's id, and as the default one once its incident has a channel.
 TEST(PageChannels, RetryAfterHoldsASingleWorkspaceUnderBothNames) {
   const crdt::Instant until(20s);
