@@ -87,7 +87,7 @@ MemberSecrets parse_member_secrets(const std::string& text) {
   if (!rest || !rest->is_object()) return secrets;
   secrets.has_settings = true;
   secrets.client_secret = slack::string_at(*rest, "client_secret");
-  for (const char* key : {"api_url", "proxy", "workspaces", "client_id", "public_url"}) {
+  for (const char* key : {"enabled", "api_url", "proxy", "workspaces", "client_id", "public_url"}) {
     const nlohmann::json* value = slack::member(slack::child(*rest, "slack"), key);
     if (value != nullptr) secrets.slack_settings[key] = *value;
   }

@@ -1,15 +1,18 @@
 #include "node/web/sessions.h"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 #include <utility>
 
+#include "node/admin/apply.h"
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
 #include "node/admin/local_sessions.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/domain/people/people_list.h"
 #include "slack/features.h"
 #include "slack/runtime/feature/route.h"
 
@@ -244,14 +247,24 @@ void serve_revoke_sign_ins(AdminContext& context, const AdminRequest& request) {
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
   if (!concern) return refuse(context, request, 400, concern.error().message);
   std::size_t ended = 0;
-  slack::AuditEvent event{"signin.revoke", subject};
-  const auto revoke = [&](crdt::Edit& edit) {
-    ended = slack::list_sessions(edit.document(), admin_time(context)).size();
-    event.details.emplace_back("sessions", std::to_string(ended));
-    slack::revoke_sign_ins(edit);
-  };
-  const auto row = edit_sign_ins(context, request, named->key(), revoke, &event);
-  if (!row) return refuse(context, request, 503, row.error().message);
+  std::set<std::string> subjects{subject};
+  if (subject.starts_with("user-")) {
+    slack::users::PeopleList people{slack::users::SharedReader(view_of_peer(context))};
+    for (const std::string& id : people.ids_of(subject.substr(subject.find('-') + 1)))
+      subjects.insert(slack::subject_of({.user = id}));
+  }
+  crdt::Result<std::uint64_t> row = context.repository.head();
+  for (const std::string& one : subjects) {
+    slack::AuditEvent event{"signin.revoke", one};
+    const auto revoke = [&](crdt::Edit& edit) {
+      const std::size_t count = slack::list_sessions(edit.document(), admin_time(context)).size();
+      ended += count;
+      event.details.emplace_back("sessions", std::to_string(count));
+      slack::revoke_sign_ins(edit);
+    };
+    row = edit_sign_ins(context, request, slack::Credential{one, {}}.key(), revoke, &event);
+    if (!row) return refuse(context, request, 503, row.error().message);
+  }
   context.answer_when_replicated(request, *row, *concern, {{"subject", subject}, {"ended", ended}});
 }
 

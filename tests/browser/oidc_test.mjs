@@ -87,7 +87,7 @@ for (const [login, reason] of [
   ["dana iss=https://other.example.com", "another issuer"],
   ["dana exp=1000", "has expired"],
   ["dana unverified", "has not verified"],
-  ["stranger", "no known Slack user has"],
+  ["stranger", "no known person has"],
 ]) {
   test(`the login "${login}" is refused`, async () => {
     const tab = await openConsole();

@@ -158,8 +158,11 @@ void print_json(const NodeFiles& files, const std::vector<std::string>& not_copi
 
 void print_joined(const NodeFiles& files, const std::vector<std::string>& not_copied) {
   std::cout << files.name << " has joined the cluster " << files.cluster << " at " << files.address
-            << ".\nIt received the Slack app's secrets"
-            << (files.client_secret.empty() ? "" : " and OAuth settings") << ".\n";
+            << ".\n";
+  if (files.slack_settings.value("enabled", true)) {
+    std::cout << "It received the Slack app's secrets"
+              << (files.client_secret.empty() ? "" : " and OAuth settings") << ".\n";
+  }
   if (!not_copied.empty()) {
     std::cout << "\nIf another peer's config.json has these keys, copy them and their files:\n";
     for (const std::string& key : not_copied) std::cout << "  " << escape_control(key) << "\n";

@@ -146,9 +146,10 @@ crdt::Result<void> set_up_paging(PagingRequest request, bool asks, SetupDir& dir
     if (!done) return done;
   }
   if (!request.console_url.empty()) {
-    dir.set("/admin/public_url", request.console_url);
-    if (dir.setting("/paging/public_url").empty())
+    const std::string links = dir.setting("/paging/public_url");
+    if (links.empty() || links == dir.setting("/admin/public_url"))
       dir.set("/paging/public_url", request.console_url);
+    dir.set("/admin/public_url", request.console_url);
   }
   if (!request.ntfy_url.empty()) {
     dir.set("/paging/ntfy/url", request.ntfy_url);

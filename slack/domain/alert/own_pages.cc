@@ -9,6 +9,7 @@
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/people/people_list.h"
 
 namespace slack::alerts {
 namespace {
@@ -139,9 +140,10 @@ class OwnPageAnswers {
 
 }  // namespace
 
-PageFilter pages_of(std::string person) {
-  return [person = std::move(person)](const ChannelId&, const Page& page) {
-    return page.start.target == person || std::ranges::count(page.people(), person) > 0;
+PageFilter pages_of(FeatureContext& context, const std::string& person) {
+  return [ids = users::PeopleList(context).ids_of(person)](const ChannelId&, const Page& page) {
+    const auto is_own = [&](const std::string& id) { return ids.contains(id); };
+    return is_own(page.start.target) || std::ranges::any_of(page.people(), is_own);
   };
 }
 

@@ -22,7 +22,7 @@ struct PageDirectory {
 using PageFilter = std::function<bool(const ChannelId& home, const Page&)>;
 
 // Selects the pages that have gone to the person.
-[[nodiscard]] PageFilter pages_of(std::string person);
+[[nodiscard]] PageFilter pages_of(FeatureContext& context, const std::string& person);
 
 // Returns nothing if the command applies to none of the pages. REQUIRES is_answer(). Invalidates
 // document pointers.

@@ -230,7 +230,7 @@ std::vector<Contact> OnCallSetup::contacts(const std::string& user) {
   Pageable found = person(user);
   if (found.deactivated && *found.deactivated <= peer().now) return {};
   const Provider* direct = find_provider(kDirectMessages);
-  if (!PersonId(user).is_slack_user()) {
+  if (!PersonId(user).is_slack_user() || !peer().settings.has_slack) {
     std::erase_if(found.contacts, [&](const Contact& one) { return one.provider == direct; });
   } else if (std::ranges::count(found.contacts, direct, &Contact::provider) == 0) {
     found.contacts.push_back({direct});

@@ -30,16 +30,24 @@ std::string section_of(std::string_view family) {
 }
 
 // A person's other keys would let the manager sign in as them, or take their pages.
-crdt::Result<void> authorize_new_person(const SettingEdit& edit) {
+crdt::Result<void> authorize_new_person(users::PeopleList& people, const SettingEdit& edit) {
   const auto is_harmless = [](const auto& item) {
     return item.key() == "email" || item.key() == "name" || item.key() == "zone";
   };
   bool is_allowed = edit.before.is_null() && edit.after.is_object() && is_handle(edit.name);
   for (const auto& item : edit.after.items()) is_allowed &= is_harmless(item);
-  if (is_allowed) return {};
-  return crdt::Error(
-      "a manager can only add a person with a new handle, a name, an e-mail address and a time "
-      "zone");
+  if (!is_allowed) {
+    return crdt::Error(
+        "a manager can only add a person with a new handle, a name, an e-mail address and a time "
+        "zone");
+  }
+  // Overrides, pages and tasks outlast a person's entry.
+  const std::string key = users::config_key_of(kPeopleKeys, edit.name);
+  if (std::ranges::count(people.reader().peer().document_keys(key), key) > 0)
+    return crdt::Error("someone had this handle before; choose another, or ask an operator");
+  if (!people.entries_with(trim(string_at(edit.after, "email"))).empty())
+    return crdt::Error("another person has this e-mail address");
+  return {};
 }
 
 // Checks the values that an apply would leave.
@@ -212,7 +220,7 @@ crdt::Result<void> authorize_manager(const PeerView& peer, const std::string& us
   Teams teams(setup);
   const std::set<std::string> managed = teams.managed_by(user);
   if (managed.empty()) return crdt::Error("only an operator or a team's manager can change this");
-  if (edit.family == kPeopleKeys) return authorize_new_person(edit);
+  if (edit.family == kPeopleKeys) return authorize_new_person(setup.people(), edit);
   if (edit.family == kTeamKeys) {
     if (managed.contains(edit.name) && !edit.after.is_null()) return {};
     return crdt::Error("only an operator can add or delete a team, or change another team");
@@ -221,7 +229,9 @@ crdt::Result<void> authorize_manager(const PeerView& peer, const std::string& us
     if (!value->is_null() && !managed.contains(owner_in(*value)))
       return crdt::Error("it must belong to a team that you manage");
   }
-  // A page for a name goes to the policy, the schedule or the service of that name.
+  // A page for a name goes to the policy, the schedule, the service or the person of that name.
+  if (edit.before.is_null() && setup.people().reader().value(kPeopleKeys, edit.name) != "null")
+    return crdt::Error("a person has this name as their handle");
   for (const std::string_view family : kOwnedKeys) {
     const bool exists = setup.people().reader().value(family, edit.name) != "null";
     if (edit.before.is_null() && exists && !managed.contains(teams.owner_of(family, edit.name)))

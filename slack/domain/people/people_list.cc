@@ -21,6 +21,13 @@ bool has_shape_of_slack_id(std::string_view text) {
   return (id.is_slack_user() || id.is_slack_group()) && std::ranges::none_of(text, is_lower);
 }
 
+// A short word in capitals, such as WENDY, can also be a handle.
+bool is_surely_slack_id(std::string_view text) {
+  constexpr std::size_t kSlackIdCharsMin = 9;
+  return has_shape_of_slack_id(text) &&
+         (text.size() >= kSlackIdCharsMin || std::ranges::any_of(text, is_digit));
+}
+
 // Rewrites the people that the members with certain keys name.
 class PersonResolver {
  public:
@@ -54,7 +61,8 @@ class PersonResolver {
   crdt::Result<void> resolve(const std::string& path, nlohmann::json& value) {
     const std::string typed(trim(value.get_ref<const std::string&>()));
     const bool is_word = !writes_handles_ && (typed == "anyone" || typed == "lead");
-    const bool is_handle_too = people_.profile(PersonId::of_handle(to_lower(typed))).is_listed;
+    const bool is_handle_too = !is_surely_slack_id(typed) &&
+                               people_.profile(PersonId::of_handle(to_lower(typed))).is_listed;
     if (is_word || (has_shape_of_slack_id(typed) && !is_handle_too)) return {};
     const auto id = people_.find(typed);
     if (!id) return crdt::Error(escape_control(path) + ": " + id.error().message);
@@ -156,6 +164,12 @@ std::string PeopleList::entry_of(const std::string& id) {
   return handles_[id] = !handle.empty() && id_of(handle) == id ? handle : id;
 }
 
+std::set<std::string> PeopleList::ids_of(const std::string& name) {
+  const std::string id = id_of(name);
+  const std::string entry = entry_of(id);
+  return {id, is_handle(entry) ? PersonId::of_handle(entry) : id};
+}
+
 std::string PeopleList::name_of(const std::string& id) {
   if (!is_slack_id(id)) return "";
   std::string name = entry_of(id);
@@ -187,17 +201,20 @@ std::vector<std::string> PeopleList::entries_with(std::string_view address) {
   return found;
 }
 
-crdt::Error PeopleList::unknown(std::string_view typed) {
+std::string PeopleList::nearest(std::string_view typed) {
   std::vector<std::string> known;
-  std::string nearest;
   const bool is_address = typed.find('@') != std::string_view::npos;
   for (std::string& name : reader_.names(kPeopleKeys)) {
     const Profile& profile = entry(name);
-    if (casefold(profile.name) == casefold(typed)) nearest = name;
+    if (casefold(profile.name) == casefold(typed)) return name;
     if (is_address ? !profile.email.empty() : is_handle(name))
       known.push_back(is_address ? to_lower(profile.email) : std::move(name));
   }
-  if (nearest.empty()) nearest = nearest_of(to_lower(typed), known);
+  return nearest_of(to_lower(typed), known);
+}
+
+crdt::Error PeopleList::unknown(std::string_view typed) {
+  const std::string nearest = this->nearest(typed);
   return crdt::Error("there is no person " + quote_typed(typed) +
                      (nearest.empty() ? "; give a handle or an e-mail address from `people`, or a "
                                         "Slack id such as U012AB3CD"
@@ -209,7 +226,8 @@ crdt::Result<std::string> PeopleList::find(std::string_view typed) {
   if (typed.starts_with('@')) typed.remove_prefix(1);
   const PersonId given(typed);
   const std::string handle = to_lower(given.is_local() ? given.name() : typed);
-  if (is_handle(handle) && entry(handle).is_listed) return id_of(handle);
+  if (is_handle(handle) && entry(handle).is_listed && !is_surely_slack_id(typed))
+    return id_of(handle);
   if (given.is_slack_user() && has_shape_of_slack_id(typed)) return std::string(typed);
   if (typed.find('@') == std::string_view::npos) return unknown(given.is_local() ? handle : typed);
   const std::vector<std::string> owners = entries_with(typed);
@@ -217,6 +235,11 @@ crdt::Result<std::string> PeopleList::find(std::string_view typed) {
     return crdt::Error("several people have the address " + quote_typed(typed) + "; give a handle");
   if (owners.empty()) return unknown(typed);
   return id_of(owners.front());
+}
+
+std::string PeopleList::find_listed(std::string_view typed) {
+  const auto id = find(typed);
+  return id && profile(*id).is_listed ? *id : "";
 }
 
 crdt::Result<void> resolve_to_handles(const ApplyPreview& preview, const std::string& path,

@@ -10,6 +10,7 @@
 
 #include <map>
 #include <nlohmann/json_fwd.hpp>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -76,12 +77,18 @@ class PeopleList {
   // Returns the name that the person's entry has, or would have.
   [[nodiscard]] std::string entry_of(const std::string& id);
   [[nodiscard]] const Profile& profile(const std::string& id) { return entry(entry_of(id)); }
+  // Also returns the id that the person had before they had a Slack account.
+  [[nodiscard]] std::set<std::string> ids_of(const std::string& name);
   // Returns the entry's name or handle, or else the name in Slack. Empty if none is known.
   [[nodiscard]] std::string name_of(const std::string& id);
 
   // Returns the id for a handle, an e-mail address or an id. Any Slack id is accepted. An error
   // names the nearest handle.
   [[nodiscard]] crdt::Result<std::string> find(std::string_view typed);
+  // Like find(), but only for those in `people`. Returns "" for anyone else.
+  [[nodiscard]] std::string find_listed(std::string_view typed);
+  // Returns the handle or the address that may have been meant, or "".
+  [[nodiscard]] std::string nearest(std::string_view typed);
   // Returns the names of the entries that have the address, as `email` or else as a contact.
   [[nodiscard]] std::vector<std::string> entries_with(std::string_view address);
 

@@ -1,8 +1,11 @@
 // A page of the open tasks of all incidents, those that are due first, then the oldest.
+#include <algorithm>
 #include <map>
+#include <set>
 
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/grammar/command.h"
+#include "slack/domain/people/people_list.h"
 #include "slack/features/api/index_read.h"
 #include "slack/features/api/inputs.h"
 #include "slack/features/api/render.h"
@@ -17,10 +20,11 @@ class TaskListing final : public IndexRead {
   TaskListing(const ApiRequest& call, const Inputs& in)
       : context_(call.context),
         caller_(call.request.caller),
-        assignee_(in.person(in["assignee"])),
         follow_up_(Inputs::flag(in["follow_up"])),
         overdue_(Inputs::flag(in["overdue"])),
         limit_(Inputs::limit(in["limit"])) {
+    if (const auto assignee = in.person(in["assignee"]))
+      assignee_ids_ = users::PeopleList(context_).ids_of(*assignee);
     if (!in["after"].present()) return;
     after_ = crdt::from_hex(in["after"].text(1, 600));
     if (after_.empty()) in["after"].fail("expected the \"next\" of a page");
@@ -78,7 +82,8 @@ class TaskListing final : public IndexRead {
   }
 
   void consider(std::string_view incident, const IncidentSummary& summary, const OpenTask& task) {
-    if (assignee_ && !has_name(task.assignees, *assignee_)) return;
+    const auto holds = [&](const std::string& id) { return has_name(task.assignees, id); };
+    if (!assignee_ids_.empty() && std::ranges::none_of(assignee_ids_, holds)) return;
     if (overdue_ && *overdue_ != is_late(task)) return;
     ++total_;
     std::string order = task.due.empty() ? "~" : task.due;  // Sorts after every date.
@@ -92,7 +97,7 @@ class TaskListing final : public IndexRead {
 
   FeatureContext& context_;
   Caller caller_;
-  Inputs::Text assignee_;
+  std::set<std::string> assignee_ids_;
   std::optional<bool> follow_up_;
   std::optional<bool> overdue_;
   std::size_t limit_;

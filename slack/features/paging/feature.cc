@@ -241,10 +241,8 @@ class PagingFeature final : public Feature {
   }
 
  private:
-  // A person with a handle has data from before they had a Slack account.
   [[nodiscard]] std::set<std::string> ids_of_entry(const std::string& name) const {
-    return {users::PeopleList(parts_->store.context()).id_of(name),
-            is_handle(name) ? PersonId::of_handle(name) : name};
+    return users::PeopleList(parts_->store.context()).ids_of(name);
   }
 
   void setup_changed(std::string_view key) {

@@ -24,7 +24,7 @@ function figuresView(status) {
   return stats([
     ["Reachable peers", `${reachable} of ${peers.length + 1}`],
     ["Longest lag", duration(Math.max(0, ...peers.map((peer) => peer.lag_seconds ?? 0)))],
-    ["Waiting for Slack", waiting.toLocaleString()],
+    [session.hasSlack ? "Waiting for Slack" : "Waiting work", waiting.toLocaleString()],
     ["Free disk space", system ? bytes(system.disk_free_bytes) : "–"],
   ]);
 }
@@ -99,7 +99,7 @@ function clusterView({ status, findings }) {
           ? empty("cluster", "This peer is alone", "Add peers so that Muster survives its failure.")
           : topologyView(status),
       ),
-      backlogView(status),
+      session.hasSlack && backlogView(status),
     ),
     healthView(findings),
     !alone && card("Peers", null, table("Peers", headings, status.peers.map(peerRow))),

@@ -20,26 +20,28 @@ namespace slack::incident {
 
 Situation situation_of(FeatureContext& context, ChannelId id, const Settings& settings) {
   const ClusterView cluster = context.cluster();
-  return {.id = std::move(id),
-          .now = {context.cluster_time(), context.slack_time()},
-          .suffix = cluster.suffix,
-          .partitioned = cluster.partitioned(),
-          .settings = settings,
-          .playbooks = [&context] { return read_playbooks(context); },
-          .may_page =
-              [&context](const std::string& actor) {
-                return oncall::OnCallSetup(context).admits(actor);
-              },
-          .find_person = [&context](std::string_view handle) -> std::optional<std::string> {
-            users::PeopleList people(context);
-            const auto id = people.find(handle);
-            return id && people.profile(*id).is_listed ? std::optional(*id) : std::nullopt;
+  return {
+      .id = std::move(id),
+      .now = {context.cluster_time(), context.slack_time()},
+      .suffix = cluster.suffix,
+      .partitioned = cluster.partitioned(),
+      .settings = settings,
+      .playbooks = [&context] { return read_playbooks(context); },
+      .may_page =
+          [&context](const std::string& actor) {
+            return oncall::OnCallSetup(context).admits(actor);
           },
-          .reaches_anyone =
-              [&context](const std::string& name) {
-                return oncall::OnCallSetup(context).reaches_anyone(name);
-              },
-          .safeguards = [&context] { return oncall::OnCallSetup(context).safeguards(); }};
+      .find_person =
+          [&context](std::string_view handle) {
+            return users::PeopleList(context).find_listed(handle);
+          },
+      .nearest_person =
+          [&context](std::string_view typed) { return users::PeopleList(context).nearest(typed); },
+      .reaches_anyone =
+          [&context](const std::string& name) {
+            return oncall::OnCallSetup(context).reaches_anyone(name);
+          },
+      .safeguards = [&context] { return oncall::OnCallSetup(context).safeguards(); }};
 }
 
 bool apply_command(Draft& draft, const Command& command, std::size_t index) {

@@ -40,10 +40,9 @@ struct Situation {
     return History();
   };
   std::function<bool(const std::string& actor)> may_page = [](const std::string&) { return true; };
-  // Returns the id for a handle in `people`, if there is one.
-  std::function<std::optional<std::string>(std::string_view)> find_person = [](std::string_view) {
-    return std::nullopt;
-  };
+  // See PeopleList::find_listed() and PeopleList::nearest().
+  std::function<std::string(std::string_view)> find_person = [](std::string_view) { return ""; };
+  std::function<std::string(std::string_view)> nearest_person = [](std::string_view) { return ""; };
   // Whether any step of the policy or schedule has someone to notify now.
   std::function<bool(const std::string& name)> reaches_anyone = [](const auto&) { return true; };
   std::function<oncall::Safeguards()> safeguards = [] { return oncall::Safeguards(); };

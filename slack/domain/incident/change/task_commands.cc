@@ -14,9 +14,11 @@
 namespace slack::incident {
 namespace {
 
-std::string unknown_name_sentence(const std::string& name) {
-  return "I don't know who " + shorten(escape(name), 80, 400) +
-         " is. Pick the name from the list that Slack shows after you type @.";
+std::string unknown_name_sentence(const Draft& draft, const std::string& name) {
+  const std::string nearest = draft.situation().nearest_person(name.substr(1));
+  return "I don't know who " + shorten(escape(name), 80, 400) + " is. " +
+         (nearest.empty() ? "Type @ and their handle, or pick them from Slack's list."
+                          : "Did you mean @" + escape(nearest) + '?');
 }
 
 Command with_task(Command command, const TaskRef& from, const TaskRef& to) {
@@ -116,12 +118,13 @@ std::optional<std::string> user_id_of(const Draft& draft, const std::string& use
   if (user == kMe) return draft.actor();
   if (!PersonId(user).is_token()) return user;
   if (user.substr(1) == draft.situation().user_name) return draft.actor();
-  return draft.situation().find_person(user.substr(1));
+  std::string id = draft.situation().find_person(user.substr(1));
+  return id.empty() ? std::nullopt : std::optional(std::move(id));
 }
 
 std::optional<std::string> require_user(Draft& draft, const std::string& user) {
   auto id = user_id_of(draft, user);
-  if (!id) draft.refuse({unknown_name_sentence(user)});
+  if (!id) draft.refuse({unknown_name_sentence(draft, user)});
   return id;
 }
 
@@ -156,7 +159,7 @@ void add_task(Draft& draft, const Add& add, const std::string& id) {
     const auto known = user_id_of(draft, user);
     if (!known) {
       text.append(" ").append(escape(user));
-      draft.tell(unknown_name_sentence(user) + " I kept it in the task's text.");
+      draft.tell(unknown_name_sentence(draft, user) + " I kept it in the task's text.");
     } else if (std::ranges::find(users, *known) == users.end()) {
       users.push_back(*known);
     }

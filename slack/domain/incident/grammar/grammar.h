@@ -18,6 +18,8 @@ struct OnCallNames {
   std::vector<std::string> policies;
   std::vector<std::string> schedules;
   std::vector<std::string> services{};  // Paging one pages its policy.
+  // Returns the id of the person in `people` who has the handle or the address, or "".
+  std::function<std::string(std::string_view)> find_person{};
 
   // The schedules, policies and services, in that order and each name once.
   [[nodiscard]] std::vector<std::string> all() const;

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/english/summons.h"
 #include "slack/domain/incident/english/words.h"
 #include "slack/domain/incident/grammar/readers.h"
@@ -50,6 +51,16 @@ Match read_known_targets(const Call& call, const std::vector<std::string>& names
   return clear ? Reading{page} : ask_or_add(call.input, {page});
 }
 
+// Reads "ann" and "ann@example.com: it is down".
+Match read_page_for_handle(Tokens tokens, const OnCallNames& known) {
+  if (tokens.empty() || !known.find_person) return std::nullopt;
+  const Tokens rest = tokens.subspan(1);
+  if (!is_complete_page(rest) && rest[0].kind != Kind::kColon) return std::nullopt;
+  const std::string user = known.find_person(plain_text(tokens[0].raw));
+  if (user.empty()) return std::nullopt;
+  return Reading{StartPage{{user}, "", is_complete_page(rest) ? "" : page_text(rest)}};
+}
+
 }  // namespace
 
 Reading ask_whom(const Input& input, Command command, std::vector<std::string> names,
@@ -84,8 +95,9 @@ Match read_page(const Call& call) {
   if (!call.input.from_person()) known.services.clear();
   const std::vector<std::string> names = known.all();
   match = read_known_targets(call, names);
-  if (match || names.empty()) return match;
   const Tokens rest = skip(call.arguments, "the");
+  if (!match) match = read_page_for_handle(rest, known);
+  if (match || names.empty()) return match;
   if (rest.empty()) return ask_whom(call.input, StartPage{}, names);
   if (rest[0].kind != Kind::kWord) return std::nullopt;
   const bool alone = is_complete_page(rest.subspan(1));

@@ -252,7 +252,7 @@ Match read_with_rest(const Input& input, const Phrase& phrase, Tokens tokens, bo
   if (assigns && !names_changes(phrase) && phrase.rest.size() <= 2) {
     return ask_or_add(input, {},
                       "I can't tell who " + in_quotes(text_of(phrase.rest)) +
-                          " is. Type `@`, and pick them from Slack's list.");
+                          " is. Type `@` and their handle, or pick them from Slack's list.");
   }
   return ask_about_prose(input, phrase, tokens);
 }

@@ -60,8 +60,8 @@ RouteResponse post_own_command(const OnCallRequest& call) {
                           "expected ack, unack, snooze 30m, escalate, escalate to NAME, reassign "
                           "NAME or cancel page");
   }
-  const auto reply =
-      answer_pages_in(request, call.directory.homes(), alerts::pages_of(*user), command);
+  const auto reply = answer_pages_in(request, call.directory.homes(),
+                                     alerts::pages_of(call.context, *user), command);
   return reply_response(call.context,
                         reply.value_or(alerts::AlertReply{std::string(alerts::kNoOwnPage)}));
 }

@@ -53,8 +53,8 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
   const alerts::AlertRequest request{session.context(), session.situation().settings,
                                      sender.user_id, sender.id};
   // In an incident, other verbs than `ack` reach only the pages that are running elsewhere.
-  const auto is_meant = [&, is_own = alerts::pages_of(sender.user_id)](const ChannelId& home,
-                                                                       const Page& page) {
+  const auto is_meant = [&, is_own = alerts::pages_of(session.context(), sender.user_id)](
+                            const ChannelId& home, const Page& page) {
     return is_own(home, page) && (!is_declared || acknowledge != nullptr || page.escalating());
   };
   const auto reply =

@@ -104,7 +104,7 @@ TEST(AlertIntake, AppliesRules) {
 TEST(AlertIntake, TakesRulesFromAFileAndWarnsOfUnknownNames) {
   Desk desk;
   EXPECT_THAT(desk.post("/apply", R"({"alerts": {"rules": [{"lead": "ann"}]}})").body,
-              HasSubstr("$.alerts.rules[0].lead: expected"));
+              HasSubstr("$.alerts.rules[0].lead: there is no person"));
   EXPECT_THAT(
       desk.post("/apply", R"({"alerts": {"rules": [{"severity": 9, "playbook": "db"}]}})").body,
       AllOf(HasSubstr("$.alerts.rules[0].severity"), HasSubstr("there is no playbook")));

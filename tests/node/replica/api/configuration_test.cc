@@ -37,7 +37,7 @@ TEST_F(ApiConfiguration, SavesASectionThatEveryPeerThenReads) {
   EXPECT_EQ(saved["value"], rules);
   EXPECT_NE(saved["version"], empty["version"]);
   EXPECT_EQ(section("alerts", 2), saved);
-  EXPECT_EQ(team.read("//config/incident/alerts")["set_by"], "alice");
+  EXPECT_EQ(team.read("//config/incident/alerts")["set_by"], "alice (console)");
   EXPECT_EQ(team.read("//audit?action=config.apply")["entries"][0]["actor"], "alice");
   for (const char* query : {"", "?section=", "?section=tokens"}) {
     EXPECT_EQ(team.call("GET", std::string("/configuration") + query).status, 400) << query;

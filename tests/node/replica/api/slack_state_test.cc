@@ -12,7 +12,10 @@ json slack_state_on(ApiTeam& team, std::size_t peer) {
     team.read("/session", {kOperator, peer});
     team.cluster.pass(5s);
   }
-  return team.read("/session", {kOperator, peer})["slack"];
+  json state = team.read("/session", {kOperator, peer})["slack"];
+  EXPECT_EQ(state["enabled"], true);
+  state.erase("enabled");
+  return state;
 }
 
 TEST(ApiSlackState, EveryPeerReportsAnOutageAndWhatWaitsForItsEnd) {

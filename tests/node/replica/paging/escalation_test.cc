@@ -113,7 +113,7 @@ TEST(Escalation, EachStepAsksTheScheduleForItsOwnTime) {
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob"));
 }
 
-TEST(Escalation, AnAcknowledgementCanTimeOutAndCannotStopTheLaterPage) {
+TEST(Escalation, AnAcknowledgementTimesOutAndSoDoesASecondOneThroughTheSameLink) {
   Pager team({{"policies", {{"checkout", {{"ack_timeout", "5m"}}}}}});
   team.fire();
   team.wait(1s);
@@ -122,8 +122,10 @@ TEST(Escalation, AnAcknowledgementCanTimeOutAndCannotStopTheLaterPage) {
   team.wait(5min + 1s);
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann"));
   team.open("POST", link);
-  team.wait(1min);
-  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann", "ntfy bob"));
+  team.wait(4min);
+  EXPECT_THAT(team.received(), SizeIs(2));
+  team.wait(2min + 5s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann", "ntfy ann", "ntfy bob"));
 }
 
 TEST(Escalation, StartsFromACommandASeverityOrAPlaybook) {

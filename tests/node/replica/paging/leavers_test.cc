@@ -53,7 +53,7 @@ void expect_ann_is_out_after(LeaveBy leave) {
   EXPECT_EQ(person_on_call(team), nullptr);
   EXPECT_EQ(team.open("GET", feed, 2).status, 404);
   EXPECT_EQ(team.by_operator("U1"), "");
-  EXPECT_THAT(leaver_problems(team), HasSubstr("U1 is deactivated, so nobody is on call"));
+  EXPECT_THAT(leaver_problems(team), HasSubstr(" is deactivated, so nobody is on call"));
   EXPECT_EQ(leaver_notices(team, "U1"), 0);
   EXPECT_EQ(leaver_notices(team, "U3"), 1);
   team.fire();

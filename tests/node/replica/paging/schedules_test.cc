@@ -54,7 +54,7 @@ TEST(Schedules, RefuseWhatCannotWorkAndWarnOfTheRest) {
   gappy["schedules"]["primary"]["layers"][0]["participants"] = {"U3", nullptr};
   EXPECT_THAT(team.apply(gappy)["warnings"].dump(),
               AllOf(HasSubstr("nobody is on call from 2026-09-28T07:00:00Z"),
-                    HasSubstr("U3 has no contact besides Slack")));
+                    HasSubstr("Cy has no contact besides Slack")));
   EXPECT_THAT(team.read("/on-call/warnings", {kReader}).dump(),
               AllOf(HasSubstr("schedule-gap"), HasSubstr("slack-only-contact")));
   EXPECT_EQ(team.call("GET", "/schedules/primary/on-call?at=soon").status, 400);

@@ -122,7 +122,7 @@ TEST(StoredValues, DoctorNamesEverySkippedPartOnEveryPageOfKeys) {
   json people;
   for (int i = 100; i < 350; ++i) people["U" + std::to_string(i)] = json::object();
   Pager team(json{{"people", people}});
-  store_unchecked(team, R"({"policies/checkout": {"team": "db",
+  store_unchecked(team, R"({"policies/checkout": {"tier": "db",
       "steps": [{"notify": [{"person": "U1"}], "wait": "until dawn"}]}})");
   std::string report;
   for (const slack::HealthCheck& check : slack::app_hooks().health_checks) {
@@ -131,7 +131,7 @@ TEST(StoredValues, DoctorNamesEverySkippedPartOnEveryPageOfKeys) {
       if (finding.code == "skipped-setting" && finding.is_problem) report += finding.message;
     }
   }
-  EXPECT_THAT(report, AllOf(HasSubstr("incident/policies/checkout"), HasSubstr("$.team: unknown"),
+  EXPECT_THAT(report, AllOf(HasSubstr("incident/policies/checkout"), HasSubstr("$.tier: unknown"),
                             HasSubstr("$.steps[0].wait: expected"), Not(HasSubstr("people"))));
 }
 

@@ -6,7 +6,7 @@ namespace {
 
 TEST(ApiHandles, APersonWithoutSlackIsPagedAtTheirAddressAndShownByName) {
   Company team;
-  const json test = team.write("POST", "/services/pay/test-alert", {}, team.as("lou"));
+  const json test = team.write("POST", "/services/pay/test-alert", json::object(), team.as("lou"));
   team.wait(2s);
   EXPECT_THAT(team.received(), ElementsAre("email lou@example.com"));
   const std::string alert = "/alerts/" + test.value("alert", "");
@@ -83,10 +83,35 @@ TEST(ApiHandles, AMatchingSlackAccountTakesOverShiftsContactsAndSessions) {
   team.wait(5s);
   EXPECT_EQ(team.read("/schedules/pay/on-call", {kOperator, 2})["person"], "U7");
   EXPECT_EQ(team.read("/session", lou)["user"]["id"], "U7");
-  team.write("POST", "/services/pay/test-alert", {});
+  team.write("POST", "/services/pay/test-alert", json::object());
   team.wait(2s);
   EXPECT_THAT(team.received(), ElementsAre("ntfy own"));
   EXPECT_THAT(team.posts("page", "DU7"), Contains(HasSubstr("Test alert")));
+}
+
+TEST(ApiHandles, TasksPagesAndRevocationsFollowAPersonIntoSlack) {
+  Company team;
+  const api::Via lou = team.as("lou");
+  const std::string path = team.declare({{"title", "Outage"}}) + "/commands";
+  for (const char* text : {"add check the logs @lou", "page lou"})
+    team.write("POST", path, {{"text", text}});
+  team.wait(2s);
+  team.apply(json::parse(R"({"people": {"lou": {"slack": "U7"}}})"));
+  team.wait(2s);
+  EXPECT_EQ(team.read("/tasks?assignee=me", lou)["total"], 1);
+  EXPECT_EQ(team.write("POST", "/people/me/commands", {{"text", "ack"}}, lou)["changed"], true);
+  EXPECT_EQ(team.write("DELETE", "/sign-ins/user-U7", {})["ended"], 1);
+  EXPECT_EQ(team.access_level(lou.who), "nobody");
+}
+
+TEST(ApiHandles, APageTakesAnAddressAndATypoGetsTheNearestHandle) {
+  Company team;
+  const std::string path = team.declare({{"title", "Outage"}}) + "/commands";
+  EXPECT_THAT(team.call("POST", path, {{"text", "page @loui"}}).reply.body,
+              HasSubstr("Did you mean @lou?"));
+  team.write("POST", path, {{"text", "page mia@example.com: it is down"}});
+  team.wait(2s);
+  EXPECT_THAT(team.received(), ElementsAre("email mia@example.com"));
 }
 
 TEST(ApiHandles, RenamingAnEntryToAHandleKeepsTheOwnContacts) {
@@ -118,9 +143,9 @@ TEST(ApiHandles, AnInvitationSignsInOnceWithinAWeek) {
 TEST(ApiHandles, TheOperatorsRoleAndTheSessionEndWithTheEntry) {
   Company team;
   const api::Via oda = team.as("oda");
-  EXPECT_EQ(team.call("GET", "/tokens", {}, oda).status, 200);
+  EXPECT_EQ(team.call("GET", "/tokens", json::object(), oda).status, 200);
   team.apply(json::parse(R"({"people": {"oda": {"name": "Oda"}}})"));
-  EXPECT_EQ(team.call("GET", "/tokens", {}, oda).status, 403);
+  EXPECT_EQ(team.call("GET", "/tokens", json::object(), oda).status, 403);
   team.apply(json::parse(R"({"people": {"oda": null}})"));
   EXPECT_EQ(team.access_level(oda.who), "nobody");
   team.wait(1s);

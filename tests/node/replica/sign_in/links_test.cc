@@ -233,7 +233,7 @@ TEST(ApiOperatorLink, FindsAUserByIdNameOrAddressWhileSlackIsDown) {
     return std::to_string(answer.status) + ' ' + answer.body.value("error", "");
   };
   EXPECT_THAT(refusal("U404"), HasSubstr("404 Muster knows no user"));
-  EXPECT_THAT(refusal("eve@example.com"), HasSubstr("404 no known Slack user"));
+  EXPECT_THAT(refusal("eve@example.com"), HasSubstr("404 no known person"));
   EXPECT_THAT(refusal(" "), HasSubstr("400 "));
   team.apply(listing("U2", R"([{"email": "ann@example.com"}])"));
   EXPECT_THAT(refusal("ann@example.com"), HasSubstr("404 several"));

@@ -48,6 +48,7 @@ const std::vector<TeamRequest> kTeamRequests = {
     {"POST", kTriedChange, R"({"people": {"new": {"slack": "U9"}}})", "o"},
     {"POST", kTriedChange, R"({"people": {"U9": {"email": "new@example.com"}}})", "o"},
     {"POST", kTriedChange, R"({"people": {"max": {"email": "max@example.com"}}})", "o"},
+    {"POST", kTriedChange, R"({"policies": {"lou": )" + kPayPolicy + "}}", "o"},
     {"POST", kTriedChange, R"({"safeguards": {"fallback": "pay"}})", "o"},
 };
 
@@ -63,6 +64,22 @@ TEST(ApiTeams, EachRequestAdmitsExactlyItsPeople) {
       if (!is_allowed) EXPECT_EQ(answer.status, 403) << person << ' ' << path << ' ' << body;
     }
   }
+}
+
+TEST(ApiTeams, AManagersNewPersonTakesNobodysPlace) {
+  Company team;
+  team.apply(
+      json::parse(R"({"people": {"dee": {}, "eve": {"contacts": [{"email": "e@x.org"}]}}})"));
+  team.apply(json::parse(R"({"people": {"dee": null}})"));
+  const auto add = [&](const char* people) {
+    return team.call("POST", "/configuration", {{"people", json::parse(people)}}, team.as("mia"));
+  };
+  EXPECT_THAT(add(R"({"dee": {"name": "Dee"}})").reply.body, HasSubstr("had this handle"));
+  EXPECT_THAT(add(R"({"e": {"email": "E@x.org"}})").reply.body, HasSubstr("another person has"));
+  EXPECT_EQ(add(R"({"u9": {"name": "Not U9"}})").status, 200);
+  team.apply(json::parse(R"({"teams": {"new": {"members": ["U9"]}}})"));
+  EXPECT_THAT(team.read("/configuration?section=teams")["value"]["new"]["members"],
+              ElementsAre("U9"));
 }
 
 TEST(ApiTeams, AGuestInAnIncidentCannotSeeSchedulesOrPage) {
@@ -124,9 +141,9 @@ TEST(ApiTeams, ListsAndWarningsFollowTheTeam) {
 
 TEST(ApiTeams, AServiceShowsItsLatestDelivery) {
   Company team;
-  const api::Via monitor{
-      "Bearer " +
-      team.write("POST", "/services/pay/tokens", {}, team.as("mia")).value("token", "")};
+  const api::Via monitor{"Bearer " +
+                         team.write("POST", "/services/pay/tokens", json::object(), team.as("mia"))
+                             .value("token", "")};
   EXPECT_EQ(team.read("/services/pay")["latest_delivery"], nullptr);
   EXPECT_EQ(team.call("POST", "/alerts/generic", {{"name", "x"}}, monitor).status, 400);
   team.wait(2s);

@@ -26,7 +26,7 @@ const nlohmann::json kStoredSchedule = nlohmann::json::parse(R"({"zone": "UTC",
 
 TEST(StoredValue, AnUnknownParticipantKeepsTheOthersTurns) {
   nlohmann::json value = kStoredSchedule;
-  value["layers"][0]["participants"][1] = "ann";
+  value["layers"][0]["participants"][1] = "team:db";
   EXPECT_THAT(parse_stored(value.dump(), oncall::read_schedule).value().layers[0].participants,
               ElementsAre("U1", "", "U3"));
   EXPECT_THAT(skipped_parts(value.dump(), oncall::read_schedule),
