@@ -6,6 +6,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/runs.h"
+#include "slack/domain/oncall/provider.h"
 
 namespace slack::alerts {
 namespace {
@@ -35,14 +36,18 @@ std::uint32_t step_after(const PageRun* run) {
   return run->page == nullptr ? 0 : static_cast<std::uint32_t>(run->page->steps.size());
 }
 
-// Whether a message of the page has not been tried yet, or is still being retried.
-bool has_unsent_message(const Page& page) {
+// Whether a message of the page has not been tried yet, or is still being retried. A direct message
+// does not stand in for another contact, which may be waiting behind requests that hang.
+bool has_unsent_message(const Page& page, const Surroundings& around) {
   const auto is_retried = [&](const auto& failed) {
     return !failed.second.final && page.failure_of(failed.first) != nullptr;
   };
   const auto is_untried = [&](const std::string& user) {
+    const bool needs_other = !page.alerts.is_quiet && around.has_contact_besides_slack(user);
+    const std::string direct = crdt::concat(user, " ", oncall::kDirectMessages, " ");
     const auto is_theirs = [&](const auto& outcome) {
-      return outcome.first.starts_with(user + ' ');
+      return outcome.first.starts_with(user + ' ') &&
+             !(needs_other && outcome.first.starts_with(direct));
     };
     return std::ranges::none_of(page.sent, is_theirs) &&
            std::ranges::none_of(page.failed, is_theirs);
@@ -145,7 +150,7 @@ class Assessor {
       const Page* page = run->page;
       if (page == nullptr || !page->exhausted || !targets.insert(page->start.target).second)
         continue;
-      if (!page->hold && has_unsent_message(*page)) keep(*run);
+      if (!page->hold && has_unsent_message(*page, around_)) keep(*run);
     }
   }
 

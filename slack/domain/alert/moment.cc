@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "slack/domain/incident/grammar/command.h"
+#include "slack/domain/oncall/provider.h"
 
 namespace slack::alerts {
 namespace {
@@ -25,7 +26,13 @@ Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& 
                 return time <= now ? time : future_times[time] = now;
               },
               [this](const oncall::Hours& hours) { return opening_of(hours); },
-              [this](const std::string& user) { return setup_.contacts(user).empty(); }} {
+              [this](const std::string& user) { return setup_.contacts(user).empty(); },
+              [this](const std::string& user) {
+                return std::ranges::any_of(
+                    setup_.contacts(user), [](const oncall::Contact& contact) {
+                      return contact.provider->name != oncall::kDirectMessages;
+                    });
+              }} {
   // No wait that begins with such a time is longer than a snooze.
   future_times.erase(future_times.begin(), future_times.lower_bound(around_.now - kSnoozeMax));
 }

@@ -41,8 +41,9 @@ class PersonResolver {
       const std::string& key = item.key();
       if (key == "match" || key == "labels") continue;
       const bool inherits = value.is_array() || path.ends_with(".roles");
-      const auto done = walk(path + (value.is_array() ? '[' + key + ']' : '.' + key), item.value(),
-                             inherits ? names_people : takes_people(key));
+      const std::string inner =
+          value.is_array() ? crdt::concat(path, "[", key, "]") : crdt::concat(path, ".", key);
+      const auto done = walk(inner, item.value(), inherits ? names_people : takes_people(key));
       if (!done) return done;
     }
     return {};

@@ -80,6 +80,15 @@ TEST(PageFailover, AnOutageThatOutlastsARoundLosesNoneOfItsMessages) {
   EXPECT_THAT(team.received(), UnorderedElementsAre("ntfy ann", "ntfy bob"));
 }
 
+TEST(PageFailover, ADirectMessageDoesNotLetTheNextRoundDropAnUntriedContact) {
+  Pager team(json::parse(R"({"safeguards": {"repeat_after": "1s"},
+      "people": {"U1": {"contacts": [{"ntfy": "ann", "after": "15s"}]}},
+      "policies": {"checkout": {"steps": [{"notify": [{"person": "U1"}], "wait": "10s"}]}}})"));
+  team.fire();
+  team.wait(18s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+}
+
 TEST(PageFailover, AWrongAddressIsGivenUpAndDelaysNobodyElse) {
   Pager team(json::parse(R"({"people": {"U1": {"contacts": [{"sms": "+15005550009"}]},
                                         "U2": {"contacts": [{"sms": "+15005550002"}]}}})"));
