@@ -73,7 +73,9 @@ void add_routes(const Deployment& cluster, Names& names) {
     node::HttpCall call{route.at("method"), route.at("path")};
     if (call.target == "/watch" || call.target == "/events") continue;  // They never end.
     if (call.target.size() > 1 && call.target.ends_with('/')) call.target += "key";
-    add(route.at("role"), call, admin.call(call.method, call.target));
+    const auto answer = admin.call(call.method, call.target);
+    add(route.at("role"), call, answer);
+    add("operator", call, answer);  // An operator's route may be opened to further roles.
   }
   // The index does not list these.
   for (const char* path : {"/healthz", "/readyz"}) {
