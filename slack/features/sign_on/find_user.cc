@@ -54,8 +54,7 @@ crdt::Result<std::string> find_user_by_mail(FeatureContext& context, const std::
 
 crdt::Result<std::string> find_known_user(FeatureContext& context, const std::string& typed) {
   const std::string id = typed.starts_with("user-") ? typed.substr(typed.find('-') + 1) : typed;
-  users::PeopleList people(context);
-  if (const auto listed = people.find(id); listed && people.profile(*listed).is_listed)
+  if (std::string listed = users::PeopleList(context).find_listed(id); !listed.empty())
     return listed;
   if (PersonId(id).is_person() && !users::find_person_entries(context, id).empty()) {
     return id;

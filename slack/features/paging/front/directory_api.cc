@@ -7,6 +7,7 @@
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/room.h"
 #include "slack/domain/oncall/teams.h"
+#include "slack/features/paging/front/schedule_api.h"
 
 namespace slack::paging {
 namespace {
@@ -34,10 +35,6 @@ class DirectoryWriter {
   }
 
  private:
-  static nlohmann::json nullable(const std::string& text) {
-    return text.empty() ? nlohmann::json() : nlohmann::json(text);
-  }
-
   nlohmann::json teams() {
     nlohmann::json list = nlohmann::json::array();
     for (const std::string& name : setup_.names(kTeamKeys)) {
@@ -55,14 +52,14 @@ class DirectoryWriter {
     nlohmann::json list = nlohmann::json::array();
     for (const std::string& name : setup_.names(family)) {
       nlohmann::json& one = list.emplace_back(
-          nlohmann::json{{"name", name}, {"team", nullable(teams_.owner_of(family, name))}});
+          nlohmann::json{{"name", name}, {"team", string_or_null(teams_.owner_of(family, name))}});
       if (family == kServiceKeys) one["policy"] = setup_.service(name).value_or(Service()).policy;
       if (family != kScheduleKeys) continue;
       const Duty duty = duty_at(setup_.schedule(name).value_or(Schedule()),
                                 setup_.peer().utc_offset, setup_.peer().now);
-      one.update({{"person", nullable(duty.person)},
-                  {"until", nullable(duty.until ? timestamp_text(*duty.until) : "")},
-                  {"next", nullable(duty.next)}});
+      one.update({{"person", string_or_null(duty.person)},
+                  {"until", string_or_null(duty.until ? timestamp_text(*duty.until) : "")},
+                  {"next", string_or_null(duty.next)}});
     }
     return list;
   }
@@ -74,12 +71,12 @@ class DirectoryWriter {
     nlohmann::json out{{"id", user},
                        {"entry", setup_.people().entry_of(user)},
                        {"name", setup_.label(user)},
-                       {"zone", nullable(profile.zone)},
+                       {"zone", string_or_null(profile.zone)},
                        {"listed", profile.is_listed},
                        {"operator", profile.is_operator},
                        {"deactivated", setup_.is_deactivated(user)},
                        {"channels", channels}};
-    if (call_.request.caller.role == Role::kOperator) out["email"] = nullable(profile.email);
+    if (call_.request.caller.role == Role::kOperator) out["email"] = string_or_null(profile.email);
     return out;
   }
 

@@ -21,13 +21,14 @@
 #include "slack/features/paging/front/contact_api.h"
 
 namespace slack::paging {
-namespace {
-
-constexpr std::chrono::days kCalendarSpanMax{100};
 
 nlohmann::json string_or_null(const std::string& text) {
   return text.empty() ? nlohmann::json() : nlohmann::json(text);
 }
+
+namespace {
+
+constexpr std::chrono::days kCalendarSpanMax{100};
 
 nlohmann::json duty_json(const Duty& duty) {
   return {{"person", string_or_null(duty.person)},

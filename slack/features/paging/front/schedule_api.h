@@ -1,11 +1,15 @@
 // The API for schedules, overrides and policies. See docs/openapi.yaml.
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
+#include <string>
 #include <string_view>
 
 #include "slack/features/paging/front/request.h"
 
 namespace slack::paging {
+
+[[nodiscard]] nlohmann::json string_or_null(const std::string& text);
 
 inline constexpr std::string_view kOnCallWarningsPath = "/api/v1/on-call/warnings";
 

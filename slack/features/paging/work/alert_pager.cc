@@ -158,7 +158,11 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
     if (assessment.changes_at) look_again_at(*assessment.changes_at);
     if (assessment.state != alerts::AlertState::kFiring) continue;
     if (const auto closes = closes_at(*alert, assessment, moment.around())) {
-      *closes <= moment.around().now ? found.silent.push_back(alert) : look_again_at(*closes);
+      if (*closes <= moment.around().now) {
+        found.silent.push_back(alert);
+      } else {
+        look_again_at(*closes);
+      }
     }
     ++found.firing.count;
     found.firing.unattended += assessment.attention == alerts::Attention::kUnattended ? 1 : 0;
