@@ -24,14 +24,14 @@ Written written(const std::vector<Leaf>& leaves, ReplicaId epoch, std::uint64_t 
   return found;
 }
 
-// Returns true if `some` has a leaf that contradicts `others`. A missing field may simply have been
-// overwritten. Idempotency markers are long-lived, so a missing one indicates a different event.
-bool holds_other(const Written& some, const Written& others) {
-  return std::any_of(some.begin(), some.end(), [&](const auto& entry) {
-    const auto other = others.find(entry.first);
-    if (other == others.end()) return marker_request(entry.second->path).has_value();
-    return !(*other->second == *entry.second);
-  });
+// Whether a side may have removed the marker to stay within its limit.
+bool may_be_evicted(const Leaf& marker, const Document& ours, const Fragment& theirs) {
+  const auto is_newer = [&](const auto& one) { return one.timestamp >= marker.timestamp; };
+  const auto newer = std::ranges::count_if(ours.markers().all(), is_newer) +
+                     std::ranges::count_if(theirs.fresh, [&](const Leaf& leaf) {
+                       return is_newer(leaf) && marker_request(leaf.path);
+                     });
+  return std::cmp_greater(newer, kMarkersAfterEvictedMin);
 }
 
 }  // namespace
@@ -52,6 +52,15 @@ bool forked(const Document& ours, const Fragment& theirs, ReplicaId epoch, std::
   const std::vector<Leaf> leaves = ours.leaves();
   const Written here = written(leaves, epoch, after, known);
   const Written there = written(theirs.fresh, epoch, after, known);
+  // A missing field may have been overwritten. A missing marker indicates a different event.
+  const auto holds_other = [&](const Written& some, const Written& others) {
+    return std::ranges::any_of(some, [&](const auto& entry) {
+      const Leaf& leaf = *entry.second;
+      const auto other = others.find(entry.first);
+      if (other != others.end()) return !(*other->second == leaf);
+      return marker_request(leaf.path) && !may_be_evicted(leaf, ours, theirs);
+    });
+  };
   return holds_other(here, there) || holds_other(there, here);
 }
 

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
+#include "crdt/document/fork.h"
 
 namespace crdt {
 namespace {
@@ -16,6 +17,7 @@ namespace {
 // An eighth of the markers have adjacent rows that fill about one page of the store. Evicting more
 // would slow down the request, and the commit if many documents are flooded at once.
 constexpr std::size_t kEvictOneIn = 8;
+static_assert(kMarkersMax - kMarkersMax / kEvictOneIn > kMarkersAfterEvictedMin);
 
 constexpr std::string_view kMarkerPrefix = "h/";
 

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "crdt/document/edit.h"
+#include "crdt/types/idempotency.h"
 
 namespace {
 
@@ -43,6 +44,28 @@ TEST_F(Fork, IsDetectedIfOneDotHasTwoValues) {
 TEST_F(Fork, IsNotReportedIfThePeerHasTheSameOrOlderState) {
   EXPECT_FALSE(crdt::forked(after, after.fragment(shared.version()), kForkedEpoch, 1));
   EXPECT_FALSE(crdt::forked(after, shared.fragment(shared.version()), kForkedEpoch, 1));
+}
+
+TEST_F(Fork, IsNotInferredFromAMarkerThatABusyDocumentHasEvicted) {
+  const auto handle = [](Document& document, std::uint64_t request, std::int64_t time) {
+    crdt::Edit edit(document, kForkedEpoch, {{0, request}, "U1"}, {time});
+    crdt::expire_markers(edit, edit.time());
+    crdt::add_marker(edit);
+    document.apply(edit.finish());
+  };
+  Document ours = shared;
+  handle(ours, 2, 2);
+  const crdt::Fragment theirs = ours.fragment(shared.version());
+  for (std::int64_t i = 3; i < 400; ++i) {
+    handle(ours, static_cast<std::uint64_t>(i), i);
+    ASSERT_FALSE(crdt::forked(ours, theirs, kForkedEpoch, 1)) << i;
+  }
+  EXPECT_FALSE(crdt::is_handled(ours, {0, 2}));
+
+  Document other = shared;
+  write(other, "t/1/text", "overwritten");
+  write(other, "t/1/text", "again");
+  EXPECT_TRUE(crdt::forked(other, theirs, kForkedEpoch, 1));
 }
 
 TEST_F(Fork, BothHistoriesSurviveAfterReassigningDots) {
