@@ -118,7 +118,7 @@ std::vector<crdt::Bytes> Outbox::choose_due() {
   const Delivery* probe = nullptr;
   for (const auto& [position, delivery] : deliveries_.waiting()) {
     if (chosen.size() == kAttemptsPerPass) break;
-    if (!role_.may_send(delivery.queued_at)) continue;
+    if (!role_.may_send(delivery.queued_at, delivery.failures > 0)) continue;
     const std::string& channel = delivery.channel;
     if (delivery.due_at > now() || busy.contains(channel) || held_until_.contains(channel))
       continue;

@@ -61,12 +61,16 @@ bool SenderRole::predecessor_is_done() const {
   return owner_idle_ || now_ >= heard_at_ + *takeover_after_ * 2 / 3;
 }
 
-bool SenderRole::may_send(crdt::Instant queued_at) const {
+bool SenderRole::may_send(crdt::Instant queued_at, bool has_tried) const {
   if (owner()) return !awaits_predecessor_ && now_ >= handed_over_at_ + kHandoverPause;
   if (!takeover_after_) return owner_idle_ && now_ >= queued_at + kAdoptAfter;
   if (crdt::injected(crdt::Bug::kStandbySendsAtOnce)) return true;
   if (crdt::injected(crdt::Bug::kNoTakeover)) return false;
-  const auto patience = *takeover_after_ * static_cast<int>(distance() + 1);
+  // Peers that see different rings can hand over to each other in a circle. One that has not tried
+  // the message therefore takes the next pause, and does not wait a period for each peer ahead.
+  const bool was_passed_over = !has_tried && handed_over_at_ > queued_at;
+  const auto per_peer = *takeover_after_ / static_cast<int>(was_passed_over ? rank_.count + 1 : 1);
+  const auto patience = *takeover_after_ + per_peer * static_cast<int>(distance());
   return now_ >= std::max(queued_at, heard_at_) + patience;
 }
 

@@ -36,7 +36,7 @@ class SenderRole {
   [[nodiscard]] bool owner() const { return rank_.working && distance() == 0; }
   [[nodiscard]] bool alone() const { return rank_.count <= 1; }
   // Whether this peer should now send a message that it has had since `queued_at`.
-  [[nodiscard]] bool may_send(crdt::Instant queued_at) const;
+  [[nodiscard]] bool may_send(crdt::Instant queued_at, bool has_tried = true) const;
   // Returns the hand-over count that makes the peer after this one the owner.
   [[nodiscard]] std::uint64_t next_handovers() const { return handovers_ + distance() + 1; }
 

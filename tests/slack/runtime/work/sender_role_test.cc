@@ -42,6 +42,19 @@ TEST_F(RingChange, ANewOwnerOnlyPausesAfterAnIdleOne) {
   EXPECT_TRUE(may_send_at(100ms + SenderRole::kHandoverPause, 0));
 }
 
+TEST(SenderRole, APeerThatHasNotTriedSendsBetweenTheFailuresOfOthers) {
+  const crdt::Instant queued(1min);
+  SenderRole role(1s);
+  DestinationStatus status;
+  role.observe(queued, {4, 5, true}, 0, status);
+  status.written_at += 1s;
+  role.observe(queued + 2s, {4, 5, true}, 1, status);
+  EXPECT_FALSE(role.may_send(queued, false));
+  role.observe(queued + 4s, {4, 5, true}, 1, status);
+  EXPECT_TRUE(role.may_send(queued, false));
+  EXPECT_FALSE(role.may_send(queued, true));
+}
+
 TEST_F(RingChange, ThePreviousOwnerGivesTheNewOneTime) {
   write_status(1);
   EXPECT_TRUE(may_send_at(0ms, 0));
