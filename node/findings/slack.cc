@@ -46,8 +46,7 @@ std::string refusal_advice(const std::string& where, const std::string& error) {
   if (error == "not_in_channel" || error == "channel_not_found") {
     return "Invite the app to that channel";
   }
-  if (error == "no answer" || error == "not sent" || error.starts_with("HTTP ") ||
-      slack::classify_error(error) == slack::ApiVerdict::kUnknown) {
+  if (slack::means_outage(error)) {
     return "Check Slack's status page, and that every peer can reach Slack";
   }
   if (where.find('/') != std::string::npos) {

@@ -117,6 +117,11 @@ struct ApiOutcome {
 };
 
 [[nodiscard]] ApiVerdict classify_error(std::string_view error);
+// Whether an ApiOutcome's error says that Slack failed or was out of reach.
+[[nodiscard]] inline bool means_outage(std::string_view error) {
+  return error == "no answer" || error == "not sent" || error.starts_with("HTTP ") ||
+         classify_error(error) == ApiVerdict::kUnknown;
+}
 // chat.update has another code for an archived channel than the other methods.
 [[nodiscard]] inline bool means_archived(std::string_view error) {
   return error == "is_archived" || error == "is_inactive";

@@ -15,7 +15,10 @@ bool is_current(const BoardRecord& record, const BoardGoal& goal) {
 bool is_abandoned(const BoardStep& step, const BoardRecord& record, const BoardGoal& goal) {
   const auto found = record.failures.find(step.method());
   if (found == record.failures.end() || found->second.version != goal.version) return false;
-  return means_archived(found->second.error) || found->second.since < goal.now - kRetryFor;
+  const BoardFailure& failure = found->second;
+  // An outage says nothing about this channel, and a wrong clock may have dated it.
+  return means_archived(failure.error) ||
+         (!means_outage(failure.error) && failure.since < goal.now - kRetryFor);
 }
 
 // Joining is tried once per change, and not again right after it has succeeded.

@@ -114,6 +114,15 @@ TEST(BoardRecord, GivesUpAfterAWeekUntilTheChannelChanges) {
   EXPECT_EQ(pending_steps(read_board_record(copy.document), changed).size(), 2U);
 }
 
+TEST(BoardRecord, NeverGivesUpOverAnOutage) {
+  Copy copy(1);
+  copy.post("4.1");
+  copy.show({kVersion, 0, false, "4.1", ""});
+  copy.write([](auto& edit) { note_failure(edit, "pins.add", {"no answer", "", kVersion}); });
+  copy.now += 100 * kRetryFor;
+  EXPECT_EQ(copy.next(), (BoardStep{Kind::kPin, "4.1"}));
+}
+
 TEST(BoardRecord, ReadsRandomFailuresBackAndSkipsTruncatedOnes) {
   crdt::Rng rng(tests::seed_of(1));
   const auto text = [&] { return std::string(rng.below(80), static_cast<char>(rng.next())); };
