@@ -321,7 +321,7 @@ bool AlertStory::finally_ended(const PagingMoment& moment, NodeIndex peer) const
   });
 }
 
-// A higher severity is news to the person who closed it, and may page at once. A closing is dated
+// A higher severity pages at once, and so does a person who passes the alert on. A closing is dated
 // in whole seconds of Slack's time, which a peer estimates from requests that can be late.
 bool AlertStory::surely_closed(const PagingMoment& moment, NodeIndex peer, Time until) const {
   if (closes_.empty() || any_sent_by(reopenings_, until)) return false;
@@ -331,6 +331,11 @@ bool AlertStory::surely_closed(const PagingMoment& moment, NodeIndex peer, Time 
     return report->sent <= until && report->follows(close);
   });
   if (!repeated) return true;
+  const bool is_requested = std::ranges::any_of(commands_, [&](const PagingAttempt* command) {
+    return command->step.action != PagingAction::kSnooze && command->sent <= until &&
+           !close.follows(*command);
+  });
+  if (is_requested) return false;
   return is_critical(until) == is_critical(close.sent) && !any_sent_by(ends_, until) &&
          moment.clock_set_at < close.sent &&
          highest_clock(ledger_, moment, until) <

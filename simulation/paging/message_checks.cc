@@ -129,6 +129,7 @@ class PageMessageChecker {
       return true;
     PagedPolicies policies;
     std::array<bool, kPagedRoles> gaps{};
+    std::array<PagedPeople, kPagedRoles> had_role{};
     bool on_call = false;
     for (std::size_t i = ledger_.moment_index(story.first_sent());
          i <= ledger_.moment_index(message.at); ++i) {
@@ -137,7 +138,11 @@ class PageMessageChecker {
       if (rota.unknown && recent && ledger_.moments[i].at >= kBeatEvery) return true;
       policies |= rota.policies_of(story.alert().first.team, story.is_critical(message.at));
       on_call |= recent && rota.of(*role)[index_of_person(message.person)];
-      for (std::size_t r = 0; r < kPagedRoles; ++r) gaps.at(r) |= rota.people.at(r)[0];
+      // Nobody waits for a person who has left, even if their shift has ended since the page.
+      for (std::size_t r = 0; r < kPagedRoles; ++r) {
+        had_role.at(r) |= rota.people.at(r);
+        gaps.at(r) |= rota.people.at(r)[0] || (had_role.at(r) & rota.leavers).any();
+      }
     }
     // The rest of a wait is rounded down to whole seconds each time that an escalation continues.
     const Duration age = message.at - story.first_sent() + ledger_.moment_at(message.at).drift +
@@ -273,12 +278,11 @@ class PageMessageChecker {
     };
     if (!std::ranges::all_of(named, is_released)) return;
     if (!coverage_.runs_unless(troubled, Check::kWindowHoldsAlertOnce)) return;
-    // The end of a further window pages again.
-    const auto was_held_since = [&](const AlertStory* story, Time since) {
-      for (Time at = since + kMomentEvery; at < message.at; at += kMomentEvery) {
-        if (story->maybe_in_window(ledger_.moment_at(at), message.sender)) return true;
-      }
-      return false;
+    // The end of each window pages, and a message also names the incident's unanswered alerts.
+    const auto held_until = [&](const AlertStory* story) {
+      std::size_t index = ledger_.moment_index(message.at - 1us);
+      while (index > 0 && !story->maybe_in_window(ledger_.moments[index], message.sender)) --index;
+      return ledger_.moments[index].at;
     };
     const auto is_repeated = [&](const AlertStory* story) {
       return std::ranges::any_of(story->delivered(), [&](const PageMessage* other) {
@@ -286,7 +290,8 @@ class PageMessageChecker {
                other->label == message.label && other->alerts == message.alerts &&
                other->homes == message.homes && !is_steered(*story, other->at, message.at) &&
                !std::ranges::includes(other->pages, message.pages) &&
-               !was_held_since(story, other->at) &&
+               held_until(story) < other->at + kMomentEvery &&
+               held_until(story) == held_until(named.front()) &&
                story->firing(ledger_.moment_at(other->at), message.sender) ==
                    story->firing(moment, message.sender);
       });

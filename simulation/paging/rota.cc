@@ -91,7 +91,7 @@ class RotaReader {
       if (rota.configured.back()) peers.push_back(peer);
     }
     if (peers.empty()) peers.push_back(0);  // It has nothing, so it may believe anything.
-    PagedPeople leavers;                    // They may have left.
+    PagedPeople& leavers = rota.leavers;
     for (std::size_t person = 1; person < kPagedPeople.size(); ++person) {
       const auto values = leavers_[person - 1].values(moment, peers);
       leavers[person] = values.contains(kPagedPeople.at(person));

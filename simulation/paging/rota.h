@@ -24,8 +24,9 @@ struct Rota {
   std::vector<bool> configured{};  // By peer: whether it surely has the settings.
   bool unknown = false;            // A running peer may have only a part of them.
   std::array<PagedPeople, kPagedRoles> people{};
-  PagedPeople gone{};   // Surely deactivated.
-  PagedPolicies web{};  // What the rule of the team "web" may name.
+  PagedPeople gone{};     // Surely deactivated.
+  PagedPeople leavers{};  // Possibly deactivated.
+  PagedPolicies web{};    // What the rule of the team "web" may name.
 
   [[nodiscard]] const PagedPeople& of(PagedRole role) const {
     return people.at(static_cast<std::size_t>(role));

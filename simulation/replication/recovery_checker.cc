@@ -35,11 +35,16 @@ std::vector<NodeIndex> RecoveryChecker::healthy_members() const {
   return nodes;
 }
 
-void RecoveryChecker::converge() {
+void RecoveryChecker::converge(const std::function<bool()>& has_caught_up) {
   Cluster& cluster = context_.cluster;
   const std::vector<NodeIndex> nodes = healthy_members();
   const Time begin = now();
-  while (passing() && !(unlinked(cluster, nodes).empty() && equal(cluster.machines(), nodes))) {
+  const auto is_done = [&] {
+    constexpr Duration kEqualityAwaitedFor = 20s;
+    return equal(cluster.machines(), nodes) ||
+           (has_caught_up && now() - begin >= kEqualityAwaitedFor && has_caught_up());
+  };
+  while (passing() && !(unlinked(cluster, nodes).empty() && is_done())) {
     if (is_overdue(begin)) {
       context_.verdict.fail({Check::kPeersConverge, differences(cluster, nodes), now()});
     }

@@ -35,7 +35,9 @@ class RecoveryChecker {
 
   // Waits until their stores are equal. That may take kConvergeMax, and up to kSlowConvergeMax
   // after a fork or while a scan on slow links keeps advancing.
-  void converge();
+  // While a workload keeps the peers writing, they need never be equal. `has_caught_up` then says
+  // whether each has all that any had at the start.
+  void converge(const std::function<bool()>& has_caught_up = {});
   [[nodiscard]] Duration longest_convergence() const { return longest_convergence_; }
 
   // Checks that their stores stop changing and that links carry only probes.

@@ -14,6 +14,7 @@
 #include "simulation/core/signature_cache.h"
 #include "simulation/nemesis/nemesis.h"
 #include "simulation/operators/operators.h"
+#include "simulation/paging/arrivals.h"
 #include "simulation/replication/cursor_checker.h"
 #include "simulation/replication/process_checker.h"
 #include "simulation/replication/recovery_checker.h"
@@ -99,7 +100,7 @@ class Runner {
     operators_.expedite();
     if (passing()) finish_operator_steps();
     if (passing()) finish_traffic();
-    if (passing()) recovery_.converge();
+    if (passing()) converge_after_healing();
     for (const NodeIndex node : operators_.abandoned_stores()) on_loss(node);
     if (passing()) note_broken_stores();
     if (passing()) check_removed();
@@ -133,6 +134,20 @@ class Runner {
             [this](NodeIndex joiner, NodeIndex sponsor) { nemesis_.on_join_step(joiner, sponsor); },
             [this](const std::string& channel) { oracle_.channel_forgotten(channel); },
             [this](char suffix) { oracle_.suffix_shared(suffix); }};
+  }
+
+  // Unanswered alerts keep paging until their workload has been audited.
+  void converge_after_healing() {
+    if (plan_.options.pages == 0) return recovery_.converge();
+    Arrivals arrivals(cluster_.machines());
+    std::vector<StoreMark> marks;
+    for (const NodeIndex node : healthy_members()) marks.push_back(arrivals.mark(node));
+    recovery_.converge([&] {
+      return std::ranges::all_of(healthy_members(), [&](NodeIndex node) {
+        const Holdings held = arrivals.holdings(node);
+        return std::ranges::all_of(marks, [&](const StoreMark& mark) { return held.has(mark); });
+      });
+    });
   }
 
   void finish_operator_steps() {
