@@ -26,7 +26,7 @@ Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& 
                 return time <= now ? time : future_times[time] = now;
               },
               [this](const oncall::Hours& hours) { return opening_of(hours); },
-              [this](const std::string& user) { return setup_.contacts(user).empty(); },
+              [this](const std::string& user) { return setup_.has_left(user); },
               [this](const std::string& user) {
                 return std::ranges::any_of(
                     setup_.contacts(user), [](const oncall::Contact& contact) {

@@ -99,9 +99,9 @@ OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command, const s
   const oncall::Schedule schedule = setup.schedule(names.front()).value_or(oncall::Schedule());
   const auto found = setup.people().find(*command.user == kMe ? actor : *command.user);
   if (!found) {
-    const std::string& why = found.error().message;
-    return refuse_on_call(why.ends_with('?') ? escape(capitalized(why))
-                                             : "Pick one person from the list that `@` opens.");
+    return refuse_on_call(setup.people().nearest(*command.user).empty()
+                              ? "Pick one person from the list that `@` opens."
+                              : escape(capitalized(found.error().message)));
   }
   const std::string& user = *found;
   if (PersonId(actor).is_person() && !setup.may_override(actor, schedule)) {

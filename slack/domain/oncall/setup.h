@@ -99,6 +99,11 @@ class OnCallSetup {
   // deactivation. Each user's are read once.
   [[nodiscard]] std::vector<Contact> contacts(const std::string& user);
 
+  // Whether the user surely has no contact any more, so that no page waits for them.
+  [[nodiscard]] bool has_left(const std::string& user) {
+    return contacts(user).empty() && !incomplete();
+  }
+
   // Whether an operator has listed the user in `people` or in a layer of the schedule.
   [[nodiscard]] bool may_override(const std::string& user, const Schedule& schedule);
   // Whether the user may see schedules and page. A guest in Slack must be among the

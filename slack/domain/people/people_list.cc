@@ -203,6 +203,7 @@ std::vector<std::string> PeopleList::entries_with(std::string_view address) {
 }
 
 std::string PeopleList::nearest(std::string_view typed) {
+  if (typed.starts_with('@')) typed.remove_prefix(1);
   std::vector<std::string> known;
   const bool is_address = typed.find('@') != std::string_view::npos;
   for (std::string& name : reader_.names(kPeopleKeys)) {

@@ -128,9 +128,10 @@ Inputs::Text Inputs::person(const ValueReader& value) const {
   std::string word = value.text(1, kInputAddressCharsMax);
   if (to_lower(word) == kMe) return call_.request.caller.actor();
   if (is_token_actor(word) && word.size() <= kInputWordCharsMax) return word;
-  const auto found = users::PeopleList(call_.context).find(word);
+  users::PeopleList people(call_.context);
+  const auto found = people.find(word);
   if (found) return *found;
-  if (found.error().message.ends_with('?')) value.fail(found.error().message);
+  if (!people.nearest(word).empty()) value.fail(found.error().message);
   return read_person_or_group_id(
       value, R"("me", a handle, a Slack user id, or "@" and the name of a token)");
 }

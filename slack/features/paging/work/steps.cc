@@ -51,9 +51,8 @@ std::optional<crdt::WallTime> all_routes_failed_at(const Page& page, OnCallSetup
 }
 
 bool have_all_left(const std::set<std::string>& people, OnCallSetup& setup) {
-  return !people.empty() && std::ranges::all_of(people, [&](const std::string& user) {
-    return setup.contacts(user).empty() && !setup.incomplete();
-  });
+  return !people.empty() &&
+         std::ranges::all_of(people, [&](const std::string& user) { return setup.has_left(user); });
 }
 
 // Whether the next step is the last of a round in which nobody could be notified so far.
@@ -117,7 +116,7 @@ void begin_next_step(Draft& draft, const Page& page, const Policy& policy, OnCal
                      crdt::WallTime time) {
   const std::size_t number = page.steps.size();
   const bool has_told =
-      page.has_told_someone([&](const std::string& user) { return setup.is_deactivated(user); });
+      page.has_told_someone([&](const std::string& user) { return setup.has_left(user); });
   const auto run_out = [&] {
     draft.edit().write(page_path(page.id, "exhausted"), pack(time));
     if (!has_told) record_for_page(draft, page, EventType::kPageUnanswered);
