@@ -45,6 +45,9 @@ pkg_check_modules(LMDB REQUIRED IMPORTED_TARGET lmdb)
 pkg_check_modules(JEMALLOC REQUIRED IMPORTED_TARGET jemalloc)
 pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(UTF8PROC REQUIRED IMPORTED_TARGET libutf8proc)
+pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
+# With its -pthread, the targets that link it could not share the precompiled header.
+set_target_properties(PkgConfig::RE2 PROPERTIES INTERFACE_COMPILE_OPTIONS "")
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
 pkg_check_modules(CMARK REQUIRED IMPORTED_TARGET libcmark-gfm)
 pkg_check_modules(EDIT REQUIRED IMPORTED_TARGET libedit)
@@ -101,7 +104,7 @@ muster_sources(slack_sources slack)
 muster_sources(fake_slack_sources slack/fake)
 list(REMOVE_ITEM slack_sources ${fake_slack_sources})
 muster_library(slack "${slack_sources}" crdt OpenSSL::Crypto nlohmann_json::nlohmann_json
-               PkgConfig::CMARK PkgConfig::UTF8PROC PkgConfig::YAML)
+               PkgConfig::CMARK PkgConfig::RE2 PkgConfig::UTF8PROC PkgConfig::YAML)
 muster_library(fake_slack "${fake_slack_sources}" slack)
 
 include(node/web/embed.cmake)

@@ -490,6 +490,66 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Id'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /schedules/{name}/swaps:
+    post:
+      operationId: askForSwap
+      summary: Ask colleagues to take the signed-in person's shifts
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewSwap'}}}
+      responses:
+        '201':
+          description: The shifts stay theirs until a colleague accepts.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Id'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /schedules/{name}/swaps/{id}:
+    delete:
+      operationId: withdrawSwap
+      summary: Withdraw a request that nobody has accepted
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: It is withdrawn.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Id'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /schedules/{name}/swaps/{id}/accept:
+    post:
+      operationId: acceptSwap
+      summary: Take a colleague's shifts, as the signed-in person
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Name'
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: An override replaces the colleague.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Id'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /on-call/hours:
+    get:
+      operationId: getOnCallHours
+      summary: Report each person's hours on call
+      x-roles: [reader, responder, operator]
+      parameters:
+        - {name: from, in: query, description: The default is the start of last month in UTC., schema: {type: string}}
+        - {name: to, in: query, description: At most 100 days later. The default is the next start of a month., schema: {type: string}}
+        - {name: schedule, in: query, description: The default is all., schema: {type: string}}
+      responses:
+        '200':
+          description: One row for each person, with their hours at night and at weekends.
+          content: {text/csv: {schema: {type: string}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /schedules/{name}/preview:
     post:
       operationId: previewSchedule
@@ -1885,6 +1945,7 @@ components:
           team: {type: [string, 'null']}
           policy: {type: string, description: Of a service.}
           person: {type: [string, 'null'], description: Who is on call for a schedule.}
+          people: {type: array, items: {type: string}, description: Everyone who is on call. `person` is the first.}
           until: {type: [string, 'null'], format: date-time}
           next: {type: [string, 'null'], description: Who follows them.}
     Shifts:
@@ -1899,6 +1960,7 @@ components:
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}
         person: {type: [string, 'null']}
+        people: {type: array, items: {type: string}, description: Everyone who is on call. `person` is the first.}
         schedule: {type: string, description: Only among a person's shifts.}
     SchedulePreview:
       type: object
@@ -1937,6 +1999,7 @@ components:
       properties:
         name: {type: string}
         policy: {type: string}
+        trial: {type: boolean}
         url: {type: string, description: Where monitors reach Muster.}
         may_test: {type: boolean}
         latest_delivery:
@@ -1971,6 +2034,7 @@ components:
       required: [person, until]
       properties:
         person: {type: [string, 'null']}
+        people: {type: array, items: {type: string}, description: Everyone who is on call. `person` is the first.}
         until:
           description: Null if nothing changes within 70 days.
           type: [string, 'null']
@@ -1994,7 +2058,19 @@ components:
               start: {type: string, format: date-time}
               end: {type: string, format: date-time}
               replaces: {type: [string, 'null']}
+              adds: {type: boolean}
               by: {type: [string, 'null']}
+        swaps:
+          type: array
+          items:
+            type: object
+            required: [id, person, start, end, taken_by]
+            properties:
+              id: {type: string}
+              person: {type: string}
+              start: {type: string, format: date-time}
+              end: {type: string, format: date-time}
+              taken_by: {type: [string, 'null']}
         people: {type: array, items: {type: string}}
         names: {$ref: '#/components/schemas/Names'}
         may_override: {type: boolean}
@@ -2006,6 +2082,13 @@ components:
         start: {type: string, description: The default is now. It is never in the past.}
         end: {type: string}
         replaces: {type: string, description: It applies only while this person would be on call.}
+        adds: {type: boolean, description: The person joins those who are on call.}
+    NewSwap:
+      type: object
+      required: [end]
+      properties:
+        start: {type: string, description: The default is now.}
+        end: {type: string, description: At most 90 days later.}
     Id:
       type: object
       required: [id]
@@ -2033,6 +2116,7 @@ components:
                       type: array
                       items: {type: string}
                     schedules: {type: array, items: {type: string}}
+                    take_turns: {type: boolean}
                     wait: {type: string}
               repeat: {type: integer}
               ack_timeout: {type: [string, 'null']}
@@ -2181,6 +2265,15 @@ components:
           description: The people whom its unanswered pages have gone to.
           type: array
           items: {$ref: '#/components/schemas/Person'}
+        would_page:
+          description: Only if its service is on trial. The steps that would have run without an answer.
+          type: array
+          items:
+            type: object
+            required: [at, people]
+            properties:
+              at: {type: string, format: date-time}
+              people: {type: array, items: {$ref: '#/components/schemas/Person'}}
         teams:
           description: Those that own its service, or a policy or a schedule that it pages.
           type: array

@@ -1,6 +1,7 @@
 #include "node/admin/apply.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "node/admin/apply_plan.h"
@@ -13,6 +14,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/setup.h"
 #include "slack/features.h"
 
 namespace node {
@@ -101,6 +103,42 @@ nlohmann::json describe_plan(const ApplyPlan& plan, bool dry_run) {
           {"overwrites", plan.overwrites}};
 }
 
+// What others refer to comes first, and what is deleted comes last.
+std::ptrdiff_t arrival_rank(const PlannedChange& change) {
+  constexpr std::array<std::string_view, 6> kOrder{"$.people.",    "$.teams.",    "$.rooms.",
+                                                   "$.schedules.", "$.policies.", "$.services."};
+  const auto rank =
+      std::ranges::find_if(kOrder, [&](auto path) { return change.path.starts_with(path); }) -
+      kOrder.begin();
+  return change.after.is_null() ? 2 * std::ssize(kOrder) + 1 - rank : rank;
+}
+
+// Returns at least one change. Each fits into one message, so another peer gets a small file at
+// once. This peer stores them all in one transaction.
+crdt::Result<std::vector<crdt::Change>> changes_for(AdminContext& context,
+                                                    const AdminRequest& request,
+                                                    const std::string& author,
+                                                    std::vector<PlannedChange> planned) {
+  constexpr std::size_t kChangeBytesMax = 512 << 10;
+  constexpr std::size_t kDeltaOverheadBytes = 200;
+  std::ranges::stable_sort(planned, {}, arrival_rank);
+  std::vector<crdt::Change> changes(1);
+  std::size_t bytes = 0;
+  for (const PlannedChange& one : planned) {
+    const auto document = context.repository.document(config_document_key(one.key));
+    if (!document) return document.error();
+    auto value = one.after.is_null() ? std::nullopt : std::optional(slack::json_text(one.after));
+    if (bytes > kChangeBytesMax) {
+      changes.emplace_back();
+      bytes = 0;
+    }
+    bytes += kDeltaOverheadBytes + (value ? value->size() : 0);
+    changes.back().deltas.push_back(
+        config_delta(context, request, author, one.key, **document, std::move(value)));
+  }
+  return changes;
+}
+
 crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest& request,
                                        ApplyPlan plan) {
   if (plan.changes.empty()) return context.repository.head();
@@ -120,14 +158,12 @@ crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest
                                     {"file", request.query.at("file")},
                                     {"message", request.query.at("message")},
                                     {"changed", keys.substr(0, crdt::kValueBytesMax / 2)}}});
-  crdt::Change change;
-  for (const PlannedChange& planned : plan.changes) {
-    const auto document = context.repository.document(config_document_key(planned.key));
-    if (!document) return document.error();
-    auto value =
-        planned.after.is_null() ? std::nullopt : std::optional(slack::json_text(planned.after));
-    change.deltas.push_back(
-        config_delta(context, request, author, planned.key, **document, std::move(value)));
+  auto parts = changes_for(context, request, author, std::move(plan.changes));
+  if (!parts) return parts.error();
+  crdt::Change change = std::move(parts->back());
+  parts->pop_back();
+  for (crdt::Change& part : *parts) {
+    if (const auto row = context.apply(std::move(part)); !row) return row;
   }
   return apply_audited(context, request, std::move(change),
                        {"config.apply",
@@ -194,6 +230,15 @@ crdt::Result<std::vector<std::string>> config_warnings(AdminContext& context,
   const bool reserved = slack::to_lower(key).starts_with("incident/");
   if (!reserved || key == slack::kAppliedKey) return {};
   return std::vector{unknown_key_warning(key)};
+}
+
+nlohmann::json setting_to_store(AdminContext& context, const std::string& key,
+                                const nlohmann::json& value) {
+  if (!key.starts_with(slack::oncall::kScheduleKeys))
+    return slack::app_hooks().respelled(key, value);
+  const auto stored = read_stored_settings(context.repository);
+  return slack::app_hooks().respelled(
+      key, stored ? resolved_setting(key, value, *stored, view_of_peer(context)) : value);
 }
 
 slack::PeerView view_of_peer(AdminContext& context) {

@@ -22,4 +22,8 @@ namespace node {
 void serve_section(AdminContext& context, const AdminRequest& request);
 void serve_apply(AdminContext& context, const AdminRequest& request);
 
+// Returns a value for `muster config set` in the form that is stored.
+[[nodiscard]] nlohmann::json setting_to_store(AdminContext& context, const std::string& key,
+                                              const nlohmann::json& value);
+
 }  // namespace node

@@ -84,6 +84,10 @@ crdt::Result<void> check_top_level(const nlohmann::json& file,
   if (root.has("version") && root["version"].present() && file["version"] != 1) {
     root.fail("version", "this release reads version 1");
   }
+  // These are a place for YAML's anchors.
+  for (const auto& item : file.items()) {
+    if (item.key().starts_with("x-")) std::ignore = root.has(item.key());
+  }
   root.refuse_unknown();
   if (error) return *error;
   return {};
@@ -166,6 +170,20 @@ crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& given, const StoredSett
     }
   }
   return plan;
+}
+
+nlohmann::json resolved_setting(const std::string& key, const nlohmann::json& value,
+                                const StoredSettings& stored, const slack::PeerView& peer) {
+  for (const slack::SharedKey& shared : apply_sections()) {
+    if (!shared.covers(key) || !shared.is_family()) continue;
+    const std::string section(shared.section);
+    const std::string name = key.substr(shared.key.size());
+    nlohmann::json file;
+    file[section][name] = value;
+    if (const auto resolved = with_resolved_people(file, stored, peer))
+      return resolved->at(section).at(name);
+  }
+  return value;
 }
 
 StoredSettings stored_sections(const nlohmann::json& file, const StoredSettings& stored) {

@@ -12,8 +12,9 @@
 
 namespace node {
 
-// All changes of a file travel in one message, and any operator's token can send this much.
-inline constexpr std::size_t kApplyFileBytesMax = 120 << 10;
+// As compact JSON. A company of 10,000 people needs about this much.
+inline constexpr std::size_t kApplyFileBytesMax = 4 << 20;
+inline constexpr std::size_t kConsoleApplyBytesMax = 120 << 10;
 
 struct StoredSetting {
   nlohmann::json value;
@@ -43,6 +44,12 @@ struct ApplyPlan {
 [[nodiscard]] crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& given,
                                                  const StoredSettings& stored, bool prune,
                                                  const slack::PeerView* peer = nullptr);
+
+// Returns a value for `muster config set` with its people and local times as an apply would store
+// them. Returns it unchanged if it names someone unknown.
+[[nodiscard]] nlohmann::json resolved_setting(const std::string& key, const nlohmann::json& value,
+                                              const StoredSettings& stored,
+                                              const slack::PeerView& peer);
 
 // Returns the stored keys that belong to the sections of a file.
 [[nodiscard]] StoredSettings stored_sections(const nlohmann::json& file,

@@ -8,6 +8,7 @@
 #include "node/core/sender_token.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/oncall/admission.h"
+#include "slack/domain/oncall/service_keys.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/runtime/feature/route.h"
@@ -54,6 +55,13 @@ TokenSearch search_tokens(AdminContext& context, std::string_view authorization)
   if (const AdminToken* own = find_token(authorization, context.config.admin_tokens)) return {*own};
   if (!knows_grants(context)) return {std::nullopt, true};
   return {find_granted(context.repository, authorization)};
+}
+
+std::optional<AdminToken> find_service_key(AdminContext& context, std::string_view key) {
+  const std::string service = slack::oncall::service_with_key(view_of_peer(context), key);
+  if (service.empty()) return std::nullopt;
+  return AdminToken{std::string(slack::kServiceKeyTokenPrefix) + service, AdminRole::kAlerts,
+                    hash_token(key)};
 }
 
 }  // namespace
@@ -117,7 +125,9 @@ std::optional<AccessRefusal> identify(AdminContext& context, const HttpRequest& 
                          "operator.token or reader.token from the peer's data directory, or with a "
                          "token from `muster admins grant`"};
   }
-  const TokenSearch found = search_tokens(context, authorization);
+  TokenSearch found = search_tokens(context, authorization);
+  if (!found.token && !found.grants_unknown && from_sender)
+    found.token = find_service_key(context, bearer_token(authorization));
   if (found.token) {
     if (authorization != http.authorization && found.token->role != AdminRole::kAlerts) {
       return AccessRefusal{403, std::string(kOnlySendersOmitBearer)};

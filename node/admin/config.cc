@@ -126,7 +126,7 @@ void serve_config_put(AdminContext& context, const AdminRequest& request) {
     return refuse(context, request, 400,
                   "the body must be {\"value\": ...}, with an optional \"if_version\"");
   }
-  std::string text = slack::exact_json_text(slack::app_hooks().respelled(request.rest, *value));
+  std::string text = slack::exact_json_text(setting_to_store(context, request.rest, *value));
   auto valid = check_config_value(request.rest, text);
   if (valid && slack::app_hooks().reads(request.rest)) {
     valid = slack::error_of(slack::parse_json_file(request.http.body));  // Finds repeated keys.

@@ -22,6 +22,7 @@ libjemalloc-dev: the memory allocator
 liblmdb-dev: the store
 nlohmann-json3-dev: JSON
 libyaml-dev: YAML in files that people edit
+libre2-dev: regular expressions in alert rules
 libcmark-gfm-dev: Markdown in postmortems
 libcmark-gfm-extensions-dev: tables in Markdown
 libutf8proc-dev: Unicode normalization of commands

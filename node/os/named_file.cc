@@ -83,16 +83,17 @@ crdt::Result<std::string> read_first_line(const std::string& path) {
   return read_secret_line(*file->in, path);
 }
 
-crdt::Result<std::string> read_text_input(const std::string& path) {
+crdt::Result<std::string> read_text_input(const std::string& path, std::size_t mebibytes_max) {
   const auto file =
       path == "-" ? NamedFile{kStandardInput, std::make_unique<std::istream>(std::cin.rdbuf())}
                   : open_in_place(path);
   if (!file) return file.error();
-  std::string text(kTextFileBytesMax + 1, 0);
+  std::string text((mebibytes_max << 20) + 1, 0);
   text.resize(static_cast<std::size_t>(file->in->read(text.data(), std::ssize(text)).gcount()));
   if (file->in->bad())
     return crdt::Error("cannot read " + file->name + ": " + std::strerror(errno));
-  if (text.size() > kTextFileBytesMax) return crdt::Error(file->name + " is larger than 1 MiB");
+  if (text.size() > mebibytes_max << 20)
+    return crdt::Error(file->name + " is larger than " + std::to_string(mebibytes_max) + " MiB");
   return text;
 }
 
@@ -113,8 +114,8 @@ crdt::Error temporary_file_error(int code) {
                      std::strerror(code) + "; set TMPDIR to another directory");
 }
 
-crdt::Result<nlohmann::json> read_edited_file(const std::string& path) {
-  const auto text = read_text_input(path);
+crdt::Result<nlohmann::json> read_edited_file(const std::string& path, std::size_t mebibytes_max) {
+  const auto text = read_text_input(path, mebibytes_max);
   if (!text) return text.error();
   auto value = slack::parse_edited_file(*text);
   if (!value) return crdt::Error(path + ": " + value.error().message);

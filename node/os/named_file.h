@@ -26,8 +26,8 @@ struct NamedFile {
 // Returns the key, token or secret on the first line that is not blank. See clean_secret().
 [[nodiscard]] crdt::Result<std::string> read_first_line(const std::string& path);
 
-// Returns the whole text, which may have kTextFileBytesMax bytes.
-[[nodiscard]] crdt::Result<std::string> read_text_input(const std::string& path);
+[[nodiscard]] crdt::Result<std::string> read_text_input(const std::string& path,
+                                                        std::size_t mebibytes_max = 1);
 
 // Returns an empty file without a name, open for reading and writing. It is in TMPDIR, or else in
 // /var/tmp, because /tmp is often held in memory.
@@ -37,6 +37,7 @@ struct NamedFile {
 [[nodiscard]] crdt::Error temporary_file_error(int code);
 
 // Reads JSON or YAML. See slack::parse_edited_file(). An error names the file.
-[[nodiscard]] crdt::Result<nlohmann::json> read_edited_file(const std::string& path);
+[[nodiscard]] crdt::Result<nlohmann::json> read_edited_file(const std::string& path,
+                                                            std::size_t mebibytes_max = 1);
 
 }  // namespace node

@@ -55,6 +55,11 @@ BodyLimit BodyLimits::on_admin(const HttpRequest& head, const std::vector<AdminT
   if (limit.bytes_max <= kUnverifiedBytesMax) return limit;
   const AdminToken* token = find_token(head.authorization, local_tokens);
   if (token != nullptr && token->role == AdminRole::kOperator) return limit;
+  if (slack::route_path(head.target) == "/apply") {
+    token = find_token(authorization, granted);
+    if (token != nullptr && token->role == AdminRole::kOperator) return limit;
+    return {kUnverifiedBytesMax, "for any token but an operator's"};
+  }
   if (!slack::is_delivery_path(head.target)) {
     return {kUnverifiedBytesMax, "for any token but this peer's operator.token"};
   }

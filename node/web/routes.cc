@@ -83,7 +83,7 @@ constexpr std::array kWebRoutes{
                serve_section},
     AdminRoute{"POST", "/api/v1/configuration", Access::kResponder,
                "Apply settings, as an operator or a manager; ?if_version=V", serve_apply,
-               kApplyFileBytesMax, BodyFormat::kRaw},
+               kConsoleApplyBytesMax, BodyFormat::kRaw},
     AdminRoute{"GET", "/api/v1/tokens", Access::kOperator, "List the granted tokens", serve_admins},
     AdminRoute{"POST", "/api/v1/tokens", Access::kOperator, "Grant a new token: {name, role}",
                serve_new_token},

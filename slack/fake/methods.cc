@@ -33,6 +33,8 @@ const MethodInfo* find_method(std::string_view name) {
       {"reactions.add", kTier3, "reactions:write"},
       {"reactions.get", kTier3, "reactions:read", false},
       {"reactions.remove", kTier2, "reactions:write"},
+      {"usergroups.list", kTier2, "usergroups:read"},
+      {"usergroups.users.update", kTier2, "usergroups:write"},
       {"users.conversations", kTier2, "channels:read", false},
       {"users.deletePhoto", kTier2, "users.profile:write", false},
       {"users.info", kTier4, "users:read", false},

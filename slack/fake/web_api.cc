@@ -31,7 +31,8 @@ DecodedCall decode_form_call(std::string_view body) {
       "filename force grant_type hash include_all_metadata include_categories inclusive "
       "initial_comment is_private "
       "latest length limit name oldest profile redirect_uri refresh_token return_im team_id text "
-      "thread_ts timestamp topic trigger_id ts types user user_id users value view view_id";
+      "thread_ts timestamp topic trigger_id ts types user user_id usergroup users value view "
+      "view_id";
   for (const std::string& name : split_list(kTextArguments, " ")) {
     if (!form->at(name).empty()) decoded.arguments[name] = to_valid_utf8(form->at(name));
   }
@@ -152,6 +153,7 @@ json SlackWebApi::answer(crdt::WallTime now, const std::string& method, const To
   if (method == "files.getUploadURLExternal") return uploads_.start(arguments);
   if (method == "files.completeUploadExternal") return uploads_.complete(now, arguments);
   if (method == "emoji.list") return emoji_.list(flag_argument(arguments, "include_categories"));
+  if (method.starts_with("usergroups.")) return user_groups_.call(method, arguments);
   if (method == "users.list") return users_.list(arguments, grant.allows("users:read.email"));
   if (method == "users.info") return users_.info(arguments, grant.allows("users:read.email"));
   if (method.starts_with("users.")) return users_.call(now, method, grant.user, arguments, image);

@@ -16,6 +16,7 @@
 #include "slack/fake/channels/uploads.h"
 #include "slack/fake/client.h"
 #include "slack/fake/core/emoji.h"
+#include "slack/fake/core/user_groups.h"
 #include "slack/fake/core/users.h"
 #include "slack/fake/limits.h"
 #include "slack/fake/methods.h"
@@ -68,6 +69,7 @@ class SlackWebApi {
   [[nodiscard]] EventQueue& events() { return events_; }
   [[nodiscard]] Files& files() { return files_; }
   [[nodiscard]] Emoji& emoji() { return emoji_; }
+  [[nodiscard]] UserGroups& user_groups() { return user_groups_; }
   [[nodiscard]] Views& views() { return views_; }
   [[nodiscard]] Client& client() { return client_; }
   [[nodiscard]] People& people() { return people_; }
@@ -127,6 +129,7 @@ class SlackWebApi {
   Views views_{setup_, payloads_};
   Client client_{setup_, users_, views_, files_, directory_, channels_, responses_};
   Emoji emoji_;
+  UserGroups user_groups_;
   SlackLimits limits_;
   std::map<std::string, std::string> refusals_;
   std::map<std::string, std::uint64_t> calls_;

@@ -144,7 +144,7 @@ test("alert rules are tried before they are saved, and keep what the form lacks"
   await operator.role("link", "Alert rules").click();
   await operator.press("Add a rule");
   const rule = operator.role("group", "rule 2");
-  await rule.getByLabel("Labels to match").fill("service=~web.*");
+  await rule.getByLabel("Labels to match").fill("service==web");
   await operator.press("Save");
   await operator.sees("Rule 2: expected NAME=VALUE");
   await rule.getByLabel("Labels to match").fill("service = web-*");

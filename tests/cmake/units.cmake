@@ -5,7 +5,7 @@ set(MUSTER_UNITS folder CACHE STRING "one unit for each folder, for each large p
 
 # The sources that match one of these patterns are split from their target's unit. No unit may span
 # two of the units in lint.cmake, because file-local names are unique only within those.
-set(large_unit_patterns node/cli tests/simulation/maelstrom)
+set(large_unit_patterns node/cli node/migrate tests/simulation/maelstrom)
 if(MUSTER_UNITS STREQUAL "part")  # These keep two cores busy after an edit, and bound the memory.
   list(APPEND large_unit_patterns slack/domain slack/features slack/workspace
        "slack/workspace/(chat|view)" "simulation/(run|incident|report|cli)" tests/node/replica)

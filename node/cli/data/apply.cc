@@ -26,18 +26,20 @@ struct ApplyOptions {
   std::string file;
   std::string message;
   bool dry_run = false;
+  bool check = false;
   bool prune = false;
   bool yes = false;
   bool json = false;
 };
 
 crdt::Result<nlohmann::json> read_apply_file(const std::string& path) {
-  auto parsed = read_edited_file(path);
+  constexpr std::size_t kFileMebibytesMax = 16;  // With comments, and perhaps in UTF-16.
+  auto parsed = read_edited_file(path, kFileMebibytesMax);
   if (!parsed) return parsed;
   if (!parsed->is_object()) return crdt::Error(path + ": $: expected an object");
   if (slack::json_text(*parsed).size() <= kApplyFileBytesMax) return parsed;
-  return crdt::Error(path + " has more than " + std::to_string(kApplyFileBytesMax >> 10) +
-                     " KiB of JSON; split it into several files");
+  return crdt::Error(path + " has more than " + std::to_string(kApplyFileBytesMax >> 20) +
+                     " MiB of JSON; split it into several files");
 }
 
 // Without the leading "$.".
@@ -85,7 +87,8 @@ bool may_overwrite(const nlohmann::json& plan) {
   return answer && slack::to_lower(slack::trim(*answer)).starts_with('y');
 }
 
-int run_apply(const ApplyOptions& options) {
+int run_apply(ApplyOptions options) {
+  options.dry_run |= options.check;
   auto query = wait_query(options.wait);
   if (!query) return failed(query.error(), kUnusable);
   // Read the file before the client drops privileges.
@@ -114,6 +117,7 @@ int run_apply(const ApplyOptions& options) {
     print_plan(*plan);
     if (!options.dry_run) print_wait(wait, options.wait);
   }
+  if (options.check && !slack::child(*plan, "changes").empty()) return kFailed;
   return options.dry_run ? kDone : wait_outcome(wait, options.wait);
 }
 
@@ -127,12 +131,13 @@ void add_apply(CLI::App& app, Action& action) {
       ->required();
   add_admin_options(*command, options->admin);
   command->add_flag("--dry-run", options->dry_run, "Show the changes and apply nothing");
-  command->add_flag(
-      "--prune", options->prune,
-      "Delete the people, teams, schedules, policies, services, rooms, sources, heartbeats, "
-      "playbooks "
-      "and models that are missing from a section that the file has. Deleting a person "
-      "erases their contacts");
+  command->add_flag("--check", options->check,
+                    "Like --dry-run, but exit with 1 if there are changes. With --prune, entries "
+                    "that the file lacks count too");
+  command->add_flag("--prune", options->prune,
+                    "Delete the people, schedules and other entries that are missing from a "
+                    "section that the file has. Deleting a person "
+                    "erases their contacts");
   command->add_flag("--yes", options->yes,
                     "Do not ask before overwriting edits made in the console");
   command->add_option("--message", options->message, "A note to record, such as a commit id");
@@ -141,7 +146,8 @@ void add_apply(CLI::App& app, Action& action) {
   command->footer(
       "The file can have the sections people, teams, schedules, policies, services, rooms, "
       "alerts,\n"
-      "safeguards, sources, heartbeats, settings, playbooks, reviews, models and personas.\n"
+      "safeguards, maintenance, sources, heartbeats, settings, playbooks, reviews, models and\n"
+      "personas.\n"
       "For example:\n"
       R"(  {"models": {"added": {"events": ["task.added"], "aggregate": "count"}}})"
       "\nIf anything in it is invalid, nothing is applied.\n\n" +

@@ -10,6 +10,7 @@
 
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/wait_options.h"
+#include "node/cli/data/config_dump.h"
 #include "node/cli/data/config_text.h"
 #include "node/cli/data/config_watch.h"
 #include "node/os/log.h"
@@ -208,6 +209,7 @@ void add_config(CLI::App& app, Action& action) {
   add_config_list(*config, action);
   add_config_delete(*config, action);
   add_config_watch(*config, action);
+  add_config_dump(*config, action);
 }
 
 }  // namespace node::cli

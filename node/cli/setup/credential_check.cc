@@ -65,10 +65,10 @@ CredentialCheck check_bot_scopes(const HttpAnswer& answer, const nlohmann::json&
   std::string granted = "," + std::string(answer.header("x-oauth-scopes")) + ",";
   std::erase(granted, ' ');
   if (granted == ",,") return {CheckOutcome::kUnchecked, "Slack did not list its scopes"};
-  constexpr std::string_view kOptionalScope = "emoji:read";  // It only enables a warning.
   std::string missing;
   for (const std::string_view scope : slack::bot_scopes()) {
-    if (scope == kOptionalScope) continue;
+    // These only enable a warning, and schedules that name a user group.
+    if (scope == "emoji:read" || scope.starts_with("usergroups:")) continue;
     if (granted.find("," + std::string(scope) + ",") != std::string::npos) continue;
     missing.append(missing.empty() ? "" : ", ").append(scope);
   }

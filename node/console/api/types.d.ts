@@ -149,6 +149,7 @@ export type Alert = {
   service: string | null;
   urgent: boolean;
   paged?: Person[]; // An older peer has none.
+  would_page?: { at: string; people: Person[] }[]; // If its service is on trial.
   teams?: string[];
   severity: string | null;
   started_at: string;
@@ -260,15 +261,18 @@ export type SignIn = {
 };
 
 export type Names = Record<string, string | undefined>;
-export type Shift = { start: string; end: string; person: string | null };
-export type Override = Shift & { id: string | null; replaces: string | null };
+export type Duty = { person: string | null; people?: string[] }; // An older peer has no `people`.
+export type Shift = Duty & { start: string; end: string };
+export type Override = Shift & { id: string | null; replaces: string | null; adds?: boolean };
+export type Swap = { id: string; person: string; start: string; end: string; taken_by: string | null };
 
 export type Schedule = {
   name: string;
   zone: string;
-  on_call: { person: string | null; until: string | null };
+  on_call: Duty & { until: string | null };
   shifts: Shift[];
   overrides: Override[];
+  swaps?: Swap[];
   people: string[];
   names: Names;
   may_override: boolean;
@@ -276,7 +280,7 @@ export type Schedule = {
 
 export type Policy = {
   name: string;
-  steps: { people: string[]; schedules: string[]; wait: string }[];
+  steps: { people: string[]; schedules: string[]; wait: string; take_turns?: boolean }[];
   repeat: number;
   ack_timeout: string | null;
   delay?: string;
@@ -353,7 +357,7 @@ export type Team = { name: string; title: string; members: string[]; managers: s
 export type Directory = {
   people: Member[];
   teams: Team[];
-  schedules: (Owned & { person: string | null; until: string | null; next: string | null })[];
+  schedules: (Owned & Duty & { until: string | null; next: string | null })[];
   policies: Owned[];
   services: (Owned & { policy: string })[];
   rooms: string[];
@@ -372,6 +376,7 @@ export type PolicyPreview = {
 
 export type ServiceStatus = {
   name: string;
+  trial?: boolean;
   policy: string;
   url: string;
   may_test: boolean;

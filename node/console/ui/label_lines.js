@@ -2,21 +2,43 @@
 
 import { ApiError } from "../api/client.js";
 
+/** The tests of a rule's `match`, by their signs. */
+const TESTS = new Map([
+  ["=", "is"],
+  ["!=", "not"],
+  ["=~", "regex"],
+  ["!~", "not_regex"],
+]);
+
 /**
- * Reads lines such as "team=db", and returns each name with its values. Throws an ApiError.
+ * Reads lines such as "team=db", and returns the name, sign and value of each. Throws an ApiError.
  * @param {string} text
  * @param {string} subject Names the text in an error.
+ * @param {string[]} signs
+ */
+function parseLines(text, subject, signs) {
+  return text
+    .split("\n")
+    .filter((line) => line.trim())
+    .map((line) => {
+      const [, name, sign, value] = /^\s*(.*?)\s*(!=|=~|!~|=)\s*(.*?)\s*$/.exec(line) ?? [];
+      if (!name || !signs.includes(sign) || /^[~=]/.test(value)) {
+        throw new ApiError(400, `${subject}: expected NAME=VALUE, not “${line.trim()}”`);
+      }
+      return [name, sign, value.replace(/^"(.*)"$/, "$1")];
+    });
+}
+
+/**
+ * Returns each name with its values.
+ * @param {string} text
+ * @param {string} subject
  */
 export function parseLabels(text, subject) {
   /** @type {Map<string, string[]>} */
   const labels = new Map();
-  for (const line of text.split("\n").filter((each) => each.trim())) {
-    const [name, ...rest] = line.split("=");
-    const [label, value] = [name.trim(), rest.join("=").trim()];
-    if (!label || rest.length === 0 || label.endsWith("!") || value.startsWith("~")) {
-      throw new ApiError(400, `${subject}: expected NAME=VALUE, not “${line.trim()}”`);
-    }
-    labels.set(label, [...(labels.get(label) ?? []), value.replace(/^"(.*)"$/, "$1")]);
+  for (const [name, , value] of parseLines(text, subject, ["="])) {
+    labels.set(name, [...(labels.get(name) ?? []), value]);
   }
   return [...labels];
 }
@@ -30,13 +52,36 @@ export const labelObject = (text, subject) =>
   Object.fromEntries(parseLabels(text, subject).map(([name, all]) => [name, all.at(-1)]));
 
 /**
+ * Returns a rule's `match`. The lines can also have the other signs of Prometheus' matchers.
+ * @param {string} text
+ * @param {string} subject
+ */
+export function parseMatch(text, subject) {
+  /** @type {Map<string, Record<string, string | string[]>>} */
+  const labels = new Map();
+  for (const [name, sign, value] of parseLines(text, subject, [...TESTS.keys()])) {
+    const tests = labels.get(name) ?? {};
+    const test = TESTS.get(sign) ?? "is";
+    labels.set(name, { ...tests, [test]: test in tests ? [tests[test], value].flat() : value });
+  }
+  return Object.fromEntries(
+    [...labels].map(([name, tests]) => [name, `${Object.keys(tests)}` === "is" ? tests.is : tests]),
+  );
+}
+
+/**
  * Quotes a value that parseLabels() would otherwise change or refuse.
  * @param {unknown} value
  */
-const valueText = (value) => (/^[\s~"]|\s$/.test(`${value}`) ? `"${value}"` : value);
+const valueText = (value) => (/^[\s~="]|\s$/.test(`${value}`) ? `"${value}"` : value);
 
-/** @param {Record<string, unknown>} [labels] Each is a value or a list of values. */
+/** @param {Record<string, any>} [labels] Each is a value, a list of values, or tests. */
 export const labelLines = (labels) =>
   Object.entries(labels ?? {})
-    .flatMap(([name, values]) => [values].flat().map((value) => `${name}=${valueText(value)}`))
+    .flatMap(([name, given]) => {
+      const tests = given?.constructor === Object ? given : { is: given };
+      return [...TESTS].flatMap(([sign, test]) =>
+        [tests[test] ?? []].flat().map((value) => `${name}${sign}${valueText(value)}`),
+      );
+    })
     .join("\n");

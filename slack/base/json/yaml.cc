@@ -53,9 +53,13 @@ class YamlReader {
     if (next() && next() && event_.type == YAML_STREAM_END_EVENT) {
       return crdt::Error("the file is empty");
     }
-    if (next()) root = read_node("$", 0);
-    if (next() && next() && event_.type != YAML_STREAM_END_EVENT) {
-      fail("expected one YAML document, found several");
+    // A closing "---" begins a document without content.
+    while (!error_ && event_.type == YAML_DOCUMENT_START_EVENT && next()) {
+      const bool is_empty = event_.type == YAML_SCALAR_EVENT && scalar().empty();
+      if (!is_empty && !root.is_null())
+        fail("expected one YAML document, found several; remove the line ---");
+      if (!is_empty) root = read_node("$", 0);
+      if (next()) next();
     }
     if (error_) return *error_;
     return root;

@@ -77,4 +77,18 @@ std::optional<crdt::WallTime> parse_rfc3339(std::string_view text) {
   return midnight + *clock + (zone[0] == '-' ? *offset : -*offset);
 }
 
+std::string weekday_text(std::chrono::weekday day) {
+  return std::string(
+      std::string_view("sunmontuewedthufrisat").substr(std::size_t{3} * day.c_encoding(), 3));
+}
+
+std::optional<std::chrono::local_seconds> parse_local_time(std::string_view text) {
+  constexpr std::size_t kDateLength = 10;
+  const auto date = parse_date(text.substr(0, kDateLength));
+  const auto clock = text.size() > kDateLength ? parse_clock(text.substr(kDateLength + 1))
+                                               : std::chrono::seconds(0);
+  if (!date || !clock) return std::nullopt;
+  return std::chrono::local_seconds(date->time_since_epoch() + *clock);
+}
+
 }  // namespace slack

@@ -17,10 +17,15 @@ namespace slack {
 // "2026-03-01T14:05:09Z".
 [[nodiscard]] std::string timestamp_text(crdt::WallTime time);
 
+// "mon".
+[[nodiscard]] std::string weekday_text(std::chrono::weekday day);
+
 // Parses "2026-03-01". Accepts the years 1970 to 9999.
 [[nodiscard]] std::optional<std::chrono::sys_days> parse_date(std::string_view text);
 // Parses "9:05", "14:05" or "14:05:09".
 [[nodiscard]] std::optional<std::chrono::seconds> parse_clock(std::string_view text);
+// Parses "2026-03-01T14:05", without an offset. A date alone means its start.
+[[nodiscard]] std::optional<std::chrono::local_seconds> parse_local_time(std::string_view text);
 // Parses an RFC 3339 time, or a date, which means its start in UTC. Seconds are optional, and their
 // fraction is dropped. An offset may lack its colon.
 [[nodiscard]] std::optional<crdt::WallTime> parse_rfc3339(std::string_view text);

@@ -249,8 +249,8 @@ class Assessor {
     const bool has_begun = last != nullptr && last->page != nullptr && !last->page->steps.empty();
     if (has_begun && crdt::injected(crdt::Bug::kMaintenanceHoldsFirstStepOnly)) return false;
     if (const auto next = maintenance.next_change(time)) changes_at(*next);
-    const oncall::Window* window =
-        maintenance.covering(record_.details.value().window_labels(), time, need.ended_windows);
+    const oncall::Window* window = maintenance.covering(record_.details.value().window_labels(),
+                                                        routing_.service, time, need.ended_windows);
     if (window != nullptr) {
       held = {time, window->end, window->id};
     } else if (!held) {
@@ -332,7 +332,7 @@ class Assessor {
       start = around_.past(firing_since(record_, reach.policy->delay)) + reach.policy->delay;
     if (crdt::injected(crdt::Bug::kQuietPageIgnoresHours)) return start;
     const oncall::Service* service = around_.config.service(routing_.service);
-    if (need.is_quiet && service != nullptr && service->hours)
+    if (service != nullptr && service->hours && (need.is_quiet || service->holds_urgent))
       start = std::max(start, around_.next_opening(*service->hours));
     return start;
   }
@@ -406,7 +406,7 @@ Routing routing_of(const AlertDetails& details, const AlertConfig& config) {
   const std::vector<std::string>& fixed = details.fixed_policies;
   if (!fixed.empty()) return {details.severity, {fixed.begin(), fixed.end()}};
   Routing routing = config.route(details.alert.labels, details.token_service);
-  if (routing.policies.empty() && !details.last_service.empty())
+  if (routing.policies.empty() && routing.service.empty() && !details.last_service.empty())
     routing = config.route(details.alert.labels, details.last_service);
   for (const Labels& labels : details.other_labels) {
     Routing other = config.route(labels, details.token_service);

@@ -151,8 +151,8 @@ class AlertCommand {
       note_on_timeline(alert, *given);
       reply = {.text = confirmation_of(*given), .changed = true};
       const bool is_held =
-          around_.maintenance.covering(alert.record.details.value().window_labels(), around_.now) !=
-          nullptr;
+          around_.maintenance.covering(alert.record.details.value().window_labels(),
+                                       alert.routing.service, around_.now) != nullptr;
       if (const auto caveat = caveat_of(*given, !alert.routing.is_urgent, is_held); !caveat.empty())
         reply.text.append(" ").append(caveat);
     }

@@ -26,10 +26,10 @@ std::string consequence(const AlertConfig& config) {
 
 // Returns the severity condition of a rule, or nullptr.
 const std::vector<std::string>* severity_patterns(const Rule& rule) {
-  const auto found = std::ranges::find_if(rule.match, [](const auto& condition) {
+  const auto found = std::ranges::find_if(rule.match.patterns, [](const auto& condition) {
     return equal_ignoring_case(condition.first, "severity");
   });
-  return found == rule.match.end() ? nullptr : &found->second;
+  return found == rule.match.patterns.end() ? nullptr : &found->second;
 }
 
 // Whether the rule can take an alert that then has this severity.
@@ -51,6 +51,7 @@ class RouteReview {
     const std::map<std::string, std::vector<std::string>> routes = routes_by_target();
     for (const auto& [target, causes] : routes) review_target(target, causes);
     for (const auto& [name, service] : config_.services) review_service(name, service);
+    review_trials();
     // The alerts of a token with a service need no rule that pages.
     const bool has_other_alerts = review_tokens() || config_.services.empty() ||
                                   !setup_.names("incident/heartbeats/").empty();
@@ -72,8 +73,10 @@ class RouteReview {
       if (config_.service(rules[i].service) == nullptr)
         routes[rules[i].service].push_back(rule_name(i));
     }
-    for (const auto& [name, service] : config_.services)
-      routes[service.policy].push_back("the service " + name);
+    for (const auto& [name, service] : config_.services) {
+      for (const std::string& policy : service.policies())
+        routes[policy].push_back("the service " + name);
+    }
     routes[config_.safeguards.fallback].emplace_back("safeguards.fallback");
     routes.erase("");
     return routes;
@@ -140,6 +143,21 @@ class RouteReview {
                              "Correct the service with `muster apply`", false});
       }
     }
+  }
+
+  void review_trials() {
+    constexpr std::size_t kNamedMax = 10;
+    std::vector<std::string> names;
+    std::size_t count = 0;
+    for (const auto& [name, service] : config_.services) {
+      if (service.is_trial && ++count <= kNamedMax) names.push_back(name);
+    }
+    if (count == 0) return;
+    if (count > kNamedMax) names.push_back("and " + std::to_string(count - kNamedMax) + " more");
+    findings_.push_back(
+        {"service-on-trial",
+         "These services are on trial, so their alerts page nobody: " + comma_list(names),
+         "Remove `trial` from each before you turn off its other pager", false});
   }
 
   void review_severities() {
@@ -214,6 +232,8 @@ std::vector<std::string> review_alert(const AlertConfig& config, const Routing& 
         std::string("A page for ").append(policy).append(" reaches nobody, because "));
     problems.back().append(reason).append(". ").append(consequence(config));
   }
+  if (routing.on_trial)
+    problems.push_back("The service " + routing.service + " is on trial, so nobody is paged");
   if (routing.policies.empty() && routing.has_first_severity) {
     problems.push_back("It has the first severity, and no rule or severity pages for it. " +
                        consequence(config));

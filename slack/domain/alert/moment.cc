@@ -14,7 +14,7 @@ constexpr std::chrono::minutes kHandoffLookAhead{2};  // Each alert is assessed 
 
 Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& future_times)
     : setup_(context),
-      maintenance_(context),
+      maintenance_(setup_.peer(), config.maintenance),
       around_{setup_.peer().now,
               config,
               maintenance_,

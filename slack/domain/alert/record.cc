@@ -106,6 +106,8 @@ crdt::Result<AlertRecord> load_record(FeatureContext& context, const std::string
   });
   std::ranges::stable_sort(record.listings, {}, &Listing::triggered);
   if (!record.listings.empty()) record.details = read_details(*document);
+  if (const crdt::Leaf* trial = document->winner("trial"))
+    record.trial = unpack<TrialResult>(trial->value);
   crdt::for_each_below(*document, "p", [&](auto&, auto leaves, std::string_view page) {
     for (const crdt::Leaf& leaf : leaves)
       record.pages.emplace_back(unpack<PageEntry>(leaf.value)).page = page;
@@ -171,6 +173,11 @@ void write_answer(crdt::Edit& edit, const RecordedAnswer& answer) {
 }
 
 void write_revival(crdt::Edit& edit, const Revival& revival) { edit.write("again", pack(revival)); }
+
+void write_trial(crdt::Edit& edit, const std::optional<TrialResult>& trial) {
+  if (trial) return edit.write("trial", pack(*trial));
+  if (edit.document().winner("trial") != nullptr) edit.remove("trial");
+}
 
 void write_closure(crdt::Edit& edit, const AlertRecord& record, std::string by,
                    crdt::WallTime now) {

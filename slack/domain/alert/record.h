@@ -9,6 +9,7 @@
 //   p/<page>      a PageEntry, for each of the latest pages that were started for the alert
 //   ack           a RecordedAnswer
 //   again         a Revival
+//   trial         a TrialResult
 //
 // Release 0.3.0 writes only `l` and `end`, and only for keys. Times are in whole milliseconds, and
 // a report or a resolution is dated after all those that its peer has seen.
@@ -177,6 +178,21 @@ struct Revival {
   }
 };
 
+// Whom the latest firing would have paged, had its service not been on trial.
+struct TrialResult {
+  struct Step {
+    crdt::WallTime at;
+    std::vector<std::string> people;
+
+    static auto fields(auto& self) { return std::tie(self.at, self.people); }
+  };
+
+  std::string severity{};
+  std::vector<Step> steps{};  // By time.
+
+  static auto fields(auto& self) { return std::tie(self.severity, self.steps); }
+};
+
 struct AlertRecord {
   std::string key;
   std::optional<AlertDetails> details{};  // Absent after a purge, and if release 0.3.0 wrote it.
@@ -185,6 +201,7 @@ struct AlertRecord {
   std::vector<PageEntry> pages{};  // By number.
   std::optional<RecordedAnswer> answer{};
   std::optional<Revival> revival{};
+  std::optional<TrialResult> trial{};
 
   [[nodiscard]] crdt::WallTime reported() const {
     return listings.empty() ? crdt::WallTime() : listings.back().triggered;
@@ -217,6 +234,7 @@ void write_resolution(crdt::Edit& edit, const Resolution& end);
 void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry);
 void write_answer(crdt::Edit& edit, const RecordedAnswer& answer);
 void write_revival(crdt::Edit& edit, const Revival& revival);
+void write_trial(crdt::Edit& edit, const std::optional<TrialResult>& trial);
 // Ends the reports that the record has, and none that arrives later or elsewhere.
 void write_closure(crdt::Edit& edit, const AlertRecord& record, std::string by, crdt::WallTime now);
 

@@ -82,13 +82,19 @@ Routing AlertConfig::route(const Labels& labels, const std::string& token_servic
   // The page for a service that does not exist reaches nobody, which makes the alert unattended.
   if (owner == nullptr && routing.policies.empty()) routing.policies.insert(name);
   if (owner == nullptr) return routing;
-  routing.policies.insert(owner->policy);
+  if (const std::string& policy = owner->policy_for(labels); !policy.empty())
+    routing.policies.insert(policy);
   routing.service = std::move(name);
   routing.is_urgent = is_urgent(*owner, severity);
   // Only an incident can limit who sees an alert.
   routing.opens_incident =
       rule.is_private ||
       (severity != nullptr && is_among(owner->incident, kOpeningByDefault, *severity, settings));
+  if (owner->is_trial) routing.on_trial = std::exchange(routing.policies, {});
+  if (!routing.policies.empty()) return routing;
+  // A trial, or a route that notifies nobody, is meant to be silent at any severity.
+  routing.has_first_severity = false;
+  routing.opens_incident = rule.is_private;
   return routing;
 }
 
@@ -104,6 +110,7 @@ crdt::Result<AlertConfig> load_alert_config(FeatureContext& context, Settings se
   }
   oncall::OnCallSetup setup(context);
   config.safeguards = setup.safeguards();
+  config.maintenance = oncall::declared_windows(setup.people().reader());
   for (const std::string& name : setup.names(oncall::kServiceKeys)) {
     if (auto service = setup.service(name)) config.services.emplace(name, *std::move(service));
   }

@@ -2,11 +2,13 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "slack/domain/alert/rules.h"
+#include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/safeguards.h"
 #include "slack/domain/oncall/service.h"
 #include "slack/runtime/feature/context.h"
@@ -22,6 +24,8 @@ struct Routing {
   std::string service{};  // Empty unless it exists.
   bool is_urgent = true;
   bool opens_incident = true;
+  // Set if the service is on trial. It has the policies that `policies` would have.
+  std::optional<std::set<std::string>> on_trial{};
 };
 
 // The parts of the replicated configuration that decide about alerts.
@@ -31,6 +35,7 @@ struct AlertConfig {
   std::vector<Playbook> playbooks{};
   oncall::Safeguards safeguards{};
   std::map<std::string, oncall::Service, std::less<>> services{};
+  std::vector<oncall::DeclaredWindow> maintenance{};
 
   // The policies are those of the service, the rule and the severity, and of the playbooks that
   // run. The service of the sender's token comes before that of a rule.

@@ -36,12 +36,9 @@ std::optional<std::size_t> position_of_word(std::string_view word) {
 }
 
 // Without one of its conditions, a rule would take the alerts of later rules. A rule that ignores
-// alerts may have meant fewer. A skipped alternative only narrows a condition.
-Rule::Understood understanding_of(const ValueReader& item) {
+// alerts may have meant fewer.
+Rule::Understood understanding_of(const ValueReader& item, bool lacks_condition) {
   if (!item.has_skipped_part()) return Rule::Understood::kFully;
-  const ValueReader match = item["match"];
-  const bool lacks_condition =
-      match.has_skipped_part() && (!match.present() || match.keys().size() < match.json().size());
   const bool ignores = item["ignore"].json() == true || item["ignore"].has_skipped_part();
   return !item.present() || lacks_condition || ignores ? Rule::Understood::kTooLittle
                                                        : Rule::Understood::kItsConditions;
@@ -75,7 +72,7 @@ Rule read_rule(const ValueReader& item) {
   item.expect_keys({"ignore", "lead", "match", "page", "playbook", "private", "roles", "service",
                     "severity", "workspace"});
   Rule rule;
-  rule.match = oncall::read_label_patterns(item["match"]);
+  rule.match = oncall::read_matcher(item["match"]);
   rule.ignore = item["ignore"].present() && item["ignore"].boolean();
   rule.is_private =
       item["private"].present() ? item["private"].boolean() : item["private"].has_skipped_part();
@@ -108,7 +105,7 @@ Rule read_rule(const ValueReader& item) {
   if (rule.is_private && !has_user && !item.is_stored()) {
     item["private"].fail(R"(nobody could see the incident; name a user in "lead" or "roles")");
   }
-  rule.understood = understanding_of(item);
+  rule.understood = understanding_of(item, rule.match.lacks_part);
   return rule;
 }
 
@@ -117,7 +114,7 @@ Rule read_rule(const ValueReader& item) {
 bool matches_another_value(const Rule& first, const Rule& later, const Labels& labels) {
   return std::ranges::any_of(labels, [&](const auto& label) {
     const auto verdict = [&](const Rule& rule) -> std::optional<bool> {
-      for (const auto& condition : rule.match) {
+      for (const auto& condition : rule.match.patterns) {
         if (equal_ignoring_case(condition.first, label.first))
           return matches_labels({condition}, {label});
       }
@@ -162,7 +159,7 @@ std::optional<std::size_t> Rules::position_for(const Labels& labels) const {
     const Rule& rule = rules[i];
     if (rule.understood == Rule::Understood::kTooLittle) continue;
     if (chosen && !overrules(rule, rules[*chosen], labels)) continue;
-    if (matches_labels(rule.match, labels)) chosen = i;
+    if (rule.match.matches(labels)) chosen = i;
   }
   return chosen;
 }
@@ -172,7 +169,7 @@ Rule Rules::rule_for(const Labels& labels) const {
   Rule chosen = position ? rules[*position] : Rule();
   for (std::size_t i = 0; i < rules.size() && !chosen.is_private; ++i) {
     const Rule& other = rules[i];
-    if (!other.is_private || !matches_labels(other.match, labels)) continue;
+    if (!other.is_private || !other.match.matches(labels)) continue;
     if (i > position.value_or(SIZE_MAX) && !matches_another_value(chosen, other, labels)) continue;
     chosen.is_private = true;
     // Somebody must be able to see the incident.
@@ -188,9 +185,9 @@ bool may_overlap(const Rule& a, const Rule& b) {
     const bool both_open = one.find('*') != one.npos && other.find('*') != other.npos;
     return both_open || matches_pattern(one, other) || matches_pattern(other, one);
   };
-  return std::ranges::all_of(a.match, [&](const auto& condition) {
-    const auto theirs = b.match.find(condition.first);
-    return theirs == b.match.end() ||
+  return std::ranges::all_of(a.match.patterns, [&](const auto& condition) {
+    const auto theirs = b.match.patterns.find(condition.first);
+    return theirs == b.match.patterns.end() ||
            std::ranges::find_first_of(condition.second, theirs->second, may_agree) !=
                condition.second.end();
   });

@@ -13,13 +13,14 @@
 #include "slack/domain/alert/scope.h"
 #include "slack/domain/incident/settings/settings.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
+#include "slack/domain/oncall/matcher.h"
 
 namespace slack::alerts {
 
 inline constexpr std::string_view kRulesKey = "incident/alerts";
 
 struct Rule {
-  LabelPatterns match;
+  oncall::Matcher match;
   bool ignore = false;
   std::string severity;  // A name or a label, in lower case. Empty leaves it to the alert.
   std::string playbook;

@@ -5,7 +5,9 @@
 
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/mrkdwn.h"
+#include "slack/base/text/comma_list.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/incident/swap_command.h"
 #include "slack/domain/oncall/setup.h"
 
 namespace slack::incident {
@@ -17,17 +19,14 @@ constexpr std::size_t kSchedulesOfferedMax = 5;
 std::string duty_line(oncall::OnCallSetup& setup, const std::string& name) {
   const oncall::Duty duty = oncall::duty_at(setup.schedule(name).value_or(oncall::Schedule()),
                                             setup.peer().utc_offset, setup.peer().now);
-  const auto who = [](const std::string& user) { return user.empty() ? "nobody" : mention(user); };
-  std::string line = '*' + name + "*: " + who(duty.person);
+  const auto who = [](const oncall::People& people) {
+    return people.empty()
+               ? "nobody"
+               : comma_list(people, [](const std::string& user) { return mention(user); });
+  };
+  std::string line = '*' + name + "*: " + who(duty.people);
   if (duty.until) line += " until " + local_time(*duty.until) + ", then " + who(duty.next);
   return line;
-}
-
-OnCallAnswer refuse_on_call(std::string markup, const std::vector<Offer>& offers = {}) {
-  ReplyBuilder out;
-  out.line(std::move(markup));
-  if (!offers.empty()) out.offer(offers);
-  return {.reply = out.finish(), .refused = true};
 }
 
 OnCallAnswer list_duties(oncall::OnCallSetup& setup, const std::vector<std::string>& names) {
@@ -71,6 +70,13 @@ OnCallAnswer ask_which_schedule(OnCall command, const std::vector<std::string>& 
 
 }  // namespace
 
+OnCallAnswer refuse_on_call(std::string markup, const std::vector<Offer>& offers) {
+  ReplyBuilder out;
+  out.line(std::move(markup));
+  if (!offers.empty()) out.offer(offers);
+  return {.reply = out.finish(), .refused = true};
+}
+
 std::function<OnCallNames()> on_call_names_for(FeatureContext& context, std::string actor) {
   return [&context, actor = std::move(actor)] {
     oncall::OnCallSetup setup(context);
@@ -91,6 +97,7 @@ OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command, const s
     return refuse_on_call(
         "There is no on-call schedule. An operator can add one with `muster apply`.");
   }
+  if (command.swap != OnCall::Swap::kNone) return run_swap(context, command, names, actor, request);
   if (!command.user && !command.schedule.empty() && !setup.schedule(command.schedule))
     return show_first_step(setup, command.schedule);
   if (!command.user) return list_duties(setup, names);
@@ -110,16 +117,25 @@ OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command, const s
         "you.");
   }
   const crdt::WallTime now = setup.peer().now;
-  const auto end = command.duration.count() > 0
-                       ? now + command.duration
-                       : oncall::duty_at(schedule, setup.peer().utc_offset, now).until;
+  const oncall::Duty duty = oncall::duty_at(schedule, setup.peer().utc_offset, now);
+  auto end = duty.until;
+  oncall::Override change{
+      .person = user, .start = {}, .end = {}, .by = actor, .id = to_string(request)};
+  // Where several are on call, one person's change must not release the others.
+  if (duty.people.size() > 1) {
+    change.adds = user == actor || std::ranges::count(duty.people, actor) == 0;
+    if (!change.adds) {
+      change.replaces = actor;
+      end =
+          oncall::shifts_of(actor, schedule, setup.peer().utc_offset, now, now + oncall::kLookAhead)
+              .front()
+              .end;
+    }
+  }
+  if (command.duration.count() > 0) end = now + command.duration;
   if (!end) return refuse_on_call("This shift has no end. Say for how long, as in `8h` or `2d`.");
-  const auto added = oncall::add_override(context, names.front(),
-                                          {.person = user,
-                                           .start = {},
-                                           .end = std::chrono::floor<std::chrono::seconds>(*end),
-                                           .by = actor,
-                                           .id = to_string(request)});
+  change.end = std::chrono::floor<std::chrono::seconds>(*end);
+  const auto added = oncall::add_override(context, names.front(), change);
   if (!added) return refuse_on_call(capitalized(added.error().message) + '.');
   ReplyBuilder out;
   out.line("Done. " + duty_line(setup, names.front()));

@@ -20,6 +20,9 @@ struct OnCallAnswer {
   bool refused = false;
 };
 
+[[nodiscard]] OnCallAnswer refuse_on_call(std::string markup,
+                                          const std::vector<Offer>& offers = {});
+
 // `actor` is a user, or "@" and the name of a token. Repeating a request changes nothing.
 // Invalidates document pointers.
 [[nodiscard]] OnCallAnswer run_on_call(FeatureContext& context, const OnCall& command,

@@ -4,8 +4,12 @@
 
 #include "crdt/base/duration.h"
 #include "crdt/document/path.h"
+#include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/json/read_value.h"
+#include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/matcher.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/runtime/feature/packed.h"
 
@@ -14,6 +18,7 @@ namespace {
 
 constexpr std::string_view kWindowsPath = "w";
 constexpr std::size_t kWindowsMax = 200;  // That have not ended.
+constexpr std::size_t kWindowServicesMax = 200;
 constexpr std::size_t kWindowCommentCharsMax = 500;
 // After its end. A held page waits for its window if the peer does not know that.
 constexpr std::chrono::days kWindowKeptFor = kWindowLengthMax;
@@ -31,14 +36,15 @@ struct StoredWindow {
   std::string comment;
   std::string by;
   std::vector<StoredCondition> match{};
+  std::vector<std::string> services{};
 
   static auto fields(auto& self) {
-    return std::tie(self.start, self.end, self.comment, self.by, self.match);
+    return std::tie(self.start, self.end, self.comment, self.by, self.match, self.services);
   }
 };
 
 void write_window(crdt::Edit& edit, const Window& window) {
-  StoredWindow stored{window.start, window.end, window.comment, window.by};
+  StoredWindow stored{window.start, window.end, window.comment, window.by, {}, window.services};
   for (const auto& [label, patterns] : window.match) stored.match.push_back({label, patterns});
   edit.write(crdt::child_path(kWindowsPath, window.id), pack(stored));
 }
@@ -50,11 +56,10 @@ std::vector<Window> stored_windows(const crdt::Document& document) {
     std::vector<StoredWindow> values;
     for (const crdt::Leaf& leaf : leaves) values.push_back(unpack<StoredWindow>(leaf.value));
     const StoredWindow& one = *std::ranges::min_element(values, {}, &StoredWindow::end);
-    Window window{std::string(id), one.start, one.end, {}, one.comment, one.by};
+    Window window{std::string(id), one.start, one.end, {}, one.comment, one.by, one.services};
     for (const auto& [label, patterns] : one.match) window.match[label] = patterns;
     windows.push_back(std::move(window));
   });
-  std::ranges::stable_sort(windows, {}, &Window::start);
   return windows;
 }
 
@@ -79,7 +84,72 @@ LabelPatterns read_window_patterns(const ValueReader& match) {
   return all;
 }
 
+// Returns the occurrences that ended within the last day, up to the first that has not begun.
+std::vector<Window> occurrences_of(const DeclaredWindow& declared, const PeerView& peer) {
+  const crdt::WallTime since = peer.now - std::chrono::days(1);
+  std::vector<Interval> times{{declared.window.start, declared.window.end}};
+  if (declared.hours) {
+    Zone zone(declared.hours->zone, peer.utc_offset);
+    times = open_intervals(declared.hours->periods, zone, {since, peer.now + 2 * kWindowLengthMax});
+  }
+  std::vector<Window> windows;
+  for (const auto& [start, end] : times) {
+    if (end <= since) continue;
+    Window& window = windows.emplace_back(declared.window);
+    window.id += '.' + std::to_string(start.time_since_epoch() / std::chrono::seconds(1));
+    window.start = start;
+    window.end = end;
+    if (start > peer.now) break;
+  }
+  return windows;
+}
+
+bool never_closes(const Hours& hours) {
+  Zone zone("UTC", [](const std::string&, crdt::WallTime) { return std::nullopt; });
+  const crdt::WallTime some_day(std::chrono::days(100));
+  return std::ranges::any_of(
+      open_intervals(hours.periods, zone, {some_day, some_day + kWindowLengthMax}),
+      [](const Interval& one) { return one.second - one.first > kWindowLengthMax; });
+}
+
 }  // namespace
+
+DeclaredWindow read_declared_window(const ValueReader& root) {
+  root.expect_keys({"comment", "end", "hours", "match", "services", "start"});
+  DeclaredWindow declared{{.by = PersonId::of_token("operator")}};
+  Window& window = declared.window;
+  for (const ValueReader& item : optional_items(root["services"], kWindowServicesMax))
+    window.services.push_back(read_name(item));
+  if (root["match"].present() || window.services.empty())
+    window.match = read_window_patterns(root["match"]);
+  if (root["comment"].present()) window.comment = root["comment"].text(0, kWindowCommentCharsMax);
+  if (root["hours"].present() == (root["start"].present() || root["end"].present())) {
+    root.fail(R"(expected either "start" and "end", or "hours" such as )"
+              R"({zone: UTC, days: [sun], from: "02:00", to: "04:00"})");
+  } else if (const ValueReader hours = root["hours"]; hours.present()) {
+    hours.expect_keys({"days", "from", "periods", "to", "to_day", "zone"});
+    declared.hours = read_hours(hours);
+    if (never_closes(*declared.hours))
+      hours.fail("they never end, so these alerts would never page");
+  } else {
+    window.start = read_instant(root["start"]);
+    window.end = read_instant(root["end"]);
+    if (window.end <= window.start || window.end - window.start > kWindowLengthMax)
+      root["end"].fail("must be after the start, by at most " +
+                       crdt::compact_duration(kWindowLengthMax));
+  }
+  return declared;
+}
+
+// One with a part that is not understood could hold more than it is meant to, so it holds nothing.
+std::vector<DeclaredWindow> declared_windows(users::SharedReader& reader) {
+  std::vector<DeclaredWindow> all;
+  for (const std::string& name : reader.names(kDeclaredWindowKeys)) {
+    if (auto one = parse_input(reader.value(kDeclaredWindowKeys, name), read_declared_window))
+      all.emplace_back(*std::move(one)).window.id = name;
+  }
+  return all;
+}
 
 Window read_window(const ValueReader& body, crdt::WallTime now) {
   body.expect_keys({"comment", "duration", "end", "match", "start"});
@@ -110,11 +180,20 @@ std::string scope_text(const Window& window) {
       text.append(&pattern == patterns.data() ? "=" : "|").append(pattern);
     }
   }
-  return text.empty() ? "all alerts" : text;
+  if (text.empty()) text = "all alerts";
+  return window.services.empty() ? text : text + " of " + comma_list(window.services);
 }
 
-Maintenance::Maintenance(const crdt::Result<crdt::Document>& document) {
-  if (document) windows_ = stored_windows(*document);
+Maintenance::Maintenance(const PeerView& peer, const std::vector<DeclaredWindow>& declared) {
+  const auto document = peer.document(std::string(kMaintenanceKey));
+  if (!document) return;
+  windows_ = stored_windows(*document);
+  for (const DeclaredWindow& one : declared) {
+    for (Window& window : occurrences_of(one, peer)) {
+      if (find(window.id) == nullptr) windows_.push_back(std::move(window));
+    }
+  }
+  std::ranges::stable_sort(windows_, {}, &Window::start);
 }
 
 const Window* Maintenance::find(std::string_view id) const {
@@ -122,27 +201,16 @@ const Window* Maintenance::find(std::string_view id) const {
   return found == windows_.end() ? nullptr : &*found;
 }
 
-const Window* Maintenance::covering(const Labels& labels, crdt::WallTime time,
-                                    const std::set<std::string>& ended) const {
+const Window* Maintenance::covering(const Labels& labels, const std::string& service,
+                                    crdt::WallTime time, const std::set<std::string>& ended) const {
   const Window* found = nullptr;
   for (const Window& window : windows_) {
     if (!window.is_active(time) || ended.contains(window.id)) continue;
+    if (!window.services.empty() && std::ranges::count(window.services, service) == 0) continue;
     if (!matches_labels(window.match, labels)) continue;
     if (found == nullptr || found->end < window.end) found = &window;
   }
   return found;
-}
-
-const Window* Maintenance::covering_all(const std::map<std::string, Labels>& alerts,
-                                        crdt::WallTime time,
-                                        const std::set<std::string>& ended) const {
-  const Window* first = nullptr;
-  for (const auto& [name, labels] : alerts) {
-    const Window* window = covering(labels, time, ended);
-    if (window == nullptr) return nullptr;
-    if (first == nullptr || window->end < first->end) first = window;
-  }
-  return first;
 }
 
 std::optional<crdt::WallTime> Maintenance::next_change(crdt::WallTime after) const {

@@ -1,10 +1,10 @@
 // Maintenance windows, which hold the pages of matching alerts. See docs/design/paging.md.
 //
-// The document paging/maintenance has a Window at "w/<id>".
+// The document paging/maintenance has a Window at "w/<id>". The section `maintenance` declares
+// further ones, which can recur. Ending one of those stores a shorter Window under the same id.
 #pragma once
 
 #include <chrono>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -13,11 +13,14 @@
 
 #include "slack/base/json/value_reader.h"
 #include "slack/base/text/labels.h"
+#include "slack/domain/oncall/hours.h"
+#include "slack/domain/people/people_list.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::oncall {
 
 inline constexpr std::string_view kMaintenanceKey = "paging/maintenance";
+inline constexpr std::string_view kDeclaredWindowKeys = "incident/maintenance/";
 inline constexpr std::chrono::days kWindowLengthMax{7};
 
 struct Window {
@@ -27,6 +30,7 @@ struct Window {
   LabelPatterns match{};  // Empty for all alerts.
   std::string comment{};  // Plain text.
   std::string by{};
+  std::vector<std::string> services{};  // If not empty, it covers only their alerts.
 
   [[nodiscard]] bool is_active(crdt::WallTime time) const { return start <= time && time < end; }
 };
@@ -34,28 +38,32 @@ struct Window {
 // Reads the body of a request. The caller sets `id` and `by`.
 [[nodiscard]] Window read_window(const ValueReader& body, crdt::WallTime now);
 
+struct DeclaredWindow {
+  Window window;  // Its id is the entry's name. With `hours`, it has no times.
+  std::optional<Hours> hours{};
+};
+
+[[nodiscard]] DeclaredWindow read_declared_window(const ValueReader& root);
+[[nodiscard]] std::vector<DeclaredWindow> declared_windows(users::SharedReader& reader);
+
 // "all alerts", or "alerts with env=staging, host=db-1|db-2". Plain text.
 [[nodiscard]] std::string scope_text(const Window& window);
 
 class Maintenance {
  public:
   // There are no windows while the document is corrupt, so that pages go out.
-  explicit Maintenance(const crdt::Result<crdt::Document>& document);
-  explicit Maintenance(FeatureContext& context)
-      : Maintenance(context.copy_of(std::string(kMaintenanceKey))) {}
+  Maintenance(const PeerView& peer, const std::vector<DeclaredWindow>& declared);
+  explicit Maintenance(users::SharedReader& reader)
+      : Maintenance(reader.peer(), declared_windows(reader)) {}
 
-  // By start. Includes those that have ended recently.
+  // By start. Includes those that have ended recently, and of each recurring one the next.
   [[nodiscard]] const std::vector<Window>& windows() const { return windows_; }
   // These return nullptr if there is none. The second prefers the window that ends last, and
   // skips those whose id is in `ended`.
   [[nodiscard]] const Window* find(std::string_view id) const;
-  [[nodiscard]] const Window* covering(const Labels& labels, crdt::WallTime time,
+  [[nodiscard]] const Window* covering(const Labels& labels, const std::string& service,
+                                       crdt::WallTime time,
                                        const std::set<std::string>& ended = {}) const;
-  // Returns the first to end of the windows that cover the alerts, whose labels are the values of
-  // `alerts`. Returns nullptr if an alert is not covered, or if there are no alerts.
-  [[nodiscard]] const Window* covering_all(const std::map<std::string, Labels>& alerts,
-                                           crdt::WallTime time,
-                                           const std::set<std::string>& ended) const;
   // Returns the next start or end of any window.
   [[nodiscard]] std::optional<crdt::WallTime> next_change(crdt::WallTime after) const;
 

@@ -9,22 +9,24 @@
 namespace slack::oncall {
 namespace {
 
-constexpr std::size_t kPolicyStepsMax = 10;
-constexpr std::size_t kStepTargetsMax = 20;
+constexpr std::size_t kPolicyStepsMax = 20;
+constexpr std::size_t kStepTargetsMax = 50;
 constexpr std::int64_t kPolicyRepeatsMax = 20;
 
 PolicyStep read_policy_step(const ValueReader& item) {
-  item.expect_keys({"notify", "wait"});
+  item.expect_keys({"notify", "take_turns", "wait"});
   PolicyStep step;
   for (const ValueReader& target : item["notify"].items(1, kStepTargetsMax)) {
-    target.expect_keys({"pagerduty", "person", "room", "schedule"});
+    target.expect_keys({"pagerduty", "person", "room", "schedule", "team"});
     if (std::ranges::count_if(target.keys(),
                               [&](const std::string& key) { return target[key].present(); }) != 1) {
-      target.fail(R"(expected one of "person", "schedule", "room" and "pagerduty")");
+      target.fail(R"(expected one of "person", "schedule", "team", "room" and "pagerduty")");
     } else if (target["pagerduty"].present()) {
       step.people.push_back(PersonId::of_pagerduty_service(read_name(target["pagerduty"])));
     } else if (target["room"].present()) {
       step.people.push_back(PersonId::of_room(read_name(target["room"])));
+    } else if (target["team"].present()) {
+      step.teams.push_back(read_name(target["team"]));
     } else if (target["person"].present()) {
       step.people.push_back(read_person(target["person"]));
     } else {
@@ -32,6 +34,7 @@ PolicyStep read_policy_step(const ValueReader& item) {
     }
   }
   if (item["wait"].present()) step.wait = read_delay(item["wait"], std::chrono::seconds(1));
+  step.takes_turns = item["take_turns"].present() && item["take_turns"].boolean();
   return step;
 }
 

@@ -17,6 +17,10 @@ struct PolicyStep {
   std::vector<std::string> people{};  // Each a PersonId of a person, a room or a PagerDuty service.
   std::vector<std::string> schedules{};
   std::chrono::seconds wait = std::chrono::minutes(5);
+  // A page's copy has none of these. OnCallSetup adds the teams' members to `people`.
+  std::vector<std::string> teams{};
+  bool takes_turns = false;  // It notifies only the person whom `policy` has notified longest ago.
+  std::string policy{};
 
   static auto fields(auto& self) { return std::tie(self.people, self.schedules, self.wait); }
 };

@@ -14,6 +14,7 @@
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/secret_marks.h"
+#include "slack/domain/oncall/user_group.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/work/ledger.h"
 
@@ -80,20 +81,22 @@ class OnCallReview {
     about_ = std::string(kScheduleKeys) + name;
     const auto schedule = setup_.schedule(name);
     if (!schedule) return;
-    zones_.insert(schedule->zone);
-    if (!Zone(schedule->zone, peer_.utc_offset).known()) {
+    for (const std::string& zone : schedule->zones()) {
+      zones_.insert(zone);
+      if (Zone(zone, peer_.utc_offset).known()) continue;
       add({"unknown-zone",
-           "This peer does not know the time zone " + quote_typed(schedule->zone) +
-               " of the schedule " + name + ". It uses UTC, and can page the wrong person",
+           "This peer does not know the time zone " + quote_typed(zone) + " of the schedule " +
+               name + ". It uses UTC, and can page the wrong person",
            "Install the package tzdata-legacy and restart the peer, or use the zone's current "
            "name, such as America/New_York for US/Eastern"});
     }
     review_leavers(name, *schedule);
+    review_user_group(name, schedule->slack_group);
     std::vector<Shift> gaps;
     for (Shift& shift :
          shifts_between(*schedule, peer_.utc_offset, peer_.now, peer_.now + kLookAhead)) {
-      if (!shift.person.empty()) {
-        paged_.insert(shift.person);
+      if (!shift.people.empty()) {
+        paged_.insert(shift.people.begin(), shift.people.end());
       } else if (shift.start < peer_.now + kGapNotice) {
         gaps.push_back(std::move(shift));
       }
@@ -112,7 +115,7 @@ class OnCallReview {
     for (const auto& [user, since] : schedule.deactivated) {
       const std::vector<Shift> turns =
           turns_left_by(user, schedule, peer_.utc_offset, peer_.now, peer_.now + kLookAhead);
-      const auto hole = std::ranges::find(turns, "", &Shift::person);
+      const auto hole = std::ranges::find(turns, People(), &Shift::people);
       if (hole == turns.end()) continue;
       add({"deactivated-person",
            setup_.label(user).append(" is deactivated, so nobody is on call for ").append(name) +
@@ -121,11 +124,26 @@ class OnCallReview {
     }
   }
 
+  void review_user_group(const std::string& name, const std::string& group) {
+    const auto document = group.empty() ? crdt::Document() : peer_.document(kUserGroupsKey);
+    const crdt::Leaf* stored = document ? document->winner(user_group_path(group)) : nullptr;
+    const std::string error = stored == nullptr ? "" : unpack<UserGroupStatus>(stored->value).error;
+    if (error.empty()) return;
+    add({"failing-user-group",
+         "The Slack user group " + quote_typed(group) + " does not follow the schedule " + name +
+             ": " + escape_control(error),
+         "Check the group's handle. The app needs the scopes usergroups:read and usergroups:write, "
+         "and the workspace must let everyone edit user groups"});
+  }
+
   void review_policy(const std::string& name) {
     about_ = std::string(kPolicyKeys) + name;
     const Policy policy = setup_.policy(name).value_or(Policy());
     for (const PolicyStep& step : policy.steps) {
-      paged_.insert(step.people.begin(), step.people.end());
+      // A team can keep a member who has left.
+      for (const std::string& user : step.people) {
+        if (step.teams.empty() || !setup_.is_deactivated(user)) paged_.insert(user);
+      }
       for (const std::string& schedule : step.schedules) {
         if (setup_.schedule(schedule)) continue;
         add({"unknown-schedule",
@@ -241,7 +259,7 @@ class OnCallReview {
   }
 
   void review_maintenance() {
-    const Maintenance maintenance(peer_.document(std::string(kMaintenanceKey)));
+    const Maintenance maintenance(setup_.people().reader());
     for (const Window& window : maintenance.windows()) {
       if (!window.is_active(peer_.now)) continue;
       add({"in-maintenance",
@@ -308,6 +326,13 @@ crdt::Result<void> require_services(const ApplyPreview& preview, const std::stri
   return crdt::Error(path +
                      ": some peers run a release that does not understand this, and would page "
                      "nobody; upgrade them first");
+}
+
+crdt::Result<void> require_zone(const ApplyPreview& preview, const std::string& path,
+                                const std::string& zone) {
+  if (Zone(zone, preview.peer->utc_offset).known()) return {};
+  return crdt::Error(path + ".zone: this peer does not know the time zone " + quote_typed(zone) +
+                     "; expected a name such as Europe/Berlin");
 }
 
 void warn_unless_pageable(const ApplyPreview& preview, const std::string& path,

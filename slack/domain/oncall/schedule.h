@@ -1,21 +1,21 @@
 // An on-call schedule. docs/reference/on-call.md states its format and rules.
 //
-// A *person* is a PersonId, or "" for nobody.
+// A *person* is a PersonId. In an override, "" stands for nobody.
 #pragma once
 
-#include <bitset>
 #include <chrono>
 #include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <tuple>
 #include <vector>
 
 #include "slack/base/json/read_value.h"
-#include "slack/domain/oncall/zone.h"
+#include "slack/domain/oncall/hours.h"
 
 namespace slack::oncall {
 
@@ -25,27 +25,27 @@ struct Period {
   std::chrono::months months{0};
 };
 
-// Opens on each of its days, and closes at the next `to`.
-struct Restriction {
-  std::bitset<7> days;  // From Sunday.
-  std::chrono::seconds from{0};
-  std::chrono::seconds to{0};
-  std::optional<std::chrono::weekday> to_day{};
-};
+// Those who are on call together, without repeats. Empty for nobody.
+using People = std::vector<std::string>;
 
 struct RotationEdit {
   crdt::WallTime at;
-  std::vector<std::string> participants;
+  std::vector<People> participants;
 };
 
 struct Layer {
   LocalTime start;
   std::optional<LocalTime> end{};
   Period period{};
-  std::vector<std::string> participants{};
+  std::vector<People> participants{};
   std::vector<Restriction> restrictions{};
   bool skip_idle_turns = false;
   std::vector<RotationEdit> edits{};  // Ordered by time.
+  std::string name{};
+  std::string zone{};                           // Empty for that of the schedule.
+  std::optional<LocalTime> effective_from{};    // Turns are still counted from `start`.
+  std::optional<std::chrono::seconds> lasts{};  // The rest of each turn is empty.
+  bool with_previous = false;                   // Its people join those of the layer before it.
 };
 
 struct Override {
@@ -56,9 +56,12 @@ struct Override {
   std::uint64_t order = 0;  // The greatest wins, and among equals the greatest `id`.
   std::string by{};         // Empty if it is part of the configuration.
   std::string id{};
+  bool adds = false;    // The person joins those who are on call.
+  std::string layer{};  // If set, it changes only the layer of that name.
 
   static auto fields(auto& self) {
-    return std::tie(self.person, self.start, self.end, self.replaces, self.order, self.by);
+    return std::tie(self.person, self.start, self.end, self.replaces, self.order, self.by,
+                    self.adds);
   }
 };
 
@@ -67,10 +70,13 @@ struct Schedule {
   std::vector<Layer> layers{};
   std::vector<Override> overrides{};
   std::map<std::string, crdt::WallTime> deactivated{};  // By person.
-  std::string persona{};  // The emoji whose pair the person on call shows.
+  std::string persona{};      // The emoji whose pair the person on call shows.
+  std::string slack_group{};  // The id or the handle of a user group that follows it.
 
   // Everyone whom its layers and overrides name, without repeats.
   [[nodiscard]] std::vector<std::string> people() const;
+  // Its own, and those of its layers.
+  [[nodiscard]] std::set<std::string> zones() const;
   void rename_people(const std::function<std::string(const std::string&)>& rename);
 };
 

@@ -6,6 +6,7 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/text/ascii.h"
+#include "slack/domain/oncall/service_keys.h"
 #include "slack/domain/oncall/values.h"
 
 namespace slack::oncall {
@@ -13,6 +14,7 @@ namespace {
 
 constexpr std::size_t kSeverityNamesMax = 20;
 constexpr std::size_t kServiceRoomsMax = 5;
+constexpr std::size_t kServiceRoutesMax = 100;
 constexpr std::chrono::days kCloseAfterMax{365};
 
 SeverityNames read_severity_names(const ValueReader& list) {
@@ -25,31 +27,43 @@ SeverityNames read_severity_names(const ValueReader& list) {
   return names;
 }
 
-Hours read_hours(const ValueReader& value) {
-  value.expect_keys({"days", "from", "to", "zone"});
-  if (!value["zone"].present())
-    value["zone"].fail("is missing; expected a name such as Europe/Berlin");
-  return {std::string(trim(value["zone"].text(1, 64))), read_weekdays(value["days"]),
-          read_time_of_day(value["from"]), read_time_of_day(value["to"])};
+std::vector<ServiceRoute> read_routes(const ValueReader& list) {
+  std::vector<ServiceRoute> routes;
+  for (const ValueReader& item : optional_items(list, kServiceRoutesMax)) {
+    item.expect_keys({"match", "notify", "policy"});
+    if (!item["match"].present())
+      item["match"].fail("is missing; expected labels such as {env: staging}, or {} for all");
+    ServiceRoute route{read_matcher(item["match"]), ""};
+    const bool notifies = !item["notify"].present() || item["notify"].boolean();
+    if (notifies != item["policy"].present())
+      item.fail("expected either `policy` or `notify: false`");
+    if (notifies) route.policy = read_name(item["policy"]);
+    if (!route.match.lacks_part) routes.push_back(std::move(route));
+  }
+  // The alerts of a route that is not understood must not end in one that pages nobody.
+  if (list.has_skipped_part())
+    std::erase_if(routes, [](const ServiceRoute& route) { return route.policy.empty(); });
+  return routes;
 }
 
 }  // namespace
 
-crdt::WallTime Hours::next_opening(const ZoneLookup& zones, crdt::WallTime time) const {
-  constexpr std::chrono::days kDay{1};
-  Zone local(zone, zones);
-  const auto today = std::chrono::floor<std::chrono::days>(local.local_time(time));
-  for (auto day = today - kDay; day <= today + std::chrono::weeks(1); day += kDay) {
-    if (!days.test(std::chrono::weekday(day).c_encoding())) continue;
-    const crdt::WallTime closes = local.instant((to > from ? day : day + kDay) + to);
-    if (time < closes) return std::max(time, local.instant(day + from));
-  }
-  return time;  // A stored value has no day that this release understands.
+const std::string& Service::policy_for(const Labels& labels) const {
+  const auto found = std::ranges::find_if(
+      routes, [&](const ServiceRoute& route) { return route.match.matches(labels); });
+  return found == routes.end() ? policy : found->policy;
+}
+
+std::set<std::string> Service::policies() const {
+  std::set<std::string> all{policy};
+  for (const ServiceRoute& route : routes) all.insert(route.policy);
+  all.erase("");
+  return all;
 }
 
 Service read_service(const ValueReader& root) {
-  root.expect_keys(
-      {"channel", "close_after", "hours", "incident", "policy", "rooms", "team", "urgent"});
+  root.expect_keys({"channel", "close_after", "hours", "incident", "keys", "policy", "rooms",
+                    "routes", "team", "trial", "urgent"});
   check_owner(root);
   if (!root["policy"].present())
     root["policy"].fail("is missing; name the policy or schedule that its alerts page");
@@ -60,7 +74,14 @@ Service read_service(const ValueReader& root) {
     service.channel =
         read_slack_id(root["channel"], "CG", R"(a channel's id, such as "C012AB3CD")");
   }
-  if (root["hours"].present()) service.hours = read_hours(root["hours"]);
+  if (const ValueReader hours = root["hours"]; hours.present()) {
+    hours.expect_keys({"days", "from", "hold_urgent", "periods", "to", "to_day", "zone"});
+    service.hours = read_hours(hours);
+    service.holds_urgent = hours["hold_urgent"].present() && hours["hold_urgent"].boolean();
+  }
+  service.routes = read_routes(root["routes"]);
+  service.keys = read_service_keys(root["keys"]);
+  service.is_trial = root["trial"].present() && root["trial"].boolean();
   if (root["close_after"].present())
     service.close_after = read_delay(root["close_after"], std::chrono::seconds(1), kCloseAfterMax);
   if (const ValueReader rooms = root["rooms"]; rooms.present()) {

@@ -2,7 +2,6 @@
 // See docs/reference/on-call.md.
 #pragma once
 
-#include <bitset>
 #include <chrono>
 #include <optional>
 #include <set>
@@ -11,21 +10,17 @@
 #include <vector>
 
 #include "slack/base/json/read_value.h"
-#include "slack/domain/oncall/zone.h"
+#include "slack/domain/oncall/hours.h"
+#include "slack/domain/oncall/matcher.h"
 
 namespace slack::oncall {
 
 inline constexpr std::string_view kServiceKeys = "incident/services/";
 
-// They open on each of their days, and close at the next `to`.
-struct Hours {
-  std::string zone = "UTC";
-  std::bitset<7> days{};  // From Sunday.
-  std::chrono::seconds from{0};
-  std::chrono::seconds to{0};
-
-  // Returns `time` if they are open then.
-  [[nodiscard]] crdt::WallTime next_opening(const ZoneLookup& zones, crdt::WallTime time) const;
+// Sends some of a service's alerts to another policy.
+struct ServiceRoute {
+  Matcher match;
+  std::string policy;  // Or a schedule. Empty if they page nobody.
 };
 
 // Names or labels of severities, in lower case. Absent for the default.
@@ -40,6 +35,15 @@ struct Service {
   // An alert ends if its sender has not reported it for this long.
   std::optional<std::chrono::seconds> close_after{};
   std::set<std::string> rooms{};  // Each a PersonId. They are told of each page.
+  bool holds_urgent = false;      // Urgent alerts wait for the hours too.
+  std::vector<ServiceRoute> routes{};
+  std::set<std::string> keys{};  // See service_keys.h.
+  bool is_trial = false;         // Its alerts only record whom they would page.
+
+  // Returns that of the first route that matches, or else its own.
+  [[nodiscard]] const std::string& policy_for(const Labels& labels) const;
+  // Its own, and those of its routes.
+  [[nodiscard]] std::set<std::string> policies() const;
 };
 
 [[nodiscard]] Service read_service(const ValueReader& root);

@@ -10,6 +10,7 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/room.h"
+#include "slack/domain/oncall/teams.h"
 #include "slack/domain/people/people.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
@@ -26,6 +27,16 @@ constexpr std::string_view kOverridesPath = "o";
 constexpr std::size_t kStoredOverridesMax = 500;    // Per schedule.
 constexpr std::chrono::days kOverridesKeptFor{90};  // After their end.
 constexpr std::size_t kDirectPageRepeats = 2;
+constexpr std::size_t kNotifiedPeopleMax = 400;  // As in a team. Their ids fit into one value.
+
+std::string turns_key(const std::string& policy) { return "paging/turns/" + policy; }
+
+std::uint64_t latest_turn(const crdt::Document& turns, const std::string& user) {
+  std::uint64_t latest = 0;
+  for (const crdt::Leaf& leaf : turns.at(user))
+    latest = std::max(latest, unpack<std::uint64_t>(leaf.value));
+  return latest;
+}
 
 std::vector<Override> stored_overrides(const crdt::Document& document) {
   std::vector<Override> overrides;
@@ -110,21 +121,26 @@ Schedule OnCallSetup::complete(Schedule schedule, const std::string& name) {
   return schedule;
 }
 
-std::string OnCallSetup::on_call(const std::string& schedule, crdt::WallTime time) {
+People OnCallSetup::on_call(const std::string& schedule, crdt::WallTime time) {
   const auto found = this->schedule(schedule);
   if (!found) return {};
   return shifts_between(*found, peer().utc_offset, time, time + std::chrono::seconds(1))
       .front()
-      .person;
+      .people;
 }
 
 std::optional<Policy> OnCallSetup::policy(const std::string& name) {
   auto policy = parse_stored(value(kPolicyKeys, name), read_policy);
-  return policy ? std::optional(complete(*std::move(policy))) : std::nullopt;
+  return policy ? std::optional(complete(*std::move(policy), name)) : std::nullopt;
 }
 
-Policy OnCallSetup::complete(Policy policy) {
+Policy OnCallSetup::complete(Policy policy, const std::string& name) {
   for (PolicyStep& step : policy.steps) {
+    step.policy = name;
+    for (const std::string& team : step.teams) {
+      if (const auto found = parse_stored(value(kTeamKeys, team), read_team))
+        step.people.insert(step.people.end(), found->members.begin(), found->members.end());
+    }
     for (std::string& user : step.people) user = people_.id_of(user);
   }
   return policy;
@@ -161,15 +177,42 @@ bool OnCallSetup::reaches_anyone(const std::string& target) {
 }
 
 std::set<std::string> OnCallSetup::people_to_notify(const PolicyStep& step, crdt::WallTime time) {
-  std::set<std::string> people(step.people.begin(), step.people.end());
-  for (const std::string& schedule : step.schedules) people.insert(on_call(schedule, time));
-  std::erase_if(people,
-                [&](const std::string& user) { return user.empty() || contacts(user).empty(); });
+  People people;
+  for (const std::string& schedule : step.schedules)
+    std::ranges::move(on_call(schedule, time), std::back_inserter(people));
+  people.insert(people.end(), step.people.begin(), step.people.end());
+  std::erase_if(people, [&](const std::string& user) { return contacts(user).empty(); });
   // A room wakes nobody, so a step does not wait for it in place of its people.
   const auto is_room = [](const std::string& one) { return PersonId(one).is_room(); };
-  const bool names_people = !step.schedules.empty() || !std::ranges::all_of(step.people, is_room);
-  if (names_people && std::ranges::all_of(people, is_room)) people.clear();
-  return people;
+  const bool names_people =
+      !step.schedules.empty() || !step.teams.empty() || !std::ranges::all_of(step.people, is_room);
+  if (names_people && std::ranges::all_of(people, is_room)) return {};
+  if (step.takes_turns) {
+    const std::string next = next_in_turn(people, step.policy);
+    std::erase_if(people,
+                  [&](const std::string& one) { return PersonId(one).is_person() && one != next; });
+  }
+  people.resize(std::min(people.size(), kNotifiedPeopleMax));
+  return {people.begin(), people.end()};
+}
+
+std::string OnCallSetup::next_in_turn(const People& people, const std::string& policy) {
+  const crdt::Document turns = is_setting_name(policy) ? read(turns_key(policy)) : crdt::Document();
+  const auto next = std::ranges::min_element(people, {}, [&](const std::string& one) {
+    return PersonId(one).is_person() ? latest_turn(turns, one) : UINT64_MAX;
+  });
+  return next == people.end() ? "" : *next;
+}
+
+std::vector<std::pair<std::chrono::seconds, std::set<std::string>>> OnCallSetup::forecast(
+    const Policy& policy, crdt::WallTime start) {
+  std::vector<std::pair<std::chrono::seconds, std::set<std::string>>> steps;
+  std::chrono::seconds after = policy.delay;
+  for (const PolicyStep& step : policy.steps) {
+    steps.emplace_back(after, people_to_notify(step, start + after));
+    if (!steps.back().second.empty()) after += step.wait;
+  }
+  return steps;
 }
 
 // The person's document knows the order of Slack's reports, so it wins over the directory. It has
@@ -321,6 +364,19 @@ bool store_contacts(FeatureContext& context, const std::string& user,
   return context.update(person_key(user), time, [&](crdt::Edit& edit) {
     edit.write(kOwnContactsPath, pack(OwnContacts{json_text({{"contacts", to_json(contacts)}}),
                                                   listed_contacts(config_value(*config))}));
+  });
+}
+
+void store_turn(FeatureContext& context, const PolicyStep& step,
+                const std::set<std::string>& people) {
+  if (!step.takes_turns || !is_setting_name(step.policy)) return;
+  context.update(turns_key(step.policy), context.cluster_time(), [&](crdt::Edit& edit) {
+    std::uint64_t highest = 0;
+    for (const crdt::Leaf& leaf : edit.document().leaves())
+      highest = std::max(highest, unpack<std::uint64_t>(leaf.value));
+    for (const std::string& user : people) {
+      if (PersonId(user).is_person()) edit.write(user, pack(highest + 1));
+    }
   });
 }
 

@@ -7,6 +7,7 @@
 //                           left        a time, if Slack has deactivated the user
 //                           shift/<s>   the persona of the schedule, while the user is on call
 //   paging/schedule/<name>  o/<id>      an Override
+//   paging/turns/<policy>   <user>      a number, which is highest for whoever had the latest turn
 #pragma once
 
 #include <map>
@@ -72,17 +73,19 @@ class OnCallSetup {
   [[nodiscard]] std::optional<Schedule> schedule(const std::string& name);
   // Does the same for a value that is not stored under that name yet.
   [[nodiscard]] Schedule complete(Schedule schedule, const std::string& name);
-  // Returns "" for nobody.
-  [[nodiscard]] std::string on_call(const std::string& schedule, crdt::WallTime time);
+  [[nodiscard]] People on_call(const std::string& schedule, crdt::WallTime time);
 
   [[nodiscard]] std::optional<Policy> policy(const std::string& name);
-  [[nodiscard]] Policy complete(Policy policy);
+  [[nodiscard]] Policy complete(Policy policy, const std::string& name);
   [[nodiscard]] std::optional<Service> service(const std::string& name);
   [[nodiscard]] Safeguards safeguards();
   // `target` is a user, a policy, a schedule or a service, in that order of preference. Users and
   // schedules get a policy of one step.
   [[nodiscard]] std::optional<Policy> policy_for(const std::string& target);
   [[nodiscard]] std::set<std::string> people_to_notify(const PolicyStep& step, crdt::WallTime time);
+  // Returns whom each step of one round would notify, and how long after `start`.
+  [[nodiscard]] std::vector<std::pair<std::chrono::seconds, std::set<std::string>>> forecast(
+      const Policy& policy, crdt::WallTime start);
   // Whether any step of policy_for() has someone to notify now.
   [[nodiscard]] bool reaches_anyone(const std::string& target);
 
@@ -118,6 +121,8 @@ class OnCallSetup {
   [[nodiscard]] std::string value(std::string_view family, const std::string& name) {
     return people_.reader().value(family, name);
   }
+  // Returns whose turn it is. The order of `people` decides among those who have had none.
+  [[nodiscard]] std::string next_in_turn(const People& people, const std::string& policy);
   // `own` is the document at person_key().
   [[nodiscard]] std::optional<crdt::WallTime> left_slack_at(const std::string& user,
                                                             const crdt::Document& own) const;
@@ -135,6 +140,10 @@ class OnCallSetup {
 // An empty `emoji` ends it. Writes nothing if the value is there.
 void store_shift_persona(FeatureContext& context, const std::string& user,
                          const std::string& schedule, const std::string& emoji);
+
+// Records that a step with `takes_turns` has notified these people.
+void store_turn(FeatureContext& context, const PolicyStep& step,
+                const std::set<std::string>& people);
 
 // Deletes the user's own contacts if an operator has since changed theirs or removed the user.
 void remove_replaced_contacts(FeatureContext& context, const std::string& user);

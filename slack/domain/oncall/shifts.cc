@@ -9,76 +9,85 @@ namespace slack::oncall {
 namespace {
 
 using crdt::WallTime;
-using Interval = std::pair<WallTime, WallTime>;
 
-// Who is on call over a range of time. Later assignments replace earlier ones.
+// Who is on call over a range of time.
 class Coverage {
  public:
-  Coverage(const Schedule& schedule, WallTime from, WallTime to)
-      : schedule_(schedule), from_(from), to_(to), people_{{from, ""}, {to, ""}} {}
+  Coverage(const Schedule& schedule, Interval range)
+      : schedule_(schedule), range_(range), people_{{range.first, {}}, {range.second, {}}} {}
 
-  void assign(Interval interval, const std::string& person, const std::string& replaces = {}) {
-    const WallTime start = std::max(interval.first, from_);
-    WallTime end = std::min(interval.second, to_);
-    const auto gone = schedule_.deactivated.find(person);
-    if (gone != schedule_.deactivated.end()) end = std::min(end, gone->second);
-    if (start >= end) return;
-    const auto last = split_at(end);
-    for (auto part = split_at(start); part != last; ++part) {
-      if (replaces.empty() || part->second == replaces) part->second = person;
+  void add(Interval interval, const std::string& person) {
+    change(while_active(interval, person), [&](People& people) {
+      if (!person.empty() && std::ranges::count(people, person) == 0) people.push_back(person);
+    });
+  }
+
+  // Applies the part of the override that lies within `interval`.
+  void apply(const Override& one, Interval interval) {
+    interval = {std::max(interval.first, one.start), std::min(interval.second, one.end)};
+    if (one.adds) return add(interval, one.person);
+    change(while_active(interval, one.person), [&](People& people) {
+      if (one.replaces.empty()) {
+        people.assign(one.person.empty() ? 0 : 1, one.person);
+      } else if (one.replaces != one.person) {
+        const bool is_new = !one.person.empty() && std::ranges::count(people, one.person) == 0;
+        if (is_new) std::ranges::replace(people, one.replaces, one.person);
+        std::erase(people, one.replaces);
+      }
+    });
+  }
+
+  void add_all(const Coverage& other) {
+    for (const Shift& shift : other.shifts()) {
+      for (const std::string& person : shift.people) add({shift.start, shift.end}, person);
     }
   }
 
+  // Where `other` has someone, they replace everyone here.
+  void cover_with(const Coverage& other) {
+    for (const Shift& shift : other.shifts()) {
+      if (!shift.people.empty())
+        change({shift.start, shift.end}, [&](People& people) { people = shift.people; });
+    }
+  }
+
+  void clear() { people_ = {{range_.first, {}}, {range_.second, {}}}; }
+
   [[nodiscard]] std::vector<Shift> shifts() const {
     std::vector<Shift> all;
-    for (const auto& [start, person] : people_) {
+    for (const auto& [start, people] : people_) {
       if (!all.empty()) all.back().end = start;
-      if (start == to_) break;
-      if (all.empty() || all.back().person != person) all.push_back({start, start, person});
+      if (start == range_.second) break;
+      if (all.empty() || !std::ranges::is_permutation(all.back().people, people))
+        all.push_back({start, start, people});
     }
     return all;
   }
 
  private:
-  std::map<WallTime, std::string>::iterator split_at(WallTime time) {
-    return people_.emplace(time, std::prev(people_.upper_bound(time))->second).first;
+  [[nodiscard]] Interval while_active(Interval interval, const std::string& person) const {
+    const auto gone = schedule_.deactivated.find(person);
+    if (gone != schedule_.deactivated.end())
+      interval.second = std::min(interval.second, gone->second);
+    return interval;
+  }
+
+  void change(Interval interval, const auto& edit) {
+    const WallTime start = std::max(interval.first, range_.first);
+    const WallTime end = std::min(interval.second, range_.second);
+    if (start >= end) return;
+    const auto last = split_at(end);
+    for (auto part = split_at(start); part != last; ++part) edit(part->second);
+  }
+
+  std::map<WallTime, People>::iterator split_at(WallTime time) {
+    return people_.try_emplace(time, std::prev(people_.upper_bound(time))->second).first;
   }
 
   const Schedule& schedule_;
-  WallTime from_;
-  WallTime to_;
-  std::map<WallTime, std::string> people_;  // By the time from which each is on call.
+  Interval range_;
+  std::map<WallTime, People> people_;  // By the time from which they are on call.
 };
-
-LocalTime closing_time(const Restriction& restriction, std::chrono::local_days day) {
-  using std::chrono::days;
-  const days later = restriction.to_day ? *restriction.to_day - std::chrono::weekday(day) : days(0);
-  const LocalTime closes = day + later + restriction.to;
-  return closes > day + restriction.from ? closes : closes + days(restriction.to_day ? 7 : 1);
-}
-
-// Returns when a layer's restrictions are open within a range, in order and without overlaps.
-std::vector<Interval> open_intervals(const Layer& layer, Zone& zone, Interval range) {
-  using std::chrono::days;
-  if (layer.restrictions.empty()) return {range};
-  std::vector<Interval> all;
-  const auto last_day = std::chrono::floor<days>(zone.local_time(range.second)) + days(1);
-  for (auto day = std::chrono::floor<days>(zone.local_time(range.first)) - days(8); day <= last_day;
-       day += days(1)) {
-    for (const Restriction& one : layer.restrictions) {
-      if (!one.days.test(std::chrono::weekday(day).c_encoding())) continue;
-      all.emplace_back(zone.instant(day + one.from), zone.instant(closing_time(one, day)));
-    }
-  }
-  std::ranges::sort(all);
-  std::vector<Interval> merged;
-  for (const auto& [opens, closes] : all) {
-    if (opens == closes) continue;
-    if (merged.empty() || merged.back().second < opens) merged.emplace_back(opens, closes);
-    merged.back().second = std::max(merged.back().second, closes);
-  }
-  return merged;
-}
 
 // The handoffs of a layer. Turn 0 begins at its start.
 class Turns {
@@ -86,15 +95,13 @@ class Turns {
   Turns(const Layer& layer, Zone& zone) : layer_(layer), zone_(zone) {}
 
   [[nodiscard]] WallTime start_of(std::int64_t turn) const {
-    using namespace std::chrono;
-    if (layer_.period.months.count() == 0) {
-      return zone_.instant(layer_.start + layer_.period.hours * turn);
-    }
-    const local_days first = floor<days>(layer_.start);
-    const year_month_day date = year_month_day(first) + months(layer_.period.months.count() * turn);
-    const local_days day =
-        date.ok() ? local_days(date) : local_days(date.year() / date.month() / last);
-    return zone_.instant(day + (layer_.start - first));
+    return zone_.instant(local_start_of(turn));
+  }
+
+  [[nodiscard]] WallTime end_of(std::int64_t turn) const {
+    const LocalTime next = local_start_of(turn + 1);
+    return zone_.instant(layer_.lasts ? std::min(next, local_start_of(turn) + *layer_.lasts)
+                                      : next);
   }
 
   // REQUIRES time >= start_of(0).
@@ -107,6 +114,16 @@ class Turns {
   }
 
  private:
+  [[nodiscard]] LocalTime local_start_of(std::int64_t turn) const {
+    using namespace std::chrono;
+    if (layer_.period.months.count() == 0) return layer_.start + layer_.period.hours * turn;
+    const local_days first = floor<days>(layer_.start);
+    const year_month_day date = year_month_day(first) + months(layer_.period.months.count() * turn);
+    const local_days day =
+        date.ok() ? local_days(date) : local_days(date.year() / date.month() / last);
+    return day + (layer_.start - first);
+  }
+
   const Layer& layer_;
   Zone& zone_;
 };
@@ -120,20 +137,25 @@ class Rotation {
         turns_(layer, zone),
         range_(range),
         open_(open_intervals(
-            layer, zone, {layer.skip_idle_turns ? turns_.start_of(0) : range.first, range.second})),
+            layer.restrictions, zone,
+            {layer.skip_idle_turns ? turns_.start_of(0) : range.first, range.second})),
         people_(&layer.participants) {}
 
-  void cover(Coverage& coverage) {
+  // `overrides` are those of this layer.
+  void cover(Coverage& coverage, const std::vector<const Override*>& overrides) {
     auto edit = layer_.edits.begin();
     for (WallTime time = range_.first; time < range_.second;) {
       for (; edit != layer_.edits.end() && edit->at <= time; ++edit) apply(*edit);
       const std::int64_t turn = turns_.at(time);
       WallTime end = std::min(turns_.start_of(turn + 1), range_.second);
       if (edit != layer_.edits.end()) end = std::min(end, edit->at);
-      const std::string& person = people_->at(position_in(turn));
-      for (auto open = first_open_after(time);
-           !person.empty() && open != open_.end() && open->first < end; ++open) {
-        coverage.assign({std::max(open->first, time), std::min(open->second, end)}, person);
+      const People& people = people_->at(position_in(turn));
+      const WallTime duty_end = std::min(end, turns_.end_of(turn));
+      for (auto open = first_open_after(time); open != open_.end() && open->first < duty_end;
+           ++open) {
+        const Interval slot{std::max(open->first, time), std::min(open->second, duty_end)};
+        for (const std::string& person : people) coverage.add(slot, person);
+        for (const Override* one : overrides) coverage.apply(*one, slot);
       }
       time = end;
     }
@@ -147,7 +169,7 @@ class Rotation {
   [[nodiscard]] bool is_idle(std::int64_t turn) const {
     const WallTime start = turns_.start_of(turn);
     const auto open = first_open_after(start);
-    return open == open_.end() || std::max(open->first, start) >= turns_.start_of(turn + 1);
+    return open == open_.end() || std::max(open->first, start) >= turns_.end_of(turn);
   }
 
   // Returns whose turn it is. REQUIRES turns in ascending order.
@@ -167,8 +189,10 @@ class Rotation {
     if (edit.at >= turns_.start_of(0)) {
       const std::size_t on_duty = position_in(turns_.at(edit.at));
       for (std::size_t i = 0; i < people_->size(); ++i) {
-        const auto stays =
-            std::ranges::find(edit.participants, people_->at((on_duty + i) % people_->size()));
+        const People& earlier = people_->at((on_duty + i) % people_->size());
+        const auto stays = std::ranges::find_if(edit.participants, [&](const People& turn) {
+          return turn == earlier || std::ranges::find_first_of(turn, earlier) != turn.end();
+        });
         if (stays == edit.participants.end()) continue;
         position = static_cast<std::size_t>(stays - edit.participants.begin());
         break;
@@ -182,29 +206,77 @@ class Rotation {
   Turns turns_;
   Interval range_;
   std::vector<Interval> open_;
-  const std::vector<std::string>* people_;
+  const std::vector<People>* people_;
   std::int64_t turn_ = 0;
   std::size_t position_ = 0;  // In `people_`, during `turn_`.
 };
+
+// Returns those that change the layer of this name, or with "", the whole schedule.
+std::vector<const Override*> overrides_for(const Schedule& schedule, const std::string& layer) {
+  std::vector<const Override*> found;
+  for (const Override& one : schedule.overrides) {
+    if (one.layer == layer) found.push_back(&one);
+  }
+  std::ranges::stable_sort(found, {},
+                           [](const Override* one) { return std::tie(one->order, one->id); });
+  return found;
+}
+
+Coverage coverage_of(const Layer& layer, const Schedule& schedule, Zone& zone, Interval range) {
+  Coverage coverage(schedule, range);
+  const LocalTime begins = std::max(layer.start, layer.effective_from.value_or(layer.start));
+  range.first = std::max(range.first, zone.instant(begins));
+  if (layer.end) range.second = std::min(range.second, zone.instant(*layer.end));
+  if (range.first >= range.second) return coverage;
+  Rotation(layer, zone, range)
+      .cover(coverage, layer.name.empty() ? std::vector<const Override*>()
+                                          : overrides_for(schedule, layer.name));
+  return coverage;
+}
 
 }  // namespace
 
 std::vector<Shift> shifts_between(const Schedule& schedule, const ZoneLookup& zones, WallTime from,
                                   WallTime to) {
-  Zone zone(schedule.zone, zones);
-  Coverage coverage(schedule, from, to);
+  std::map<std::string, Zone> known;
+  Coverage all(schedule, {from, to});
+  Coverage level(schedule, {from, to});  // Of the layers that are on call together.
   for (const Layer& layer : schedule.layers) {
-    const Interval range{std::max(from, zone.instant(layer.start)),
-                         layer.end ? std::min(to, zone.instant(*layer.end)) : to};
-    if (range.first < range.second) Rotation(layer, zone, range).cover(coverage);
+    if (!layer.with_previous) {
+      all.cover_with(level);
+      level.clear();
+    }
+    const std::string& name = layer.zone.empty() ? schedule.zone : layer.zone;
+    Zone& zone = known.try_emplace(name, name, zones).first->second;
+    level.add_all(coverage_of(layer, schedule, zone, {from, to}));
   }
-  std::vector<Override> overrides = schedule.overrides;
-  std::ranges::stable_sort(overrides, {},
-                           [](const Override& one) { return std::tie(one.order, one.id); });
-  for (const Override& one : overrides) {
-    coverage.assign({one.start, one.end}, one.person, one.replaces);
+  all.cover_with(level);
+  for (const Override* one : overrides_for(schedule, "")) all.apply(*one, {from, to});
+  return all.shifts();
+}
+
+std::vector<Shift> shifts_by_person(const std::vector<Shift>& shifts) {
+  std::vector<Shift> all;
+  std::map<std::string, std::size_t> latest;  // Positions in `all`.
+  for (const Shift& shift : shifts) {
+    for (const std::string& person : shift.people) {
+      const auto earlier = latest.find(person);
+      if (earlier != latest.end() && all[earlier->second].end == shift.start) {
+        all[earlier->second].end = shift.end;
+      } else {
+        latest[person] = all.size();
+        all.push_back({shift.start, shift.end, {person}});
+      }
+    }
   }
-  return coverage.shifts();
+  return all;
+}
+
+std::vector<Shift> shifts_of(const std::string& person, const Schedule& schedule,
+                             const ZoneLookup& zones, WallTime from, WallTime to) {
+  std::vector<Shift> shifts = shifts_by_person(shifts_between(schedule, zones, from, to));
+  std::erase_if(shifts, [&](const Shift& shift) { return shift.people.front() != person; });
+  return shifts;
 }
 
 std::vector<Shift> turns_left_by(const std::string& leaver, const Schedule& schedule,
@@ -216,8 +288,8 @@ std::vector<Shift> turns_left_by(const std::string& leaver, const Schedule& sche
   std::vector<Shift> turns;
   for (auto plan = planned.begin(), fact = actual.begin(); plan != planned.end();) {
     const WallTime end = std::min(plan->end, fact->end);
-    if (plan->person != fact->person) {
-      turns.push_back({std::max(plan->start, fact->start), end, fact->person});
+    if (!std::ranges::is_permutation(plan->people, fact->people)) {
+      turns.push_back({std::max(plan->start, fact->start), end, fact->people});
     }
     if (plan->end == end) ++plan;
     if (fact->end == end) ++fact;
@@ -228,8 +300,8 @@ std::vector<Shift> turns_left_by(const std::string& leaver, const Schedule& sche
 Duty duty_at(const Schedule& schedule, const ZoneLookup& zones, WallTime time) {
   const std::vector<Shift> shifts =
       shifts_between(schedule, zones, time, time + kLookAhead + std::chrono::seconds(1));
-  if (shifts.size() == 1) return {shifts.front().person, std::nullopt};
-  return {shifts[0].person, shifts[0].end, shifts[1].person};
+  if (shifts.size() == 1) return {shifts.front().people, std::nullopt};
+  return {shifts[0].people, shifts[0].end, shifts[1].people};
 }
 
 }  // namespace slack::oncall

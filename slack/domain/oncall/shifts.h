@@ -15,7 +15,7 @@ inline constexpr std::chrono::days kLookAhead{70};
 struct Shift {
   crdt::WallTime start;
   crdt::WallTime end;
-  std::string person;
+  People people;
 
   bool operator==(const Shift&) const = default;
 };
@@ -25,17 +25,24 @@ struct Shift {
 [[nodiscard]] std::vector<Shift> shifts_between(const Schedule& schedule, const ZoneLookup& zones,
                                                 crdt::WallTime from, crdt::WallTime to);
 
+// Returns each person's unbroken times on call, by their start. Each has one person.
+[[nodiscard]] std::vector<Shift> shifts_by_person(const std::vector<Shift>& shifts);
+// Returns those of one person in [from, to).
+[[nodiscard]] std::vector<Shift> shifts_of(const std::string& person, const Schedule& schedule,
+                                           const ZoneLookup& zones, crdt::WallTime from,
+                                           crdt::WallTime to);
+
 // Returns the times in [from, to) at which `leaver` would be on call, or someone who stands in for
-// them, had they not been deactivated. Each names the person who is on call instead.
+// them, had they not been deactivated. Each names the people who are on call instead.
 // REQUIRES from < to.
 [[nodiscard]] std::vector<Shift> turns_left_by(const std::string& leaver, const Schedule& schedule,
                                                const ZoneLookup& zones, crdt::WallTime from,
                                                crdt::WallTime to);
 
 struct Duty {
-  std::string person;
+  People people;
   std::optional<crdt::WallTime> until;  // Absent if nothing changes within kLookAhead.
-  std::string next{};                   // Who is on call from then on.
+  People next{};                        // Who is on call from then on.
 };
 
 [[nodiscard]] Duty duty_at(const Schedule& schedule, const ZoneLookup& zones, crdt::WallTime time);

@@ -10,7 +10,6 @@
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/oncall/values.h"
-#include "slack/domain/oncall/zone.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::oncall {
@@ -58,6 +57,13 @@ class ReferenceCheck {
 
   crdt::Result<void> run() {
     check_people();
+    for (const auto& section : preview_.file.items()) {
+      for (const auto& entry : section.value().items()) {
+        const bool has_new_name =
+            section.value().is_object() && !entry.key().empty() && is_digit(entry.key().front());
+        if (has_new_name) note_new_feature(section.key(), entry.key());
+      }
+    }
     for (const std::string& name : reader_.names(kTeamKeys)) {
       const auto team = parse_stored(reader_.value(kTeamKeys, name), read_team);
       if (team) check_named("$.teams." + name, team->members);
@@ -105,10 +111,10 @@ class ReferenceCheck {
       if (!is_in_file("people", name)) continue;
       if (!is_handle(name) && !profile.slack.empty())
         fail(path + ".slack", "only an entry that is named by a handle can have this key");
-      if (!profile.zone.empty() && !Zone(profile.zone, preview_.peer->utc_offset).known()) {
-        fail(path + ".zone", "this peer does not know the time zone " + quote_typed(profile.zone) +
-                                 "; expected a name such as Europe/Berlin");
-      }
+      if (const auto known =
+              require_zone(preview_, path, profile.zone.empty() ? "UTC" : profile.zone);
+          !known && error_.empty())
+        error_ = known.error().message;
       if (is_handle(name) || profile.is_operator ||
           !(profile.name + profile.email + profile.zone).empty())
         note_new_feature("people", name);
@@ -135,11 +141,19 @@ class ReferenceCheck {
         check_named(path, schedule->people());
     } else if (family == kPolicyKeys) {
       const auto policy = parse_stored(text, read_policy);
-      for (const PolicyStep& step : policy ? policy->steps : std::vector<PolicyStep>())
+      for (const PolicyStep& step : policy ? policy->steps : std::vector<PolicyStep>()) {
         check_named(path, step.people);
+        for (const std::string& team : step.teams) check_team(section, name, ".steps", team);
+      }
     }
     const std::string team = owner_in(parse_json(text).value_or(nullptr));
-    if (team.empty()) return;
+    if (!team.empty()) check_team(section, name, ".team", team);
+  }
+
+  // `key` is the part of the entry that names the team.
+  void check_team(const std::string& section, const std::string& name, const char* key,
+                  const std::string& team) {
+    const std::string path = "$." + section + '.' + name;
     note_new_feature(section, name);
     if (reader_.value(kTeamKeys, team) != "null") return;
     if (!is_in_file(section, name)) {
@@ -148,8 +162,8 @@ class ReferenceCheck {
       return;
     }
     const std::string nearest = nearest_of(team, reader_.names(kTeamKeys));
-    fail(path + ".team", "there is no team " + quote_typed(team) +
-                             (nearest.empty() ? "" : "; did you mean " + nearest + '?'));
+    fail(path + key, "there is no team " + quote_typed(team) +
+                         (nearest.empty() ? "" : "; did you mean " + nearest + '?'));
   }
 
   const ApplyPreview& preview_;
@@ -228,6 +242,12 @@ crdt::Result<void> authorize_manager(const PeerView& peer, const std::string& us
   for (const nlohmann::json* value : {&edit.before, &edit.after}) {
     if (!value->is_null() && !managed.contains(owner_in(*value)))
       return crdt::Error("it must belong to a team that you manage");
+  }
+  // These reach beyond the team: to anyone's user group, and to the pages of operators' rules.
+  for (const char* key : {"slack_group", "trial"}) {
+    const nlohmann::json& wanted = child(edit.after, key);
+    if (!wanted.is_null() && wanted != false && wanted != child(edit.before, key))
+      return crdt::Error("only an operator can set `" + std::string(key) + '`');
   }
   // A page for a name goes to the policy, the schedule, the service or the person of that name.
   if (edit.before.is_null() && setup.people().reader().value(kPeopleKeys, edit.name) != "null")

@@ -10,27 +10,12 @@
 
 #include "crdt/base/duration.h"
 #include "slack/base/ids/person_id.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/runtime/feature/shared_config.h"
 
 namespace slack::oncall {
-namespace {
-
-constexpr std::size_t kPatternsMax = 50;
-constexpr std::size_t kPatternCharsMax = 200;
-
-// Release 0.3.0 knows only these units and the starts of their names.
-bool has_only_released_units(const std::string& text) {
-  const auto size_of = [](std::string_view unit) -> std::int64_t {
-    return std::ranges::any_of(
-        std::array<std::string_view, 4>{"days", "hours", "minutes", "seconds"},
-        [&](std::string_view name) { return name.starts_with(unit); });
-  };
-  return text == "0" || crdt::parse_amount(text, size_of, 1).has_value();
-}
-
-}  // namespace
 
 std::string read_person(const ValueReader& value) {
   if (value.json().is_string() && is_handle(value.json().get_ref<const std::string&>()))
@@ -81,7 +66,7 @@ std::chrono::weekday read_weekday(const ValueReader& value) {
   for (unsigned day = 0; day < kNames.size(); ++day) {
     if (text.size() >= 3 && kNames.at(day).starts_with(text)) return std::chrono::weekday(day);
   }
-  value.fail(R"(expected a day, from "mon" to "sun")");
+  value.fail(R"(expected a day from "mon" to "sun", or a range such as "mon-fri")");
   return std::chrono::Monday;
 }
 
@@ -92,33 +77,16 @@ std::bitset<7> read_weekdays(const ValueReader& list) {
   return days;
 }
 
-void respell_delays(nlohmann::json& value) {
-  constexpr std::array<std::string_view, 5> kKeys{"ack_timeout", "after", "every", "grace", "wait"};
-  if (!value.is_structured()) return;
-  for (auto item = value.begin(); item != value.end(); ++item) {
-    const std::string key = value.is_object() ? item.key() : "";
-    if (key != "labels") respell_delays(*item);
-    if (!item->is_string() || std::ranges::count(kKeys, key) == 0) continue;
-    std::string text(trim(item->get_ref<const std::string&>()));
-    std::erase(text, ' ');
-    const auto delay = crdt::parse_whole<std::chrono::seconds>(text);
-    if (delay && !has_only_released_units(text)) *item = crdt::compact_duration(*delay);
-  }
+std::string read_zone(const ValueReader& object, const std::string& fallback) {
+  if (object["zone"].present()) return object["zone"].text(1, 64);
+  // A template has probably left it empty. Release 0.3.0 has stored such values.
+  if (!object.is_stored() && member(object.json(), "zone") != nullptr)
+    object["zone"].fail("is empty; expected a name such as Europe/Berlin or UTC");
+  return fallback;
 }
 
-LabelPatterns read_label_patterns(const ValueReader& value) {
-  LabelPatterns all;
-  for (const std::string& label : value.keys()) {
-    const ValueReader given = value[label];
-    std::vector<std::string> patterns;
-    for (const ValueReader& item :
-         given.json().is_array() ? given.items(1, kPatternsMax) : std::vector{given}) {
-      patterns.push_back(item.json().is_boolean() ? item.json().dump()
-                                                  : to_lower(item.text(0, kPatternCharsMax)));
-    }
-    all[std::string(trim(label))] = std::move(patterns);
-  }
-  return all;
+std::vector<ValueReader> optional_items(const ValueReader& list, std::size_t count_max) {
+  return list.present() ? list.items(0, count_max) : std::vector<ValueReader>();
 }
 
 }  // namespace slack::oncall

@@ -4,10 +4,10 @@
 #include <bitset>
 #include <chrono>
 #include <string>
+#include <vector>
 
 #include "crdt/base/instant.h"
 #include "slack/base/json/value_reader.h"
-#include "slack/base/text/labels.h"
 
 namespace slack::oncall {
 
@@ -30,11 +30,10 @@ void check_owner(const ValueReader& root);
 [[nodiscard]] std::chrono::weekday read_weekday(const ValueReader& value);
 // The first bit is Sunday. An absent list has all days.
 [[nodiscard]] std::bitset<7> read_weekdays(const ValueReader& list);
-// A SharedKey::respell. Turns "1 week" into "7d", because a peer of release 0.3.0 ignores a whole
-// value if it does not know one of its units.
-void respell_delays(nlohmann::json& value);
-
-// Reads an object with a pattern, or a list of them, for each label.
-[[nodiscard]] LabelPatterns read_label_patterns(const ValueReader& value);
+// Reads the key "zone" of an object. An empty value is an error.
+[[nodiscard]] std::string read_zone(const ValueReader& object, const std::string& fallback);
+// An absent list is empty.
+[[nodiscard]] std::vector<ValueReader> optional_items(const ValueReader& list,
+                                                      std::size_t count_max);
 
 }  // namespace slack::oncall

@@ -6,6 +6,7 @@
 #include "slack/domain/alert/index.h"
 #include "slack/domain/incident/links/links.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/domain/oncall/service_keys.h"
 #include "slack/features/alerts/expiry.h"
 #include "slack/features/alerts/front/deliveries.h"
 #include "slack/features/alerts/front/services.h"
@@ -23,6 +24,7 @@ namespace slack::alerts {
 namespace {
 
 constexpr std::string_view kSafeguardsDocument = "config/incident/safeguards";
+constexpr std::string_view kServiceConfigPrefix = "config/incident/services/";
 constexpr std::size_t kRepairsWaitingMax = 2000;  // Beyond this, the log waits.
 constexpr int kRepairAttemptsMax = 8;             // They span about three minutes.
 // For an alert that is about to page. Paging waits two seconds for its incident.
@@ -53,7 +55,7 @@ class AlertFeature final : public Feature {
         .routes = alert_routes(),
         .key_prefixes = {kGroupKeyPrefix, kChannelKeyPrefix, kEventRecordPrefix,
                          kGroupedRecordPrefix, kBeatKeyPrefix, kHeartbeatConfigPrefix,
-                         kSafeguardsDocument},
+                         kSafeguardsDocument, kServiceConfigPrefix},
         .initial_rows = 10'000,  // As for boards.
         .counters =
             {{"alert_deliveries", "Deliveries of alerts that were accepted."},
@@ -97,6 +99,10 @@ class AlertFeature final : public Feature {
     }
     if (key == kSafeguardsDocument) {
       expiry_->config_changed();
+      return true;
+    }
+    if (key.starts_with(kServiceConfigPrefix)) {
+      oncall::index_service_keys(context, std::string(key.substr(kServiceConfigPrefix.size())));
       return true;
     }
     if (repairs_->full()) return false;

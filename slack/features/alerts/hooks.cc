@@ -2,15 +2,19 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/alert/coverage.h"
 #include "slack/domain/alert/rules.h"
 #include "slack/domain/incident/hooks.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/domain/oncall/service_keys.h"
+#include "slack/domain/oncall/spelling.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/features/alerts/events/mapping.h"
@@ -31,20 +35,21 @@ std::string rule_path(std::size_t index) { return "$.rules[" + std::to_string(in
 
 // Whether `earlier` takes every alert that `later` matches. It can miss such a pair.
 bool shadows(const Rule& earlier, const Rule& later) {
-  return std::ranges::all_of(earlier.match, [&](const auto& condition) {
-    const auto other = later.match.find(condition.first);
-    return other != later.match.end() &&
-           std::ranges::all_of(other->second, [&](const std::string& value) {
-             return std::ranges::any_of(condition.second, [&](const std::string& pattern) {
-               return value.empty() ? pattern.empty() : matches_pattern(pattern, value);
-             });
-           });
-  });
+  return earlier.match.tests.empty() &&
+         std::ranges::all_of(earlier.match.patterns, [&](const auto& condition) {
+           const auto other = later.match.patterns.find(condition.first);
+           return other != later.match.patterns.end() &&
+                  std::ranges::all_of(other->second, [&](const std::string& value) {
+                    return std::ranges::any_of(condition.second, [&](const std::string& pattern) {
+                      return value.empty() ? pattern.empty() : matches_pattern(pattern, value);
+                    });
+                  });
+         });
 }
 
 // A private rule that never matches makes a public channel, so its mistakes are refused.
 void check_conditions(const Rule& rule, const std::string& path, std::vector<RuleProblem>& out) {
-  for (const auto& [label, patterns] : rule.match) {
+  for (const auto& [label, patterns] : rule.match.patterns) {
     const std::string where = std::string(path).append(".match.").append(label).append(": ");
     if (!is_plain_label_name(label)) {
       out.push_back({where + "expected the plain name of a label", rule.is_private});
@@ -54,7 +59,7 @@ void check_conditions(const Rule& rule, const std::string& path, std::vector<Rul
       std::string text = where;
       text.append("\"").append(pattern).append(
           R"(" looks like a regular expression, but only * is special here; write alternatives )"
-          R"(as a list, such as ["sec*", "trust"], and * in place of other special characters)");
+          R"(as a list, such as ["sec*", "trust"], or write {regex: ...})");
       out.push_back({std::move(text), rule.is_private});
     }
   }
@@ -78,7 +83,7 @@ std::vector<RuleProblem> find_rule_problems(std::string_view json) {
     if (is_null("match")) {
       problems.push_back(
           {path + ".match: expected labels, found null; leave it out to take every alert", true});
-    } else if (rules[i].ignore && rules[i].match.empty()) {
+    } else if (rules[i].ignore && rules[i].match.takes_all()) {
       problems.push_back({path + ": this rule ignores every alert that no earlier rule takes"});
     }
     check_conditions(rules[i], path, problems);
@@ -144,6 +149,10 @@ crdt::Result<void> admit_rules(const ApplyPreview& preview) {
   const auto rules = parse_stored(preview.value(kRulesKey), read_rules);
   if (rules && std::ranges::any_of(rules->rules, &Rule::has_service))
     return oncall::require_services(preview, "$.alerts.rules[].service");
+  for (const nlohmann::json& rule : child(child(preview.file, "alerts"), "rules")) {
+    if (std::ranges::any_of(child(rule, "match"), &nlohmann::json::is_object))
+      return oncall::require_services(preview, "$.alerts.rules[].match");
+  }
   if (!rules || !oncall::has_peer_without_paging(preview)) return {};
   const auto is_new = [](const Rule& rule) {
     return !rule.page.empty() || !rule.lead_schedule.empty();
@@ -207,19 +216,54 @@ Findings check_heartbeats(const nlohmann::json& response) {
 constexpr std::size_t kSourcesMax = 200;
 constexpr std::size_t kServicesMax = 2000;  // Every peer keeps them all in memory.
 
-// Only a running peer knows the zones.
+// An older copy of a file must not silence a service unnoticed.
+void review_services(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  if (preview.peer == nullptr) return;
+  oncall::OnCallSetup stored(*preview.peer);
+  oncall::OnCallSetup planned(preview);
+  for (const auto& entry : child(preview.file, "services").items()) {
+    const auto before = stored.service(entry.key());
+    const auto after = planned.service(entry.key());
+    if (!before || !after) continue;
+    if (after->is_trial && !before->is_trial)
+      warnings.push_back("$.services." + entry.key() +
+                         ": it pages now, and `trial` STOPS ITS PAGES");
+    if (!std::ranges::includes(after->keys, before->keys))
+      warnings.push_back("$.services." + entry.key() +
+                         ": it loses a key, so a monitor that sends with it will be refused");
+  }
+}
+
 crdt::Result<void> admit_services(const ApplyPreview& preview) {
   const nlohmann::json& listed = child(preview.file, "services");
-  for (const auto& entry : listed.items()) {
-    const auto service = parse_stored(json_text(entry.value()), oncall::read_service);
-    if (!service || !service->hours) continue;
-    const std::string& zone = service->hours->zone;
-    if (oncall::Zone(zone, preview.peer->utc_offset).known()) continue;
-    return crdt::Error("$.services." + escape_control(entry.key()) +
-                       ".hours.zone: this peer does not know the time zone " + quote_typed(zone) +
-                       "; expected a name such as Europe/Berlin");
+  if (listed.empty()) return {};
+  std::map<std::string, std::string> owners;  // Of the keys.
+  const AlertConfig config = alert_config_of(preview);
+  for (const auto& [name, service] : config.services) {
+    const std::string path = "$.services." + name;
+    if (service.hours && listed.contains(name)) {
+      const auto known = oncall::require_zone(preview, path + ".hours", service.hours->zone);
+      if (!known) return known;
+    }
+    for (const std::string& key : service.keys) {
+      const auto [owner, added] = owners.try_emplace(key, name);
+      if (!added && (listed.contains(name) || listed.contains(owner->second)))
+        return crdt::Error(path + ".keys: the service " + owner->second + " has the same key");
+    }
   }
-  return listed.empty() ? crdt::Result<void>() : oncall::require_services(preview, "$.services");
+  return oncall::require_services(preview, "$.services");
+}
+
+crdt::Result<void> admit_heartbeats(const ApplyPreview& preview) {
+  for (const auto& entry : child(preview.file, "heartbeats").items()) {
+    const std::string service = to_lower(trim(string_at(entry.value(), "service")));
+    const std::string path = "$.heartbeats." + entry.key() + ".service";
+    if (service.empty()) continue;
+    if (preview.value(std::string(oncall::kServiceKeys) + service) == "null")
+      return crdt::Error(path + ": there is no service " + quote_typed(service));
+    if (const auto ready = oncall::require_services(preview, path); !ready) return ready;
+  }
+  return {};
 }
 
 crdt::Result<void> validate_source(std::string_view name, std::string_view json) {
@@ -243,8 +287,10 @@ Hooks alert_hooks() {
                           {.key = oncall::kServiceKeys,
                            .validate = validate_named<oncall::read_service>,
                            .read = oncall::read_service,
+                           .respell = oncall::respell_service,
                            .section = "services",
                            .count_max = kServicesMax,
+                           .review = review_services,
                            .admit = admit_services,
                            .authorize = oncall::authorize_manager},
                           {.key = oncall::kSafeguardsKey,
@@ -260,10 +306,11 @@ Hooks alert_hooks() {
                           {.key = kHeartbeatKeys,
                            .validate = validate_named<read_heartbeat>,
                            .read = read_heartbeat,
-                           .respell = oncall::respell_delays,
+                           .respell = oncall::respell_times,
                            .section = "heartbeats",
                            .count_max = kHeartbeatsMax,
-                           .review = review_constant_severities}},
+                           .review = review_constant_severities,
+                           .admit = admit_heartbeats}},
           .config_sections = {heartbeat_config_section()},
           .health_checks = {{"/config?prefix=incident/alerts", check_stored_rules},
                             {kHeartbeatListPath, check_heartbeats}},

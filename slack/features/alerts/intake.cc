@@ -327,7 +327,9 @@ std::string lead_of(const Intake& intake, const Rule& rule) {
   if (rule.lead_schedule.empty()) return rule.lead;
   const auto [known, added] = intake.on_call.try_emplace(rule.lead_schedule);
   oncall::OnCallSetup setup(intake.recording.context);
-  if (added) known->second = setup.on_call(rule.lead_schedule, setup.peer().now);
+  if (!added) return known->second;
+  const oncall::People people = setup.on_call(rule.lead_schedule, setup.peer().now);
+  if (!people.empty()) known->second = people.front();
   return known->second;
 }
 

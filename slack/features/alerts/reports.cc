@@ -6,6 +6,7 @@
 #include "crdt/base/injected_bugs.h"
 #include "slack/domain/alert/attachment.h"
 #include "slack/domain/alert/attention.h"
+#include "slack/domain/alert/trial.h"
 #include "slack/features/alerts/demands.h"
 #include "slack/features/alerts/inherited.h"
 #include "slack/runtime/feature/packed.h"
@@ -218,7 +219,15 @@ bool ReportWriter::store(const AlertRecord& record, const Alert& alert, const Pl
     revival->version.reported = listing.triggered =
         std::max(listing.triggered, record.reported() + kTick);
   }
+  const bool is_tried =
+      !record.firing() || (record.trial && record.trial->severity != details.severity);
+  const oncall::Service* service = intake_.config.service(details.last_service);
+  const auto trial =
+      is_tried && service != nullptr && service->is_trial
+          ? try_alert(context_, intake_.config, intake_.route(alert.labels), alert.labels)
+          : std::nullopt;
   return context_.update(record.key, context_.cluster_time(), [&](crdt::Edit& edit) {
+    if (is_tried) write_trial(edit, trial);
     write_details(edit, details, !record.firing() || revival);
     write_listing(edit, record, listing);
     if (revival) return write_revival(edit, *revival);

@@ -14,9 +14,11 @@
 #include "slack/features/paging/front/command_api.h"
 #include "slack/features/paging/front/contact_api.h"
 #include "slack/features/paging/front/directory_api.h"
+#include "slack/features/paging/front/hours_report.h"
 #include "slack/features/paging/front/maintenance_api.h"
 #include "slack/features/paging/front/schedule_api.h"
 #include "slack/features/paging/front/sign_in_links.h"
+#include "slack/features/paging/front/swap_api.h"
 #include "slack/features/paging/hooks.h"
 #include "slack/features/paging/work/handoffs.h"
 #include "slack/features/paging/work/provider_setup.h"
@@ -58,6 +60,13 @@ constexpr OnCallRoute kOnCallRoutes[] = {
      post_override},
     {{"DELETE", "/api/v1/schedules/{}/overrides/{}", Access::kResponder, "End an override"},
      delete_override},
+    {{"POST", "/api/v1/schedules/{}/swaps", Access::kResponder, "Ask for a swap"}, post_swap},
+    {{"POST", "/api/v1/schedules/{}/swaps/{}/accept", Access::kResponder, "Accept a swap"},
+     answer_swap},
+    {{"DELETE", "/api/v1/schedules/{}/swaps/{}", Access::kResponder, "Withdraw a swap"},
+     answer_swap},
+    {{"GET", "/api/v1/on-call/hours", Access::kViewer, "Hours on call as CSV; ?from=TIME&to=TIME"},
+     get_on_call_hours},
     {{"GET", "/api/v1/policies", Access::kViewer, "List the escalation policies"}, get_policies},
     {{"GET", "/api/v1/maintenance", Access::kViewer, "List the maintenance windows"},
      get_maintenance},

@@ -7,10 +7,13 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/domain/oncall/room.h"
+#include "slack/domain/oncall/spelling.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/domain/oncall/values.h"
 #include "slack/features/paging/config.h"
@@ -23,6 +26,7 @@ namespace {
 
 constexpr std::size_t kOnCallEntriesMax = 10'000;  // In each section.
 constexpr std::size_t kRoomsMax = 2'000;
+constexpr std::size_t kDeclaredWindowsMax = 200;
 
 bool is_address(std::string_view key) {
   return key != kDirectMessages && find_provider(key) != nullptr;
@@ -38,18 +42,57 @@ crdt::Result<void> validate_pageable(std::string_view name, std::string_view jso
   return error_of(parse_input(json, read_pageable));
 }
 
-// Only a running peer knows the zones.
+// Whether release 0.3.0 would ignore the whole value.
+bool is_beyond_released(const Schedule& schedule, const nlohmann::json& value) {
+  constexpr std::size_t kReleasedLayersMax = 10;
+  const auto has_any = [](const nlohmann::json& object, std::initializer_list<const char*> keys) {
+    return std::ranges::any_of(keys,
+                               [&](const char* key) { return member(object, key) != nullptr; });
+  };
+  const auto has_group = [](const nlohmann::json& one) {
+    return std::ranges::any_of(child(one, "participants"), &nlohmann::json::is_array);
+  };
+  const auto is_new_layer = [&](const nlohmann::json& layer) {
+    return has_any(layer, {"effective_from", "lasts", "name", "with_previous", "zone"}) ||
+           has_group(layer) || std::ranges::any_of(child(layer, "edits"), has_group);
+  };
+  return schedule.layers.size() > kReleasedLayersMax || has_any(value, {"slack_group"}) ||
+         std::ranges::any_of(child(value, "layers"), is_new_layer) ||
+         std::ranges::any_of(child(value, "overrides"), [&](const nlohmann::json& one) {
+           return has_any(one, {"adds", "layer"});
+         });
+}
+
 crdt::Result<void> admit_schedules(const ApplyPreview& preview) {
-  for (const auto& [key, text] : preview.values) {
-    if (!key.starts_with(kScheduleKeys)) continue;
-    const std::string name = key.substr(kScheduleKeys.size());
-    if (member(child(preview.file, "schedules"), name) == nullptr) continue;
-    const auto schedule = parse_stored(text, read_schedule);
-    if (!schedule || Zone(schedule->zone, preview.peer->utc_offset).known()) continue;
-    return crdt::Error("$.schedules." + name + ".zone: this peer does not know the time zone " +
-                       quote_typed(schedule->zone) + "; expected a name such as Europe/Berlin");
+  for (const auto& [name, value] : child(preview.file, "schedules").items()) {
+    const auto schedule =
+        parse_stored(preview.value(std::string(kScheduleKeys) + name), read_schedule);
+    if (!schedule) continue;
+    for (const std::string& zone : schedule->zones()) {
+      if (const auto known = require_zone(preview, "$.schedules." + name, zone); !known)
+        return known;
+    }
+    const auto ready = require_services(preview, "$.schedules." + name);
+    if (!ready && is_beyond_released(*schedule, value)) return ready;
   }
   return {};
+}
+
+crdt::Result<void> admit_windows(const ApplyPreview& preview) {
+  const nlohmann::json& listed = child(preview.file, "maintenance");
+  users::SharedReader reader(preview);
+  for (const auto& [window, hours] : declared_windows(reader)) {
+    if (member(listed, window.id) == nullptr) continue;
+    const std::string path = "$.maintenance." + window.id;
+    if (const auto known = require_zone(preview, path + ".hours", hours ? hours->zone : "UTC");
+        !known)
+      return known;
+    for (const std::string& service : window.services) {
+      if (reader.value(kServiceKeys, service) == "null")
+        return crdt::Error(path + ".services: there is no service " + quote_typed(service));
+    }
+  }
+  return listed.empty() ? crdt::Result<void>() : require_services(preview, "$.maintenance");
 }
 
 crdt::Result<void> admit_people(const ApplyPreview& preview) {
@@ -67,9 +110,15 @@ crdt::Result<void> admit_people(const ApplyPreview& preview) {
 }
 
 crdt::Result<void> admit_policies(const ApplyPreview& preview) {
+  constexpr std::size_t kReleasedStepsMax = 10;
+  constexpr std::size_t kReleasedTargetsMax = 20;
   for (const nlohmann::json& policy : child(preview.file, "policies")) {
     if (member(policy, "delay") != nullptr) return require_services(preview, "$.policies[].delay");
     for (const nlohmann::json& step : child(policy, "steps")) {
+      if (child(policy, "steps").size() > kReleasedStepsMax ||
+          child(step, "notify").size() > kReleasedTargetsMax ||
+          member(step, "take_turns") != nullptr)
+        return require_services(preview, "$.policies[].steps");
       for (const nlohmann::json& target : child(step, "notify")) {
         if (member(target, "room") != nullptr)
           return require_services(preview, "$.policies[].steps[].notify[].room");
@@ -84,7 +133,8 @@ void warn_of_changed_duty(OnCallSetup& applied, std::vector<std::string>& warnin
   const PeerView& peer = applied.peer();
   OnCallSetup current(peer);
   const auto name_of = [&](const Duty& duty) {
-    return duty.person.empty() ? "nobody" : applied.label(duty.person);
+    const auto label = [&](const std::string& user) { return applied.label(user); };
+    return duty.people.empty() ? "nobody" : comma_list(duty.people, label);
   };
   for (const std::string& name : applied.names(kScheduleKeys)) {
     const auto before = current.schedule(name);
@@ -92,7 +142,7 @@ void warn_of_changed_duty(OnCallSetup& applied, std::vector<std::string>& warnin
     if (!before || !after) continue;
     const Duty was = duty_at(*before, peer.utc_offset, peer.now);
     const Duty is = duty_at(*after, peer.utc_offset, peer.now);
-    if (was.person == is.person) continue;
+    if (std::ranges::is_permutation(was.people, is.people)) continue;
     std::string text = "$.schedules." + name + ": this changes who is on call now, from ";
     text += name_of(was) + " to " + name_of(is);
     if (is.until) text += " until " + timestamp_text(*is.until);
@@ -130,7 +180,7 @@ Hooks paging_hooks() {
   return {.shared_keys = {{.key = kPeopleKeys,
                            .validate = validate_pageable,
                            .read = read_pageable,
-                           .respell = respell_delays,
+                           .respell = respell_times,
                            .section = "people",
                            .count_max = kOnCallEntriesMax,
                            .admit = admit_people,
@@ -155,15 +205,23 @@ Hooks paging_hooks() {
                           {.key = kScheduleKeys,
                            .validate = validate_named<read_schedule>,
                            .read = read_schedule,
+                           .respell = respell_times,
                            .section = "schedules",
                            .count_max = kOnCallEntriesMax,
                            .admit = admit_schedules,
-                           .resolve = users::resolve_to_handles,
+                           .resolve = resolve_schedules,
                            .authorize = authorize_manager},
+                          {.key = kDeclaredWindowKeys,
+                           .validate = validate_named<read_declared_window>,
+                           .read = read_declared_window,
+                           .respell = respell_times,
+                           .section = "maintenance",
+                           .count_max = kDeclaredWindowsMax,
+                           .admit = admit_windows},
                           {.key = kPolicyKeys,
                            .validate = validate_named<read_policy>,
                            .read = read_policy,
-                           .respell = respell_delays,
+                           .respell = respell_times,
                            .section = "policies",
                            .count_max = kOnCallEntriesMax,
                            .review = review_on_call,

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "crdt/base/duration.h"
 #include "crdt/base/result.h"
 #include "crdt/document/document.h"
 #include "slack/base/json/read_value.h"
@@ -22,13 +23,19 @@ inline constexpr std::string_view kSharedKeyPrefix = "config/";
 
 inline constexpr std::size_t kSettingNameCharsMax = 32;
 inline constexpr std::string_view kSettingNameRule =
-    "a name has 1 to 32 of a-z, 0-9, - and _, and starts with a-z";
+    "a name has 1 to 32 of a-z, 0-9, - and _, as in \"db-primary\" or \"24x7\", and is not a "
+    "number or a duration";
 
 // Whether `name` can name a playbook, a read model, a schedule or a policy.
 [[nodiscard]] inline bool is_setting_name(std::string_view name) {
   const auto fits = [](char c) { return is_lower(c) || is_digit(c) || c == '-' || c == '_'; };
-  return !name.empty() && name.size() <= kSettingNameCharsMax && is_lower(name.front()) &&
-         std::ranges::all_of(name, fits);
+  if (name.empty() || name.size() > kSettingNameCharsMax || !std::ranges::all_of(name, fits))
+    return false;
+  // A command would take "2h" for a duration, and "12" or "12b" for a task.
+  const std::size_t digits = std::min(name.find_first_not_of("0123456789"), name.size());
+  return is_lower(name.front()) ||
+         (digits > 0 && name.size() > digits + 1 && std::ranges::any_of(name, is_lower) &&
+          !crdt::parse_duration(name));
 }
 
 // A SharedKey::validate for a single key, whose value `kRead` reads.

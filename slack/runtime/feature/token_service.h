@@ -15,6 +15,10 @@ inline constexpr std::string_view kGrantsKey = "cluster/admins";
 inline constexpr std::string_view kGrantedNamesPath = "who";  // A remove-wins set.
 inline constexpr std::string_view kTokensPath = "token";      // Each value begins with the role.
 
+// With the name of a service, this names the sender who has one of its `keys`. No grant can have
+// such a name.
+inline constexpr std::string_view kServiceKeyTokenPrefix = "key:";
+
 [[nodiscard]] inline std::string token_service_path(std::string_view token) {
   return crdt::child_path("service", token);
 }
@@ -30,6 +34,8 @@ inline constexpr std::string_view kTokensPath = "token";      // Each value begi
 // Returns the service of the token, or else of the one that it has replaced, or "".
 [[nodiscard]] inline std::string token_service_in(const crdt::Document& grants,
                                                   std::string_view token) {
+  if (token.starts_with(kServiceKeyTokenPrefix))
+    return std::string(token.substr(kServiceKeyTokenPrefix.size()));
   for (const std::string_view name : {token, sender_of(token)}) {
     const crdt::Leaf* bound = name.empty() ? nullptr : grants.winner(token_service_path(name));
     if (bound != nullptr) return std::string(bound->value);

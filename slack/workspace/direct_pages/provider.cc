@@ -8,10 +8,10 @@
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
-#include "slack/domain/people/people.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/outbound/block_kit.h"
+#include "slack/workspace/users/lookup.h"
 #include "slack/workspace/view/message.h"
 
 namespace slack::direct_pages {
@@ -67,17 +67,9 @@ MessageText direct_text_of(const Notification& notification) {
 
 // Prefers the workspace of the incident's channel.
 CallTarget direct_target_of(FeatureContext& context, const Notification& notification) {
-  CallTarget target{std::string(incident::kDefaultWorkspace), kPostMessage, notification.user};
-  const AppSettings& settings = context.settings();
-  if (!notification.channel.empty()) {
-    target.installation = notification.installation;
-  } else if (const auto known = users::find_person_entries(context, notification.user);
-             !known.empty()) {
-    target.installation = known.begin()->second.installation;
-  } else if (incident::serves_one_workspace(settings) && !settings.workspaces.empty()) {
-    target.installation = *settings.workspaces.begin();
-  }
-  return target;
+  return {notification.channel.empty() ? users::installation_for(context, notification.user)
+                                       : notification.installation,
+          kPostMessage, notification.user};
 }
 
 oncall::SendResult read_slack_result(const ApiOutcome& outcome) {

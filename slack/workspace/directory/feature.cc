@@ -10,6 +10,7 @@
 #include "slack/runtime/feature/sign_in.h"
 #include "slack/runtime/work/queue.h"
 #include "slack/workspace/directory/member_list.h"
+#include "slack/workspace/directory/user_groups.h"
 #include "slack/workspace/users/lookup.h"
 
 namespace slack::directory {
@@ -29,22 +30,29 @@ class DirectoryFeature final : public SlackFeature {
  public:
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "directory",
-            .key_prefixes = {kSignInKeyPrefix, kOnCallPeoplePrefix},
+            .key_prefixes = {kSignInKeyPrefix, kOnCallPeoplePrefix, kScheduleSettingPrefix,
+                             oncall::kScheduleDocuments},
             .initial_rows = 10'000};  // As for boards.
   }
 
   [[nodiscard]] SlackManifest slack_manifest() const override {
-    return {.bot_scopes = {"users:read"}, .needs_bot_token = true};
+    return {.bot_scopes = {"users:read", "usergroups:read", "usergroups:write"},
+            .needs_bot_token = true};
   }
 
   void start(FeatureContext& context) override {
     context_ = &context;
     workspaces_.emplace(context);
     members_.emplace(context);
+    groups_.emplace(context);
     signed_in_.emplace(context, work::QueuePolicy{});
   }
 
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
+    if (key.starts_with(kScheduleSettingPrefix) || key.starts_with(oncall::kScheduleDocuments)) {
+      groups_->changed(std::string(key.substr(key.rfind('/') + 1)));
+      return true;
+    }
     members_->hurry();
     const std::string_view prefix =
         key.starts_with(kOnCallPeoplePrefix) ? kOnCallPeoplePrefix : kUserSignInPrefix;
@@ -63,6 +71,7 @@ class DirectoryFeature final : public SlackFeature {
     if (!context.settings().of<OidcSettings>().issuer.empty()) members_->hurry();
     auto deadline = signed_in_->run([this](const std::string& user) { check(user); });
     keep_earliest(deadline, members_->tick());
+    keep_earliest(deadline, groups_->tick());
     return deadline;
   }
 
@@ -113,6 +122,7 @@ class DirectoryFeature final : public SlackFeature {
   FeatureContext* context_ = nullptr;
   std::optional<Workspaces> workspaces_;
   std::optional<MemberList> members_;
+  std::optional<UserGroups> groups_;
   std::optional<work::Queue<std::string, SignInCheck>> signed_in_;  // Users.
 };
 

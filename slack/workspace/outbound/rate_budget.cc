@@ -16,6 +16,7 @@ using crdt::Instant;
 int per_minute(std::string_view method) {
   if (method == kAddPin || method == kRemovePin || method == kListEmoji) return 18;
   if (method == kCreateChannel || method == kSetTopic || method == kRemoveReaction) return 18;
+  if (method.starts_with("usergroups.")) return 18;
   if (posts_to_url(method)) return 6'000;  // Slack limits each URL, not the workspace.
   if (method.starts_with("files.")) return 90;
   if (method == kPostMessage || method == kPostEphemeral) return 90;

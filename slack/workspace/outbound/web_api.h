@@ -48,6 +48,8 @@ inline constexpr std::string_view kGetReactions = "reactions.get";
 inline constexpr std::string_view kAddReaction = "reactions.add";
 inline constexpr std::string_view kRemoveReaction = "reactions.remove";
 inline constexpr std::string_view kListEmoji = "emoji.list";
+inline constexpr std::string_view kListUserGroups = "usergroups.list";
+inline constexpr std::string_view kSetGroupMembers = "usergroups.users.update";
 inline constexpr std::string_view kStartUpload = "files.getUploadURLExternal";
 inline constexpr std::string_view kFinishUpload = "files.completeUploadExternal";
 

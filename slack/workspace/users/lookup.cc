@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "slack/base/json/json_reader.h"
+#include "slack/domain/incident/model/audience.h"
+#include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/domain/oncall/setup.h"
 #include "slack/workspace/users/leavers.h"
 
@@ -83,6 +85,14 @@ bool Membership::is_outsider(const Tenant& tenant) const {
 bool Membership::administers(const std::string& installation) const {
   return installation.starts_with('E') ? enterprise_admin && enterprise == installation
                                        : team_admin && team == installation;
+}
+
+std::string installation_for(FeatureContext& context, const std::string& user) {
+  const auto known = find_person_entries(context, user);
+  if (!known.empty()) return known.begin()->second.installation;
+  const AppSettings& settings = context.settings();
+  const bool has_one = incident::serves_one_workspace(settings) && !settings.workspaces.empty();
+  return has_one ? *settings.workspaces.begin() : std::string(incident::kDefaultWorkspace);
 }
 
 void lookup(FeatureContext& context, const Query& query, OnAnswer on_answer) {

@@ -42,6 +42,9 @@ struct Answer {
 
 using OnAnswer = std::function<void(const Answer&)>;
 
+// Returns the installation through which to reach a user, as far as it is known.
+[[nodiscard]] std::string installation_for(FeatureContext& context, const std::string& user);
+
 // Asks Slack with SlackServices::call_soon(). To read only the directory, use find_person().
 void lookup(FeatureContext& context, const Query& query, OnAnswer on_answer);
 

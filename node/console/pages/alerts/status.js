@@ -86,9 +86,16 @@ function attentionOf({ state, attention, attention_by: by, attention_until, ...a
 }
 
 /** @param {Alert} alert */
+function trialText({ would_page: steps }) {
+  if (!steps) return "";
+  const texts = steps.map(({ at, people }) => `${people.map(nameOf).join(", ")} at ${nearTime(at)}`);
+  return ` Its service is on trial, and would have paged ${texts.join(", then ") || "nobody"}.`;
+}
+
+/** @param {Alert} alert */
 export function attentionView(alert) {
   const [tone, name, text] = attentionOf(alert);
-  return h("p.attention", { class: tone }, icon(name), h("span.prose", text));
+  return h("p.attention", { class: tone }, icon(name), h("span.prose", text + trialText(alert)));
 }
 
 /**

@@ -3,10 +3,11 @@
 import { h } from "../../ui/dom.js";
 import { clock } from "../../ui/format.js";
 
-/** @import { Names, Schedule, Shift } from "../../api/types.js" */
+/** @import { Duty, Names, Schedule, Shift } from "../../api/types.js" */
 
 export const DAYS_SHOWN = 14;
 const TONES = ["accent", "success", "info", "warning"];
+const LIST = new Intl.ListFormat("en");
 const WEEKDAY = new Intl.DateTimeFormat(undefined, {
   weekday: "short",
   month: "short",
@@ -28,18 +29,29 @@ export function dayStart(offset) {
  */
 export const nameIn = (names, id) => (id ? (names[id] ?? id) : "Nobody");
 
+/** @param {Duty} duty */
+export const peopleOn = ({ person, people }) => people ?? (person ? [person] : []);
+
+/**
+ * @param {Names} names
+ * @param {Duty} duty
+ */
+export const namesOn = (names, duty) =>
+  LIST.format(peopleOn(duty).map((id) => nameIn(names, id))) || "Nobody";
+
 /**
  * @param {Pick<Schedule, "people" | "names" | "shifts">} schedule
  * @param {Shift} shift
  * @param {Date} day
  */
-function shiftView({ people, names }, { person, start }, day) {
+function shiftView({ people, names }, shift, day) {
+  const { person, start } = shift;
   const tone = person ? TONES[people.indexOf(person) % TONES.length] : "danger";
   return h(
     "li.shift",
     { class: tone },
     new Date(start) > day && `${clock(start)} `,
-    h("bdi", nameIn(names, person)),
+    h("bdi", namesOn(names, shift)),
   );
 }
 

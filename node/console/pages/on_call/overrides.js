@@ -9,18 +9,27 @@ import { localInputText, shiftTime } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { pickPerson } from "../../ui/picker.js";
 import { toast } from "../../ui/toasts.js";
-import { button, card, field, iconButton, person } from "../../ui/widgets.js";
-import { nameIn } from "./calendar.js";
+import { button, card, field, iconButton, person, select } from "../../ui/widgets.js";
+import { nameIn, peopleOn } from "./calendar.js";
 
 /** @import { Override, Person, Schedule } from "../../api/types.js" */
 
 const DEFAULT_LENGTH_MS = 8 * 3_600_000;
+const BESIDE = "+";
 
 /**
  * @param {Schedule} schedule
  * @param {() => Promise<unknown>} reload
  */
-function openOverrideForm({ name, people, names, on_call }, reload) {
+function openOverrideForm({ name, people, names, on_call, shifts }, reload) {
+  // Where several are on call, an override must not take the others off by default.
+  const isShared = [on_call, ...shifts].some((duty) => peopleOn(duty).length > 1);
+  let place = isShared ? BESIDE : "";
+  const places = [
+    ["", "Everyone who is on call"],
+    [BESIDE, "Nobody; they join the others"],
+    ...people.map((id) => [id, nameIn(names, id)]),
+  ];
   const nearby = people.map((id) => ({ id, name: nameIn(names, id) }));
   const user = session.current?.user;
   /** @type {Person | null} */
@@ -52,6 +61,10 @@ function openOverrideForm({ name, people, names, on_call }, reload) {
         onclick,
       }),
     ),
+    field(
+      "In place of",
+      select(places, place, (chosen) => (place = chosen)),
+    ),
     field("From", h("input.input", { ...time, value: start, oninput })),
     field("Until", h("input.input", { ...time, ...end.input })),
   ];
@@ -61,6 +74,7 @@ function openOverrideForm({ name, people, names, on_call }, reload) {
       person: who?.id ?? null,
       start: new Date(start).toISOString(),
       end: new Date(until).toISOString(),
+      ...(place === BESIDE ? { adds: true } : place && { replaces: place }),
     });
     await reload();
   };
@@ -72,7 +86,7 @@ function openOverrideForm({ name, people, names, on_call }, reload) {
  * @param {Override} override
  * @param {() => Promise<unknown>} reload
  */
-function overrideView(schedule, { id, person: who, start, end, replaces }, reload) {
+function overrideView(schedule, { id, person: who, start, end, replaces, adds }, reload) {
   const name = nameIn(schedule.names, who);
   const onclick = () =>
     write("DELETE", `/schedules/${schedule.name}/overrides/${id}`).then(reload, (error) =>
@@ -84,6 +98,7 @@ function overrideView(schedule, { id, person: who, start, end, replaces }, reloa
       "div.grow",
       h("strong", h("bdi", name)),
       replaces && ` in place of ${nameIn(schedule.names, replaces)}`,
+      adds && " as well",
       h("p.muted.small", `${shiftTime(start)} to ${shiftTime(end)}`),
     ),
     id && schedule.may_override && iconButton("trash", `End the override by ${name}`, { onclick }),

@@ -1,15 +1,16 @@
 // One schedule's calendar, the policies, and what could keep a page from arriving.
 
-import { request } from "../../api/client.js";
+import { apiUrl, request } from "../../api/client.js";
 import { Resource, resourceAt } from "../../api/resource.js";
 import { replaceAddress } from "../../router.js";
 import { h } from "../../ui/dom.js";
 import { plural, shiftTime } from "../../ui/format.js";
 import { banner, card, empty, iconButton, loaded, select } from "../../ui/widgets.js";
-import { DAYS_SHOWN, calendarView, dayStart, nameIn } from "./calendar.js";
+import { DAYS_SHOWN, calendarView, dayStart, nameIn, namesOn, peopleOn } from "./calendar.js";
 import { heartbeatsCard } from "./heartbeats.js";
 import { Maintenance } from "./maintenance.js";
 import { overridesView } from "./overrides.js";
+import { swapsView } from "./swaps.js";
 
 /** @import { Directory, Names, OnCallWarning, Policy, Schedule } from "../../api/types.js" */
 
@@ -25,7 +26,7 @@ const warningView = ({ message, remedy, urgent }) =>
  * @param {Names} names
  */
 function policyView({ name, steps, repeat, ack_timeout, delay }, names) {
-  const stepViews = steps.map(({ people, schedules, wait }) => {
+  const stepViews = steps.map(({ people, schedules, wait, take_turns }) => {
     const targets = [
       ...schedules.map((schedule) => `whoever is on call for ${schedule}`),
       ...people.map((id) =>
@@ -34,7 +35,8 @@ function policyView({ name, steps, repeat, ack_timeout, delay }, names) {
           .replace(/^@room\//, "the room "),
       ),
     ];
-    return h("li", `Page ${targets.join(" and ")}, then wait ${wait}`);
+    const whom = take_turns ? `${targets.join(" or ")}, in turn` : targets.join(" and ");
+    return h("li", `Page ${whom}, then wait ${wait}`);
   });
   return h(
     "li.stack.tight",
@@ -67,12 +69,14 @@ function policiesView({ policies: all, names }, directory, team) {
 }
 
 /** @param {Schedule} schedule */
-function dutyView({ on_call: { person, until }, names }) {
+function dutyView({ on_call: duty, names }) {
+  const verb = peopleOn(duty).length > 1 ? "are" : "is";
   return h(
     "p.card-body",
-    h("strong", h("bdi", nameIn(names, person))),
-    until ? ` is on call until ${shiftTime(until)}.` : " is on call.",
-    h("span.muted", ` Times are in ${Intl.DateTimeFormat().resolvedOptions().timeZone}.`),
+    h("strong", h("bdi", namesOn(names, duty))),
+    ` ${verb} on call${duty.until ? ` until ${shiftTime(duty.until)}` : ""}.`,
+    h("span.muted", ` Times are in ${Intl.DateTimeFormat().resolvedOptions().timeZone}. `),
+    h("a", { href: apiUrl("/on-call/hours"), download: "" }, "Last month's hours (CSV)"),
   );
 }
 
@@ -143,6 +147,7 @@ export function overview(signal, route, team, list) {
   return (/** @type {Directory} */ directory) => [
     maintenance.notice(),
     warnings.data?.warnings.filter(({ code }) => code !== "in-maintenance").map(warningView),
+    schedule.data && swapsView(schedule.data, reload),
     scheduleView(directory),
     h(
       "div.card-grid",

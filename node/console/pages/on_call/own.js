@@ -5,6 +5,7 @@ import { h } from "../../ui/dom.js";
 import { duration, secondsBetween, shiftTime } from "../../ui/format.js";
 import { badge, card, loaded } from "../../ui/widgets.js";
 import { ContactsCard } from "./contacts.js";
+import { askButton } from "./swaps.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { Shift } from "../../api/types.js" */
@@ -14,7 +15,8 @@ const POLL_MS = 30_000;
 const SHIFTS_SHOWN = 12;
 
 /** @param {OwnShift} shift */
-function shiftView({ schedule, start, end }) {
+function shiftView(shift) {
+  const { schedule, start, end } = shift;
   const isRunning = secondsBetween(start, null) > -5;
   const length = duration(secondsBetween(start, end));
   const time = isRunning ? `Until ${shiftTime(end)}` : `${shiftTime(start)}, for ${length}`;
@@ -26,6 +28,7 @@ function shiftView({ schedule, start, end }) {
       h("p.muted.small", time),
     ),
     isRunning && badge("success", "On call now"),
+    askButton(shift),
   );
 }
 

@@ -3,7 +3,7 @@
 import { ApiError } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
 import { icon } from "../../ui/icons.js";
-import { labelLines, parseLabels } from "../../ui/label_lines.js";
+import { labelLines, parseMatch } from "../../ui/label_lines.js";
 import { pickPerson } from "../../ui/picker.js";
 import { button, checkbox, field, select } from "../../ui/widgets.js";
 import { editableList, linesField, setKey, textField } from "./controls.js";
@@ -28,9 +28,8 @@ function writeRule({ match = "", serviceLabel, ...rest }, index) {
     throw new ApiError(400, `rule ${index + 1}: name a service or a label for it, not both`);
   }
   if (serviceLabel) rest.service = { label: serviceLabel };
-  const labels = parseLabels(match, `rule ${index + 1}`);
-  const pairs = labels.map(([name, all]) => [name, all.length > 1 ? all : all[0]]);
-  return pairs.length > 0 ? { ...rest, match: Object.fromEntries(pairs) } : rest;
+  const tests = parseMatch(match, `rule ${index + 1}`);
+  return Object.keys(tests).length > 0 ? { ...rest, match: tests } : rest;
 }
 
 /**
@@ -122,7 +121,13 @@ export const alertRulesLayout = (settings, nameOf) => ({
       "p.muted",
       "An alert takes the first rule that matches. Write one label on each line, such as ",
       h("code", "service=db-*"),
-      ". Repeat a label for alternatives.",
+      ". Repeat a label for alternatives. ",
+      h("code", "!="),
+      " negates, and ",
+      h("code", "=~"),
+      " and ",
+      h("code", "!~"),
+      " take a regular expression.",
     ),
     editableList("rule", rules, (rule) => ruleView(rule, settings.data, nameOf)),
   ],

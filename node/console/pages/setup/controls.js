@@ -126,17 +126,18 @@ export function addButton(label, directory, add, others = []) {
 /**
  * @param {string} label
  * @param {Value} object
- * @param {string} key Of a list of people, in which null stands for nobody.
+ * @param {string} key Of a list of people, in which null is nobody and a list is a group.
  * @param {Directory} directory
  * @param {{add: string, ordered?: boolean}} options
  */
 export function peopleField(label, object, key, directory, { add, ordered = false }) {
-  /** @type {(string | null)[]} */
+  /** @type {(string | string[] | null)[]} */
   const list = object[key] ?? [];
-  /** @type {(reference: string | null) => [string, Child]} */
-  const describe = (reference) => {
-    const who = reference ? personAt(directory, reference) : { id: "", name: "Nobody" };
-    return [who.name, person(who)];
+  /** @type {(item: string | string[] | null) => [string, Child]} */
+  const describe = (item) => {
+    const all = [item].flat().flatMap((one) => (one ? [personAt(directory, one)] : []));
+    if (all.length === 0) all.push({ id: "", name: "Nobody" });
+    return [all.map(({ name }) => name).join(" and "), all.map(person)];
   };
   /** @param {string} reference */
   const append = (reference) =>

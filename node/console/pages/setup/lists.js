@@ -6,6 +6,7 @@ import { h } from "../../ui/dom.js";
 import { capitalized, nearTime } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { badge, button, empty, person, searchBox, table } from "../../ui/widgets.js";
+import { peopleOn } from "../on_call/calendar.js";
 import { personAt } from "./controls.js";
 import { NEW } from "./editor.js";
 import { peopleTable, teamsTable } from "./people.js";
@@ -53,9 +54,14 @@ const ownedTable = (section, headings, cells) => (directory, team, matches) => {
  * @param {Directory["schedules"][number]} schedule
  * @param {Directory} directory
  */
-const scheduleCells = ({ name, person: id, until, next }, directory) => [
+const scheduleCells = ({ name, until, next, ...duty }, directory) => [
   h("a", { href: `#/on-call?schedule=${name}` }, name),
-  id ? person(personAt(directory, id)) : badge("danger", "Nobody"),
+  duty.person
+    ? h(
+        "div.row",
+        peopleOn(duty).map((id) => person(personAt(directory, id))),
+      )
+    : badge("danger", "Nobody"),
   until && `${nearTime(until)}, then ${next ? personAt(directory, next).name : "nobody"}`,
 ];
 

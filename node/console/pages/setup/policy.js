@@ -1,11 +1,12 @@
 // The form of an escalation policy, and whom it would page.
 
+import { titleOfTeam } from "../../api/directory.js";
 import { h } from "../../ui/dom.js";
 import { duration, plural } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
-import { badge, person } from "../../ui/widgets.js";
+import { badge, checkbox, person } from "../../ui/widgets.js";
 import { channelTitle } from "../on_call/contacts.js";
-import { editableList, textField } from "../settings/controls.js";
+import { editableList, setKey, textField } from "../settings/controls.js";
 import { addButton, chips, personAt, teamField } from "./controls.js";
 import { defaultOwner } from "./schedule.js";
 
@@ -26,6 +27,10 @@ function describeTarget(target, directory) {
     const who = personAt(directory, target.person);
     return [who.name, person(who)];
   }
+  if (target.team) {
+    const title = `The team ${titleOfTeam(directory, target.team) || target.team}`;
+    return [title, h("span.person", title)];
+  }
   const other = target.room ? `The room ${target.room}` : `PagerDuty: ${target.pagerduty}`;
   const name = target.schedule ? `On call for ${target.schedule}` : other;
   return [name, h("span.person", icon(target.schedule ? "calendar" : "message"), name)];
@@ -44,12 +49,17 @@ function stepView(step, directory) {
   });
   const others = [
     ...directory.schedules.map(({ name }) => choice({ schedule: name })),
+    ...directory.teams.map(({ name }) => choice({ team: name })),
     ...directory.rooms.map((room) => choice({ room })),
   ];
   const add = addButton("Add", directory, (who) => step.notify.push({ person: who }), others);
   return h(
     "div.stack.tight",
     chips("Page", step.notify, (target) => describeTarget(target, directory), add),
+    (step.take_turns || step.notify.length > 1 || step.notify[0]?.team) &&
+      checkbox("Page one of them, in turn", Boolean(step.take_turns), (checked) =>
+        setKey(step, "take_turns", checked),
+      ),
     h("div.fields", textField("If nobody answers, wait", step, "wait", { placeholder: "5m" })),
   );
 }

@@ -5,7 +5,7 @@ import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
 import { localInputText, shiftTime } from "../../ui/format.js";
 import { banner, button, checkbox, field, select } from "../../ui/widgets.js";
-import { calendarView, dayStart, nameIn } from "../on_call/calendar.js";
+import { calendarView, dayStart, namesOn, peopleOn } from "../on_call/calendar.js";
 import { editableList, setKey, textField } from "../settings/controls.js";
 import { DAYS, browserZone, hoursFields, peopleField, teamField, zoneField } from "./controls.js";
 
@@ -45,8 +45,10 @@ function rotationOf(layer) {
 /**
  * @param {Value} layer
  * @param {Directory} directory
+ * @param {boolean} isFirst
  */
-function layerView(layer, directory) {
+function layerView(layer, directory, isFirst) {
+  const others = ["effective_from", "end", "lasts", "zone"].filter((key) => layer[key]);
   const [unit] = Object.keys(layer.period);
   const start = `${layer.start ?? ""}`.replace(" ", "T").replace(/^.{10}$/, "$&T00:00");
   /** @param {{target: HTMLInputElement}} event */
@@ -67,6 +69,11 @@ function layerView(layer, directory) {
       field("Unit", select(UNITS, unit, setUnit)),
       textField("First turn begins", layer, "start", { type: "datetime-local", value: start }),
     ),
+    !isFirst &&
+      checkbox("On call together with the rotation above", Boolean(layer.with_previous), (checked) =>
+        setKey(layer, "with_previous", checked),
+      ),
+    others.length > 0 && h("p.muted.small", `Saving keeps its ${others.join(", ")} from the file.`),
     checkbox("Only at certain hours", Boolean(layer.restrictions?.length), (checked) =>
       setKey(layer, "restrictions", checked && [structuredClone(WORKING_HOURS)]),
     ),
@@ -110,11 +117,13 @@ function keepRunningTurn(form) {
  * @param {SchedulePreview} preview
  * @param {Form} form
  */
-function changeView({ on_call: { person, until }, on_call_before: before, names }, form) {
-  const name = nameIn(names, person);
+function changeView({ on_call: duty, on_call_before: before, names }, form) {
+  const { person, until } = duty;
+  const name = namesOn(names, duty);
+  const s = peopleOn(duty).length > 1 ? "" : "s";
   const end = until ? ` until ${shiftTime(until)}` : "";
-  if (!before || before.person === person) {
-    const text = `${name} ${before ? "stays" : "will be"} on call${end}.`;
+  if (!before || `${peopleOn(before).toSorted()}` === `${peopleOn(duty).toSorted()}`) {
+    const text = `${name} ${before ? `stay${s}` : "will be"} on call${end}.`;
     return banner(person ? "info" : "warning", person ? "info" : "alert", "", text);
   }
   const keep = { class: "compact", onclick: () => keepRunningTurn(form) };
@@ -122,7 +131,7 @@ function changeView({ on_call: { person, until }, on_call_before: before, names 
     "warning",
     "alert",
     "Saving changes who is on call now.",
-    `${name} takes over from ${nameIn(names, before.person)}${end}. `,
+    `${name} take${s} over from ${namesOn(names, before)}${end}. `,
     before.person && editedRotations(form).length > 0 && button("Keep the running turn", keep),
   );
 }
@@ -138,10 +147,16 @@ export const SCHEDULE = {
   }),
   fields: ({ value }, directory) => [
     h("div.fields.wide", teamField(value, directory), zoneField(value)),
-    editableList("rotation", value.layers, (layer) => layerView(layer, directory), {
-      blank: blankLayer(),
-    }),
+    editableList(
+      "rotation",
+      value.layers,
+      (layer) => layerView(layer, directory, layer === value.layers[0]),
+      { blank: blankLayer() },
+    ),
     value.layers.length > 1 && h("p.muted.small", "Where rotations overlap, the later one wins."),
+    session.hasSlack &&
+      session.isOperator &&
+      textField("Slack user group that follows it", value, "slack_group", { placeholder: "None" }),
   ],
   preview: (/** @type {SchedulePreview} */ preview, form) => [
     h("div.card-body", { role: "status" }, changeView(preview, form)),

@@ -2,6 +2,7 @@
 
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
+import { plural } from "../../ui/format.js";
 import { checkbox, field, select } from "../../ui/widgets.js";
 import { loadSettings } from "../incident/labels.js";
 import { setKey, textField } from "../settings/controls.js";
@@ -67,7 +68,19 @@ export function serviceKind(signal) {
       checkbox("Other alerts wait for working hours", Boolean(value.hours), (checked) =>
         setKey(value, "hours", checked && officeHours()),
       ),
-      value.hours && [zoneField(value.hours), hoursFields(value.hours)],
+      value.hours && [
+        zoneField(value.hours),
+        (value.hours.periods ?? [value.hours]).map(hoursFields),
+        checkbox("Urgent alerts wait too", Boolean(value.hours.hold_urgent), (checked) =>
+          setKey(value.hours, "hold_urgent", checked),
+        ),
+      ],
+      (session.isOperator || value.trial) &&
+        checkbox("Trial: only record whom it would page", Boolean(value.trial), (checked) =>
+          setKey(value, "trial", checked),
+        ),
+      value.routes?.length > 0 &&
+        h("p.muted.small", `${plural(value.routes.length, "route")} from the file can choose another policy.`),
       roomsField(value, directory.rooms),
       h(
         "div.fields.wide",

@@ -77,6 +77,8 @@ export class ServicePage {
           h("a.button", { href: `#/alerts?service=${this.#name}` }, "Its alerts"),
           editable && h("a.button", { href: `#/on-call/services/${this.#name}/edit` }, "Edit"),
         ),
+        status.trial &&
+          banner("warning", "alert", "On trial.", "It pages nobody. Each alert says whom it would."),
         h(
           "div.card-grid",
           this.#testView(status),

@@ -237,10 +237,13 @@ struct SteerPage {
 
 // Shows who is on call, or with `user`, gives a shift to that user.
 struct OnCall {
+  enum class Swap { kNone, kAsk, kAccept, kWithdraw };
+
   // Empty for all, or for the only one. Without `user`, it may also be a policy or a service.
   std::string schedule{};
   std::optional<std::string> user{};
   std::chrono::minutes duration{0};  // Zero for the rest of the current shift.
+  Swap swap = Swap::kNone;           // With kAccept, `user` may say whose request it is.
 
   bool operator==(const OnCall&) const = default;
 };

@@ -62,7 +62,7 @@ bool reads_as_task(SentenceForm form, const Add& add, Source source) {
 bool is_report(const Command& command) {
   const OnCall* shift = std::get_if<OnCall>(&command);
   return !is_change(command) && !std::holds_alternative<Export>(command) &&
-         (shift == nullptr || !shift->user);
+         (shift == nullptr || (!shift->user && shift->swap == OnCall::Swap::kNone));
 }
 
 Reading ask_about_text(const Input& input, SentenceForm form, Commands guesses) {

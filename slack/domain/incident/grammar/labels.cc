@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <array>
 
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/markup.h"
@@ -137,8 +138,11 @@ struct Labeler {
            (whom.empty() ? "" : " to " + whom);
   }
   std::string operator()(const OnCall& command) const {
-    return (command.user ? "Put " + names_of({*command.user}) + " on call"
-                         : "Show who is on call") +
+    constexpr std::array<const char*, 4> kLabels{"Show who is on call", "Ask for a swap",
+                                                 "Accept the swap", "Withdraw my swap"};
+    const bool gives = command.user && command.swap == OnCall::Swap::kNone;
+    return (gives ? "Put " + names_of({*command.user}) + " on call"
+                  : kLabels.at(static_cast<std::size_t>(command.swap))) +
            (command.schedule.empty() ? "" : " for " + command.schedule);
   }
   std::string operator()(const Undo&) const { return "Undo my last change"; }

@@ -145,9 +145,35 @@ Match read_on_call_question(const Input& input, Tokens tokens) {
   return on_call ? Match(Reading{std::move(command)}) : std::nullopt;
 }
 
+namespace {
+
+// REQUIRES that the first token is the verb of a swap.
+Match read_swap(const Input& input, Tokens tokens) {
+  using Swap = OnCall::Swap;
+  OnCall command{.swap = is(tokens[0], "swap")     ? Swap::kAsk
+                         : is(tokens[0], "accept") ? Swap::kAccept
+                                                   : Swap::kWithdraw};
+  const std::vector<std::string> schedules = input.vocabulary.on_call_names().schedules;
+  for (const Token& token : tokens.subspan(1)) {
+    if (command.swap == Swap::kAccept && !command.user && token.kind == Kind::kUser) {
+      command.user = token.key;
+    } else if (command.schedule.empty() && std::ranges::count(schedules, token.key) > 0) {
+      command.schedule = token.key;
+    } else if (!is_padding(token) && !is(token, "the my next this shift swap for from")) {
+      return ask_or_add(input, {Help{"oncall"}},
+                        "I can't tell which shift that is. Try `oncall swap NAME` for your next "
+                        "shift. The console's On-call page can swap any other.");
+    }
+  }
+  return Reading{std::move(command)};
+}
+
+}  // namespace
+
 Match read_on_call(const Call& call) {
   Tokens tokens = skip(call.arguments, "who who's is now");
   if (tokens.empty()) return Reading{OnCall{}};
+  if (is(tokens[0], "swap accept withdraw")) return read_swap(call.input, tokens);
   OnCall command;
   const bool gives = is(tokens[0], "give");
   if (is(tokens[0], "take")) command.user = std::string(kMe);

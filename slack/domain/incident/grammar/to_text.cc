@@ -190,6 +190,13 @@ struct CommandWriter {
 
   std::string operator()(const OnCall& command) const {
     std::string out = "oncall";
+    if (command.swap != OnCall::Swap::kNone) {
+      out += command.swap == OnCall::Swap::kAsk      ? " swap"
+             : command.swap == OnCall::Swap::kAccept ? " accept"
+                                                     : " withdraw";
+      if (!command.schedule.empty()) out += ' ' + command.schedule;
+      return command.user ? out + ' ' + written_user(*command.user) : out;
+    }
     if (command.user) out += command.user == kMe ? " take" : " give " + written_user(*command.user);
     if (!command.schedule.empty()) out += ' ' + command.schedule;
     const auto minutes = command.duration.count();

@@ -137,11 +137,13 @@ constexpr Verb kVerbTable[] = {
      "End a page that a person started.",
      "An alert that still fires is only muted for `safeguards.mute_after_resolve`."},
     {Section::kPaging, Shape::kOnCall, "oncall on-call", "",
-     "oncall [NAME];oncall take [NAME] [2h];oncall give [NAME] @ann [2h]",
-     "Show who is on call, or take or give a shift.",
+     "oncall [NAME];oncall take [NAME] [2h];oncall give [NAME] @ann [2h];"
+     "oncall swap [NAME];oncall accept [NAME];oncall withdraw [NAME]",
+     "Show who is on call, or take, give or swap a shift.",
      "The change lasts for the rest of the current shift, unless you give a duration. The name is "
      "optional if there is only one schedule. For a policy or a service, `oncall NAME` shows whom "
-     "its first step would page."},
+     "its first step would page. `oncall swap` asks your colleagues to take your current or next "
+     "shift."},
 
     {Section::kOther, Shape::kUndo, "undo", "", "undo", "Revert your latest change.",
      "After a page, it cancels that page."},

@@ -80,6 +80,7 @@ RouteResponse ServiceDesk::serve(const RouteRequest& request) {
   nlohmann::json out = status_json(status ? *status : crdt::Document(), name);
   out.update({{"name", name},
               {"policy", service->policy},
+              {"trial", service->is_trial},
               {"url", context_.settings().console_url},
               {"may_test", may_test}});
   return json_response(out);

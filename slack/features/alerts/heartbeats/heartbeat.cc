@@ -24,7 +24,8 @@ bool store_beat_time(FeatureContext& context, const std::string& name, std::stri
 
 Heartbeat read_heartbeat(const ValueReader& root) {
   using std::chrono::seconds;
-  root.expect_keys({"description", "every", "grace", "labels", "severity", "title", "url"});
+  root.expect_keys(
+      {"description", "every", "grace", "labels", "service", "severity", "title", "url"});
   const auto text = [&](const char* key) {
     return root[key].present() ? root[key].text(1, kHeartbeatTextCharsMax) : "";
   };
@@ -38,6 +39,7 @@ Heartbeat read_heartbeat(const ValueReader& root) {
                      .severity = text("severity"),
                      .description = text("description"),
                      .url = text("url")};
+  if (root["service"].present()) heartbeat.service = oncall::read_name(root["service"]);
   for (const std::string& name : root["labels"].keys()) {
     const ValueReader value = root["labels"][name];
     if (value.json().is_structured()) value.fail_type("a string");

@@ -28,6 +28,7 @@ struct Heartbeat {
   std::chrono::seconds every{0};
   std::chrono::seconds grace{0};
   AlertEvent alert{};  // Without a key. Its title may be empty.
+  std::string service{};
 
   [[nodiscard]] std::chrono::seconds silence_max() const { return every + grace; }
 };

@@ -54,11 +54,12 @@ bool HeartbeatMonitor::is_missing(const std::string& name, const HeartbeatState&
 
 // Muster is the sender here. It reports the alert again if an edit has made it page someone else,
 // and when one that a person has closed would page.
-bool HeartbeatMonitor::is_due_again(const AlertEvent& event, const AlertRecord& alert) {
+bool HeartbeatMonitor::is_due_again(const AlertEvent& event, const std::string& service,
+                                    const AlertRecord& alert) {
   const auto loaded = setup_.config();
   if (!loaded || !alert.details) return false;
   const AlertConfig* config = *loaded;
-  const Routing declared = config->route(alert_of(event, "heartbeat").labels);
+  const Routing declared = config->route(alert_of(event, "heartbeat").labels, service);
   const Routing stored = routing_of(*alert.details, *config);
   if (!config->pages(declared)) return false;
   const IncidentLookup incidents = closures_of(context_);
@@ -106,12 +107,14 @@ void HeartbeatMonitor::examine(const std::string& name) {
   const auto alert = load_record(context_, key_state_key(event_actor("heartbeat"), "", name));
   if (!state || !alert) return;
   const bool missing = is_missing(name, *state);
+  const std::string service = state->heartbeat ? state->heartbeat->service : "";
   const bool reported = state->missed.contains(state->beat);
   missing_.erase(name);
   if (missing || (reported && state->heartbeat)) missing_.insert(name);
   const bool raises =
       missing &&
-      (!(reported && alert->firing()) || is_due_again(missing_event(name, *state), *alert)) &&
+      (!(reported && alert->firing()) ||
+       is_due_again(missing_event(name, *state), service, *alert)) &&
       !(crdt::injected(crdt::Bug::kHeartbeatAlertsOnce) && !alert->listings.empty());
   const bool resolves = !missing && alert->firing() && !(reported && state->heartbeat);
   std::optional<crdt::Instant>& wrong_since = queue_.at(name).wrong_since;
@@ -124,9 +127,9 @@ void HeartbeatMonitor::examine(const std::string& name) {
   queue_.wait_until(name, now + kHeartbeatRecheckEvery);
   const auto config = setup_.config();
   if (!config || (raises && !reported && !store_missed(context_, name, state->beat))) return;
-  const auto receipt =
-      receive_event({{context_, (*config)->settings, event_actor("heartbeat")}, **config, ""},
-                    raises ? missing_event(name, *state) : AlertEvent{EventAction::kResolve, name});
+  const auto receipt = receive_event(
+      {{context_, (*config)->settings, event_actor("heartbeat")}, **config, "", service},
+      raises ? missing_event(name, *state) : AlertEvent{EventAction::kResolve, name});
   if (!receipt) context_.warn("the heartbeat " + name + ": " + receipt.error().message);
 }
 

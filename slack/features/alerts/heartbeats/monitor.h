@@ -37,7 +37,8 @@ class HeartbeatMonitor {
 
   void examine(const std::string& name);
   [[nodiscard]] bool is_missing(const std::string& name, const HeartbeatState& state);
-  [[nodiscard]] bool is_due_again(const AlertEvent& event, const AlertRecord& alert);
+  [[nodiscard]] bool is_due_again(const AlertEvent& event, const std::string& service,
+                                  const AlertRecord& alert);
   [[nodiscard]] AlertEvent missing_event(const std::string& name,
                                          const HeartbeatState& state) const;
 

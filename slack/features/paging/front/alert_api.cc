@@ -209,6 +209,16 @@ class AlertLister {
     return nullptr;
   }
 
+  nlohmann::json would_page(const alerts::TrialResult& trial) {
+    nlohmann::json steps = nlohmann::json::array();
+    for (const auto& [at, people] : trial.steps) {
+      nlohmann::json& step = steps.emplace_back(nlohmann::json{{"at", timestamp_text(at)}});
+      for (const std::string& user : people)
+        step["people"].push_back(users::person_json(user, names_));
+    }
+    return steps;
+  }
+
   // Returns null if there is no such alert for the caller.
   crdt::Result<nlohmann::json> render(const std::string& key, bool is_whole) {
     auto loaded = alerts::load_record(context_, key);
@@ -243,6 +253,7 @@ class AlertLister {
         {"reported_at", time(record.reported())},
         {"resolved_at",
          time(record.firing() ? std::nullopt : std::optional(std::max(record.end.at, closed_at)))}};
+    if (record.trial) out["would_page"] = would_page(*record.trial);
     if (!is_whole) return out;
     out["next"] = next_for(record, assessment);
     out.update({{"source", users::person_json(listing.actor, names_).value("name", "")},

@@ -50,13 +50,14 @@ std::string shift_events(const OnCallRequest& call, const std::string& name,
   const crdt::WallTime today = std::chrono::floor<std::chrono::days>(peer.now);
   users::NameCache names(call.context);
   std::string events;
-  for (const Shift& shift :
-       shifts_between(schedule, peer.utc_offset, today - kFeedLooksBack, today + kLookAhead)) {
-    if (shift.person.empty() || (!only.empty() && shift.person != only)) continue;
-    const std::string who = names(shift.person).empty() ? shift.person : names(shift.person);
+  for (const Shift& shift : shifts_by_person(
+           shifts_between(schedule, peer.utc_offset, today - kFeedLooksBack, today + kLookAhead))) {
+    const std::string& person = shift.people.front();
+    if (!only.empty() && person != only) continue;
+    const std::string who = names(person).empty() ? person : names(person);
     const std::string start = calendar_time(shift.start);
     events += "BEGIN:VEVENT\r\n" +
-              calendar_line("UID", to_string(crdt::request_id_of({name, shift.person, start})));
+              calendar_line("UID", to_string(crdt::request_id_of({name, person, start})));
     events += calendar_line("DTSTAMP", calendar_time(today)) + calendar_line("DTSTART", start);
     events += calendar_line("DTEND", calendar_time(shift.end));
     std::string summary = only.empty() ? who + " on call for " : "On call for ";

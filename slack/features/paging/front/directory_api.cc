@@ -57,9 +57,10 @@ class DirectoryWriter {
       if (family != kScheduleKeys) continue;
       const Duty duty = duty_at(setup_.schedule(name).value_or(Schedule()),
                                 setup_.peer().utc_offset, setup_.peer().now);
-      one.update({{"person", string_or_null(duty.person)},
+      one.update({{"person", first_or_null(duty.people)},
+                  {"people", duty.people},
                   {"until", string_or_null(duty.until ? timestamp_text(*duty.until) : "")},
-                  {"next", string_or_null(duty.next)}});
+                  {"next", first_or_null(duty.next)}});
     }
     return list;
   }

@@ -42,7 +42,7 @@ nlohmann::json window_json(FeatureContext& context, const Window& window) {
 RouteResponse get_maintenance(const OnCallRequest& call) {
   const auto document = call.context.copy_of(std::string(kMaintenanceKey));
   if (!document) return error_response(503, document.error().message);
-  const Maintenance maintenance(document);
+  const Maintenance maintenance(call.setup.people().reader());
   nlohmann::json windows = nlohmann::json::array();
   for (const Window& window : maintenance.windows()) {
     if (window.end > call.context.cluster_time())
@@ -63,7 +63,7 @@ RouteResponse post_maintenance(const OnCallRequest& call) {
   window.id = to_string(key.empty() ? call.context.unique_id()
                                     : crdt::request_id_of({window.by, key, call.request.body}))
                   .substr(0, kWindowIdChars);
-  const Maintenance maintenance(call.context);
+  const Maintenance maintenance(call.setup.people().reader());
   if (const Window* earlier = maintenance.find(window.id)) {
     return json_response(window_json(call.context, *earlier), 201);
   }
@@ -79,7 +79,7 @@ RouteResponse post_maintenance(const OnCallRequest& call) {
 
 RouteResponse delete_maintenance(const OnCallRequest& call) {
   if (!may_change_windows(call)) return refuse_window_change();
-  const Maintenance maintenance(call.context);
+  const Maintenance maintenance(call.setup.people().reader());
   const Window* window = maintenance.find(call.request.parts.at(0));
   if (window == nullptr) {
     return error_response(

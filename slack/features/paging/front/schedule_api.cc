@@ -19,6 +19,7 @@
 #include "slack/domain/people/people.h"
 #include "slack/domain/people/person_json.h"
 #include "slack/features/paging/front/contact_api.h"
+#include "slack/features/paging/front/swap_api.h"
 
 namespace slack::paging {
 
@@ -26,12 +27,37 @@ nlohmann::json string_or_null(const std::string& text) {
   return text.empty() ? nlohmann::json() : nlohmann::json(text);
 }
 
+nlohmann::json first_or_null(const People& people) {
+  return people.empty() ? nlohmann::json() : nlohmann::json(people.front());
+}
+
+crdt::Result<crdt::WallTime> time_in_query(const OnCallRequest& call, const std::string& name,
+                                           crdt::WallTime fallback) {
+  std::string text(trim_typed(call.request.query.at(name)));
+  if (text.empty()) return fallback;
+  // A plus sign that was not encoded arrives as a space.
+  if (text.size() > 16 && text[text.size() - 6] == ' ') text[text.size() - 6] = '+';
+  const auto time = parse_rfc3339(text);
+  if (time && *time < kLatestTime) return *time;
+  return crdt::Error(name + ": expected a time before 2100, such as 2026-03-29T01:00:00Z");
+}
+
+std::string schedule_name_in(const OnCallRequest& call) {
+  return std::string(call.request.parts.at(0));
+}
+
+RouteResponse missing_schedule(const OnCallRequest& call) {
+  if (call.setup.incomplete()) {
+    return error_response(503, "this peer is repairing the schedule; try another peer");
+  }
+  return error_response(404, "there is no schedule " + quote_typed(schedule_name_in(call)));
+}
+
 namespace {
 
-constexpr std::chrono::days kCalendarSpanMax{100};
-
 nlohmann::json duty_json(const Duty& duty) {
-  return {{"person", string_or_null(duty.person)},
+  return {{"person", first_or_null(duty.people)},
+          {"people", duty.people},
           {"until", duty.until ? nlohmann::json(timestamp_text(*duty.until)) : nlohmann::json()}};
 }
 
@@ -48,7 +74,8 @@ nlohmann::json names_json(FeatureContext& context, const std::vector<std::string
 nlohmann::json shift_json(const Shift& shift) {
   return {{"start", timestamp_text(shift.start)},
           {"end", timestamp_text(shift.end)},
-          {"person", string_or_null(shift.person)}};
+          {"person", first_or_null(shift.people)},
+          {"people", shift.people}};
 }
 
 nlohmann::json shifts_json(const std::vector<Shift>& shifts) {
@@ -76,28 +103,6 @@ bool concerns_caller(const OnCallRequest& call, const Finding& finding) {
   });
 }
 
-crdt::Result<crdt::WallTime> time_in_query(const OnCallRequest& call, const std::string& name,
-                                           crdt::WallTime fallback) {
-  std::string text(trim_typed(call.request.query.at(name)));
-  if (text.empty()) return fallback;
-  // A plus sign that was not encoded arrives as a space.
-  if (text.size() > 16 && text[text.size() - 6] == ' ') text[text.size() - 6] = '+';
-  const auto time = parse_rfc3339(text);
-  if (time && *time < kLatestTime) return *time;
-  return crdt::Error(name + ": expected a time before 2100, such as 2026-03-29T01:00:00Z");
-}
-
-std::string schedule_name_in(const OnCallRequest& call) {
-  return std::string(call.request.parts.at(0));
-}
-
-RouteResponse missing_schedule(const OnCallRequest& call) {
-  if (call.setup.incomplete()) {
-    return error_response(503, "this peer is repairing the schedule; try another peer");
-  }
-  return error_response(404, "there is no schedule " + quote_typed(schedule_name_in(call)));
-}
-
 bool may_change(const OnCallRequest& call, const Schedule& schedule) {
   const Caller& caller = call.request.caller;
   return caller.role == Role::kOperator ||
@@ -119,6 +124,7 @@ nlohmann::json overrides_json(Schedule schedule, crdt::WallTime from) {
                    {"start", timestamp_text(one.start)},
                    {"end", timestamp_text(one.end)},
                    {"replaces", string_or_null(one.replaces)},
+                   {"adds", one.adds},
                    {"by", string_or_null(one.by)}});
   }
   return out;
@@ -151,6 +157,7 @@ RouteResponse get_schedule(const OnCallRequest& call) {
        {"on_call", duty_json(duty_at(*schedule, peer.utc_offset, peer.now))},
        {"shifts", shifts_json(shifts_between(*schedule, peer.utc_offset, *from, *to))},
        {"overrides", overrides_json(*schedule, *from)},
+       {"swaps", swaps_json(Swaps(call.context, call.setup, schedule_name_in(call), *schedule))},
        {"people", schedule->people()},
        {"names", names_json(call.context, schedule->people())},
        {"may_override", may_change(call, *schedule)}});
@@ -165,10 +172,8 @@ RouteResponse get_own_shifts(const OnCallRequest& call) {
   for (const std::string& name : call.setup.names(kScheduleKeys)) {
     const Schedule schedule = call.setup.schedule(name).value_or(Schedule());
     if (std::ranges::count(schedule.people(), *user) == 0) continue;
-    for (const Shift& shift : shifts_between(schedule, peer.utc_offset, now, now + kLookAhead)) {
-      if (shift.person == *user)
-        found.emplace(shift.start, shift_json(shift))->second["schedule"] = name;
-    }
+    for (const Shift& shift : shifts_of(*user, schedule, peer.utc_offset, now, now + kLookAhead))
+      found.emplace(shift.start, shift_json(shift))->second["schedule"] = name;
   }
   nlohmann::json shifts = nlohmann::json::array();
   for (auto& [start, shift] : found) shifts.push_back(std::move(shift));
@@ -189,7 +194,7 @@ RouteResponse preview_schedule(const OnCallRequest& call) {
   if (stored) {
     const Duty duty = duty_at(*stored, peer.utc_offset, now);
     before = duty_json(duty);
-    people.push_back(duty.person);
+    people.insert(people.end(), duty.people.begin(), duty.people.end());
   }
   return json_response(
       {{"zone", schedule.zone},
@@ -202,23 +207,23 @@ RouteResponse preview_schedule(const OnCallRequest& call) {
 RouteResponse preview_policy(const OnCallRequest& call) {
   auto given = parse_input(call.request.body, read_policy);
   if (!given) return error_response(400, given.error().message);
-  const Policy policy = call.setup.complete(*std::move(given));
+  const Policy policy =
+      call.setup.complete(*std::move(given), std::string(call.request.parts.at(0)));
   users::NameCache names(call.context);
   nlohmann::json steps = nlohmann::json::array();
-  std::chrono::seconds after = policy.delay;
-  for (const PolicyStep& step : policy.steps) {
+  std::chrono::seconds round{0};
+  for (const auto& [after, notified] : call.setup.forecast(policy, call.setup.peer().now)) {
     nlohmann::json people = nlohmann::json::array();
-    for (const std::string& user :
-         call.setup.people_to_notify(step, call.setup.peer().now + after)) {
+    for (const std::string& user : notified) {
       nlohmann::json& person = people.emplace_back(users::person_json(user, names));
       for (const Contact& contact : call.setup.contacts(user))
         person["by"].push_back(contact.provider->name);
     }
+    if (!people.empty()) round += policy.steps.at(steps.size()).wait;
     steps.push_back({{"after_seconds", after.count()}, {"people", people}});
-    if (!people.empty()) after += step.wait;
   }
   return json_response({{"steps", std::move(steps)},
-                        {"round_seconds", (after - policy.delay).count()},
+                        {"round_seconds", round.count()},
                         {"fallback", string_or_null(call.setup.safeguards().fallback)}});
 }
 
@@ -238,7 +243,7 @@ RouteResponse post_override(const OnCallRequest& call) {
   if (!body || !body->is_object()) return error_response(400, "the body must be a JSON object");
   std::optional<crdt::Error> error;
   const ValueReader in(*body, error, "");
-  in.expect_keys({"end", "person", "replaces", "start"});
+  in.expect_keys({"adds", "end", "person", "replaces", "start"});
   if (!body->contains("person")) in.fail("person", "expected a person, or null for nobody");
   const std::string actor = call.request.caller.actor();
   const std::string_view key = call.request.idempotency_key;
@@ -255,7 +260,9 @@ RouteResponse post_override(const OnCallRequest& call) {
       .replaces = person_at("replaces"),
       .by = actor,
       .id = to_string(key.empty() ? call.context.unique_id()
-                                  : crdt::request_id_of({actor, key, call.request.body}))};
+                                  : crdt::request_id_of({actor, key, call.request.body})),
+      .adds = in["adds"].present() && in["adds"].boolean()};
+  if (added.adds && !added.replaces.empty()) in.fail("adds", "cannot be combined with `replaces`");
   if (error) return error_response(400, error->message);
   const auto stored = add_override(call.context, schedule_name_in(call), added);
   if (!stored) return error_response(422, stored.error().message);
@@ -286,6 +293,7 @@ RouteResponse get_policies(const OnCallRequest& call) {
     for (const PolicyStep& step : policy.steps) {
       steps.push_back({{"people", step.people},
                        {"schedules", step.schedules},
+                       {"take_turns", step.takes_turns},
                        {"wait", crdt::compact_duration(step.wait)}});
       people.insert(people.end(), step.people.begin(), step.people.end());
     }

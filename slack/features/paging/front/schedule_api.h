@@ -10,6 +10,17 @@
 namespace slack::paging {
 
 [[nodiscard]] nlohmann::json string_or_null(const std::string& text);
+[[nodiscard]] nlohmann::json first_or_null(const People& people);
+
+inline constexpr std::chrono::days kCalendarSpanMax{100};
+
+// Reads a parameter of the query. The error names it.
+[[nodiscard]] crdt::Result<crdt::WallTime> time_in_query(const OnCallRequest& call,
+                                                         const std::string& name,
+                                                         crdt::WallTime fallback);
+// Returns the first part of the path, and the response if there is no such schedule.
+[[nodiscard]] std::string schedule_name_in(const OnCallRequest& call);
+[[nodiscard]] RouteResponse missing_schedule(const OnCallRequest& call);
 
 inline constexpr std::string_view kOnCallWarningsPath = "/api/v1/on-call/warnings";
 

@@ -180,7 +180,7 @@ void AlertPager::add_needs(Survey& survey, WatchedAlert& alert,
   alert.needs_page_since = since;
   const Service* service = watch_.config()->service(alert.routing.value().service);
   for (const alerts::PageNeed& need : assessment.needs) {
-    const bool tells_rooms = service != nullptr && need.policy == service->policy;
+    const bool tells_rooms = service != nullptr && service->policies().contains(need.policy);
     const std::string rooms = tells_rooms ? join_names(service->rooms) : "";
     Batch& batch =
         survey.batches.try_emplace(batch_key(need) + rooms, Batch{need, rooms}).first->second;

@@ -90,23 +90,26 @@ void Escalator::examine(const ChannelId& id) {
   if (setup.incomplete()) queue_.wait_until(id, now + work::kRepairWait);
 }
 
-void Escalator::change_at(const Turn& turn, crdt::Instant due, const std::string& cause,
-                          const std::function<void(Draft&)>& write) {
+bool Escalator::is_time_to_change(const Turn& turn, crdt::Instant due) {
   const crdt::Instant now = context_.now().steady;
-  if (due > now) return queue_.wait_until(turn.incident, std::min(due, now + kPageRecheckEvery));
+  if (due > now) {
+    queue_.wait_until(turn.incident, std::min(due, now + kPageRecheckEvery));
+    return false;
+  }
   const crdt::Instant since = turn.seen.due_since.value_or(now);
   turn.seen.due_since = since;
-  if (!queue_.reached(turn.incident, since + turns_.wait())) return;
-  store_.change(turn.incident, cause, kPagerActor, write);
-  // If it was stored, the log reports the document before then.
+  if (!queue_.reached(turn.incident, since + turns_.wait())) return false;
+  // If the change is stored, the log reports the document before then.
   queue_.wait_until(turn.incident, now + work::kPollEvery);
+  return true;
 }
 
 void Escalator::stop_after_closure(const Turn& turn, crdt::WallTime closed_at) {
   const Page& page = turn.page;
   if (page.stopped_at || !page.acknowledgements.empty()) return;
-  change_at(turn, turns_.steady_time_of(closed_at + kReopenWithin), page_path(page.id, "stopped"),
-            [&](Draft& draft) { stop_page(draft, page); });
+  if (!is_time_to_change(turn, turns_.steady_time_of(closed_at + kReopenWithin))) return;
+  store_.change(turn.incident, page_path(page.id, "stopped"), kPagerActor,
+                [&](Draft& draft) { stop_page(draft, page); });
 }
 
 void Escalator::advance(const Turn& turn) {
@@ -122,8 +125,8 @@ void Escalator::advance(const Turn& turn) {
   }
   const crdt::WallTime now = context_.cluster_time();
   const crdt::WallTime time = nominal + kCatchUpMax < now ? now : std::min(nominal, now);
-  change_at(turn, due, page_path(page.id, "step", std::to_string(page.steps.size())),
-            [&](Draft& draft) { begin_next_step(draft, page, policy, turn.setup, time); });
+  if (is_time_to_change(turn, due))
+    begin_next_step(store_, turn.incident, page, policy, turn.setup, time);
 }
 
 void Escalator::queue_messages(const Turn& turn) {
@@ -181,11 +184,10 @@ void Escalator::time_out_answer(const Turn& turn) {
   std::optional<std::chrono::seconds> timeout;
   if (answer.kind == Answer::Kind::kAcknowledge) timeout = policy_of(page, turn.setup).ack_timeout;
   if (answer.kind == Answer::Kind::kSnooze) timeout = answer.duration;
-  if (!timeout) return;
-  change_at(turn, turns_.steady_time_of(answer.at + *timeout), page_path(page.id, "again"),
-            [&](Draft& draft) {
-              start_page(draft, {page.start.target, page.start.text});
-            });
+  if (!timeout || !is_time_to_change(turn, turns_.steady_time_of(answer.at + *timeout))) return;
+  store_.change(turn.incident, page_path(page.id, "again"), kPagerActor, [&](Draft& draft) {
+    start_page(draft, {page.start.target, page.start.text});
+  });
 }
 
 }  // namespace slack::paging

@@ -54,9 +54,8 @@ class Escalator {
   void queue_messages(const Turn& turn);
   void report_missing_provider(const Turn& turn, const Recipient& recipient, std::uint32_t steps);
   void time_out_answer(const Turn& turn);
-  // Makes a change once `due` has passed and the peers ahead of this one have had time to make it.
-  void change_at(const Turn& turn, crdt::Instant due, const std::string& cause,
-                 const std::function<void(Draft&)>& write);
+  // Whether `due` and this peer's turn have come. The caller must then make the change.
+  [[nodiscard]] bool is_time_to_change(const Turn& turn, crdt::Instant due);
 
   PageStore& store_;
   FeatureContext& context_;

@@ -1,12 +1,16 @@
 #include "slack/features/paging/work/handoffs.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "crdt/document/path.h"
 #include "slack/base/ids/person_id.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/review.h"
+#include "slack/domain/oncall/swaps.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/runtime/feature/shared_config.h"
 
@@ -17,18 +21,8 @@ constexpr std::string_view kHandoffPath = "handoff";  // In the schedule's docum
 // In the schedule's document, "left/<user>" holds the time at which a peer noticed the leaver.
 constexpr std::string_view kLeaversPath = "left";
 constexpr std::chrono::hours kHandoffNewsFor{1};
-constexpr std::chrono::hours kLeaverNewsFor{20};        // Less than an outbox keeps a message.
+constexpr std::chrono::hours kRotaNewsFor{20};          // Less than an outbox keeps a message.
 constexpr std::chrono::hours kScheduleRecheckEvery{1};  // For deactivations and clock changes.
-
-// The latest change of the person on call that a peer has noticed.
-struct Handoff {
-  std::uint64_t number = 0;  // The first is only the start of the record, and is not announced.
-  crdt::WallTime at{};
-  std::string from{};
-  std::string to{};
-
-  static auto fields(auto& self) { return std::tie(self.number, self.at, self.from, self.to); }
-};
 
 class HandoffMessage final : public work::Message {
  public:
@@ -57,14 +51,20 @@ class HandoffMessage final : public work::Message {
   crdt::WallTime expires_;
 };
 
-std::string handoff_text(const std::string& schedule, const std::string& user, const Duty& duty,
-                         bool has_phone) {
-  if (user != duty.person) {
-    return "Your shift for *" + schedule + "* has ended. " +
-           (duty.person.empty() ? "Nobody" : mention(duty.person)) + " is on call now.";
-  }
+std::string mention_of(const std::string& user) { return mention(user); }
+
+std::string shift_ended_text(const std::string& schedule, const People& people) {
+  return "Your shift for *" + schedule + "* has ended. " +
+         (people.empty() ? "Nobody" : comma_list(people, mention_of)) +
+         (people.size() > 1 ? " are" : " is") + " on call now.";
+}
+
+// `people` are the others who are on call.
+std::string shift_began_text(const std::string& schedule, std::optional<crdt::WallTime> until,
+                             const People& people, bool has_phone) {
   return "📟 You are on call for *" + schedule + '*' +
-         (duty.until ? " until " + local_time(*duty.until) : "") + '.' +
+         (until ? " until " + local_time(*until) : "") +
+         (people.empty() ? "" : ", with " + comma_list(people, mention_of)) + '.' +
          (has_phone ? ""
                     : " You cannot be paged while Slack is down. Add a contact on the console's "
                       "On-call page.");
@@ -80,7 +80,7 @@ std::string still_open_text(const std::vector<std::string>& alerts) {
 
 std::string leaver_text(const std::string& schedule, const std::string& leaver,
                         const std::vector<Shift>& turns) {
-  const auto hole = std::ranges::find(turns, "", &Shift::person);
+  const auto hole = std::ranges::find(turns, People(), &Shift::people);
   return "⚠️ " + mention(leaver) + " is deactivated, and still has turns in *" + schedule +
          "*. " +
          (hole == turns.end() ? "Others in the schedule now get them."
@@ -113,10 +113,69 @@ void Handoffs::person_changed(const std::string& user) {
   for (const std::string& schedule : named->second) changed(schedule);
 }
 
+void Handoffs::tell(const std::string& user, const crdt::RequestId& id, crdt::WallTime at,
+                    std::chrono::hours news_for, std::string markup) {
+  const Provider& provider = *find_provider(kDirectMessages);
+  if (!PersonId(user).is_slack_user() || at + news_for < context_.cluster_time() ||
+      !can_send(context_, provider))
+    return;
+  outboxes_.add(provider, user, at, id,
+                std::make_unique<HandoffMessage>(context_, user, std::move(markup), at + news_for));
+}
+
+void Handoffs::announce_swaps(OnCallSetup& setup, const std::string& name,
+                              const Schedule& schedule) {
+  const Swaps swaps(context_, setup, name, schedule);
+  for (const Swap& swap : swaps.all()) {
+    const std::string time =
+        " of *" + name + "* from " + local_time(swap.start) + " until " + local_time(swap.end);
+    for (const std::string& user : swap.is_open() ? schedule.people() : People()) {
+      if (user == swap.person || !setup.may_override(user, schedule)) continue;
+      tell(user, crdt::request_id_of({"swap", swap.id, user}), swap.asked_at, kRotaNewsFor,
+           crdt::concat("🔁 ", mention(swap.person), " asks who can take their shifts", time,
+                        ". To take them, reply `oncall accept ", name, "`."));
+    }
+    for (const Override& one : swap.acceptances) {
+      const std::string& first = swap.acceptances.front().person;
+      const bool is_first = &one == &swap.acceptances.front();
+      if (!is_first && one.person == first) continue;
+      tell(is_first ? swap.person : one.person, crdt::request_id_of({"swapped", one.id, first}),
+           crdt::WallTime(std::chrono::microseconds(one.order)), kRotaNewsFor,
+           mention(first) +
+               (is_first ? " has taken your shifts" : " was first to take the shifts") + time +
+               (is_first ? "." : ", so you are not on call for them."));
+    }
+  }
+}
+
+void Handoffs::announce_handoff(OnCallSetup& setup, const std::string& name,
+                                const Schedule& schedule, const Handoff& handoff) {
+  const crdt::WallTime now = setup.peer().now;
+  if (handoff.number == 1 || handoff.at + kHandoffNewsFor < now) return;
+  const std::set<std::string> before = split_names(handoff.from);
+  const std::set<std::string> after = split_names(handoff.to);
+  People changed;
+  std::ranges::set_symmetric_difference(before, after, std::back_inserter(changed));
+  for (const std::string& user : changed) {
+    if (setup.contacts(user).empty()) continue;
+    People others(after.begin(), after.end());
+    std::erase(others, user);
+    std::string text = shift_ended_text(name, others);
+    if (after.contains(user)) {
+      const auto own = shifts_of(user, schedule, setup.peer().utc_offset, now, now + kLookAhead);
+      const bool ends = !own.empty() && own.front().end < now + kLookAhead;
+      text = shift_began_text(name, ends ? std::optional(own.front().end) : std::nullopt, others,
+                              setup.contacts(user).size() > 1) +
+             still_open_text(watch_.firing_for(name));
+    }
+    tell(user, crdt::request_id_of({"handoff", name, std::to_string(handoff.number), user}),
+         handoff.at, kHandoffNewsFor, std::move(text));
+  }
+}
+
 void Handoffs::announce_leavers(OnCallSetup& setup, const std::string& name,
                                 const Schedule& schedule, const crdt::Document& stored) {
   const crdt::WallTime now = setup.peer().now;
-  const Provider& provider = *find_provider(kDirectMessages);
   const std::vector<std::string> people = schedule.people();
   for (const std::string& user : people) {
     schedules_[user].insert(name);
@@ -140,16 +199,12 @@ void Handoffs::announce_leavers(OnCallSetup& setup, const std::string& name,
       continue;
     }
     const auto at = unpack<crdt::WallTime>(noticed->value);
-    if (at + kLeaverNewsFor < now || !can_send(context_, provider)) continue;
     // An outbox sends each id once, and a person can leave twice.
     const std::string occasion = std::to_string(at.time_since_epoch().count());
     for (const std::string& other : people) {
-      if (!PersonId(other).is_slack_user()) continue;
       if (schedule.deactivated.contains(other) && schedule.deactivated.at(other) <= now) continue;
-      outboxes_.add(provider, other, at,
-                    crdt::request_id_of({"leaver", name, user, occasion, other}),
-                    std::make_unique<HandoffMessage>(
-                        context_, other, leaver_text(name, user, turns), at + kLeaverNewsFor));
+      tell(other, crdt::request_id_of({"leaver", name, user, occasion, other}), at, kRotaNewsFor,
+           leaver_text(name, user, turns));
     }
   }
 }
@@ -162,40 +217,35 @@ void Handoffs::examine(const std::string& name) {
   if (!document || setup.incomplete()) return queue_.wait_until(name, steady + work::kRepairWait);
   const crdt::Leaf* stored = document->winner(kHandoffPath);
   const Handoff last = stored == nullptr ? Handoff() : unpack<Handoff>(stored->value);
-  if (!schedule) return store_shift_persona(context_, last.to, name, "");
-  publish_zone_rules(context_, schedule->zone);
+  if (!schedule) {
+    for (const std::string& user : split_names(last.to))
+      store_shift_persona(context_, user, name, "");
+    return;
+  }
+  for (const std::string& zone : schedule->zones()) publish_zone_rules(context_, zone);
   const crdt::WallTime now = setup.peer().now;
   const Duty duty = duty_at(*schedule, setup.peer().utc_offset, now);
   const crdt::WallTime recheck = now + kScheduleRecheckEvery;
   queue_.wait_until(name, steady + (std::min(duty.until.value_or(recheck), recheck) - now));
   announce_leavers(setup, name, *schedule, *document);
+  announce_swaps(setup, name, *schedule);
 
-  if (last.number == 0 || last.to != duty.person) {
+  const std::set<std::string> on_call(duty.people.begin(), duty.people.end());
+  if (last.number == 0 || last.to != join_names(on_call)) {
     // Peers whose clocks or data differ must not overrule each other, so only the owner writes.
     if (!context_.owns(kPagingOwnerKey)) return queue_.wait_until(name, steady + work::kOwnerWait);
-    store_shift_persona(context_, last.to, name, "");
+    for (const std::string& user : split_names(last.to)) {
+      if (!on_call.contains(user)) store_shift_persona(context_, user, name, "");
+    }
     context_.update(schedule_key(name), now, [&](crdt::Edit& edit) {
-      edit.write(kHandoffPath, pack(Handoff{last.number + 1, now, last.to, duty.person}));
+      edit.write(kHandoffPath, pack(Handoff{last.number + 1, now, last.to, join_names(on_call)}));
     });
     return;
   }
   // Both sides of a partition may have made a handoff, to different people.
-  for (const std::string& user : schedule->people()) {
-    if (user != last.to) store_shift_persona(context_, user, name, "");
-  }
-  store_shift_persona(context_, last.to, name, schedule->persona);
-  const Provider& provider = *find_provider(kDirectMessages);
-  if (last.number == 1 || last.at + kHandoffNewsFor < now || !can_send(context_, provider)) return;
-  for (const std::string& user : {last.to, last.from}) {
-    const std::size_t contacts = PersonId(user).is_slack_user() ? setup.contacts(user).size() : 0;
-    if (contacts == 0) continue;
-    std::string text = handoff_text(name, user, duty, contacts > 1);
-    if (user == duty.person) text += still_open_text(watch_.firing_for(name));
-    outboxes_.add(provider, user, last.at,
-                  crdt::request_id_of({"handoff", name, std::to_string(last.number), user}),
-                  std::make_unique<HandoffMessage>(context_, user, std::move(text),
-                                                   last.at + kHandoffNewsFor));
-  }
+  for (const std::string& user : schedule->people())
+    store_shift_persona(context_, user, name, on_call.contains(user) ? schedule->persona : "");
+  announce_handoff(setup, name, *schedule, last);
 }
 
 }  // namespace slack::paging

@@ -1,5 +1,5 @@
-// Tells people in Slack when their shift begins and ends, and when someone with turns in their
-// schedule has left.
+// Tells people in Slack when their shift begins and ends, when a colleague asks for a swap, and
+// when someone with turns in their schedule has left.
 #pragma once
 
 #include <map>
@@ -14,6 +14,16 @@
 
 namespace slack::paging {
 
+// The latest change of the people on call that a peer has noticed.
+struct Handoff {
+  std::uint64_t number = 0;  // The first is only the start of the record, and is not announced.
+  crdt::WallTime at{};
+  std::string from{};  // Both are results of join_names().
+  std::string to{};
+
+  static auto fields(auto& self) { return std::tie(self.number, self.at, self.from, self.to); }
+};
+
 class Handoffs {
  public:
   Handoffs(AlertWatch& watch, Outboxes& outboxes);
@@ -26,6 +36,12 @@ class Handoffs {
 
  private:
   void examine(const std::string& name);
+  // Sends a direct message once for each `id`, unless it is no news any more.
+  void tell(const std::string& user, const crdt::RequestId& id, crdt::WallTime at,
+            std::chrono::hours news_for, std::string markup);
+  void announce_handoff(OnCallSetup& setup, const std::string& name, const Schedule& schedule,
+                        const Handoff& handoff);
+  void announce_swaps(OnCallSetup& setup, const std::string& name, const Schedule& schedule);
   // `stored` is the document at schedule_key().
   void announce_leavers(OnCallSetup& setup, const std::string& name, const Schedule& schedule,
                         const crdt::Document& stored);

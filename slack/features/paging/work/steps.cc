@@ -68,6 +68,48 @@ void record_for_page(Draft& draft, const Page& page, EventType type, std::string
       {.type = type, .subject = page.start.target, .after = std::move(text), .page = page.id});
 }
 
+// Returns whom the step notifies.
+std::set<std::string> write_next_step(Draft& draft, const Page& page, const Policy& policy,
+                                      OnCallSetup& setup, crdt::WallTime time) {
+  const std::size_t number = page.steps.size();
+  const bool has_told =
+      page.has_told_someone([&](const std::string& user) { return setup.has_left(user); });
+  const auto run_out = [&] {
+    draft.edit().write(page_path(page.id, "exhausted"), pack(time));
+    if (!has_told) record_for_page(draft, page, EventType::kPageUnanswered);
+  };
+  if (policy.steps.empty())
+    record_for_page(draft, page, EventType::kPageStepSkipped, "there is no such policy");
+  const bool runs_once = page.alerts.is_quiet || page.alerts.is_handover;
+  const bool is_done = has_told && !crdt::injected(crdt::Bug::kQuietPageEscalates);
+  if (number >= (runs_once ? policy.steps.size() : policy.total_steps()) || is_done) {
+    run_out();
+    return {};
+  }
+  const PolicyStep& step = policy.step(number);
+  std::set<std::string> people = setup.people_to_notify(step, time);
+  if (setup.incomplete() && people.empty()) return {};
+  if (!people.empty() && page.people().empty()) people.merge(split_names(page.alerts.rooms));
+  // After an empty round, a page waits so that a repetition can find someone. One with alerts runs
+  // out instead, because they then page the fallback, and whoever comes on call.
+  const bool is_empty_round = people.empty() && ends_empty_round(page, policy);
+  std::chrono::seconds wait =
+      people.empty() && !is_empty_round ? std::chrono::seconds() : step.wait;
+  if (number == page.start.first_step) wait = std::min(wait, page.start.first_wait.value_or(wait));
+  // The members of large teams may not fit.
+  if (!page.policy && pack(policy).size() <= crdt::kValueBytesMax)
+    draft.edit().write(page_path(page.id, "policy"), pack(policy));
+  draft.edit().write(
+      page_path(page.id, "step", std::to_string(number)),
+      pack(PageStep{time, static_cast<std::uint32_t>(wait.count()), join_names(people)}));
+  if (!people.empty()) return people;
+  record_for_page(draft, page, EventType::kPageStepSkipped,
+                  step.schedules.empty() ? "it has nobody who can be notified"
+                                         : "nobody is on call for " + listed(step.schedules));
+  if (is_empty_round && page.has_alerts) run_out();
+  return {};
+}
+
 }  // namespace
 
 std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup) {
@@ -112,40 +154,14 @@ std::optional<NextTurn> next_turn(const Page& page, OnCallSetup& setup) {
   return std::nullopt;
 }
 
-void begin_next_step(Draft& draft, const Page& page, const Policy& policy, OnCallSetup& setup,
-                     crdt::WallTime time) {
+void begin_next_step(PageStore& store, const ChannelId& incident, const Page& page,
+                     const Policy& policy, OnCallSetup& setup, crdt::WallTime time) {
   const std::size_t number = page.steps.size();
-  const bool has_told =
-      page.has_told_someone([&](const std::string& user) { return setup.has_left(user); });
-  const auto run_out = [&] {
-    draft.edit().write(page_path(page.id, "exhausted"), pack(time));
-    if (!has_told) record_for_page(draft, page, EventType::kPageUnanswered);
-  };
-  if (policy.steps.empty())
-    record_for_page(draft, page, EventType::kPageStepSkipped, "there is no such policy");
-  const bool runs_once = page.alerts.is_quiet || page.alerts.is_handover;
-  const bool is_done = has_told && !crdt::injected(crdt::Bug::kQuietPageEscalates);
-  if (number >= (runs_once ? policy.steps.size() : policy.total_steps()) || is_done)
-    return run_out();
-  const PolicyStep& step = policy.step(number);
-  std::set<std::string> people = setup.people_to_notify(step, time);
-  if (setup.incomplete() && people.empty()) return;
-  if (!people.empty() && page.people().empty()) people.merge(split_names(page.alerts.rooms));
-  // After an empty round, a page waits so that a repetition can find someone. One with alerts runs
-  // out instead, because they then page the fallback, and whoever comes on call.
-  const bool is_empty_round = people.empty() && ends_empty_round(page, policy);
-  std::chrono::seconds wait =
-      people.empty() && !is_empty_round ? std::chrono::seconds() : step.wait;
-  if (number == page.start.first_step) wait = std::min(wait, page.start.first_wait.value_or(wait));
-  if (!page.policy) draft.edit().write(page_path(page.id, "policy"), pack(policy));
-  draft.edit().write(
-      page_path(page.id, "step", std::to_string(number)),
-      pack(PageStep{time, static_cast<std::uint32_t>(wait.count()), join_names(people)}));
-  if (!people.empty()) return;
-  record_for_page(draft, page, EventType::kPageStepSkipped,
-                  step.schedules.empty() ? "it has nobody who can be notified"
-                                         : "nobody is on call for " + listed(step.schedules));
-  if (is_empty_round && page.has_alerts) run_out();
+  std::set<std::string> people;
+  const bool is_stored = store.change(
+      incident, page_path(page.id, "step", std::to_string(number)), kPagerActor,
+      [&](Draft& draft) { people = write_next_step(draft, page, policy, setup, time); });
+  if (is_stored && !people.empty()) store_turn(store.context(), policy.step(number), people);
 }
 
 void prepare_alert_page(Draft& draft, const std::string& page, const PageAlerts& alerts,
@@ -171,9 +187,7 @@ void begin_page(PageStore& store, const PageRef& ref, const std::optional<PageHo
     const Policy policy = policy_of(page, setup);
     if (policy.steps.empty() || !page.people().empty() || steps == page.steps.size()) return;
     steps = page.steps.size();
-    store.change(
-        found->incident, page_path(page.id, "step", std::to_string(*steps)), kPagerActor,
-        [&](Draft& draft) { begin_next_step(draft, page, policy, setup, setup.peer().now); });
+    begin_next_step(store, found->incident, page, policy, setup, setup.peer().now);
   }
 }
 

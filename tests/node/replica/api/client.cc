@@ -21,8 +21,9 @@ node::HttpRequest ApiTeam::request(const std::string& method, const std::string&
   http.uuid = {cluster.rng().next(), 1};
   http.method = method;
   http.body = body.is_null() ? "" : body.is_string() ? body.get<std::string>() : body.dump();
-  http.authorization = via.who.starts_with("Bearer") ? via.who : "";
-  http.cookie = via.who.starts_with("Bearer") ? "" : via.who;
+  const bool is_token = via.who.starts_with("Bearer") || via.who.starts_with("GenieKey");
+  http.authorization = is_token ? via.who : "";
+  http.cookie = is_token ? "" : via.who;
   http.idempotency_key = via.key;
   http.csrf = true;
   return http;

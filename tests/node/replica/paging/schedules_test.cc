@@ -37,7 +37,10 @@ TEST(Schedules, AnswerEveryRecordedCase) {
     team.apply({{"schedules", {{"case", one["schedule"]}}}});
     for (const char* time : {"instant", "local"}) {
       EXPECT_EQ(team.read("/schedules/case/on-call?at=" + one.value(time, "")),
-                (json{{"person", one["expected"]}, {"until", one["until"]}}));
+                (json{{"person", one["expected"]},
+                      {"people",
+                       one["expected"].is_null() ? json::array() : json::array({one["expected"]})},
+                      {"until", one["until"]}}));
     }
   }
   EXPECT_EQ(cases, 66);

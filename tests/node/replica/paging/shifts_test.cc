@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <set>
 
 #include "crdt/base/rng.h"
 #include "node/os/time_zone.h"
@@ -19,6 +20,7 @@ using namespace std::chrono_literals;
 using slack::oncall::Layer;
 using slack::oncall::LocalTime;
 using slack::oncall::Override;
+using slack::oncall::People;
 using slack::oncall::Restriction;
 using slack::oncall::Schedule;
 
@@ -44,7 +46,7 @@ class NaiveLayer {
   explicit NaiveLayer(const Layer& layer) : layer_(layer), people_(layer.participants) {}
 
   // Call it for every minute, starting before the layer does.
-  std::string person_at(crdt::WallTime time, LocalTime clock) {
+  People people_at(crdt::WallTime time, LocalTime clock) {
     while (layer_.start + layer_.period.hours * turns_ <= clock) {
       if (turns_++ > 0) position_ = (position_ + 1) % people_.size();
     }
@@ -54,14 +56,22 @@ class NaiveLayer {
     const bool open = layer_.restrictions.empty() ||
                       std::ranges::any_of(layer_.restrictions,
                                           [&](const auto& rule) { return is_open(rule, clock); });
-    return turns_ == 0 || !open || (layer_.end && *layer_.end <= clock) ? "" : people_[position_];
+    const bool is_over =
+        (layer_.end && *layer_.end <= clock) ||
+        (layer_.lasts &&
+         layer_.start + layer_.period.hours * (turns_ - 1) + *layer_.lasts <= clock);
+    const bool has_begun = turns_ > 0 && layer_.effective_from.value_or(clock) <= clock;
+    return has_begun && open && !is_over ? people_[position_] : People();
   }
 
  private:
-  void replace(const std::vector<std::string>& people) {
+  void replace(const std::vector<People>& people) {
     std::size_t position = 0;
     for (std::size_t ahead = people_.size(); ahead-- > 0;) {
-      const auto kept = std::ranges::find(people, people_[(position_ + ahead) % people_.size()]);
+      const auto kept = std::ranges::find_if(people, [&](const People& turn) {
+        return std::ranges::find_first_of(turn, people_[(position_ + ahead) % people_.size()]) !=
+               turn.end();
+      });
       if (kept != people.end()) position = static_cast<std::size_t>(kept - people.begin());
     }
     people_ = people;
@@ -69,26 +79,32 @@ class NaiveLayer {
   }
 
   const Layer& layer_;
-  std::vector<std::string> people_;
+  std::vector<People> people_;
   std::size_t position_ = 0;
   int turns_ = 0;
 };
 
-std::string naive_person(const Schedule& schedule, std::vector<NaiveLayer>& layers,
-                         crdt::WallTime time, LocalTime clock) {
+std::set<std::string> naive_people(const Schedule& schedule, std::vector<NaiveLayer>& layers,
+                                   crdt::WallTime time, LocalTime clock) {
   const auto gone = [&](const std::string& person) {
     return schedule.deactivated.contains(person) && schedule.deactivated.at(person) <= time;
   };
-  std::string person;
-  for (NaiveLayer& layer : layers) {
-    const std::string own = layer.person_at(time, clock);
-    if (!own.empty() && !gone(own)) person = own;
+  std::set<std::string> people;
+  std::set<std::string> level;
+  for (std::size_t i = 0; i < layers.size(); ++i) {
+    if (!schedule.layers[i].with_previous) level.clear();
+    for (const std::string& one : layers[i].people_at(time, clock)) {
+      if (!gone(one)) level.insert(one);
+    }
+    if (!level.empty()) people = level;
   }
   for (const Override& one : schedule.overrides) {
-    const bool applies = one.replaces.empty() || one.replaces == person;
-    if (one.start <= time && time < one.end && applies && !gone(one.person)) person = one.person;
+    if (time < one.start || one.end <= time || gone(one.person)) continue;
+    if (!one.replaces.empty() && people.erase(one.replaces) == 0) continue;
+    if (one.replaces.empty() && !one.adds) people.clear();
+    if (!one.person.empty()) people.insert(one.person);
   }
-  return person;
+  return people;
 }
 
 class RandomSchedules {
@@ -105,6 +121,7 @@ class RandomSchedules {
       drawn.overrides.push_back({below(4) == 0 ? "" : person(), from,
                                  from + 30min * (1 + below(90)), below(3) == 0 ? person() : "",
                                  drawn.overrides.size()});
+      drawn.overrides.back().adds = drawn.overrides.back().replaces.empty() && below(3) == 0;
     }
     if (below(3) == 0) drawn.deactivated[person()] = instant(0, 9);
     return drawn;
@@ -122,10 +139,14 @@ class RandomSchedules {
         std::chrono::floor<std::chrono::seconds>(instant(first_day, days).time_since_epoch()));
   }
 
-  std::vector<std::string> people() {
-    std::vector<std::string> drawn;
+  std::vector<People> people() {
+    std::vector<People> drawn;
+    std::set<std::string> used;
     for (int i = below(4); i >= 0; --i) {
-      if (std::string one = person(); std::ranges::count(drawn, one) == 0) drawn.push_back(one);
+      const std::string one = person();
+      if (!used.insert(one).second) continue;
+      if (drawn.empty() || below(4) != 0) drawn.emplace_back();
+      drawn.back().push_back(one);
     }
     return drawn;
   }
@@ -135,6 +156,9 @@ class RandomSchedules {
     Layer drawn{
         .start = local(1, 2), .period = {kPeriods.at(rng_.below(6))}, .participants = people()};
     if (below(4) == 0) drawn.end = local(4, 5);
+    if (below(4) == 0) drawn.effective_from = local(1, 5);
+    if (below(4) == 0) drawn.lasts = 30min * (1 + below(48));
+    drawn.with_previous = below(3) == 0;
     for (int i = below(3); i > 0; --i) {
       Restriction rule{1 + rng_.below(127), 30min * below(48), 30min * below(48)};
       if (below(4) == 0) rule.to_day = std::chrono::weekday(static_cast<unsigned>(below(7)));
@@ -173,10 +197,10 @@ TEST(Shifts, AgreeWithAMinuteByMinuteEvaluator) {
       const std::int64_t second = time.time_since_epoch() / 1s;
       const int offset = zone.At(absl::FromUnixSeconds(second)).offset;
       clock = std::max(clock, LocalTime(std::chrono::seconds(second + offset)));
-      const std::string expected = naive_person(schedule, layers, time, clock);
+      const std::set<std::string> expected = naive_people(schedule, layers, time, clock);
       if (time < from) continue;
       if (shift->end <= time) ++shift;
-      ASSERT_EQ(shift->person, expected)
+      ASSERT_EQ(std::set(shift->people.begin(), shift->people.end()), expected)
           << "seed " << seed << " at " << slack::timestamp_text(time);
     }
   }

@@ -120,7 +120,7 @@ TEST(Urgency, HoursAgreeWithAMinuteByMinuteSearch) {
     const auto minutes = [&](std::uint64_t count) {
       return std::chrono::minutes(rng.below(count));
     };
-    const slack::oncall::Hours hours{"UTC", 1 + rng.below(127), minutes(1440), minutes(1441)};
+    const slack::oncall::Restriction hours{1 + rng.below(127), minutes(1440), minutes(1441)};
     const auto is_open = [&](std::chrono::minutes time) {
       const auto opens_on = [&](std::chrono::minutes at) {
         return hours.days.test((at / 24h + 4) % 7);
@@ -132,7 +132,8 @@ TEST(Urgency, HoursAgreeWithAMinuteByMinuteSearch) {
     const std::chrono::minutes now = 48h + minutes(20'000);
     std::chrono::minutes expected = now;
     while (!is_open(expected)) ++expected;
-    ASSERT_EQ(hours.next_opening(utc, crdt::WallTime(now)), crdt::WallTime(expected));
+    ASSERT_EQ((slack::oncall::Hours{"UTC", {hours}}.next_opening(utc, crdt::WallTime(now))),
+              crdt::WallTime(expected));
   }
 }
 
@@ -141,10 +142,10 @@ TEST(Urgency, HoursFollowTheirZoneAndCanSpanMidnight) {
   const slack::ZoneLookup berlin = [&](const std::string&, crdt::WallTime time) {
     return std::optional<std::chrono::seconds>(time < at("2026-10-25T01:00:00Z") ? 2h : 1h);
   };
-  const slack::oncall::Hours office{"Europe/Berlin", 0b0111110, 9h, 17h};
+  const slack::oncall::Hours office{"Europe/Berlin", {{0b0111110, 9h, 17h}}};
   EXPECT_EQ(office.next_opening(berlin, at("2026-10-23T14:59:59Z")), at("2026-10-23T14:59:59Z"));
   EXPECT_EQ(office.next_opening(berlin, at("2026-10-23T15:00:00Z")), at("2026-10-26T08:00:00Z"));
-  const slack::oncall::Hours friday_night{"Europe/Berlin", 0b0100000, 22h, 6h};
+  const slack::oncall::Hours friday_night{"Europe/Berlin", {{0b0100000, 22h, 6h}}};
   EXPECT_EQ(friday_night.next_opening(berlin, at("2026-10-24T03:00:00Z")),
             at("2026-10-24T03:00:00Z"));
   EXPECT_EQ(friday_night.next_opening(berlin, at("2026-10-24T04:00:00Z")),

@@ -28,7 +28,7 @@ TEST(StoredValue, AnUnknownParticipantKeepsTheOthersTurns) {
   nlohmann::json value = kStoredSchedule;
   value["layers"][0]["participants"][1] = "team:db";
   EXPECT_THAT(parse_stored(value.dump(), oncall::read_schedule).value().layers[0].participants,
-              ElementsAre("U1", "", "U3"));
+              ElementsAre(ElementsAre("U1"), testing::IsEmpty(), ElementsAre("U3")));
   EXPECT_THAT(skipped_parts(value.dump(), oncall::read_schedule),
               ElementsAre(StartsWith("$.layers[0].participants[1]: expected")));
 }
@@ -38,7 +38,7 @@ TEST(StoredValue, ALayerOrAnOverrideThatLosesItsLimitsHidesNobody) {
   value["layers"][1]["restrictions"] = {{{"from", "sunrise"}, {"to", "12:00"}}};
   value["overrides"][0]["replaces"] = "local:eve";
   const auto schedule = parse_stored(value.dump(), oncall::read_schedule).value();
-  EXPECT_THAT(schedule.layers.at(0).participants, ElementsAre("U4"));
+  EXPECT_THAT(schedule.layers.at(0).participants, ElementsAre(ElementsAre("U4")));
   EXPECT_TRUE(schedule.overrides.empty());
 }
 

@@ -1,0 +1,98 @@
+#include "slack/domain/oncall/matcher.h"
+
+#include <re2/re2.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/typed_text.h"
+
+namespace slack::oncall {
+namespace {
+
+constexpr std::size_t kPatternsMax = 50;
+constexpr std::size_t kPatternCharsMax = 200;
+constexpr std::size_t kRegexCharsMax = 500;
+constexpr std::int64_t kRegexMemoryMax = 256 << 10;
+
+std::vector<ValueReader> one_or_several(const ValueReader& value) {
+  return value.json().is_array() ? value.items(1, kPatternsMax) : std::vector{value};
+}
+
+std::vector<std::string> read_patterns(const ValueReader& value) {
+  std::vector<std::string> patterns;
+  for (const ValueReader& item : one_or_several(value)) {
+    patterns.push_back(item.json().is_boolean() ? item.json().dump()
+                                                : to_lower(item.text(0, kPatternCharsMax)));
+  }
+  return patterns;
+}
+
+std::shared_ptr<const re2::RE2> read_regex(const ValueReader& value) {
+  re2::RE2::Options options(re2::RE2::Quiet);
+  options.set_case_sensitive(false);
+  options.set_dot_nl(true);
+  options.set_max_mem(kRegexMemoryMax);
+  auto regex = std::make_shared<const re2::RE2>(value.text(1, kRegexCharsMax), options);
+  if (!regex->ok()) {
+    value.fail(R"(expected a regular expression in RE2's syntax, such as "db-[0-9]+": )" +
+               escape_control(regex->error()));
+  }
+  return regex;
+}
+
+void read_label_tests(const std::string& label, const ValueReader& value, Matcher& matcher) {
+  value.expect_keys({"is", "not", "not_regex", "regex"});
+  if (value.keys().empty())
+    value.fail(R"(expected a test, such as {not: staging} or {regex: "db-.+"})");
+  for (const std::string& key : value.keys()) {
+    if (key == "is") matcher.patterns[label] = read_patterns(value[key]);
+    if (key == "not") matcher.tests.push_back({label, true, read_patterns(value[key])});
+    if (!key.ends_with("regex")) continue;
+    for (const ValueReader& item : one_or_several(value[key]))
+      matcher.tests.push_back({label, key != "regex", {}, read_regex(item)});
+  }
+  matcher.lacks_part |= value.has_skipped_part();
+}
+
+}  // namespace
+
+bool LabelTest::holds(const Labels& labels) const {
+  if (regex == nullptr) return matches_labels({{label, patterns}}, labels) != is_negated;
+  std::vector<std::string_view> values = label_values(labels, label);
+  if (values.empty()) values.emplace_back("");
+  return is_negated != std::ranges::any_of(values, [&](std::string_view value) {
+           return re2::RE2::FullMatch({value.data(), value.size()}, *regex);
+         });
+}
+
+bool Matcher::matches(const Labels& labels) const {
+  return matches_labels(patterns, labels) &&
+         std::ranges::all_of(tests, [&](const LabelTest& test) { return test.holds(labels); });
+}
+
+LabelPatterns read_label_patterns(const ValueReader& value) {
+  LabelPatterns all;
+  for (const std::string& label : value.keys())
+    all[std::string(trim(label))] = read_patterns(value[label]);
+  return all;
+}
+
+// A skipped alternative of a plain pattern only narrows its condition.
+Matcher read_matcher(const ValueReader& value) {
+  Matcher matcher;
+  for (const std::string& key : value.keys()) {
+    const std::string label(trim(key));
+    if (value[key].json().is_object()) {
+      read_label_tests(label, value[key], matcher);
+    } else {
+      matcher.patterns[label] = read_patterns(value[key]);
+    }
+  }
+  matcher.lacks_part |=
+      value.has_skipped_part() && (!value.present() || value.keys().size() < value.json().size());
+  return matcher;
+}
+
+}  // namespace slack::oncall

@@ -1,0 +1,42 @@
+// Selects alerts by their labels, for rules and the routes of services.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "slack/base/json/value_reader.h"
+#include "slack/base/text/labels.h"
+
+namespace re2 {
+class RE2;
+}
+
+namespace slack::oncall {
+
+// A test of one label that plain patterns cannot express.
+struct LabelTest {
+  std::string label;
+  bool is_negated = false;
+  std::vector<std::string> patterns{};  // Alternatives. Empty if there is a `regex`.
+  std::shared_ptr<const re2::RE2> regex{};
+
+  [[nodiscard]] bool holds(const Labels& labels) const;
+};
+
+// All of its parts must hold.
+struct Matcher {
+  LabelPatterns patterns{};
+  std::vector<LabelTest> tests{};
+  bool lacks_part = false;  // It is stored, and has a condition that is not understood.
+
+  [[nodiscard]] bool matches(const Labels& labels) const;
+  [[nodiscard]] bool takes_all() const { return patterns.empty() && tests.empty(); }
+};
+
+// Reads an object with a pattern, or a list of them, for each label.
+[[nodiscard]] LabelPatterns read_label_patterns(const ValueReader& value);
+// A label can also have an object with "is", "not", "regex" and "not_regex".
+[[nodiscard]] Matcher read_matcher(const ValueReader& value);
+
+}  // namespace slack::oncall

@@ -1,0 +1,116 @@
+#include "slack/domain/oncall/swaps.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "crdt/document/path.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::oncall {
+namespace {
+
+constexpr std::string_view kSwapsPath = "s";
+constexpr std::size_t kSwapsMax = 100;
+constexpr std::chrono::days kSwapLengthMax{90};
+constexpr std::chrono::days kSwapEndsWithin{365};
+constexpr const char* kSwapNotStored = "this peer could not store the change; try again";
+
+}  // namespace
+
+Swaps::Swaps(FeatureContext& context, OnCallSetup& setup, std::string name,
+             const Schedule& schedule)
+    : context_(context),
+      setup_(setup),
+      name_(std::move(name)),
+      schedule_(schedule),
+      now_(std::chrono::floor<std::chrono::seconds>(setup.peer().now)) {
+  const crdt::Document document = setup.people().reader().document(schedule_key(name_));
+  crdt::for_each_below(document, kSwapsPath, [&](const auto& path, auto, std::string_view id) {
+    auto swap = unpack<Swap>(document.winner(path)->value);
+    if (swap.end <= now_) return;
+    swap.id = id;
+    swap.person = setup.people().id_of(swap.person);
+    for (const Override& one : schedule.overrides) {
+      if (one.id.starts_with(swap.id + '-') && one.end > now_) swap.acceptances.push_back(one);
+    }
+    std::ranges::sort(swap.acceptances, {},
+                      [](const Override& one) { return std::tie(one.order, one.id); });
+    swaps_.push_back(std::move(swap));
+  });
+  std::ranges::stable_sort(swaps_, {}, &Swap::start);
+}
+
+const Swap* Swaps::find(const std::string& id) const {
+  const auto found = std::ranges::find(swaps_, id, &Swap::id);
+  return found == swaps_.end() ? nullptr : &*found;
+}
+
+bool Swaps::has_shift(const Swap& swap) const {
+  return !shifts_of(swap.person, schedule_, setup_.peer().utc_offset, std::max(swap.start, now_),
+                    swap.end)
+              .empty();
+}
+
+crdt::Result<void> Swaps::ask(Swap swap) {
+  if (find(swap.id) != nullptr) return {};
+  swap.start = std::max(swap.start, now_);
+  swap.asked_at = now_;
+  if (swap.end <= swap.start)
+    return crdt::Error("the end must be after the start, and in the future");
+  if (swap.end - swap.start > kSwapLengthMax || swap.end > now_ + kSwapEndsWithin)
+    return crdt::Error("a swap covers at most 90 days, within the next year");
+  if (!has_shift(swap)) return crdt::Error("you have no shift in that time");
+  const auto overlaps = [&](const Swap& other) {
+    return other.is_open() && other.person == swap.person && other.start < swap.end &&
+           swap.start < other.end;
+  };
+  if (std::ranges::any_of(swaps_, overlaps))
+    return crdt::Error("you have already asked for that time");
+  if (swaps_.size() >= kSwapsMax)
+    return crdt::Error("a schedule can have " + std::to_string(kSwapsMax) +
+                       " swaps that have not ended");
+  const bool is_stored = context_.update(schedule_key(name_), now_, [&](crdt::Edit& edit) {
+    crdt::for_each_below(edit.document(), kSwapsPath,
+                         [&](const auto& path, auto, std::string_view id) {
+                           if (find(std::string(id)) == nullptr) edit.remove(path);
+                         });
+    edit.write(crdt::child_path(kSwapsPath, swap.id), pack(swap));
+  });
+  return is_stored ? crdt::Result<void>() : crdt::Error(kSwapNotStored);
+}
+
+crdt::Result<void> Swaps::accept(const Swap& swap, const std::string& colleague) {
+  if (!swap.is_open()) {
+    const std::string& first = swap.acceptances.front().person;
+    return first == colleague ? crdt::Result<void>()
+                              : crdt::Error(setup_.label(first) + " has already accepted it");
+  }
+  if (colleague == swap.person) return crdt::Error("a colleague must accept your own request");
+  if (!setup_.may_override(colleague, schedule_))
+    return crdt::Error("only people who are set up for on-call can take a shift");
+  if (setup_.has_left(colleague))
+    return crdt::Error("you could not be paged; add a contact on the console's On-call page first");
+  if (!has_shift(swap))
+    return crdt::Error(setup_.label(swap.person) + " has no shift in that time any more");
+  return add_override(
+      context_, name_,
+      {.person = colleague,
+       .start = swap.start,
+       .end = swap.end,
+       .replaces = swap.person,
+       .by = colleague,
+       .id = crdt::concat(swap.id, "-", to_string(context_.unique_id()).substr(0, 8))});
+}
+
+crdt::Result<void> Swaps::withdraw(const Swap& swap) {
+  if (!swap.is_open()) {
+    return crdt::Error(setup_.label(swap.acceptances.front().person) +
+                       " has already accepted it; end their override to take the shift back");
+  }
+  const bool is_stored = context_.update(schedule_key(name_), now_, [&](crdt::Edit& edit) {
+    edit.remove(crdt::child_path(kSwapsPath, swap.id));
+  });
+  return is_stored ? crdt::Result<void>() : crdt::Error(kSwapNotStored);
+}
+
+}  // namespace slack::oncall

@@ -1,0 +1,120 @@
+#include "slack/features/paging/front/hours_report.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "slack/base/text/calendar.h"
+#include "slack/base/text/comma_list.h"
+#include "slack/base/text/csv.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/features/paging/front/schedule_api.h"
+
+namespace slack::paging {
+namespace {
+
+using Intervals = std::vector<Interval>;
+
+constexpr Restriction kNight{0b1111111, std::chrono::hours(22), std::chrono::hours(6)};
+constexpr Restriction kWeekend{0b1000001};
+
+struct PersonHours {
+  std::string zone;
+  std::set<std::string> schedules{};
+  Intervals shifts{};
+};
+
+// An hour in two schedules counts once.
+Intervals without_overlaps(Intervals all) {
+  std::ranges::sort(all);
+  Intervals merged;
+  for (const Interval& one : all) {
+    if (merged.empty() || merged.back().second < one.first) merged.push_back(one);
+    merged.back().second = std::max(merged.back().second, one.second);
+  }
+  return merged;
+}
+
+// Returns the hours that both have, with two decimals. Each is in order and without overlaps.
+std::string common_hours(const Intervals& a, const Intervals& b) {
+  crdt::WallClock::duration sum{};
+  for (auto one = a.begin(), other = b.begin(); one != a.end() && other != b.end();) {
+    const crdt::WallTime start = std::max(one->first, other->first);
+    sum += std::max(start, std::min(one->second, other->second)) - start;
+    ++(one->second < other->second ? one : other);
+  }
+  const auto hundredths = (sum + std::chrono::seconds(18)) / std::chrono::seconds(36);
+  return std::to_string(hundredths / 100) + '.' + std::to_string(100 + hundredths % 100).substr(1);
+}
+
+std::string hours_csv(OnCallSetup& setup, const std::map<std::string, PersonHours>& people,
+                      Interval range) {
+  std::map<std::string, std::vector<Intervals>> columns;  // By zone.
+  std::string csv =
+      "person,name,zone,schedules,hours,night_hours,weekend_hours,night_or_weekend_hours\r\n";
+  for (const auto& [user, one] : people) {
+    const auto [known, added] = columns.try_emplace(one.zone);
+    if (added) {
+      Zone zone(one.zone, setup.peer().utc_offset);
+      known->second = {{range},
+                       open_intervals({kNight}, zone, range),
+                       open_intervals({kWeekend}, zone, range),
+                       open_intervals({kNight, kWeekend}, zone, range)};
+    }
+    csv += crdt::concat(csv_cell(setup.people().entry_of(user)), ",", csv_cell(setup.label(user)),
+                        ",", csv_cell(one.zone), ",", csv_cell(comma_list(one.schedules)));
+    const Intervals shifts = without_overlaps(one.shifts);
+    for (const Intervals& column : known->second)
+      csv.append(",").append(common_hours(shifts, column));
+    csv += "\r\n";
+  }
+  return csv;
+}
+
+}  // namespace
+
+RouteResponse get_on_call_hours(const OnCallRequest& call) {
+  using namespace std::chrono;
+  const PeerView& peer = call.setup.peer();
+  for (const auto& field : call.request.query.fields()) {
+    if (field.name != "from" && field.name != "to" && field.name != "schedule")
+      return error_response(
+          400, "there is no parameter " + quote_typed(field.name) + "; use from, to or schedule");
+  }
+  const auto month_of = [](crdt::WallTime time, int later) {
+    const year_month_day day(sys_days(floor<days>(time.time_since_epoch())));
+    return crdt::WallTime(
+        sys_days((day.year() / day.month() + months(later)) / 1).time_since_epoch());
+  };
+  const auto from = time_in_query(call, "from", month_of(peer.now, -1));
+  if (!from) return error_response(400, from.error().message);
+  const auto to = time_in_query(call, "to", month_of(*from, 1));
+  if (!to) return error_response(400, to.error().message);
+  if (*to <= *from || *to - *from > kCalendarSpanMax)
+    return error_response(400, "to: expected a time within 100 days after `from`");
+  const std::string only(call.request.query.at("schedule"));
+  std::map<std::string, PersonHours> people;
+  for (const std::string& name :
+       only.empty() ? call.setup.names(kScheduleKeys) : std::vector{only}) {
+    const auto schedule = call.setup.schedule(name);
+    if (!schedule) return error_response(404, "there is no schedule " + quote_typed(name));
+    for (const Shift& shift :
+         shifts_by_person(shifts_between(*schedule, peer.utc_offset, *from, *to))) {
+      const std::string& own_zone = call.setup.people().profile(shift.people.front()).zone;
+      PersonHours& one = people
+                             .try_emplace(shift.people.front(),
+                                          PersonHours{own_zone.empty() ? schedule->zone : own_zone})
+                             .first->second;
+      one.schedules.insert(name);
+      one.shifts.emplace_back(shift.start, shift.end);
+    }
+  }
+  if (call.setup.incomplete()) return missing_schedule(call);
+  const std::string file = "on-call-hours-" + timestamp_text(*from).substr(0, 10) + ".csv";
+  return {200,
+          "text/csv; charset=utf-8",
+          hours_csv(call.setup, people, {*from, *to}),
+          {{"Content-Disposition", "attachment; filename=\"" + file + '"'}}};
+}
+
+}  // namespace slack::paging

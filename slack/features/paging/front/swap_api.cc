@@ -1,0 +1,70 @@
+#include "slack/features/paging/front/swap_api.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/calendar.h"
+#include "slack/domain/oncall/values.h"
+#include "slack/features/paging/front/schedule_api.h"
+
+namespace slack::paging {
+namespace {
+
+RouteResponse swap_needs_person() {
+  return error_response(403, "a swap is between people, so sign in; a token can add an override");
+}
+
+}  // namespace
+
+nlohmann::json swaps_json(const Swaps& swaps) {
+  nlohmann::json out = nlohmann::json::array();
+  for (const Swap& swap : swaps.all()) {
+    out.push_back(
+        {{"id", swap.id},
+         {"person", swap.person},
+         {"start", timestamp_text(swap.start)},
+         {"end", timestamp_text(swap.end)},
+         {"taken_by", string_or_null(swap.is_open() ? "" : swap.acceptances.front().person)}});
+  }
+  return out;
+}
+
+RouteResponse post_swap(const OnCallRequest& call) {
+  const auto schedule = call.setup.schedule(schedule_name_in(call));
+  if (!schedule) return missing_schedule(call);
+  const std::string& user = call.request.caller.user;
+  if (user.empty()) return swap_needs_person();
+  const auto body = parse_json(call.request.body);
+  if (!body || !body->is_object()) return error_response(400, "the body must be a JSON object");
+  std::optional<crdt::Error> error;
+  const ValueReader in(*body, error, "");
+  in.expect_keys({"end", "start"});
+  const std::string_view key = call.request.idempotency_key;
+  const Swap swap{
+      .person = user,
+      .start = in["start"].present() ? read_instant(in["start"]) : crdt::WallTime(),
+      .end = read_instant(in["end"]),
+      .id = to_string(key.empty() ? call.context.unique_id()
+                                  : crdt::request_id_of({user, key, call.request.body}))};
+  if (error) return error_response(400, error->message);
+  const auto asked = Swaps(call.context, call.setup, schedule_name_in(call), *schedule).ask(swap);
+  return asked ? json_response({{"id", swap.id}}, 201) : error_response(422, asked.error().message);
+}
+
+RouteResponse answer_swap(const OnCallRequest& call) {
+  const auto schedule = call.setup.schedule(schedule_name_in(call));
+  if (!schedule) return missing_schedule(call);
+  Swaps swaps(call.context, call.setup, schedule_name_in(call), *schedule);
+  const Swap* swap = swaps.find(std::string(call.request.parts.at(1)));
+  if (swap == nullptr)
+    return error_response(404, "there is no such swap; it may have been withdrawn");
+  const Caller& caller = call.request.caller;
+  const bool withdraws = call.request.route.method == "DELETE";
+  if (withdraws && caller.user != swap->person && caller.role != Role::kOperator)
+    return error_response(403, "only the person who has asked can withdraw it");
+  if (!withdraws && caller.user.empty()) return swap_needs_person();
+  const auto done = withdraws ? swaps.withdraw(*swap) : swaps.accept(*swap, caller.user);
+  return done ? json_response({{"id", swap->id}}) : error_response(422, done.error().message);
+}
+
+}  // namespace slack::paging

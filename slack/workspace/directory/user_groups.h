@@ -1,0 +1,43 @@
+// Keeps the members of a Slack user group, such as @oncall, equal to the people who are on call in
+// the schedules that name it. Only the owner calls Slack.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+
+#include "slack/runtime/work/queue.h"
+#include "slack/workspace/feature/slack_services.h"
+
+namespace slack::directory {
+
+inline constexpr std::string_view kScheduleSettingPrefix = "config/incident/schedules/";
+
+// Invalidates document pointers.
+class UserGroups {
+ public:
+  explicit UserGroups(FeatureContext& context);
+
+  // For a change to the schedule, its overrides or its latest handoff.
+  void changed(const std::string& schedule);
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+ private:
+  struct Update {
+    std::string group;    // An id or a handle.
+    std::string members;  // Separated by commas.
+    std::string installation;
+  };
+
+  void examine(const std::string& group);
+  void find_id(const Update& update);
+  void set_members(const Update& update, const std::string& id);
+  void finish(const Update& update, const ApiOutcome& outcome);
+
+  FeatureContext& context_;
+  work::KeyScan scan_{kScheduleSettingPrefix};
+  work::Queue<std::string, work::Attempts> queue_;  // By group.
+  std::map<std::string, std::string> groups_;       // By schedule.
+};
+
+}  // namespace slack::directory
