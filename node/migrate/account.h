@@ -35,7 +35,7 @@ struct Entry {
   std::string name{};
   std::string title{};     // Its name in the other product.
   nlohmann::json value{};  // Null if it is left out.
-  // What was not carried over, and what to do instead. Equal notes of entries are reported together.
+  // What was not carried over, and what to do instead. Equal notes are reported together.
   std::vector<std::string> notes{};
   std::vector<std::string> remarks{};    // Comments that ask for no action.
   std::optional<Rendering> rendering{};  // Of a schedule that is to be compared.

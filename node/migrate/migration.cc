@@ -24,17 +24,17 @@ std::string comments_for(const Entry& entry, const std::string& product) {
     text += slack::yaml_comment(entry.title + " in " + product, 2);
   for (const std::string& remark : entry.remarks)
     text += entry.value.is_null() ? "" : slack::yaml_comment(remark, 2);
-  for (const std::string& note : entry.notes) text += slack::yaml_comment("TODO: " + note, 2);
+  for (const std::string& note : entry.notes) text += slack::yaml_comment("REVIEW: " + note, 2);
   return text;
 }
 
 // A section without entries is left out, because `apply --prune` would delete those that exist.
 std::string file_text(Account& account) {
-  std::string text = slack::yaml_comment(
-      "The account in " + account.product() +
-      ", for `muster apply`. Each TODO is something that could not be carried over. Keep this file "
-      "private: it has people's contacts.");
-  for (const std::string& note : account.notes()) text += slack::yaml_comment("TODO: " + note);
+  std::string text = slack::yaml_comment("The account in " + account.product() +
+                                         ", for `muster apply`. Each REVIEW marks something that "
+                                         "could not be carried over. Keep this file "
+                                         "private: it has people's contacts.");
+  for (const std::string& note : account.notes()) text += slack::yaml_comment("REVIEW: " + note);
   text += "version: 1\n";
   for (std::size_t section = 0; section < kSectionNames.size(); ++section) {
     std::string body;

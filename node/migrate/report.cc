@@ -81,7 +81,7 @@ std::string notes_text(Account& account) {
       text.append("\n    ").append(slack::escape_control(note)) += '\n';
     }
   }
-  return text.empty() ? "" : "\nNot carried over, and marked TODO in the file:\n" + text;
+  return text.empty() ? "" : "\nNot carried over, and marked REVIEW in the file:\n" + text;
 }
 
 Verdict compare_schedules(Account& account, const nlohmann::json& schedules) {

@@ -182,6 +182,29 @@ test("a responder on a phone sets a contact, takes a shift and acknowledges", as
   assert.deepEqual(world.problems, []);
 });
 
+test("two people share a shift, and a colleague takes one's part on a phone", async () => {
+  const start = new Date(Date.now() - 3_600_000).toISOString().slice(0, 16);
+  const layers = [{ start, period: "1 week", participants: [["U0LEE", "U0ANN"], "U0BOB"] }];
+  await demo.admin(2, "POST", "/apply?wait=all", { schedules: { pair: { layers } } });
+  const phone = { viewport: { width: 390, height: 800 } };
+  const lee = await world.openAsUser("lee", 2, phone);
+  await lee.go("/on-call/me");
+  await lee.role("button", /^Ask for a swap of pair/).first().click();
+  await lee.sees("It stays yours until someone accepts");
+
+  const bob = await world.openAsUser("bob", 2, phone);
+  await bob.go("/on-call?schedule=pair");
+  await bob.sees(/ and .* are on call until/, "Schedule");
+  await bob.sees("asks someone to take their shifts of pair", "Swaps");
+  assert.deepEqual(await bob.accessibilityFindings(), []);
+  if (process.env.SHOT) await bob.page.screenshot({ path: process.env.SHOT, fullPage: true });
+  await bob.press("Accept");
+  await bob.sees("in place of", "Overrides");
+  const { people } = await demo.api(2, "GET", "/schedules/pair/on-call");
+  assert.deepEqual(people.toSorted(), ["U0ANN", "U0BOB"]);
+  assert.deepEqual(world.problems, []);
+});
+
 test("a responder on a phone holds pages for maintenance, and sees the heartbeats", async () => {
   await demo.admin(2, "POST", "/apply?wait=all", {
     policies: { staging: { steps: [{ notify: [{ person: "U0LEE" }, { pagerduty: "shop" }] }] } },

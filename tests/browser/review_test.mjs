@@ -137,7 +137,7 @@ test("a playbook is added and another is removed", async () => {
 });
 
 test("alert rules are tried before they are saved, and keep what the form lacks", async () => {
-  const match = { team: ["db", " odd"], zone: "" };
+  const match = { team: ["db", " odd"], zone: "", host: { not: ["a", "b"], regex: "db-.+" } };
   const first = { match, roles: { comms: "U0BOB" }, severity: "Major" };
   const alerts = { rules: [first], storm: { max_incidents: 3, minutes: 5 } };
   await demo.admin(1, "POST", "/apply", { alerts });

@@ -47,7 +47,8 @@ const std::vector<std::string_view> kFolderOrder = {
 
     "node/core", "node/state", "node/findings", "node/audit", "node/feed", "node/admin",
     "node/web", "node/replica", "node/engine", "node/os/stream", "node/os",
-    "node/process", "node/disk", "node/net", "node/migrate",
+    "node/process", "node/disk", "node/net",
+    "node/migrate", "node/migrate/oncall", "node/migrate/opsgenie", "node/migrate/pagerduty",
     "node/s3", "node/picture/heif", "node/picture", "node/telemetry", "node/socket",
     "node/config", "node/backup",
     "node/backup/s3", "node/server", "node/cli/common", "node/cli/diagnose", "node/cli/cluster",

@@ -132,12 +132,12 @@ void add_apply(CLI::App& app, Action& action) {
   add_admin_options(*command, options->admin);
   command->add_flag("--dry-run", options->dry_run, "Show the changes and apply nothing");
   command->add_flag("--check", options->check,
-                    "Like --dry-run, but exit with 1 if there are changes. With --prune, entries "
-                    "that the file lacks count too");
-  command->add_flag("--prune", options->prune,
-                    "Delete the people, schedules and other entries that are missing from a "
-                    "section that the file has. Deleting a person "
-                    "erases their contacts");
+                    "Like --dry-run, but exit with 1 if there are changes");
+  command->add_flag(
+      "--prune", options->prune,
+      "Delete the people, teams, schedules, policies, services, rooms, maintenance windows, "
+      "sources, heartbeats, playbooks and models that are missing from a section that the file "
+      "has. Deleting a person erases their contacts");
   command->add_flag("--yes", options->yes,
                     "Do not ask before overwriting edits made in the console");
   command->add_option("--message", options->message, "A note to record, such as a commit id");

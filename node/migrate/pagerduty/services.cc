@@ -131,8 +131,10 @@ std::optional<Conditions> conditions_in(const std::string& expression) {
   while (!joint.empty()) {
     if (!re2::RE2::Consume(&rest, kCondition, &negation, &field, &kind, &text, &joint))
       return std::nullopt;
-    using enum Conditions::Test;
-    const auto test = kind.empty() ? kEquals : kind == "part" ? kContains : kHasMatch;
+    using Test = Conditions::Test;
+    const auto test = kind.empty()     ? Test::kEquals
+                      : kind == "part" ? Test::kContains
+                                       : Test::kHasMatch;
     // Alertmanager's own labels take the place of these two.
     if (field == "summary" || field == "severity") {
       conditions.add_similar(field == "summary" ? "alertname" : field, test, text,

@@ -1,9 +1,9 @@
 // A person asks for someone to take their shifts for a time, and a colleague accepts.
 //
 // The request is a Swap at "s/<id>" in the document at schedule_key(). Accepting it adds an
-// override that replaces the person, and whose id begins with the request's. If two
-// colleagues accept during a partition, the first override leaves nothing for the second to
-// replace. An acceptance outlasts a concurrent withdrawal. Whoever is on call has thus agreed to it.
+// override that replaces the person, and whose id begins with the request's. If two colleagues
+// accept during a partition, the first override leaves nothing for the second to replace. An
+// acceptance outlasts a concurrent withdrawal. Whoever is on call has thus agreed to it.
 #pragma once
 
 #include <string>

@@ -79,8 +79,8 @@ std::bitset<7> read_weekdays(const ValueReader& list) {
 
 std::string read_zone(const ValueReader& object, const std::string& fallback) {
   if (object["zone"].present()) return object["zone"].text(1, 64);
-  // A template has probably left it empty. Release 0.3.0 has stored such values.
-  if (!object.is_stored() && member(object.json(), "zone") != nullptr)
+  // A template has probably left it empty.
+  if (std::ranges::count(object.keys(), "zone") > 0)
     object["zone"].fail("is empty; expected a name such as Europe/Berlin or UTC");
   return fallback;
 }

@@ -50,6 +50,7 @@ TEST_F(RouteLimits, EveryAdminRouteRefusesOneByteMoreThanItsListedLimit) {
     const std::size_t limit = route.at("body_bytes_max");
     EXPECT_LE(limit, (path == "/import"                     ? 32U
                       : path.starts_with("/api/v1/alerts/") ? 16U
+                      : path == "/apply"                    ? 4U
                                                             : 1U)
                          << 20);
     EXPECT_EQ(refusal(line, limit), "");

@@ -67,7 +67,8 @@ TEST(AlertRecords, OnTrialSayWhomTheyWouldPageAndPageWhenItEnds) {
 
 TEST(Changeover, AManagerCanEndATrialButNotStartOneOrTakeAUserGroup) {
   Shop team(
-      R"({"teams": {"ops": {"managers": ["U2"]}}, "services": {"shop": {"team": "ops", "trial": true}}})");
+      R"({"teams": {"ops": {"managers": ["U2"]}}, "services": {"shop": {"team": "ops",
+      "trial": true}}})");
   const api::Via bob{team.sign_in_from_slack("U2")};
   const auto save = [&](const std::string& file) {
     return team.call("POST", "/configuration", json::parse(file), bob).reply;

@@ -10,7 +10,8 @@ namespace {
 // In the tests' time, 21 September 2026, it is Ann's week.
 constexpr const char* kRota = R"({"services": {"shop": {"policy": "rota"}},
     "schedules": {"rota": {"zone": "Europe/Berlin", "slack_group": "@oncall", "layers":
-    [{"start": "2026-09-21T09:00", "period": {"weeks": 1}, "participants": ["U1", "U2", "U3"]}]}}})";
+    [{"start": "2026-09-21T09:00", "period": {"weeks": 1}, "participants": ["U1", "U2",
+      "U3"]}]}}})";
 
 json on_duty(Shop& team, std::size_t peer = 0) {
   return team.read("/schedules/rota/on-call", {.peer = peer})["people"];
