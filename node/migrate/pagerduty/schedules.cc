@@ -148,7 +148,9 @@ void add_event(ScheduleDraft& draft, const json& event, const std::string& name)
 // `names` has the name of each rotation's layers, by its id.
 void add_changes(Reader& api, const std::string& path, const std::string& query,
                  const std::map<std::string, std::string>& names, ScheduleDraft& draft) {
-  for (const json& shift : api.list(path + "/custom_shifts" + query, "custom_shifts")) {
+  const json shifts = api.list(path + "/custom_shifts" + query, "custom_shifts");
+  const json overrides = api.list(path + "/overrides" + query, "overrides");
+  for (const json& shift : shifts) {
     for (const json& one : child(shift, "assignments")) {
       const std::string person = member_of(draft, child(one, "member"));
       if (person.empty()) continue;
@@ -156,7 +158,7 @@ void add_changes(Reader& api, const std::string& path, const std::string& query,
                          {{"adds", true}});
     }
   }
-  for (const json& one : api.list(path + "/overrides" + query, "overrides")) {
+  for (const json& one : overrides) {
     const std::string replaced = member_of(draft, child(one, "overridden_member"));
     json keys = replaced.empty() ? json{{"adds", true}} : json{{"replaces", replaced}};
     if (const auto name = names.find(string_at(one, "rotation_id")); name != names.end())
