@@ -30,7 +30,8 @@ test("responders work through a Slack outage and a partition", async (t) => {
     { summary: SUMMARY },
   );
   for (const tab of [ann, bob]) {
-    await tab.role("link", new RegExp(SUMMARY)).click();
+    // A notice can have the same link as the list.
+    await tab.role("link", new RegExp(SUMMARY)).last().click();
     await tab.sees("This incident has no Slack channel yet.");
     await tab.sees("HighErrorRate", "Timeline");
   }

@@ -88,9 +88,15 @@ TEST_F(WebhookPeers, SignPerTheStandardAndKeepTheIdWhenTheSenderIsKilled) {
   ASSERT_TRUE(receiver.read_until("refused" + event)) << receiver.output();
   const int sender = failing_peer();
   const int other = sender % 3 + 1;
-  ASSERT_EQ(cluster.settle(), "");
-  const std::string doctor = tests::run_muster(
-      {"doctor", "--json", "--config", cluster.peers().folder_of(other) / "config.json"}, 1);
+  // A peer counts a failure before it stores its status.
+  std::string doctor;
+  EXPECT_TRUE(tests::poll_until([&] {
+    tests::Process process({tests::muster_binary(), "doctor", "--json", "--config",
+                            cluster.peers().folder_of(other) / "config.json"});
+    const int code = process.finish();
+    doctor = process.output();
+    return code == 1 && doctor.find("failing-webhook") != doctor.npos;
+  }));
   EXPECT_THAT(doctor,
               testing::AllOf(testing::HasSubstr("failing-webhook"), testing::HasSubstr("HTTP 500"),
                              testing::Not(testing::HasSubstr("hush"))));
