@@ -12,7 +12,7 @@
 
 namespace node {
 
-// As compact JSON. A company of 10,000 people needs about this much.
+// As compact JSON.
 inline constexpr std::size_t kApplyFileBytesMax = 4 << 20;
 inline constexpr std::size_t kConsoleApplyBytesMax = 120 << 10;
 

@@ -120,8 +120,9 @@ std::string Account::need(Section section, const std::string& id, Entry& user) {
   const auto known = by_id_.find({section, id});
   if (known == by_id_.end() && section == Section::kSchedules) missing_schedules_.insert(id);
   user.note("It names the " + noun_of(section) + ' ' +
-            (known == by_id_.end() ? in_quotes(id) + ", which the key cannot read or is deleted"
-                                   : known->second->name + ", which is left out") +
+            (known == by_id_.end()
+                 ? slack::quote_typed(id) + ", which the key cannot read or is deleted"
+                 : known->second->name + ", which is left out") +
             ". Name another in its place.");
   return name;
 }
@@ -129,7 +130,5 @@ std::string Account::need(Section section, const std::string& id, Entry& user) {
 void Account::set_owner(json& value, const std::string& team_id) {
   if (const Entry* team = find(Section::kTeams, team_id)) value["team"] = team->name;
 }
-
-std::string in_quotes(std::string_view text) { return slack::quote_typed(text); }
 
 }  // namespace node::migrate

@@ -97,7 +97,4 @@ class Account {
   Entry rest_;
 };
 
-// Quotes a name from the account for a note.
-[[nodiscard]] std::string in_quotes(std::string_view text);
-
 }  // namespace node::migrate

@@ -6,6 +6,7 @@
 #include "crdt/base/duration.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/domain/oncall/schedule.h"
 #include "slack/domain/oncall/values.h"
 
 namespace node::migrate {
@@ -19,7 +20,6 @@ using std::chrono::seconds;
 using std::chrono::weekday;
 using std::chrono::weeks;
 
-constexpr std::size_t kTurnsMax = 100;
 constexpr std::int64_t kIntervalMax = 1'000;
 
 weekday weekday_at(LocalTime time) { return weekday(floor<days>(time)); }
@@ -72,7 +72,8 @@ std::vector<People> people_of_shifts(const Recurrence& shifts, std::size_t first
   const std::size_t each = shifts.people.size() == 1 ? 1 : shifts.shifts_per_turn;
   const std::size_t cycle = shifts.people.size() * each;
   std::vector<People> people;
-  for (std::size_t i = 0; i < std::min(cycle / std::gcd(cycle, stride), kTurnsMax + 1); ++i)
+  for (std::size_t i = 0;
+       i < std::min(cycle / std::gcd(cycle, stride), slack::oncall::kParticipantsMax + 1); ++i)
     people.push_back(shifts.people[(first + i * stride) % cycle / each]);
   return people;
 }
@@ -212,15 +213,6 @@ crdt::Result<json> layers_of(const Recurrence& shifts) {
       series_of(shifts, shifts.start, step, std::chrono::months(is_monthly ? shifts.interval : 0));
   series.people = shifts.shifts_per_turn > 0 ? people_of_shifts(shifts, 0, 1) : shifts.people;
   return layers_of(std::move(series));
-}
-
-std::optional<weekday> weekday_of(std::string_view text) {
-  constexpr std::array<std::string_view, 7> kNames{"sunday",   "monday", "tuesday", "wednesday",
-                                                   "thursday", "friday", "saturday"};
-  for (unsigned day = 0; day < kNames.size(); ++day) {
-    if (text.size() >= 2 && kNames.at(day).starts_with(slack::to_lower(text))) return weekday(day);
-  }
-  return std::nullopt;
 }
 
 std::string local_text(LocalTime time) {

@@ -55,8 +55,8 @@ void add_restriction(nlohmann::json& list, Weekdays days, std::chrono::seconds f
 [[nodiscard]] crdt::Result<nlohmann::json> layers_of(Rotation rotation);
 [[nodiscard]] crdt::Result<nlohmann::json> layers_of(const Recurrence& shifts);
 
-// Reads "MO" and "monday".
-[[nodiscard]] std::optional<std::chrono::weekday> weekday_of(std::string_view text);
+inline constexpr std::size_t kWeekdayCodeChars = 2;  // iCalendar writes "MO".
+
 // "2026-01-05T09:00", with seconds only if there are some.
 [[nodiscard]] std::string local_text(LocalTime time);
 // "09:00", likewise.

@@ -7,6 +7,7 @@
 #include "crdt/base/duration.h"
 #include "node/os/time_zone.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node::migrate {
 namespace {
@@ -17,7 +18,7 @@ using nlohmann::json;
 json contact_for(Entry& entry, const Notice& notice) {
   const bool rings = notice.kind == "sms" || notice.kind == "voice";
   if (!rings && notice.kind != "email" && notice.kind != "slack") {
-    entry.note("Notifications by " + in_quotes(notice.kind) +
+    entry.note("Notifications by " + slack::quote_typed(notice.kind) +
                " cannot be carried over. Add a contact such as `ntfy`, `pushover` or `telegram`.");
     return nullptr;
   }
@@ -46,7 +47,7 @@ void keep_if_valid(Entry& entry, json& value, json changed, const std::string& p
 void put_person(Entry& entry, Person person) {
   json value = json::object();
   if (!person.zone.empty() && !utc_offset_of(person.zone, {}))
-    entry.note("The time zone " + in_quotes(std::exchange(person.zone, "")) +
+    entry.note("The time zone " + slack::quote_typed(std::exchange(person.zone, "")) +
                " is unknown. Set `zone`.");
   for (const auto& [key, text] :
        {std::pair("name", person.name), std::pair("email", person.email),

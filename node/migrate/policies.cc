@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "crdt/base/duration.h"
+#include "slack/domain/oncall/policy.h"
 
 namespace node::migrate {
 
@@ -34,7 +35,6 @@ std::string PolicyDraft::delay_text(seconds delay) {
 }
 
 void PolicyDraft::put(seconds end, std::int64_t repeat, const std::string& team_id) {
-  constexpr std::int64_t kRepeatsMax = 20;
   if (targets_.empty())
     return entry_.note("It is left out, because it notifies nobody. Add it by hand if it should.");
   json value = json::object();
@@ -56,10 +56,10 @@ void PolicyDraft::put(seconds end, std::int64_t repeat, const std::string& team_
     }
     value["steps"].push_back(std::move(step));
   }
-  if (repeat > kRepeatsMax)
+  if (repeat > slack::oncall::kPolicyRepeatsMax)
     entry_.note(
         "A policy repeats up to 20 times. After that, `safeguards` apply. Set a `fallback`.");
-  if (repeat > 0) value["repeat"] = std::min(repeat, kRepeatsMax);
+  if (repeat > 0) value["repeat"] = std::min(repeat, slack::oncall::kPolicyRepeatsMax);
   entry_.put(std::move(value));
 }
 

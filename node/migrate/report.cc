@@ -109,8 +109,8 @@ Verdict compare_schedules(Account& account, const nlohmann::json& schedules) {
   }
   for (const std::string& id : account.missing_schedules()) {
     ++count;
-    text +=
-        "The schedule " + in_quotes(id) + " was not compared, because the key cannot read it.\n";
+    text += "The schedule " + slack::quote_typed(id) +
+            " was not compared, because the key cannot read it.\n";
   }
   return {'\n' + text + std::to_string(equal) + " of " + std::to_string(count) +
               " schedules have the same people on call as in " + account.product() + ", from " +

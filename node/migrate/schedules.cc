@@ -7,7 +7,9 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
+#include "slack/domain/oncall/schedule.h"
 #include "slack/domain/oncall/values.h"
 
 namespace node::migrate {
@@ -18,11 +20,8 @@ using slack::child;
 using slack::string_at;
 using slack::oncall::Zone;
 
-constexpr std::size_t kOverridesMax = 200;
-constexpr std::size_t kLayerNameBytesMax = 100;
-
 std::string layer_name(const std::string& name) {
-  return slack::to_valid_utf8(name.substr(0, kLayerNameBytesMax));
+  return slack::to_valid_utf8(name.substr(0, slack::oncall::kLayerNameCharsMax));
 }
 
 // Keeps the earliest that fit, in their order.
@@ -36,7 +35,7 @@ void limit_overrides(Entry& entry, json& value) {
   std::size_t bytes = slack::json_text(value).size();
   for (std::size_t count = 0; count < sizes.size(); ++count) {
     bytes += sizes[count].second;
-    if (count < kOverridesMax && bytes <= crdt::kValueBytesMax) continue;
+    if (count < slack::oncall::kScheduleEntriesMax && bytes <= crdt::kValueBytesMax) continue;
     std::erase_if(overrides, [&](const json& one) { return one["start"] >= sizes[count].first; });
     entry.note("The overrides from " + sizes[count].first +
                " on do not fit into the file. Add them in the console.");
@@ -67,7 +66,7 @@ json snapshot_of(ScheduleDraft draft, Rendering rendering) {
 ScheduleDraft::ScheduleDraft(Account& account, Entry& entry, const std::string& zone)
     : account_(account), entry_(entry), zone_(utc_offset_of(zone, {}) ? zone : "UTC") {
   value_ = {{"zone", zone_}, {"layers", json::array()}};
-  if (!zone.empty() && zone != zone_) give_up("the time zone " + in_quotes(zone));
+  if (!zone.empty() && zone != zone_) give_up("the time zone " + slack::quote_typed(zone));
 }
 
 std::optional<LocalTime> ScheduleDraft::local(std::optional<crdt::WallTime> time,
@@ -90,7 +89,8 @@ bool ScheduleDraft::is_over(std::optional<crdt::WallTime> end) {
 void ScheduleDraft::add_layers(const crdt::Result<json>& layers, const std::string& name,
                                bool joins, const std::string& zone) {
   if (!layers) return give_up(layers.error().message);
-  if (!zone.empty() && !utc_offset_of(zone, {})) return give_up("the time zone " + in_quotes(zone));
+  if (!zone.empty() && !utc_offset_of(zone, {}))
+    return give_up("the time zone " + slack::quote_typed(zone));
   for (json layer : *layers) {
     if (!name.empty()) layer["name"] = layer_name(name);
     if (!zone.empty() && zone != zone_) layer["zone"] = zone;
@@ -161,7 +161,7 @@ void put_schedule(Account& account, Entry& entry, std::vector<ScheduleDraft> rea
 
 std::string rendered_person(Account& account, const std::string& id) {
   const std::string handle = account.name_of(Section::kPeople, id);
-  return handle.empty() ? "the user " + in_quotes(id) : handle;
+  return handle.empty() ? "the user " + slack::quote_typed(id) : handle;
 }
 
 }  // namespace node::migrate

@@ -6,6 +6,7 @@
 
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/labels.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/domain/oncall/service_keys.h"
 
 namespace node::migrate {
@@ -56,17 +57,17 @@ void ServiceDraft::add_route(const std::string& title, const std::optional<Condi
   route[is_silent ? "notify" : "policy"] = is_silent ? json(false) : json(policy.value_or(""));
   if (!policy || !conditions || (is_silent && conditions->may_take_more()) ||
       !entry_.check({{"policy", "any"}, {"routes", json::array({route})}})) {
-    entry_.note("The route " + in_quotes(title) +
+    entry_.note("The route " + slack::quote_typed(title) +
                 " is left out, so later routes get its alerts. Add it to `routes`, with conditions "
                 "on labels.");
     lacks_route_ |= !is_silent;
   } else if (is_silent && lacks_route_) {
-    entry_.note("The route " + in_quotes(title) +
+    entry_.note("The route " + slack::quote_typed(title) +
                 " pages nobody. It is left out, because it could get the alerts of an earlier "
                 "route. Add it to `routes` once the trial shows that those work.");
   } else {
     if (conditions->may_miss()) {
-      entry_.note("The route " + in_quotes(title) +
+      entry_.note("The route " + slack::quote_typed(title) +
                   " tests a label that some monitors fill differently. Check it during the trial.");
       lacks_route_ |= !is_silent;
     }
@@ -76,10 +77,9 @@ void ServiceDraft::add_route(const std::string& title, const std::optional<Condi
 }
 
 void ServiceDraft::add_key(const std::string& integration, const std::string& key) {
-  constexpr std::size_t kKeyCharsMin = 16;
-  if (key.size() < kKeyCharsMin || key.find('*') != key.npos) {
+  if (key.size() < slack::oncall::kServiceKeyCharsMin || key.find('*') != key.npos) {
     return entry_.note("The API does not give the key of the integration " +
-                       in_quotes(integration) +
+                       slack::quote_typed(integration) +
                        ". Copy it from the monitor into `keys`, or give the monitor a new token.");
   }
   const json hash = slack::oncall::hash_of_service_key(key);

@@ -88,8 +88,12 @@ crdt::Result<std::string> read_text_input(const std::string& path, std::size_t m
       path == "-" ? NamedFile{kStandardInput, std::make_unique<std::istream>(std::cin.rdbuf())}
                   : open_in_place(path);
   if (!file) return file.error();
-  std::string text((mebibytes_max << 20) + 1, 0);
-  text.resize(static_cast<std::size_t>(file->in->read(text.data(), std::ssize(text)).gcount()));
+  std::string text;
+  std::array<char, 65'536> block{};
+  while (*file->in && text.size() <= mebibytes_max << 20) {
+    file->in->read(block.data(), block.size());
+    text.append(block.data(), static_cast<std::size_t>(file->in->gcount()));
+  }
   if (file->in->bad())
     return crdt::Error("cannot read " + file->name + ": " + std::strerror(errno));
   if (text.size() > mebibytes_max << 20)

@@ -7,6 +7,7 @@
 #include "node/migrate/products.h"
 #include "node/migrate/services.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node::migrate {
 namespace oncall {
@@ -79,7 +80,7 @@ void convert_chain(Account& account, Entry& entry, const json& chain, const json
     } else if (type == "repeat_escalation") {
       repeat = kRepeats;
     } else {
-      entry.note("The step " + in_quotes(type) + " is left out. " +
+      entry.note("The step " + slack::quote_typed(type) + " is left out. " +
                  (kAdvice.contains(type) ? kAdvice.at(type) : "Check the other steps."));
     }
   }

@@ -72,12 +72,14 @@ class Shift {
   void read_recurrence(Recurrence& shifts) {
     shifts.frequency = string_at(item_, "frequency");
     shifts.interval = std::max<std::int64_t>(count_at(item_, "interval"), 1);
-    shifts.week_start = weekday_of(string_at(item_, "week_start")).value_or(std::chrono::Sunday);
+    shifts.week_start = slack::parse_weekday(string_at(item_, "week_start"), kWeekdayCodeChars)
+                            .value_or(std::chrono::Sunday);
     shifts.shifts_per_turn = shifts.frequency == "weekly" ? 0 : 1;
     shifts.from = local_at("rotation_start");
     shifts.until = local_at("until");
     for (const json& name : child(item_, "by_day")) {
-      const auto day = weekday_of(name.is_string() ? name.get<std::string>() : "");
+      const auto day =
+          slack::parse_weekday(name.is_string() ? name.get<std::string>() : "", kWeekdayCodeChars);
       if (day) shifts.days.set(day->c_encoding());
       if (!day) draft_.give_up("the day " + slack::json_text(name));
     }

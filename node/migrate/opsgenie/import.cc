@@ -7,6 +7,7 @@
 #include "node/migrate/policies.h"
 #include "node/migrate/products.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node::migrate {
 namespace opsgenie {
@@ -102,7 +103,7 @@ void add_rule(Account& account, Entry& entry, PolicyDraft& draft, const json& ru
     draft.notify(at, Section::kSchedules, id);
     if (is_default) return;
     entry.note(
-        "A step notifies the " + in_quotes(whom) +
+        "A step notifies the " + slack::quote_typed(whom) +
         " person of a schedule. Here, it notifies who is on call. Add a second schedule whose "
         "participants are moved by one, and name that.");
   } else if (team != nullptr && is_default && !owned[id].empty()) {
@@ -116,9 +117,9 @@ void add_rule(Account& account, Entry& entry, PolicyDraft& draft, const json& ru
   } else {
     draft.notify(at, Section::kTeams, id, whom == "random" ? 1 : 0);
     if (whom == "all") return;
-    entry.note("A step notifies a part of a team (" + in_quotes(whom) + "). Here, it notifies " +
-               (whom == "random" ? "its members in turn" : "all members") +
-               ". Name people instead.");
+    entry.note(
+        "A step notifies a part of a team (" + slack::quote_typed(whom) + "). Here, it notifies " +
+        (whom == "random" ? "its members in turn" : "all members") + ". Name people instead.");
   }
 }
 

@@ -7,6 +7,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/form.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node::migrate::opsgenie {
 namespace {
@@ -22,8 +23,8 @@ bool add_period(json& list, const json& period, bool is_daily) {
     return std::chrono::hours(count_at(period, edge + "Hour")) +
            std::chrono::minutes(count_at(period, edge + "Min"));
   };
-  const auto first = weekday_of(is_daily ? "monday" : string_at(period, "startDay"));
-  const auto last = weekday_of(is_daily ? "monday" : string_at(period, "endDay"));
+  const auto first = slack::parse_weekday(is_daily ? "monday" : string_at(period, "startDay"));
+  const auto last = slack::parse_weekday(is_daily ? "monday" : string_at(period, "endDay"));
   if (!first || !last || !period.is_object() || time_of("start") >= days(1) ||
       time_of("end") > days(1))
     return false;
@@ -89,7 +90,7 @@ class Converter {
     if (type == "user") return {rendered_person(account_, id)};
     if (const Entry* team = type == "team" ? account_.find(Section::kTeams, id) : nullptr)
       return people_of(*team);
-    return {"the " + type + ' ' + in_quotes(string_at(recipient, "name"))};
+    return {"the " + type + ' ' + slack::quote_typed(string_at(recipient, "name"))};
   }
 
   People people_for(ScheduleDraft& draft, const json& participant) {
@@ -103,7 +104,8 @@ class Converter {
       entry_.note("The turns of the team " + team->name +
                   " name its present members. Change them when the team changes.");
     } else if (type != "none") {
-      entry_.note("The turns of the " + type + ' ' + in_quotes(string_at(participant, "name")) +
+      entry_.note("The turns of the " + type + ' ' +
+                  slack::quote_typed(string_at(participant, "name")) +
                   " have nobody. Name people for them.");
     }
     named_.insert(people.begin(), people.end());
@@ -116,7 +118,7 @@ class Converter {
     const auto start = draft.local(instant_at(item, "startDate"));
     const std::string type = string_at(item, "type");
     if (!start || (type != "hourly" && type != "daily" && type != "weekly"))
-      return draft.give_up("a rotation of the type " + in_quotes(type));
+      return draft.give_up("a rotation of the type " + slack::quote_typed(type));
     const int hours = type == "hourly" ? 1 : type == "daily" ? 24 : 7 * 24;
     Rotation rotation{.start = *start,
                       .turn = std::chrono::hours(hours * count_at(item, "length", 1)),

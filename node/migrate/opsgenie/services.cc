@@ -5,6 +5,8 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/form.h"
+#include "slack/base/text/labels.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node::migrate::opsgenie {
 namespace {
@@ -28,9 +30,8 @@ bool add_condition(Conditions& conditions, const json& item) {
   const std::string text = operation == "is-empty" ? "" : string_at(item, "expectedValue");
   const bool is_negated = slack::true_at(item, "not");
   if (field == "tags" && operation == "contains") {
-    const std::size_t colon = text.find_first_of(":=");
-    conditions.add(text.substr(0, colon), kEquals,
-                   colon == text.npos ? "true" : text.substr(colon + 1), is_negated);
+    const auto [name, value] = slack::split_tag(text);
+    conditions.add(name, kEquals, value, is_negated);
     return true;
   }
   std::string label =
@@ -69,7 +70,7 @@ void note_policies(Reader& api, const std::string& query,
     for (const json& policy :
          api.list(("/v2/policies/" + kind).append(query), "data", kind + " policies")) {
       if (is_disabled(policy)) continue;
-      note("The " + kind + " policy " + in_quotes(string_at(policy, "name")) +
+      note("The " + kind + " policy " + slack::quote_typed(string_at(policy, "name")) +
            " is left out. Use alert rules, a policy's `delay` or a service's `hours` and "
            "`close_after`.");
     }
@@ -100,7 +101,7 @@ void convert_routing(Reader& api, Account& account, Entry& entry, const json& te
     if (!child(child(api.get(path + "/actions", "the actions of integrations"), "data"), "ignore")
              .empty()) {
       entry.note(
-          "The integration " + in_quotes(name) +
+          "The integration " + slack::quote_typed(name) +
           " ignores some alerts, and Muster pages for them. Add a route with `notify: false`.");
     }
   }
@@ -126,10 +127,8 @@ void convert_heartbeat(Account& account, Entry& entry, const json& item) {
     if (!string_at(item, theirs).empty()) value[key] = string_at(item, theirs);
   }
   for (const json& tag : child(item, "alertTags")) {
-    const std::string text = tag.is_string() ? tag.get<std::string>() : "";
-    const std::size_t colon = text.find_first_of(":=");
-    if (!text.empty())
-      value["labels"][text.substr(0, colon)] = colon == text.npos ? "true" : text.substr(colon + 1);
+    const auto [name, text] = slack::split_tag(tag.is_string() ? tag.get<std::string>() : "");
+    if (!name.empty()) value["labels"][name] = text;
   }
   if (const Entry* service = account.find(Section::kServices, id_at(item, "ownerTeam"))) {
     value["service"] = service->name;
@@ -150,7 +149,7 @@ void add_services(Reader& api, Account& account, const json& teams) {
     integrations[team].push_back(one);
     if (account.find(Section::kTeams, team) != nullptr) continue;
     account.note(
-        "The integration " + in_quotes(string_at(one, "name")) +
+        "The integration " + slack::quote_typed(string_at(one, "name")) +
         " belongs to no team, and Muster ignores an alert's `responders`. Copy its key into "
         "the `keys` of a service, and choose among policies with `routes`.");
   }
@@ -159,7 +158,7 @@ void add_services(Reader& api, Account& account, const json& teams) {
   });
   note_policies(api, "", [&](std::string text) { account.note(std::move(text)); });
   for (const json& one : api.list("/v1/maintenance?type=non-expired", "data", "maintenance")) {
-    account.note("The maintenance " + in_quotes(string_at(one, "description")) +
+    account.note("The maintenance " + slack::quote_typed(string_at(one, "description")) +
                  " is left out, because it applies to integrations and policies. Add it under "
                  "`maintenance`, for services or labels.");
   }

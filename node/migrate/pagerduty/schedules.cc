@@ -8,6 +8,7 @@
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/form.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node::migrate::pagerduty {
 namespace {
@@ -100,13 +101,14 @@ bool read_recurrence(const std::string& line, Recurrence& shifts) {
       shifts.frequency = value;
     } else if (part.starts_with("interval=")) {
       shifts.interval = crdt::parse_integer<int>(value).value_or(0);
-    } else if (const auto first = weekday_of(value); first && part.starts_with("wkst=")) {
+    } else if (const auto first = slack::parse_weekday(value, kWeekdayCodeChars);
+               first && part.starts_with("wkst=")) {
       shifts.week_start = *first;
     } else if (!part.starts_with("byday=")) {
       return false;
     }
     for (const std::string& name : split_at(part.starts_with("byday=") ? value : "", ',')) {
-      const auto day = weekday_of(name);
+      const auto day = slack::parse_weekday(name, kWeekdayCodeChars);
       if (!day) return false;
       shifts.days.set(day->c_encoding());
     }
@@ -135,7 +137,7 @@ void add_event(ScheduleDraft& draft, const json& event, const std::string& name)
   for (const json& line : child(event, "recurrence")) {
     const std::string text = line.is_string() ? line.get<std::string>() : "";
     if (!read_recurrence(slack::to_lower(text), shifts))
-      return draft.give_up("the recurrence " + in_quotes(text));
+      return draft.give_up("the recurrence " + slack::quote_typed(text));
   }
   const bool takes_all = string_at(strategy, "type").starts_with("every_member");
   for (const json& member : child(strategy, "members")) {

@@ -9,6 +9,7 @@
 #include "node/migrate/services.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/typed_text.h"
 
 namespace node::migrate::pagerduty {
 namespace {
@@ -106,7 +107,7 @@ void convert_service(Reader& api, Account& account, Entry& entry, const json& se
     const std::string name = string_at(one, one.contains("name") ? "name" : "summary");
     if (type.find("email") == type.npos) draft.add_key(name, string_at(one, "integration_key"));
     if (!type.starts_with("events_api_v2")) {
-      entry.note("The integration " + in_quotes(name) +
+      entry.note("The integration " + slack::quote_typed(name) +
                  " does not use the Events API v2. Connect its monitor as a new source.");
     }
   }
@@ -204,7 +205,7 @@ void add_services(Reader& api, Account& account) {
   for (const json& ruleset : api.list("/rulesets?limit=100", "rulesets", "rulesets")) {
     if (api.list(path_of("/rulesets", ruleset) + "/rules?limit=100", "rules", "rulesets").empty())
       continue;
-    account.note("The ruleset " + in_quotes(string_at(ruleset, "name")) +
+    account.note("The ruleset " + slack::quote_typed(string_at(ruleset, "name")) +
                  " is left out. Add a service with its key and with `routes`.");
   }
 }

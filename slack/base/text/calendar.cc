@@ -1,9 +1,15 @@
 #include "slack/base/text/calendar.h"
 
+#include <array>
+
 #include "crdt/base/parse_integer.h"
+#include "slack/base/text/ascii.h"
 
 namespace slack {
 namespace {
+
+constexpr std::array<std::string_view, 7> kWeekdayNames{
+    "sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday"};
 
 std::string two_digits(std::int64_t number) { return std::to_string(100 + number % 100).substr(1); }
 
@@ -78,8 +84,15 @@ std::optional<crdt::WallTime> parse_rfc3339(std::string_view text) {
 }
 
 std::string weekday_text(std::chrono::weekday day) {
-  return std::string(
-      std::string_view("sunmontuewedthufrisat").substr(std::size_t{3} * day.c_encoding(), 3));
+  return std::string(kWeekdayNames.at(day.c_encoding()).substr(0, 3));
+}
+
+std::optional<std::chrono::weekday> parse_weekday(std::string_view text, std::size_t letters_min) {
+  const std::string word = to_lower(trim(text));
+  for (unsigned day = 0; day < kWeekdayNames.size() && word.size() >= letters_min; ++day) {
+    if (kWeekdayNames.at(day).starts_with(word)) return std::chrono::weekday(day);
+  }
+  return std::nullopt;
 }
 
 std::optional<std::chrono::local_seconds> parse_local_time(std::string_view text) {

@@ -20,6 +20,9 @@ namespace slack {
 // "mon".
 [[nodiscard]] std::string weekday_text(std::chrono::weekday day);
 
+// Parses "Monday", or at least `letters_min` of its first letters, in any case.
+[[nodiscard]] std::optional<std::chrono::weekday> parse_weekday(std::string_view text,
+                                                                std::size_t letters_min = 3);
 // Parses "2026-03-01". Accepts the years 1970 to 9999.
 [[nodiscard]] std::optional<std::chrono::sys_days> parse_date(std::string_view text);
 // Parses "9:05", "14:05" or "14:05:09".

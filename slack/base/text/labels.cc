@@ -51,6 +51,12 @@ void set_label(Labels& labels, std::string name, std::string value) {
   labels.emplace(std::move(name), std::move(value));
 }
 
+std::pair<std::string, std::string> split_tag(std::string_view tag) {
+  const std::size_t separator = tag.find_first_of(":=");
+  const std::string_view value = separator == tag.npos ? "" : tag.substr(separator + 1);
+  return {std::string(tag.substr(0, separator)), std::string(trim(value).empty() ? "true" : value)};
+}
+
 bool is_plain_label_name(std::string_view name) {
   return !name.empty() && name.find_first_of("=~!*|") == std::string_view::npos;
 }

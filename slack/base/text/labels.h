@@ -4,6 +4,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace slack {
@@ -25,6 +26,9 @@ using LabelPatterns = std::map<std::string, std::vector<std::string>>;
 void insert_label(Labels& labels, std::string name, std::string value);
 // Replaces all values of the name, in any case.
 void set_label(Labels& labels, std::string name, std::string value);
+
+// Splits "env:prod" or "env=prod" into a name and a value. A tag without a value has "true".
+[[nodiscard]] std::pair<std::string, std::string> split_tag(std::string_view tag);
 
 // Whether `name` is not empty and has none of the operators of a matcher, such as "=~".
 [[nodiscard]] bool is_plain_label_name(std::string_view name);

@@ -332,8 +332,8 @@ class Assessor {
       start = around_.past(firing_since(record_, reach.policy->delay)) + reach.policy->delay;
     if (crdt::injected(crdt::Bug::kQuietPageIgnoresHours)) return start;
     const oncall::Service* service = around_.config.service(routing_.service);
-    if (service != nullptr && service->hours && (need.is_quiet || service->holds_urgent))
-      start = std::max(start, around_.next_opening(*service->hours));
+    if (service != nullptr && service->holds(!need.is_quiet))
+      start = std::max(start, around_.next_opening(service->hours.value()));
     return start;
   }
 

@@ -22,8 +22,8 @@ std::optional<TrialResult> try_alert(FeatureContext& context, const AlertConfig&
   const oncall::Maintenance maintenance(setup.peer(), config.maintenance);
   if (const oncall::Window* window = maintenance.covering(labels, routing.service, start))
     start = window->end;
-  if (service->hours && (!routing.is_urgent || service->holds_urgent))
-    start = service->hours->next_opening(setup.peer().utc_offset, start);
+  if (service->holds(routing.is_urgent))
+    start = service->hours.value().next_opening(setup.peer().utc_offset, start);
   TrialResult result{routing.severity};
   for (const std::string& target : *routing.on_trial) {
     const oncall::Policy policy = setup.policy_for(target).value_or(oncall::Policy());

@@ -34,6 +34,17 @@ std::vector<Restriction> read_restrictions(const ValueReader& list) {
   return restrictions;
 }
 
+std::vector<Interval> without_overlaps(std::vector<Interval> all) {
+  std::ranges::sort(all);
+  std::vector<Interval> merged;
+  for (const auto& [start, end] : all) {
+    if (start == end) continue;
+    if (merged.empty() || merged.back().second < start) merged.emplace_back(start, end);
+    merged.back().second = std::max(merged.back().second, end);
+  }
+  return merged;
+}
+
 std::vector<Interval> open_intervals(const std::vector<Restriction>& restrictions, Zone& zone,
                                      Interval range) {
   using std::chrono::days;
@@ -47,14 +58,7 @@ std::vector<Interval> open_intervals(const std::vector<Restriction>& restriction
       all.emplace_back(zone.instant(day + one.from), zone.instant(closing_time(one, day)));
     }
   }
-  std::ranges::sort(all);
-  std::vector<Interval> merged;
-  for (const auto& [opens, closes] : all) {
-    if (opens == closes) continue;
-    if (merged.empty() || merged.back().second < opens) merged.emplace_back(opens, closes);
-    merged.back().second = std::max(merged.back().second, closes);
-  }
-  return merged;
+  return without_overlaps(std::move(all));
 }
 
 crdt::WallTime Hours::next_opening(const ZoneLookup& zones, crdt::WallTime time) const {

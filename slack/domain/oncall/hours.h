@@ -15,6 +15,9 @@ namespace slack::oncall {
 
 using Interval = std::pair<crdt::WallTime, crdt::WallTime>;  // It excludes its end.
 
+// Sorts the intervals, joins those that touch, and leaves out the empty ones.
+[[nodiscard]] std::vector<Interval> without_overlaps(std::vector<Interval> all);
+
 // Opens on each of its days, and closes at the next `to`.
 struct Restriction {
   std::bitset<7> days;  // From Sunday.

@@ -11,7 +11,6 @@ namespace {
 
 constexpr std::size_t kPolicyStepsMax = 20;
 constexpr std::size_t kStepTargetsMax = 50;
-constexpr std::int64_t kPolicyRepeatsMax = 20;
 
 PolicyStep read_policy_step(const ValueReader& item) {
   item.expect_keys({"notify", "take_turns", "wait"});

@@ -13,6 +13,8 @@
 
 namespace slack::oncall {
 
+inline constexpr std::int64_t kPolicyRepeatsMax = 20;
+
 struct PolicyStep {
   std::vector<std::string> people{};  // Each a PersonId of a person, a room or a PagerDuty service.
   std::vector<std::string> schedules{};

@@ -13,11 +13,6 @@ namespace {
 constexpr std::int64_t kAlertsPerHourMax = 10'000'000;
 constexpr std::chrono::days kKeepEndedMax{3650};
 
-bool is_never(const ValueReader& value) {
-  return value.json().is_string() &&
-         equal_ignoring_case(trim(value.json().get_ref<const std::string&>()), "never");
-}
-
 // A name in capitals, such as WEB, is also a possible id, but Slack's ids have digits.
 bool is_person(const ValueReader& value) {
   if (!value.json().is_string()) return false;

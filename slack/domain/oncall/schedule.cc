@@ -13,9 +13,6 @@ namespace slack::oncall {
 namespace {
 
 constexpr std::size_t kLayersMax = 50;
-constexpr std::size_t kParticipantsMax = 100;     // Of a layer, and of one turn.
-constexpr std::size_t kScheduleEntriesMax = 200;  // Of edits and of overrides.
-constexpr std::size_t kLayerNameCharsMax = 100;
 
 std::string read_slot(const ValueReader& value) {
   return value.present() ? read_person(value) : std::string();

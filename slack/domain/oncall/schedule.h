@@ -19,6 +19,10 @@
 
 namespace slack::oncall {
 
+inline constexpr std::size_t kParticipantsMax = 100;     // Of a layer, and of one turn.
+inline constexpr std::size_t kScheduleEntriesMax = 200;  // Of edits and of overrides.
+inline constexpr std::size_t kLayerNameCharsMax = 100;
+
 // Exactly one member is not zero.
 struct Period {
   std::chrono::hours hours{0};
@@ -58,6 +62,9 @@ struct Override {
   std::string id{};
   bool adds = false;    // The person joins those who are on call.
   std::string layer{};  // If set, it changes only the layer of that name.
+
+  // Overrides are applied in this order.
+  [[nodiscard]] auto rank() const { return std::tie(order, id); }
 
   static auto fields(auto& self) {
     return std::tie(self.person, self.start, self.end, self.replaces, self.order, self.by,

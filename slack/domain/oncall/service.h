@@ -42,6 +42,8 @@ struct Service {
 
   // Returns that of the first route that matches, or else its own.
   [[nodiscard]] const std::string& policy_for(const Labels& labels) const;
+  // Whether an alert waits for `hours`.
+  [[nodiscard]] bool holds(bool is_urgent) const { return hours && (!is_urgent || holds_urgent); }
   // Its own, and those of its routes.
   [[nodiscard]] std::set<std::string> policies() const;
 };

@@ -16,7 +16,6 @@ namespace {
 constexpr std::string_view kKeyHashPrefix = "sha256:";
 constexpr std::size_t kKeyHashDigits = 64;
 constexpr std::size_t kServiceKeysMax = 100;
-constexpr std::size_t kServiceKeyCharsMin = 16;  // Readers can see the hash, and could guess less.
 constexpr std::string_view kKeyOwnerPath = "is";
 
 std::string hint_key_of(const std::string& hash) {

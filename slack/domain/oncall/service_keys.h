@@ -16,6 +16,9 @@
 
 namespace slack::oncall {
 
+inline constexpr std::size_t kServiceKeyCharsMin =
+    16;  // Readers can see the hash, and could guess less.
+
 // Returns "sha256:" and 64 hexadecimal digits.
 [[nodiscard]] std::string hash_of_service_key(std::string_view key);
 

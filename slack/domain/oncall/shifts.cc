@@ -217,8 +217,7 @@ std::vector<const Override*> overrides_for(const Schedule& schedule, const std::
   for (const Override& one : schedule.overrides) {
     if (one.layer == layer) found.push_back(&one);
   }
-  std::ranges::stable_sort(found, {},
-                           [](const Override* one) { return std::tie(one->order, one->id); });
+  std::ranges::stable_sort(found, {}, &Override::rank);
   return found;
 }
 

@@ -67,20 +67,13 @@ nlohmann::json respelled_period(const std::string& typed) {
   return typed;
 }
 
-std::optional<std::chrono::weekday> weekday_named(std::string_view text) {
-  std::optional<crdt::Error> error;
-  const nlohmann::json word = trim(text);
-  const std::chrono::weekday day = read_weekday(ValueReader(word, error));
-  return error ? std::nullopt : std::optional(day);
-}
-
 nlohmann::json respelled_days(const nlohmann::json& given) {
   nlohmann::json days = nlohmann::json::array();
   for (const nlohmann::json& item : given) {
     const std::string text = item.is_string() ? item.get<std::string>() : "";
     const std::size_t dash = text.find('-');
-    const auto first = dash == text.npos ? std::nullopt : weekday_named(text.substr(0, dash));
-    const auto last = first ? weekday_named(text.substr(dash + 1)) : std::nullopt;
+    const auto first = dash == text.npos ? std::nullopt : parse_weekday(text.substr(0, dash));
+    const auto last = first ? parse_weekday(text.substr(dash + 1)) : std::nullopt;
     if (!first || !last) {
       days.push_back(item);
       continue;

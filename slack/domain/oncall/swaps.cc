@@ -33,8 +33,7 @@ Swaps::Swaps(FeatureContext& context, OnCallSetup& setup, std::string name,
     for (const Override& one : schedule.overrides) {
       if (one.id.starts_with(swap.id + '-') && one.end > now_) swap.acceptances.push_back(one);
     }
-    std::ranges::sort(swap.acceptances, {},
-                      [](const Override& one) { return std::tie(one.order, one.id); });
+    std::ranges::sort(swap.acceptances, {}, &Override::rank);
     swaps_.push_back(std::move(swap));
   });
   std::ranges::stable_sort(swaps_, {}, &Swap::start);

@@ -59,15 +59,15 @@ std::chrono::seconds read_time_of_day(const ValueReader& value) {
   return clock.value_or(std::chrono::seconds(0));
 }
 
+bool is_never(const ValueReader& value) {
+  return value.json().is_string() &&
+         equal_ignoring_case(trim(value.json().get_ref<const std::string&>()), "never");
+}
+
 std::chrono::weekday read_weekday(const ValueReader& value) {
-  constexpr std::array<std::string_view, 7> kNames{"sunday",   "monday", "tuesday", "wednesday",
-                                                   "thursday", "friday", "saturday"};
-  const std::string text = to_lower(value.text(1, 20));
-  for (unsigned day = 0; day < kNames.size(); ++day) {
-    if (text.size() >= 3 && kNames.at(day).starts_with(text)) return std::chrono::weekday(day);
-  }
-  value.fail(R"(expected a day from "mon" to "sun", or a range such as "mon-fri")");
-  return std::chrono::Monday;
+  const auto day = parse_weekday(value.text(1, 20));
+  if (!day) value.fail(R"(expected a day from "mon" to "sun", or a range such as "mon-fri")");
+  return day.value_or(std::chrono::Monday);
 }
 
 std::bitset<7> read_weekdays(const ValueReader& list) {

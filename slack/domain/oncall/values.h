@@ -25,6 +25,8 @@ void check_owner(const ValueReader& root);
 // Reads a text such as "90s" or "1h30m".
 [[nodiscard]] std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds min,
                                               std::chrono::seconds max = std::chrono::days(1));
+// Whether the value is the word "never", which some settings take in place of a delay.
+[[nodiscard]] bool is_never(const ValueReader& value);
 // Reads a time from "00:00" to "24:00".
 [[nodiscard]] std::chrono::seconds read_time_of_day(const ValueReader& value);
 [[nodiscard]] std::chrono::weekday read_weekday(const ValueReader& value);

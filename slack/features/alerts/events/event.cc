@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <tuple>
 #include <utility>
 
 #include "crdt/base/parse_integer.h"
@@ -38,12 +39,7 @@ void add_tag(Labels& labels, const nlohmann::json& tag) {
     name = scalar_text(tag[0]);
     value = scalar_text(tag[1]);
   } else if (tag.is_string()) {
-    name = scalar_text(tag);
-    const std::size_t separator = name.find_first_of(":=");
-    if (separator != std::string::npos) {
-      value = name.substr(separator + 1);
-      name.resize(separator);
-    }
+    std::tie(name, value) = split_tag(scalar_text(tag));
   } else {
     for (const char* key : {"name", "key", "tag"}) {
       if (name.empty()) name = scalar_text(child(tag, key));

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "slack/base/json/json_reader.h"
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/domain/alert/coverage.h"
@@ -11,9 +12,6 @@
 namespace slack::alerts {
 
 nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
-  const auto text_or_null = [](const std::string& text) {
-    return text.empty() ? nlohmann::json() : nlohmann::json(text);
-  };
   nlohmann::json alerts = nlohmann::json::array();
   const AlertConfig& config = intake.config;
   oncall::OnCallSetup setup(intake.recording.context);
