@@ -676,6 +676,121 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Id'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /status:
+    get:
+      operationId: getStatusPage
+      summary: Show the status page's state and its copy
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: The view of this peer.
+          content: {application/json: {schema: {$ref: '#/components/schemas/StatusOverview'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /status/files:
+    get:
+      operationId: listStatusFiles
+      summary: Read the public files
+      x-roles: [reader, responder, operator]
+      parameters:
+        - {name: after, in: query, description: A value of `next`., schema: {type: string}}
+      responses:
+        '200':
+          description: About 1 MiB of them, by path.
+          content: {application/json: {schema: {$ref: '#/components/schemas/StatusFiles'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /status/incidents:
+    get:
+      operationId: listPublicIncidents
+      summary: List the open public incidents, and the latest 20 that have ended
+      x-roles: [reader, responder, operator]
+      parameters:
+        - {name: source, in: query, description: An internal incident., schema: {type: string}}
+      responses:
+        '200':
+          description: The latest start first.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PublicIncidents'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    post:
+      operationId: publishIncident
+      summary: Publish an incident or a maintenance
+      description: If `source` has already been published, this adds an update.
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Publication'}}}
+      responses:
+        '200':
+          description: With `preview`, the incident as it would be.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PublicIncidentResult'}}}
+        '201':
+          description: It is public.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PublicIncidentResult'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /status/incidents/{id}:
+    get:
+      operationId: getPublicIncident
+      summary: Read a public incident
+      x-roles: [reader, responder, operator]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: The incident.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PublicIncidentResult'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: withdrawPublicIncident
+      summary: Withdraw all updates of a public incident
+      x-roles: [responder, operator]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: They are withdrawn.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PublicIncidentResult'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /status/incidents/{id}/updates:
+    post:
+      operationId: publishUpdate
+      summary: Publish an update
+      x-roles: [responder, operator]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Publication'}}}
+      responses:
+        '200':
+          description: With `preview`, the incident as it would be.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PublicIncidentResult'}}}
+        '201':
+          description: It is public.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PublicIncidentResult'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /status/incidents/{id}/updates/{update}:
+    delete:
+      operationId: withdrawPublicUpdate
+      summary: Withdraw one update
+      x-roles: [responder, operator]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+        - {name: update, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: It is withdrawn.
+          content: {application/json: {schema: {$ref: '#/components/schemas/PublicIncidentResult'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /heartbeats:
     get:
       operationId: listHeartbeats
@@ -1498,6 +1613,7 @@ components:
         at: {type: [string, 'null'], format: date-time}
         declared_at: {type: [string, 'null'], format: date-time}
         detected_at: {type: [string, 'null'], format: date-time}
+        call_url: {type: [string, 'null']}
         declared_by: {oneOf: [{$ref: '#/components/schemas/Person'}, {type: 'null'}]}
         channel_error:
           description: Why Slack refused to create the channel.
@@ -1799,6 +1915,7 @@ components:
         lead: {oneOf: [{$ref: '#/components/schemas/PersonId'}, {type: 'null'}]}
         phase: {$ref: '#/components/schemas/Phase'}
         roles: {type: object, additionalProperties: {type: [string, 'null']}}
+        call_url: {type: [string, 'null'], maxLength: 600}
         versions: {$ref: '#/components/schemas/IncidentVersions'}
         started_at:
           description: Null takes back the correction, as for the next two.
@@ -2122,6 +2239,115 @@ components:
               ack_timeout: {type: [string, 'null']}
               delay: {type: string}
         names: {$ref: '#/components/schemas/Names'}
+    PublicStatus:
+      description: The last four are for a maintenance.
+      enum: [investigating, identified, monitoring, resolved, postmortem, scheduled, in_progress,
+             verifying, completed]
+    ComponentState:
+      enum: [operational, under_maintenance, degraded_performance, partial_outage, major_outage]
+    Publication:
+      description: Texts are plain. What is absent stays as it is.
+      type: object
+      required: [body]
+      properties:
+        title: {type: string, maxLength: 150, description: A first update needs it.}
+        status: {$ref: '#/components/schemas/PublicStatus'}
+        body: {type: string, minLength: 1, maxLength: 3000}
+        components:
+          description: States by component. A maintenance can also give a list of components.
+          type: [object, array]
+          additionalProperties: {$ref: '#/components/schemas/ComponentState'}
+          items: {type: string}
+        scheduled_for: {type: string, format: date-time}
+        scheduled_until: {type: string, format: date-time}
+        at: {type: string, format: date-time, description: A past time to show for the update.}
+        source: {type: string, description: The id of the internal incident. It stays private.}
+        preview: {type: boolean, description: Publishes nothing.}
+    PublicIncident:
+      type: object
+      required: [id, url, title, status, components, updates]
+      properties:
+        id: {type: string}
+        url: {type: string}
+        title: {type: string}
+        status: {$ref: '#/components/schemas/PublicStatus'}
+        components:
+          type: object
+          additionalProperties: {$ref: '#/components/schemas/ComponentState'}
+        scheduled_for: {type: [string, 'null'], format: date-time}
+        scheduled_until: {type: [string, 'null'], format: date-time}
+        source: {type: [string, 'null'], description: Null also if the caller may not see it.}
+        source_resolved: {type: boolean}
+        stale: {type: boolean}
+        may_publish: {type: boolean}
+        updates:
+          description: The newest first.
+          type: array
+          items:
+            type: object
+            required: [id, status, body, at, by]
+            properties:
+              id: {type: string}
+              status: {$ref: '#/components/schemas/PublicStatus'}
+              body: {type: string}
+              at: {type: string, format: date-time}
+              by: {$ref: '#/components/schemas/Person'}
+    PublicIncidentResult:
+      type: object
+      required: [incident]
+      properties:
+        incident:
+          description: Null if all its updates are withdrawn.
+          oneOf: [{$ref: '#/components/schemas/PublicIncident'}, {type: 'null'}]
+    PublicIncidents:
+      type: object
+      required: [incidents, may_publish]
+      properties:
+        incidents: {type: array, items: {$ref: '#/components/schemas/PublicIncident'}}
+        may_publish: {type: boolean}
+    StatusOverview:
+      type: object
+      required: [page]
+      properties:
+        page:
+          description: Null if no status page is declared.
+          type: [object, 'null']
+          properties:
+            title: {type: string}
+            url: {type: string}
+            indicator: {enum: [none, minor, major, critical]}
+            description: {type: string}
+            served_here: {type: boolean, description: Whether this peer has `status.listen`.}
+            components:
+              type: array
+              items:
+                type: object
+                properties:
+                  id: {type: string}
+                  name: {type: string}
+                  status: {$ref: '#/components/schemas/ComponentState'}
+            stale:
+              description: The addresses of the open incidents that lack a recent update.
+              type: array
+              items: {type: string}
+            copy:
+              type: [object, 'null']
+              properties:
+                verified_at: {type: [string, 'null'], format: date-time}
+                error: {type: [string, 'null']}
+    StatusFiles:
+      type: object
+      required: [files, next]
+      properties:
+        files:
+          type: array
+          items:
+            type: object
+            required: [path, content]
+            properties:
+              path: {type: string}
+              content: {type: string}
+        next: {type: [string, 'null']}
     NewMaintenanceWindow:
       description: It needs either `duration` or `end`, and lasts at most seven days.
       type: object

@@ -10,6 +10,7 @@
 #include "node/cli/app/manifest.h"
 #include "node/cli/app/onboard.h"
 #include "node/cli/app/personas.h"
+#include "node/cli/app/status_page.h"
 #include "node/cli/bootstrap/bootstrap.h"
 #include "node/cli/cluster/admins.h"
 #include "node/cli/cluster/init.h"
@@ -70,7 +71,7 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
   group("Run a cluster",
         {add_invite, add_peers, add_admins, add_sign_ins, add_config, add_forget, add_audit});
   group("Set up alerts and paging", {add_apply, add_migrate, add_alerts, add_maintenance});
-  group("Work with incidents", {add_ir, add_models, add_replay, add_events});
+  group("Work with incidents", {add_ir, add_status_page, add_models, add_replay, add_events});
   group("Manage the Slack app", {add_manifest, add_onboard, add_personas});
   group("Back up and restore", {add_backup, add_restore, add_export, add_import});
   group("Configure your shell", {add_completion});

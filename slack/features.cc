@@ -12,6 +12,7 @@
 #include "slack/features/paging/feature.h"
 #include "slack/features/paging/front/answers.h"
 #include "slack/features/sign_on/feature.h"
+#include "slack/features/status/feature.h"
 #include "slack/features/webhooks/feature.h"
 #include "slack/features/webhooks/settings.h"
 #include "slack/workspace/alert_messages/feature.h"
@@ -72,6 +73,7 @@ Features make_features(const AppSettings& settings) {
   alert_messages::add_features(features, std::move(open_incidents));
   features.push_back(directory::make_feature());
   features.push_back(sign_on::make_feature());
+  features.push_back(status_page::make_feature());
   features.push_back(persona::make_feature());
   features.push_back(install::make_feature(scopes_of(features)));  // Must stay last.
   return features;

@@ -73,8 +73,8 @@ muster_tests(crdt crdt)
 muster_tests(gossip gossip)
 muster_tests(slack slack)
 # api.openapi and app.payloads check what these suites have sent.
-set(node_traffic MUSTER_API_LOG "^(Api|Schedules|PageContacts|Corrections|AlertRecords|Ways)"
-                 MUSTER_PAYLOADS "^(Incident|LookBack|Answers)")
+set(node_traffic MUSTER_API_LOG "^(Api|Schedules|PageContacts|Corrections|AlertRecords|Ways|StatusApi)"
+                 MUSTER_PAYLOADS "^(Incident|LookBack|Answers|StatusInSlack)")
 muster_tests(node node benchmarks)
 add_dependencies(node_test muster)  # The picture worker.
 muster_tests(simulation simulation maelstrom)
@@ -127,7 +127,7 @@ muster_test(api.openapi LABEL slow NEEDS node_test
 
 # The web console in Chromium, against the demo's three peers. Each browser takes most of a core, so
 # they run in three sequences. With PROCESSORS instead, ctest would start them last.
-foreach(sequence "story;markup;oidc;setup" "editing;demo;review" "paging;outage;alerts")
+foreach(sequence "story;markup;oidc;setup" "editing;demo;review;status" "paging;outage;alerts")
   list(GET sequence 0 first)
   foreach(name ${sequence})
     muster_test(browser.${name} LABEL slow NEEDS muster-demo

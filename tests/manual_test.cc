@@ -75,7 +75,7 @@ std::set<std::string> broken_links(const Path& path, const std::string& page) {
 TEST(Manual, EveryLinkLeadsToAFileOrAHeading) {
   std::vector<std::string> pages = files_under("docs", ".md");
   pages.insert(pages.end(), {"README.md", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md",
-                             "tests/regressions.md"});
+                             "SECURITY.md", "tests/regressions.md"});
   for (const std::string& page : pages) {
     EXPECT_THAT(broken_links(page, repository_file(page)), testing::IsEmpty()) << page;
   }

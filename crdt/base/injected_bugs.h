@@ -94,6 +94,8 @@ enum class Bug {
   kRetryReachesNextIncident,
   kUndoMovesResolution,
   kPostmortemVersionDropped,
+  kWithdrawalLeavesNoTrace,
+  kCopyTrustsManifest,
   // node/
   kIdPerStore,
   kEffectsBeforeCommit,

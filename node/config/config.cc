@@ -62,6 +62,7 @@ class Loader {
     const slack::ValueReader slack = root_.object("slack");
     const slack::ValueReader admin = root_.object("admin");
     const slack::ValueReader peers = root_.object("peers");
+    const slack::ValueReader status = root_.object("status");
     const slack::ValueReader limits = root_.object("limits");
     const slack::ValueReader log = root_.object("log");
     const slack::ValueReader store = root_.object("store");
@@ -85,6 +86,7 @@ class Loader {
     std::string& console_url = config.replica.app.console_url;
     if (console_url.empty()) console_url = "http://" + config.admin_listen;
     load_peers_section(peers, files_, config);
+    load_status(status);
     load_limits(limits);
     load_log(log);
     load_store(store);
@@ -110,6 +112,13 @@ class Loader {
     const auto url = parse_base_url(public_url);
     if (!url) return admin.fail("public_url", url.error().message);
     config.replica.app.console_url = url->text;
+  }
+
+  void load_status(slack::ValueReader status) {
+    if (!status.present()) return root_.record("status.listen", "");
+    config.status_listen = read_address(status, "listen");
+    config.replica.app.serves_status_page = true;
+    status.refuse_unknown();
   }
 
   void load_metrics(slack::ValueReader metrics) {
@@ -162,10 +171,12 @@ class Loader {
   }
 
   void check_listeners() {
-    const std::array<std::pair<const char*, HostPort>, 3> all{
-        {{"slack.listen", *parse_host_port(config.slack_listen)},
-         {"admin.listen", *parse_host_port(config.admin_listen)},
-         {"peers.listen", *parse_host_port(config.peers_listen)}}};
+    std::vector<std::pair<const char*, HostPort>> all{
+        {"slack.listen", *parse_host_port(config.slack_listen)},
+        {"admin.listen", *parse_host_port(config.admin_listen)},
+        {"peers.listen", *parse_host_port(config.peers_listen)}};
+    if (const auto address = parse_host_port(config.status_listen))
+      all.emplace_back("status.listen", *address);
     for (auto one = all.begin(); one != all.end(); ++one) {
       const auto taken = std::find_if(
           all.begin(), one, [&](const auto& other) { return collide(other.second, one->second); });

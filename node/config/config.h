@@ -38,6 +38,7 @@ struct Config {
   SlackApiConfig slack_api;
   std::string admin_listen = "127.0.0.1:8081";  // Loopback only by default.
   std::string peers_listen;
+  std::string status_listen;             // Empty if the peer does not serve the status page.
   std::size_t body_bytes_max = 1 << 20;  // Well above Slack's largest payloads.
   std::size_t connections_max = 4096;    // Many times a load balancer's pool.
   std::uint64_t map_bytes = std::uint64_t{64} << 30;

@@ -105,6 +105,7 @@ void add_restart_keys(std::vector<ConfigKey>& keys) {
   add("", {"name", "letter", "data_dir", "identity_file", "retention_days"});
   add("slack.", {"enabled", "listen", "api_url", "proxy", "client_id", "public_url"});
   add("admin.", {"listen"});
+  add("status.", {"listen"});
   add("network.", {"proxy", "proxy_user", "proxy_password_file", "proxy_password_env"});
   add("network.", {"no_proxy", "ca_file"});
   add("peers.", {"listen", "cluster", "list", "membership_file", "cluster_secret_file", "address"});

@@ -11,6 +11,7 @@ import { onCallPage } from "./pages/on_call/page.js";
 import { personasPage } from "./pages/personas.js";
 import { PostmortemPage } from "./pages/postmortem/page.js";
 import { settingsPage } from "./pages/settings/page.js";
+import { statusPage } from "./pages/status/page.js";
 import { tasksPage } from "./pages/tasks.js";
 import { h } from "./ui/dom.js";
 import { empty } from "./ui/widgets.js";
@@ -45,6 +46,7 @@ const SECTIONS = [
   { path: "tasks", title: "Tasks", icon: "ok", open: tasksPage },
   { path: "on-call", title: "On-call", icon: "calendar", open: onCallPage },
   { path: "insights", title: "Insights", icon: "chart", open: insightsPage },
+  { path: "status", title: "Status", icon: "globe", open: statusPage },
   { path: "cluster", title: "Cluster", icon: "cluster", open: clusterPage, roles: STAFF },
   { path: "personas", title: "Personas", icon: "person", open: personasPage, roles: STAFF },
   { path: "settings", title: "Settings", icon: "sliders", open: settingsPage, roles: OPERATOR },

@@ -43,9 +43,10 @@ struct Uuid {
 // 8-4-4-4-12 lower-case hexadecimal digits.
 [[nodiscard]] std::string to_string(const Uuid& uuid);
 
-// Where a request arrived: at Slack's listener, or at the admin listener (loopback by default).
-// With kSocket, the request is a Socket Mode envelope, which the connection has authenticated.
-enum class Listener { kPublic, kAdmin, kSocket };
+// Where a request arrived: at Slack's listener, at the admin listener (loopback by default), or at
+// that of the status page. With kSocket, the request is a Socket Mode envelope, which the
+// connection has authenticated.
+enum class Listener { kPublic, kAdmin, kSocket, kStatus };
 
 struct HttpRequest {
   ExchangeId exchange;
@@ -67,7 +68,7 @@ struct HttpRequest {
   std::string origin{};           // The Origin header, or empty.
   bool csrf = false;              // X-Muster-CSRF is present.
   std::string reported_user{};    // The X-Muster-User header, or empty. Not authenticated.
-  // The names and values of the non-standard headers that have no member above.
+  // The names and values of If-None-Match, and of the non-standard headers with no member above.
   std::vector<std::pair<std::string, std::string>> other_headers{};
 
   bool operator==(const HttpRequest&) const = default;

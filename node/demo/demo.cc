@@ -17,8 +17,8 @@
 #include "node/demo/harness/loopback_port.h"
 #include "node/demo/prompt/line.h"
 #include "node/demo/prompt/line_input.h"
-#include "node/demo/prompt/on_call.h"
 #include "node/demo/prompt/people.h"
+#include "node/demo/prompt/samples.h"
 #include "node/demo/prompt/session.h"
 #include "node/demo/prompt/slack.h"
 #include "node/os/clock.h"
@@ -85,7 +85,8 @@ void introduce(const DemoFolder& folder, DemoCluster& cluster, const std::string
   for (int peer = 1; peer <= cluster.size(); ++peer) {
     std::cout << "  peer " << peer << "  process " << cluster.pid_of(peer)
               << "  slack http://127.0.0.1:" << cluster.slack_port(peer)
-              << "  admin http://127.0.0.1:" << cluster.admin_port(peer) << "\n";
+              << "  admin http://127.0.0.1:" << cluster.admin_port(peer)
+              << "  status http://127.0.0.1:" << cluster.status_port(peer) << "\n";
   }
   std::cout << "To inspect a peer from another terminal: " << server << " status --data "
             << (folder.path() / "peer-1" / "store").string() << "\n"
@@ -188,6 +189,7 @@ int demo(const DemoOptions& options) {
   wanted.folder = folder->path();
   wanted.slack_api_url = (*slack)->url();
   wanted.bot_token = kDemoToken;
+  wanted.serves_status_page = true;
   const auto cluster = DemoCluster::create(wanted);
   if (!cluster) return failed(cluster.error(), kUnusable);
   const auto phone = DemoPhone::open();
@@ -205,8 +207,10 @@ int demo(const DemoOptions& options) {
                                 (*cluster)->folder_of(peer).string()));
     }
   }
-  if (auto ready = set_up_on_call((*cluster)->admin(1)); !ready) {
-    std::cerr << "The sample schedule is not set up: " << ready.error().message << "\n";
+  if (auto ready = set_up_samples((*cluster)->admin(1),
+                                  "http://" + loopback_address((*cluster)->status_port(1)));
+      !ready) {
+    std::cerr << "The sample settings are not set up: " << ready.error().message << "\n";
   }
   if (auto ready = personas.set_up(); !ready) {
     if (input.interrupted()) return kInterrupted;

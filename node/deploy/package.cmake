@@ -9,7 +9,7 @@ install(FILES ${completion}/bash.sh DESTINATION share/bash-completion/completion
 install(FILES ${completion}/muster.zsh DESTINATION share/zsh/vendor-completions RENAME _muster)
 install(FILES ${completion}/muster.fish DESTINATION share/fish/vendor_completions.d)
 # The manual keeps its repository layout, so that relative links work.
-install(FILES README.md ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md LICENSE
+install(FILES README.md ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md SECURITY.md LICENSE
               ${deploy}/debian/copyright
         DESTINATION share/doc/muster)
 install(DIRECTORY docs DESTINATION share/doc/muster)

@@ -203,6 +203,20 @@ groups:
         annotations:
           summary: "The followed users.json is not applied completely."
 
+      - alert: MusterStatusPageStale
+        expr: max by (job) (muster_status_incidents_stale) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The status page shows an open incident without a recent update."
+
+      - alert: MusterStatusCopyFailing
+        expr: muster_status_copy_failing == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot update the status page's copy in S3."
+
       - alert: MusterBackupFailing
         expr: muster_backup_failing == 1
         for: 30m

@@ -174,7 +174,8 @@ void HttpConnection::reply(HttpReply&& reply) {
   HttpHead head = head_of(reply.status, reply.content_type);
   head.extra = std::move(reply.headers);
   chunked_ = head.chunked = streams && may_stream_;
-  if (!reply.streamed) head.length = reply.body.size();
+  // With 304, a length would have to be that of the body that the client has.
+  if (!reply.streamed && reply.status != 304) head.length = reply.body.size();
   append_head(out_, head);
   if (chunked_) {
     append_chunk(out_, reply.body);

@@ -1,5 +1,6 @@
 #include "node/net/http_head.h"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 
@@ -36,8 +37,10 @@ void append_head(std::string& out, const HttpHead& head) {
   if (head.bearer_challenge) out += "\r\nWWW-Authenticate: Bearer realm=\"muster\"";
   out += "\r\nDate: ";
   out += head.date;
-  // Responses are specific to the moment and the caller.
-  out += "\r\nCache-Control: no-store";
+  // Most responses are specific to the moment and the caller.
+  if (std::ranges::none_of(head.extra,
+                           [](const auto& one) { return one.first == "Cache-Control"; }))
+    out += "\r\nCache-Control: no-store";
   if (!head.content_type.empty()) out += "\r\nX-Content-Type-Options: nosniff";
   for (const auto& [name, value] : head.extra) {
     if (is_safe_header(name, value)) out.append("\r\n").append(name).append(": ").append(value);

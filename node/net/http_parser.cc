@@ -67,7 +67,7 @@ class Sink final : public http::basic_parser<true> {
       request.origin = value;
     } else if (field == http::field::expect) {
       expects_continue = iequals(value, "100-continue");
-    } else if (field == http::field::unknown) {
+    } else if (field == http::field::unknown || field == http::field::if_none_match) {
       keep_non_standard(name, value);
     }
   }

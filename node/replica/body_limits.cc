@@ -12,14 +12,17 @@
 namespace node {
 namespace {
 
-BodyLimit route_body_limit(const std::vector<slack::Route>& routes, const HttpRequest& head) {
+const slack::Route* route_of(const std::vector<slack::Route>& routes, const HttpRequest& head) {
   const std::string_view path = slack::route_path(head.target);
   for (const slack::Route& route : routes) {
-    if (route.method == head.method && slack::match_path(route.path, path)) {
-      return {route.body_bytes_max};
-    }
+    if (route.method == head.method && slack::match_path(route.path, path)) return &route;
   }
-  return {BodyLimits::kAnonymousBytesMax, "for an unknown method or path"};
+  return nullptr;
+}
+
+BodyLimit body_limit_of(const slack::Route* route) {
+  if (route == nullptr) return {BodyLimits::kAnonymousBytesMax, "for an unknown method or path"};
+  return {route->body_bytes_max};
 }
 
 }  // namespace
@@ -33,19 +36,21 @@ BodyLimits::BodyLimits() : public_routes_{{"GET", "/healthz"}, {"GET", "/readyz"
   }
   for (const auto& feature : slack::make_features()) {
     for (const slack::Route& route : feature->manifest().routes) {
-      (route.access == slack::Access::kPublic ? public_routes_ : admin_routes_).push_back(route);
+      if (route.access == slack::Access::kPublic) public_routes_.push_back(route);
+      if (is_on_admin_listener(route.access)) admin_routes_.push_back(route);
     }
   }
 }
 
 BodyLimit BodyLimits::on_public(const HttpRequest& head) const {
   if (slack::is_slack_path(head.target)) return {SIZE_MAX};
-  return route_body_limit(public_routes_, head);
+  return body_limit_of(route_of(public_routes_, head));
 }
 
 BodyLimit BodyLimits::on_admin(const HttpRequest& head, const std::vector<AdminToken>& local_tokens,
                                const std::vector<AdminToken>& granted) const {
-  const BodyLimit limit = route_body_limit(admin_routes_, head);
+  const slack::Route* route = route_of(admin_routes_, head);
+  const BodyLimit limit = body_limit_of(route);
   if (slack::route_path(head.target) == slack::kPagerDutyEventsPath)
     return limit;  // Its token is in the body.
   const std::string authorization = sender_authorization(head);
@@ -53,19 +58,11 @@ BodyLimit BodyLimits::on_admin(const HttpRequest& head, const std::vector<AdminT
     return {kAnonymousBytesMax, "for a request without a token"};
   }
   if (limit.bytes_max <= kUnverifiedBytesMax) return limit;
-  const AdminToken* token = find_token(head.authorization, local_tokens);
-  if (token != nullptr && token->role == AdminRole::kOperator) return limit;
-  if (slack::route_path(head.target) == "/apply") {
-    token = find_token(authorization, granted);
-    if (token != nullptr && token->role == AdminRole::kOperator) return limit;
-    return {kUnverifiedBytesMax, "for any token but an operator's"};
+  for (const auto* tokens : {&local_tokens, &granted}) {
+    const AdminToken* token = find_token(authorization, *tokens);
+    if (token != nullptr && route != nullptr && permits(route->access, token->role)) return limit;
   }
-  if (!slack::is_delivery_path(head.target)) {
-    return {kUnverifiedBytesMax, "for any token but this peer's operator.token"};
-  }
-  token = find_token(authorization, granted);
-  if (token != nullptr && permits(slack::Access::kAlerts, token->role)) return limit;
-  return {kUnverifiedBytesMax, "for a token that may not deliver alerts"};
+  return {kUnverifiedBytesMax, "for a token that may not use this route"};
 }
 
 }  // namespace node

@@ -1,7 +1,7 @@
 // Finds a request's body limit from its head, so that the listener can refuse a body unread.
 //
-// The limits come from the route tables. The largest bodies need a token that the listener can
-// verify: the peer's local operator token or, for alerts, a granted one.
+// The limits come from the route tables. The largest bodies need a token that may use the route.
+// A person's session is not enough, because the listener cannot verify it.
 #pragma once
 
 #include <cstddef>

@@ -14,7 +14,7 @@ FeatureRoutes::FeatureRoutes(ReplicaCore& core, const FeatureHosts& hosts, HeldR
     : core_(core), held_(held) {
   for (const auto& host : hosts) {
     for (const slack::Route& route : host->manifest().routes) {
-      if (route.access != slack::Access::kPublic) {
+      if (is_on_admin_listener(route.access)) {
         admin_routes_.push_back({route.method, route.path, route.access, route.description, nullptr,
                                  route.body_bytes_max, BodyFormat::kRaw, routes_.size()});
       }
@@ -23,12 +23,12 @@ FeatureRoutes::FeatureRoutes(ReplicaCore& core, const FeatureHosts& hosts, HeldR
   }
 }
 
-bool FeatureRoutes::serve(const HttpRequest& http) {
+bool FeatureRoutes::serve(const HttpRequest& http, slack::Access access) {
   const auto path = std::string_view(http.target).substr(0, http.target.find('?'));
   std::string_view allowed;
   for (std::size_t i = 0; i < routes_.size(); ++i) {
     const slack::Route& route = *routes_[i].route;
-    if (route.access != slack::Access::kPublic) continue;
+    if (route.access != access) continue;
     auto parts = slack::match_path(route.path, path);
     if (!parts) continue;
     allowed = route.method;
@@ -66,8 +66,10 @@ void FeatureRoutes::dispatch(std::size_t feature_route, const HttpRequest& http,
                              std::vector<std::string_view> parts, const slack::Caller& caller) {
   const slack::Route& route = *routes_.at(feature_route).route;
   slack::Respond respond = responder(http.exchange);
+  const bool is_for_readers = route.access == slack::Access::kStatusPage;
   if (const auto unavailable = core_.why_unavailable(); !unavailable.empty()) {
-    return respond(slack::error_response(503, unavailable));
+    // The reason is for operators.
+    return respond(slack::error_response(503, is_for_readers ? "try again later" : unavailable));
   }
   const bool only_reads = route.method == "GET" && route.access != slack::Access::kPublic &&
                           route.access != slack::Access::kAlerts;
@@ -75,7 +77,9 @@ void FeatureRoutes::dispatch(std::size_t feature_route, const HttpRequest& http,
     return respond(slack::error_response(503, kReadOnlyRefusal));
   const std::string_view target = http.target;
   const std::string_view path = target.substr(0, target.find('?'));
-  const auto query = slack::Form::parse(target.substr(std::min(path.size() + 1, target.size())));
+  // Other sites add all kinds of parameters to their links to the status page.
+  const auto query = slack::Form::parse(
+      is_for_readers ? "" : target.substr(std::min(path.size() + 1, target.size())));
   if (!query) return respond(slack::error_response(400, "invalid query: " + query.error().message));
   if (route.access == slack::Access::kAlerts && query->has("wait") && core_.peer) {
     const auto concern = parse_write_concern(*query, 1 + core_.peer->holders(0).size());

@@ -19,8 +19,9 @@ class FeatureRoutes {
   // The routes on the admin listener. They have no handler of their own.
   [[nodiscard]] const std::vector<AdminRoute>& admin_routes() const { return admin_routes_; }
 
-  // Serves a request on the Slack listener. Returns false, without replying, for an unknown path.
-  bool serve(const HttpRequest& http);
+  // Serves a request on the Slack listener or the status listener, whose routes have `access`.
+  // Returns false, without replying, for an unknown path.
+  bool serve(const HttpRequest& http, slack::Access access);
 
   // Serves a request that matched the route with the given AdminRoute::feature_route. `parts` is
   // the result of the match. REQUIRES that the caller is authorized and the body within its limit.

@@ -67,6 +67,11 @@ class Replica::Impl {
     }
     if (request.listener == Listener::kSocket) return slack_.serve_envelope(now, request);
     ++core_.counters.http_requests;
+    if (request.listener == Listener::kStatus) {
+      if (!routes_.serve(request, slack::Access::kStatusPage))
+        core_.reply(request, 404, "Not found.\n", "text/plain");
+      return;
+    }
     if (request.listener == Listener::kPublic && slack::is_slack_path(request.target)) {
       return slack_.serve(now, request);
     }
@@ -76,7 +81,7 @@ class Replica::Impl {
       return admin_.serve(
           now, request, [&] { return status(now); }, [&] { return slack_state(now); });
     }
-    if (routes_.serve(request)) return;
+    if (routes_.serve(request, slack::Access::kPublic)) return;
     core_.reply(request, 404, "Not found.\n", "text/plain");
   }
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "node/os/clock.h"
-#include "node/server/bucket_reads.h"
+#include "node/server/bucket_calls.h"
 #include "slack/features.h"
 
 namespace node {
@@ -110,16 +110,16 @@ void OutboundServices::perform(Effects& effects) {
     pictures_->call(std::move(call));
   }
   for (PostCall& call : effects.posts) {
-    call.request.read ? read_from_s3(call) : post_client().call(std::move(call));
+    call.request.is_for_s3() ? call_s3(call) : post_client().call(std::move(call));
   }
   telemetry_->record(effects.samples);
 }
 
-void OutboundServices::read_from_s3(const PostCall& call) {
+void OutboundServices::call_s3(const PostCall& call) {
   const auto done = [this, id = call.call](const slack::HttpResult& result) {
     static_cast<void>(intake_.submit(PostAnswer{id, result}));
   };
-  if (s3_) return read_bucket(*s3_, call.request, done);
+  if (s3_) return call_bucket(*s3_, call.request, done);
   boost::asio::post(io_, [this, done] {
     done({.error = "peer " + name_ + " has no s3 section in its configuration"});
   });

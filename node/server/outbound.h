@@ -46,7 +46,7 @@ class OutboundServices {
   [[nodiscard]] crdt::Result<void> open_slack(boost::asio::io_context& io, const Config& config);
   [[nodiscard]] crdt::Result<void> open_pictures(boost::asio::io_context& io, const Config& config);
   [[nodiscard]] PostClient& post_client();
-  void read_from_s3(const PostCall& call);
+  void call_s3(const PostCall& call);
   void on_slack_answer(ApiAnswer answer, std::string_view why_lost);
   void record(const slack::Sample& sample) { telemetry_->record({&sample, 1}); }
 

@@ -28,6 +28,8 @@ namespace {
 constexpr std::chrono::minutes kCheckJournalEvery{10};
 
 constexpr std::size_t kAdminConnectionsMax = 256;  // Enough for operators, a scraper and leaks.
+// Each has one request at a time, so this bounds how many can be queued ahead of an alert.
+constexpr std::size_t kStatusConnectionsMax = 1024;
 
 }  // namespace
 
@@ -123,6 +125,20 @@ crdt::Result<void> Server::listen(const Config& config) {
   auto admin = HttpServer::listen(io_, options, *this);
   if (!admin) return admin.error();
   admin_ = std::move(*admin);
+  http_servers_ = {slack_.get(), admin_.get()};
+
+  if (!config.status_listen.empty()) {
+    auto status = HttpServer::listen(io_,
+                                     {.address = config.status_listen,
+                                      .listener = Listener::kStatus,
+                                      .log_requests = options.log_requests,
+                                      .body_bytes_max = slack::kSmallBodyBytesMax,
+                                      .connections_max = kStatusConnectionsMax},
+                                     *this);
+    if (!status) return status.error();
+    status_ = std::move(*status);
+    http_servers_.push_back(status_.get());
+  }
 
   auto peers = PeerTransport::listen(io_, config.peers_listen, *this);
   if (!peers) return peers.error();
@@ -154,8 +170,7 @@ ReplicaConfig Server::replica_config(const Config& config) const {
 crdt::Result<void> Server::reconfigure(const Config& config) {
   if (const auto reopened = log_.reconfigure(config.log); !reopened) return reopened;
   slack_->set_limits(config.body_bytes_max, config.connections_max);
-  slack_->set_log_requests(log_.writes(Level::kDebug));
-  admin_->set_log_requests(log_.writes(Level::kDebug));
+  for (HttpServer* http : http_servers_) http->set_log_requests(log_.writes(Level::kDebug));
   store_.lmdb->set_disk_reserve(config.disk_reserve_bytes);
   outbound_->reconfigure(config);
   if (socket_mode_) socket_mode_->reconfigure(config.slack_api.app_token, config.body_bytes_max);
@@ -283,7 +298,7 @@ void Server::perform(Effects&& effects) {
   if (effects.granted) granted_ = *std::move(effects.granted);
   for (HttpReply& reply : effects.replies) {
     if (socket_mode_ && socket_mode_->reply(reply)) continue;
-    if (!slack_->reply(reply)) admin_->reply(reply);
+    if (!slack_->reply(reply) && !admin_->reply(reply) && status_) status_->reply(reply);
   }
   for (const StreamPart& part : effects.parts) {
     if (!slack_->part(part)) admin_->part(part);
@@ -298,8 +313,7 @@ void Server::perform(Effects&& effects) {
 void Server::drop_links() { peers_->drop_links(); }
 
 void Server::drop_exchanges(ExchangeId first_kept) {
-  slack_->drop_exchanges(first_kept);
-  admin_->drop_exchanges(first_kept);
+  for (HttpServer* http : http_servers_) http->drop_exchanges(first_kept);
   if (socket_mode_) socket_mode_->drop_exchanges(first_kept);
 }
 
@@ -358,12 +372,11 @@ void Server::begin_stop() {
     log_.write(Level::kWarning, "some requests did not finish before shutdown");
     io_.stop();
   });
-  still_open_ = socket_mode_ ? 3 : 2;
+  still_open_ = http_servers_.size() + (socket_mode_ ? 1 : 0);
   const auto closed = [this] {
     if (--still_open_ == 0) io_.stop();
   };
-  slack_->stop(closed);
-  admin_->stop(closed);
+  for (HttpServer* http : http_servers_) http->stop(closed);
   if (socket_mode_) socket_mode_->stop(closed);
 }
 

@@ -108,6 +108,8 @@ class Server final : private Performer, private Intake {
   LocalStore store_;
   std::unique_ptr<HttpServer> slack_;
   std::unique_ptr<HttpServer> admin_;
+  std::unique_ptr<HttpServer> status_;     // Null without status.listen.
+  std::vector<HttpServer*> http_servers_;  // Those three.
   std::unique_ptr<PeerTransport> peers_;
   std::unique_ptr<OutboundServices> outbound_;
   std::unique_ptr<SocketModeClient> socket_mode_;      // Null without an app-level token.
@@ -133,7 +135,7 @@ class Server final : private Performer, private Intake {
   Stage stage_ = Stage::kServing;
   ServiceManager service_manager_;
   DescriptorCount descriptors_;
-  int still_open_ = 0;  // While stopping: the servers and clients that still have connections.
+  std::size_t still_open_ = 0;  // While stopping: the servers and clients with connections.
 };
 
 }  // namespace node

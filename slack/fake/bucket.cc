@@ -38,6 +38,13 @@ HttpResult Bucket::read(const HttpCall& call) const {
   return page;
 }
 
+HttpResult Bucket::answer(const HttpCall& call) {
+  if (!call.write) return read(call);
+  if (call.write->bucket != name) return s3_refusal(404, "NoSuchBucket");
+  objects[call.write->key] = call.body;
+  return {.status = 200, .objects = {{call.write->key, object_etag(call.body)}}};
+}
+
 PictureOutcome Bucket::fetch_picture(const std::string& url) const {
   const std::string start = "s3://" + name + '/';
   const auto found =

@@ -1,4 +1,5 @@
-// An S3 bucket in memory that answers a feature's reads, as GetObject and ListObjectsV2 do.
+// An S3 bucket in memory that answers a feature's calls, as GetObject, ListObjectsV2 and PutObject
+// do.
 #pragma once
 
 #include <cstddef>
@@ -18,6 +19,8 @@ struct Bucket {
 
   // REQUIRES `call.read`.
   [[nodiscard]] HttpResult read(const HttpCall& call) const;
+  // REQUIRES call.is_for_s3().
+  [[nodiscard]] HttpResult answer(const HttpCall& call);
   // Converts the picture at an s3:// URL.
   [[nodiscard]] PictureOutcome fetch_picture(const std::string& url) const;
 };

@@ -223,7 +223,7 @@ void ReplicaCluster::perform(Node& node, node::Effects effects) {
       CHECK(node.driver->submit(node::PictureAnswer{call.call, options_.pictures(call)}));
   }
   for (const node::PostCall& call : effects.posts) {
-    if (!call.request.read || !options_.bucket) continue;
+    if (!call.request.is_for_s3() || !options_.bucket) continue;
     CHECK(node.driver->submit(
         node::PostAnswer{call.call, options_.bucket(node.index, call.request)}));
   }

@@ -146,8 +146,8 @@ void add_apply(CLI::App& app, Action& action) {
   command->footer(
       "The file can have the sections people, teams, schedules, policies, services, rooms, "
       "alerts,\n"
-      "safeguards, maintenance, sources, heartbeats, settings, playbooks, reviews, models and\n"
-      "personas.\n"
+      "safeguards, maintenance, sources, heartbeats, settings, playbooks, reviews, models,\n"
+      "status_page and personas.\n"
       "For example:\n"
       R"(  {"models": {"added": {"events": ["task.added"], "aggregate": "count"}}})"
       "\nIf anything in it is invalid, nothing is applied.\n\n" +

@@ -91,8 +91,8 @@ void examine_stopped_data_dir(const std::optional<Config>& config, const std::st
 void examine_ports(const Config& config, DoctorReport& report) {
   report.checked.emplace_back("ports");
   for (const std::string& address :
-       {config.slack_listen, config.admin_listen, config.peers_listen}) {
-    const std::string error = why_no_listener(address);
+       {config.slack_listen, config.admin_listen, config.peers_listen, config.status_listen}) {
+    const std::string error = address.empty() ? "" : why_no_listener(address);
     if (error.empty()) continue;
     report.add_problem("port-taken", "A listen address is unavailable: " + error,
                        "Find the process that uses it (ss -ltnp) and stop it, or configure another "

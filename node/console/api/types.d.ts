@@ -55,6 +55,32 @@ export type IncidentList = {
   version: string;
 };
 
+export type StatusPage = {
+  title: string;
+  url: string;
+  indicator: string;
+  description: string;
+  components: { id: string; name: string; status: string }[];
+  copy: { verified_at: string | null; error: string | null } | null;
+};
+
+export type PublicIncident = {
+  id: string;
+  url: string;
+  title: string;
+  status: string;
+  components: Record<string, string>;
+  scheduled_for: string | null;
+  scheduled_until: string | null;
+  source: string | null;
+  source_resolved: boolean;
+  stale: boolean;
+  may_publish: boolean;
+  updates: { id: string; status: string; body: string; at: string; by: Person }[];
+};
+
+export type PublicIncidents = { incidents: PublicIncident[]; may_publish: boolean };
+
 export type Task = {
   id: string;
   number: string;
@@ -172,6 +198,7 @@ export type Incident = Summary & {
   version: string;
   declared_at?: string | null;
   detected_at?: string | null;
+  call_url?: string | null;
   declared_by: Person | null;
   roles: { name: string; person: Person }[];
   latest_update: { text: string; by: Person; at: string } | null;

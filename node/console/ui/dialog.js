@@ -35,14 +35,14 @@ export function closeDialogs() {
 /**
  * Opens a form that closes once `send` has succeeded.
  * @param {{title: string, action: string, draft: Draft, fields: () => Child,
- *   send: (text: string) => Promise<unknown>}} form
+ *   send: (text: string) => Promise<unknown>, mayBeEmpty?: boolean}} form
  */
-export function openForm({ title, action, draft, fields, send }) {
+export function openForm({ title, action, draft, fields, send, mayBeEmpty }) {
   draft.error = "";
   return openDialog(title, (close) =>
     h(
       "form.stack",
-      { onsubmit: draft.submit((text) => send(text).then(close)) },
+      { onsubmit: draft.submit((text) => send(text).then(close), { mayBeEmpty }) },
       h("h2", title),
       fields(),
       formError(draft.error),

@@ -23,7 +23,7 @@ export class Draft {
    * what was typed in the meantime.
    * @param {(text: string) => Promise<unknown>} send
    */
-  submit(send, { mayBeEmpty = false } = {}) {
+  submit(send, { mayBeEmpty = false, keepsText = false } = {}) {
     return async (/** @type {Event} */ event) => {
       event.preventDefault();
       const sent = this.text;
@@ -33,7 +33,7 @@ export class Draft {
       this.busy = true;
       try {
         await send(sent.trim());
-        if (this.text.startsWith(sent)) this.text = this.text.slice(sent.length);
+        if (!keepsText && this.text.startsWith(sent)) this.text = this.text.slice(sent.length);
       } catch (caught) {
         const { message, transient } = asApiError(caught);
         this.error = transient ? `${message} Your text is kept; it is safe to try again.` : message;

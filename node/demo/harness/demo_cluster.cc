@@ -108,12 +108,13 @@ crdt::Result<void> DemoCluster::lay_out() {
 
 // Assigns new ports to a stopped peer, and points the other peers' lanes at it.
 crdt::Result<void> DemoCluster::take_ports(int number) {
-  const auto ports = free_loopback_ports(3);
+  const auto ports = free_loopback_ports(4);
   if (!ports) return ports.error();
   Peer& peer = at(number);
   peer.slack_port = (*ports)[0];
   peer.admin_port = (*ports)[1];
   peer.peers_port = (*ports)[2];
+  peer.status_port = (*ports)[3];
   for (const Peer& from : peers_) {
     if (&from == &peer || from.lanes.empty()) continue;
     relay_.retarget(from.lanes[static_cast<std::size_t>(number - 1)], peer.peers_port);
@@ -149,6 +150,7 @@ crdt::Result<void> DemoCluster::write_config(int number) const {
        {{"listen", loopback_address(peer.peers_port)}, {"cluster", "demo"}, {"list", others}}},
       {"log", {{"level", "info"}, {"file", (peer.folder / "log").string()}}},
   };
+  if (options_.serves_status_page) config["status"]["listen"] = loopback_address(peer.status_port);
   config.merge_patch(settings_);
   std::error_code ignored;
   std::filesystem::remove(peer.folder / "config.json", ignored);
@@ -169,8 +171,10 @@ crdt::Result<void> DemoCluster::start(int number) {
   if (running(number)) return crdt::Error("peer " + std::to_string(number) + " runs already");
   peer.slack.reset();
   peer.admin.reset();
-  for (const std::uint16_t port : {peer.slack_port, peer.admin_port, peer.peers_port}) {
-    if (is_free_on_loopback(port)) continue;
+  for (const std::uint16_t port :
+       {peer.slack_port, peer.admin_port, peer.peers_port, peer.status_port}) {
+    if (is_free_on_loopback(port) || (port == peer.status_port && !options_.serves_status_page))
+      continue;
     if (auto taken = take_ports(number); !taken) return taken.error();
     break;
   }

@@ -47,6 +47,7 @@ class DemoCluster {
     std::string slack_api_url;  // The peers call it with `bot_token`. Empty disables Slack calls.
     std::string bot_token;
     bool relayed = true;  // If false, peers dial each other directly and links cannot be cut.
+    bool serves_status_page = false;
   };
 
   // Creates the peers' folders but starts no process.
@@ -57,6 +58,7 @@ class DemoCluster {
   [[nodiscard]] std::filesystem::path folder_of(int peer) const;
   [[nodiscard]] std::uint16_t slack_port(int peer) const { return at(peer).slack_port; }
   [[nodiscard]] std::uint16_t admin_port(int peer) const { return at(peer).admin_port; }
+  [[nodiscard]] std::uint16_t status_port(int peer) const { return at(peer).status_port; }
   // REQUIRES a running peer.
   [[nodiscard]] AdminClient& admin(int peer) { return *at(peer).admin; }
   [[nodiscard]] pid_t pid_of(int peer) const;  // REQUIRES that the peer was started.
@@ -105,6 +107,7 @@ class DemoCluster {
     std::uint16_t slack_port = 0;
     std::uint16_t admin_port = 0;
     std::uint16_t peers_port = 0;
+    std::uint16_t status_port = 0;
     std::vector<std::uint16_t> lanes;  // Indexed by the other peer's number - 1. 0 for this peer.
     std::optional<ChildProcess> process;
     std::optional<HttpClient> slack;

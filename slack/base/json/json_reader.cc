@@ -79,6 +79,10 @@ const nlohmann::json& child(const nlohmann::json& value, std::string_view name) 
   return found != nullptr ? *found : kNull;
 }
 
+nlohmann::json text_or_null(std::string_view text) {
+  return text.empty() ? nlohmann::json() : nlohmann::json(text);
+}
+
 std::string json_text(const nlohmann::json& value) {
   return value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }

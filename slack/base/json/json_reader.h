@@ -36,6 +36,9 @@ inline constexpr std::size_t kJsonValuesMax = 850'000;
 // Like member(), but returns a null value for a missing member, so that calls can be nested.
 [[nodiscard]] const nlohmann::json& child(const nlohmann::json& value, std::string_view name);
 
+// Returns null for an empty text.
+[[nodiscard]] nlohmann::json text_or_null(std::string_view text);
+
 // The inverse of parse_json(). Invalid UTF-8 becomes U+FFFD.
 [[nodiscard]] std::string json_text(const nlohmann::json& value);
 

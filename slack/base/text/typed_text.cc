@@ -132,6 +132,13 @@ bool is_name(std::string_view text) {
   });
 }
 
+bool is_web_address(std::string_view text) {
+  const std::size_t host = text.starts_with("https://") ? 8 : text.starts_with("http://") ? 7 : 0;
+  const auto is_plain = [](char c) { return c > ' ' && c < '\x7f'; };
+  return host > 0 && text.size() > host && text.find_first_of("/?#", host) != host &&
+         std::ranges::all_of(text, is_plain) && text.find_first_of("<>|\"`\\") == text.npos;
+}
+
 std::string nearest_of(std::string_view typed, const std::vector<std::string>& known) {
   // A word that needs edits to more than half of its letters is another word.
   std::size_t least = std::max<std::size_t>(typed.size() / 2, 1) + 1;

@@ -43,6 +43,10 @@ namespace slack {
 // dashes and underscores.
 [[nodiscard]] bool is_name(std::string_view text);
 
+// Whether `text` is an http or https address in ASCII that no markup or header needs to escape,
+// apart from its ampersands.
+[[nodiscard]] bool is_web_address(std::string_view text);
+
 // Returns the entry of `known` that is the fewest edits from `typed`, or "" if none resembles it.
 [[nodiscard]] std::string nearest_of(std::string_view typed, const std::vector<std::string>& known);
 

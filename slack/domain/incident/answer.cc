@@ -53,7 +53,8 @@ bool write_answer(ReplyBuilder& out, Draft& draft, const Command& command,
   } else if (std::holds_alternative<Export>(command)) {
     draft.refuse({"This peer has no bot token, so it cannot send you a file."});
   } else if (std::holds_alternative<ShowPast>(command) || std::holds_alternative<OnCall>(command) ||
-             std::holds_alternative<ShowStats>(command)) {
+             std::holds_alternative<ShowStats>(command) ||
+             std::holds_alternative<Publish>(command)) {
     draft.refuse({"Only a running peer can answer that."});
   } else {
     return false;
@@ -89,6 +90,8 @@ std::string form_alternative(const OpenForm& form, std::string_view command_name
       return type("edit a task", (form.task ? to_text(*form.task) : "3") + ": new text");
     case FormKind::kDeclare:
       return type("declare an incident", "declare Checkout is down");
+    case FormKind::kPublish:
+      return type("publish", "publish api=major_outage \"Payments fail\": We are investigating.");
     case FormKind::kUpdateIncident:
       break;
   }

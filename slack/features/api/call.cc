@@ -1,27 +1,20 @@
 #include "slack/features/api/call.h"
 
 #include "slack/domain/incident/links/links.h"
+#include "slack/domain/incident/links/merge.h"
 
 namespace slack::api {
 
 ApiResult<LoadedIncident> load_incident(const ApiRequest& call, ChannelId id) {
-  constexpr int kMergesFollowedMax = 8;  // Two sides of a partition can make a cycle.
-  for (int merges = 0;; ++merges) {
-    auto document = call.context.copy_of(id.incident_key());
-    auto notices = call.context.copy_of(id.notice_key());
-    const auto version = incident_version(call.context, id);
-    if (!document || !notices || !version) {
-      return error_response(503, "this peer is repairing the incident; try another peer");
-    }
-    const auto target = read_incident(*document, id).merged_into;
-    if (target && merges < kMergesFollowedMax) {
-      id = *target;
-      continue;
-    }
-    IncidentSummary summary = summarize(id, *document, *notices, call.settings.statuses);
-    return LoadedIncident{std::move(id), *std::move(document), *std::move(notices),
-                          std::move(summary), *version};
-  }
+  auto found = follow_merged(call.context, id);
+  if (found) id = found->first;
+  auto notices = call.context.copy_of(id.notice_key());
+  const auto version = incident_version(call.context, id);
+  if (!found || !notices || !version)
+    return error_response(503, "this peer is repairing the incident; try another peer");
+  IncidentSummary summary = summarize(id, found->second, *notices, call.settings.statuses);
+  return LoadedIncident{std::move(id), std::move(found->second), *std::move(notices),
+                        std::move(summary), *version};
 }
 
 ApiResult<LoadedIncident> open_incident(const ApiRequest& call, std::string_view name) {

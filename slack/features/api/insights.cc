@@ -3,6 +3,7 @@
 #include <map>
 
 #include "slack/base/text/calendar.h"
+#include "slack/domain/incident/settings/store.h"
 #include "slack/domain/people/local_time.h"
 #include "slack/features/api/index_read.h"
 #include "slack/features/api/inputs.h"
@@ -121,7 +122,8 @@ class Insights final : public IndexRead {
     }
     if (!mark.empty()) return;
     const auto week = static_cast<std::size_t>((summary.started - since_) / std::chrono::weeks(1));
-    ++weeks_[std::min(week, weeks_.size() - 1)][summary.severity];
+    ++weeks_[std::min(week, weeks_.size() - 1)][settings_.get(context_).most_severe(
+        split_names(summary.severities), summary.severity)];
     if (!resolved) return;
     to_resolve_.push_back(
         std::max<std::int64_t>(0, unix_seconds(summary.resolved) - unix_seconds(summary.started)));
@@ -135,7 +137,8 @@ class Insights final : public IndexRead {
   users::LocalClocks clocks_{context_};
   std::string position_;  // The key of the last entry read.
 
-  std::vector<std::map<std::string, std::size_t>> weeks_;  // Incidents by severity.
+  SettingsCache settings_;
+  std::vector<std::map<std::string, std::size_t>> weeks_;  // Incidents by highest severity.
   std::vector<std::int64_t> to_acknowledge_;               // In seconds.
   std::vector<std::int64_t> to_resolve_;
   std::map<std::string, InsightTally> alerts_;

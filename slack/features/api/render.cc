@@ -3,6 +3,7 @@
 #include <array>
 
 #include "slack/base/ids/person_id.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/model/click.h"
 #include "slack/domain/incident/model/firing_alerts.h"
@@ -17,10 +18,6 @@ namespace {
 // Indexed by Answer::Kind.
 constexpr std::array<std::string_view, 6> kAnswerKindNames{
     "acknowledged", "snoozed", "escalated", "reassigned", "unacknowledged", "canceled"};
-
-nlohmann::json text_or_null(std::string_view text) {
-  return text.empty() ? nlohmann::json() : nlohmann::json(text);
-}
 
 std::string field_version(const crdt::Document& document, const FieldId& id) {
   return encode(version_of(document, id.path()));
@@ -155,6 +152,7 @@ nlohmann::json Renderer::incident(const LoadedIncident& loaded, std::optional<cr
       text_or_null(incident.channel ? "" : read_field(loaded.notices, kRefusedPath).value());
   out["postmortem"] = {{"state", postmortem_state(document)},
                        {"conflicts", sections_in_conflict(document)}};
+  out["call_url"] = text_or_null(incident.call);
   out["latest_update"] = nullptr;
   if (!incident.update.value().empty()) {
     out["latest_update"] = {{"text", text(incident.update.value())},

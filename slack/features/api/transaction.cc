@@ -9,27 +9,13 @@
 #include "slack/runtime/feature/request_origin.h"
 
 namespace slack::api {
-namespace {
-
-crdt::RequestId api_request_id(const ApiRequest& call) {
-  const RouteRequest& request = call.request;
-  if (request.idempotency_key.empty()) return call.context.unique_id();
-  std::string path(request.route.path);
-  for (const std::string_view part : request.parts) path.append(" ").append(part);
-  const std::string actor = request.caller.actor();
-  return {crdt::request_id_of({"api", actor, request.idempotency_key}).high,
-          crdt::request_id_of(
-              {actor, request.idempotency_key, request.route.method, path, request.body})
-              .low};
-}
-
-}  // namespace
 
 // Slack's requests have whole seconds. A finer time would make a command of the same second lose.
 ApiTransaction::ApiTransaction(const ApiRequest& call)
     : call_(call),
       time_(std::chrono::floor<std::chrono::seconds>(call.context.slack_time())),
-      request_(api_request_id(call)) {}
+      request_(call.request.idempotency_key.empty() ? call.context.unique_id()
+                                                    : keyed_request_id(call.request)) {}
 
 std::optional<RouteResponse> ApiTransaction::find_earlier(const LoadedIncident& incident) {
   const std::size_t key_bytes = call_.request.idempotency_key.size();

@@ -14,7 +14,6 @@
 
 namespace slack::api {
 
-inline constexpr std::size_t kIdempotencyKeyBytesMax = 255;
 inline constexpr std::chrono::hours kIdempotencyWindow{24};
 
 class ApiTransaction {

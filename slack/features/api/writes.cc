@@ -6,6 +6,7 @@
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/base/text/utf8.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/change/channel_request.h"
@@ -89,6 +90,13 @@ void add_role_writes(const Inputs& in, FieldWrites& writes) {
   }
 }
 
+std::string call_url_in(const ValueReader& value) {
+  std::string url = value.present() ? value.text(0, kCallUrlCharsMax) : "";
+  if (!url.empty() && !is_web_address(url))
+    value.fail("expected an address such as https://meet.example.com/abc, or null");
+  return url;
+}
+
 void add_assignee_writes(const std::string& task, const std::vector<std::string>& users,
                          std::string_view value, FieldWrites& writes) {
   for (const std::string& user : users) {
@@ -159,7 +167,7 @@ RouteResponse patch_incident(const ApiRequest& call) {
   if (!incident) return incident.error();
   const Inputs in(call, kFromBody,
                   {"title", "severity", "lead", "phase", "roles", "versions", "started_at",
-                   "detected_at", "resolved_at", "mark", "duplicate_of"});
+                   "detected_at", "resolved_at", "mark", "duplicate_of", "call_url"});
   in["versions"].expect_keys({"title", "severity", "lead", "phase"});
   FieldWrites writes;
   const auto add = [&](const char* name, FieldKind kind, const Inputs::Text& value) {
@@ -172,6 +180,7 @@ RouteResponse patch_incident(const ApiRequest& call) {
   add("severity", FieldKind::kSeverity, in.severity(in["severity"]));
   if (in.has("lead")) add("lead", FieldKind::kLead, in.person(in["lead"]).value_or(""));
   add_role_writes(in, writes);
+  if (in.has("call_url")) writes.push_back({{FieldKind::kCall}, call_url_in(in["call_url"])});
   add("phase", FieldKind::kPhase, Inputs::phase(in["phase"]));
   const auto correct = read_corrections(in);
   if (auto refusal = in.refusal()) return *refusal;

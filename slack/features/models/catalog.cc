@@ -41,9 +41,10 @@ std::string read_definition(DeclaredModel& declared, const Settings& settings) {
   return json_text(definition) + resolve_severity_labels(declared.model, settings);
 }
 
-std::string finished_statuses(const StatusSet& statuses) {
+std::string stats_inputs(const Settings& settings) {
   std::string names;
-  for (const Status& status : statuses.all()) {
+  for (const Severity& severity : settings.severities) names += severity.name + '>';
+  for (const Status& status : settings.statuses.all()) {
     if (status.finished) names += status.name + ' ';
   }
   return names;
@@ -74,9 +75,8 @@ crdt::Result<CatalogPtr> read_catalog(FeatureContext& context) {
   if (!stored) return stored.error();
   const auto parsed = parse_stored(config_value(*stored), read_settings);
   const Settings& settings = parsed ? *parsed : Settings::standard();
-  Catalog catalog{.statuses = settings.statuses};
-  auto added =
-      add_model(context, {std::string(kStatsModel)}, finished_statuses(settings.statuses), catalog);
+  Catalog catalog{.settings = settings};
+  auto added = add_model(context, {std::string(kStatsModel)}, stats_inputs(settings), catalog);
   if (!added) return added.error();
   // Deleted models keep their documents, so there can be more keys than models.
   for (const std::string& key : context.document_keys(kModelDocumentPrefix, {}, SIZE_MAX)) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "slack/domain/incident/fold/definition.h"
+#include "slack/domain/incident/settings/settings.h"
 #include "slack/domain/incident/vocabulary/status_set.h"
 #include "slack/features/models/scope.h"
 #include "slack/runtime/feature/context.h"
@@ -33,7 +34,7 @@ struct DeclaredModel {
 
 struct Catalog {
   std::vector<DeclaredModel> models;  // The built-in model, then the others by name.
-  StatusSet statuses = StatusSet::standard();
+  Settings settings{};
 
   [[nodiscard]] const DeclaredModel* find(std::string_view name) const;
 };

@@ -130,7 +130,7 @@ bool IncidentFold::store(const crdt::LocalRows& rows, const ReplayState& state) 
     const auto build = state.builds.find(model.name);
     if (build == state.builds.end()) continue;
     crdt::Bytes share;
-    if (!merged && model.built_in()) share = stats_.finish(*facts_, catalog_->statuses);
+    if (!merged && model.built_in()) share = stats_.finish(*facts_, catalog_->settings);
     if (!totals_[i].groups().empty()) share = crdt::encode_monoid(totals_[i]);
     const crdt::Bytes key = share_rows(build->second.generation) + id_.name();
     share.empty() ? rows.erase(key) : rows.put(key, pack(access_) + share);

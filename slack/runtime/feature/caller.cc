@@ -8,8 +8,8 @@ namespace {
 
 constexpr std::array<std::string_view, 5> kRoleNames{"nobody", "reader", "operator", "responder",
                                                      "alerts"};
-constexpr std::array<std::string_view, 7> kAccessNames{"public",    "anyone", "viewer",  "reader",
-                                                       "responder", "alerts", "operator"};
+constexpr std::array<std::string_view, 8> kAccessNames{"public",    "anyone", "viewer",   "reader",
+                                                       "responder", "alerts", "operator", "status"};
 
 }  // namespace
 

@@ -21,7 +21,12 @@ enum class Access {
   kResponder,  // Responders.
   kAlerts,     // Alert sources.
   kOperator,
+  kStatusPage,  // On the status listener. Anyone.
 };
+
+[[nodiscard]] inline bool is_on_admin_listener(Access access) {
+  return access != Access::kPublic && access != Access::kStatusPage;
+}
 
 [[nodiscard]] std::string_view to_string(Role role);
 // Returns kNobody for an unknown name.

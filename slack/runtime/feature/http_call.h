@@ -1,5 +1,5 @@
-// An HTTP request, an e-mail or a read from S3, at an address that the operator has configured, and
-// its result.
+// An HTTP request, an e-mail or a request to S3, at an address that the operator has configured,
+// and its result.
 #pragma once
 
 #include <chrono>
@@ -39,6 +39,15 @@ struct BucketRead {
   bool operator==(const BucketRead&) const = default;
 };
 
+// Stores the call's body and content type as an object, with the peer's S3 settings.
+struct BucketWrite {
+  std::string bucket;
+  std::string key;
+  std::string cache_control;
+
+  bool operator==(const BucketWrite&) const = default;
+};
+
 struct BucketObject {
   std::string key;
   std::string etag;
@@ -59,16 +68,18 @@ struct HttpCall {
   // of SMTP. Once the server has the message, it gets longer than `timeout` to confirm it.
   std::optional<MailEnvelope> mail{};
   std::optional<BucketRead> read{};  // If set, only `response_bytes_max` also applies.
+  std::optional<BucketWrite> write{};
 
+  [[nodiscard]] bool is_for_s3() const { return read || write; }
   bool operator==(const HttpCall&) const = default;
 };
 
 struct HttpResult {
   int status = 0;  // Zero if there was no complete response.
   std::chrono::seconds retry_after{0};
-  std::string error{};  // Why there was no response, or why a BucketRead failed.
+  std::string error{};  // Why there was no response, or why a request to S3 failed.
   std::string body{};
-  std::vector<BucketObject> objects{};  // What a BucketRead got or listed, in key order.
+  std::vector<BucketObject> objects{};  // What S3 got, stored or listed, in key order.
   bool truncated = false;               // The listing has more pages.
 
   bool operator==(const HttpResult&) const = default;

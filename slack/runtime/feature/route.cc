@@ -33,6 +33,16 @@ std::optional<std::string> decode_path_part(std::string_view part) {
   return form ? std::optional<std::string>(form->at("part")) : std::nullopt;
 }
 
+crdt::RequestId keyed_request_id(const RouteRequest& request) {
+  std::string path(request.route.path);
+  for (const std::string_view part : request.parts) path.append(" ").append(part);
+  const std::string actor = request.caller.actor();
+  return {crdt::request_id_of({"api", actor, request.idempotency_key}).high,
+          crdt::request_id_of(
+              {actor, request.idempotency_key, request.route.method, path, request.body})
+              .low};
+}
+
 RouteResponse json_response(const nlohmann::json& body, int status) {
   return {status, "application/json", json_text(body)};
 }

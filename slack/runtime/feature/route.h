@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "crdt/base/request_id.h"
 #include "slack/base/text/form.h"
 #include "slack/runtime/feature/caller.h"
 
@@ -54,7 +55,7 @@ struct Route {
   std::string_view description{};  // Shown in the admin API's index.
   // A longer body gets 413 and never reaches the feature. Parsed JSON can take 40 times as much.
   std::size_t body_bytes_max = kSmallBodyBytesMax;
-  std::span<const std::string_view> headers{};  // The non-standard ones that it needs. Static.
+  std::span<const std::string_view> headers{};  // Static. Non-standard ones, or If-None-Match.
 };
 
 // An administrative change, for the audit log (docs/guides/monitor.md). Entries are never
@@ -84,6 +85,11 @@ struct RouteRequest {
   std::string_view target{};                // The path and the query, as sent.
   std::vector<std::string_view> headers{};  // The value, or "", for each of route.headers.
 };
+
+inline constexpr std::size_t kIdempotencyKeyBytesMax = 255;
+
+// The first half depends only on the caller and the Idempotency-Key. REQUIRES such a key.
+[[nodiscard]] crdt::RequestId keyed_request_id(const RouteRequest& request);
 
 struct RouteResponse {
   int status = 200;

@@ -9,7 +9,8 @@
 namespace slack {
 
 struct AppSettings {
-  bool has_slack = true;  // The setting slack.enabled.
+  bool has_slack = true;            // The setting slack.enabled.
+  bool serves_status_page = false;  // Whether status.listen is set.
   // OAuth. Either all three are set, and the peer has a cluster secret, or none is.
   std::string client_id;
   std::string client_secret;

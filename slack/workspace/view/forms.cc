@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/hash64.h"
@@ -9,6 +10,7 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/domain/incident/render/phrases.h"
+#include "slack/domain/status/publishing.h"
 #include "slack/workspace/outbound/block_kit.h"
 #include "slack/workspace/outbound/blocks.h"
 
@@ -21,10 +23,11 @@ struct FormInfo {
 };
 
 // Indexed by FormKind.
-constexpr std::array<FormInfo, 4> kForms{{{"Add a task", "Add"},
+constexpr std::array<FormInfo, 5> kForms{{{"Add a task", "Add"},
                                           {"Edit the task", "Save"},
                                           {"Declare an incident", "Declare"},
-                                          {"Update the incident", "Save"}}};
+                                          {"Update the incident", "Save"},
+                                          {"Tell the customers", "Preview"}}};
 
 std::string encode_form_state(const FormState& state) {
   nlohmann::json shown = nlohmann::json::object();
@@ -128,6 +131,36 @@ void add_inputs(InputList inputs, const FormState& state, const Settings& settin
   inputs.choice("place", "Channel", places, "radio_buttons");
 }
 
+void add_public_inputs(InputList inputs, const status_page::PageSettings& page) {
+  InputList::Options phases;
+  for (const std::string_view phase : kPhases)
+    phases.emplace_back(phase, status_page::label_of(phase));
+  InputList::Options states;
+  for (const std::string_view name : status_page::kHealthNames)
+    states.emplace_back(name, status_page::label_of(name));
+  inputs.text("title", "Public title", status_page::kPublicTitleCharsMax, true);
+  inputs.choice("phase", "Status", phases);
+  inputs.text("text", "Message for customers", status_page::kPublicBodyCharsMax, true);
+  for (const status_page::Component& one : page.components)
+    inputs.choice(component_input(one.id), one.name, states);
+}
+
+nlohmann::json draw_modal(const FormState& state, const FormValues& values,
+                          const std::vector<std::string>& lines,
+                          const std::function<void(InputList)>& add) {
+  std::vector<Block> lead_in;
+  for (const std::string& line : lines) lead_in.push_back({BlockKind::kSection, line});
+  nlohmann::json blocks = kit::message_blocks(lead_in);
+  add(InputList(values, blocks));
+  const FormInfo& info = kForms[static_cast<std::size_t>(state.kind)];
+  nlohmann::json view = kit::modal(info.title, std::move(blocks));
+  view["callback_id"] = kFormCallbackId;
+  view["private_metadata"] = encode_form_state(state);
+  view["submit"] = kit::text(info.submit);
+  view["close"] = kit::text("Cancel");
+  return view;
+}
+
 std::string entered_value(const nlohmann::json& input) {
   std::vector<std::string> users;
   for (const auto& user : child(input, "selected_users")) {
@@ -198,16 +231,20 @@ std::vector<std::string> split_users(std::string_view joined) {
 
 nlohmann::json draw_form(const FormState& state, const FormValues& values, const Settings& settings,
                          const std::vector<std::string>& warnings) {
-  std::vector<Block> lead_in;
-  for (const std::string& warning : warnings) lead_in.push_back({BlockKind::kSection, warning});
-  nlohmann::json blocks = kit::message_blocks(lead_in);
-  add_inputs(InputList(values, blocks), state, settings);
-  const FormInfo& info = kForms[static_cast<std::size_t>(state.kind)];
-  nlohmann::json view = kit::modal(info.title, std::move(blocks));
-  view["callback_id"] = kFormCallbackId;
-  view["private_metadata"] = encode_form_state(state);
-  view["submit"] = kit::text(warnings.empty() ? info.submit : "Use mine");
-  view["close"] = kit::text(warnings.empty() ? "Cancel" : "Keep");
+  nlohmann::json view = draw_modal(state, values, warnings,
+                                   [&](InputList inputs) { add_inputs(inputs, state, settings); });
+  if (warnings.empty()) return view;
+  view["submit"] = kit::text("Use mine");
+  view["close"] = kit::text("Keep");
+  return view;
+}
+
+nlohmann::json draw_publish_form(const FormState& state, const FormValues& values,
+                                 const status_page::PageSettings& page,
+                                 const std::vector<std::string>& preview) {
+  nlohmann::json view = draw_modal(state, values, preview,
+                                   [&](InputList inputs) { add_public_inputs(inputs, page); });
+  if (!preview.empty()) view["submit"] = kit::text("Publish");
   return view;
 }
 

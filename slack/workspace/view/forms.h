@@ -11,6 +11,7 @@
 #include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/incident/model/click.h"
 #include "slack/domain/incident/settings/settings.h"
+#include "slack/domain/status/settings.h"
 #include "slack/workspace/inbound/request.h"
 
 namespace slack::incident {
@@ -51,5 +52,13 @@ struct FormState {
 [[nodiscard]] nlohmann::json draw_form(const FormState& state, const FormValues& values,
                                        const Settings& settings,
                                        const std::vector<std::string>& warnings = {});
+
+// Its inputs are "title", "phase", "text" and those of the components. `preview` is markup.
+[[nodiscard]] nlohmann::json draw_publish_form(const FormState& state, const FormValues& values,
+                                               const status_page::PageSettings& page,
+                                               const std::vector<std::string>& preview = {});
+[[nodiscard]] inline std::string component_input(const std::string& id) {
+  return "component." + id;
+}
 
 }  // namespace slack::incident

@@ -45,7 +45,8 @@ void write_own_tasks(ReplyBuilder& out, const std::string& user,
     for (const Task& task : list.tasks) {
       if (!task.open(settings.statuses) || !task.assigned(user)) continue;
       if (count++ == 0) out.last_line("*Your tasks*");
-      if (!out.line(task_line(task, settings) + " · " + channel_mention(channel) +
+      if (!out.line(task_line(task, settings) +
+                    (incident.direct ? "" : " · " + channel_mention(channel)) +
                     (incident.resolved() ? " · follow-up" : ""))) {
         ++hidden;
         continue;
@@ -65,6 +66,14 @@ void write_own_tasks(ReplyBuilder& out, const std::string& user,
 Message draw_open_incidents(const std::vector<HomeEntry>& entries, const Settings& settings) {
   ReplyBuilder out;
   write_open_incidents(out, entries, settings);
+  return to_message(out.finish());
+}
+
+Message draw_own_tasks(const std::string& user, const std::vector<HomeEntry>& entries,
+                       const Settings& settings) {
+  ReplyBuilder out;
+  out.set_summary("Your tasks");
+  write_own_tasks(out, user, entries, settings);
   return to_message(out.finish());
 }
 

@@ -19,6 +19,8 @@ struct HomeEntry {
 
 [[nodiscard]] Message draw_open_incidents(const std::vector<HomeEntry>& entries,
                                           const Settings& settings);
+[[nodiscard]] Message draw_own_tasks(const std::string& user, const std::vector<HomeEntry>& entries,
+                                     const Settings& settings);
 [[nodiscard]] Message draw_home(const std::string& user, const std::vector<HomeEntry>& entries,
                                 const Settings& settings);
 

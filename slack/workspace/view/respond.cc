@@ -10,6 +10,7 @@
 #include "slack/domain/incident/model/timeline.h"
 #include "slack/domain/incident/render/alert_lines.h"
 #include "slack/domain/incident/render/change_reply.h"
+#include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/render/reports.h"
 #include "slack/domain/incident/render/task_lines.h"
 #include "slack/workspace/view/message.h"
@@ -31,11 +32,35 @@ Message finish_reply(ReplyBuilder& out, const Situation& situation) {
   return to_message(out.finish());
 }
 
-void ask_before_resolving(Draft& draft, const std::vector<Command>& commands) {
-  if (std::ranges::count(draft.activity().events, EventType::kResolved, &Event::type) == 0) return;
+std::string text_of_commands(const std::vector<Command>& commands) {
   std::string text;
   for (const Command& command : commands) text.append(text.empty() ? "" : "\n") += to_text(command);
-  if (auto question = question_before_resolving(draft.document(), text))
+  return text;
+}
+
+// The usual cause is a mistyped year.
+void ask_about_distant_time(Draft& draft, const std::vector<Command>& commands) {
+  constexpr std::chrono::days kPlausibleWithin{30};
+  const Incident incident = read_incident(draft.document(), draft.situation().id);
+  const crdt::WallTime began = incident.declared ? incident.declared_at : draft.activity().time;
+  for (const Command& command : commands) {
+    const TypedTime* typed = typed_time_in(command);
+    const auto time = typed == nullptr ? std::nullopt : read_typed_time(draft, *typed);
+    const auto* note = std::get_if<Note>(&command);
+    if (!time || *time + kPlausibleWithin >= began || (note != nullptr && !note->unsplit.empty()))
+      continue;
+    const auto days = std::chrono::floor<std::chrono::days>(began - *time).count();
+    draft.refuse({crdt::concat(utc_text(*time), " UTC is ", std::to_string(days),
+                               " days before this incident was declared. If that is a mistake, "
+                               "send it again with the right date."),
+                  {{"Use that time anyway",
+                    {.action = RunText{text_of_commands(commands)}, .is_confirmed = true}}}});
+  }
+}
+
+void ask_before_resolving(Draft& draft, const std::vector<Command>& commands) {
+  if (std::ranges::count(draft.activity().events, EventType::kResolved, &Event::type) == 0) return;
+  if (auto question = question_before_resolving(draft.document(), text_of_commands(commands)))
     draft.refuse(*std::move(question));
 }
 
@@ -85,7 +110,9 @@ Outcome command_outcome(const SlashCommand& sender, const Situation& situation, 
     }
     // Its buttons would repeat only the line that failed.
     if (commands.size() > 1) draft.drop_offers();
-    if (asks_first) ask_before_resolving(draft, commands);
+    if (!asks_first) return;
+    ask_before_resolving(draft, commands);
+    if (std::ranges::any_of(commands, typed_time_in)) ask_about_distant_time(draft, commands);
   });
 }
 

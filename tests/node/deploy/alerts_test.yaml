@@ -414,3 +414,23 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: muster, instance: a}
             exp_annotations: {summary: "a cannot send its heartbeat to the outside monitor."}
+
+  - interval: 1m
+    input_series:
+      - {series: 'muster_status_incidents_stale{job="muster", instance="a"}', values: 1+0x19 0+0x5}
+      - {series: 'muster_status_copy_failing{job="muster", instance="a"}', values: 1+0x9 0+0x15}
+    alert_rule_test:
+      - {alertname: MusterStatusPageStale, eval_time: 14m}
+      - alertname: MusterStatusPageStale
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: muster}
+            exp_annotations: {summary: "The status page shows an open incident without a recent update."}
+      - {alertname: MusterStatusPageStale, eval_time: 21m}
+      - {alertname: MusterStatusCopyFailing, eval_time: 4m}
+      - alertname: MusterStatusCopyFailing
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: muster, instance: a}
+            exp_annotations: {summary: "a cannot update the status page's copy in S3."}
+      - {alertname: MusterStatusCopyFailing, eval_time: 11m}

@@ -1,6 +1,6 @@
 // The forms that correct an incident's record: its key times, its mark and its notes.
 
-import { request } from "../../api/client.js";
+import { ApiError, request } from "../../api/client.js";
 import { ask, editText, openForm } from "../../ui/dialog.js";
 import { h, redraw } from "../../ui/dom.js";
 import { localInputText } from "../../ui/format.js";
@@ -10,6 +10,25 @@ import { MARK_NAMES } from "./labels.js";
 
 /** @import { Incident, IncidentList, Summary } from "../../api/types.js" */
 /** @import { IncidentStore } from "./store.js" */
+
+const DAY_MS = 86_400_000;
+const PLAUSIBLE_DAYS = 30;
+
+/**
+ * Asks about a time long before the declaration, and throws an ApiError unless the user keeps it.
+ * The usual cause is a mistyped year.
+ * @param {IncidentStore} store
+ * @param {Date} time
+ */
+export async function confirmDistantTime(store, time) {
+  const declared = Date.parse(store.live.data?.declared_at ?? "") || Date.now();
+  const days = Math.floor((declared - time.getTime()) / DAY_MS);
+  if (days < PLAUSIBLE_DAYS) return;
+  const text = `${time.toLocaleDateString()} is ${days} days before this incident was declared.`;
+  if (!(await ask({ title: "Is the date right?", text, yes: "Use that time anyway" }))) {
+    throw new ApiError(400, "Nothing has been saved. Correct the date.");
+  }
+}
 
 /**
  * @param {IncidentStore} store
@@ -27,7 +46,10 @@ export function editTime(store, label, key, time) {
     draft,
     fields: () =>
       field(`${label}, in your time zone`, h("input.input", { ...draft.input, ...control })),
-    send: (text) => store.send("PATCH", "", { [key]: new Date(text).toISOString() }),
+    send: async (text) => {
+      await confirmDistantTime(store, new Date(text));
+      await store.send("PATCH", "", { [key]: new Date(text).toISOString() });
+    },
   });
 }
 

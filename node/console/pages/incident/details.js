@@ -1,12 +1,12 @@
 // An incident's severity, phase, people and times.
 
 import { incidentPath } from "../../api/client.js";
-import { editText } from "../../ui/dialog.js";
+import { editText, openForm } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { clock, date, titleOf } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { pick, pickPerson } from "../../ui/picker.js";
-import { button, card, person } from "../../ui/widgets.js";
+import { button, card, field, person } from "../../ui/widgets.js";
 import { editTime, pickMark } from "./corrections.js";
 import { MARK_NAMES, phaseLabel, severityBadge } from "./labels.js";
 import { pageButton } from "./pages.js";
@@ -106,6 +106,27 @@ function roleProperty(store, { name, person: holder }) {
   );
 }
 
+/**
+ * @param {IncidentStore} store
+ * @param {Incident} incident
+ */
+function callProperty(store, { call_url: url }) {
+  const edit = () => {
+    const draft = store.draft("call");
+    draft.text = url ?? "";
+    const control = { type: "url", autofocus: true };
+    openForm({
+      title: "The incident's call",
+      action: "Save",
+      draft,
+      mayBeEmpty: true,
+      fields: () => field("Link, or nothing", h("input.input", { ...draft.input, ...control })),
+      send: (text) => store.send("PATCH", "", { call_url: text || null }),
+    });
+  };
+  return property("Call", url ? url.split("/")[2] : null, store.editable && edit);
+}
+
 /** @param {IncidentStore} store */
 function addRoleButton(store) {
   /** @param {Person | null} who */
@@ -170,6 +191,7 @@ export function detailsView(store, incident) {
       h(
         "dl.properties",
         mainProperties(store, incident),
+        callProperty(store, incident),
         incident.roles
           .filter(({ name }) => name !== "lead")
           .map((role) => roleProperty(store, role)),

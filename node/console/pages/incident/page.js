@@ -8,6 +8,7 @@ import { duration, secondsBetween } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { banner, button, iconButton, loaded } from "../../ui/widgets.js";
 import { leadingAlert } from "../alerts/briefing.js";
+import { Publisher, STATUS_POLL_MS } from "../status/publisher.js";
 import { conflictsView } from "./conflicts.js";
 import { detailsView } from "./details.js";
 import { historyBar, historyButton } from "./history.js";
@@ -26,6 +27,7 @@ export class IncidentPage {
   #tasks;
   #timeline;
   #alert;
+  #publisher;
 
   /**
    * @param {AbortSignal} signal
@@ -37,6 +39,9 @@ export class IncidentPage {
     this.#status = new StatusCard(this.#store);
     this.#tasks = new TaskList(this.#store);
     this.#timeline = new Timeline(this.#store);
+    this.#publisher = new Publisher(signal, () => this.#store.live.data);
+    // An update also becomes stale while the incident does not change.
+    this.#store.parts.push(this.#publisher.state.poll(STATUS_POLL_MS));
     this.#alert = leadingAlert(signal, () => {
       const incident = this.#store.live.data;
       return incident?.firing_alerts && !this.#store.at ? incident.id : undefined;
@@ -90,6 +95,7 @@ export class IncidentPage {
           markBadge(incident),
           this.#age(incident),
           channelLabel(incident),
+          callLink(incident),
         ),
       ),
       !isPaging(incident) && this.#actions(incident),
@@ -147,6 +153,7 @@ export class IncidentPage {
           this.#status.view(incident),
           conflictsView(this.#store, incident),
           !this.#store.at && [postmortemNotice(this.#store, incident), channelNotice(incident)],
+          !this.#store.at && this.#publisher.card(incident),
           this.#tasks.view(incident),
           this.#timeline.view(),
         ),
@@ -165,6 +172,12 @@ function postmortemNotice(store, { postmortem }) {
   const title = `The postmortem has several versions of: ${postmortem.conflicts.join(", ")}.`;
   const link = h("a", { href: `#${store.path}/postmortem` }, "Combine them");
   return banner("warning", "conflict", title, link);
+}
+
+/** @param {Incident} incident */
+function callLink({ call_url: href, state }) {
+  const props = { href, target: "_blank", rel: "noopener noreferrer" };
+  return href && state === "open" && h("a", props, "Join the call");
 }
 
 /** @param {Incident} incident */

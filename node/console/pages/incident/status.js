@@ -13,6 +13,7 @@ import {
   select,
   timeAgo,
 } from "../../ui/widgets.js";
+import { confirmDistantTime } from "./corrections.js";
 
 /** @import { Incident } from "../../api/types.js" */
 /** @import { IncidentStore } from "./store.js" */
@@ -52,6 +53,7 @@ export class StatusCard {
     const send = async (text) => {
       if (isNote) {
         const at = time.text ? new Date(time.text).toISOString() : undefined;
+        if (at) await confirmDistantTime(store, new Date(at));
         await store.send("POST", "/timeline", { text, at });
         time.text = "";
       } else {

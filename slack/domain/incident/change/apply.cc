@@ -74,6 +74,8 @@ bool apply_command(Draft& draft, const Command& command, std::size_t index) {
     add_to_postmortem(draft, *text);
   } else if (const auto* role = std::get_if<SetRole>(&command)) {
     set_role(draft, *role);
+  } else if (const auto* call = std::get_if<SetCall>(&command)) {
+    if (ensure_declared(draft)) change_field(draft, {FieldKind::kCall}, call->url);
   } else if (const auto* snooze = std::get_if<Snooze>(&command);
              snooze != nullptr && !concerns_pages(draft, command)) {
     snooze_reminders(draft, *snooze);

@@ -5,10 +5,29 @@
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/unicode.h"
 #include "slack/base/text/utf8.h"
+#include "slack/domain/incident/english/words.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::incident {
+namespace {
+
+std::vector<std::string> telling_words_of(std::string_view title) {
+  std::vector<std::string> words(1);
+  const std::string folded = casefold(plain_text(title));
+  for (std::string_view rest = folded; !rest.empty();) {
+    const CodePoint point = first_code_point(rest);
+    if (is_word_char(point.value)) words.back() += rest.substr(0, point.bytes);
+    if (!is_word_char(point.value)) words.emplace_back();
+    rest.remove_prefix(point.bytes);
+  }
+  std::erase_if(words, [](const std::string& word) {
+    return word.empty() || grammar::has_word("a an the is are was were of on in at to for", word);
+  });
+  return words;
+}
+
+}  // namespace
 
 void request_channel(Draft& draft, bool is_private, const Tenant& tenant) {
   const ChannelRequest request{
@@ -21,21 +40,19 @@ void request_channel(Draft& draft, bool is_private, const Tenant& tenant) {
 
 std::string new_channel_name(const Settings& settings, const ChannelId& id, std::string_view title,
                              crdt::WallTime time) {
-  constexpr std::size_t kSlugCharsMax = 40;  // Slack allows 80 characters in all.
+  // With the default prefix, the name has at most 30 characters, which a phone shows in full.
+  constexpr std::size_t kSlugCharsMax = 16;
   std::string slug;
-  const std::string folded = casefold(plain_text(title));
-  for (std::string_view rest = folded; !rest.empty() && utf8_length(slug) < kSlugCharsMax;) {
-    const CodePoint point = first_code_point(rest);
-    if (is_word_char(point.value)) {
-      slug += rest.substr(0, point.bytes);
-    } else if (!slug.empty() && slug.back() != '-') {
-      slug += '-';
-    }
-    rest.remove_prefix(point.bytes);
+  for (const std::string& word : telling_words_of(title)) {
+    const std::string longer = slug.empty() ? word : crdt::concat(slug, "-", word);
+    if (!slug.empty() && utf8_length(longer) > kSlugCharsMax) break;
+    slug = longer;
   }
-  if (!slug.empty() && slug.back() != '-') slug += '-';
-  return settings.channel_prefix + timestamp_text(time).substr(0, 10) + '-' + slug +
-         id.channel.substr(std::string_view("new").size(), 4);
+  while (utf8_length(slug) > kSlugCharsMax || to_valid_utf8(slug) != slug) slug.pop_back();
+  // Muster takes a channel that already has the name for its own, so the name must not recur.
+  const std::string date = timestamp_text(time);
+  return crdt::concat(settings.channel_prefix, slug, slug.empty() ? "" : "-", date.substr(5, 2),
+                      date.substr(8, 2), "-", id.channel.substr(std::string_view("new").size(), 4));
 }
 
 }  // namespace slack::incident

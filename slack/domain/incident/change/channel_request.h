@@ -10,7 +10,7 @@ namespace slack::incident {
 // default workspace. REQUIRES that the incident's name is a placeholder.
 void request_channel(Draft& draft, bool is_private, const Tenant& tenant = {});
 
-// "inc-2026-03-01-checkout-is-down-3f2a". The ending makes it unique.
+// "inc-checkout-down-0301-3f2a". The ending makes it unique.
 [[nodiscard]] std::string new_channel_name(const Settings& settings, const ChannelId& id,
                                            std::string_view title, crdt::WallTime time);
 

@@ -50,6 +50,8 @@ struct Transition {
       return kLeadChanged;
     case FieldKind::kRole:
       return kRoleChanged;
+    case FieldKind::kCall:
+      return kCallChanged;
     case FieldKind::kPhase:
       if (change.after == incident::kResolved) return EventType::kResolved;
       return change.before == incident::kResolved ? kReopened : kPhaseChanged;

@@ -109,6 +109,14 @@ bool require_channel(Draft& draft, const Declare& declare) {
   return false;
 }
 
+// The channel's next declaration uses the same fields.
+void clear_withdrawn(Draft& draft) {
+  using enum FieldKind;
+  for (const FieldKind kind : {kTitle, kSeverity, kLead, kCall, kUpdate}) {
+    if (!draft.value({kind}).empty()) draft.set({kind}, "");
+  }
+}
+
 // The name of a later incident is not that of its channel.
 void store_address(Draft& draft) {
   const Situation& situation = draft.situation();
@@ -126,6 +134,7 @@ void change_field(Draft& draft, const FieldId& id, const std::string& value) {
   if (draft.refusal() || !is_permitted(draft, id, value) || !draft.set(id, value)) return;
   if (confirms) return keep_resolution_time(draft, corrected);
   if (id.kind == FieldKind::kDeclared) store_address(draft);
+  if (id.kind == FieldKind::kDeclared && value != kOn) return clear_withdrawn(draft);
   if (draft.activity().events.back().type == EventType::kResolved) record_follow_ups(draft);
   const bool reopens = draft.activity().events.back().type == EventType::kReopened;
   if (reopens && !draft.undoing() && Mark::from_value(draft.value({FieldKind::kMark})).closes())

@@ -15,8 +15,13 @@
 namespace slack::incident {
 namespace {
 
+bool is_public_news(const Event& event) {
+  return event.type == EventType::kPublished || event.type == EventType::kUnpublished;
+}
+
+// Also true for what `undo` refuses, so that it does not revert an earlier change instead.
 bool is_reversible(const Event& event) {
-  return event.field() || event.type == EventType::kDeclaredElsewhere ||
+  return event.field() || is_public_news(event) || event.type == EventType::kDeclaredElsewhere ||
          event.type == EventType::kTaskAdded || is_about_note(event) ||
          event.type == EventType::kPageStarted || event.type >= EventType::kPageSnoozed;
 }
@@ -119,6 +124,11 @@ void revert(Draft& draft, const History& history, const Activity& activity) {
   if (activity.command) {
     return draft.refuse(
         {"That change was made by an older version of Muster, so I can't undo it."});
+  }
+  if (std::ranges::any_of(activity.events, is_public_news)) {
+    return draft.refuse(
+        {"Your latest change was to the status page. Use `publish` to add an update "
+         "there, or `unpublish` to withdraw the latest."});
   }
   draft.mark_as_undo(activity.request);
   std::set<std::string> added;

@@ -71,6 +71,7 @@ Fact FactFold::fact_at(std::string_view type, crdt::WallTime time) const {
 
 void FactFold::add(const Activity& activity) {
   if (!incident_.mark.kind.empty()) return;
+  severities_.add(activity);
   for (const Event& event : activity.events) {
     const crdt::WallTime time = corrected_time(incident_, activity, event);
     Fact fact = fact_at(name_of(event.type), time);

@@ -12,6 +12,7 @@
 
 #include "slack/domain/incident/fold/phase_clock.h"
 #include "slack/domain/incident/fold/task_index.h"
+#include "slack/domain/incident/model/history.h"
 #include "slack/domain/incident/model/incident.h"
 
 namespace slack::incident {
@@ -46,6 +47,7 @@ class FactFold {
 
   [[nodiscard]] const Incident& incident() const { return incident_; }
   [[nodiscard]] const TaskIndex& tasks() const { return tasks_; }
+  [[nodiscard]] const SeverityTrail& severities() const { return severities_; }
 
   // Takes the activities in their order. An incident with a mark has no facts.
   void add(const Activity& activity);
@@ -60,6 +62,7 @@ class FactFold {
   TaskIndex tasks_;
   OnFact on_fact_;
   PhaseClock phases_;
+  SeverityTrail severities_;
   // Without the declaration, which may have expired, the derived facts would be wrong.
   bool saw_declaration_ = false;
   bool acknowledged_ = false;

@@ -17,13 +17,16 @@ void StatsFold::add(const Fact& fact) {
   if (fact.duration) phases_[std::string(fact.phase)] += *fact.duration;
 }
 
-crdt::Bytes StatsFold::finish(const FactFold& facts, const StatusSet& statuses) const {
+crdt::Bytes StatsFold::finish(const FactFold& facts, const Settings& settings) const {
+  const StatusSet& statuses = settings.statuses;
   const Incident& incident = facts.incident();
   if (!incident.declared || !incident.mark.kind.empty()) return {};
   const std::int64_t declared = unix_seconds(incident.declared_at);
   Stats stats;
   auto& [incidents, follow_ups, acknowledge, resolve] =
-      stats.severities.at(incident.severity.value()).parts;
+      stats.severities
+          .at(settings.most_severe(facts.severities().names(), incident.severity.value()))
+          .parts;
   incidents.add();
   if (acknowledged_after_) acknowledge.add(static_cast<std::uint64_t>(*acknowledged_after_));
   if (incident.resolved()) {

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "slack/domain/incident/fold/totals.h"
+#include "slack/domain/incident/settings/settings.h"
 
 namespace slack::incident {
 
@@ -14,7 +15,7 @@ using Outcomes = crdt::Product<crdt::Count, crdt::Count, crdt::Histogram, crdt::
 using Load = crdt::Product<crdt::Count, crdt::Count, crdt::Count>;
 
 struct Stats {
-  crdt::GroupBy<Outcomes, kGroupsMax> severities;
+  crdt::GroupBy<Outcomes, kGroupsMax> severities;     // The highest that each incident has reached.
   crdt::GroupBy<crdt::Histogram, kGroupsMax> phases;  // The seconds that an incident spent in each.
   crdt::GroupBy<Load, kGroupsMax> people;
   std::uint64_t earlier_follow_ups = 0;  // Of incidents that were declared before the period.
@@ -30,7 +31,7 @@ class StatsFold {
  public:
   void add(const Fact& fact);
   // Returns no bytes if the channel has no incident, or that has a mark.
-  [[nodiscard]] crdt::Bytes finish(const FactFold& facts, const StatusSet& statuses) const;
+  [[nodiscard]] crdt::Bytes finish(const FactFold& facts, const Settings& settings) const;
 
  private:
   std::optional<std::int64_t> acknowledged_after_;

@@ -38,6 +38,8 @@ struct VerbNamer {
   std::string_view operator()(const ChangeNote&) const { return "correct"; }
   std::string_view operator()(const AddToPostmortem&) const { return "postmortem"; }
   std::string_view operator()(const SetRole&) const { return "role"; }
+  std::string_view operator()(const SetCall&) const { return "call"; }
+  std::string_view operator()(const Publish&) const { return "publish"; }
   std::string_view operator()(const Snooze&) const { return "snooze"; }
   std::string_view operator()(const StartPage&) const { return "page"; }
   std::string_view operator()(const Acknowledge&) const { return "ack"; }
@@ -120,7 +122,7 @@ const TypedTime* typed_time_in(const Command& command) {
 bool is_change(const Command& command) {
   return holds_any_of<Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
                       ReopenIncident, SetTime, SetMark, ChangeNote, AddToPostmortem, SetRole,
-                      Snooze, StartPage, Acknowledge, SteerPage>(command);
+                      SetCall, Snooze, StartPage, Acknowledge, SteerPage>(command);
 }
 
 std::string_view verb_of(const Command& command) { return std::visit(VerbNamer{}, command); }

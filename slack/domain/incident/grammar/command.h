@@ -12,6 +12,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -28,6 +29,7 @@ inline constexpr std::size_t kTextCharsMax = 3000;
 inline constexpr std::size_t kMarkupBytesMax = 16'000;
 inline constexpr std::size_t kTitleCharsMax = 150;
 inline constexpr std::size_t kRoleCharsMax = 32;
+inline constexpr std::size_t kCallUrlCharsMax = 600;
 // Nine digits cannot overflow, and no channel gets there.
 inline constexpr std::uint32_t kTaskNumberMax = 999'999'999;
 inline constexpr std::size_t kRefsMax = 20;      // An incident has 12 to 24 tasks.
@@ -199,6 +201,12 @@ struct SetRole {
   bool operator==(const SetRole&) const = default;
 };
 
+struct SetCall {
+  std::string url;  // Plain text. Empty for none.
+
+  bool operator==(const SetCall&) const = default;
+};
+
 // Pauses the running pages, or else the incident's reminders. Zero resumes them.
 struct Snooze {
   std::chrono::seconds duration = std::chrono::hours(1);
@@ -246,6 +254,20 @@ struct OnCall {
   Swap swap = Swap::kNone;           // With kAccept, `user` may say whose request it is.
 
   bool operator==(const OnCall&) const = default;
+};
+
+// Previews a change to the status page. Only the preview's button makes it.
+struct Publish {
+  enum class Kind { kPreview, kForm, kWithdraw };
+
+  Kind kind = Kind::kPreview;
+  std::string text{};
+  std::string phase{};  // One of kPhases, or empty.
+  std::string title{};
+  std::map<std::string, std::string> components{};  // States by component, both as typed.
+  std::string update{};  // With kWithdraw: the id of the update, or empty for the latest.
+
+  bool operator==(const Publish&) const = default;
 };
 
 enum class Scope { kUnfinished, kAll, kFinished, kMine, kUnassigned, kRemoved };
@@ -303,7 +325,7 @@ struct Show {
   bool operator==(const Show&) const = default;
 };
 
-enum class FormKind { kAddTask, kEditTask, kDeclare, kUpdateIncident };
+enum class FormKind { kAddTask, kEditTask, kDeclare, kUpdateIncident, kPublish };
 
 // Opens a modal: `add`, `edit 3`, `declare` and `update` without further arguments.
 struct OpenForm {
@@ -345,9 +367,9 @@ struct Ask {
 
 using Command =
     std::variant<Show, Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
-                 ReopenIncident, SetTime, SetMark, ChangeNote, AddToPostmortem, SetRole, Snooze,
-                 StartPage, Acknowledge, SteerPage, OnCall, List, ShowTask, ShowTimeline, ShowPast,
-                 ShowStats, OpenForm, Export, Help, Ask>;
+                 ReopenIncident, SetTime, SetMark, ChangeNote, AddToPostmortem, SetRole, SetCall,
+                 Snooze, StartPage, Acknowledge, SteerPage, OnCall, Publish, List, ShowTask,
+                 ShowTimeline, ShowPast, ShowStats, OpenForm, Export, Help, Ask>;
 
 [[nodiscard]] std::string to_text(const TaskRef& task);
 [[nodiscard]] std::string to_text(const TypedTime& time);

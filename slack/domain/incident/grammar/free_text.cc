@@ -39,6 +39,23 @@ Match read_handover(const Input& input, Tokens tokens) {
   return read_lead(input, plain);
 }
 
+// Each of these asks for the incident's summary, and for nothing else.
+bool asks_for_summary(Tokens tokens) {
+  constexpr std::string_view kRequestsForSummary[] = {
+      "what going on",  "what happening",    "what up",     "what new",   "what did i miss",
+      "what situation", "what latest",       "catch me up", "fill me in", "bring me up to speed",
+      "where we",       "where do we stand", "sitrep",      "recap",      "tldr"};
+  std::string words;
+  for (const Token& token : tokens) {
+    if (is_padding(token) || is(token, kRequests) || is(token, kInterjections) ||
+        is(token, "is are the so here now someone anyone")) {
+      continue;
+    }
+    words.append(words.empty() ? "" : " ").append(is(token, "what's whats") ? "what" : token.key);
+  }
+  return std::ranges::count(kRequestsForSummary, words) > 0;
+}
+
 // "ignore that", "wrong channel" and "take your time" name no work, but "fail over" does.
 bool names_nothing(Tokens tokens) {
   const Tokens rest = tokens.subspan(1);
@@ -86,6 +103,7 @@ Reading ask_about_text(const Input& input, SentenceForm form, Commands guesses) 
 
 Reading read_free_text(const Input& input, Tokens tokens, Add add) {
   const Source source = input.vocabulary.source;
+  if (asks_for_summary(tokens)) return {Show{}};
   if (Match match = read_phase_news(tokens)) return *std::move(match);
   if (Match match = read_handover(input, tokens)) return *std::move(match);
   const std::vector<Token> text = tokenize(add.text);

@@ -3,6 +3,7 @@
 
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/ascii.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/base/text/unicode.h"
 #include "slack/domain/incident/english/words.h"
 #include "slack/domain/incident/grammar/readers.h"
@@ -147,6 +148,20 @@ Match read_role(const Call& call) {
   if (name.size() == 1 || colon || call.marked) return Reading{command};
   if (!user || name.size() > kRoleWordsMax) return std::nullopt;
   return ask_or_add(call.input, {command});
+}
+
+// "call the vendor" is a task, and so is any such line from a program.
+Match read_call_link(const Call& call) {
+  if (!call.input.from_person()) return std::nullopt;
+  const Tokens rest = skip(call.arguments, "link is at");
+  if (rest.empty())
+    return ask("Give the link, as in `call https://meet.example.com/abc`.", {Show{}});
+  if (rest.size() == 1 && is(rest[0], "none")) return Reading{SetCall{}};
+  std::string_view text = text_of(rest);
+  if (text.starts_with('<') && text.find('>') + 1 == text.size())
+    text = text.substr(1, text.find_first_of("|>") - 1);
+  const std::string url = unescape(text);
+  return is_web_address(url) ? Match(Reading{SetCall{url}}) : std::nullopt;
 }
 
 Match read_phase(const Call& call) {

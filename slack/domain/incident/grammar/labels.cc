@@ -145,6 +145,13 @@ struct Labeler {
                   : kLabels.at(static_cast<std::size_t>(command.swap))) +
            (command.schedule.empty() ? "" : " for " + command.schedule);
   }
+  std::string operator()(const SetCall& call) const {
+    return call.url.empty() ? "Remove the call" : "Set the call's link";
+  }
+  std::string operator()(const Publish& publish) const {
+    return publish.kind == Publish::Kind::kWithdraw ? "Withdraw the public update"
+                                                    : "Preview for the status page";
+  }
   std::string operator()(const Undo&) const { return "Undo my last change"; }
   std::string operator()(const ReopenIncident&) const { return "Reopen the incident"; }
   std::string operator()(const OpenForm& form) const {

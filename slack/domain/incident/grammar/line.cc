@@ -58,6 +58,32 @@ Match read_undo(const Call& call) {
                     "`undo` reverts your latest change, whichever task it was about.");
 }
 
+Match read_bare_verb(Shape shape, const Call& call) {
+  switch (shape) {
+    case Shape::kReopen:
+      return without_arguments(call, "the this incident", ReopenIncident{});
+    case Shape::kUndo:
+      return read_undo(call);
+    case Shape::kIncidents:
+      if (!call.input.from_person()) return std::nullopt;
+      return without_arguments(call, "open", Show{Report::kIncidents});
+    case Shape::kNotes:
+      if (!call.input.from_person()) return std::nullopt;
+      return without_arguments(call, "", Show{Report::kNotes});
+    case Shape::kFollowUps:
+      if (!call.input.from_person()) return std::nullopt;
+      return without_arguments(call, "", Show{Report::kFollowUps});
+    case Shape::kSettings:
+      return without_arguments(call, "", Show{Report::kSettings});
+    case Shape::kHealth:
+      return without_arguments(call, "", Show{Report::kHealth});
+    case Shape::kWeb:
+      return without_arguments(call, "", Show{Report::kWebLink});
+    default:
+      return std::nullopt;  // The verb need not come first, or it is `add`.
+  }
+}
+
 Match read_arguments(Shape shape, const Call& call) {
   switch (shape) {
     case Shape::kFilter:
@@ -98,27 +124,12 @@ Match read_arguments(Shape shape, const Call& call) {
       return read_on_call(call);
     case Shape::kAcknowledge:
       return read_acknowledgement(call);
-    case Shape::kReopen:
-      return without_arguments(call, "the this incident", ReopenIncident{});
-    case Shape::kUndo:
-      return read_undo(call);
-    case Shape::kIncidents:
-      if (!call.input.from_person()) return std::nullopt;
-      return without_arguments(call, "open", Show{Report::kIncidents});
-    case Shape::kNotes:
-      if (!call.input.from_person()) return std::nullopt;
-      return without_arguments(call, "", Show{Report::kNotes});
-    case Shape::kFollowUps:
-      if (!call.input.from_person()) return std::nullopt;
-      return without_arguments(call, "", Show{Report::kFollowUps});
-    case Shape::kSettings:
-      return without_arguments(call, "", Show{Report::kSettings});
-    case Shape::kHealth:
-      return without_arguments(call, "", Show{Report::kHealth});
-    case Shape::kWeb:
-      return without_arguments(call, "", Show{Report::kWebLink});
+    case Shape::kCall:
+      return read_call_link(call);
+    case Shape::kPublication:
+      return read_publication(call);
     default:
-      return std::nullopt;  // The verb need not come first, or it is `add`.
+      return read_bare_verb(shape, call);
   }
 }
 

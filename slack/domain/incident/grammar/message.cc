@@ -58,7 +58,8 @@ bool is_about_tasks(const Command& command) {
 bool has_long_text(const Command& command) {
   const SetIncident* set = std::get_if<SetIncident>(&command);
   const ChangeNote* change = std::get_if<ChangeNote>(&command);
-  return std::holds_alternative<Note>(command) ||
+  const Publish* publish = std::get_if<Publish>(&command);
+  return std::holds_alternative<Note>(command) || (publish != nullptr && !publish->text.empty()) ||
          std::holds_alternative<AddToPostmortem>(command) || (set != nullptr && set->update) ||
          (change != nullptr && change->text);
 }

@@ -87,6 +87,7 @@ struct Call {
 // Reads "lead @ann", "@ann is the lead", "make me lead" or "@ann is comms lead".
 [[nodiscard]] Match read_lead(const Input& input, Tokens tokens);
 [[nodiscard]] Match read_role(const Call& call);
+[[nodiscard]] Match read_call_link(const Call& call);
 [[nodiscard]] Match read_phase(const Call& call);
 [[nodiscard]] Match read_status_update(const Call& call);
 [[nodiscard]] Match read_resolution(const Call& call);
@@ -94,6 +95,10 @@ struct Call {
 [[nodiscard]] bool is_phase(const Token& token);
 // Whether the tokens are only padding, or words such as "this incident".
 [[nodiscard]] bool means_incident(Tokens tokens);
+
+// --- publication.cc ---
+
+[[nodiscard]] Match read_publication(const Call& call);
 
 // --- line.cc ---
 

@@ -81,6 +81,11 @@ struct LimitCheck {
     return text_excess("text", add.text, kTextCharsMax);
   }
 
+  Excess operator()(const SetCall& call) const {
+    if (call.url.size() <= kCallUrlCharsMax) return std::nullopt;
+    return "A call's link can have at most " + std::to_string(kCallUrlCharsMax) + " characters.";
+  }
+
   Excess operator()(const SetRole& role) const {
     if (utf8_length(role.role) <= kRoleCharsMax) return std::nullopt;
     return "A role's name can have at most " + std::to_string(kRoleCharsMax) + " characters.";

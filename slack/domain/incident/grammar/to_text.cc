@@ -169,6 +169,20 @@ struct CommandWriter {
     return "role " + escape(role.role) + ": " + written_user(role.user);
   }
 
+  std::string operator()(const SetCall& call) const {
+    return call.url.empty() ? "call none" : "call <" + escape(call.url) + '>';
+  }
+
+  std::string operator()(const Publish& publish) const {
+    if (publish.kind == Publish::Kind::kWithdraw)
+      return publish.update.empty() ? "unpublish" : "unpublish id=" + publish.update;
+    std::string out = publish.kind == Publish::Kind::kForm ? "publish --form" : "publish";
+    if (!publish.phase.empty()) out += ' ' + publish.phase;
+    for (const auto& [name, state] : publish.components) out += crdt::concat(" ", name, "=", state);
+    if (!publish.title.empty()) out += " “" + publish.title + "”";
+    return publish.text.empty() ? out : out + ": " + publish.text;
+  }
+
   std::string operator()(const RunPlaybook& playbook) const {
     const bool ordinary =
         is_simple_name(playbook.name) && reads_as("playbook " + playbook.name, playbook);

@@ -63,6 +63,10 @@ constexpr Verb kVerbTable[] = {
      "Post a status update.",
      "The colon is required, because \"update the runbook\" is a task. `status: TEXT` does the "
      "same, and `update` alone opens a form."},
+    {Section::kIncident, Shape::kPublication, "publish unpublish", "",
+     "publish;publish [PHASE] [api=major_outage] [\"TITLE\"]: TEXT;unpublish",
+     "Tell customers on the status page, or withdraw the latest update.",
+     "You see a preview first. `publish` alone opens a form. Nothing of the incident is copied."},
     {Section::kIncident, Shape::kSeverity, "sev severity", "", "sev N", "Set the severity."},
     {Section::kIncident, Shape::kTitle, "title", "rename", "title: TEXT", "Set the title.",
      "Without the colon, Muster asks whether you meant a title or a task."},
@@ -72,6 +76,9 @@ constexpr Verb kVerbTable[] = {
      "Give someone a role. The default is you.",
      "`role comms none` clears the role. A name of several words needs a colon: `role customer "
      "liaison: @ann`."},
+    {Section::kIncident, Shape::kCall, "call", "", "call LINK",
+     "Set the link to the incident's call.",
+     "The board and later pages show it. `call none` removes it."},
     {Section::kIncident, Shape::kNote, "note", "comment", "note [3] TEXT",
      "Add a note to the timeline, or to a task.",
      "All further lines of the message belong to the note."},

@@ -106,6 +106,18 @@ bool copy_long_versions(FeatureContext& context, const crdt::Document& source, c
   return stored;
 }
 
+std::optional<std::pair<ChannelId, crdt::Document>> follow_merged(FeatureContext& context,
+                                                                  ChannelId id) {
+  constexpr int kMergesFollowedMax = 8;  // Two sides of a partition can make a cycle.
+  for (int merges = 0;; ++merges) {
+    auto document = context.copy_of(id.incident_key());
+    if (!document) return std::nullopt;
+    const auto target = ChannelId::from_name(read_field(*document, kMergedPath).value());
+    if (!target || merges == kMergesFollowedMax) return std::pair(id, *std::move(document));
+    id = *target;
+  }
+}
+
 bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& target,
             Differences differences) {
   const auto document = context.copy_of(source.incident_key());

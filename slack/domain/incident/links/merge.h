@@ -4,12 +4,19 @@
 // keeps its data, so repeating the merge picks up what an older or partitioned peer writes to it.
 #pragma once
 
+#include <optional>
+#include <utility>
 #include <vector>
 
 #include "slack/domain/incident/vocabulary/channel_key.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::incident {
+
+// Returns the incident that has taken over `id`, or `id` itself, with a copy of its document.
+// Returns nothing if a document is corrupt.
+[[nodiscard]] std::optional<std::pair<ChannelId, crdt::Document>> follow_merged(
+    FeatureContext& context, ChannelId id);
 
 // What the first merge of two incidents does if people have set a field differently in each.
 enum class Differences { kLaterWins, kBecomeConflicts };

@@ -20,7 +20,7 @@ struct EventInfo {
 };
 
 // Indexed by EventType.
-constexpr std::array<EventInfo, 58> kEventInfo{{
+constexpr std::array<EventInfo, 61> kEventInfo{{
     {"task.added"},
     {"task.edited", FieldKind::kText},
     {"task.status_changed", FieldKind::kStatus},
@@ -42,6 +42,7 @@ constexpr std::array<EventInfo, 58> kEventInfo{{
     {"incident.severity_changed", FieldKind::kSeverity},
     {"incident.lead_changed", FieldKind::kLead},
     {"incident.role_changed", FieldKind::kRole},
+    {"incident.call_changed", FieldKind::kCall},
     {"incident.phase_changed", FieldKind::kPhase},
     {"incident.resolved", FieldKind::kPhase},
     {"incident.reopened", FieldKind::kPhase},
@@ -63,6 +64,8 @@ constexpr std::array<EventInfo, 58> kEventInfo{{
     {"message.deleted"},
     {"incident.declared_elsewhere"},
     {"conflict.settled"},
+    {"status_page.published"},
+    {"status_page.withdrawn"},
     {"alert.fired"},
     {"alert.resolved"},
     {"alert.capped"},

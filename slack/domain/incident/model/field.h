@@ -28,6 +28,7 @@ enum class FieldKind {
   kSeverity,  // i/severity
   kLead,      // i/lead: a user.
   kRole,      // i/role/<name>: a user.
+  kCall,      // i/call: a web address.
   kPhase,     // i/phase
   kUpdate,    // i/update: the markup of the latest status update.
   kPlaybook,  // i/playbook/<name>: a flag.

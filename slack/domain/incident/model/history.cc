@@ -7,6 +7,28 @@
 #include "slack/runtime/feature/timeline_key.h"
 
 namespace slack::incident {
+namespace {
+
+bool has_event_of_type(const Activity& activity, EventType type) {
+  return std::ranges::count(activity.events, type, &Event::type) > 0;
+}
+
+// Tasks and notes outlast a withdrawal, so their events stay.
+void drop_withdrawn_incident(History& history) {
+  const auto declaration = std::find_if(history.rbegin(), history.rend(), [](const Activity& one) {
+    return has_event_of_type(one, EventType::kDeclared) && one.undoes == crdt::RequestId{};
+  });
+  auto earlier = std::find_if(declaration, history.rend(), [](const Activity& one) {
+    return has_event_of_type(one, EventType::kWithdrawn);
+  });
+  for (; earlier != history.rend(); ++earlier) {
+    std::erase_if(earlier->events, [](const Event& event) {
+      return event.type >= EventType::kDeclared && event.type <= EventType::kUpdateWithdrawn;
+    });
+  }
+}
+
+}  // namespace
 
 History to_history(const std::vector<crdt::Bytes>& records, Handlings handlings) {
   ActivityOrder order(handlings);
@@ -35,7 +57,9 @@ crdt::Result<History> load_history(FeatureContext& context, const ChannelId& id,
     if (!read) return read.error();
     std::ranges::move(newest, std::back_inserter(records));
   }
-  return to_history(records, handlings);
+  History history = to_history(records, handlings);
+  if (handlings == Handlings::kFirst) drop_withdrawn_incident(history);
+  return history;
 }
 
 std::set<crdt::RequestId> undone_requests(const History& history) {
@@ -46,6 +70,21 @@ std::set<crdt::RequestId> undone_requests(const History& history) {
     }
   }
   return undone;
+}
+
+void SeverityTrail::add(const Activity& activity) {
+  by_request_.erase(activity.undoes);
+  for (const Event& event : activity.events) {
+    if (event.type == EventType::kWithdrawn) by_request_.clear();
+    if (event.type == EventType::kSeverityChanged && !event.after.empty())
+      by_request_.emplace(activity.request, event.after);
+  }
+}
+
+std::set<std::string> SeverityTrail::names() const {
+  std::set<std::string> all;
+  for (const auto& [request, name] : by_request_) all.insert(name);
+  return all;
 }
 
 }  // namespace slack::incident

@@ -1,7 +1,9 @@
 // Reads an incident's activities in causal order.
 #pragma once
 
+#include <map>
 #include <set>
+#include <string>
 #include <vector>
 
 #include "slack/domain/incident/model/activity_order.h"
@@ -22,7 +24,8 @@ using History = std::vector<Activity>;
                                  Handlings handlings = Handlings::kFirst);
 
 // Reads the activities since `since` of the incident and of those merged into it. Leaves document
-// pointers valid. Fails if a record is corrupt.
+// pointers valid. Fails if a record is corrupt. Once a withdrawn incident has been followed by
+// another, only Handlings::kAll still has the events of its fields.
 [[nodiscard]] crdt::Result<History> load_history(FeatureContext& context, const ChannelId& id,
                                                  const crdt::Document& document,
                                                  crdt::WallTime since = {},
@@ -30,5 +33,16 @@ using History = std::vector<Activity>;
 
 // Returns the requests that have been undone and not redone.
 [[nodiscard]] std::set<crdt::RequestId> undone_requests(const History& history);
+
+// Collects the severities that an incident has had. One that was undone was a mistake.
+class SeverityTrail {
+ public:
+  // Takes the activities in their order.
+  void add(const Activity& activity);
+  [[nodiscard]] std::set<std::string> names() const;
+
+ private:
+  std::multimap<crdt::RequestId, std::string> by_request_;
+};
 
 }  // namespace slack::incident

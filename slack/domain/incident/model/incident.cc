@@ -5,6 +5,7 @@
 #include "crdt/base/parse_integer.h"
 #include "crdt/document/path.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/domain/incident/grammar/command.h"
 
 namespace slack::incident {
@@ -87,6 +88,7 @@ Incident read_incident(const crdt::Document& document, const ChannelId& id) {
   incident.lead = read(FieldKind::kLead);
   incident.phase = read(FieldKind::kPhase);
   incident.update = read(FieldKind::kUpdate);
+  if (const auto call = read(FieldKind::kCall).value(); is_web_address(call)) incident.call = call;
   incident.mark = Mark::from_value(read(FieldKind::kMark).value());
   read_times(document, incident);
   const auto until = crdt::parse_integer<std::uint32_t>(read(FieldKind::kSnooze).value());

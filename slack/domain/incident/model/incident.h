@@ -96,6 +96,7 @@ struct Incident {
   Field lead;
   Field phase;
   Field update;
+  std::string_view call;                                             // A web address, or empty.
   std::vector<std::pair<std::string_view, std::string_view>> roles;  // Name and user.
   crdt::WallTime snoozed_until;
   Mark mark;

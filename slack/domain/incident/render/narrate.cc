@@ -130,6 +130,9 @@ class DeedWriter {
         return role_phrase(event, "lead");
       case kRoleChanged:
         return role_phrase(event, escaped(event.subject, kRoleCharsMax));
+      case kCallChanged:
+        return event.after.empty() ? "removed the call's link"
+                                   : "set the call to " + value(FieldKind::kCall, event.after);
       case EventType::kResolved:
         return "resolved the incident" +
                (count(kFollowUpCreated) == 0
@@ -246,6 +249,10 @@ class DeedWriter {
         return "posted an update: " + text();
       case kUpdateWithdrawn:
         return "withdrew a status update";
+      case kPublished:
+        return "published on the status page: " + text();
+      case kUnpublished:
+        return "withdrew an update from the status page";
       case kPlaybookApplied:
         return playbook_phrase(event);
       case kPlaybookWithdrawn:

@@ -8,6 +8,7 @@
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/calendar.h"
+#include "slack/base/text/typed_text.h"
 #include "slack/domain/incident/grammar/command.h"
 #include "slack/domain/incident/model/incident.h"
 
@@ -111,6 +112,7 @@ std::string value_phrase(const FieldId& id, std::string_view value, const Settin
   if (id.kind == kLead || id.kind == kRole) return value.empty() ? "nobody" : mention(value);
   if (id.kind == kMark) return mark_phrase(value);
   if (value.empty()) return "none";
+  if (id.kind == kCall) return is_web_address(value) ? '<' + escape(value) + '>' : "none";
   if (is_correction(id.kind))
     return utc_text(parse_rfc3339(value).value_or(crdt::WallTime())) + " UTC";
   if (id.kind == kSeverity) return escaped(settings.severity_label(value), kWordCharsMax);
@@ -135,6 +137,7 @@ std::string field_phrase(const FieldId& id, std::string_view label) {
   if (id.kind == kTitle) return "The title";
   if (id.kind == kSeverity) return "The severity";
   if (id.kind == kLead) return "The lead";
+  if (id.kind == kCall) return "The call";
   if (id.kind == kPhase) return "The phase";
   if (id.kind == kUpdate) return "The status update";
   if (id.kind == kSnooze) return "The snooze";

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/base/markup/reply_phrases.h"
 #include "slack/domain/incident/render/phrases.h"
 
@@ -111,6 +112,8 @@ std::string incident_facts(const Incident& incident) {
     out.append(" · ").append(capitalized(escaped(role, kRoleCharsMax)));
     out.append(": ").append(mention(user));
   }
+  if (!incident.call.empty() && !incident.resolved())
+    out += " · <" + escape(incident.call) + "|Join the call>";
   if (!incident.mark.kind.empty()) out += " · Marked as " + mark_phrase(incident.mark.value());
   if (incident.started_at != incident.declared_at)
     out += " · Started " + local_time(incident.started_at);

@@ -91,21 +91,6 @@ void read_reactions(const ValueReader& object, Reactions& reactions) {
   read("done", reactions.done);
 }
 
-void read_permission(const ValueReader& value, bool has_lead, Permission& permission) {
-  // A stored permission that is not understood allows nobody.
-  if (value.present() || value.has_skipped_part()) permission.allowed.clear();
-  if (!value.present()) return;
-  const auto read = [&](const ValueReader& item) {
-    const bool word = item.json() == "anyone" || (has_lead && item.json() == "lead");
-    permission.allowed.insert(word ? item.json().get<std::string>()
-                                   : read_person_id(item, has_lead
-                                                              ? R"("anyone", "lead" or a user's id)"
-                                                              : R"("anyone" or a user's id)"));
-  };
-  if (value.json().is_string()) return read(value);
-  for (const ValueReader& item : value.items(1, kPermittedUsersMax)) read(item);
-}
-
 void read_announcements(const ValueReader& value, std::map<std::string, std::string>& channels) {
   constexpr std::string_view kChannel = "a channel's id, such as \"C012AB3CD\"";
   if (!value.present()) return;
@@ -181,6 +166,30 @@ Settings read_settings(const ValueReader& root) {
   if (const ValueReader days = root["archive_after_days"]; days.present())
     settings.archive_after = std::chrono::days(days.integer(0, kArchiveDaysMax));
   return settings;
+}
+
+void read_permission(const ValueReader& value, bool has_lead, Permission& permission) {
+  // A stored permission that is not understood allows nobody.
+  if (value.present() || value.has_skipped_part()) permission.allowed.clear();
+  if (!value.present()) return;
+  const auto read = [&](const ValueReader& item) {
+    const bool word = item.json() == "anyone" || (has_lead && item.json() == "lead");
+    permission.allowed.insert(word ? item.json().get<std::string>()
+                                   : read_person_id(item, has_lead
+                                                              ? R"("anyone", "lead" or a user's id)"
+                                                              : R"("anyone" or a user's id)"));
+  };
+  if (value.json().is_string()) return read(value);
+  for (const ValueReader& item : value.items(1, kPermittedUsersMax)) read(item);
+}
+
+std::string Settings::most_severe(const std::set<std::string>& names,
+                                  std::string_view present) const {
+  std::string highest(present);
+  for (const std::string& name : names) {
+    if (severity_position(name) < severity_position(highest)) highest = name;
+  }
+  return highest;
 }
 
 Playbook read_playbook(const ValueReader& root) {

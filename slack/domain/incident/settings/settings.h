@@ -68,6 +68,9 @@ struct Settings {
   [[nodiscard]] std::string severity_label(std::string_view name) const;
   // Returns 0 for the most severe, and the number of severities for an empty or unknown name.
   [[nodiscard]] std::size_t severity_position(std::string_view name) const;
+  // Returns `present`, unless one of `names` is more severe.
+  [[nodiscard]] std::string most_severe(const std::set<std::string>& names,
+                                        std::string_view present) const;
 };
 
 struct PresetTask {
@@ -83,6 +86,8 @@ struct Playbook {
 };
 
 [[nodiscard]] Settings read_settings(const ValueReader& root);
+// An absent value leaves `permission` as it is. `has_lead` allows the word "lead".
+void read_permission(const ValueReader& value, bool has_lead, Permission& permission);
 // Leaves the name empty.
 [[nodiscard]] Playbook read_playbook(const ValueReader& root);
 

@@ -77,6 +77,9 @@ crdt::Result<IndexedIncident> read_for_index(FeatureContext& context, const Chan
   const auto history = load_history(context, id, *document, cutoff);
   if (!history) return history.error();
   indexed.summary.alerts = count_alerts(*history);
+  SeverityTrail severities;
+  for (const Activity& activity : *history) severities.add(activity);
+  indexed.summary.severities = join_names(severities.names());
   indexed.passages = passages_of(id, *document, indexed.summary, *history);
   if (indexed.summary.open_tasks > 0) indexed.tasks = open_tasks_in(*document, statuses);
   if (!history->empty())

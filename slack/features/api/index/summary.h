@@ -64,6 +64,7 @@ struct IncidentSummary {
   std::vector<crdt::WallTime> due;  // The start of each open task's due day, in UTC.
   std::vector<AlertCount> alerts;   // Set only in the index.
   std::string targets;              // Of its pages. See join_names().
+  std::string severities;           // All that it has had, likewise. Set only in the index.
 
   static auto fields(auto& self) {
     return std::tie(self.state, self.privacy, self.installation, self.channel, self.channel_name,
@@ -71,7 +72,7 @@ struct IncidentSummary {
                     self.audience, self.started, self.resolved, self.updated, self.open_tasks,
                     self.total_tasks, self.conflicts, self.mark, self.paging, self.last_paged,
                     self.paged, self.first_paged, self.acknowledged, self.due, self.alerts,
-                    self.targets);
+                    self.targets, self.severities);
   }
 };
 

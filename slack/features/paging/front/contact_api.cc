@@ -16,10 +16,6 @@ namespace {
 
 constexpr std::chrono::seconds kTestPagePause{5};
 
-nlohmann::json text_or_null(const std::string& text) {
-  return text.empty() ? nlohmann::json() : nlohmann::json(text);
-}
-
 nlohmann::json statuses_of(const OnCallRequest& call, const std::string& user,
                            const std::vector<Contact>& contacts) {
   nlohmann::json statuses = nlohmann::json::array();

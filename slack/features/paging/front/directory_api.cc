@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/base/ids/person_id.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/oncall/room.h"
@@ -52,14 +53,14 @@ class DirectoryWriter {
     nlohmann::json list = nlohmann::json::array();
     for (const std::string& name : setup_.names(family)) {
       nlohmann::json& one = list.emplace_back(
-          nlohmann::json{{"name", name}, {"team", string_or_null(teams_.owner_of(family, name))}});
+          nlohmann::json{{"name", name}, {"team", text_or_null(teams_.owner_of(family, name))}});
       if (family == kServiceKeys) one["policy"] = setup_.service(name).value_or(Service()).policy;
       if (family != kScheduleKeys) continue;
       const Duty duty = duty_at(setup_.schedule(name).value_or(Schedule()),
                                 setup_.peer().utc_offset, setup_.peer().now);
       one.update({{"person", first_or_null(duty.people)},
                   {"people", duty.people},
-                  {"until", string_or_null(duty.until ? timestamp_text(*duty.until) : "")},
+                  {"until", text_or_null(duty.until ? timestamp_text(*duty.until) : "")},
                   {"next", first_or_null(duty.next)}});
     }
     return list;
@@ -72,12 +73,12 @@ class DirectoryWriter {
     nlohmann::json out{{"id", user},
                        {"entry", setup_.people().entry_of(user)},
                        {"name", setup_.label(user)},
-                       {"zone", string_or_null(profile.zone)},
+                       {"zone", text_or_null(profile.zone)},
                        {"listed", profile.is_listed},
                        {"operator", profile.is_operator},
                        {"deactivated", setup_.is_deactivated(user)},
                        {"channels", channels}};
-    if (call_.request.caller.role == Role::kOperator) out["email"] = string_or_null(profile.email);
+    if (call_.request.caller.role == Role::kOperator) out["email"] = text_or_null(profile.email);
     return out;
   }
 

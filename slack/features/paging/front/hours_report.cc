@@ -24,17 +24,6 @@ struct PersonHours {
   Intervals shifts{};
 };
 
-// An hour in two schedules counts once.
-Intervals without_overlaps(Intervals all) {
-  std::ranges::sort(all);
-  Intervals merged;
-  for (const Interval& one : all) {
-    if (merged.empty() || merged.back().second < one.first) merged.push_back(one);
-    merged.back().second = std::max(merged.back().second, one.second);
-  }
-  return merged;
-}
-
 // Returns the hours that both have, with two decimals. Each is in order and without overlaps.
 std::string common_hours(const Intervals& a, const Intervals& b) {
   crdt::WallClock::duration sum{};
@@ -63,7 +52,7 @@ std::string hours_csv(OnCallSetup& setup, const std::map<std::string, PersonHour
     }
     csv += crdt::concat(csv_cell(setup.people().entry_of(user)), ",", csv_cell(setup.label(user)),
                         ",", csv_cell(one.zone), ",", csv_cell(comma_list(one.schedules)));
-    const Intervals shifts = without_overlaps(one.shifts);
+    const Intervals shifts = without_overlaps(one.shifts);  // An hour counts once.
     for (const Intervals& column : known->second)
       csv.append(",").append(common_hours(shifts, column));
     csv += "\r\n";

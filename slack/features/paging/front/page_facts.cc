@@ -65,6 +65,7 @@ PageBriefing briefing_of(FeatureContext& context, const FoundPage& found) {
       return setup.people().name_of(std::string(user));
     });
   }
+  if (!found.call.empty()) briefing.facts.push_back({"Call", "Join the call", found.call});
   briefing.facts.push_back({"Since", rough_duration(now - since) + " ago"});
   if (!found.waiting()) return briefing;
   const auto next = next_turn(page, setup);

@@ -23,10 +23,6 @@
 
 namespace slack::paging {
 
-nlohmann::json string_or_null(const std::string& text) {
-  return text.empty() ? nlohmann::json() : nlohmann::json(text);
-}
-
 nlohmann::json first_or_null(const People& people) {
   return people.empty() ? nlohmann::json() : nlohmann::json(people.front());
 }
@@ -119,13 +115,13 @@ nlohmann::json overrides_json(Schedule schedule, crdt::WallTime from) {
   nlohmann::json out = nlohmann::json::array();
   for (const Override& one : schedule.overrides) {
     if (one.end <= from) continue;
-    out.push_back({{"id", string_or_null(one.by.empty() ? "" : one.id)},
-                   {"person", string_or_null(one.person)},
+    out.push_back({{"id", text_or_null(one.by.empty() ? "" : one.id)},
+                   {"person", text_or_null(one.person)},
                    {"start", timestamp_text(one.start)},
                    {"end", timestamp_text(one.end)},
-                   {"replaces", string_or_null(one.replaces)},
+                   {"replaces", text_or_null(one.replaces)},
                    {"adds", one.adds},
-                   {"by", string_or_null(one.by)}});
+                   {"by", text_or_null(one.by)}});
   }
   return out;
 }
@@ -224,7 +220,7 @@ RouteResponse preview_policy(const OnCallRequest& call) {
   }
   return json_response({{"steps", std::move(steps)},
                         {"round_seconds", round.count()},
-                        {"fallback", string_or_null(call.setup.safeguards().fallback)}});
+                        {"fallback", text_or_null(call.setup.safeguards().fallback)}});
 }
 
 RouteResponse get_on_call(const OnCallRequest& call) {
@@ -302,7 +298,7 @@ RouteResponse get_policies(const OnCallRequest& call) {
          {"steps", std::move(steps)},
          {"repeat", policy.repeat},
          {"ack_timeout",
-          string_or_null(policy.ack_timeout ? crdt::compact_duration(*policy.ack_timeout) : "")},
+          text_or_null(policy.ack_timeout ? crdt::compact_duration(*policy.ack_timeout) : "")},
          {"delay", crdt::compact_duration(policy.delay)}});
   }
   return json_response(

@@ -9,7 +9,6 @@
 
 namespace slack::paging {
 
-[[nodiscard]] nlohmann::json string_or_null(const std::string& text);
 [[nodiscard]] nlohmann::json first_or_null(const People& people);
 
 inline constexpr std::chrono::days kCalendarSpanMax{100};

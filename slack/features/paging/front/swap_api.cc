@@ -24,7 +24,7 @@ nlohmann::json swaps_json(const Swaps& swaps) {
          {"person", swap.person},
          {"start", timestamp_text(swap.start)},
          {"end", timestamp_text(swap.end)},
-         {"taken_by", string_or_null(swap.is_open() ? "" : swap.acceptances.front().person)}});
+         {"taken_by", text_or_null(swap.is_open() ? "" : swap.acceptances.front().person)}});
   }
   return out;
 }

@@ -108,6 +108,7 @@ crdt::Result<FoundPage> PageStore::find(const PageRef& ref) {
     FoundPage found{id, std::nullopt,
                     !id.is_service() && (!incident.declared || incident.resolved()),
                     page_title(incident, settings_.get(context_)), incident.channel};
+    found.call = incident.call;
     for (Page& page : read_pages(**document)) {
       if (page.id != ref.page) continue;
       found.text = page.start.text;

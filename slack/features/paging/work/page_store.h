@@ -53,6 +53,7 @@ struct FoundPage {
   std::string text{};
   crdt::WallTime began{};
   std::vector<PagedAlert> alerts{};
+  std::string call{};  // The address of the incident's call, if it has one.
 
   [[nodiscard]] bool waiting() const { return page && page->waiting(); }
 };

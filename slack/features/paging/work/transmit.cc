@@ -6,6 +6,7 @@
 #include "crdt/base/parse_integer.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/markup.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/base/text/typed_text.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/people/people.h"
@@ -58,6 +59,7 @@ PageWording wording_of(const MessageContent& content, crdt::WallTime now) {
     }
     return wording;
   }
+  if (!first.call.empty()) wording.lines.push_back("Call: <" + escape(first.call) + '>');
   // The title has the name of the alert.
   for (std::string_view rest = first.text; !rest.empty();) {
     const std::string_view line = rest.substr(0, rest.find('\n'));

@@ -12,6 +12,7 @@
 #include "slack/workspace/chat/front/look_back.h"
 #include "slack/workspace/chat/front/modals.h"
 #include "slack/workspace/chat/front/new_channel.h"
+#include "slack/workspace/chat/front/publish.h"
 #include "slack/workspace/chat/front/web_link.h"
 #include "slack/workspace/view/message.h"
 #include "slack/workspace/view/respond.h"
@@ -65,6 +66,23 @@ std::optional<Outcome> answer_own_pages(Session& session, const Command& command
   return outcome;
 }
 
+// A DM has no incident, so a question there is about all of them. The answer follows later.
+bool answers_across_channels(Session& session, const Command& command, std::string_view text) {
+  const SlashCommand& sender = session.sender();
+  HomePublisher& home = session.services().home;
+  const bool is_direct = sender.channel_id.starts_with('D');
+  if (is_direct && command == Command(List{Scope::kMine})) {
+    home.list_tasks(sender.tenant(), sender.user_id, session.situation().id,
+                    session.late_message());
+    return true;
+  }
+  const bool wants_summary =
+      is_direct && command == Command(Show{}) && !is_greeting(text) && session.document().empty();
+  if (!wants_summary && command != Command(Show{Report::kIncidents})) return false;
+  home.list_incidents(sender.tenant(), sender.user_id, session.late_message());
+  return true;
+}
+
 bool needs_time_zone(const Command& command) {
   const TypedTime* time = typed_time_in(command);
   return time != nullptr && time->needs_zone();
@@ -108,10 +126,9 @@ Outcome run_text(Session& session, std::string_view text, Source source, bool qu
     return {.reply = to_message(out.finish())};
   }
   if (first == Command(Show{Report::kWebLink})) return offer_web_link(session);
-  if (first == Command(Show{Report::kIncidents}) && calls_slack) {
-    session.services().home.list_incidents(sender.tenant(), sender.user_id, session.late_message());
-    return {.verb = "incidents"};
-  }
+  if (calls_slack && answers_across_channels(session, first, text)) return {.verb = verb_of(first)};
+  if (const auto* publish = std::get_if<Publish>(&first))
+    return run_publish(session, *publish, quiet);
   if (const auto* form = std::get_if<OpenForm>(&first); form && calls_slack) {
     return sender.trigger_id.empty() ? offer_form(*form, sender.command)
                                      : open_form(session, *form, quiet);

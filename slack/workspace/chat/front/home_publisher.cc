@@ -31,6 +31,11 @@ void HomePublisher::list_incidents(const Tenant& tenant, const std::string& user
   start(std::make_shared<Job>(Job{tenant, user, tenant.installation(), std::move(reply)}));
 }
 
+void HomePublisher::list_tasks(const Tenant& tenant, const std::string& user,
+                               const ChannelId& direct, std::function<void(const Message&)> reply) {
+  start(std::make_shared<Job>(Job{tenant, user, tenant.installation(), std::move(reply), direct}));
+}
+
 void HomePublisher::start(const JobPtr& job) {
   if (!job->tenant.organization_wide || !job->tenant.team.empty()) return list_channels(job, "");
   // An organization-wide token needs to be told the workspace.
@@ -65,7 +70,7 @@ void HomePublisher::list_channels(const JobPtr& job, const std::string& cursor) 
       job->member_of.insert(string_at(channel, "id"));
     const std::string next = string_at(child(page, "response_metadata"), "next_cursor");
     if (!next.empty() && ++job->pages < kChannelPagesMax) return list_channels(job, next);
-    check_guest(job);
+    job->direct ? draw(*job) : check_guest(job);
   };
   context_.slack().call_soon({job->installation, kUserChannels}, json_text(arguments), on_page);
 }
@@ -120,7 +125,9 @@ void HomePublisher::draw(const Job& job) {
     }
   }
   for (const ChannelId& id : job.visible) add(id, false);
+  if (job.direct) add(*job.direct, true);
   const Settings& settings = shared_.settings.get(context_);
+  if (job.direct) return send(job, draw_own_tasks(job.user, entries, settings));
   send(job,
        job.reply ? draw_open_incidents(entries, settings) : draw_home(job.user, entries, settings));
 }

@@ -1,4 +1,4 @@
-// Publishes a user's App Home, and answers `/ir incidents`.
+// Publishes a user's App Home, and answers `/ir incidents` and `my tasks` in a DM.
 //
 // It asks Slack each time which channels the user is in. An incident in any other channel is shown
 // only if Slack says that the channel is public and that the user is not a guest.
@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -24,6 +25,9 @@ class HomePublisher {
   // Returns at once, and calls `reply` later. REQUIRES a bot token.
   void list_incidents(const Tenant& tenant, const std::string& user,
                       std::function<void(const Message&)> reply);
+  // The same. It also lists the tasks of `direct`, which is the DM in which the user has asked.
+  void list_tasks(const Tenant& tenant, const std::string& user, const ChannelId& direct,
+                  std::function<void(const Message&)> reply);
 
  private:
   struct Job {
@@ -31,6 +35,7 @@ class HomePublisher {
     std::string user;
     std::string installation;
     std::function<void(const Message&)> reply{};  // Empty for App Home.
+    std::optional<ChannelId> direct{};            // Set by list_tasks().
     std::set<std::string> member_of{};
     std::vector<ChannelId> outside{};  // Open incidents in the workspace's other channels.
     std::vector<ChannelId> visible{};  // Those of them that are public.

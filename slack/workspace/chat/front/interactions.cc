@@ -12,6 +12,7 @@
 #include "slack/workspace/chat/front/commands.h"
 #include "slack/workspace/chat/front/message_events.h"
 #include "slack/workspace/chat/front/modals.h"
+#include "slack/workspace/chat/front/publish.h"
 #include "slack/workspace/chat/notify/message_fetcher.h"
 #include "slack/workspace/feature/slack_services.h"
 #include "slack/workspace/outbound/block_kit.h"
@@ -161,7 +162,9 @@ Outcome handle_press(Session& session, const ButtonPress& button, const Press& p
 
 Outcome handle_submission(Session& session, const ViewSubmission& submission) {
   const FormState state = decode_form_state(submission.private_metadata).value();
-  Outcome outcome = submit_form(session, state, read_form_values(submission.values_json));
+  const FormValues values = read_form_values(submission.values_json);
+  if (state.kind == FormKind::kPublish) return submit_publication(session, state, values);
+  Outcome outcome = submit_form(session, state, values);
   if (state.from_home && outcome.body.empty()) {
     session.services().home.publish(state.tenant, session.sender().user_id);
   }

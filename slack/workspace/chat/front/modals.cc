@@ -95,6 +95,9 @@ FormValues initial_values(Draft& draft, FormState& state) {
       break;
     case FormKind::kUpdateIncident:
       values["update"] = "";
+      break;
+    case FormKind::kPublish:
+      break;
   }
   return values;
 }
@@ -166,6 +169,8 @@ void apply_other_inputs(Draft& draft, const FormState& state, const FormValues& 
       return apply_task_inputs(draft, state, values);
     case FormKind::kDeclare:
       return declare_incident(draft, declaration_of(values));
+    case FormKind::kPublish:
+      return;
     case FormKind::kUpdateIncident:
       if (const auto update = if_entered(values, "update")) {
         set_incident(draft, {.update = markup_from_plain(*update)});
@@ -225,6 +230,19 @@ Outcome form_error(const FormValues& values, std::string_view message) {
               {{"response_action", "errors"}, {"errors", {{input, plain_text(message)}}}})};
 }
 
+Outcome show_form(Session& session, const OpenForm& form, const nlohmann::json& view, bool quiet) {
+  const SlashCommand& sender = session.sender();
+  const std::string alternative = form_alternative(form, sender.command);
+  session.context().slack().call_soon(
+      {sender.installation(), kOpenView},
+      json_text({{"trigger_id", sender.trigger_id}, {"view", view}}),
+      [tell = session.late_reply(), alternative, quiet](const ApiOutcome& outcome) {
+        if (outcome.verdict == ApiVerdict::kDone || !quiet) return;
+        tell("Slack did not open the form. " + alternative);
+      });
+  return quiet ? Outcome{} : reply_with("I'm opening the form. " + alternative);
+}
+
 Outcome open_form(Session& session, const OpenForm& form, bool quiet) {
   const SlashCommand& sender = session.sender();
   crdt::Edit edit = session.edit();
@@ -242,16 +260,7 @@ Outcome open_form(Session& session, const OpenForm& form, bool quiet) {
     state.task = task->id;
   }
   const FormValues values = initial_values(draft, state);
-  const std::string alternative = form_alternative(form, sender.command);
-  session.context().slack().call_soon(
-      {sender.installation(), kOpenView},
-      json_text({{"trigger_id", sender.trigger_id},
-                 {"view", draw_form(state, values, draft.settings())}}),
-      [tell = session.late_reply(), alternative, quiet](const ApiOutcome& outcome) {
-        if (outcome.verdict == ApiVerdict::kDone || !quiet) return;
-        tell("Slack did not open the form. " + alternative);
-      });
-  return quiet ? Outcome{} : reply_with("I'm opening the form. " + alternative);
+  return show_form(session, form, draw_form(state, values, draft.settings()), quiet);
 }
 
 Outcome submit_form(Session& session, FormState state, const FormValues& values) {

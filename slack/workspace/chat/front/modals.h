@@ -12,6 +12,10 @@ namespace slack::chat {
 // `quiet` leaves out the reply that says the modal is opening.
 [[nodiscard]] Outcome open_form(Session& session, const OpenForm& form, bool quiet);
 
+// Does the same for a modal that is already drawn.
+[[nodiscard]] Outcome show_form(Session& session, const OpenForm& form, const nlohmann::json& view,
+                                bool quiet);
+
 [[nodiscard]] Outcome submit_form(Session& session, FormState state, const FormValues& values);
 
 // Keeps the modal open, with `message` below its first input.

@@ -160,7 +160,7 @@ class NoticeFeature final : public SlackFeature {
       const Incident incident = read_incident(*document, *id);
       shared_->directory.update(*id, *document, incident, shared_->settings.get(*context_).statuses,
                                 context_->slack_time());
-      if (incident.open()) watch(*id);
+      if (incident.open() || !open_public_incidents(*context_, *id, *document).empty()) watch(*id);
     }
   }
 

@@ -24,7 +24,7 @@ constexpr std::chrono::hours kConflictAgeMax{7 * 24};
 bool is_news_for_thread(const Activity& activity, const Event& event) {
   using enum EventType;
   if (event.type == EventType::kResolved || event.type == kReopened) return true;
-  if (event.type == kPageUnanswered) return true;
+  if (event.type == kPageUnanswered || event.type == kUpdatePosted) return true;
   return event.type == kSeverityChanged &&
          std::ranges::count(activity.events, kDeclared, &Event::type) == 0;
 }
@@ -38,6 +38,8 @@ bool write_for_thread(ReplyBuilder& out, const Turn& turn, const Activity& activ
     if (event.type == EventType::kSeverityChanged) {
       line = "🚨 The severity is now " +
              value_phrase({FieldKind::kSeverity}, event.after, turn.settings) + '.';
+    } else if (event.type == EventType::kUpdatePosted) {
+      line = "📣 Update from " + mention(activity.actor) + ": " + passage(event.after, 1000);
     } else if (event.type == EventType::kPageUnanswered) {
       line = "⚠️ Nobody has answered the page for " + page_target(event.subject) +
              ". The incident is unattended.";
@@ -79,7 +81,11 @@ std::string_view channel_emoji(const Event& event) {
     case kPhaseChanged:
     case kUpdatePosted:
     case kUpdateWithdrawn:
+    case kPublished:
+    case kUnpublished:
       return "📣";
+    case kCallChanged:
+      return "📞";
     case kPostmortemStateChanged:
       return "📝";
     case kPlaybookApplied:

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "slack/domain/incident/model/events.h"
+#include "slack/domain/status/public_incident.h"
 #include "slack/workspace/chat/notify/turn.h"
 
 namespace slack::chat {
@@ -21,6 +22,10 @@ void collect_conflicts(Turn& turn, std::vector<Notice>& notices);
 
 // For the user whose incident has no board or no channel, because Slack refused.
 void collect_obstacles(Turn& turn, std::vector<Notice>& notices);
+
+// What the status page still shows as open of an incident. Leaves document pointers valid.
+[[nodiscard]] std::vector<status_page::PublicIncident> open_public_incidents(
+    FeatureContext& context, const ChannelId& id, const crdt::Document& document);
 
 // The reminders that are due. Asks for another turn when the next one will be.
 void collect_reminders(Turn& turn, std::vector<Notice>& notices);

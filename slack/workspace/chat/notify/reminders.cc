@@ -1,7 +1,10 @@
 #include <algorithm>
 
+#include "slack/base/ids/person_id.h"
+#include "slack/base/markup/mrkdwn.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/render/task_lines.h"
+#include "slack/domain/status/publishing.h"
 #include "slack/workspace/chat/notify/courier.h"
 #include "slack/workspace/chat/notify/notice_phrases.h"
 #include "slack/workspace/chat/notify/notices.h"
@@ -15,8 +18,9 @@ constexpr int kReminderRounds = 3;
 struct Condition {
   std::string name;
   crdt::WallTime since;
-  std::chrono::minutes delay;
+  std::chrono::seconds delay;
   int rounds = kReminderRounds;
+  std::string to{};  // A user, or empty for the channel.
 };
 
 // Appends the latest round that is due. Its id has its time, so it is the same on every peer.
@@ -33,7 +37,7 @@ void remind(Turn& turn, std::vector<Notice>& notices, const Condition& condition
   }
   if (!due || *due < turn.now - kNoticeLifetime) return;
   notices.push_back({notice_id({"reminder", condition.name, std::to_string(unix_seconds(*due))}),
-                     "", *due, true, std::move(write)});
+                     condition.to, *due, condition.to.empty(), std::move(write)});
 }
 
 void remind_of_lead(Turn& turn, std::vector<Notice>& notices) {
@@ -84,10 +88,57 @@ void remind_of_tasks(Turn& turn, std::vector<Notice>& notices) {
   }
 }
 
+// Once the channel is archived, the lead gets a DM.
+void remind_of_public_page(Turn& turn, std::vector<Notice>& notices,
+                           const status_page::PageSettings& page,
+                           const status_page::PublicIncident& shown) {
+  constexpr std::chrono::seconds kResolvedPageGrace = std::chrono::minutes(10);
+  constexpr int kPublicReminderRounds = 6;
+  const std::string lead(turn.incident.lead.value());
+  if (turn.incident.archived && !PersonId(lead).is_slack_user()) return;
+  const bool is_over = turn.incident.resolved();
+  const crdt::WallTime since =
+      std::max(shown.latest().stored_at, is_over ? turn.incident.phase.time() : crdt::WallTime());
+  const Condition condition{
+      shown.id, since,
+      is_over ? std::min(page.remind_after, kResolvedPageGrace) : page.remind_after,
+      kPublicReminderRounds, turn.incident.archived ? lead : ""};
+  const std::string link = '<' + escape(page.url_of(shown.id)) + "|the status page>";
+  const std::string line = crdt::concat(
+      is_over ? "⏰ This incident is resolved, but " + link + " still shows it as open. "
+              : "⏰ Customers have had no update on " + link + " for " +
+                    duration_text(turn.now - since) + ". ",
+      lead.empty() ? "Please" : mention(lead) + ", please", " publish an update.");
+  const Offer offer{"Publish an update",
+                    {RunText{"publish"}, condition.to.empty() ? "" : turn.address().channel}};
+  remind(turn, notices, condition, [line, offer](ReplyBuilder& out) {
+    if (!out.line(line)) return false;
+    out.offer({offer}, true);
+    return true;
+  });
+}
+
 }  // namespace
 
+std::vector<status_page::PublicIncident> open_public_incidents(FeatureContext& context,
+                                                               const ChannelId& id,
+                                                               const crdt::Document& document) {
+  auto found = status_page::public_incidents_of(context, id, document);
+  if (!found) return {};
+  std::erase_if(*found, [](const status_page::PublicIncident& one) {
+    return !one.is_shown() || one.is_maintenance() || is_final(one.latest().stage);
+  });
+  return *std::move(found);
+}
+
 void collect_reminders(Turn& turn, std::vector<Notice>& notices) {
-  if (!turn.incident.open() || !turn.incident.channel) return;
+  if (!turn.incident.channel) return;
+  for (const auto& shown :
+       open_public_incidents(turn.handle.context, turn.handle.id, turn.document)) {
+    const auto page = status_page::load_page_settings(turn.handle.context);
+    if (page && *page) remind_of_public_page(turn, notices, **page, shown);
+  }
+  if (!turn.incident.open()) return;
   remind_of_lead(turn, notices);
   remind_of_update(turn, notices);
   remind_of_tasks(turn, notices);

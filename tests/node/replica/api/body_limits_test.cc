@@ -78,11 +78,11 @@ TEST_F(RouteLimits, EveryPublicRouteHasItsOwn) {
   EXPECT_EQ(refusal("POST /slack/events", 64 << 20, "", false), "") << "limits.body_bytes applies";
 }
 
-TEST_F(RouteLimits, OnlyTheLocalOperatorMaySendTheLargestBodies) {
+TEST_F(RouteLimits, OnlyAnOperatorMaySendTheLargestBodies) {
   EXPECT_EQ(refusal("POST /import", 32 << 20), "");
   for (const std::string other : {kReader, "Bearer alice.0123"}) {
     EXPECT_EQ(refusal("POST /import", 1 << 20, other), "");
-    EXPECT_THAT(refusal("POST /import", (1 << 20) + 1, other), HasSubstr("operator.token"));
+    EXPECT_THAT(refusal("POST /import", (1 << 20) + 1, other), HasSubstr("may not use this route"));
   }
   EXPECT_THAT(refusal("POST /onboard", (128 << 10) + 1, ""), HasSubstr("without a token"));
 }
@@ -91,9 +91,10 @@ TEST_F(RouteLimits, OnlyATokenThatMayDeliverAlertsMaySendLargeOnes) {
   const std::string line = "POST /api/v1/alerts/grafana";
   EXPECT_EQ(refusal(line, 16 << 20, "Bearer grafana.0123"), "");
   for (const char* other : {"Bearer ann.0123", "Bearer grafana.4567"}) {
-    EXPECT_THAT(refusal(line, (1 << 20) + 1, other), HasSubstr("may not deliver alerts"));
+    EXPECT_THAT(refusal(line, (1 << 20) + 1, other), HasSubstr("may not use this route"));
   }
-  EXPECT_THAT(refusal("POST /import", 2 << 20, "Bearer grafana.0123"), HasSubstr("operator.token"));
+  EXPECT_THAT(refusal("POST /import", 2 << 20, "Bearer grafana.0123"),
+              HasSubstr("may not use this route"));
 }
 
 TEST_F(RouteLimits, TheLargestValueFitsWithEveryCharacterEscaped) {

@@ -5,6 +5,7 @@
 
 #include "gossip/crypto/noise_keys.h"
 #include "slack/base/json/json_reader.h"
+#include "slack/features.h"
 
 namespace tests::api {
 
@@ -79,6 +80,19 @@ std::string ApiTeam::finding(const std::string& code, std::size_t peer) {
   const json report = read("/cluster", {.peer = peer});
   for (const json& one : report["findings"]) {
     if (one["name"] == code) text += one.dump();
+  }
+  return text;
+}
+
+std::string ApiTeam::doctor(const std::string& code, std::size_t peer) {
+  std::string text;
+  const auto get = [&](const std::string& path) {
+    return call("GET", '/' + path, {}, {.peer = peer}).body;
+  };
+  for (const slack::HealthCheck& check : slack::app_hooks().health_checks) {
+    for (const slack::Finding& finding : check.run(get)) {
+      if (finding.code == code) text += finding.message + ' ' + finding.remedy;
+    }
   }
   return text;
 }

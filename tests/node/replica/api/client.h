@@ -43,8 +43,10 @@ class ApiTeam : public incident::Team {
   std::string declare(const json& body, const Via& via = {});
   [[nodiscard]] std::vector<std::string> titles(const std::string& query = "", const Via& via = {});
 
-  // The text and advice of what `muster doctor` finds under this code, or "".
+  // The text and advice of what the peer finds in its own status under this code, or "".
   [[nodiscard]] std::string finding(const std::string& code, std::size_t peer = 0);
+  // The same for what `muster doctor` finds through the features' routes.
+  [[nodiscard]] std::string doctor(const std::string& code, std::size_t peer = 0);
   [[nodiscard]] std::string metrics(std::size_t peer = 0);
 
   // Returns the Authorization header.

@@ -59,7 +59,7 @@ ReplicaCluster::Options World::options(const std::function<void(slack::AppSettin
     return slack::fake::fetch_picture(slack, now(), call.job, call.token);
   };
   options.bucket = [this](std::size_t peer, const slack::HttpCall& call) {
-    return read_bucket ? read_bucket(peer, call) : bucket.read(call);
+    return read_bucket ? read_bucket(peer, call) : bucket.answer(call);
   };
   return options;
 }

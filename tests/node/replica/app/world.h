@@ -61,7 +61,7 @@ struct World {
   slack::fake::SlackWebApi slack;
   std::string beach_url = slack.files().put("/beach.png", {kBeachPhoto});
   slack::fake::Bucket bucket;
-  // If set, replaces `bucket` for a peer's reads of files and listings.
+  // If set, replaces `bucket` for a peer's requests, other than for pictures.
   std::function<slack::HttpResult(std::size_t peer, const slack::HttpCall&)> read_bucket;
   std::vector<node::ApiCall> calls;
   std::size_t downloads = 0;

@@ -29,7 +29,7 @@ TEST(IncidentLifecycle, CreatesOneChannelEvenIfTheResponseIsLostAndTheCommandRet
   team.loses_response = "conversations.create";
   const std::string body =
       team.slack.client().command(team.now(), "U1", "/ir declare --private DB is down sev 1 <@U2>");
-  EXPECT_THAT(team.send(body, 0).body, HasSubstr("-db-is-down-"));
+  EXPECT_THAT(team.send(body, 0).body, HasSubstr("#inc-db-down-"));
   team.send(body, 1);
   team.run(20s);
   const slack::fake::SlackChannel& channel = team.slack.directory().at("CNEW1");

@@ -50,6 +50,7 @@ TEST(CommandHelp, ShowsOnlyFormsThatWork) {
                                                                   {"VERB", "add"},
                                                                   {"COMMAND", "list"},
                                                                   {"#channel", "<#C2>"},
+                                                                  {"LINK", "<https://meet.test>"},
                                                                   {"N", "2"},
                                                                   {"!status", "!red"},
                                                                   {"POLICY", "comms"}};

@@ -1,4 +1,4 @@
-#include "node/server/bucket_reads.h"
+#include "node/server/bucket_calls.h"
 
 #include <string>
 #include <utility>
@@ -25,8 +25,6 @@ slack::HttpResult listed_objects(const HttpAnswer& answer) {
   return result;
 }
 
-}  // namespace
-
 void read_bucket(S3Client& s3, const slack::HttpCall& call, slack::OnHttpResult done) {
   const slack::BucketRead& read = call.read.value();
   WebRequest request;
@@ -45,6 +43,27 @@ void read_bucket(S3Client& s3, const slack::HttpCall& call, slack::OnHttpResult 
             const slack::BucketObject object{read.key, std::string(answer->header("etag"))};
             done({.status = answer->status, .body = std::move(answer->body), .objects = {object}});
           });
+}
+
+void write_bucket(S3Client& s3, const slack::HttpCall& call, slack::OnHttpResult done) {
+  const slack::BucketWrite& write = call.write.value();
+  WebRequest request;
+  request.method = "PUT";
+  request.headers = {{"Content-Type", call.content_type}, {"Cache-Control", write.cache_control}};
+  request.body = call.body;
+  s3.send({write.bucket, write.key}, {}, std::move(request),
+          [key = write.key, done = std::move(done)](S3Result<HttpAnswer> sent) {
+            const auto answer = check_stored(std::move(sent));
+            if (!answer)
+              return done({.status = answer.error().status, .error = answer.error().message});
+            done({.status = 200, .objects = {{key, std::string(answer->header("etag"))}}});
+          });
+}
+
+}  // namespace
+
+void call_bucket(S3Client& s3, const slack::HttpCall& call, slack::OnHttpResult done) {
+  (call.write ? write_bucket : read_bucket)(s3, call, std::move(done));
 }
 
 }  // namespace node

@@ -1,4 +1,4 @@
-#include "node/demo/prompt/on_call.h"
+#include "node/demo/prompt/samples.h"
 
 #include <nlohmann/json.hpp>
 
@@ -9,7 +9,7 @@
 
 namespace node::cli {
 
-crdt::Result<void> set_up_on_call(AdminClient& admin) {
+crdt::Result<void> set_up_samples(AdminClient& admin, const std::string& status_url) {
   const auto existing = admin.ask("GET", "/api/v1/schedules");
   if (!existing) return existing.error();
   if (!slack::child(*existing, "schedules").empty()) return {};
@@ -18,7 +18,9 @@ crdt::Result<void> set_up_on_call(AdminClient& admin) {
     "policies": {"checkout": {"steps": [{"notify": [{"schedule": "primary"}], "wait": "2m"},
                                         {"notify": [{"person": "U0BOB"}], "wait": "5m"}]}},
     "services": {"checkout": {"policy": "checkout"}},
+    "status_page": {"title": "Acme Status", "components": {"api": "API", "checkout": "Checkout"}},
     "alerts": {"rules": [{"match": {"service": "checkout"}, "service": "checkout"}]}})");
+  file["status_page"]["url"] = status_url;
   nlohmann::json& layer = file["schedules"]["primary"]["layers"][0];
   const auto today = std::chrono::floor<std::chrono::days>(read_clock().wall.time_since_epoch());
   layer["start"] = slack::date_text(std::chrono::sys_days(today));

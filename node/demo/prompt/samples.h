@@ -1,0 +1,13 @@
+// The demo's schedule, escalation policy and status page.
+#pragma once
+
+#include "crdt/base/result.h"
+#include "node/cli/common/admin_client.h"
+
+namespace node::cli {
+
+// Puts Ann on call for the service "checkout", and declares a status page. Each user's ntfy topic
+// is their name. Does nothing if the cluster has a schedule, as after an earlier run in the folder.
+[[nodiscard]] crdt::Result<void> set_up_samples(AdminClient& admin, const std::string& status_url);
+
+}  // namespace node::cli

@@ -1,0 +1,138 @@
+#include "slack/features/status/feature.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "crdt/base/deadline.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/typed_text.h"
+#include "slack/domain/people/people_list.h"
+#include "slack/domain/status/publishing.h"
+#include "slack/features/status/admin_api.h"
+#include "slack/features/status/listener.h"
+#include "slack/runtime/feature/shared_config.h"
+#include "slack/runtime/work/schedule.h"
+
+namespace slack::status_page {
+namespace {
+
+// A component can have any name, also one that means people elsewhere.
+crdt::Result<void> resolve_publishers(const ApplyPreview& preview, const std::string& path,
+                                      nlohmann::json& section) {
+  if (member(section, "publishers") == nullptr) return {};
+  nlohmann::json part{{"publishers", section["publishers"]}};
+  auto resolved = users::resolve_to_ids(preview, path, part);
+  section["publishers"] = part["publishers"];
+  return resolved;
+}
+
+void review_status_page(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  const nlohmann::json& section = child(preview.file, "status_page");
+  if (section.is_null() || preview.peer == nullptr || member(section, "s3") != nullptr ||
+      preview.peer->settings.serves_status_page) {
+    return;
+  }
+  warnings.emplace_back(
+      "$.status_page: this peer does not serve the page; set status.listen in each peer's "
+      "configuration and restart it");
+}
+
+Findings check_status_page(const nlohmann::json& response) {
+  const nlohmann::json& page = child(response, "page");
+  Findings findings;
+  if (page.is_null()) return findings;
+  if (!true_at(page, "served_here") && child(page, "copy").is_null()) {
+    findings.push_back({"status-page-not-served",
+                        "This peer does not serve the status page, and there is no copy in S3",
+                        "Set status.listen in its configuration and restart it", false});
+  }
+  if (const std::string error = string_at(child(page, "copy"), "error"); !error.empty()) {
+    findings.push_back({"status-copy-failing",
+                        "This peer cannot update the status page's copy: " + escape_control(error),
+                        "Check status_page.s3, this peer's s3 section, and that its credentials "
+                        "may get, put and list objects there"});
+  }
+  for (const nlohmann::json& url : child(page, "stale")) {
+    findings.push_back({"status-page-stale",
+                        "The status page has an open incident without a recent update: " +
+                            escape_control(url.is_string() ? url.get<std::string>() : ""),
+                        "Publish an update or resolve it, on the console's Status page"});
+  }
+  return findings;
+}
+
+class StatusFeature final : public Feature {
+ public:
+  [[nodiscard]] Manifest manifest() const override {
+    Manifest manifest{.name = "status",
+                      .routes = admin_routes(),
+                      .key_prefixes = {kPublicIncidentPrefix, kPageSettingsDocument},
+                      .initial_rows = 0,  // Site reads everything when it is first used.
+                      .hooks = {.shared_keys = {{.key = kPageSettingsKey,
+                                                 .validate = validate_single<read_page_settings>,
+                                                 .read = read_page_settings,
+                                                 .section = "status_page",
+                                                 .review = review_status_page,
+                                                 .resolve = resolve_publishers}},
+                                .health_checks = {{kStatusOverviewPath, check_status_page}}}};
+    manifest.routes.push_back(public_route());
+    return manifest;
+  }
+
+  void start(FeatureContext& context) override {
+    context_ = &context;
+    site_ = std::make_unique<Site>(context);
+    copy_ = std::make_unique<SiteCopy>(context, *site_);
+  }
+
+  void serve(const RouteRequest& request, const Respond& respond) override {
+    respond(request.route.access == Access::kStatusPage
+                ? serve_public(*site_, request)
+                : serve_admin({*context_, request, *site_, *copy_}));
+  }
+
+  bool changed(FeatureContext&, std::string_view key, std::uint64_t) override {
+    site_->changed(key);
+    return true;
+  }
+
+  std::optional<crdt::Instant> tick(FeatureContext& context) override {
+    const crdt::Instant now = context.now().steady;
+    const auto page = site_->refresh();
+    if (!page) return now + work::kRepairWait;
+    std::optional<crdt::Instant> deadline = copy_->tick(*page);
+    if (*page != nullptr && !(*page)->settings.bucket.empty())
+      keep_earliest(deadline, now + ((*page)->valid_until - context.cluster_time()));
+    return deadline;
+  }
+
+  [[nodiscard]] Backlog backlog() const override {
+    return {
+        .gauges = {
+            {"status_incidents_stale",
+             "Open incidents on the status page that lack a recent update.", stale_count()},
+            {"status_copy_failing", "1 if this peer cannot update the status page's copy in S3.",
+             copy_->error().empty() ? 0U : 1U}}};
+  }
+
+ private:
+  [[nodiscard]] std::size_t stale_count() const {
+    const auto page = site_->refresh();
+    if (!page || *page == nullptr) return 0;
+    return static_cast<std::size_t>(
+        std::ranges::count_if((*page)->incidents, [&](const PublicIncident* one) {
+          const auto stale = stale_from((*page)->settings, *one);
+          return stale && *stale <= context_->cluster_time();
+        }));
+  }
+
+  FeatureContext* context_ = nullptr;
+  std::unique_ptr<Site> site_;
+  std::unique_ptr<SiteCopy> copy_;
+};
+
+}  // namespace
+
+std::unique_ptr<Feature> make_feature() { return std::make_unique<StatusFeature>(); }
+
+}  // namespace slack::status_page

@@ -1,0 +1,44 @@
+#include "slack/features/status/listener.h"
+
+#include <array>
+#include <utility>
+
+#include "slack/features/status/site/html.h"
+
+namespace slack::status_page {
+namespace {
+
+constexpr std::array<std::string_view, 1> kConditionalHeaders{"If-None-Match"};
+
+RouteResponse public_response(int status, std::string_view content_type, std::string body) {
+  return {status,
+          content_type,
+          std::move(body),
+          {{"Access-Control-Allow-Origin", "*"},
+           {"Content-Security-Policy", "default-src 'none'; style-src 'self'; img-src data:"}}};
+}
+
+}  // namespace
+
+Route public_route() { return {"GET", "/*", Access::kStatusPage, {}, 0, kConditionalHeaders}; }
+
+RouteResponse serve_public(Site& site, const RouteRequest& request) {
+  const auto page = site.refresh();
+  if (!page) return public_response(503, "text/plain", "This page is unavailable. Try again.\n");
+  if (*page == nullptr) return public_response(404, "text/plain", "There is no status page.\n");
+  const std::string path(request.parts.at(0));
+  const SiteFile* file = site.file(path.empty() ? std::string(kFrontPagePath) : path);
+  if (file == nullptr) file = site.file(path + ".html");  // Statuspage's addresses have none.
+  if (file == nullptr)
+    return public_response(404, "text/html; charset=utf-8", missing_page(**page));
+  const std::string tag = '"' + file->hash + '"';
+  // A proxy that compresses makes the tag weak, and a cache can list several.
+  const bool is_known = request.headers.at(0).find(tag) != std::string_view::npos;
+  RouteResponse response = is_known ? public_response(304, {}, {})
+                                    : public_response(200, file->content_type, file->body);
+  response.headers.emplace_back("ETag", tag);
+  response.headers.emplace_back("Cache-Control", kPublicCacheControl);
+  return response;
+}
+
+}  // namespace slack::status_page

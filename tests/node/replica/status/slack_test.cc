@@ -1,0 +1,104 @@
+#include "tests/node/replica/status/publishers.h"
+
+namespace tests::status {
+namespace {
+
+json open_incidents(Publishers& team) { return team.statuspage("summary")["incidents"]; }
+
+TEST(StatusInSlack, PublishesOnlyWhatWasPreviewedAndOnlyOnce) {
+  Publishers team;
+  team.ir("declare Replica db-3 lost");
+  const std::string preview = team.ir(
+      "publish identified API=major_outage “Cards: errors”: See <https://a.test/?a&amp;b>\n*soon* "
+      "&lt;3");
+  EXPECT_THAT(preview, AllOf(HasSubstr("not public yet"), HasSubstr("API: Major outage")));
+  EXPECT_THAT(open_incidents(team), IsEmpty());
+  const auto again = team.slack.client().press(team.now(), "U1", preview, "Publish");
+  EXPECT_THAT(team.press(preview, "Publish"), HasSubstr("https://status.test/incidents/"));
+  team.act(again, 1);
+  const json shown = open_incidents(team).at(0);
+  EXPECT_EQ(shown["name"], "Cards: errors");
+  EXPECT_EQ(shown["status"], "identified");
+  ASSERT_THAT(shown["incident_updates"], SizeIs(1));
+  EXPECT_EQ(shown["incident_updates"][0]["body"], "See https://a.test/?a&b\n*soon* <3");
+  team.run();
+  EXPECT_THAT(team.posts("notice").back(), HasSubstr("published on the status page"));
+  EXPECT_THAT(team.ir("undo"), HasSubstr("unpublish"));
+  EXPECT_THAT(team.ir("status"), HasSubstr("Replica db-3 lost"));
+
+  const std::string question = team.ir("unpublish");
+  team.press(team.ir("publish: Newer.", "U2"), "Publish", "U2");
+  EXPECT_THAT(team.press(question, "Withdraw"), HasSubstr("Withdrawn"));
+  EXPECT_THAT(team.files_with("soon"), IsEmpty());
+  EXPECT_EQ(open_incidents(team).at(0)["name"], "Cards: errors");
+}
+
+TEST(StatusInSlack, TheFormShowsANewPreviewAfterEachChange) {
+  Publishers team;
+  team.ir("declare Replica db-3 lost");
+  team.ir("publish");
+  EXPECT_EQ(
+      team.submit("U1",
+                  {{"title", "Errors"}, {"text", "Typo."}, {"component.web", "partial_outage"}}),
+      "");
+  EXPECT_EQ(team.submit("U1", {{"text", "We are looking."}}), "");
+  EXPECT_THAT(open_incidents(team), IsEmpty());
+  EXPECT_EQ(team.submit("U1", {}), "");
+  EXPECT_THAT(team.visit("/").body,
+              AllOf(HasSubstr("We are looking."), HasSubstr("Website: Partial outage")));
+
+  team.ir("resolve");
+  team.press(team.ir("publish: Fixed."), "Edit");
+  team.submit("U1", {});
+  team.submit("U1", {});
+  EXPECT_THAT(open_incidents(team), IsEmpty());
+  EXPECT_THAT(team.files_with("Fixed."), Not(IsEmpty()));
+}
+
+TEST(StatusInSlack, SaysWhyItCannotPublish) {
+  Publishers team;
+  EXPECT_THAT(team.ir("publish: Hello."), HasSubstr("No incident has been declared"));
+  team.ir("declare Down");
+  const std::pair<std::string, const char*> mistakes[] = {
+      {"publish: <@U2> is on it", "leave out mentions"},
+      {"publish: see <#C1|inc-secret>", "leave out mentions"},
+      {"publish db=major: Down.", "the page has api, web"},
+      {"publish api=dead: Down.", "partial_outage"},
+      {"publish: " + std::string(2500, 'x'), "use the form"},
+      {"publish we are investigating", "Preview for the status page"},
+      {"publish the postmortem", "Added *#1*"},
+      {"unpublish", "no such update"}};
+  for (const auto& [text, reply] : mistakes) EXPECT_THAT(team.ir(text), HasSubstr(reply)) << text;
+  EXPECT_THAT(team.ir("publish: Hello.", "U4"), HasSubstr("A guest may publish only"));
+  const std::string preview = team.ir("publish: Hello.", "U3");
+  team.declare_page({{"publishers", {"U1"}}});
+  EXPECT_THAT(team.press(preview, "Publish", "U3"), HasSubstr("You may not publish"));
+  EXPECT_THAT(open_incidents(team), IsEmpty());
+}
+
+TEST(StatusInSlack, RemindsTheLeadOfAStalePageAndOfOneThatIsStillOpen) {
+  Publishers team(json{{"remind_after", "2m"}});
+  team.ir("declare Down <@U2>");
+  const std::string incident = team.publish({{"source", "T1/C1"}});
+  team.run(100s);
+  team.update(incident, {{"body", "Still looking."}});
+  team.run(100s);
+  EXPECT_THAT(team.posts("reminder"), IsEmpty());
+  team.run(30s);
+  EXPECT_THAT(team.posts("reminder"),
+              ElementsAre(AllOf(HasSubstr("no update"), HasSubstr("<@U2>"))));
+  team.ir("resolve");
+  team.stop_until(team.now() + 150s);
+  team.run(10s);
+  ASSERT_THAT(team.posts("reminder"), SizeIs(2));
+  EXPECT_THAT(team.posts("reminder")[1], HasSubstr("still shows it as open"));
+  team.act(team.slack.client().press_in_channel(team.now(), "U2", "Publish an update"));
+  team.submit("U2", {{"text", "Fixed."}});
+  team.submit("U2", {});
+  EXPECT_THAT(open_incidents(team), IsEmpty());
+  team.run(5min);
+  EXPECT_THAT(team.posts("reminder"), SizeIs(2));
+}
+
+}  // namespace
+}  // namespace tests::status
