@@ -35,7 +35,7 @@ const std::vector<Conflict>& conflicts() {
        "pages are the main workload"},
       {"--all-features",
        {"--replay", "--members", "--webhooks", "--personas", "--incidents", "--models", "--alerts",
-        "--pages", "--store", "--bug-table"},
+        "--pages", "--status-updates", "--store", "--bug-table"},
        "the seed selects the workloads and the store"},
       {"--replay-bugs",
        {"--replay",    "--seed",        "--seeds",        "--for",      "--plan",
@@ -43,10 +43,11 @@ const std::vector<Conflict>& conflicts() {
         "--twice",     "--against",     "--all",          "--coverage", "--every-coverage-point",
         "--checks",    "--every-check", "--minutes",      "--hours",    "--nodes",
         "--faults",    "--store",       "--members",      "--webhooks", "--personas",
-        "--incidents", "--models",      "--alerts",       "--pages"},
+        "--incidents", "--models",      "--alerts",       "--pages",    "--status-updates"},
        "the saved plans are run"},
       {"--hours", {"--minutes"}, "both say how long a run is"},
       {"--webhooks", {"--replay"}, "the plan sets it"},
+      {"--status-updates", {"--replay"}, "the plan sets it"},
       {"--for", {"--seeds"}, "both say when to stop"},
       {"--html", {"--seeds", "--for"}, "a page shows one run"},
       {"--shrink",
@@ -136,6 +137,7 @@ crdt::Result<WorkerRequest> request_of(const Arguments& arguments) {
   if (!store) return store.error();
   options.store = *store;
   options.webhooks = arguments.webhooks;
+  options.status_updates = arguments.status_updates;
   // Faults that are named explicitly are never disabled at random.
   request.exactly = arguments.faults.find("default") == std::string::npos &&
                     arguments.faults != "all" && !arguments.faults.starts_with("-");
@@ -177,6 +179,8 @@ std::string replay_line(const Arguments& arguments, std::uint64_t seed) {
   if (arguments.nodes != usual.nodes) line += " --nodes " + std::to_string(arguments.nodes);
   if (arguments.all_features) line += " --all-features";
   if (arguments.members > 0) line += " --members " + std::to_string(arguments.members);
+  if (arguments.status_updates > 0)
+    line += " --status-updates " + std::to_string(arguments.status_updates);
   if (arguments.webhooks > 0) line += " --webhooks " + std::to_string(arguments.webhooks);
   if (arguments.personas) line += " --personas " + std::to_string(*arguments.personas);
   if (arguments.incidents) line += " --incidents " + std::to_string(*arguments.incidents);

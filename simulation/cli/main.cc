@@ -346,6 +346,9 @@ void add_options(CLI::App& app, Arguments& to) {
       ->check(CLI::Range(kMembersMin, kNodesMax));
   app.add_option("--webhooks", to.webhooks, "endpoints that must get every event; default: 0")
       ->check(CLI::Range(std::uint64_t{0}, kWebhooksMax));
+  app.add_option("--status-updates", to.status_updates,
+                 "changes to the status page a minute; default: 0")
+      ->check(CLI::Range(std::uint64_t{0}, kStatusUpdatesMax));
   app.add_option("--personas", to.personas, "users of the persona workload; default: by seed")
       ->check(CLI::Range(std::uint64_t{0}, kPersonasMax));
   app.add_option("--incidents", to.incidents, "channels of the incident workload; default: by seed")

@@ -182,11 +182,18 @@ void ApiNetwork::fetch(NodeIndex from, node::PictureCall call,
   scheduler_.after(takes, [on_answer = std::move(on_answer), answer] { on_answer(answer); });
 }
 
-void ApiNetwork::read(NodeIndex from, const node::PostCall& call,
-                      std::function<void(node::PostAnswer)> on_answer) {
+void ApiNetwork::call_s3(NodeIndex from, const node::PostCall& call,
+                         std::function<void(node::PostAnswer)> on_answer) {
   const Outcome outcome = draw_outcome(from);
   node::PostAnswer answer{call.call, {.error = "the request failed"}};
-  if (outcome == Outcome::kReached) answer.result = bucket_.read(call.request);
+  const slack::HttpCall& request = call.request;
+  const bool is_for_page = request.write || request.read.value().bucket == status_bucket_.name;
+  if (outcome == Outcome::kReached)
+    answer.result = (is_for_page ? status_bucket_ : bucket_).answer(request);
+  if (request.write && (outcome == Outcome::kLostDone || outcome == Outcome::kFailedDone)) {
+    scheduler_.after(random_[from].exponential(kTimeout),
+                     [this, request] { std::ignore = status_bucket_.answer(request); });
+  }
   const Duration takes = outcome == Outcome::kLost
                              ? kTimeout
                              : 2 * (kLatencyMin + random_[from].exponential(kLatencyMean));

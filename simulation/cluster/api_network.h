@@ -60,9 +60,9 @@ class ApiNetwork {
   // Downloads and converts a picture. Downloads suffer the same faults as calls.
   void fetch(NodeIndex from, node::PictureCall call,
              std::function<void(node::PictureAnswer)> on_answer);
-  // Reads from the bucket. Reads suffer the same faults as calls.
-  void read(NodeIndex from, const node::PostCall& call,
-            std::function<void(node::PostAnswer)> on_answer);
+  // Reads or writes a bucket, with the same faults as calls. A write that times out can land late.
+  void call_s3(NodeIndex from, const node::PostCall& call,
+               std::function<void(node::PostAnswer)> on_answer);
   void observe(std::function<void(const ExecutedCall&)> observer) {
     observers_.push_back(std::move(observer));
   }
@@ -72,6 +72,7 @@ class ApiNetwork {
 
   [[nodiscard]] slack::fake::SlackWebApi& slack() { return slack_; }
   [[nodiscard]] slack::fake::Bucket& bucket() { return bucket_; }
+  [[nodiscard]] slack::fake::Bucket& status_bucket() { return status_bucket_; }
   [[nodiscard]] SlackConditions& conditions(NodeIndex node) { return conditions_[node]; }
   void reset_conditions();
 
@@ -107,6 +108,7 @@ class ApiNetwork {
   Coverage& coverage_;
   slack::fake::SlackWebApi slack_{kToken};
   slack::fake::Bucket bucket_;
+  slack::fake::Bucket status_bucket_{.name = "status", .page_size = 40};
   std::vector<SlackConditions> conditions_;
   std::vector<RandomStream> random_;
   std::vector<std::function<void(const ExecutedCall&)>> observers_;

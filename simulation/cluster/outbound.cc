@@ -36,9 +36,11 @@ void Outbound::perform_calls(const Caller& caller, node::Effects& effects) {
     api_.fetch(caller.node, std::move(call), on_result);
   }
   for (node::PostCall& call : effects.posts) {
-    if (call.request.read) {
-      trace_step(caller, "reads a bucket", call.request.read->key);
-      api_.read(caller.node, call, on_result);
+    if (call.request.is_for_s3()) {
+      const slack::HttpCall& request = call.request;
+      trace_step(caller, request.read ? "reads a bucket" : "writes to a bucket",
+                 request.read ? request.read->key : request.body);
+      api_.call_s3(caller.node, call, on_result);
       continue;
     }
     trace_step(caller, "posts a webhook", call.request.body);

@@ -168,6 +168,10 @@ enum class Check {
   kBrokenFileChangesNothing,
   kPairsEqualFollowedFile,
   kUsersLeaveWithFollowedFile,
+  // The status page
+  kPublicUpdateIsKept,
+  kWithdrawnUpdateIsGone,
+  kCopyEqualsStatusPage,
   // The simulator's driver makes these checks. A run does not count them.
   kProcessSurvives,
   kRunIsDeterministic,

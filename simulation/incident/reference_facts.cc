@@ -96,13 +96,14 @@ class ReferenceFold {
     if (incident_.resolved()) resolved_ = std::max(started_, unix_seconds(incident_.resolved_at));
   }
 
-  void run(const std::vector<Activity>& history, const slack::incident::StatusSet& statuses) {
+  void run(const std::vector<Activity>& history, const slack::incident::Settings& settings) {
+    const slack::incident::StatusSet& statuses = settings.statuses;
     if (!incident_.mark.kind.empty()) return;
     for (const Activity& activity : history) {
       for (const slack::incident::Event& event : activity.events) visit(activity, event);
     }
     if (!incident_.declared) return;
-    ReferenceIncident summary{std::string(incident_.severity.value()), acknowledged_after_};
+    ReferenceIncident summary{highest_severity(history, settings), acknowledged_after_};
     if (resolved_) {
       enter_phase("resolved", *resolved_);
       summary.resolved_after = *resolved_ - started_;
@@ -113,6 +114,28 @@ class ReferenceFold {
   }
 
  private:
+  // Neither a change that was undone counts, nor one to an incident that was withdrawn.
+  [[nodiscard]] std::string highest_severity(const std::vector<Activity>& history,
+                                             const slack::incident::Settings& settings) const {
+    std::set<std::string> reached{std::string(incident_.severity.value())};
+    std::set<crdt::RequestId> undone;
+    bool is_withdrawn = false;
+    for (auto one = history.rbegin(); one != history.rend(); ++one) {
+      for (auto event = one->events.rbegin(); event != one->events.rend(); ++event) {
+        is_withdrawn |= name_of(event->type) == "incident.withdrawn";
+        if (name_of(event->type) == "incident.severity_changed" && !is_withdrawn &&
+            !undone.contains(one->request)) {
+          reached.insert(event->after);
+        }
+      }
+      undone.insert(one->undoes);
+    }
+    for (const auto& severity : settings.severities) {
+      if (reached.contains(severity.name)) return severity.name;
+    }
+    return std::string(incident_.severity.value());
+  }
+
   [[nodiscard]] ReferenceEvent event_at(std::string_view type, std::int64_t time) const {
     ReferenceEvent out{time,
                        {{"type", std::string(type)},
@@ -212,7 +235,7 @@ class ReferenceFold {
   std::optional<std::int64_t> acknowledged_after_;
 };
 
-void fold_incidents(const StoredChannels& channels, const slack::incident::StatusSet& statuses,
+void fold_incidents(const StoredChannels& channels, const slack::incident::Settings& settings,
                     ReferenceFacts& facts) {
   std::map<ChannelId, std::vector<crdt::Bytes>> histories;
   for (const auto& [id, channel] : channels) {
@@ -223,7 +246,7 @@ void fold_incidents(const StoredChannels& channels, const slack::incident::Statu
                    channel.records.end());
   }
   for (const auto& [id, records] : histories) {
-    ReferenceFold(id, channels.at(id).document, facts).run(first_activities(records), statuses);
+    ReferenceFold(id, channels.at(id).document, facts).run(first_activities(records), settings);
   }
 }
 
@@ -260,7 +283,7 @@ std::optional<ReferenceFacts> read_reference_facts(node::Store& store) {
   for (const auto& severity : settings.severities) {
     facts.severity_labels[severity.name] = severity.label;
   }
-  fold_incidents(channels, settings.statuses, facts);
+  fold_incidents(channels, settings, facts);
   return facts;
 }
 

@@ -354,6 +354,18 @@ constexpr std::array kBugs{
                 "adding to a section with several versions keeps only the latest of them",
                 "",
                 {.incidents = 2}},
+    InjectedBug{Bug::kWithdrawalLeavesNoTrace,
+                "withdrawal-leaves-no-trace",
+                "slack",
+                "withdrawing a public update removes it, so a retry or the copy brings it back",
+                "",
+                {.status_updates = 30}},
+    InjectedBug{Bug::kCopyTrustsManifest,
+                "copy-trusts-manifest",
+                "slack",
+                "the status page's copy is not compared with the bucket, so a late upload stays",
+                "",
+                {.status_updates = 30}},
     // node/
     InjectedBug{Bug::kIdPerStore, "id-per-store", "node",
                 "Riak kv679: a replica id belongs to a store instead of a process, so dots are "
@@ -400,6 +412,7 @@ Options BugScenario::applied_to(Options options) const {
   options.models = models;
   options.alerts = alerts;
   options.pages = pages;
+  options.status_updates = status_updates;
   return options;
 }
 
@@ -415,6 +428,7 @@ std::string BugScenario::flags() const {
   add("--models", models);
   add("--alerts", alerts);
   add("--pages", pages);
+  add("--status-updates", status_updates);
   if (store == StoreKind::kLmdb) text += " --store lmdb";
   return text.erase(0, 1);
 }

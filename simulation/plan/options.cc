@@ -118,6 +118,8 @@ void for_each_option(Subject& options, Field field) {
   if (!std::is_const_v<Subject> || options.models > 0) field("models", options.models);
   if (!std::is_const_v<Subject> || options.alerts > 0) field("alerts", options.alerts);
   if (!std::is_const_v<Subject> || options.pages > 0) field("pages", options.pages);
+  if (!std::is_const_v<Subject> || options.status_updates > 0)
+    field("status_updates", options.status_updates);
   if (std::is_const_v<Subject> && options.personas == 0) return;  // Not printed, but parsed.
   field("personas", options.personas);
   field("persona_queue", options.persona_queue);
@@ -127,7 +129,7 @@ void for_each_option(Subject& options, Field field) {
 
 bool in_range(const Options& options) {
   const bool valid_members = options.members == 0 || options.members >= kMembersMin;
-  if (options.webhooks > kWebhooksMax) return false;
+  if (options.webhooks > kWebhooksMax || options.status_updates > kStatusUpdatesMax) return false;
   return options.nodes >= 1 && options.nodes <= kNodesMax && valid_members &&
          options.members <= options.nodes && options.length <= kLengthMax &&
          options.command_every > 0us && options.fault_every > 0us && options.people > 0 &&

@@ -148,6 +148,7 @@ struct Options {
   std::uint64_t models = 0;               // Names under which operators declare read models.
   std::uint64_t alerts = 0;               // Groups of the alert workload.
   std::uint64_t pages = 0;                // Pages per minute in the paging workload.
+  std::uint64_t status_updates = 0;       // Requests per minute that change the status page.
   StoreKind store = StoreKind::kMemory;
   std::set<FaultKind> faults;
 
@@ -157,6 +158,7 @@ struct Options {
 
 // Each node is named by a letter. Gossip's own limit is 33.
 inline constexpr std::uint64_t kNodesMax = 26;
+inline constexpr std::uint64_t kStatusUpdatesMax = 60;
 inline constexpr std::uint64_t kWebhooksMax = 4;  // More would only repeat the same work.
 // One member always keeps its disk and stays. A second is needed to hold replicated changes.
 inline constexpr std::uint64_t kMembersMin = 2;

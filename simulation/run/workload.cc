@@ -11,6 +11,7 @@
 #include "simulation/run/model_workload.h"
 #include "simulation/run/paging_workload.h"
 #include "simulation/run/persona_audit.h"
+#include "simulation/run/status_workload.h"
 
 namespace simulation {
 namespace {
@@ -115,6 +116,7 @@ std::vector<std::unique_ptr<Workload>> make_workloads(const WorkloadContext& con
   all.push_back(std::make_unique<PagingWorkload>(context));
   all.push_back(std::make_unique<ModelWorkload>(context.plan, context.cluster, context.scheduler,
                                                 context.coverage, context.verdict, context.admin));
+  all.push_back(std::make_unique<StatusWorkload>(context));
   all.push_back(std::make_unique<AuditedFollowing>(context));
   all.push_back(std::make_unique<AuditedPersonas>(context));
   all.push_back(std::make_unique<AuditedIncidents>(context));

@@ -38,6 +38,11 @@ case $script in
     "$here/../support/conda_install.sh" "$servers" mailpit=1.30.1 ntfy=2.21.0
     PATH=$servers/env/bin:$PATH
     ;;
+  */status_test.mjs)
+    servers=$(dirname "$MUSTER")/minio
+    "$here/../support/conda_install.sh" "$servers" minio-server=2025.01.20.14.49.07
+    PATH=$servers/env/bin:$PATH
+    ;;
   */oidc_test.mjs)
     export OIDC_PACKAGES
     OIDC_PACKAGES=$(dirname "$MUSTER")/tests/oidc_packages
@@ -49,7 +54,8 @@ case $script in
 esac
 # Later versions of Playwright may refuse Debian 12's Node.js 18.
 if ! "$here/../support/npm_install.sh" "$MUSTER_PACKAGES" \
-  playwright-core@1.60.0 axe-core@4.14.1 ical.js@2.2.1 twilio@6.3.1; then
+  playwright-core@1.60.0 axe-core@4.14.1 ical.js@2.2.1 twilio@6.3.1 rss-parser@3.13.0 \
+  aws4@1.13.2; then
   echo "skipped: npm cannot install Playwright and the other packages"
   exit 77
 fi

@@ -4,7 +4,7 @@
 import { mkdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { World } from "./support/browser.mjs";
-import { fillWithSamples, showSampleFigures } from "./support/sample_data.mjs";
+import { fillStatusPage, fillWithSamples, showSampleFigures } from "./support/sample_data.mjs";
 
 const SCREENS = {
   desktop: { viewport: { width: 1280, height: 800 } },
@@ -36,9 +36,13 @@ const visit = (path, text) => (tab) => tab.go(path).then(() => tab.sees(text));
 try {
   const { demo } = world;
   const incident = await fillWithSamples(demo);
+  await fillStatusPage(demo, incident);
+  const customers = new Map();
   for (const [screen, options] of Object.entries(SCREENS)) {
     tabs.set(screen, await world.open(1, "/", options));
+    customers.set(screen, await world.visit(demo.statusUrls[1], options));
   }
+  await shoot("status-page", () => {}, true, customers);
   await shoot("sign-in", (tab) => tab.sees("Access token"));
   const token = await demo.grant("ops", "operator");
   for (const tab of tabs.values()) {
@@ -60,6 +64,7 @@ try {
   for (const tab of ["severities", "playbooks", "alerts", "reviews", "tokens"]) {
     await shoot(`settings-${tab}`, visit(`/settings/${tab}`, "Settings"));
   }
+  await shoot("status", visit("/status", "Database upgrade"));
   await shoot("insights", visit("/insights", "Finished tasks"));
   await shoot("personas", visit("/personas", "ann (on call)"));
   await shoot("no-match", visit("/incidents?q=nothing", "No incidents match"));

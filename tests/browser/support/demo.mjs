@@ -13,6 +13,7 @@ export const muster = async (...args) =>
 export class Demo extends Child {
   #ports = [];
   #slackUrls = [];
+  statusUrls = [];
 
   // `settings` are merged into each peer's configuration.
   static async start(settings = {}) {
@@ -21,8 +22,9 @@ export class Demo extends Child {
     writeFileSync(file, JSON.stringify(settings));
     demo.spawn(process.env.MUSTER, ["demo", "--dir", demo.folder, "--settings", file]);
     for (const peer of [1, 2, 3]) {
-      const line = new RegExp(`peer ${peer} .* slack (\\S+) +admin \\S+:(\\d+)\\s`);
-      [, demo.#slackUrls[peer], demo.#ports[peer]] = await demo.printed(line);
+      const line = new RegExp(`peer ${peer} .* slack (\\S+) +admin \\S+:(\\d+) +status (\\S+)\\s`);
+      [, demo.#slackUrls[peer], demo.#ports[peer], demo.statusUrls[peer]] =
+        await demo.printed(line);
     }
     // A task that is added before the peers have connected gets a suffix, as in #1a.
     await demo.type("wait");
@@ -34,7 +36,7 @@ export class Demo extends Child {
   }
 
   token(peer) {
-    return readFileSync(join(this.#store(peer), "operator.token"), "utf8").trim();
+    return readFileSync(join(this.store(peer), "operator.token"), "utf8").trim();
   }
 
   // Types lines at the demo's prompt, and returns what the demo has printed for them.
@@ -61,7 +63,7 @@ export class Demo extends Child {
 
   // Returns the link that `muster sign-ins link` prints for a user.
   async operatorLink(user, peer) {
-    return new URL((await muster("sign-ins", "link", user, "--data", this.#store(peer))).trim());
+    return new URL((await muster("sign-ins", "link", user, "--data", this.store(peer))).trim());
   }
 
   // Waits until all peers have a user's name from Slack's directory.
@@ -90,7 +92,7 @@ export class Demo extends Child {
       "--timeout",
       "60s",
       "--data",
-      this.#store(1),
+      this.store(1),
     );
     return readFileSync(file, "utf8").trim();
   }
@@ -136,7 +138,7 @@ export class Demo extends Child {
     return `/incidents/${incident}`;
   }
 
-  #store(peer) {
+  store(peer) {
     return join(this.folder, `peer-${peer}`, "store");
   }
 }

@@ -183,3 +183,37 @@ export async function showSampleFigures(page) {
   await answer("/models", { models: [builtIn, ...models] });
   for (const each of models) await answer(`/models/${each.name}`, each);
 }
+
+// Days ago, hours until the resolution, the component, its state and the title.
+const PUBLIC_HISTORY = [
+  [71, 2, "api", "partial_outage", "Raised error rates"],
+  [48, 1, "web", "major_outage", "Signing in fails"],
+  [30, 5, "webhooks", "degraded_performance", "Webhooks are delayed"],
+  [4, 3, "api", "degraded_performance", "Slow responses in Europe"],
+];
+
+// Publishes a history, a maintenance, and two updates of the incident with that path.
+export async function fillStatusPage(demo, incident) {
+  const components = { api: "API", checkout: "Checkout", web: "Website", webhooks: "Webhooks" };
+  const page = { title: "Acme Status", url: demo.statusUrls[1], components };
+  await demo.admin(1, "POST", "/apply?wait=all", { status_page: page });
+  const publish = (body, path = "") => demo.api(1, "POST", `/status/incidents${path}`, body);
+  const ago = (hours) => new Date(Date.now() - hours * 3_600_000).toISOString();
+  for (const [days, hours, id, state, title] of PUBLIC_HISTORY) {
+    const first = { title, body: "We are investigating.", components: { [id]: state } };
+    const published = await publish({ ...first, at: ago(24 * days) });
+    const last = { status: "resolved", body: "This is fixed.", at: ago(24 * days - hours) };
+    await publish(last, `/${published.incident.id}/updates`);
+  }
+  const times = { scheduled_for: ago(-72), scheduled_until: ago(-74) };
+  await publish({ title: "Database upgrade", body: "The API is read-only.", ...times });
+  const source = incident.slice("/incidents/".length);
+  await publish({
+    source,
+    title: "Some card payments fail",
+    body: "We are investigating declined card payments.",
+    components: { checkout: "partial_outage" },
+    at: ago(0.4),
+  });
+  await publish({ source, status: "identified", body: "We are undoing the change that caused it." });
+}
