@@ -63,6 +63,7 @@ void AcknowledgementChecker::on_send(const Network::Send& send) {
 void AcknowledgementChecker::note_offered(Stream& stream, gossip::Message& message) {
   if (const auto* hello = std::get_if<gossip::Hello>(&message)) {
     stream.epoch = hello->epoch;
+    stream.store_generation = cluster_.machine(stream.peers.first).store_generation();
   } else if (auto* push = std::get_if<gossip::Push>(&message)) {
     stream.pushes[push->seq] = std::move(push->change);
   } else if (const auto* offer = std::get_if<gossip::Offer>(&message)) {
@@ -113,7 +114,9 @@ void AcknowledgementChecker::check_push(Stream& stream, std::uint64_t seq) {
 void AcknowledgementChecker::check_log(Stream& stream, const LogClaim& claim) {
   constexpr Check kCheck = Check::kAcknowledgedLogIsStored;
   const auto [sender, receiver] = stream.peers;
-  if (losses_.is_unreliable(sender) || losses_.is_unreliable(receiver)) {
+  const bool lost_rows = cluster_.machine(sender).store_generation() != stream.store_generation;
+  if (losses_.is_unreliable(sender) || losses_.is_unreliable(receiver) ||
+      (claim.scanning && lost_rows)) {
     return coverage_.excused(kCheck);
   }
   report(kCheck, stream,

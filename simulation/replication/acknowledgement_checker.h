@@ -6,7 +6,9 @@
 //    the acknowledged row.
 //
 // Excused: corrupted and forked documents, a peer that has any other corrupted row or had a hidden
-// VM rollback, and for rule 2 also a claim about the log of such a peer.
+// VM rollback, and for rule 2 also a claim about the log of such a peer. So is a claim in the
+// middle of a scan if the other peer has since lost rows of its log, because the scan has left
+// documents to those rows.
 #pragma once
 
 #include <cstdint>
@@ -46,6 +48,7 @@ class AcknowledgementChecker {
     Pair peers;
     WireReader reader{};
     crdt::ReplicaId epoch{};                         // Of the sender.
+    std::uint64_t store_generation = 0;              // Of the sender, when it opened the link.
     std::map<std::uint64_t, crdt::Change> pushes{};  // Unacknowledged, by the sender's log row.
     std::set<std::uint64_t> acknowledged{};
     std::set<std::pair<std::uint32_t, std::uint64_t>> tails{};  // Open offers: scan and last row.
