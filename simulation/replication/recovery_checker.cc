@@ -16,6 +16,7 @@ constexpr std::size_t kLateWritesMax = 3;
 // An operator's purge is repeated for changes that arrived after it. That is a write on every node,
 // and another sweep.
 constexpr std::size_t kLateWritesAfterPurgeMax = kLateWritesMax + 2;
+constexpr Duration kWritesSampledEvery = 1s;
 
 std::uint64_t outgoing_requests(Cluster& cluster) {
   return cluster.api().calls() - cluster.api().lookups() +
@@ -23,6 +24,12 @@ std::uint64_t outgoing_requests(Cluster& cluster) {
 }
 
 }  // namespace
+
+void WritingPeriods::note_write(Time now) {
+  if (now < last_ends_at) return;
+  ++count;
+  last_ends_at = now + kQuiet;
+}
 
 std::vector<NodeIndex> RecoveryChecker::healthy_members() const {
   std::vector<NodeIndex> nodes;
@@ -90,6 +97,17 @@ void RecoveryChecker::wait_for_purge() {
   }
 }
 
+void RecoveryChecker::pass_counting_writes(Duration time, std::vector<WritingPeriods>& periods) {
+  for (Duration passed{}; passed < time && passing(); passed += kWritesSampledEvery) {
+    const std::vector<std::uint64_t> before = writes();
+    context_.pass(kWritesSampledEvery);
+    const std::vector<std::uint64_t> after = writes();
+    for (std::size_t i = 0; i < periods.size(); ++i) {
+      if (after[i] != before[i]) periods[i].note_write(now());
+    }
+  }
+}
+
 void RecoveryChecker::check_quiescence() {
   Cluster& cluster = context_.cluster;
   context_.pass(kSettle + cluster.size() * kProbedEvery);
@@ -98,7 +116,7 @@ void RecoveryChecker::check_quiescence() {
     return context_.coverage.excused(Check::kLinksAreQuiet);
   }
   const std::vector<NodeIndex> nodes = healthy_members();
-  std::vector<std::size_t> late_writes(nodes.size());
+  std::vector<WritingPeriods> late_writes(nodes.size());
   std::size_t busy_periods = 0;
   const std::size_t late_writes_max =
       cluster.options().members > 0 ? kLateWritesAfterPurgeMax : kLateWritesMax;
@@ -111,11 +129,11 @@ void RecoveryChecker::check_quiescence() {
     const std::vector<std::uint64_t> before = writes();
     const std::uint64_t requests = outgoing_requests(cluster);
     const std::uint64_t sent = cluster.network().bytes_sent();
-    context_.pass(kQuiet);
+    pass_counting_writes(kQuiet, late_writes);
     // A purge or a request is a new change, which has late writes of its own.
     if (context_.archive.cutoff_moved_at() >= begin ||
         (outgoing_requests(cluster) != requests && now() < requests_until)) {
-      std::ranges::fill(late_writes, 0);
+      std::ranges::fill(late_writes, WritingPeriods());
       busy_periods = 0;
       continue;
     }
@@ -123,7 +141,7 @@ void RecoveryChecker::check_quiescence() {
     if (after == before) return check_links(begin, sent);
     const bool too_long = ++busy_periods > kLateWritesMax * cluster.size();
     for (std::size_t i = 0; i < nodes.size(); ++i) {
-      if (after[i] == before[i] || (++late_writes[i] <= late_writes_max && !too_long)) continue;
+      if (after[i] == before[i] || (late_writes[i].count <= late_writes_max && !too_long)) continue;
       context_.verdict.fail({Check::kStoresAreQuiet, name_of(nodes[i]) + " keeps writing", now()});
     }
   }

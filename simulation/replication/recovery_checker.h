@@ -12,6 +12,15 @@
 
 namespace simulation {
 
+// Counts the periods of kQuiet in which a node writes. Each begins with a write, so that work which
+// takes a few seconds counts once, whenever it begins.
+struct WritingPeriods {
+  std::size_t count = 0;
+  Time last_ends_at{};
+
+  void note_write(Time now);
+};
+
 class RecoveryChecker {
  public:
   // All references must outlive the checker.
@@ -53,6 +62,8 @@ class RecoveryChecker {
   [[nodiscard]] bool is_overdue(Time begin) const;
   // Returns each healthy member's number of commits.
   [[nodiscard]] std::vector<std::uint64_t> writes() const;
+  // `periods` has an element for each healthy member.
+  void pass_counting_writes(Duration time, std::vector<WritingPeriods>& periods);
   // `sent_before` is the number of bytes that the network had carried at `begin`.
   void check_links(Time begin, std::uint64_t sent_before);
 

@@ -52,5 +52,13 @@ TEST_F(QuietStores, FailAtTheFourthLateWrite) {
   EXPECT_EQ(check_with_writes(4), Check::kStoresAreQuiet);
 }
 
+TEST(WritingPeriods, CountShortWorkOnceAndEndlessWorkEveryPeriod) {
+  WritingPeriods periods;
+  for (Time at = 18s; at <= 22s; at += 1s) periods.note_write(at);
+  EXPECT_EQ(periods.count, 1U);
+  for (Time at = 23s; at <= 48s; at += 1s) periods.note_write(at);
+  EXPECT_EQ(periods.count, 4U);
+}
+
 }  // namespace
 }  // namespace simulation
