@@ -284,17 +284,18 @@ class PageMessageChecker {
       while (index > 0 && !story->maybe_in_window(ledger_.moments[index], message.sender)) --index;
       return ledger_.moments[index].at;
     };
+    // A new firing pages at once, so both messages must surely be about the same one.
     const auto is_repeated = [&](const AlertStory* story) {
-      return std::ranges::any_of(story->delivered(), [&](const PageMessage* other) {
-        return other < &message && other->at > recently && other->person == message.person &&
-               other->label == message.label && other->alerts == message.alerts &&
-               other->homes == message.homes && !is_steered(*story, other->at, message.at) &&
-               !std::ranges::includes(other->pages, message.pages) &&
-               held_until(story) < other->at + kMomentEvery &&
-               held_until(story) == held_until(named.front()) &&
-               story->firing(ledger_.moment_at(other->at), message.sender) ==
-                   story->firing(moment, message.sender);
-      });
+      const std::optional<SureFiring> firing = story->firing(moment, message.sender);
+      return firing && std::ranges::any_of(story->delivered(), [&](const PageMessage* other) {
+               return other < &message && other->at > recently && other->person == message.person &&
+                      other->label == message.label && other->alerts == message.alerts &&
+                      other->homes == message.homes && !is_steered(*story, other->at, message.at) &&
+                      !std::ranges::includes(other->pages, message.pages) &&
+                      held_until(story) < other->at + kMomentEvery &&
+                      held_until(story) == held_until(named.front()) &&
+                      story->firing(ledger_.moment_at(other->at), message.sender) == firing;
+             });
     };
     if (std::ranges::all_of(named, is_repeated)) {
       fail(Check::kWindowHoldsAlertOnce, message, "the end of their window has already done that");

@@ -110,5 +110,22 @@ TEST(PagingChecks, FollowTheLastEventOfAKeyUnlessItsOrderIsUnknown) {
   EXPECT_EQ(story.coverage.count(Check::kAlertFiresUntilResolved).excused, 1U);
 }
 
+TEST(PagingChecks, LetAKeyThatFiresAgainPageJustAfterItsWindow) {
+  PagingStory story(25s);
+  story.step({.action = PagingAction::kTrigger, .at = 6s, .name = "k2", .zones = {"red"}});
+  story.step(
+      {.action = PagingAction::kStart, .at = 7s, .name = "w1", .zones = {"red"}, .lasts = 10s});
+  story.page(23s, "U1").page(24s, "U1");
+  for (PageMessage& message : story.ledger.messages) {
+    message.alerts = {{"k2", {"id"}}};
+    message.pages = {message.id};
+  }
+  EXPECT_EQ(story.needless(), Check::kWindowHoldsAlertOnce);
+  // At the moments of both messages, a resolution has been sent and has not been answered.
+  story.step({PagingAction::kResolve, 22900ms, "k2"}).done = 25s;
+  story.step({.action = PagingAction::kTrigger, .at = 23900ms, .name = "k2", .zones = {"red"}});
+  EXPECT_EQ(story.needless(), std::nullopt);
+}
+
 }  // namespace
 }  // namespace simulation
