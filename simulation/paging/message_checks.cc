@@ -12,6 +12,8 @@ namespace {
 
 // A request that began during a fault can end this much later, and its receipt must spread.
 constexpr Duration kPagingCalmAfter = 15s;
+// A peer has only a second to take over, so it cannot wait for changes that are this late.
+constexpr Duration kLagLooksLikeFailure = 500ms;
 // Without faults, a message leaves this soon after its step began, also in a storm.
 constexpr Duration kTurnIsRecentFor = 20s;
 constexpr Duration kBeatSpreadsWithin = 3s;  // Without faults.
@@ -261,12 +263,21 @@ class PageMessageChecker {
       fail(Check::kNoQuietPageOutsideHours, message, "the hours are over");
   }
 
+  // Whether the sender lacked a change that `other` had had for some time.
+  [[nodiscard]] bool lags_behind(const PageMessage& message, NodeIndex other) const {
+    const PagingMoment& before = moment_before(message);
+    return !before.peers[message.sender].holdings.includes(
+        ledger_.moment_at(before.at - kLagLooksLikeFailure).peers[other].holdings);
+  }
+
   void check_once(const PageMessage& message, const std::vector<const AlertStory*>& named) {
     const PagingMoment& moment = ledger_.moment_at(message.at + kMomentEvery);
-    const auto [first, added] = delivered_at_.try_emplace(message.id, message.at);
-    const bool troubled = moment.troubled_at + kPagingCalmAfter > first->second;
-    if (coverage_.runs_unless(troubled, Check::kPageIsSentOnce) && !added) {
-      fail(Check::kPageIsSentOnce, message, "that was delivered at " + to_text(first->second));
+    const PageMessage& first = *first_delivered_.try_emplace(message.id, &message).first->second;
+    const bool is_second = &first != &message;
+    const bool troubled = moment.troubled_at + kPagingCalmAfter > first.at;
+    const bool is_excused = troubled || (is_second && lags_behind(message, first.sender));
+    if (coverage_.runs_unless(is_excused, Check::kPageIsSentOnce) && is_second) {
+      fail(Check::kPageIsSentOnce, message, "that was delivered at " + to_text(first.at));
     }
     // Two messages about a window's alert that are less than half a step apart.
     const Time recently = message.at - kPagingStepWait / 2;
@@ -307,7 +318,7 @@ class PageMessageChecker {
   std::vector<Rota> rotas_;
   Coverage& coverage_;
   Verdict verdict_;
-  std::map<std::string, Time> delivered_at_;  // By the id of the message.
+  std::map<std::string, const PageMessage*> first_delivered_;  // By the id of the message.
 };
 
 }  // namespace

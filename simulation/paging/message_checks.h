@@ -7,7 +7,8 @@
 // 3. It names an alert for which its sender has no answer, snooze, closing or window. A window does
 //    not count if a clock was set since the alert fired, because a page can be dated after its end.
 // 4. Without a fault in the preceding 15 s, it is not delivered twice. Nor does the end of a window
-//    then page a contact twice for one incident.
+//    then page a contact twice for one firing in one incident. A peer that is more than half a
+//    second behind the first sender cannot tell that from a failure, and may deliver it again.
 // 5. A peer that knows that a person has left refuses their link.
 // 6. A message that names a quiet alert is not urgent, and does not go to a contact for urgent
 //    pages. Without faults or a gap, it goes to the first step.

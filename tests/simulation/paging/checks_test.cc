@@ -110,6 +110,21 @@ TEST(PagingChecks, FollowTheLastEventOfAKeyUnlessItsOrderIsUnknown) {
   EXPECT_EQ(story.coverage.count(Check::kAlertFiresUntilResolved).excused, 1U);
 }
 
+TEST(PagingChecks, AllowASecondDeliveryOnlyToAPeerThatLagsBehindTheFirstSender) {
+  for (const auto& [lags_since, check] :
+       {std::pair(20s + 0ms, std::optional<Check>()), {20750ms, Check::kPageIsSentOnce}}) {
+    PagingStory story(22s);
+    for (PagingMoment& moment : story.ledger.moments) {
+      moment.peers.push_back(moment.peers[0]);
+      if (moment.at >= lags_since) moment.peers[0].holdings = {{1}};
+    }
+    story.page(20s, "U4").page(21s, "U4");
+    story.ledger.messages[1].id = story.ledger.messages[0].id;
+    story.ledger.messages[1].sender = 1;
+    EXPECT_EQ(story.needless(), check);
+  }
+}
+
 TEST(PagingChecks, LetAKeyThatFiresAgainPageJustAfterItsWindow) {
   PagingStory story(25s);
   story.step({.action = PagingAction::kTrigger, .at = 6s, .name = "k2", .zones = {"red"}});
