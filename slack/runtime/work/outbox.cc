@@ -118,7 +118,10 @@ std::vector<crdt::Bytes> Outbox::choose_due() {
   const Delivery* probe = nullptr;
   for (const auto& [position, delivery] : deliveries_.waiting()) {
     if (chosen.size() == kAttemptsPerPass) break;
-    if (!role_.may_send(delivery.queued_at, delivery.failures > 0)) continue;
+    if (!role_.may_send(delivery.queued_at, delivery.failures > 0) &&
+        !role_.has_waited_out_failures(delivery.due_at)) {
+      continue;
+    }
     const std::string& channel = delivery.channel;
     if (delivery.due_at > now() || busy.contains(channel) || held_until_.contains(channel))
       continue;
@@ -191,6 +194,7 @@ void Outbox::on_answer(const crdt::Bytes& receipt, const Answer& answer) {
   handing_over_ = answer.kind == Answer::Kind::kUnreachable && !role_.alone();
   if (!handing_over_ || (!in_flight_.empty() && !policy_.takeover_after)) return;
   handing_over_ = false;
+  role_.failed();
   ledger_.write_handovers(role_.next_handovers());
 }
 
@@ -248,7 +252,7 @@ void Outbox::publish() {
   status_.filter = filter_;
   if (role_.owner()) status_.waiting = deliveries_.size();
   ledger_.write(status_);
-  role_.wrote_status(context_.now().wall);
+  role_.wrote_status(context_.now().wall, status_.succeeded_at);
   published_at_ = now();
 }
 

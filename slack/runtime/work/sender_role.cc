@@ -9,6 +9,7 @@ namespace {
 
 // A success of one peer does not show that another has stopped failing.
 constexpr std::chrono::seconds kFailureIsRecentFor{10};
+constexpr std::chrono::minutes kKeepsToTurnFor{1};  // After this peer's own failure.
 
 bool reports_failure(const DestinationStatus& status) {
   return status.failed_at > status.succeeded_at ||
@@ -25,7 +26,10 @@ void SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t
   // No hand-over reaches a peer that has stepped aside, so it does not wait for peers that fail.
   const bool is_last_resort = rank.index >= rank.count && reports_failure(status);
   if (status.written_at != status_time_ && !is_last_resort) heard_at_ = now;
+  if (status.succeeded_at > succeeded_at_) failures_.reset();
+  if (handed_over && !is_first) failures_ = {failures_ ? failures_->first : now, now};
   observed_ = true;
+  succeeded_at_ = status.succeeded_at;
   now_ = now;
   rank_ = rank;
   handovers_ = handovers;
@@ -72,6 +76,13 @@ bool SenderRole::may_send(crdt::Instant queued_at, bool has_tried) const {
   const auto per_peer = *takeover_after_ / static_cast<int>(was_passed_over ? rank_.count + 1 : 1);
   const auto patience = *takeover_after_ + per_peer * static_cast<int>(distance());
   return now_ >= std::max(queued_at, heard_at_) + patience;
+}
+
+bool SenderRole::has_waited_out_failures(crdt::Instant due_at) const {
+  if (!takeover_after_ || !failures_ || crdt::injected(crdt::Bug::kNoTakeover)) return false;
+  if (now_ < failed_at_ + kKeepsToTurnFor) return false;
+  const auto patience = *takeover_after_ * static_cast<int>(rank_.count + 1) / 2;
+  return failures_->last >= std::max(failures_->first, due_at) + patience;
 }
 
 std::size_t SenderRole::distance() const {

@@ -30,13 +30,23 @@ class SenderRole {
   // Call it before the other methods, whenever time has passed.
   void observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t handovers,
                const DestinationStatus& status);
-  // Notes a status that this peer wrote, which is no sign that another peer is sending.
-  void wrote_status(crdt::WallTime written_at) { status_time_ = written_at; }
+  // Notes a status that this peer wrote, which is no sign that another peer sends or succeeds.
+  void wrote_status(crdt::WallTime written_at, crdt::WallTime succeeded_at) {
+    status_time_ = written_at;
+    succeeded_at_ = succeeded_at;
+  }
+  // Notes that this peer has just failed to reach the receiver.
+  void failed() { failed_at_ = now_; }
 
   [[nodiscard]] bool owner() const { return rank_.working && distance() == 0; }
   [[nodiscard]] bool alone() const { return rank_.count <= 1; }
   // Whether this peer should now send a message that it has had since `queued_at`.
   [[nodiscard]] bool may_send(crdt::Instant queued_at, bool has_tried = true) const;
+  // Whether this peer should send a message out of turn. Peers that see different rings can hand
+  // over to each other without a pause, and never to this one. It therefore waits only until they
+  // have failed for half a period per peer, counted from `due_at`. A peer that has just failed
+  // itself keeps to its turn, or all would repeat a message at the end of an outage.
+  [[nodiscard]] bool has_waited_out_failures(crdt::Instant due_at) const;
   // Returns the hand-over count that makes the peer after this one the owner.
   [[nodiscard]] std::uint64_t next_handovers() const { return handovers_ + distance() + 1; }
 
@@ -47,6 +57,12 @@ class SenderRole {
     kHandedOver,     // An owner has raised the count, and so has stopped sending.
     kBecameOwner,    // The ring has changed, so the previous owner may not know yet.
     kBecameStandby,  // The same, seen from the previous owner.
+  };
+
+  // The first and the last hand-over since another peer has delivered a message.
+  struct Failures {
+    crdt::Instant first;
+    crdt::Instant last;
   };
 
   // Whether the previous owner has had time to finish, and shows no sign of sending.
@@ -65,6 +81,9 @@ class SenderRole {
   bool awaits_predecessor_ = false;
   crdt::WallTime status_time_{};
   crdt::Instant heard_at_ = crdt::Instant::min();  // When another peer last wrote the status.
+  crdt::WallTime succeeded_at_{};
+  std::optional<Failures> failures_;
+  crdt::Instant failed_at_ = crdt::Instant::min();  // This peer's own latest failure.
 };
 
 }  // namespace slack::work

@@ -164,6 +164,24 @@ TEST(Outbox, AStandbyTakesOverWithinThreeSecondsBeforeAnyPeerIsDeclaredDead) {
   }
 }
 
+// The others do not count the third peer, and the status never rests long enough for a takeover.
+TEST(Outbox, APeerThatTheHandOversSkipSendsWhileTheOthersKeepFailing) {
+  for (const bool others_succeed : {false, true}) {
+    Ring ring(kPager);
+    Ledger ledger(ring.context, "box/a");
+    ring.dead = {0, 1};
+    ring.add(1);
+    for (std::uint64_t round = 1; round <= 8; ++round) {
+      ring.run(300ms);
+      DestinationStatus status = ledger.status();
+      (others_succeed ? status.succeeded_at : status.failed_at) = ring.context.clock.wall;
+      ledger.write(status);
+      ledger.write_handovers(3 * round);
+    }
+    EXPECT_EQ(ring.sent.size(), others_succeed ? 0U : 1U);
+  }
+}
+
 TEST(Outbox, WaitsForAnOwnerOnlyWithoutATakeoverTime) {
   Ring patient;
   Ring pager(kPager);
