@@ -23,15 +23,20 @@ constexpr std::string_view kLeaversPath = "left";
 constexpr std::chrono::hours kHandoffNewsFor{1};
 constexpr std::chrono::hours kRotaNewsFor{20};          // Less than an outbox keeps a message.
 constexpr std::chrono::hours kScheduleRecheckEvery{1};  // For deactivations and clock changes.
+// A handoff that is dated further in the future comes from a wrong clock.
+constexpr std::chrono::minutes kHandoffClockLeadMax{15};
 
 class HandoffMessage final : public work::Message {
  public:
   HandoffMessage(FeatureContext& context, std::string user, std::string markup,
-                 crdt::WallTime expires)
-      : context_(context), user_(std::move(user)), markup_(std::move(markup)), expires_(expires) {}
+                 std::function<bool()> is_news)
+      : context_(context),
+        user_(std::move(user)),
+        markup_(std::move(markup)),
+        is_news_(std::move(is_news)) {}
 
   work::Attempt send(crdt::Instant, OnAnswer on_answer) override {
-    if (expires_ < context_.cluster_time()) return {work::Attempt::Kind::kWithhold};
+    if (!is_news_()) return {work::Attempt::Kind::kWithhold};
     const Provider* provider = find_provider(kDirectMessages);
     provider->send(
         context_,
@@ -48,7 +53,7 @@ class HandoffMessage final : public work::Message {
   FeatureContext& context_;
   std::string user_;
   std::string markup_;
-  crdt::WallTime expires_;
+  std::function<bool()> is_news_;
 };
 
 std::string mention_of(const std::string& user) { return mention(user); }
@@ -114,13 +119,15 @@ void Handoffs::person_changed(const std::string& user) {
 }
 
 void Handoffs::tell(const std::string& user, const crdt::RequestId& id, crdt::WallTime at,
-                    std::chrono::hours news_for, std::string markup) {
+                    std::chrono::hours news_for, std::string markup,
+                    std::function<bool()> is_replaced) {
   const Provider& provider = *find_provider(kDirectMessages);
-  if (!PersonId(user).is_slack_user() || at + news_for < context_.cluster_time() ||
-      !can_send(context_, provider))
-    return;
+  const auto is_news = [this, expires = at + news_for, is_replaced = std::move(is_replaced)] {
+    return context_.cluster_time() <= expires && !(is_replaced && is_replaced());
+  };
+  if (!PersonId(user).is_slack_user() || !is_news() || !can_send(context_, provider)) return;
   outboxes_.add(provider, user, at, id,
-                std::make_unique<HandoffMessage>(context_, user, std::move(markup), at + news_for));
+                std::make_unique<HandoffMessage>(context_, user, std::move(markup), is_news));
 }
 
 void Handoffs::announce_swaps(OnCallSetup& setup, const std::string& name,
@@ -168,8 +175,10 @@ void Handoffs::announce_handoff(OnCallSetup& setup, const std::string& name,
                               setup.contacts(user).size() > 1) +
              still_open_text(watch_.firing_for(name));
     }
+    const auto latest = announced_.insert_or_assign({name, user}, handoff.number).first;
     tell(user, crdt::request_id_of({"handoff", name, std::to_string(handoff.number), user}),
-         handoff.at, kHandoffNewsFor, std::move(text));
+         handoff.at, kHandoffNewsFor, std::move(text),
+         [latest, number = handoff.number] { return latest->second > number; });
   }
 }
 
@@ -234,6 +243,9 @@ void Handoffs::examine(const std::string& name) {
   if (last.number == 0 || last.to != join_names(on_call)) {
     // Peers whose clocks or data differ must not overrule each other, so only the owner writes.
     if (!context_.owns(kPagingOwnerKey)) return queue_.wait_until(name, steady + work::kOwnerWait);
+    // Two peers can both be the owner. The one whose clock is behind must not undo a handoff.
+    if (now < last.at && last.at <= now + kHandoffClockLeadMax)
+      return queue_.wait_until(name, steady + work::kPollEvery);
     for (const std::string& user : split_names(last.to)) {
       if (!on_call.contains(user)) store_shift_persona(context_, user, name, "");
     }

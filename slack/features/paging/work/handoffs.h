@@ -2,10 +2,12 @@
 // when someone with turns in their schedule has left.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "slack/domain/oncall/setup.h"
 #include "slack/features/paging/work/alert_watch.h"
@@ -38,7 +40,8 @@ class Handoffs {
   void examine(const std::string& name);
   // Sends a direct message once for each `id`, unless it is no news any more.
   void tell(const std::string& user, const crdt::RequestId& id, crdt::WallTime at,
-            std::chrono::hours news_for, std::string markup);
+            std::chrono::hours news_for, std::string markup,
+            std::function<bool()> is_replaced = {});
   void announce_handoff(OnCallSetup& setup, const std::string& name, const Schedule& schedule,
                         const Handoff& handoff);
   void announce_swaps(OnCallSetup& setup, const std::string& name, const Schedule& schedule);
@@ -52,6 +55,8 @@ class Handoffs {
   work::KeyScan scan_;
   work::Queue<std::string> queue_;
   std::map<std::string, std::set<std::string>> schedules_;  // That name or have named each user.
+  // The number of the latest handoff, by schedule and user. It replaces their unsent messages.
+  std::map<std::pair<std::string, std::string>, std::uint64_t> announced_;
 };
 
 }  // namespace slack::paging

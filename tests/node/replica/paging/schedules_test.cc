@@ -127,6 +127,43 @@ TEST(Schedules, AShiftChangesHandsInSlackAndBothPeopleAreToldOnce) {
   EXPECT_THAT(messages("U1"), ElementsAre(HasSubstr("has ended"), HasSubstr("You are on call")));
 }
 
+std::vector<std::string> direct_messages(Pager& team, const std::string& user) {
+  std::vector<std::string> texts;
+  for (const auto& message : team.slack.messages('D' + user)) texts.push_back(message.blocks);
+  return texts;
+}
+
+TEST(Schedules, OnlyTheLatestHandoffIsToldAfterAnOutageOfSlack) {
+  Pager team(kPrimary);
+  team.wait(15s);
+  team.outage = true;
+  for (int i = 0; i < 3; ++i) {
+    team.ir("oncall give <@U2|bob> 1m");
+    team.wait(90s);
+  }
+  team.outage = false;
+  team.wait(2min);
+  // Two peers can send the same message at the end of an outage.
+  for (const auto& [user, latest] : {std::pair("U1", "You are on call"), {"U2", "has ended"}}) {
+    EXPECT_THAT(direct_messages(team, user),
+                AllOf(Not(IsEmpty()), testing::Each(HasSubstr(latest))));
+  }
+}
+
+TEST(Schedules, AClockThatIsBehindDoesNotUndoAHandoff) {
+  Pager team(kPrimary);
+  team.wait(15s);
+  team.ir("oncall give <@U2|bob> 1h");
+  team.wait(15s);
+  for (std::size_t peer = 0; peer < 3; ++peer) team.cluster.set_ahead(peer, -5min);
+  team.apply(
+      {{"schedules",
+        {{"primary",
+          {{"zone", "Europe/Paris"}, {"layers", kPrimary["schedules"]["primary"]["layers"]}}}}}});
+  team.wait(6min);
+  EXPECT_THAT(direct_messages(team, "U2"), ElementsAre(HasSubstr("You are on call")));
+}
+
 TEST(Schedules, APersonaFollowsTheShift) {
   Pager team;
   team.enroll("U2");
