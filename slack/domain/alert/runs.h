@@ -15,7 +15,11 @@ struct PageRun {
   const Page* page = nullptr;  // Null if this peer does not have it.
   bool is_elsewhere = false;   // It is not in the incident that shows the alert now.
 
-  [[nodiscard]] bool goes_on() const { return page != nullptr && page->waiting() && !is_elsewhere; }
+  // Further steps belong in the incident that shows the alert. A page that has run out has none,
+  // and stays where it is, because it may still have messages to send.
+  [[nodiscard]] bool goes_on() const {
+    return page != nullptr && page->waiting() && (!is_elsewhere || page->exhausted);
+  }
   [[nodiscard]] bool escalates() const { return goes_on() && page->escalating(); }
   // Release 0.3.0 has ended it for good. A peer of that release would also stop the next one.
   [[nodiscard]] bool had_ended() const {

@@ -74,9 +74,12 @@ void AlertPager::record_changed(const std::string& key) {
 
 // An incident of alerts has no channel in its name, unless they were attached to it.
 void AlertPager::incident_changed(const ChannelId& incident) {
-  if (incident.is_placeholder() || incident.is_service()) return schedule(incident);
-  const auto document = context_.document(incident.incident_key());
-  if (document && has_had_alerts(**document)) schedule(incident);
+  if (!incident.is_placeholder() && !incident.is_service()) {
+    const auto document = context_.document(incident.incident_key());
+    if (!document || !has_had_alerts(**document)) return;
+  }
+  schedule(incident);
+  queue_.at(incident).has_changed = true;
 }
 
 void AlertPager::surroundings_changed() {
@@ -133,35 +136,46 @@ void AlertPager::examine(const ChannelId& id) {
     queue_.wait_until(id, now + work::kPollEvery);
   }
   start_pages(incident, found, moment.setup());
-  if (found.firing.count > 0) queue_.wait_until(id, now + kPageRecheckEvery);
-  watch_.set_active(id, found.firing.count > 0 || !found.is_complete ||
-                            memory.has_needless_page_since || memory.has_stale_summary_since);
+  const bool is_paging = found.firing.count > 0 || !found.kept.empty();
+  if (is_paging) queue_.wait_until(id, now + kPageRecheckEvery);
+  watch_.set_active(id, is_paging || !found.is_complete || memory.has_needless_page_since ||
+                            memory.has_stale_summary_since);
+  // An answer or a closure in one incident also counts in the others.
+  if (!std::exchange(memory.has_changed, false)) return;
+  for (const std::string& name : found.related) {
+    if (const auto other = ChannelId::from_name(name)) schedule(*other);
+  }
+}
+
+// A page goes on while any of its alerts is outside maintenance.
+void AlertPager::Survey::keep(const alerts::KeptPage& page) {
+  std::optional<PageHold>& hold = kept.try_emplace(page.id, page.hold).first->second;
+  if (hold && (!page.hold || page.hold->until < hold->until)) hold = page.hold;
+}
+
+void AlertPager::Survey::look_again_at(crdt::WallTime time) {
+  changes_at = std::min(changes_at.value_or(time), time);
 }
 
 AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment& moment) {
   Survey found;
-  std::optional<crdt::WallTime> changes_at;
-  const auto look_again_at = [&](crdt::WallTime time) {
-    changes_at = std::min(changes_at.value_or(time), time);
-  };
-  for (WatchedAlert* alert : watch_.alerts_in(id, found.is_complete)) {
+  const IncidentAlerts members = watch_.alerts_in(id);
+  found.is_complete = members.is_complete;
+  for (WatchedAlert* alert : members.shown) {
     const alerts::Assessment assessment = alert->assess(moment);
     for (const alerts::PageEntry& entry : alert->record.pages) {
       found.uses[entry.page].push_back({alert, assessment.answer});
     }
-    for (const alerts::KeptPage& page : assessment.kept) {
-      // A page goes on while any of its alerts is outside maintenance.
-      std::optional<PageHold>& hold = found.kept.try_emplace(page.id, page.hold).first->second;
-      if (hold && (!page.hold || page.hold->until < hold->until)) hold = page.hold;
-    }
+    found.related.merge(former_incidents(alert->record));
+    for (const alerts::KeptPage& page : assessment.kept) found.keep(page);
     add_needs(found, *alert, assessment);
-    if (assessment.changes_at) look_again_at(*assessment.changes_at);
+    if (assessment.changes_at) found.look_again_at(*assessment.changes_at);
     if (assessment.state != alerts::AlertState::kFiring) continue;
     if (const auto closes = closes_at(*alert, assessment, moment.around())) {
       if (*closes <= moment.around().now) {
         found.silent.push_back(alert);
       } else {
-        look_again_at(*closes);
+        found.look_again_at(*closes);
       }
     }
     ++found.firing.count;
@@ -169,8 +183,24 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
     if (found.firing.names.size() < kFiringNamesMax)
       found.firing.names.push_back(public_name_of(*alert));
   }
-  if (changes_at) queue_.wait_until(id, turns_.steady_time_of(*changes_at));
+  for (WatchedAlert* alert : members.moved) add_moved(found, id, *alert, moment);
+  if (found.changes_at) queue_.wait_until(id, turns_.steady_time_of(*found.changes_at));
   return found;
+}
+
+// The pages that an alert has left behind hold its answers, and may have messages to send.
+void AlertPager::add_moved(Survey& survey, const ChannelId& id, WatchedAlert& alert,
+                           const alerts::Moment& moment) {
+  const alerts::Assessment assessment = alert.assess(moment);
+  for (const alerts::PageEntry& entry : alert.record.pages) {
+    survey.uses[entry.page].push_back({&alert, assessment.answer});
+  }
+  survey.related.insert(alert.record.current().incident);
+  for (const alerts::KeptPage& page : assessment.kept) {
+    if (moment.around().incidents(id.name()).find_page(page.id) == nullptr) continue;
+    survey.keep(page);
+    if (assessment.changes_at) survey.look_again_at(*assessment.changes_at);
+  }
 }
 
 void AlertPager::add_needs(Survey& survey, WatchedAlert& alert,

@@ -36,6 +36,7 @@ class AlertPager {
   struct Memory {
     FiringAlerts firing;
     crdt::Instant rests_until = crdt::Instant::min();
+    bool has_changed = false;  // Its document, since it was last examined.
     std::string newest_page;
     crdt::Instant newest_page_seen_at;
     std::optional<crdt::Instant> has_needless_page_since;
@@ -58,12 +59,20 @@ class AlertPager {
     std::map<std::string, std::optional<PageHold>> kept;  // By page.
     PageUses uses;
     std::vector<WatchedAlert*> silent;  // For longer than their service allows.
+    // The other incidents that have pages of these alerts, or that alerts have moved to.
+    std::set<std::string> related;
+    std::optional<crdt::WallTime> changes_at;
     bool is_complete = true;
+
+    void keep(const alerts::KeptPage& page);
+    void look_again_at(crdt::WallTime time);
   };
 
   void schedule(const ChannelId& id);
   void examine(const ChannelId& id);
   [[nodiscard]] Survey survey(const ChannelId& id, const alerts::Moment& moment);
+  static void add_moved(Survey& survey, const ChannelId& id, WatchedAlert& alert,
+                        const alerts::Moment& moment);
   void add_needs(Survey& survey, WatchedAlert& alert, const alerts::Assessment& assessment) const;
   void settle_pages(const alerts::IncidentFacts& incident, const Survey& survey);
   void start_pages(const alerts::IncidentFacts& incident, const Survey& survey, OnCallSetup& setup);

@@ -18,7 +18,21 @@ bool is_member_of(const WatchedAlert& alert, const std::string& page) {
   return std::ranges::count(alert.record.pages, page, &alerts::PageEntry::page) > 0;
 }
 
+bool keeps_sending(const alerts::Assessment& assessment, const std::string& page) {
+  return std::ranges::any_of(
+      assessment.kept, [&](const alerts::KeptPage& kept) { return kept.id == page && !kept.hold; });
+}
+
 }  // namespace
+
+std::set<std::string> former_incidents(const alerts::AlertRecord& record) {
+  std::set<std::string> names;
+  for (const alerts::PageEntry& entry : record.pages) {
+    if (entry.version.reported > record.end.at && entry.incident != record.current().incident)
+      names.insert(entry.incident);
+  }
+  return names;
+}
 
 alerts::Assessment WatchedAlert::assess(const alerts::Moment& moment) {
   if (!routing) routing = alerts::routing_of(record.details.value(), moment.around().config);
@@ -38,13 +52,16 @@ std::set<ChannelId> AlertWatch::changed(const std::string& key) {
   if (!record) return {};
   std::set<std::string> names;
   for (const alerts::PageEntry& entry : record->pages) names.insert(entry.incident);
-  if (const auto known = alerts_.extract(key))
+  if (const auto known = alerts_.extract(key)) {
     names.insert(known.mapped().record.current().incident);
+    names.merge(former_incidents(known.mapped().record));
+  }
   if (record->details) {
     const std::string& incident = record->current().incident;
     names.insert(incident);
     if (record->firing()) {
       index_.add({incident, key});
+      for (const std::string& former : former_incidents(*record)) index_.add({former, key});
       context_.local_rows().put(std::string(kActiveRowPrefix) + incident, "");
     }
   }
@@ -55,13 +72,14 @@ std::set<ChannelId> AlertWatch::changed(const std::string& key) {
   return incidents;
 }
 
-std::vector<WatchedAlert*> AlertWatch::alerts_in(const ChannelId& incident, bool& is_complete) {
-  std::vector<WatchedAlert*> found;
+IncidentAlerts AlertWatch::alerts_in(const ChannelId& incident) {
+  IncidentAlerts found;
+  std::map<std::string, WatchedAlert*> moved;  // After a merge, an alert can have several rows.
   for (const alerts::AlertIndex::Row& row : index_.rows_of(incident)) {
     auto known = alerts_.find(row.key);
     if (known == alerts_.end()) {
       auto record = alerts::load_record(context_, row.key);
-      is_complete &= record.has_value();
+      found.is_complete &= record.has_value();
       if (!record) continue;
       if (record->details && record->firing()) {
         alerts::Alert& alert = record->details->alert;
@@ -71,13 +89,19 @@ std::vector<WatchedAlert*> AlertWatch::alerts_in(const ChannelId& incident, bool
       }
     }
     if (known != alerts_.end() && known->second.record.current().incident == row.incident) {
-      found.push_back(&known->second);
+      found.shown.push_back(&known->second);
+    } else if (known != alerts_.end() &&
+               former_incidents(known->second.record).contains(row.incident)) {
+      moved.emplace(row.key, &known->second);
     } else {
       index_.remove(row);
     }
   }
-  std::ranges::stable_sort(
-      found, {}, [](const WatchedAlert* alert) { return alert->record.details.value().rank; });
+  for (const WatchedAlert* alert : found.shown) moved.erase(alert->record.key);
+  for (const auto& [key, alert] : moved) found.moved.push_back(alert);
+  std::ranges::stable_sort(found.shown, {}, [](const WatchedAlert* alert) {
+    return alert->record.details.value().rank;
+  });
   return found;
 }
 
@@ -85,7 +109,11 @@ void AlertWatch::set_active(const ChannelId& incident, bool is_active) {
   const std::string row = std::string(kActiveRowPrefix) + incident.name();
   if (is_active) return context_.local_rows().put(row, "");
   context_.local_rows().erase(row);
-  for (const alerts::AlertIndex::Row& one : index_.rows_of(incident)) alerts_.erase(one.key);
+  for (const alerts::AlertIndex::Row& one : index_.rows_of(incident)) {
+    // An alert that has moved may be waiting for a page in its new incident.
+    const auto known = alerts_.find(one.key);
+    if (known != alerts_.end() && !known->second.needs_page_since) alerts_.erase(known);
+  }
 }
 
 std::vector<ChannelId> AlertWatch::active_incidents() const {
@@ -109,9 +137,8 @@ std::vector<std::string> AlertWatch::firing_for(const std::string& schedule) {
   };
   std::vector<std::string> names;
   for (const ChannelId& home : active_incidents()) {
-    bool is_complete = true;
     const bool is_public = home.is_service() || privacy_of(context_, home) == Privacy::kPublic;
-    for (WatchedAlert* alert : alerts_in(home, is_complete)) {
+    for (WatchedAlert* alert : alerts_in(home).shown) {
       const alerts::Assessment assessment = alert->assess(now);
       if (assessment.attention == alerts::Attention::kNone ||
           std::ranges::none_of(alert->routing.value().policies, pages_schedule)) {
@@ -127,17 +154,19 @@ std::vector<std::string> AlertWatch::firing_for(const std::string& schedule) {
 bool AlertWatch::describe(FoundPage& found) {
   if (!found.page || !found.page->has_alerts || config() == nullptr) return true;
   const Page& page = *found.page;
-  bool is_complete = true;
   bool is_needed = false;
   const alerts::Moment now = moment();
   std::vector<WatchedAlert*> firing;
-  for (WatchedAlert* alert : alerts_in(found.incident, is_complete)) {
+  IncidentAlerts members = alerts_in(found.incident);
+  for (WatchedAlert* alert : members.moved) {
+    if (is_member_of(*alert, page.id) && keeps_sending(alert->assess(now), page.id))
+      members.shown.push_back(alert);
+  }
+  for (WatchedAlert* alert : members.shown) {
     if (!is_member_of(*alert, page.id)) continue;
     const alerts::Assessment assessment = alert->assess(now);
     if (assessment.state != alerts::AlertState::kFiring) continue;
-    is_needed |= std::ranges::any_of(assessment.kept, [&](const alerts::KeptPage& kept) {
-      return kept.id == page.id && !kept.hold;
-    });
+    is_needed |= keeps_sending(assessment, page.id);
     firing.push_back(alert);
     found.alerts.push_back({alerts::alert_id(alert->record.key), alert->name});
     found.began = std::min(found.began, alert->record.current().first_report());
@@ -160,7 +189,7 @@ bool AlertWatch::describe(FoundPage& found) {
                record->details->window_labels(), record->details->last_service,
                std::max(now.around().now, page.start.at), page.ended_windows) != nullptr;
   };
-  return is_needed || !is_complete || !std::ranges::all_of(unknown, is_held);
+  return is_needed || !members.is_complete || !std::ranges::all_of(unknown, is_held);
 }
 
 std::string public_name_of(const WatchedAlert& alert) {

@@ -24,6 +24,14 @@ struct WatchedAlert {
   [[nodiscard]] alerts::Assessment assess(const alerts::Moment& moment);
 };
 
+// The alerts of one incident that fire according to their senders.
+struct IncidentAlerts {
+  std::vector<WatchedAlert*> shown;
+  // Another incident shows these now, and this one still has pages of their firing.
+  std::vector<WatchedAlert*> moved;
+  bool is_complete = true;  // No record is corrupt.
+};
+
 // Invalidates document pointers.
 class AlertWatch {
  public:
@@ -41,11 +49,10 @@ class AlertWatch {
   // For a change to an alert's record. Returns the incidents that it can concern.
   [[nodiscard]] std::set<ChannelId> changed(const std::string& key);
 
-  // Returns the incident's alerts that fire according to their senders. They are valid until the
-  // next call of changed() or set_active(). Sets `is_complete` to false if a record is corrupt.
-  [[nodiscard]] std::vector<WatchedAlert*> alerts_in(const ChannelId& incident, bool& is_complete);
+  // The alerts are valid until the next call of changed() or set_active().
+  [[nodiscard]] IncidentAlerts alerts_in(const ChannelId& incident);
 
-  // An incident is active while it has a firing alert. That survives a restart.
+  // An incident is active while it has a firing alert, or pages for one. That survives a restart.
   void set_active(const ChannelId& incident, bool is_active);
   [[nodiscard]] std::vector<ChannelId> active_incidents() const;
 
@@ -65,6 +72,10 @@ class AlertWatch {
   std::map<std::string, WatchedAlert> alerts_;  // By key.
   alerts::FutureTimes future_times_;
 };
+
+// Returns the incidents that have pages of the alert's firing, and no longer show it. REQUIRES a
+// listing.
+[[nodiscard]] std::set<std::string> former_incidents(const alerts::AlertRecord& record);
 
 // Returns the text of a page about these of its `total` alerts, in markup. With `is_public`, it is
 // for everyone who can see the incident. REQUIRES at least one alert.

@@ -101,5 +101,51 @@ TEST(AlertPages, AnAlertPagesWhenItJoinsAGroupInAStormsSummary) {
   }
 }
 
+// The group "b" goes to a storm's summary, and gets its own incident when the storm is over.
+class MovedAlert : public testing::Test {
+ protected:
+  MovedAlert() { team.deliver({team.alert("web0", kWarningLabel)}, 0, "a"); }
+  void fire() { EXPECT_EQ(team.deliver({alert}, 0, "b"), "capped"); }
+  void move() { EXPECT_EQ(team.deliver({alert}, 0, "b"), "opened"); }
+
+  Pager team{json::parse(R"({"alerts": {"storm": {"max_incidents": 1, "minutes": 2},
+      "rules": [{"match": {"team": "shop"}, "page": "checkout"}]}})")};
+  json labels{{"severity", "warning"}, {"team", "shop"}};
+  json alert = team.alert("web1", labels);
+};
+
+TEST_F(MovedAlert, StillSendsTheMessagesThatAnOutageHasHeldUp) {
+  team.fault = [](const Request&) { return slack::HttpResult{503}; };
+  fire();
+  team.wait(3min);
+  move();
+  team.wait(5s);
+  team.fault = {};
+  team.wait(8s);
+  EXPECT_THAT(team.received(), UnorderedElementsAre("ntfy ann", "ntfy bob"));
+  EXPECT_THAT(team.last("ntfy").fields.dump(), HasSubstr("web1"));
+  team.open("POST", team.last("ntfy").link());
+  team.wait(1s);
+  EXPECT_THAT(team.attentions(), Contains("acknowledged"));
+}
+
+TEST_F(MovedAlert, KeepsItsAnswerWhenTheSummaryDropsOldPages) {
+  fire();
+  team.wait(1s);
+  team.open("POST", team.last("ntfy").link());
+  team.wait(100s);
+  EXPECT_EQ(team.deliver({team.alert("web2", kWarningLabel)}, 0, "same summary"), "capped");
+  team.wait(30s);
+  move();
+  for (int i = 0; i < 25; ++i) {
+    const json other = team.alert("other" + std::to_string(i), labels);
+    ASSERT_EQ(team.deliver({other}, 0, "c"), "capped");
+    team.wait(1s);
+    team.deliver({team.ended(other)}, 0, "c");
+    team.wait(1s);
+  }
+  EXPECT_THAT(team.attentions(), Contains("acknowledged"));
+}
+
 }  // namespace
 }  // namespace tests::paging
