@@ -6,17 +6,31 @@
 #include "crdt/base/injected_bugs.h"
 
 namespace slack::alerts {
+namespace {
 
-const PageRun* latest_run(const PageRuns& runs, bool fallback) {
+template <typename Predicate>
+const PageRun* latest_of(const PageRuns& runs, Predicate counts) {
   const auto order = [](const PageRun& run) {
     return std::tuple(run.entry->number, run.goes_on(), std::string_view(run.entry->page));
   };
   const PageRun* latest = nullptr;
   for (const PageRun& run : runs) {
-    if (run.entry->is_fallback != fallback) continue;
+    if (!counts(run)) continue;
     if (latest == nullptr || order(*latest) < order(run)) latest = &run;
   }
   return latest;
+}
+
+}  // namespace
+
+// If a missing page replaced a running one, peers that lag would keep replacing each other's pages,
+// and none would reach its last step.
+const PageRun* latest_run(const PageRuns& runs, bool fallback) {
+  const PageRun* known = latest_of(runs, [&](const PageRun& run) {
+    return run.entry->is_fallback == fallback && (run.page != nullptr || run.entry->voids_answers);
+  });
+  if (known != nullptr && known->goes_on() && !known->page->hold) return known;
+  return latest_of(runs, [&](const PageRun& run) { return run.entry->is_fallback == fallback; });
 }
 
 bool AlertRuns::is_current(const AlertVersion& version) const {

@@ -34,8 +34,9 @@ struct AlertAnswer {
   const Page* page = nullptr;  // Null if it is in the alert's record.
 };
 
-// Two peers can start a page for the same need. All peers then choose the same one. Returns nullptr
-// if there is none.
+// Two peers can start a page for the same need. All peers that have both choose the same one. A
+// peer that lacks the later page follows the one that it has, unless an answer lies between them.
+// Returns nullptr if there is none.
 [[nodiscard]] const PageRun* latest_run(const PageRuns& runs, bool fallback);
 
 // The arguments must outlive it. REQUIRES a firing alert.
