@@ -96,7 +96,8 @@ async function measure(connections) {
     const name = `Bench${alerts}x`;
     const labels = { alertname: name, team: `t${alerts++}` };
     fired.set(name, performance.now());
-    await api("/alerts/alertmanager", { groupKey: name, alerts: [{ status: "firing", labels }] });
+    const alert = { status: "firing", labels, startsAt: new Date().toISOString() };
+    await api("/alerts/alertmanager", { groupKey: name, alerts: [alert] });
     await api(`/status/incidents/${open}/updates`, { body: BODY });
   }
   await until("the pages", () => [...fired.keys()].every((name) => arrivals.has(name)));
