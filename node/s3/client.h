@@ -41,6 +41,9 @@ class S3Client {
   // Signs and sends any idempotent request. Its URL is replaced.
   void send(const S3Object& object, const S3Query& query, WebRequest request, OnResult on_result);
 
+  // The bucket of the backups and the logs, or "".
+  [[nodiscard]] const std::string& private_bucket() const { return config_.backup.bucket; }
+
  private:
   S3Client(boost::asio::io_context& io, const S3Config& config, const TlsTrust& trust);
 

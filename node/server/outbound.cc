@@ -119,10 +119,14 @@ void OutboundServices::call_s3(const PostCall& call) {
   const auto done = [this, id = call.call](const slack::HttpResult& result) {
     static_cast<void>(intake_.submit(PostAnswer{id, result}));
   };
-  if (s3_) return call_bucket(*s3_, call.request, done);
-  boost::asio::post(io_, [this, done] {
-    done({.error = "peer " + name_ + " has no s3 section in its configuration"});
-  });
+  // What a feature writes is meant to be public, so its bucket will be.
+  const auto& write = call.request.write;
+  if (s3_ && !(write && write->bucket == s3_->private_bucket()))
+    return call_bucket(*s3_, call.request, done);
+  const std::string error = "peer " + name_ +
+                            (s3_ ? " keeps its backups and logs in that bucket; use another one"
+                                 : " has no s3 section in its configuration");
+  boost::asio::post(io_, [done, error] { done({.error = error}); });
 }
 
 void OutboundServices::on_slack_answer(ApiAnswer answer, std::string_view why_lost) {

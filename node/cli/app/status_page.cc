@@ -19,9 +19,6 @@
 namespace node::cli {
 namespace {
 
-// An export writes this file first.
-constexpr const char* kExportedSiteMark = "api/v2/components.json";
-
 struct SiteExportOptions {
   AdminOptions admin;
   std::string dir;
@@ -67,8 +64,9 @@ crdt::Result<void> write_site_file(const std::filesystem::path& dir, const nlohm
 int export_site(const SiteExportOptions& options) {
   const std::filesystem::path dir(options.dir);
   std::error_code ignored;
-  for (const char* own : {"index.html", "history.html", "style.css"}) {
-    if (!exists(dir / own, ignored) || exists(dir / kExportedSiteMark, ignored)) continue;
+  for (const char* own : slack::status_page::kCommonSitePaths) {
+    if (!exists(dir / own, ignored) || exists(dir / slack::status_page::kOwnSiteMark, ignored))
+      continue;
     return failed(crdt::Error(options.dir + " has another site's " + own +
                               "; name a new directory, or that of an earlier export"),
                   kUnusable);

@@ -103,8 +103,17 @@ const Snapshot* SiteCopy::current() {
 void SiteCopy::compare() {
   const Snapshot* page = current();
   if (page == nullptr) return;
+  std::vector<std::string> paths = site_.paths();
+  if (manifest_.etag.empty() && !etags_.contains(kOwnSiteMark)) {
+    for (const char* path : kCommonSitePaths) {
+      if (etags_.contains(path))
+        return fail(crdt::concat("the folder has another site's ", path, "; name an empty one"));
+    }
+    std::erase(paths, kOwnSiteMark);
+    paths.insert(paths.begin(), kOwnSiteMark);
+  }
   uploads_.clear();
-  for (const std::string& path : site_.paths()) {
+  for (const std::string& path : paths) {
     const std::string& hash = site_.file(path)->hash;
     const std::string& entry = manifest_.files[path];
     const bool is_current = crdt::injected(crdt::Bug::kCopyTrustsManifest)

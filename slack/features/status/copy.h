@@ -4,6 +4,7 @@
 // remembered about earlier uploads, so the result does not depend on who wrote last.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <deque>
 #include <functional>
@@ -20,6 +21,10 @@ namespace slack::status_page {
 // The copy's own file, which says what the others hold. An ETag alone would not, because it is no
 // hash of the content in an encrypted bucket.
 inline constexpr std::string_view kCopyManifestPath = "copy.json";
+
+// A folder that has one of these, but not the mark, holds another site. The mark is written first.
+inline constexpr std::array kCommonSitePaths{"index.html", "history.html", "style.css"};
+inline constexpr const char* kOwnSiteMark = "api/v2/components.json";
 
 struct CopyManifest {
   std::pair<crdt::WallTime, crdt::WallTime> version;  // Snapshot::changed_at and as_of.

@@ -1,4 +1,4 @@
-// A MinIO server on loopback, with a bucket that anyone can read.
+// A MinIO server on loopback, with a bucket that anyone can read, and one for backups.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -23,6 +23,7 @@ export class Minio extends Child {
     ]);
     const health = `${minio.url}/minio/health/cluster`;
     await until("MinIO", () => fetch(health).then(({ ok }) => ok, () => false));
+    await minio.#put("/backups", "");
     await minio.#put(`/${bucket}`, "");
     const Resource = `arn:aws:s3:::${bucket}/*`;
     const Statement = [{ Effect: "Allow", Principal: "*", Action: "s3:GetObject", Resource }];
@@ -31,6 +32,7 @@ export class Minio extends Child {
     writeFileSync(file, KEYS.secretAccessKey, { mode: 0o600 });
     minio.settings = {
       endpoint: minio.url,
+      bucket: "backups",
       access_key_id: KEYS.accessKeyId,
       secret_access_key_file: file,
     };

@@ -47,6 +47,19 @@ TEST_F(StatusCopy, OnePeerUploadsOnlyWhatHasChanged) {
   EXPECT_EQ(team.bucket.objects.at("site/logo.png"), "not Muster's");
 }
 
+TEST_F(StatusCopy, DoesNotOverwriteAnotherSite) {
+  team.bucket.objects["www/index.html"] = "Welcome";
+  writers.clear();
+  team.declare_page({{"s3", "s3://personas/www"}});
+  team.run(30s);
+  EXPECT_THAT(writers, IsEmpty());
+  EXPECT_THAT(team.doctor("status-copy-failing"), HasSubstr("another site's index.html"));
+  team.bucket.objects.erase("site/copy.json");
+  team.declare_page({{"s3", "s3://personas/site"}, {"title", "Renamed"}});
+  team.run(30s);
+  EXPECT_THAT(differences(), IsEmpty());
+}
+
 TEST_F(StatusCopy, ShowsATimeThatAdvances) {
   EXPECT_THAT(team.bucket.objects.at("site/index.html"), HasSubstr("14:13 UTC</time></p>"));
   team.run(7min);
