@@ -160,6 +160,11 @@ test("the console reminds of a page that is still open, and withdraws an update"
   await second.press("Publish an update");
   await second.fill("Message for customers", "A mistake.");
   await second.press("Preview");
+  await second.sees("This is not public yet.");
+  const source = path.slice("/incidents/".length);
+  await demo.api(2, "POST", "/status/incidents", { source, body: "Meanwhile." });
+  await second.press("Publish");
+  await second.sees("The page has changed since your preview.");
   await second.press("Publish");
   await second.seesNo("customers see it as open");
   await second.press("Withdraw");
@@ -186,6 +191,12 @@ test("the export writes the files of the copy, which outlives the cluster", asyn
   writeFileSync(join(other, "index.html"), "a shop");
   await assert.rejects(exportTo(other), /another site's index.html/);
   assert.deepEqual(world.problems, []);
+
+  const page = { title: "Acme Status", url: copyUrl, s3: "s3://backups" };
+  await demo.admin(2, "POST", "/apply", { status_page: page });
+  await until("a refusal of the backups' bucket", async () =>
+    (await demo.api(2, "GET", "/status")).page.copy.error?.includes("keeps its backups"),
+  );
 
   await demo.type("kill 2", "kill 3");
   assert.match(await read(`${copyUrl}/index.html`), /found the cause[^]*Last updated <time/);

@@ -66,6 +66,8 @@ std::optional<Health> health_named(std::string_view text) {
   constexpr std::array<std::string_view, kHealthNames.size()> kWords{
       "ok", "maintenance", "degraded", "partial", "major"};
   const std::string name = spelled_as_name(text);
+  if (name == "up" || name == "down")
+    return name == "up" ? Health::kOperational : Health::kMajorOutage;
   for (std::size_t i = 0; i < kWords.size(); ++i) {
     if (name == kHealthNames.at(i) || name == kWords.at(i)) return static_cast<Health>(i);
   }

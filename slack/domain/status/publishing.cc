@@ -67,6 +67,7 @@ crdt::Result<void> set_stage(PublicUpdate& update, const PublicIncident& current
   if (update.ends == crdt::WallTime()) return crdt::Error("scheduled_until: is required");
   if (update.ends <= update.starts)
     return crdt::Error("scheduled_until: must be after the start of the maintenance");
+  if (update.stage != Stage::kScheduled) update.starts = std::min(update.starts, update.at);
   if (update.ends > now + kPlannedWithin)
     return crdt::Error("scheduled_until: must be within a year");
   if (update.stage == Stage::kScheduled && !current.is_shown() && update.ends <= update.at)

@@ -118,16 +118,20 @@ class PublishForm {
     );
   }
 
+  /**
+   * @param {string} text
+   * @returns {Promise<PublicIncident>}
+   */
+  async #loadPreview(text) {
+    const { path, fields } = this.#request(text);
+    const { incident } = await request("POST", path, { body: { ...fields, preview: true } });
+    this.#preview = incident;
+    return incident;
+  }
+
   /** @param {() => void} close */
   #editView(close) {
-    const showPreview = this.#body.submit(
-      async (text) => {
-        const { path, fields } = this.#request(text);
-        const body = { ...fields, preview: true };
-        this.#preview = (await request("POST", path, { body })).incident;
-      },
-      { keepsText: true },
-    );
+    const showPreview = this.#body.submit((text) => this.#loadPreview(text), { keepsText: true });
     const statuses = optionsOf(this.#isMaintenance ? MAINTENANCE_STATUSES : INCIDENT_STATUSES);
     const title = { ...this.#title.input, required: true, maxlength: 150 };
     return h(
@@ -160,14 +164,23 @@ class PublishForm {
    */
   #previewView(preview, close) {
     const { page, reload } = this.#subject;
-    const publish = this.#body.submit(async (text) => {
-      const { path, fields } = this.#request(text);
-      await write("POST", path, fields);
-      this.#title.text = "";
-      close();
-      toast("Published on the status page.");
-      await reload();
-    });
+    /** @param {PublicIncident} incident */
+    const earlier = ({ updates }) => updates.slice(1).map(({ id }) => id).join();
+    const publish = this.#body.submit(
+      async (text) => {
+        if (earlier(await this.#loadPreview(text)) !== earlier(preview)) {
+          this.#body.error = "The page has changed since your preview. Please read it again.";
+          return;
+        }
+        const { path, fields } = this.#request(text);
+        await write("POST", path, fields);
+        this.#title.text = this.#body.text = "";
+        close();
+        toast("Published on the status page.");
+        await reload();
+      },
+      { keepsText: true },
+    );
     const back = () => (this.#preview = null);
     return h(
       "form.stack",

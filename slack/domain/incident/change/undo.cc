@@ -130,6 +130,15 @@ void revert(Draft& draft, const History& history, const Activity& activity) {
         {"Your latest change was to the status page. Use `publish` to add an update "
          "there, or `unpublish` to withdraw the latest."});
   }
+  const auto has_published = [&](const Activity& later) {
+    return later.time >= activity.time && std::ranges::any_of(later.events, is_public_news);
+  };
+  if (std::ranges::count(activity.events, EventType::kDeclared, &Event::type) > 0 &&
+      std::ranges::any_of(history, has_published)) {
+    return draft.refuse(
+        {"The incident has been on the status page, so I did not withdraw it. Use "
+         "`false alarm`, and `unpublish` for the page."});
+  }
   draft.mark_as_undo(activity.request);
   std::set<std::string> added;
   for (const Event& event : activity.events) {

@@ -44,7 +44,8 @@ bool asks_for_summary(Tokens tokens) {
   constexpr std::string_view kRequestsForSummary[] = {
       "what going on",  "what happening",    "what up",     "what new",   "what did i miss",
       "what situation", "what latest",       "catch me up", "fill me in", "bring me up to speed",
-      "where we",       "where do we stand", "sitrep",      "recap",      "tldr"};
+      "where we",       "where do we stand", "sitrep",      "recap",      "tldr",
+      "catch up"};
   std::string words;
   for (const Token& token : tokens) {
     if (is_padding(token) || is(token, kRequests) || is(token, kInterjections) ||

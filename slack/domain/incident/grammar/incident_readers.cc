@@ -155,12 +155,17 @@ Match read_call_link(const Call& call) {
   if (!call.input.from_person()) return std::nullopt;
   const Tokens rest = skip(call.arguments, "link is at");
   if (rest.empty())
-    return ask("Give the link, as in `call https://meet.example.com/abc`.", {Show{}});
+    return ask(
+        "The summary shows the call's link. To set it, type `call https://meet.example.com/abc`.",
+        {Show{}});
   if (rest.size() == 1 && is(rest[0], "none")) return Reading{SetCall{}};
   std::string_view text = text_of(rest);
   if (text.starts_with('<') && text.find('>') + 1 == text.size())
     text = text.substr(1, text.find_first_of("|>") - 1);
-  const std::string url = unescape(text);
+  std::string url = unescape(text);
+  // "meet.example.com/abc".
+  if (url.find(':') == url.npos && url.find('/') != url.npos && url.find('.') < url.find('/'))
+    url.insert(0, "https://");
   return is_web_address(url) ? Match(Reading{SetCall{url}}) : std::nullopt;
 }
 

@@ -10,7 +10,10 @@
 namespace slack::incident::grammar {
 namespace {
 
-constexpr std::string_view kOutageWords = "outage degraded operational down status customers";
+constexpr std::string_view kOutageWords =
+    "outage degraded operational down status customers will we";
+// The button of a preview has this flag, followed by the id of the update that was the latest.
+constexpr std::string_view kAfterFlag = "after";
 
 std::string_view without_quotation_marks(std::string_view text) {
   text.remove_prefix(first_code_point(text).bytes);
@@ -27,29 +30,49 @@ bool has_quotation_mark(std::string_view text) {
                              [&](const char* mark) { return text.find(mark) != text.npos; });
 }
 
-// Reads what precedes the colon. Returns false if a word does not belong there.
-bool read_publication_head(Tokens head, Publish& publish) {
-  while (!head.empty()) {
-    const Token& token = head.front();
-    const std::size_t equals = token.key.find('=');
-    std::size_t size = 1;
-    if (token.literal && token.kind == Kind::kText && publish.title.empty()) {
-      while (size < head.size() && head[size].literal) ++size;
-      publish.title = without_quotation_marks(text_of(head.first(size)));
-      if (has_quotation_mark(publish.title)) return false;
-    } else if (is_phase(token) && publish.phase.empty()) {
-      publish.phase = token.key;
-    } else if (token.kind == Kind::kFlag && token.key == "form") {
-      publish.kind = Publish::Kind::kForm;
-    } else if (token.kind == Kind::kWord && equals != token.key.npos &&
-               !has_quotation_mark(token.key)) {
-      publish.components[token.key.substr(0, equals)] = token.key.substr(equals + 1);
-    } else if (!is_padding(token) && !is(token, "a an as to on the status page update")) {
-      return false;
-    }
-    head = head.subspan(size);
+// Reads a phase, a component or a title. Returns the number of its tokens, or 0.
+std::size_t read_publication_part(Tokens head, Publish& publish) {
+  const Token& token = head.front();
+  const std::size_t equals = token.key.find('=');
+  std::size_t size = 1;
+  if (token.literal && token.kind == Kind::kText && publish.title.empty()) {
+    while (size < head.size() && head[size].literal) ++size;
+    const std::string_view title = without_quotation_marks(text_of(head.first(size)));
+    if (has_quotation_mark(title)) return 0;
+    publish.title = title;
+  } else if ((is_phase(token) || is(token, "fixed")) && publish.phase.empty()) {
+    publish.phase = is_phase(token) ? token.key : "resolved";
+  } else if (token.kind == Kind::kFlag && token.key == "form") {
+    publish.kind = Publish::Kind::kForm;
+  } else if (token.kind == Kind::kFlag && token.key.starts_with(kAfterFlag) &&
+             !has_quotation_mark(token.key)) {
+    publish.update = token.key.substr(kAfterFlag.size());
+  } else if (token.kind == Kind::kWord && equals != token.key.npos &&
+             !has_quotation_mark(token.key)) {
+    publish.components[token.key.substr(0, equals)] = token.key.substr(equals + 1);
+    if (head.size() > 1 && is(head[1], "outage performance")) ++size;  // "api=major outage".
+  } else {
+    return 0;
   }
-  return true;
+  return size;
+}
+
+// Returns the tokens from the first one that is neither a part nor, with `skips_padding`, padding.
+Tokens read_publication_head(Tokens head, Publish& publish, bool skips_padding) {
+  while (!head.empty()) {
+    const std::size_t size = read_publication_part(head, publish);
+    const bool is_filler =
+        is_padding(head[0]) || is(head[0], "a an as to on the status page update");
+    if (size == 0 && !(skips_padding && is_filler)) break;
+    head = head.subspan(std::max<std::size_t>(size, 1));
+  }
+  return head;
+}
+
+Reading with_public_text(Publish publish, Tokens text) {
+  publish.text = text_of(text);
+  if (publish.text.empty()) publish.kind = Publish::Kind::kForm;
+  return {publish};
 }
 
 Match read_withdrawal(Tokens arguments) {
@@ -67,20 +90,31 @@ Match read_publication(const Call& call) {
   if (!call.input.from_person()) return std::nullopt;
   const Tokens all = call.arguments;
   if (call.verb.key == "unpublish") return read_withdrawal(all);
-  const auto colon = call.marked ? all.begin() : std::ranges::find(all, Kind::kColon, &Token::kind);
+  const auto colon = std::ranges::find(all, Kind::kColon, &Token::kind);
+  const Tokens head(all.begin(), colon);
+  const Tokens text(colon == all.end() ? colon : colon + 1, all.end());
   Publish publish;
-  if (read_publication_head({all.begin(), colon}, publish)) {
-    publish.text = text_of({call.marked || colon == all.end() ? colon : colon + 1, all.end()});
-    if (publish.text.empty()) publish.kind = Publish::Kind::kForm;
-    return Reading{publish};
+  const Tokens unread = read_publication_head(head, publish, !call.marked);
+  // After `publish:`, a second colon counts only if it follows parts, as in "publish: resolved: …".
+  if (call.marked && (!unread.empty() || head.empty() || text.empty()))
+    return with_public_text({}, all);
+  if (unread.empty()) return with_public_text(publish, text);
+  if (!text.empty()) {
+    publish.kind = Publish::Kind::kForm;
+    publish.text = text_of(text);
+    return ask_or_add(call.input, {publish},
+                      "For the status page, I can't read " + in_quotes(text_of(unread)) +
+                          ". Before the colon, give a phase, components such as `api=major`, or a "
+                          "title in quotes. To announce maintenance, use the console.");
   }
   const bool is_news = std::ranges::any_of(all, [](const Token& token) {
     return is_phase(token) || is(token, kStatementWords) || is(token, kOutageWords);
   });
-  if (!is_news) return std::nullopt;
-  return ask_or_add(
-      call.input, {Publish{.text = std::string(text_of(all))}},
-      "Is that for the status page, or a task? `publish: TEXT` shows a preview at once.");
+  publish = {};
+  const Tokens rest = read_publication_head(all, publish, false);
+  if (!is_news && rest.size() == all.size()) return std::nullopt;
+  publish.text = text_of(rest);
+  return ask_or_add(call.input, {publish}, "Is that for the status page, or a task?");
 }
 
 }  // namespace slack::incident::grammar

@@ -177,10 +177,13 @@ struct CommandWriter {
     if (publish.kind == Publish::Kind::kWithdraw)
       return publish.update.empty() ? "unpublish" : "unpublish id=" + publish.update;
     std::string out = publish.kind == Publish::Kind::kForm ? "publish --form" : "publish";
+    if (!publish.update.empty()) out += " --after" + publish.update;
     if (!publish.phase.empty()) out += ' ' + publish.phase;
     for (const auto& [name, state] : publish.components) out += crdt::concat(" ", name, "=", state);
     if (!publish.title.empty()) out += " “" + publish.title + "”";
-    return publish.text.empty() ? out : out + ": " + publish.text;
+    if (publish.text.empty()) return out;
+    // After `publish:`, the text's own start could be read as a phase.
+    return (out == "publish" ? "publish update" : out) + ": " + publish.text;
   }
 
   std::string operator()(const RunPlaybook& playbook) const {

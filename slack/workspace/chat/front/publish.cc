@@ -35,6 +35,12 @@ struct PublicDesk {
   page::PublicIncident current;
   page::Publisher publisher;
   page::Stage suggested = page::Stage::kInvestigating;
+  bool is_drill = false;
+
+  // A preview holds only while this stays the same.
+  [[nodiscard]] std::string version() const {
+    return current.is_shown() ? current.latest().id : "none";
+  }
 
   [[nodiscard]] std::string link(std::string_view label) const {
     return crdt::concat("<", escape(settings.url_of(current.id)), "|", label, ">");
@@ -58,11 +64,12 @@ crdt::Result<PublicDesk> open_desk(Session& session, const users::Answer& sender
   if (!*settings) return crdt::Error(std::string(page::kNoStatusPage));
   const ChannelId& id = session.situation().id;
   const Incident incident = read_incident(session.document(), id);
-  if (!incident.declared)
-    return crdt::Error(
-        "no incident has been declared here; use `publish` in an incident's channel");
   auto shown = page::public_incidents_of(context, id, session.document());
   if (!shown) return unreadable;
+  // One side of a partition can withdraw a declaration while the other publishes.
+  if (!incident.declared && !shown->front().is_shown())
+    return crdt::Error(
+        "no incident has been declared here; use `publish` in an incident's channel");
   const std::string& user = session.sender().user_id;
   PublicDesk desk{**std::move(settings),
                   std::move(shown->front()),
@@ -72,6 +79,7 @@ crdt::Result<PublicDesk> open_desk(Session& session, const users::Answer& sender
   desk.suggested = desk.current.is_shown() && desk.current.changed_at() >= incident.phase.time()
                        ? desk.current.latest().stage
                        : page::stage_named(incident.phase_name()).value_or(desk.suggested);
+  desk.is_drill = incident.mark.kind == incident::kDrill;
   if (incident.resolved()) desk.suggested = page::Stage::kResolved;
   const auto allowed = page::check_publisher(context, desk.settings, desk.current, desk.publisher);
   if (allowed) return desk;
@@ -100,6 +108,8 @@ crdt::Result<page::Publication> typed_publication(const PublicDesk& desk, const 
                          comma_list(page::kHealthNames));
     }
     asked.components[*id] = *health;
+    if (*health != page::Health::kOperational && command.phase.empty() && is_final(desk.suggested))
+      asked.stage = page::Stage::kInvestigating;
   }
   return asked;
 }
@@ -125,7 +135,8 @@ std::vector<std::string> preview_lines(const PublicDesk& desk, const page::Publi
 
 std::string preview_heading(const PublicDesk& desk) {
   return "*Preview.* This is not public yet. Anyone will be able to read it on <" +
-         escape(desk.settings.url) + "|the status page>.";
+         escape(desk.settings.url) + "|the status page>." +
+         (desk.is_drill ? " ⚠️ *This is a drill, but the page is real.*" : "");
 }
 
 // `command` runs when the user presses the first button.
@@ -219,11 +230,19 @@ Outcome run_publish(Session& session, const Publish& command, bool quiet) {
   const auto update =
       page::next_update(desk->settings, desk->current, *asked, session.context().cluster_time());
   if (!update) return reply_with(sentence_of(update.error()));
-  if (session.is_confirmed) return store_publication(session, *desk, *update);
+  const bool is_repeat = desk->current.find(page::update_id_of(session.sender().id)) != nullptr;
+  if (session.is_confirmed && (is_repeat || command.update == desk->version()))
+    return store_publication(session, *desk, *update);
   Publish previewed = command;
+  previewed.update = desk->version();
   if (update->stage <= page::Stage::kResolved) previewed.phase = name_of(update->stage);
   std::vector<std::string> lines = preview_lines(*desk, *update);
   lines.insert(lines.begin(), preview_heading(*desk));
+  if (session.is_confirmed) {
+    lines.insert(lines.begin(), "⚠️ I have published nothing, because " +
+                                    desk->link("the incident's page") +
+                                    " has changed since your preview. Please read it first.");
+  }
   return ask_to_confirm(session, lines, "Publish", previewed);
 }
 
@@ -245,7 +264,7 @@ Outcome submit_publication(Session& session, FormState state, const FormValues& 
   const auto update =
       page::next_update(desk->settings, desk->current, asked, session.context().cluster_time());
   if (!update) return form_error(values, sentence_of(update.error()));
-  const std::string hash = hash_of_input(json_text(values));
+  const std::string hash = hash_of_input(json_text(values) + desk->version());
   if (std::exchange(state.shown[kPreviewInput].hash, hash) == hash) {
     Outcome outcome = store_publication(session, *desk, *update);
     const SlashCommand& from = session.sender();

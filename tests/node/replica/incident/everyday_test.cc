@@ -16,6 +16,8 @@ TEST(ApiCalls, ACallsLinkIsOnTheBoardAndInLaterPages) {
   EXPECT_EQ(team.read(path)["call_url"], "https://meet.test/a?b=1&c=2");
   for (const char* url : {"javascript:alert(1)", "https://a.test/> <!channel>", "https://"})
     EXPECT_EQ(team.call("PATCH", path, {{"call_url", url}}).status, 400) << url;
+  team.ir("call meet.test/abc");
+  EXPECT_EQ(team.read(path)["call_url"], "https://meet.test/abc");
   team.ir("call none");
   EXPECT_THAT(team.ir("status"), Not(HasSubstr("Join the call")));
   team.write("PATCH", path, {{"call_url", " https://other.test "}});

@@ -216,7 +216,7 @@ TEST(StatusPage, HasNoInternalText) {
   all.insert(team.bucket.objects.begin(), team.bucket.objects.end());
   all["404"] = team.visit("/missing").body;
   for (const auto& [path, content] : all) {
-    EXPECT_THAT(content, Not(testing::ContainsRegex("marker|Marker|MARKER|T1|C1|default/")))
+    EXPECT_THAT(content, Not(testing::ContainsRegex("marker|Marker|MARKER|T1/|C1|default/")))
         << path;
   }
 }

@@ -76,6 +76,49 @@ TEST(StatusInSlack, SaysWhyItCannotPublish) {
   EXPECT_THAT(open_incidents(team), IsEmpty());
 }
 
+TEST(StatusInSlack, ReadsWhatATiredResponderTypes) {
+  Publishers team;
+  team.ir("declare Down");
+  const std::pair<const char*, const char*> previews[] = {
+      {"publish identified api=major outage: We know.", "API: Major outage"},
+      {"publish api=down: We know.", "API: Major outage"},
+      {"publish: resolved: It works.", "```Resolved: It works."},
+      {"publish: Note: it is slow.", "```Investigating: Note: it is slow."},
+      {"publish fixed: It works.", "```Resolved: It works."},
+      {"publish resolvd: It works.", "I can't read “resolvd”"},
+      {"publish maintenance: tonight", "To announce maintenance"},
+      {"publish Refunds will go out tomorrow", "Preview for the status page"}};
+  for (const auto& [text, reply] : previews) EXPECT_THAT(team.ir(text), HasSubstr(reply)) << text;
+  EXPECT_THAT(team.press(team.ir("publish resolved The API works"), "Preview for the status page"),
+              HasSubstr("```Resolved: The API works"));
+  team.ir("drill\nresolve");
+  EXPECT_THAT(team.ir("publish api=major: It is back."),
+              AllOf(HasSubstr("API: Major outage"), HasSubstr("```Investigating"),
+                    HasSubstr("This is a drill")));
+}
+
+TEST(StatusInSlack, AnOldPreviewDoesNotReopenTheIncident) {
+  Publishers team;
+  team.ir("declare Down");
+  const std::string incident = team.publish({{"source", "T1/C1"}});
+  const std::string preview = team.ir("publish: Still looking.");
+  team.update(incident, {{"status", "resolved"}, {"body", "Fixed."}});
+  const std::string second = team.press(preview, "Publish");
+  EXPECT_THAT(second, HasSubstr("has changed since your preview"));
+  EXPECT_THAT(open_incidents(team), IsEmpty());
+  EXPECT_THAT(team.press(second, "Publish"), HasSubstr("Published"));
+  EXPECT_THAT(open_incidents(team), SizeIs(1));
+}
+
+TEST(StatusInSlack, UndoKeepsAnIncidentThatCustomersHaveSeen) {
+  Publishers team;
+  team.ir("declare Down");
+  team.press(team.ir("publish: Down.", "U2"), "Publish", "U2");
+  EXPECT_THAT(team.ir("undo"), HasSubstr("I did not withdraw it"));
+  team.press(team.ir("unpublish"), "Withdraw");
+  EXPECT_THAT(open_incidents(team), IsEmpty());
+}
+
 TEST(StatusInSlack, RemindsTheLeadOfAStalePageAndOfOneThatIsStillOpen) {
   Publishers team(json{{"remind_after", "2m"}});
   team.ir("declare Down <@U2>");

@@ -61,13 +61,13 @@ TEST(PublishCommands, ReadBackAsTheyWereRead) {
   const auto property = [] {
     const std::string text =
         "publish " + drawn_from({"resolved ", "api=major ", "\"", "“", "a", " ", ": ", ":", "\n",
-                                 "--form ", "done 1", "&lt;", "*", "`"});
+                                 "--form ", "--after1 ", "outage ", "done 1", "&lt;", "*", "`"});
     const incident::Vocabulary person{.source = incident::Source::kSlashCommand};
     const std::vector<incident::Command> read = incident::parse(text, person);
     if (!std::holds_alternative<incident::Publish>(read.front())) return;
     RC_ASSERT((incident::parse(to_text(read.front()), person) == read));
   };
-  EXPECT_EQ(tests::counterexample(10 * tests::kShrinkingCases, property), "");
+  EXPECT_EQ(tests::counterexample(30 * tests::kShrinkingCases, property), "");
 }
 
 }  // namespace
