@@ -207,11 +207,14 @@ test("times, notes and the kind of an incident are corrected", async () => {
   await berlin.role("button", /^Started:/).click();
   await berlin.page.getByLabel("Started, in your time zone").fill("2026-03-01T13:50");
   await berlin.press("Save");
+  await berlin.sees("days before this incident was declared");
+  await berlin.press("Use that time anyway");
   await berlin.sees("moved the start from", "Timeline");
   await berlin.press("Note");
   await berlin.fill("Note", "db-3 restarted");
   await berlin.page.getByLabel("Time, if earlier").fill("2026-03-01T13:55");
   await berlin.press("Add note");
+  await berlin.press("Use that time anyway");
   await berlin.press("Edit note");
   await berlin.fill("Text", "db-4 restarted");
   await berlin.press("Save");

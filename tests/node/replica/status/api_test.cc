@@ -96,6 +96,7 @@ TEST(StatusApi, AMaintenanceThatBeginsEarlyHasThatStart) {
                                          {"scheduled_until", "2026-10-05T03:00:00Z"}});
   const json begun = team.update(work, {{"status", "in_progress"}, {"body", "Early."}});
   EXPECT_EQ(begun["scheduled_for"], begun["updates"][0]["at"]);
+  EXPECT_EQ(team.read(work)["incident"], begun);
 }
 
 TEST(StatusApi, OnlyPublishersMayPublishOrWithdraw) {
