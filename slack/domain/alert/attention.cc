@@ -43,7 +43,7 @@ bool has_unsent_message(const Page& page, const Surroundings& around) {
     return !failed.second.final && page.failure_of(failed.first) != nullptr;
   };
   const auto is_untried = [&](const std::string& user) {
-    const bool needs_other = !page.alerts.is_quiet && around.has_contact_besides_slack(user);
+    const bool needs_other = around.has_contact_besides_slack(user, page.alerts.is_quiet);
     const std::string direct = crdt::concat(user, " ", oncall::kDirectMessages, " ");
     const auto is_theirs = [&](const auto& outcome) {
       return outcome.first.starts_with(user + ' ') &&
@@ -54,6 +54,16 @@ bool has_unsent_message(const Page& page, const Surroundings& around) {
   };
   return std::ranges::any_of(page.failed, is_retried) ||
          std::ranges::any_of(page.people(), is_untried);
+}
+
+// Whether a quiet page has reached someone, even if they have left since.
+bool has_told_anyone(const Page& page) {
+  return page.has_told_someone([](const std::string&) { return false; });
+}
+
+bool has_run_out(const PageRun* run) {
+  const Page* page = run == nullptr ? nullptr : run->page;
+  return page != nullptr && page->exhausted && !page->hold && !has_told_anyone(*page);
 }
 
 void hand_over(PageNeed& need, const std::string& target, std::uint32_t next_step) {
@@ -161,14 +171,21 @@ class Assessor {
       return raise(Attention::kUnattended);
     }
     const bool has_policy = !need.target.empty() || last != nullptr;
-    if (has_policy && follow(last, need, true)) return;
-    raise(Attention::kUnattended, {}, repeat_time(has_policy ? last : fallback));
-    if (has_policy && last == nullptr) return;  // Its page comes first, and records why it fails.
-    if (crdt::injected(crdt::Bug::kUnansweredPageIsFinal)) return;
-    if (safeguards_.fallback.empty() || safeguards_.fallback == need.policy) return;
-    if (fallback != nullptr && fallback->escalates()) return;
     const bool is_this_round =
         fallback != nullptr && (last == nullptr || last->entry->number < fallback->entry->number);
+    const bool may_fall_back = !safeguards_.fallback.empty() &&
+                               safeguards_.fallback != need.policy &&
+                               (fallback == nullptr || !fallback->escalates()) &&
+                               !crdt::injected(crdt::Bug::kUnansweredPageIsFinal);
+    // The next round can be due at once, after a gap or an outage. It must not skip the fallback.
+    if (may_fall_back && !is_this_round && has_run_out(last)) {
+      keep(*last);
+    } else if (has_policy && follow(last, need, true)) {
+      return;
+    }
+    raise(Attention::kUnattended, {}, repeat_time(has_policy ? last : fallback));
+    if (has_policy && last == nullptr) return;  // Its page comes first, and records why it fails.
+    if (!may_fall_back) return;
     need.target = safeguards_.fallback;
     need.is_fallback = true;
     need.is_handover = false;
@@ -314,7 +331,7 @@ class Assessor {
       if (!has_passed(due)) raise(Attention::kMuted, {}, due);
       return has_passed(due);
     }
-    if (page.has_told_someone([](const std::string&) { return false; })) return true;  // They left.
+    if (has_told_anyone(page)) return true;  // They have left.
     const auto due = repeats ? repeat_time(&run) : std::nullopt;
     if (reach.next_handoff) changes_at(*reach.next_handoff);
     return (due && has_passed(*due)) || has_filled_gap(page, reach);

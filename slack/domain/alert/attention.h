@@ -51,7 +51,7 @@ struct Surroundings {
   std::function<crdt::WallTime(crdt::WallTime)> past;
   std::function<crdt::WallTime(const oncall::Hours&)> next_opening{};
   std::function<bool(const std::string& user)> has_left{};
-  std::function<bool(const std::string& user)> has_contact_besides_slack{};
+  std::function<bool(const std::string& user, bool for_quiet_page)> has_contact_besides_slack{};
 };
 
 // How long a doubtful PageNeed waits.

@@ -229,6 +229,23 @@ TEST(Attention, WhoeverComesOnCallAfterAGapIsPagedAtOnce) {
   EXPECT_THAT(team.received(), ElementsAre("ntfy cy", "ntfy bob"));
 }
 
+TEST(Attention, APolicyThatStartsAgainAtOnceStillPagesTheFallback) {
+  Pager team(with_fallback());
+  const json shift{{"user", "U1"},
+                   {"start", slack::timestamp_text(team.now() + 30s)},
+                   {"end", slack::timestamp_text(team.now() + 10h)}};
+  team.apply({{"schedules", {{"primary", {{"layers", json::array()}, {"overrides", {shift}}}}}},
+              {"policies", {{"checkout", json::parse(R"({"steps": [
+                  {"notify": [{"schedule": "primary"}]},
+                  {"notify": [{"person": "U2"}], "wait": "1m"}]})")}}}});
+  team.fire();
+  team.wait(55s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy bob"));
+  team.wait(10s);
+  EXPECT_THAT(team.received(), UnorderedElementsAre("ntfy bob", "ntfy cy", "ntfy ann"));
+  EXPECT_THAT(team.attentions(), ElementsAre("escalating"));
+}
+
 TEST(Attention, AClockThatWasTwoDaysAheadDelaysNoStepAndNoRepetition) {
   Pager team(json::parse(R"({"safeguards": {"repeat_after": "1m"}})"));
   for (std::size_t peer = 0; peer < 3; ++peer) team.cluster.set_ahead(peer, 48h);

@@ -38,6 +38,15 @@ TEST(Urgency, AQuietAlertThatReachesNobodyGoesOn) {
   EXPECT_THAT(team.news(), ElementsAre("ntfy bob"));
 }
 
+TEST(Urgency, ADirectMessageDoesNotDropThePushOfAReassignedQuietAlert) {
+  Shop team(R"({"people": {"U3": {"contacts": [{"ntfy": "cy", "after": "15s"}]}}})");
+  team.trigger("Disk", "warning");
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+  team.say("Disk", "reassign managers");
+  team.wait(30s);
+  EXPECT_THAT(team.news(), Contains("ntfy cy"));
+}
+
 TEST(Urgency, AQuietAlertWaitsForTheHoursAndAnUrgentOneDoesNot) {
   Shop team;
   const auto opening = std::chrono::floor<std::chrono::minutes>(team.now() + 4min);
