@@ -11,6 +11,7 @@ namespace gossip {
 bool WorkOwnership::update(crdt::Instant now, bool eligible) {
   const bool synchronized = peers_.synchronized();
   const bool announced = readiness_.announced();
+  eligible_ = eligible;
   readiness_.update(now, {may_own_work_ && eligible, synchronized || caught_up(), synchronized});
   if (readiness_.announced() && !announced) {
     if (std::exchange(was_ready_, true) || self_.config.starts > 1) ++takeovers_;
@@ -38,8 +39,18 @@ OwnerRank WorkOwnership::owner_rank(std::string_view key, const Requirement& req
   return {members_before(key, members, member_of(self_.key)), members.size(), working()};
 }
 
-bool WorkOwnership::is_candidate(const MemberId& id, const RemoteMember& member) const {
-  if (!member.ready || member.state == Liveness::kDead) return false;
+OwnerRank WorkOwnership::live_rank(std::string_view key, const Requirement& required) const {
+  const MemberId self = member_of(self_.key);
+  std::vector<MemberId> live{self};
+  for (const auto& [id, member] : detector_.members().all()) {
+    if (is_live(id, member)) live.push_back(id);
+  }
+  live = qualified(std::move(live), detector_.members().features(), required);
+  return {members_before(key, live, self), live.size(), eligible_ && caught_up()};
+}
+
+bool WorkOwnership::is_live(const MemberId& id, const RemoteMember& member) const {
+  if (member.state == Liveness::kDead) return false;
   if (member.state == Liveness::kAlive) return true;
   // A linked suspect has usually only answered a probe late, and is still doing its work.
   const RemotePeer* peer = peers_.find(id);

@@ -31,6 +31,7 @@ class WorkOwnership {
   // Peer documents the methods of the same names.
   [[nodiscard]] bool owns(std::string_view key, const Requirement& required) const;
   [[nodiscard]] OwnerRank owner_rank(std::string_view key, const Requirement& required) const;
+  [[nodiscard]] OwnerRank live_rank(std::string_view key, const Requirement& required) const;
   [[nodiscard]] bool has_substitute() const;
   [[nodiscard]] bool all_support(std::string_view feature, std::uint16_t version) const;
   [[nodiscard]] bool knows_older(std::string_view feature, std::uint16_t version) const;
@@ -39,7 +40,10 @@ class WorkOwnership {
  private:
   // A link may have closed earlier in this batch, after readiness was last updated.
   [[nodiscard]] bool working() const { return readiness_.working() && caught_up(); }
-  [[nodiscard]] bool is_candidate(const MemberId& id, const RemoteMember& member) const;
+  [[nodiscard]] bool is_live(const MemberId& id, const RemoteMember& member) const;
+  [[nodiscard]] bool is_candidate(const MemberId& id, const RemoteMember& member) const {
+    return member.ready && is_live(id, member);
+  }
   // Returns the ready members, including this node, that meet the requirement.
   [[nodiscard]] std::vector<MemberId> candidates(const Requirement& required) const;
   // Whether every live neighbor has been scanned to the end of its log.
@@ -49,6 +53,7 @@ class WorkOwnership {
   const PeerTable& peers_;
   const FailureDetector& detector_;
   bool may_own_work_ = true;
+  bool eligible_ = false;  // At the previous update().
   Readiness readiness_;
   bool was_ready_ = false;         // This node has been ready at some time since it started.
   std::set<MemberId> candidates_;  // The other candidates at the previous update().

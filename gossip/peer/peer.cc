@@ -252,6 +252,9 @@ bool Peer::owns(std::string_view key, const Requirement& required) const {
 OwnerRank Peer::owner_rank(std::string_view key, const Requirement& required) const {
   return parts_->ownership.owner_rank(key, required);
 }
+OwnerRank Peer::live_rank(std::string_view key, const Requirement& required) const {
+  return parts_->ownership.live_rank(key, required);
+}
 bool Peer::all_support(std::string_view feature, std::uint16_t version) const {
   return parts_->ownership.all_support(feature, version);
 }

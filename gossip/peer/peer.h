@@ -130,6 +130,8 @@ class Peer : public PeerLimits {
   [[nodiscard]] bool owns(std::string_view key, const Requirement& required = {}) const;
   // This node's position in the line of succession for that work.
   [[nodiscard]] OwnerRank owner_rank(std::string_view key, const Requirement& required) const;
+  // The same among all live members, so it does not change when one stops being ready.
+  [[nodiscard]] OwnerRank live_rank(std::string_view key, const Requirement& required) const;
   // Whether every other member, alive or not, is known to run at least this version of `feature`.
   [[nodiscard]] bool all_support(std::string_view feature, std::uint16_t version) const;
   // Whether some peer has announced the feature with a lower version than this.

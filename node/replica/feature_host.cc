@@ -145,6 +145,12 @@ slack::OwnerRank FeatureHost::owner_rank(std::string_view key) const {
   return {found.index, found.count, found.working};
 }
 
+slack::OwnerRank FeatureHost::live_rank(std::string_view key) const {
+  if (!core_.peer) return {};
+  const gossip::OwnerRank found = core_.peer->live_rank(key, requirement_);
+  return {found.index, found.count, found.working};
+}
+
 bool FeatureHost::all_peers_support(std::uint16_t version) const {
   return core_.peer && core_.peer->all_support(manifest_.name, version);
 }

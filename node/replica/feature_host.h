@@ -78,6 +78,7 @@ class FeatureHost final : private slack::FeatureContext {
   }
   bool owns(std::string_view key) const override;
   slack::OwnerRank owner_rank(std::string_view key) const override;
+  slack::OwnerRank live_rank(std::string_view key) const override;
   bool all_peers_support(std::uint16_t version) const override;
   [[nodiscard]] bool has_older_peer(std::uint16_t version) const override;
   std::uint64_t log_head() const override { return core_.repository.head(); }

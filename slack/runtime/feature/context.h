@@ -123,6 +123,9 @@ class FeatureContext {
   // owner, so the work must tolerate being done twice.
   [[nodiscard]] virtual bool owns(std::string_view key) const = 0;
   [[nodiscard]] virtual OwnerRank owner_rank(std::string_view key) const = 0;
+  // The rank among all live peers, which a failure of Slack does not change. A peer ahead may be
+  // unable to work, so the others must take over from it after a time.
+  [[nodiscard]] virtual OwnerRank live_rank(std::string_view key) const = 0;
   // Whether every other peer is known to run at least this version of the feature.
   [[nodiscard]] virtual bool all_peers_support(std::uint16_t version) const = 0;
   // Whether some peer is known to run an older version. Unlike the above, it ignores the peers that

@@ -65,7 +65,9 @@ crdt::Instant Outbox::tick() {
   const bool fresh = context_.now().wall < status_.written_at + kStatusRefresh;
   const bool outdated = !fresh || status_.host != host_ || status_.filter != filter_ ||
                         (sweeps && status_.waiting != deliveries_.size());
-  if (status_ != before || (role_.owner() && outdated) || owes_heartbeat()) publish();
+  // A write could hide one of the previous owner's, which shows that it has a request under way.
+  const bool refreshes = role_.owner() && outdated && !role_.awaits_predecessor();
+  if (status_ != before || refreshes || owes_heartbeat()) publish();
   // A peer that has just started is not the owner yet, and may have to write the first status.
   if (deliveries_.size() == 0 && fresh && status_.waiting == 0) pass_at_ = now() + kIdlePassEvery;
   return pass_at_;
@@ -73,7 +75,10 @@ crdt::Instant Outbox::tick() {
 
 void Outbox::observe() {
   status_ = ledger_.status();
-  role_.observe(now(), context_.owner_rank(destination_.owner_key), ledger_.handovers(), status_);
+  const std::string& key = destination_.owner_key;
+  const OwnerRank rank =
+      policy_.takeover_after ? context_.live_rank(key) : context_.owner_rank(key);
+  role_.observe(now(), rank, ledger_.handovers(), status_);
 }
 
 bool Outbox::probing() const { return outage_failures_ >= kFailuresOfAnOutage; }

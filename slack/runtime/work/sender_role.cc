@@ -23,7 +23,7 @@ void SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t
   const bool was_owner = owner();
   const bool is_first = !observed_;
   const bool handed_over = handovers != handovers_;
-  // No hand-over reaches a peer that has stepped aside, so it does not wait for peers that fail.
+  // No hand-over reaches a peer of an older version, so it does not wait for peers that fail.
   const bool is_last_resort = rank.index >= rank.count && reports_failure(status);
   if (status.written_at != status_time_ && !is_last_resort) heard_at_ = now;
   if (status.succeeded_at > succeeded_at_) failures_.reset();

@@ -1,8 +1,8 @@
 // Decides which peer sends a destination's messages.
 //
-// The peers form a ring in the order of FeatureContext::owner_rank(). The *owner* is the peer that
-// the ledger's hand-over count selects, starting from the first. An owner that cannot reach the
-// receiver raises the count, and the next peer stays the owner for as long as it can reach it.
+// The peers form a ring in the order of their OwnerRank. The *owner* is the peer that the ledger's
+// hand-over count selects, starting from the first. An owner that cannot reach the receiver raises
+// the count, and the next peer stays the owner for as long as it can reach it.
 //
 // The other peers are *standbys*. They send a message only if the owner neglects it.
 #pragma once
@@ -39,6 +39,8 @@ class SenderRole {
   void failed() { failed_at_ = now_; }
 
   [[nodiscard]] bool owner() const { return rank_.working && distance() == 0; }
+  // Whether this peer has become the owner, and waits for the previous one to finish.
+  [[nodiscard]] bool awaits_predecessor() const { return awaits_predecessor_; }
   [[nodiscard]] bool alone() const { return rank_.count <= 1; }
   // Whether this peer should now send a message that it has had since `queued_at`.
   [[nodiscard]] bool may_send(crdt::Instant queued_at, bool has_tried = true) const;

@@ -45,6 +45,21 @@ TEST(PageFailover, APeerThatHasSteppedAsideSendsWhenTheProviderRefusesAllOthers)
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
 }
 
+TEST(PageFailover, AnOutageOfSlackDoesNotMoveTheSenderOfOtherProviders) {
+  Pager team;
+  team.outage = true;
+  constexpr std::size_t kAlerts = 4;
+  for (std::size_t i = 0; i < kAlerts; ++i) {
+    const std::string name = "web" + std::to_string(i);
+    team.fire(name, 0, {{"alertname", name}});
+    team.wait(12s);
+  }
+  std::set<std::size_t> senders;
+  for (const Request& request : team.requests) senders.insert(request.peer);
+  EXPECT_THAT(team.received(), SizeIs(kAlerts));
+  EXPECT_THAT(senders, SizeIs(1));
+}
+
 TEST(PageFailover, AMessageThatWaitedOutAnOutageIsDroppedIfThePageHasEnded) {
   Pager team;
   team.fault = [](const Request&) { return slack::HttpResult{503}; };

@@ -66,11 +66,11 @@ struct Ring {
       context.clock.wall += 10ms;
       while (!answers.empty() && answers.begin()->first <= context.clock.steady) {
         const auto [peer, on_answer] = answers.extract(answers.begin()).mapped();
-        context.position = {peer, 3, ready};
+        context.position = {(peer + 3 - first) % 3, 3, ready};
         if (!dead.contains(peer)) on_answer(replies.at(peer));
       }
       for (std::size_t peer = 0; peer < 3; ++peer) {
-        context.position = {peer, 3, ready};
+        context.position = {(peer + 3 - first) % 3, 3, ready};
         if (!dead.contains(peer)) std::ignore = outboxes.at(peer)->tick();
       }
     }
@@ -82,6 +82,7 @@ struct Ring {
   std::array<std::chrono::milliseconds, 3> delays{20ms, 20ms, 20ms};  // Times the message's number.
   std::set<std::size_t> dead;                                         // But not yet suspected.
   bool ready = true;
+  std::size_t first = 0;  // In the ring.
   std::multimap<crdt::Instant, std::pair<std::size_t, Message::OnAnswer>> answers;
   std::vector<std::string> sent;
 };
@@ -180,6 +181,20 @@ TEST(Outbox, APeerThatTheHandOversSkipSendsWhileTheOthersKeepFailing) {
     }
     EXPECT_EQ(ring.sent.size(), others_succeed ? 0U : 1U);
   }
+}
+
+// Of two concurrent writes, the later one counts.
+TEST(Outbox, ANewOwnerWritesNoStatusThatCouldHideItsPredecessors) {
+  Ring ring(kPager);
+  ring.run(5s);
+  const crdt::WallTime written_at = ring.ledger().status().written_at;
+  ring.dead = {0};
+  ring.first = 1;
+  ring.add(1);
+  ring.run(SenderRole::kHandoverPause - 10ms);
+  EXPECT_EQ(ring.ledger().status().written_at, written_at);
+  ring.run(200ms);
+  EXPECT_THAT(ring.sent, ElementsAre("1 by 1"));
 }
 
 TEST(Outbox, WaitsForAnOwnerOnlyWithoutATakeoverTime) {

@@ -1,4 +1,4 @@
-// A change of the ring, such as an owner that steps aside because Slack fails for it.
+// A change of the ring, such as a peer that returns to its head.
 #include "slack/runtime/work/sender_role.h"
 
 #include <gtest/gtest.h>
