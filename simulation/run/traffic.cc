@@ -286,7 +286,11 @@ Oracle::StoredAt Traffic::kept(std::size_t index, NodeIndex node, const Attempt&
   if (fault_free) coverage_.reach(CoveragePoint::kReplicatedReplyChecked);
   for (NodeIndex other = 0; other < cluster_.size(); ++other) {
     if (other == node || !cluster_.placement().is_member(other)) continue;
-    const bool excused = !fault_free || !gets_pushes(node, other, state.sent);
+    // On slow links, a push can overtake its dependencies by so much that its receiver scans again.
+    const bool rescans =
+        plan_.options.delay_mean >= kSlowLink &&
+        acknowledgements_.scanned_since(node, other, state.sent - kScanEndArrivesWithin);
+    const bool excused = !fault_free || rescans || !gets_pushes(node, other, state.sent);
     if (!coverage_.runs_unless(excused, Check::kEarlyReplyIsReplicated)) continue;
     // In a tree, a reply waits only for the peers to which the node has pushed the change.
     const bool owed = !plan_.options.sparse() ||
