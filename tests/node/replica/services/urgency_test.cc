@@ -39,11 +39,11 @@ TEST(Urgency, AQuietAlertThatReachesNobodyGoesOn) {
 }
 
 TEST(Urgency, ADirectMessageDoesNotDropThePushOfAReassignedQuietAlert) {
-  Shop team(R"({"people": {"U3": {"contacts": [{"ntfy": "cy", "after": "15s"}]}}})");
+  Shop team(R"({"people": {"U3": {"contacts": [{"ntfy": "cy", "after": "90s"}]}}})");
   team.trigger("Disk", "warning");
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
   team.say("Disk", "reassign managers");
-  team.wait(30s);
+  team.wait(100s);
   EXPECT_THAT(team.news(), Contains("ntfy cy"));
 }
 
