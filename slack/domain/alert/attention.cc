@@ -5,7 +5,9 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
+#include "slack/base/ids/person_id.h"
 #include "slack/domain/alert/runs.h"
+#include "slack/domain/incident/model/audience.h"
 #include "slack/domain/oncall/provider.h"
 
 namespace slack::alerts {
@@ -20,11 +22,18 @@ struct WantedPage : PageNeed {
   bool is_requested = false;  // A person has asked for it, so it waits for nothing.
 };
 
-// Whether the page found nobody for a step that has someone now.
-bool has_filled_gap(const Page& page, const Reach& reach) {
+// Whether the step found nobody, or only people who have left since. A room is no substitute.
+bool is_vacant(const PageStep& step, const Surroundings& around) {
+  std::set<std::string> people = split_names(step.people);
+  std::erase_if(people, [](const std::string& one) { return PersonId(one).is_room(); });
+  return people.empty() ? step.people.empty() : std::ranges::all_of(people, around.has_left);
+}
+
+// Whether a vacant step of the page has someone now.
+bool has_filled_gap(const Page& page, const Reach& reach, const Surroundings& around) {
   if (!reach.has_anyone() || crdt::injected(crdt::Bug::kGapIsFinal)) return false;
   for (std::size_t i = page.start.first_step; i < page.steps.size(); ++i) {
-    if (page.steps[i].people.empty() && reach.staffed[i % reach.staffed.size()]) return true;
+    if (reach.staffed[i % reach.staffed.size()] && is_vacant(page.steps[i], around)) return true;
   }
   return page.people().empty();
 }
@@ -334,7 +343,7 @@ class Assessor {
     if (has_told_anyone(page)) return true;  // They have left.
     const auto due = repeats ? repeat_time(&run) : std::nullopt;
     if (reach.next_handoff) changes_at(*reach.next_handoff);
-    return (due && has_passed(*due)) || has_filled_gap(page, reach);
+    return (due && has_passed(*due)) || has_filled_gap(page, reach, around_);
   }
 
   // A first page waits for its policy's delay, and a quiet one for the service's hours.

@@ -229,6 +229,26 @@ TEST(Attention, WhoeverComesOnCallAfterAGapIsPagedAtOnce) {
   EXPECT_THAT(team.received(), ElementsAre("ntfy cy", "ntfy bob"));
 }
 
+TEST(Attention, WhoeverFollowsAPersonWhoHasLeftIsPagedAtOnce) {
+  Pager team(with_fallback());
+  const auto shift = [&](const char* user, std::chrono::seconds start, std::chrono::seconds end) {
+    return json{{"user", user},
+                {"start", slack::timestamp_text(team.now() + start)},
+                {"end", slack::timestamp_text(team.now() + end)}};
+  };
+  const json shifts{shift("U1", -1h, 100s), shift("U2", 100s, 10h)};
+  team.apply({{"schedules", {{"primary", {{"layers", json::array()}, {"overrides", shifts}}}}},
+              {"policies", {{"checkout", json::parse(R"({
+                  "steps": [{"notify": [{"schedule": "primary"}], "wait": "1m"}]})")}}}});
+  team.fire();
+  team.wait(5s);
+  team.apply({{"people", {{"U1", {{"deactivated", slack::timestamp_text(team.now())}}}}}});
+  team.wait(80s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy cy"));
+  team.wait(20s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy cy", "ntfy bob"));
+}
+
 TEST(Attention, APolicyThatStartsAgainAtOnceStillPagesTheFallback) {
   Pager team(with_fallback());
   const json shift{{"user", "U1"},
