@@ -368,6 +368,17 @@ const PagingAttempt* AlertStory::sure_answer(const PagingMoment& moment, NodeInd
   for (const PagingAttempt* answer : answers_) {
     if (!moment.is_sure(peer, *answer) || !follows_all(*answer, commands_, until)) continue;
     const PageMessage& answered = ledger_.messages[answer->target];
+    // A snooze asks for another page. Repeating an earlier answer does not take that back.
+    const auto is_before_snooze = [&](const PagingAttempt* other) {
+      const PageMessage& theirs = ledger_.messages[other->target];
+      return other->sent <= answer->done && theirs.person == answered.person &&
+             std::ranges::find_first_of(theirs.pages, answered.pages) != theirs.pages.end() &&
+             std::ranges::any_of(commands_, [&](const PagingAttempt* one) {
+               return one->step.action == PagingAction::kSnooze && one->sent <= until &&
+                      !other->follows(*one);
+             });
+    };
+    if (std::ranges::any_of(answers_, is_before_snooze)) continue;
     const bool same_page = message != nullptr && !message->pages.empty() &&
                            !any_sent_by(closes_, until) &&
                            std::ranges::includes(answered.pages, message->pages);
