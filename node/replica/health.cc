@@ -44,9 +44,17 @@ bool Health::serve(const crdt::Now& now, const HttpRequest& http) {
   return true;
 }
 
+// A peer that is joining or catching up may not know all the others yet, and needs only one of them
+// to finish. Its wait for the rest begins after that.
 bool Health::has_started(const crdt::Now& now) {
+  if (core_.member_state() == gossip::RosterState::kJoining ||
+      !core_.repository.recovery().catching_up().empty()) {
+    began_.reset();
+    return started_ = false;
+  }
+  if (!began_) began_ = now.steady;
   started_ =
-      started_ || !core_.peer || core_.peer->synchronized() || now.steady - began_ >= kStartMax;
+      started_ || !core_.peer || core_.peer->synchronized() || now.steady - *began_ >= kStartMax;
   return started_;
 }
 

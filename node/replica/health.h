@@ -1,6 +1,7 @@
 // Answers /healthz, /readyz and /readyz?for=alerts, and logs changes in readiness.
 #pragma once
 
+#include <optional>
 #include <string_view>
 
 #include "node/replica/core.h"
@@ -26,7 +27,7 @@ class Health {
   [[nodiscard]] bool has_started(const crdt::Now& now);
 
   ReplicaCore& core_;
-  crdt::Instant began_;
+  std::optional<crdt::Instant> began_;  // The start of the wait for the other peers.
   bool started_ = false;  // Every peer has responded once, or the wait for that has ended.
   std::string_view logged_not_ready_ = "starting";
 };

@@ -79,8 +79,8 @@ struct Operate : testing::Test {
             .peer = peer};
   }
 
-  // A new peer is ready once it has caught up with one other. Replies on the rest wait for it only
-  // after it has reached the end of their logs too.
+  // A new peer waits only 2 s for the others before it is ready. Their replies wait for it only
+  // after it has reached the end of their logs.
   void wait_until_caught_up(const std::string& name) {
     const auto level = [&](const std::string& from, const std::string& to) {
       const auto status = cluster.status(from);

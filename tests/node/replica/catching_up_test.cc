@@ -96,6 +96,24 @@ TEST_F(RestoredReplica, ServesAfterOneCompleteSyncSession) {
   EXPECT_EQ(tests::view_of(cluster.store(0)), tests::view_of(cluster.store(1)));
 }
 
+TEST(CaughtUpReplica, WaitsForTheOtherPeersBeforeItIsReady) {
+  using namespace std::chrono_literals;
+  ReplicaCluster cluster(3, 5);
+  const auto readiness = [&] { return cluster.ask(0, ReplicaCluster::get("/readyz")).body; };
+  ASSERT_TRUE(cluster.settle());
+  cluster.crash(0);
+  cluster.crash(1);
+  cluster.crash(2);
+  flag_as_restored(cluster.store(0));
+  cluster.start(0);
+  cluster.pass(10s);
+  cluster.start(1);
+  for (int i = 0; i < 100 && readiness() == "catching up\n"; ++i) cluster.pass(100ms);
+  EXPECT_EQ(readiness(), "starting\n");
+  cluster.pass(2s);
+  EXPECT_EQ(readiness(), "ready\n");
+}
+
 TEST_F(RestoredReplica, IsStillCatchingUpAfterACrashInTheMiddle) {
   cluster.cut(0, 1);
   restore();
