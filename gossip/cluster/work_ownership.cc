@@ -29,24 +29,20 @@ bool WorkOwnership::update(crdt::Instant now, bool eligible) {
 }
 
 bool WorkOwnership::owns(std::string_view key, const Requirement& required) const {
-  return working() && owner_of(key, candidates(required)) == member_of(self_.key);
+  return working() && owner_of(key, candidates(required, Among::kReady)) == member_of(self_.key);
 }
 
 OwnerRank WorkOwnership::owner_rank(std::string_view key, const Requirement& required) const {
-  const std::vector<MemberId> members = candidates(required);
+  const std::vector<MemberId> members = candidates(required, Among::kReady);
   // Other peers do not count a peer that has stepped aside, so it must rank after all of them.
   if (!may_own_work_) return {members.size(), members.size(), false};
   return {members_before(key, members, member_of(self_.key)), members.size(), working()};
 }
 
 OwnerRank WorkOwnership::live_rank(std::string_view key, const Requirement& required) const {
-  const MemberId self = member_of(self_.key);
-  std::vector<MemberId> live{self};
-  for (const auto& [id, member] : detector_.members().all()) {
-    if (is_live(id, member)) live.push_back(id);
-  }
-  live = qualified(std::move(live), detector_.members().features(), required);
-  return {members_before(key, live, self), live.size(), eligible_ && caught_up()};
+  const std::vector<MemberId> members = candidates(required, Among::kLive);
+  return {members_before(key, members, member_of(self_.key)), members.size(),
+          eligible_ && caught_up()};
 }
 
 bool WorkOwnership::is_live(const MemberId& id, const RemoteMember& member) const {
@@ -57,13 +53,14 @@ bool WorkOwnership::is_live(const MemberId& id, const RemoteMember& member) cons
   return peer != nullptr && peer->link != nullptr;
 }
 
-std::vector<MemberId> WorkOwnership::candidates(const Requirement& required) const {
+std::vector<MemberId> WorkOwnership::candidates(const Requirement& required, Among among) const {
   const MemberTable& members = detector_.members();
-  std::vector<MemberId> ready{member_of(self_.key)};
+  std::vector<MemberId> found{member_of(self_.key)};
   for (const auto& [id, member] : members.all()) {
-    if (is_candidate(id, member)) ready.push_back(id);
+    if (among == Among::kReady ? is_candidate(id, member) : is_live(id, member))
+      found.push_back(id);
   }
-  return qualified(std::move(ready), members.features(), required);
+  return qualified(std::move(found), members.features(), required);
 }
 
 bool WorkOwnership::has_substitute() const {

@@ -38,14 +38,16 @@ class WorkOwnership {
   [[nodiscard]] std::uint64_t takeovers() const { return takeovers_; }
 
  private:
+  enum class Among { kReady, kLive };
+
   // A link may have closed earlier in this batch, after readiness was last updated.
   [[nodiscard]] bool working() const { return readiness_.working() && caught_up(); }
   [[nodiscard]] bool is_live(const MemberId& id, const RemoteMember& member) const;
   [[nodiscard]] bool is_candidate(const MemberId& id, const RemoteMember& member) const {
     return member.ready && is_live(id, member);
   }
-  // Returns the ready members, including this node, that meet the requirement.
-  [[nodiscard]] std::vector<MemberId> candidates(const Requirement& required) const;
+  // Returns the members, including this node, that meet the requirement.
+  [[nodiscard]] std::vector<MemberId> candidates(const Requirement& required, Among among) const;
   // Whether every live neighbor has been scanned to the end of its log.
   [[nodiscard]] bool caught_up() const;
 

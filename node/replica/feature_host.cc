@@ -11,6 +11,13 @@
 #include "slack/features.h"
 
 namespace node {
+namespace {
+
+slack::OwnerRank for_feature(const gossip::OwnerRank& rank) {
+  return {rank.index, rank.count, rank.working};
+}
+
+}  // namespace
 
 FeatureHosts host_features(ReplicaCore& core, SlackCalls& calls) {
   ReplicaConfig& config = core.config;
@@ -141,14 +148,12 @@ bool FeatureHost::owns(std::string_view key) const {
 
 slack::OwnerRank FeatureHost::owner_rank(std::string_view key) const {
   if (!core_.peer) return {};
-  const gossip::OwnerRank found = core_.peer->owner_rank(key, requirement_);
-  return {found.index, found.count, found.working};
+  return for_feature(core_.peer->owner_rank(key, requirement_));
 }
 
 slack::OwnerRank FeatureHost::live_rank(std::string_view key) const {
   if (!core_.peer) return {};
-  const gossip::OwnerRank found = core_.peer->live_rank(key, requirement_);
-  return {found.index, found.count, found.working};
+  return for_feature(core_.peer->live_rank(key, requirement_));
 }
 
 bool FeatureHost::all_peers_support(std::uint16_t version) const {

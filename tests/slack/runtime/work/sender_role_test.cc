@@ -55,6 +55,20 @@ TEST(SenderRole, APeerThatHasNotTriedSendsBetweenTheFailuresOfOthers) {
   EXPECT_FALSE(role.may_send(queued, true));
 }
 
+TEST(SenderRole, APeerOutsideTheRingDoesNotWaitForOthersThatKeepFailing) {
+  const crdt::Instant queued(1min);
+  for (const bool others_fail : {false, true}) {
+    SenderRole role(1s);
+    DestinationStatus status;
+    for (auto time = 0s; time <= 5s; ++time) {
+      status.written_at += 1min;
+      if (others_fail) status.failed_at = status.written_at;
+      role.observe(queued + time, {2, 2, true}, 0, status);
+    }
+    EXPECT_EQ(role.may_send(queued), others_fail);
+  }
+}
+
 TEST_F(RingChange, ThePreviousOwnerGivesTheNewOneTime) {
   write_status(1);
   EXPECT_TRUE(may_send_at(0ms, 0));
