@@ -5,9 +5,7 @@
 #include <utility>
 
 #include "crdt/base/injected_bugs.h"
-#include "slack/base/ids/person_id.h"
 #include "slack/domain/alert/runs.h"
-#include "slack/domain/incident/model/audience.h"
 #include "slack/domain/oncall/provider.h"
 
 namespace slack::alerts {
@@ -22,18 +20,12 @@ struct WantedPage : PageNeed {
   bool is_requested = false;  // A person has asked for it, so it waits for nothing.
 };
 
-// Whether the step found nobody, or only people who have left since. A room is no substitute.
-bool is_vacant(const PageStep& step, const Surroundings& around) {
-  std::set<std::string> people = split_names(step.people);
-  std::erase_if(people, [](const std::string& one) { return PersonId(one).is_room(); });
-  return people.empty() ? step.people.empty() : std::ranges::all_of(people, around.has_left);
-}
-
-// Whether a vacant step of the page has someone now.
+// Whether a step that found nobody, or only people who have left since, has someone now.
 bool has_filled_gap(const Page& page, const Reach& reach, const Surroundings& around) {
   if (!reach.has_anyone() || crdt::injected(crdt::Bug::kGapIsFinal)) return false;
   for (std::size_t i = page.start.first_step; i < page.steps.size(); ++i) {
-    if (reach.staffed[i % reach.staffed.size()] && is_vacant(page.steps[i], around)) return true;
+    if (!reach.staffed[i % reach.staffed.size()]) continue;
+    if (page.steps[i].people.empty() || page.steps[i].is_deserted(around.has_left)) return true;
   }
   return page.people().empty();
 }

@@ -28,11 +28,11 @@ Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& 
               [this](const oncall::Hours& hours) { return opening_of(hours); },
               [this](const std::string& user) { return setup_.has_left(user); },
               [this](const std::string& user, bool for_quiet_page) {
-                return std::ranges::any_of(
-                    setup_.contacts(user), [&](const oncall::Contact& contact) {
-                      return contact.provider->name != oncall::kDirectMessages &&
-                             !(for_quiet_page && contact.is_urgent_only());
-                    });
+                return std::ranges::any_of(setup_.contacts_for_page(user, for_quiet_page),
+                                           [](const oncall::Contact& contact) {
+                                             return contact.provider->name !=
+                                                    oncall::kDirectMessages;
+                                           });
               }} {
   // No wait that begins with such a time is longer than a snooze.
   future_times.erase(future_times.begin(), future_times.lower_bound(around_.now - kSnoozeMax));

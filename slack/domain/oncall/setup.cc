@@ -1,8 +1,10 @@
 #include "slack/domain/oncall/setup.h"
 
 #include <algorithm>
+#include <functional>
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/injected_bugs.h"
 #include "crdt/document/path.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/ids/slack_id.h"
@@ -279,6 +281,13 @@ std::vector<Contact> OnCallSetup::contacts(const std::string& user) {
     found.contacts.push_back({direct});
   }
   return known->second = std::move(found.contacts);
+}
+
+std::vector<Contact> OnCallSetup::contacts_for_page(const std::string& user, bool is_quiet) {
+  std::vector<Contact> found = contacts(user);
+  if (is_quiet && !crdt::injected(crdt::Bug::kQuietPageRings))
+    std::erase_if(found, std::mem_fn(&Contact::is_urgent_only));
+  return found;
 }
 
 bool OnCallSetup::is_deactivated(const std::string& user) {

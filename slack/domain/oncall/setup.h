@@ -101,6 +101,8 @@ class OnCallSetup {
   // The contacts to page: with a DM for a Slack user unless one is listed, and none after a
   // deactivation. Each user's are read once.
   [[nodiscard]] std::vector<Contact> contacts(const std::string& user);
+  // The same, without those that a quiet page does not use.
+  [[nodiscard]] std::vector<Contact> contacts_for_page(const std::string& user, bool is_quiet);
 
   // Whether the user surely has no contact any more, so that no page waits for them.
   [[nodiscard]] bool has_left(const std::string& user) {

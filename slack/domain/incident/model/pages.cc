@@ -127,16 +127,23 @@ const PageOutcome* Page::failure_of(const std::string& route) const {
                                                                               : nullptr;
 }
 
-// A room counts only in a step without people.
+std::set<std::string> PageStep::responders() const {
+  std::set<std::string> named = split_names(people);
+  const auto is_room = [](const std::string& one) { return PersonId(one).is_room(); };
+  if (!std::ranges::all_of(named, is_room)) std::erase_if(named, is_room);
+  return named;
+}
+
+bool PageStep::is_deserted(const std::function<bool(const std::string&)>& has_left) const {
+  return !people.empty() && std::ranges::all_of(responders(), has_left);
+}
+
 bool Page::has_told_someone(const std::function<bool(const std::string&)>& has_left) const {
-  const auto is_room = [](std::string_view one) { return PersonId(one).is_room(); };
   const auto counts = [&](const auto& accepted) {
     const std::string user = accepted.first.substr(0, accepted.first.find(' '));
-    const auto is_its_own = [&](const PageStep& step) {
-      return has_name(step.people, user) && std::ranges::all_of(split_names(step.people), is_room);
-    };
+    const auto is_its_own = [&](const PageStep& step) { return step.responders().contains(user); };
     return failure_of(accepted.first) == nullptr && !has_left(user) &&
-           (!is_room(user) || std::ranges::any_of(steps, is_its_own));
+           (!PersonId(user).is_room() || std::ranges::any_of(steps, is_its_own));
   };
   return alerts.is_quiet && std::ranges::any_of(sent, counts);
 }

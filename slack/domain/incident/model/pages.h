@@ -78,6 +78,10 @@ struct PageStep {
   static auto fields(auto& self) { return std::tie(self.at, self.wait_seconds, self.people); }
 
   [[nodiscard]] crdt::WallTime ends_at() const { return at + std::chrono::seconds(wait_seconds); }
+  // Those who are expected to answer. A room counts only in a step without people.
+  [[nodiscard]] std::set<std::string> responders() const;
+  // Whether it had responders, and all of them have left.
+  [[nodiscard]] bool is_deserted(const std::function<bool(const std::string&)>& has_left) const;
 };
 
 struct PageOutcome {

@@ -1,11 +1,9 @@
 #include "slack/features/paging/work/steps.h"
 
 #include <algorithm>
-#include <functional>
 #include <set>
 
 #include "crdt/base/injected_bugs.h"
-#include "slack/base/ids/person_id.h"
 #include "slack/base/text/calendar.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/render/phrases.h"
@@ -15,22 +13,12 @@
 namespace slack::paging {
 namespace {
 
-std::vector<Contact> contacts_for(const Page& page, const std::string& user, OnCallSetup& setup) {
-  std::vector<Contact> contacts = setup.contacts(user);
-  if (page.alerts.is_quiet && !crdt::injected(crdt::Bug::kQuietPageRings))
-    std::erase_if(contacts, std::mem_fn(&Contact::is_urgent_only));
-  return contacts;
-}
-
-// Returns the routes that can wake the step's people. A direct message counts only for a person
-// with no other contact, and a room only in a step without people.
+// Returns the routes that can wake the step's responders. A direct message counts only for a person
+// with no other contact.
 std::vector<std::string> waking_routes(const Page& page, OnCallSetup& setup) {
-  std::set<std::string> people = split_names(page.steps.back().people);
-  const auto is_room = [](const std::string& one) { return PersonId(one).is_room(); };
-  if (!std::ranges::all_of(people, is_room)) std::erase_if(people, is_room);
   std::vector<std::string> routes;
-  for (const std::string& user : people) {
-    const std::vector<Contact> contacts = contacts_for(page, user, setup);
+  for (const std::string& user : page.steps.back().responders()) {
+    const std::vector<Contact> contacts = setup.contacts_for_page(user, page.alerts.is_quiet);
     for (const Contact& contact : contacts) {
       if (contact.provider->name != kDirectMessages || contacts.size() == 1)
         routes.push_back(Recipient{user, contact}.route());
@@ -48,11 +36,6 @@ std::optional<crdt::WallTime> all_routes_failed_at(const Page& page, OnCallSetup
     latest = std::max(latest.value_or(failure->at), failure->at);
   }
   return latest;
-}
-
-bool have_all_left(const std::set<std::string>& people, OnCallSetup& setup) {
-  return !people.empty() &&
-         std::ranges::all_of(people, [&](const std::string& user) { return setup.has_left(user); });
 }
 
 // Whether the next step is the last of a round in which nobody could be notified so far.
@@ -115,7 +98,7 @@ std::set<std::string> write_next_step(Draft& draft, const Page& page, const Poli
 std::vector<Recipient> recipients_of(const Page& page, OnCallSetup& setup) {
   std::vector<Recipient> recipients;
   for (const std::string& user : page.people()) {
-    for (Contact& contact : contacts_for(page, user, setup))
+    for (Contact& contact : setup.contacts_for_page(user, page.alerts.is_quiet))
       recipients.push_back({user, std::move(contact)});
   }
   return recipients;
@@ -128,7 +111,7 @@ Policy policy_of(const Page& page, OnCallSetup& setup) {
 crdt::WallTime next_step_due(const Page& page, const Policy& policy, OnCallSetup& setup) {
   if (page.steps.empty()) return page.start.at;
   const crdt::WallTime due = page.steps.back().ends_at();
-  if (have_all_left(split_names(page.steps.back().people), setup))
+  if (page.steps.back().is_deserted([&](const std::string& user) { return setup.has_left(user); }))
     return std::min(due, setup.peer().now);
   if (page.failed.empty() || page.steps.size() >= policy.steps.size()) return due;
   return std::min(due, all_routes_failed_at(page, setup).value_or(due));

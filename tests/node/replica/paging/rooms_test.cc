@@ -92,6 +92,16 @@ TEST(Rooms, AreNotWaitedForInPlaceOfPeople) {
   EXPECT_THAT(team.received(), ElementsAre("teams ops", "ntfy bob", "ntfy bob"));
 }
 
+TEST(Rooms, AreNotWaitedForOnceThePeopleOfTheirStepHaveLeft) {
+  Pager team(with_room("teams", "ops", R"([{"room": "ops"}, {"person": "U1"}])"));
+  team.fire();
+  team.wait(5s);
+  EXPECT_THAT(team.received(), testing::UnorderedElementsAre("teams ops", "ntfy ann"));
+  team.apply(json::parse(R"({"people": {"U1": {"deactivated": "2020-01-01T00:00:00Z"}}})"));
+  team.wait(5s);
+  EXPECT_THAT(team.received(), testing::Contains("ntfy bob"));
+}
+
 TEST(Rooms, OneThatIsDeletedOrUnknownIsReportedAndPassedOver) {
   Pager team(with_room("discord", "gone"));
   team.fire("first");
