@@ -205,6 +205,7 @@ void Outbox::on_answer(const crdt::Bytes& receipt, const Answer& answer) {
 
 void Outbox::on_success(const crdt::Bytes& receipt) {
   settle(receipt);
+  role_.succeeded();
   destination_.count(OutboxEvent::kDelivered);
   status_.succeeded_at = context_.now().wall;
   // A failure that a fast clock has dated would otherwise count as the latest outcome.

@@ -35,8 +35,9 @@ class SenderRole {
     status_time_ = written_at;
     succeeded_at_ = succeeded_at;
   }
-  // Notes that this peer has just failed to reach the receiver.
+  // These note whether this peer has just reached the receiver.
   void failed() { failed_at_ = now_; }
+  void succeeded() { failed_at_ = crdt::Instant::min(); }
 
   [[nodiscard]] bool owner() const { return rank_.working && distance() == 0; }
   // Whether this peer has become the owner, and waits for the previous one to finish.
@@ -85,7 +86,7 @@ class SenderRole {
   crdt::Instant heard_at_ = crdt::Instant::min();  // When another peer last wrote the status.
   crdt::WallTime succeeded_at_{};
   std::optional<Failures> failures_;
-  crdt::Instant failed_at_ = crdt::Instant::min();  // This peer's own latest failure.
+  crdt::Instant failed_at_ = crdt::Instant::min();  // Of this peer's latest attempt, if any.
 };
 
 }  // namespace slack::work

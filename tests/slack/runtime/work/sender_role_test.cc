@@ -55,6 +55,18 @@ TEST(SenderRole, APeerThatHasNotTriedSendsBetweenTheFailuresOfOthers) {
   EXPECT_FALSE(role.may_send(queued, true));
 }
 
+TEST(SenderRole, APeerThatHasRecoveredSendsOutOfTurnWhileOthersFail) {
+  const crdt::Instant due(1min);
+  SenderRole role(1s);
+  role.observe(due, {0, 5, false}, 0, {});
+  role.failed();
+  for (int second = 1; second <= 5; ++second)
+    role.observe(due + second * 1s, {0, 5, false}, static_cast<std::uint64_t>(second), {});
+  EXPECT_FALSE(role.has_waited_out_failures(due));
+  role.succeeded();
+  EXPECT_TRUE(role.has_waited_out_failures(due));
+}
+
 TEST(SenderRole, APeerOutsideTheRingDoesNotWaitForOthersThatKeepFailing) {
   const crdt::Instant queued(1min);
   for (const bool others_fail : {false, true}) {
