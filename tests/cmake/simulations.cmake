@@ -44,6 +44,9 @@ muster_simulation(simulation.purged_row_seed 1 1 --seed 9238 --minutes 4
 # A relayed duplicate of a request is still in flight when the reply leaves.
 muster_simulation(simulation.relayed_duplicate_seed 1 1 --seed 9119 --minutes 3
                   --faults=put-back,partition,crash)
+# Both sides of a partition list an alert in a storm's summary, and one side resolves it.
+muster_simulation(simulation.summary_mark_seed 1 1 --seed 74001 --all-features --minutes 2
+                  --faults=all)
 # Real LMDB files, with frequent disk and power failures.
 muster_simulation(simulation.lmdb_seeds 4 20 --store lmdb --minutes 2 --faults
                   crash,power-loss,all-down,disk-error,disk-full,lying-disk,rollback,wipe)

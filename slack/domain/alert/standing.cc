@@ -66,8 +66,15 @@ bool IncidentFacts::has_closed(const AlertRecord& record) const {
   const auto is_set = [](const auto& one) { return one.second; };
   if (!listing.group.empty() && !is_purged && std::ranges::none_of(seen_flags, is_set))
     return listing.first_report() < closure->at + std::chrono::seconds(1);
+  // Each side of a partition can have listed the firing under a mark of its own.
+  const auto shows_it = [&](const Listing& other) {
+    return other.id() == listing.id() && other.incident == listing.incident &&
+           other.severity == listing.severity &&
+           record.has_ended(other) == record.has_ended(listing) &&
+           is_mark_seen(seen_flags, other.mark);
+  };
   return is_purged || (flag != seen_flags.end() && flag->second) ||
-         is_mark_seen(seen_flags, listing.mark);
+         std::ranges::any_of(record.listings, shows_it);
 }
 
 const Page* IncidentFacts::find_page(const std::string& page) const {
