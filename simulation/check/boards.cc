@@ -147,8 +147,10 @@ std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& stor
         const auto incident = slack::incident::read_incident(document, id);
         if (!incident.channel || incident.merged_into) return;
         const std::string& channel = incident.channel->channel;
+        // A peer that has not heard of a channel's creation stores a board under the channel's id.
         const bool excused = (wanted.channels && !wanted.channels->contains(channel)) ||
-                             is_board_affected(affected, id);
+                             is_board_affected(affected, id) ||
+                             is_board_affected(affected, incident.channel->numbered(id.number()));
         if (!coverage.runs_unless(excused, Check::kBoardsAreCurrent)) return;
         std::vector<const slack::fake::ChannelMessage*> boards;
         bool followed = false;

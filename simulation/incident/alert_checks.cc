@@ -162,7 +162,8 @@ bool may_be_forgotten(const AlertIncident& incident, const std::vector<AlertInci
 
 // Returns what is missing, or "".
 std::string missing_of_delivery(const AlertStep& step, const std::vector<AlertIncident>& incidents,
-                                std::size_t remembered, Coverage& coverage) {
+                                std::size_t remembered, const std::set<std::string>& late,
+                                Coverage& coverage) {
   const auto listed = [&](const std::string& name) {
     return std::ranges::any_of(incidents,
                                [&](const AlertIncident& one) { return one.fired.contains(name); });
@@ -175,7 +176,9 @@ std::string missing_of_delivery(const AlertStep& step, const std::vector<AlertIn
     for (const AlertIncident& incident : incidents) {
       if (!alert.end || !incident.fired.contains(name)) continue;
       const bool missing = !incident.ended.contains(name);
-      const bool excused = missing && may_be_forgotten(incident, incidents, step.at, remembered);
+      const bool follows_end = late.contains(name) && !incident.resumed.contains(name);
+      const bool excused =
+          missing && (follows_end || may_be_forgotten(incident, incidents, step.at, remembered));
       if (coverage.runs_unless(excused, Check::kAcknowledgedAlertIsKept) && missing) {
         return "the end of " + name + " in " + *incident.names.begin();
       }
@@ -186,10 +189,12 @@ std::string missing_of_delivery(const AlertStep& step, const std::vector<AlertIn
 
 std::optional<Failure> check_acknowledged_step(const AcknowledgedAlertStep& done,
                                                const std::vector<AlertIncident>& incidents,
-                                               std::size_t remembered, Coverage& coverage) {
+                                               std::size_t remembered,
+                                               const std::set<std::string>& late,
+                                               Coverage& coverage) {
   const AlertStep& step = done.step;
   if (step.action == AlertAction::kDeliver) {
-    const std::string missing = missing_of_delivery(step, incidents, remembered, coverage);
+    const std::string missing = missing_of_delivery(step, incidents, remembered, late, coverage);
     if (missing.empty()) return std::nullopt;
     return Failure{Check::kAcknowledgedAlertIsKept, missing + ": " + description_of(step)};
   }
@@ -254,7 +259,8 @@ std::vector<AlertIncident> read_alert_incidents(node::Store& store) {
 
 std::optional<Failure> check_alert_incidents(const std::vector<AlertIncident>& incidents,
                                              const std::vector<AcknowledgedAlertStep>& acknowledged,
-                                             Coverage& coverage, bool clocks_jump) {
+                                             Coverage& coverage, bool clocks_jump,
+                                             const std::set<std::string>& late) {
   // A clock jump can make one newer incident appear older.
   const std::size_t remembered = slack::alerts::kEpisodesKept - (clocks_jump ? 1 : 0);
   for (auto one = incidents.begin(); one != incidents.end(); ++one) {
@@ -267,7 +273,7 @@ std::optional<Failure> check_alert_incidents(const std::vector<AlertIncident>& i
     }
   }
   for (const AcknowledgedAlertStep& done : acknowledged) {
-    if (auto failure = check_acknowledged_step(done, incidents, remembered, coverage))
+    if (auto failure = check_acknowledged_step(done, incidents, remembered, late, coverage))
       return failure;
   }
   return std::nullopt;

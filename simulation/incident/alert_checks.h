@@ -3,7 +3,8 @@
 // 1. A group has at most one open incident. Two incidents share an alert only if one has an alert
 //    that the other did not show when it was resolved. A storm has one summary.
 // 2. An acknowledged alert is on a timeline, or its group is in a storm's summary. So is its
-//    resolution, unless the group has five newer incidents (four in a run with clock jumps).
+//    resolution, unless the group has five newer incidents (four in a run with clock jumps), or the
+//    timeline has only a report that came after the resolution.
 // 3. Nothing appears twice in an incident, and no alert undoes what people have set. An alert fires
 //    again only if a peer may have got its report after its resolution.
 // 4. An alert that still fires is on an open incident of at least its severity, unless an incident
@@ -62,14 +63,14 @@ struct AcknowledgedAlertStep {
 // Throws if the store cannot be read.
 [[nodiscard]] std::vector<AlertIncident> read_alert_incidents(node::Store& store);
 
-// `clocks_jump` tells whether the run has a fault that sets a clock.
+// `clocks_jump` tells whether the run has a fault that sets a clock. `late` has the firings that
+// may have been reported after their resolution.
 [[nodiscard]] std::optional<Failure> check_alert_incidents(
     const std::vector<AlertIncident>& incidents,
     const std::vector<AcknowledgedAlertStep>& acknowledged, Coverage& coverage,
-    bool clocks_jump = false);
+    bool clocks_jump = false, const std::set<std::string>& late = {});
 
-// Checks the second part of rule 3. `late` has the firings that may have been reported after their
-// resolution.
+// Checks the second part of rule 3.
 [[nodiscard]] std::optional<Failure> check_resumed_alerts(
     const std::vector<AlertIncident>& incidents, const std::set<std::string>& late,
     Coverage& coverage);

@@ -138,11 +138,11 @@ void AlertWorkload::audit(const HealedCluster& healed) {
     return fault.kind == FaultKind::kClockStep || fault.kind == FaultKind::kFarClock;
   });
   const auto incidents = read_alert_incidents(machines_[healed.peers.front()].store());
-  auto failure = check_alert_incidents(incidents, acknowledged_, coverage_, clocks_jump);
   std::set<std::string> late;
   for (const auto& [name, ended] : ended_at_) {
     if (reported_until_[name] >= ended) late.insert(name);
   }
+  auto failure = check_alert_incidents(incidents, acknowledged_, coverage_, clocks_jump, late);
   if (!failure) failure = check_resumed_alerts(incidents, late, coverage_);
   if (!failure)
     failure = check_firing_alerts(incidents, acknowledged_, resolutions_, coverage_, clocks_jump);

@@ -111,6 +111,19 @@ TEST(AlertRun, IsTheWorkloadOfSomeDefaultSeeds) {
   EXPECT_LT(with_alerts, 25);
 }
 
+TEST(AlertChecks, ExpectNoResolutionOfAFiringThatWasOnlyReportedAfterIt) {
+  AlertIncident incident{.names = {"a"}, .group = "g", .fired = {"g/web@5"}};
+  Coverage coverage;
+  const auto fails = [&](const std::set<std::string>& late) {
+    const AlertStep end{AlertAction::kDeliver, 100s, "g", {0}, "web@5-100"};
+    return check_alert_incidents({incident}, {{end, ""}}, coverage, false, late).has_value();
+  };
+  EXPECT_TRUE(fails({}));
+  EXPECT_FALSE(fails({"g/web@5"}));
+  incident.resumed = {"g/web@5"};
+  EXPECT_TRUE(fails({"g/web@5"}));
+}
+
 TEST(AlertChecks, ExcuseAMissingResolutionOnlyInAnIncidentThatPeersHaveForgotten) {
   std::vector<AlertIncident> incidents{{.names = {"old"},
                                         .group = "g",
