@@ -8,7 +8,7 @@ import { openPage } from "./sections.js";
 import { shellView } from "./shell.js";
 import { closeDialogs } from "./ui/dialog.js";
 import { mount, redraw, redrawNow } from "./ui/dom.js";
-import { clearDrafts } from "./ui/draft.js";
+import { clearDrafts, hasGuardedText } from "./ui/draft.js";
 import { handleShortcut } from "./ui/shortcuts.js";
 import { clearToasts } from "./ui/toasts.js";
 
@@ -65,6 +65,9 @@ function view() {
 mount(/** @type {Element} */ (document.getElementById("app")), view);
 session.addEventListener("change", followSession);
 window.addEventListener("hashchange", followAddress);
+window.addEventListener("beforeunload", (event) => {
+  if (hasGuardedText()) event.preventDefault();
+});
 document.addEventListener("keydown", handleShortcut);
 await followAddress();
 void session.watch();

@@ -6,8 +6,9 @@ import { session } from "./api/session.js";
 import { noticesView } from "./notices.js";
 import { currentRoute } from "./router.js";
 import { sectionAt, sectionsOf } from "./sections.js";
-import { openDialog } from "./ui/dialog.js";
+import { ask, openDialog } from "./ui/dialog.js";
 import { h } from "./ui/dom.js";
+import { hasGuardedText } from "./ui/draft.js";
 import { plural, titleOf } from "./ui/format.js";
 import { icon } from "./ui/icons.js";
 import { toast, toastsView } from "./ui/toasts.js";
@@ -51,6 +52,9 @@ function showShortcuts() {
 }
 
 async function signOut() {
+  const text = "You are still editing a postmortem. Signing out discards what you have not saved.";
+  if (hasGuardedText() && !(await ask({ title: "Sign out?", text, yes: "Discard and sign out" })))
+    return;
   try {
     await session.signOut();
   } catch (caught) {

@@ -44,6 +44,18 @@ test("a postmortem is written, reviewed and downloaded", async () => {
   assert.equal(await cause.locator("em").innerText(), "halved");
   assert.deepEqual(await cause.getByRole("listitem").allInnerTexts(), ["a deploy", "no alert"]);
 
+  await ann.press("Write the impact");
+  await ann.page.keyboard.type("Not saved");
+  await ann.press("Cancel");
+  await ann.press("Keep editing");
+  await ann.press("Sign out");
+  await ann.sees("Signing out discards what you have not saved.");
+  await ann.page.keyboard.press("Escape");
+  assert.equal(await ann.role("textbox", "Impact").inputValue(), "Not saved");
+  await ann.press("Cancel");
+  await ann.press("Discard");
+  await ann.role("button", "Write the impact").waitFor();
+
   await ann.press("Choose entries");
   await ann.role("checkbox", /pool ran dry/).click();
   await ann.page.getByRole("checkbox", { name: /pool ran dry/, checked: true }).waitFor();

@@ -10,6 +10,8 @@ export class Draft {
   text = "";
   error = "";
   busy = false;
+  /** Whether to ask before its text is lost by signing out or leaving the console. */
+  guarded = false;
 
   /** The properties that connect an input to this draft. */
   get input() {
@@ -55,6 +57,10 @@ export function draftOf(name) {
   drafts.set(name, draft);
   if (drafts.size > DRAFTS_MAX) drafts.delete([...drafts.keys()][0]);
   return draft;
+}
+
+export function hasGuardedText() {
+  return [...drafts.values()].some(({ guarded, text }) => guarded && text !== "");
 }
 
 export function clearDrafts() {

@@ -51,11 +51,6 @@ export class PostmortemPage {
     const save = (body) => write("PATCH", store.path + ROUTE, body).then(() => postmortem.load());
     this.#sections = PROMPTS.map(([name, prompt]) => new SectionCard(store, name, prompt, save));
     this.#tasks = new TaskList(store, "Follow-ups");
-    /** @param {Event} event */
-    const guard = (event) => {
-      if (this.#sections.some(({ editing }) => editing)) event.preventDefault();
-    };
-    window.addEventListener("beforeunload", guard, { signal });
   }
 
   get title() {

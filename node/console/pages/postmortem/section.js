@@ -1,7 +1,8 @@
 // One section of a postmortem: its text, its editor, and its concurrent versions.
 
 import { asApiError } from "../../api/client.js";
-import { h } from "../../ui/dom.js";
+import { ask } from "../../ui/dialog.js";
+import { h, redraw } from "../../ui/dom.js";
 import { submitOnControlEnter } from "../../ui/draft.js";
 import { titleOf } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
@@ -31,9 +32,10 @@ export class SectionCard {
     this.#save = save;
     this.#draft = store.draft(`postmortem ${name}`);
     this.#base = store.draft(`postmortem ${name} version`);
+    this.#base.guarded = true;
   }
 
-  get editing() {
+  get #editing() {
     return this.#base.text !== "";
   }
 
@@ -43,7 +45,7 @@ export class SectionCard {
    */
   view(section, editable) {
     const title = titleOf(this.name);
-    if (this.editing) return card(title, null, this.#editor(section));
+    if (this.#editing) return card(title, null, this.#editor(section));
     if (section.texts.length > 1) return card(title, null, this.#versions(section, editable));
     const [only] = section.texts;
     const verb = only ? "Edit" : "Write";
@@ -126,6 +128,12 @@ export class SectionCard {
     const draft = this.#draft;
     const version = JSON.parse(this.#base.text);
     const close = () => (this.#base.text = "");
+    const cancel = async () => {
+      const question = { title: "Discard your changes?", yes: "Discard", no: "Keep editing" };
+      const text = `Your changes to the ${this.name} have not been saved.`;
+      if (draft.text === section.text || (await ask({ ...question, text }))) close();
+      redraw();
+    };
     /** @param {string} text */
     const send = (text) => this.#send(text, version).then(close);
     /** @param {HTMLElement} element */
@@ -151,8 +159,8 @@ export class SectionCard {
       formError(draft.error),
       h(
         "div.row",
-        h("span.grow.muted.small", "Markdown works."),
-        button("Cancel", { onclick: close }),
+        h("span.grow.muted.small", "Markdown works, without HTML."),
+        button("Cancel", { onclick: cancel }),
         button("Save", { type: "submit", class: "primary", "aria-disabled": draft.busy }),
       ),
     );
