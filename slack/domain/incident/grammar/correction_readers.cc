@@ -3,6 +3,7 @@
 
 #include "slack/base/ids/slack_id.h"
 #include "slack/base/text/ascii.h"
+#include "slack/domain/incident/english/sentence.h"
 #include "slack/domain/incident/english/words.h"
 #include "slack/domain/incident/grammar/readers.h"
 #include "slack/domain/incident/vocabulary/channel_key.h"
@@ -165,6 +166,15 @@ Match read_past_note(const Input& input, Tokens tokens) {
   return names_task ? split_past_note(input, task, tokens.subspan(2)) : std::nullopt;
 }
 
+// Tells "checkout failed for an hour" from the rest of a task such as "cause of the failed deploy".
+bool reads_as_section_text(Tokens text) {
+  return !is(text[0], "of for on from analysis") &&
+         (form_of(text) == SentenceForm::kStatement ||
+          std::ranges::any_of(text, [](const Token& token) {
+            return is_finite_verb(token) || token.key.ends_with("ed");
+          }));
+}
+
 // "impact: text", "root cause: text", "lessons learned: text"
 Match read_section(const Input& input, Tokens tokens) {
   if (tokens.size() > 1 && is(tokens[0], "root") && is(tokens[1], "cause"))
@@ -175,6 +185,10 @@ Match read_section(const Input& input, Tokens tokens) {
   // From a program, "Summary: disk full" is more likely a field of a ticket.
   if (!input.from_person() && tokens[0].raw != section) return std::nullopt;
   const Tokens rest = tokens.subspan(tokens.size() > 1 && is(tokens[1], "learned learnt") ? 2 : 1);
+  if (rest.size() > 1 && rest[0].kind != Kind::kColon && input.from_person() &&
+      reads_as_section_text(rest)) {
+    return ask_or_add(input, {AddToPostmortem{section, std::string(text_of(rest))}});
+  }
   // "summary" alone asks for the incident's status.
   if (rest.empty() ? section == "summary" : rest[0].kind != Kind::kColon) return std::nullopt;
   if (rest.size() > 1)
@@ -184,11 +198,35 @@ Match read_section(const Input& input, Tokens tokens) {
                     "To add to the postmortem, give the text, as in `" + section + ": TEXT`.");
 }
 
+// "postmortem in review", "publish the postmortem", "3 due friday"
+Match read_console_edit(const Input& input, Tokens tokens) {
+  if (!input.from_person() || tokens.size() < 2) return std::nullopt;
+  constexpr std::string_view kPostmortem = "postmortem post-mortem";
+  const auto is_part = [&](const Token& token) {
+    return is(token, kPostmortem) || is(token, "publish published review draft mark set") ||
+           is_function_word(token);
+  };
+  const auto has = [&](std::string_view words) {
+    return std::ranges::any_of(tokens, [&](const Token& token) { return is(token, words); });
+  };
+  // "draft the postmortem" and "review the postmortem" are tasks.
+  if (std::ranges::all_of(tokens, is_part) && has(kPostmortem) &&
+      has("publish published review draft") && !is(tokens[0], "review draft")) {
+    return ask_or_add(input, {}, "Set the postmortem's state in the console, which `web` opens.");
+  }
+  const bool leads = is(tokens[0], "due");
+  const Tokens rest = skip(tokens.subspan(1), "is");
+  const auto task = parse_ref(tokens[leads ? 1 : 0].key);
+  if (!task || !input.has_task(*task) || rest.size() < 2 || !(leads || is(rest[0], "due")))
+    return std::nullopt;
+  return ask_or_add(input, {}, "Set due dates in the console, which `web` opens.");
+}
+
 }  // namespace
 
 Match read_correction(const Input& input, Tokens tokens) {
-  for (const auto read :
-       {read_section, read_past_note, read_note_change, read_key_time, read_mark}) {
+  for (const auto read : {read_section, read_console_edit, read_past_note, read_note_change,
+                          read_key_time, read_mark}) {
     if (Match match = read(input, tokens)) return match;
   }
   return std::nullopt;

@@ -133,8 +133,9 @@ class MarkdownWriter {
     for (const Task& task : tasks_.tasks) {
       if (task.removed) continue;
       const auto finished = finished_at(task, statuses);
-      row({task.label(), text(task.markup()), text(escape(task.status_name(statuses))),
-           assignees(task),
+      std::string status(task.status_name(statuses));
+      if (status == "assigned" && task.assignees().empty()) status = "open";
+      row({task.label(), text(task.markup()), text(escape(status)), assignees(task),
            finished ? duration_text(*finished - crdt::WallTime(task.header.created)) : ""});
     }
   }

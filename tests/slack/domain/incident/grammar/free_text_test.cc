@@ -87,6 +87,17 @@ TEST(FreeTextRules, ChangeNothingForChatterOrFacts) {
   }
 }
 
+TEST(FreeTextRules, AskBeforeAddingWhatOnlyTheConsoleCanSet) {
+  for (const char* typed :
+       {"/ir postmortem publish", "/ir postmortem in review", "/ir publish the postmortem",
+        "/ir due 2 tomorrow", "/ir 2 is due friday"}) {
+    EXPECT_THAT(result_of(typed), testing::StartsWith("? add ")) << typed;
+  }
+  expect_results({{"/ir draft the postmortem", "add draft the postmortem"},
+                  {"/ir publish the postmortem on the blog", "add publish the postmortem on"},
+                  {"/ir due diligence on the vendor", "add due diligence"}});
+}
+
 TEST(FreeTextRules, FillThePostmortemOnlyAfterAColon) {
   expect_results({{"/ir summary: card payments fail since 14:02", "summary: card payments"},
                   {"/ir Impact:1200 orders lost", "impact: 1200 orders lost"},
@@ -95,6 +106,8 @@ TEST(FreeTextRules, FillThePostmortemOnlyAfterAColon) {
                   {"/ir impact:\n- EU\n- done 1", "impact: - EU\n- done 1"},
                   {"/ir impcat: 1200 orders", "? impact: 1200 orders"},
                   {"/ir causes: a deploy", "? cause: a deploy"},
+                  {"/ir summary checkout failed for an hour", "? summary: checkout failed"},
+                  {"/ir cause of the failed deploy", "add cause of the failed deploy"},
                   {"/ir impact", "? add impact"},
                   {"/ir cause:", "? add cause"},
                   {"/ir help impact", "help impact"},
