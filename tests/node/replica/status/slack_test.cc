@@ -66,7 +66,8 @@ TEST(StatusInSlack, SaysWhyItCannotPublish) {
       {"publish api=dead: Down.", "partial_outage"},
       {"publish: " + std::string(2500, 'x'), "use the form"},
       {"publish we are investigating", "Preview for the status page"},
-      {"publish the postmortem", "Added *#1*"},
+      {"publish the postmortem", "state in the console"},
+      {"publish the runbook", "Added *#1*"},
       {"unpublish", "no such update"}};
   for (const auto& [text, reply] : mistakes) EXPECT_THAT(team.ir(text), HasSubstr(reply)) << text;
   EXPECT_THAT(team.ir("publish: Hello.", "U4"), HasSubstr("A guest may publish only"));
