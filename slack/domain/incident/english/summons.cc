@@ -66,10 +66,6 @@ struct Party {
   Tokens rest{};
 };
 
-bool has_any(Tokens tokens, std::string_view words) {
-  return std::ranges::any_of(tokens, [&](const Token& token) { return is(token, words); });
-}
-
 bool is_idle_word(const Token& token) {
   return is_small_word(token) || is(token, kAttentionWords) || is(token, kWantWords);
 }

@@ -19,6 +19,10 @@ bool has_word(std::string_view words, std::string_view word) {
   return false;
 }
 
+bool has_any(Tokens tokens, std::string_view words) {
+  return std::ranges::any_of(tokens, [&](const Token& token) { return is(token, words); });
+}
+
 bool is_padding(const Token& token) {
   return token.kind == Kind::kPunctuation || token.kind == Kind::kDash ||
          token.kind == Kind::kColon || token.kind == Kind::kEmoji || is(token, kCourtesies);

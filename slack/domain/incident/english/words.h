@@ -55,6 +55,9 @@ inline constexpr std::string_view kNobodyWords = "none nobody noone no-one unass
   return token.kind == Kind::kWord && has_word(words, token.key);
 }
 
+// Whether any token is one of `words`.
+[[nodiscard]] bool has_any(Tokens tokens, std::string_view words);
+
 // Whether `token` is punctuation, an emoji or a courtesy, which a command may end with.
 [[nodiscard]] bool is_padding(const Token& token);
 

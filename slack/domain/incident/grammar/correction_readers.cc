@@ -198,22 +198,26 @@ Match read_section(const Input& input, Tokens tokens) {
                     "To add to the postmortem, give the text, as in `" + section + ": TEXT`.");
 }
 
-// "postmortem in review", "publish the postmortem", "3 due friday"
-Match read_console_edit(const Input& input, Tokens tokens) {
-  if (!input.from_person() || tokens.size() < 2) return std::nullopt;
+// "postmortem in review", "publish the postmortem"
+Match read_postmortem_state(const Input& input, Tokens tokens) {
   constexpr std::string_view kPostmortem = "postmortem post-mortem";
+  constexpr std::string_view kStates = "publish published review draft";
   const auto is_part = [&](const Token& token) {
-    return is(token, kPostmortem) || is(token, "publish published review draft mark set") ||
+    return is(token, kPostmortem) || is(token, kStates) || is(token, "mark set") ||
            is_function_word(token);
   };
-  const auto has = [&](std::string_view words) {
-    return std::ranges::any_of(tokens, [&](const Token& token) { return is(token, words); });
-  };
   // "draft the postmortem" and "review the postmortem" are tasks.
-  if (std::ranges::all_of(tokens, is_part) && has(kPostmortem) &&
-      has("publish published review draft") && !is(tokens[0], "review draft")) {
-    return ask_or_add(input, {}, "Set the postmortem's state in the console, which `web` opens.");
+  if (!input.from_person() || is(tokens[0], "review draft")) return std::nullopt;
+  if (!std::ranges::all_of(tokens, is_part) || !has_any(tokens, kPostmortem) ||
+      !has_any(tokens, kStates)) {
+    return std::nullopt;
   }
+  return ask_or_add(input, {}, "Set the postmortem's state in the console, which `web` opens.");
+}
+
+// "3 due friday", "due 3 friday"
+Match read_due_date(const Input& input, Tokens tokens) {
+  if (!input.from_person() || tokens.size() < 2) return std::nullopt;
   const bool leads = is(tokens[0], "due");
   const Tokens rest = skip(tokens.subspan(1), "is");
   const auto task = parse_ref(tokens[leads ? 1 : 0].key);
@@ -225,8 +229,8 @@ Match read_console_edit(const Input& input, Tokens tokens) {
 }  // namespace
 
 Match read_correction(const Input& input, Tokens tokens) {
-  for (const auto read : {read_section, read_console_edit, read_past_note, read_note_change,
-                          read_key_time, read_mark}) {
+  for (const auto read : {read_section, read_postmortem_state, read_due_date, read_past_note,
+                          read_note_change, read_key_time, read_mark}) {
     if (Match match = read(input, tokens)) return match;
   }
   return std::nullopt;

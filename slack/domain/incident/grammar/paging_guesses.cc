@@ -29,9 +29,7 @@ struct PagingClause {
   Tokens tokens;
   Names names;
 
-  [[nodiscard]] bool has(std::string_view words) const {
-    return std::ranges::any_of(tokens, [&](const Token& token) { return is(token, words); });
-  }
+  [[nodiscard]] bool has(std::string_view words) const { return has_any(tokens, words); }
 
   // The first of `among` that the clause has, or "".
   [[nodiscard]] std::string name(Names among) const {
