@@ -266,6 +266,10 @@ std::string_view Task::status_name(const StatusSet& statuses) const {
   return status.value().empty() ? std::string_view(statuses.initial().name) : status.value();
 }
 
+bool Task::awaits_assignee(const StatusSet& statuses) const {
+  return status_name(statuses) == "assigned" && std::ranges::none_of(people, &Assignee::assigned);
+}
+
 bool Task::assigned(std::string_view user) const {
   return std::any_of(people.begin(), people.end(), [&](const Assignee& person) {
     return person.user == user && person.assigned();

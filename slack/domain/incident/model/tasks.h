@@ -88,6 +88,8 @@ struct Task {
   // The stored status name, or the set's default.
   [[nodiscard]] std::string_view status_name(const StatusSet& statuses) const;
   [[nodiscard]] bool assigned(std::string_view user) const;
+  // Whether its status is "assigned" although it has no assignee. That status is then not shown.
+  [[nodiscard]] bool awaits_assignee(const StatusSet& statuses) const;
   [[nodiscard]] bool in_conflict() const;
   [[nodiscard]] bool finished(const StatusSet& statuses) const;
   // Whether it needs attention. A task whose status is in conflict may not be finished.

@@ -133,8 +133,8 @@ class MarkdownWriter {
     for (const Task& task : tasks_.tasks) {
       if (task.removed) continue;
       const auto finished = finished_at(task, statuses);
-      std::string status(task.status_name(statuses));
-      if (status == "assigned" && task.assignees().empty()) status = "open";
+      const std::string_view status =
+          task.awaits_assignee(statuses) ? "open" : task.status_name(statuses);
       row({task.label(), text(task.markup()), text(escape(status)), assignees(task),
            finished ? duration_text(*finished - crdt::WallTime(task.header.created)) : ""});
     }

@@ -52,12 +52,9 @@ std::string task_line(const Task& task, const Settings& settings, std::size_t te
   out.append(" *#").append(task.label()).append("* ");
   out.append(excerpt(task.markup(), text_chars_max));
   if (task.removed) return std::move(out) + " · removed";
-  const std::string people = assignees_phrase(task);
-  // "!assigned · unassigned" would contradict itself.
-  if (name != "assigned" || people != "unassigned") {
+  if (!task.awaits_assignee(settings.statuses))
     out.append(" · ").append(value_phrase({FieldKind::kStatus}, name, settings));
-  }
-  return std::move(out) + " · " + people;
+  return std::move(out) + " · " + assignees_phrase(task);
 }
 
 std::vector<std::string> conflict_lines(const Task& task, const Settings& settings) {
