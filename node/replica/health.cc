@@ -44,11 +44,14 @@ bool Health::serve(const crdt::Now& now, const HttpRequest& http) {
   return true;
 }
 
+bool Health::is_joining() const { return core_.member_state() == gossip::RosterState::kJoining; }
+
+bool Health::is_catching_up() const { return !core_.repository.recovery().catching_up().empty(); }
+
 // A peer that is joining or catching up may not know all the others yet, and needs only one of them
 // to finish. Its wait for the rest begins after that.
 bool Health::has_started(const crdt::Now& now) {
-  if (core_.member_state() == gossip::RosterState::kJoining ||
-      !core_.repository.recovery().catching_up().empty()) {
+  if (is_joining() || is_catching_up()) {
     began_.reset();
     return started_ = false;
   }
@@ -59,13 +62,11 @@ bool Health::has_started(const crdt::Now& now) {
 }
 
 std::string_view Health::why_not_storing() const {
-  const auto state = core_.member_state();
-  if (state == gossip::RosterState::kJoining || state == gossip::RosterState::kRemoved) {
-    return gossip::name_of(*state);
-  }
+  if (is_joining()) return "joining";
+  if (core_.member_state() == gossip::RosterState::kRemoved) return "removed";
   if (core_.leaving()) return "leaving";
   if (core_.read_only()) return "read-only";
-  if (!core_.repository.recovery().catching_up().empty()) return "catching up";
+  if (is_catching_up()) return "catching up";
   return {};
 }
 
