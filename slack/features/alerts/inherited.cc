@@ -81,7 +81,7 @@ void inherit_alert(FeatureContext& context, const Group& group, const Episode& e
 void inherit_pages(FeatureContext& context, const ChannelId& incident) {
   const auto document = context.document(incident.incident_key());
   const crdt::Leaf* group_key = document ? (*document)->winner(kGroupPath) : nullptr;
-  if (group_key == nullptr) return;
+  if (group_key == nullptr || !has_listed_alerts(**document)) return;
   std::vector<Page> pages = read_pages(**document);
   std::erase_if(pages, [](const Page& page) { return !page.lists_alerts; });
   if (pages.empty()) return;

@@ -102,6 +102,12 @@ class PageReader {
   std::optional<Acknowledgement> answered_elsewhere_;
 };
 
+std::string_view take_part(std::string_view& path) {
+  const std::string_view part = path.substr(0, path.find('/'));
+  path.remove_prefix(std::min(part.size() + 1, path.size()));
+  return part;
+}
+
 void share_acknowledgements(std::vector<Page>& pages) {
   for (Page& page : pages) {
     for (const Page& twin : pages) {
@@ -177,16 +183,20 @@ std::string page_path(std::string_view id, std::string_view part, std::string_vi
   return name.empty() ? path : crdt::child_path(path, name);
 }
 
+bool has_listed_alerts(const crdt::Document& document) {
+  bool found = false;
+  crdt::for_each_below(document, kPagesPath, [&](const auto&, auto, std::string_view rest) {
+    take_part(rest);  // The page's id.
+    found = found || (take_part(rest) == "alert" && rest != kRecordedAlerts);
+  });
+  return found;
+}
+
 std::vector<Page> read_pages(const crdt::Document& document) {
   std::map<std::string, PageReader> readers;
   const auto read = [&](const auto&, auto leaves, std::string_view rest) {
-    const auto take_part = [&rest] {
-      const std::string_view part = rest.substr(0, rest.find('/'));
-      rest.remove_prefix(std::min(part.size() + 1, rest.size()));
-      return part;
-    };
-    PageReader& reader = readers[std::string(take_part())];
-    const std::string_view part = take_part();
+    PageReader& reader = readers[std::string(take_part(rest))];
+    const std::string_view part = take_part(rest);
     for (const crdt::Leaf& leaf : leaves) reader.add(part, crdt::unescape_part(rest), leaf);
   };
   crdt::for_each_below(document, kPagesPath, read);

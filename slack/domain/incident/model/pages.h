@@ -232,6 +232,9 @@ struct Page {
   return document.find_group(kPagesPath) != nullptr;
 }
 
+// Whether any page has Page::lists_alerts. It decodes no value, so it is cheaper than read_pages().
+[[nodiscard]] bool has_listed_alerts(const crdt::Document& document);
+
 // Returns the pages in the order of their start. Pages that release 0.3.0 began for one target, on
 // two sides of a partition, share the acknowledgements that came after both starts.
 [[nodiscard]] std::vector<Page> read_pages(const crdt::Document& document);
