@@ -23,7 +23,7 @@ constexpr milliseconds kOutboxPassPause{10};
 constexpr std::chrono::minutes kIdlePassEvery{10};  // To refresh the status.
 constexpr std::chrono::minutes kWarnEvery{1};       // About an unchanged error.
 constexpr int kHeartbeatsPerPeriod = 3;             // Of OutboxPolicy::takeover_after.
-constexpr int kPassesPerPeriod = 9;                 // A takeover is late by at most one pass.
+constexpr int kPassesPerPeriod = 20;                // A takeover is late by at most one pass.
 
 }  // namespace
 
@@ -190,6 +190,7 @@ void Outbox::on_answer(const crdt::Bytes& receipt, const Answer& answer) {
   const bool delivered = answer.kind == Answer::Kind::kDelivered;
   outage_failures_ = delivered || answer.kind == Answer::Kind::kRefused ? 0 : outage_failures_ + 1;
   if (delivered) {
+    role_.succeeded();
     on_success(receipt);
   } else {
     destination_.count(OutboxEvent::kAttemptFailed);
@@ -205,7 +206,6 @@ void Outbox::on_answer(const crdt::Bytes& receipt, const Answer& answer) {
 
 void Outbox::on_success(const crdt::Bytes& receipt) {
   settle(receipt);
-  role_.succeeded();
   destination_.count(OutboxEvent::kDelivered);
   status_.succeeded_at = context_.now().wall;
   // A failure that a fast clock has dated would otherwise count as the latest outcome.

@@ -86,7 +86,7 @@ class SenderRole {
   crdt::Instant heard_at_ = crdt::Instant::min();  // When another peer last wrote the status.
   crdt::WallTime succeeded_at_{};
   std::optional<Failures> failures_;
-  crdt::Instant failed_at_ = crdt::Instant::min();  // Of this peer's latest attempt, if any.
+  crdt::Instant failed_at_ = crdt::Instant::min();  // Of this peer. A success clears it.
 };
 
 }  // namespace slack::work
