@@ -104,10 +104,9 @@ std::optional<AlertAnswer> AlertRuns::earlier_snooze(const std::string& policy) 
   };
   if (record_.answer) add(record_.answer->given, record_.answer->version);
   for (const PageRun& run : earlier_runs_) {
-    // An acknowledgement of that firing leaves the snooze in force for this one.
+    // An acknowledgement of that firing's page leaves the snooze in force for this one.
     if (run.page != nullptr && run.entry->policy == policy)
-      add(run.page->other_answer ? run.page->other_answer : run.page->latest_answer(),
-          run.entry->version);
+      add(run.page->other_answer, run.entry->version);
   }
   return latest && latest->given.mutes() ? latest : std::nullopt;
 }

@@ -164,6 +164,19 @@ TEST(OwnPages, ASnoozeInAnotherIncidentReachesThePageAndOutlastsAnAckAfterAFlap)
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
 }
 
+TEST(OwnPages, ASnoozeOfOneAlertOutlastsTheLinkInTheMessageAboutItsEarlierFiring) {
+  Shop team;
+  team.trigger("Disk");
+  const std::string link = team.last("ntfy").link();
+  team.say("Disk", "snooze 30m");
+  team.recover("Disk");
+  team.trigger("Disk");
+  team.open("POST", link);
+  team.wait(70s);
+  EXPECT_EQ(team.listed("Disk")["attention"], "muted");
+  EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
+}
+
 TEST(OwnPages, TheButtonsOfADirectMessageAnswerItsPage) {
   Shop team;
   team.trigger("Disk");
