@@ -233,6 +233,15 @@ bool was_shown_unended(const std::string& name, const std::set<std::string>& sho
   });
 }
 
+// Whether the resolver of `incident` saw the alert only under another start.
+bool is_unseen_restart(const std::string& name, const AlertIncident& incident) {
+  const std::string instance = name.substr(0, name.find('@') + 1);
+  return incident.resolved && incident.unseen.contains(name) &&
+         std::ranges::any_of(incident.fired, [&](const std::string& other) {
+           return other.starts_with(instance) && !incident.unseen.contains(other);
+         });
+}
+
 }  // namespace
 
 int severity_of(const PlannedAlert& alert) {
@@ -284,6 +293,10 @@ std::optional<Failure> check_resumed_alerts(const std::vector<AlertIncident>& in
   for (const AlertIncident& incident : incidents) {
     for (const std::string& name : incident.resumed) {
       coverage.ran(Check::kAlertTakesEffectOnce);
+      const auto hid_it = [&](const AlertIncident& other) {
+        return is_unseen_restart(name, other);
+      };
+      if (!incident.fired.contains(name) && std::ranges::any_of(incidents, hid_it)) continue;
       if (!late.contains(name)) return Failure{Check::kAlertTakesEffectOnce, name + " fired again"};
     }
   }

@@ -6,7 +6,8 @@
 //    resolution, unless the group has five newer incidents (four in a run with clock jumps), or the
 //    timeline has only a report that came after the resolution.
 // 3. Nothing appears twice in an incident, and no alert undoes what people have set. An alert fires
-//    again only if a peer may have got its report after its resolution.
+//    again only if a peer may have got its report after its resolution, as far as clocks can tell,
+//    or if the person who resolved its incident saw only an earlier firing.
 // 4. An alert that still fires is on an open incident of at least its severity, unless an incident
 //    showed it to the person who resolved it.
 #pragma once

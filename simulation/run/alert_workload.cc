@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <exception>
 
+#include "simulation/paging/senders.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
 
@@ -104,15 +105,18 @@ void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
 }
 
 // `status` is absent when the request is sent. A paused peer may handle it long after a timeout.
+// Peers that have not heard from each other can only order two deliveries by their clocks.
 void AlertWorkload::note_delivery(const AlertStep& step, std::optional<int> status) {
+  const ClockRange clock = clock_range_of(machines_, scheduler_.now());
   for (const PlannedAlert& alert :
        parse_planned_alerts(step.text).value_or(std::vector<PlannedAlert>())) {
     const std::string name = firing_name(step.group, alert);
     if (alert.end) {
-      ended_at_.try_emplace(name, scheduler_.now());
+      crdt::WallTime& ended = ended_at_.try_emplace(name, clock.low).first->second;
+      ended = std::min(ended, clock.low);
     } else if (status) {
       reported_until_[name] =
-          std::max(reported_until_[name], status == 0 ? Time::max() : scheduler_.now());
+          std::max(reported_until_[name], status == 0 ? crdt::WallTime::max() : clock.high);
     }
   }
 }

@@ -48,8 +48,8 @@ class AlertWorkload final : public Workload {
   std::vector<AcknowledgedAlertStep> acknowledged_;
   std::vector<AlertResolution> resolutions_;
   // By firing: when its resolution was first sent, and until when a peer may have got its report.
-  std::map<std::string, Time> ended_at_;
-  std::map<std::string, Time> reported_until_;
+  std::map<std::string, crdt::WallTime> ended_at_;
+  std::map<std::string, crdt::WallTime> reported_until_;
   SignInWorkload sign_ins_{plan_.options, scheduler_, coverage_, verdict_, admin_};
 };
 

@@ -124,6 +124,20 @@ TEST(AlertChecks, ExpectNoResolutionOfAFiringThatWasOnlyReportedAfterIt) {
   EXPECT_TRUE(fails({"g/web@5"}));
 }
 
+TEST(AlertChecks, LetAnAlertFireAgainWhoseResolverSawOnlyAnEarlierFiring) {
+  AlertIncident closed{.names = {"a"}, .group = "g", .resolved = true, .fired = {"g/web@5"}};
+  AlertIncident next{.names = {"b"}, .group = "g", .resumed = {"g/web@5"}};
+  Coverage coverage;
+  const auto fails = [&] { return check_resumed_alerts({closed, next}, {}, coverage).has_value(); };
+  EXPECT_TRUE(fails());
+  closed.unseen = {"g/web@5"};
+  EXPECT_TRUE(fails());
+  closed.fired.insert("g/web@1");
+  EXPECT_FALSE(fails());
+  next.fired = {"g/web@5"};
+  EXPECT_TRUE(fails());
+}
+
 TEST(AlertChecks, ExcuseAMissingResolutionOnlyInAnIncidentThatPeersHaveForgotten) {
   std::vector<AlertIncident> incidents{{.names = {"old"},
                                         .group = "g",
