@@ -58,6 +58,21 @@ std::optional<T> read_greatest(const crdt::Document& document, std::string_view 
   return greatest;
 }
 
+// A peer that lacks a new firing can get the resolution of the previous one later. By the sender's
+// own times, that resolution precedes the firing, so it is dated back.
+Resolution read_resolution(const crdt::Document& document, const std::vector<Listing>& listings) {
+  Resolution latest;
+  for (const crdt::Leaf& leaf : document.at("end")) {
+    auto end = unpack<Resolution>(leaf.value);
+    for (const Listing& listing : listings) {
+      if (listing.sent_start > std::max(end.sent_end, end.known_start))
+        end.at = std::min(end.at, listing.first_report() - kTick);
+    }
+    if (latest.at < end.at) latest = std::move(end);
+  }
+  return latest;
+}
+
 void remove_details_except(crdt::Edit& edit, std::string_view hash) {
   crdt::for_each_below(edit.document(), "d", [&](const auto& path, auto, std::string_view name) {
     if (name.substr(0, name.find('/')) != hash) edit.remove(path);
@@ -113,9 +128,7 @@ crdt::Result<AlertRecord> load_record(FeatureContext& context, const std::string
       record.pages.emplace_back(unpack<PageEntry>(leaf.value)).page = page;
   });
   std::ranges::stable_sort(record.pages, {}, &PageEntry::number);
-  record.end = read_greatest<Resolution>(*document, "end", [](const auto& one) {
-                 return one.at;
-               }).value_or(Resolution());
+  record.end = read_resolution(*document, record.listings);
   record.answer = read_greatest<RecordedAnswer>(
       *document, kAnswerPath,
       [](const RecordedAnswer& one) { return std::pair(one.version.reported, one.given.at); });
@@ -152,7 +165,11 @@ void write_listing(crdt::Edit& edit, const AlertRecord& record, const Listing& l
   edit.write(path, pack(listing));
 }
 
-void write_resolution(crdt::Edit& edit, const Resolution& end) { edit.write("end", pack(end)); }
+void write_resolution(crdt::Edit& edit, const AlertRecord& record, Resolution end) {
+  for (const Listing& listing : record.listings)
+    end.known_start = std::max(end.known_start, listing.sent_start);
+  edit.write("end", pack(end));
+}
 
 void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry) {
   std::map<std::string_view, std::size_t> counts{{entry.policy, 1}};
@@ -181,7 +198,7 @@ void write_trial(crdt::Edit& edit, const std::optional<TrialResult>& trial) {
 
 void write_closure(crdt::Edit& edit, const AlertRecord& record, std::string by,
                    crdt::WallTime now) {
-  write_resolution(edit, {record.reported(), record.end.sent_end, now, std::move(by)});
+  write_resolution(edit, record, {record.reported(), record.end.sent_end, now, std::move(by)});
 }
 
 }  // namespace slack::alerts

@@ -111,12 +111,13 @@ struct Listing {
 
 struct Resolution {
   crdt::WallTime at{};
-  crdt::WallTime sent_end{};   // The sender's own time, for an alert of a group.
-  crdt::WallTime stored_at{};  // Release 0.3.0 does not set it, and its records never expire.
-  std::string closed_by{};     // Set unless the sender has resolved the alert.
+  crdt::WallTime sent_end{};     // The sender's own time, for an alert of a group.
+  crdt::WallTime stored_at{};    // Release 0.3.0 does not set it, and its records never expire.
+  std::string closed_by{};       // Set unless the sender has resolved the alert.
+  crdt::WallTime known_start{};  // The latest Listing::sent_start that the resolving peer had.
 
   static auto fields(auto& self) {
-    return std::tie(self.at, self.sent_end, self.stored_at, self.closed_by);
+    return std::tie(self.at, self.sent_end, self.stored_at, self.closed_by, self.known_start);
   }
 };
 
@@ -230,7 +231,7 @@ struct AlertRecord {
 void write_details(crdt::Edit& edit, const AlertDetails& details, bool renews = true);
 void remove_details(crdt::Edit& edit);
 void write_listing(crdt::Edit& edit, const AlertRecord& record, const Listing& listing);
-void write_resolution(crdt::Edit& edit, const Resolution& end);
+void write_resolution(crdt::Edit& edit, const AlertRecord& record, Resolution end);
 void write_page_entry(crdt::Edit& edit, const AlertRecord& record, const PageEntry& entry);
 void write_answer(crdt::Edit& edit, const RecordedAnswer& answer);
 void write_revival(crdt::Edit& edit, const Revival& revival);

@@ -94,7 +94,7 @@ void copy_noted_resolution(FeatureContext& context, const std::string& key) {
     const auto firing = episode.firings.find(listing.id());
     if (firing == episode.firings.end() || !firing->second.end) continue;
     context.update(key, context.cluster_time(), [&](crdt::Edit& edit) {
-      write_resolution(edit,
+      write_resolution(edit, *record,
                        {record->reported() + kTick, *firing->second.end, context.cluster_time()});
     });
     return;

@@ -37,7 +37,8 @@ bool is_outdated(const Alert& resolved, const AlertRecord& record) {
   const crdt::WallTime end = resolved.end.value_or(resolved.id.start);
   const crdt::WallTime start = record.current().sent_start;
   if (start != resolved.id.start) return start >= end;
-  return end > start && end < record.end.sent_end;
+  // The previous resolution says nothing about this firing if it was that of a later start.
+  return end > start && end < record.end.sent_end && record.end.known_start <= start;
 }
 
 // A report of a key can add a policy or make it urgent, but never takes that away.
@@ -85,7 +86,7 @@ bool store_resolution(const Intake& intake, const AlertRecord& record, const Ale
                        sent_end, intake.arrival()};
   return intake.recording.dry_run ||
          context.update(record.key, context.cluster_time(),
-                        [&](crdt::Edit& edit) { write_resolution(edit, end); });
+                        [&](crdt::Edit& edit) { write_resolution(edit, record, end); });
 }
 
 }  // namespace

@@ -114,7 +114,8 @@ crdt::Result<Receipt> receive_resolution(const Intake& intake, const AlertEvent&
   if (receipt && was_firing) receipt->action = IntakeAction::kUpdated;
   if (!receipt || intake.recording.dry_run) return receipt;
   const bool stored = intake.recording.context.update(
-      record.key, intake.arrival(), [&](crdt::Edit& edit) { write_resolution(edit, record.end); });
+      record.key, intake.arrival(),
+      [&](crdt::Edit& edit) { write_resolution(edit, record, record.end); });
   return stored ? receipt : alerts_not_stored();
 }
 

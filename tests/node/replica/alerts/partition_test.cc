@@ -1,4 +1,5 @@
 // Alerts that reach both sides of a partition. Peer 2 is the side that is cut off.
+#include "slack/base/text/calendar.h"
 #include "tests/node/replica/alerts/desk.h"
 
 namespace tests::alerts {
@@ -100,6 +101,38 @@ TEST(AlertPartition, NotesAResolutionThatOnlyTheOtherSideReceived) {
   desk.rejoin();
   EXPECT_THAT(desk.only().timeline, ElementsAre(HasSubstr("declared"), HasSubstr("as firing"),
                                                 HasSubstr("“HighErrorRate on web-1” as resolved")));
+}
+
+TEST(AlertPartition, ALateResolutionOnTheOtherSideDoesNotEndTheNextFiring) {
+  Desk desk;
+  const json first = desk.alert("web-1");
+  desk.deliver({first});
+  desk.run(5s);
+  const json resolution = desk.ended(first);
+  desk.split_off(2);
+  desk.run(5s);
+  const json second = desk.alert("web-1");
+  desk.deliver({second});
+  desk.run(5s);
+  desk.deliver({resolution}, 2);
+  desk.rejoin();
+  EXPECT_THAT(desk.attentions(2), SizeIs(1));
+  EXPECT_EQ(desk.only().mentions("as resolved"), 1);
+  desk.deliver({desk.ended(second)}, 2);
+  EXPECT_THAT(desk.attentions(2), IsEmpty());
+}
+
+TEST(AlertPartition, AFiringThatWasDatedInTheFutureDoesNotOutliveLaterOnes) {
+  Desk desk;
+  json early = desk.alert("web-1");
+  early["startsAt"] = slack::timestamp_text(desk.now() + 1h);
+  for (const json& alert : {early, desk.alert("web-1")}) {
+    desk.deliver({alert});
+    desk.run(5s);
+    desk.deliver({desk.ended(alert)});
+    desk.run(5s);
+    EXPECT_THAT(desk.attentions(), IsEmpty());
+  }
 }
 
 TEST(AlertPartition, MergesTheSummariesOfAStorm) {
