@@ -38,7 +38,7 @@ std::size_t read_publication_part(Tokens head, Publish& publish) {
   if (token.literal && token.kind == Kind::kText && publish.title.empty()) {
     while (size < head.size() && head[size].literal) ++size;
     const std::string_view title = without_quotation_marks(text_of(head.first(size)));
-    if (has_quotation_mark(title)) return 0;
+    if (has_quotation_mark(title) || title.find('\n') != title.npos) return 0;
     publish.title = title;
   } else if ((is_phase(token) || is(token, "fixed")) && publish.phase.empty()) {
     publish.phase = is_phase(token) ? token.key : "resolved";

@@ -56,6 +56,14 @@ TEST(PublicUpdates, OfTheLargestSizeFitIntoOneValue) {
   EXPECT_LE(pack(update).size(), crdt::kValueBytesMax);
 }
 
+TEST(PublishCommands, TakeAQuotationOfSeveralLinesAsText) {
+  const auto read =
+      incident::parse("publish: \"Two\nlines\": more", {.source = incident::Source::kSlashCommand});
+  const auto& publish = std::get<incident::Publish>(read.at(0));
+  EXPECT_EQ(publish.title, "");
+  EXPECT_EQ(publish.text, "\"Two\nlines\": more");
+}
+
 // The button of a preview holds the command as text.
 TEST(PublishCommands, ReadBackAsTheyWereRead) {
   const auto property = [] {
