@@ -48,6 +48,8 @@ test("a postmortem is written, reviewed and downloaded", async () => {
   await ann.page.keyboard.type("Not saved");
   await ann.press("Cancel");
   await ann.press("Keep editing");
+  await ann.role("link", "Download").click();
+  await ann.sees("The file leaves out the text that you have not saved.");
   await ann.press("Sign out");
   await ann.sees("Signing out discards what you have not saved.");
   await ann.page.keyboard.press("Escape");

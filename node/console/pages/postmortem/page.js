@@ -3,8 +3,10 @@
 import { apiUrl, request, write } from "../../api/client.js";
 import { Resource } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
+import { hasGuardedText } from "../../ui/draft.js";
 import { dateTime, duration, secondsBetween } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
+import { toast } from "../../ui/toasts.js";
 import { badge, banner, button, card, loaded, person, prose, segments } from "../../ui/widgets.js";
 import { property, recordProperties } from "../incident/details.js";
 import { notFoundView, phaseLabel, severityBadge } from "../incident/labels.js";
@@ -82,6 +84,9 @@ export class PostmortemPage {
     const shown = incident.postmortem?.state ?? "draft";
     const setState = (/** @type {string} */ state) => store.attempt("PATCH", ROUTE, { state });
     const file = apiUrl(store.path + ROUTE, { format: "md" });
+    const onclick = () => {
+      if (hasGuardedText()) toast("The file leaves out the text that you have not saved.");
+    };
     return h(
       "div.page-head",
       h(
@@ -98,7 +103,7 @@ export class PostmortemPage {
         this.#editable(incident)
           ? segments("State", STATES, shown, setState)
           : badge("neutral", STATES.find(([name]) => name === shown)?.[1]),
-        h("a.button", { href: file, download: true }, icon("download"), "Download"),
+        h("a.button", { href: file, download: true, onclick }, icon("download"), "Download"),
       ),
     );
   }
