@@ -5,6 +5,7 @@
 
 #include "slack/base/markup/mrkdwn.h"
 #include "slack/base/markup/reply_phrases.h"
+#include "slack/base/text/calendar.h"
 #include "slack/domain/incident/render/phrases.h"
 
 namespace slack::incident {
@@ -32,6 +33,13 @@ std::string conflict_line(const FieldId& id, std::string_view label, const Field
 }
 
 }  // namespace
+
+std::string due_suffix(const Task& task, crdt::WallTime now) {
+  const auto due = parse_rfc3339(task.due);
+  if (!due) return {};
+  return is_overdue(*due, now) ? " · *was due on " + escape(task.due) + '*'
+                               : " · due on " + escape(task.due);
+}
 
 std::string assignees_phrase(const Task& task) {
   std::string out;

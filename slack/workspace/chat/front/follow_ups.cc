@@ -31,7 +31,9 @@ Outcome list_follow_ups(Session& session) {
         incident_headline(incident, settings) + " · " + local_time(incident.started_at) + '\n';
     for (const Task& task : list.tasks) {
       if (!task.open(settings.statuses)) continue;
-      if (hidden > 0 || !out.line(std::exchange(heading, "") + task_line(task, settings))) {
+      const std::string line =
+          task_line(task, settings) + due_suffix(task, session.context().slack_time());
+      if (hidden > 0 || !out.line(std::exchange(heading, "") + line)) {
         ++hidden;
         continue;
       }

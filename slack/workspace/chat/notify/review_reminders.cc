@@ -5,11 +5,11 @@
 #include "crdt/document/path.h"
 #include "slack/base/ids/person_id.h"
 #include "slack/base/markup/mrkdwn.h"
-#include "slack/base/text/calendar.h"
 #include "slack/domain/incident/model/audience.h"
 #include "slack/domain/incident/model/postmortem_parts.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/incident/render/postmortem.h"
+#include "slack/domain/incident/render/task_lines.h"
 #include "slack/domain/people/people.h"
 #include "slack/runtime/feature/packed.h"
 #include "slack/workspace/chat/notify/courier.h"
@@ -60,13 +60,8 @@ std::string reviewed_incident_phrase(const Incident& incident, bool readable) {
 
 std::string follow_up_line(const Task& task, const Incident& incident, bool readable,
                            crdt::WallTime now) {
-  std::string line = "• " + (readable ? excerpt(task.markup()) : "Task #" + task.label()) +
-                     " · from " + reviewed_incident_phrase(incident, readable);
-  const auto due = parse_rfc3339(task.due);
-  if (due)
-    line += (is_overdue(*due, now) ? " · *was due on " + escape(task.due) + '*'
-                                   : " · due on " + escape(task.due));
-  return line;
+  return "• " + (readable ? excerpt(task.markup()) : "Task #" + task.label()) + " · from " +
+         reviewed_incident_phrase(incident, readable) + due_suffix(task, now);
 }
 
 }  // namespace

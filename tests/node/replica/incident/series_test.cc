@@ -60,6 +60,13 @@ TEST_F(NextIncident, HasItsOwnRecordAndLeavesTheFirstAsItWas) {
   EXPECT_EQ(team.read("/incidents/T1/C1~3")["title"], "Mail is late");
 }
 
+TEST_F(NextIncident, ListsFollowUpsWithTheirDueDates) {
+  team.write("PATCH", "/incidents/T1/C1/tasks/1", {{"due", "2020-01-31"}});
+  team.write("PATCH", "/incidents/T1/C1/tasks/2", {{"due", "2040-01-31"}});
+  EXPECT_THAT(team.ir("follow-ups"),
+              AllOf(HasSubstr("*was due on 2020-01-31*"), HasSubstr("· due on 2040-01-31")));
+}
+
 TEST_F(NextIncident, KeepsTheFollowUpsOfTheFirstWithinReach) {
   EXPECT_THAT(team.ir("previous"), HasSubstr("no earlier incident"));
   team.ir("declare Search is slow\nadd add a replica\nadd warm the cache");
