@@ -52,11 +52,12 @@ slack::ClusterView cluster_view(const ReplicaCore& core) {
   return {1 + reach.others, 1 + (complete ? reach.others : reach.linked), core.suffix()};
 }
 
-// The previous owner of the work may have just used the burst.
+// The previous owner of the work may have just used the burst. A joining peer is about to take over.
 void SlackCalls::watch_takeovers(crdt::Instant now) {
   if (!enabled()) return;
   const std::uint64_t takeovers = core_.peer->takeovers();
-  if (std::exchange(takeovers_, takeovers) != takeovers) budget_.forfeit_bursts(now);
+  const bool is_joining = core_.member_state() == gossip::RosterState::kJoining;
+  if (std::exchange(takeovers_, takeovers) != takeovers || is_joining) budget_.forfeit_bursts(now);
 }
 
 crdt::Instant SlackCalls::next_at(crdt::Instant now, const slack::CallTarget& target) {

@@ -49,6 +49,9 @@ muster_simulation(simulation.relayed_duplicate_seed 1 1 --seed 9119 --minutes 3
 # Both sides of a partition list an alert in a storm's summary, and one side resolves it.
 muster_simulation(simulation.summary_mark_seed 1 1 --seed 74001 --all-features --minutes 2
                   --faults=all)
+# Peers that have just joined take over the lookups of many channels.
+muster_simulation(simulation.joined_owner_seed 1 1 --seed 101 --all-features --minutes 4
+                  --faults=all)
 # Real LMDB files, with frequent disk and power failures.
 muster_simulation(simulation.lmdb_seeds 4 20 --store lmdb --minutes 2 --faults
                   crash,power-loss,all-down,disk-error,disk-full,lying-disk,rollback,wipe)
