@@ -52,7 +52,7 @@ slack::ClusterView cluster_view(const ReplicaCore& core) {
   return {1 + reach.others, 1 + (complete ? reach.others : reach.linked), core.suffix()};
 }
 
-// The previous owner of the work may have just used the burst. A joining peer is about to take over.
+// The previous owner of the work may have just used the burst. A joining peer can be the next.
 void SlackCalls::watch_takeovers(crdt::Instant now) {
   if (!enabled()) return;
   const std::uint64_t takeovers = core_.peer->takeovers();
