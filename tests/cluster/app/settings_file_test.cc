@@ -96,8 +96,11 @@ TEST_F(SettingsFile, HoldsACompanyOf2000PeopleAnd200Teams) {
     }
     services << "  service-" << team << ": {policy: first-" << team << "}\n";
   }
-  EXPECT_THAT(apply(people.str() + teams.str() + schedules.str() + services.str()),
-              HasSubstr("Applied 2800 changes"));
+  ASSERT_TRUE(
+      node::replace_file(path, people.str() + teams.str() + schedules.str() + services.str()));
+  // On a slow machine, a peer can stall for long enough to start a new epoch, which ends a --wait.
+  EXPECT_THAT(muster({"apply", path}), HasSubstr("Applied 2800 changes"));
+  ASSERT_EQ(cluster.settle(), "");
   const std::string dump = muster({"config", "dump"}, 0, 3);
   EXPECT_THAT(dump, AllOf(HasSubstr("person-1999:"), HasSubstr("second-199:")));
   check(dump, 0);
