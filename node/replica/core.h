@@ -31,6 +31,7 @@ struct ReplicaCore {
   [[nodiscard]] bool leaving() const { return peer && peer->leaving(); }
   // Returns nothing if this node is not in the roster.
   [[nodiscard]] std::optional<gossip::RosterState> member_state() const;
+  [[nodiscard]] bool joining() const { return member_state() == gossip::RosterState::kJoining; }
   // This node's task-number suffix.
   [[nodiscard]] char suffix() const;
   // Returns why operators and background work may not make changes here, or "" if they may.

@@ -44,14 +44,12 @@ bool Health::serve(const crdt::Now& now, const HttpRequest& http) {
   return true;
 }
 
-bool Health::is_joining() const { return core_.member_state() == gossip::RosterState::kJoining; }
-
 bool Health::is_catching_up() const { return !core_.repository.recovery().catching_up().empty(); }
 
 // A peer that is joining or catching up may not know all the others yet, and needs only one of them
 // to finish. Its wait for the rest begins after that.
 bool Health::has_started(const crdt::Now& now) {
-  if (is_joining() || is_catching_up()) {
+  if (core_.joining() || is_catching_up()) {
     began_.reset();
     return started_ = false;
   }
@@ -62,7 +60,7 @@ bool Health::has_started(const crdt::Now& now) {
 }
 
 std::string_view Health::why_not_storing() const {
-  if (is_joining()) return "joining";
+  if (core_.joining()) return "joining";
   if (core_.member_state() == gossip::RosterState::kRemoved) return "removed";
   if (core_.leaving()) return "leaving";
   if (core_.read_only()) return "read-only";

@@ -23,7 +23,6 @@ class Health {
   [[nodiscard]] std::string_view why_no_alerts(const crdt::Now& now);
 
  private:
-  [[nodiscard]] bool is_joining() const;
   [[nodiscard]] bool is_catching_up() const;
   [[nodiscard]] std::string_view why_not_storing() const;
   [[nodiscard]] bool has_started(const crdt::Now& now);

@@ -56,8 +56,8 @@ slack::ClusterView cluster_view(const ReplicaCore& core) {
 void SlackCalls::watch_takeovers(crdt::Instant now) {
   if (!enabled()) return;
   const std::uint64_t takeovers = core_.peer->takeovers();
-  const bool is_joining = core_.member_state() == gossip::RosterState::kJoining;
-  if (std::exchange(takeovers_, takeovers) != takeovers || is_joining) budget_.forfeit_bursts(now);
+  if (std::exchange(takeovers_, takeovers) != takeovers || core_.joining())
+    budget_.forfeit_bursts(now);
 }
 
 crdt::Instant SlackCalls::next_at(crdt::Instant now, const slack::CallTarget& target) {

@@ -1,5 +1,7 @@
 #include "simulation/cluster/machine.h"
 
+#include <algorithm>
+
 #include "crdt/base/check.h"
 
 namespace simulation {
@@ -59,6 +61,15 @@ bool Machine::deliver(node::Event event) {
   const Program program = program_;  // The program may end itself.
   program(event);
   return true;
+}
+
+ClockRange clock_range_of(Machines& machines, Time now) {
+  ClockRange range{kRunBegins + now, kRunBegins + now};
+  for (Machine& machine : machines) {
+    const crdt::WallTime wall = machine.clock().at(now).wall;
+    range = {std::min(range.low, wall), std::max(range.high, wall)};
+  }
+  return range;
 }
 
 }  // namespace simulation

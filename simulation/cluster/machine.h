@@ -65,4 +65,6 @@ class Machine {
 // By NodeIndex. A deque never moves its elements, which scheduled events refer to.
 using Machines = std::deque<Machine>;
 
+[[nodiscard]] ClockRange clock_range_of(Machines& machines, Time now);
+
 }  // namespace simulation

@@ -12,6 +12,12 @@ namespace simulation {
 // Slack's wall time at the start of every run.
 inline constexpr crdt::WallTime kRunBegins{std::chrono::seconds(1'790'000'000)};
 
+// The lowest and the highest wall clock of all peers and of Slack.
+struct ClockRange {
+  crdt::WallTime low;
+  crdt::WallTime high;
+};
+
 class NodeClock {
  public:
   explicit NodeClock(std::int64_t drift_ppm = 0) : drift_ppm_(drift_ppm) {}

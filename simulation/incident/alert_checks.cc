@@ -223,22 +223,25 @@ std::set<std::string> names_shown(const std::vector<AlertIncident>& incidents,
   return shown;
 }
 
+// Whether two results of firing_name() differ at most in their start.
+bool is_same_alert(const std::string& name, const std::string& other) {
+  return other.starts_with(name.substr(0, name.find('@') + 1));
+}
+
 // Whether a resolver saw the alert under an earlier start, and no peer has recorded that it ended.
 bool was_shown_unended(const std::string& name, const std::set<std::string>& shown,
                        const std::vector<AlertIncident>& incidents) {
-  const std::string instance = name.substr(0, name.find('@') + 1);
   return std::ranges::any_of(shown, [&](const std::string& other) {
     const auto has_ended = [&](const AlertIncident& one) { return one.ended.contains(other); };
-    return other.starts_with(instance) && std::ranges::none_of(incidents, has_ended);
+    return is_same_alert(name, other) && std::ranges::none_of(incidents, has_ended);
   });
 }
 
 // Whether the resolver of `incident` saw the alert only under another start.
 bool is_unseen_restart(const std::string& name, const AlertIncident& incident) {
-  const std::string instance = name.substr(0, name.find('@') + 1);
   return incident.resolved && incident.unseen.contains(name) &&
          std::ranges::any_of(incident.fired, [&](const std::string& other) {
-           return other.starts_with(instance) && !incident.unseen.contains(other);
+           return is_same_alert(name, other) && !incident.unseen.contains(other);
          });
 }
 

@@ -12,18 +12,13 @@
 #include <string>
 #include <vector>
 
+#include "simulation/core/node_clock.h"
 #include "simulation/paging/arrivals.h"
 #include "simulation/plan/plan.h"
 
 namespace simulation {
 
 inline constexpr Duration kMomentEvery = 250ms;
-
-// The lowest and the highest wall clock of all peers and of Slack.
-struct ClockRange {
-  crdt::WallTime low;
-  crdt::WallTime high;
-};
 
 // One try of a step at one peer.
 struct PagingAttempt {

@@ -5,7 +5,6 @@
 #include <string>
 #include <utility>
 
-#include "simulation/paging/senders.h"
 #include "simulation/plan/paging.h"
 #include "slack/base/json/json_reader.h"
 

@@ -13,15 +13,6 @@ constexpr Duration kPagingRetryPause = 1s;
 
 }  // namespace
 
-ClockRange clock_range_of(Machines& machines, Time now) {
-  ClockRange range{kRunBegins + now, kRunBegins + now};
-  for (Machine& machine : machines) {
-    const crdt::WallTime wall = machine.clock().at(now).wall;
-    range = {std::min(range.low, wall), std::max(range.high, wall)};
-  }
-  return range;
-}
-
 void PagingSenders::schedule() {
   for (NodeIndex peer = 0; peer < cluster_.size(); ++peer) {
     scheduler_.at(peer == 0 ? 1s : 3s, [this, peer] { configure(peer); });

@@ -11,8 +11,6 @@
 
 namespace simulation {
 
-[[nodiscard]] ClockRange clock_range_of(Machines& machines, Time now);
-
 class PagingSenders {
  public:
   PagingSenders(const Plan& plan, Cluster& cluster, Scheduler& scheduler, AdminClient& admin,

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <exception>
 
-#include "simulation/paging/senders.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/calendar.h"
 

@@ -6,6 +6,8 @@
 # Tests that keep a processor busy run at a low priority. More tests can then run at once without
 # delaying those that wait for real timers.
 set(busy_launcher nice -n 15)
+# Seconds for one entry under `./run test --full`.
+set(full_run_timeout 14400)
 
 function(muster_index_line line)
   set_property(GLOBAL APPEND_STRING PROPERTY muster_test_index "${line}\n")
@@ -50,7 +52,7 @@ if(EXISTS "${program}")
 endif()
 set(timeout 1200)
 if(DEFINED ENV{MUSTER_TEST_FULL})
-  set(timeout 14400)
+  set(timeout @full_run_timeout@)
 endif()
 set(entries "")
 if(result STREQUAL "0")
