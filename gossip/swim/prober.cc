@@ -18,6 +18,10 @@ void Prober::remove(MemberId id) {
 
 void Prober::on_link_down(Instant now, MemberId id) {
   if (probe_ && probe_->target == id && !probe_->proxies_asked) probe_->direct_deadline = now;
+  // Only one end redials, and that may be the one that has died. The pause lets a redial succeed.
+  if (!probe_ && order_.has_urgent()) {
+    next_probe_at_ = std::min(next_probe_at_, now + scaled(period_ / 4));
+  }
 }
 
 void Prober::on_ack(MemberId from, std::uint32_t number) {

@@ -55,6 +55,15 @@ TEST_P(ClusterOf, DetectsADeadProcessWithinFourSecondsFromRefusedDials) {
   }
 }
 
+TEST(Membership, SuspectsADeadProcessThatNobodyRedialsWithoutWaitingForTheNextPeriod) {
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    SettledWorld world(3, seed);
+    world.kill_process(0);
+    EXPECT_TRUE(world.run_until(400ms, [&] { return world.all_believe(0, Liveness::kSuspect); }))
+        << "seed " << seed;
+  }
+}
+
 INSTANTIATE_TEST_SUITE_P(Sizes, ClusterOf, testing::Values(4, 32, 100));
 
 TEST(Membership, AnIdleMemberSendsTwoMessagesPerPeriod) {
