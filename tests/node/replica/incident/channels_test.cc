@@ -49,6 +49,21 @@ TEST(IncidentChannels, MergeWhatTwoWorkspacesBeganOnBothSidesOfAPartition) {
               ElementsAre(AllOf(HasSubstr("first"), HasSubstr("second"), HasSubstr("Down"))));
 }
 
+TEST(IncidentChannels, DoNotApplyARetryAgainAfterAMerge) {
+  Team team;
+  const std::string update =
+      "team_id=T2&enterprise_id=E1&channel_id=C1&user_id=U1&command=%2Fir&trigger_id=once&text="
+      "update%3A+first+news";
+  team.split_off(2);
+  type_as(team, "team_id=T1&enterprise_id=E1", "declare Down");
+  team.run(5s);
+  const std::string reply = team.send(update, 2).body;
+  team.run();
+  team.cluster.heal();
+  team.run(40s);
+  EXPECT_EQ(team.send(update).body, reply);
+}
+
 TEST(IncidentChannels, KeepTheirTasksWhenTheOrganizationInstallsTheApp) {
   Team team({.enterprise = "E1"});
   type_as(team, "team_id=T1", "add first");
