@@ -7,6 +7,7 @@
 
 #include "crdt/base/check.h"
 #include "crdt/document/idempotency_marker.h"
+#include "crdt/document/marker_lifetime.h"
 
 namespace crdt {
 namespace {
@@ -34,6 +35,15 @@ bool may_be_evicted(const Leaf& marker, const Document& ours, const Fragment& th
   return std::cmp_greater(newer, kMarkersAfterEvictedMin);
 }
 
+// Whether another replica, whose clock may be far ahead, has found the marker expired. Its request
+// has then left a much later marker among `leaves`.
+bool may_have_expired(const Leaf& marker, const std::vector<Leaf>& leaves) {
+  return std::ranges::any_of(leaves, [&](const Leaf& leaf) {
+    return leaf.dot.replica != marker.dot.replica && marker_request(leaf.path) &&
+           leaf.timestamp.micros - kMarkerLifetimeMicros > marker.timestamp.micros;
+  });
+}
+
 }  // namespace
 
 VersionVector truncate_version(const VersionVector& version, ReplicaId epoch, std::uint64_t after) {
@@ -50,18 +60,19 @@ bool forked(const Document& ours, const Fragment& theirs, ReplicaId epoch, std::
   if (known > ours.version().of(epoch)) return true;
   if (known <= after) return false;
   const std::vector<Leaf> leaves = ours.leaves();
-  const Written here = written(leaves, epoch, after, known);
-  const Written there = written(theirs.fresh, epoch, after, known);
   // A missing field may have been overwritten. A missing marker indicates a different event.
-  const auto holds_other = [&](const Written& some, const Written& others) {
-    return std::ranges::any_of(some, [&](const auto& entry) {
+  const auto holds_other = [&](const std::vector<Leaf>& one_side,
+                               const std::vector<Leaf>& other_side) {
+    const Written others = written(other_side, epoch, after, known);
+    return std::ranges::any_of(written(one_side, epoch, after, known), [&](const auto& entry) {
       const Leaf& leaf = *entry.second;
       const auto other = others.find(entry.first);
       if (other != others.end()) return !(*other->second == leaf);
-      return marker_request(leaf.path) && !may_be_evicted(leaf, ours, theirs);
+      return marker_request(leaf.path) && !may_be_evicted(leaf, ours, theirs) &&
+             !may_have_expired(leaf, other_side);
     });
   };
-  return holds_other(here, there) || holds_other(there, here);
+  return holds_other(leaves, theirs.fresh) || holds_other(theirs.fresh, leaves);
 }
 
 Document reassign_dots(const Document& document, ReplicaId epoch, std::uint64_t after,

@@ -21,11 +21,9 @@
 #include "crdt/document/document.h"
 #include "crdt/document/edit.h"
 #include "crdt/document/leaf.h"
+#include "crdt/document/marker_lifetime.h"
 
 namespace crdt {
-
-// Slack retries within an hour. Later retries are answered from the request record.
-inline constexpr std::int64_t kMarkerLifetimeMicros = 3'600'000'000;
 
 // Each request adds one marker and can remove eight, so the markers of a burst disappear eight
 // times as fast as they arrived.

@@ -68,6 +68,27 @@ TEST_F(Fork, IsNotInferredFromAMarkerThatABusyDocumentHasEvicted) {
   EXPECT_TRUE(crdt::forked(other, theirs, kForkedEpoch, 1));
 }
 
+TEST_F(Fork, IsNotInferredFromAMarkerThatAPeerWithAFastClockHasExpired) {
+  const auto handled = [](Document document, ReplicaId replica, std::int64_t time) {
+    crdt::Edit edit(document, replica, {{0, static_cast<std::uint64_t>(time)}, "U1"}, {time});
+    crdt::add_marker(edit);
+    crdt::expire_markers(edit, edit.time());
+    document.apply(edit.finish());
+    return document;
+  };
+  const Document with = handled(shared, kForkedEpoch, 2);
+  const Document without = handled(with, ReplicaId{5}, 2 * crdt::kMarkerLifetimeMicros);
+  ASSERT_FALSE(crdt::is_handled(without, {0, 2}));
+  EXPECT_FALSE(crdt::forked(with, without.fragment(shared.version()), kForkedEpoch, 1));
+  EXPECT_FALSE(crdt::forked(without, with.fragment(shared.version()), kForkedEpoch, 1));
+
+  // A machine that is restored hours later has lost the marker instead.
+  write(shared, "t/1/text", "overwritten");
+  write(shared, "t/1/text", "again");
+  const Document restored = handled(shared, kForkedEpoch, 2 * crdt::kMarkerLifetimeMicros);
+  EXPECT_TRUE(crdt::forked(restored, with.fragment({}), kForkedEpoch, 1));
+}
+
 TEST_F(Fork, BothHistoriesSurviveAfterReassigningDots) {
   Document apart = crdt::reassign_dots(after, kForkedEpoch, 1, kReassignedEpoch);
   EXPECT_EQ(apart.version().of(kForkedEpoch), 1u);
