@@ -34,10 +34,10 @@ bool is_closed_in(const Draft& draft) { return draft.value({FieldKind::kPhase}) 
 
 // A slow clock must not date an answer before the page, or before the answer that it replaces. Nor
 // may it have their time: peers count from when they first saw a time that is in the future.
-crdt::WallTime time_of_answer(const Draft& draft, const Page& page) {
+crdt::WallTime time_of_answer(const Draft& draft, const Page& page, crdt::WallTime replaces = {}) {
   const crdt::WallTime earlier = page.latest_answer().value_or(Answer()).at;
   return std::max(draft.situation().now.cluster_time,
-                  std::max(earlier, page.start.at) + std::chrono::microseconds(1));
+                  std::max({earlier, replaces, page.start.at}) + std::chrono::microseconds(1));
 }
 
 // Someone who was paged answers for their own team. Nobody acknowledges or snoozes their own call
@@ -233,12 +233,12 @@ bool is_answer_outdated(const crdt::Document& document, const Page& page) {
          });
 }
 
-void acknowledge_page(Draft& draft, const Page& page) {
+void acknowledge_page(Draft& draft, const Page& page, crdt::WallTime replaces) {
   const std::string path = page_path(page.id, "ack", draft.actor());
   if (draft.edit().written(path) != nullptr) return;
   if (draft.document().winner(path) != nullptr && !is_answer_outdated(draft.document(), page))
     return;
-  draft.edit().write(path, pack(time_of_answer(draft, page)));
+  draft.edit().write(path, pack(time_of_answer(draft, page, replaces)));
   draft.record(answer_event({}, page.start.target, page.id));
 }
 

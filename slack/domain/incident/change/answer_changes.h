@@ -50,8 +50,9 @@ void answer_page(Draft& draft, const Page& page, Answer answer);
 // Whether a snooze has followed the page's acknowledgement, or its alerts may be paging again. The
 // same person can then acknowledge it once more.
 [[nodiscard]] bool is_answer_outdated(const crdt::Document& document, const Page& page);
-// Does nothing if that is the actor's latest answer to it.
-void acknowledge_page(Draft& draft, const Page& page);
+// Does nothing if that is the actor's latest answer to it. `replaces` is the time of an answer that
+// is stored elsewhere, and that this one follows.
+void acknowledge_page(Draft& draft, const Page& page, crdt::WallTime replaces = {});
 
 // These two take the incident's pages that the actor can answer for. See docs/guides/paging.md.
 [[nodiscard]] bool concerns_pages(const Draft& draft, const Command& command);

@@ -17,6 +17,19 @@ namespace {
 
 constexpr int kPageMergesFollowedMax = 8;  // Two sides of a partition can make a cycle.
 
+// Returns the time of the latest answer that the records of the page's named alerts show.
+crdt::WallTime alerts_answered_at(FeatureContext& context, const Page& page) {
+  crdt::WallTime latest;
+  for (const PagedAlert& alert : page.alerts.first) {
+    const auto record = alerts::load_record(context, alerts::record_key(alert.id));
+    if (!record) continue;
+    if (record->answer) latest = std::max(latest, record->answer->given.at);
+    for (const alerts::PageEntry& entry : record->pages)
+      latest = std::max(latest, entry.answered_at);
+  }
+  return latest;
+}
+
 PageOutcome outcome_at(const std::map<std::string, PageOutcome>& outcomes,
                        const std::string& route) {
   const auto found = outcomes.find(route);
@@ -212,8 +225,9 @@ bool PageStore::acknowledge(const PageRef& ref, const std::string& user) {
   // The person's earlier acknowledgement may be outdated.
   const std::optional<Answer> latest = page.latest_answer();
   const std::string cause = page_path(ref.page, "ack", user) + (latest ? pack(latest->at) : "");
+  const crdt::WallTime replaces = alerts_answered_at(context_, page);
   return change(found->incident, cause, user, [&](Draft& draft) {
-    acknowledge_page(draft, page);
+    acknowledge_page(draft, page, replaces);
     mark_as_visit(context_, draft);
   });
 }

@@ -177,6 +177,19 @@ TEST(OwnPages, ASnoozeOfOneAlertOutlastsTheLinkInTheMessageAboutItsEarlierFiring
   EXPECT_THAT(team.news(), ElementsAre("ntfy ann"));
 }
 
+TEST(OwnPages, TheLinkInAnEarlierMessageStopsAnEscalationThatAFastClockHasDated) {
+  Shop team;
+  team.trigger("Disk");
+  const std::string link = team.last("ntfy").link();
+  for (std::size_t peer = 0; peer < 3; ++peer) team.cluster.set_ahead(peer, 20s);
+  team.say("Disk", "escalate");
+  for (std::size_t peer = 0; peer < 3; ++peer) team.cluster.set_ahead(peer, 0s);
+  EXPECT_EQ(team.listed("Disk")["attention"], "escalating");
+  team.open("POST", link);
+  team.wait(70s);
+  EXPECT_EQ(team.listed("Disk")["attention"], "acknowledged");
+}
+
 TEST(OwnPages, TheButtonsOfADirectMessageAnswerItsPage) {
   Shop team;
   team.trigger("Disk");
