@@ -6,6 +6,7 @@
 #include "crdt/base/check.h"
 #include "simulation/check/bounds.h"
 #include "simulation/check/equality.h"
+#include "simulation/cluster/store_view.h"
 
 namespace simulation {
 namespace {
@@ -123,12 +124,14 @@ void RecoveryChecker::check_quiescence() {
   // Every board shows the latest change of membership, and Slack accepts only a few updates a
   // minute. A webhook whose response was lost is sent again.
   const Time requests_until = now() + kBoardsMax;
+  const auto versions = [&] { return outline_of(cluster.machine(nodes.front()).store()).versions; };
   while (passing()) {
     wait_for_purge();
     const Time begin = now();
     const std::vector<std::uint64_t> before = writes();
     const std::uint64_t requests = outgoing_requests(cluster);
     const std::uint64_t sent = cluster.network().bytes_sent();
+    const auto documents = versions();
     pass_counting_writes(kQuiet, late_writes);
     // A purge or a request is a new change, which has late writes of its own.
     if (context_.archive.cutoff_moved_at() >= begin ||
@@ -139,6 +142,8 @@ void RecoveryChecker::check_quiescence() {
     }
     const std::vector<std::uint64_t> after = writes();
     if (after == before) return check_links(begin, sent);
+    // So is the status of an outbox that drops a needless message. The total time stays limited.
+    if (versions() != documents) std::ranges::fill(late_writes, WritingPeriods());
     const bool too_long = ++busy_periods > kLateWritesMax * cluster.size();
     for (std::size_t i = 0; i < nodes.size(); ++i) {
       if (after[i] == before[i] || (late_writes[i].count <= late_writes_max && !too_long)) continue;
