@@ -142,7 +142,7 @@ void RecoveryChecker::check_quiescence() {
     }
     const std::vector<std::uint64_t> after = writes();
     if (after == before) return check_links(begin, sent);
-    // So is the status of an outbox that drops a needless message. The total time stays limited.
+    // An outbox that drops a needless message changes a document without a request.
     if (versions() != documents) std::ranges::fill(late_writes, WritingPeriods());
     const bool too_long = ++busy_periods > kLateWritesMax * cluster.size();
     for (std::size_t i = 0; i < nodes.size(); ++i) {
