@@ -46,18 +46,20 @@ TEST_F(Fork, IsNotReportedIfThePeerHasTheSameOrOlderState) {
   EXPECT_FALSE(crdt::forked(after, shared.fragment(shared.version()), kForkedEpoch, 1));
 }
 
+// Returns `document` after a request whose id is its time.
+Document handled(Document document, ReplicaId replica, std::int64_t time) {
+  crdt::Edit edit(document, replica, {{0, static_cast<std::uint64_t>(time)}, "U1"}, {time});
+  crdt::expire_markers(edit, edit.time());
+  crdt::add_marker(edit);
+  document.apply(edit.finish());
+  return document;
+}
+
 TEST_F(Fork, IsNotInferredFromAMarkerThatABusyDocumentHasEvicted) {
-  const auto handle = [](Document& document, std::uint64_t request, std::int64_t time) {
-    crdt::Edit edit(document, kForkedEpoch, {{0, request}, "U1"}, {time});
-    crdt::expire_markers(edit, edit.time());
-    crdt::add_marker(edit);
-    document.apply(edit.finish());
-  };
-  Document ours = shared;
-  handle(ours, 2, 2);
+  Document ours = handled(shared, kForkedEpoch, 2);
   const crdt::Fragment theirs = ours.fragment(shared.version());
   for (std::int64_t i = 3; i < 400; ++i) {
-    handle(ours, static_cast<std::uint64_t>(i), i);
+    ours = handled(ours, kForkedEpoch, i);
     ASSERT_FALSE(crdt::forked(ours, theirs, kForkedEpoch, 1)) << i;
   }
   EXPECT_FALSE(crdt::is_handled(ours, {0, 2}));
@@ -69,13 +71,6 @@ TEST_F(Fork, IsNotInferredFromAMarkerThatABusyDocumentHasEvicted) {
 }
 
 TEST_F(Fork, IsNotInferredFromAMarkerThatAPeerWithAFastClockHasExpired) {
-  const auto handled = [](Document document, ReplicaId replica, std::int64_t time) {
-    crdt::Edit edit(document, replica, {{0, static_cast<std::uint64_t>(time)}, "U1"}, {time});
-    crdt::add_marker(edit);
-    crdt::expire_markers(edit, edit.time());
-    document.apply(edit.finish());
-    return document;
-  };
   const Document with = handled(shared, kForkedEpoch, 2);
   const Document without = handled(with, ReplicaId{5}, 2 * crdt::kMarkerLifetimeMicros);
   ASSERT_FALSE(crdt::is_handled(without, {0, 2}));
