@@ -6,7 +6,6 @@
 #include "slack/base/json/json_reader.h"
 #include "slack/domain/incident/hooks.h"
 #include "slack/domain/incident/links/links.h"
-#include "slack/domain/incident/links/merge.h"
 #include "slack/domain/incident/links/series.h"
 #include "slack/domain/oncall/review.h"
 #include "slack/runtime/feature/shared_config.h"
@@ -77,8 +76,7 @@ class IncidentFeature final : public SlackFeature {
 
   [[nodiscard]] std::string document_key(const Request& request) const override {
     const auto id = incident_for(request);
-    if (!id) return "";
-    return where_handled(services_->context, *id, request_origin(request).id).incident_key();
+    return id ? id->incident_key() : "";
   }
 
   [[nodiscard]] Outcome handle(FeatureContext& context, const Request& request,

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "crdt/document/path.h"
-#include "crdt/types/idempotency.h"
 #include "slack/domain/incident/model/incident.h"
 #include "slack/domain/incident/model/postmortem_parts.h"
 #include "slack/domain/incident/model/tasks.h"
@@ -118,17 +117,6 @@ std::optional<std::pair<ChannelId, crdt::Document>> follow_merged(FeatureContext
     if (!target || merges == kMergesFollowedMax) return std::pair(id, *std::move(document));
     id = *target;
   }
-}
-
-ChannelId where_handled(FeatureContext& context, const ChannelId& id,
-                        const crdt::RequestId& request) {
-  const auto document = context.document(id.incident_key());
-  if (!document) return id;
-  for (const ChannelId& source : sources_of(**document)) {
-    const auto merged = context.document(source.incident_key());
-    if (merged && crdt::is_handled(**merged, request)) return source;
-  }
-  return id;
 }
 
 bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& target,

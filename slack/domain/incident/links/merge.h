@@ -18,11 +18,6 @@ namespace slack::incident {
 [[nodiscard]] std::optional<std::pair<ChannelId, crdt::Document>> follow_merged(
     FeatureContext& context, ChannelId id);
 
-// Returns the incident that handled `request` before it was merged into `id`, or else `id`. A merge
-// does not copy idempotency markers, so a retry must go there. Invalidates document pointers.
-[[nodiscard]] ChannelId where_handled(FeatureContext& context, const ChannelId& id,
-                                      const crdt::RequestId& request);
-
 // What the first merge of two incidents does if people have set a field differently in each.
 enum class Differences { kLaterWins, kBecomeConflicts };
 

@@ -42,6 +42,15 @@ const crdt::Document& IncidentRouter::document_at(std::size_t position) const {
   return document ? **document : kEmpty;
 }
 
+// A merge does not copy idempotency markers, so a retry goes to the source that has its marker.
+ChannelId IncidentRouter::recipient_at(std::size_t position) const {
+  for (const ChannelId& source : sources_of(document_at(position))) {
+    const auto merged = services_.context.document(source.incident_key());
+    if (merged && crdt::is_handled(**merged, sender_.id)) return source;
+  }
+  return series_[position];
+}
+
 // A request that is late, or is delivered again, must not change an incident that began since.
 std::size_t IncidentRouter::position_when_sent() const {
   constexpr std::chrono::microseconds kMarkersLast(crdt::kMarkerLifetimeMicros);
@@ -88,7 +97,8 @@ bool IncidentRouter::can_be_followed(std::size_t position) const {
 
 ChannelId IncidentRouter::numbered(std::uint32_t number) const {
   const auto found = std::ranges::find(series_, number, &ChannelId::number);
-  return found == series_.end() ? current() : *found;
+  return recipient_at(found == series_.end() ? current_
+                                             : static_cast<std::size_t>(found - series_.begin()));
 }
 
 ChannelId IncidentRouter::for_text(std::string_view text, Source source) const {
@@ -96,35 +106,37 @@ ChannelId IncidentRouter::for_text(std::string_view text, Source source) const {
   const ChannelId& id = series_[position];
   if (crdt::is_handled(document_at(position), sender_.id)) return id;
   if (source != Source::kProgram && position > 0 && after_previous(text))
-    return series_[position - 1];
+    return recipient_at(position - 1);
   const bool followable = can_be_followed(position);
-  if (!followable && position == 0) return id;
+  if (!followable && position == 0) return recipient_at(0);
   const crdt::Document empty;
   Vocabulary vocabulary =
       vocabulary_of(sender_.command, services_.shared.settings.get(services_.context), empty);
   vocabulary.source = source;
   const Command command = parse(text, vocabulary).front();
-  if (std::holds_alternative<Undo>(command)) return series_[position_of_latest_change(position)];
-  return followable && declares_here(command) ? id.numbered(id.number() + 1) : id;
+  if (std::holds_alternative<Undo>(command))
+    return recipient_at(position_of_latest_change(position));
+  return followable && declares_here(command) ? id.numbered(id.number() + 1)
+                                              : recipient_at(position);
 }
 
 ChannelId IncidentRouter::for_declaration() const {
   const std::size_t position = position_when_sent();
   const ChannelId& id = series_[position];
-  return can_be_followed(position) ? id.numbered(id.number() + 1) : id;
+  return can_be_followed(position) ? id.numbered(id.number() + 1) : recipient_at(position);
 }
 
 ChannelId IncidentRouter::for_message(const std::string& ts) const {
-  if (series_.size() == 1 || !is_ts(ts)) return current();
+  if (series_.size() == 1 || !is_ts(ts)) return recipient_at(current_);
   const std::string task = message_task_id(sender_.channel_id, ts);
   for (std::size_t at = series_.size(); at-- > 0;) {
     const crdt::Document& document = document_at(at);
-    if (is_tracked(document, ts) || find_task(document, task)) return series_[at];
+    if (is_tracked(document, ts) || find_task(document, task)) return recipient_at(at);
     // Earlier incidents had ended before the message was written.
     const Incident incident = read_incident(document, series_[at]);
     if (incident.declared && incident.declared_at + std::chrono::minutes(1) < time_of_ts(ts)) break;
   }
-  return series_[position_when_sent()];
+  return recipient_at(position_when_sent());
 }
 
 }  // namespace slack::chat

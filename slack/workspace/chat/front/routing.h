@@ -31,6 +31,7 @@ class IncidentRouter {
 
  private:
   [[nodiscard]] const crdt::Document& document_at(std::size_t position) const;
+  [[nodiscard]] ChannelId recipient_at(std::size_t position) const;
   [[nodiscard]] std::size_t position_when_sent() const;
   [[nodiscard]] std::size_t position_of_latest_change(std::size_t current) const;
   [[nodiscard]] bool can_be_followed(std::size_t position) const;
