@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "slack/base/text/ascii.h"
+#include "slack/domain/alert/runs.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/on_call_command.h"
@@ -103,7 +104,7 @@ class AlertCommand {
 
   // A slow clock must not date it before an answer that it replaces.
   [[nodiscard]] crdt::WallTime time_for(const AlertRecord& record) const {
-    crdt::WallTime latest = record.answer ? record.answer->given.at : crdt::WallTime();
+    crdt::WallTime latest = last_answered_at(record);
     for (const PageEntry& entry : record.pages) {
       const Page* page = around_.incidents(entry.incident).find_page(entry.page);
       const auto answer = page == nullptr ? std::nullopt : page->latest_answer();

@@ -40,6 +40,12 @@ bool AlertRuns::is_current(const AlertVersion& version) const {
          covers(version, record_, routing_.severity, around_.config.settings);
 }
 
+crdt::WallTime last_answered_at(const AlertRecord& record) {
+  crdt::WallTime latest = record.answer ? record.answer->given.at : crdt::WallTime();
+  for (const PageEntry& entry : record.pages) latest = std::max(latest, entry.answered_at);
+  return latest;
+}
+
 AlertRuns::AlertRuns(const AlertRecord& record, const Routing& routing, const Standing& standing,
                      const Surroundings& around)
     : record_(record), routing_(routing), standing_(standing), around_(around) {

@@ -39,6 +39,10 @@ struct AlertAnswer {
 // Returns nullptr if there is none.
 [[nodiscard]] const PageRun* latest_run(const PageRuns& runs, bool fallback);
 
+// Returns the time of the latest answer that `record` holds or that one of its pages has made void.
+// A new answer counts only if it is dated later, even on a peer with a slow clock.
+[[nodiscard]] crdt::WallTime last_answered_at(const AlertRecord& record);
+
 // The arguments must outlive it. REQUIRES a firing alert.
 class AlertRuns {
  public:

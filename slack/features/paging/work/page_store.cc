@@ -4,7 +4,7 @@
 
 #include "crdt/base/injected_bugs.h"
 #include "slack/base/markup/mrkdwn.h"
-#include "slack/domain/alert/record.h"
+#include "slack/domain/alert/runs.h"
 #include "slack/domain/incident/change/answer_changes.h"
 #include "slack/domain/incident/change/apply.h"
 #include "slack/domain/incident/model/audience.h"
@@ -16,19 +16,6 @@ namespace slack::paging {
 namespace {
 
 constexpr int kPageMergesFollowedMax = 8;  // Two sides of a partition can make a cycle.
-
-// Returns the time of the latest answer that the records of the page's named alerts show.
-crdt::WallTime alerts_answered_at(FeatureContext& context, const Page& page) {
-  crdt::WallTime latest;
-  for (const PagedAlert& alert : page.alerts.first) {
-    const auto record = alerts::load_record(context, alerts::record_key(alert.id));
-    if (!record) continue;
-    if (record->answer) latest = std::max(latest, record->answer->given.at);
-    for (const alerts::PageEntry& entry : record->pages)
-      latest = std::max(latest, entry.answered_at);
-  }
-  return latest;
-}
 
 PageOutcome outcome_at(const std::map<std::string, PageOutcome>& outcomes,
                        const std::string& route) {
@@ -225,7 +212,11 @@ bool PageStore::acknowledge(const PageRef& ref, const std::string& user) {
   // The person's earlier acknowledgement may be outdated.
   const std::optional<Answer> latest = page.latest_answer();
   const std::string cause = page_path(ref.page, "ack", user) + (latest ? pack(latest->at) : "");
-  const crdt::WallTime replaces = alerts_answered_at(context_, page);
+  crdt::WallTime replaces;
+  for (const PagedAlert& alert : page.alerts.first) {
+    if (const auto record = alerts::load_record(context_, alerts::record_key(alert.id)))
+      replaces = std::max(replaces, alerts::last_answered_at(*record));
+  }
   return change(found->incident, cause, user, [&](Draft& draft) {
     acknowledge_page(draft, page, replaces);
     mark_as_visit(context_, draft);
