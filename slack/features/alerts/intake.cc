@@ -194,6 +194,8 @@ class BatchIntake {
                         const Group& summary) {
     Placement& placement = place(alert, episode, entry);
     placement.summary = summary.key;
+    if (std::string flag = id_in_summary(entry, alert.id).text(); episode.seen_flags.contains(flag))
+      placement.summary_flag = std::move(flag);
     placement.is_hidden = batch_.is_private && !has_private_summary();
   }
 

@@ -38,7 +38,8 @@ struct Placement {
   std::string group{};     // The key of its own group.
   bool is_private = false;
   std::string severity{};
-  bool is_new = false;  // Only of an alert without a group: it did not fire there before.
+  std::string summary_flag{};  // The summary's seen flag for the alert itself, if it has one.
+  bool is_new = false;         // Only of an alert without a group: it did not fire there before.
 };
 
 struct Placed {

@@ -129,6 +129,9 @@ Listing ReportWriter::listing_for(const AlertRecord& record, const Placement& pl
   const bool has_flag = placement.has_flag && id == placement.shown_as;
   if (has_flag || placement.is_closed || placement.incident.is_service() || !listing.mark.empty())
     return listing;
+  // Unlike a new mark, it is the same on every peer that lists the alert.
+  if (payload_.repeats) listing.mark = placement.summary_flag;
+  if (!listing.mark.empty()) return listing;
   const auto [mark, added] = marks_.try_emplace(placement.incident);
   if (added) {
     context_.update(placement.incident.incident_key(), context_.slack_time(),

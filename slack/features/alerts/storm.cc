@@ -17,11 +17,6 @@ bool is_within_period(const crdt::Document::Group& opening, const StormLimit& li
   return std::chrono::abs(now - time_of(opening.front().timestamp)) < limit.period;
 }
 
-// Two groups can have an alert with the same fingerprint and start.
-FiringId id_in_summary(const FiringId& entry, const FiringId& id) {
-  return {id.start, id.fingerprint ^ entry.fingerprint};
-}
-
 std::string summary_title(const StormLimit& limit) {
   const auto minutes = static_cast<std::size_t>(limit.period.count());
   return "Alert storm: more than " + count_of(limit.incidents, "incident") + " in " +
@@ -56,6 +51,11 @@ std::string summary_key(const std::string& workspace) { return group_key({"storm
 
 FiringId summary_entry(const std::string& group, crdt::WallTime start) {
   return {start, crdt::request_id_of({group}).high};
+}
+
+// Two groups can have an alert with the same fingerprint and start.
+FiringId id_in_summary(const FiringId& entry, const FiringId& id) {
+  return {id.start, id.fingerprint ^ entry.fingerprint};
 }
 
 const Episode* summary_that_showed(const Group& summary, const std::string& group,

@@ -23,6 +23,8 @@ inline constexpr std::size_t kSummaryGroupsMax = 200;  // Listed on one summary'
 [[nodiscard]] std::string summary_key(const std::string& workspace);
 // Stands for the group in a summary. `start` is that of the group's newest alert.
 [[nodiscard]] FiringId summary_entry(const std::string& group, crdt::WallTime start);
+// Names the seen flag of one alert of the group that `entry` stands for.
+[[nodiscard]] FiringId id_in_summary(const FiringId& entry, const FiringId& id);
 // Returns the summary that people closed while it listed this firing of the group, or nullptr.
 [[nodiscard]] const Episode* summary_that_showed(const Group& summary, const std::string& group,
                                                  const FiringId& id);

@@ -9,6 +9,7 @@ namespace slack::incident {
 namespace {
 
 constexpr std::string_view kSeenFlagsPath = "i/alert";
+constexpr std::string_view kMarkPrefix = "m-";
 
 std::string seen_flag_path(std::string_view name) {
   return std::string(kSeenFlagsPath).append("/").append(name);
@@ -35,7 +36,8 @@ void add_seen_flag(crdt::Edit& edit, std::string_view name) {
 }
 
 std::string add_seen_mark(crdt::Edit& edit) {
-  const std::string prefix = "m-" + crdt::to_hex(crdt::big_endian(edit.self().value)) + '-';
+  const std::string prefix =
+      std::string(kMarkPrefix) + crdt::to_hex(crdt::big_endian(edit.self().value)) + '-';
   for (const auto& [name, seen] : read_seen_flags(edit.document())) {
     if (!seen && name.starts_with(prefix)) edit.remove(seen_flag_path(name));
   }
@@ -47,7 +49,10 @@ std::string add_seen_mark(crdt::Edit& edit) {
 }
 
 bool is_mark_seen(const SeenFlags& flags, std::string_view mark) {
-  if (mark.empty()) return false;
+  if (!mark.starts_with(kMarkPrefix)) {  // An ordinary flag stands only for itself.
+    const auto flag = flags.find(mark);
+    return flag != flags.end() && flag->second;
+  }
   const std::string_view prefix = mark.substr(0, mark.rfind('-') + 1);
   for (auto flag = flags.lower_bound(mark); flag != flags.end() && flag->first.starts_with(prefix);
        ++flag) {

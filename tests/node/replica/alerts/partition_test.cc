@@ -1,5 +1,9 @@
 // Alerts that reach both sides of a partition. Peer 2 is the side that is cut off.
+#include "crdt/document/path.h"
+#include "node/state/records.h"
 #include "slack/base/text/calendar.h"
+#include "slack/domain/alert/standing.h"
+#include "slack/runtime/feature/packed.h"
 #include "tests/node/replica/alerts/desk.h"
 
 namespace tests::alerts {
@@ -146,6 +150,49 @@ TEST(AlertPartition, MergesTheSummariesOfAStorm) {
   desk.rejoin();
   ASSERT_THAT(desk.incidents(), SizeIs(2));
   EXPECT_EQ(desk.incidents().back().mentions("as firing"), 2);
+}
+
+std::map<std::string, crdt::Document> documents_of(Desk& desk, std::size_t peer,
+                                                   std::string_view prefix) {
+  node::MemoryStore store = desk.cluster.placed(peer);
+  crdt::Repository repository({}, node::origin_of);
+  repository.use(store.begin());
+  EXPECT_TRUE(repository.open());
+  std::map<std::string, crdt::Document> documents;
+  for (const std::string& key : repository.document_keys(prefix, {}, SIZE_MAX))
+    documents.emplace(key, repository.copy_of(key).value());
+  store.abort();
+  return documents;
+}
+
+// A peer can get the resolved summary before the resolver's version of the alert's record.
+TEST(AlertPartition, ASummaryClosesAnAlertThatAnotherPeerHasAlsoListed) {
+  Desk desk;
+  desk.configure("alerts", R"({"storm": {"max_incidents": 1}})");
+  const json alert = desk.alert("web-1");
+  desk.deliver({alert});
+  desk.deliver({alert}, 0, "login");
+  desk.run(5s);
+  desk.split_off(2);
+  EXPECT_EQ(desk.deliver({alert}, 0, "search"), "capped");
+  EXPECT_EQ(desk.deliver({alert}, 2, "search"), "capped");
+  desk.command("resolve", 2);
+
+  const auto summary = slack::incident::ChannelId::from_name(desk.incidents(2).back().name).value();
+  const slack::alerts::IncidentFacts resolved{
+      .id = summary,
+      .closure = slack::alerts::Closure{},
+      .seen_flags = slack::incident::read_seen_flags(
+          documents_of(desk, 2, summary.incident_key()).at(summary.incident_key()))};
+  int closed = 0;
+  for (const auto& [key, document] : documents_of(desk, 0, slack::alerts::kGroupedRecordPrefix)) {
+    slack::alerts::AlertRecord record{key};
+    crdt::for_each_below(document, "l", [&](const auto&, auto leaves, auto) {
+      record.listings.push_back(slack::unpack<slack::alerts::Listing>(leaves.front().value));
+    });
+    closed += record.current().home() == summary && resolved.has_closed(record) ? 1 : 0;
+  }
+  EXPECT_EQ(closed, 2);
 }
 
 }  // namespace
