@@ -59,8 +59,8 @@ void print_wait(const nlohmann::json& wait, const WaitOptions& options, std::ost
 int wait_outcome(const nlohmann::json& wait, const WaitOptions& options) {
   if (wait.is_null() || wait.at("satisfied").get<bool>()) return kDone;
   std::cerr << "muster: the change was made, but fewer peers than --wait " << options.wait
-            << " requires confirmed it within " << options.timeout
-            << "; `muster status` shows which peers are unreachable\n";
+            << " requires confirmed it (--timeout " << options.timeout
+            << "); `muster status` shows which peers are unreachable\n";
   return kTooFew;
 }
 
