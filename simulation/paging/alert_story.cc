@@ -338,8 +338,9 @@ bool AlertStory::surely_closed(const PagingMoment& moment, NodeIndex peer, Time 
   if (is_requested) return false;
   return is_critical(until) == is_critical(close.sent) && !any_sent_by(ends_, until) &&
          moment.clock_set_at < close.sent &&
-         highest_clock(ledger_, moment, until) <
-             close.clock.low + kMuteAfterResolve - kSlackTimeLagMax;
+         highest_clock(ledger_, moment, until) < close.clock.low + kMuteAfterResolve -
+                                                     kSlackTimeLagMax -
+                                                     ledger_.moment_at(close.sent).longest_pause;
 }
 
 bool AlertStory::surely_in_window(const PagingMoment& moment, NodeIndex peer, Time until) const {

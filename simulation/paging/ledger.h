@@ -77,6 +77,7 @@ struct PagingMoment {
   ClockRange clock{};
   Duration drift{};     // By how much drift alone can make two peers disagree about a due time.
   Time clock_set_at{};  // When a clock last jumped.
+  Duration longest_pause{};  // So far. A paused peer reads its requests that much later.
   // A peer corrects its clock by the others' as it last heard them. After a jump, that estimate can
   // be wrong until the cluster has been without faults for a while.
   bool may_misjudge_time = false;

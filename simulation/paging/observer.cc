@@ -128,6 +128,10 @@ void PagingObserver::sample() {
   moment.drift = drift_in(kLongestPagingWait) +
                  std::min(2 * drift_in(now),
                           std::chrono::ceil<Duration>(moment.clock.high - moment.clock.low));
+  for (const Fault& fault : plan_.faults) {
+    if (fault.kind == FaultKind::kPause && fault.at <= now)
+      moment.longest_pause = std::max(moment.longest_pause, fault.lasts);
+  }
   if (!ledger_.moments.empty()) {
     moment.clock_set_at = ledger_.moments.back().clock_set_at;
     moment.troubled_at = ledger_.moments.back().troubled_at;
