@@ -231,10 +231,12 @@ crdt::Result<void> add_window(FeatureContext& context, const Window& window) {
     std::ranges::sort(others, std::greater(), &Window::end);
     full = others.size() >= kWindowsMax && others[kWindowsMax - 1].end > now;
     if (full) return;
+    // A peer that is cut off has no majority to correct its clock, so it only makes room.
+    const bool expires = !context.cluster().partitioned();
     for (std::size_t i = 0; i < others.size(); ++i) {
-      if (others[i].end + kWindowKeptFor > now && (i < 2 * kWindowsMax || others[i].end > now))
-        continue;
-      edit.remove(crdt::child_path(kWindowsPath, others[i].id));
+      const crdt::WallTime end = others[i].end;
+      if ((i >= 2 * kWindowsMax && end <= now) || (expires && end + kWindowKeptFor <= now))
+        edit.remove(crdt::child_path(kWindowsPath, others[i].id));
     }
     write_window(edit, window);
   });

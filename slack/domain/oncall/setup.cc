@@ -412,9 +412,12 @@ crdt::Result<void> add_override(FeatureContext& context, const std::string& sche
   const bool stored = context.update(schedule_key(schedule), now, [&](crdt::Edit& edit) {
     const std::string path = crdt::child_path(kOverridesPath, added.id);
     if (edit.document().winner(path) != nullptr) return;
-    for (const Override& other : stored_overrides(edit.document())) {
+    const auto others = stored_overrides(edit.document());
+    // A peer that is cut off has no majority to correct its clock, so it only makes room.
+    const bool expires = !context.cluster().partitioned() || others.size() >= kStoredOverridesMax;
+    for (const Override& other : others) {
       added.order = std::max(added.order, other.order + 1);
-      if (other.end + kOverridesKeptFor < now) {
+      if (expires && other.end + kOverridesKeptFor < now) {
         edit.remove(crdt::child_path(kOverridesPath, other.id));
       } else {
         ++kept;

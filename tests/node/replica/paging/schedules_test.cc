@@ -109,6 +109,29 @@ TEST(Schedules, TheNewestOverrideWinsAndTheOlderOneResumes) {
   EXPECT_EQ(people(), json::parse(R"(["U2", "U1"])"));
 }
 
+TEST(Schedules, APeerThatIsCutOffAndAYearAheadExpiresNoOverrideAndNoWindow) {
+  Pager team(kPrimary);
+  const auto add_both = [&](std::size_t peer, std::chrono::hours ahead) {
+    const std::string end = slack::timestamp_text(team.now() + ahead + 8h);
+    team.write("POST", "/schedules/primary/overrides", {{"person", "U2"}, {"end", end}},
+               {.peer = peer});
+    team.write("POST", "/maintenance", {{"match", json::object()}, {"end", end}}, {.peer = peer});
+    team.wait(1s);
+  };
+  add_both(0, 0h);
+  team.split_off(2);
+  team.cluster.crash(2);  // It forgets the other peers' clocks.
+  team.cluster.set_ahead(2, std::chrono::days(365));
+  team.cluster.start(2);
+  team.wait(30s);
+  add_both(2, std::chrono::days(365));
+  team.cluster.set_ahead(2, 0s);
+  team.cluster.heal();
+  team.wait(1min);
+  EXPECT_THAT(team.read("/maintenance")["windows"], SizeIs(2));
+  EXPECT_EQ(team.read("/schedules/primary")["shifts"][0]["person"], "U2");
+}
+
 TEST(Schedules, AShiftChangesHandsInSlackAndBothPeopleAreToldOnce) {
   Pager team(kPrimary);
   team.wait(15s);
