@@ -209,6 +209,7 @@ TEST(BehindBalancerWithUnfitPeers, UsersSeeTheReasonIfEveryPeerRefusesChanges) {
   std::atomic<int> asked = 0;
   const tests::LoopbackServer peer([&](int socket, int) {
     const std::string head = tests::read_until(socket, "\r\n\r\n");
+    if (head.empty()) return;  // The balancer was stopped during a check.
     const bool check = head.starts_with("GET /readyz");
     if (!check) {
       EXPECT_NE(tests::read_until(socket, "list"), "");
