@@ -8,10 +8,24 @@
 namespace slack::alerts {
 namespace {
 
+// Whether the other side of a partition has listed the current firing in `other`, and whoever
+// closed that incident saw it.
+bool is_closed_elsewhere(const AlertRecord& record, const IncidentFacts& other,
+                         const IncidentLookup& incidents) {
+  const Listing& current = record.current();
+  const auto is_there = [&](const Listing& one) {
+    return one.id() == current.id() && !record.has_ended(one) &&
+           incidents(one.incident).id == other.id;
+  };
+  return other.id != incidents(current.incident).id && other.has_closed(record) &&
+         std::ranges::any_of(record.listings, is_there) &&
+         !standing_of(record, incidents).revived_after;
+}
+
 // Delivers the alert again from its record. If a closed incident accounts for it, it gets a start
 // after that closure. Each start derives from stored times, so peers open the same incident.
 crdt::Result<void> list_again(FeatureContext& context, const AlertConfig& config,
-                              const AlertRecord& record, const IncidentFacts& shown_in) {
+                              const AlertRecord& record, const IncidentLookup& incidents) {
   const AlertDetails& details = record.details.value();
   const Listing& listing = record.current();
   const bool is_grouped = record.key.starts_with(kGroupedRecordPrefix);
@@ -21,24 +35,26 @@ crdt::Result<void> list_again(FeatureContext& context, const AlertConfig& config
   Alert& alert = payload.alerts.front();
   alert.since = alert.since.value_or(alert.id.start);
   alert.id.start = !is_grouped && record.has_ended(listing) ? record.end.at + kTick : listing.start;
-  if (const auto placement = place_without_group(intake, record, alert)) {
-    if (!ReportWriter(intake, payload).move(record, *placement)) return alerts_not_stored();
+  const auto move_to = [&](const Placement& placement) -> crdt::Result<void> {
+    if (!ReportWriter(intake, payload).move(record, placement)) return alerts_not_stored();
     return {};
-  }
+  };
+  if (const auto placement = place_without_group(intake, record, alert)) return move_to(*placement);
   auto placed = place_alerts(intake, payload);
   const auto is_closed = [&] {
     return placed && !placed->placements.empty() && placed->placements.at(0).is_closed;
   };
-  if (is_closed() && shown_in.closure) {
-    const auto closed_at = std::chrono::floor<std::chrono::milliseconds>(shown_in.closure->at);
+  if (const auto& closure = incidents(listing.incident).closure; closure && is_closed()) {
+    const IncidentFacts& covering = incidents(placed->placements.at(0).incident.name());
+    if (is_closed_elsewhere(record, covering, incidents)) return move_to(placed->placements.at(0));
+    const auto closed_at = std::chrono::floor<std::chrono::milliseconds>(
+        std::max(closure->at, covering.closure.value_or(*closure).at));
     alert.id.start = std::max<crdt::WallTime>(closed_at, alert.id.start) + kTick;
     placed = place_alerts(intake, payload);
   }
   if (!placed || is_closed()) return alerts_not_stored();
   if (placed->placements.empty()) return {};  // A rule ignores it now.
-  if (!ReportWriter(intake, payload).move(record, placed->placements.at(0)))
-    return alerts_not_stored();
-  return {};
+  return move_to(placed->placements.at(0));
 }
 
 }  // namespace
@@ -75,7 +91,7 @@ crdt::Result<std::optional<crdt::WallTime>> repair_alert(FeatureContext& context
     if (!config.pages(routing) || *until == crdt::WallTime::max()) return done;
     if (*until > context.cluster_time()) return until;
   }
-  const auto listed = list_again(context, config, *record, shown_in);
+  const auto listed = list_again(context, config, *record, incidents);
   if (!listed) return listed.error();
   return done;
 }

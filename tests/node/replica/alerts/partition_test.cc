@@ -152,6 +152,25 @@ TEST(AlertPartition, MergesTheSummariesOfAStorm) {
   EXPECT_EQ(desk.incidents().back().mentions("as firing"), 2);
 }
 
+TEST(AlertPartition, AResolutionCountsForAnAlertThatTheOtherSideListedElsewhere) {
+  Desk desk;
+  desk.deliver({desk.alert("web-1")});
+  desk.run(5s);
+  desk.split_off(2);
+  desk.command("resolve", 2);
+  desk.run(2s);
+  const json later = desk.alert("web-2");
+  EXPECT_EQ(desk.deliver({later}, 2), "opened");
+  desk.run(2s);
+  EXPECT_EQ(desk.deliver({later}, 0), "updated");
+  desk.command("resolve", 2);
+  desk.rejoin();
+  desk.run(30s);
+  ASSERT_THAT(desk.incidents(), SizeIs(2));
+  EXPECT_EQ(desk.incidents().back().mentions("web-2” as firing"), 1);
+  EXPECT_THAT(desk.attentions(), IsEmpty());
+}
+
 std::map<std::string, crdt::Document> documents_of(Desk& desk, std::size_t peer,
                                                    std::string_view prefix) {
   node::MemoryStore store = desk.cluster.placed(peer);
