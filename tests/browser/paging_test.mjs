@@ -173,7 +173,7 @@ test("a responder on a phone sets a contact, takes a shift and acknowledges", as
   assert.equal((await demo.api(2, "GET", "/schedules/primary/on-call")).person, "U0LEE");
   assert.deepEqual(await tab.accessibilityFindings(), []);
 
-  const path = await demo.declare({ title: "Cache is cold" });
+  const path = await demo.declare({ title: "Cache is cold" }, 2);
   await demo.api(2, "POST", `${path}/commands`, { text: "page primary" });
   await until("the page", async () => (await ntfy.events("lee-new"))[1]);
   await tab.go(path);

@@ -118,8 +118,8 @@ export class Demo extends Child {
   }
 
   // Returns the new incident's path, which is the same in the API and in the console.
-  async declare(fields) {
-    return `/incidents/${(await this.api(1, "POST", "/incidents", fields)).incident.id}`;
+  async declare(fields, peer = 1) {
+    return `/incidents/${(await this.api(peer, "POST", "/incidents", fields)).incident.id}`;
   }
 
   // Delivers a firing alert in Alertmanager's format, and returns its incident's path.
