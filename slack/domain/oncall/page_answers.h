@@ -18,13 +18,15 @@ inline constexpr std::string_view kAcknowledgementFailed =
 inline constexpr std::string_view kTestWorked =
     "The test worked. Real pages are acknowledged in the same way.";
 
-// A page that waits for an answer from one contact.
+// A page that waits for an answer from the owner of a contact. It may not have been sent there.
 struct WaitingPage {
   std::string incident;  // Its document's key.
   std::string page;
   std::string user;
+  std::string title;        // Plain text.
   std::string code;         // See Notification::code.
   std::string external_id;  // Of the last message. Empty if this peer does not know of one.
+  bool was_sent = false;    // This peer knows of a message to the contact that has not failed.
 };
 
 // A `token` is that of a Notification.

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 #include "crdt/base/parse_integer.h"
 #include "slack/base/text/ascii.h"
@@ -101,32 +102,44 @@ bool serve_opt_out(PageAnswers& answers, const Provider& sms, const Form& form) 
   return true;
 }
 
-// Each reply costs a text, so numbers that no page is waiting for get none.
+// Names the first page, and counts the others. REQUIRES at least one.
+std::string waiting_titles(const std::vector<WaitingPage>& pages) {
+  constexpr std::size_t kTitleBytesMax = 100;
+  std::set<std::string> ids;
+  for (const WaitingPage& one : pages) ids.insert(one.page);
+  return '"' + cut_to_bytes(pages.front().title, kTitleBytesMax) + '"' +
+         (ids.size() > 1 ? " and " + std::to_string(ids.size() - 1) + " more" : "");
+}
+
+// A reply can come long after its text. Without a code, it therefore answers only the pages that
+// were sent to that number, and the response names them.
+//
+// Each response costs a text, so numbers that no page is waiting for get none.
 RouteResponse serve_text_reply(PageAnswers& answers, const Form& form) {
   const Provider& sms = *find_provider("sms");
   if (serve_opt_out(answers, sms, form)) return twiml_response("Message", "");
   const auto code = read_text_reply(form.at("Body"));
-  std::vector<WaitingPage> pages = answers.waiting_for(sms, form.at("From"));
-  if (pages.empty()) {
+  std::vector<WaitingPage> waiting = answers.waiting_for(sms, form.at("From"));
+  if (waiting.empty()) {
     const bool is_test = code && answers.is_test_code(*code) &&
                          answers.report(sms, form.at("From"), DeliveryState::kDelivered, "");
     return twiml_response("Message", is_test ? kTestWorked : "");
   }
-  if (!code) return twiml_response("Message", "Not acknowledged. Reply ACK to acknowledge.");
-  const bool any_texted =
-      std::ranges::any_of(pages, [](const WaitingPage& one) { return !one.external_id.empty(); });
-  std::erase_if(pages, [&](const WaitingPage& one) {
-    if (code->empty()) return any_texted && one.external_id.empty();
-    return *code != one.code && *code != one.external_id;
+  std::vector<WaitingPage> answered;
+  std::ranges::copy_if(waiting, std::back_inserter(answered), [&](const WaitingPage& one) {
+    return code && (code->empty() ? one.was_sent : *code == one.code || *code == one.external_id);
   });
-  if (pages.empty()) {
-    return twiml_response("Message",
-                          "No page with that number is waiting, but another is. Reply ACK.");
-  }
-  for (const WaitingPage& one : pages) {
+  for (const WaitingPage& one : answered) {
     if (!answers.acknowledge(one)) return error_response(503, kAcknowledgementFailed);
+    std::erase_if(waiting, [&](const WaitingPage& other) { return other.page == one.page; });
   }
-  return twiml_response("Message", "Acknowledged.");
+  std::string text =
+      answered.empty() ? "Not acknowledged." : "Acknowledged " + waiting_titles(answered) + '.';
+  if (!waiting.empty()) {
+    text += " Still waiting: " + waiting_titles(waiting) + ". Reply ACK " + waiting.front().code +
+            " for that page.";
+  }
+  return twiml_response("Message", text);
 }
 
 // Voicemail also completes a call. A key press has been reported before, and counts for more.
