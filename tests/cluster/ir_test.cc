@@ -60,8 +60,8 @@ TEST_F(IrClient, ResolvesOldIncidentsExceptThoseThatStillNeedSomeone) {
   const std::string paging = declare();
   const std::string snoozed = declare();
   ir({"run", paging, "page @U012AB3CD"});
-  ir({"run", snoozed, "page @U012AB3CD"});
-  ir({"run", snoozed, "snooze 1h"});
+  ir({"run", snoozed, "page @U045EF6GH"});
+  EXPECT_EQ(post("/people/U045EF6GH/commands", {{"text", "snooze 1h"}})["changed"], true);
 
   EXPECT_THAT(ir({"resolve", "--older-than", "1d"}), HasSubstr("Resolved 0, skipped 0."));
   EXPECT_THAT(ir({"resolve", "--older-than", "soon"}, 2), HasSubstr("such as 12h"));

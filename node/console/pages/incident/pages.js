@@ -44,6 +44,17 @@ function pageBanner(store, tone, verbs, title, ...text) {
 }
 
 /**
+ * From someone who was not paged, `snooze` would pause the reminders instead.
+ * @param {IncidentPage[]} pages
+ * @returns {Verb[]}
+ */
+function silencingVerbs(pages) {
+  const me = session.current?.user.id;
+  const wasPaged = pages.some(({ people }) => people.some(({ id }) => id === me));
+  return wasPaged ? ["ack", "snooze"] : ["ack"];
+}
+
+/**
  * @param {IncidentStore} store
  * @param {IncidentPage[]} waiting
  */
@@ -51,7 +62,7 @@ function waitingView(store, waiting) {
   const people = waiting.flatMap((page) => page.people);
   const names = new Set(people.map(({ name }) => name));
   const me = session.current?.user.id ?? "";
-  // Nobody can snooze their own call for help. The command would snooze the reminders instead.
+  // Nobody can acknowledge their own call for help.
   const isOwnCall =
     !me.startsWith("@") &&
     waiting.every((page) => page.started_by?.id === me) &&
@@ -60,7 +71,7 @@ function waitingView(store, waiting) {
   return pageBanner(
     store,
     "danger",
-    isOwnCall ? ["escalate", "cancel"] : ["ack", "snooze", "escalate", "cancel"],
+    [...(isOwnCall ? [] : silencingVerbs(waiting)), "escalate", "cancel"],
     over ? "Nobody has answered the page." : "Paging.",
     names.size > 0 && `Notified so far: ${[...names].join(", ")}.`,
   );
@@ -95,7 +106,8 @@ function answeredView(store, pages) {
   if (answer?.until && last === pause) {
     const title = `${answer.by.name} ${answer.kind} the page.`;
     const text = `Unless the problem ends, it pages again at ${nearTime(answer.until)}.`;
-    return pageBanner(store, "warning", ["ack", "snooze", "escalate", "unack"], title, text);
+    const silencing = silencingVerbs(last ? [last] : []);
+    return pageBanner(store, "warning", [...silencing, "escalate", "unack"], title, text);
   }
   const ack = answer ? answer.kind === "acknowledged" && answer : last?.acknowledgements[0];
   if (!ack) return null;

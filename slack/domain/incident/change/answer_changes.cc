@@ -8,6 +8,7 @@
 #include "slack/base/ids/person_id.h"
 #include "slack/base/text/calendar.h"
 #include "slack/base/text/comma_list.h"
+#include "slack/domain/incident/change/lifecycle.h"
 #include "slack/domain/incident/change/page_changes.h"
 #include "slack/domain/incident/change/task_commands.h"
 #include "slack/domain/incident/model/audience.h"
@@ -40,17 +41,18 @@ crdt::WallTime time_of_answer(const Draft& draft, const Page& page, crdt::WallTi
                   std::max({earlier, replaces, page.start.at}) + std::chrono::microseconds(1));
 }
 
+bool has_gone_to(const Page& page, const std::string& person) {
+  return std::ranges::count(page.people(), person) > 0 || page.start.target == person;
+}
+
 // Someone who was paged answers for their own team. Nobody acknowledges or snoozes their own call
 // for help, or answers for an alert that they cannot see, unless the page went to them too. A token
 // answers everything.
 PageList pages_for_actor(const std::vector<Page>& pages, const std::string& actor,
                          AnswerKind kind) {
-  const auto names_actor = [&](const Page& page) {
-    return std::ranges::count(page.people(), actor) > 0 || page.start.target == actor;
-  };
   std::set<std::string> own_targets;
   for (const Page& page : pages) {
-    if (names_actor(page)) own_targets.insert(page.start.target);
+    if (has_gone_to(page, actor)) own_targets.insert(page.start.target);
   }
   const bool silences = kind == AnswerKind::kAcknowledge || kind == AnswerKind::kSnooze;
   PageList chosen;
@@ -59,7 +61,7 @@ PageList pages_for_actor(const std::vector<Page>& pages, const std::string& acto
     const bool is_for_others = !own_targets.empty() && !own_targets.contains(page.start.target);
     const bool needs_name = is_starter || page.alerts.has_hidden;
     if (!PersonId(actor).is_person() || (is_starter && !silences) ||
-        (!is_for_others && (!needs_name || names_actor(page)))) {
+        (!is_for_others && (!needs_name || has_gone_to(page, actor)))) {
       chosen.push_back(&page);
     }
   }
@@ -75,6 +77,12 @@ PageList pages_to_answer_in(const Draft& draft, const std::vector<Page>& pages,
                       draft.situation().now.cluster_time, [&](const Page&) { return is_firing; });
   if (is_closed_in(draft))
     std::erase_if(chosen, [](const Page* page) { return !page->has_alerts; });
+  // Whoever wants fewer reminders must not silence a page that is meant to wake someone else.
+  if (const auto* snooze = std::get_if<Snooze>(&command)) {
+    if (snooze->subject == Snooze::Subject::kReminders) return {};
+    if (snooze->subject == Snooze::Subject::kUnnamed)
+      std::erase_if(chosen, [&](const Page* page) { return !has_gone_to(*page, draft.actor()); });
+  }
   // Whoever has paged someone by mistake means that page, and not the alerts'.
   const auto is_others = [&](const Page* page) { return page->start.by != draft.actor(); };
   if (kind == AnswerKind::kCancel && !std::ranges::all_of(chosen, is_others))
@@ -95,6 +103,27 @@ void explain_nothing_to_answer(Draft& draft, const PageList& pages, AnswerKind k
   const std::string& by = earlier.front().by;
   draft.tell((PersonId(by).is_person() ? PersonId(by).mention() : by) +
              " has already acknowledged the page.");
+}
+
+// Says how the actor can do to the pages what `snooze` has done to the reminders.
+std::string advice_on_snoozing(const Draft& draft, const std::vector<Page>& pages, Snooze snooze) {
+  snooze.subject = Snooze::Subject::kPages;
+  const PageList others = pages_to_answer_in(draft, pages, snooze);
+  const bool resumes = snooze.duration.count() == 0;
+  if (others.empty()) {
+    const bool is_paging = !resumes && std::ranges::any_of(pages, &Page::escalating);
+    return is_paging ? "The page goes on. Whoever has been paged can snooze it." : "";
+  }
+  const std::string lead =
+      resumes ? "The page stays snoozed. To resume it, " : "The page goes on. To snooze it, ";
+  const bool has_alerts = std::ranges::any_of(others, &Page::has_alerts);
+  if (!PersonId(draft.actor()).is_person()) {
+    return lead + "send `" + to_text(Command(Snooze{snooze.duration})) + "` to " +
+           (has_alerts ? "`POST /api/v1/alerts/ID/commands`."
+                       : "`POST /api/v1/people/ID/commands`, for the person who was paged.");
+  }
+  if (draft.situation().channel) return lead + "use `" + to_text(Command(snooze)) + "`.";
+  return lead + (has_alerts ? "open its alert on the Alerts page." : "ask whoever was paged.");
 }
 
 // Returns false if the page goes on.
@@ -277,6 +306,14 @@ void answer_pages(Draft& draft, const Command& command) {
     explain_nothing_to_answer(draft, own, answer->kind);
   }
   if (draft.changed() && draft.situation().partitioned) draft.tell(std::string(kPeerOutOfReach));
+}
+
+void run_snooze(Draft& draft, const Snooze& snooze) {
+  if (snooze.subject == Snooze::Subject::kPages || concerns_pages(draft, snooze))
+    return answer_pages(draft, snooze);
+  snooze_reminders(draft, snooze);
+  std::string advice = advice_on_snoozing(draft, read_pages(draft.document()), snooze);
+  if (!advice.empty()) draft.tell(std::move(advice));
 }
 
 }  // namespace slack::incident

@@ -57,5 +57,7 @@ void acknowledge_page(Draft& draft, const Page& page, crdt::WallTime replaces = 
 // These two take the incident's pages that the actor can answer for. See docs/guides/paging.md.
 [[nodiscard]] bool concerns_pages(const Draft& draft, const Command& command);
 void answer_pages(Draft& draft, const Command& command);
+// Pauses either pages or the reminders. See Snooze::Subject.
+void run_snooze(Draft& draft, const Snooze& snooze);
 
 }  // namespace slack::incident

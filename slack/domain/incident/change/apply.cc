@@ -76,9 +76,8 @@ bool apply_command(Draft& draft, const Command& command, std::size_t index) {
     set_role(draft, *role);
   } else if (const auto* call = std::get_if<SetCall>(&command)) {
     if (ensure_declared(draft)) change_field(draft, {FieldKind::kCall}, call->url);
-  } else if (const auto* snooze = std::get_if<Snooze>(&command);
-             snooze != nullptr && !concerns_pages(draft, command)) {
-    snooze_reminders(draft, *snooze);
+  } else if (const auto* snooze = std::get_if<Snooze>(&command)) {
+    run_snooze(draft, *snooze);
   } else if (const auto* page = std::get_if<StartPage>(&command)) {
     run_page_command(draft, *page);
   } else if (is_answer(command)) {

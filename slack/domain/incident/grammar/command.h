@@ -207,9 +207,16 @@ struct SetCall {
   bool operator==(const SetCall&) const = default;
 };
 
-// Pauses the running pages, or else the incident's reminders. Zero resumes them.
+// Pauses pages or the incident's reminders. Zero resumes them.
 struct Snooze {
+  enum class Subject {
+    kUnnamed,  // The sender's own running pages, or else the reminders.
+    kPages,    // Also pages that went to others.
+    kReminders,
+  };
+
   std::chrono::seconds duration = std::chrono::hours(1);
+  Subject subject = Subject::kUnnamed;
 
   bool operator==(const Snooze&) const = default;
 };

@@ -311,7 +311,11 @@ class Guesser {
   }
 
   void guess_from_verb() {
-    if (is_about("reminders reminding nagging pinging")) guesses_.emplace_back(Snooze{});
+    if (is_about("reminders reminding")) {
+      guesses_.emplace_back(Snooze{.subject = Snooze::Subject::kReminders});
+    } else if (is_about("nagging pinging")) {
+      guesses_.emplace_back(Snooze{});
+    }
     if (is(tokens_[0], "undo revert scratch") && is_about("that")) guesses_.emplace_back(Undo{});
     const auto colon = std::ranges::find(tokens_, Kind::kColon, &Token::kind);
     const std::string text(

@@ -127,12 +127,24 @@ std::optional<TypedTime> time_in(Tokens tokens) {
 
 namespace {
 
+Snooze::Subject subject_of_snooze(Tokens arguments) {
+  const auto says = [&](std::string_view words) {
+    return std::ranges::any_of(arguments, [&](const Token& token) { return is(token, words); });
+  };
+  const bool names_pages = says("page pages alert");
+  if (says("reminder reminders") && !names_pages) return Snooze::Subject::kReminders;
+  const bool is_limited = says("my reminder reminders");
+  return names_pages && !is_limited ? Snooze::Subject::kPages : Snooze::Subject::kUnnamed;
+}
+
 // "snooze for 10 min getting to my laptop"
 Match ask_about_snooze_with_reason(const Call& call) {
-  for (std::size_t size = std::min<std::size_t>(call.arguments.size(), 4);
-       size > 0 && call.input.from_person(); --size) {
-    if (const auto duration = duration_in(call.arguments.first(size)))
-      return ask_or_add(call.input, {Snooze{*duration}});
+  if (call.arguments.empty() || !call.input.from_person()) return std::nullopt;
+  const Snooze::Subject subject = subject_of_snooze(call.arguments.first(1));
+  const Tokens rest = call.arguments.subspan(subject == Snooze::Subject::kUnnamed ? 0 : 1);
+  for (std::size_t size = std::min<std::size_t>(rest.size(), 4); size > 0; --size) {
+    if (const auto duration = duration_in(rest.first(size)))
+      return ask_or_add(call.input, {Snooze{*duration, subject}});
   }
   return std::nullopt;
 }
@@ -145,16 +157,18 @@ Match read_duration(const Call& call) {
                           ? "for all the reminder reminders and this it my page pages alert"
                           : "for all the reminder reminders and");
   if (!text) return std::nullopt;
-  const Snooze resume{std::chrono::minutes(0)};
+  const Snooze::Subject subject = subject_of_snooze(call.arguments);
+  const Snooze resume{std::chrono::minutes(0), subject};
   if (call.verb.key == "unsnooze") return text->empty() ? Match(Reading{resume}) : std::nullopt;
-  if (text->empty()) return Reading{Snooze{}};
+  if (text->empty()) return Reading{Snooze{.subject = subject}};
   if (has_word("off stop cancel 0", *text)) return Reading{resume};
   if (const auto duration = crdt::parse_whole<std::chrono::seconds>(*text))
-    return Reading{Snooze{*duration}};
+    return Reading{Snooze{*duration, subject}};
   if (!is_numeric({Kind::kWord, {}, *text})) return ask_about_snooze_with_reason(call);
   Commands options;
   for (const char* unit : {"m", "h"}) {
-    if (const auto duration = parse_minutes(*text + unit)) options.emplace_back(Snooze{*duration});
+    if (const auto duration = parse_minutes(*text + unit))
+      options.emplace_back(Snooze{*duration, subject});
   }
   return ask("For how long? Give a whole number and a unit, as in `30m`, `2h` or `1d`.",
              std::move(options));

@@ -194,9 +194,12 @@ struct CommandWriter {
 
   std::string operator()(const Snooze& snooze) const {
     const auto seconds = snooze.duration.count();
-    if (seconds == 0) return "snooze off";
-    if (seconds % 3600 == 0) return "snooze " + std::to_string(seconds / 3600) + 'h';
-    return "snooze " +
+    std::string verb = "snooze ";
+    if (snooze.subject == Snooze::Subject::kPages) verb += "page ";
+    if (snooze.subject == Snooze::Subject::kReminders) verb += "reminders ";
+    if (seconds == 0) return verb + "off";
+    if (seconds % 3600 == 0) return verb + std::to_string(seconds / 3600) + 'h';
+    return verb +
            (seconds % 60 == 0 ? std::to_string(seconds / 60) + 'm' : std::to_string(seconds) + 's');
   }
 

@@ -90,8 +90,10 @@ constexpr Verb kVerbTable[] = {
     {Section::kIncident, Shape::kPlaybook, "playbook playbooks", "", "playbook NAME;playbooks",
      "Add a playbook's tasks, or list the playbooks."},
     {Section::kIncident, Shape::kDuration, "snooze", "unsnooze", "snooze [2h];snooze off",
-     "Pause or resume your pages, or without a running page, reminders.",
-     "The default is one hour. Durations look like `30m`, `2h` or `1d`, up to `7d`."},
+     "Pause or resume your pages, or if you have none, the reminders.",
+     "The default is one hour. Durations look like `30m`, `2h` or `1d`, up to `7d`. In an "
+     "incident, `snooze reminders` never pauses a page. In Slack, `snooze page` also pauses a page "
+     "that went to someone else."},
     {Section::kIncident, Shape::kResolution, "resolve", "", "resolve;resolve: TEXT",
      "Resolve the incident.",
      "A closing update needs the colon, because \"resolve DNS issue\" may be a task."},

@@ -55,6 +55,9 @@ RouteResponse post_own_command(const OnCallRequest& call) {
   const Settings settings = settings_for(call.context, call.request.caller);
   const alerts::AlertRequest request = request_of(call, settings);
   const Command command = alerts::parse_answer(request, *text);
+  const auto* snooze = std::get_if<Snooze>(&command);
+  if (snooze != nullptr && snooze->subject == Snooze::Subject::kReminders)
+    return error_response(422, "reminders belong to an incident; send this to its commands");
   if (!is_answer(command)) {
     return error_response(422,
                           "expected ack, unack, snooze 30m, escalate, escalate to NAME, reassign "

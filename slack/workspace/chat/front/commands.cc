@@ -40,6 +40,8 @@ Outcome offer_form(const OpenForm& form, std::string_view command_name) {
 
 // Returns nothing if the answer is meant for this channel's incident.
 std::optional<Outcome> answer_own_pages(Session& session, const Command& command) {
+  const auto* snooze = std::get_if<Snooze>(&command);
+  if (snooze != nullptr && snooze->subject == Snooze::Subject::kReminders) return std::nullopt;
   const auto* acknowledge = std::get_if<Acknowledge>(&command);
   const bool is_declared = read_incident(session.document(), session.situation().id).declared;
   if (acknowledge == nullptr || !acknowledge->everywhere) {

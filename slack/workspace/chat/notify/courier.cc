@@ -54,8 +54,8 @@ MessageText compose(const Turn& turn, const Batch& batch) {
     break;
   }
   if (first.reminder) {
-    out.offer({offer_command("Snooze for an hour", "snooze 1h"),
-               offer_command("Snooze for a day", "snooze 24h")});
+    out.offer({offer_command("Snooze for an hour", "snooze reminders 1h"),
+               offer_command("Snooze for a day", "snooze reminders 24h")});
   }
   Message message = to_message(out.finish());
   bind_buttons(message, turn.handle.id);

@@ -281,7 +281,9 @@ TEST(Grammar, ChangesTheIncident) {
   expect_command({"reopen", "reopen the incident"}, ReopenIncident{});
   expect_command({"playbook DB-failover", "run playbook db-failover"}, RunPlaybook{"db-failover"});
   expect_command({"snooze", "snooze 1h", "snooze for an hour"}, Snooze{});
-  expect_command({"snooze 1h30m", "snooze reminders 90 min"}, Snooze{std::chrono::minutes(90)});
+  expect_command({"snooze 1h30m"}, Snooze{std::chrono::minutes(90)});
+  expect_command({"snooze reminders 90 min"},
+                 Snooze{std::chrono::minutes(90), Snooze::Subject::kReminders});
   expect_command({"snooze off", "unsnooze"}, Snooze{std::chrono::minutes(0)});
   expect_command({"note 3 it rains", "note #3: it rains", "note on task 3 - it rains"},
                  Note{TaskRef{3}, "it rains"});

@@ -59,7 +59,9 @@ TEST(PagingVerbs, TakeSmallWordsFromPeople) {
                      SteerPage{Steer::kReassign, "", "payments"});
   expect_from_people({"cancel my page"}, SteerPage{Steer::kCancel});
   expect_from_people({"ack all my pages"}, Acknowledge{.everywhere = true});
-  expect_from_people({"snooze this page for 30m"}, Snooze{std::chrono::minutes(30)});
+  expect_from_people({"snooze my page for 30m"}, Snooze{std::chrono::minutes(30)});
+  expect_from_people({"snooze this page for 30m", "snooze page 30m"},
+                     Snooze{std::chrono::minutes(30), Snooze::Subject::kPages});
   expect_from_people({"oncall checkout", "who is on call for checkout?"}, OnCall{"checkout"});
 }
 
