@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <map>
+#include <nlohmann/json.hpp>
 #include <optional>
 
 #include "crdt/types/remove_wins_set.h"
+#include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
@@ -42,21 +44,22 @@ bool can_have(const Rule& rule, const Severity& severity, const Settings& settin
          });
 }
 
+// Whether alerts arrive without a service. Only those need a rule or a severity that pages.
+enum class OtherAlerts { kNone, kPossible, kExpected };
+
 class RouteReview {
  public:
   RouteReview(const AlertConfig& config, oncall::OnCallSetup& setup)
       : config_(config), setup_(setup), settings_(config.settings) {}
 
-  Findings run() {
+  Findings run(bool has_unrouted_alert) {
     const std::map<std::string, std::vector<std::string>> routes = routes_by_target();
     for (const auto& [target, causes] : routes) review_target(target, causes);
     for (const auto& [name, service] : config_.services) review_service(name, service);
     review_trials();
-    // The alerts of a token with a service need no rule that pages.
-    const bool has_other_alerts = review_tokens() || config_.services.empty() ||
-                                  !setup_.names("incident/heartbeats/").empty();
-    if (has_other_alerts && (!routes.empty() || !setup_.names(oncall::kPolicyKeys).empty()))
-      review_severities();
+    const OtherAlerts others = review_senders();
+    if (!routes.empty() || !setup_.names(oncall::kPolicyKeys).empty())
+      review_severities(has_unrouted_alert ? OtherAlerts::kExpected : others);
     return std::move(findings_);
   }
 
@@ -97,27 +100,49 @@ class RouteReview {
                          "Correct the name, the policy or its schedule with `muster apply`"});
   }
 
-  // Returns whether a sender's token has no service.
-  bool review_tokens() {
+  OtherAlerts review_senders() {
+    const std::size_t tokens = review_tokens();
+    const std::vector<std::string> heartbeats = setup_.names(kHeartbeatKeys);
+    bool has_unbound_heartbeat = false;
+    for (const std::string& name : heartbeats) {
+      const auto value = parse_json(setup_.people().reader().value(kHeartbeatKeys, name));
+      const std::string service = value ? to_lower(trim(string_at(*value, "service"))) : "";
+      has_unbound_heartbeat |= service.empty();
+      review_sender("heartbeat", name, service, "change");
+    }
+    // A heartbeat needs a token, which may send nothing else.
+    if (has_unbound_heartbeat || tokens > heartbeats.size()) return OtherAlerts::kExpected;
+    if (tokens == 0 && !config_.services.empty()) return OtherAlerts::kNone;
+    const bool has_only_rules = config_.services.empty() && !config_.rules.rules.empty();
+    return has_only_rules ? OtherAlerts::kExpected : OtherAlerts::kPossible;
+  }
+
+  void review_sender(const std::string& kind, const std::string& name, const std::string& service,
+                     const std::string& remedy_verb) {
+    if (service.empty() || config_.service(service) != nullptr) return;
+    findings_.push_back(
+        {"route-to-nobody",
+         "The " + kind + ' ' + escape_control(name) + " is for the service " +
+             escape_control(service) + ", which does not exist. " + consequence(config_),
+         "Add the service with `muster apply`, or " + remedy_verb + " the " + kind});
+  }
+
+  // Returns how many senders' tokens have no service.
+  std::size_t review_tokens() {
     const auto grants = setup_.peer().document(std::string(kGrantsKey));
-    if (!grants) return false;
+    if (!grants) return 0;
     const crdt::RemoveWinsSet granted{std::string(kGrantedNamesPath)};
-    bool has_unbound = false;
+    std::size_t unbound = 0;
     crdt::for_each_below(
         *grants, kTokensPath, [&](const auto&, auto leaves, std::string_view rest) {
           const std::string token = crdt::unescape_part(rest);
           if (!leaves.front().value.starts_with("alerts ") || !granted.contains(*grants, token))
             return;
           const std::string service = token_service_in(*grants, token);
-          has_unbound |= service.empty();
-          if (service.empty() || config_.service(service) != nullptr) return;
-          findings_.push_back({"route-to-nobody",
-                               "The token " + escape_control(token) + " is for the service " +
-                                   escape_control(service) + ", which does not exist. " +
-                                   consequence(config_),
-                               "Add the service with `muster apply`, or revoke the token"});
+          if (service.empty()) ++unbound;
+          review_sender("token", token, service, "revoke");
         });
-    return has_unbound;
+    return unbound;
   }
 
   void review_service(const std::string& name, const oncall::Service& service) {
@@ -160,7 +185,8 @@ class RouteReview {
          "Remove `trial` from each before you turn off its other pager", false});
   }
 
-  void review_severities() {
+  void review_severities(OtherAlerts others) {
+    if (others == OtherAlerts::kNone) return;
     std::vector<std::string> silent;
     for (const Severity& severity : settings_.severities) {
       if (!can_page(severity)) silent.push_back(escape_control(severity.label));
@@ -171,11 +197,13 @@ class RouteReview {
     const std::string remedy =
         "Give the severity " + label + " or a rule a `page`, or set safeguards.fallback";
     if (!can_page(first)) {
-      findings_.push_back({"severity-pages-nobody",
-                           "No rule or severity pages for alerts of " + comma_list(silent) +
-                               ", so critical alerts do not page" +
-                               (has_fallback ? " anyone but the fallback" : ""),
-                           remedy, !has_fallback});
+      const bool is_expected = others == OtherAlerts::kExpected;
+      std::string message = "No rule or severity pages for alerts of " + comma_list(silent) +
+                            ", so critical alerts " + (is_expected ? "do" : "would") + " not page";
+      if (has_fallback) message += " anyone but the fallback";
+      if (!is_expected || !config_.services.empty()) message += " if their sender has no service";
+      findings_.push_back(
+          {"severity-pages-nobody", std::move(message), remedy, is_expected && !has_fallback});
       return;
     }
     const std::vector<Rule>& rules = config_.rules.rules;
@@ -218,8 +246,9 @@ class RouteReview {
 
 }  // namespace
 
-Findings review_routes(const AlertConfig& config, oncall::OnCallSetup& setup) {
-  return RouteReview(config, setup).run();
+Findings review_routes(const AlertConfig& config, oncall::OnCallSetup& setup,
+                       bool has_unrouted_alert) {
+  return RouteReview(config, setup).run(has_unrouted_alert);
 }
 
 std::vector<std::string> review_alert(const AlertConfig& config, const Routing& routing,
@@ -234,7 +263,7 @@ std::vector<std::string> review_alert(const AlertConfig& config, const Routing& 
   }
   if (routing.on_trial)
     problems.push_back("The service " + routing.service + " is on trial, so nobody is paged");
-  if (routing.policies.empty() && routing.has_first_severity) {
+  if (routing.lacks_route()) {
     problems.push_back("It has the first severity, and no rule or severity pages for it. " +
                        consequence(config));
   }

@@ -11,7 +11,9 @@
 
 namespace slack::alerts {
 
-[[nodiscard]] Findings review_routes(const AlertConfig& config, oncall::OnCallSetup& setup);
+// `has_unrouted_alert` says whether an alert with Routing::lacks_route() is firing.
+[[nodiscard]] Findings review_routes(const AlertConfig& config, oncall::OnCallSetup& setup,
+                                     bool has_unrouted_alert = false);
 
 // Returns a plain sentence for each reason why an alert would wake nobody now.
 [[nodiscard]] std::vector<std::string> review_alert(const AlertConfig& config,

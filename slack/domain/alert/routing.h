@@ -16,6 +16,8 @@
 
 namespace slack::alerts {
 
+inline constexpr std::string_view kHeartbeatKeys = "incident/heartbeats/";
+
 struct Routing {
   std::string severity{};  // A name, or "" for none.
   std::set<std::string> policies{};
@@ -26,6 +28,9 @@ struct Routing {
   bool opens_incident = true;
   // Set if the service is on trial. It has the policies that `policies` would have.
   std::optional<std::set<std::string>> on_trial{};
+
+  // Whether the alert is critical, and nothing pages for it or silences it on purpose.
+  [[nodiscard]] bool lacks_route() const { return policies.empty() && has_first_severity; }
 };
 
 // The parts of the replicated configuration that decide about alerts.

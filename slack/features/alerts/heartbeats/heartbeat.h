@@ -14,12 +14,12 @@
 #include <vector>
 
 #include "slack/base/json/read_value.h"
+#include "slack/domain/alert/routing.h"
 #include "slack/features/alerts/events/event.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::alerts {
 
-inline constexpr std::string_view kHeartbeatKeys = "incident/heartbeats/";
 inline constexpr std::string_view kHeartbeatConfigPrefix = "config/incident/heartbeats/";
 inline constexpr std::string_view kBeatKeyPrefix = "alert/beat/";
 inline constexpr std::size_t kHeartbeatsMax = 1000;

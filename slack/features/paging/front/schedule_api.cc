@@ -314,8 +314,11 @@ RouteResponse get_warnings(const OnCallRequest& call) {
                         "The console's Alerts page and GET /api/v1/alerts list them. Acknowledge "
                         "each, and repair its route"});
   }
-  if (const alerts::AlertConfig* config = call.watch.config())
-    std::ranges::move(alerts::review_routes(*config, call.setup), std::back_inserter(findings));
+  const bool has_unrouted_alert = call.watch.has_unrouted_alert();
+  if (const alerts::AlertConfig* config = call.watch.config()) {
+    std::ranges::move(alerts::review_routes(*config, call.setup, has_unrouted_alert),
+                      std::back_inserter(findings));
+  }
   std::ranges::move(review(call.setup), std::back_inserter(findings));
   nlohmann::json warnings = nlohmann::json::array();
   for (const Finding& finding : findings) {

@@ -126,6 +126,16 @@ std::vector<ChannelId> AlertWatch::active_incidents() const {
   return incidents;
 }
 
+bool AlertWatch::has_unrouted_alert() {
+  if (config() == nullptr) return false;
+  const auto is_unrouted = [&](const WatchedAlert* alert) {
+    return alerts::routing_of(alert->record.details.value(), *latest_config_).lacks_route();
+  };
+  return std::ranges::any_of(active_incidents(), [&](const ChannelId& incident) {
+    return !incident.is_service() && std::ranges::any_of(alerts_in(incident).shown, is_unrouted);
+  });
+}
+
 std::vector<std::string> AlertWatch::firing_for(const std::string& schedule) {
   if (config() == nullptr) return {};
   const alerts::Moment now = moment();

@@ -59,6 +59,8 @@ class AlertWatch {
   // Returns the names of the alerts that fire and can page the schedule, in markup. A private alert
   // is only called that.
   [[nodiscard]] std::vector<std::string> firing_for(const std::string& schedule);
+  // Whether an alert with Routing::lacks_route() fires.
+  [[nodiscard]] bool has_unrouted_alert();
 
   // Sets the page's alerts and its text. Returns false if none of its alerts needs it now.
   bool describe(FoundPage& found);

@@ -1,0 +1,41 @@
+// `doctor` fails for a missing route only where an alert would need it.
+#include "tests/node/replica/services/shop.h"
+
+namespace tests::paging {
+namespace {
+
+constexpr const char* kHeartbeatOfShop =
+    R"({"heartbeats": {"backup": {"every": "1d", "grace": "2h", "service": "shop"}}})";
+
+TEST(MissingRoutes, AreNoProblemForATeamThatPagesOnlyByHand) {
+  Pager team(json{{"alerts", nullptr}});
+  EXPECT_EQ(team.warning("severity-pages-nobody"), "");
+  team.grant("monitor", "alerts");
+  EXPECT_THAT(team.warning("severity-pages-nobody"), HasSubstr("critical alerts do not page"));
+}
+
+TEST(MissingRoutes, AreNoProblemForAHeartbeatWithAServiceOrForItsToken) {
+  Shop team(kHeartbeatOfShop);
+  EXPECT_EQ(team.warning("severity-pages-nobody"), "");
+  team.grant("backups", "alerts");
+  EXPECT_EQ(team.warning("severity-pages-nobody"), "");
+}
+
+TEST(MissingRoutes, AreAProblemOnceACriticalAlertHasPagedNobody) {
+  Shop team(kHeartbeatOfShop);
+  team.fire();
+  team.wait(1min);
+  EXPECT_THAT(team.news(), IsEmpty());
+  EXPECT_THAT(team.warning("severity-pages-nobody"), HasSubstr("critical alerts do not page"));
+}
+
+TEST(MissingRoutes, AreAProblemForAHeartbeatWithoutItsService) {
+  Shop team(kHeartbeatOfShop);
+  team.apply(json::parse(R"({"heartbeats": {"cron": {"every": "1d"}}})"));
+  EXPECT_THAT(team.warning("severity-pages-nobody"), HasSubstr("critical alerts do not page"));
+  EXPECT_THAT(team.apply(json::parse(R"({"services": {"shop": null}})"))["warnings"].dump(),
+              HasSubstr("The heartbeat backup is for the service shop, which does not exist"));
+}
+
+}  // namespace
+}  // namespace tests::paging
