@@ -111,6 +111,13 @@ void Driver::take_batch() {
   queue_.erase(queue_.begin(), end);
 }
 
+void Driver::shorten_batch(std::size_t kept) {
+  const auto rest = batch_.begin() + static_cast<std::ptrdiff_t>(kept);
+  queue_.insert(queue_.begin(), std::make_move_iterator(rest),
+                std::make_move_iterator(batch_.end()));
+  batch_.erase(rest, batch_.end());
+}
+
 void Driver::run_batch(const crdt::Now& now) {
   if (queue_.empty()) return;
   check_clocks(now);
@@ -120,7 +127,7 @@ void Driver::run_batch(const crdt::Now& now) {
   CHECK(batch_.empty());
   take_batch();
   crdt::Transaction& txn = store_.begin();
-  std::optional<Effects> stepped = step_all(now, txn, batch_);
+  std::optional<Effects> stepped = step_all(now, txn);
   if (!stepped) return abandon_batch(now);
   Effects effects = *std::move(stepped);
   if (abort_if_behind_slack(now)) return;
@@ -172,9 +179,7 @@ bool Driver::abort_if_behind_slack(const crdt::Now& now) {
   const auto evidence = detector_->check_slack_time(now, *timestamp);
   if (!evidence || read_only()) return false;
   store_.abort();
-  queue_.insert(queue_.begin(), std::make_move_iterator(batch_.begin()),
-                std::make_move_iterator(batch_.end()));
-  batch_.clear();
+  shorten_batch(0);
   begin_epoch(now, *evidence);
   return true;
 }
@@ -198,11 +203,16 @@ Effects Driver::step(const crdt::Now& now, crdt::Transaction& txn, const Event& 
   return effects;
 }
 
-std::optional<Effects> Driver::step_all(const crdt::Now& now, crdt::Transaction& txn,
-                                        const std::vector<Event>& batch) {
+std::optional<Effects> Driver::step_all(const crdt::Now& now, crdt::Transaction& txn) {
   Effects effects;
   try {
-    for (const Event& event : batch) effects.append(step(now, txn, event));
+    std::size_t count = 0;
+    for (std::size_t bytes = 0; count < batch_.size() && bytes < kBatchReplyBytesMax; ++count) {
+      Effects more = step(now, txn, batch_[count]);
+      for (const HttpReply& reply : more.replies) bytes += reply.body.size();
+      effects.append(std::move(more));
+    }
+    shorten_batch(count);
     effects.append(replica_->step(now, txn, BatchEnd{}));
   } catch (const crdt::UnreadableRow& error) {
     notify(Level::kError, std::string(error.what()) + "; reloading from the store");
@@ -290,7 +300,7 @@ void Driver::answer_read_only(const crdt::Now& now) {
   std::erase_if(batch_, [](const Event& event) { return !is_about_an_exchange(event); });
   replace_replica(now, Replica::Mode::kReadOnly);
   if (batch_.empty()) return;
-  std::optional<Effects> effects = step_all(now, store_.begin(), batch_);
+  std::optional<Effects> effects = step_all(now, store_.begin());
   const bool reliable = effects && reads_are_reliable();
   store_.abort();
   if (!reliable) return discard_unreliable_batch(now);

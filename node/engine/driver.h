@@ -56,6 +56,8 @@ class Driver {
   // A batch ends once it has this many bytes from links. This keeps commits short during a resync,
   // for other users of the same disk.
   static constexpr std::size_t kBatchBytesMax = 256 << 10;
+  // A batch also ends once its replies have this many bytes, because all wait for its commit.
+  static constexpr std::size_t kBatchReplyBytesMax = 4 << 20;
   // Far above what the open connections can queue.
   static constexpr std::size_t kQueueEventsMax = 65'536;
   static constexpr std::chrono::seconds kProbeEvery{2};
@@ -101,6 +103,8 @@ class Driver {
 
  private:
   void take_batch();
+  // Moves all but the batch's first `kept` events back to the front of the queue.
+  void shorten_batch(std::size_t kept);
   void build(const crdt::Now& now, Replica::Mode mode);
   // Drops the Replica, its links and the exchanges that it owes an answer, and builds a new one.
   void replace_replica(const crdt::Now& now, Replica::Mode mode);
@@ -113,8 +117,7 @@ class Driver {
   void probe(const crdt::Now& now);
   Effects step(const crdt::Now& now, crdt::Transaction& txn, const Event& event);
   // Returns nothing if a cached document could not read one of its rows.
-  std::optional<Effects> step_all(const crdt::Now& now, crdt::Transaction& txn,
-                                  const std::vector<Event>& batch);
+  std::optional<Effects> step_all(const crdt::Now& now, crdt::Transaction& txn);
   void recover(const crdt::Now& now, const CommitError& error);
   // REQUIRES a read-only Replica. Replaces it, unless another batch failed within kProbeEvery.
   void resume_writes(const crdt::Now& now);

@@ -9,6 +9,7 @@
 #include "crdt/base/check.h"
 #include "node/core/admin_token.h"
 #include "node/core/sender_token.h"
+#include "node/os/clock.h"
 #include "slack/base/text/ascii.h"
 #include "slack/runtime/feature/route.h"
 
@@ -19,8 +20,11 @@ namespace asio = boost::asio;
 
 namespace {
 
-// Larger responses are rare, so a larger buffer is freed.
-constexpr std::size_t kOutBytesKept = 64 << 10;
+// A larger body is shared instead of copied, and a larger buffer is freed.
+constexpr std::size_t kOutBytesKept = 16 << 10;
+// The kernel would otherwise queue megabytes for each slow reader, and count them against the
+// memory limit of a container.
+constexpr int kKernelUnsentBytesMax = 32 << 10;
 constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
 constexpr std::string_view kAbandonedBody =
     "{\"error\":\"the peer restarted before it could respond; try again\"}";
@@ -48,9 +52,9 @@ void HttpConnection::open(TcpSocket socket) {
   CHECK(stage_ == Stage::kClosed && handlers_ == 0);
   socket_ = std::move(socket);
   set_socket_options(socket_);
+  limit_unsent_bytes(socket_, kKernelUnsentBytesMax);
   parser_.reset();
-  in_begin_ = in_end_ = lingered_ = out_sent_ = 0;
-  out_.clear();
+  in_begin_ = in_end_ = lingered_ = 0;
   writing_ = report_drained_ = watching_ = has_pipelined_input_ = false;
   keep_alive_ = true;
   stage_ = Stage::kIdle;
@@ -177,12 +181,14 @@ void HttpConnection::reply(HttpReply&& reply) {
   // With 304, a length would have to be that of the body that the client has.
   if (!reply.streamed && reply.status != 304) head.length = reply.body.size();
   append_head(out_, head);
+  if (host_.logs_requests()) log_answer(reply.status, reply.body.size());
   if (chunked_) {
     append_chunk(out_, reply.body);
+  } else if (!is_head_ && !streams && reply.body.size() > kOutBytesKept) {
+    body_ = host_.bodies().share(std::move(reply.body));
   } else if (!is_head_) {
     out_ += reply.body;
   }
-  if (host_.logs_requests()) log_answer(reply.status, reply.body.size());
   if (streams) {
     stage_ = Stage::kStream;
   } else {
@@ -240,10 +246,12 @@ void HttpConnection::refuse(int status, std::string_view text) {
 
 void HttpConnection::flush() {
   if (writing_) return;
-  while (out_sent_ < out_.size()) {
+  const asio::const_buffer head = asio::buffer(out_);
+  const asio::const_buffer body = body_ ? asio::buffer(*body_) : asio::const_buffer();
+  while (out_sent_ < head.size() + body.size()) {
+    const std::size_t body_sent = out_sent_ - std::min(out_sent_, head.size());
     error_code error;
-    out_sent_ +=
-        socket_.write_some(asio::buffer(out_.data() + out_sent_, out_.size() - out_sent_), error);
+    out_sent_ += socket_.write_some(std::array{head + out_sent_, body + body_sent}, error);
     if (error == asio::error::would_block) return write_later();
     if (error) return close();
   }
@@ -253,6 +261,7 @@ void HttpConnection::flush() {
 // Waits instead of writing asynchronously, because a stream's next part can reallocate out_.
 void HttpConnection::write_later() {
   writing_ = true;
+  blocked_at_ = read_clock().steady;
   deadline_ = host_.deadline(HttpHost::TimeoutKind::kWrite);
   ++handlers_;
   socket_.async_wait(TcpSocket::wait_write, [this](error_code error) { on_writable(error); });
@@ -266,10 +275,19 @@ void HttpConnection::on_writable(error_code error) {
   flush();
 }
 
-void HttpConnection::flushed() {
+std::optional<crdt::Instant> HttpConnection::blocked_since() const {
+  return writing_ && stage_ != Stage::kClosed ? std::optional(blocked_at_) : std::nullopt;
+}
+
+void HttpConnection::release_output() {
   out_.clear();
+  body_.reset();
   out_sent_ = 0;
   if (out_.capacity() > kOutBytesKept) out_.shrink_to_fit();
+}
+
+void HttpConnection::flushed() {
+  release_output();
   if (stage_ == Stage::kStream) deadline_ = 0;
   if (std::exchange(report_drained_, false)) {
     static_cast<void>(host_.intake().submit(StreamDrained{exchange_}));
@@ -359,6 +377,7 @@ void HttpConnection::close() {
   if (stage_ == Stage::kClosed) return;
   stage_ = Stage::kClosed;
   deadline_ = 0;
+  release_output();
   if (exchange_ != ExchangeId{}) {
     static_cast<void>(host_.intake().submit(HttpGone{exchange_}));
     end_exchange();

@@ -13,12 +13,14 @@
 #include <array>
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "node/core/effects.h"
 #include "node/core/intake.h"
 #include "node/net/http_head.h"
 #include "node/net/http_parser.h"
+#include "node/net/shared_bodies.h"
 #include "node/net/tcp.h"
 
 namespace node {
@@ -31,6 +33,7 @@ class HttpHost {
   virtual ~HttpHost() = default;
 
   virtual Intake& intake() = 0;
+  virtual SharedBodies& bodies() = 0;
   [[nodiscard]] virtual Listener listener() const = 0;
   [[nodiscard]] virtual bool draining() const = 0;  // If true, responses close the connection.
   [[nodiscard]] virtual bool logs_requests() const = 0;
@@ -72,6 +75,11 @@ class HttpConnection {
   void part(const StreamPart& part);
   void abandon_exchange();  // Responds with 503 or ends the stream, because no Replica will answer.
 
+  // When the socket last took bytes. Returns nothing unless a response waits for the client.
+  [[nodiscard]] std::optional<crdt::Instant> blocked_since() const;
+  // The output that it holds, apart from its shared body.
+  [[nodiscard]] std::size_t buffered_bytes() const { return out_.size(); }
+
   void sweep();  // Enforces deadlines. Call it once per tick.
   // Closes an idle connection now, and any other after its answer. Ends streams and long polls.
   void stop();
@@ -98,6 +106,7 @@ class HttpConnection {
   void write_later();
   void on_writable(boost::system::error_code error);
   void flushed();
+  void release_output();
   void watch_for_disconnect();
   void on_watched(ExchangeId exchange, boost::system::error_code error);
   void retire_if_no_handlers();
@@ -117,7 +126,9 @@ class HttpConnection {
   std::uint64_t linger_until_ = 0;  // The tick at which lingering ends even if bytes still arrive.
 
   std::string out_;
-  std::size_t out_sent_ = 0;
+  SharedBodies::Body body_;   // A large body, which follows out_. May be null.
+  std::size_t out_sent_ = 0;  // Of out_ and body_ together.
+  crdt::Instant blocked_at_;
   bool writing_ = false;
   bool report_drained_ = false;  // See StreamPart.
 

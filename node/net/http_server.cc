@@ -1,5 +1,6 @@
 #include "node/net/http_server.h"
 
+#include <algorithm>
 #include <array>
 #include <unordered_map>
 #include <utility>
@@ -33,6 +34,7 @@ class HttpServer::Impl final : public HttpHost {
   }
 
   Intake& intake() override { return intake_; }
+  SharedBodies& bodies() override { return bodies_; }
   [[nodiscard]] Listener listener() const override { return options_.listener; }
   [[nodiscard]] bool draining() const override { return draining_; }
   [[nodiscard]] bool logs_requests() const override { return options_.log_requests; }
@@ -62,6 +64,22 @@ class HttpServer::Impl final : public HttpHost {
   HttpConnection* find(ExchangeId exchange) {
     const auto found = exchanges_.find(exchange.value);
     return found == exchanges_.end() ? nullptr : found->second;
+  }
+
+  // Enforces Options::unsent_bytes_max after a connection has been given more to send.
+  void limit_unsent(const HttpConnection& grown) {
+    if (!grown.blocked_since()) return;
+    std::vector<HttpConnection*> blocked = snapshot();
+    std::erase_if(blocked, [](const HttpConnection* one) { return !one->blocked_since(); });
+    std::size_t buffered = 0;
+    for (const HttpConnection* one : blocked) buffered += one->buffered_bytes();
+    while (blocked.size() > 1 &&
+           buffered + bodies_.bytes() - bodies_.largest_bytes() > options_.unsent_bytes_max) {
+      const auto slowest = std::ranges::min_element(blocked, {}, &HttpConnection::blocked_since);
+      buffered -= (*slowest)->buffered_bytes();
+      (*slowest)->close();
+      blocked.erase(slowest);
+    }
   }
 
   void drop_exchanges(ExchangeId first_kept) {
@@ -182,6 +200,7 @@ class HttpServer::Impl final : public HttpHost {
       ticks_of(options_.idle_timeout), ticks_of(options_.head_timeout),
       ticks_of(options_.body_timeout), ticks_of(options_.write_timeout),
       ticks_of(options_.linger_timeout)};
+  SharedBodies bodies_;  // Must outlive the connections.
   std::vector<std::unique_ptr<HttpConnection>> connections_;
   std::vector<std::unique_ptr<HttpConnection>> retired_;  // Closed since the last sweep.
   std::vector<std::unique_ptr<HttpConnection>> pool_;
@@ -211,6 +230,7 @@ bool HttpServer::reply(HttpReply& reply) {
   HttpConnection* connection = impl_->find(reply.exchange);
   if (connection == nullptr) return false;
   connection->reply(std::move(reply));
+  impl_->limit_unsent(*connection);
   return true;
 }
 
@@ -218,6 +238,7 @@ bool HttpServer::part(const StreamPart& part) {
   HttpConnection* connection = impl_->find(part.exchange);
   if (connection == nullptr) return false;
   connection->part(part);
+  impl_->limit_unsent(*connection);
   return true;
 }
 

@@ -33,6 +33,9 @@ class HttpServer {
     std::size_t body_bytes_max = 1 << 20;
     FindBodyLimit body_limit{};  // Lowers body_bytes_max for each request, if it is set.
     std::size_t connections_max = 4096;
+    // The memory for responses that clients have not read, in addition to the largest of them.
+    // Above it, the connections that have made no progress for longest are closed.
+    std::size_t unsent_bytes_max = 64 << 20;
 
     // A well-behaved client sends its head at once. The idle timeout exceeds the 60 s for which
     // load balancers keep idle connections, so that they close first.

@@ -1,5 +1,7 @@
 #include "node/net/tcp.h"
 
+#include <netinet/tcp.h>
+
 #include "node/net/host_port.h"
 
 namespace node {
@@ -38,6 +40,11 @@ void set_socket_options(TcpSocket& socket) {
   error_code ignored;
   socket.set_option(tcp::no_delay(true), ignored);
   socket.non_blocking(true, ignored);
+}
+
+void limit_unsent_bytes(TcpSocket& socket, int bytes_max) {
+  ::setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, &bytes_max,
+               sizeof bytes_max);
 }
 
 }  // namespace node

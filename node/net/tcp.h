@@ -29,5 +29,8 @@ using Timer = boost::asio::basic_waitable_timer<
 
 // Sets TCP_NODELAY and non-blocking mode on an accepted or dialled socket.
 void set_socket_options(TcpSocket& socket);
+// Makes writes block while the kernel holds about this much that it has not transmitted. Bytes in
+// flight do not count, so a fast connection stays fast.
+void limit_unsent_bytes(TcpSocket& socket, int bytes_max);
 
 }  // namespace node

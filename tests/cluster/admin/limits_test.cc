@@ -1,12 +1,14 @@
-// Large bodies against a real peer: each is refused, and the peer's memory stays small.
+// A real peer's memory stays small under large requests and responses.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/resource.h>
 
+#include <deque>
 #include <fstream>
 
 #include "node/config/local_access.h"
 #include "node/demo/harness/demo_cluster.h"
+#include "node/demo/harness/loopback_port.h"
 #include "tests/node/net/raw_client.h"
 #include "tests/support/places.h"
 #include "tests/support/process.h"
@@ -69,8 +71,10 @@ struct LargeBodies : testing::Test {
 
   tests::TemporaryFolder folder;
   std::unique_ptr<node::cli::DemoCluster> peers =
-      node::cli::DemoCluster::create(
-          {.folder = folder.path(), .binary = tests::muster_binary(), .peers = 1})
+      node::cli::DemoCluster::create({.folder = folder.path(),
+                                      .binary = tests::muster_binary(),
+                                      .peers = 1,
+                                      .serves_status_page = true})
           .value();
 };
 
@@ -126,6 +130,33 @@ TEST_F(LargeBodies, EventsThatAreTooLargeDeepOrWideAreRefusedWithAndWithoutAToke
                 StartsWith("HTTP/1.1 200 "));
   }
   expect_peak_below(128);
+}
+
+void publish_long_history(node::cli::AdminClient& admin) {
+  const nlohmann::json page{{"title", "Status"}, {"url", "https://status.test"}};
+  ASSERT_TRUE(admin.ask("POST", "/apply", {{"status_page", page}}));
+  std::string text;
+  for (int i = 0; i < 3000; ++i) text += "🔥";
+  for (int i = 0; i < 50; ++i)
+    ASSERT_TRUE(admin.ask("POST", "/api/v1/status/incidents", {{"title", "Down"}, {"body", text}}));
+}
+
+TEST_F(LargeBodies, SlowReadersOfTheStatusPageShareOneCopyWhileThePeerTakesAlerts) {
+  constexpr std::size_t kReaders = 900;  // Within the usual limit of 1,024 descriptors.
+  ASSERT_NO_FATAL_FAILURE(publish_long_history(peers->admin(1)));
+  node::HttpClient fast("127.0.0.1", peers->status_port(1), tests::Process::kPatience);
+  const std::string file = fast.call({"GET", "/api/v2/incidents.json"}).value().body;
+  ASSERT_GT(file.size() * kReaders, 500U << 20);
+
+  std::deque<tests::RawClient> readers;
+  while (readers.size() < kReaders)
+    readers.emplace_back(node::cli::loopback_address(peers->status_port(1)));
+  for (auto& reader : readers) reader.send("GET /api/v2/incidents.json HTTP/1.0\r\n\r\n");
+  for (auto& reader : readers)
+    ASSERT_THAT(reader.read_until("\r\n\r\n"), testing::StartsWith("HTTP/1.1 200"));
+  EXPECT_TRUE(peers->admin(1).ask("POST", "/api/v1/alerts/generic", {{"title", "Disk full"}}));
+  expect_peak_below(128);
+  EXPECT_TRUE(readers.front().read_to_end() == file);
 }
 
 }  // namespace

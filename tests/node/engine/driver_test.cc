@@ -360,6 +360,22 @@ TEST_F(DriverTest, ProcessesAtMostOneBatchAtATime) {
   EXPECT_TRUE(driver->idle());
 }
 
+TEST_F(DriverTest, SpreadsLargeRepliesOverBatchesInOrder) {
+  start();
+  for (int i = 0; i < 100; ++i) {
+    HttpRequest request = status();
+    request.target = "/ui/openapi.yaml";
+    submit(request);
+  }
+  driver->run_batch(now);
+  EXPECT_FALSE(driver->idle());
+  EXPECT_LT((performer.replies.size() - 1) * performer.replies[0].body.size(),
+            Driver::kBatchReplyBytesMax);
+  while (!driver->idle()) driver->run_batch(now);
+  EXPECT_EQ(performer.replies.size(), 100U);
+  EXPECT_TRUE(std::ranges::is_sorted(performer.replies, {}, &node::HttpReply::exchange));
+}
+
 TEST_F(DriverTest, CommitsLinkTrafficInSmallBatches) {
   start();
   for (int i = 0; i < 4; ++i) {
