@@ -46,6 +46,9 @@ struct Config {
   // The time from SIGTERM until the listeners close, so that load balancers notice /readyz. Five
   // seconds cover a few health checks of most of them. Requests are served meanwhile.
   std::chrono::milliseconds drain{5'000};
+  // Whether drain_ms is set. By default the only peer of a cluster does not drain, because no other
+  // could take its requests.
+  bool drains_alone = false;
   LogConfig log;
   TelemetryConfig telemetry;
   std::optional<S3Config> s3;

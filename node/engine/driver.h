@@ -100,6 +100,7 @@ class Driver {
 
   // Whether changes are refused because the disk is full or the store is failing.
   [[nodiscard]] bool read_only() const { return probe_at_.has_value(); }
+  [[nodiscard]] bool has_other_peers() const { return replica_->has_other_peers(); }
 
  private:
   void take_batch();

@@ -55,6 +55,10 @@ class Replica::Impl {
 
   std::optional<crdt::WallTime> take_slack_time() { return slack_.take_newest_timestamp(); }
 
+  [[nodiscard]] bool has_other_peers() const {
+    return !core_.peer || core_.peer->reach().others > 0;
+  }
+
   Effects release_replies() {
     held_.release(Instant::max());
     return std::exchange(core_.effects, {});
@@ -246,6 +250,8 @@ Replica::~Replica() = default;
 void Replica::reconfigure(const ReplicaConfig& config) { impl_->reconfigure(config); }
 
 std::optional<crdt::WallTime> Replica::take_slack_time() { return impl_->take_slack_time(); }
+
+bool Replica::has_other_peers() const { return impl_->has_other_peers(); }
 
 Effects Replica::release_replies() { return impl_->release_replies(); }
 

@@ -39,6 +39,9 @@ class Replica {
   // Returns the newest timestamp among the Slack requests accepted since the previous call.
   [[nodiscard]] std::optional<crdt::WallTime> take_slack_time();
 
+  // Whether the cluster has other members, reachable or not. True if that is unknown.
+  [[nodiscard]] bool has_other_peers() const;
+
   // Returns the replies that are held for replication. Their changes are already committed. Call
   // between two batches, before dropping the Replica.
   [[nodiscard]] Effects release_replies();

@@ -339,7 +339,7 @@ void Server::on_signal(int number) {
   switch (stage_) {
     case Stage::kServing:
       service_manager_.notify("STOPPING=1");
-      if (number != SIGINT && reloader_.running().drain.count() > 0) return begin_drain();
+      if (number != SIGINT && should_drain()) return begin_drain();
       return begin_stop();
     case Stage::kDraining:
       return begin_stop();
@@ -352,6 +352,11 @@ void Server::reopen_log() {
   const auto reopened = log_.reopen();
   if (!reopened) return log_.write(Level::kError, reopened.error().message);
   log_.write(Level::kInfo, "reopened the log on SIGUSR1");
+}
+
+bool Server::should_drain() const {
+  const Config& config = reloader_.running();
+  return config.drain.count() > 0 && (config.drains_alone || driver_->has_other_peers());
 }
 
 void Server::begin_drain() {

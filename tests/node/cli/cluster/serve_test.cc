@@ -210,6 +210,14 @@ TEST_F(ServeTest, ADrainEndsByItself) {
   EXPECT_THAT(node.output, AllOf(HasSubstr("draining"), HasSubstr("stopped")));
 }
 
+TEST_F(ServeTest, ALonePeerDoesNotDrainByDefault) {
+  Command node(serve());
+  ASSERT_TRUE(node.read_until("listening slack=") && node.read_until("\n"));
+  node.signal(SIGTERM);
+  EXPECT_EQ(node.finish(), 0) << node.output;
+  EXPECT_THAT(node.output, testing::Not(HasSubstr("draining")));
+}
+
 TEST_F(ServeTest, ControlCStopsWithoutDraining) {
   edit("/drain_ms", 600'000);
   Command node(serve());
