@@ -224,9 +224,11 @@ SystemFacts Server::measure(const HttpRequest& request) {
 
 bool Server::submit(Event event) {
   const auto* request = std::get_if<HttpRequest>(&event);
-  // Measuring costs more than storing an alert, and no answer to a sender shows the result.
+  // Measuring costs more than storing an alert, and no answer to a sender shows the result. A proxy
+  // may ask for /healthz before each request.
   const bool may_report = request != nullptr && request->listener == Listener::kAdmin &&
-                          !slack::is_delivery_path(request->target);
+                          !slack::is_delivery_path(request->target) &&
+                          request->target != "/healthz";
   if (may_report) static_cast<void>(driver_->submit(measure(*request)));  // Never refused.
   if (!driver_->submit(std::move(event))) return false;
   schedule_turn();

@@ -16,10 +16,11 @@ export class Caddy extends Child {
     const { slack, admin } = JSON.parse(readFileSync(peer.config, "utf8"));
     const site = readFileSync(SHIPPED, "utf8")
       .replace("\nmuster.example.com {", `\n${this.url} {`)
+      .replace("\n{\n", "\n{\n\tadmin off\n\tauto_https off\n\tdefault_bind 127.0.0.1\n")
       .replace("127.0.0.1:8080", slack.listen)
       .replace("127.0.0.1:8081", admin.listen);
     const file = join(this.folder, "Caddyfile");
-    writeFileSync(file, `{\n\tadmin off\n\tauto_https off\n\tdefault_bind 127.0.0.1\n}\n${site}`);
+    writeFileSync(file, site);
     const homes = ["XDG_CONFIG_HOME", "XDG_DATA_HOME"].map((name) => `${name}=${this.folder}`);
     this.spawn("env", [...homes, "caddy", "run", "--config", file]);
     await until("Caddy", () => fetch(`${this.url}/ui/`).then(({ ok }) => ok, () => false));

@@ -1,0 +1,161 @@
+// Every shipped proxy file hides the loss of a peer from Slack and from senders that never retry.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <csignal>
+#include <future>
+
+#include "tests/cluster/proxy/shipped_proxy.h"
+#include "tests/support/deployment.h"
+
+namespace {
+
+class BehindProxy : public testing::Test {
+ protected:
+  void start_proxy(const std::string& file, std::size_t peer_count = 3) {
+    const auto setup = nlohmann::json::parse(R"({"services": {"shop": {"policy": "shop"}},
+        "policies": {"shop": {"steps": [{"notify": [{"person": "UANN"}]}]}}})");
+    await_agreement();
+    cluster.admin_client(0).ask("POST", "/apply", setup).value();
+    token = nlohmann::json::parse(
+        tests::checked_output({tests::muster_binary(), "admins", "grant", "monitor", "--service",
+                               "shop", "--json", "--config", cluster.config(0)}))["token"];
+    await_agreement();
+    std::vector<tests::ShippedProxy::Peer> peers;
+    while (peers.size() < peer_count) {
+      peers.push_back({node::cli::loopback_address(cluster.public_port(peers.size())),
+                       cluster.admin_client(peers.size()).address()});
+    }
+    proxy = std::make_unique<tests::ShippedProxy>(file, peers);
+  }
+
+  void await_agreement() {
+    ASSERT_TRUE(tests::poll_until([&] { return cluster.converged(); })) << cluster.logs();
+  }
+
+  [[nodiscard]] node::HttpAnswer post(const std::string& path, const nlohmann::json& body) const {
+    return proxy->to_console({"POST", path + "?token=" + token, {}, body.dump()});
+  }
+
+  // Adds a task and raises an alert, both with a new name. The alert is reported once for each
+  // peer, so that a proxy that takes turns meets the faulty one.
+  void send_both() {
+    const std::string name = "item-" + std::to_string(sent.size());
+    sent.insert(name);
+    std::array<std::future<node::HttpAnswer>, tests::Deployment::kPeers.size()> reports;
+    for (auto& report : reports) {
+      report = std::async(std::launch::async, [&] {
+        return post("/api/v1/alerts/generic", {{"title", name}, {"severity", "info"}});
+      });
+    }
+    const node::cli::SlashCommand command{.team_id = "T1",
+                                          .channel_id = "C1",
+                                          .text = "add " + name,
+                                          .trigger_id = node::cli::fresh_trigger_id()};
+    const node::HttpAnswer reply =
+        proxy->to_slack(node::cli::signed_call(command, tests::Deployment::kSigningSecret));
+    EXPECT_EQ(reply.status, 200) << name << ": " << reply.body;
+    for (auto& report : reports) EXPECT_EQ(report.get().status, 200) << name;
+  }
+
+  // Begins before the health checks can have noticed a change, and ends after they have.
+  void send_for_a_while() {
+    for (int i = 0; i < 6 && !HasFailure(); ++i) {
+      send_both();
+      std::this_thread::sleep_for(kPause * i / 2);
+    }
+  }
+
+  void expect_each_stored_once() {
+    await_agreement();
+    const auto names = [&](const std::string& path, const char* list, const char* key) {
+      const nlohmann::json body = cluster.admin_client(0).ask("GET", path).value();
+      std::multiset<std::string> found;
+      for (const nlohmann::json& one : body.at(list)) found.insert(one.value(key, ""));
+      return found;
+    };
+    EXPECT_EQ(names("/api/v1/incidents/T1/C1", "tasks", "text"), sent);
+    EXPECT_EQ(names("/api/v1/alerts?limit=200", "alerts", "title"), sent);
+  }
+
+  static constexpr std::chrono::milliseconds kPause{300};
+  std::unique_ptr<node::cli::DemoSlack> slack = node::cli::DemoSlack::open().value();
+  tests::Deployment cluster{{.api_url = slack->url(), .bot_token = node::cli::kDemoToken}};
+  std::unique_ptr<tests::ShippedProxy> proxy;
+  std::string token;
+  std::multiset<std::string> sent;
+};
+
+struct BehindEachProxy : BehindProxy, testing::WithParamInterface<std::string> {
+  void SetUp() override { start_proxy(GetParam()); }
+};
+
+TEST_P(BehindEachProxy, NoRequestFailsWhileEachPeerIsKilledFrozenAndRestarted) {
+  for (const std::size_t peer : tests::Deployment::kPeers) {
+    send_both();
+    cluster.kill(peer);
+    send_for_a_while();
+    ASSERT_FALSE(HasFailure()) << "killed " << peer << '\n' << proxy->log();
+    cluster.start(peer);
+    await_agreement();
+    send_for_a_while();
+
+    ::kill(cluster.pid(peer), SIGSTOP);
+    send_for_a_while();
+    ::kill(cluster.pid(peer), SIGCONT);
+    ASSERT_FALSE(HasFailure()) << "frozen " << peer << '\n' << proxy->log();
+    send_for_a_while();
+
+    auto stopped = std::async(std::launch::async, [&] { return cluster.stop(peer); });
+    while (stopped.wait_for(kPause) != std::future_status::ready) send_both();
+    EXPECT_TRUE(stopped.get());
+    cluster.start(peer);
+    send_both();
+    await_agreement();
+    ASSERT_FALSE(HasFailure()) << "restarted " << peer << '\n' << proxy->log();
+  }
+  expect_each_stored_once();
+}
+
+TEST_P(BehindEachProxy, AnyAliasCanBeClosed) {
+  for (const auto& [alias, encoded] : {std::pair("C:\\ is full", "C:%5C%20is%20full"),
+                                       {"./backup.sh failed", ".%2Fbackup.sh%20failed"}}) {
+    EXPECT_EQ(post("/v2/alerts", {{"message", alias}, {"alias", alias}}).status, 202);
+    await_agreement();
+    const std::string path = std::string("/v2/alerts/") + encoded + "/close?identifierType=alias";
+    EXPECT_EQ(proxy->to_console({"POST", path + "&token=" + token, {}, "{}"}).status, 202) << alias;
+  }
+  await_agreement();
+  EXPECT_EQ(cluster.admin_client(0).ask("GET", "/api/v1/alerts").value()["alerts"].size(), 0U);
+  for (const char* path : {"/healthz", "/v2/alerts/..%2F../healthz", "/v2/alerts/..%5C../healthz"})
+    EXPECT_EQ(proxy->to_console({"GET", path}).status / 100, 4) << path;
+}
+
+TEST_P(BehindEachProxy, AnOutageIsAnErrorAndLeavesNoTokenInTheLog) {
+  for (const std::size_t peer : tests::Deployment::kPeers) cluster.kill(peer);
+  const node::HttpCall call{
+      "POST", "/api/v1/alerts/generic?token=" + token, {{"X-Routing-Key", token}}, "{}"};
+  EXPECT_EQ(proxy->to_console(call).status / 100, 5);
+  ASSERT_TRUE(
+      tests::poll_until([&] { return proxy->log().find("/alerts/generic") != std::string::npos; }));
+  EXPECT_THAT(proxy->log(), testing::Not(testing::HasSubstr(token)));
+}
+
+INSTANTIATE_TEST_SUITE_P(Shipped, BehindEachProxy,
+                         testing::Values("Caddyfile", "haproxy.cfg", "compose-haproxy.cfg"),
+                         [](const auto& file) {
+                           return file.param.substr(0, file.param.find_first_of(".-"));
+                         });
+
+TEST_F(BehindProxy, CaddyHoldsRequestsWhileItsOnlyPeerRestarts) {
+  start_proxy("Caddyfile", 1);
+  cluster.kill(0);
+  ASSERT_TRUE(tests::poll_until([&] { return proxy->log().find("refused") != std::string::npos; }));
+  auto requests = std::async(std::launch::async, [&] { send_both(); });
+  EXPECT_EQ(requests.wait_for(kPause), std::future_status::timeout);
+  cluster.start(0);
+  requests.get();
+  expect_each_stored_once();
+}
+
+}  // namespace
