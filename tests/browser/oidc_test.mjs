@@ -28,7 +28,7 @@ before(async () => {
   });
   balancer.url += PREFIX;
   const address = await freeAddress();
-  const packages = process.env.OIDC_PACKAGES;
+  const packages = process.env.MUSTER_PACKAGES;
   const script = fileURLToPath(new URL("support/oidc_server.mjs", import.meta.url));
   const callback = `${balancer.url}/api/v1/oidc/callback`;
   provider.spawn(join(packages, "node"), [script, packages, address, callback, SECRET]);

@@ -13,6 +13,7 @@
 #include "tests/cluster/cluster.h"
 #include "tests/cluster/roster_cluster.h"
 #include "tests/support/loopback_server.h"
+#include "tests/support/npm_packages.h"
 #include "tests/support/places.h"
 
 namespace {
@@ -151,12 +152,7 @@ TEST_F(ConsoleBehindTls, TakesEventsFromCurlAndFromPagerDutysOwnClient) {
   EXPECT_THAT(fetch("/api/v1/alerts/generic", {"--anyauth", "-u", "sns:" + key, "--json", body}),
               testing::AllOf(testing::StartsWith("HTTP/2 401"), testing::HasSubstr("opened")));
 
-  const auto home = std::filesystem::path(tests::muster_binary()).parent_path() / "pdjs";
-  tests::Process install(
-      {tests::source_dir() + "/tests/support/npm_install.sh", home, "@pagerduty/pdjs@2.2.4"});
-  if (install.finish(std::chrono::minutes(10)) != 0 && std::getenv("CI") == nullptr) {
-    GTEST_SKIP() << "npm cannot install @pagerduty/pdjs: " << install.output();
-  }
+  const auto home = tests::npm_packages();
   // One peer takes all events, so that each finds the previous one.
   for (const int peer : {2, 3}) cluster.peers().kill(peer);
   ASSERT_TRUE(proxy->wait_until(2, false) && proxy->wait_until(3, false));

@@ -19,8 +19,7 @@ case $name in
     PATH=$tools/env/bin:$PATH
     ;;
   openapi)
-    "$here/../support/npm_install.sh" "$tools" \
-      openapi-typescript@7.13.0 openapi-fetch@0.17.0 typescript@5.9.3
+    "$here/../support/npm_install.sh" interop "$tools"
     ;;
 esac
 INTEROP_TOOLS=$tools PATH=$PATH:/usr/sbin

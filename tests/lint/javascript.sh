@@ -8,9 +8,7 @@ folder=$(cd "$1" && pwd)
 cd "$(dirname "$0")/../.."
 
 # Only the types of chart.js are used. Its version is that of Debian's libjs-chart.js.
-tests/support/npm_install.sh "$folder" \
-  eslint@9.39.1 @eslint/js@9.39.1 globals@16.5.0 typescript@5.6.3 chart.js@3.9.1 \
-  @types/node@20.19.25 standardwebhooks@1.4.2
+tests/support/npm_install.sh lint "$folder"
 
 # Node resolves the configuration's imports from the folder that holds it.
 cp tests/lint/eslint.config.mjs "$folder"

@@ -1,15 +1,11 @@
 #!/bin/sh
 # Checks the output of `$1 manifest` against the Manifest type of Slack's Node SDK, which lists the
-# valid fields, scopes and events. Packages are installed once into $2. Exit code 77 means skipped.
+# valid fields, scopes and events. It works in the folder $2.
 set -eu
 
 muster=$1
 folder=$2
-if ! "$(dirname "$0")/../../support/npm_install.sh" "$folder" \
-  @slack/web-api@8.2.0 typescript@5.6.3; then
-  echo "skipped: npm cannot install Slack's manifest types"
-  exit 77
-fi
+"$(dirname "$0")/../../support/npm_install.sh" suite "$folder"
 
 plain=$("$muster" manifest --url https://muster.example.com)
 full=$("$muster" manifest --url https://example.com/muster --name "Ops bot" \

@@ -9,10 +9,6 @@
 namespace tests {
 namespace {
 
-std::filesystem::path minio_home() {
-  return std::filesystem::path(muster_binary()).parent_path() / "minio";
-}
-
 std::string call_minio(node::WebRequest request) {
   request.timeout = Process::kPatience;
   if (request.method == "PUT") request.headers.emplace_back("Content-Type", "binary/octet-stream");
@@ -33,8 +29,7 @@ std::string call_minio(node::WebRequest request) {
 
 std::string Minio::install() {
   constexpr int kUnavailable = 77;
-  Process script({source_dir() + "/tests/support/conda_install.sh", minio_home(),
-                  "minio-server=2025.01.20.14.49.07"});
+  Process script({source_dir() + "/tests/support/install_servers.sh"});
   const int code = script.finish(std::chrono::minutes(10));
   if (code == kUnavailable) return script.output();
   if (code != 0) throw std::runtime_error("cannot install MinIO: " + script.output());
@@ -56,8 +51,9 @@ void Minio::start() {
                                       "MINIO_BROWSER=off",
                                       "MINIO_UPDATE=off",
                                       "MINIO_CALLHOME_ENABLE=off"};
-  command.insert(command.end(), {minio_home() / "env/bin/minio", "server", "--quiet", "--address",
-                                 node::cli::loopback_address(port_), folder_.path() / "data"});
+  command.insert(command.end(),
+                 {source_dir() + "/build/servers/env/bin/minio", "server", "--quiet", "--address",
+                  node::cli::loopback_address(port_), folder_.path() / "data"});
   const std::string log = folder_.path() / "log";
   process_ = node::ChildProcess::start(command, log).value();
 

@@ -10,13 +10,13 @@
 #include "slack/base/text/form.h"
 #include "slack/fake/core/wire.h"
 #include "tests/support/deployment.h"
+#include "tests/support/npm_packages.h"
 #include "tests/support/places.h"
 
 namespace tests {
 namespace {
 
 constexpr const char* kObserverToken = "xoxb-observer";
-constexpr std::chrono::minutes kInstallTimeout{10};  // Downloading Node on a slow network.
 
 std::string emulator_seed(const SlackEmulator::Tokens& tokens, const nlohmann::json& manifest) {
   nlohmann::json slack = {{"strict_scopes", true}, {"signing_secret", Deployment::kSigningSecret}};
@@ -47,9 +47,7 @@ void require_listed(std::string_view scopes, const nlohmann::json& listed) {
 }  // namespace
 
 SlackEmulator::SlackEmulator(Tokens tokens, const nlohmann::json& manifest) : manifest_(manifest) {
-  const auto home = std::filesystem::path(muster_binary()).parent_path() / "slack-emulator";
-  checked_output({source_dir() + "/tests/cluster/slack/install_emulator.sh", home},
-                 kInstallTimeout);
+  const auto home = npm_packages();
 
   tokens[kObserverToken] = {"channels:manage", "channels:history", "pins:read", "users:read",
                             "users.profile:write"};

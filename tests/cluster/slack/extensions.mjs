@@ -3,7 +3,7 @@
 import process from "node:process";
 import { pathToFileURL, URL, URLSearchParams } from "node:url";
 
-// The name belongs to the version that install_emulator.sh pins.
+// The name belongs to the version that tests/npm/suite pins.
 const slackModule = new URL("dist-6ZQHD4DN.js", pathToFileURL(process.argv[1]));
 const { getSlackStore, slackPlugin } = await import(slackModule);
 

@@ -1,5 +1,5 @@
 // A Bolt app in Socket Mode for bolt_test.cc.
-// Arguments: the folder of install_bolt.sh, the API URL, the app-level token and the bot token.
+// Arguments: the folder with node_modules, the API URL, the app-level token and the bot token.
 import console from "node:console";
 import { createRequire } from "node:module";
 import process from "node:process";

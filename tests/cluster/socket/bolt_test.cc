@@ -3,17 +3,14 @@
 #include <gtest/gtest.h>
 
 #include "tests/cluster/socket/socket_slack.h"
+#include "tests/support/npm_packages.h"
 
 namespace {
 
 TEST(BoltSocketMode, WorksAgainstTheFakeSlack) {
   using tests::SocketSlack;
   const std::string scripts = tests::source_dir() + "/tests/cluster/socket/";
-  const auto home = std::filesystem::path(tests::muster_binary()).parent_path() / "bolt";
-  tests::Process install({scripts + "install_bolt.sh", home});
-  if (install.finish(std::chrono::minutes(10)) != 0) {
-    GTEST_SKIP() << "npm cannot install Bolt: " << install.output();
-  }
+  const auto home = tests::npm_packages();
 
   SocketSlack slack;
   tests::Process bolt({home / "node", scripts + "bolt_app.mjs", home, slack.api_url(),

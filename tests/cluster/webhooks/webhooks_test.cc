@@ -10,6 +10,7 @@
 #include "tests/cluster/cluster.h"
 #include "tests/support/deployment.h"
 #include "tests/support/loopback_server.h"
+#include "tests/support/npm_packages.h"
 #include "tests/support/places.h"
 
 namespace {
@@ -65,13 +66,7 @@ struct WebhookPeers : testing::Test {
 };
 
 TEST_F(WebhookPeers, SignPerTheStandardAndKeepTheIdWhenTheSenderIsKilled) {
-  const auto home =
-      std::filesystem::path(tests::muster_binary()).parent_path() / "standardwebhooks";
-  tests::Process install(
-      {tests::source_dir() + "/tests/support/npm_install.sh", home, "standardwebhooks@1.4.2"});
-  if (install.finish(std::chrono::minutes(10)) != 0) {
-    GTEST_SKIP() << "npm cannot install standardwebhooks: " << install.output();
-  }
+  const auto home = tests::npm_packages();
   ASSERT_EQ(cluster.problem(), "");
   std::ofstream(switches.path() / "down").put('x');
   tests::Process receiver({"/usr/bin/env", "node",

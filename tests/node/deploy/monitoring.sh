@@ -13,10 +13,7 @@ for tool in promtool node npm; do
   fi
 done
 promtool test rules "$here/alerts_test.yaml"
-if ! "$here/../../support/npm_install.sh" "$1" js-yaml@4.1.0; then
-  echo "skipped: npm cannot fetch js-yaml"
-  exit 77
-fi
+"$here/../../support/npm_install.sh" suite "$1"
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

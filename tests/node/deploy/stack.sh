@@ -22,7 +22,7 @@ grep -qw 4294967295 /proc/self/uid_map || skip "it needs root outside a user nam
 # The end of the PID namespace stops all containers.
 private="unshare --net --mount --pid --kill-child --mount-proc"
 $private ip link add one type veth 2>/dev/null || skip "this machine does not allow namespaces"
-"$here/../../support/npm_install.sh" "$1" js-yaml@4.1.0 || skip "npm cannot fetch js-yaml"
+"$here/../../support/npm_install.sh" interop "$1"
 MUSTER_MODULES=$(cd "$1" && pwd)
 shift
 

@@ -21,8 +21,7 @@ private="unshare --map-root-user --net --mount --pid --kill-child --mount-proc"
 $private ip link set lo up || unavailable "this user cannot create namespaces"
 "$here/../../../support/conda_install.sh" "$1" opentofu=1.11.5 terraform-provider-aws=6.46.0 \
   moto=5.1.22 flask flask-cors awscli=2.36.47 jq
-"$here/../../../support/npm_install.sh" "$1/npm" js-yaml@4.1.0 ||
-  unavailable "npm cannot fetch js-yaml"
+"$here/../../../support/npm_install.sh" interop "$1/npm"
 tools=$(cd "$1" && pwd)
 
 work=$(mktemp -d)

@@ -1,15 +1,11 @@
 #!/bin/sh
 # Checks the requests and responses that the API tests have recorded in the folder $1 against
-# docs/openapi.yaml. Packages are installed once into $2. Exit code 77 means skipped.
+# docs/openapi.yaml. It works in the folder $2.
 set -eu
 
 here=$(dirname "$0")
 folder=$2
-if ! "$here/../../../support/npm_install.sh" "$folder" \
-  @seriousme/openapi-schema-validator@2.4.1 ajv@8.17.1 ajv-formats@3.0.1; then
-  echo "skipped: npm cannot install the OpenAPI validator"
-  exit 77
-fi
+"$here/../../../support/npm_install.sh" suite "$folder"
 cat "$1"/* >"$folder/exchanges.jsonl"
 rm "$1"/*
 # Node resolves imports from the folder that holds the script.

@@ -1,15 +1,11 @@
 #!/bin/sh
 # Checks every message and view that the incident tests have recorded in the folder $1 against
-# Slack's TypeScript types. Packages are installed once into $2. Exit code 77 means skipped.
+# Slack's TypeScript types. It works in the folder $2.
 set -eu
 
 recorded=$1
 folder=$2
-if ! "$(dirname "$0")/../../../support/npm_install.sh" "$folder" \
-  @slack/types@3.2.0 typescript@5.6.3; then
-  echo "skipped: npm cannot install Slack's types"
-  exit 77
-fi
+"$(dirname "$0")/../../../support/npm_install.sh" suite "$folder"
 
 # The compiler fails unless it finds the error in the section without text.
 cat >"$folder/payloads.ts" <<'END'
