@@ -4,6 +4,7 @@ import { execFile } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { callAdmin } from "./admin.mjs";
 import { Child } from "./child.mjs";
 import { until } from "./waiting.mjs";
 
@@ -97,20 +98,9 @@ export class Demo extends Child {
     return readFileSync(file, "utf8").trim();
   }
 
-  // Calls the admin listener as its operator, and returns the JSON of a successful response.
-  async admin(peer, method, path, body) {
-    const response = await fetch(this.url(peer) + path, {
-      method,
-      headers: {
-        Authorization: `Bearer ${this.token(peer)}`,
-        "Content-Type": "application/json",
-        "X-Muster-CSRF": "1",
-      },
-      body: JSON.stringify(body),
-    });
-    const text = await response.text();
-    assert.ok(response.ok, `${method} ${path}: ${response.status} ${text}`);
-    return JSON.parse(text);
+  // Calls the admin listener as its operator.
+  admin(peer, method, path, body) {
+    return callAdmin({ url: this.url(peer), token: this.token(peer) }, method, path, body);
   }
 
   api(peer, method, path, body) {

@@ -1,7 +1,7 @@
 // Three peers as `muster init` and `muster join` make them, without Slack.
-import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { callAdmin } from "./admin.mjs";
 import { Child } from "./child.mjs";
 import { muster } from "./demo.mjs";
 import { freeAddress } from "./providers.mjs";
@@ -34,11 +34,7 @@ class Peer extends Child {
 
   async call(method, path, body) {
     const token = readFileSync(join(this.folder, "peer", "store", "operator.token"), "utf8");
-    const headers = { Authorization: `Bearer ${token.trim()}`, "Content-Type": "application/json" };
-    const response = await fetch(this.url + path, { method, headers, body: JSON.stringify(body) });
-    const text = await response.text();
-    assert.ok(response.ok, `${method} ${path}: ${response.status} ${text}`);
-    return JSON.parse(text);
+    return callAdmin({ url: this.url, token: token.trim() }, method, path, body);
   }
 }
 
