@@ -3,8 +3,6 @@
 #include <gtest/gtest.h>
 
 #include <fstream>
-#include <future>
-#include <regex>
 
 #include "node/demo/harness/loopback_port.h"
 #include "node/os/text_file.h"
@@ -12,9 +10,9 @@
 #include "tests/cluster/balancer.h"
 #include "tests/cluster/cluster.h"
 #include "tests/cluster/roster_cluster.h"
-#include "tests/support/loopback_server.h"
 #include "tests/support/npm_packages.h"
 #include "tests/support/places.h"
+#include "tests/support/webhook_phone.h"
 
 namespace {
 
@@ -185,8 +183,7 @@ struct DrainedBehindBalancer : testing::Test {
   void SetUp() override {
     if (!tests::Balancer::missing().empty()) GTEST_SKIP() << tests::Balancer::missing();
     ASSERT_NO_FATAL_FAILURE(make_certificate(pem));
-    cluster.configure("a", "/paging/webhook/url",
-                      "http://" + node::cli::loopback_address(phone.port()));
+    cluster.configure("a", "/paging/webhook/url", phone.url());
     ASSERT_TRUE(cluster.serve("a"));
     ASSERT_EQ(cluster.join("b", cluster.invite()).code, 0);
     ASSERT_TRUE(cluster.serve("b"));
@@ -210,12 +207,7 @@ struct DrainedBehindBalancer : testing::Test {
     ASSERT_TRUE(proxy->wait_until(1, false) && proxy->wait_until(2, false));
   }
 
-  std::promise<std::string> first_page;
-  tests::LoopbackServer phone{[this](int socket, int number) {
-    const std::string request = tests::read_until(socket, R"("type":"page"})");
-    if (number == 1) first_page.set_value(request);
-    tests::write_all(socket, "HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n");
-  }};
+  tests::WebhookPhone phone;
   tests::RosterCluster cluster;
   tests::TemporaryFolder scratch;
   std::string pem = scratch.path() / "muster.pem";
@@ -232,14 +224,11 @@ TEST_F(DrainedBehindBalancer, TakeAnAlertPageAndTakeTheAnswer) {
                        R"({"title": "Backup failed"})", url});
   ASSERT_EQ(curl.finish(), 0) << curl.output();
   ASSERT_THAT(curl.output(), testing::HasSubstr(R"("satisfied":true)"));
-  auto paged = first_page.get_future();
-  ASSERT_EQ(paged.wait_for(tests::Process::kPatience), std::future_status::ready);
-  const std::string page = paged.get();
-  std::smatch link;
-  ASSERT_TRUE(std::regex_search(page, link, std::regex(R"(/paging/ack\?t=[\w-]+)"))) << page;
+  const node::HttpCall press =
+      tests::WebhookPhone::acknowledgement_of(phone.await("U1", "Backup failed"));
   node::HttpClient client("127.0.0.1", proxy->port(), std::chrono::seconds(5));
   EXPECT_TRUE(cluster.eventually([&] {
-    const auto answer = client.call({"POST", link.str(), {}, {}});
+    const auto answer = client.call(press);
     return answer && answer->status == 200;
   }));
 }

@@ -41,11 +41,6 @@ struct UpgradeAlerts : Upgrade {
     await_convergence(cluster);
   }
 
-  json api(std::size_t peer, const std::string& method, const std::string& path,
-           const json& body = {}) const {
-    return cluster.admin_client(peer).ask(method, "/api/v1" + path, body).value();
-  }
-
   // Returns the path of its incident.
   std::string report(std::size_t peer, const std::string& name, const char* status = "firing") {
     const json alert{{"status", status},
@@ -75,12 +70,6 @@ struct UpgradeAlerts : Upgrade {
     ASSERT_TRUE(poll_until([&] { return messages().contains(user); })) << user << cluster.logs();
   }
 
-  void upgrade(std::size_t peer) {
-    ASSERT_TRUE(cluster.stop(peer)) << cluster.logs();
-    start_upgraded(peer);
-    await_convergence(cluster);
-  }
-
   [[nodiscard]] std::map<std::string, std::string> attentions() const {
     std::map<std::string, std::string> found;
     const json listed = api(0, "GET", "/alerts");
@@ -92,6 +81,7 @@ struct UpgradeAlerts : Upgrade {
 
 TEST_F(UpgradeAlerts, NoStepIsLostAndNoEndedPageWakesAnyone) {
   if (!released_has_paging()) GTEST_SKIP() << "this release cannot page";
+  if (released_has_services()) GTEST_SKIP() << "this release keeps a record of each alert";
   await_convergence(cluster);
   configure();
   const json window =

@@ -11,6 +11,7 @@
 #include "node/demo/harness/event_sender.h"
 #include "node/net/host_port.h"
 #include "node/os/clock.h"
+#include "tests/cluster/persona/driver.h"
 #include "tests/support/deployment.h"
 #include "tests/upgrade/release.h"
 
@@ -24,6 +25,27 @@ struct Upgrade : testing::Test {
     cluster.set_binary(peer, muster_binary());
     cluster.enable_oauth(peer);
     cluster.start(peer);
+  }
+
+  // Restarts a running peer with the current binary, and waits until all peers agree.
+  void upgrade(std::size_t peer) {
+    ASSERT_TRUE(cluster.stop(peer)) << cluster.logs();
+    start_upgraded(peer);
+    await_convergence(cluster);
+  }
+
+  nlohmann::json api(std::size_t peer, const std::string& method, const std::string& path,
+                     const nlohmann::json& body = {}) const {
+    return cluster.admin_client(peer).ask(method, "/api/v1" + path, body).value();
+  }
+
+  // A release may add keys to an object, but no element to a list.
+  static void expect_only_new_keys(const nlohmann::json& before, const nlohmann::json& after) {
+    for (const nlohmann::json& change : nlohmann::json::diff(before, after)) {
+      const nlohmann::json::json_pointer path(change.at("path"));
+      EXPECT_TRUE(change.at("op") == "add" && before.at(path.parent_pointer()).is_object())
+          << change;
+    }
   }
 
   // Posts a message and pins it. Only `peer` gets the events.

@@ -60,11 +60,6 @@ constexpr const char* kRunningFile = R"({
                                       {"notify": [{"person": "UBOB"}], "wait": "1h"}]}}})";
 
 struct UpgradePaging : Upgrade {
-  nlohmann::json api(std::size_t peer, const std::string& method, const std::string& path,
-                     const nlohmann::json& body = {}) const {
-    return cluster.admin_client(peer).ask(method, "/api/v1" + path, body).value();
-  }
-
   // The responses that must be the same before and after the upgrade.
   nlohmann::json stored_on(std::size_t peer) const {
     nlohmann::json all;
@@ -110,15 +105,8 @@ TEST_F(UpgradePaging, SchedulesContactsARunningEscalationAndAPostmortemSurvive) 
                                             testing::HasSubstr("A **bad** deploy")));
 
   for (const std::size_t peer : Deployment::kPeers) {
-    ASSERT_TRUE(cluster.stop(peer)) << cluster.logs();
-    start_upgraded(peer);
-    await_convergence(cluster);
-    for (const nlohmann::json& change : nlohmann::json::diff(before, stored_on(peer))) {
-      // A release may add keys to an object, but no element to a list.
-      const nlohmann::json::json_pointer path(change.at("path"));
-      EXPECT_TRUE(change.at("op") == "add" && before.at(path.parent_pointer()).is_object())
-          << change;
-    }
+    upgrade(peer);
+    expect_only_new_keys(before, stored_on(peer));
   }
   ASSERT_TRUE(poll_until([&] { return pages_to("UBOB") > 0; })) << cluster.logs();
   EXPECT_EQ(pages_to("UANN"), 1U);

@@ -26,4 +26,10 @@ inline bool released_has_paging() {
          !checked_output({released_binary(), "--version"}).starts_with("muster 0.2.");
 }
 
+// Release 0.4.0 added alerts' own records, services, people without Slack and the status page.
+inline bool released_has_services() {
+  return released_has_paging() &&
+         !checked_output({released_binary(), "--version"}).starts_with("muster 0.3.");
+}
+
 }  // namespace tests

@@ -1,0 +1,128 @@
+// Services, people without Slack, the status page and the state of each alert survive an upgrade.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/support/webhook_phone.h"
+#include "tests/upgrade/fixture.h"
+
+namespace tests {
+namespace {
+
+using nlohmann::json;
+
+constexpr const char* kCompanyFile = R"({
+  "people": {"ann": {"name": "Ann Lee", "contacts": [{"webhook": true}]},
+             "bob": {"name": "Bob Ray", "contacts": [{"webhook": true}]}},
+  "policies": {"slow": {"steps": [{"notify": [{"person": "ann"}], "wait": "1h"},
+                                  {"notify": [{"person": "bob"}], "wait": "1h"}]},
+               "fast": {"steps": [{"notify": [{"person": "ann"}], "wait": "20s"},
+                                  {"notify": [{"person": "bob"}], "wait": "1h"}]}},
+  "services": {"shop": {"policy": "slow"}, "search": {"policy": "fast"}},
+  "alerts": {"rules": [{"service": {"label": "team"}}]},
+  "status_page": {"title": "Shop", "url": "https://status.test", "components": {"api": "API"}}})";
+
+// The parameter is the alerts' severity. A critical alert has an incident, and another does not.
+struct UpgradeServices : Upgrade, testing::WithParamInterface<std::string> {
+  void SetUp() override {
+    if (!released_has_services()) GTEST_SKIP() << "this release has no services";
+    await_convergence(cluster);
+    for (const std::size_t peer : Deployment::kPeers) {
+      ASSERT_TRUE(cluster.stop(peer));
+      const std::string listen = node::cli::loopback_address(status_ports[peer]);
+      cluster.merge_settings(peer, {{"paging", {{"webhook", {{"url", phone.url()}}}}},
+                                    {"status", {{"listen", listen}}}});
+      cluster.start(peer);
+    }
+    await_convergence(cluster);
+    cluster.admin_client(0).ask("POST", "/apply", json::parse(kCompanyFile)).value();
+    api(0, "POST", "/status/incidents",
+        {{"title", "Slow checkout"}, {"body", "On it"}, {"components", {{"api", "major_outage"}}}});
+  }
+
+  // Returns the page that Ann gets.
+  json fire(const std::string& title, const std::string& service = "shop") {
+    api(0, "POST", "/alerts/generic",
+        {{"title", title}, {"severity", GetParam()}, {"labels", {{"team", service}}}});
+    json page = phone.await("P-ann", title);
+    await_convergence(cluster);
+    return page;
+  }
+
+  [[nodiscard]] json alert(const std::string& title, std::size_t peer = 0) const {
+    const json all = api(peer, "GET", "/alerts?state=all");
+    for (const json& one : all.at("alerts")) {
+      if (one.at("title") == title) return one;
+    }
+    throw std::runtime_error("there is no alert " + title);
+  }
+
+  void say(const std::string& title, const std::string& text) {
+    const json found = alert(title);
+    const bool is_for_incident = text == "resolve" && GetParam() == "critical";
+    const std::string path = is_for_incident ? "/incidents/" + found.value("incident", "")
+                                             : "/alerts/" + found.value("id", "");
+    api(0, "POST", path + "/commands", {{"text", text}});
+    await_convergence(cluster);
+  }
+
+  // What must be the same before and after the upgrade.
+  [[nodiscard]] json stored_on(std::size_t peer) const {
+    json all;
+    for (const char* path : {"/configuration?section=people", "/configuration?section=services",
+                             "/people/ann/contacts", "/status/incidents"})
+      all[path] = api(peer, "GET", path);
+    for (const char* title : {"acknowledged", "snoozed", "closed", "escalating"}) {
+      const json found = alert(title, peer);
+      for (const char* key : {"id", "service", "incident", "state", "attention", "attention_until"})
+        all[title][key] = found.at(key);
+    }
+    node::HttpClient reader("127.0.0.1", status_ports[peer], Process::kPatience);
+    all["public"] = json::parse(reader.call({"GET", "/api/v2/summary.json"}).value().body);
+    return all;
+  }
+
+  // The number of messages about the alerts that someone has answered.
+  [[nodiscard]] std::size_t pages_about_answered() const {
+    std::size_t count = 0;
+    for (const char* title : {"acknowledged", "snoozed", "closed"})
+      count += phone.pages("P-ann", title).size() + phone.pages("P-bob", title).size();
+    return count;
+  }
+
+  WebhookPhone phone;
+  std::vector<std::uint16_t> status_ports = node::cli::free_loopback_ports(3).value();
+};
+
+TEST_P(UpgradeServices, AnswersHoldEscalationsGoOnAndTheStatusPageStays) {
+  for (const auto& [title, text] :
+       {std::pair("acknowledged", "ack"), {"snoozed", "snooze 1h"}, {"closed", "resolve"}}) {
+    fire(title);
+    say(title, text);
+  }
+  const json unanswered = fire("escalating");
+  fire("next step", "search");
+  const std::size_t pages_before = pages_about_answered();
+  const json before = stored_on(0);
+  EXPECT_EQ(before["acknowledged"]["attention"], "acknowledged");
+  EXPECT_EQ(before["snoozed"]["attention"], "muted");
+  EXPECT_EQ(before["closed"]["state"], "closed");
+  EXPECT_EQ(before["escalating"]["attention"], "escalating");
+  EXPECT_THAT(before["public"].dump(), testing::HasSubstr("Slow checkout"));
+
+  for (const std::size_t upgraded : Deployment::kPeers) {
+    upgrade(upgraded);
+    for (const std::size_t peer : Deployment::kPeers) expect_only_new_keys(before, stored_on(peer));
+  }
+  phone.await("P-bob", "next step");
+  EXPECT_EQ(pages_about_answered(), pages_before);
+
+  EXPECT_EQ(call(2, WebhookPhone::acknowledgement_of(unanswered)).status, 200);
+  EXPECT_EQ(alert("escalating", 2)["attention"], "acknowledged");
+  say("snoozed", "snooze 1s");
+  EXPECT_TRUE(poll_until([&] { return pages_about_answered() > pages_before; }));
+}
+
+INSTANTIATE_TEST_SUITE_P(Severities, UpgradeServices, testing::Values("error", "critical"));
+
+}  // namespace
+}  // namespace tests
