@@ -87,6 +87,7 @@ std::string adapt_to_test(const std::string& text, const std::vector<std::uint16
   std::string kept = with_servers(text.substr(0, text.find(kConsolePart)), peers);
   replace(kept, "log /dev/log", "log stdout format raw");
   replace(kept, "bind :80\n", "bind " + loopback_address(port) + "\n");
+  replace(kept, "X-Muster-Peer %s", "X-Muster-Peer %s\n    http-response set-header X-Retries %rc");
   return kept + "frontend statistics\n    bind " + loopback_address(stats_port) +
          "\n    stats enable\n    stats uri /\n";
 }
@@ -154,6 +155,11 @@ bool Balancer::wait_until_all_up() const {
 int Balancer::peer_named(std::string_view header) {
   if (!header.starts_with(kPeer)) return 0;
   return std::atoi(std::string(header.substr(kPeer.size())).c_str());
+}
+
+bool Balancer::has_retried(const node::HttpAnswer& answer) {
+  const std::string_view retries = answer.header("x-retries");
+  return !retries.empty() && retries != "0";
 }
 
 long Balancer::redispatched() const { return std::atol(ask("BACKEND", "wredis").c_str()); }

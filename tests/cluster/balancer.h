@@ -1,7 +1,8 @@
 // Runs the real HAProxy with node/deploy/haproxy.cfg in front of local peers.
 //
 // Only the machine-specific settings of that file are changed: addresses, user, log and the
-// interval of health checks. A second port serves HAProxy's statistics about its servers.
+// interval of health checks. A second port serves HAProxy's statistics about its servers, and a
+// response header counts its retries.
 //
 // Use it from the thread that started it. port() is thread-safe.
 #pragma once
@@ -15,6 +16,7 @@
 #include <vector>
 
 #include "crdt/base/result.h"
+#include "node/net/web_request.h"
 #include "node/process/child_process.h"
 
 namespace tests {
@@ -49,6 +51,8 @@ class Balancer {
 
   // Returns the peer that an "x-muster-peer" response header names, or 0.
   [[nodiscard]] static int peer_named(std::string_view header);
+  // Whether HAProxy needed more than one attempt for this response to a request from Slack.
+  [[nodiscard]] static bool has_retried(const node::HttpAnswer& answer);
 
   // The number of requests that HAProxy retried on another peer.
   [[nodiscard]] long redispatched() const;

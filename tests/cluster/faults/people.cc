@@ -7,6 +7,7 @@
 #include "node/cli/common/blocks_text.h"
 #include "node/cli/common/slack_request.h"
 #include "node/demo/prompt/people.h"
+#include "tests/cluster/balancer.h"
 #include "tests/support/seed.h"
 
 namespace tests {
@@ -148,23 +149,28 @@ void People::send_command(crdt::Rng& rng, TypedCommand command) {
   std::uint64_t listener = rng.below(listeners);
   const History::Handle handle = history_.typed(command);
   bool acknowledged = false;
+  bool was_forwarded_again = false;
   for (int i = 0; i < tries && !acknowledged; ++i) {
     if (i > 0 && listeners > 1) listener = (listener + 1 + rng.below(listeners - 1)) % listeners;
     if (i > 0 && resigned) call = call_of(command, trigger, listeners_.signing_secret);
-    acknowledged = try_once(handle, 1 + static_cast<int>(listener), call);
+    acknowledged = try_once(handle, 1 + static_cast<int>(listener), call, was_forwarded_again);
   }
   if (acknowledged && duplicated && kind != Kind::kList) {
-    try_once(handle, 1 + static_cast<int>(rng.below(listeners)), call);
+    try_once(handle, 1 + static_cast<int>(rng.below(listeners)), call, was_forwarded_again);
   }
-  if (acknowledged && kind == Kind::kAdd) remember(history_.command(handle));
+  // After a balancer's retry, the task can have the suffix of a peer that never answered.
+  if (acknowledged && kind == Kind::kAdd && !was_forwarded_again)
+    remember(history_.command(handle));
 }
 
-bool People::try_once(History::Handle handle, int listener, const node::HttpCall& call) {
+bool People::try_once(History::Handle handle, int listener, const node::HttpCall& call,
+                      bool& was_forwarded_again) {
   node::HttpClient client("127.0.0.1", listeners_.port(listener), kAnswerWithin);
   const std::size_t attempt = history_.sent(handle, listener);
   const auto answer = client.call(call);
   if (!answer)
     return history_.record_response(handle, attempt, std::nullopt, answer.error().message);
+  was_forwarded_again |= Balancer::has_retried(*answer);
   history_.record_peer(handle, attempt, listeners_.peer(listener, *answer));
   const std::string text = text_of(*answer);
   if (answer->status != 200) {

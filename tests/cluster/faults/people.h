@@ -72,7 +72,8 @@ class People {
   [[nodiscard]] TypedCommand draw_command(crdt::Rng& rng);
   [[nodiscard]] TypedCommand draw_add();
   void send_command(crdt::Rng& rng, TypedCommand command);
-  bool try_once(History::Handle handle, int listener, const node::HttpCall& call);
+  bool try_once(History::Handle handle, int listener, const node::HttpCall& call,
+                bool& was_forwarded_again);
   void remember(const TypedCommand& added);
 
   const Listeners listeners_;
