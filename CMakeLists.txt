@@ -201,6 +201,7 @@ if(NOT MUSTER_SANITIZE AND NOT MUSTER_PLANT_IN_TESTS AND NOT MUSTER_FUZZ)
   include(node/deploy/package.cmake)  # Before tests/, which tests the package if it exists.
 endif()
 
+include(tests/cmake/tiers.cmake)
 enable_testing()
 add_subdirectory(tests)
 include(tests/cmake/optimization.cmake)

@@ -1,12 +1,11 @@
-# The test programs. Tests mirror the source tree, and a file's name selects its program:
+# The test programs. docs/design/testing.md says which files each one has. Labels select the entries
+# that a command runs:
 #
-#   Program              Label   Sources
-#   <folder>_slow_test   slow    tests/<folder>/**/*_law_test.cc and *_exhaustive_test.cc
-#   <folder>_test        fast    every other tests/<folder>/**/*_test.cc
-#   cluster_test         slow    tests/cluster/**/*_test.cc
-#   tidy_test            slow    tests/*_test.cc
-#
-# Only the fast tests also run under the sanitizers.
+#   quick      ./run test
+#   rest       ./run test --rest
+#   interop    ./run interop
+#   fast       ./run asan and ./run tsan
+#   simulator  those two with --all
 
 if(MUSTER_FUZZ)
   include(cmake/fuzzers.cmake)
@@ -16,13 +15,10 @@ endif()
 include(cmake/discover.cmake)
 include(cmake/places.cmake)
 
-add_custom_target(fast_tests)  # Built by `./run asan` and `./run tsan`.
-
 function(muster_test_program program)
   add_executable(${program} ${ARGN})
   muster_unity(${program})
   target_link_libraries(${program} PRIVATE GTest::gmock GTest::gtest_main rapidcheck rapidcheck_gtest)
-  target_link_libraries(${program} PRIVATE test_places)
 endfunction()
 
 # In the planted preset, makes `program` enable the bug named by MUSTER_PLANT.
@@ -33,33 +29,37 @@ function(muster_plantable program)
   endif()
 endfunction()
 
-# Adds the test programs of one folder. Further arguments are the libraries to link.
-function(muster_tests folder)
-  file(GLOB_RECURSE files CONFIGURE_DEPENDS ${folder}/*.cc)
-  set(helpers ${files})
+# Adds a program of in-process tests, whose entries begin with `prefix`. It gets all of FILES, unless
+# SLOW selects only the law and exhaustive tests among them, or FAST only the other tests.
+function(muster_tests program prefix)
+  cmake_parse_arguments(PARSE_ARGV 2 arg "FAST;SLOW" "" "FILES;LINK;LABELS;RECORD")
+  set(helpers ${arg_FILES})
   list(FILTER helpers EXCLUDE REGEX "_test\\.cc$")
+  set(files ${arg_FILES})
   list(FILTER files INCLUDE REGEX "_test\\.cc$")
-  set(slow ${files})
-  list(FILTER slow INCLUDE REGEX "_(law|exhaustive)_test\\.cc$")
-  list(FILTER files EXCLUDE REGEX "_(law|exhaustive)_test\\.cc$")
-  if(files)
-    muster_test_program(${folder}_test ${files} ${helpers})
-    target_link_libraries(${folder}_test PRIVATE ${ARGN} test_support)
-    muster_plantable(${folder}_test)
-    add_dependencies(fast_tests ${folder}_test)
-    set(cost 0)
-    if(folder MATCHES "^(node|simulation)$")  # They have the longest suites.
-      set(cost 50)
-    endif()
-    muster_entries(${folder}_test ${folder} SPLIT suite LABELS fast COST ${cost} SOURCES ${files}
-                   RECORD ${${folder}_traffic})
+  set(slow_names "_(law|exhaustive)_test\\.cc$")
+  set(entries SPLIT suite COST 600)
+  if(arg_SLOW)
+    list(FILTER files INCLUDE REGEX ${slow_names})
+    set(entries SPLIT case COST 700)
+  elseif(arg_FAST)
+    list(FILTER files EXCLUDE REGEX ${slow_names})
   endif()
-  if(slow)
-    muster_test_program(${folder}_slow_test ${slow} ${helpers})
-    target_link_libraries(${folder}_slow_test PRIVATE ${ARGN} test_support)
-    muster_plantable(${folder}_slow_test)
-    muster_entries(${folder}_slow_test ${folder} SPLIT case LABELS slow COST 100 SOURCES ${slow})
+  if(NOT files)
+    return()
   endif()
+  muster_test_program(${program} ${files} ${helpers})
+  target_link_libraries(${program} PRIVATE ${arg_LINK} test_support)
+  if("quick" IN_LIST arg_LABELS)
+    target_link_libraries(${program} PRIVATE quick_places)
+    muster_prefer_optimized(${program} ${core_libraries} test_support)
+  else()
+    target_link_libraries(${program} PRIVATE test_places)
+    muster_prefer_optimized(${program} ${peer_libraries} fake_slack test_support)
+  endif()
+  muster_plantable(${program})
+  muster_entries(${program} ${prefix} ${entries} LABELS ${arg_LABELS} SOURCES ${files}
+                 RECORD ${arg_RECORD})
 endfunction()
 
 file(GLOB_RECURSE support_sources CONFIGURE_DEPENDS support/*.cc)
@@ -68,22 +68,46 @@ muster_library(test_support "${support_sources}" link_tap replica fake_slack GTe
 target_link_libraries(test_support PRIVATE $<LINK_ONLY:lmdb_store>)  # For ChildProcess.
 muster_schemas(test_support tests/gossip/recorded/v1)
 muster_schemas(test_support tests/gossip/later)
+muster_optimized_copies(test_support)
 
-muster_tests(crdt crdt)
-muster_tests(gossip gossip)
-muster_tests(slack slack)
+foreach(folder crdt gossip slack node simulation fuzz)
+  muster_sources(${folder}_files ${folder})
+endforeach()
+muster_sources(bench_files node/bench)
+muster_sources(maelstrom_files simulation/maelstrom)
+list(REMOVE_ITEM node_files ${bench_files})
+list(REMOVE_ITEM simulation_files ${maelstrom_files})
+
+foreach(folder crdt gossip slack)
+  set(common ${folder} FILES ${${folder}_files} LINK ${folder})
+  muster_tests(${folder}_test ${common} LABELS quick fast FAST)
+  muster_tests(${folder}_slow_test ${common} LABELS rest SLOW)
+endforeach()
+
 # api.openapi and app.payloads check what these suites have sent.
 set(node_traffic MUSTER_API_LOG "^(Api|Schedules|PageContacts|Corrections|AlertRecords|Ways|StatusApi)"
                  MUSTER_PAYLOADS "^(Incident|LookBack|Answers|StatusInSlack)")
-muster_tests(node node benchmarks)
-add_dependencies(node_test muster)  # The picture worker.
-muster_tests(simulation simulation maelstrom)
-muster_tests(fuzz node)
+muster_tests(node_test node FILES ${node_files} LINK demo LABELS quick fast FAST
+             RECORD ${node_traffic})
+add_dependencies(node_test ${quick}muster)  # The picture worker, and `muster migrate`.
+muster_tests(node_slow_test node FILES ${node_files} LINK demo LABELS rest SLOW)
+add_dependencies(node_slow_test muster)
+muster_tests(benchmarks_test node FILES ${bench_files} LINK benchmarks LABELS rest fast)
+
+muster_tests(simulation_test simulation FILES ${simulation_files} LINK simulation
+             LABELS rest simulator)
+muster_prefer_optimized(simulation_test simulation)
+add_dependencies(simulation_test muster-sim)
+set(common maelstrom FILES ${maelstrom_files} LINK maelstrom simulation)
+muster_tests(maelstrom_test ${common} LABELS interop simulator FAST)
+muster_tests(maelstrom_slow_test ${common} LABELS interop SLOW)
+add_dependencies(maelstrom_test muster-maelstrom)
+
+muster_tests(fuzz_test fuzz FILES ${fuzz_files} LINK node LABELS rest fast)
 # No other test exercises cmake/fuzzers.cmake.
-muster_test(fuzz.configures LABEL slow NEEDS schemas
-            COMMAND ${busy_launcher} ${CMAKE_COMMAND} -G Ninja -S ${CMAKE_SOURCE_DIR} -DMUSTER_FUZZ=ON
+muster_test(fuzz.configures LABEL rest NEEDS schemas PROPERTIES COST 600 ${busy}
+            COMMAND ${CMAKE_COMMAND} -G Ninja -S ${CMAKE_SOURCE_DIR} -DMUSTER_FUZZ=ON
                     -B ${CMAKE_CURRENT_BINARY_DIR}/fuzz_configured)
-add_dependencies(simulation_test muster-maelstrom muster-sim)
 
 include(cmake/simulations.cmake)
 
@@ -107,56 +131,61 @@ foreach(name zabbix senders glewlwyd kubernetes openapi)
 endforeach()
 
 # Checks the alert rules and the dashboard against running peers.
-muster_test(deploy.monitoring LABEL slow NEEDS muster-demo PROPERTIES COST 100
+muster_test(deploy.monitoring LABEL rest NEEDS muster-demo PROPERTIES COST 100
             COMMAND ${here}/node/deploy/monitoring.sh ${out}/deploy ${muster})
 
-# Checks the app manifest against Slack's types, which npm fetches once.
-muster_test(app.manifest LABEL slow NEEDS muster
+# Checks the app manifest against Slack's types.
+muster_test(app.manifest LABEL rest NEEDS muster
             COMMAND ${here}/cluster/app/manifest_types.sh ${muster} ${out}/manifest_types)
 
 # Checks the incident features' messages and views against Slack's types.
-muster_test(app.payloads LABEL slow NEEDS node_test
-            PROPERTIES FIXTURES_REQUIRED MUSTER_PAYLOADS COST 40
+muster_test(app.payloads LABEL rest NEEDS node_test
+            PROPERTIES FIXTURES_REQUIRED MUSTER_PAYLOADS COST 600 ${busy}
             COMMAND ${here}/node/replica/incident/payload_types.sh ${out}/traffic/MUSTER_PAYLOADS
                     ${out}/payload_types)
 
 # Checks the API tests' requests and responses against docs/openapi.yaml.
-muster_test(api.openapi LABEL slow NEEDS node_test
-            PROPERTIES FIXTURES_REQUIRED MUSTER_API_LOG COST 40
+muster_test(api.openapi LABEL rest NEEDS node_test
+            PROPERTIES FIXTURES_REQUIRED MUSTER_API_LOG COST 600 ${busy}
             COMMAND ${here}/node/replica/api/openapi.sh ${out}/traffic/MUSTER_API_LOG ${out}/openapi)
 
-# The web console in Chromium, against the demo's three peers. Each browser takes most of a core, so
-# they run in three sequences. With PROCESSORS instead, ctest would start them last.
-foreach(sequence "story;markup;oidc;setup" "editing;demo;review;status" "paging;outage;alerts")
-  list(GET sequence 0 first)
-  foreach(name ${sequence})
-    muster_test(browser.${name} LABEL slow NEEDS muster-demo
-                PROPERTIES COST 500 RESOURCE_LOCK browser_${first}
-                COMMAND ${here}/browser/run.sh ${name}_test ${muster})
-  endforeach()
+# The web console in Chromium, against the demo's three peers. Each browser takes most of a core.
+foreach(name story markup oidc setup editing demo review status paging outage alerts)
+  muster_test(browser.${name} LABEL rest NEEDS muster-demo PROPERTIES COST 500 ${busy}
+              COMMAND ${here}/browser/run.sh ${name}_test ${muster})
 endforeach()
 
 # Builds the Debian package from the existing binaries and checks it.
 if(TARGET package_files)
   add_custom_target(package_contents)
   add_dependencies(package_contents muster-bench muster-demo muster-sim package_files)
-  muster_test(deploy.package LABEL slow NEEDS package_contents PROPERTIES COST 100
+  muster_test(deploy.package LABEL rest NEEDS package_contents PROPERTIES COST 100
               COMMAND ${here}/node/deploy/package.sh ${CMAKE_BINARY_DIR} ${out}/package)
 endif()
 
 # The style checks link none of Muster's libraries, so they run even if those do not compile.
 file(GLOB style_tests CONFIGURE_DEPENDS *_test.cc)
 muster_test_program(tidy_test ${style_tests} support/folder_rules.cc support/source_text.cc)
-muster_entries(tidy_test tidy SPLIT suite LABELS slow COST 50 SOURCES ${style_tests})
+target_link_libraries(tidy_test PRIVATE quick_places)
+muster_entries(tidy_test tidy SPLIT suite LABELS quick COST 800 SOURCES ${style_tests})
 
-# Tests that start real processes of this build's muster.
+# Tests that start real processes of this build's muster. Those in smoke/ need no other program.
+muster_sources(smoke_sources cluster/smoke)
+muster_test_program(smoke_test ${smoke_sources} cluster/cluster.cc)
+target_link_libraries(smoke_test PRIVATE demo test_support quick_places)
+add_dependencies(smoke_test ${quick}muster-demo)
+muster_entries(smoke_test cluster SPLIT case WAITS LABELS quick cluster COST 200
+               SOURCES ${smoke_sources})
+
 muster_sources(cluster_sources cluster)
+list(REMOVE_ITEM cluster_sources ${smoke_sources})
 set(cluster_helpers ${cluster_sources})
 list(FILTER cluster_sources INCLUDE REGEX "_test\\.cc$")
 list(FILTER cluster_helpers EXCLUDE REGEX "_test\\.cc$")
 muster_library(cluster_support "${cluster_helpers}" demo test_support test_places)
 muster_test_program(cluster_test ${cluster_sources})
 target_link_libraries(cluster_test PRIVATE cluster_support)
+muster_prefer_optimized(cluster_test ${peer_libraries} fake_slack)
 add_dependencies(cluster_test muster muster-bench muster-demo)
 muster_plantable(muster)
 if(NOT MUSTER_SANITIZE)
@@ -164,7 +193,7 @@ if(NOT MUSTER_SANITIZE)
   target_link_libraries(power_loss PRIVATE atomic)  # clang calls it for a small atomic struct.
   add_dependencies(cluster_test power_loss)
 endif()
-muster_entries(cluster_test cluster SPLIT case WAITS LABELS slow cluster COST 200
+muster_entries(cluster_test cluster SPLIT case WAITS LABELS rest cluster COST 200
                SOURCES ${cluster_sources})
 
 # `./run upgrade-test` builds and runs this program. It is not registered with ctest.

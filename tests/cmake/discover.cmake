@@ -3,14 +3,25 @@
 # Every entry has the label "target:NAME" of the build target that it needs. test_targets.cmake
 # finds the targets for a filter before anything is built, in the index that this file writes.
 
-# Tests that keep a processor busy run at a low priority. More tests can then run at once without
-# delaying those that wait for real timers.
-set(busy_launcher nice -n 15)
+# ./run gives ctest two slots for each core. A test that keeps a core busy takes two, and one that
+# mostly waits for real peers takes one. The busy ones have higher costs, so they run first and do
+# not delay the peers' timers.
+set(busy PROCESSORS 2)
 # Seconds for one entry under `./run test --full`.
 set(full_run_timeout 14400)
 
-function(muster_index_line line)
-  set_property(GLOBAL APPEND_STRING PROPERTY muster_test_index "${line}\n")
+# The target <label>_tests builds what the entries with that label need.
+function(muster_needed_for target)
+  foreach(label ${ARGN})
+    if(NOT TARGET ${label}_tests)
+      add_custom_target(${label}_tests)
+    endif()
+    add_dependencies(${label}_tests ${target})
+  endforeach()
+endfunction()
+
+function(muster_index_line labels line)
+  set_property(GLOBAL APPEND_STRING PROPERTY muster_test_index "set(labels ${labels})\n${line}\n")
 endfunction()
 
 function(muster_write_index)
@@ -25,22 +36,25 @@ function(muster_test name)
   add_test(NAME ${name} COMMAND ${arg_COMMAND})
   set_tests_properties(${name} PROPERTIES LABELS "${arg_LABEL};target:${arg_NEEDS}" TIMEOUT 1200
                                           SKIP_RETURN_CODE 77 ${arg_PROPERTIES})
-  muster_index_line("entry(${arg_NEEDS} ${name})")
+  muster_needed_for(${arg_NEEDS} ${arg_LABEL})
+  muster_index_line(${arg_LABEL} "entry(${arg_NEEDS} ${name})")
 endfunction()
 
 # Registers the tests of a GoogleTest program, which lists them when ctest starts. SPLIT is "suite"
 # for entries named <name>.<suite>, or "case" for <name>.<suite>.<case>. Entries with a higher COST
-# start first. RECORD has pairs of a variable and a pattern for entries. Those entries get a file
+# start first. WAITS marks entries that are not busy.
+#
+# RECORD has pairs of a variable and a pattern for entries. Those entries get a file
 # in the folder traffic/<variable> in that variable, and set up the fixture of the same name.
 function(muster_entries program name)
   cmake_parse_arguments(PARSE_ARGV 2 arg "WAITS" "SPLIT;COST" "LABELS;SOURCES;RECORD")
-  set(launcher ${busy_launcher})
-  if(arg_WAITS)
-    set(launcher "")
-  endif()
+  muster_needed_for(${program} ${arg_LABELS})
   list(JOIN arg_SOURCES "\" \"" sources)
-  muster_index_line("program(${program} ${name} ${arg_SPLIT} \"${sources}\")")
+  muster_index_line("${arg_LABELS}" "program(${program} ${name} ${arg_SPLIT} \"${sources}\")")
   set(properties "LABELS \"${arg_LABELS};target:${program}\" COST ${arg_COST}")
+  if(NOT arg_WAITS)
+    string(APPEND properties " ${busy}")
+  endif()
   string(CONFIGURE [=[
 cmake_policy(VERSION 3.25)
 set(program "$<TARGET_FILE:@program@>")
@@ -73,7 +87,7 @@ endif()
 set(skipped " 1 test from 1 test suite ran[^\n]*\n.  PASSED  . 0 tests.\n.  SKIPPED ")
 foreach(entry IN LISTS entries)
   string(REGEX REPLACE "[.][*]$" "" entry_name "@name@.${entry}")
-  add_test("${entry_name}" @launcher@ "${program}" "--gtest_brief=1" "--gtest_filter=${entry}")
+  add_test("${entry_name}" "${program}" "--gtest_brief=1" "--gtest_filter=${entry}")
   set_tests_properties("${entry_name}" PROPERTIES @properties@ TIMEOUT ${timeout}
                        SKIP_REGULAR_EXPRESSION "${skipped}")
   set(record "@arg_RECORD@")

@@ -11,13 +11,14 @@ if(DEFINED ENV{MUSTER_TEST_FULL})
   set(seeds @full_seeds@ --twice)
   set(timeout @full_run_timeout@)
 endif()
-add_test(@name@ @busy_launcher@ "$<TARGET_FILE:muster-sim>" --seeds ${seeds} @ARGN@)
-set_tests_properties(@name@ PROPERTIES LABELS "slow;target:muster-sim" TIMEOUT ${timeout} COST 400)
+add_test(@name@ "$<TARGET_FILE:muster-sim>" --seeds ${seeds} @ARGN@)
+set_tests_properties(@name@ PROPERTIES LABELS "rest;target:muster-sim" TIMEOUT ${timeout} COST 900
+                                       @busy@)
 ]=] script @ONLY)
   set(file ${CMAKE_CURRENT_BINARY_DIR}/${name}.cmake)
   file(GENERATE OUTPUT ${file} CONTENT "${script}")
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${file})
-  muster_index_line("entry(muster-sim ${name})")
+  muster_index_line(rest "entry(muster-sim ${name})")
 endfunction()
 
 # All workloads under all faults. Twelve consecutive seeds have every workload, so the first entry
@@ -29,11 +30,11 @@ muster_simulation(simulation.seeds 24 588 --seed 13 ${everything} --every-check)
 muster_simulation(simulation.default_seeds 2 "500 --every-coverage-point" --minutes 5)
 # Each injected bug has a plan that finds it.
 if(MUSTER_PLANTED)
-  muster_test(simulation.injected_bugs LABEL slow NEEDS muster-sim PROPERTIES COST 400
-              COMMAND ${busy_launcher} $<TARGET_FILE:muster-sim>
+  muster_test(simulation.injected_bugs LABEL rest NEEDS muster-sim PROPERTIES COST 900 ${busy}
+              COMMAND $<TARGET_FILE:muster-sim>
                       --replay-bugs ${CMAKE_CURRENT_SOURCE_DIR}/simulation/injected)
 endif()
-# Paging under all faults. The quick suite has it in the entries above.
+# Paging under all faults. With small counts, it is also in the entries above.
 muster_simulation(simulation.paging_seeds 1 100 --seed 101 --pages 4 --minutes 2 --faults=all)
 # An operator removes a peer that holds the only copy of a task, shortly after it has reconnected.
 muster_simulation(simulation.removal_seed 1 1 --seed 771000765 --webhooks 2 --minutes 5 --faults=all)
@@ -56,12 +57,23 @@ muster_simulation(simulation.joined_owner_seed 1 1 --seed 101 --all-features --m
 muster_simulation(simulation.lmdb_seeds 4 20 --store lmdb --minutes 2 --faults
                   crash,power-loss,all-down,disk-error,disk-full,lying-disk,rollback,wipe)
 
-# A seed must produce the same steps as in the test build, which has a different memory layout.
-# Skipped unless that build exists and is of the same commit.
-if(MUSTER_SANITIZE STREQUAL "address")
-  add_test(NAME simulation.other_build
-           COMMAND muster-sim --seeds 4 --minutes 5 --against
-                   ${CMAKE_SOURCE_DIR}/build/test/muster-sim)
-  set_tests_properties(simulation.other_build PROPERTIES LABELS fast TIMEOUT 600 COST 150
-                       SKIP_REGULAR_EXPRESSION "File does not exist|it is of another commit")
+# A few short runs, which are fast enough without optimization.
+function(muster_quick_simulation name)
+  muster_test(simulation.${name} LABEL quick NEEDS ${quick}muster-sim PROPERTIES COST 900 ${busy}
+              COMMAND $<TARGET_FILE:${quick}muster-sim> --nodes 3 --minutes 1 ${ARGN})
+endfunction()
+muster_quick_simulation(quick_partition --seeds 2 --jobs 1 --faults partition,crash)
+muster_quick_simulation(quick_paging --seed 3 --pages 1 --faults partition,crash)
+
+# A seed must produce the same steps with other code and another memory layout.
+if(MUSTER_TIERS)
+  add_custom_target(simulators)
+  add_dependencies(simulators muster-sim quick-muster-sim)
+  muster_test(simulation.unoptimized_build LABEL rest NEEDS simulators PROPERTIES COST 900 ${busy}
+              COMMAND muster-sim --seeds 2 --minutes 1 --against $<TARGET_FILE:quick-muster-sim>)
+elseif(MUSTER_SANITIZE STREQUAL "address")  # Skipped without a test build of the same commit.
+  muster_test(simulation.other_build LABEL simulator NEEDS muster-sim
+              PROPERTIES SKIP_REGULAR_EXPRESSION "File does not exist|it is of another commit"
+              COMMAND muster-sim --seeds 4 --minutes 5
+                      --against ${CMAKE_SOURCE_DIR}/build/test/muster-sim)
 endif()

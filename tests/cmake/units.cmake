@@ -1,23 +1,26 @@
 # Unity builds: which sources are compiled together. Most of the time for a small file goes into
 # headers and the templates that they instantiate, so larger units build faster. Smaller ones make
 # an edit cheaper.
-set(MUSTER_UNITS folder CACHE STRING "one unit for each folder, for each large part, or for each target")
+set(MUSTER_UNITS folder CACHE STRING "the size of a unit: folder, subject, part or target")
 
-# The sources that match one of these patterns are split from their target's unit. No unit may span
-# two of the units in lint.cmake, because file-local names are unique only within those.
-set(large_unit_patterns node/cli node/migrate tests/simulation/maelstrom)
-if(MUSTER_UNITS STREQUAL "part")  # These keep two cores busy after an edit, and bound the memory.
-  list(APPEND large_unit_patterns slack/domain slack/features slack/workspace
-       "slack/workspace/(chat|view)" "simulation/(run|incident|report|cli)" tests/node/replica)
-endif()
+# The sources that match one of these patterns are split from their target's unit. The last match
+# counts. No unit may span two of the units in lint.cmake, because file-local names are unique only
+# within those.
+set(unit_patterns_target node/cli node/migrate)
+# These keep two cores busy, and bound the memory.
+set(unit_patterns_part ${unit_patterns_target} slack/domain slack/features slack/workspace
+    "slack/workspace/(chat|view)" "simulation/(run|incident|report|cli)" tests/node/replica)
+# Without optimization, a further unit costs little, and these make the usual edits cheap.
+set(unit_patterns_subject ${unit_patterns_part} slack/domain/alert slack/domain/incident
+    slack/features/alerts slack/features/paging "tests/node/replica/(alerts|paging|services)")
 
 # Unlike batches of a fixed size, these units do not change when a file is added to another one, so
 # ccache keeps its results.
-function(muster_unit_of variable path)
+function(muster_unit_of variable path size)
   get_filename_component(unit ${path} DIRECTORY)
-  if(NOT MUSTER_UNITS STREQUAL "folder")
+  if(NOT size STREQUAL "folder")
     set(unit all)
-    foreach(pattern ${large_unit_patterns})
+    foreach(pattern ${unit_patterns_${size}})
       if(path MATCHES "^${pattern}/")
         set(unit ${pattern})
       endif()
@@ -32,19 +35,20 @@ function(muster_unity target)
   if(CMAKE_UNITY_BUILD)
     get_target_property(sources ${target} SOURCES)
     # Deferred, so that sources can still be marked with SKIP_UNITY_BUILD_INCLUSION.
-    cmake_language(EVAL CODE "cmake_language(DEFER CALL muster_combine ${target} [[${sources}]])")
+    cmake_language(EVAL CODE
+                   "cmake_language(DEFER CALL muster_combine ${target} ${MUSTER_UNITS} [[${sources}]])")
   endif()
 endfunction()
 
 # CMake's own unity files contain absolute paths, so ccache could not share them between checkouts.
-function(muster_combine target sources)
+function(muster_combine target size sources)
   get_target_property(compiled ${target} SOURCES)
   foreach(source ${sources})
     get_source_file_property(alone ${source} SKIP_UNITY_BUILD_INCLUSION)
     if(NOT alone)
       get_filename_component(path ${source} ABSOLUTE)
       file(RELATIVE_PATH path ${CMAKE_SOURCE_DIR} ${path})
-      muster_unit_of(unit ${path})
+      muster_unit_of(unit ${path} ${size})
       list(APPEND units ${unit})
       string(APPEND text_${unit} "#include \"${path}\"\n")
       list(REMOVE_ITEM compiled ${source})

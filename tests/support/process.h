@@ -17,7 +17,7 @@ namespace tests {
 
 class Process {
  public:
-  // Allows for a sanitized simulation that runs at a low priority on a slow, busy machine.
+  // Allows for a sanitized simulation on a slow, busy machine.
   static constexpr std::chrono::seconds kPatience{400};
 
   enum class Input { kPipe, kTerminal };

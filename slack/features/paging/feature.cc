@@ -8,6 +8,7 @@
 #include "slack/domain/oncall/maintenance.h"
 #include "slack/domain/oncall/provider.h"
 #include "slack/domain/people/account_links.h"
+#include "slack/domain/people/people.h"
 #include "slack/features/paging/front/alert_api.h"
 #include "slack/features/paging/front/answers.h"
 #include "slack/features/paging/front/calendar_feed.h"
