@@ -4,12 +4,14 @@
 #include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 
 #include "crdt/types/remove_wins_set.h"
 #include "slack/base/json/json_reader.h"
 #include "slack/base/text/ascii.h"
 #include "slack/base/text/comma_list.h"
 #include "slack/base/text/typed_text.h"
+#include "slack/domain/alert/heartbeat_keys.h"
 #include "slack/runtime/feature/token_service.h"
 
 namespace slack::alerts {
@@ -101,7 +103,7 @@ class RouteReview {
   }
 
   OtherAlerts review_senders() {
-    const std::size_t tokens = review_tokens();
+    const std::set<std::string> tokens = review_tokens();
     const std::vector<std::string> heartbeats = setup_.names(kHeartbeatKeys);
     bool has_unbound_heartbeat = false;
     for (const std::string& name : heartbeats) {
@@ -110,11 +112,25 @@ class RouteReview {
       has_unbound_heartbeat |= service.empty();
       review_sender("heartbeat", name, service, "change");
     }
-    // A heartbeat needs a token, which may send nothing else.
-    if (has_unbound_heartbeat || tokens > heartbeats.size()) return OtherAlerts::kExpected;
-    if (tokens == 0 && !config_.services.empty()) return OtherAlerts::kNone;
+    if (has_unbound_heartbeat || !may_only_beat(tokens, heartbeats)) return OtherAlerts::kExpected;
+    if (tokens.empty() && !config_.services.empty()) return OtherAlerts::kNone;
     const bool has_only_rules = config_.services.empty() && !config_.rules.rules.empty();
     return has_only_rules ? OtherAlerts::kExpected : OtherAlerts::kPossible;
+  }
+
+  // Whether each token sends a heartbeat, or can be meant for one that has no known sender yet.
+  [[nodiscard]] bool may_only_beat(std::set<std::string> tokens,
+                                   const std::vector<std::string>& heartbeats) const {
+    std::size_t unknown_senders = 0;
+    for (const std::string& name : heartbeats) {
+      const auto beats = setup_.peer().document(std::string(kBeatKeyPrefix) + name);
+      if (const crdt::Leaf* sender = beats ? beats->winner(kBeatSenderPath) : nullptr) {
+        tokens.erase(sender->value);
+      } else {
+        ++unknown_senders;
+      }
+    }
+    return tokens.size() <= unknown_senders;
   }
 
   void review_sender(const std::string& kind, const std::string& name, const std::string& service,
@@ -127,19 +143,19 @@ class RouteReview {
          "Add the service with `muster apply`, or " + remedy_verb + " the " + kind});
   }
 
-  // Returns how many senders' tokens have no service.
-  std::size_t review_tokens() {
+  // Returns the names of the senders' tokens that have no service.
+  std::set<std::string> review_tokens() {
     const auto grants = setup_.peer().document(std::string(kGrantsKey));
-    if (!grants) return 0;
+    if (!grants) return {};
     const crdt::RemoveWinsSet granted{std::string(kGrantedNamesPath)};
-    std::size_t unbound = 0;
+    std::set<std::string> unbound;
     crdt::for_each_below(
         *grants, kTokensPath, [&](const auto&, auto leaves, std::string_view rest) {
           const std::string token = crdt::unescape_part(rest);
           if (!leaves.front().value.starts_with("alerts ") || !granted.contains(*grants, token))
             return;
           const std::string service = token_service_in(*grants, token);
-          if (service.empty()) ++unbound;
+          if (service.empty()) unbound.insert(token);
           review_sender("token", token, service, "revoke");
         });
     return unbound;

@@ -16,8 +16,6 @@
 
 namespace slack::alerts {
 
-inline constexpr std::string_view kHeartbeatKeys = "incident/heartbeats/";
-
 struct Routing {
   std::string severity{};  // A name, or "" for none.
   std::set<std::string> policies{};

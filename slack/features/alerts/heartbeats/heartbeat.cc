@@ -14,12 +14,6 @@ namespace {
 constexpr std::chrono::days kHeartbeatPeriodMax{35};  // For monthly jobs.
 constexpr std::size_t kHeartbeatTextCharsMax = 1000;
 
-bool store_beat_time(FeatureContext& context, const std::string& name, std::string_view path,
-                     crdt::WallTime time) {
-  return context.update(std::string(kBeatKeyPrefix) + name, context.cluster_time(),
-                        [&](crdt::Edit& edit) { edit.write(path, pack(time)); });
-}
-
 }  // namespace
 
 Heartbeat read_heartbeat(const ValueReader& root) {
@@ -77,12 +71,18 @@ std::vector<std::string> heartbeat_names(FeatureContext& context) {
   return names;
 }
 
-bool store_beat(FeatureContext& context, const std::string& name) {
-  return store_beat_time(context, name, "at", context.cluster_time());
+bool store_beat(FeatureContext& context, const std::string& name, const std::string& token) {
+  const crdt::WallTime now = context.cluster_time();
+  return context.update(std::string(kBeatKeyPrefix) + name, now, [&](crdt::Edit& edit) {
+    edit.write("at", pack(now));
+    const crdt::Leaf* sender = edit.document().winner(kBeatSenderPath);
+    if (sender == nullptr || sender->value != token) edit.write(kBeatSenderPath, token);
+  });
 }
 
 bool store_missed(FeatureContext& context, const std::string& name, crdt::WallTime beat) {
-  return store_beat_time(context, name, "missed", beat);
+  return context.update(std::string(kBeatKeyPrefix) + name, context.cluster_time(),
+                        [&](crdt::Edit& edit) { edit.write("missed", pack(beat)); });
 }
 
 }  // namespace slack::alerts

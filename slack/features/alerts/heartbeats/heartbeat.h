@@ -3,6 +3,7 @@
 // The shared key incident/heartbeats/<name> declares one. The document alert/beat/<name> has:
 //
 //   at      the time of the latest beat
+//   by      the name of the token that sent it. Release 0.4.0 does not write this.
 //   missed  the value of `at` for which an alert was last raised
 #pragma once
 
@@ -14,14 +15,13 @@
 #include <vector>
 
 #include "slack/base/json/read_value.h"
-#include "slack/domain/alert/routing.h"
+#include "slack/domain/alert/heartbeat_keys.h"
 #include "slack/features/alerts/events/event.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::alerts {
 
 inline constexpr std::string_view kHeartbeatConfigPrefix = "config/incident/heartbeats/";
-inline constexpr std::string_view kBeatKeyPrefix = "alert/beat/";
 inline constexpr std::size_t kHeartbeatsMax = 1000;
 
 struct Heartbeat {
@@ -53,7 +53,8 @@ struct HeartbeatState {
 [[nodiscard]] std::vector<std::string> heartbeat_names(FeatureContext& context);
 
 // Both return false if the change could not be stored.
-[[nodiscard]] bool store_beat(FeatureContext& context, const std::string& name);
+[[nodiscard]] bool store_beat(FeatureContext& context, const std::string& name,
+                              const std::string& token);
 [[nodiscard]] bool store_missed(FeatureContext& context, const std::string& name,
                                 crdt::WallTime beat);
 

@@ -24,7 +24,7 @@ RouteResponse serve_beat(FeatureContext& context, const RouteRequest& request) {
   // Alertmanager reports the end of its Watchdog alert when Prometheus has stopped.
   const auto body = parse_event_body(request.body);
   const bool counts = !body || to_lower(string_at(*body, "status")) != "resolved";
-  if (counts && !store_beat(context, name)) {
+  if (counts && !store_beat(context, name, request.caller.name)) {
     return error_response(503, "this peer could not store the heartbeat; try another one");
   }
   if (counts) context.count("heartbeats_received");

@@ -17,8 +17,18 @@ TEST(MissingRoutes, AreNoProblemForATeamThatPagesOnlyByHand) {
 TEST(MissingRoutes, AreNoProblemForAHeartbeatWithAServiceOrForItsToken) {
   Shop team(kHeartbeatOfShop);
   EXPECT_EQ(team.warning("severity-pages-nobody"), "");
-  team.grant("backups", "alerts");
+  const std::string token = team.grant("backups", "alerts");
   EXPECT_EQ(team.warning("severity-pages-nobody"), "");
+  team.read("/alerts/heartbeats/backup", {token, 1});
+  team.wait(1s);
+  EXPECT_EQ(team.warning("severity-pages-nobody"), "");
+}
+
+TEST(MissingRoutes, AreAProblemForAMonitorBesideAHeartbeat) {
+  Shop team(kHeartbeatOfShop);
+  team.read("/alerts/heartbeats/backup", {team.token});
+  team.grant("alertmanager", "alerts");
+  EXPECT_THAT(team.warning("severity-pages-nobody"), HasSubstr("critical alerts do not page"));
 }
 
 TEST(MissingRoutes, AreAProblemOnceACriticalAlertHasPagedNobody) {
