@@ -48,7 +48,7 @@ class Loader {
     load_retention();
     config.drain = std::chrono::milliseconds(
         root_.number_or("drain_ms", static_cast<std::uint64_t>(config.drain.count()), 0, 600'000));
-    config.drains_alone = root_.has("drain_ms");
+    if (root_.has("drain_ms")) config.lone_drain = config.drain;
     load_sections();
     if (!error) check_listeners();
     if (depth == ConfigCheck::kKeysAndSecrets) files_.run_deferred();

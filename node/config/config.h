@@ -46,9 +46,9 @@ struct Config {
   // The time from SIGTERM until the listeners close, so that load balancers notice /readyz. Five
   // seconds cover a few health checks of most of them. Requests are served meanwhile.
   std::chrono::milliseconds drain{5'000};
-  // Whether drain_ms is set. By default the only peer of a cluster does not drain, because no other
-  // could take its requests.
-  bool drains_alone = false;
+  // The same for the only peer of a cluster, unless drain_ms is set. No other peer can take its
+  // requests, so this is just long enough for a proxy to begin holding them.
+  std::chrono::milliseconds lone_drain{1'000};
   LogConfig log;
   TelemetryConfig telemetry;
   std::optional<S3Config> s3;

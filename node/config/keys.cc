@@ -158,7 +158,7 @@ ConfigUpdate plan_update(const Config& running, const Config& loaded) {
       update.restart_needed.push_back(key.name);
     }
   }
-  update.config.drains_alone = loaded.drains_alone;
+  update.config.lone_drain = loaded.lone_drain;
   update.config.warnings = loaded.warnings;
   return update;
 }

@@ -341,7 +341,7 @@ void Server::on_signal(int number) {
   switch (stage_) {
     case Stage::kServing:
       service_manager_.notify("STOPPING=1");
-      if (number != SIGINT && should_drain()) return begin_drain();
+      if (number != SIGINT && drain_time().count() > 0) return begin_drain();
       return begin_stop();
     case Stage::kDraining:
       return begin_stop();
@@ -356,14 +356,14 @@ void Server::reopen_log() {
   log_.write(Level::kInfo, "reopened the log on SIGUSR1");
 }
 
-bool Server::should_drain() const {
+std::chrono::milliseconds Server::drain_time() const {
   const Config& config = reloader_.running();
-  return config.drain.count() > 0 && (config.drains_alone || driver_->has_other_peers());
+  return driver_->has_other_peers() ? config.drain : config.lone_drain;
 }
 
 void Server::begin_drain() {
   stage_ = Stage::kDraining;
-  const std::chrono::milliseconds drain = reloader_.running().drain;
+  const std::chrono::milliseconds drain = drain_time();
   log_.write(Level::kInfo, "draining: /readyz now returns 503; serving requests for another " +
                                std::to_string(drain.count()) + " ms");
   static_cast<void>(submit(Draining{}));  // The driver never refuses this event.

@@ -97,7 +97,7 @@ class Server final : private Performer, private Intake {
   void wait_for_signal();
   void on_signal(int number);
   void reopen_log();
-  [[nodiscard]] bool should_drain() const;
+  [[nodiscard]] std::chrono::milliseconds drain_time() const;
   void begin_drain();
   void begin_stop();
   void wait_then(std::chrono::milliseconds time, std::function<void()> then);

@@ -210,12 +210,12 @@ TEST_F(ServeTest, ADrainEndsByItself) {
   EXPECT_THAT(node.output, AllOf(HasSubstr("draining"), HasSubstr("stopped")));
 }
 
-TEST_F(ServeTest, ALonePeerDoesNotDrainByDefault) {
+TEST_F(ServeTest, ALonePeerDrainsOnlyBrieflyByDefault) {
   Command node(serve());
   ASSERT_TRUE(node.read_until("listening slack=") && node.read_until("\n"));
   node.signal(SIGTERM);
   EXPECT_EQ(node.finish(), 0) << node.output;
-  EXPECT_THAT(node.output, testing::Not(HasSubstr("draining")));
+  EXPECT_THAT(node.output, HasSubstr("for another 1000 ms"));
 }
 
 TEST_F(ServeTest, ControlCStopsWithoutDraining) {
