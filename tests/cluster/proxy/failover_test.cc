@@ -117,7 +117,7 @@ TEST_P(BehindEachProxy, NoRequestFailsWhileEachPeerIsKilledFrozenAndRestarted) {
   expect_each_stored_once();
 }
 
-TEST_P(BehindEachProxy, AnyAliasCanBeClosed) {
+TEST_P(BehindEachProxy, AnAliasThatLooksLikeAPathCanBeClosed) {
   for (const auto& [alias, encoded] : {std::pair("C:\\ is full", "C:%5C%20is%20full"),
                                        {"./backup.sh failed", ".%2Fbackup.sh%20failed"}}) {
     EXPECT_EQ(post("/v2/alerts", {{"message", alias}, {"alias", alias}}).status, 202);
