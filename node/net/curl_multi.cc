@@ -163,14 +163,14 @@ void set_curl_proxy(CURL* easy, const Proxy& proxy) {
   set_curl_option(easy, CURLOPT_NOPROXY, direct.c_str());
   set_curl_option(easy, CURLOPT_HTTPPROXYTUNNEL, proxy.is_set() ? 1L : 0L);
   if (proxy.user.empty()) return;
-  // libcurl decodes both.
+  // Every version of libcurl decodes this option. Only some decode the two separate ones.
   const auto encoded = [](std::string_view text) {
     std::string out;
-    for (const char c : text) out += c == '%' ? std::string("%25") : std::string(1, c);
+    for (const char c : text) out += c == '%' ? "%25" : c == ':' ? "%3A" : std::string(1, c);
     return out;
   };
-  set_curl_option(easy, CURLOPT_PROXYUSERNAME, encoded(proxy.user).c_str());
-  set_curl_option(easy, CURLOPT_PROXYPASSWORD, encoded(proxy.password).c_str());
+  const std::string login = encoded(proxy.user) + ':' + encoded(proxy.password);
+  set_curl_option(easy, CURLOPT_PROXYUSERPWD, login.c_str());
 }
 
 void set_curl_trust(CURL* easy, const TlsTrust& trust) {
