@@ -5,6 +5,7 @@
 #include <csignal>
 #include <future>
 
+#include "tests/cluster/persona/driver.h"
 #include "tests/cluster/proxy/shipped_proxy.h"
 #include "tests/support/deployment.h"
 
@@ -15,22 +16,18 @@ class BehindProxy : public testing::Test {
   void start_proxy(const std::string& file, std::size_t peer_count = 3) {
     const auto setup = nlohmann::json::parse(R"({"services": {"shop": {"policy": "shop"}},
         "policies": {"shop": {"steps": [{"notify": [{"person": "UANN"}]}]}}})");
-    await_agreement();
+    tests::await_convergence(cluster);
     cluster.admin_client(0).ask("POST", "/apply", setup).value();
     token = nlohmann::json::parse(
         tests::checked_output({tests::muster_binary(), "admins", "grant", "monitor", "--service",
                                "shop", "--json", "--config", cluster.config(0)}))["token"];
-    await_agreement();
+    tests::await_convergence(cluster);
     std::vector<tests::ShippedProxy::Peer> peers;
     while (peers.size() < peer_count) {
       peers.push_back({node::cli::loopback_address(cluster.public_port(peers.size())),
                        cluster.admin_client(peers.size()).address()});
     }
     proxy = std::make_unique<tests::ShippedProxy>(file, peers);
-  }
-
-  void await_agreement() {
-    ASSERT_TRUE(tests::poll_until([&] { return cluster.converged(); })) << cluster.logs();
   }
 
   [[nodiscard]] node::HttpAnswer post(const std::string& path, const nlohmann::json& body) const {
@@ -58,7 +55,8 @@ class BehindProxy : public testing::Test {
     for (auto& report : reports) EXPECT_EQ(report.get().status, 200) << name;
   }
 
-  // Begins before the health checks can have noticed a change, and ends after they have.
+  // Begins before the health checks can have noticed a change, and ends after they have. The pauses
+  // only spread the requests over that time: each must succeed, whenever it is sent.
   void send_for_a_while() {
     for (int i = 0; i < 6 && !HasFailure(); ++i) {
       send_both();
@@ -67,7 +65,7 @@ class BehindProxy : public testing::Test {
   }
 
   void expect_each_stored_once() {
-    await_agreement();
+    tests::await_convergence(cluster);
     const auto names = [&](const std::string& path, const char* list, const char* key) {
       const nlohmann::json body = cluster.admin_client(0).ask("GET", path).value();
       std::multiset<std::string> found;
@@ -97,7 +95,7 @@ TEST_P(BehindEachProxy, NoRequestFailsWhileEachPeerIsKilledFrozenAndRestarted) {
     send_for_a_while();
     ASSERT_FALSE(HasFailure()) << "killed " << peer << '\n' << proxy->log();
     cluster.start(peer);
-    await_agreement();
+    tests::await_convergence(cluster);
     send_for_a_while();
 
     ::kill(cluster.pid(peer), SIGSTOP);
@@ -111,7 +109,7 @@ TEST_P(BehindEachProxy, NoRequestFailsWhileEachPeerIsKilledFrozenAndRestarted) {
     EXPECT_TRUE(stopped.get());
     cluster.start(peer);
     send_both();
-    await_agreement();
+    tests::await_convergence(cluster);
     ASSERT_FALSE(HasFailure()) << "restarted " << peer << '\n' << proxy->log();
   }
   expect_each_stored_once();
@@ -121,11 +119,11 @@ TEST_P(BehindEachProxy, AnAliasThatLooksLikeAPathCanBeClosed) {
   for (const auto& [alias, encoded] : {std::pair("C:\\ is full", "C:%5C%20is%20full"),
                                        {"./backup.sh failed", ".%2Fbackup.sh%20failed"}}) {
     EXPECT_EQ(post("/v2/alerts", {{"message", alias}, {"alias", alias}}).status, 202);
-    await_agreement();
+    tests::await_convergence(cluster);
     const std::string path = std::string("/v2/alerts/") + encoded + "/close?identifierType=alias";
     EXPECT_EQ(proxy->to_console({"POST", path + "&token=" + token, {}, "{}"}).status, 202) << alias;
   }
-  await_agreement();
+  tests::await_convergence(cluster);
   EXPECT_EQ(cluster.admin_client(0).ask("GET", "/api/v1/alerts").value()["alerts"].size(), 0U);
   for (const char* path : {"/healthz", "/v2/alerts/..%2F../healthz", "/v2/alerts/..%5C../healthz"})
     EXPECT_EQ(proxy->to_console({"GET", path}).status / 100, 4) << path;
