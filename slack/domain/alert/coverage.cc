@@ -123,6 +123,7 @@ class RouteReview {
                                    const std::vector<std::string>& heartbeats) const {
     std::size_t unknown_senders = 0;
     for (const std::string& name : heartbeats) {
+      if (tokens.size() <= unknown_senders) break;
       const auto beats = setup_.peer().document(std::string(kBeatKeyPrefix) + name);
       if (const crdt::Leaf* sender = beats ? beats->winner(kBeatSenderPath) : nullptr) {
         tokens.erase(sender->value);

@@ -23,7 +23,6 @@ struct WaitingPage {
   std::string incident;  // Its document's key.
   std::string page;
   std::string user;
-  std::string title;        // Plain text.
   std::string code;         // See Notification::code.
   std::string external_id;  // Of the last message. Empty if this peer does not know of one.
   bool was_sent = false;    // This peer knows of a message to the contact that has not failed.
@@ -50,6 +49,8 @@ class PageAnswers {
   [[nodiscard]] virtual bool is_test_code(std::string_view code) const = 0;
   [[nodiscard]] virtual std::vector<WaitingPage> waiting_for(const Provider& provider,
                                                              std::string_view address) = 0;
+  // Returns plain text.
+  [[nodiscard]] virtual std::string title_of(const WaitingPage& page) = 0;
   // Returns false if the change could not be stored.
   [[nodiscard]] virtual bool acknowledge(const WaitingPage& page) = 0;
 };

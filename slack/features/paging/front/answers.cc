@@ -204,20 +204,13 @@ std::vector<WaitingPage> ProviderAnswers::waiting_for(const Provider& provider,
                                                       std::string_view address) {
   std::vector<WaitingPage> found;
   OnCallSetup setup(store_.context());
-  users::NameCache names(store_.context());
-  const auto title_of = [&](const PageRef& ref) {
-    const auto stored = store_.find(ref);
-    return to_named_text(stored ? stored->title : "A page",
-                         [&](std::string_view user) { return names(user); });
-  };
   for (const ChannelId& id : escalator_.incidents()) {
     const auto document = store_.context().copy_of(id.pages_key());
     for (const Page& page : document ? read_pages(*document) : std::vector<Page>()) {
       if (!page.waiting()) continue;
       for (const Recipient& one : recipients_of(page, setup)) {
         if (one.contact.provider != &provider || one.contact.address != address) continue;
-        found.push_back(
-            {id.pages_key(), page.id, one.user, title_of({id, page.id}), reply_code(page.id)});
+        found.push_back({id.pages_key(), page.id, one.user, reply_code(page.id)});
         const auto sent = page.sent.find(one.route());
         if (sent == page.sent.end()) continue;
         const PageOutcome* failure = page.failure_of(one.route());
@@ -228,6 +221,13 @@ std::vector<WaitingPage> ProviderAnswers::waiting_for(const Provider& provider,
     }
   }
   return found;
+}
+
+std::string ProviderAnswers::title_of(const WaitingPage& page) {
+  users::NameCache names(store_.context());
+  const auto stored = store_.find({ChannelId::from_key(page.incident).value(), page.page});
+  return to_named_text(stored ? stored->title : "A page",
+                       [&](std::string_view user) { return names(user); });
 }
 
 bool ProviderAnswers::acknowledge(const WaitingPage& page) {

@@ -27,6 +27,7 @@ class ProviderAnswers final : public PageAnswers {
               const std::string& error) override;
   [[nodiscard]] bool is_test_code(std::string_view code) const override;
   std::vector<WaitingPage> waiting_for(const Provider& provider, std::string_view address) override;
+  std::string title_of(const WaitingPage& page) override;
   bool acknowledge(const WaitingPage& page) override;
 
  private:

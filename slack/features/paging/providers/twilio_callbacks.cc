@@ -103,11 +103,11 @@ bool serve_opt_out(PageAnswers& answers, const Provider& sms, const Form& form) 
 }
 
 // Names the first page, and counts the others. REQUIRES at least one.
-std::string waiting_titles(const std::vector<WaitingPage>& pages) {
+std::string waiting_titles(PageAnswers& answers, const std::vector<WaitingPage>& pages) {
   constexpr std::size_t kTitleBytesMax = 100;
   std::set<std::string> ids;
   for (const WaitingPage& one : pages) ids.insert(one.page);
-  return '"' + cut_to_bytes(pages.front().title, kTitleBytesMax) + '"' +
+  return '"' + cut_to_bytes(answers.title_of(pages.front()), kTitleBytesMax) + '"' +
          (ids.size() > 1 ? " and " + std::to_string(ids.size() - 1) + " more" : "");
 }
 
@@ -133,11 +133,11 @@ RouteResponse serve_text_reply(PageAnswers& answers, const Form& form) {
     if (!answers.acknowledge(one)) return error_response(503, kAcknowledgementFailed);
     std::erase_if(waiting, [&](const WaitingPage& other) { return other.page == one.page; });
   }
-  std::string text =
-      answered.empty() ? "Not acknowledged." : "Acknowledged " + waiting_titles(answered) + '.';
+  std::string text = answered.empty() ? "Not acknowledged."
+                                      : "Acknowledged " + waiting_titles(answers, answered) + '.';
   if (!waiting.empty()) {
-    text += " Still waiting: " + waiting_titles(waiting) + ". Reply ACK " + waiting.front().code +
-            " for that page.";
+    text += " Still waiting: " + waiting_titles(answers, waiting) + ". Reply ACK " +
+            waiting.front().code + " for that page.";
   }
   return twiml_response("Message", text);
 }

@@ -34,9 +34,13 @@ std::set<std::string> former_incidents(const alerts::AlertRecord& record) {
   return names;
 }
 
+const alerts::Routing& WatchedAlert::route(const alerts::AlertConfig& config) {
+  if (!routing) routing = alerts::routing_of(record.details.value(), config);
+  return *routing;
+}
+
 alerts::Assessment WatchedAlert::assess(const alerts::Moment& moment) {
-  if (!routing) routing = alerts::routing_of(record.details.value(), moment.around().config);
-  return alerts::assess(record, *routing, moment.around());
+  return alerts::assess(record, route(moment.around().config), moment.around());
 }
 
 const alerts::AlertConfig* AlertWatch::config() {
@@ -128,8 +132,8 @@ std::vector<ChannelId> AlertWatch::active_incidents() const {
 
 bool AlertWatch::has_unrouted_alert() {
   if (config() == nullptr) return false;
-  const auto is_unrouted = [&](const WatchedAlert* alert) {
-    return alerts::routing_of(alert->record.details.value(), *latest_config_).lacks_route();
+  const auto is_unrouted = [&](WatchedAlert* alert) {
+    return alert->route(*latest_config_).lacks_route();
   };
   return std::ranges::any_of(active_incidents(), [&](const ChannelId& incident) {
     return !incident.is_service() && std::ranges::any_of(alerts_in(incident).shown, is_unrouted);

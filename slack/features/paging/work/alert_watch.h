@@ -20,7 +20,8 @@ struct WatchedAlert {
   std::optional<alerts::Routing> routing{};
   std::optional<crdt::Instant> needs_page_since{};
 
-  // Sets `routing`.
+  // Both set `routing`.
+  const alerts::Routing& route(const alerts::AlertConfig& config);
   [[nodiscard]] alerts::Assessment assess(const alerts::Moment& moment);
 };
 
