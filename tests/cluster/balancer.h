@@ -71,9 +71,4 @@ class Balancer {
   node::ChildProcess process_;
 };
 
-// Returns the Slack part of node/deploy/haproxy.cfg with a test's servers and addresses.
-[[nodiscard]] std::string adapt_to_test(const std::string& text,
-                                        const std::vector<std::uint16_t>& peers, std::uint16_t port,
-                                        std::uint16_t stats_port);
-
 }  // namespace tests

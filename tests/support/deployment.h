@@ -219,4 +219,16 @@ class Deployment {
   std::array<Peer, kPeers.size()> peers_;
 };
 
+// Waits for `condition`. If it never holds, throws with `what` and the peers' logs.
+inline void await(const Deployment& cluster, const std::string& what,
+                  const std::function<bool()>& condition) {
+  if (poll_until(condition, std::chrono::milliseconds(20))) return;
+  throw std::runtime_error("timed out waiting for " + what + "\n" + cluster.logs());
+}
+
+inline void await_convergence(const Deployment& cluster,
+                              const std::vector<std::size_t>& running = {0, 1, 2}) {
+  await(cluster, "convergence", [&] { return cluster.converged(running); });
+}
+
 }  // namespace tests

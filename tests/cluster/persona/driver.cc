@@ -19,16 +19,6 @@ Deployment::Options persona_options(const DemoSlack& slack, const nlohmann::json
           .settings = settings};
 }
 
-void await(const Deployment& cluster, const std::string& what,
-           const std::function<bool()>& condition) {
-  if (poll_until(condition, std::chrono::milliseconds(20))) return;
-  throw std::runtime_error("timed out waiting for " + what + "\n" + cluster.logs());
-}
-
-void await_convergence(const Deployment& cluster, const std::vector<std::size_t>& running) {
-  await(cluster, "convergence", [&] { return cluster.converged(running); });
-}
-
 std::string file_bytes(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
   if (!file) throw std::runtime_error("cannot read " + path);

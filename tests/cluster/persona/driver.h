@@ -16,12 +16,6 @@ namespace tests {
 [[nodiscard]] Deployment::Options persona_options(
     const node::cli::DemoSlack& slack, const nlohmann::json& settings = nlohmann::json::object());
 
-// Waits for `condition`. If it never holds, throws with `what` and the peers' logs.
-void await(const Deployment& cluster, const std::string& what,
-           const std::function<bool()>& condition);
-void await_convergence(const Deployment& cluster,
-                       const std::vector<std::size_t>& running = {0, 1, 2});
-
 // Returns a file of any size.
 [[nodiscard]] std::string file_bytes(const std::string& path);
 

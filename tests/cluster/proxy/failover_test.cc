@@ -5,7 +5,6 @@
 #include <csignal>
 #include <future>
 
-#include "tests/cluster/persona/driver.h"
 #include "tests/cluster/proxy/shipped_proxy.h"
 #include "tests/support/deployment.h"
 
@@ -22,7 +21,7 @@ class BehindProxy : public testing::Test {
         tests::checked_output({tests::muster_binary(), "admins", "grant", "monitor", "--service",
                                "shop", "--json", "--config", cluster.config(0)}))["token"];
     tests::await_convergence(cluster);
-    std::vector<tests::ShippedProxy::Peer> peers;
+    std::vector<tests::ProxiedPeer> peers;
     while (peers.size() < peer_count) {
       peers.push_back({node::cli::loopback_address(cluster.public_port(peers.size())),
                        cluster.admin_client(peers.size()).address()});

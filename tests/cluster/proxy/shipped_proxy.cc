@@ -7,18 +7,10 @@
 namespace tests {
 namespace {
 
-using ProxiedPeers = std::vector<ShippedProxy::Peer>;
-
-// The pattern must match, so that no address of the shipped file stays in use.
-void substitute(std::string& text, const std::string& pattern, const std::string& replacement) {
-  const std::regex expression(pattern);
-  if (!std::regex_search(text, expression)) throw std::runtime_error("no match for " + pattern);
-  text = std::regex_replace(text, expression, replacement);
-}
-
-std::string local_caddyfile(std::string text, const ProxiedPeers& peers, std::uint16_t port) {
-  ShippedProxy::Peer all;
-  for (const ShippedProxy::Peer& peer : peers) {
+std::string local_caddyfile(std::string text, const std::vector<ProxiedPeer>& peers,
+                            std::uint16_t port) {
+  ProxiedPeer all;
+  for (const ProxiedPeer& peer : peers) {
     all.slack += ' ' + peer.slack;
     all.admin += ' ' + peer.admin;
   }
@@ -26,21 +18,6 @@ std::string local_caddyfile(std::string text, const ProxiedPeers& peers, std::ui
   substitute(text, " 127.0.0.1:8081", all.admin);
   substitute(text, "\nmuster.example.com", "\nhttp://" + node::cli::loopback_address(port));
   substitute(text, "\n[{]\n", "\n{\nadmin off\nauto_https off\ndefault_bind 127.0.0.1\n");
-  return text;
-}
-
-std::string local_haproxy_file(std::string text, const ProxiedPeers& peers,
-                               const std::vector<std::uint16_t>& ports) {
-  for (std::size_t i = 0; i < Deployment::kPeers.size(); ++i) {
-    const std::string host =
-        "(10.0.0." + std::to_string(i + 1) + "|muster-" + std::to_string(i) + ')';
-    substitute(text, host + ":8080", peers.at(i).slack);
-    substitute(text, host + ":8081", peers.at(i).admin);
-  }
-  substitute(text, "bind :80(80)?\n", "bind " + node::cli::loopback_address(ports.front()) + '\n');
-  substitute(text, "bind :(8081|8443).*", "bind " + node::cli::loopback_address(ports.back()));
-  substitute(text, "(user|group) haproxy|resolvers containers|parse-resolv-conf", "");
-  substitute(text, "log .* local0", "log stdout format raw local0");
   return text;
 }
 
@@ -52,16 +29,18 @@ node::HttpAnswer call_once(std::uint16_t port, const node::HttpCall& call) {
 
 }  // namespace
 
-ShippedProxy::ShippedProxy(const std::string& file, const std::vector<Peer>& peers) {
+ShippedProxy::ShippedProxy(const std::string& file, const std::vector<ProxiedPeer>& peers) {
   const bool is_caddy = file == "Caddyfile";
   ports_ = node::cli::free_loopback_ports(is_caddy ? 1 : 2).value();
-  const std::string text = node::read_text_file(source_dir() + "/node/deploy/" + file).value().text;
+  const std::string text =
+      std::regex_replace(shipped_proxy_file(file), std::regex(" ssl crt .*"), "");
   const std::string home = folder_.path();
   const std::string config = folder_.path() / file;
-  node::replace_file(config, is_caddy ? local_caddyfile(text, peers, ports_.front())
-                                      : local_haproxy_file(text, peers, ports_))
+  node::replace_file(config, is_caddy
+                                 ? local_caddyfile(text, peers, ports_.front())
+                                 : local_haproxy_file(text, peers, ports_.front(), ports_.back()))
       .value();
-  std::vector<std::string> command{"/usr/sbin/haproxy", "-db", "-f", config};
+  std::vector<std::string> command{kHaproxyProgram, "-db", "-f", config};
   if (is_caddy) {
     command = {"/usr/bin/env", "XDG_CONFIG_HOME=" + home, "XDG_DATA_HOME=" + home};
     command.insert(command.end(), {"caddy", "run", "--config", config});

@@ -8,19 +8,15 @@
 #include <vector>
 
 #include "node/net/http_client.h"
+#include "tests/cluster/proxy/proxy_file.h"
 #include "tests/support/process.h"
 
 namespace tests {
 
 class ShippedProxy {
  public:
-  struct Peer {
-    std::string slack;  // "host:port"
-    std::string admin;
-  };
-
-  // Returns when the proxy reaches a peer. HAProxy's files REQUIRE three peers.
-  ShippedProxy(const std::string& file, const std::vector<Peer>& peers);
+  // Returns when the proxy reaches a peer.
+  ShippedProxy(const std::string& file, const std::vector<ProxiedPeer>& peers);
 
   // Both send the request once. The status is 0 if there is no response. Thread-safe.
   [[nodiscard]] node::HttpAnswer to_slack(const node::HttpCall& call) const;

@@ -11,8 +11,7 @@ TEST(RealPaging, GoesOnWhenTheSendingPeerIsKilled) {
   tests::WebhookPhone phone;
   const auto slack = node::cli::DemoSlack::open().value();
   tests::Deployment cluster({.api_url = slack->url(), .bot_token = node::cli::kDemoToken});
-  const auto converged = [&] { return cluster.converged(); };
-  ASSERT_TRUE(tests::poll_until(converged)) << cluster.logs();
+  tests::await_convergence(cluster);
   // The path of a page's request names its sender.
   for (const std::size_t peer : tests::Deployment::kPeers) {
     cluster.kill(peer);
@@ -23,7 +22,7 @@ TEST(RealPaging, GoesOnWhenTheSendingPeerIsKilled) {
   const auto post = [&](std::size_t peer, const std::string& path, const char* body) {
     cluster.admin_client(peer).ask("POST", path, nlohmann::json::parse(body)).value();
   };
-  ASSERT_TRUE(tests::poll_until(converged)) << cluster.logs();
+  tests::await_convergence(cluster);
   post(0, "/apply", R"({
       "people": {"ann": {"contacts": [{"webhook": true}]},
                  "bob": {"contacts": [{"webhook": true}]}},
