@@ -198,11 +198,11 @@ class Assessor {
   [[nodiscard]] std::optional<std::chrono::seconds> timeout_of(const Page* answered,
                                                                const std::string& policy) const {
     if (answered != nullptr) {
-      const std::optional<oncall::Policy>& present = around_.reach(answered->start.target).policy;
+      const std::optional<oncall::Policy>& present = around_.policy(answered->start.target);
       const std::optional<oncall::Policy>& known = present ? present : answered->policy;
       if (known && known->ack_timeout) return known->ack_timeout;
     }
-    const std::optional<oncall::Policy>& own = around_.reach(policy).policy;
+    const std::optional<oncall::Policy>& own = around_.policy(policy);
     return own ? own->ack_timeout : std::nullopt;
   }
 
@@ -225,7 +225,7 @@ class Assessor {
     need.answered_at = given.at;
     const bool escalates = given.kind == Answer::Kind::kEscalate;
     need.is_requested = escalates || !given.target.empty();
-    const std::optional<oncall::Policy>& policy = around_.reach(need.policy).policy;
+    const std::optional<oncall::Policy>& policy = around_.policy(need.policy);
     const std::uint32_t next = step_after(last);
     const bool has_step = policy && next < policy->steps.size();
     if (!given.target.empty()) {

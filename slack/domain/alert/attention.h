@@ -46,6 +46,8 @@ struct Surroundings {
   const AlertConfig& config;
   const oncall::Maintenance& maintenance;
   IncidentLookup incidents;
+  std::function<const std::optional<oncall::Policy>&(const std::string& name)> policy;
+  // It evaluates schedules, and so costs much more.
   std::function<const Reach&(const std::string& policy)> reach;
   // Returns a stored time, or if a wrong clock has put that in the future, when it was first seen.
   std::function<crdt::WallTime(crdt::WallTime)> past;

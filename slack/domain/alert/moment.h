@@ -30,11 +30,13 @@ class Moment {
   [[nodiscard]] Assessment assess(const AlertRecord& record) const;
 
  private:
+  const std::optional<oncall::Policy>& policy_of(const std::string& target);
   const Reach& reach_of(const std::string& target);
   crdt::WallTime opening_of(const oncall::Hours& hours);
 
   oncall::OnCallSetup setup_;
   oncall::Maintenance maintenance_;
+  std::map<std::string, std::optional<oncall::Policy>> policies_;
   std::map<std::string, Reach> reaches_;
   std::vector<std::pair<const oncall::Hours*, crdt::WallTime>> openings_;
   Surroundings around_;

@@ -144,7 +144,7 @@ std::vector<std::string> AlertWatch::firing_for(const std::string& schedule) {
   if (config() == nullptr) return {};
   const alerts::Moment now = moment();
   const auto pages_schedule = [&](const std::string& name) {
-    const std::optional<Policy>& policy = now.around().reach(name).policy;
+    const std::optional<Policy>& policy = now.around().policy(name);
     return policy && std::ranges::any_of(policy->steps, [&](const PolicyStep& step) {
              return std::ranges::count(step.schedules, schedule) > 0;
            });
