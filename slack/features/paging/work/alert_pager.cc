@@ -22,6 +22,9 @@ constexpr std::size_t kAlertsNamedInPage = 10;
 constexpr std::chrono::microseconds kRestPerAlert{50};
 constexpr std::chrono::milliseconds kServiceRest{50};  // Its alerts arrive one request at a time.
 constexpr int kSummaryTurns = 20;  // It is not urgent, and a standby's view may lag.
+// In place of kPageRecheckEvery, once a recheck has found that no alert depends on who is on call.
+constexpr std::chrono::minutes kCalmRecheckEvery{15};
+constexpr std::chrono::seconds kClockJumpMin{1};
 
 // Returns who has acknowledged one of the page's alerts in some other way, or "".
 std::string acknowledger_of(const Page& page, const PageUses& uses) {
@@ -65,7 +68,9 @@ AlertPager::AlertPager(PageStore& store, AlertWatch& watch, const Turns& turns)
       queue_(context_, {.items_per_pass = kPagedIncidentsPerPass, .rests = true}) {}
 
 void AlertPager::schedule(const ChannelId& id) {
-  queue_.wait_until(id, std::max(context_.now().steady, queue_.add(id).rests_until));
+  Memory& memory = queue_.add(id);
+  memory.scheduled_at = context_.now().steady;
+  queue_.wait_until(id, std::max(memory.scheduled_at, memory.rests_until));
 }
 
 void AlertPager::record_changed(const std::string& key) {
@@ -97,7 +102,13 @@ std::optional<crdt::Instant> AlertPager::tick() {
   for (const std::string& key : watch_.index().next_unindexed()) {
     if (alerts::is_record_key(key)) record_changed(key);
   }
+  // The ends of answers and mutes are times of day, and the queue waits by the monotonic clock.
+  const auto clock_offset =
+      context_.cluster_time().time_since_epoch() - context_.now().steady.time_since_epoch();
+  if (std::chrono::abs(clock_offset - std::exchange(clock_offset_, clock_offset)) > kClockJumpMin)
+    surroundings_changed();
   auto deadline = queue_.run([this](const ChannelId& id) { examine(id); });
+  if (deadline) keep_earliest(deadline, context_.now().steady + kPageRecheckEvery);
   if (!watch_.index().is_complete())
     keep_earliest(deadline, context_.now().steady + work::kSlicePause);
   return deadline;
@@ -137,7 +148,8 @@ void AlertPager::examine(const ChannelId& id) {
   }
   start_pages(incident, found, moment.setup());
   const bool is_paging = found.firing.count > 0 || !found.kept.empty();
-  if (is_paging) queue_.wait_until(id, now + kPageRecheckEvery);
+  const bool stays_calm = found.is_calm && now >= memory.scheduled_at + kPageRecheckEvery;
+  if (is_paging) queue_.wait_until(id, now + (stays_calm ? kCalmRecheckEvery : kPageRecheckEvery));
   watch_.set_active(id, is_paging || !found.is_complete || memory.has_needless_page_since ||
                             memory.has_stale_summary_since);
   // An answer or a closure in one incident also counts in the others.
@@ -161,6 +173,7 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
   Survey found;
   const IncidentAlerts members = watch_.alerts_in(id);
   found.is_complete = members.is_complete;
+  found.is_calm = members.moved.empty();
   for (WatchedAlert* alert : members.shown) {
     const alerts::Assessment assessment = alert->assess(moment);
     for (const alerts::PageEntry& entry : alert->record.pages) {
@@ -179,6 +192,7 @@ AlertPager::Survey AlertPager::survey(const ChannelId& id, const alerts::Moment&
       }
     }
     ++found.firing.count;
+    found.is_calm &= assessment.attention < alerts::Attention::kEscalating;
     found.firing.unattended += assessment.attention == alerts::Attention::kUnattended ? 1 : 0;
     if (found.firing.names.size() < kFiringNamesMax)
       found.firing.names.push_back(public_name_of(*alert));

@@ -36,7 +36,8 @@ class AlertPager {
   struct Memory {
     FiringAlerts firing;
     crdt::Instant rests_until = crdt::Instant::min();
-    bool has_changed = false;  // Its document, since it was last examined.
+    crdt::Instant scheduled_at;  // For a change, and not for a time.
+    bool has_changed = false;    // Its document, since it was last examined.
     std::string newest_page;
     crdt::Instant newest_page_seen_at;
     std::optional<crdt::Instant> has_needless_page_since;
@@ -63,6 +64,7 @@ class AlertPager {
     std::set<std::string> related;
     std::optional<crdt::WallTime> changes_at;
     bool is_complete = true;
+    bool is_calm = true;  // No alert is escalating, is unattended or has moved.
 
     void keep(const alerts::KeptPage& page);
     void look_again_at(crdt::WallTime time);
@@ -91,6 +93,7 @@ class AlertPager {
   const Turns& turns_;
   work::Queue<ChannelId, Memory> queue_;
   std::optional<crdt::Instant> started_at_;
+  crdt::Instant::duration clock_offset_{0};  // Of the cluster's time, at the last tick.
 };
 
 }  // namespace slack::paging

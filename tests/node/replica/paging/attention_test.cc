@@ -279,6 +279,18 @@ TEST(Attention, AClockThatWasTwoDaysAheadDelaysNoStepAndNoRepetition) {
   EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob", "ntfy ann"));
 }
 
+TEST(Attention, ASnoozeEndsOnTimeWhenTheClocksJumpPastIt) {
+  Pager team;
+  team.fire();
+  team.wait(2s);
+  team.write("POST", "/people/U1/commands", {{"text", "snooze 4h"}});
+  team.wait(130s);
+  EXPECT_THAT(team.attentions(), ElementsAre("muted"));
+  for (std::size_t peer = 0; peer < 3; ++peer) team.cluster.set_ahead(peer, 4h);
+  team.wait(20s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann"));
+}
+
 TEST(Attention, ARunningPageOutlivesItsPolicyAndAnAnswerOutlivesARename) {
   Pager team;
   team.fire();
