@@ -175,16 +175,18 @@ target_link_libraries(muster-bench PRIVATE benchmarks)
 use_jemalloc(muster-bench)
 add_dependencies(muster-bench muster)
 
-# A separate library for the gossip tests: linking the simulator would replace parts of libsodium.
+# Separate libraries for the tests: linking the simulator would replace parts of libsodium.
 muster_library(link_tap simulation/cluster/link_tap.cc gossip)
+muster_library(fake_providers simulation/providers/fake_providers.cc slack)
 
 muster_sources(simulation_sources simulation)
 muster_sources(maelstrom_sources simulation/maelstrom)
 list(REMOVE_ITEM simulation_sources ${maelstrom_sources}
                                     ${CMAKE_CURRENT_SOURCE_DIR}/simulation/cluster/link_tap.cc
+                                    ${CMAKE_CURRENT_SOURCE_DIR}/simulation/providers/fake_providers.cc
                                     ${CMAKE_CURRENT_SOURCE_DIR}/simulation/cli/main.cc)
 muster_library(simulation "${simulation_sources}" replica lmdb_store link_tap fake_slack
-               nlohmann_json::nlohmann_json)
+               fake_providers nlohmann_json::nlohmann_json)
 include(simulation/report/page/files.cmake)
 
 add_executable(muster-sim simulation/cli/main.cc)

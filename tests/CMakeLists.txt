@@ -87,10 +87,10 @@ endforeach()
 # api.openapi and app.payloads check what these suites have sent.
 set(node_traffic MUSTER_API_LOG "^(Api|Schedules|PageContacts|Corrections|AlertRecords|Ways|StatusApi)"
                  MUSTER_PAYLOADS "^(Incident|LookBack|Answers|StatusInSlack)")
-muster_tests(node_test node FILES ${node_files} LINK demo LABELS quick fast FAST
+muster_tests(node_test node FILES ${node_files} LINK demo fake_providers LABELS quick fast FAST
              RECORD ${node_traffic})
 add_dependencies(node_test ${quick}muster)  # The picture worker, and `muster migrate`.
-muster_tests(node_slow_test node FILES ${node_files} LINK demo LABELS rest SLOW)
+muster_tests(node_slow_test node FILES ${node_files} LINK demo fake_providers LABELS rest SLOW)
 add_dependencies(node_slow_test muster)
 muster_tests(benchmarks_test node FILES ${bench_files} LINK benchmarks LABELS rest fast)
 
@@ -103,6 +103,7 @@ muster_tests(maelstrom_test ${common} LABELS interop simulator FAST)
 muster_tests(maelstrom_slow_test ${common} LABELS interop SLOW)
 add_dependencies(maelstrom_test muster-maelstrom)
 
+list(APPEND fuzz_files ${CMAKE_SOURCE_DIR}/simulation/long_run/story/story.cc)
 muster_tests(fuzz_test fuzz FILES ${fuzz_files} LINK node LABELS rest fast)
 # No other test exercises cmake/fuzzers.cmake.
 muster_test(fuzz.configures LABEL rest NEEDS schemas PROPERTIES COST 600 ${busy}

@@ -45,6 +45,7 @@ const std::vector<Conflict>& conflicts() {
         "--faults",    "--store",       "--members",      "--webhooks", "--personas",
         "--incidents", "--models",      "--alerts",       "--pages",    "--status-updates"},
        "the saved plans are run"},
+      {"--story", {"--days", "--seed", "--seeds"}, "the story sets it"},
       {"--hours", {"--minutes"}, "both say how long a run is"},
       {"--webhooks", {"--replay"}, "the plan sets it"},
       {"--status-updates", {"--replay"}, "the plan sets it"},
@@ -79,6 +80,20 @@ bool can_write(const std::string& path) {
   return true;
 }
 
+std::optional<std::string> validate_long_run(const Arguments& arguments) {
+  static const std::set<std::string> kOwn{"--days", "--story", "--only", "--except"};
+  static const std::set<std::string> kShared{"--seed", "--seeds",  "--jobs",
+                                             "--plan", "--shrink", "--inject"};
+  for (const std::string& option : arguments.named) {
+    if (!arguments.is_long() && kOwn.contains(option)) return option + " needs --days or --story";
+    if (arguments.is_long() && !kOwn.contains(option) && !kShared.contains(option))
+      return option + " does not apply to the long simulation of --days and --story";
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
 crdt::Result<std::string> read_file(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
   if (!file) return crdt::Error("cannot read " + path);
@@ -86,9 +101,8 @@ crdt::Result<std::string> read_file(const std::string& path) {
   return text;
 }
 
-}  // namespace
-
 std::optional<std::string> validate_arguments(const Arguments& arguments) {
+  if (auto why = validate_long_run(arguments)) return why;
   for (const Conflict& conflict : conflicts()) {
     if (!arguments.named.contains(std::string(conflict.option))) continue;
     if (conflict.option == "--alerts" && arguments.alerts == 0U) continue;

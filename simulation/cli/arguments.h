@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "crdt/base/result.h"
 #include "simulation/cli/worker.h"
@@ -41,6 +42,10 @@ struct Arguments {
   std::string save_plans;   // A folder.
   std::string replay_bugs;  // A folder.
   std::string shrink_for;
+  std::uint64_t days = 0;  // Of a long run.
+  std::string story;
+  std::vector<std::string> only;  // Codes of its checks.
+  std::vector<std::string> except;
   std::size_t jobs = 1;
   bool twice = false;
   bool all = false;
@@ -57,10 +62,13 @@ struct Arguments {
   bool worker = false;
 
   [[nodiscard]] bool one_run() const { return seeds == 1 && wall_clock.empty(); }
+  [[nodiscard]] bool is_long() const { return days > 0 || !story.empty(); }
 };
 
 // Returns an error message with a remedy if the arguments are invalid.
 [[nodiscard]] std::optional<std::string> validate_arguments(const Arguments& arguments);
+
+[[nodiscard]] crdt::Result<std::string> read_file(const std::string& path);
 
 [[nodiscard]] crdt::Result<WorkerRequest> request_of(const Arguments& arguments);
 

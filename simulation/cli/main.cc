@@ -18,9 +18,11 @@
 #include "simulation/cli/campaign.h"
 #include "simulation/cli/commit.h"
 #include "simulation/cli/console.h"
+#include "simulation/cli/long_runs.h"
 #include "simulation/cli/plan_runner.h"
 #include "simulation/cli/worker.h"
 #include "simulation/cli/worker_process.h"
+#include "simulation/long_run/story/story.h"
 #include "simulation/plan/injected_bugs.h"
 #include "simulation/report/report.h"
 #include "simulation/report/shrink.h"
@@ -98,6 +100,15 @@ Examples
   muster-sim --seed 7 --html run.html            draw the run as a web page
   muster-sim --seed 7 --shrink                   find a smaller plan with the same failure
   muster-sim --seed 7 --shrink --test tests/simulation/lost_test.cc    and write it as a test
+
+Long simulation
+  --days 30 runs one peer through a month of monitors, people and operators, without network or
+  disk faults. It checks that no urgent alert is silent without a reason, and that no ring is
+  needless. It takes --seed, --seeds, --jobs, --plan, --shrink and --inject.
+
+  muster-sim --days 30 --seeds 20                        list the checks that fail
+  muster-sim --days 30 --seed 7 --only mute-ends --shrink > story.yaml
+  muster-sim --story story.yaml                          tell what happens in a story
 
 Injected bugs
   The presets `test` and `planted` (./run build planted) include deliberate bugs. --list-bugs
@@ -332,6 +343,16 @@ void add_bug_options(CLI::App& app, Arguments& to) {
       ->check(CLI::ExistingDirectory);
 }
 
+void add_long_run_options(CLI::App& app, Arguments& to) {
+  app.add_option("--days", to.days, "run the long simulation for this many virtual days")
+      ->check(CLI::Range(1, static_cast<int>(long_run::kStoryLengthMax.count())));
+  app.add_option("--story", to.story, "run the long simulation's story in this file")
+      ->check(CLI::ExistingFile);
+  app.add_option("--only", to.only, "with those two: only these checks count")->delimiter(',');
+  app.add_option("--except", to.except, "with those two: these checks do not count")
+      ->delimiter(',');
+}
+
 void add_options(CLI::App& app, Arguments& to) {
   app.add_option("--seed", to.seed, "the first seed; default: 1")
       ->check(CLI::Range(std::int64_t{0}, std::numeric_limits<std::int64_t>::max()));
@@ -381,6 +402,7 @@ void add_options(CLI::App& app, Arguments& to) {
   app.add_flag("--json", to.json, "print a JSON object for each seed");
   app.add_flag("--checks", to.checks, "print how often each check ran and was excused");
   app.add_flag("--every-check", to.every_check, "like --checks, and fail if a check never ran");
+  add_long_run_options(app, to);
   add_bug_options(app, to);
   app.add_flag("--worker", to.worker)->group("");
   app.footer(kFooter);
@@ -404,6 +426,11 @@ int run(int argc, char** argv) {
   if (const auto why = validate_arguments(arguments)) return refuse(*why);
   if (!arguments.against.empty() && ::access(arguments.against.c_str(), X_OK) != 0) {
     return refuse(arguments.against + " is not executable");
+  }
+  if (arguments.is_long()) {
+    const auto passed = run_long(arguments, program_path());
+    if (!passed) return refuse(passed.error().message);
+    return *passed ? kValid : kInvalid;
   }
   if (arguments.list_injected_bugs) return list_injected_bugs();
   if (!arguments.replay_bugs.empty()) return replay_bugs(arguments);

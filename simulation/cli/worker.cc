@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "simulation/cli/long_runs.h"
 #include "simulation/plan/alerts.h"
 #include "simulation/plan/all_features.h"
 #include "simulation/plan/incidents.h"
@@ -31,8 +32,7 @@ Duration cpu_used() {
   return micros(usage.ru_utime) + micros(usage.ru_stime);
 }
 
-crdt::Result<WorkerRequest> parse_request(const std::string& line) {
-  const json in = json::parse(line, nullptr, false);
+crdt::Result<WorkerRequest> parse_request(const json& in) {
   if (!in.is_object()) return crdt::Error("not a request");
   auto options = parse_options(in.value("options", ""));
   if (!options) return options.error();
@@ -117,7 +117,12 @@ std::string to_json(const WorkerRequest& request) {
 int serve_requests(std::istream& in, std::ostream& out, std::string_view commit) {
   ::signal(SIGINT, SIG_IGN);  // Ctrl-C reaches the whole group. The parent handles it.
   for (std::string line; std::getline(in, line);) {
-    const auto request = parse_request(line);
+    const json asked = json::parse(line, nullptr, false);
+    if (asked.contains("days")) {
+      out << answer_long_request(asked) << std::endl;
+      continue;
+    }
+    const auto request = parse_request(asked);
     if (!request) {
       std::cerr << "muster-sim: " << request.error().message << "\n";
       return 2;

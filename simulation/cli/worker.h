@@ -2,7 +2,7 @@
 // not end the campaign.
 //
 // Each request and each answer is one line of JSON. A request has either a plan's text or the
-// options from which to draw one.
+// options from which to draw one. One with "days" is for simulation/cli/long_runs.h.
 #pragma once
 
 #include <cstdint>

@@ -59,10 +59,10 @@ void WorkerProcess::stop() {
   RunFolder::remove(pid);
 }
 
-void WorkerProcess::ask(const WorkerRequest& request) {
+void WorkerProcess::ask(const std::string& line) {
   ::signal(SIGPIPE, SIG_IGN);  // answer() detects a dead child.
   if (!child_) start();
-  static_cast<void>(write_all(to_, to_json(request) + "\n"));
+  static_cast<void>(write_all(to_, line + "\n"));
 }
 
 std::string WorkerProcess::stderr_tail() {

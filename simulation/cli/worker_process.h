@@ -22,7 +22,8 @@ class WorkerProcess {
   WorkerProcess(const WorkerProcess&) = delete;
   WorkerProcess& operator=(const WorkerProcess&) = delete;
 
-  void ask(const WorkerRequest& request);
+  void ask(const WorkerRequest& request) { ask(to_json(request)); }
+  void ask(const std::string& line);
   [[nodiscard]] int fd() const { return from_; }
   // Blocks until a whole line has arrived.
   [[nodiscard]] crdt::Result<std::string> answer();

@@ -1,15 +1,16 @@
-#include "tests/node/replica/paging/fake_providers.h"
+#include "simulation/providers/fake_providers.h"
 
-#include <gtest/gtest.h>
+#include <openssl/hmac.h>
 
 #include <algorithm>
+#include <array>
 #include <regex>
 
 #include "slack/base/text/base64.h"
 #include "slack/base/text/form.h"
 #include "slack/base/text/utf8.h"
 
-namespace tests::paging {
+namespace simulation {
 namespace {
 
 using nlohmann::json;
@@ -27,7 +28,7 @@ bool longer_than(const json& fields, const char* name, std::size_t chars) {
   return slack::utf8_length(fields.value(name, "")) > chars;
 }
 
-slack::HttpResult serve_ntfy(Request& request) {
+slack::HttpResult serve_ntfy(ProviderRequest& request) {
   request.fields = json::parse(request.call.body);
   request.channel = "ntfy";
   request.to = request.fields["topic"];
@@ -37,7 +38,7 @@ slack::HttpResult serve_ntfy(Request& request) {
 }
 
 // The numbers are those of Twilio's test credentials.
-slack::HttpResult serve_twilio(Request& request) {
+slack::HttpResult serve_twilio(ProviderRequest& request) {
   const json& fields = request.fields = form_fields(request.call.body);
   const bool text = request.call.url.ends_with("/2010-04-01/Accounts/AC1/Messages.json");
   request.channel = text ? "sms" : "voice";
@@ -50,7 +51,8 @@ slack::HttpResult serve_twilio(Request& request) {
   if (!has_login("AC1:twilio-token") && !has_login("SK1:key-secret"))
     return reply_with(401, {{"code", 20003}});
   if (!text && !request.call.url.ends_with("/2010-04-01/Accounts/AC1/Calls.json")) return {404};
-  if (std::regex_search(fields.value("StatusCallback", ""), std::regex("://(localhost|[^/]*_)")))
+  static const std::regex kUnreachable("://(localhost|[^/]*_)");
+  if (std::regex_search(fields.value("StatusCallback", ""), kUnreachable))
     return reply_with(400, {{"code", 21609}});
   if (fields.value("From", "") == "+15005550007") return reply_with(400, {{"code", 21606}});
   if (request.to == "+15005550004") return reply_with(400, {{"code", 21610}});
@@ -62,7 +64,7 @@ slack::HttpResult serve_twilio(Request& request) {
   return reply_with(valid ? 201 : 400, {{"status", "queued"}});
 }
 
-slack::HttpResult serve_pagerduty(Request& request) {
+slack::HttpResult serve_pagerduty(ProviderRequest& request) {
   const json& fields = request.fields = json::parse(request.call.body);
   const bool triggers = fields["event_action"] == "trigger";
   request.channel = triggers ? "pagerduty" : "withdrawal";
@@ -82,7 +84,7 @@ slack::HttpResult serve_pagerduty(Request& request) {
 }
 
 // Only the chat 1001 has started the bot.
-slack::HttpResult serve_telegram(Request& request) {
+slack::HttpResult serve_telegram(ProviderRequest& request) {
   json& fields = request.fields = json::parse(request.call.body);
   const auto refuse = [](int status, const char* description) {
     return reply_with(status,
@@ -108,9 +110,10 @@ slack::HttpResult serve_telegram(Request& request) {
 }
 
 // The address is "https://rooms.test/KIND/NAME". The room "gone" has been deleted.
-slack::HttpResult serve_room(Request& request) {
+slack::HttpResult serve_room(ProviderRequest& request) {
+  static const std::regex kRoom(R"(rooms\.test/(\w+)/([\w-]+))");
   std::smatch parts;
-  std::regex_search(request.call.url, parts, std::regex(R"(rooms\.test/(\w+)/([\w-]+))"));
+  std::regex_search(request.call.url, parts, kRoom);
   const json& fields = request.fields = json::parse(request.call.body);
   request.channel = parts.str(1);
   request.to = parts.str(2);
@@ -128,24 +131,53 @@ slack::HttpResult serve_room(Request& request) {
 
 }  // namespace
 
-std::string Request::link() const {
-  std::smatch found;
-  const std::string text = fields.dump();
-  EXPECT_TRUE(std::regex_search(text, found, std::regex(R"(/paging/ack\?t=[\w-]+)"))) << text;
-  return found.str();
+slack::oncall::PagingSettings fake_provider_settings() {
+  return {"https://page.test",
+          {{"ntfy", {.url = "https://ntfy.test"}},
+           {"pushover", {.url = "https://pushover.test", .secret = "pushover-token"}},
+           {"email", {.url = "smtp://mail.test", .from = "muster@example.com"}},
+           {"twilio", {"https://twilio.test", "AC1", "twilio-token", "+15005550006"}},
+           {"webhook", {.url = "https://hook.test/page"}},
+           {"pagerduty",
+            {.url = "https://pagerduty.test/v2/enqueue",
+             .secrets = {{"shop", std::string(32, 'a')}}}}}};
 }
 
-slack::HttpResult FakeProviders::serve_pushover(Request& request) {
+std::string acknowledgement_link_in(const std::string& text) {
+  static const std::regex kLink(R"(/paging/ack\?t=[\w-]+)");
+  std::smatch found;
+  return std::regex_search(text, found, kLink) ? found.str() : "";
+}
+
+TwilioCallback twilio_callback(const std::string& target,
+                               const std::map<std::string, std::string>& form,
+                               const std::string& auth_token) {
+  std::string body;
+  std::string text = "https://page.test" + target;
+  for (const auto& [name, value] : form) {
+    text += name + value;
+    body += slack::form_encode(name, value) + '&';
+  }
+  const std::vector<unsigned char> bytes(text.begin(), text.end());
+  std::array<unsigned char, 20> digest{};
+  HMAC(EVP_sha1(), auth_token.data(), static_cast<int>(auth_token.size()), bytes.data(),
+       bytes.size(), digest.data(), nullptr);
+  return {std::move(body), slack::to_base64(std::string(digest.begin(), digest.end()))};
+}
+
+slack::HttpResult FakeProviders::serve_pushover(ProviderRequest& request) {
+  static const std::regex kCancellation(R"(/cancel_by_tag/(\w+)\.json)");
+  static const std::regex kReceipt(R"(/receipts/(\w+)\.json\?token=pushover-token)");
   std::smatch found;
   const std::string& url = request.call.url;
-  if (std::regex_search(url, found, std::regex(R"(/cancel_by_tag/(\w+)\.json)"))) {
+  if (std::regex_search(url, found, kCancellation)) {
     request.channel = "withdrawal";
     std::erase_if(ringing, [&](const auto& push) {
       return (',' + push.second + ',').find(',' + found.str(1) + ',') != std::string::npos;
     });
     return reply_with(200, {{"status", 1}});
   }
-  if (std::regex_search(url, found, std::regex(R"(/receipts/(\w+)\.json\?token=pushover-token)"))) {
+  if (std::regex_search(url, found, kReceipt)) {
     request.channel = "receipt";
     return reply_with(200, {{"status", 1}, {"acknowledged", acknowledged.count(found.str(1))}});
   }
@@ -170,7 +202,7 @@ slack::HttpResult FakeProviders::serve_pushover(Request& request) {
   return reply_with(200, {{"status", 1}, {"receipt", receipt}});
 }
 
-slack::HttpResult FakeProviders::serve(Request& request) {
+slack::HttpResult FakeProviders::serve(ProviderRequest& request) {
   const slack::HttpCall& call = request.call;
   if (call.url.ends_with("/clear")) {
     request.channel = "withdrawal";
@@ -197,4 +229,4 @@ slack::HttpResult FakeProviders::serve(Request& request) {
   return {204};
 }
 
-}  // namespace tests::paging
+}  // namespace simulation

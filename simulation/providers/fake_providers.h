@@ -7,36 +7,52 @@
 #include <string>
 
 #include "crdt/base/instant.h"
+#include "slack/domain/oncall/provider_settings.h"
 #include "slack/runtime/feature/http_call.h"
 
-namespace tests::paging {
+namespace simulation {
 
-struct Request {
+// Settings with which a peer reaches every fake but Telegram's.
+[[nodiscard]] slack::oncall::PagingSettings fake_provider_settings();
+
+// Returns the path and query of a page's link, or "" if the text has none.
+[[nodiscard]] std::string acknowledgement_link_in(const std::string& text);
+
+// A request that Twilio makes to a peer.
+struct TwilioCallback {
+  std::string body;
+  std::string signature;  // For the header X-Twilio-Signature.
+};
+
+[[nodiscard]] TwilioCallback twilio_callback(const std::string& target,
+                                             const std::map<std::string, std::string>& form,
+                                             const std::string& auth_token = "twilio-token");
+
+struct ProviderRequest {
   std::size_t peer = 0;
-  crdt::Instant time;
-  slack::HttpCall call;
+  crdt::Instant time{};
+  slack::HttpCall call{};
   std::string channel{};  // "withdrawal", "receipt" or "registration" for one that is no page.
   std::string to{};
   nlohmann::json fields{};  // Of the JSON or the form.
   bool accepted = false;
 
-  // The path and query of the acknowledgement link.
-  [[nodiscard]] std::string link() const;
+  [[nodiscard]] std::string link() const { return acknowledgement_link_in(fields.dump()); }
 };
 
 class FakeProviders {
  public:
   // Sets the request's channel, recipient and fields.
-  [[nodiscard]] slack::HttpResult serve(Request& request);
+  [[nodiscard]] slack::HttpResult serve(ProviderRequest& request);
 
   // The tags of Pushover's emergency pushes that still repeat, by receipt: "r1", "r2" and so on.
   std::map<std::string, std::string> ringing;
   std::set<std::string> acknowledged;  // Receipts.
 
  private:
-  [[nodiscard]] slack::HttpResult serve_pushover(Request& request);
+  [[nodiscard]] slack::HttpResult serve_pushover(ProviderRequest& request);
 
   int receipts_ = 0;
 };
 
-}  // namespace tests::paging
+}  // namespace simulation

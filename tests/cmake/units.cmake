@@ -9,7 +9,8 @@ set(MUSTER_UNITS folder CACHE STRING "the size of a unit: folder, subject, part 
 set(unit_patterns_target node/cli node/migrate)
 # These keep two cores busy, and bound the memory.
 set(unit_patterns_part ${unit_patterns_target} slack/domain slack/features slack/workspace
-    "slack/workspace/(chat|view)" "simulation/(run|incident|report|cli)" tests/node/replica)
+    "slack/workspace/(chat|view)" "simulation/(run|incident|report|cli)" simulation/long_run
+    tests/node/replica)
 # Without optimization, a further unit costs little, and these make the usual edits cheap.
 set(unit_patterns_subject ${unit_patterns_part} slack/domain/alert slack/domain/incident
     slack/features/alerts slack/features/paging "tests/node/replica/(alerts|paging|services)")

@@ -1,9 +1,10 @@
-// Schedules, policies, services and contacts, and any text in a calendar or a mail header.
+// Schedules, policies, services, contacts, stories, and any text in a calendar or a mail header.
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/duration.h"
 #include "node/os/time_zone.h"
+#include "simulation/long_run/story/story.h"
 #include "slack/domain/oncall/policy.h"
 #include "slack/domain/oncall/room.h"
 #include "slack/domain/oncall/service.h"
@@ -38,6 +39,12 @@ FUZZ_TARGET(oncall) {
     const nlohmann::json written{{"contacts", to_json(person->contacts)}};
     CHECK(slack::parse_input(written.dump(), oncall::read_pageable).value().contacts ==
           person->contacts);
+  }
+
+  if (const auto story = simulation::long_run::parse_story(bytes)) {
+    for (const auto& [name, problem] : story->problems) CHECK(!story->subject_of(name).empty());
+    for (const auto& event : story->events) CHECK(event.at <= story->length);
+    CHECK(to_text(*story).starts_with("length: "));
   }
 
   if (const auto room = slack::parse_input(bytes, oncall::read_room))

@@ -59,7 +59,9 @@ const std::vector<std::string_view> kFolderOrder = {
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
     "simulation/nemesis", "simulation/check", "simulation/replication", "simulation/audit",
     "simulation/incident", "simulation/operators", "simulation/paging", "simulation/follow",
-    "simulation/run", "simulation/report", "simulation/cli", "simulation/maelstrom",
+    "simulation/run", "simulation/report", "simulation/providers", "simulation/long_run/story",
+    "simulation/long_run/site", "simulation/long_run/check", "simulation/long_run/actors",
+    "simulation/long_run", "simulation/cli", "simulation/maelstrom",
 };
 // clang-format on
 

@@ -9,6 +9,7 @@
 
 #include "simulation/core/checks.h"
 #include "simulation/plan/options.h"
+#include "tests/support/places.h"
 #include "tests/support/process.h"
 
 namespace {
@@ -259,6 +260,27 @@ TEST_F(CommandLine, DoesNotPassIfInterruptedBeforeTheLastSeed) {
   ASSERT_TRUE(process.read_until("}\n")) << process.output();
   process.signal(SIGTERM);
   EXPECT_EQ(process.finish(), kUnknown) << process.output();
+}
+
+TEST_F(CommandLine, ALongRunTellsItsStoryAndRefusesWhatDoesNotApply) {
+  const std::string story =
+      tests::source_dir() + "/tests/simulation/long_run/known_faults/step-rings-once.declared.yaml";
+  const Ended failed = ran({"--story", story});
+  EXPECT_EQ(failed.code, kInvalid);
+  EXPECT_THAT(failed.output, HasSubstr("day 1 00:02:00  step-rings-once: ann is rung"));
+  EXPECT_EQ(ran({"--story", story, "--except", "step-rings-once"}).code, kValid);
+  const Ended seeds = ran({"--days", "1", "--seeds", "3", "--only", "answer-holds,mute-ends"});
+  EXPECT_EQ(seeds.code, kValid);
+  EXPECT_THAT(seeds.output, HasSubstr("3 seeds of 1 day, 0 failed. 0 of 2 checks failed."));
+  for (const auto& [arguments, error] :
+       std::vector<std::pair<std::vector<std::string>, std::string>>{
+           {{"--days", "1", "--nodes", "3"}, "--nodes does not apply to the long simulation"},
+           {{"--only", "mute-ends"}, "--only needs --days or --story"},
+           {{"--days", "1", "--only", "mute"}, "the checks are urgent-alert-has-a-route,"}}) {
+    const Ended refused = ran(arguments);
+    EXPECT_EQ(refused.code, kUnknown);
+    EXPECT_THAT(refused.output, HasSubstr(error));
+  }
 }
 
 }  // namespace

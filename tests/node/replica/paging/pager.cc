@@ -1,35 +1,12 @@
 #include "tests/node/replica/paging/pager.h"
 
-#include <openssl/hmac.h>
-
-#include <array>
 #include <regex>
 
-#include "slack/base/text/base64.h"
-#include "slack/base/text/form.h"
-#include "slack/domain/oncall/provider_settings.h"
-
 namespace tests::paging {
-namespace {
-
-void add_providers(slack::AppSettings& app) {
-  app.of<slack::oncall::PagingSettings>() = {
-      "https://page.test",
-      {{"ntfy", {.url = "https://ntfy.test"}},
-       {"pushover", {.url = "https://pushover.test", .secret = "pushover-token"}},
-       {"email", {.url = "smtp://mail.test", .from = "muster@example.com"}},
-       {"twilio", {"https://twilio.test", "AC1", "twilio-token", "+15005550006"}},
-       {"webhook", {.url = "https://hook.test/page"}},
-       {"pagerduty",
-        {.url = "https://pagerduty.test/v2/enqueue",
-         .secrets = {{"shop", std::string(32, 'a')}}}}}};
-}
-
-}  // namespace
 
 Pager::Pager(const json& more, const std::function<void(slack::AppSettings&)>& configure)
     : Desk([configure](slack::AppSettings& app) {
-        add_providers(app);
+        app.of<slack::oncall::PagingSettings>() = simulation::fake_provider_settings();
         if (configure) configure(app);
       }) {
   json file = json::parse(R"({
@@ -153,19 +130,11 @@ node::HttpReply Pager::open(const std::string& method, const std::string& target
 node::HttpReply Pager::from_twilio(const std::string& target,
                                    const std::map<std::string, std::string>& form, std::size_t peer,
                                    const std::string& auth_token) {
-  node::HttpRequest request{.method = "POST", .target = target};
-  std::string text = "https://page.test" + target;
-  for (const auto& [name, value] : form) {
-    text += name + value;
-    request.body += slack::form_encode(name, value) + '&';
-  }
-  const std::vector<unsigned char> bytes(text.begin(), text.end());
-  std::array<unsigned char, 20> digest{};
-  HMAC(EVP_sha1(), auth_token.data(), static_cast<int>(auth_token.size()), bytes.data(),
-       bytes.size(), digest.data(), nullptr);
-  request.other_headers.emplace_back("x-twilio-signature",
-                                     slack::to_base64(std::string(digest.begin(), digest.end())));
-  return cluster.ask(peer, request);
+  const auto [body, signature] = simulation::twilio_callback(target, form, auth_token);
+  return cluster.ask(peer, {.method = "POST",
+                            .target = target,
+                            .body = body,
+                            .other_headers = {{"x-twilio-signature", signature}}});
 }
 
 }  // namespace tests::paging

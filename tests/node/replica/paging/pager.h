@@ -7,13 +7,15 @@
 #include <string>
 #include <vector>
 
+#include "simulation/providers/fake_providers.h"
 #include "tests/node/replica/alerts/desk.h"
-#include "tests/node/replica/paging/fake_providers.h"
 
 namespace tests::paging {
 
 using namespace std::chrono_literals;
 using nlohmann::json;
+using simulation::FakeProviders;
+using Request = simulation::ProviderRequest;
 using testing::AllOf;
 using testing::Contains;
 using testing::ElementsAre;

@@ -1,0 +1,216 @@
+#include "simulation/long_run/actors/answers.h"
+
+#include <algorithm>
+#include <map>
+
+#include "crdt/base/duration.h"
+#include "simulation/long_run/check/excuses.h"
+#include "simulation/long_run/site/alert_list.h"
+#include "slack/base/json/json_reader.h"
+
+namespace simulation::long_run {
+namespace {
+
+using slack::string_at;
+
+constexpr const char* kSnoozeOfLink = "snooze 30m";
+
+bool says(const std::string& text, const char* words) {
+  return text.find(words) != std::string::npos;
+}
+
+std::string verb_of(const Event& event) { return event.with.substr(0, event.with.find(' ')); }
+
+// Returns what lies between two marks, or "".
+std::string between(const std::string& text, const std::string& start, const std::string& end) {
+  const std::size_t at = text.find(start);
+  if (at == std::string::npos) return "";
+  return text.substr(at + start.size(), text.find(end, at + start.size()) - at - start.size());
+}
+
+std::string reply_in(const Reply& reply) {
+  const nlohmann::json body = reply.body();
+  for (const char* key : {"reply", "error", "text"}) {
+    if (std::string text = string_at(body, key); !text.empty()) return text;
+  }
+  return reply.status == 0 ? "" : "(nothing)";
+}
+
+}  // namespace
+
+std::string Answers::say(const Event& event) {
+  using Way = std::pair<Effect (Answers::*)(const Event&), const char*>;
+  static const std::map<std::string, Way> kWays{
+      {"alert", {&Answers::command_alert, "to the alert"}},
+      {"incident", {&Answers::command_incident, "in the incident of"}},
+      {"link", {&Answers::press_link, "by the link about"}},
+      {"own", {&Answers::command_own_pages, "to their own pages, meaning"}},
+      {"slack", {&Answers::command_own_pages, "in Slack, meaning"}},
+      {"text", {&Answers::reply_to_text, "by text, meaning"}}};
+  if (!peer_.is_running() || !ledger_.staff.responders.contains(event.who)) return "";
+  const auto& [give, phrase] = kWays.at(event.via);
+  const Effect effect = (this->*give)(event);
+  if (effect.reply.empty()) return "";
+  record(event, effect);
+  return event.who + " says `" + event.with + "` " + phrase + ' ' + event.what +
+         ". Muster: " + effect.reply;
+}
+
+std::vector<Answers::Target> Answers::told_to(const std::string& person) const {
+  std::vector<Target> targets;
+  for (const auto& [problem, alert] : ledger_.known.alerts) {
+    const auto told = alert.told.find(person);
+    if (told != alert.told.end() && told->second.version.series == alert.version.series)
+      targets.push_back({problem, told->second.version});
+  }
+  return targets;
+}
+
+std::vector<Answers::Target> Answers::covered_by(const std::string& reply,
+                                                 const std::string& person) const {
+  std::vector<Target> targets = counts_others(reply) ? told_to(person) : std::vector<Target>();
+  const std::vector<std::string> named = ledger_.problems_in(reply);
+  for (const std::string& problem : named) {
+    const AlertFacts& alert = ledger_.known.alerts.at(problem);
+    const auto told = alert.told.find(person);
+    const bool is_sure = named.size() == 1 && told != alert.told.end() && told->second.is_alone &&
+                         told->second.version.firing == alert.version.firing;
+    targets.push_back({problem, is_sure ? told->second.version : alert.version, is_sure});
+  }
+  return targets;
+}
+
+Answers::Effect Answers::press_link(const Event& event) {
+  const AlertFacts& alert = ledger_.known.alerts.at(event.what);
+  const auto found = alert.told.find(event.who);
+  const bool has_button =
+      event.with == "ack" || event.with == kSnoozeOfLink || event.with == "escalate";
+  if (found == alert.told.end() || found->second.link.empty() || !has_button) return {};
+  const Told& told = found->second;
+  const Reply reply =
+      peer_.call("POST", told.link + (event.with == "ack" ? "" : "&do=" + verb_of(event)), {}, "");
+  Effect effect{between(reply.text, "<h1>", "</h1>")};
+  if (!reply.is_ok()) return effect;
+  const bool is_confirmed = says(effect.reply, "Acknowledged. ") || says(effect.reply, "Snoozed");
+  // The link covers all alerts of its message. Its page shows those that a text has no room for.
+  const std::vector<std::string> shown = ledger_.problems_in(reply.text);
+  for (const auto& [problem, other] : ledger_.known.alerts) {
+    const auto sent = other.told.find(event.who);
+    if (sent != other.told.end() && std::ranges::count(sent->second.links, told.link) > 0) {
+      const bool is_sure = is_confirmed && sent->second.link == told.link && sent->second.is_alone;
+      effect.targets.push_back({problem, sent->second.version, is_sure});
+    } else if (std::ranges::count(shown, problem) > 0) {
+      effect.targets.push_back({problem, other.version});
+    }
+  }
+  return effect;
+}
+
+Answers::Effect Answers::reply_to_text(const Event& event) {
+  const std::vector<Contact>& contacts = ledger_.staff.responders.at(event.who).contacts;
+  const auto number = std::ranges::find(contacts, "sms", &Contact::provider);
+  if (number == contacts.end() || event.with != "ack") return {};
+  const std::string reply =
+      between(peer_.reply_by_text(number->address, "ok").text, "<Message>", "</Message>");
+  if (!reply.starts_with("Acknowledged")) return {reply.empty() ? "(nothing)" : reply};
+  return {reply, told_to(event.who)};
+}
+
+Answers::Effect Answers::command_own_pages(const Event& event) {
+  const std::string& id = ledger_.staff.responders.at(event.who).id;
+  if (event.via == "slack" && (!ledger_.story.has_slack || id.starts_with("P-"))) return {};
+  const Reply reply = event.via == "slack" ? peer_.command(id, event.with)
+                                           : console_.post(event.who, "/people/" + id + "/commands",
+                                                           {{"text", event.with}});
+  const std::string covers = between(reply.text, "This covers ", "\\n");
+  return {reply_in(reply), covered_by(covers, event.who)};
+}
+
+Answers::Effect Answers::command_alert(const Event& event) {
+  const std::vector<ListedAlert> alerts = list_alerts(peer_);
+  const ListedAlert* listed = find_alert(alerts, ledger_.story.subject_of(event.what));
+  if (listed == nullptr) return {};
+  std::string text = event.with;
+  for (const ListedAlert& other : alerts) {
+    if (text == "attach" && !other.incident.empty()) text += ' ' + other.incident;
+  }
+  const Reply reply =
+      console_.post(event.who, "/alerts/" + listed->id + "/commands", {{"text", text}});
+  Effect effect{reply_in(reply), {}, true};
+  if (!slack::true_at(reply.body(), "changed")) return effect;
+  for (const std::string& problem : ledger_.problems_in(listed->title))
+    effect.targets.push_back({problem, ledger_.known.alerts.at(problem).version, true});
+  return effect;
+}
+
+Answers::Effect Answers::command_incident(const Event& event) {
+  const std::vector<ListedAlert> alerts = list_alerts(peer_);
+  const ListedAlert* listed = find_alert(alerts, ledger_.story.subject_of(event.what));
+  std::string incident = listed == nullptr ? "" : listed->incident;
+  for (const Answer& answer : ledger_.known.alerts.at(event.what).answers) {
+    if (event.with == "reopen" && !answer.incident.empty()) incident = answer.incident;
+  }
+  if (incident.empty()) return {};
+  const std::string path = "/incidents/" + incident;
+  const bool is_storm =
+      string_at(peer_.call("GET", "/api/v1" + path).body(), "title").starts_with("Alert storm");
+  const Reply reply = console_.post(event.who, path + "/commands", {{"text", event.with}});
+  const bool resolves = event.with == "resolve";
+  Effect effect{reply_in(reply), {}, resolves, incident};
+  if (!slack::true_at(reply.body(), "changed")) return effect;
+  effect.targets = covered_by(between(reply.text, "This covers ", "\\n"), event.who);
+  for (const ListedAlert& member : alerts) {
+    if (member.incident != incident) continue;
+    for (const std::string& problem : ledger_.problems_in(member.title)) {
+      const AlertFacts& alert = ledger_.known.alerts.at(problem);
+      // A storm's summary holds the alerts of other people, who must still be paged.
+      const auto told = alert.told.find(event.who);
+      const bool is_theirs =
+          told != alert.told.end() && told->second.version.firing == alert.version.firing;
+      if (!is_storm || is_theirs || !is_owed_a_ring(problem, alert, ledger_, peer_.now()))
+        effect.targets.push_back({problem, alert.version, resolves && !is_storm});
+    }
+  }
+  return effect;
+}
+
+void Answers::record(const Event& event, const Effect& effect) {
+  const Time now = peer_.now();
+  const std::string verb = verb_of(event);
+  Answer answer{.who = event.who,
+                .at = now,
+                .length = ledger_.intent.mute_after_resolve,
+                .is_for_all_policies = effect.is_for_all_policies,
+                .was_promised = says(effect.reply, "Nobody else will be paged")};
+  if (verb == "snooze" || verb == "cancel") answer.kind = Answer::Kind::kSnooze;
+  if (verb == "snooze")
+    answer.length = crdt::parse_duration(event.with.substr(verb.size())).value_or(0ms);
+  if (verb == "resolve") answer.kind = Answer::Kind::kClosure;
+  if (verb == "resolve") answer.incident = effect.incident;
+  for (const Target& target : effect.targets) {
+    AlertFacts& alert = ledger_.known.alerts.at(target.problem);
+    for (Answer& earlier : alert.answers) {
+      if (earlier.who == event.who) earlier.worked_at = now;
+    }
+    // The new incident's severity starts a page of its own, which names the alert.
+    if (verb == "declare" && alert.route.severity_pages)
+      alert.first_suspect = Promise::kStepRingsOnce;
+    answer.version = target.version;
+    answer.is_sure =
+        target.is_sure && alert.is_firing && target.version.firing == alert.version.firing;
+    if (verb == "ack" || answer.kind != Answer::Kind::kAcknowledgement) {
+      ledger_.add_answer(target.problem, answer);
+    } else if (verb == "unack" || verb == "escalate" || verb == "reassign") {
+      if (answer.is_sure && answer.is_for_all_policies) alert.answers.clear();
+      ledger_.unsettle(target.problem, now);
+    }
+  }
+  if (verb != "reopen" || effect.incident.empty()) return;
+  for (auto& [problem, alert] : ledger_.known.alerts) {
+    const auto is_undone = [&](const Answer& one) { return one.incident == effect.incident; };
+    if (!says(effect.reply, "eopened") || std::erase_if(alert.answers, is_undone) == 0) continue;
+    alert.touched_at = now;
+  }
+}
+
+}  // namespace simulation::long_run

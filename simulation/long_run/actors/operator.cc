@@ -1,0 +1,135 @@
+#include "simulation/long_run/actors/operator.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "crdt/base/duration.h"
+#include "simulation/long_run/story/rename.h"
+#include "slack/base/json/json_reader.h"
+
+namespace simulation::long_run {
+namespace {
+
+using nlohmann::json;
+
+json changed_entries(const json& stored, const json& file) {
+  static const std::set<std::string> kWholeSections{"alerts", "safeguards", "settings"};
+  json changes = json::object();
+  for (const json* side : {&stored, &file}) {
+    for (const auto& [section, entries] : side->items()) {
+      const json& before = slack::child(stored, section);
+      const json& after = slack::child(file, section);
+      if (before == after) continue;
+      if (kWholeSections.contains(section) || !entries.is_object()) {
+        changes[section] = after.is_null() ? json::object() : after;
+        continue;
+      }
+      for (const auto& entry : entries.items()) {
+        if (slack::child(before, entry.key()) != slack::child(after, entry.key()))
+          changes[section][entry.key()] = slack::child(after, entry.key());
+      }
+    }
+  }
+  return changes;
+}
+
+}  // namespace
+
+Reply Operator::apply(const json& stored, const json& file) {
+  Reply reply = peer_.call("POST", "/apply", changed_entries(stored, file));
+  if (!reply.is_ok()) return reply;
+  ledger_.configure(file, peer_.now());
+  const json before = std::exchange(warnings_, reply.body().at("warnings"));
+  reply.text.clear();
+  for (const json& warning : warnings_) {
+    if (std::ranges::count(before, warning) == 0)
+      reply.text += " Muster warns: " + warning.get<std::string>() + '.';
+  }
+  return reply;
+}
+
+crdt::Result<void> Operator::set_up() {
+  const Reply reply = apply(json::object(), ledger_.story.setup);
+  if (!reply.is_ok())
+    return crdt::Error("Muster refuses the setup: " + slack::string_at(reply.body(), "error"));
+  ledger_.changed_at = kLongAgo;  // No page predates it.
+  monitors_.grant_tokens();
+  return {};
+}
+
+std::string Operator::act(const Event& event) {
+  if (!peer_.is_running()) return "";
+  if (event.verb == Verb::kApply) return edit(event);
+  if (event.verb == Verb::kRename) return rename(event);
+  if (event.verb == Verb::kRestore) return restore();
+  if (event.verb == Verb::kBackUp) {
+    backup_ = {peer_.store().contents(), ledger_.intent.file(), ledger_.known};
+    return "The operator makes a backup.";
+  }
+  peer_.stop();
+  starts_at_ = peer_.now() + event.length;
+  ledger_.impaired_until = std::max(ledger_.impaired_until, starts_at_);
+  return "The peer stops for " + crdt::duration_text(event.length) + '.';
+}
+
+std::string Operator::edit(const Event& event) {
+  json file = ledger_.intent.file();
+  file.merge_patch(event.value);
+  const Reply reply = apply(ledger_.intent.file(), file);
+  if (!reply.is_ok()) return "";
+  return "The operator changes " + event.value.dump() + '.' + reply.text;
+}
+
+std::string Operator::rename(const Event& event) {
+  const json file = with_renamed(ledger_.intent.file(), event.what, event.with);
+  if (file == ledger_.intent.file()) return "";
+  const Reply reply = apply(ledger_.intent.file(), file);
+  if (!reply.is_ok()) return "";
+  const std::string& warnings = reply.text;
+  const auto warns_of = [&](const char* word) { return warnings.find(word) != std::string::npos; };
+  const std::string former = event.what.substr(event.what.find('/') + 1);
+  for (Cover& cover : ledger_.known.covers) {
+    if (cover.schedule == former && !warns_of("override")) cover.schedule = event.with;
+  }
+  if (event.what.starts_with("services/") && !warns_of("window") && !warns_of("maintenance")) {
+    const auto earlier = ledger_.former_names.find(former);
+    ledger_.former_names[event.with] =
+        earlier == ledger_.former_names.end() ? former : earlier->second;
+  }
+  // A key is known by the name of its service.
+  for (auto& [problem, alert] : ledger_.known.alerts) {
+    if (alert.is_firing && alert.bound_service == former &&
+        !ledger_.story.sender_of(problem).key.empty())
+      alert.first_suspect = Promise::kAlertKeepsItsIdentity;
+  }
+  return "The operator renames " + event.what + " to " + event.with + '.' + warnings;
+}
+
+// The operator then applies the present configuration, and grants the present tokens.
+std::string Operator::restore() {
+  if (!backup_) return "";
+  const json present = ledger_.intent.file();
+  peer_.stop();
+  peer_.store().replace(backup_->contents);
+  peer_.start();
+  Knowledge known = backup_->known;
+  for (auto& [problem, alert] : known.alerts) {
+    const AlertFacts& later = ledger_.known.alerts.at(problem);
+    const std::string& sender = ledger_.story.problems.at(problem).sender;
+    alert.first_suspect = later.first_suspect;
+    if (alert.is_firing && monitors_.has_new_name(sender))
+      alert.first_suspect = Promise::kAlertKeepsItsIdentity;
+    alert.told.clear();
+    alert.touched_at = peer_.now();
+  }
+  known.covers.clear();
+  ledger_.configure(backup_->file, peer_.now());
+  ledger_.known = std::move(known);
+  static_cast<void>(apply(backup_->file, present));
+  monitors_.grant_tokens();
+  ledger_.impaired_until = std::max(ledger_.impaired_until, peer_.now());
+  return "The operator restores the backup.";
+}
+
+}  // namespace simulation::long_run

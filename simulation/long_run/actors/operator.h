@@ -1,0 +1,48 @@
+// Applies, renames, backs up and restores, and stops the peer.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "simulation/long_run/actors/monitors.h"
+
+namespace simulation::long_run {
+
+class Operator {
+ public:
+  Operator(Ledger& ledger, Peer& peer, Monitors& monitors)
+      : ledger_(ledger), peer_(peer), monitors_(monitors) {}
+
+  // Applies the story's setup, and grants its senders' tokens. Fails if Muster refuses the setup.
+  [[nodiscard]] crdt::Result<void> set_up();
+
+  // Takes the verbs kApply, kRename, kBackUp, kRestore and kRestart. Returns what has happened, or
+  // "" if nothing has.
+  std::string act(const Event& event);
+
+  // When the stopped peer starts again.
+  [[nodiscard]] Time starts_at() const { return peer_.is_running() ? Time::max() : starts_at_; }
+
+ private:
+  struct Backup {
+    node::MemoryStore::Contents contents;
+    nlohmann::json file;
+    Knowledge known;
+  };
+
+  // Sends the entries that differ from those of `stored`. After a success, the reply's text has
+  // the new warnings.
+  Reply apply(const nlohmann::json& stored, const nlohmann::json& file);
+  std::string edit(const Event& event);
+  std::string rename(const Event& event);
+  std::string restore();
+
+  Ledger& ledger_;
+  Peer& peer_;
+  Monitors& monitors_;
+  std::optional<Backup> backup_;
+  nlohmann::json warnings_;  // Of the latest apply.
+  Time starts_at_{0};
+};
+
+}  // namespace simulation::long_run

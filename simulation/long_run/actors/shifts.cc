@@ -1,0 +1,39 @@
+#include "simulation/long_run/actors/shifts.h"
+
+#include "crdt/base/duration.h"
+#include "simulation/long_run/story/calendar.h"
+#include "slack/base/json/json_reader.h"
+
+namespace simulation::long_run {
+
+std::string change_shift(const Event& event, Console& console, Ledger& ledger, Time now) {
+  const std::string path = "/schedules/" + event.what;
+  const Time end = std::chrono::floor<std::chrono::seconds>(now + event.length);
+  nlohmann::json body{{"end", instant_text(end)}};
+  const bool is_swap = event.verb == Verb::kSwap;
+  if (!is_swap) body["person"] = event.who;
+  Reply reply = console.post(event.who, path + (is_swap ? "/swaps" : "/overrides"), body);
+  if (reply.is_ok() && is_swap) {
+    const std::string id = slack::string_at(reply.body(), "id");
+    reply = console.post(event.with, path + "/swaps/" + id + "/accept", nlohmann::json::object());
+  }
+  if (!reply.is_ok()) return "";
+  ledger.changed_at = now;
+  std::erase_if(ledger.known.covers, [&](const Cover& one) { return one.schedule == event.what; });
+  if (!is_swap) ledger.known.covers.push_back({event.what, event.who, end});
+  return (is_swap ? event.with + " accepts a swap with " + event.who + " in "
+                  : event.who + " takes over ") +
+         event.what + " for " + crdt::duration_text(event.length) + '.';
+}
+
+std::string start_window(const Event& event, Console& console, Ledger& ledger, Time now) {
+  const Time end = std::chrono::floor<std::chrono::seconds>(now + event.length);
+  const nlohmann::json body{{"match", event.value}, {"end", instant_text(end)}};
+  if (!console.post(event.who, "/maintenance", body).is_ok()) return "";
+  ledger.known.windows.push_back(
+      {.match = matcher_of(event.value), .start = now, .end = end, .by = event.who});
+  return event.who + " starts maintenance of " + event.value.dump() + " for " +
+         crdt::duration_text(event.length) + '.';
+}
+
+}  // namespace simulation::long_run

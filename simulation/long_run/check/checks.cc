@@ -1,0 +1,64 @@
+#include "simulation/long_run/check/checks.h"
+
+#include <algorithm>
+
+namespace simulation::long_run {
+namespace {
+
+constexpr PromiseInfo kPromises[] = {
+    {Promise::kUrgentAlertHasARoute, "urgent-alert-has-a-route",
+     "An urgent alert that no entry silences pages someone, or is unattended."},
+    {Promise::kAcknowledgementEnds, "acknowledgement-ends",
+     "An acknowledgement covers only what its person saw, and only for a time."},
+    {Promise::kMuteEnds, "mute-ends", "A mute lasts no longer than what caused it."},
+    {Promise::kNothingEndsUnheard, "nothing-ends-unheard",
+     "An urgent alert is not closed before someone has been told, or has chosen to close it."},
+    {Promise::kAlertKeepsItsIdentity, "alert-keeps-its-identity",
+     "Each failure is one alert, also after a change of token. Two senders share none."},
+    {Promise::kEscalationGoesOn, "escalation-goes-on",
+     "An unanswered alert pauses no longer than its waits and `repeat_after` allow."},
+    {Promise::kEscalationReachesEveryone, "escalation-reaches-everyone",
+     "An unanswered alert reaches each contact of whoever is responsible now, and the fallback."},
+    {Promise::kRefusalMovesOn, "refusal-moves-on",
+     "After a refused first message, another contact or person is tried at once."},
+    {Promise::kUnattendedIsLoud, "unattended-is-loud",
+     "`doctor`, the announcements channel and the service's rooms show an unattended alert."},
+    {Promise::kRenameLosesNothing, "rename-loses-nothing",
+     "Overrides and windows follow a rename, unless `apply` says that they are lost."},
+    {Promise::kReasonIsTrue, "reason-is-true",
+     "The API names only answers and mutes that someone gave, with their real end."},
+    {Promise::kEndedAlertIsSilent, "ended-alert-is-silent",
+     "Nobody is rung after the sender's resolution."},
+    {Promise::kStaleAlertIsSilent, "stale-alert-is-silent",
+     "An alert that its group has dropped, or whose repeats have stopped, stops ringing."},
+    {Promise::kQuietAlertDoesNotRing, "quiet-alert-does-not-ring",
+     "An alert that is not urgent, or that an entry silences, rings nobody."},
+    {Promise::kQuietAlertRaisesNoAlarm, "quiet-alert-raises-no-alarm",
+     "`muster_alerts_unattended` counts no quiet alert."},
+    {Promise::kHeldAlertDoesNotRing, "held-alert-does-not-ring",
+     "Maintenance, a service's hours and a policy's delay hold an alert."},
+    {Promise::kAnswerHolds, "answer-holds",
+     "Nobody is rung while an acknowledgement, a snooze or a closure holds."},
+    {Promise::kReplyIsTrue, "reply-is-true",
+     "After the reply \"Nobody else will be paged\", no other policy goes on."},
+    {Promise::kAnswerOutlastsFlap, "answer-outlasts-flap",
+     "The acknowledgement of a flapping alert outlasts a short pause."},
+    {Promise::kStepRingsOnce, "step-rings-once", "A contact is not rung twice within one wait."},
+    {Promise::kRingGoesToTheResponsible, "ring-goes-to-the-responsible",
+     "Only people whom the alert's policies or the fallback name are rung."},
+};
+
+}  // namespace
+
+std::span<const PromiseInfo> promises() { return kPromises; }
+
+std::string_view code_of(Promise promise) {
+  return std::ranges::find(kPromises, promise, &PromiseInfo::promise)->code;
+}
+
+std::optional<Promise> promise_with_code(std::string_view code) {
+  const auto found = std::ranges::find(kPromises, code, &PromiseInfo::code);
+  return found == std::end(kPromises) ? std::nullopt : std::optional(found->promise);
+}
+
+}  // namespace simulation::long_run

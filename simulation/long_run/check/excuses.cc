@@ -1,0 +1,84 @@
+#include "simulation/long_run/check/excuses.h"
+
+#include <algorithm>
+
+namespace simulation::long_run {
+namespace {
+
+bool has_own_timeouts(const AlertFacts& alert, const Staff& staff) {
+  return !alert.policies.empty() && std::ranges::all_of(alert.policies, [&](const auto& name) {
+    return staff.policy(name) != nullptr && staff.policy(name)->ack_timeout > 0s;
+  });
+}
+
+bool acknowledgement_covers(const Answer& answer, const AlertFacts& alert, const Ledger& ledger,
+                            Time now) {
+  const Version& seen = answer.version;
+  const bool is_flapping = seen.series == alert.version.series && alert.flaps >= 2;
+  if (seen.firing != alert.version.firing && !is_flapping) return false;
+  if (alert.route.rank < seen.highest) return false;
+  if (has_own_timeouts(alert, ledger.staff))
+    return now < answer.at + ledger.extremes.ack_timeout_max;
+  return alert.reported_at <
+         std::min(answer.worked_at + kAcknowledgementLasts, ledger.staff.leaves_at(answer.who));
+}
+
+bool is_delayed(const AlertFacts& alert, const Staff& staff, Time now) {
+  return std::ranges::any_of(alert.route.policies, [&](const std::string& name) {
+    return staff.policy(name) != nullptr && now < alert.fired_at + staff.policy(name)->delay;
+  });
+}
+
+// Muster may end or put aside an alert that is no longer reported, once someone has heard of it.
+bool is_no_longer_reported(const AlertFacts& alert, const Sender& sender, Time now) {
+  const bool has_stopped = sender.repeat > 0s && now > alert.reported_at + sender.repeat + 1min;
+  return alert.was_dropped || (alert.first_told_at && (has_stopped || alert.may_have_expired));
+}
+
+}  // namespace
+
+bool is_answered(const AlertFacts& alert, const Ledger& ledger, Time now) {
+  bool was_closed = false;  // That ends the earlier acknowledgements.
+  for (auto answer = alert.answers.rbegin(); answer != alert.answers.rend(); ++answer) {
+    if (answer->kind == Answer::Kind::kAcknowledgement) {
+      if (!was_closed && acknowledgement_covers(*answer, alert, ledger, now)) return true;
+      continue;
+    }
+    if (now < answer->at + answer->length && alert.route.rank >= answer->version.highest)
+      return true;
+    if (answer->kind != Answer::Kind::kClosure) continue;
+    if (alert.reported_at <= answer->at) return true;
+    was_closed |= answer->is_sure;
+  }
+  return false;
+}
+
+const Window* window_over(const AlertFacts& alert, const std::string& service, const Ledger& ledger,
+                          Time now) {
+  for (const auto* windows : {&ledger.known.windows, &ledger.intent.windows}) {
+    for (const Window& window : *windows) {
+      if (window.covers(alert.labels, service, now)) return &window;
+    }
+  }
+  return nullptr;
+}
+
+std::string former_service_of(const AlertFacts& alert, const Ledger& ledger) {
+  const auto found = ledger.former_names.find(alert.route.service);
+  return found == ledger.former_names.end() ? "" : found->second;
+}
+
+bool is_owed_a_ring(const std::string& problem, const AlertFacts& alert, const Ledger& ledger,
+                    Time now) {
+  if (!alert.is_firing || !alert.route.rings() || !ledger.broken.contains(problem)) return false;
+  const std::string former = former_service_of(alert, ledger);
+  const auto& hours = alert.route.urgent_hours;
+  return !is_answered(alert, ledger, now) &&
+         !is_no_longer_reported(alert, ledger.story.sender_of(problem), now) &&
+         !is_delayed(alert, ledger.staff, now) &&
+         window_over(alert, alert.route.service, ledger, now) == nullptr &&
+         (former.empty() || window_over(alert, former, ledger, now) == nullptr) &&
+         (!hours || next_opening(*hours, now) == now);
+}
+
+}  // namespace simulation::long_run

@@ -1,0 +1,26 @@
+// The reasons for which an urgent alert may be silent. Each is something that a person, a sender
+// or the configuration has really done.
+#pragma once
+
+#include "simulation/long_run/check/ledger.h"
+
+namespace simulation::long_run {
+
+// Without a policy's `ack_timeout`, the first report after this time pages.
+inline constexpr std::chrono::hours kAcknowledgementLasts{24};
+// For a peer's timers and retries, and for the minute between two looks of the checker.
+inline constexpr std::chrono::minutes kTolerance{3};
+
+[[nodiscard]] bool is_answered(const AlertFacts& alert, const Ledger& ledger, Time now);
+
+// Returns a window that covers the alert under the service name `service`, or nullptr.
+[[nodiscard]] const Window* window_over(const AlertFacts& alert, const std::string& service,
+                                        const Ledger& ledger, Time now);
+// Returns the name that windows still have for the alert's service, or "".
+[[nodiscard]] std::string former_service_of(const AlertFacts& alert, const Ledger& ledger);
+
+// Whether Muster must ring someone for the problem, or say that it is unattended.
+[[nodiscard]] bool is_owed_a_ring(const std::string& problem, const AlertFacts& alert,
+                                  const Ledger& ledger, Time now);
+
+}  // namespace simulation::long_run

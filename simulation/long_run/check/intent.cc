@@ -1,0 +1,134 @@
+#include "simulation/long_run/check/intent.h"
+
+#include <algorithm>
+
+#include "crdt/base/check.h"
+#include "simulation/long_run/check/staff.h"
+#include "simulation/long_run/story/calendar.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/domain/oncall/spelling.h"
+
+namespace simulation::long_run {
+namespace {
+
+using nlohmann::json;
+using slack::child;
+using slack::string_at;
+
+// For the four standard severities.
+Rank rank_of(std::string_view word) {
+  static const std::map<std::string, Rank> kRanks{
+      {"critical", Rank::kFirst}, {"p1", Rank::kFirst},  {"sev1", Rank::kFirst},
+      {"error", Rank::kSecond},   {"p2", Rank::kSecond}, {"sev2", Rank::kSecond},
+      {"warning", Rank::kThird},  {"p3", Rank::kThird},  {"sev3", Rank::kThird},
+      {"info", Rank::kFourth},    {"p4", Rank::kFourth}, {"sev4", Rank::kFourth},
+      {"p5", Rank::kFourth}};
+  const auto found = kRanks.find(slack::to_lower(word));
+  return found == kRanks.end() ? Rank::kUnknown : found->second;
+}
+
+std::string page_of_severity(const json& file, Rank rank) {
+  for (const json& severity : child(child(file, "settings"), "severities")) {
+    if (rank_of(string_at(severity, "label")) == rank) return string_at(severity, "page");
+  }
+  return "";
+}
+
+slack::oncall::Hours hours_of(json hours) {
+  slack::oncall::respell_times(hours);
+  std::optional<crdt::Error> error;
+  slack::oncall::Hours read = slack::oncall::read_hours(slack::ValueReader(hours, error));
+  CHECK(!error);
+  return read;
+}
+
+void add_service(Route& route, const json& service, const slack::Labels& labels) {
+  std::string policy = string_at(service, "policy");
+  for (const json& one : child(service, "routes")) {
+    if (!matcher_of(child(one, "match")).matches(labels)) continue;
+    policy = string_at(one, "policy");
+    break;
+  }
+  if (!policy.empty()) route.policies.insert(policy);
+  if (route.policies.empty()) route.silenced_by = "notify: false";
+  if (slack::true_at(service, "trial")) route.silenced_by = "trial";
+  const auto is_own = [&](const json& word) {
+    return rank_of(word.get<std::string>()) == route.rank;
+  };
+  route.is_urgent = route.rank == Rank::kUnknown ||
+                    (service.contains("urgent") ? std::ranges::any_of(service["urgent"], is_own)
+                                                : route.rank < Rank::kUnknown);
+  route.close_after = duration_at(service, "close_after");
+  if (slack::true_at(child(service, "hours"), "hold_urgent"))
+    route.urgent_hours = hours_of(service["hours"]);
+}
+
+}  // namespace
+
+slack::oncall::Matcher matcher_of(const json& match) {
+  std::optional<crdt::Error> ignored;
+  return slack::oncall::read_matcher(slack::ValueReader(match, ignored));
+}
+
+Time next_opening(const slack::oncall::Hours& hours, Time at) {
+  return hours.next_opening(zone_offset, wall_time(at)) - kFirstDay;
+}
+
+bool Window::covers(const slack::Labels& labels, const std::string& service, Time at) const {
+  return start <= at && at < end && (services.empty() || services.contains(service)) &&
+         match.matches(labels) && (!hours || next_opening(*hours, at) == at);
+}
+
+Intent::Intent(json file) : file_(std::move(file)) {
+  for (const json& rule : child(child(file_, "alerts"), "rules"))
+    rules_.push_back(matcher_of(child(rule, "match")));
+  for (const auto& [name, entry] : child(file_, "maintenance").items()) {
+    Window window{.match = matcher_of(child(entry, "match")),
+                  .start = parse_instant(string_at(entry, "start")).value_or(Time()),
+                  .end = parse_instant(string_at(entry, "end")).value_or(Time::max()),
+                  .name = name};
+    for (const json& service : child(entry, "services"))
+      window.services.insert(service.get<std::string>());
+    if (entry.contains("hours")) window.hours = hours_of(entry["hours"]);
+    windows.push_back(std::move(window));
+  }
+  const json& safeguards = child(file_, "safeguards");
+  fallback = string_at(safeguards, "fallback");
+  if (string_at(safeguards, "repeat_after") != "never")
+    repeat_after = duration_at(safeguards, "repeat_after", 1h);
+  mute_after_resolve = duration_at(safeguards, "mute_after_resolve", 10min);
+}
+
+const json& Intent::rule_for(const slack::Labels& labels) const {
+  static const json kNone;
+  for (std::size_t i = 0; i < rules_.size(); ++i) {
+    if (rules_[i].matches(labels)) return file_["alerts"]["rules"][i];
+  }
+  return kNone;
+}
+
+Route Intent::route(const slack::Labels& labels, const std::string& bound_service) const {
+  const json& rule = rule_for(labels);
+  Route route{.rank = rank_of(rule.contains("severity") ? string_at(rule, "severity")
+                                                        : slack::label_value(labels, "severity")),
+              .is_private = slack::true_at(rule, "private")};
+  route.policies = {string_at(rule, "page"), page_of_severity(file_, route.rank)};
+  route.policies.erase("");
+  route.severity_pages = !page_of_severity(file_, route.rank).empty();
+  route.is_urgent = route.rank <= Rank::kUnknown || !route.policies.empty();
+  std::string service = bound_service.empty() ? string_at(rule, "service") : bound_service;
+  if (service.empty())
+    service = slack::label_value(labels, string_at(child(rule, "service"), "label"));
+  if (const json* entry = slack::member(child(file_, "services"), service)) {
+    route.service = service;
+    add_service(route, *entry, labels);
+  }
+  const bool pages_at_all = !child(file_, "policies").empty() || !child(file_, "services").empty();
+  if (slack::true_at(rule, "ignore") ||
+      (!pages_at_all && route.policies.empty() && fallback.empty()))
+    route.silenced_by = "ignore";
+  return route;
+}
+
+}  // namespace simulation::long_run

@@ -1,0 +1,212 @@
+#include "simulation/long_run/check/ledger.h"
+
+#include <algorithm>
+
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+
+namespace simulation::long_run {
+namespace {
+
+constexpr std::size_t kAnswersKept = 20;
+
+const nlohmann::json& heartbeat_in(const nlohmann::json& file, const std::string& name) {
+  return slack::child(slack::child(file, "heartbeats"), name);
+}
+
+}  // namespace
+
+Ledger::Ledger(const Story& told) : story(told) {
+  for (const auto& [name, problem] : story.problems) {
+    const Sender& sender = story.sender_of(name);
+    const auto shares_key = [&, &own = problem](const auto& other) {
+      return other.second.key == own.key && other.second.sender != own.sender &&
+             story.sender_of(other.first).service == sender.service;
+    };
+    AlertFacts& alert = known.alerts[name];
+    if (std::ranges::any_of(story.problems, shares_key))
+      alert.first_suspect = Promise::kAlertKeepsItsIdentity;
+  }
+}
+
+void Ledger::route(AlertFacts& alert, Time at) const {
+  alert.route = intent.route(alert.labels, alert.bound_service);
+  alert.policies.insert(alert.route.policies.begin(), alert.route.policies.end());
+  alert.version.rank = alert.route.rank;
+  alert.version.highest = std::min(alert.version.highest, alert.route.rank);
+  alert.version.is_urgent = alert.route.rings();
+  if (alert.route.rings()) alert.urgent_at = at;
+}
+
+void Ledger::begin_firing(AlertFacts& alert, bool is_rise, Time at) {
+  ++alert.version.firing;
+  alert.first_told_at.reset();
+  alert.reports = 0;
+  alert.fired_at = at;
+  alert.pause = alert.is_firing ? Duration() : at - alert.ended_at;
+  if (alert.pause <= kResumePauseMax) alert.touched_at = at;
+  if (is_rise) return;
+  const bool is_flap = !alert.is_firing && alert.pause <= kFlapPauseMax;
+  alert.flaps = is_flap ? alert.flaps + 1 : 0;
+  alert.version.series += is_flap ? 0 : 1;
+  alert.version.highest = Rank::kFourth;
+  if (alert.pause <= kResumePauseMax) return;
+  alert.policies.clear();
+  alert.is_steered = false;
+}
+
+void Ledger::report(const std::string& problem, const std::string& severity,
+                    const std::string& bound_service, bool is_dated_anew, Time at) {
+  AlertFacts& alert = known.alerts.at(problem);
+  slack::Labels labels = story.problems.at(problem).labels;
+  if (!severity.empty()) labels.emplace("severity", severity);
+  if (story.sender_of(problem).format == Format::kHeartbeat) {
+    const auto& entry = heartbeat_in(intent.file(), story.subject_of(problem));
+    for (const auto& label : slack::child(entry, "labels").items())
+      labels.emplace(label.key(), slack::string_at(entry["labels"], label.key()));
+  }
+  const Route next = intent.route(labels, bound_service);
+  if (next.silenced_by == "ignore") return;
+  if (!alert.is_firing || is_dated_anew) {
+    begin_firing(alert, false, at);
+  } else if (next.rank < alert.version.highest || (next.rings() && !alert.route.rings())) {
+    begin_firing(alert, true, at);
+  } else if (labels != alert.labels || alert.may_have_expired || alert.was_dropped) {
+    alert.touched_at = at;
+  }
+  if (alert.may_have_expired || alert.was_dropped) {
+    for (Answer& answer : alert.answers) answer.is_sure = false;
+    for (auto& [responder, told] : alert.told) told.is_alone = false;
+  }
+  if (alert.may_have_expired) alert.first_told_at.reset();
+  const bool was_closed = std::ranges::any_of(alert.answers, [&](const Answer& one) {
+    return one.kind == Answer::Kind::kClosure && one.at >= alert.reported_at;
+  });
+  // Its delay begins again.
+  if (alert.may_have_expired || was_closed) alert.fired_at = alert.touched_at = at;
+  alert.is_firing = true;
+  alert.may_have_expired = alert.was_dropped = false;
+  alert.group_ended_at.reset();
+  alert.labels = std::move(labels);
+  alert.bound_service = bound_service;
+  alert.reported_at = at;
+  ++alert.reports;
+  route(alert, at);
+}
+
+void Ledger::resolve(const std::string& problem, Time at) {
+  AlertFacts& alert = known.alerts.at(problem);
+  if (std::exchange(alert.is_firing, false)) alert.ended_at = at;
+}
+
+// Muster itself is the sender, and knows at all times that the beat is missing.
+void Ledger::report_if_missing(const std::string& problem, Time now) {
+  AlertFacts& alert = known.alerts.at(problem);
+  const nlohmann::json& entry = heartbeat_in(intent.file(), story.subject_of(problem));
+  if (entry.is_null()) return resolve(problem, now);
+  if (alert.is_firing) {
+    alert.reported_at = now;
+    return;
+  }
+  const Duration every = duration_at(entry, "every");
+  const Time due =
+      alert.beat_at + every + duration_at(entry, "grace", std::max<Duration>(1min, every / 10));
+  if (due <= now + 1s)
+    report(problem, entry.value("severity", "error"), entry.value("service", ""), false, due);
+}
+
+void Ledger::advance(Time now) {
+  for (auto& [problem, alert] : known.alerts) {
+    if (alert.beat_at >= 0s) report_if_missing(problem, now);
+    if (!alert.is_firing) continue;
+    if (alert.route.rings()) alert.urgent_at = now;
+    const Duration limit = alert.route.close_after;
+    alert.may_have_expired |= limit > 0s && now >= alert.reported_at + limit;
+  }
+}
+
+std::vector<std::string> Ledger::note_message(const Message& message, const std::string& recipient,
+                                              std::vector<std::string> named) {
+  const bool is_vague = counts_others(message.text);
+  const bool is_alone = !is_vague && have_one_subject(named);
+  for (const auto& [problem, alert] : known.alerts) {
+    if (is_vague && alert.is_firing && std::ranges::count(named, problem) == 0)
+      named.push_back(problem);
+  }
+  if (message.result != Message::Result::kDelivered || recipient.empty()) return named;
+  for (const std::string& problem : named) {
+    AlertFacts& alert = known.alerts.at(problem);
+    Told& told = alert.told[recipient];
+    if (told.version.series != alert.version.series) told.links.clear();
+    if (!message.link.empty() || told.version.firing != alert.version.firing)
+      told.link = told.links.emplace_back(message.link);
+    told.version = alert.version;
+    told.is_alone = is_alone;
+    alert.first_told_at = alert.first_told_at.value_or(message.at);
+  }
+  return named;
+}
+
+void Ledger::add_answer(const std::string& problem, Answer answer) {
+  AlertFacts& alert = known.alerts.at(problem);
+  const bool is_whole = answer.is_for_all_policies || alert.policies.size() <= 1;
+  if (answer.is_sure && is_whole && answer.kind == Answer::Kind::kSnooze) {
+    std::erase_if(alert.answers,
+                  [](const Answer& one) { return one.kind == Answer::Kind::kAcknowledgement; });
+  }
+  for (Answer& earlier : alert.answers) earlier.is_sure = false;
+  if (answer.kind == Answer::Kind::kClosure) {
+    for (auto& [responder, told] : alert.told) told.is_alone = false;
+  }
+  if (alert.answers.size() == kAnswersKept) alert.answers.erase(alert.answers.begin());
+  alert.touched_at = answer.worked_at = answer.at;
+  alert.answers.push_back(std::move(answer));
+}
+
+void Ledger::unsettle(const std::string& problem, Time at) {
+  AlertFacts& alert = known.alerts.at(problem);
+  for (Answer& answer : alert.answers) answer.is_sure = false;
+  alert.is_steered = true;
+  alert.touched_at = at;
+}
+
+void Ledger::configure(const nlohmann::json& file, Time at) {
+  const nlohmann::json before = intent.file();
+  intent = Intent(file);
+  staff = Staff(file);
+  extremes.include(staff);
+  changed_at = at;
+  for (auto& [problem, alert] : known.alerts) {
+    if (story.sender_of(problem).format == Format::kHeartbeat) {
+      const nlohmann::json& entry = heartbeat_in(file, story.subject_of(problem));
+      if (entry != heartbeat_in(before, story.subject_of(problem))) alert.beat_at = at;
+      alert.bound_service = slack::string_at(entry, "service");
+    }
+    if (alert.is_firing) route(alert, at);
+  }
+}
+
+std::vector<std::string> Ledger::problems_in(const std::string& text) const {
+  std::vector<std::string> found;
+  for (const auto& [name, problem] : story.problems) {
+    if (text.find(story.subject_of(name)) != std::string::npos) found.push_back(name);
+  }
+  return found;
+}
+
+bool Ledger::have_one_subject(const std::vector<std::string>& problems) const {
+  return std::ranges::all_of(problems, [&](const std::string& one) {
+    return story.subject_of(one) == story.subject_of(problems.front());
+  });
+}
+
+bool counts_others(const std::string& text) {
+  for (const char* words : {" more", " pages, starting with"}) {
+    for (std::size_t at = 0; (at = text.find(words, at + 1)) != std::string::npos;) {
+      if (slack::is_digit(text[at - 1])) return true;
+    }
+  }
+  return false;
+}
+
+}  // namespace simulation::long_run

@@ -1,0 +1,156 @@
+// What has really happened in a long run: what is broken, what senders have reported, what people
+// were told and have answered, and what operators have configured. Nothing here comes from the
+// store.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "simulation/long_run/check/checks.h"
+#include "simulation/long_run/check/intent.h"
+#include "simulation/long_run/check/staff.h"
+#include "simulation/long_run/site/providers.h"
+#include "simulation/long_run/story/story.h"
+
+namespace simulation::long_run {
+
+inline constexpr Time kLongAgo = -std::chrono::days(1000);
+// Firings with shorter pauses between them form a series.
+inline constexpr std::chrono::minutes kFlapPauseMax{10};
+// After a longer pause, an alert escalates from the beginning.
+inline constexpr std::chrono::minutes kResumePauseMax{30};
+
+// The state of an alert that a message shows, and that an answer is about.
+struct Version {
+  int firing = 0;  // Counts the failures that Muster can tell apart, and the rises in severity.
+  int series = 0;
+  Rank rank = Rank::kUnknown;
+  Rank highest = Rank::kFourth;  // Since the sender's last resolution.
+  bool is_urgent = false;
+};
+
+struct Answer {
+  enum class Kind { kAcknowledgement, kSnooze, kClosure };
+
+  Kind kind = Kind::kAcknowledgement;
+  std::string who{};
+  Time at{0};
+  Duration length{0};  // Of a snooze, and of the mute after a closure.
+  Version version{};
+  // Muster has confirmed it for this alert, and nothing can have replaced it since. Any other
+  // answer allows silence, but does not require it.
+  bool is_sure = false;
+  bool is_for_all_policies = false;
+  bool was_promised = false;  // The reply said that nobody else will be paged.
+  std::string incident{};     // Whose resolution it is.
+  Time worked_at{0};          // When its person last did something about the alert.
+};
+
+// The latest message about an alert to one responder.
+struct Told {
+  Version version{};
+  std::string link{};
+  std::vector<std::string> links{};  // Those of all messages about this series of firings.
+  bool is_alone = false;  // The message names the alert and no other, and its page still counts.
+};
+
+struct AlertFacts {
+  bool is_firing = false;  // By the sender's last word.
+  slack::Labels labels{};  // With the severity.
+  std::string bound_service{};
+  Route route{};
+  Version version{};
+
+  Time fired_at = kLongAgo;
+  Time reported_at = kLongAgo;
+  Time ended_at = kLongAgo;
+  Time dated = kLongAgo;       // The start of the failure, by its latest report.
+  Duration pause = -kLongAgo;  // Before this firing.
+  int flaps = 0;               // How often it has fired again in this series.
+  int reports = 0;             // Of this firing.
+  bool was_dropped = false;    // A complete group has left it out.
+  std::optional<Time> group_ended_at{};
+  Time beat_at = kLongAgo;  // Of a heartbeat: the last beat, or the last change of its entry.
+
+  Time urgent_at = kLongAgo;            // When its route last asked for a ring.
+  std::set<std::string> policies{};     // All that it has had since it last began anew.
+  std::optional<Time> first_told_at{};  // Of this firing.
+  bool may_have_expired = false;        // `close_after` has passed since its last report.
+  bool is_steered = false;              // Someone has chosen whom it pages.
+  Time touched_at = kLongAgo;           // By a person's answer, a flap or a change of severity.
+  // Set once Muster may have a second alert or page for it, or one alert for it and another
+  // problem. What follows from that counts as a breach of this promise.
+  std::optional<Promise> first_suspect{};
+
+  std::map<std::string, Told> told{};  // By responder.
+  std::vector<Answer> answers{};       // The oldest first.
+};
+
+// An override that nothing later overlaps.
+struct Cover {
+  std::string schedule;
+  std::string person;
+  Time end{0};
+};
+
+// The facts that restoring a backup takes back.
+struct Knowledge {
+  std::map<std::string, AlertFacts> alerts;  // By problem.
+  std::vector<Window> windows;               // That people have started.
+  std::vector<Cover> covers;
+};
+
+class Ledger {
+ public:
+  explicit Ledger(const Story& story);
+
+  // --- Senders. Only deliveries that Muster has accepted count. ---
+
+  // `is_dated_anew` if the report shows that the failure began after the one reported before.
+  void report(const std::string& problem, const std::string& severity,
+              const std::string& bound_service, bool is_dated_anew, Time at);
+  void resolve(const std::string& problem, Time at);
+  // Notes what follows from time alone: missing heartbeats, and `close_after`.
+  void advance(Time now);
+
+  // --- People ---
+
+  // `named` are the problems_in() its text. Returns all problems that it may be about.
+  std::vector<std::string> note_message(const Message& message, const std::string& recipient,
+                                        std::vector<std::string> named);
+  void add_answer(const std::string& problem, Answer answer);
+  // For a command that may have ended the alert's answers, or passed it on.
+  void unsettle(const std::string& problem, Time at);
+
+  // --- Operators ---
+
+  void configure(const nlohmann::json& file, Time at);
+
+  // Returns the problems whose subjects the text has.
+  [[nodiscard]] std::vector<std::string> problems_in(const std::string& text) const;
+  [[nodiscard]] bool have_one_subject(const std::vector<std::string>& problems) const;
+
+  const Story& story;
+  std::set<std::string> broken;
+  Knowledge known;
+  Staff staff;
+  Intent intent;
+  Extremes extremes;
+  // For services that were renamed without a warning: their names in windows, by present name.
+  std::map<std::string, std::string> former_names;
+  Time changed_at = kLongAgo;      // The configuration or a shift.
+  Time impaired_until = kLongAgo;  // While the peer or a provider is down.
+
+ private:
+  void route(AlertFacts& alert, Time at) const;
+  void begin_firing(AlertFacts& alert, bool is_rise, Time at);
+  void report_if_missing(const std::string& problem, Time now);
+};
+
+// Whether a message or a reply counts alerts that it does not name.
+[[nodiscard]] bool counts_others(const std::string& text);
+
+}  // namespace simulation::long_run

@@ -1,0 +1,109 @@
+#include "simulation/long_run/check/reach_checker.h"
+
+#include <algorithm>
+
+#include "crdt/base/duration.h"
+#include "simulation/long_run/check/excuses.h"
+
+namespace simulation::long_run {
+namespace {
+
+constexpr std::chrono::minutes kCapPeriod{15};  // Of the limit on a person's texts and calls.
+
+}  // namespace
+
+ReachChecker::Progress& ReachChecker::progress_of(const std::string& problem) {
+  const AlertFacts& alert = ledger_.known.alerts.at(problem);
+  Progress& progress = progress_[problem];
+  if (progress.firing != alert.version.firing && alert.pause > kResumePauseMax) progress = {};
+  progress.firing = alert.version.firing;
+  return progress;
+}
+
+void ReachChecker::note(const std::string& problem, const Message& message) {
+  used_at_[message.contact()] = message.at;
+  if (message.volume == Message::Volume::kQuiet || message.provider == kAnnouncement) return;
+  Progress& progress = progress_of(problem);
+  progress.tried.insert(message.contact());
+  progress.has_reached_anyone |= message.result != Message::Result::kAddressRefused;
+  if (!progress.has_reached_anyone && !progress.refused) progress.refused = message;
+}
+
+bool ReachChecker::may_be_capped(const Contact& contact, Time now) const {
+  if (!contact.has_cap()) return false;
+  const auto used = used_at_.find(contact.key());
+  return used != used_at_.end() && now < used->second + kCapPeriod;
+}
+
+void ReachChecker::look(Time now) {
+  for (const std::string& problem : ledger_.broken) {
+    const AlertFacts& alert = ledger_.known.alerts.at(problem);
+    if (!alert.is_firing) continue;
+    if (now <= ledger_.impaired_until + kTolerance || now <= ledger_.changed_at ||
+        alert.is_steered || !is_owed_a_ring(problem, alert, ledger_, now)) {
+      progress_of(problem).waiting.clear();
+      progress_of(problem).refused.reset();
+    } else if (looked_at_ >= alert.fired_at) {
+      check_duties(problem, alert, now);
+      check_refusal(problem, alert, now);
+    }
+  }
+  looked_at_ = now;
+}
+
+void ReachChecker::check_duties(const std::string& problem, const AlertFacts& alert, Time now) {
+  Progress& progress = progress_of(problem);
+  const Extremes& extremes = ledger_.extremes;
+  std::map<std::string, Duration> still_waiting;
+  const auto check = [&](const Duty& duty, Duration allowed) {
+    if (progress.fulfilled.contains(duty.name)) return;
+    const auto was_tried = [&](const Contact& one) { return progress.tried.contains(one.key()); };
+    if (std::ranges::any_of(duty.contacts, was_tried)) progress.fulfilled.insert(duty.name);
+    if (progress.fulfilled.contains(duty.name) || may_be_capped(duty.contacts.front(), now)) return;
+    const Duration waited = still_waiting[duty.name] =
+        progress.waiting[duty.name] + (now - looked_at_);
+    if (waited <= allowed + duty.contacts.front().after + extremes.wait_max + kTolerance) return;
+    progress.fulfilled.insert(duty.name);
+    verdict_.add({Promise::kEscalationReachesEveryone, now, problem,
+                  problem + " has gone unanswered for " + crdt::duration_text(waited) +
+                      " in which it should have reached " + duty.name + ", who was never tried."});
+  };
+  // A page of a former policy goes on to its end first.
+  const bool was_rerouted = alert.policies != alert.route.policies;
+  Duration longest = was_rerouted ? extremes.policy_max : Duration();
+  for (const std::string& name : alert.route.policies) {
+    const Policy* policy = ledger_.staff.policy(name);
+    // So does the page of a deleted one.
+    longest = std::max(longest, policy == nullptr ? extremes.policy_max : policy->total());
+    for (const Duty& duty : rota_.duties(name, false))
+      check(duty, policy->round() + (was_rerouted ? extremes.policy_max : Duration()));
+  }
+  const std::string& fallback = ledger_.intent.fallback;
+  for (const Duty& duty : rota_.duties(fallback, true))
+    check(duty, longest * (was_rerouted ? 2 : 1) + ledger_.staff.policy(fallback)->round());
+  progress.waiting = std::move(still_waiting);
+}
+
+void ReachChecker::check_refusal(const std::string& problem, const AlertFacts& alert, Time now) {
+  Progress& progress = progress_of(problem);
+  if (progress.has_reached_anyone || !progress.refused || now < progress.refused->at + kTolerance)
+    return;
+  const Message refused = *std::exchange(progress.refused, std::nullopt);
+  if (refused.at < alert.fired_at || alert.policies != alert.route.policies) return;
+  for (const std::string& name : alert.route.policies) {
+    for (const Duty& duty : rota_.duties(name, false)) {
+      const bool works = std::ranges::any_of(duty.contacts, [&](const Contact& one) {
+        return !providers_.fails(one.key(), refused.at) && !providers_.fails(one.key(), now) &&
+               !may_be_capped(one, now);
+      });
+      if (!works) continue;
+      return verdict_.add({Promise::kRefusalMovesOn, now, problem,
+                           "The message about " + problem + " to " + refused.contact() +
+                               " was refused " + crdt::duration_text(now - refused.at) +
+                               " ago. Nobody has been reached since, although " + duty.name +
+                               " could be."});
+    }
+  }
+}
+
+}  // namespace simulation::long_run

@@ -1,0 +1,50 @@
+// Checks that an unanswered alert reaches whoever is responsible now, on each of their contacts,
+// and then the fallback. Only the time in which the alert is owed a ring counts, also across flaps.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "simulation/long_run/check/rota.h"
+#include "simulation/long_run/check/verdict.h"
+#include "simulation/long_run/site/providers.h"
+
+namespace simulation::long_run {
+
+class ReachChecker {
+ public:
+  ReachChecker(const Ledger& ledger, const Providers& providers, Rota& rota, Verdict& verdict)
+      : ledger_(ledger), providers_(providers), rota_(rota), verdict_(verdict) {}
+
+  // For each message that may be about the problem.
+  void note(const std::string& problem, const Message& message);
+  // Call it at least once a minute.
+  void look(Time now);
+
+ private:
+  struct Progress {
+    int firing = 0;
+    std::set<std::string> tried{};              // Keys of contacts.
+    std::set<std::string> fulfilled{};          // Names of duties.
+    std::map<std::string, Duration> waiting{};  // By the name of a duty.
+    bool has_reached_anyone = false;
+    std::optional<Message> refused{};  // The latest, until someone is reached.
+  };
+
+  [[nodiscard]] Progress& progress_of(const std::string& problem);
+  [[nodiscard]] bool may_be_capped(const Contact& contact, Time now) const;
+  void check_duties(const std::string& problem, const AlertFacts& alert, Time now);
+  void check_refusal(const std::string& problem, const AlertFacts& alert, Time now);
+
+  const Ledger& ledger_;
+  const Providers& providers_;
+  Rota& rota_;
+  Verdict& verdict_;
+  Time looked_at_{0};
+  std::map<std::string, Progress> progress_;  // By problem.
+  std::map<std::string, Time> used_at_;       // By the key of a contact.
+};
+
+}  // namespace simulation::long_run

@@ -1,0 +1,87 @@
+#include "simulation/long_run/check/rota.h"
+
+#include <algorithm>
+
+#include "simulation/long_run/story/calendar.h"
+#include "slack/base/json/json_reader.h"
+
+namespace simulation::long_run {
+
+void Rota::read_shifts() {
+  shifts_.clear();
+  boundaries_ = {peer_.now()};
+  const std::string range =
+      "?from=" + instant_text(peer_.now()) + "&to=" + instant_text(ledger_.story.length + 1h);
+  for (const std::string& name : ledger_.staff.schedules) {
+    const std::string path = "/api/v1/schedules/" + name;
+    const nlohmann::json body = peer_.call("GET", path + range).body();
+    for (const nlohmann::json& one : slack::child(body, "shifts")) {
+      Shift shift{parse_instant(one.at("start")).value(), parse_instant(one.at("end")).value(), {}};
+      for (const nlohmann::json& id : one.at("people"))
+        shift.people.push_back(ledger_.staff.name_with_id(id));
+      boundaries_.insert(shift.start);
+      shifts_[name].push_back(std::move(shift));
+    }
+  }
+  for (const auto& [name, responder] : ledger_.staff.responders)
+    boundaries_.insert(responder.leaves_at);
+}
+
+void Rota::update() {
+  if (peer_.is_running() && std::exchange(read_for_, ledger_.changed_at) != ledger_.changed_at)
+    read_shifts();
+  if (boundaries_.empty() || *boundaries_.begin() > peer_.now()) return;
+  boundaries_.erase(boundaries_.begin(), boundaries_.upper_bound(peer_.now()));
+  duties_.clear();
+}
+
+std::set<std::string> Rota::on_call(const std::string& schedule, Time from, Time to) const {
+  std::set<std::string> people;
+  const auto found = shifts_.find(schedule);
+  if (found == shifts_.end()) return people;
+  for (const Shift& shift : found->second) {
+    if (shift.start <= to && from < shift.end)
+      people.insert(shift.people.begin(), shift.people.end());
+  }
+  return people;
+}
+
+std::set<std::string> Rota::named_by(const Step& step, Time from, Time to) const {
+  std::set<std::string> named(step.responders.begin(), step.responders.end());
+  for (const std::string& schedule : step.schedules) named.merge(on_call(schedule, from, to));
+  std::erase_if(named,
+                [&](const std::string& one) { return ledger_.staff.leaves_at(one) <= from; });
+  return named;
+}
+
+std::set<std::string> Rota::named_by(const std::string& policy, Time from, Time to) const {
+  std::set<std::string> named;
+  if (const Policy* found = ledger_.staff.policy(policy)) {
+    for (const Step& step : found->steps) named.merge(named_by(step, from, to));
+  }
+  return named;
+}
+
+const std::vector<Duty>& Rota::duties(const std::string& policy, bool by_step) {
+  const auto [cached, is_new] = duties_.try_emplace({policy, by_step});
+  std::vector<Duty>& duties = cached->second;
+  const Policy* found = ledger_.staff.policy(policy);
+  for (std::size_t i = 0; is_new && found != nullptr && i < found->steps.size(); ++i) {
+    const Step& step = found->steps[i];
+    Duty shared{"step " + std::to_string(i + 1) + " of " + policy, {}};
+    for (const std::string& name : named_by(step, peer_.now(), peer_.now())) {
+      // A room beside people is only told.
+      if (name.starts_with("room/") && step.responders.size() + step.schedules.size() > 1) continue;
+      for (const Contact& contact : ledger_.staff.responders.at(name).contacts) {
+        shared.contacts.push_back(contact);
+        if (!by_step && !step.takes_turns)
+          duties.push_back({name + (" by " + contact.provider), {contact}});
+      }
+    }
+    if ((by_step || step.takes_turns) && !shared.contacts.empty())
+      duties.push_back(std::move(shared));
+  }
+  return duties;
+}
+
+}  // namespace simulation::long_run

@@ -1,0 +1,55 @@
+// Whom each policy must reach. The shifts come from the API, and the rest from the configuration.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "simulation/long_run/check/ledger.h"
+#include "simulation/long_run/site/peer.h"
+
+namespace simulation::long_run {
+
+// A message to any of the contacts fulfills it.
+struct Duty {
+  std::string name;  // Such as "ann by sms" or "step 2 of web".
+  std::vector<Contact> contacts;
+};
+
+class Rota {
+ public:
+  Rota(const Ledger& ledger, Peer& peer) : ledger_(ledger), peer_(peer) {}
+
+  // Reads the shifts again if the ledger has a change since they were read.
+  void update();
+
+  // Everyone who is on call at some time from `from` to `to`.
+  [[nodiscard]] std::set<std::string> on_call(const std::string& schedule, Time from,
+                                              Time to) const;
+  // Everyone whom the policy's steps name in that time.
+  [[nodiscard]] std::set<std::string> named_by(const std::string& policy, Time from, Time to) const;
+
+  // One for each contact of each responder now. A step that takes turns has one in all, and with
+  // `by_step` every step has. The result is valid until the next call of update().
+  [[nodiscard]] const std::vector<Duty>& duties(const std::string& policy, bool by_step);
+
+ private:
+  struct Shift {
+    Time start;
+    Time end;
+    std::vector<std::string> people;
+  };
+
+  [[nodiscard]] std::set<std::string> named_by(const Step& step, Time from, Time to) const;
+  void read_shifts();
+
+  const Ledger& ledger_;
+  Peer& peer_;
+  Time read_for_ = Time::min();  // The Ledger::changed_at.
+  std::map<std::string, std::vector<Shift>> shifts_;
+  std::set<Time> boundaries_;  // At which someone's duty begins or ends.
+  std::map<std::pair<std::string, bool>, std::vector<Duty>> duties_;
+};
+
+}  // namespace simulation::long_run

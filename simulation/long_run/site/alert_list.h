@@ -1,0 +1,34 @@
+// The alerts as the API lists them.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "simulation/long_run/site/peer.h"
+
+namespace simulation::long_run {
+
+// A text is empty where the API has null.
+struct ListedAlert {
+  std::string id;
+  std::string title;
+  std::string state;
+  std::string attention;
+  std::string by;  // An id.
+  std::optional<Time> until;
+  std::string incident;
+  bool is_urgent = false;
+
+  [[nodiscard]] bool is_about(const std::string& subject) const {
+    return title.find(subject) != std::string::npos;
+  }
+};
+
+[[nodiscard]] std::vector<ListedAlert> list_alerts(Peer& peer, const std::string& state = "firing");
+
+// Of several, returns the one with which Muster is busiest. Returns nullptr if there is none.
+[[nodiscard]] const ListedAlert* find_alert(const std::vector<ListedAlert>& alerts,
+                                            const std::string& subject);
+
+}  // namespace simulation::long_run

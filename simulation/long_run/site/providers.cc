@@ -1,0 +1,111 @@
+#include "simulation/long_run/site/providers.h"
+
+#include "simulation/long_run/story/calendar.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/base64.h"
+
+namespace simulation::long_run {
+namespace {
+
+using nlohmann::json;
+using Volume = Message::Volume;
+
+// A link's token could contain the name of a problem.
+std::string without_links(std::string text) {
+  for (std::size_t at = 0; (at = text.find("https://", at)) != std::string::npos;)
+    text.erase(at, text.find_first_of(" \n\r\"<)", at) - at);
+  return text;
+}
+
+std::string text_of_mail(const std::string& mail) {
+  const std::size_t subject = mail.find("Subject: ") + 9;
+  std::string body = mail.substr(mail.find("\r\n\r\n"));
+  std::erase_if(body, [](char c) { return c == '\r' || c == '\n'; });
+  return mail.substr(subject, mail.find("\r\nMessage-ID") - subject) + '\n' +
+         slack::from_base64(body);
+}
+
+// The title comes first.
+std::string text_of_page(const ProviderRequest& request) {
+  if (request.call.mail) return text_of_mail(request.call.body);
+  const json& fields = request.fields;
+  for (const json* part : {&fields, &slack::child(fields, "data")}) {
+    if (part->contains("title")) return slack::string_at(*part, "title") + '\n' + fields.dump();
+  }
+  return fields.contains("Body") ? slack::string_at(fields, "Body") : fields.dump();
+}
+
+Volume volume_of(const ProviderRequest& request) {
+  const json& fields = request.fields;
+  const auto rings_if = [](bool is_urgent) { return is_urgent ? Volume::kRing : Volume::kQuiet; };
+  if (request.channel == "ntfy") return rings_if(slack::number_at(fields, "priority") == 5);
+  if (request.channel == "pushover") return rings_if(slack::string_at(fields, "priority") == "2");
+  if (request.channel == "webhook") return rings_if(slack::true_at(fields.at("data"), "urgent"));
+  if (request.channel == "pagerduty")
+    return rings_if(fields.at("payload")["severity"] != "warning");
+  if (request.call.mail)
+    return rings_if(request.call.body.find("Importance: high") != std::string::npos);
+  return Volume::kUnknown;
+}
+
+}  // namespace
+
+Providers::Providers(const Story& story)
+    : slack_("xoxb-long-run", {.record_payloads = false}),
+      announcements_(slack::string_at(slack::child(story.setup, "settings"), "announcements")) {
+  for (const auto& [name, person] : slack::child(story.setup, "people").items()) {
+    const std::string id = slack::string_at(person, "slack");
+    if (!id.empty()) slack_.users().add({.id = id, .name = name, .real_name = name});
+  }
+}
+
+bool Providers::fails(const std::string& what, Time now) const {
+  const auto found = failures_.find(what);
+  return found != failures_.end() && now < found->second;
+}
+
+node::PostAnswer Providers::answer(const node::PostCall& call, Time now) {
+  ProviderRequest request{.call = call.request};
+  slack::HttpResult result = fakes_.serve(request);
+  if (request.to.empty()) return {call.call, std::move(result)};
+  const std::string text = text_of_page(request);
+  Message message{now,
+                  request.channel,
+                  request.to,
+                  without_links(text),
+                  acknowledgement_link_in(text),
+                  volume_of(request)};
+  const bool is_mail = request.call.mail.has_value();
+  if (fails(message.provider, now)) {
+    message.result = Message::Result::kProviderDown;
+    result = {is_mail ? 421 : 503};
+  } else if (fails(message.contact(), now) || result.status / 100 != 2) {
+    message.result = Message::Result::kAddressRefused;
+    if (result.status / 100 == 2) result = {is_mail ? 550 : 400};
+  }
+  messages_.push_back(std::move(message));
+  return {call.call, std::move(result)};
+}
+
+node::ApiAnswer Providers::answer(const node::ApiCall& call, Time now) {
+  const crdt::WallTime wall = wall_time(now);
+  auto reply = slack_.perform(wall, call.method, call.body, call.token, call.image, call.url);
+  static_cast<void>(slack_.events().take());  // No page depends on them.
+  if (call.method == "chat.postMessage" && reply.status == 200) {
+    const json body = slack::parse_json(call.body).value_or(nullptr);
+    const std::string channel = slack::string_at(body, "channel");
+    const bool is_page = channel.starts_with('U') && call.body.find("📟") != std::string::npos;
+    if (is_page || channel == announcements_) {
+      messages_.push_back({now, is_page ? "slack" : kAnnouncement, channel,
+                           without_links(slack::string_at(body, "text") + '\n' + call.body)});
+    }
+  }
+  return {call.call,
+          reply.status,
+          reply.retry_after,
+          std::move(reply.body),
+          false,
+          std::chrono::floor<std::chrono::seconds>(wall)};
+}
+
+}  // namespace simulation::long_run

@@ -1,0 +1,102 @@
+// Everything that happens to Muster in a long run: its configuration, its monitors, and what
+// monitors, people, operators and providers do. docs/design/long-simulation.md has the file format.
+//
+// Any subset of a story's events is a story too. An event that no longer applies does nothing.
+#pragma once
+
+#include <map>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crdt/base/result.h"
+#include "simulation/core/virtual_time.h"
+#include "slack/base/text/labels.h"
+
+namespace simulation::long_run {
+
+inline constexpr std::chrono::days kStoryLengthMax{99};  // The API lists shifts for 100 days.
+
+enum class Format {
+  kAlertmanager,
+  kAlertmanagerToPagerDuty,  // One key stands for a whole group.
+  kGeneric,
+  kPagerDuty,
+  kOpsgenie,
+  kUptimeKuma,
+  kHeartbeat,
+};
+
+struct Sender {
+  Format format = Format::kGeneric;
+  Duration repeat{0};     // Between two reports of a failure, or two beats. Zero for one report.
+  std::string service{};  // To which its token is bound.
+  std::string key{};      // One of that service's `keys`, which it uses in place of a token.
+
+  bool operator==(const Sender&) const = default;
+};
+
+// Something that can break.
+struct Problem {
+  std::string sender;
+  std::string key;  // Its key, its group in Alertmanager, or its heartbeat.
+  slack::Labels labels{};
+
+  bool operator==(const Problem&) const = default;
+};
+
+enum class Verb {
+  kBreak,
+  kRecover,
+  kSilence,
+  kStall,
+  kSay,
+  kOverride,
+  kSwap,
+  kMaintain,
+  kApply,
+  kRename,
+  kReplaceToken,
+  kBackUp,
+  kRestore,
+  kRestart,
+  kFailProvider,
+  kRefuseAddress,
+};
+
+// Each verb uses some of the fields.
+struct Event {
+  Time at{0};
+  Verb verb = Verb::kBreak;
+  std::string who{};
+  std::string what{};
+  std::string with{};
+  std::string via{};
+  Duration length{0};
+  nlohmann::json value{};
+
+  bool operator==(const Event&) const = default;
+};
+
+struct Story {
+  Duration length{0};
+  bool has_slack = false;
+  nlohmann::json setup = nlohmann::json::object();  // A file for `muster apply`.
+  std::map<std::string, Sender> senders{};
+  std::map<std::string, Problem> problems{};
+  std::vector<Event> events{};  // In order of time.
+
+  // The word by which messages and the API name the problem. Several problems can share one.
+  [[nodiscard]] const std::string& subject_of(const std::string& problem) const;
+  [[nodiscard]] const Sender& sender_of(const std::string& problem) const;
+
+  bool operator==(const Story&) const = default;
+};
+
+// YAML, with times in whole seconds.
+[[nodiscard]] std::string to_text(const Story& story);
+// Takes YAML or JSON. An error starts with the line or the path of its cause.
+[[nodiscard]] crdt::Result<Story> parse_story(std::string_view text);
+
+}  // namespace simulation::long_run

@@ -1,0 +1,12 @@
+# An acknowledgement does not cover an alert that comes later.
+length: 1h
+setup:
+  people: {ann: {contacts: [{ntfy: ann}]}, bob: {contacts: [{ntfy: bob}]}}
+  policies: {web: {steps: [{notify: [{person: ann}]}, {notify: [{person: bob}]}]}}
+  services: {shop: {policy: web}}
+senders: {mon: {format: generic, repeat: 15m, service: shop}}
+problems: {Disk: {sender: mon, labels: {team: shop}}, Queue: {sender: mon}}
+events:
+  - {at: 1m, do: break, what: Disk, with: error}
+  - {at: 2m, do: say, who: ann, what: Disk, with: ack, via: own}
+  - {at: 10m, do: break, what: Queue, with: error}

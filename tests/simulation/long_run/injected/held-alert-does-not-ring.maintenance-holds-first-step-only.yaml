@@ -1,0 +1,11 @@
+# A window also holds an escalation that has begun.
+length: 1h
+setup:
+  people: {ann: {contacts: [{ntfy: ann}]}, bob: {contacts: [{ntfy: bob}]}}
+  policies: {web: {steps: [{notify: [{person: ann}]}, {notify: [{person: bob}]}]}}
+  services: {shop: {policy: web}}
+senders: {mon: {format: generic, repeat: 15m, service: shop}}
+problems: {Disk: {sender: mon, labels: {team: shop}}, Queue: {sender: mon}}
+events:
+  - {at: 1m, do: break, what: Disk, with: error}
+  - {at: 2m, do: maintain, who: ann, for: 30m, value: {team: shop}}

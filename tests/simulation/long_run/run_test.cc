@@ -1,0 +1,142 @@
+// Long runs replay and shrink, and each check finds a fault.
+//
+// A story in known_faults/ is named CHECK.CASE.yaml, and shows a fault that Muster still has. One
+// in injected/ is named CHECK.BUG.yaml, and passes unless that bug is enabled.
+#include "simulation/long_run/run.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <set>
+
+#include "simulation/cli/arguments.h"
+#include "simulation/long_run/check/ring_checker.h"
+#include "simulation/long_run/shrink.h"
+#include "simulation/long_run/story/draw_story.h"
+#include "simulation/plan/injected_bugs.h"
+#include "tests/support/places.h"
+
+namespace simulation::long_run {
+namespace {
+
+struct SavedStory {
+  std::string name;
+  Promise promise;
+  std::string detail;  // The case, or the bug.
+  Story story;
+};
+
+std::vector<SavedStory> saved_stories(const std::string& folder) {
+  std::vector<SavedStory> stories;
+  const std::string path = tests::source_dir() + "/tests/simulation/long_run/" + folder;
+  for (const auto& entry : std::filesystem::directory_iterator(path)) {
+    const std::string name = entry.path().stem();
+    stories.push_back({name, promise_with_code(name.substr(0, name.find('.'))).value(),
+                       name.substr(name.find('.') + 1),
+                       parse_story(read_file(entry.path()).value()).value()});
+  }
+  return stories;
+}
+
+bool breaks_its_promise(const SavedStory& saved) {
+  return run_story(saved.story).value().first_breach_of(saved.promise) != nullptr;
+}
+
+TEST(LongRunChecks, FindTheKnownFaults) {
+  for (const SavedStory& saved : saved_stories("known_faults")) {
+    EXPECT_TRUE(breaks_its_promise(saved))
+        << saved.name << " passes. If its fault is fixed, move it to injected/ with a new bug.";
+  }
+}
+
+TEST(LongRunChecks, FindTheInjectedBugsAndNothingWithoutThem) {
+  for (const SavedStory& saved : saved_stories("injected")) {
+    const Outcome sound = run_story(saved.story).value();
+    EXPECT_TRUE(sound.breaches.empty()) << narrative_of(sound, &sound.breaches.front());
+    ASSERT_NE(find_injected_bug(saved.detail), nullptr) << saved.name;
+    if (!inject(saved.detail)) GTEST_SKIP() << "this build has no injected bugs";
+    EXPECT_TRUE(breaks_its_promise(saved)) << saved.name;
+    ASSERT_TRUE(inject(""));
+  }
+}
+
+TEST(LongRunChecks, EachHasAStoryThatItFails) {
+  std::set<Promise> shown{Promise::kRingGoesToTheResponsible};  // See the next test.
+  for (const char* folder : {"known_faults", "injected"}) {
+    for (const SavedStory& saved : saved_stories(folder)) shown.insert(saved.promise);
+  }
+  for (const PromiseInfo& info : promises()) EXPECT_TRUE(shown.contains(info.promise)) << info.code;
+}
+
+TEST(LongRunChecks, FindARingForSomeoneWhomNoPolicyNames) {
+  const Story story = parse_story(R"(
+    length: 1d
+    setup:
+      people: {ann: {contacts: [{ntfy: ann}]}, cy: {contacts: [{ntfy: cy}]}}
+      policies: {web: {steps: [{notify: [{person: ann}]}]}}
+      services: {shop: {policy: web}}
+    senders: {mon: {format: generic, service: shop}}
+    problems: {Disk: {sender: mon}})")
+                          .value();
+  Providers providers(story);
+  Peer peer(providers, false);
+  Ledger ledger(story);
+  ledger.configure(story.setup, 0s);
+  ledger.report("Disk", "critical", "shop", false, 10h);
+  const Rota rota(ledger, peer);
+  Verdict verdict(ledger);
+  RingChecker checker(ledger, rota, verdict);
+  for (const char* topic : {"ann", "cy"})
+    checker.check({10h, "ntfy", topic, "Disk", "", Message::Volume::kRing}, {"Disk"});
+  ASSERT_EQ(verdict.breaches().size(), 1U);
+  EXPECT_EQ(verdict.breaches()[0].promise, Promise::kRingGoesToTheResponsible);
+  EXPECT_THAT(verdict.breaches()[0].text, testing::StartsWith("cy is rung"));
+}
+
+TEST(LongRun, TheRecordedStoryGivesTheSameRunWithoutHabits) {
+  const Outcome drawn = run_story(draw_story(3, 48h), {.habits = 3}).value();
+  EXPECT_GT(drawn.commands, 10U);
+  const Outcome replayed = run_story(parse_story(to_text(drawn.story)).value()).value();
+  EXPECT_EQ(narrative_of(replayed, nullptr), narrative_of(drawn, nullptr));
+  EXPECT_TRUE(replayed.breaches == drawn.breaches);
+}
+
+TEST(LongRun, ABreachShrinksToTheEventsThatItNeeds) {
+  if (!inject("snooze-never-ends")) GTEST_SKIP() << "this build has no injected bugs";
+  const Story story = parse_story(R"(
+    length: 2d
+    setup:
+      people: {ann: {name: Ann, contacts: [{ntfy: ann}]}, bob: {contacts: [{ntfy: bob}]}}
+      policies: {web: {repeat: 1, steps: [{notify: [{person: ann}]}, {notify: [{person: bob}]}]}}
+      services: {shop: {policy: web}}
+    senders: {mon: {format: generic, service: shop}, other: {format: opsgenie, service: shop}}
+    problems: {Disk: {sender: mon}, Queue: {sender: other}}
+    events:
+      - {at: 3h, do: break, what: Queue, with: P1}
+      - {at: 4h, do: recover, what: Queue}
+      - {at: 5h, do: restart, for: 1m}
+      - {at: 1d, do: break, what: Disk, with: error}
+      - {at: 1d2m, do: say, who: ann, what: Disk, with: snooze 30m, via: link})")
+                          .value();
+  const Outcome shrunk = shrink_story(run_story(story).value(), Promise::kMuteEnds);
+  ASSERT_TRUE(inject(""));
+  EXPECT_EQ(shrunk.story.setup["people"].size(), 1U);
+  EXPECT_EQ(shrunk.story.problems.size(), 1U);
+  EXPECT_EQ(narrative_of(shrunk, shrunk.first_breach_of(Promise::kMuteEnds)),
+            "day 1 00:01:00  Disk breaks. mon reports it as error, once.\n"
+            "day 1 00:01:00  Message about Disk to ann by ntfy.\n"
+            "day 1 00:02:00  ann says `snooze 30m` by the link about Disk. Muster: Snoozed for 30 "
+            "min. It pages again then, unless it is resolved. This covers Disk.\n"
+            "day 1 00:35:00  mute-ends: Disk is broken and urgent, and has rung nobody for 3 min "
+            "without a reason. Muster says that it is muted by ann.\n");
+}
+
+TEST(LongRun, ASetupThatMusterRefusesIsAnError) {
+  const auto outcome = run_story(parse_story("length: 1h\nsetup: {policies: {web: {}}}").value());
+  ASSERT_FALSE(outcome);
+  EXPECT_THAT(outcome.error().message, testing::HasSubstr("Muster refuses the setup: $.policies"));
+}
+
+}  // namespace
+}  // namespace simulation::long_run
