@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crdt/base/bytes.h"
 #include "crdt/base/duration.h"
 #include "simulation/long_run/story/calendar.h"
 #include "slack/base/json/json_reader.h"
@@ -51,7 +52,7 @@ Step read_listed_step(const json& item, const json& file) {
           step.responders.push_back(member.get<std::string>());
       }
     } else {
-      step.responders.push_back(kind == "person" ? name : kind + ('/' + name));
+      step.responders.push_back(kind == "person" ? name : crdt::concat(kind, "/", name));
     }
   }
   return step;
