@@ -44,6 +44,7 @@ TEST(PagerDutyStep, EachPageOfAStormIsAnEventOfItsOwn) {
 
 TEST(PagerDutyStep, TheEventIsResolvedDaysLaterDespiteARateLimit) {
   Pager team(kPagerDutyPolicy);
+  team.apply({{"safeguards", {{"repeat_after", "never"}}}});  // A later round is another event.
   const json alert = team.alert("web1", {{"severity", "critical"}});
   team.deliver({alert});
   team.wait(7min);
