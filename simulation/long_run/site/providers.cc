@@ -94,7 +94,8 @@ node::ApiAnswer Providers::answer(const node::ApiCall& call, Time now) {
   if (call.method == "chat.postMessage" && reply.status == 200) {
     const json body = slack::parse_json(call.body).value_or(nullptr);
     const std::string channel = slack::string_at(body, "channel");
-    const bool is_page = channel.starts_with('U') && call.body.find("📟") != std::string::npos;
+    const bool is_page =
+        channel.starts_with('U') && call.body.find("\"Acknowledge\"") != std::string::npos;
     if (is_page || channel == announcements_) {
       messages_.push_back({now, is_page ? "slack" : kAnnouncement, channel,
                            without_links(slack::string_at(body, "text") + '\n' + call.body)});
