@@ -15,25 +15,28 @@ constexpr std::chrono::minutes kHandoffLookAhead{2};  // Each alert is assessed 
 Moment::Moment(FeatureContext& context, const AlertConfig& config, FutureTimes& future_times)
     : setup_(context),
       maintenance_(setup_.peer(), config.maintenance),
-      around_{setup_.peer().now, config, maintenance_, incidents_of(context),
-              [this](const std::string& target) -> const auto& {return policy_of(target);
-}  // namespace slack::alerts
-, [this](const std::string& target) -> const Reach& { return reach_of(target); },
-    [&future_times, now = setup_.peer().now](crdt::WallTime time) {
-      const auto known = future_times.find(time);
-      if (known != future_times.end()) return known->second;
-      return time <= now ? time : future_times[time] = now;
-    },
-    [this](const oncall::Hours& hours) { return opening_of(hours); },
-    [this](const std::string& user) { return setup_.has_left(user); },
-    [this](const std::string& user, bool for_quiet_page) {
-      return std::ranges::any_of(setup_.contacts_for_page(user, for_quiet_page),
-                                 [](const oncall::Contact& contact) {
-                                   return contact.provider->name != oncall::kDirectMessages;
-                                 });
-    }
-}
-{
+      around_{setup_.peer().now,
+              config,
+              maintenance_,
+              incidents_of(context),
+              [this](const std::string& target) -> const std::optional<oncall::Policy>& {
+                return policy_of(target);
+              },
+              [this](const std::string& target) -> const Reach& { return reach_of(target); },
+              [&future_times, now = setup_.peer().now](crdt::WallTime time) {
+                const auto known = future_times.find(time);
+                if (known != future_times.end()) return known->second;
+                return time <= now ? time : future_times[time] = now;
+              },
+              [this](const oncall::Hours& hours) { return opening_of(hours); },
+              [this](const std::string& user) { return setup_.has_left(user); },
+              [this](const std::string& user, bool for_quiet_page) {
+                return std::ranges::any_of(setup_.contacts_for_page(user, for_quiet_page),
+                                           [](const oncall::Contact& contact) {
+                                             return contact.provider->name !=
+                                                    oncall::kDirectMessages;
+                                           });
+              }} {
   // No wait that begins with such a time is longer than a snooze.
   future_times.erase(future_times.begin(), future_times.lower_bound(around_.now - kSnoozeMax));
 }
