@@ -6,6 +6,7 @@
 #include <array>
 #include <regex>
 
+#include "crdt/base/check.h"
 #include "slack/base/text/base64.h"
 #include "slack/base/text/form.h"
 #include "slack/base/text/utf8.h"
@@ -147,6 +148,12 @@ std::string acknowledgement_link_in(const std::string& text) {
   static const std::regex kLink(R"(/paging/ack\?t=[\w-]+)");
   std::smatch found;
   return std::regex_search(text, found, kLink) ? found.str() : "";
+}
+
+std::string ProviderRequest::link() const {
+  std::string found = acknowledgement_link_in(fields.dump());
+  CHECK(!found.empty());
+  return found;
 }
 
 TwilioCallback twilio_callback(const std::string& target,

@@ -37,7 +37,8 @@ struct ProviderRequest {
   nlohmann::json fields{};  // Of the JSON or the form.
   bool accepted = false;
 
-  [[nodiscard]] std::string link() const { return acknowledgement_link_in(fields.dump()); }
+  // The path and query of the acknowledgement link. REQUIRES that the request has one.
+  [[nodiscard]] std::string link() const;
 };
 
 class FakeProviders {
