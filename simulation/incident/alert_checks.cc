@@ -12,7 +12,7 @@
 #include "slack/domain/incident/model/seen_flags.h"
 #include "slack/domain/incident/model/tasks.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
-#include "slack/features/alerts/recorder.h"
+#include "slack/features/alerts/show/timeline_writer.h"
 #include "slack/runtime/feature/timeline_key.h"
 
 namespace simulation {

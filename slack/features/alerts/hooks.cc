@@ -17,7 +17,7 @@
 #include "slack/domain/oncall/spelling.h"
 #include "slack/domain/oncall/teams.h"
 #include "slack/domain/oncall/values.h"
-#include "slack/features/alerts/events/mapping.h"
+#include "slack/features/alerts/formats/mapping.h"
 #include "slack/features/alerts/heartbeats/heartbeat.h"
 #include "slack/features/alerts/heartbeats/routes.h"
 #include "slack/features/alerts/heartbeats/sender.h"

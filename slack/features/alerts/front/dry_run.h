@@ -3,8 +3,8 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "slack/features/alerts/events/event.h"
-#include "slack/features/alerts/intake.h"
+#include "slack/features/alerts/formats/event.h"
+#include "slack/features/alerts/show/placement.h"
 
 namespace slack::alerts {
 

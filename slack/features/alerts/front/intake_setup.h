@@ -5,7 +5,7 @@
 #include <string>
 
 #include "slack/domain/alert/config_cache.h"
-#include "slack/features/alerts/intake.h"
+#include "slack/features/alerts/show/placement.h"
 
 namespace slack::alerts {
 

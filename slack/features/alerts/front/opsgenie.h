@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "slack/features/alerts/events/event.h"
+#include "slack/features/alerts/formats/event.h"
 #include "slack/runtime/feature/route.h"
 
 namespace slack::alerts {

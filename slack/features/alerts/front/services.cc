@@ -9,7 +9,7 @@
 #include "slack/base/text/utf8.h"
 #include "slack/domain/incident/vocabulary/alert_source.h"
 #include "slack/domain/oncall/teams.h"
-#include "slack/features/alerts/events/receive.h"
+#include "slack/features/alerts/store/events.h"
 #include "slack/runtime/feature/packed.h"
 
 namespace slack::alerts {

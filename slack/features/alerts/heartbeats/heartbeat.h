@@ -16,7 +16,7 @@
 
 #include "slack/base/json/read_value.h"
 #include "slack/domain/alert/heartbeat_keys.h"
-#include "slack/features/alerts/events/event.h"
+#include "slack/features/alerts/formats/event.h"
 #include "slack/runtime/feature/context.h"
 
 namespace slack::alerts {

@@ -7,8 +7,8 @@
 #include "slack/domain/alert/attention.h"
 #include "slack/domain/incident/render/phrases.h"
 #include "slack/domain/oncall/values.h"
-#include "slack/features/alerts/demands.h"
-#include "slack/features/alerts/events/receive.h"
+#include "slack/features/alerts/show/demands.h"
+#include "slack/features/alerts/store/events.h"
 
 namespace slack::alerts {
 namespace {

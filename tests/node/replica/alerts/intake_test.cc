@@ -1,6 +1,6 @@
 // Alerts in a cluster whose peers reach each other.
-#include "slack/features/alerts/intake.h"
-#include "slack/features/alerts/storm.h"
+#include "slack/features/alerts/show/placement.h"
+#include "slack/features/alerts/show/storm.h"
 #include "tests/node/replica/alerts/desk.h"
 #include "tests/support/alert_samples.h"
 

@@ -1,5 +1,5 @@
 // Every accepted alert is stored and can be listed, in a storm too.
-#include "slack/features/alerts/storm.h"
+#include "slack/features/alerts/show/storm.h"
 #include "tests/node/replica/alerts/events.h"
 #include "tests/node/replica/paging/pager.h"
 

@@ -1,5 +1,5 @@
 // Which alerts a closed incident accounts for, and which incidents are duplicates.
-#include "slack/features/alerts/episodes.h"
+#include "slack/features/alerts/show/episodes.h"
 
 #include <gtest/gtest.h>
 

@@ -11,9 +11,9 @@
 #include "slack/base/text/utf8.h"
 #include "slack/domain/alert/wording.h"
 #include "slack/domain/oncall/maintenance.h"
-#include "slack/features/alerts/events/built_in.h"
-#include "slack/features/alerts/events/mapping.h"
-#include "slack/features/alerts/events/pager_formats.h"
+#include "slack/features/alerts/formats/built_in.h"
+#include "slack/features/alerts/formats/mapping.h"
+#include "slack/features/alerts/formats/pager_formats.h"
 #include "slack/features/alerts/heartbeats/heartbeat.h"
 
 namespace tests {

@@ -1,0 +1,120 @@
+#include "slack/features/alerts/formats/event.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <tuple>
+#include <utility>
+
+#include "crdt/base/parse_integer.h"
+#include "slack/base/json/json_file.h"
+#include "slack/base/json/json_reader.h"
+#include "slack/base/text/ascii.h"
+#include "slack/base/text/utf8.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::size_t kEventLabelNamesMax = 100;
+constexpr std::size_t kEventLabelRepeatsMax = 100;  // Further values, of all names together.
+constexpr std::size_t kEventLabelBytesMax = 1024;   // Of a name, and of a value.
+constexpr std::size_t kUnitEscapeChars = 6;         // A backslash, "u" and four digits.
+
+std::string cut_label(std::string_view text) {
+  return to_valid_utf8(trim(text).substr(0, kEventLabelBytesMax));
+}
+
+// Names and further values have separate limits, so that a repeated tag displaces no other label.
+bool has_room_for(const Labels& labels, const std::string& name) {
+  std::size_t names = 0;
+  std::string_view previous;
+  for (const auto& label : labels) names += std::exchange(previous, label.first) != label.first;
+  return labels.contains(name) ? labels.size() - names < kEventLabelRepeatsMax
+                               : names < kEventLabelNamesMax;
+}
+
+void add_tag(Labels& labels, const nlohmann::json& tag) {
+  std::string name;
+  std::string value;
+  if (tag.is_array() && tag.size() == 2) {
+    name = scalar_text(tag[0]);
+    value = scalar_text(tag[1]);
+  } else if (tag.is_string()) {
+    std::tie(name, value) = split_tag(scalar_text(tag));
+  } else {
+    for (const char* key : {"name", "key", "tag"}) {
+      if (name.empty()) name = scalar_text(child(tag, key));
+    }
+    value = scalar_text(child(tag, "value"));
+  }
+  add_label(labels, name, trim(value).empty() ? "true" : value);
+}
+
+// Returns the UTF-16 code unit of the JSON escape at `at`, or 0.
+unsigned escaped_unit(std::string_view text, std::size_t at) {
+  if (at + kUnitEscapeChars > text.size() || text.substr(at, 2) != "\\u") return 0;
+  return crdt::parse_integer<unsigned>(text.substr(at + 2, 4), 16).value_or(0);
+}
+
+}  // namespace
+
+std::string without_lone_surrogates(std::string json) {
+  const auto half_at = [&](std::size_t at) { return escaped_unit(json, at) & 0xFC00U; };
+  for (std::size_t at = 0; (at = json.find('\\', at)) != json.npos; at += 2) {
+    if (half_at(at) == 0xD800 && half_at(at + kUnitEscapeChars) == 0xDC00) {
+      at += kUnitEscapeChars;
+    } else if (half_at(at) == 0xD800 || half_at(at) == 0xDC00) {
+      json.replace(at, kUnitEscapeChars, "\\uFFFD");
+    }
+  }
+  return json;
+}
+
+crdt::Result<nlohmann::json> parse_event_body(std::string_view body) {
+  const auto decoded = decode_text_file(body);
+  const std::string text = without_lone_surrogates(decoded ? *decoded : to_valid_utf8(body));
+  if (trim(text).empty()) return crdt::Error("$: the body is empty; expected a JSON object");
+  if (const auto limit = json_limit_exceeded(text, kEventValuesMax)) {
+    return crdt::Error("$: the body " + *limit);
+  }
+  auto parsed = parse_json(text);
+  if (parsed && parsed->is_object()) return *std::move(parsed);
+  if (parsed) return crdt::Error("$: expected one JSON object");
+  const auto located = parse_json_file(text);
+  return located ? crdt::Error("$: expected a JSON object") : located.error();
+}
+
+void add_label(Labels& labels, std::string_view name, std::string_view value) {
+  if (trim(name).empty() || trim(value).empty()) return;
+  std::string cut_name = cut_label(name);
+  if (labels.size() >= kEventLabelNamesMax && !has_room_for(labels, cut_name)) return;
+  insert_label(labels, std::move(cut_name), cut_label(value));
+}
+
+void add_labels(Labels& labels, const nlohmann::json& value) {
+  if (value.is_array()) {
+    for (const nlohmann::json& tag : value) add_tag(labels, tag);
+  } else if (value.is_string()) {
+    for (std::string_view rest = value.get_ref<const std::string&>(); !rest.empty();) {
+      const std::string_view tag = rest.substr(0, rest.find(','));
+      add_tag(labels, tag);
+      rest.remove_prefix(std::min(tag.size() + 1, rest.size()));
+    }
+  } else if (value.is_object()) {
+    for (const auto& item : value.items()) {
+      for (const std::string& one : scalar_texts(item.value())) add_label(labels, item.key(), one);
+    }
+  }
+}
+
+Alert alert_of(const AlertEvent& event, std::string_view source) {
+  Alert alert{.id = {}, .labels = event.labels, .title = event.title};
+  set_label(alert.labels, "integration", std::string(source));
+  if (!event.severity.empty()) set_label(alert.labels, "severity", cut_label(event.severity));
+  if (label_value(alert.labels, "alertname").empty())
+    set_label(alert.labels, "alertname", cut_label(event.title));
+  if (!event.description.empty()) alert.annotations.emplace("description", event.description);
+  if (!event.url.empty()) alert.links.push_back({"Source", event.url});
+  return alert;
+}
+
+}  // namespace slack::alerts

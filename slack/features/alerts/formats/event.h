@@ -1,0 +1,50 @@
+// An event is what most monitors send: one alert, named by a key, without the time of its start.
+#pragma once
+
+#include <cstddef>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "slack/features/alerts/formats/payload.h"
+
+namespace slack::alerts {
+
+inline constexpr std::size_t kEventBodyBytesMax = 1 << 20;
+inline constexpr std::size_t kEventValuesMax = 50'000;  // Their tree takes at most about 7 MB.
+
+// kAmend changes only the texts that the event has.
+enum class EventAction { kTrigger, kAcknowledge, kUnacknowledge, kAmend, kResolve, kIgnore };
+
+// All texts are untrusted plain text.
+struct AlertEvent {
+  EventAction action = EventAction::kTrigger;
+  std::string key{};
+  std::string title{};
+  std::string severity{};
+  std::string description{};
+  std::string url{};
+  Labels labels{};
+  std::optional<crdt::WallTime> time{};  // By the sender's clock. It orders the events of a key.
+  std::string note{};
+};
+
+// Replaces each escape of half a surrogate pair, which the parser refuses, with U+FFFD. JavaScript
+// writes one when it cuts a text within an emoji.
+[[nodiscard]] std::string without_lone_surrogates(std::string json);
+
+// Returns a JSON object. Invalid UTF-8 becomes U+FFFD. The size and the depth are checked first.
+[[nodiscard]] crdt::Result<nlohmann::json> parse_event_body(std::string_view body);
+
+// Keeps the name's other values. Does nothing if the value is empty or there are too many.
+void add_label(Labels& labels, std::string_view name, std::string_view value);
+// Reads an object, a list of [name, value], {"name", "value"} or "name:value", or a text such as
+// "env:prod, team=db". A name without a value gets "true". In an object, a list gives its name
+// several values, and other nested values are skipped.
+void add_labels(Labels& labels, const nlohmann::json& value);
+
+// Adds the labels "integration", "severity" and "alertname", for rules. The id is not set.
+[[nodiscard]] Alert alert_of(const AlertEvent& event, std::string_view source);
+
+}  // namespace slack::alerts

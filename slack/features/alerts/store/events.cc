@@ -1,0 +1,213 @@
+#include "slack/features/alerts/store/events.h"
+
+#include <algorithm>
+
+#include "slack/base/text/utf8.h"
+#include "slack/domain/alert/standing.h"
+#include "slack/domain/incident/vocabulary/alert_source.h"
+#include "slack/features/alerts/show/demands.h"
+#include "slack/features/alerts/store/report_writer.h"
+#include "slack/runtime/feature/packed.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::size_t kAmendedTextBytesMax = 4096;
+
+crdt::WallTime in_whole_ticks(crdt::WallTime time) {
+  return std::chrono::floor<std::chrono::milliseconds>(time);
+}
+
+// A sender's clock may be behind, but its events cannot be from the future.
+crdt::WallTime time_of_event(const Intake& intake, const AlertEvent& event) {
+  const crdt::WallTime now = intake.recording.context.cluster_time();
+  return in_whole_ticks(std::min(event.time.value_or(now), now));
+}
+
+// Whether an open incident lists the firing. If not, moves `start` past the closing of its own.
+crdt::Result<bool> is_in_open_incident(FeatureContext& context, const Listing& listing,
+                                       crdt::WallTime& start) {
+  if (listing.group.empty()) return true;
+  const auto incident = ChannelId::from_name(listing.incident);
+  if (!incident) return false;
+  const auto episode = load_episode(context, *incident);
+  if (!episode) return episode.error();
+  const auto closed_at = *episode ? (*episode)->closed_at : std::nullopt;
+  if (!closed_at) return true;
+  auto group = load_group(context, listing.group);
+  if (!group) return group.error();
+  const Episode* open = group->open_episode();
+  if (open != nullptr && open->firings.contains(listing.id())) return true;
+  start = std::max(start, in_whole_ticks(*closed_at) + kTick);
+  return false;
+}
+
+struct TriggeredFiring {
+  crdt::WallTime start;
+  std::string severity;
+  bool is_new = true;
+};
+
+// Returns the firing that a trigger at `time` continues or begins. A higher severity begins one, so
+// that it is shown and paged even if the earlier page is acknowledged or held. A new start is a
+// whole minute if possible, so that peers that get the same trigger open the same incident.
+crdt::Result<TriggeredFiring> firing_for_trigger(const Recording& recording,
+                                                 const AlertRecord& record, crdt::WallTime time,
+                                                 const std::string& severity) {
+  crdt::WallTime start = std::max<crdt::WallTime>(std::chrono::floor<std::chrono::minutes>(time),
+                                                  record.end.at + kTick);
+  for (auto listing = record.listings.rbegin(); listing != record.listings.rend(); ++listing) {
+    if (record.has_ended(*listing)) continue;
+    const auto is_open = is_in_open_incident(recording.context, *listing, start);
+    if (!is_open) return is_open.error();
+    if (*is_open && !is_more_severe(recording.settings, severity, listing->severity))
+      return TriggeredFiring{listing->start, listing->severity, false};
+    start = std::max(start, listing->start + kTick);
+  }
+  return TriggeredFiring{start, severity};
+}
+
+crdt::Result<Receipt> receive_trigger(const Intake& intake, const AlertEvent& event,
+                                      const AlertRecord& record) {
+  const Recording& recording = intake.recording;
+  const crdt::WallTime time = time_of_event(intake, event);
+  if (event.time && time < record.end.at) return Receipt{IntakeAction::kRepeated};
+  Alert alert = alert_of(event, std::string_view(recording.actor).substr(kAlertActorPrefix.size()));
+  const auto firing =
+      firing_for_trigger(recording, record, time, intake.route(alert.labels).severity);
+  if (!firing) return firing.error();
+  // A sender's retry must not open an incident after a person has closed the first.
+  const auto is_retried = [&](const Listing& one) {
+    return one.triggered == time &&
+           !is_more_severe(recording.settings, firing->severity, one.severity);
+  };
+  if (event.time && firing->is_new && std::ranges::any_of(record.listings, is_retried))
+    return Receipt{IntakeAction::kRepeated};
+  alert.id = {firing->start, crdt::request_id_of({record.key}).high};
+  alert.since = time;
+  if (!intake.admits(record, alert.labels, false)) return Receipt{};
+  Payload payload{.group_key = record.key, .group_labels = {}, .alerts = {alert}, .repeats = false};
+  if (const auto placement = place_without_group(intake, record, alert)) {
+    if (!ReportWriter(intake, payload).store(record, alert, *placement, time))
+      return alerts_not_stored();
+    const bool rises = firing->is_new && record.firing();
+    return rises ? Receipt{IntakeAction::kUpdated, placement->incident} : receipt_of(*placement);
+  }
+  const auto placed = place_alerts(intake, payload);
+  if (!placed) return placed.error();
+  for (const auto& [index, placement] : placed->placements) {
+    if (!ReportWriter(intake, payload).store(record, alert, placement, time))
+      return alerts_not_stored();
+  }
+  return placed->receipt;
+}
+
+crdt::Result<Receipt> receive_resolution(const Intake& intake, const AlertEvent& event,
+                                         AlertRecord record) {
+  const crdt::WallTime time = time_of_event(intake, event);
+  if (event.time && time + kTick < record.reported()) return Receipt{IntakeAction::kRepeated};
+  if (!intake.admits(record, {}, true)) return Receipt{};
+  const bool was_firing = record.firing();
+  record.end = {.at = std::max({record.end.at, time, record.reported() + kTick}),
+                .stored_at = intake.arrival()};
+  auto receipt = note_ended_listings(intake.recording, record);
+  if (receipt && was_firing) receipt->action = IntakeAction::kUpdated;
+  if (!receipt || intake.recording.dry_run) return receipt;
+  const bool stored = intake.recording.context.update(
+      record.key, intake.arrival(),
+      [&](crdt::Edit& edit) { write_resolution(edit, record, record.end); });
+  return stored ? receipt : alerts_not_stored();
+}
+
+// Whether a person has acknowledged or snoozed the latest page of the present firing.
+bool has_answered_page(FeatureContext& context, const AlertRecord& record) {
+  if (record.pages.empty() || record.pages.back().version.reported <= record.end.at) return false;
+  const IncidentLookup incidents = incidents_of(context);
+  const Page* page = incidents(record.pages.back().incident).find_page(record.pages.back().page);
+  const std::optional<Answer> answer = page == nullptr ? std::nullopt : page->latest_answer();
+  return answer && (answer->kind == Answer::Kind::kAcknowledge || answer->mutes());
+}
+
+crdt::Result<Receipt> receive_answer(const Intake& intake, const AlertRecord& own,
+                                     Answer::Kind kind) {
+  if (own.listings.empty()) return Receipt{IntakeAction::kUnmatched};
+  const auto& [context, settings, actor, dry_run] = intake.recording;
+  const Listing& listing = own.current();
+  Receipt receipt{IntakeAction::kRepeated, ChannelId::from_name(listing.incident)};
+  const auto record =
+      own.details
+          ? own
+          : load_record(context, inherited_record_key(listing.incident, listing.id().text()));
+  if (!record) return record.error();
+  if (!record->firing()) return receipt;
+  const RecordedAnswer answer{version_of(*record, Routing{listing.severity}),
+                              record->next_number(),
+                              {.kind = kind, .at = intake.arrival(), .by = actor}};
+  const std::optional<RecordedAnswer>& earlier = record->answer;
+  // A sender takes back only its own answer, and not that of a person in Muster.
+  if (kind == Answer::Kind::kUnacknowledge &&
+      (!earlier || earlier->given.by != actor || earlier->given.kind == kind ||
+       has_answered_page(context, *record))) {
+    return receipt;
+  }
+  if (earlier && earlier->given.kind == kind && earlier->number + 1 == answer.number &&
+      covers(earlier->version, *record, listing.severity, settings)) {
+    return receipt;
+  }
+  if (!dry_run && !context.update(record->key, answer.given.at,
+                                  [&](crdt::Edit& edit) { write_answer(edit, answer); })) {
+    return alerts_not_stored();
+  }
+  if (!record->pages.empty()) receipt.action = IntakeAction::kUpdated;
+  return receipt;
+}
+
+// The labels stay, so that the alert keeps its route.
+crdt::Result<Receipt> receive_amendment(const Intake& intake, const AlertEvent& event,
+                                        const AlertRecord& record) {
+  if (!record.details) return Receipt{IntakeAction::kUnmatched};
+  AlertDetails details = *record.details;
+  const auto cut = [](std::string_view text) {
+    return to_valid_utf8(text.substr(0, kAmendedTextBytesMax));
+  };
+  if (!event.title.empty()) details.alert.title = cut(event.title);
+  if (!event.description.empty())
+    set_label(details.alert.annotations, "description", cut(event.description));
+  if (!event.note.empty()) set_label(details.alert.annotations, "note", cut(event.note));
+  Receipt receipt{IntakeAction::kRepeated, ChannelId::from_name(record.current().incident)};
+  const crdt::Bytes amended = pack(details);
+  if (amended == pack(*record.details) || amended.size() > kDetailBytesMax) return receipt;
+  if (!intake.recording.context.update(record.key, intake.arrival(), [&](crdt::Edit& edit) {
+        write_details(edit, details, false);
+      })) {
+    return alerts_not_stored();
+  }
+  receipt.action = IntakeAction::kUpdated;
+  return receipt;
+}
+
+}  // namespace
+
+std::string key_state_key(std::string_view actor, std::string_view token, std::string_view key) {
+  return std::string(kEventRecordPrefix) +
+         to_string(crdt::request_id_of({actor, sender_of(token), key}));
+}
+
+std::string event_actor(std::string_view source) {
+  return std::string(kAlertActorPrefix).append(source);
+}
+
+crdt::Result<Receipt> receive_event(const Intake& intake, const AlertEvent& event) {
+  if (event.action == EventAction::kIgnore) return Receipt{};
+  const auto record = load_record(intake.recording.context,
+                                  key_state_key(intake.recording.actor, intake.token, event.key));
+  if (!record) return record.error();
+  if (event.action == EventAction::kTrigger) return receive_trigger(intake, event, *record);
+  if (event.action == EventAction::kResolve) return receive_resolution(intake, event, *record);
+  if (event.action == EventAction::kAmend) return receive_amendment(intake, event, *record);
+  return receive_answer(intake, *record,
+                        event.action == EventAction::kAcknowledge ? Answer::Kind::kAcknowledge
+                                                                  : Answer::Kind::kUnacknowledge);
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,68 @@
+#include "slack/features/alerts/store/expiry.h"
+
+#include <algorithm>
+
+#include "slack/domain/alert/standing.h"
+
+namespace slack::alerts {
+namespace {
+
+constexpr std::chrono::seconds kExpiryRestMax = std::chrono::hours(12);
+constexpr std::chrono::milliseconds kExpirySlicePause{20};
+
+// Returns nothing if the alert has not ended, or if release 0.3.0 has stored its end.
+std::optional<crdt::WallTime> ended_at(FeatureContext& context, const AlertRecord& record) {
+  crdt::WallTime time = std::max(record.end.stored_at, record.reported());
+  if (record.answer) time = std::max(time, record.answer->given.at + record.answer->given.duration);
+  if (!record.firing())
+    return record.end.stored_at == crdt::WallTime() ? std::nullopt : std::optional(time);
+  if (!record.details || !record.details->fixed_policies.empty()) return std::nullopt;
+  const IncidentLookup incidents = closures_of(context);
+  const std::optional<Closure>& closure = incidents(record.current().incident).closure;
+  if (!closure || standing_of(record, incidents).state != AlertState::kClosed) return std::nullopt;
+  return std::max(time, closure->at);
+}
+
+}  // namespace
+
+std::optional<crdt::Instant> AlertExpiry::tick() {
+  FeatureContext& context = setup_.context();
+  const crdt::Instant now = context.now().steady;
+  if (now < next_at_) return next_at_;
+  const auto config = setup_.config();
+  if (!config) return next_at_ = now + kExpiryRestMax;
+  const std::chrono::seconds keep = (*config)->safeguards.keep_ended;
+  if (!scan_) {
+    rested_since_ = rested_since_.value_or(now);
+    next_at_ = *rested_since_ + std::min(keep, kExpiryRestMax);
+    if (now < next_at_) return next_at_;
+    scan_.emplace("alert/");
+  }
+  for (const std::string& key : scan_->next(context)) {
+    if (is_record_key(key)) examine(key, context.cluster_time() - keep);
+  }
+  if (scan_->done()) {
+    scan_.reset();
+    rested_since_ = now;
+  }
+  return next_at_ = now + kExpirySlicePause;
+}
+
+// A concurrent report writes its listing and its details, which this removal does not cover.
+void AlertExpiry::examine(const std::string& key, crdt::WallTime before) {
+  FeatureContext& context = setup_.context();
+  if (!context.owns(key)) return;
+  const auto record = load_record(context, key);
+  const auto ended = record ? ended_at(context, *record) : std::nullopt;
+  if (!ended || *ended >= before) return;
+  for (const Listing& listing : record->listings) index_.remove({listing.incident, key});
+  context.update(key, context.cluster_time(), [](crdt::Edit& edit) {
+    for (const auto& [name, leaves] : edit.document().groups()) {
+      for (const crdt::Leaf& leaf : leaves) {
+        if (&leaf == edit.document().winner(leaf.path)) edit.remove(leaf.path);
+      }
+    }
+  });
+}
+
+}  // namespace slack::alerts
