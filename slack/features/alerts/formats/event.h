@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "slack/features/alerts/formats/payload.h"
 
@@ -28,6 +29,10 @@ struct AlertEvent {
   Labels labels{};
   std::optional<crdt::WallTime> time{};  // By the sender's clock. It orders the events of a key.
   std::string note{};
+  // When this failure began by the sender's clock, if its repeats keep that time.
+  std::optional<crdt::WallTime> failing_since{};
+  // If the key stands for a group of alerts: a text that identifies each one that fires.
+  std::vector<std::string> members{};
 };
 
 // Replaces each escape of half a surrogate pair, which the parser refuses, with U+FFFD. JavaScript
